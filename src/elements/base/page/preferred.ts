@@ -4,8 +4,11 @@ export type Scheme = 'light' | 'dark';
 
 export const motion = '(prefers-reduced-motion: reduce)';
 
+/** Kept, for it is asked in every frame. */
+let still: MediaQueryList | undefined;
+
 /** The reader wants no motion. */
-export const prefersStill = (): boolean => matchMedia(motion).matches;
+export const prefersStill = (): boolean => (still ??= matchMedia(motion)).matches;
 
 /** The `color-scheme` in force for an element, of the page's styles or of its head, else the reader's preference. */
 export function schemeOf(element: Element): Scheme {

@@ -15,8 +15,13 @@ export class Updates implements ReactiveController {
   readonly #now: () => void;
   #last = -Infinity;
   #asked = -Infinity;
-  #timer: ReturnType<typeof setTimeout> | null = null;
+  #every = wordsEveryMs;
   #ending = false;
+  /** Waits by frames: a render between two of them would have the page laid out twice. */
+  readonly #askWhenDue = (): void => {
+    if (this.#ticker.now() - this.#last >= this.#every) this.ask();
+    else this.#ticker.request(this.#askWhenDue, 'draw');
+  };
 
   /** @param now - Renders what was asked for, without waiting. */
   constructor(host: ReactiveControllerHost, ticker: Ticker, now: () => void) {
@@ -36,14 +41,8 @@ export class Updates implements ReactiveController {
     const now = this.#ticker.now();
     const frame = now - this.#asked;
     this.#asked = now;
-    const every = frame < longestFrameMs ? Math.max(wordsEveryMs, wordsEveryFrames * frame) : wordsEveryMs;
-    const wait = every - (now - this.#last);
-    if (wait <= 0) this.ask();
-    else
-      this.#timer ??= setTimeout(() => {
-        this.#timer = null;
-        this.#host.requestUpdate();
-      }, wait);
+    this.#every = frame < longestFrameMs ? Math.max(wordsEveryMs, wordsEveryFrames * frame) : wordsEveryMs;
+    this.#askWhenDue();
   }
 
   /** Renders at once: paper does not wait. */
@@ -55,7 +54,7 @@ export class Updates implements ReactiveController {
   /** The first of the element's parts to hear of it: what the others find out now is for the next render. */
   hostUpdated(): void {
     this.#last = this.#ticker.now();
-    this.#forget();
+    this.#ticker.cancel(this.#askWhenDue);
     this.#ending = true;
     queueMicrotask(() => {
       this.#ending = false;
@@ -63,11 +62,6 @@ export class Updates implements ReactiveController {
   }
 
   hostDisconnected(): void {
-    this.#forget();
-  }
-
-  #forget(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
+    this.#ticker.cancel(this.#askWhenDue);
   }
 }

@@ -73,13 +73,30 @@ describe('the controls', () => {
     }
   });
 
-  it('move time and scrubber without a render', async () => {
+  it('move time and scrubber without a render while the run stands still', async () => {
     const view = new FakeViewModel();
+    view.playing = false;
     const figure = await mount(view);
     view.currentTime = 280;
     figure.shell.tick();
     assert.equal(figure.find('.time').textContent, '280\u202fms');
     assert.equal(figure.find('.scrubber').style.getPropertyValue('--at'), '0.5000');
+  });
+
+  it('leave the page as it is in frames of a run that move the thumb by less than a px', async () => {
+    const view = new FakeViewModel();
+    view.playing = true;
+    const figure = await mount(view);
+    const watch = new MutationObserver(() => undefined);
+    watch.observe(figure.find('.controls'), { subtree: true, attributes: true, childList: true });
+    const writesAfter = (px: number): number => {
+      view.currentTime += (px * view.scrubberEnd) / figure.find('.scrubber').clientWidth;
+      figure.shell.tick();
+      return watch.takeRecords().length;
+    };
+    assert.deepEqual([0.4, 0.4, 0.4, 0.4, 20].map(writesAfter), [0, 0, 1, 0, 1]);
+    view.update();
+    assert.equal(figure.find('.time').textContent, `${Math.floor(view.currentTime)}\u202fms`);
   });
 
   it('do the verbs of the concept on their targets', async () => {

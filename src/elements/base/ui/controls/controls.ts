@@ -84,7 +84,7 @@ export class Controls implements ControlsPart {
 
   /** Moves time, scrubber and inspector. After every render, and in every frame of a run. */
   tick(): void {
-    this.#transport.tick();
+    this.#transport.tick(this.#rendered);
     this.#late.now?.tick(this.#rendered);
     this.#way.tick();
     if (!this.#rendered) return;

@@ -56,7 +56,9 @@ export class Transport {
   readonly #scrubber = createRef<HTMLElement>();
   readonly #time = createRef<HTMLElement>();
   #told = -Infinity;
-  #share = '';
+  /** Where the thumb is drawn, 0–1, and the length of its way in px. */
+  #share = 0;
+  #length = 0;
 
   constructor(view: ViewModel, requests: { toggleMore(): void }) {
     this.#view = view;
@@ -119,23 +121,34 @@ export class Transport {
           ></i
         ></span>
       </div>
-      <span class="time" ${ref(this.#time)} ${vars({ '--w': Math.max(widest, 6) })}></span>
+      <span class="time" ${vars({ '--w': Math.max(widest, 6) })}><span ${ref(this.#time)}></span></span>
       ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
   }
 
-  /** Writes what changes in every frame straight to the elements: no template is evaluated for it. */
-  tick(): void {
+  /**
+   * Writes straight to the elements: no template is evaluated for it. Each write makes the browser lay out and paint, which costs
+   * as much as the picture. So while the run moves, the time changes with the other words, and the thumb by whole px.
+   */
+  tick(rendered: boolean): void {
     const view = this.#view;
     const scrubber = this.#scrubber.value;
+    if (!scrubber) return;
+    const end = Math.max(view.scrubberEnd, 1);
+    const share = Math.min(1, view.destination / end);
+    const exact = rendered || !view.playing;
+    if (exact || Math.abs(share - this.#share) * this.#length >= 1) {
+      this.#share = share;
+      scrubber.style.setProperty('--at', share.toFixed(4));
+    }
+    if (exact) this.#tellTime(end);
+    if (rendered) this.#length = scrubber.clientWidth;
+  }
+
+  #tellTime(end: number): void {
+    const view = this.#view;
     const slider = this.#slider.value;
     const time = this.#time.value;
-    if (!scrubber || !slider || !time) return;
-    const end = Math.max(view.scrubberEnd, 1);
-    const share = Math.min(1, view.destination / end).toFixed(4);
-    if (share !== this.#share || scrubber.style.getPropertyValue('--at') === '') {
-      this.#share = share;
-      scrubber.style.setProperty('--at', share);
-    }
+    if (!slider || !time) return;
     const shown = formatTime(view.destination, view.language, end);
     if (time.textContent !== shown) time.textContent = shown;
     const now = performance.now();

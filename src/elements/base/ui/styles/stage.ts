@@ -128,6 +128,11 @@ export const stageStyles = css`
     overflow: hidden;
     overflow: clip;
   }
+  /* What changes in them is laid out without the rest of the page. */
+  .type,
+  .nodes {
+    contain: strict;
+  }
   .canvas > * {
     display: block;
     position: absolute;

@@ -36,6 +36,7 @@ export const transportStyles = css`
     inset-block: 0;
     inset-inline: 0;
     pointer-events: none;
+    contain: size layout;
   }
   .track i {
     position: absolute;
@@ -96,6 +97,13 @@ export const transportStyles = css`
     white-space: nowrap;
     flex: none;
     direction: ltr;
+  }
+  /* A box of its own, so that another time is laid out without the rest of the page. */
+  .time > span {
+    display: block;
+    inline-size: calc(var(--w) * 1ch);
+    block-size: 1em;
+    contain: size layout;
   }
   .lagging {
     flex: none;
