@@ -54,7 +54,8 @@ export function drawSolid({ crowd, overlay }: Company, studio: Studio, solid: So
   }
   const form = solidForm(solid.shape, width, solidDepth(solid));
   if (solid.finish === 'outline') {
-    if (contour === 0) return;
+    // Of what is only there to be pointed at, nothing is seen.
+    if (solid.contour === 0) return;
     const rim = shaped(form.outline, solid, form.ratio, 0.92).map((p) => ({ x: p.x + x, z: p.z + z }));
     overlay.ribbon([...rim, rim[0]!, rim[1]!], y + 0.006, (solid.contour ?? 1.5) / studio.camera.scale, {
       colour: line,
