@@ -132,11 +132,14 @@ function aroundNode(camera: Camera, node: NodeMark): Box {
   return crown ? { ...body, top: Math.min(body.top, crown.top) } : body;
 }
 
+/** Packets that may get a pill. */
+export const labelledPackets = ({ packets }: Picture, { frame }: Camera): Picture['packets'] =>
+  frame.width < PACKET_LABELS_FROM ? [] : packets.filter(({ label }) => label);
+
 function packetWishes(picture: Picture, camera: Camera): Wish[] {
-  if (camera.frame.width < PACKET_LABELS_FROM) return [];
   const wishes: Wish[] = [];
   const kinds = new Set<string>();
-  for (const packet of picture.packets) {
+  for (const packet of labelledPackets(picture, camera)) {
     const kind = `${packet.shape}/${packet.role}`;
     if (!packet.label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
     kinds.add(kind);

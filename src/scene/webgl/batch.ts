@@ -59,7 +59,8 @@ export class Batch {
       const start = used;
       for (const patch of patches) {
         const first = firsts.get(patch)!;
-        for (const index of patch.indices) array[used++] = first + index;
+        const { indices } = patch;
+        for (let at = 0; at < indices.length; at += 1) array[used++] = first + indices[at]!;
       }
       return [start, used - start];
     });

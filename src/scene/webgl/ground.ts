@@ -40,6 +40,25 @@ import type { Sheet } from './sheet.ts';
 import { drawShadow, glowPaint, ribbonWidth, tone } from './studio.ts';
 import type { Studio } from './studio.ts';
 
+/** Draws rings on the floor round a node. */
+function bandsRound(sheet: Sheet, studio: Studio, node: NodeMark) {
+  const scale = node.scale ?? 1;
+  return (inner: number, outer: number, from: number, to: number, colour: string, opacity: number): void => {
+    const sides = ringSides(outer * scale * studio.camera.scale);
+    if (to - from > 0.0005)
+      sheet.band(inner * scale, outer * scale, from, to, FLOOR_RING.lift, { colour, opacity }, node, sides);
+  };
+}
+
+/** What is left of a node's timer, on its track. */
+export function drawTimer(sheet: Sheet, studio: Studio, node: NodeMark): void {
+  const { timer, role, tween } = node;
+  if (!timer) return;
+  const colour = tone(studio, timer.urgent ? 'fail' : (ROLES[role].accent ?? ROLES[role].line));
+  const from = 1 - Math.max(0, Math.min(1, timer.share));
+  bandsRound(sheet, studio, node)(FLOOR_RING.inner, FLOOR_RING.outer, from, 1, colour, tween?.presence ?? 1);
+}
+
 export function drawNodeFloor(sheet: Sheet, studio: Studio, node: NodeMark): void {
   const look = ROLES[node.role];
   const dark = studio.scheme === 'dark';
@@ -60,30 +79,12 @@ export function drawNodeFloor(sheet: Sheet, studio: Studio, node: NodeMark): voi
     for (const side of formOf(node) === 'capsule' ? [-0.8, 0, 0.8] : [0])
       drawShadow(sheet, studio, { x: node.x + side * scale, z: node.z }, radius, nodeHeight(node), presence * flat);
   const line = tone(studio, accent);
-  const band = (inner: number, outer: number, from: number, to: number, colour: string, opacity: number): void => {
-    const sides = ringSides(outer * scale * studio.camera.scale);
-    if (to - from > 0.0005)
-      sheet.band(inner * scale, outer * scale, from, to, FLOOR_RING.lift, { colour, opacity }, node, sides);
-  };
+  const band = bandsRound(sheet, studio, node);
   const thin = thinRing(look.size);
   if (look.ring === 'thin') band(FLOOR_RING.thin.inner * thin, FLOOR_RING.thin.outer * thin, 0, 1, line, change);
   if (node.timer) {
-    band(
-      FLOOR_RING.inner,
-      FLOOR_RING.outer,
-      0,
-      1,
-      mix(tone(studio, 'plate'), tone(studio, 'link'), dark ? 0.32 : 0.38),
-      presence,
-    );
-    band(
-      FLOOR_RING.inner,
-      FLOOR_RING.outer,
-      1 - Math.max(0, Math.min(1, node.timer.share)),
-      1,
-      node.timer.urgent ? tone(studio, 'fail') : line,
-      presence,
-    );
+    const track = mix(tone(studio, 'plate'), tone(studio, 'link'), dark ? 0.32 : 0.38);
+    band(FLOOR_RING.inner, FLOOR_RING.outer, 0, 1, track, presence);
   } else if (look.ring === 'full') band(FLOOR_RING.inner, FLOOR_RING.outer, 0, 1, line, change);
   if (node.selected)
     band(

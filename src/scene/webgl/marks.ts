@@ -1,4 +1,5 @@
 /** Which shapes the marks of a picture have, in the order in which they lie over each other. */
+import { timerAside } from '../is-same.ts';
 import type { Picture } from '../picture.ts';
 import { GAUGE } from '../shapes.ts';
 import { isGround } from '../solid-shapes.ts';
@@ -10,6 +11,7 @@ import {
   drawPacketFloor,
   drawRingFloor,
   drawSpecks,
+  drawTimer,
   drawTrace,
   drawTraceRings,
   drawTrail,
@@ -44,7 +46,12 @@ export function addFloors({ picture, studio }: Part, add: Add): void {
     halos.filter(({ kind }) => kind === 'pool'),
     ({ floor }, halo) => drawHalo(floor, studio, halo),
   );
-  add('node floor', nodes, ({ floor }, node) => drawNodeFloor(floor, studio, node));
+  add('node floor', nodes.map(timerAside), ({ floor }, node) => drawNodeFloor(floor, studio, node));
+  add(
+    'timer',
+    nodes.filter(({ timer }) => timer),
+    ({ floor }, node) => drawTimer(floor, studio, node),
+  );
   add(
     'paint',
     paints.filter((paint) => !paint.over && !isGround(paint)),
@@ -69,9 +76,7 @@ export function addFloors({ picture, studio }: Part, add: Add): void {
 export function addStanding({ picture, studio }: Part, add: Add): void {
   const { paints, nodes, walls, rings, traces, lanes, gauges, solids, packets } = picture;
   add('trace rings', traces, ({ overlay }, trace) => drawTraceRings(overlay, studio, trace, rings), rings);
-  // Its timer runs on the floor and leaves the body as it is.
-  const bodies = nodes.map(({ timer: _, ...body }) => body);
-  add('node', bodies, (company, node) => drawNode(company, studio, node));
+  add('node', nodes.map(timerAside), (company, node) => drawNode(company, studio, node));
   add('lane', lanes, (company, lane) => drawLane(company, studio, lane));
   add('gauge', gauges, (company, gauge) => drawGauge(company, studio, gauge));
   add('solid', solids, (company, solid) => drawSolid(company, studio, solid));

@@ -57,7 +57,9 @@ export function boxOf(camera: Camera, points: ArrayLike<number>, more = 0): Box 
   const [across, up, away] = rowsOf(camera) as [number[], number[], number[]];
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
   for (let at = 0; at < points.length; at += 3) {
-    const [x, y, z] = [points[at]!, points[at + 1]!, points[at + 2]!];
+    const x = points[at]!;
+    const y = points[at + 1]!;
+    const z = points[at + 2]!;
     const depth = away[0]! * x + away[1]! * y + away[2]! * z + away[3]!;
     const u = (across[0]! * x + across[1]! * y + across[2]! * z + across[3]!) / depth;
     const v = -(up[0]! * x + up[1]! * y + up[2]! * z + up[3]!) / depth;
@@ -84,20 +86,26 @@ export function partsOf(camera: Camera, patch: Patch): readonly { readonly shape
   const { points, looks, indices } = patch;
   if (indices.length <= partLength) return [{ shape: patch, box: boxOf(camera, points) }];
   return Array.from({ length: Math.ceil(indices.length / partLength) }, (_, part) => {
-    const own = indices.subarray(part * partLength, (part + 1) * partLength);
-    const [first, last] = [Math.min(...own), Math.max(...own) + 1];
+    const own = indices.slice(part * partLength, (part + 1) * partLength);
+    let first = own[0]!;
+    let last = 0;
+    for (let at = 0; at < own.length; at += 1) {
+      first = Math.min(first, own[at]!);
+      last = Math.max(last, own[at]! + 1);
+    }
+    for (let at = 0; at < own.length; at += 1) own[at]! -= first;
     const shape = {
       points: points.subarray(first * pointFloats, last * pointFloats),
       looks: looks.subarray(first * lookBytes, last * lookBytes),
-      indices: own.map((index) => index - first),
+      indices: own,
     };
     return { shape, box: boxOf(camera, shape.points) };
   });
 }
 
 /** Points of the triangles in which two versions differ: what both begin and end with is left out. */
-export function differing(before: Patch | null, after: Patch | null): readonly number[] {
-  if (!before || !after) return [...((before ?? after)?.points ?? [])];
+export function differing(before: Patch | null, after: Patch | null): ArrayLike<number> {
+  if (!before || !after) return (before ?? after)?.points ?? [];
   const isSame = sameTriangle(before, after);
   const [old, now] = [before.indices.length / 3, after.indices.length / 3];
   const most = Math.min(old, now);
@@ -122,7 +130,8 @@ function sameTriangle(one: Patch, other: Patch): (a: number, b: number) => boole
   const [oneLooks, otherLooks] = [new Uint32Array(one.looks.buffer), new Uint32Array(other.looks.buffer)];
   return (a, b) => {
     for (let corner = 0; corner < 3; corner += 1) {
-      const [v, w] = [one.indices[a * 3 + corner]!, other.indices[b * 3 + corner]!];
+      const v = one.indices[a * 3 + corner]!;
+      const w = other.indices[b * 3 + corner]!;
       for (let i = 0; i < pointFloats; i += 1)
         if (one.points[v * pointFloats + i] !== other.points[w * pointFloats + i]) return false;
       if (oneLooks[v * 2] !== otherLooks[w * 2] || oneLooks[v * 2 + 1] !== otherLooks[w * 2 + 1]) return false;

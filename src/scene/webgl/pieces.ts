@@ -3,6 +3,7 @@
  * they differ from before, so that no more than that is drawn anew.
  */
 import type { Camera } from '../camera.ts';
+import { isSame } from '../is-same.ts';
 import type { Instance } from './crowd.ts';
 import { around, boxOf, differing, partsOf, touch } from './patch.ts';
 import type { Box, Patch } from './patch.ts';
@@ -38,9 +39,9 @@ interface Piece {
 
 /** Shapes that a pass over the scene needs. */
 export interface Pass {
-  readonly floor: readonly Patch[];
-  readonly overlay: readonly Patch[];
-  readonly bodies: readonly Body[];
+  readonly floor: Patch[];
+  readonly overlay: Patch[];
+  readonly bodies: Body[];
 }
 
 export class Pieces {
@@ -132,9 +133,13 @@ export class Pieces {
     const { at, width, depth = width, tall = 1, height = 0, contour } = member;
     const { across, down, up } = this.#reachOf(name);
     const reach = across * Math.max(width, depth);
-    const corners = [at.y - down * tall, at.y + height + up * tall].flatMap((y) =>
-      [-reach, reach].flatMap((x) => [-reach, reach].flatMap((z) => [at.x + x, y, at.z + z])),
-    );
+    const corners: number[] = [];
+    for (let corner = 0; corner < 8; corner += 1)
+      corners.push(
+        at.x + (corner & 1 ? reach : -reach),
+        at.y + (corner & 2 ? height + up * tall : -down * tall),
+        at.z + (corner & 4 ? reach : -reach),
+      );
     return boxOf(this.#camera, corners, contour);
   }
 
@@ -159,27 +164,15 @@ export class Pieces {
   within(region: Box): Pass {
     // Pixels of the screen may be larger than those of the page.
     const box = { left: region.left - 1, top: region.top - 1, right: region.right + 1, bottom: region.bottom + 1 };
-    const seen = <Shape>(placed: readonly Placed<Shape>[]): Shape[] =>
-      placed.filter((each) => touch(each.box, box)).map(({ shape }) => shape);
-    const pieces = [...this.#now.values()];
-    return {
-      floor: seen(pieces.flatMap(({ floor }) => floor?.parts ?? [])),
-      overlay: seen(pieces.flatMap(({ overlay }) => overlay?.parts ?? [])),
-      bodies: seen(pieces.flatMap(({ bodies }) => bodies)),
+    const pass: Pass = { floor: [], overlay: [], bodies: [] };
+    const collect = <Shape>(placed: readonly Placed<Shape>[], into: Shape[]): void => {
+      for (const each of placed) if (touch(each.box, box)) into.push(each.shape);
     };
+    for (const { floor, overlay, bodies } of this.#now.values()) {
+      if (floor) collect(floor.parts, pass.floor);
+      if (overlay) collect(overlay.parts, pass.overlay);
+      collect(bodies, pass.bodies);
+    }
+    return pass;
   }
-}
-
-/** Whether plain data is equal through and through. */
-function isSame(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const [one, other] = [a as { [key: string]: unknown }, b as { [key: string]: unknown }];
-  let count = 0;
-  for (const key in one) {
-    if (!isSame(one[key], other[key])) return false;
-    count += 1;
-  }
-  for (const _ in other) count -= 1;
-  return count === 0;
 }

@@ -1,7 +1,7 @@
 /** The arcs of a ring as satin bodies in one mesh, rebuilt only when arcs, colours or zoom change. */
 import { BufferAttribute, BufferGeometry, Mesh } from 'three';
 import type { RawShaderMaterial } from 'three';
-import { runsOf } from '../arcs.ts';
+import { runsOf, sameArcs } from '../arcs.ts';
 import type { Run } from '../arcs.ts';
 import { channels, mix } from '../palette.ts';
 import type { ArcMark, RingMark } from '../picture.ts';
@@ -40,7 +40,7 @@ export class RingMesh {
     if (!ring) return wasSeen;
     const { camera, colours } = studio;
     const known = this.#built;
-    if (known && known.arcs === ring.arcs && known.colours === colours && known.scale === camera.scale)
+    if (known && sameArcs(known.arcs, ring.arcs) && known.colours === colours && known.scale === camera.scale)
       return this.mesh.visible !== wasSeen;
     this.#built = { arcs: ring.arcs, colours, scale: camera.scale };
     this.#runs = runsOf(ring.arcs, 2 * Math.PI * ring.outer * camera.scale);

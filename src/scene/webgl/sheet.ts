@@ -42,13 +42,16 @@ export class Sheet {
   take(): Patch | null {
     const [vertices, used] = [this.#vertices, this.#used];
     this.#vertices = this.#used = 0;
-    return used === 0
-      ? null
-      : {
-          points: this.#points.slice(0, vertices * pointFloats),
-          looks: this.#looks.slice(0, vertices * lookBytes),
-          indices: this.#indices.slice(0, used),
-        };
+    if (used === 0) return null;
+    // One block of memory for the three: getting it costs more than filling it.
+    const block = new ArrayBuffer(vertices * (lookBytes + 4 * pointFloats) + 4 * used);
+    const looks = new Uint8Array(block, 0, vertices * lookBytes);
+    const points = new Float32Array(block, looks.length, vertices * pointFloats);
+    const indices = new Uint32Array(block, looks.length + points.byteLength);
+    looks.set(this.#looks.subarray(0, looks.length));
+    points.set(this.#points.subarray(0, points.length));
+    indices.set(this.#indices.subarray(0, used));
+    return { points, looks, indices };
   }
 
   #room(vertices: number, indices: number): void {

@@ -325,6 +325,26 @@ describe('the 3D stage', () => {
     });
   }
 
+  it('does not draw a ring again whose arcs were made anew and are the same', () => {
+    const painter = stage.createPainter(document, quiet);
+    for (let i = 0; i < 3; i += 1) painter.paint(shotOf(ring(8)));
+    assert.equal(stage.info.frames, 1);
+  });
+
+  it('shows solids of every finish, in either scheme', async () => {
+    const painter = stage.createPainter(document, quiet);
+    for (const scheme of ['dark', 'light'] as const)
+      for (const finish of ['solid', 'hollow', 'window', 'outline'] as const) {
+        const builder = new PictureBuilder();
+        painter.paint(shotOf(builder.picture(), scheme));
+        const bare = await pixels(painter);
+        builder.solid({ id: 'slot', shape: 'tile', x: 0, z: 0, width: 1, height: 0.2, role: 'idle', finish });
+        painter.paint(shotOf(builder.picture(), scheme));
+        const { data } = await pixels(painter);
+        assert.ok(data.filter((value, i) => Math.abs(value - bare.data[i]!) > 30).length > 100, `${finish}, ${scheme}`);
+      }
+  });
+
   it('draws nothing between pictures', async () => {
     const painter = stage.createPainter(document, quiet);
     painter.paint(shotOf(cluster(2)));

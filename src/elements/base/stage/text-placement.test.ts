@@ -27,6 +27,19 @@ describe('words over a picture', () => {
     assert.deepEqual(captionIn(texts.place(scene(true), camera, { ...look, moving: false }, 100)), expected);
   });
 
+  it('are not placed again while only timers run, but at once where a word changes, and when one has waited', () => {
+    const texts = new TextPlacement();
+    const place = (blocked: boolean, nowMs: number, more = {}) => {
+      const picture = scene(blocked);
+      const nodes = picture.nodes.map((node) => ({ ...node, timer: { share: nowMs / 1000, urgent: false }, ...more }));
+      return texts.place({ ...picture, nodes }, camera, { ...look, moving: true }, nowMs);
+    };
+    assert.equal(place(false, 0), place(false, 16));
+    assert.equal(captionIn(place(false, 32, { caption: 'Leader' }))?.text, 'Leader');
+    assert.equal(captionIn(place(true, 48)), undefined);
+    assert.ok(captionIn(place(true, 800)));
+  });
+
   it('keep to their places while it moves, and find room at the latest when it stops', () => {
     const texts = new TextPlacement();
     texts.place(scene(false), camera, { ...look, moving: true }, 0);

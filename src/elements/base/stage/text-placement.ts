@@ -1,9 +1,13 @@
 /** Where the words over a picture stand, from one picture to the next. */
 import type { Camera } from '../../../scene/camera.ts';
-import { layoutLabels } from '../../../scene/layout/labels.ts';
+import { isSame, timerAside } from '../../../scene/is-same.ts';
+import { labelledPackets, layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory } from '../../../scene/layout/labels.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import type { PlacedText } from '../ui/index.ts';
+
+/** While nothing moves that has words or is in their way, they are placed this often, in ms: some may wait for another side. */
+const againMs = 150;
 
 /** The same view, measured in units of so many px. */
 function inUnits(camera: Camera, unit: number): Camera {
@@ -40,8 +44,19 @@ interface Look {
 export class TextPlacement {
   #memory: LabelMemory | undefined;
   #moved = false;
+  #last: { readonly of: unknown; readonly atMs: number; readonly texts: readonly PlacedText[] } | null = null;
 
-  place(picture: Picture, camera: Camera, { unit, badgesOnly, moving }: Look, nowMs: number): readonly PlacedText[] {
+  /** The same list as before where nothing has changed. */
+  place(picture: Picture, camera: Camera, look: Look, nowMs: number): readonly PlacedText[] {
+    const packets = labelledPackets(picture, inUnits(camera, look.unit));
+    const worded = { ...picture, nodes: picture.nodes.map(timerAside), packets, paints: [], halos: [] };
+    const of = [camera, look, worded];
+    if (!this.#last || !look.moving || nowMs - this.#last.atMs >= againMs || !isSame(this.#last.of, of))
+      this.#last = { of, atMs: nowMs, texts: this.#layOut(worded, camera, look, nowMs) };
+    return this.#last.texts;
+  }
+
+  #layOut(picture: Picture, camera: Camera, { unit, badgesOnly, moving }: Look, nowMs: number): readonly PlacedText[] {
     const previous = moving || this.#moved ? this.#memory : undefined;
     const { texts, memory } = layoutLabels(picture, inUnits(camera, unit), {
       badgesOnly,

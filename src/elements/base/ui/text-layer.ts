@@ -24,6 +24,7 @@ export class TextLayer {
   readonly #container: HTMLElement;
   readonly #kept = new Map<string, Kept>();
   #unit = 1;
+  #shown: readonly PlacedText[] = [];
 
   /** @param container - The shell's `.type`; nothing else may put children there. */
   constructor(container: HTMLElement) {
@@ -38,6 +39,8 @@ export class TextLayer {
       style.scale = String(unit);
       style.width = style.height = `${100 / unit}%`;
     }
+    if (texts === this.#shown) return;
+    this.#shown = texts;
     const seen = new Set<string>();
     for (const text of texts) {
       seen.add(text.key);
