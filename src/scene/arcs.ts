@@ -1,6 +1,9 @@
 /** Arcs as they are painted: joined where they are too short to be seen, and compared, so that a ring is not written anew while it stays as it is. */
+import { colour, mix } from './palette.ts';
 import type { ArcMark, Role } from './picture.ts';
+import { ROLES } from './roles.ts';
 import { trimmedArc } from './shapes.ts';
+import type { Shot } from './view.ts';
 
 /** A run of the ring in one look. */
 export interface Run {
@@ -8,9 +11,19 @@ export interface Run {
   to: number;
   readonly role: Role;
   readonly pattern: ArcMark['pattern'];
-  readonly dim: boolean;
+  readonly dim: number;
   /** Where its token stands; absent for what was joined. */
   readonly token: boolean;
+}
+
+/** Colours of a run, whoever paints it. */
+export function runColours(
+  { colours, scheme }: Pick<Shot, 'colours' | 'scheme'>,
+  { role, dim }: Pick<Run, 'role' | 'dim'>,
+): { readonly base: string; readonly line: string } {
+  const faded = (token: string, most: number): string =>
+    dim ? mix(colour(colours, token), colour(colours, 'plate'), most * dim) : colour(colours, token);
+  return { base: faded(ROLES[role].body, scheme === 'dark' ? 0.62 : 0.66), line: faded(ROLES[role].line, 0.5) };
 }
 
 /** Runs shorter than this, in px on the outer edge, are joined. */
@@ -32,7 +45,7 @@ export function runsOf(arcs: readonly ArcMark[], turn: number): Run[] {
         to: joined.to,
         role: joined.arc.role,
         pattern: 'plain',
-        dim: joined.arc.dim === true,
+        dim: joined.arc.dim ?? 0,
         token: false,
       });
     joined = null;
@@ -59,7 +72,7 @@ export function runsOf(arcs: readonly ArcMark[], turn: number): Run[] {
 function addArc(runs: Run[], arc: ArcMark, length: number): void {
   const trimmed = length < 3 ? { from: arc.start, to: arc.end } : trimmedArc(arc.start, arc.end);
   if (!trimmed) return;
-  const look = { pattern: arc.pattern, dim: arc.dim === true };
+  const look = { pattern: arc.pattern, dim: arc.dim ?? 0 };
   if (arc.tween && arc.tween.mix < 1 && arc.tween.from !== arc.role) {
     const seam = trimmed.to - (trimmed.to - trimmed.from) * arc.tween.mix;
     runs.push({ ...look, from: trimmed.from, to: seam, role: arc.tween.from, token: false });

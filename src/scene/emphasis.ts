@@ -1,7 +1,9 @@
 /** What is spoken of in full colour, and everything else fainter and without words, where it stood. Pure. */
+import { belonging } from './belonging.ts';
 import type { Extent } from './focus.ts';
+import { isName } from './layout/names.ts';
 import { mix } from './palette.ts';
-import type { Floor, NodeMark, Picture } from './picture.ts';
+import type { Floor, NodeMark, PaintMark, Picture } from './picture.ts';
 import { ROLES } from './roles.ts';
 import type { Colours } from './view.ts';
 
@@ -19,44 +21,50 @@ const isWithin = ({ x, z }: Floor, { left, right, back, front }: Extent, room = 
 /** Grey and flat, a subject that is down would be overlooked among others that are merely faint: it has the ring of what is selected. */
 const marked = (node: NodeMark): NodeMark => (ROLES[node.role].crossed ? { ...node, selected: true } : node);
 
+function split<Mark>(marks: readonly Mark[], isIn: (mark: Mark) => boolean): readonly [Mark[], Mark[]] {
+  const parts: [Mark[], Mark[]] = [[], []];
+  for (const mark of marks) parts[isIn(mark) ? 0 : 1].push(mark);
+  return parts;
+}
+
 /**
  * Parts a picture in two.
  *
  * @param around - What the subjects take up on the floor: marks there that belong to nobody belong to them.
+ * @param share - How far the rest has faded, 0–1.
  */
-export function emphasised(picture: Picture, subjects: ReadonlySet<string>, around: Extent): Emphasis {
+export function emphasised(picture: Picture, subjects: ReadonlySet<string>, around: Extent, share = 1): Emphasis {
   const isMeant = ({ id }: { readonly id: string }): boolean => subjects.has(id);
   const isThere = (at: Floor): boolean => isWithin(at, around, 0.2);
-  const bodies = [...picture.nodes, ...picture.gauges].filter(isMeant);
-  /** A link or message leads to a subject where it ends at one. */
-  const leads = ({ from, to }: { readonly from: Floor; readonly to: Floor }): boolean =>
-    bodies.some((body) => [from, to].some((end) => Math.hypot(end.x - body.x, end.z - body.z) < 0.3));
-  const split = <Mark>(marks: readonly Mark[], isIn: (mark: Mark) => boolean): readonly [Mark[], Mark[]] => [
-    marks.filter(isIn),
-    marks.filter((mark) => !isIn(mark)),
-  ];
-  const owns = picture.rings.some(({ arcs }) => arcs.some(({ node }) => subjects.has(node)));
+  const { owns, leads } = belonging(picture, subjects);
   const rings = picture.rings.map((ring) =>
-    owns ? { ...ring, arcs: ring.arcs.map((arc) => ({ ...arc, dim: !subjects.has(arc.node) })) } : ring,
+    ring.arcs.some(({ node }) => subjects.has(node))
+      ? { ...ring, arcs: ring.arcs.map((arc) => (subjects.has(arc.node) ? arc : { ...arc, dim: share })) }
+      : ring,
   );
   const [nodes, otherNodes] = split(picture.nodes, isMeant);
-  const [gauges, otherGauges] = split(picture.gauges, isMeant);
-  const [lanes, otherLanes] = split(picture.lanes, (lane) => isMeant(lane) || isThere(lane));
-  const [links, otherLinks] = split(picture.links, (link) => isMeant(link) || leads(link));
+  const [gauges, otherGauges] = split(picture.gauges, (gauge) => owns(gauge) === true);
+  const [lanes, otherLanes] = split(
+    picture.lanes,
+    (lane) => isMeant(lane) || lane.cells.some((_, at) => subjects.has(`${lane.id}:${lane.first + at}`)),
+  );
+  const [links, otherLinks] = split(picture.links, (link) => owns(link) || leads(link));
   const [packets, otherPackets] = split(
     picture.packets,
     (packet) => isMeant(packet) || packet.path.kind === 'arc' || leads(packet.path),
   );
-  const [solids, otherSolids] = split(picture.solids, (solid) =>
-    solid.node === undefined ? isThere(solid) : subjects.has(solid.node) || subjects.has(solid.entry ?? ''),
-  );
-  const [halos, otherHalos] = split(picture.halos, isThere);
-  const [paints, otherPaints] = split(picture.paints, (paint) =>
+  const [solids, otherSolids] = split(picture.solids, (solid) => owns(solid) === true);
+  const [halos, otherHalos] = split(picture.halos, (halo) => owns(halo) ?? isThere(halo));
+  const liesThere = (paint: PaintMark): boolean =>
     paint.form === 'area'
       ? paint.points.every(isThere)
       : paint.form === 'line'
         ? paint.points.some(isThere)
-        : isThere(paint.at),
+        : isThere(paint.at);
+  // A fault that is nobody's, such as a crack in the plate, concerns everybody.
+  const [paints, otherPaints] = split(
+    picture.paints,
+    (paint) => owns(paint) ?? (paint.tone === 'fail' || liesThere(paint)),
   );
   return {
     meant: { ...picture, nodes: nodes.map(marked), gauges, lanes, links, packets, solids, halos, paints, rings },
@@ -79,16 +87,21 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
   };
 }
 
-/** The same picture with words for its subjects only. */
+/** The same picture with words for its subjects only; the others keep their names. */
 export function quietened(picture: Picture, subjects: ReadonlySet<string>): Picture {
   return {
     ...picture,
     nodes: picture.nodes.map((node) => {
       if (subjects.has(node.id)) return node;
       const { badge: _badge, ...plain } = node;
-      return { ...plain, caption: '' };
+      // Without an inlay, the caption is the name.
+      return node.inlay === '' ? plain : { ...plain, caption: '' };
     }),
-    labels: picture.labels.filter(({ node }) => node === undefined || subjects.has(node)),
+    labels: picture.labels.flatMap((label) => {
+      if (label.node === undefined || subjects.has(label.node)) return [label];
+      const { badge: _badge, ...plain } = label;
+      return isName(label) ? [plain] : [];
+    }),
   };
 }
 

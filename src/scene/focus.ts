@@ -54,9 +54,9 @@ const wayOf = ({ path }: PacketMark): Point[] =>
     ? [path.from, path.to].map((at) => ({ ...at, y: 0 }))
     : [path.from, path.to].map((turn) => ({ ...onCircle(path.radius, turn), y: 0 }));
 
-/** Whether a mark is a subject, or a part of one: `b1/slot-0` is one of b1. */
+/** Whether a mark is a subject, or a part of one: `b1/slot-0` and `P0/b1/tray` are parts of b1. */
 const belongsTo = (subjects: ReadonlySet<string>, id: string): boolean =>
-  subjects.has(id) || subjects.has(id.slice(0, Math.max(0, id.indexOf('/'))));
+  subjects.has(id) || id.split('/', 2).some((name) => subjects.has(name));
 
 /** Corners of everything that belongs to the subjects: ids of nodes, links, messages, log entries. */
 function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Point[] {
@@ -70,13 +70,17 @@ function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Point[] {
     .flatMap((lane) => corners(lane, trayWidth(lane.cells.length) / 2, LANE.tray.depth / 2, 0, LANE.height));
   const cells = picture.lanes.flatMap((lane) => cellsOf(lane, subjects));
   const gauges = picture.gauges
-    .filter(isMeant)
+    .filter(({ id }) => belongsTo(subjects, id))
     .flatMap((gauge) => corners(gauge, (gauge.width ?? GAUGE.width) / 2, GAUGE.depth / 2, 0, gaugeHeight(gauge.share)));
   const solids = picture.solids
     .filter(
       ({ id, node, entry }) => [node ?? '', entry ?? ''].some((of) => subjects.has(of)) || belongsTo(subjects, id),
     )
     .flatMap((solid) => corners(solid, solid.width / 2, solidDepth(solid) / 2, solid.y ?? 0, solidTop(solid)));
+  // The whole tray, with its name: it stands still while tiles come and go.
+  const trays = picture.paints.flatMap((paint) =>
+    paint.form === 'area' && belongsTo(subjects, paint.id) ? paint.points.map((at) => ({ y: 0, ...at })) : [],
+  );
   const links = picture.links.filter(isMeant).flatMap(({ from, to }) => [
     { ...from, y: 0 },
     { ...to, y: 0 },
@@ -92,6 +96,7 @@ function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Point[] {
     ...cells,
     ...gauges,
     ...solids,
+    ...trays,
     ...links,
     ...arcs,
     ...picture.packets.filter(isMeant).flatMap(wayOf),
@@ -127,7 +132,9 @@ const spanOf = (values: readonly number[]): Span => ({ low: Math.min(...values),
  * the middle, stays within.
  */
 function pushed(subject: Span, plate: Span, free: Span): number {
-  const bare = Math.max(0, plate.low - free.low) - Math.max(0, free.high - plate.high);
+  const [before, after] = [plate.low - free.low, free.high - plate.high];
+  // A plate that cannot fill it belongs in the middle.
+  const bare = before + after > 0 ? (before - after) / 2 : Math.max(0, before) - Math.max(0, after);
   const most = bare > 0 ? subject.low - free.low : free.high - subject.high;
   return -Math.sign(bare) * Math.max(0, Math.min(Math.abs(bare), most * PUSH));
 }
@@ -157,7 +164,9 @@ export function focusPose(picture: Picture, frame: Frame, subjects: readonly str
   const { distance } = home;
   const isCut = picture.walls.some(({ state }) => state === 'open');
   const nearest = isCut && subjects.length === 1 ? NEAREST_AT_CUT : NEAREST;
-  const pose = poseFor(points, frame, { target, elevation: ELEVATION, azimuth: AZIMUTH * aside }, MARGIN, [
+  // From lower down, columns hide the numbers of the row behind them.
+  const elevation = new Set(picture.gauges.map(({ z }) => z)).size > 1 ? home.elevation : ELEVATION;
+  const pose = poseFor(points, frame, { target, elevation, azimuth: AZIMUTH * aside }, MARGIN, [
     distance / nearest,
     distance,
   ]);

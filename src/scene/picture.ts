@@ -148,8 +148,8 @@ export interface ArcMark {
   readonly letter: string;
   /** Server id that a pointer on this arc selects. */
   readonly node: string;
-  /** Dimmed: owned by something that is not the subject now. */
-  readonly dim?: boolean;
+  /** How far it has faded, 0–1: its owner is not the subject now. */
+  readonly dim?: number;
   /** Set by the tweener only: the owner it grows over and how far from its token (`end`) it has come, 0–1. */
   readonly tween?: { readonly from: Role; readonly mix: number };
 }

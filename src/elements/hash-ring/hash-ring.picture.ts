@@ -67,7 +67,7 @@ const isOwned = (state: HashRingState): boolean =>
 
 function makeArcs({ state, name }: RingMoment): readonly ArcMark[] {
   if (!isOwned(state))
-    return [{ id: 'all', start: 0, end: 1, role: 'idle', pattern: 'plain', letter: '', node: '', dim: true }];
+    return [{ id: 'all', start: 0, end: 1, role: 'idle', pattern: 'plain', letter: '', node: '', dim: 1 }];
   const letters = new Map(state.servers.map(({ number }) => [number, name(serverId(number))]));
   const stretches = schemeOf(state).tokens ? tokenArcs(state) : slotArcs(state);
   return stretches.map(({ server, ...stretch }): ArcMark => ({

@@ -193,7 +193,6 @@ function outline(picture: PictureBuilder, id: string, x: number, z: number, widt
     height: 0,
     role: 'link',
     finish: 'outline',
-    opacity: 0.5,
     shadow: false,
   });
 }

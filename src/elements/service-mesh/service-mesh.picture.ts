@@ -95,7 +95,7 @@ function drawGrounds({ state, text, tall }: MeshMoment, layout: Layout, picture:
 function busOf(state: ServiceMeshState, layout: Layout): ControlBusSpec {
   const plane = layout.places.get('p1')!;
   return {
-    id: 'bus',
+    id: 'p1/bus',
     from: { x: plane.x, z: plane.z + 0.4 * PLANE_SCALE },
     z: layout.bus,
     to: [...state.proxies.keys()].map((id) => ({ id, ...layout.ends.get(id)! })),
@@ -303,7 +303,8 @@ function drawTunnels(
       x,
       z,
       scale: up ? scale : 0.6,
-      inlay: version === null ? '–' : String(version),
+      // What is down has a cross on its body, and this beside it.
+      inlay: up ? String(version ?? '–') : name(id),
       caption: id === 'w1' || !up ? (up ? text('service-mesh.waypoint') : text('role.crashed')) : name(id),
       spoken: text('service-mesh.spoken-proxy', { version: version ?? '–' }),
       ...(selected === id ? { selected: true } : {}),

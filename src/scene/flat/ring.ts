@@ -1,8 +1,7 @@
 /** The ring: all arcs of one owner and part in one path, arcs too short to be seen joined with their neighbours. */
-import { runsOf, sameArcs, type Run } from '../arcs.ts';
-import { mix, satin, shade, type Scheme } from '../palette.ts';
+import { runColours, runsOf, sameArcs, type Run } from '../arcs.ts';
+import { mix, satin, shade } from '../palette.ts';
 import type { ArcMark, RingMark, Role } from '../picture.ts';
-import { ROLES } from '../roles.ts';
 import { arcOutline, arcPoints, circle, onCircle, tokenSpan } from '../shapes.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
 import { through, type Pen } from './pen.ts';
@@ -40,7 +39,7 @@ function drawRing(pen: Pen, ring: RingMark): void {
       drawRingShadow(pen, key, ring);
       const turn = 2 * Math.PI * ring.outer * pen.camera.scale;
       const runs = runsOf(ring.arcs, turn);
-      const layers = new Map<string, Layers & { role: Role; dim: boolean }>();
+      const layers = new Map<string, Layers & { role: Role; dim: number }>();
       for (const run of runs) {
         const name = `${run.role}${run.dim ? '-dim' : ''}`;
         const layer = layers.get(name) ?? {
@@ -145,19 +144,10 @@ function addPattern(pen: Pen, layer: Layers, ring: RingMark, run: Run, length: n
   }
 }
 
-function looks(pen: Pen, layer: { role: Role; dim: boolean }, scheme: Scheme): { base: string; line: string } {
-  const look = ROLES[layer.role];
-  const base = pen.colour(look.body),
-    line = pen.colour(look.line);
-  if (!layer.dim) return { base, line };
-  const ground = pen.colour('plate');
-  return { base: mix(base, ground, scheme === 'dark' ? 0.62 : 0.66), line: mix(line, ground, 0.5) };
-}
-
-function paintWalls(pen: Pen, key: string, layer: Layers & { role: Role; dim: boolean }): void {
+function paintWalls(pen: Pen, key: string, layer: Layers & { role: Role; dim: number }): void {
   const { scheme } = pen;
   const dark = scheme === 'dark';
-  const { base, line } = looks(pen, layer, scheme);
+  const { base, line } = runColours(pen, layer);
   const wall = shade(satin(base, [0, 0, 1], scheme), dark ? 0.82 : 0.9);
   pen.add(`${key}/ends`, layer.ends, {
     fill: shade(satin(base, [0.3, 0, 0.9], scheme), dark ? 0.6 : 0.78),
@@ -171,9 +161,9 @@ function paintWalls(pen: Pen, key: string, layer: Layers & { role: Role; dim: bo
   });
 }
 
-function paintTops(pen: Pen, key: string, layer: Layers & { role: Role; dim: boolean }): void {
+function paintTops(pen: Pen, key: string, layer: Layers & { role: Role; dim: number }): void {
   const { scheme } = pen;
-  const { base, line } = looks(pen, layer, scheme);
+  const { base, line } = runColours(pen, layer);
   pen.add(`${key}/top`, layer.top, {
     fill: satin(base, [0, 1, 0], scheme),
     stroke: scheme === 'dark' ? shade(base, 0.82) : mix(base, line, 0.55),

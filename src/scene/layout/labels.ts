@@ -6,9 +6,21 @@ import type { Camera } from '../camera.ts';
 import type { LabelMark, NodeMark, Picture, Role } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { packetPoint } from '../packet-path.ts';
-import { boxAround, crownBox, gapBetween, nodeBox, obstacles, overlaps, overRing, type Box } from './boxes.ts';
+import {
+  boxAround,
+  crownBox,
+  footOf,
+  gapBetween,
+  isInView,
+  nodeBox,
+  obstacles,
+  overlaps,
+  overRing,
+  solidBox,
+  type Box,
+} from './boxes.ts';
 import { fixedTexts, isThere } from './fixed.ts';
-import { nameOn } from './names.ts';
+import { isName, nameOn } from './names.ts';
 import { findPlace, type Ground, type Place, type Seeker, type Side } from './sides.ts';
 import type { LaidText } from './text.ts';
 import { waysOf } from './ways.ts';
@@ -161,12 +173,15 @@ function packetWishes(picture: Picture, camera: Camera): Wish[] {
 }
 
 /** A label right beside its node goes round that, not through it. */
-function aroundLabel({ nodes }: Picture, camera: Camera, { at, node: id, side }: LabelMark): Box {
+function aroundLabel({ nodes, solids }: Picture, camera: Camera, { at, node: id, side }: LabelMark): Box {
   const { x, y } = camera.project(at);
   if (side === 'centre') return boxAround(x, y, 0, 0);
   const spot = boxAround(x, y, 18, 18);
   const node = id === undefined ? undefined : nodes.find((each) => each.id === id);
-  const body = node && aroundNode(camera, node);
+  // Of a node that is made of solids, the one that hides the spot from where the camera stands.
+  const own = node?.body === 'none' ? solids.filter((solid) => solid.x === node.x && solid.z === node.z) : [];
+  const hiding = own.map((solid) => solidBox(camera, solid)).find((box) => overlaps(box, boxAround(x, y, 0, 0)));
+  const body = hiding ?? (node && aroundNode(camera, node));
   if (!body || gapBetween(spot, body) > BESIDE) return spot;
   return {
     left: Math.min(spot.left, body.left),
@@ -195,6 +210,7 @@ function labelWish(picture: Picture, camera: Camera, label: LabelMark): Wish {
     sure: label.sure === true,
     small: label.small === true,
     group: label.group,
+    named: isName(label),
   };
 }
 
@@ -331,11 +347,15 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, wai
 export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOptions = {}): Layout {
   const { width, height, inset } = camera.frame;
   const small = width < SMALL_BELOW;
+  // The name of a node that is out of view would be taken for another's.
+  const unseen = new Set(picture.nodes.filter((node) => !isInView(camera, footOf(camera, node))).map(({ id }) => id));
   const wishes = [
     ...nodeWishes(picture, camera, options.badgesOnly ?? false),
     ...packetWishes(picture, camera),
     ...picture.labels.map((label) => labelWish(picture, camera, label)),
-  ].map((wish): Wish => (small ? { ...wish, small } : wish));
+  ]
+    .filter(({ id, node = '', named }) => !(unseen.has(node) && (named || id === node)))
+    .map((wish): Wish => (small ? { ...wish, small } : wish));
   const seeks = wishes.some(({ sure }) => !sure);
   const ground: Ground = {
     stage: { left: 2, top: Math.max(2, inset.top - 4), right: width - inset.right - 2, bottom: height - 2 },

@@ -1,7 +1,7 @@
 /** What of a node's name stands on its body. The whole name stands beside it where the body has no room for it. */
 import type { Camera } from '../camera.ts';
 import { inlayOf, nodeRadius, textHeight } from '../node-body.ts';
-import type { NodeMark, Point } from '../picture.ts';
+import type { LabelMark, NodeMark, Point } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { textWidth } from './widths.ts';
 
@@ -25,6 +25,9 @@ export function signOf(name: string): string {
   const last = /\d+$/.exec(name)?.[0] ?? name.split(/[-_.:/ ]+/).at(-1) ?? '';
   return [...last].length <= 2 ? last : [...name].slice(0, 1).join('');
 }
+
+/** Whether a label is the name of a node whose body has no place for one. */
+export const isName = ({ id, node }: LabelMark): boolean => id === `${node}/name`;
 
 /** Null where nothing of it does: a crossed body has a cross there. */
 export function nameOn(camera: Camera, node: NodeMark): BodyName | null {

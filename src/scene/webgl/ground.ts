@@ -137,7 +137,7 @@ export function drawWallFloor(sheet: Sheet, studio: Studio, wall: WallMark): voi
   });
 }
 
-/** The faint wall above the crack; drawn with what stands, so that bodies in front hide it. */
+/** The faint wall above the crack; drawn under all bodies, as in the flat picture, so that it cuts through none that stands on it. */
 export function drawWallSheet(sheet: Sheet, studio: Studio, wall: WallMark): void {
   if (wall.state === 'healed') return;
   const points = wallPoints(wall);

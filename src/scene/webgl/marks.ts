@@ -59,6 +59,7 @@ export function addFloors({ picture, studio }: Part, add: Add): void {
   );
   add('link', links, ({ floor }, link) => drawLink(floor, studio, link));
   add('wall floor', walls, ({ floor }, wall) => drawWallFloor(floor, studio, wall));
+  add('wall', walls, ({ floor }, wall) => drawWallSheet(floor, studio, wall));
   add('ring floor', rings, ({ floor }, ring) => drawRingFloor(floor, studio, ring));
   add('trace', traces, ({ floor }, trace) => drawTrace(floor, studio, trace));
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, studio, each));
@@ -74,13 +75,12 @@ export function addFloors({ picture, studio }: Part, add: Add): void {
 }
 
 export function addStanding({ picture, studio }: Part, add: Add): void {
-  const { paints, nodes, walls, rings, traces, lanes, gauges, solids, packets } = picture;
+  const { paints, nodes, rings, traces, lanes, gauges, solids, packets } = picture;
   add('trace rings', traces, ({ overlay }, trace) => drawTraceRings(overlay, studio, trace, rings), rings);
   add('node', nodes.map(timerAside), (company, node) => drawNode(company, studio, node));
   add('lane', lanes, (company, lane) => drawLane(company, studio, lane));
   add('gauge', gauges, (company, gauge) => drawGauge(company, studio, gauge));
   add('solid', solids, (company, solid) => drawSolid(company, studio, solid));
-  add('wall', walls, ({ overlay }, wall) => drawWallSheet(overlay, studio, wall));
   add('packet', packets, (company, packet) => {
     if (!packet.plain) drawTrail(company.overlay, studio, packet, packetSize(studio, packet));
     drawPacket(company, studio, packet);

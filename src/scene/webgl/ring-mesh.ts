@@ -1,11 +1,10 @@
 /** The arcs of a ring as satin bodies in one mesh, rebuilt only when arcs, colours or zoom change. */
 import { BufferAttribute, BufferGeometry, Mesh } from 'three';
 import type { RawShaderMaterial } from 'three';
-import { runsOf, sameArcs } from '../arcs.ts';
+import { runColours, runsOf, sameArcs } from '../arcs.ts';
 import type { Run } from '../arcs.ts';
-import { channels, mix } from '../palette.ts';
+import { channels } from '../palette.ts';
 import type { ArcMark, RingMark } from '../picture.ts';
-import { ROLES } from '../roles.ts';
 import { RING, tokenSpan, circle, onCircle } from '../shapes.ts';
 import type { Sheet } from './sheet.ts';
 import { tone } from './studio.ts';
@@ -163,14 +162,9 @@ export class RingMesh {
 }
 
 function coloursOf(studio: Studio, run: Run): { readonly base: readonly number[]; readonly line: readonly number[] } {
-  const look = ROLES[run.role];
-  const ground = tone(studio, 'plate');
-  const [base, line] = [tone(studio, look.body), tone(studio, look.line)];
-  const shown = run.dim
-    ? [mix(base, ground, studio.scheme === 'dark' ? 0.62 : 0.66), mix(line, ground, 0.5)]
-    : [base, line];
-  const [one, other] = shown.map((colour) => channels(colour).map((channel) => channel / 255)) as [number[], number[]];
-  return { base: one, line: other };
+  const { base, line } = runColours(studio, run);
+  const shares = (colour: string): number[] => channels(colour).map((channel) => channel / 255);
+  return { base: shares(base), line: shares(line) };
 }
 
 function drawPattern(sheet: Sheet, studio: Studio, ring: RingMark, run: Run, length: number, y: number): void {

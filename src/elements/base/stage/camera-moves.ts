@@ -108,7 +108,7 @@ export class CameraMoves {
   emphasise(shot: Shot): Shot {
     const around = this.#faded > 0 && extentOf(shot.picture, this.#subjects);
     if (!around) return shot;
-    const { meant, rest } = emphasised(shot.picture, this.#subjects, around);
+    const { meant, rest } = emphasised(shot.picture, this.#subjects, around, this.#faded);
     return { ...shot, picture: meant, aside: { picture: rest, colours: faded(shot.colours, this.#faded) } };
   }
 

@@ -134,5 +134,7 @@ describe('what is spoken of', () => {
       [caption, { ids: ['n2'], happened: true }],
       'a fault before a milestone',
     );
+    happened.push(event('fault.crash', 'n3', 110_000));
+    assert.deepEqual(speaking({ events, isMilestone })[1]?.ids, ['n2', 'n3'], 'all that it struck at once');
   });
 });

@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { fitCamera } from '../../../scene/camera.ts';
+import { cameraOf, fitCamera } from '../../../scene/camera.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { TextPlacement } from './text-placement.ts';
@@ -38,6 +38,16 @@ describe('words over a picture', () => {
     assert.equal(captionIn(place(false, 32, { caption: 'Leader' }))?.text, 'Leader');
     assert.equal(captionIn(place(true, 48)), undefined);
     assert.ok(captionIn(place(true, 800)));
+  });
+
+  it('are left out where the edge of the stage would cut them', () => {
+    const picture = scene(false);
+    const idAt = (x: number) => {
+      const moved = cameraOf({ picture, frame, pose: { ...camera.pose, centre: { x, y: 300 } } });
+      const texts = new TextPlacement().place(picture, moved, { ...look, moving: false }, 0);
+      return texts.find(({ kind }) => kind === 'inlay')?.text;
+    };
+    assert.deepEqual([2, 20, 880, 898].map(idAt), [undefined, 'S1', 'S1', undefined]);
   });
 
   it('keep to their places while it moves, and find room at the latest when it stops', () => {

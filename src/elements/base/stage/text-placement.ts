@@ -1,6 +1,7 @@
 /** Where the words over a picture stand, from one picture to the next. */
 import type { Camera } from '../../../scene/camera.ts';
 import { isSame, timerAside } from '../../../scene/is-same.ts';
+import { isInView } from '../../../scene/layout/boxes.ts';
 import { labelledPackets, layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory } from '../../../scene/layout/labels.ts';
 import type { Picture } from '../../../scene/picture.ts';
@@ -58,7 +59,8 @@ export class TextPlacement {
 
   #layOut(picture: Picture, camera: Camera, { unit, badgesOnly, moving }: Look, nowMs: number): readonly PlacedText[] {
     const previous = moving || this.#moved ? this.#memory : undefined;
-    const { texts, memory } = layoutLabels(picture, inUnits(camera, unit), {
+    const view = inUnits(camera, unit);
+    const { texts, memory } = layoutLabels(picture, view, {
       badgesOnly,
       nowMs,
       // No later picture would find room for what has to wait.
@@ -67,6 +69,7 @@ export class TextPlacement {
     });
     this.#memory = memory;
     this.#moved = moving;
-    return texts;
+    // From near by, bodies reach beyond the stage: half of “12” would read as another number.
+    return texts.filter((text) => isInView(view, text));
   }
 }

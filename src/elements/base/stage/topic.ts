@@ -12,8 +12,8 @@ const [before, after] = [0.2, 1];
 
 type Told = Pick<Speaking, 'pace' | 'events' | 'isMilestone'>;
 
-const idsOf = ({ node, peer }: ModelEvent): Topic => ({
-  ids: [node, peer].filter((id) => id !== undefined),
+const idsOf = (...events: readonly ModelEvent[]): Topic => ({
+  ids: events.flatMap(({ node, peer }) => [node, peer]).filter((id) => id !== undefined),
   happened: true,
 });
 
@@ -23,7 +23,9 @@ export function cameWith(fromMs: number, { pace, events, isMilestone }: Told): T
     ({ node }) => node !== undefined,
   );
   const told = near.find(({ type }) => type.startsWith('fault.')) ?? near.find(({ type }) => isMilestone(type));
-  return told ? idsOf(told) : {};
+  // Where several crash or come back together, it tells of them all.
+  const together = near.filter(({ type, timeUs }) => type === told?.type && timeUs === told.timeUs);
+  return told ? idsOf(...together) : {};
 }
 
 function happened({ nowMs, pace, events, isMilestone }: Speaking): Topic {

@@ -73,7 +73,9 @@ export class TextLayer {
     const look = `${text.rimmed ? 'rimmed' : text.kind} r-${text.role} ${text.tone} ${text.size} ${text.weight}`;
     if (look !== kept.look) {
       kept.look = look;
-      element.className = `${text.kind} r-${text.role} ${text.size < 13 ? 'small' : ''} ${text.rimmed ? 'rimmed' : ''}`;
+      // The digit of a hollow tile is higher than the hole, and as light as the frame.
+      const rimmed = text.rimmed || (text.kind === 'digit' && text.tone === 'text');
+      element.className = `${text.kind} r-${text.role} ${text.size < 13 ? 'small' : ''} ${rimmed ? 'rimmed' : ''}`;
       element.style.color = `var(--_${text.tone})`;
       element.style.fontSize = `${text.size}px`;
       element.style.fontWeight = String(text.weight);

@@ -51,7 +51,7 @@ export const readoutStyles = css`
   }
   .line p {
     margin: 0;
-    flex: 1 1 20ch;
+    flex: 1 1 32ch;
     min-inline-size: 0;
   }
   .line p b {
@@ -78,7 +78,7 @@ export const readoutStyles = css`
     position: absolute;
     inset: 0 0 -16px;
     z-index: -1;
-    background: linear-gradient(var(--_surface) 50%, transparent);
+    background: linear-gradient(var(--_surface) calc(100% - 26px), transparent);
     opacity: 0;
     transition: opacity 0.6s;
     pointer-events: none;
@@ -93,6 +93,8 @@ export const readoutStyles = css`
   }
   .away :is(.header, .cards)::before {
     opacity: 0.94;
+    /* After a cut they are there at once. */
+    transition-duration: 0.1s;
   }
   /* Figures that count stay in place; names such as S1 keep their own rhythm. */
   .num,

@@ -1,0 +1,39 @@
+/**
+ * Whether a mark belongs to what is spoken of. Its id says whose it is: `b1/slot-0` and `claim/b1/2` are parts of b1, and
+ * `b1-b2/lock` and `road/b1>b2/bed` of both ends of a link.
+ */
+import type { Floor, Picture } from './picture.ts';
+
+/** How far from the middle of a body a way may end and still lead to it, in world units. */
+const REACH = 1.1;
+
+export interface Belonging {
+  /** Undefined for a mark that is nobody's. */
+  owns(mark: { readonly id: string; readonly node?: string; readonly entry?: string }): boolean | undefined;
+  /** Whether a way begins or ends at a subject. */
+  leads(way: { readonly from: Floor; readonly to: Floor }): boolean;
+}
+
+export function belonging({ nodes, gauges, links, solids }: Picture, subjects: ReadonlySet<string>): Belonging {
+  const bodies = [...nodes, ...gauges];
+  // Rows of tiles have no node, only a name before the slash.
+  const owners = new Set([...bodies, ...links, ...solids].map(({ id }) => id.split('/')[0]));
+  // Ids of nodes may have hyphens themselves: a link is known by being put together, not by being taken apart.
+  const joined = [...subjects].flatMap((one) =>
+    nodes.flatMap(({ id }) => ['-', '>'].flatMap((to) => [one + to + id, id + to + one])),
+  );
+  const meant = new Set([...subjects, ...joined.filter((link) => !nodes.some(({ id }) => id === link))]);
+  const isAtSubject = (end: Floor): boolean => {
+    const away = bodies.map(({ x, z }) => Math.hypot(end.x - x, end.z - z));
+    const nearest = bodies[away.indexOf(Math.min(REACH, ...away))];
+    return nearest !== undefined && subjects.has(nearest.id);
+  };
+  return {
+    owns({ id, node, entry = '' }) {
+      const names = node === undefined ? id.split('/') : [node];
+      if (subjects.has(id) || subjects.has(entry) || names.some((name) => meant.has(name))) return true;
+      return node !== undefined || names.some((name) => owners.has(name)) ? false : undefined;
+    },
+    leads: ({ from, to }) => isAtSubject(from) || isAtSubject(to),
+  };
+}

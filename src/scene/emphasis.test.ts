@@ -1,0 +1,90 @@
+import { assert } from '../../test/assert.ts';
+import { cameraOf } from './camera.ts';
+import { emphasised, quietened } from './emphasis.ts';
+import { extentOf, focusPose } from './focus.ts';
+import { tray } from './kits/tray.ts';
+import { layoutLabels } from './layout/labels.ts';
+import { PictureBuilder } from './picture.ts';
+import type { Picture } from './picture.ts';
+
+/** Three nodes in a row, named by their captions. One has an id that reads like a link between the others. */
+function scene(more: (builder: PictureBuilder) => void = () => undefined): Picture {
+  const builder = new PictureBuilder();
+  for (const [at, id] of ['web', 'db', 'db-web'].entries())
+    builder.node({ id, x: 4 * at - 4, z: 0, role: 'follower', inlay: '', caption: id, badge: 'T1', spoken: '' });
+  more(builder);
+  return builder.picture();
+}
+
+const lit = (picture: Picture, subjects: readonly string[], share = 1): Picture =>
+  emphasised(picture, new Set(subjects), extentOf(picture, new Set(subjects))!, share).meant;
+const ids = (marks: readonly { readonly id: string }[]): string[] => marks.map(({ id }) => id);
+const frame = { width: 760, height: 475, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+const tile = { shape: 'tile', width: 0.4, height: 0.2, role: 'client' } as const;
+
+describe('what is spoken of', () => {
+  it('has its parts and links in full colour wherever they lie, and those of others not even where they cross it', () => {
+    const own = ['db/lock/bow', 'claim/db/2', 'web-db/lock', 'road/db>db-web/bed'];
+    const picture = scene((builder) => {
+      const ring = (id: string, z: number, tone = 'text') =>
+        builder.paint({ form: 'ring', id, tone, at: { x: 0, z }, radius: 1, width: 0.1 });
+      for (const id of [...own, 'far']) ring(id, 3);
+      for (const id of ['claim/web/2', 'db-web/lock', 'near']) ring(id, 0);
+      ring('crack', 3, 'fail');
+    });
+    assert.deepEqual(ids(lit(picture, ['db']).paints), [...own, 'near', 'crack']);
+  });
+
+  it('has the messages that end beside it, as at a sidecar', () => {
+    const picture = scene((builder) => {
+      for (const x of [0.4, 2, 4.4]) {
+        const path = { kind: 'line', from: { x: -4, z: 0 }, to: { x, z: 0.6 } } as const;
+        builder.packet({ id: `to ${x}`, shape: 'ball', role: 'client', path, share: 0.5, spoken: '' });
+      }
+    });
+    assert.deepEqual(ids(lit(picture, ['db']).packets), ['to 0.4']);
+  });
+
+  it('may be a row of tiles, which the camera holds still while they move, or one entry', () => {
+    const at = (x: number) =>
+      scene((builder) => {
+        tray(builder, { id: 'logs/tray', x: 0, z: 2, width: 6, depth: 0.7 });
+        builder.solid({ ...tile, id: 'logs/1', x, z: 2 });
+        builder.solid({ ...tile, id: 'traces/1', x: 0, z: 1, entry: 'traces:1' });
+      });
+    assert.deepEqual(ids(lit(at(0), ['db', 'logs']).solids), ['logs/1']);
+    assert.deepEqual(ids(lit(at(0), ['traces:1']).solids), ['traces/1']);
+    assert.deepEqual(focusPose(at(-2), frame, ['logs'])!.target, focusPose(at(2), frame, ['logs'])!.target);
+  });
+
+  it('lets the arcs of others fade as gradually as all else', () => {
+    const arc = { role: 'owner-1', pattern: 'plain', letter: '' } as const;
+    const arcs = ['web', 'db'].map((node, at) => ({ ...arc, id: node, node, start: at / 2, end: (at + 1) / 2 }));
+    const picture = scene((builder) =>
+      builder.ring({ id: 'ring', inner: 2, outer: 3, height: 0.2, tokens: false, arcs }),
+    );
+    assert.deepEqual(
+      lit(picture, ['db'], 0.3).rings[0]!.arcs.map(({ dim = 0 }) => dim),
+      [0.3, 0],
+    );
+  });
+
+  it('leaves the others their names, as long as they are in view', () => {
+    const picture = quietened(scene(), new Set(['web']));
+    const pose = focusPose(picture, frame, ['web'])!;
+    for (let x = 0; x < frame.width; x += 20) {
+      const camera = cameraOf({ picture, frame, pose: { ...pose, centre: { ...pose.centre, x } } });
+      const text = layoutLabels(picture, camera).texts.find(({ id }) => id === 'db');
+      assert.equal(text?.text, camera.project({ x: 0, y: 0, z: 0 }).x <= frame.width ? 'db' : undefined);
+      assert.equal(text?.badge, undefined);
+    }
+  });
+
+  it('leaves a plate in the middle of a stage that it cannot fill', () => {
+    const picture = scene((builder) => builder.node({ ...scene().nodes[0]!, id: 'back', x: 0, z: -1.5 }));
+    const tall = { ...frame, width: 400, height: 700 };
+    const { project } = cameraOf({ picture, frame: tall, pose: focusPose(picture, tall, ['back'])! });
+    const [back, front] = [-0.5, 0.5].map((side) => project({ x: 0, y: 0, z: side * picture.plate.depth }).y);
+    assert.closeTo(back!, tall.height - front!, 1);
+  });
+});
