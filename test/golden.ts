@@ -34,15 +34,15 @@ export async function conceptOf(slug: string): Promise<Concept<object, unknown>>
   return module.concept;
 }
 
-/** A run of a scenario as an element without further attributes makes it. */
+/** A run of a scenario as an element makes it. */
 export function runOf(
   concept: Concept<object, unknown>,
   { scenario, seed }: Pick<GoldenRun, 'scenario' | 'seed'>,
+  written: { readonly [name: string]: string } = {},
 ): Run<object, unknown> {
   const specs = specsOf(concept);
   const settings = new Settings(specs);
-  settings.writeText('scenario', scenario);
-  settings.writeText('seed', seed);
+  for (const [name, text] of Object.entries({ scenario, seed, ...written })) settings.writeText(name, text);
   resolveSettings(settings, concept);
   return new Run(concept, specs, {
     settings: settings.values,

@@ -55,13 +55,16 @@ function drawTriangle({ state, text, selected }: CapMoment, { corners }: Layout,
   const verdict = (id: 'c' | 'a', holds: boolean): LampSpec =>
     lampOf(id, holds, text(`cap-theorem.${holds ? 'holds' : 'given-up'}.${id}`));
   const cut = isPartitioned(state);
+  const consistent = state.history.first === null;
+  // The lamp judges answers, not replicas: beside an old value it must say why it is lit.
+  const unread = consistent && cut && copiesOf(state).some(({ old }) => old);
   const chosen = state.corner.toUpperCase() as CapPair;
   capTriangle(picture, {
     id: 'triangle',
     chosen,
     chosenLabel: text('cap-theorem.chosen', { corner: chosen }),
     cut,
-    c: verdict('c', state.history.first === null),
+    c: unread ? lampOf('c', true, text('cap-theorem.no-stale-read')) : verdict('c', consistent),
     a: verdict('a', live.answered === live.asked),
     p: lampOf('p', null, text(`cap-theorem.partition.${cut ? 'now' : 'none'}`)),
   });

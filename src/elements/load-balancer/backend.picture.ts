@@ -232,7 +232,7 @@ function drawPill(
     node: backend.id,
     at: { x: at.x + layout.pill.x, y: tall ? 0.3 : 0.2, z: at.z + layout.pill.z },
     role,
-    side: tall ? 'centre' : 'above',
+    side: tall || !layout.wordy ? 'centre' : 'above',
     ground: 'pill',
     text: tall || !layout.wordy ? short : marks === '' ? standing : `${marks}  ${standing}`,
     ...(badge === '' || tall || !layout.wordy ? {} : { badge }),

@@ -323,7 +323,12 @@ function drawClaims(
     }
     const z0 = row.z + (crossed.length === 0 ? 0 : side * 0.3 * layout.scale);
     const room = Math.min(0.78 * layout.memberScale, layout.pitch / 2) + 0.08;
-    const around = crossed.map((x) => ({ x, z: row.z + side * room }));
+    const around = crossed.map((x) => {
+      const z = row.z + side * room;
+      // A line that runs under another member seems to end there.
+      const inTheWay = [...layout.places.values()].find((at) => at.x === x && Math.abs(at.z - z) < 0.7 * room);
+      return { x, z: inTheWay ? inTheWay.z + side * room : z };
+    });
     const last = around.at(-1) ?? { x: start, z: z0 };
     const length = Math.hypot(to.x - last.x, to.z - last.z);
     const share = Math.max(0, 1 - (0.66 * layout.memberScale) / Math.max(0.01, length));

@@ -2,6 +2,7 @@
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { leaderOf } from '../../models/raft-cluster/cluster.ts';
+import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import type { Floor, LinkMark, NodeMark, PictureBuilder, Role, Timer } from '../../scene/picture.ts';
 import type { Moment } from '../base/concept.ts';
 import { lanesOf } from './lanes.ts';
@@ -65,12 +66,20 @@ function timerOf({ node, up, frozen, electionDeadlineUs, electionWaitUs }: Membe
   return { share, urgent: share < 0.25 };
 }
 
+/** Who starts the next election unless it hears of a leader. One that the newest configuration leaves out may not know yet. */
+export const nextToTimeOut = ({ members }: ClusterState): Member | undefined =>
+  [...members.values()]
+    .filter(({ node, up, frozen, electionDeadlineUs }) => up && !frozen && electionDeadlineUs >= 0 && mayCampaign(node))
+    .sort((a, b) => a.electionDeadlineUs - b.electionDeadlineUs)[0];
+
 function nodeMark({ state, nowUs, name, text, selected }: RaftMoment, member: Member, layout: Layout): NodeMark {
   const { node } = member;
   const role = roleOf(member);
   const deposed = isDeposed(state, member);
   const timer = timerOf(member, nowUs);
-  const word = text(deposed ? 'raft-cluster.deposed' : `role.${role}`);
+  // The leader is gone and nobody stands yet: the sentence speaks of this one.
+  const isNext = node.durable.currentTerm > 0 && speakers(state).length === 0 && member === nextToTimeOut(state);
+  const word = text(deposed ? 'raft-cluster.deposed' : isNext ? 'raft-cluster.times-out-first' : `role.${role}`);
   return {
     id: node.id,
     role,
@@ -84,7 +93,7 @@ function nodeMark({ state, nowUs, name, text, selected }: RaftMoment, member: Me
       committed: node.volatile.commitIndex,
     }),
     ...(timer ? { timer } : {}),
-    ...(role === 'leader' && !deposed ? { pool: true } : {}),
+    ...((role === 'leader' && !deposed) || isNext ? { pool: true } : {}),
     ...(selected === node.id ? { selected: true } : {}),
     ...(layout.scale === 1 ? {} : { scale: layout.scale }),
   };

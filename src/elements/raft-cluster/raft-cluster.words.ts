@@ -9,7 +9,7 @@ import { jointVote } from '../../models/raft-cluster/quorum.ts';
 import { latencyQuantile } from '../../models/raft-cluster/stats.ts';
 import type { Breach, Fact, Moment, Sentence } from '../base/concept.ts';
 import { allOf } from '../base/text/index.ts';
-import { isDeposed } from './raft-cluster.picture.ts';
+import { isDeposed, nextToTimeOut } from './raft-cluster.picture.ts';
 
 export type RaftMoment = Pick<Moment<ClusterState>, 'state' | 'nowUs' | 'name' | 'text'>;
 
@@ -104,11 +104,7 @@ function electionSentence(moment: RaftMoment): Sentence {
       strong: text('raft-cluster.asks', { name: name(asking.node.id) }),
       rest: text('raft-cluster.asks-rest', { quorum }),
     };
-  // One that the newest configuration leaves out may not know yet.
-  const waiting = members(state)
-    .filter((member) => member.up && !member.frozen && member.electionDeadlineUs >= 0 && mayCampaign(member.node))
-    .sort((a, b) => a.electionDeadlineUs - b.electionDeadlineUs);
-  const next = waiting[0];
+  const next = nextToTimeOut(state);
   const hadLeader = [...state.stats.ballots.values()].some(({ won }) => won);
   const strong = text(!hadLeader ? 'raft-cluster.no-leader' : 'raft-cluster.no-leader-now');
   return {

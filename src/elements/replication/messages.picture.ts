@@ -3,7 +3,7 @@ import { progressOf } from '../../models/kernel/progress.ts';
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/replication/messages.ts';
 import type { ReplicationState } from '../../models/replication/state.ts';
-import type { PacketMark, PacketShape, PictureBuilder, Role } from '../../scene/picture.ts';
+import type { Floor, PacketMark, PacketShape, PictureBuilder, Role } from '../../scene/picture.ts';
 import type { Moment } from '../base/concept.ts';
 import { crossing } from './layout.ts';
 import type { Layout } from './layout.ts';
@@ -17,6 +17,8 @@ const SEEN_MS = 250;
 const IMPACT_MS = 900;
 /** Where a message that nobody takes stops: at the edge of its receiver. */
 const EDGE = 0.86;
+/** Packets that a way has room for; more are drawn small and without trails, so that each can be seen. */
+const ROOM = 6;
 
 export const isQuick = ({ sentUs, dueUs }: Envelope<Message>, usPerViewingMs: number): boolean =>
   (dueUs - sentUs) / usPerViewingMs < SEEN_MS;
@@ -33,8 +35,15 @@ export function drawPackets(
     usPerViewingMs,
     text,
   } = moment;
-  for (const envelope of network.inFlight.values())
-    if (!isQuick(envelope, usPerViewingMs)) picture.packet(packetMark(moment, layout, cracks, envelope));
+  const seen = [...network.inFlight.values()].filter((envelope) => !isQuick(envelope, usPerViewingMs));
+  const wayOf = ({ message }: Envelope<Message>): string => `${message.from}>${message.to}`;
+  const counts = new Map<string, number>();
+  for (const way of seen.map(wayOf)) counts.set(way, (counts.get(way) ?? 0) + 1);
+  for (const envelope of seen) {
+    const mark = packetMark(moment, layout, cracks, envelope);
+    const isCrowded = counts.get(wayOf(envelope))! > ROOM;
+    picture.packet(isCrowded ? { ...mark, scale: 0.55 * (mark.scale ?? 1), plain: true } : mark);
+  }
   for (const envelope of network.lost) {
     const age = (nowUs - (envelope.lostUs ?? nowUs)) / (IMPACT_MS * usPerViewingMs);
     if (age >= 0 && age < 1 && !isQuick(envelope, usPerViewingMs) && !isQuiet(envelope.message))
@@ -71,6 +80,13 @@ export function looksOf(
   }
 }
 
+/** Records and their answers pass each other: on one line they would merge into a chain. */
+function keepRight(from: Floor, to: Floor): PacketMark['path'] {
+  const by = 0.17 / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
+  const aside = ({ x, z }: Floor): Floor => ({ x: x - by * (to.z - from.z), z: z + by * (to.x - from.x) });
+  return { kind: 'line', from: aside(from), to: aside(to) };
+}
+
 function packetMark(
   moment: ReplicationMoment,
   layout: Layout,
@@ -84,7 +100,7 @@ function packetMark(
   return {
     id: envelope.id,
     ...looksOf(message, sender),
-    path: { kind: 'line', from, to },
+    path: keepRight(from, to),
     share: progressOf(envelope, moment.nowUs, EDGE, () => crossing(from, to, cracks)),
     spoken: messageSentence(message, moment),
   };

@@ -51,7 +51,7 @@ export const capScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scena
       notes: [
         note(40, 480, 'balance'),
         note(500, 960, 'withdrawn'),
-        note(1000, 1480, 'error-not-old'),
+        note(1000, 1480, 'error-not-old', 'n1,corner-a'),
         note(1900, 2500, 'balance-healed'),
       ],
     },
@@ -74,7 +74,7 @@ export const capScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scena
       stillMs: 1090,
       notes: [
         note(40, 480, 'address'),
-        note(620, 960, 'address-moves'),
+        note(620, 960, 'address-moves', 'n2,n3'),
         note(1000, 1460, 'old-but-answered'),
         note(1500, 2300, 'address-healed'),
       ],
@@ -95,8 +95,8 @@ export const capScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scena
       stillMs: 1120,
       notes: [
         note(0, 380, 'together'),
-        note(400, 960, 'minority'),
-        note(960, 1580, 'majority'),
+        note(400, 960, 'minority', 'n1,n2,corner-a'),
+        note(960, 1580, 'majority', 'n3,n4,n5'),
         note(1600, 2100, 'healed'),
       ],
     },

@@ -151,7 +151,7 @@ export const loadBalancerScenarios: ReadonlyMap<string, Scenario> = new Map<stri
         note(1000, 2500, 'draining'),
         note(2500, 4600, 'replaced'),
         note(4600, 6000, 'slow-start'),
-        note(6000, 22_000, 'one-by-one'),
+        note(6000, 22_000, 'one-by-one', ''),
       ],
     },
   ],
@@ -179,7 +179,11 @@ export const loadBalancerScenarios: ReadonlyMap<string, Scenario> = new Map<stri
         { timeMs: 6000, action: 'recover' },
       ],
       stillMs: 4000,
-      notes: [note(600, 2800, 'falling'), note(2800, 6000, 'nobody'), note(6000, 9000, 'all-back')],
+      notes: [
+        note(600, 2800, 'falling', 'crashed'),
+        note(2800, 6000, 'nobody', 'balancer,crashed'),
+        note(6000, 9000, 'all-back', ''),
+      ],
     },
   ],
   // A process that just started is slow at first. With a slow start it is given little; without one it is flooded at once.

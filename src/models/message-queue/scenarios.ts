@@ -23,7 +23,7 @@ export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Sce
       seed: 1,
       notes: [
         note(0, 2500, 'join'),
-        note(2500, 6000, 'produce'),
+        note(2500, 6000, 'produce', 'P0,P1,P2'),
         note(6000, 9000, 'groups'),
         note(9000, 14_800, 'crash'),
         note(14_800, 18_000, 'takeover', ''),
@@ -55,7 +55,7 @@ export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Sce
         note(2500, 5000, 'shared'),
         note(5000, 8000, 'revoke'),
         note(8000, 12_000, 'assign'),
-        note(13_000, 17_000, 'leave'),
+        note(13_000, 17_000, 'leave', ''),
       ],
     },
   ],
@@ -94,7 +94,7 @@ export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Sce
       settings: { ...one, commit: 'auto', processTime: 400 },
       actions: [{ timeMs: 9200, action: 'crash', target: 'g1-1' }],
       stillMs: 16_500,
-      notes: [note(3000, 9200, 'commit-later'), note(9200, 14_500, 'crash'), note(14_500, 20_000, 'again')],
+      notes: [note(3000, 9200, 'commit-later'), note(9200, 14_500, 'crash'), note(14_500, 20_000, 'again', '')],
     },
   ],
   // A crash between writing results and committing them: the transaction stays open until its worker is back, and is aborted then.
@@ -127,7 +127,11 @@ export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Sce
         { timeMs: 16_000, action: 'recover', target: 'b1' },
       ],
       stillMs: 11_000,
-      notes: [note(6000, 9500, 'silent'), note(9500, 16_000, 'elected'), note(16_000, 22_000, 'catch-up')],
+      notes: [
+        note(6000, 9500, 'silent', 'b1,P0'),
+        note(9500, 16_000, 'elected', 'b2,P0'),
+        note(16_000, 22_000, 'catch-up'),
+      ],
     },
   ],
   // A follower that cannot keep up leaves the in-sync set; with two gone, writes for all are refused.
@@ -164,8 +168,8 @@ export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Sce
       ],
       stillMs: 21_000,
       notes: [
-        note(4000, 14_000, 'alone', 'b2,b3'),
-        note(14_000, 20_000, 'offline'),
+        note(4000, 14_000, 'alone', 'b1,b2,b3'),
+        note(14_000, 20_000, 'offline', 'b1,b2,b3'),
         note(20_000, 24_000, 'unclean'),
         note(24_000, 30_000, 'truncate'),
       ],
@@ -181,7 +185,7 @@ export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Sce
         { timeMs: 20_000, action: 'seek-offset', args: { group: 'A', offset: 0 } },
       ],
       stillMs: 12_500,
-      notes: [note(3000, 9000, 'kept'), note(9000, 18_000, 'from-zero'), note(20_000, 28_000, 'back')],
+      notes: [note(3000, 9000, 'kept'), note(9000, 18_000, 'from-zero', 'g2-1,P0,P1,P2'), note(20_000, 28_000, 'back')],
     },
   ],
   // Old segments go, read or not; a group that is too late finds its offset gone.

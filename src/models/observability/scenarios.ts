@@ -25,8 +25,8 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
       seed: 15,
       notes: [
         note(0, 480, 'three-signals', ''),
-        note(480, 1100, 'tail', ''),
-        note(1100, 2400, 'one-trace'),
+        note(480, 1100, 'tail', 'metrics,o1'),
+        note(1100, 2400, 'one-trace', 'logs,traces'),
         note(2400, 4000, 'repaired'),
       ],
       paces: [
@@ -45,7 +45,7 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
         { timeMs: 3500, action: 'recover', target: 's5' },
       ],
       stillMs: 1900,
-      notes: [note(0, 800, 'even'), note(800, 3500, 'slow-database'), note(3500, 5500, 'repaired')],
+      notes: [note(0, 800, 'even'), note(800, 3500, 'slow-database', 's5,traces'), note(3500, 5500, 'repaired')],
     },
   ],
   // Payment answers six of ten requests with an error: the error goes all the way up, the log lines say where it began.
@@ -58,7 +58,7 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
         { timeMs: 2600, action: 'recover', target: 's4' },
       ],
       stillMs: 1600,
-      notes: [note(0, 800, 'even'), note(800, 2600, 'errors-rise'), note(2600, 4500, 'repaired')],
+      notes: [note(0, 800, 'even'), note(800, 2600, 'errors-rise', 's4,traces'), note(2600, 4500, 'repaired')],
     },
   ],
   // A new version labels requests with the user: twelve series become thousands, and nothing of interest is learnt.
@@ -68,7 +68,7 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
       settings: { requestRate: 60, errorRate: 0 },
       actions: [setAt(800, 'labels', 'route:4,status:3,user:800'), setAt(4500, 'labels', 'route:4,status:3')],
       stillMs: 3200,
-      notes: [note(0, 800, 'few-series'), note(800, 4500, 'user-label'), note(4500, 6500, 'label-gone')],
+      notes: [note(0, 800, 'few-series'), note(800, 4500, 'user-label', 'metrics'), note(4500, 6500, 'label-gone')],
     },
   ],
   // Payment does not get the trace context: what it and the database do are traces of their own.
@@ -82,7 +82,11 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
         { timeMs: 3000, action: 'recover', target: 's4' },
       ],
       stillMs: 1500,
-      notes: [note(0, 400, 'whole-traces', ''), note(400, 3000, 'torn-traces'), note(3000, 4500, 'whole-again')],
+      notes: [
+        note(0, 400, 'whole-traces', ''),
+        note(400, 3000, 'torn-traces', 's4,traces'),
+        note(3000, 4500, 'whole-again', 's4,traces'),
+      ],
     },
   ],
   // One trace in ten is recorded, by chance: the slow ones are not among them. Tail sampling decides when it has seen them.
@@ -92,7 +96,7 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
       settings: { sampling: 0.1, errorRate: 0 },
       actions: [{ timeMs: 0, ...tail }, setAt(2400, 'sampling', 1), setAt(2400, 'tailSampling', 'errors-and-slow')],
       stillMs: 1600,
-      notes: [note(0, 2400, 'head-misses', ''), note(2400, 5000, 'tail-decides')],
+      notes: [note(0, 2400, 'head-misses', 'metrics,traces'), note(2400, 5000, 'tail-decides')],
     },
   ],
   // The alert says that, the trace where, the log line what.
@@ -102,7 +106,11 @@ export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<str
       settings: { errorRate: 0 },
       actions: [{ timeMs: 500, action: 'fail', target: 's5', args: { share: 0.3 } }],
       stillMs: 1500,
-      notes: [note(0, 900, 'something-fails'), note(900, 1700, 'follow-exemplar'), note(1700, 3500, 'read-the-log')],
+      notes: [
+        note(0, 900, 'something-fails', 's5'),
+        note(900, 1700, 'follow-exemplar', 'metrics,traces'),
+        note(1700, 3500, 'read-the-log', 'logs,traces'),
+      ],
     },
   ],
   // The collector cannot keep up: its queue fills, it refuses, processes hold on to what they have, and at last drop it.

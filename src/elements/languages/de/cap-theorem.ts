@@ -7,6 +7,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.subtitle': '{copies} Kopien · {corner} gewählt',
   'cap-theorem.subtitle-cut': '{copies} Kopien · {corner} während einer Trennung',
   'cap-theorem.chosen': '{corner} gewählt',
+  'cap-theorem.no-stale-read': 'Bisher nichts Altes gelesen',
   'cap-theorem.holds.c': 'Konsistent',
   'cap-theorem.holds.a': 'Verfügbar',
   'cap-theorem.given-up.c': 'Nicht konsistent',

@@ -32,6 +32,7 @@ export const strings: RaftClusterWords = {
     'Ein Leader braucht {quorum} Stimmen; also gibt es keinen, und nichts wird committet.',
   'raft-cluster.no-leader': 'Noch gibt es keinen Leader.',
   'raft-cluster.no-leader-now': 'Der Leader ist weg.',
+  'raft-cluster.times-out-first': 'Timer endet zuerst',
   'raft-cluster.next-timeout': 'Zuerst läuft {name} die Zeit ab, in {ms}\u00a0ms; dann beginnt er eine Wahl.',
   'raft-cluster.stands': '{name} stellt sich in Term {term} zur Wahl.',
   'raft-cluster.stands-rest': 'Er hat {votes} der {quorum} Stimmen, die er braucht.',

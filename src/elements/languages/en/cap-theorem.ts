@@ -5,6 +5,7 @@ export const firstWords = {
   'cap-theorem.subtitle': '{copies} replicas · {corner} chosen',
   'cap-theorem.subtitle-cut': '{copies} replicas · {corner} during a partition',
   'cap-theorem.chosen': '{corner} chosen',
+  'cap-theorem.no-stale-read': 'No stale read so far',
   'cap-theorem.holds.c': 'Consistent',
   'cap-theorem.holds.a': 'Available',
   'cap-theorem.given-up.c': 'Not consistent',

@@ -31,6 +31,7 @@ export const liveWords = {
   'raft-cluster.no-majority-rest': 'A leader needs {quorum} votes, so no server can lead and nothing is committed.',
   'raft-cluster.no-leader': 'There is no leader yet.',
   'raft-cluster.no-leader-now': 'The leader is gone.',
+  'raft-cluster.times-out-first': 'Times out first',
   'raft-cluster.next-timeout': '{name} times out first, in {ms} ms, and starts an election.',
   'raft-cluster.stands': '{name} is a candidate in term {term}.',
   'raft-cluster.stands-rest': 'It has {votes} of the {quorum} votes it needs.',

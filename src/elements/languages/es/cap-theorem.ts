@@ -7,6 +7,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.subtitle': '{copies} copias · {corner} elegido',
   'cap-theorem.subtitle-cut': '{copies} copias · {corner} durante un corte',
   'cap-theorem.chosen': '{corner} elegido',
+  'cap-theorem.no-stale-read': 'Aún sin lecturas obsoletas',
   'cap-theorem.holds.c': 'Consistente',
   'cap-theorem.holds.a': 'Disponible',
   'cap-theorem.given-up.c': 'No consistente',

@@ -32,6 +32,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.no-majority-rest': 'Un líder necesita {quorum} votos; por tanto no hay ninguno, y nada se confirma.',
   'raft-cluster.no-leader': 'Todavía no hay líder.',
   'raft-cluster.no-leader-now': 'El líder se ha ido.',
+  'raft-cluster.times-out-first': 'Expira primero',
   'raft-cluster.next-timeout': '{name} será el primero en agotar su plazo, en {ms}\u00a0ms, y empezará una elección.',
   'raft-cluster.stands': '{name} se presenta a la elección del mandato {term}.',
   'raft-cluster.stands-rest': 'Tiene {votes} de los {quorum} votos que necesita.',

@@ -7,6 +7,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.subtitle': '{copies} 份副本 · 选择 {corner}',
   'cap-theorem.subtitle-cut': '{copies} 份副本 · 分区期间 {corner}',
   'cap-theorem.chosen': '选择 {corner}',
+  'cap-theorem.no-stale-read': '尚无过期读取',
   'cap-theorem.holds.c': '一致',
   'cap-theorem.holds.a': '可用',
   'cap-theorem.given-up.c': '不一致',

@@ -30,6 +30,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.no-majority-rest': '领导者需要 {quorum} 票，所以无人能当选，什么也无法提交。',
   'raft-cluster.no-leader': '还没有领导者。',
   'raft-cluster.no-leader-now': '领导者已失效。',
+  'raft-cluster.times-out-first': '最先超时',
   'raft-cluster.next-timeout': '{name} 将最先超时，还有 {ms} ms，随后发起选举。',
   'raft-cluster.stands': '{name} 在任期 {term} 参选。',
   'raft-cluster.stands-rest': '它需要 {quorum} 票，已得 {votes} 票。',

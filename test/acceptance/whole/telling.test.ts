@@ -1,0 +1,60 @@
+/** Moments at which a picture could be taken to say something else than its model. */
+import { assert } from '../../assert.ts';
+import { addDefaults, translator } from '../../../src/elements/base/text/strings.ts';
+import { overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { PictureBuilder } from '../../../src/scene/picture.ts';
+import { linePoints } from '../../../src/scene/solid-shapes.ts';
+import { conceptOf, momentOf, runOf } from '../../golden.ts';
+import { seenAt } from './moments.ts';
+
+async function at(slug: string, scenario: string, ms: number, attributes = {}) {
+  const concept = await conceptOf(slug);
+  addDefaults('en', concept.strings);
+  const run = runOf(concept, { scenario, seed: String(concept.scenarios.get(scenario)!.seed ?? 1) }, attributes);
+  run.advance(ms, () => false);
+  const moment = { ...momentOf(concept, run), text: translator('en') };
+  const builder = new PictureBuilder();
+  concept.draw(moment, builder);
+  return { ...seenAt(builder.picture(), 1200, slug), sentence: concept.sentence(moment) };
+}
+
+describe('a picture', () => {
+  it('singles out the server that its sentence says will time out first', async () => {
+    const { picture, sentence } = await at('raft-cluster', 'default', 700);
+    const lit = picture.nodes.filter(({ pool }) => pool).map(({ id, caption }) => `${id} ${caption.toLowerCase()}`);
+    assert.deepEqual(lit, [sentence.rest.split(',')[0]]);
+  });
+
+  it('says why lamp C is lit beside an old value', async () => {
+    const lamp = async (ms: number) =>
+      (await at('cap-theorem', 'dns-lookup', ms)).picture.nodes.find(({ id }) => id === 'corner-c')!.caption;
+    assert.deepEqual(await Promise.all([300, 1000, 1200].map(lamp)), [
+      'Consistent',
+      'No stale read so far',
+      'Not consistent',
+    ]);
+  });
+
+  it('leads the line of a consumer round all others', async () => {
+    const { paints, nodes } = (await at('message-queue', 'default', 8000)).picture;
+    const claims = paints.filter((paint) => paint.form === 'line').filter(({ id }) => id.startsWith('claim/'));
+    assert.equal(claims.length, 9);
+    for (const claim of claims)
+      for (const { id, x, z } of nodes.filter((node) => node.id !== claim.id.split('/')[1]))
+        assert.ok(
+          linePoints(claim).every((point) => Math.hypot(point.x - x, point.z - z) > 0.44),
+          `${claim.id} runs under ${id}`,
+        );
+  });
+
+  it('keeps the count of a backend off the slots of others', async () => {
+    const { picture, camera, layout } = await at('load-balancer', 'default', 4000, { backends: '8' });
+    const count = layout.texts.find(({ id }) => id === 'b3/standing')!;
+    const slots = picture.solids.filter(({ id }) => !id.startsWith('b3/'));
+    assert.ok(slots.some(({ id }) => id.startsWith('b8/')));
+    assert.deepEqual(
+      slots.filter((slot) => overlaps(count, solidBox(camera, slot))),
+      [],
+    );
+  });
+});
