@@ -42,8 +42,8 @@ function prepare() {
 
 const row = (inner) => `<div style="display:grid;grid-template-columns:1fr 1fr;gap:16px">${inner}</div>`;
 
-const diagrams = (tags) =>
-  `<script type="module" src="/cdn/ds-elements.js"></script>${row(tags.map((tag) => `<${tag} view="3d" camera="still">A diagram.</${tag}>`).join(''))}`;
+const diagrams = (tags, camera = 'camera="still"') =>
+  `<script type="module" src="/cdn/ds-elements.js"></script>${row(tags.map((tag) => `<${tag} view="3d" ${camera}>A diagram.</${tag}>`).join(''))}`;
 
 /** The canvases are as large as the stages of the diagrams. */
 const bare = `${row('<canvas width="616" height="385" style="width:100%"></canvas>'.repeat(2))}
@@ -150,9 +150,10 @@ export async function pixelFigures({ built = true, tags = ['ds-raft-cluster', 'd
     const system = await browser.target().createCDPSession();
     const tabs = {
       ours: await open(browser, server.address, diagrams(tags)),
+      following: await open(browser, server.address, diagrams(tags, '')),
       plain: await open(browser, server.address, bare),
     };
-    const seen = { ours: [], plain: [] };
+    const seen = { ours: [], following: [], plain: [] };
     for (const moment of moments)
       for (const [name, tab] of Object.entries(tabs)) seen[name].push(await watch(system, tab, moment));
     const of = (name, what) => median(seen[name].map((turn) => turn[what]));
@@ -176,6 +177,8 @@ export async function pixelFigures({ built = true, tags = ['ds-raft-cluster', 'd
           { name: 'main thread', value: of('ours', 'main'), unit: 'ms', goal: 3 },
           { name: 'yardstick: main thread', value: of('plain', 'main'), unit: 'ms' },
           { name: 'draws', value: of('ours', 'draws'), unit: '' },
+          { name: 'camera following the story: graphics process', value: of('following', 'graphics'), unit: 'ms' },
+          { name: 'camera following the story: main thread', value: of('following', 'main'), unit: 'ms' },
         ],
       ],
     ];
