@@ -56,8 +56,8 @@ function drawTriangle({ state, text, selected }: CapMoment, { corners }: Layout,
     lampOf(id, holds, text(`cap-theorem.${holds ? 'holds' : 'given-up'}.${id}`));
   const cut = isPartitioned(state);
   const consistent = state.history.first === null;
-  // The lamp judges answers, not replicas: beside an old value it must say why it is lit.
-  const unread = consistent && cut && copiesOf(state).some(({ old }) => old);
+  // The lamp judges answers, not replicas: beside an old value that could be read it must say why it is lit.
+  const unread = consistent && cut && state.corner !== 'cp' && copiesOf(state).some(({ old }) => old);
   const chosen = state.corner.toUpperCase() as CapPair;
   capTriangle(picture, {
     id: 'triangle',

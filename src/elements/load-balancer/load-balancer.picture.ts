@@ -169,8 +169,11 @@ export function looksOf({ kind, status }: Pick<InFlight, 'kind' | 'status'>): {
   }
 }
 
+/** Requests a second from which on packets are small and have no trails: they would knot at the balancer. */
+const CROWDED = 50;
+
 function packetMark(
-  { name, text }: BalancingMoment,
+  { state, name, text }: BalancingMoment,
   layout: Layout,
   message: Pick<InFlight, 'id' | 'kind' | 'from' | 'to' | 'status'>,
   share: number,
@@ -185,6 +188,7 @@ function packetMark(
     path: { kind: 'line', from, to },
     share,
     ...(kind === 'probe-answer' ? { scale: 0.7 } : {}),
+    ...(state.config.requestRate >= CROWDED && kind !== 'probe' && { scale: 0.55, plain: true }),
     ...(kind === 'forward'
       ? { label: text('load-balancer.request') }
       : kind === 'probe'

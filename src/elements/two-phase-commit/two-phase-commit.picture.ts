@@ -33,7 +33,7 @@ export function layoutOf({ coordinators, participants }: TwoPhaseCommitState, ta
   const most = Math.ceil(ids.length / rows);
   row([...coordinators.keys()], tall ? -3.1 : -2.3, tall ? 2.7 : 3.6);
   for (let at = 0; at < rows; at += 1)
-    row(ids.slice(at * most, (at + 1) * most), (tall ? 0.2 : rows === 1 ? 1.7 : 0.5) + at * 1.9, tall ? 2.7 : 2.75);
+    row(ids.slice(at * most, (at + 1) * most), (rows === 1 ? 1.7 : tall ? 0.2 : 0.5) + at * 1.9, tall ? 2.7 : 2.75);
   return {
     plate: { shape: 'rectangle', width, depth, radius: 1.3, dots: true },
     places,

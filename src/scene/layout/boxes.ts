@@ -34,15 +34,12 @@ export function boxAround(x: number, y: number, width: number, height: number): 
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
 }
 
-/** Whether a box is clear of the edges of the stage, and its middle of heading and cards. */
-export function isInView({ frame: { width, height, inset } }: Camera, { left, top, right, bottom }: Box): boolean {
-  const x = (left + right) / 2;
-  const isWhole = left >= 0 && right <= width && top >= 0 && bottom <= height;
-  return isWhole && x >= inset.left && x <= width - inset.right && (top + bottom) / 2 >= inset.top;
+/** Whether a place is on the stage, clear of heading and cards. */
+export function isInView(camera: Camera, place: Floor): boolean {
+  const { width, height, inset } = camera.frame;
+  const { x, y } = camera.project({ x: place.x, y: 0, z: place.z });
+  return x >= inset.left && x <= width - inset.right && y >= inset.top && y <= height;
 }
-
-/** The spot that something stands on. */
-export const footOf = (camera: Camera, { x, z }: Floor): Box => bounds(camera, [{ x, y: 0, z }]);
 
 function bounds(camera: Camera, points: readonly Point[]): Box {
   let left = Infinity,

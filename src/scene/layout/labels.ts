@@ -9,7 +9,6 @@ import { packetPoint } from '../packet-path.ts';
 import {
   boxAround,
   crownBox,
-  footOf,
   gapBetween,
   isInView,
   nodeBox,
@@ -17,8 +16,8 @@ import {
   overlaps,
   overRing,
   solidBox,
-  type Box,
 } from './boxes.ts';
+import type { Box } from './boxes.ts';
 import { fixedTexts, isThere } from './fixed.ts';
 import { isName, nameOn } from './names.ts';
 import { findPlace, type Ground, type Place, type Seeker, type Side } from './sides.ts';
@@ -348,7 +347,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   const { width, height, inset } = camera.frame;
   const small = width < SMALL_BELOW;
   // The name of a node that is out of view would be taken for another's.
-  const unseen = new Set(picture.nodes.filter((node) => !isInView(camera, footOf(camera, node))).map(({ id }) => id));
+  const unseen = new Set(picture.nodes.filter((node) => !isInView(camera, node)).map(({ id }) => id));
   const wishes = [
     ...nodeWishes(picture, camera, options.badgesOnly ?? false),
     ...packetWishes(picture, camera),

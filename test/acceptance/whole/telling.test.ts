@@ -47,6 +47,14 @@ describe('a picture', () => {
         );
   });
 
+  it('draws packets small where they would run into each other, and only there', async () => {
+    const small = async (slug: string, scenario: string, ms: number) =>
+      (await at(slug, scenario, ms)).picture.packets.some(({ plain, scale = 1 }) => plain && scale < 0.6);
+    assert.ok(await small('load-balancer', 'ip-hash-nat', 6000));
+    assert.ok(await small('replication', 'lagging-replica', 2500));
+    for (const slug of ['load-balancer', 'replication']) assert.ok(!(await small(slug, 'default', 300)), slug);
+  });
+
   it('keeps the count of a backend off the slots of others', async () => {
     const { picture, camera, layout } = await at('load-balancer', 'default', 4000, { backends: '8' });
     const count = layout.texts.find(({ id }) => id === 'b3/standing')!;

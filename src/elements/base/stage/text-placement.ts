@@ -1,7 +1,6 @@
 /** Where the words over a picture stand, from one picture to the next. */
 import type { Camera } from '../../../scene/camera.ts';
 import { isSame, timerAside } from '../../../scene/is-same.ts';
-import { isInView } from '../../../scene/layout/boxes.ts';
 import { labelledPackets, layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory } from '../../../scene/layout/labels.ts';
 import type { Picture } from '../../../scene/picture.ts';
@@ -70,6 +69,7 @@ export class TextPlacement {
     this.#memory = memory;
     this.#moved = moving;
     // From near by, bodies reach beyond the stage: half of “12” would read as another number.
-    return texts.filter((text) => isInView(view, text));
+    const { width, height } = view.frame;
+    return texts.filter(({ left, top, right, bottom }) => left >= 0 && top >= 0 && right <= width && bottom <= height);
   }
 }
