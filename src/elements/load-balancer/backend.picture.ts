@@ -7,6 +7,7 @@ import { probeMarks, probeRing } from '../../scene/kits/probe-ring.ts';
 import { partRing } from '../../scene/kits/quorum-ring.ts';
 import { QUEUE, queueSlots } from '../../scene/kits/queue-slots.ts';
 import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
+import { ROLES } from '../../scene/roles.ts';
 import type { Moment } from '../base/concept.ts';
 import type { Layout } from './layout.ts';
 
@@ -203,7 +204,7 @@ function drawColumn(
 
 /** Latest probes and standing. In a crowd, on phones and where they find no room, only of those that are not simply up. */
 function drawPill(
-  { state, nowUs, text, tall }: BalancingMoment,
+  { state, nowUs, name, text, tall }: BalancingMoment,
   layout: Layout,
   backend: Backend,
   at: Floor,
@@ -227,6 +228,9 @@ function drawPill(
         : '';
   const short = badge === '' ? text(`load-balancer.short.${word}`) : badge;
   const standing = text(`load-balancer.state.${word}`);
+  // A crossed body cannot carry its name, and a phone has room for one pill beside it.
+  const shares =
+    tall && layout.wordy && counted && ROLES[roleOf(state, backend)].crossed && name(backend.id).length < 3;
   picture.label({
     id: `${backend.id}/standing`,
     node: backend.id,
@@ -236,6 +240,7 @@ function drawPill(
     ground: 'pill',
     text: tall || !layout.wordy ? short : marks === '' ? standing : `${marks}  ${standing}`,
     ...(badge === '' || tall || !layout.wordy ? {} : { badge }),
+    ...(shares && { text: `${name(backend.id)} ${count}`, small: true }),
     // Between many rows of a phone there is no room for the count, which the ring on the floor shows as well.
     ...(word === 'up' ? { priority: 26, group: 'up' } : { priority: tall && !layout.wordy && counted ? 36 : 46 }),
   });

@@ -172,22 +172,27 @@ function packetWishes(picture: Picture, camera: Camera): Wish[] {
 }
 
 /** A label right beside its node goes round that, not through it. */
-function aroundLabel({ nodes, solids }: Picture, camera: Camera, { at, node: id, side }: LabelMark): Box {
+function aroundLabel(
+  { nodes, solids }: Picture,
+  camera: Camera,
+  { at, node: id, side }: LabelMark,
+): Pick<Seeker, 'around' | 'spot'> {
   const { x, y } = camera.project(at);
-  if (side === 'centre') return boxAround(x, y, 0, 0);
+  if (side === 'centre') return { around: boxAround(x, y, 0, 0) };
   const spot = boxAround(x, y, 18, 18);
   const node = id === undefined ? undefined : nodes.find((each) => each.id === id);
   // Of a node that is made of solids, the one that hides the spot from where the camera stands.
   const own = node?.body === 'none' ? solids.filter((solid) => solid.x === node.x && solid.z === node.z) : [];
   const hiding = own.map((solid) => solidBox(camera, solid)).find((box) => overlaps(box, boxAround(x, y, 0, 0)));
   const body = hiding ?? (node && aroundNode(camera, node));
-  if (!body || gapBetween(spot, body) > BESIDE) return spot;
-  return {
+  if (!body || gapBetween(spot, body) > BESIDE) return { around: spot };
+  const around = {
     left: Math.min(spot.left, body.left),
     right: Math.max(spot.right, body.right),
     top: Math.min(spot.top, body.top),
     bottom: Math.max(spot.bottom, body.bottom),
   };
+  return { around, spot };
 }
 
 function labelWish(picture: Picture, camera: Camera, label: LabelMark): Wish {
@@ -200,7 +205,7 @@ function labelWish(picture: Picture, camera: Camera, label: LabelMark): Wish {
     role: label.role,
     priority: label.priority,
     side: label.side,
-    around: aroundLabel(picture, camera, label),
+    ...aroundLabel(picture, camera, label),
     selected: false,
     plain: label.ground !== 'pill',
     rimmed: label.ground === 'rim',

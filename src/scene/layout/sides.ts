@@ -29,6 +29,8 @@ export interface Seeker {
   readonly side: keyof typeof SIDES;
   /** What it stands beside. */
   readonly around: Box;
+  /** What it points at, where `around` holds a body too and so has empty corners. */
+  readonly spot?: Box;
   /** Node that it speaks of, or link. */
   readonly node?: string | undefined;
   readonly link?: string | undefined;
@@ -76,14 +78,14 @@ function boxOn(side: Side, { left, right, top, bottom }: Box, { width, height }:
 }
 
 /** Whether a reader takes a pill there to speak of what it speaks of. */
-function isOwn(box: Box, { around, node, link }: Seeker, { bodies, ways }: Ground): boolean {
+function isOwn(box: Box, { around, spot = around, node, link }: Seeker, { bodies, ways }: Ground): boolean {
   if (link !== undefined) {
     const own = ways.find(({ id }) => id === link);
     const away = own ? awayFrom(own, box) : 0;
     return ways.every((way) => way === own || awayFrom(way, box) >= away - DOUBT);
   }
   if (node === undefined) return true;
-  let own = gapBetween(box, around),
+  let own = gapBetween(box, spot),
     other = Infinity;
   for (const body of bodies) {
     if (body.node === undefined) continue;

@@ -15,6 +15,11 @@ import { allOutOfView } from './spoken.ts';
 const names = 'oslo, rome, lima, replica-a, replica-b, montevideo';
 
 describe('pictures', () => {
+  it('are whole where long queues take the room of labels', async () => {
+    assert.deepEqual(await look('system', { count: 20, only: 'queue-absorbs' }), []);
+    assert.deepEqual(await look('load-balancer', { count: 20, only: 'ip-hash-nat', seed: '10' }), []);
+  });
+
   for (const slug of slugs) {
     it(`of ${slug} are whole in every scenario`, async () => {
       assert.deepEqual(await look(slug, { count: 3 }), []);
