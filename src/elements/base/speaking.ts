@@ -37,6 +37,8 @@ export interface Speaking {
   readonly caption: Caption | null;
   /** When the last caption began, whether it holds or not; -1 before the first. */
   readonly captionedMs: number;
+  /** What the diagram itself says of this moment. */
+  sentence(): string;
   /** What happened from a time to another, in simulated ms. */
   events(fromMs: number, toMs: number): readonly ModelEvent[];
   isMilestone(type: string): boolean;

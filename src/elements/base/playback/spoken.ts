@@ -77,6 +77,7 @@ export class Spoken<Config extends object, State> {
       selection: this.#moment.selection.current,
       caption: this.caption,
       captionedMs: Math.max(-1, ...begun),
+      sentence: () => this.#current.guard(() => this.#current.concept.sentence(this.#moment.now).strong) ?? '',
       events: (fromMs, untilMs) => run.events(fromMs, Math.min(untilMs, nowMs) + 0.001),
       isMilestone: (type) => descriptions.isMilestone(type),
     };

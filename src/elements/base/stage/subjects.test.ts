@@ -1,6 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
-import { idsNamed, subjectsIn } from './subjects.ts';
+import { idsNamed, subjectsIn, subjectsOf } from './subjects.ts';
 import { topicsOf } from './topic.ts';
 import type { Speaking } from '../speaking.ts';
 
@@ -75,6 +75,13 @@ describe('what an author names', () => {
     assert.deepEqual(named(''), { ids: [], unknown: [] });
   });
 
+  it('is joined by what the sentence beside a milestone names', () => {
+    assert.deepEqual(subjectsOf([{ ids: ['n1'], text: 'n2 lags.', happened: true }], picture.picture(), naming), [
+      'n1',
+      'n2',
+    ]);
+  });
+
   it('is told when nothing has the name; a role that nobody has now is none', () => {
     assert.deepEqual(named('n9, n1'), { ids: ['n1'], unknown: ['n9'] });
     assert.deepEqual(named('candidate'), { ids: [], unknown: [] });
@@ -91,6 +98,7 @@ describe('what is spoken of', () => {
       selection: null,
       caption,
       captionedMs: 100,
+      sentence: () => 'S4 lags.',
       events: () => [],
       isMilestone: () => true,
       ...now,
@@ -127,7 +135,9 @@ describe('what is spoken of', () => {
     const events = (fromMs: number, untilMs: number) =>
       happened.filter(({ timeUs }) => timeUs >= fromMs * 1000 && timeUs < untilMs * 1000);
     const isMilestone = (type: string) => type === 'raft.leader';
-    assert.deepEqual(speaking({ caption: null, events, isMilestone }), [{ ids: ['n1'], happened: true }]);
+    assert.deepEqual(speaking({ caption: null, events, isMilestone }), [
+      { ids: ['n1'], text: 'S4 lags.', happened: true },
+    ]);
     assert.deepEqual(speaking({ caption: null, events, isMilestone, nowMs: 200 }), [{}], 'for a while');
     assert.deepEqual(
       speaking({ events, isMilestone }),
@@ -136,5 +146,6 @@ describe('what is spoken of', () => {
     );
     happened.push(event('fault.crash', 'n3', 110_000));
     assert.deepEqual(speaking({ events, isMilestone })[1]?.ids, ['n2', 'n3'], 'all that it struck at once');
+    assert.deepEqual(speaking({ caption: null, events })[0]?.ids, ['n2', 'n3'], 'without a caption too');
   });
 });

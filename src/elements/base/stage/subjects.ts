@@ -88,10 +88,10 @@ const crowd = 24;
 
 /** Ids of what is spoken of in a picture: of the first topic that names anything. */
 export function subjectsOf(topics: readonly Topic[], picture: Picture, naming: Naming): readonly string[] {
-  for (const { ids, look, text = '', happened } of topics) {
+  for (const { ids = [], look, text = '', happened } of topics) {
     if (happened && picture.nodes.length > crowd) continue;
     if (look !== undefined) return idsNamed(look, picture, naming).ids;
-    const found = ids ?? (text === '' ? [] : subjectsIn(text, nodesOf(picture, naming)));
+    const found = text === '' ? ids : [...new Set([...ids, ...subjectsIn(text, nodesOf(picture, naming))])];
     if (found.length > 0) return found;
   }
   return [];

@@ -12,10 +12,12 @@ const [before, after] = [0.2, 1];
 
 type Told = Pick<Speaking, 'pace' | 'events' | 'isMilestone'>;
 
-const idsOf = (...events: readonly ModelEvent[]): Topic => ({
-  ids: events.flatMap(({ node, peer }) => [node, peer]).filter((id) => id !== undefined),
-  happened: true,
-});
+/** Where several crash or come back together, one event tells of them all. */
+const idsOf = (told: ModelEvent, among: readonly ModelEvent[]): readonly string[] =>
+  among
+    .filter(({ type, timeUs }) => type === told.type && timeUs === told.timeUs)
+    .flatMap(({ node, peer }) => [node, peer])
+    .filter((id) => id !== undefined);
 
 /** What a caption came with: who names nobody tells of that. */
 export function cameWith(fromMs: number, { pace, events, isMilestone }: Told): Topic {
@@ -23,16 +25,15 @@ export function cameWith(fromMs: number, { pace, events, isMilestone }: Told): T
     ({ node }) => node !== undefined,
   );
   const told = near.find(({ type }) => type.startsWith('fault.')) ?? near.find(({ type }) => isMilestone(type));
-  // Where several crash or come back together, it tells of them all.
-  const together = near.filter(({ type, timeUs }) => type === told?.type && timeUs === told.timeUs);
-  return told ? idsOf(...together) : {};
+  return told ? { ids: idsOf(told, near), happened: true } : {};
 }
 
-function happened({ nowMs, pace, events, isMilestone }: Speaking): Topic {
-  const last = events(Math.max(0, nowMs - milestoneSeconds * pace), nowMs)
-    .filter(({ type }) => isMilestone(type))
-    .at(-1);
-  return last ? idsOf(last) : {};
+/** The last milestone. The diagram's own sentence is read meanwhile, so what that names stays in view. */
+function happened({ nowMs, pace, events, isMilestone, sentence }: Speaking): Topic {
+  const lately = events(Math.max(0, nowMs - milestoneSeconds * pace), nowMs).filter(({ type }) => isMilestone(type));
+  const last = lately.at(-1);
+  const ids = last ? idsOf(last, lately) : [];
+  return ids.length > 0 ? { ids, text: sentence(), happened: true } : {};
 }
 
 /** What is spoken of, the first that names anything; one with `look` ends the search. */
