@@ -75,6 +75,8 @@ export class WebglPainter implements Painter {
     let crowd = this.#crowds.get(name);
     if (!crowd) {
       crowd = new Crowd(this.#stage.solids.of(name), this.#stage.materials);
+      // Where contours cross, the name says which lies on top, and not which shape was needed first.
+      crowd.rim.name = name;
       this.#crowds.set(name, crowd);
       this.#scene.add(crowd.rim, crowd.body);
     }

@@ -325,6 +325,24 @@ describe('the 3D stage', () => {
     });
   }
 
+  it('draws contours that cross in the same way, whichever shape it drew first', async () => {
+    const nodes = [
+      { id: 'a', role: 'leader', x: 0, z: 0 },
+      { id: 'b', role: 'follower', x: 0.6, z: 0.3 },
+    ] as const;
+    const seen: ImageData[] = [];
+    for (const first of nodes) {
+      const painter = stage.createPainter(document, quiet);
+      for (const shown of [[first], nodes]) {
+        const builder = new PictureBuilder();
+        for (const node of shown) builder.node({ ...node, inlay: '', caption: '', spoken: '' });
+        painter.paint(shotOf(builder.picture(), 'light'));
+      }
+      seen.push(await pixels(painter));
+    }
+    assert.equal(seen[0]!.data.filter((channel, i) => Math.abs(channel - seen[1]!.data[i]!) > 2).length, 0);
+  });
+
   it('does not draw a ring again whose arcs were made anew and are the same', () => {
     const painter = stage.createPainter(document, quiet);
     for (let i = 0; i < 3; i += 1) painter.paint(shotOf(ring(8)));

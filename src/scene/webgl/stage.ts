@@ -127,7 +127,7 @@ export class Stage {
     const renderer = new WebGLRenderer({ canvas: buffer, context });
     renderer.autoClear = false;
     // A mesh holds things from all over the picture: how far away it is means nothing.
-    renderer.setTransparentSort((a, b) => a.renderOrder - b.renderOrder || a.id - b.id);
+    renderer.setTransparentSort((a, b) => a.renderOrder - b.renderOrder || byName(a.object, b.object) || a.id - b.id);
     renderer.setClearColor(0x000000, 0);
     renderer.info.autoReset = false;
     renderer.setPixelRatio(1);
@@ -392,4 +392,8 @@ function areaOf({ left, top, right, bottom }: Box, ratio: number, width: number,
     width: Math.min(width, Math.ceil(right * ratio)) - x,
     height: height - Math.floor(top * ratio) - y,
   };
+}
+
+function byName({ name: a }: { readonly name: string }, { name: b }: { readonly name: string }): number {
+  return a === b ? 0 : a < b ? -1 : 1;
 }
