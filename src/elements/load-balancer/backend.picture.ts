@@ -240,7 +240,7 @@ function drawPill(
     ground: 'pill',
     text: tall || !layout.wordy ? short : marks === '' ? standing : `${marks}  ${standing}`,
     ...(badge === '' || tall || !layout.wordy ? {} : { badge }),
-    ...(shares && { text: `${name(backend.id)} ${count}`, small: true }),
+    ...(shares && { text: `${name(backend.id)} ${count}`, brief: name(backend.id), small: true }),
     // Between many rows of a phone there is no room for the count, which the ring on the floor shows as well.
     ...(word === 'up' ? { priority: 26, group: 'up' } : { priority: tall && !layout.wordy && counted ? 36 : 46 }),
   });
