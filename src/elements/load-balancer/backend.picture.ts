@@ -229,8 +229,7 @@ function drawPill(
   const short = badge === '' ? text(`load-balancer.short.${word}`) : badge;
   const standing = text(`load-balancer.state.${word}`);
   // A crossed body cannot carry its name, and a phone has room for one pill beside it.
-  const shares =
-    tall && layout.wordy && counted && ROLES[roleOf(state, backend)].crossed && name(backend.id).length < 3;
+  const shares = tall && layout.wordy && counted && ROLES[roleOf(state, backend)].crossed;
   picture.label({
     id: `${backend.id}/standing`,
     node: backend.id,

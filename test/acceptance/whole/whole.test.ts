@@ -18,6 +18,7 @@ describe('pictures', () => {
   it('are whole where long queues take the room of labels', async () => {
     assert.deepEqual(await look('system', { count: 20, only: 'queue-absorbs' }), []);
     assert.deepEqual(await look('load-balancer', { count: 20, only: 'ip-hash-nat', seed: '10' }), []);
+    assert.deepEqual(await look('load-balancer', { count: 20, only: 'ip-hash-nat', seed: '10', names }), []);
   });
 
   for (const slug of slugs) {
