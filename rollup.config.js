@@ -13,8 +13,8 @@
 import { join } from 'node:path';
 import { nodeResolve } from '@rollup/plugin-node-resolve';
 import terser from '@rollup/plugin-terser';
-import { root } from './tools/browser.mjs';
-import { chunkName, manualChunks } from './tools/chunks.mjs';
+import { root } from './tools/paths.mjs';
+import { chunkName, manualChunks } from './tools/build/chunks.mjs';
 import {
   checks,
   checksSlug,
@@ -26,8 +26,8 @@ import {
   seedsSource,
   slugs,
   slugsOnly,
-} from './tools/entries.mjs';
-import { allModules, wordsApart, wordsOf } from './tools/one-file.mjs';
+} from './tools/build/entries.mjs';
+import { allModules, wordsApart, wordsOf } from './tools/build/one-file.mjs';
 import {
   cleaned,
   fetchTogether,
@@ -36,10 +36,10 @@ import {
   typescript,
   virtual,
   wordsByPart,
-} from './tools/rollup-plugins.mjs';
-import { squeezeTemplates } from './tools/squeeze-templates.mjs';
-import { isThree, leanThree } from './tools/three-lean.mjs';
-import { dropUnusedMembers } from './tools/unused-members.mjs';
+} from './tools/build/rollup-plugins.mjs';
+import { squeezeTemplates } from './tools/build/squeeze-templates.mjs';
+import { isThree, leanThree } from './tools/build/three-lean.mjs';
+import { dropUnusedMembers } from './tools/build/unused-members.mjs';
 
 const unusedOfThree = dropUnusedMembers(isThree);
 const shorter = { module: true, ecma: 2020, compress: { passes: 2 }, format: { comments: false } };

@@ -4,11 +4,13 @@
  */
 import { defaultReporter } from '@web/test-runner';
 import { chromeLauncher } from '@web/test-runner-chrome';
-import { findBrowser, findFirefox, root } from './tools/browser.mjs';
-import { losing } from './tools/losing.mjs';
-import { serving } from './tools/serving.mjs';
-import { testsForNode } from './tools/test-files.mjs';
-import { closingReporter } from './tools/test-reporter.mjs';
+import { findBrowser, findFirefox } from './tools/browser/browser.mjs';
+import { root } from './tools/paths.mjs';
+import { losing } from './tools/test/losing.mjs';
+import { listenOn, loopback } from './tools/serve/listen.mjs';
+import { serving } from './tools/serve/serving.mjs';
+import { testsForNode } from './tools/test/files.mjs';
+import { closingReporter } from './tools/test/reporter.mjs';
 
 const inFirefox = Boolean(process.env.DS_FIREFOX);
 /** Tests that take samples in the gate take all there is. */
@@ -62,5 +64,5 @@ export default {
   testFramework: { config: { ui: 'bdd', timeout: 60_000 } },
   reporters: [defaultReporter({ reportTestProgress: Boolean(process.stdout.isTTY) }), closingReporter()],
   middleware: [losing, ...serving.middleware],
-  plugins: [setup, slowDown, ...serving.pluginsFor({ built: Boolean(process.env.DS_BUILT) })],
+  plugins: [listenOn(loopback), setup, slowDown, ...serving.pluginsFor({ built: Boolean(process.env.DS_BUILT) })],
 };

@@ -3,7 +3,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { target, tsconfigRaw } from './compiler-options.mjs';
+import { target, tsconfigRaw } from './build/compiler-options.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const options = { loader: 'ts', format: 'esm', target, sourcemap: 'inline', sourcesContent: false, tsconfigRaw };

@@ -21,7 +21,7 @@ jobs:
       - name: The tag is the version of the package
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm test
-      - run: node tools/publishing.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      - run: node tools/release/publishing.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: |
           npm config set "$(npm config get registry | sed 's/^https://'):_authToken" "$NPM_TOKEN"
           npm publish --provenance --access public

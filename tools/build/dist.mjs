@@ -1,0 +1,42 @@
+/** Writes `dist/`, modules and types for npm. */
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+import { straighten } from './straight-imports.mjs';
+
+const dist = join(root, 'dist');
+rmSync(dist, { recursive: true, force: true });
+const compiler = join(root, 'node_modules/typescript/bin/tsc');
+const { status } = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.dist.json'], { cwd: root, stdio: 'inherit' });
+if (status !== 0) process.exit(1);
+
+/**
+ * The compiler rewrites `.ts` to `.js` in most modules, but neither in declarations, where not every tool follows it, nor in an
+ * `import()` of a class's field.
+ */
+const withScripts = (text) => text.replace(/((?:from|import)\s*\(?\s*['"]\.{1,2}\/[^'"]+)\.ts(['"])/g, '$1.js$2');
+
+// Addresses that are known only on a page are none of a bundler's business, and it would warn of them.
+for (const name of readdirSync(dist, { recursive: true }).filter((name) => name.endsWith('.js'))) {
+  const file = join(dist, name);
+  const text = readFileSync(file, 'utf8');
+  const told = withScripts(straighten(text, file)).replace(
+    /\bimport\((?=[^'")])/g,
+    'import(/* webpackIgnore: true */ /* @vite-ignore */ ',
+  );
+  if (told !== text) writeFileSync(file, told);
+}
+
+for (const name of readdirSync(dist, { recursive: true }).filter((name) => name.endsWith('.d.ts'))) {
+  const file = join(dist, name);
+  // No declaration that a page can reach names these, and they would need the types of three.
+  if (/^scene[\\/]webgl[\\/]/.test(name)) {
+    rmSync(file);
+    continue;
+  }
+  const text = withScripts(readFileSync(file, 'utf8'))
+    // What an internal interface asks for is taken out of the class as internal.
+    .replace(' implements HasSettings', '');
+  writeFileSync(file, text);
+}

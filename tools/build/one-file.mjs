@@ -1,0 +1,37 @@
+/** What stands in `ds-elements.all.js` and in the words of other languages beside it: the modules of `cdn/`, built before. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+import { companionSlugs, languageTags, slugs } from './entries.mjs';
+
+const cdn = join(root, 'cdn');
+/** `words-de-raft-cluster-a1b2c3d4.js`: language, concept or `base`, hash. */
+const wordsFile = new RegExp(`^words-(${languageTags.join('|')})-([a-z-]+)-[\\w-]{8}\\.js$`);
+
+export function allModules() {
+  return [...slugs(), ...companionSlugs()]
+    .map((slug) => `import ${JSON.stringify(join(cdn, `elements/${slug}.js`))};`)
+    .join('\n');
+}
+
+/** Hands the words of a language to the one file, by name of the concept. */
+export function wordsOf(tag) {
+  const files = readdirSync(join(cdn, 'chunks')).filter((file) => wordsFile.exec(file)?.[1] === tag);
+  const imports = files.map((file, at) => `import * as words${at} from ${JSON.stringify(join(cdn, 'chunks', file))};`);
+  const tables = files.map((file, at) => `${JSON.stringify(wordsFile.exec(file)[2])}: words${at}`);
+  return `${imports.join('\n')}\n(window.dsElementsWords ??= {})[${JSON.stringify(tag)}] = { ${tables.join(', ')} };`;
+}
+
+/** Where modules import words, the one file asks for a script beside it: modules cannot be had from a disk. */
+export const wordsApart = {
+  name: 'words-apart',
+  transform(code) {
+    const replaced = code.replace(/import\("\.\/(words-[\w-]+\.js)"\)/g, (_all, file) => {
+      const [, tag, name] = wordsFile.exec(file);
+      return `wordsBeside(${JSON.stringify(tag)},${JSON.stringify(name)})`;
+    });
+    if (replaced === code) return null;
+    const from = JSON.stringify(join(root, 'src/loader/words-beside.ts'));
+    return { code: `import { wordsBeside } from ${from};\n${replaced}`, map: null };
+  },
+};

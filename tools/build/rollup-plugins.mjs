@@ -1,0 +1,130 @@
+/** Plugins of `rollup.config.js`. */
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { transform } from 'esbuild';
+import { straighten } from './straight-imports.mjs';
+import { root } from '../paths.mjs';
+import { target, tsconfigRaw } from './compiler-options.mjs';
+
+const cdn = join(root, 'cdn');
+const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+/** Starts from nothing: chunks of earlier builds have other names and would stay. */
+export const cleaned = { name: 'cleaned', buildStart: () => rmSync(cdn, { recursive: true, force: true }) };
+
+export const typescript = {
+  name: 'typescript',
+  async transform(code, id) {
+    if (!/\.ts(\?|$)/.test(id)) return null;
+    const options = { loader: 'ts', format: 'esm', target, tsconfigRaw, sourcefile: id };
+    return { code: (await transform(straighten(code, id), options)).code, map: null };
+  },
+};
+
+/**
+ * A concept has one file of English words, and a module cannot be divided between chunks. So each export of such a file is
+ * imported from a copy of its own, in which the bundler leaves nothing else: a first picture fetches only its own words.
+ */
+export const wordsByPart = {
+  name: 'words-by-part',
+  transform: (code) => ({
+    code: code.replace(
+      /^(import|export) \{([^}]*)\} from '(\.[^']*\/languages\/en\/[\w-]+\.ts)';/gm,
+      (_all, verb, names, file) =>
+        names
+          .split(',')
+          .map((name) => `${verb} {${name}} from '${file}?${name.trim().split(' ')[0]}';`)
+          .join(' '),
+    ),
+    map: null,
+  }),
+  load: (id) => (/\/languages\/en\/.*\?/.test(id) ? readFileSync(id.split('?')[0], 'utf8') : null),
+};
+
+/** Answers an import with made-up source. */
+export function virtual(id, source) {
+  return {
+    name: `virtual:${id}`,
+    resolveId: (asked) => (asked === id ? `\0${id}` : null),
+    load: (asked) => (asked === `\0${id}` ? source() : null),
+  };
+}
+
+/** Says whose code a chunk holds; the one file that is made of built ones holds everybody's. */
+export const signed = {
+  name: 'signed',
+  renderChunk(code, { moduleIds }) {
+    const holds = (...folders) =>
+      moduleIds.some(
+        (id) =>
+          id.startsWith(join(cdn, 'elements/')) || folders.some((folder) => id.includes(`node_modules/${folder}`)),
+      );
+    const others = [
+      ...(holds('lit', '@lit/') ? ['lit (BSD-3-Clause)'] : []),
+      ...(holds('three/') ? ['three.js (MIT)'] : []),
+    ];
+    const thanks = others.length > 0 ? `. Holds parts of ${others.join(' and ')}: see THIRD-PARTY.md` : '';
+    return { code: `/*! ds-elements ${version}, MIT${thanks} */\n${code}`, map: null };
+  },
+};
+
+/**
+ * The loader asks for an element and for what the element needs at once, which saves a round trip. What the first picture
+ * needs has come before. A need that cannot be had is the element's own affair: a loader from the cache of a browser names
+ * files of its time.
+ */
+export const fetchTogether = {
+  name: 'fetch-together',
+  generateBundle(_options, files) {
+    const loader = files['ds-elements.js'];
+    for (const element of loader.dynamicImports) {
+      const preview = files[element.replace(/\.js$/, '.preview.js')];
+      const there = [...loader.imports, ...(preview ? [preview.fileName, ...preview.imports] : [])];
+      const needs = files[element].imports.filter((name) => !there.includes(name));
+      // The file of an entry has the exports of its module beside those that other files take from it.
+      const exported = new RegExp(
+        `(import\\("\\./${element}"\\))\\.then\\(function\\(\\w\\)\\{return \\w\\.\\w+\\}\\)`,
+      );
+      if (files[element].isEntry) loader.code = loader.code.replace(exported, '$1');
+      const call = new RegExp(`import\\((["'])\\./${element}\\1\\)`, 'g');
+      if (needs.length > 0)
+        loader.code = loader.code.replace(
+          call,
+          (own) => `(${needs.map((name) => `import("./${name}").catch(()=>{})`).join()},${own})`,
+        );
+    }
+  },
+};
+
+function scripts() {
+  return readdirSync(cdn, { recursive: true })
+    .map((name) => name.replaceAll('\\', '/'))
+    .filter((name) => name.endsWith('.js'))
+    .sort();
+}
+
+/** Checksums for `integrity="…"`, and an import map that carries them to what the loader fetches. */
+export const integrity = {
+  name: 'integrity',
+  closeBundle() {
+    const sum = (file) =>
+      createHash('sha384')
+        .update(readFileSync(join(cdn, file)))
+        .digest('base64');
+    const sums = Object.fromEntries(scripts().map((file) => [file, `sha384-${sum(file)}`]));
+    const isModule = ([file]) => !/\.(classic|min|all)(\.[\w-]+)?\.js$/.test(file);
+    const map = {
+      imports: { 'ds-elements': './ds-elements.js', 'ds-elements/elements/': './elements/' },
+      integrity: Object.fromEntries(
+        Object.entries(sums)
+          .filter(isModule)
+          .map(([file, sum]) => [`./${file}`, sum]),
+      ),
+    };
+    writeFileSync(join(cdn, 'integrity.json'), `${JSON.stringify(sums, null, 2)}\n`);
+    // A script may fetch this one where a policy allows nothing but scripts.
+    writeFileSync(join(cdn, 'integrity.js'), `export const sums = ${JSON.stringify(sums)};\n`);
+    writeFileSync(join(cdn, 'importmap.json'), `${JSON.stringify(map, null, 2)}\n`);
+  },
+};

@@ -1,0 +1,198 @@
+/**
+ * Holds the product to the browsers that `browserslist` in package.json names, by the compatibility data of MDN: what the
+ * sources call, by their types, and what their styles say. `--built` looks at the built files instead, the libraries in them
+ * included. What may be newer is on a list with what happens without it: `test/later-features.ts`, and below for styles.
+ */
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { parseAst } from 'rollup/parseAst';
+import ts from 'typescript';
+import { root } from '../paths.mjs';
+
+const read = (path) => readFileSync(join(root, path), 'utf8');
+const data = JSON.parse(read('node_modules/@mdn/browser-compat-data/data.json'));
+const supported = JSON.parse(read('package.json')).browserslist.map((line) => {
+  const [, browser, version] = /^(\w+) >= ([\d.]+)$/.exec(line);
+  return { browser, version: Number(version) };
+});
+
+const allowed = new Set([
+  ...read('test/later-features.ts').match(/(?<=^ {2}')[\w.]+/gm),
+  // Asked for by name first.
+  'Float16Array',
+  'VideoFrame',
+  'trustedTypes',
+  // Declarations that a browser leaves out without harm.
+  'accent-color',
+  'contain-intrinsic-inline-size',
+  'forced-color-adjust',
+  'overflow-anchor',
+  'overscroll-behavior',
+  'scrollbar-width',
+  'text-size-adjust',
+  '-webkit-tap-highlight-color',
+  // With a twin of the same sheet for the others.
+  'float: inline-end',
+  'mask',
+  'mask-composite',
+  'mask-composite: intersect',
+  '-webkit-mask-composite',
+  'user-select',
+  ':-moz-range-thumb',
+  ':-webkit-slider-thumb',
+  'break-after: avoid',
+  // Pages of the demo are merely plainer without these, each in a rule of its own.
+  '@media (scripting)',
+  '@page',
+  'animation-timeline',
+  'scroll()',
+  'content-visibility',
+  'mask-image',
+  'scroll-target-group',
+  'scrollbar-color',
+  'size',
+  'text-wrap',
+  ':details-content',
+  ':target-current',
+  ':-moz-range-progress',
+  ':-moz-range-track',
+  ':-webkit-slider-runnable-track',
+]);
+
+const found = new Map();
+
+/** Notes a feature that a supported browser lacks. */
+function judge(name, feature, place) {
+  const support = feature?.__compat?.support;
+  if (!support || allowed.has(name)) return;
+  const lacking = supported.filter(
+    ({ browser, version }) =>
+      ![support[browser]]
+        .flat()
+        .some(
+          (since) =>
+            typeof since?.version_added === 'string' &&
+            parseFloat(since.version_added.replace('≤', '')) <= version &&
+            !since.version_removed &&
+            !since.flags &&
+            !since.prefix &&
+            !since.alternative_name,
+        ),
+  );
+  if (lacking.length === 0) return;
+  const text = `${name} (not in ${lacking.map(({ browser, version }) => `${browser} ${version}`).join(', ')})`;
+  found.set(text, (found.get(text) ?? new Set()).add(place));
+}
+
+// ---- styles
+
+const types = new Map();
+(function gather(group) {
+  for (const [name, feature] of Object.entries(group)) {
+    if (name === '__compat') continue;
+    if (feature.__compat) types.set(name, feature);
+    gather(feature);
+  }
+})(data.css.types);
+
+function judgeValue(text, place, property) {
+  for (const [, name] of text.matchAll(/([a-z-]+)\(/g)) judge(`${name}()`, types.get(name), place);
+  for (const word of property ? text.split(/[^\w-]+/) : [])
+    if (!allowed.has(property) && !word.startsWith('__'))
+      judge(`${property}: ${word}`, data.css.properties[property]?.[word], place);
+}
+
+/** A browser drops a whole rule for a selector that it does not know. */
+function judgeStyles(text, place) {
+  for (const [, raw, end] of text.replace(/\/\*[\s\S]*?\*\//g, '').matchAll(/([^{};]*)([{};])/g)) {
+    const part = raw.trim();
+    const [, rule] = /^@([a-z-]+)/.exec(part) ?? [];
+    const [, property, value] = /^([\w-]+)\s*:([\s\S]*)$/.exec(part) ?? [];
+    if (rule) {
+      judge(`@${rule}`, data.css['at-rules'][rule], place);
+      for (const [, name] of part.matchAll(/\(([a-z-]+)/g))
+        judge(`@${rule} (${name})`, data.css['at-rules'][rule]?.[name], place);
+    } else if (end === '{')
+      for (const [, name] of part.matchAll(/::?([a-z-]+)/g)) judge(`:${name}`, data.css.selectors[name], place);
+    else if (property) {
+      judge(property, data.css.properties[property], place);
+      judgeValue(value, place, property.startsWith('--') ? null : property);
+    }
+  }
+}
+
+const isStyles = (text) => /\{[^{}]*:[^{}]*\}/.test(text);
+
+// ---- scripts
+
+/** What belongs to a script without its types: names of the browser, and styles. */
+function judgeBuilt(node, place) {
+  // Shorter ones are made by the minifier.
+  if (node.type === 'Identifier' && node.name.length > 3)
+    judge(node.name, data.api[node.name] ?? data.javascript.builtins[node.name], place);
+  const text =
+    node.type === 'TemplateLiteral' ? node.quasis.map(({ value }) => value.cooked).join('0') : String(node.value);
+  if (/^(TemplateLiteral|Literal)$/.test(node.type) && isStyles(text)) judgeStyles(text, place);
+  for (const child of Object.values(node).flat()) if (child?.type) judgeBuilt(child, place);
+}
+
+/** Interfaces that the data does not know, and who has them here. */
+const mixins = { ARIAMixin: 'ElementInternals' };
+
+/** Where the browser's own declarations name a member: `[interface, member]`. */
+function ownersOf(symbol) {
+  return (symbol?.declarations ?? []).flatMap((declaration) => {
+    if (!/typescript\/lib\/lib\./.test(declaration.getSourceFile().fileName)) return [];
+    const { parent } = declaration;
+    if (ts.isInterfaceDeclaration(parent)) return [[mixins[parent.name.text] ?? parent.name.text, symbol.name]];
+    if (ts.isTypeLiteralNode(parent) && ts.isVariableDeclaration(parent.parent))
+      return [[parent.parent.name.text, symbol.name]];
+    return ts.isVariableDeclaration(declaration) ? [[symbol.name]] : [];
+  });
+}
+
+function judgeSource(node, place, checker) {
+  if (ts.isTypeNode(node) || ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) return;
+  if (ts.isIdentifier(node)) {
+    const { parent } = node;
+    const taken =
+      ts.isBindingElement(parent) &&
+      ts.isObjectBindingPattern(parent.parent) &&
+      (parent.propertyName ?? parent.name) === node;
+    const symbol = taken
+      ? checker.getTypeAtLocation(parent.parent).getProperty(node.text)
+      : checker.getSymbolAtLocation(node);
+    for (const [owner, member] of ownersOf(symbol)) {
+      const known = data.api[owner] ?? data.javascript.builtins[owner.replace(/Constructor$/, '')];
+      if (member && member !== 'prototype')
+        judge(`${owner}.${member}`, known?.[member] ?? known?.[`${member}_static`], place);
+      else if (!member) judge(owner, known, place);
+    }
+  }
+  if (ts.isTemplateExpression(node)) {
+    const text = [node.head, ...node.templateSpans.map(({ literal }) => literal)].map(({ text }) => text).join('0');
+    if (isStyles(text)) judgeStyles(text, place);
+  } else if (ts.isStringLiteralLike(node) && isStyles(node.text)) judgeStyles(node.text, place);
+  ts.forEachChild(node, (child) => judgeSource(child, place, checker));
+}
+
+if (process.argv.includes('--built')) {
+  for (const name of readdirSync(join(root, 'cdn'), { recursive: true }))
+    if (name.endsWith('.js')) judgeBuilt(parseAst(read(join('cdn', name))), name);
+} else {
+  for (const name of readdirSync(join(root, 'demo')))
+    if (name.endsWith('.css')) judgeStyles(read(join('demo', name)), name);
+  const { config } = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile);
+  const exclude = ['**/*.test.ts', '**/testing/**'];
+  const { fileNames, options } = ts.parseJsonConfigFileContent({ ...config, exclude }, ts.sys, root);
+  const program = ts.createProgram(fileNames, options);
+  const checker = program.getTypeChecker();
+  for (const file of program.getSourceFiles())
+    if (!file.isDeclarationFile && fileNames.includes(file.fileName))
+      judgeSource(file, relative(root, file.fileName), checker);
+}
+
+for (const [text, places] of found) console.log(`${text}: ${[...places].join(', ')}`);
+if (found.size > 0)
+  console.log('Do without, or guard it and add it to test/later-features.ts or tools/check/browsers.mjs.');
+process.exit(found.size === 0 ? 0 : 1);

@@ -1,0 +1,154 @@
+/**
+ * `npm run check:install`: installs this package into empty folders as a new user would, packed and from git, and opens a diagram
+ * from each: by a script tag, and in an app with types. Also with the oldest versions of lit and three that it accepts, and with
+ * the frameworks whose examples the documents have.
+ *
+ *     npm run check:install -- packed           one way alone: packed, oldest, git or examples
+ *     npm run check:install -- packed --built   with the files that are there already
+ */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import spawn from 'cross-spawn';
+import { build } from 'esbuild';
+import { launchBrowser } from '../browser/browser.mjs';
+import { root } from '../paths.mjs';
+import { checkExamples, needed } from './examples.mjs';
+
+const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const oldest = Object.entries(dependencies).map(([name, range]) => `${name}@${/[\d.]+/.exec(range)[0]}`);
+const asked = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
+const isBuilt = process.argv.includes('--built');
+const work = mkdtempSync(join(tmpdir(), 'ds-elements-install-'));
+
+function run(command, args, cwd) {
+  const { status, stdout, stderr } = spawn.sync(command, args, {
+    cwd,
+    encoding: 'utf8',
+  });
+  if (status !== 0) throw new Error(`${command} ${args.join(' ')}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+let file = '';
+
+/** The package as a file, as it would be published; made once. */
+function packed() {
+  if (!file) run('npm', ['pack', '--pack-destination', work, ...(isBuilt ? ['--ignore-scripts'] : [])], root);
+  file ||= join(
+    work,
+    readdirSync(work).find((name) => name.endsWith('.tgz')),
+  );
+  return file;
+}
+
+const ways = {
+  packed: () => [packed()],
+  oldest: () => [packed(), ...oldest],
+  // From version 12 on npm takes nothing from git unless it is told to.
+  git: () => ['--allow-git=root', `git+${pathToFileURL(root)}`],
+  examples: () => [packed(), ...needed],
+};
+
+const diagram = '<ds-raft-cluster loading="eager" view="3d">Five servers.</ds-raft-cluster>';
+const pages = {
+  'script.html': '<script type="module" src="node_modules/ds-elements/cdn/ds-elements.js"></script>',
+  'app.html': '<script type="module" src="built/app.js"></script>',
+};
+const app = `import 'ds-elements/loader.js';
+import type { DsRaftCluster } from 'ds-elements';
+export const crash = (figure: DsRaftCluster): boolean => figure.act('crash', 'leader').ok;
+`;
+
+/** An empty folder with an app in it, once the package is there. */
+async function install(way) {
+  const folder = join(work, way);
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
+  run('npm', ['install', ...ways[way]()], folder);
+  const copies = readdirSync(join(folder, 'node_modules'), { recursive: true }).filter((name) =>
+    /(^|[\\/])node_modules[\\/](lit|three)$/.test(`node_modules/${name}`),
+  );
+  if (copies.length !== 2) throw new Error(`not one copy each of lit and three: ${copies.join(', ')}`);
+  run(process.execPath, ['-e', "import('ds-elements')"], folder);
+  writeFileSync(join(folder, 'app.ts'), app);
+  const options = ['--ignoreConfig', '--noEmit', '--strict', '--skipLibCheck', 'false', '--target', 'es2022'];
+  const modules = ['--module', 'esnext', '--moduleResolution', 'bundler'];
+  run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), ...options, ...modules, 'app.ts'], folder);
+  const { warnings } = await build({
+    entryPoints: [join(folder, 'app.ts')],
+    outdir: join(folder, 'built'),
+    bundle: true,
+    splitting: true,
+    format: 'esm',
+    logLevel: 'silent',
+  });
+  if (warnings.length > 0) throw new Error(warnings.map(({ text }) => text).join('\n'));
+  for (const [name, script] of Object.entries(pages))
+    writeFileSync(
+      join(folder, name),
+      `<!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,"><title>App</title>${script}<body>${diagram}`,
+    );
+}
+
+const types = { '.html': 'text/html', '.js': 'text/javascript' };
+const server = createServer((request, response) => {
+  try {
+    const { pathname } = new URL(request.url, 'http://localhost');
+    const body = readFileSync(join(work, decodeURIComponent(pathname)));
+    response.writeHead(200, { 'Content-Type': types[extname(pathname)] ?? 'application/octet-stream' }).end(body);
+  } catch {
+    response.writeHead(404).end();
+  }
+});
+
+/** Opens a page and waits until its diagram is drawn in three dimensions. */
+async function open(browser, address) {
+  const tab = await browser.newPage();
+  const said = [];
+  tab.on('console', (message) => ['warn', 'error'].includes(message.type()) && said.push(message.text()));
+  tab.on('pageerror', (error) => said.push(error.message));
+  await tab.goto(address);
+  await tab
+    .waitForFunction(() => document.querySelector('ds-raft-cluster').shadowRoot?.querySelector('canvas'), {
+      timeout: 60_000,
+    })
+    .then(() => tab.evaluate(() => document.querySelector('ds-raft-cluster').ready))
+    .catch((error) => said.push(error.message));
+  await new Promise((resolve) => setTimeout(resolve, 1000));
+  if (process.env.SHOTS)
+    await tab.screenshot({ path: join(process.env.SHOTS, `${address.split('/').slice(-2).join('-')}.png`) });
+  await tab.close();
+  if (said.length > 0) throw new Error(said.join('\n'));
+}
+
+let passed = 0;
+let failed = 0;
+async function check(title, does) {
+  try {
+    await does();
+    passed += 1;
+    console.log(`✓ ${title}`);
+  } catch (error) {
+    failed += 1;
+    console.log(`✗ ${title}\n${error.message}`);
+  }
+}
+
+await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
+const browser = await launchBrowser();
+for (const way of asked.length > 0 ? asked : Object.keys(ways)) {
+  await check(`${way}: installs and compiles`, () => install(way));
+  if (way === 'examples') await check('examples: compile as written', () => checkExamples(join(work, way), run));
+  for (const page of Object.keys(pages))
+    await check(`${way}: ${page} shows a diagram`, () =>
+      open(browser, `http://127.0.0.1:${server.address().port}/${way}/${page}`),
+    );
+}
+await browser.close();
+server.close();
+rmSync(work, { recursive: true, force: true });
+console.log(`${passed} passed, ${failed} failed`);
+process.exit(failed === 0 ? 0 : 1);

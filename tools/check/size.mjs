@@ -1,0 +1,122 @@
+/**
+ * `npm run size`: what a page pays, part by part, gzip and brotli, against `size-budgets.json`. Reads the built `cdn/` and
+ * follows imports: static ones belong to the first picture, what a dynamic import() leads to comes after it.
+ *
+ *     npm run size -- --set     budgets of today's size plus 2 %; say in the commit why one has to rise
+ */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { root } from '../paths.mjs';
+import { slugs } from '../build/entries.mjs';
+
+const kB = 1000;
+const cdn = join(root, 'cdn');
+const files = new Map();
+const budgetsFile = join(root, 'tools/check/size-budgets.json');
+/** Beyond these no reason counts: kB by the start of a title. */
+const limits = { loader: 3, 'classic loader': 3, 'first live 3D diagram': 205 };
+const mostRequests = 4;
+
+/** Sizes and imports of a built file. */
+function file(name) {
+  if (!files.has(name)) {
+    const bytes = readFileSync(join(cdn, name));
+    const code = bytes.toString();
+    const resolve = (specifier) => posix.normalize(posix.join(dirname(name), specifier));
+    files.set(name, {
+      gzip: gzipSync(bytes, { level: 9 }).length,
+      brotli: brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length,
+      needs: [...code.matchAll(/(?:^|[;\s}])(?:import|export)\s*(?:[\w$\s{},*]+?from\s*)?["'](\.[^"']+)["']/g)].map(
+        (match) => resolve(match[1]),
+      ),
+      later: [...code.matchAll(/\bimport\(["'](\.[^"']+)["']\)/g)].map((match) => resolve(match[1])),
+    });
+  }
+  return files.get(name);
+}
+
+/** A file and all it needs before it can run. */
+function withNeeds(names, have = new Set()) {
+  for (const name of names) {
+    if (have.has(name)) continue;
+    have.add(name);
+    withNeeds(file(name).needs, have);
+  }
+  return have;
+}
+
+function sum(names, kind) {
+  return [...names].reduce((total, name) => total + file(name)[kind], 0);
+}
+
+/** Everything that a first live diagram brings in the end. */
+function withLater(names) {
+  const have = withNeeds(names);
+  for (const name of have) withNeeds(file(name).later, have);
+  return have;
+}
+
+if (!existsSync(join(cdn, 'ds-elements.js'))) {
+  console.error('There is no cdn/ yet: npm run build');
+  process.exit(1);
+}
+
+const loader = new Set(['ds-elements.js']);
+/** Title → names of the files that a page pays for. */
+const parts = new Map([
+  ['loader', loader],
+  ['classic loader', new Set(['ds-elements.classic.js'])],
+]);
+const firsts = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}.preview.js`], new Set(loader))]));
+for (const [slug, first] of firsts) parts.set(`first picture, ${slug}`, first);
+
+/**
+ * What a pointer, a button, an attribute, a timed action, a value in a sentence, a flowchart, a mistake or another language asks for, and no live
+ * diagram brings by itself.
+ */
+const onDemand =
+  /^(chunks\/(retry-import|unclosed-tag|stray-children|nearest|say-in-place|say-unknown-tag|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|meant|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|doubts|companion|[\w-]+\.(measures|inspector|late))-|elements\/(value|at)\.js)/;
+const wholes = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}.js`], new Set(firsts.get(slug)))]));
+for (const [slug, whole] of wholes) {
+  // The loader's own dynamic imports are the other elements.
+  const live = withLater([...whole].filter((name) => !loader.has(name)));
+  const paid = [...live].filter((name) => !onDemand.test(name));
+  parts.set(`first live 3D diagram, ${slug}`, new Set([...paid, ...loader]));
+}
+for (const [slug, whole] of wholes) {
+  const others = [...wholes].filter(([other]) => other !== slug).map(([, set]) => set);
+  const own = [...whole].filter((name) => others.every((set) => !set.has(name)));
+  parts.set(`further element, ${slug}`, new Set(own));
+}
+parts.set('all in one', new Set(['ds-elements.all.js']));
+
+if (process.argv.includes('--set')) {
+  const budgets = [...parts].map(([title, names]) => {
+    const limit = limits[title.split(',')[0]] ?? Infinity;
+    return [title, Math.min(limit, Math.ceil((sum(names, 'gzip') * 1.02) / (kB / 10)) / 10)];
+  });
+  writeFileSync(budgetsFile, `${JSON.stringify(Object.fromEntries(budgets), null, 2)}\n`);
+}
+const budgets = JSON.parse(readFileSync(budgetsFile, 'utf8'));
+
+let over = 0;
+const show = (bytes, budget) =>
+  `${(bytes / kB).toFixed(1).padStart(6)}${budget === undefined ? '' : ` of ${budget}`}`.padEnd(16);
+console.log(`${'kB (1,000 bytes)'.padEnd(42)}${'gzip'.padEnd(16)}${'brotli'.padEnd(16)}requests`);
+for (const [title, names] of parts) {
+  const gzip = sum(names, 'gzip');
+  const isFirst = title.startsWith('first picture');
+  // A part without a budget is new: it needs one.
+  const bad = !(gzip <= budgets[title] * kB) || (isFirst && names.size > mostRequests);
+  if (bad) over += 1;
+  const requests = `${names.size}${isFirst ? ` of ${mostRequests}` : ''}`;
+  console.log(
+    `${bad ? '✗' : '✓'} ${title.padEnd(40)}${show(gzip, budgets[title] ?? 'none')}${show(sum(names, 'brotli'))}${requests}`,
+  );
+}
+console.log('\nfiles');
+for (const [name, { gzip, brotli }] of [...files].sort((a, b) => b[1].gzip - a[1].gzip))
+  console.log(`  ${name.padEnd(40)}${show(gzip)}${show(brotli)}`);
+if (over > 0) console.log(`\n${over} over budget`);
+process.exit(over === 0 ? 0 : 1);

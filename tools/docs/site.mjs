@@ -1,0 +1,23 @@
+/** `npm run site`: writes `site/`, the guide and its pages with the built files, for hosts of static files at any address. */
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+import { writePages } from './pages.mjs';
+
+const site = join(root, 'site');
+rmSync(site, { recursive: true, force: true });
+for (const part of ['demo', 'cdn', 'custom-elements.json'])
+  cpSync(join(root, part), join(site, part), { recursive: true });
+await writePages(join(site, 'demo/docs'));
+
+// Pages name the files from the root of their host, as authors do; a site below a path has another root.
+for (const name of readdirSync(join(site, 'demo'), { recursive: true }).filter((name) => name.endsWith('.html'))) {
+  const file = join(site, 'demo', name);
+  const up = '../'.repeat(name.split(/[\\/]/).length);
+  writeFileSync(file, readFileSync(file, 'utf8').replaceAll('src="/cdn/', `src="${up}cdn/`));
+}
+const title = 'A visual guide to Distributed Systems';
+writeFileSync(
+  join(site, 'index.html'),
+  `<!doctype html>\n<html lang="en">\n  <meta charset="utf-8" />\n  <title>${title}</title>\n  <meta http-equiv="refresh" content="0; url=demo/index.html" />\n  <a href="demo/index.html">${title}</a>\n</html>\n`,
+);

@@ -1,0 +1,25 @@
+/**
+ * npm runs this before it packs or publishes, and after an install from git, where the built files are missing: a package without
+ * code is never made. An install in a clone needs none: the demo and the tests run from the sources.
+ */
+import { existsSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+
+const { npm_command: command, npm_config_user_agent: agent = '', INIT_CWD: from = '' } = process.env;
+const isBuilt = ['cdn', 'dist', 'custom-elements.json'].every((name) => existsSync(join(root, name)));
+/** npm installs in a clone that it makes for somebody else, too; then it runs this once more from that somebody's folder. */
+const isOwnInstall = agent.startsWith('npm/') && from !== '' && realpathSync(from) === realpathSync(root);
+
+if (command !== 'ci' && !(command === 'install' && (isBuilt || isOwnInstall))) {
+  if (!existsSync(join(root, 'node_modules/rollup'))) {
+    console.error('The package has to be built first, and what builds it is missing: run npm ci.');
+    process.exit(1);
+  }
+  const { default: spawn } = await import('cross-spawn');
+  const { status } = spawn.sync('npm', ['run', 'build'], {
+    cwd: root,
+    stdio: 'inherit',
+  });
+  process.exit(status ?? 1);
+}

@@ -1,0 +1,33 @@
+/** Serves the project, with `/cdn/` answered from the sources or from the built files. */
+import { startDevServer } from '@web/dev-server';
+import { root } from '../paths.mjs';
+import { listenOn, loopback } from './listen.mjs';
+import { serving } from './serving.mjs';
+
+async function redirectToDemo(context, next) {
+  if (context.path === '/') context.redirect('/demo/index.html');
+  else await next();
+}
+
+/** Starts the server on any free port. Other options are passed to @web/dev-server. */
+export async function servePages({ built = false, host = loopback, ...options } = {}) {
+  const server = await startDevServer({
+    readCliArgs: false,
+    readFileConfig: false,
+    logStartMessage: false,
+    autoExitProcess: false,
+    config: {
+      rootDir: root,
+      // Without a hostname the server leaves listening to the plugin.
+      hostname: '',
+      port: 0,
+      watch: false,
+      nodeResolve: built ? false : { exportConditions: ['production', 'default'] },
+      middleware: [redirectToDemo, ...serving.middleware],
+      plugins: [listenOn(host), ...serving.pluginsFor({ built })],
+      ...options,
+    },
+  });
+  const { port } = server.server.address();
+  return { address: `http://localhost:${port}`, port, stop: () => server.stop() };
+}

@@ -1,0 +1,39 @@
+/**
+ * Serves the demo on loopback. `npm start` answers `/cdn/` from the sources, `npm run start:built` from the built files.
+ *
+ *     npm start -- --host           listen on all interfaces, to test on a phone
+ *     npm start -- --host ADDRESS   listen on one interface
+ *     PORT=3000 npm start           the default is the first free port from 8000
+ */
+import { isIPv6 } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import { loopback } from './listen.mjs';
+import { servePages } from './serve-for-tools.mjs';
+
+const allInterfaces = '0.0.0.0';
+const args = process.argv.slice(2).flatMap((argument) => argument.split('='));
+
+function requestedHost() {
+  if (!args.includes('--host')) return loopback;
+  const value = args[args.indexOf('--host') + 1];
+  return value && !value.startsWith('-') ? value : allInterfaces;
+}
+
+/** The names under which a browser reaches a server that listens on `host`. */
+function namesOf(host) {
+  if (host === loopback) return ['localhost'];
+  if (host !== allInterfaces) return [isIPv6(host) ? `[${host}]` : host];
+  const interfaces = Object.values(networkInterfaces()).flat();
+  const external = interfaces.filter(({ family, internal }) => family === 'IPv4' && !internal);
+  return ['localhost', ...external.map(({ address }) => address)];
+}
+
+const built = args.includes('--built');
+const host = requestedHost();
+const { port } = await servePages({
+  built,
+  host,
+  port: process.env.PORT ? Number(process.env.PORT) : undefined,
+  watch: args.includes('--watch'),
+});
+for (const name of namesOf(host)) console.log(`${built ? 'Built files' : 'Sources'} at http://${name}:${port}/demo/`);

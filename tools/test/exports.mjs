@@ -1,0 +1,55 @@
+/**
+ * `npm run test:tools`: the tools that exports are written for read them. `promtool` is in Debian's package `prometheus`, the
+ * schema of OTLP in Python's `opentelemetry-proto` (`PYTHON` names another interpreter). What is not installed is left out;
+ * with `--all` that is a failure.
+ */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { observabilityExports } from '../../src/models/observability/exporters/exporters.ts';
+import { play, systemOf } from '../../src/models/observability/testing.ts';
+import { root } from '../paths.mjs';
+
+const python = process.env.PYTHON ?? 'python3';
+const schema = join(root, 'tools/test/otlp-check.py');
+const tools = [
+  {
+    name: 'promtool',
+    has: ['promtool', ['--version']],
+    format: 'prometheus',
+    read: ['promtool', ['check', 'metrics']],
+  },
+  {
+    name: 'the schema of OTLP',
+    has: [python, ['-c', 'import opentelemetry.proto, google.protobuf']],
+    format: 'otlp-json',
+    read: [python, [schema]],
+  },
+];
+const settings = [
+  {},
+  { errorRate: 0.3, sampling: 0.2 },
+  { noExemplars: true, logFormat: 'text' },
+  { labels: 'route:4,status:3,user:50', services: 'a"b,c\\d,é' },
+  { tailSampling: 'both', errorRate: 0.1 },
+];
+
+let passed = 0,
+  failed = 0;
+for (const { name, has, format, read } of tools) {
+  if (spawnSync(...has).status !== 0) {
+    console.log(`${name} is not installed`);
+    if (process.argv.includes('--all')) failed += 1;
+    continue;
+  }
+  for (const each of settings) {
+    const input = observabilityExports.get(format)(play(systemOf(each), 2500));
+    const { status, stdout, stderr } = spawnSync(...read, { input, encoding: 'utf8' });
+    if (status === 0) passed += 1;
+    else {
+      failed += 1;
+      console.log(`${name} refuses ${format} of ${JSON.stringify(each)}:\n${stdout}${stderr}`);
+    }
+  }
+}
+console.log(`${passed} passed, ${failed} failed`);
+process.exitCode = failed === 0 ? 0 : 1;

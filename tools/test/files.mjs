@@ -1,0 +1,21 @@
+/** The test files, and which of them need no page and run in Node. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+
+/** Paths from the root, with `/` on every system. */
+const tests = ['src', 'test'].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true })
+    .filter((name) => name.endsWith('.test.ts'))
+    .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
+    .sort(),
+);
+
+/** Models, the pure part of the scene, posters, addresses, and what reads pages or sources as text. */
+const pure =
+  /^src\/(models|scene|poster|seeds|loader\/bare-address|elements\/base\/checks)\b|^test\/sources\.test|^test\/acceptance\/((truth|whole)\/|(sentences|guide-questions|document-pages|empty-stage|measures|system-settings)\.test)/;
+
+export const testsForNode = tests.filter((file) => pure.test(file) && !/\b(webgl|browser)\b/.test(file));
+
+/** Those whose path contains `part`. */
+export const testsBelow = (part) => tests.filter((file) => file.includes(part));
