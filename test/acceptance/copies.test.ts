@@ -1,4 +1,5 @@
 /** Runs that readers take with them: as markup and as an address. */
+import { toBase64Url } from '../../src/elements/base/sharing/snapshot.ts';
 import { assert } from '../assert.ts';
 import { conceptOf, goldenRuns, slugs } from '../golden.ts';
 import { clear, elements, figureIn, forgetWarnings, messagesOf, put, until, warningsOf } from './support.ts';
@@ -156,6 +157,35 @@ describe('a run that was copied', () => {
       });
       assert.equal(lines.length, 1);
       clear();
+    }
+  });
+
+  it('names a change of rules as the reason for a different result, and only then', async () => {
+    for (const tag of ['ds-message-queue', 'ds-service-mesh']) {
+      const markup = `<${tag} id="saved" paused view="2d"></${tag}>`;
+      history.replaceState(null, '', '#');
+      const figure = await pasted(markup);
+      await figure.seek(200);
+      const { revision = 0, ...old } = figure.snapshot();
+      clear();
+      const hash = '0'.repeat(16);
+      for (const [saved, expected] of [
+        [old, /^$/],
+        [{ ...old, hash }, /rules were corrected after this run was saved/],
+        [{ ...old, hash, revision: revision + 1 }, /saved with newer simulation rules/],
+        [{ ...old, hash, revision }, /could not be used/],
+        [{ ...old, hash, config: { ...old.config, latency: 'soon' } }, /could not be used/],
+      ] as const) {
+        forgetWarnings();
+        history.replaceState(null, '', `#ds-saved=${toBase64Url(JSON.stringify(saved))}`);
+        await warningsOf(async () => {
+          const opened = await pasted(markup);
+          await arrived(opened, 200);
+          await until(() => expected.test(messagesOf(opened).join()), `${tag}: ${expected}`);
+          assert.equal(opened.snapshot().hash, old.hash);
+        });
+        clear();
+      }
     }
   });
 

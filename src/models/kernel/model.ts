@@ -99,6 +99,11 @@ export interface World {
 export interface Model<Config, State> {
   /** The tag without `ds-`. */
   readonly slug: string;
+  /**
+   * Revision of the rules; 1 when absent. Raise it when a correction changes the state that a released run reaches.
+   * Saved runs record it, so that a replay can say why it differs.
+   */
+  readonly revision?: number;
   /** Builds the state at time 0 and schedules the first events. */
   create(config: Config, world: World): State;
   /** Moves the state by one queued event. Bounded work. */

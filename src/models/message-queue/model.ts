@@ -37,6 +37,7 @@ import { onWork } from './replies.ts';
 export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, QueueState> {
   return {
     slug: 'message-queue',
+    revision: 2,
     create: startQueue,
     handle: (state, event, world) => handle(state, event, world, rules),
     act: (state, action, world) => act({ state, world, rules }, action),

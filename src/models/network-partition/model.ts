@@ -38,6 +38,7 @@ import { compareStores, recordArrival, throwBreach } from './invariants.ts';
 export function networkPartition(rules: Rules = partitionRules): Model<PartitionConfig, PartitionState> {
   return {
     slug: 'network-partition',
+    revision: 2,
     create: startPartition,
     handle(state, event, world) {
       countService(state, world.nowUs);

@@ -27,6 +27,7 @@ import { compareEverything, observe, throwViolation } from './invariants.ts';
 export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, ClusterState> {
   return {
     slug: 'raft-cluster',
+    revision: 2,
     create: startCluster,
     handle: (state, event, world) => handle(state, event, world, rules),
     act: (state, action, world) => act(state, action, world, rules),

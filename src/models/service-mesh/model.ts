@@ -37,6 +37,7 @@ import { check } from './invariants.ts';
 export function serviceMesh(rules: Rules = meshRules): Model<ServiceMeshConfig, ServiceMeshState> {
   return {
     slug: 'service-mesh',
+    revision: 2,
     create: startMesh,
     handle: (state, event, world) => handle({ state, world, rules }, event, world),
     act: (state, action, world) => act({ state, world, rules }, action),

@@ -101,6 +101,8 @@ export type MessageTemplate =
   | 'a snapshot of a time that no run reaches'
   | 'a snapshot of the unknown scenario {value}'
   | 'This run is not quite the one that was saved: something in it could not be used'
+  | 'The simulation rules were corrected after this run was saved, so the result may differ'
+  | 'This run was saved with newer simulation rules, so the result may differ'
   | 'it is cut off or damaged'
   | 'an action of the snapshot has no name or time'
   | 'a snapshot has at most 64 KB'

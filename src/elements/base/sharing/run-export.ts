@@ -15,9 +15,10 @@ export class RunExport<Config extends object, State> {
   }
 
   snapshot(): Snapshot {
-    const { clock, run } = this.#session;
+    const { clock, run, current } = this.#session;
     clock.arrive();
     return takeSnapshot({
+      revision: current.concept.model.revision ?? 1,
       tag: this.#context.host.localName,
       specs: this.#context.settings.specs,
       recipe: run.recipe,

@@ -4,16 +4,9 @@ import { version, loadPart } from '../page/index.ts';
 import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { readSnapshot, recipeInAddress } from './snapshot.ts';
+import type { SavedRun } from './snapshot.ts';
 import type { Session } from '../playback/index.ts';
 import { message, errorMessage } from '../messages/index.ts';
-
-/** What a saved run says of itself. */
-interface Replayed {
-  readonly hash: string;
-  readonly timeMs: number;
-  /** It is of this version, so that it must come out the same. */
-  readonly comparable: boolean;
-}
 
 export class SavedRuns<Config extends object, State> implements ReactiveController {
   readonly #context: DiagramContext;
@@ -114,37 +107,39 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   }
 
   /** Puts a saved run in place of this one, at once unless something has to be fetched for it; what it ought to come to. */
-  async #replay(snapshot: unknown): Promise<Replayed> {
-    const {
-      recipe,
-      timeMs,
-      hash,
-      version: saved,
-    } = readSnapshot(
-      snapshot,
-      this.#context.host.localName,
-      this.#context.settings.specs,
-      this.#context.settings.values,
-    );
-    const coming = this.#session.current.concept.fetches?.(recipe.settings);
+  async #replay(snapshot: unknown): Promise<SavedRun> {
+    const { host, settings, problems } = this.#context;
+    const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values);
+    const coming = this.#session.current.concept.fetches?.(saved.recipe.settings);
     if (coming) await coming;
-    this.#session.restore(recipe, timeMs);
-    this.#noteVersion(saved);
-    this.#context.problems.clear('replay');
-    return { hash, timeMs, comparable: saved === version };
+    this.#session.restore(saved.recipe, saved.timeMs);
+    this.#noteVersion(saved.version);
+    problems.clear('replay');
+    return saved;
   }
 
-  /** Says so where the run that readers asked for came out as another one. */
-  async #judge({ hash, timeMs, comparable }: Replayed): Promise<void> {
-    const { run } = this.#session;
+  /** Reports why a replay did not reach the state that was saved. */
+  async #judge(saved: SavedRun): Promise<void> {
+    const { run, current } = this.#session;
     await this.#session.clock.arrived();
-    // Whatever was done meanwhile is no fault of the file.
-    if (!comparable || this.#session.run !== run || run.nowMs !== timeMs || run.timeline.hash() === hash) return;
+    // Imported traces have no hash, and anything the reader did meanwhile is not the file's fault.
+    if (!saved.hash || this.#session.run !== run || run.nowMs !== saved.timeMs) return;
+    if (run.timeline.hash() === saved.hash) return;
+    const { revision = 1 } = current.concept.model;
+    const otherRules = saved.revision !== revision && !saved.damaged;
+    if (!otherRules && saved.version !== version) return;
+    this.#context.problems.clear('version');
     this.#context.problems.report('replay', {
       code: 'bad-source',
       topic: 'replay',
       recoverable: true,
-      phrase: message('This run is not quite the one that was saved: something in it could not be used'),
+      phrase: message(
+        !otherRules
+          ? 'This run is not quite the one that was saved: something in it could not be used'
+          : saved.revision < revision
+            ? 'The simulation rules were corrected after this run was saved, so the result may differ'
+            : 'This run was saved with newer simulation rules, so the result may differ',
+      ),
     });
   }
 

@@ -11,6 +11,8 @@ import { MessageError } from '../messages/index.ts';
 export interface Snapshot {
   readonly format: 'ds-snapshot';
   readonly version: string;
+  /** Revision of the model's rules. Runs saved without one count as revision 1. */
+  readonly revision?: number;
   readonly tag: string;
   readonly config: { readonly [name: string]: SettingValue };
   readonly seed: string;
@@ -29,6 +31,7 @@ const mostActions = 2000;
 const latest = 604_800_000;
 
 interface Saved {
+  readonly revision: number;
   readonly tag: string;
   readonly specs: SettingSpecs;
   readonly recipe: Recipe;
@@ -39,7 +42,7 @@ interface Saved {
 }
 
 /** The recipe of a run at a time, as data that JSON keeps. */
-export function takeSnapshot({ tag, specs, recipe, actions, timeMs, branch, hash }: Saved): Snapshot {
+export function takeSnapshot({ revision, tag, specs, recipe, actions, timeMs, branch, hash }: Saved): Snapshot {
   const config = Object.fromEntries(
     [...specs]
       .filter(([name, spec]) => spec.change !== 'view' && name !== 'seed' && name !== 'scenario' && name !== 'src')
@@ -51,6 +54,7 @@ export function takeSnapshot({ tag, specs, recipe, actions, timeMs, branch, hash
   return {
     format: 'ds-snapshot',
     version,
+    revision,
     tag,
     config,
     seed: recipe.seed,
@@ -62,13 +66,19 @@ export function takeSnapshot({ tag, specs, recipe, actions, timeMs, branch, hash
   };
 }
 
+/** A snapshot that has been parsed and validated. */
+export interface SavedRun {
+  readonly recipe: Recipe;
+  readonly timeMs: number;
+  readonly hash: string;
+  readonly version: string;
+  readonly revision: number;
+  /** A setting had an invalid value and was skipped. */
+  readonly damaged: boolean;
+}
+
 /** Reads a snapshot; throws `TypeError` for one of another tag or format. */
-export function readSnapshot(
-  given: unknown,
-  tag: string,
-  specs: SettingSpecs,
-  base: SettingValues,
-): { readonly recipe: Recipe; readonly timeMs: number; readonly hash: string; readonly version: string } {
+export function readSnapshot(given: unknown, tag: string, specs: SettingSpecs, base: SettingValues): SavedRun {
   const value = typeof given === 'string' ? parseJson(given) : given;
   if (!isRecord(value) || own(value, 'format') !== 'ds-snapshot')
     throw new MessageError('not a run that export("ds-json") wrote');
@@ -91,12 +101,14 @@ export function readSnapshot(
   if (scenario !== '' && scenarios?.kind === 'enum' && !wordsOf(scenarios).includes(scenario))
     throw new MessageError('a snapshot of the unknown scenario {value}', { value: scenario.slice(0, 40) });
   const settings = new Map<string, SettingValue>(Object.entries(base));
+  let damaged = false;
   for (const [name, spec] of specs) {
     if (!Object.hasOwn(config, name)) continue;
     // A default need not be writable.
     const fallback = fallbackOf(spec);
     const read = Object.is(config[name], fallback) ? fallback : coerceSetting(config[name], spec)?.value;
-    if (read !== undefined) settings.set(name, read);
+    if (read === undefined) damaged = true;
+    else settings.set(name, read);
   }
   if (scenario !== '') settings.set('scenario', scenario);
   const recipe: Recipe = {
@@ -105,7 +117,14 @@ export function readSnapshot(
     scenario,
     actions: (actions as readonly unknown[]).map(readAction),
   };
-  return { recipe, timeMs: time, hash, version: textOf(own(value, 'version')) };
+  return {
+    recipe,
+    timeMs: time,
+    hash,
+    version: textOf(own(value, 'version')),
+    revision: Number(textOf(own(value, 'revision'))) || 1,
+    damaged,
+  };
 }
 
 function readAction(given: unknown): Recipe['actions'][number] {

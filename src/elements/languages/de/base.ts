@@ -203,6 +203,10 @@ export const strings: BaseWords = {
   'a snapshot of the unknown scenario {value}': 'ein Snapshot des unbekannten Szenarios {value}',
   'This run is not quite the one that was saved: something in it could not be used':
     'Dieser Lauf ist nicht ganz der gespeicherte: Etwas darin war nicht zu gebrauchen',
+  'The simulation rules were corrected after this run was saved, so the result may differ':
+    'Die Regeln der Simulation wurden korrigiert, seit dieser Lauf gespeichert wurde. Das Ergebnis kann daher abweichen',
+  'This run was saved with newer simulation rules, so the result may differ':
+    'Dieser Lauf wurde mit neueren Simulationsregeln gespeichert. Das Ergebnis kann daher abweichen',
   'it is cut off or damaged': 'er ist abgeschnitten oder beschädigt',
   'The controls could not be loaded: {why}': 'Die Bedienelemente konnten nicht geladen werden: {why}',
   'The words for lang="{value}" could not be loaded: {why}':

@@ -203,6 +203,10 @@ export const strings: BaseWords = {
   'a snapshot of the unknown scenario {value}': 'una instantánea del escenario desconocido {value}',
   'This run is not quite the one that was saved: something in it could not be used':
     'Esta ejecución no es del todo la que se guardó: algo de ella no se pudo usar',
+  'The simulation rules were corrected after this run was saved, so the result may differ':
+    'Las reglas de la simulación se corrigieron después de guardar esta ejecución, por lo que el resultado puede variar',
+  'This run was saved with newer simulation rules, so the result may differ':
+    'Esta ejecución se guardó con reglas de simulación más recientes, por lo que el resultado puede variar',
   'it is cut off or damaged': 'está incompleta o dañada',
   'The controls could not be loaded: {why}': 'No se pudieron cargar los controles: {why}',
   'The words for lang="{value}" could not be loaded: {why}':

@@ -200,6 +200,10 @@ export const strings: BaseWords = {
   'a snapshot of the unknown scenario {value}': '未知场景 {value} 的快照',
   'This run is not quite the one that was saved: something in it could not be used':
     '本次运行与保存的不完全相同：其中有内容无法使用',
+  'The simulation rules were corrected after this run was saved, so the result may differ':
+    '保存此运行后，模拟规则已修正，因此结果可能不同',
+  'This run was saved with newer simulation rules, so the result may differ':
+    '此运行是用较新的模拟规则保存的，因此结果可能不同',
   'it is cut off or damaged': '它被截断或已损坏',
   'The controls could not be loaded: {why}': '无法加载控件：{why}',
   'The words for lang="{value}" could not be loaded: {why}': '无法加载 lang="{value}" 的文字：{why}',
