@@ -9,4 +9,4 @@ import { watch } from './watch.ts';
 const script =
   (document.currentScript as HTMLScriptElement | null) ??
   document.querySelector<HTMLScriptElement>('script[src*="ds-elements.classic"]');
-watch(document, modulesIn(namedFolder() ?? script?.src), (error) => retryImport(error, true));
+watch(document, modulesIn(namedFolder() ?? script?.src), (error, _tries, slug) => retryImport(error, slug));

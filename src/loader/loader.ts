@@ -11,14 +11,14 @@ import { watch as watchFor } from './watch.ts';
  * Fetches what imports by another address; that may have been asked for in vain itself. It needs nothing else, so that a query
  * is enough, but not where a page pins its code: there it must not be asked for without a network.
  */
-async function anew(error: unknown, tries: number): Promise<unknown> {
+async function anew(error: unknown, tries: number, slug: string): Promise<unknown> {
   const pinned = document.querySelector('[type=importmap]');
   if (pinned && !navigator.onLine) throw error;
   const found = await import('../elements/base/page/retry-import.ts').catch((lost: unknown) => {
     if (pinned) throw lost;
     return import(`${/https?:\S+/.exec(String(lost))}?${tries}`) as Promise<typeof Tools>;
   });
-  return found.retryImport(error, true);
+  return found.retryImport(error, slug);
 }
 
 /** Watches one more root: closed shadow roots, and those that come late, are not found from the document. Returns what stops it. */

@@ -17,7 +17,7 @@ type Sparing = Navigator & { readonly connection?: { readonly saveData: boolean 
 const most = 40;
 
 /** Imports by another address what an error says could not be fetched. */
-export type Anew = (error: unknown, tries: number) => Promise<unknown>;
+export type Anew = (error: unknown, tries: number, slug: string) => Promise<unknown>;
 
 class Watch {
   readonly #importers: ReadonlyMap<string, Importer>;
@@ -157,7 +157,7 @@ class Watch {
         // A browser may remember the first address as broken.
         await importer.element().catch((error: unknown) => {
           if (!tries) throw error;
-          return this.#anew(error, tries);
+          return this.#anew(error, tries, slug);
         });
         return;
       } catch (error) {

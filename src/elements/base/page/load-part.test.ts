@@ -18,6 +18,16 @@ describe('a part that comes later', () => {
     assert.equal(kept, shared.kept);
   });
 
+  it('never resolves to a dependency that the error names', async () => {
+    const error = new TypeError(
+      `error loading dynamically imported module: ${location.origin}/test/fixtures/late-parts/shared.js`,
+    );
+    await assert.rejects(
+      loadPart(() => import('./retry-import.ts').then(() => Promise.reject(error)), []),
+      PartUnavailable,
+    );
+  });
+
   it('is refused after some tries, and may be asked for again', async () => {
     const { at, find } = lost();
     const ask = (): Promise<unknown> => loadPart(() => load(at('/test/fixtures/late-parts/shared.js')), []);

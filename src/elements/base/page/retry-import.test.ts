@@ -36,11 +36,24 @@ describe('a module that could not be fetched', () => {
     const address = at('/test/fixtures/late/element.js');
     const error = await refusal(import(address));
     await refusal(import(at('/test/fixtures/late-parts/base.js')));
-    await refusal(retryImport(error, true));
+    await refusal(retryImport(error, 'late'));
     await find();
-    await retryImport(error, true);
+    await retryImport(error, 'late');
     assert.ok(customElements.get('ds-late'));
   });
+
+  for (const source of ['this browser', 'Firefox']) {
+    it(`retries the element after a shared chunk failed, given the error of ${source}`, async () => {
+      const { at, find } = lost('shared.js');
+      const error = await refusal(import(at('/test/fixtures/cdn/elements/chunked.js')));
+      const firefox = new TypeError(
+        `error loading dynamically imported module: ${at('/test/fixtures/cdn/chunks/shared.js')}`,
+      );
+      await find();
+      const module = await retryImport(source === 'Firefox' ? firefox : error, 'chunked');
+      assert.deepEqual(Object.keys(module as object), ['DsChunked']);
+    });
+  }
 
   it('has to agree with the sum that the page pins, by whatever address it comes', async () => {
     const { at, find } = lost();
@@ -54,14 +67,14 @@ describe('a module that could not be fetched', () => {
     map.type = 'importmap';
     map.text = JSON.stringify({ integrity: { [address]: `sha384-${'A'.repeat(64)}` } });
     document.head.append(map);
-    await refusal(retryImport(error, true));
+    await refusal(retryImport(error, 'late'));
     map.text = JSON.stringify({ integrity: { [address]: sum } });
-    assert.ok(((await retryImport(error, true)) as { readonly DsLate?: unknown }).DsLate);
+    assert.ok(((await retryImport(error, 'late')) as { readonly DsLate?: unknown }).DsLate);
     map.remove();
   });
 
   it('is not asked for where an error names no address', async () => {
     const error = new TypeError('Importing a module script failed.');
-    assert.equal(await refusal(retryImport(error, true)), error);
+    assert.equal(await refusal(retryImport(error, 'late')), error);
   });
 });

@@ -58,18 +58,27 @@ function pinned(
 }
 
 /**
- * Imports once more what an error says could not be fetched, with the files that it needs (`whole`) or alone. What the page
+ * The URL of an element's module. Chromium's error names that module, but Firefox's names the shared chunk that failed.
+ * An app's bundler may put the element itself into `chunks/`, under the name of its source file.
+ */
+function elementUrl(failed: string, slug: string): string {
+  return failed.replace(/\/chunks\/[^/]+$/, (chunk) => (chunk.includes(`ds-${slug}`) ? chunk : `/elements/${slug}.js`));
+}
+
+/**
+ * Retries a failed import: the element `slug` with all its dependencies, or else only the file that failed. What the page
  * pins stays pinned: the other address gets an import map with the same sums, under a name that means nothing without that
  * map. Where a browser or a policy refuses the map, nothing is loaded rather than anything.
  */
-export async function retryImport(error: unknown, whole: boolean): Promise<unknown> {
-  const address = /https?:[^\s?]+/.exec(String(error))?.[0];
-  if (!address) throw error;
+export async function retryImport(error: unknown, slug?: string): Promise<unknown> {
+  const failed = /https?:[^\s?]+/.exec(String(error))?.[0];
+  if (!failed) throw error;
+  const address = slug ? elementUrl(failed, slug) : failed;
   asked += 1;
-  const other = `${whole ? respelled(address, folders + 1) : address}?${asked}`;
+  const other = `${slug ? respelled(address, folders + 1) : address}?${asked}`;
   const { integrity, nonce } = pinned(address, other);
   if (!(await isThere(other, integrity[other]))) throw error;
-  if (whole) folders += 1;
+  if (slug) folders += 1;
   if (!integrity[other]) return import(other);
   const name = `ds-again-${asked}`;
   const map = document.createElement('script');
