@@ -5,6 +5,7 @@
 import { defaultReporter } from '@web/test-runner';
 import { chromeLauncher } from '@web/test-runner-chrome';
 import { findBrowser, findFirefox } from './tools/browser/browser.mjs';
+import { webkitLauncher } from './tools/browser/webkit.mjs';
 import { root } from './tools/paths.mjs';
 import { losing } from './tools/test/losing.mjs';
 import { listenOn, loopback } from './tools/serve/listen.mjs';
@@ -12,12 +13,12 @@ import { serving } from './tools/serve/serving.mjs';
 import { testsForNode } from './tools/test/files.mjs';
 import { closingReporter } from './tools/test/reporter.mjs';
 
-const inFirefox = Boolean(process.env.DS_FIREFOX);
+const engine = process.env.DS_ENGINE;
 /** Tests that take samples in the gate take all there is. */
 const deep = Boolean(process.env.DS_DEEP);
 
 async function launchOptions() {
-  if (inFirefox) return { browser: 'firefox', executablePath: findFirefox(), headless: true };
+  if (engine === 'firefox') return { browser: 'firefox', executablePath: findFirefox(), headless: true };
   const { executablePath, args, env } = await findBrowser();
   // Without a GPU the compositor is quicker by itself than through an emulated one, which WebGL still has.
   const quicker = '--disable-gpu-compositing';
@@ -49,11 +50,13 @@ export default {
   files: ['{src,test}/**/*.test.ts', ...testsForNode.map((file) => `!${file}`)],
   nodeResolve: { exportConditions: ['production', 'default'] },
   browsers: [
-    chromeLauncher({
-      launchOptions: await launchOptions(),
-      // A window each: in a hidden tab no frame and no observer is ever called.
-      createPage: async ({ browser }) => (await browser.createBrowserContext()).newPage(),
-    }),
+    engine === 'webkit'
+      ? webkitLauncher()
+      : chromeLauncher({
+          launchOptions: await launchOptions(),
+          // A window each: in a hidden tab no frame and no observer is ever called.
+          createPage: async ({ browser }) => (await browser.createBrowserContext()).newPage(),
+        }),
   ],
   // More than there are processors: tests wait for frames and timers most of the time.
   concurrency: 3,

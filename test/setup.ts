@@ -9,8 +9,10 @@ function turn(): Promise<void> {
   return new Promise((resolve) => setTimeout(() => setTimeout(resolve)));
 }
 
-function watched(body: MochaBody): MochaBody {
-  return async function (this: MochaContext): Promise<void> {
+type TestBody = (this: Mocha.Context) => unknown;
+
+function watched(body: TestBody): TestBody {
+  return async function (this: Mocha.Context): Promise<void> {
     try {
       await body.call(this);
       await turn();
@@ -28,8 +30,8 @@ function watched(body: MochaBody): MochaBody {
 }
 
 const plain = it;
-const watchedIt: MochaDefinition = Object.assign((title: string, body: MochaBody) => plain(title, watched(body)), {
+const watchedIt = Object.assign((title: string, body: TestBody) => plain(title, watched(body)), {
   skip: plain.skip,
-  only: (title: string, body: MochaBody) => plain.only(title, watched(body)),
+  only: (title: string, body: TestBody) => plain.only(title, watched(body)),
 });
 Object.assign(globalThis, { it: watchedIt });

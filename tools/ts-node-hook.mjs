@@ -1,8 +1,7 @@
-/**
- * Lets Node run the TypeScript of this project as it is: `node --import ./tools/ts-node-hook.mjs bench/kernel.ts`.
- * Only files outside node_modules that end in `.ts` are touched. Types are stripped, not checked.
- */
-import { register } from 'node:module';
+/** Lets Node import TypeScript: `node --import ./tools/ts-node-hook.mjs script.ts`. Types are stripped, not checked. */
+import { join } from 'node:path';
+import { register } from 'tsx/esm/api';
+import { root } from './paths.mjs';
 
-register('./ts-node-loader.mjs', import.meta.url);
-process.setSourceMapsEnabled(true);
+// tsx applies compiler options only to the files that a tsconfig includes, and this one includes them all.
+register({ tsconfig: join(root, 'test/tsconfig.json') });

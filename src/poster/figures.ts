@@ -4,9 +4,8 @@ import { lines } from '../elements/base/markup/index.ts';
 import type { Child } from '../elements/base/markup/index.ts';
 import { companions } from '../loader/elements.ts';
 import { plainNameOf } from '../loader/stand-in.ts';
-import { HtmlFault, lineAt, tagsOf } from './html.ts';
+import { decodeReferences, HtmlFault, lineAt, tagsOf, unknownReference } from './html.ts';
 import type { Attribute, Tag } from './html.ts';
-import { decodeReferences, unknownReference } from './references.ts';
 
 /** Class of the pictures that are put into diagrams; what carries it is replaced by the next one. */
 export const posterClass = 'ds-poster';

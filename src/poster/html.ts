@@ -1,9 +1,6 @@
-/**
- * The tags of an HTML text with their places, so that a few can be edited and every other byte stays. Reads as the HTML
- * standard's tokenizer does (§13.2.5): comments, raw text, quotes, `>` inside of values, CDATA in SVG and MathML; scripts
- * count as off, except that what stands in `<noscript>` is left alone. Builds no tree.
- */
-import { decodeReferences } from './references.ts';
+/** Finds the tags of an HTML text with their offsets, so that a few can be edited while every other byte is kept. */
+import { ErrorCodes, parseFragment, Parser } from 'parse5';
+import type { DefaultTreeAdapterMap, Token } from 'parse5';
 
 export interface Attribute {
   /** In lower case. */
@@ -40,147 +37,74 @@ export class HtmlFault extends Error {
   }
 }
 
-const letter = /[a-zA-Z]/;
-const space = /[\t\n\f\r ]/;
-/** Elements whose content is text, to their end tag. */
-const rawText: ReadonlySet<string> = new Set([
-  'script',
-  'style',
-  'textarea',
-  'title',
-  'xmp',
-  'iframe',
-  'noembed',
-  'noframes',
-  'noscript',
-]);
-const foreign: ReadonlySet<string> = new Set(['svg', 'math']);
-/** Inside of SVG these hold HTML again. */
-const htmlAgain: ReadonlySet<string> = new Set(['foreignobject', 'desc']);
-/** Start tags that no SVG or MathML holds: they end it. */
-const breakout =
-  /^(b|big|blockquote|body|br|center|code|dd|div|dl|dt|em|embed|h[1-6]|head|hr|i|img|li|listing|menu|meta|nobr|ol|p|pre|ruby|s|small|span|strong|strike|sub|sup|table|tt|u|ul|var)$/;
+/** Records tags as they are written. The tree omits stray end tags and moves misnested ones, which authors need to hear of. */
+class TagRecorder extends Parser<DefaultTreeAdapterMap> {
+  /** By offset, because the parser processes some tokens twice. */
+  readonly tags = new Map<number, Tag>();
+  readonly #html: string;
+  endsInTag = false;
 
-/** Whether the text goes on with `word`, in any case. */
-function isAt(html: string, at: number, word: string): boolean {
-  return html.slice(at, at + word.length).toLowerCase() === word;
-}
-
-/** After a comment that begins at `<!--`. */
-function afterComment(html: string, at: number): number {
-  const short = /^<!--(-?>)/.exec(html.slice(at, at + 6));
-  if (short) return at + short[0].length;
-  const end = /--!?>/g;
-  end.lastIndex = at + 4;
-  return end.exec(html) ? end.lastIndex : html.length;
-}
-
-function after(html: string, word: string, from: number): number {
-  const at = html.indexOf(word, from);
-  return at < 0 ? html.length : at + word.length;
-}
-
-/** Where the end tag of a raw text element begins; the end of the text when there is none. */
-function endOfRaw(html: string, name: string, from: number): number {
-  if (name === 'script') return endOfScript(html, from);
-  const end = new RegExp(`</${name}(?=[\\t\\n\\f\\r />])`, 'gi');
-  end.lastIndex = from;
-  return end.exec(html)?.index ?? html.length;
-}
-
-/** A script goes on past `</script>` where that stands in a comment that opened a script of its own. */
-function endOfScript(html: string, from: number): number {
-  const marks = /<!--|-->|<(\/?)script(?=[\t\n\f\r />])/gi;
-  marks.lastIndex = from;
-  let state: 'plain' | 'comment' | 'nested' = 'plain';
-  for (let mark = marks.exec(html); mark; mark = marks.exec(html)) {
-    if (mark[0] === '-->') state = 'plain';
-    else if (mark[0] === '<!--') {
-      if (state === 'plain') state = 'comment';
-      // `<!-->` opens and closes.
-      marks.lastIndex -= 2;
-    } else if (mark[1] === '') state = state === 'comment' ? 'nested' : state;
-    else if (state === 'nested') state = 'comment';
-    else return mark.index;
+  constructor(html: string) {
+    super({
+      sourceCodeLocationInfo: true,
+      onParseError: ({ code }) => {
+        if (code === ErrorCodes.eofInTag) this.endsInTag = true;
+      },
+    });
+    this.#html = html;
+    this.tokenizer.write(html, true);
   }
-  return html.length;
-}
 
-/** The tag that begins at `<`, or `</`, and a letter. */
-function readTag(html: string, from: number): Tag {
-  const isEnd = html[from + 1] === '/';
-  let at = from + (isEnd ? 2 : 1);
-  const nameFrom = at;
-  while (at < html.length && !/[\t\n\f\r />]/.test(html[at]!)) at += 1;
-  const name = html.slice(nameFrom, at).toLowerCase();
-  const attributes = new Map<string, Attribute>();
-  let slash = false;
-  for (;;) {
-    while (at < html.length && (space.test(html[at]!) || html[at] === '/')) {
-      slash = html[at] === '/';
-      at += 1;
-    }
-    if (at >= html.length) throw new HtmlFault(from, `the tag <${isEnd ? '/' : ''}${name.slice(0, 40)} never ends`);
-    if (html[at] === '>')
-      return { kind: isEnd ? 'end' : 'start', name, from, to: at + 1, attributes: [...attributes.values()], slash };
-    slash = false;
-    const read = readAttribute(html, at, name);
-    at = read.to;
-    if (!attributes.has(read.name)) attributes.set(read.name, read);
+  override onStartTag(token: Token.TagToken): void {
+    this.#record('start', token);
+    super.onStartTag(token);
+  }
+
+  override onEndTag(token: Token.TagToken): void {
+    this.#record('end', token);
+    super.onEndTag(token);
+  }
+
+  #record(kind: Tag['kind'], { tagName, attrs, selfClosing, location }: Token.TagToken): void {
+    const { startOffset: from, endOffset: to, attrs: locations } = location!;
+    const attributes = attrs.map(({ name, value }) => {
+      const { startOffset: at, endOffset } = locations![name]!;
+      const raw = this.#html.slice(at + name.length, endOffset).replace(/^\s*=\s*(["']?)(.*)\1$/s, '$2');
+      return { name, value, raw, at };
+    });
+    this.tags.set(from, { kind, name: tagName, from, to, attributes, slash: selfClosing });
   }
 }
 
-function readAttribute(html: string, from: number, tag: string): Attribute & { readonly to: number } {
-  let at = from + 1;
-  while (at < html.length && !/[\t\n\f\r />=]/.test(html[at]!)) at += 1;
-  const name = html.slice(from, at).toLowerCase();
-  let look = at;
-  while (look < html.length && space.test(html[look]!)) look += 1;
-  if (html[look] !== '=') return { name, value: '', raw: '', at: from, to: at };
-  look += 1;
-  while (look < html.length && space.test(html[look]!)) look += 1;
-  const quote = html[look];
-  if (quote === '"' || quote === "'") {
-    const end = html.indexOf(quote, look + 1);
-    if (end < 0)
-      throw new HtmlFault(from, `the quote after ${name.slice(0, 40)}= in <${tag.slice(0, 40)}> is never closed`);
-    return valued(name, html.slice(look + 1, end), from, end + 1);
-  }
-  const start = look;
-  while (look < html.length && !/[\t\n\f\r >]/.test(html[look]!)) look += 1;
-  return valued(name, html.slice(start, look), from, look);
+/** parse5 reports only the end of the file. Closing the tag shows where it began, and whether a quote was open. */
+function unclosedTag(html: string): HtmlFault {
+  const lastTag = (ending: string): Tag | undefined =>
+    [...new TagRecorder(html + ending).tags.values()].find(({ to }) => to > html.length);
+  const tag = lastTag('>');
+  if (tag)
+    return new HtmlFault(tag.from, `the tag <${tag.kind === 'end' ? '/' : ''}${tag.name.slice(0, 40)} never ends`);
+  const quoted = lastTag('">') ?? lastTag("'>")!;
+  const { name, at } = quoted.attributes.at(-1)!;
+  return new HtmlFault(at, `the quote after ${name.slice(0, 40)}= in <${quoted.name.slice(0, 40)}> is never closed`);
 }
 
-function valued(name: string, raw: string, at: number, to: number): Attribute & { readonly to: number } {
-  return { name, value: decodeReferences(raw), raw, at, to };
-}
-
-/** All tags that count, in their order. Throws `HtmlFault` where the text ends within one. */
+/** All tags in source order. Throws `HtmlFault` if the text ends inside one. */
 export function tagsOf(html: string): Tag[] {
-  const tags: Tag[] = [];
-  /** Open SVG and MathML elements, and what holds HTML in them. */
-  const nested: string[] = [];
-  let at = html.indexOf('<');
-  while (at >= 0 && at < html.length) {
-    const inForeign = foreign.has(nested.at(-1) ?? '');
-    const next = html[at + 1] ?? '';
-    if (letter.test(next) || (next === '/' && letter.test(html[at + 2] ?? ''))) {
-      const tag = readTag(html, at);
-      tags.push(tag);
-      at = tag.to;
-      if (tag.kind === 'end') {
-        if (nested.at(-1) === tag.name) nested.pop();
-      } else if (inForeign && breakout.test(tag.name)) nested.length = 0;
-      else if (!tag.slash && (foreign.has(tag.name) || (inForeign && htmlAgain.has(tag.name)))) nested.push(tag.name);
-      else if (!inForeign && tag.name === 'plaintext') break;
-      else if (!inForeign && rawText.has(tag.name)) at = endOfRaw(html, tag.name, at);
-    } else if (isAt(html, at, '<!--')) at = afterComment(html, at);
-    else if (inForeign && html.startsWith('<![CDATA[', at)) at = after(html, ']]>', at);
-    else if (next === '!' || next === '?' || (next === '/' && html[at + 2] !== undefined)) at = after(html, '>', at);
-    else at += 1;
-    at = html.indexOf('<', at);
-  }
-  return tags;
+  const { tags, endsInTag } = new TagRecorder(html);
+  if (endsInTag) throw unclosedTag(html);
+  return [...tags.values()];
+}
+
+/** Resolves character references. Unknown names are kept as written. */
+export function decodeReferences(text: string): string {
+  if (!text.includes('&')) return text;
+  const [node] = parseFragment(text.replaceAll('<', '&lt;')).childNodes;
+  return node && 'value' in node ? node.value : '';
+}
+
+/** The first named reference that HTML does not define, or null. */
+export function unknownReference(text: string): string | null {
+  return text.match(/&[a-z][a-z\d]{0,31};/gi)?.find((reference) => /.;$/.test(decodeReferences(reference))) ?? null;
 }
 
 /** Number of a line, from 1. */

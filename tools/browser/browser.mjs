@@ -6,7 +6,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { fetchedChromium } from './download.mjs';
 import { isMain, root } from '../paths.mjs';
 
@@ -58,23 +58,21 @@ function isExecutable(path) {
   }
 }
 
+/** The first of these programs that is on the PATH. */
+export function findOnPath(names) {
+  const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
+  return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(isExecutable);
+}
+
 function installedBrowser() {
   const names = installedPaths[process.platform] ?? [];
-  if (process.platform !== 'linux') return names.find(isExecutable) ?? null;
-  const folders = (process.env.PATH ?? '').split(':').filter(Boolean);
-  for (const name of names) {
-    const found = folders.map((folder) => join(folder, name)).find(isExecutable);
-    if (found) return found;
-  }
-  return null;
+  return process.platform === 'linux' ? findOnPath(names) : names.find(isExecutable);
 }
 
 /** An installed Firefox: `FIREFOX_PATH`, else where it usually lies. Throws one plain sentence when there is none. */
 export function findFirefox() {
   const usual = {
-    linux: (process.env.PATH ?? '')
-      .split(':')
-      .flatMap((folder) => ['firefox', 'firefox-esr'].map((name) => join(folder, name))),
+    linux: [findOnPath(['firefox', 'firefox-esr'])],
     darwin: ['/Applications/Firefox.app/Contents/MacOS/firefox'],
     win32: ['PROGRAMFILES', 'PROGRAMFILES(X86)'].map((variable) =>
       join(process.env[variable] ?? '', 'Mozilla Firefox/firefox.exe'),

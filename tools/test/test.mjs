@@ -4,6 +4,7 @@
  *     npm test -- src/scene             only the test files below a path, in a browser; so does `npx wtr FILE`
  *     npm test -- --built test/hosts    with /cdn/ answered by the built files
  *     npm run test:firefox              runs and looks on record in an installed Firefox; `-- src/scene` other tests
+ *     npm run test:webkit               the same in WebKitGTK
  */
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
@@ -16,7 +17,8 @@ const options = new Set(process.argv.slice(2).filter((argument) => argument.star
 const asked = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 /** Where another engine must come to the same. */
 const inEveryEngine = ['golden-models', 'runs', 'looks'].map((name) => `test/acceptance/${name}.test.ts`);
-const parts = options.has('--firefox') && asked.length === 0 ? inEveryEngine : asked;
+const engine = ['firefox', 'webkit'].find((name) => options.has(`--${name}`));
+const parts = engine && asked.length === 0 ? inEveryEngine : asked;
 
 const module = (path) => join(root, 'node_modules', path);
 /** By the native compiler, in a tenth of the time; linter and `dist/` need what only the older one offers. */
@@ -43,7 +45,7 @@ function run(title, args, { live = false } = {}) {
   const env = {
     ...process.env,
     ...(options.has('--built') && { DS_BUILT: '1' }),
-    ...(options.has('--firefox') && { DS_FIREFOX: '1' }),
+    ...(engine && { DS_ENGINE: engine }),
   };
   return new Promise((resolve) => {
     const child = spawn(process.execPath, args, { cwd: root, env });
