@@ -13,7 +13,7 @@
 import { join } from 'node:path';
 import { nodeResolve } from '@rollup/plugin-node-resolve';
 import terser from '@rollup/plugin-terser';
-import { root } from './tools/paths.mjs';
+import { root, toPosix } from './tools/paths.mjs';
 import { chunkName, manualChunks } from './tools/build/chunks.mjs';
 import {
   checks,
@@ -27,7 +27,7 @@ import {
   slugs,
   slugsOnly,
 } from './tools/build/entries.mjs';
-import { allModules, wordsApart, wordsOf } from './tools/build/one-file.mjs';
+import { allModules, builtWithMaps, wordsApart, wordsOf } from './tools/build/one-file.mjs';
 import {
   cleaned,
   fetchTogether,
@@ -61,9 +61,10 @@ const bundle = ({ input, plugins = [], output, minify = shorter }) => ({
   onwarn: (warning) => {
     throw new Error(`The bundler warns: ${warning.message}`);
   },
-  treeshake: { moduleSideEffects: (id) => !id.includes('node_modules/three/') },
+  treeshake: { moduleSideEffects: (id) => !toPosix(id).includes('node_modules/three/') },
   output: {
     dir: 'cdn',
+    sourcemap: true,
     entryFileNames: '[name].js',
     hoistTransitiveImports: true,
     ...output,
@@ -91,7 +92,7 @@ const modules = bundle({
 const seeds = bundle({
   input: Object.fromEntries(slugs().map((slug) => [`seeds/${slug}`, `seeds of ${slug}`])),
   plugins: [
-    ...slugs().map((slug) => virtual(`seeds of ${slug}`, () => seedsSource(slug, `${root}/`))),
+    ...slugs().map((slug) => virtual(`seeds of ${slug}`, () => seedsSource(slug, root))),
     { name: 'no-parts', resolveDynamicImport: (part) => (String(part).endsWith('.late.ts') ? null : false) },
   ],
   output: { format: 'es', chunkFileNames: 'seeds/[name]-[hash].js' },
@@ -108,7 +109,7 @@ const bare = bundle({ input: { 'ds-elements.min': source('src/loader/bare.ts') }
 /** Of the modules as they were built, so that it holds the same code; only names are left to shorten. */
 const single = bundle({
   input: { 'ds-elements.all': 'all' },
-  plugins: [virtual('all', allModules), wordsApart],
+  plugins: [virtual('all', allModules), builtWithMaps, wordsApart],
   output: { format: 'iife', inlineDynamicImports: true },
   minify: { ...shorter, compress: false },
 });
@@ -116,7 +117,7 @@ const single = bundle({
 const languages = languageTags.map((tag) =>
   bundle({
     input: { [`ds-elements.all.${tag}`]: 'words' },
-    plugins: [virtual('words', () => wordsOf(tag))],
+    plugins: [virtual('words', () => wordsOf(tag)), builtWithMaps],
     output: { format: 'iife' },
   }),
 );

@@ -49,8 +49,9 @@ export function slugsOnly() {
 /** Source of the worker that looks for a seed of an element. It has what pages fetch only where they need it. */
 export function seedsSource(slug, from) {
   const late = `src/elements/${slug}/${slug}.late.ts`;
-  return `${existsSync(join(root, late)) ? `import '${from}${late}';\n` : ''}import { concept } from '${from}src/elements/${slug}/${slug}.concept.ts';
-import { serve } from '${from}src/seeds/worker.ts';
+  const specifier = (path) => JSON.stringify(from + path);
+  return `${existsSync(join(root, late)) ? `import ${specifier(late)};\n` : ''}import { concept } from ${specifier(`src/elements/${slug}/${slug}.concept.ts`)};
+import { serve } from ${specifier('src/seeds/worker.ts')};
 export const search = serve(concept);`;
 }
 

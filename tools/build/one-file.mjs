@@ -1,7 +1,8 @@
 /** What stands in `ds-elements.all.js` and in the words of other languages beside it: the modules of `cdn/`, built before. */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
+import { edited } from './edits.mjs';
 import { companionSlugs, languageTags, slugs } from './entries.mjs';
 
 const cdn = join(root, 'cdn');
@@ -25,13 +26,20 @@ export function wordsOf(tag) {
 /** Where modules import words, the one file asks for a script beside it: modules cannot be had from a disk. */
 export const wordsApart = {
   name: 'words-apart',
-  transform(code) {
-    const replaced = code.replace(/import\("\.\/(words-[\w-]+\.js)"\)/g, (_all, file) => {
-      const [, tag, name] = wordsFile.exec(file);
-      return `wordsBeside(${JSON.stringify(tag)},${JSON.stringify(name)})`;
-    });
-    if (replaced === code) return null;
-    const from = JSON.stringify(join(root, 'src/loader/words-beside.ts'));
-    return { code: `import { wordsBeside } from ${from};\n${replaced}`, map: null };
-  },
+  transform: (code) =>
+    edited(code, (text) => {
+      text.replace(/import\("\.\/(words-[\w-]+\.js)"\)/g, (_all, file) => {
+        const [, tag, name] = wordsFile.exec(file);
+        return `wordsBeside(${JSON.stringify(tag)},${JSON.stringify(name)})`;
+      });
+      const from = JSON.stringify(join(root, 'src/loader/words-beside.ts'));
+      if (text.hasChanged()) text.prepend(`import { wordsBeside } from ${from};\n`);
+    }),
+};
+
+/** Loads built modules with their source maps, so that the map of the single file also leads to the TypeScript. */
+export const builtWithMaps = {
+  name: 'built-with-maps',
+  load: (id) =>
+    id.startsWith(cdn) ? { code: readFileSync(id, 'utf8'), map: readFileSync(`${id}.map`, 'utf8') } : null,
 };

@@ -4,8 +4,9 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
 import { straighten } from './straight-imports.mjs';
-import { root } from '../paths.mjs';
+import { root, toPosix } from '../paths.mjs';
 import { target, tsconfigRaw } from './compiler-options.mjs';
+import { edited } from './edits.mjs';
 
 const cdn = join(root, 'cdn');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -17,8 +18,9 @@ export const typescript = {
   name: 'typescript',
   async transform(code, id) {
     if (!/\.ts(\?|$)/.test(id)) return null;
-    const options = { loader: 'ts', format: 'esm', target, tsconfigRaw, sourcefile: id };
-    return { code: (await transform(straighten(code, id), options)).code, map: null };
+    const options = { loader: 'ts', format: 'esm', target, tsconfigRaw, sourcefile: id, sourcemap: true };
+    const result = await transform(straighten(code, id), options);
+    return { code: result.code, map: result.map };
   },
 };
 
@@ -39,7 +41,7 @@ export const wordsByPart = {
     ),
     map: null,
   }),
-  load: (id) => (/\/languages\/en\/.*\?/.test(id) ? readFileSync(id.split('?')[0], 'utf8') : null),
+  load: (id) => (/\/languages\/en\/.*\?/.test(toPosix(id)) ? readFileSync(id.split('?')[0], 'utf8') : null),
 };
 
 /** Answers an import with made-up source. */
@@ -58,14 +60,15 @@ export const signed = {
     const holds = (...folders) =>
       moduleIds.some(
         (id) =>
-          id.startsWith(join(cdn, 'elements/')) || folders.some((folder) => id.includes(`node_modules/${folder}`)),
+          id.startsWith(join(cdn, 'elements/')) ||
+          folders.some((folder) => toPosix(id).includes(`node_modules/${folder}`)),
       );
     const others = [
       ...(holds('lit', '@lit/') ? ['lit (BSD-3-Clause)'] : []),
       ...(holds('three/') ? ['three.js (MIT)'] : []),
     ];
     const thanks = others.length > 0 ? `. Holds parts of ${others.join(' and ')}: see THIRD-PARTY.md` : '';
-    return { code: `/*! ds-elements ${version}, MIT${thanks} */\n${code}`, map: null };
+    return edited(code, (text) => text.prepend(`/*! ds-elements ${version}, MIT${thanks} */\n`));
   },
 };
 
@@ -76,30 +79,24 @@ export const signed = {
  */
 export const fetchTogether = {
   name: 'fetch-together',
-  generateBundle(_options, files) {
-    const loader = files['ds-elements.js'];
-    for (const element of loader.dynamicImports) {
-      const preview = files[element.replace(/\.js$/, '.preview.js')];
-      const there = [...loader.imports, ...(preview ? [preview.fileName, ...preview.imports] : [])];
-      const needs = files[element].imports.filter((name) => !there.includes(name));
+  renderChunk(code, loader, _options, { chunks }) {
+    if (loader.name !== 'ds-elements') return null;
+    const dynamicImport = /(import\("\.\/([^"]+)"\))(\.then\(function\(\w\)\{return \w\.[\w$]+\}\))?/g;
+    const withNeeds = (_match, call, element, pickExports = '') => {
+      const preview = chunks[element.replace(/\.js$/, '.preview.js')];
+      const loaded = [...loader.imports, ...(preview ? [preview.fileName, ...preview.imports] : [])];
+      const needs = chunks[element].imports.filter((name) => !loaded.includes(name));
+      const calls = [...needs.map((name) => `import("./${name}").catch(()=>{})`), call];
       // The file of an entry has the exports of its module beside those that other files take from it.
-      const exported = new RegExp(
-        `(import\\("\\./${element}"\\))\\.then\\(function\\(\\w\\)\\{return \\w\\.\\w+\\}\\)`,
-      );
-      if (files[element].isEntry) loader.code = loader.code.replace(exported, '$1');
-      const call = new RegExp(`import\\((["'])\\./${element}\\1\\)`, 'g');
-      if (needs.length > 0)
-        loader.code = loader.code.replace(
-          call,
-          (own) => `(${needs.map((name) => `import("./${name}").catch(()=>{})`).join()},${own})`,
-        );
-    }
+      return (needs.length > 0 ? `(${calls.join()})` : call) + (chunks[element].isEntry ? '' : pickExports);
+    };
+    return edited(code, (text) => text.replace(dynamicImport, withNeeds));
   },
 };
 
 function scripts() {
   return readdirSync(cdn, { recursive: true })
-    .map((name) => name.replaceAll('\\', '/'))
+    .map(toPosix)
     .filter((name) => name.endsWith('.js'))
     .sort();
 }

@@ -2,6 +2,7 @@
  * Takes indentation out of templates (html`…`, svg`…`, css`…`), which no minifier looks into. A run of blanks with a line break
  * means as much as one blank there; in style sheets blanks around punctuation mean nothing.
  */
+import { edited } from './edits.mjs';
 
 const isCss = (tag) => tag.name === 'css';
 const isTemplate = ({ type, tag }) =>
@@ -36,9 +37,9 @@ export const squeezeTemplates = {
     const parts = [...templatesIn(this.parse(code))].flatMap(({ tag, quasi }) =>
       quasi.quasis.map(({ start, end }) => ({ start, end, shorter: isCss(tag) ? shorterCss : shorterMarkup })),
     );
-    let squeezed = code;
-    for (const { start, end, shorter } of parts.sort((a, b) => b.start - a.start))
-      squeezed = squeezed.slice(0, start) + shorter(squeezed.slice(start, end)) + squeezed.slice(end);
-    return { code: squeezed, map: null };
+    return edited(code, (text) => {
+      for (const { start, end, shorter } of parts)
+        if (end > start) text.update(start, end, shorter(code.slice(start, end)));
+    });
   },
 };

@@ -4,7 +4,7 @@
  * same shape that do nothing stand in for them. The stage has materials, light and soft shadows of its own and no texture; a page
  * of `npm run check:build` shows that it still draws.
  */
-import { realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
 
@@ -314,20 +314,16 @@ const pathOf = (id) => id.slice(source.length + 1).replaceAll('\\', '/');
 export const leanThree = {
   name: 'lean-three',
   resolveId: (asked) => (asked === 'three' ? join(source, 'Three.js') : null),
+  // Rewritten on load, so that source maps show the code that ships.
   load(id) {
-    return isThree(id) ? (standIns.get(pathOf(id)) ?? null) : null;
-  },
-  transform(code, id) {
     if (!isThree(id)) return null;
+    const code = standIns.get(pathOf(id)) ?? readFileSync(id, 'utf8');
     const [, methods] = neverCalled.find(([files]) => files.test(pathOf(id))) ?? [];
     const own = methods ? code.replace(methods, '\n') : code;
-    return {
-      code: (changesOf.get(pathOf(id)) ?? []).reduce((text, [from, to]) => {
-        const changed = text.replace(from, to);
-        if (changed === text) throw new Error(`three has changed: ${pathOf(id)} no longer holds ${from}`);
-        return changed;
-      }, own),
-      map: null,
-    };
+    return (changesOf.get(pathOf(id)) ?? []).reduce((text, [from, to]) => {
+      const changed = text.replace(from, to);
+      if (changed === text) throw new Error(`three has changed: ${pathOf(id)} no longer holds ${from}`);
+      return changed;
+    }, own);
   },
 };

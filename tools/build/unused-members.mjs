@@ -4,6 +4,7 @@
  * name read anywhere (`.name`, a key, a string) keeps every member of that name, whose body is then searched for further names.
  * What is not reached cannot be called, except by a name put together while running, which three does with data only.
  */
+import { edited } from './edits.mjs';
 
 const kept = new Set(['constructor', 'toString', 'valueOf', 'then', 'handleEvent']);
 
@@ -99,14 +100,12 @@ export function dropUnusedMembers(isThree) {
       name: 'drop-unused-members',
       renderChunk(code, chunk) {
         if (!chunk.moduleIds.some(isThree)) return null;
-        let lean = code;
-        for (const { start, end, inObject } of unused(this.parse(code), (name) => names.has(name)).sort(
-          (a, b) => b.start - a.start,
-        )) {
-          const after = inObject ? (/^\s*,/.exec(lean.slice(end))?.[0].length ?? 0) : 0;
-          lean = lean.slice(0, start) + lean.slice(end + after);
-        }
-        return { code: lean, map: null };
+        return edited(code, (text) => {
+          for (const { start, end, inObject } of unused(this.parse(code), (name) => names.has(name))) {
+            const comma = inObject ? (/^\s*,/.exec(code.slice(end))?.[0].length ?? 0) : 0;
+            text.remove(start, end + comma);
+          }
+        });
       },
     },
   };
