@@ -1,5 +1,6 @@
 import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../test/assert.ts';
+import { until } from '../../../test/until.ts';
 import { fitCamera } from '../camera.ts';
 import { channels, defaults, satin } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
@@ -11,6 +12,8 @@ import { createStage, Stage } from './index.ts';
 import type { WebglPainter } from './index.ts';
 
 const frame: Frame = { width: 480, height: 300, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+const viewport = { width: innerWidth, height: innerHeight, deviceScaleFactor: 1 };
+const zoomed = { width: innerWidth / 2, height: innerHeight / 2, deviceScaleFactor: 2 };
 const colours = { dark: defaults('dark'), light: defaults('light') };
 const shotOf = (picture: Picture, scheme: Scheme = 'dark'): Shot => ({
   picture,
@@ -133,7 +136,10 @@ describe('the 3D stage', () => {
   beforeEach(() => {
     stage = createStage(document);
   });
-  afterEach(() => stage.dispose());
+  afterEach(async () => {
+    stage.dispose();
+    if (devicePixelRatio !== 1) await setViewport(viewport);
+  });
 
   it('serves twenty figures from one context', () => {
     const painters = Array.from({ length: 20 }, () => stage.createPainter(document, quiet));
@@ -199,13 +205,13 @@ describe('the 3D stage', () => {
     painter.paint(shotOf(cluster(2)));
     const loser = stage.loser!;
     loser.loseContext();
-    while (!stage.isLost) await new Promise((resolve) => requestAnimationFrame(resolve));
+    await until(() => stage.isLost, 'the loss of the context');
     assert.equal(repaints, 1, 'by somebody else');
     const before = stage.info.frames;
     painter.paint(shotOf(cluster(2)));
     assert.equal(stage.info.frames, before, 'nothing is drawn without a context');
     loser.restoreContext();
-    while (repaints === 1) await new Promise((resolve) => requestAnimationFrame(resolve));
+    await until(() => repaints > 1, 'a repaint');
     painter.paint(shotOf(cluster(2)));
     assert.equal(stage.info.frames, before + 1);
     assert.equal(stage.info.contexts, 1);
@@ -230,7 +236,7 @@ describe('the 3D stage', () => {
       // The browser admits it only after its own event.
       await new Promise((resolve) => setTimeout(resolve, 20));
       loser.restoreContext();
-      while (repaints < times * 2) await new Promise((resolve) => requestAnimationFrame(resolve));
+      await until(() => repaints >= times * 2, 'a repaint');
     }
     assert.equal(painter.paint(shotOf(cluster(2))), true);
     painter.dispose();
@@ -269,15 +275,12 @@ describe('the 3D stage', () => {
     assert.equal(await sharpness(1), 1);
     assert.equal(await sharpness(1.5), 1.5);
     assert.equal(await sharpness(9), 2, 'at most');
-    const { innerWidth: width, innerHeight: height } = window;
-    await setViewport({ width, height, deviceScaleFactor: 2 } as Parameters<typeof setViewport>[0]);
-    try {
-      while (repaints === 0) await new Promise((resolve) => requestAnimationFrame(resolve));
-      assert.equal(await sharpness(1), 2);
-    } finally {
-      await setViewport({ width, height, deviceScaleFactor: 1 } as Parameters<typeof setViewport>[0]);
-    }
-    while (repaints === 1) await new Promise((resolve) => requestAnimationFrame(resolve));
+    // The viewport shrinks as it does with a real zoom. When DevTools changes only the ratio, Chromium 156 fires no event.
+    await setViewport(zoomed);
+    await until(() => repaints === 1, 'a repaint after zooming in');
+    assert.equal(await sharpness(1), 2);
+    await setViewport(viewport);
+    await until(() => repaints === 2, 'a repaint after zooming out');
     assert.equal(await sharpness(1), 1);
     painter.dispose();
   });
@@ -292,7 +295,7 @@ describe('the 3D stage', () => {
     });
     first.paint(shotOf(cluster(2)));
     stage.loser!.loseContext();
-    while (!stage.isLost) await new Promise((resolve) => requestAnimationFrame(resolve));
+    await until(() => stage.isLost, 'the loss of the context');
     const second = stage.createPainter(document, quiet);
     assert.equal(stage.info.contexts, 2);
     assert.ok(!stage.isLost);

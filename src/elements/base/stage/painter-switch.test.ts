@@ -1,4 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
+import { until } from '../../../../test/until.ts';
 import { defaults } from '../../../scene/palette.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Painter, Shot } from '../../../scene/view.ts';
@@ -63,7 +64,7 @@ function setUp(fades = false) {
           }),
         document,
       );
-      while (client.length === 0) await Promise.resolve();
+      await until(() => client.length > 0, 'a painter');
       await new Promise((resolve) => setTimeout(resolve));
     },
     lose: () => client[0]!.lost('slow'),

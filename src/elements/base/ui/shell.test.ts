@@ -263,6 +263,8 @@ describe('the shell', () => {
     assert.equal(root.querySelector('.probe'), null);
   });
 
+  afterEach(() => emulateMedia({ colorScheme: 'no-preference' }));
+
   it('keeps bodies apart from their ground, and ink from bodies, in the colours that a system forces', async () => {
     const asForced = new CSSStyleSheet();
     asForced.replaceSync(tokenRules().replaceAll('(forced-colors:active)', 'all'));
@@ -281,7 +283,6 @@ describe('the shell', () => {
         assert.ok(apart(seen, 'plate') >= 3, `${scheme}: ${seen} on the plate`);
       }
     }
-    await emulateMedia({ colorScheme: 'no-preference' });
   });
 
   it('writes simulated times with their unit and as finely as their span needs', () => {
