@@ -130,6 +130,16 @@ const at = (image: ImageData, x: number, y: number): number[] => [
   ),
 ];
 
+/**
+ * Counts channels that differ by more than one rounding step, premultiplied as they reach the screen. `getImageData()`
+ * divides by alpha, which turns one step at a nearly transparent edge into as many as 255.
+ */
+function differingChannels(one: ImageData, other: ImageData): number {
+  const premultiplied = ({ data }: ImageData, i: number): number =>
+    i % 4 === 3 ? data[i]! : Math.round((data[i]! * data[i | 3]!) / 255);
+  return one.data.filter((_, i) => Math.abs(premultiplied(one, i) - premultiplied(other, i)) > 1).length;
+}
+
 describe('the 3D stage', () => {
   let stage: Stage;
   const quiet = { lost: (): void => undefined, repaint: (): void => undefined };
@@ -321,8 +331,7 @@ describe('the 3D stage', () => {
       const other = stage.createPainter(document, quiet);
       other.paint(shotOf(cluster(13), scheme));
       const [partly, anew] = [await pixels(painter), await pixels(other)];
-      const differing = partly.data.filter((channel, i) => Math.abs(channel - anew.data[i]!) > 2).length;
-      assert.equal(differing, 0, 'channels differ');
+      assert.equal(differingChannels(partly, anew), 0);
       painter.dispose();
       other.dispose();
     });
@@ -343,7 +352,7 @@ describe('the 3D stage', () => {
       }
       seen.push(await pixels(painter));
     }
-    assert.equal(seen[0]!.data.filter((channel, i) => Math.abs(channel - seen[1]!.data[i]!) > 2).length, 0);
+    assert.equal(differingChannels(seen[0]!, seen[1]!), 0);
   });
 
   it('does not draw a ring again whose arcs were made anew and are the same', () => {
