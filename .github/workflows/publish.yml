@@ -1,5 +1,5 @@
-# A tag such as v0.1.0 publishes that version to npm, and makes a release with the plugin for WordPress. Needs one secret:
-# NPM_TOKEN, a token of npm that may publish.
+# A tag such as v0.1.0 publishes that version to npm and creates a release with the WordPress plugin.
+# Uses npm's trusted publishing, so it needs no secret. One-time setup: docs/developing.md, "Releasing".
 name: Publish
 on:
   push:
@@ -13,20 +13,20 @@ jobs:
   publish:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
+          package-manager-cache: false
       - run: npm ci --ignore-scripts
       - name: The tag is the version of the package
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm test
+      - run: npm run check:build
+      - run: npm run size
       - run: node tools/release/publishing.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-      - run: |
-          npm config set "$(npm config get registry | sed 's/^https://'):_authToken" "$NPM_TOKEN"
-          npm publish --provenance --access public
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+      # Without scripts, so that the files just checked are published rather than a new build.
+      - run: npm publish --ignore-scripts --access public
       - run: gh release create "$GITHUB_REF_NAME" ds-elements-wordpress.zip --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}

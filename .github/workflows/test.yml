@@ -6,28 +6,43 @@ on:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ${{ matrix.os }}
     strategy:
+      fail-fast: false
       matrix:
-        node: [20, 24]
+        include:
+          - { os: ubuntu-latest, node: 20 }
+          - { os: ubuntu-latest, node: 24 }
+          - { os: macos-latest, node: 24 }
+          - { os: windows-latest, node: 24 }
+    # A space and a non-ASCII letter catch tools that confuse paths with URLs.
+    defaults:
+      run:
+        working-directory: My Projects/dé
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+        with:
+          path: My Projects/dé
+      - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: npm ci --ignore-scripts
+          cache-dependency-path: My Projects/dé/package-lock.json
+      - run: npm ci
       - run: npm test
+      - run: npm run build
 
-  install:
+  package:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm
       - run: npm ci --ignore-scripts
+      - run: npm run check:build
+      - run: npm run size
       - run: npm run check:install
 
   # The tools that exports are written for read them.
@@ -36,8 +51,8 @@ jobs:
     env:
       PYTHON: .cache/python/bin/python
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm

@@ -1,12 +1,13 @@
 /**
  * Finds a browser of the Chromium family for tests, screenshots and benchmarks, in this order: `CHROME_PATH`; an
  * installed Chrome, Chromium or Edge; the Chromium inside the npm package `@sparticuz/chromium` (64-bit Linux, fetched on
- * demand into `.cache/`); elsewhere one fetched by `@puppeteer/browsers`. `DS_IGNORE_INSTALLED_BROWSER=1` skips what is
+ * demand into `.cache/`); elsewhere Chrome for Testing. `DS_IGNORE_INSTALLED_BROWSER=1` skips what is
  * installed, to try the others.
  */
 import { execFileSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { chromeForTesting } from './chrome-for-testing.mjs';
 import { fetchedChromium } from './download.mjs';
 import { isMain, root } from '../paths.mjs';
 
@@ -102,7 +103,7 @@ export async function findBrowser() {
     const fetched =
       process.platform === 'linux' && process.arch === 'x64'
         ? await fetchedChromium(join(root, '.cache'))
-        : await puppeteerChrome();
+        : await chromeForTesting(join(root, '.cache'));
     return {
       executablePath: fetched.executablePath,
       args: [...args, ...(fetched.args ?? [])],
@@ -115,16 +116,6 @@ export async function findBrowser() {
       { cause: error },
     );
   }
-}
-
-async function puppeteerChrome() {
-  const { Browser, computeExecutablePath, detectBrowserPlatform, install, resolveBuildId } =
-    await import('@puppeteer/browsers');
-  const cacheDir = join(root, '.cache', 'browsers');
-  const platform = detectBrowserPlatform();
-  const buildId = await resolveBuildId(Browser.CHROME, platform, 'stable');
-  await install({ browser: Browser.CHROME, buildId, cacheDir });
-  return { executablePath: computeExecutablePath({ browser: Browser.CHROME, buildId, cacheDir }) };
 }
 
 /** Starts that browser through puppeteer. */

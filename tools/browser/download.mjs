@@ -10,10 +10,14 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { createBrotliDecompress } from 'node:zlib';
+import { verifyDownload } from './verify.mjs';
 
 /** The newest line whose package admits Node 20. */
 const version = '147.0.0';
+const integrity = 'sha512-4ZKeAQQa8up2mt675qSitztLdbQrlf8BKdC5naeap+5Mv1OV1OlJdPoU+EJC/p5sQUJUQmN4r+q5+EhaaOUHpQ==';
 const run = promisify(execFile);
+
+const escapeXml = (text) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
 async function exists(path) {
   return stat(path).then(
@@ -48,6 +52,7 @@ export async function fetchedChromium(cache) {
       await run('npm', ['pack', `@sparticuz/chromium@${version}`, '--silent'], { cwd: work });
       const archive = (await readdir(work)).find((name) => name.endsWith('.tgz'));
       if (!archive) throw new Error('npm pack left no archive');
+      await verifyDownload(join(work, archive), integrity);
       await run('tar', ['-xzf', archive], { cwd: work });
       const unpacked = join(work, 'unpacked');
       await mkdir(unpacked);
@@ -65,7 +70,7 @@ export async function fetchedChromium(cache) {
   // The package's own file names folders of the machine that it was made for.
   await writeFile(
     join(temporary, 'fonts.conf'),
-    `<fontconfig><dir>${join(folder, 'fonts')}</dir><dir>/usr/share/fonts</dir><cachedir>${temporary}</cachedir></fontconfig>\n`,
+    `<fontconfig><dir>${escapeXml(join(folder, 'fonts'))}</dir><dir>/usr/share/fonts</dir><cachedir>${escapeXml(temporary)}</cachedir></fontconfig>\n`,
   );
   const libraries = (await readdir(folder, { withFileTypes: true, recursive: true }))
     .filter((entry) => entry.isDirectory() && entry.name === 'lib')

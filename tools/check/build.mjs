@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
+import { SourceMap } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import spawn from 'cross-spawn';
@@ -66,6 +67,17 @@ check('builds again to the same bytes', () => {
 check('asks supported browsers for nothing that they lack', () =>
   command(process.execPath, ['tools/check/browsers.mjs', '--built']),
 );
+for (const file of ['cdn/ds-elements.js', 'cdn/ds-elements.all.js', 'dist/loader/watch.js']) {
+  check(`the source map of ${file} leads to the TypeScript`, () => {
+    const marker = 'new IntersectionObserver';
+    const lines = readFileSync(join(root, file), 'utf8').split('\n');
+    const line = lines.findIndex((text) => text.includes(marker));
+    const map = JSON.parse(readFileSync(join(root, `${file}.map`), 'utf8'));
+    const { originalSource, originalLine } = new SourceMap(map).findEntry(line, lines[line].indexOf(marker));
+    const found = map.sourcesContent[map.sources.indexOf(originalSource)].split('\n')[originalLine];
+    return originalSource.endsWith('.ts') && found.includes(marker) ? null : `${originalSource}: ${found}`;
+  });
+}
 check('stays within its budgets', () => command(process.execPath, ['tools/check/size.mjs']));
 for (const module of ['dist/index.js', 'dist/loader/loader.js']) {
   check(`${module} can be imported without a page`, () =>

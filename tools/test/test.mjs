@@ -18,6 +18,8 @@ const asked = process.argv.slice(2).filter((argument) => !argument.startsWith('-
 /** Where another engine must come to the same. */
 const inEveryEngine = ['golden-models', 'runs', 'looks'].map((name) => `test/acceptance/${name}.test.ts`);
 const engine = ['firefox', 'webkit'].find((name) => options.has(`--${name}`));
+// WebKit's errors name no URL to retry.
+if (engine === 'firefox') inEveryEngine.push('src/elements/base/page/retry-import.test.ts');
 const parts = engine && asked.length === 0 ? inEveryEngine : asked;
 
 const module = (path) => join(root, 'node_modules', path);
