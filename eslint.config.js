@@ -97,7 +97,8 @@ const unsafe = {
   message: 'Unsafe directives and styleMap are blocked by a strict policy: use templates and classes.',
 };
 const onlyTs = { regex: '^\\.{1,2}/(?!.*\\.ts$)', message: 'Relative imports end in .ts.' };
-const folders = 'text|page|messages|settings|checks|markup|descriptions|input|playback|sharing|stage|preview|style|ui';
+const folders =
+  'text|page|messages|settings|checks|markup|descriptions|input|playback|sharing|stage|preview|style|ui|plot|attached';
 const concepts = `(?!(?:kernel|base|testing|languages|${folders})/)[a-z-]+/`;
 const layers = {
   model: [

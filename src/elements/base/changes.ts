@@ -17,10 +17,12 @@ export type Change =
   | 'words';
 
 export class Changes {
-  readonly #listeners: ((change: Change) => void)[] = [];
+  readonly #listeners = new Set<(change: Change) => void>();
 
-  listen(listener: (change: Change) => void): void {
-    this.#listeners.push(listener);
+  /** Returns a function that removes the listener. */
+  listen(listener: (change: Change) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   tell(change: Change): void {

@@ -38,6 +38,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   /** The run stands still only while a message is looked at. */
   #held = false;
   #inspected: { readonly selection: SelectDetail; readonly inspection: Inspection } | null = null;
+  readonly #timeAxes = new Set<Element>();
   readonly #ticks: ScrubberTicks<Config, State>;
 
   constructor(context: DiagramContext, session: Session<Config, State>, parts: ViewModelParts<Config, State>) {
@@ -159,6 +160,15 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     const { run, clock } = this.#session;
     const { durationMs, destinationMs, pace } = clock;
     return Number.isFinite(durationMs) ? durationMs : Math.max(destinationMs, run.endMs, scrubberSeconds * pace);
+  }
+
+  get hasTimeAxis(): boolean {
+    return this.#timeAxes.size > 0;
+  }
+
+  useTimeAxis(owner: Element, isUsed: boolean): void {
+    this.#timeAxes[isUsed ? 'add' : 'delete'](owner);
+    this.requestUpdate();
   }
 
   get ticks(): readonly Tick[] {

@@ -8,7 +8,7 @@ import type { SettingValue } from '../../models/kernel/settings.ts';
 import { commonWords } from '../languages/en/base.ts';
 import { DiagramSettings } from './diagram-settings.ts';
 import { detailOf, toMs } from './events.ts';
-import type { EventWords, ModelEventDetail, NoteDetail, ReadyDetail } from './events.ts';
+import type { BranchDetail, EventWords, ModelEventDetail, NoteDetail, ReadyDetail } from './events.ts';
 import { defineChildTags } from './markup/index.ts';
 import { Internals, loadPart, version } from './page/index.ts';
 import type { Page } from './page/index.ts';
@@ -24,14 +24,7 @@ import { shellStyles, styleProbeStyles } from './ui/index.ts';
 defineChildTags();
 addDefaults('en', commonWords);
 
-/** A branch of the run as pages get it. Times in simulated ms. */
-export interface BranchDetail {
-  readonly id: string;
-  readonly parent: string | null;
-  readonly forkedAt: number;
-  readonly end: number;
-  readonly label: string;
-}
+export type { BranchDetail };
 
 /**
  * A live figure of a distributed system.
@@ -321,7 +314,12 @@ export abstract class DsDiagram<Config extends object = object, State = unknown>
     return view.summary();
   }
 
-  // ---- for values in sentences
+  // ---- for values in sentences, charts and sliders
+
+  /** @internal */
+  get engine(): DiagramParts<Config, State> {
+    return this.#parts;
+  }
 
   /** @internal Names and units of the read-outs. */
   measures(): Promise<Measures> {

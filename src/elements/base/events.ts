@@ -171,3 +171,12 @@ export function fireModelEvents(
   fire(target, 'ds-event', { time: toMs(last.timeUs), seq: last.seq, type: 'more', data: { count: rest.length } });
   for (const event of rest) if (isMilestone(event.type)) fire(target, 'ds-milestone', detailOf(event));
 }
+
+/** A branch of the run as pages get it. Times in simulated ms. */
+export interface BranchDetail {
+  readonly id: string;
+  readonly parent: string | null;
+  readonly forkedAt: number;
+  readonly end: number;
+  readonly label: string;
+}

@@ -91,6 +91,8 @@ export interface ViewModel {
   stay(): void;
   /** Right end of the scrubber in ms. */
   readonly scrubberEnd: number;
+  /** The time axis of a chart or sequence diagram replaces the scrubber. */
+  readonly hasTimeAxis: boolean;
   readonly playing: boolean;
   readonly speed: number;
   /** The machine is too slow for the asked pace just now. */

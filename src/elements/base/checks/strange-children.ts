@@ -8,7 +8,7 @@ import { nearest } from './nearest.ts';
 import { reportBadChildren } from './report-bad-input.ts';
 import { isOurs, meantBy } from './unknown-tag.ts';
 
-const slots = ['caption', 'description'];
+const slots = ['caption', 'description', 'strip'];
 
 function faultOf(child: Element, tag: string): Phrase | null {
   const { localName, slot } = child;

@@ -3,6 +3,7 @@ import type { ReactiveController } from 'lit';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/index.ts';
 
+const strips = 'ds-chart,ds-sequence,[data-ds=chart],[data-ds=sequence]';
 const everything = { childList: true, subtree: true, attributes: true, characterData: true };
 
 export class ChildrenReader<Config extends object, State> implements ReactiveController {
@@ -30,8 +31,15 @@ export class ChildrenReader<Config extends object, State> implements ReactiveCon
   }
 
   #read(): void {
+    this.#slotStrips();
     this.#readOwn();
     this.#session.readChildren();
+  }
+
+  /** A chart or sequence diagram goes under the picture, along with any paragraph that Markdown wrapped it in. */
+  #slotStrips(): void {
+    for (const child of this.#context.host.children)
+      if (!child.slot && (child.matches(strips) || child.querySelector(strips))) child.slot = 'strip';
   }
 
   /** What the author says of the system in children; where there are none, the setting is whoever's wrote it. */

@@ -2,7 +2,7 @@
 
 /** Whether a tag is that of a diagram, and not of what works with them or stands inside of them. */
 export const isDiagramTag = (tag: string): boolean =>
-  /^ds-(?!(?:at|link|no[dt]e|steps|value|presenter|timeline)$)/.test(tag);
+  /^ds-(?!(?:at|link|no[dt]e|steps|value|presenter|timeline|chart|sequence|slider)$)/.test(tag);
 
 /** Ids by which diagrams can be named in the tree of `near`. */
 export const diagramIds = (near: Node): readonly string[] =>

@@ -90,8 +90,6 @@ export class Transport {
   time(): TemplateResult {
     const view = this.#view;
     const { text } = view;
-    const end = Math.max(view.scrubberEnd, 1);
-    const widest = formatTime(end, view.language, end).length;
     return html`<button
         type="button"
         class="button step-back"
@@ -103,7 +101,16 @@ export class Transport {
       <button type="button" class="button" aria-label=${text('ui.forward')} @click=${() => view.step(1)}>
         ${icon(ICONS.forward)}
       </button>
-      <div class="scrubber" ${ref(this.#scrubber)}>
+      ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber()}
+      ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
+  }
+
+  #renderScrubber(): TemplateResult {
+    const view = this.#view;
+    const { text } = view;
+    const end = Math.max(view.scrubberEnd, 1);
+    const widest = formatTime(end, view.language, end).length;
+    return html`<div class="scrubber" ${ref(this.#scrubber)}>
         <input
           type="range"
           min="0"
@@ -121,8 +128,7 @@ export class Transport {
           ></i
         ></span>
       </div>
-      <span class="time" ${vars({ '--w': Math.max(widest, 6) })}><span ${ref(this.#time)}></span></span>
-      ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
+      <span class="time" ${vars({ '--w': Math.max(widest, 6) })}><span ${ref(this.#time)}></span></span>`;
   }
 
   /**

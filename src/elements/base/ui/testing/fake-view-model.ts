@@ -115,6 +115,7 @@ export class FakeViewModel implements ViewModel {
     });
   }
   scrubberEnd = 560;
+  hasTimeAxis = false;
   playing = true;
   speed = 1;
   lagging = false;

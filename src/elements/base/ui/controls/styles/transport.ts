@@ -9,6 +9,9 @@ export const transportStyles = css`
     block-size: 36px;
     --_thumb: 18px;
   }
+  .no-scrubber {
+    flex: 1;
+  }
   .scrubber input {
     position: absolute;
     inset: 0;

@@ -1,0 +1,160 @@
+/** Makes a drawn time axis work as a slider, for pointers, keys and screen readers. */
+import { html } from 'lit';
+import type { TemplateResult } from 'lit';
+import { createRef, ref } from 'lit/directives/ref.js';
+import { formatTime } from '../text/index.ts';
+import type { Translate } from '../text/index.ts';
+import type { Source } from './source.ts';
+
+export interface TimeAxis {
+  /** The area of the drawing that can be dragged. */
+  readonly box: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+  /** Time runs downwards. Keep the box narrow: a finger cannot scroll the page there. */
+  readonly vertical?: boolean;
+  /** The time at an x of the drawing, or at a y if the axis is vertical. */
+  readonly timeAt: (position: number) => number;
+  /** How far an arrow key moves. */
+  readonly stepMs: number;
+}
+
+/** Screen readers speak each new value, so a playing run reports one a second. */
+const reportEveryMs = 1000;
+
+const keySteps = new Map(
+  Object.entries({
+    ArrowRight: 1,
+    ArrowLeft: -1,
+    ArrowUp: 1,
+    ArrowDown: -1,
+    PageUp: 10,
+    PageDown: -10,
+    Home: -Infinity,
+    End: Infinity,
+  }),
+);
+
+export class Scrubber {
+  readonly #area = createRef<HTMLElement>();
+  readonly #input = createRef<HTMLInputElement>();
+  readonly #released: () => void;
+  #sources: readonly Source[] = [];
+  #axis: TimeAxis | undefined;
+  #placed = '';
+  #reportedAt = -Infinity;
+  /** Diagrams that were playing when the drag began. Null when there is no drag. */
+  #held: readonly Source[] | null = null;
+
+  constructor(released: () => void) {
+    this.#released = released;
+  }
+
+  get dragging(): boolean {
+    return this.#held !== null;
+  }
+
+  render(text: Translate): TemplateResult {
+    return html`<div
+      class="scrubber"
+      hidden
+      ${ref(this.#area)}
+      @pointerdown=${this.#onDown}
+      @pointermove=${this.#drag}
+      @pointerup=${this.#drag}
+      @lostpointercapture=${this.#onRelease}
+    >
+      <input
+        type="range"
+        min="0"
+        step="any"
+        aria-label=${text('attached.time')}
+        ${ref(this.#input)}
+        @input=${this.#onInput}
+        @keydown=${this.#onKey}
+      />
+    </div>`;
+  }
+
+  /** @param zoom - CSS px per unit of the drawing. */
+  update(sources: readonly Source[], axis: TimeAxis | undefined, zoom: number, text: Translate): void {
+    this.#sources = sources;
+    this.#axis = axis;
+    const area = this.#area.value!;
+    const [first] = sources;
+    area.toggleAttribute('hidden', !axis || !first);
+    if (!axis || !first) return;
+    const { x, y, width, height } = axis.box;
+    const [left, top, wide, high] = [x, y, width, height].map((length) => `${length * zoom}px`);
+    const placed = [left, top, wide, high].join();
+    if (placed !== this.#placed)
+      Object.assign(area.style, { left, top, width: wide, height: high, touchAction: axis.vertical ? 'none' : '' });
+    this.#placed = placed;
+    if (first.parts.view.playing && performance.now() - this.#reportedAt < reportEveryMs) return;
+    this.#reportedAt = performance.now();
+    const input = this.#input.value!;
+    const endMs = this.#endMs;
+    input.max = String(endMs);
+    input.value = String(first.nowMs);
+    const [time = '', end = ''] = [first.nowMs, endMs].map((ms) => formatTime(ms, text.tag, endMs));
+    input.setAttribute('aria-valuetext', text('attached.time.of', { time, end }));
+  }
+
+  get #endMs(): number {
+    return Math.max(...this.#sources.map(({ endMs }) => endMs));
+  }
+
+  #seek(ms: number): void {
+    const time = Math.max(0, Math.min(this.#endMs, ms));
+    this.#reportedAt = -Infinity;
+    for (const { parts, nowMs } of this.#sources) if (time !== nowMs) parts.view.seek(time);
+  }
+
+  readonly #onDown = (event: PointerEvent): void => {
+    if (event.button !== 0) return;
+    event.preventDefault();
+    this.#area.value!.setPointerCapture(event.pointerId);
+    // A finger may be about to scroll the page, so wait until it moves along the axis or lifts.
+    if (event.pointerType !== 'touch') this.#drag(event);
+  };
+
+  readonly #drag = (event: PointerEvent): void => {
+    const area = this.#area.value!;
+    if (!this.#axis || !area.hasPointerCapture(event.pointerId)) return;
+    const { box, vertical, timeAt } = this.#axis;
+    if (!this.#held) {
+      if (event.type === 'pointermove' && !vertical && Math.abs(event.movementY) >= Math.abs(event.movementX)) return;
+      this.#held = this.#sources.filter(({ parts }) => parts.view.playing);
+      for (const { parts } of this.#held) parts.view.pause();
+      area.classList.add('pointed');
+      this.#input.value!.focus({ preventScroll: true });
+    }
+    const { left, top, width, height } = area.getBoundingClientRect();
+    const position = vertical
+      ? box.y + ((event.clientY - top) / height) * box.height
+      : box.x + ((event.clientX - left) / width) * box.width;
+    this.#seek(timeAt(position));
+  };
+
+  readonly #onRelease = (): void => {
+    for (const { parts, nowMs } of this.#held ?? []) if (nowMs < parts.session.clock.durationMs) parts.view.play();
+    this.#held = null;
+    this.#released();
+  };
+
+  readonly #onInput = (): void => this.#seek(Number(this.#input.value!.value));
+
+  readonly #onKey = (event: KeyboardEvent): void => {
+    this.#area.value!.classList.remove('pointed');
+    const [first] = this.#sources;
+    if (!first || !this.#axis || event.altKey || event.ctrlKey || event.metaKey) return;
+    const steps = keySteps.get(event.key);
+    if (steps !== undefined) {
+      const direction = this.#axis.vertical && /Up|Down/.test(event.key) ? -1 : 1;
+      this.#seek(first.nowMs + direction * steps * this.#axis.stepMs);
+    } else if (event.key === 'k' || event.key === ' ') {
+      const command = first.parts.view.playing ? 'pause' : 'play';
+      for (const { parts } of this.#sources) parts.view[command]();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+}

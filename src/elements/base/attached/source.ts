@@ -1,0 +1,92 @@
+/** A diagram, as the elements attached to it see it. */
+import type { ReactiveController } from 'lit';
+import type { Change } from '../changes.ts';
+import type { Diagram } from '../linked-diagrams.ts';
+import type { DiagramParts } from '../parts.ts';
+import { storyLength } from '../plot/index.ts';
+import type { Story } from '../plot/index.ts';
+
+export class Source {
+  /** As written in `for`; empty for the diagram around the element. */
+  readonly id: string;
+  readonly element: Diagram;
+  readonly parts: DiagramParts<object, unknown>;
+  /** Stops listening to the diagram. */
+  readonly release: () => void;
+  #story: Story | null = null;
+  #key = '';
+  #stale = true;
+  #lengthMs = 1;
+
+  constructor(id: string, element: Diagram, changed: (change: Change) => void) {
+    this.id = id;
+    this.element = element;
+    this.parts = (element as Diagram & { readonly engine: DiagramParts<object, unknown> }).engine;
+    const { changes, host, language } = this.parts.context;
+    const tell = (change: Change): void => {
+      this.#stale ||= change !== 'frame' && change !== 'events';
+      changed(change);
+    };
+    const stop = changes.listen(tell);
+    // A new language or colour scheme is not a change of the run: the diagram only renders again.
+    let { text } = language;
+    let { scheme } = this.parts.view;
+    const renders: ReactiveController = {
+      hostUpdated: () => {
+        if (text === language.text && scheme === this.parts.view.scheme) return;
+        ({ text, scheme } = this.parts.view);
+        tell('words');
+      },
+    };
+    host.addController(renders);
+    this.release = () => {
+      stop();
+      host.removeController(renders);
+    };
+  }
+
+  /** False while the diagram is fetching something that its run needs. */
+  get isReady(): boolean {
+    const { session, context, savedRuns } = this.parts;
+    return !savedRuns.loading && !session.current.concept.fetches?.(context.settings.values);
+  }
+
+  /** The current branch. It is the same object until the run or the language changes. */
+  get story(): Story {
+    if (this.#story && !this.#stale) return this.#story;
+    this.#stale = false;
+    const { settings, language } = this.parts.context;
+    const { concept, descriptions, run } = this.parts.session.current;
+    const { specs } = settings;
+    const values = { ...run.recipe.settings };
+    for (const name of ['names', 'until', ...Object.keys(concept.settings)])
+      if (specs.get(name)?.change === 'view') values[name] = settings.get(name);
+    const recipe = { ...run.recipe, settings: values, actions: run.actions };
+    const key = JSON.stringify(recipe);
+    if (this.#story && key === this.#key && this.#story.text === language.text) return this.#story;
+    this.#key = key;
+    this.#story = {
+      concept,
+      specs,
+      recipe,
+      text: language.text,
+      nameOf: (id, state) => descriptions.nameOf(id, state),
+    };
+    this.#lengthMs = storyLength({ concept, recipe: { ...run.recipe, settings: values } });
+    return this.#story;
+  }
+
+  /** The playhead: where the run is, or where a seek is taking it. */
+  get nowMs(): number {
+    return this.parts.session.clock.destinationMs;
+  }
+
+  /** End of the time axis. When the run passes it, it doubles, so the axis does not move in every frame. */
+  get endMs(): number {
+    const { clock, run } = this.parts.session;
+    if (Number.isFinite(clock.durationMs)) return Math.max(1, clock.durationMs);
+    let end = this.story && this.#lengthMs;
+    while (end < Math.max(this.nowMs, run.endMs)) end *= 2;
+    return end;
+  }
+}

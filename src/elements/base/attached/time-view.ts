@@ -1,0 +1,222 @@
+/** The frame that charts and sequence diagrams share: a drawing, its time axis, a caption, a summary and a data table. */
+import { html, nothing } from 'lit';
+import type { CSSResultGroup, TemplateResult } from 'lit';
+import { createRef, ref } from 'lit/directives/ref.js';
+import type { Table } from '../concept.ts';
+import { diagramOf } from '../markup/index.ts';
+import { Visibility } from '../page/index.ts';
+import type { Drawing } from '../plot/index.ts';
+import { sizeType } from '../style/index.ts';
+import { Attached } from './attached.ts';
+import { paint } from './paint.ts';
+import { Scrubber } from './scrubber.ts';
+import type { TimeAxis } from './scrubber.ts';
+import type { Source } from './source.ts';
+import { timeViewStyles } from './time-view.styles.ts';
+
+/** The room for a drawing, in px at the default text size. */
+export interface Size {
+  readonly width: number;
+  /** Equals `naturalHeight` unless the page or the diagram sets a height. */
+  readonly height: number;
+  readonly isStrip: boolean;
+}
+
+export interface Scene extends Drawing {
+  readonly axis?: TimeAxis;
+}
+
+/** A diagram keeps its own scrubber if the time axis is more than this many px away. */
+const nearby = 400;
+
+export abstract class TimeView extends Attached {
+  static override styles: CSSResultGroup = timeViewStyles;
+
+  readonly #plot = createRef<HTMLElement>();
+  readonly #svg = createRef<SVGSVGElement>();
+  readonly #scrubber = new Scrubber(() => this.requestRefresh());
+  readonly #visibility = new Visibility(this, () => this.requestRefresh());
+  #listening: AbortController | null = null;
+  #resize: ResizeObserver | null = null;
+  /** CSS px per unit of the drawing: above 1 for readers who use larger text. */
+  #zoom = 1;
+  #room = { width: 0, height: 0 };
+  #natural = 0;
+  #scene: Scene | null = null;
+  #scrubbed: readonly Source[] = [];
+  #printing = false;
+  #tableOpen = false;
+
+  /** Starts whatever the sources and attributes now need computed. Called before each `draw`, so it must be cheap. */
+  protected abstract prepare(): void;
+  /** Height of the drawing when nothing else sets one. */
+  protected abstract naturalHeight(width: number, isStrip: boolean): number;
+  /** Called in every frame while a diagram plays. Return the previous scene if nothing visible has changed. */
+  protected abstract draw(size: Size): Scene | null;
+  /** Accessible name, summary for screen readers, and the default caption. Read on `requestUpdate()`. */
+  protected abstract describe(): { readonly title: string; readonly summary: string; readonly note: string };
+  /** Read only while the data table is open. */
+  protected abstract table(): Table;
+
+  /** Controls laid over the drawing. */
+  protected overlay(): TemplateResult | typeof nothing {
+    return nothing;
+  }
+
+  protected get isStrip(): boolean {
+    return diagramOf(this) !== null;
+  }
+
+  /** True while the reader drags the time axis. */
+  protected get dragging(): boolean {
+    return this.#scrubber.dragging;
+  }
+
+  /** True while the page is being printed: `prepare` cannot wait for another task. */
+  protected get printing(): boolean {
+    return this.#printing;
+  }
+
+  /** Whether the reader may see it soon, so that computing is worth it. */
+  protected get isNear(): boolean {
+    return this.#visibility.state.near || this.#printing;
+  }
+
+  constructor() {
+    super();
+    this.addController(this.#visibility);
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.internals.role = 'figure';
+    const { signal } = (this.#listening = new AbortController());
+    for (const type of ['beforeprint', 'afterprint'])
+      this.ownerDocument.defaultView?.addEventListener(type, () => this.#print(type === 'beforeprint'), { signal });
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#listening?.abort();
+    this.#resize?.disconnect();
+    this.#resize = null;
+  }
+
+  #print(printing: boolean): void {
+    this.#printing = printing;
+    this.refresh();
+    this.requestUpdate();
+    this.performUpdate();
+  }
+
+  protected override refresh(): void {
+    this.prepare();
+    const plot = this.#plot.value;
+    if (!plot) return;
+    const { sources, isStrip } = this;
+    const zoom = this.#zoom;
+    const width = this.#room.width / zoom;
+    const isShown = width > 0 && this.isConnected;
+    const natural = isShown ? this.naturalHeight(width, isStrip) * zoom : this.#natural;
+    if (natural !== this.#natural) {
+      plot.style.height = `${(this.#natural = natural)}px`;
+      this.#room.height = plot.clientHeight;
+    }
+    if (isShown && this.#scene && !this.isNear) return;
+    const scene =
+      isShown && sources.length > 0 ? this.draw({ width, height: this.#room.height / zoom, isStrip }) : null;
+    if (scene !== this.#scene) this.#paint(scene);
+    this.#scrubber.update(sources, scene?.axis, zoom, this.text);
+    this.#replaceScrubbers(scene?.axis ? sources : []);
+  }
+
+  #paint(scene: Scene | null): void {
+    const svg = this.#svg.value!;
+    if (scene && (scene.width !== this.#scene?.width || scene.height !== this.#scene.height))
+      svg.setAttribute('viewBox', `0 0 ${scene.width} ${scene.height}`);
+    this.#scene = scene;
+    paint(svg, scene?.shapes ?? []);
+  }
+
+  #replaceScrubbers(sources: readonly Source[]): void {
+    if (sources[0] === this.#scrubbed[0]) return;
+    for (const { parts } of this.#scrubbed) parts.view.useTimeAxis(this, false);
+    this.#scrubbed = sources;
+    for (const { parts, element } of sources) {
+      const [own, other] = [this.getBoundingClientRect(), element.getBoundingClientRect()];
+      parts.view.useTimeAxis(this, Math.max(own.top - other.bottom, other.top - own.bottom) < nearby);
+    }
+  }
+
+  #measure(): void {
+    const plot = this.#plot.value!;
+    if (!this.isConnected) return;
+    this.#zoom = sizeType(plot.parentElement!);
+    this.#room = { width: plot.clientWidth, height: plot.clientHeight };
+    this.requestRefresh();
+  }
+
+  protected override updated(): void {
+    this.requestRefresh();
+    if (this.#resize || !this.isConnected) return;
+    // In the next frame, because a new width can change the height that is being observed.
+    this.#resize = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
+    this.#resize.observe(this.#plot.value!);
+    this.#measure();
+  }
+
+  get #scheme(): string {
+    if (this.#printing) return 'light';
+    const theme = String(this.readSetting('theme'));
+    const inherited = this.isStrip && theme === 'auto' ? this.sources[0]?.parts.view.scheme : undefined;
+    return inherited ?? this.preferences.scheme(theme);
+  }
+
+  protected override render(): TemplateResult {
+    const { text } = this;
+    const messages = this.problems.messages(text);
+    const { title, summary, note } = this.describe();
+    this.internals.label = String(this.readSetting('label')) || title;
+    return html`<div class="root ${this.#scheme} ${this.isStrip ? 'strip' : ''}" part="base" lang=${text.words}>
+      <slot hidden></slot>
+      <p class="summary">${summary}</p>
+      <div class="error" part="error" role="status" ?hidden=${messages.length === 0}>
+        ${messages.map((message) => html`<p>${message}</p>`)}
+      </div>
+      <div class="plot" part="canvas" ${ref(this.#plot)}>
+        <svg aria-hidden="true" preserveAspectRatio="xMinYMin" ${ref(this.#svg)}></svg>
+        ${this.#scrubber.render(text)} ${this.overlay()}
+      </div>
+      <div class="caption" part="caption"><slot name="caption">${this.isStrip ? '' : note}</slot></div>
+      <details part="table" ?hidden=${summary === ''} @toggle=${this.#onToggle}>
+        <summary>${text('attached.table')}</summary>
+        ${this.#tableOpen && summary !== '' ? tableTemplate(this.table()) : nothing}
+      </details>
+    </div>`;
+  }
+
+  readonly #onToggle = (event: Event): void => {
+    this.#tableOpen = (event.target as HTMLDetailsElement).open;
+    this.requestUpdate();
+  };
+}
+
+const tableTemplate = ({ caption, columns, rows }: Table): TemplateResult =>
+  html`<div class="rows" role="group" tabindex="0" aria-label=${caption}>
+    <table>
+      <thead>
+        <tr>
+          ${columns.map((column) => html`<th scope="col">${column}</th>`)}
+        </tr>
+      </thead>
+      <tbody>
+        ${rows.map(
+          ([head, ...cells]) =>
+            html`<tr>
+              <th scope="row">${head}</th>
+              ${cells.map((cell) => html`<td>${cell}</td>`)}
+            </tr>`,
+        )}
+      </tbody>
+    </table>
+  </div>`;
