@@ -16,4 +16,5 @@ export { DsTwoPhaseCommit } from './elements/two-phase-commit/ds-two-phase-commi
 export { DsPresenter } from './elements/presenter/ds-presenter.ts';
 export { DsSteps } from './elements/steps/ds-steps.ts';
 export { DsTimeline } from './elements/timeline/ds-timeline.ts';
+export { DsSequence } from './elements/sequence/ds-sequence.ts';
 export { DsValue } from './elements/value/ds-value.ts';

@@ -67,6 +67,7 @@ export const importers: ReadonlyMap<string, Importer> = new Map<string, Importer
 export const companions: ReadonlyMap<string, Importer> = new Map<string, Importer>([
   ['steps', { element: () => import('../elements/steps/ds-steps.ts') }],
   ['presenter', { element: () => import('../elements/presenter/ds-presenter.ts') }],
+  ['sequence', { element: () => import('../elements/sequence/ds-sequence.ts') }],
   ['value', { element: () => import('../elements/value/ds-value.ts') }],
   // It has no code of its own: this judges tags that nobody knows.
   ['at', { element: () => import('../elements/base/checks/unknown-tag.ts') }],

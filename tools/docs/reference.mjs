@@ -31,6 +31,11 @@ const examples = new Map([
 </ds-steps>`,
   ],
   [
+    'ds-sequence',
+    `<ds-raft-cluster id="failover" time="785ms" paused>The leader crashes, and the others elect a new one.</ds-raft-cluster>
+<ds-sequence for="failover">S2 times out first and wins the election.</ds-sequence>`,
+  ],
+  [
     'ds-timeline',
     `<ds-network-partition id="split" until="9s">Two halves go on without each other.</ds-network-partition>
 <ds-timeline for="split" milestones>What happened, in order.</ds-timeline>`,

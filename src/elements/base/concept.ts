@@ -8,6 +8,7 @@ import type { Cell, GaugeMark, PictureBuilder, Plate, Role } from '../../scene/p
 import type { Frame, Pose } from '../../scene/view.ts';
 import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { SettingTable } from '../../models/kernel/settings.ts';
+import type { Notation } from './notation.ts';
 import type { Measures, Phrase, Translate } from './text/index.ts';
 
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */
@@ -291,6 +292,8 @@ export interface Concept<Config extends object, State>
   readonly readouts: (moment: Moment<State>) => { readonly [key: string]: Plain };
   /** Names and units of the read-outs, for values in sentences. */
   readonly measures?: () => Promise<Measures>;
+  /** How `<ds-sequence>` draws it. Absent if the model has no network. */
+  readonly notation?: () => Promise<Notation>;
   /**
    * Fetches what only some settings need before a run can be made of them, or of any where none are given; null where it is there.
    * Rejects where it cannot be had, and may then be called again.

@@ -124,6 +124,7 @@ export const concept: Concept<CapConfig, CapState> = {
   sentence,
   readouts,
   measures: () => import('./cap-theorem.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./cap-theorem.sequence.ts').then(({ notation }) => notation),
   expects: ['linearizable', 'available', 'no-stale-read', 'no-lost-write'],
   verdicts,
   panels: () => import('./cap-theorem.panels.ts'),

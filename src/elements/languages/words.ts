@@ -36,6 +36,7 @@ import type * as overview from './en/overview.ts';
 import type * as presenter from './en/presenter.ts';
 import type * as raftCluster from './en/raft-cluster.ts';
 import type * as replication from './en/replication.ts';
+import type * as sequence from './en/sequence.ts';
 import type * as serviceMesh from './en/service-mesh.ts';
 import type * as system from './en/system.ts';
 import type * as timeline from './en/timeline.ts';
@@ -61,5 +62,6 @@ export type ServiceMeshWords = Translation<typeof serviceMesh, ServiceMeshReason
 export type SystemWords = Translation<typeof system, SystemReason | SystemAdvice | SystemDoubt>;
 export type TwoPhaseCommitWords = Translation<typeof twoPhaseCommit, TwoPhaseCommitReason>;
 export type PresenterWords = Translation<typeof presenter, presenter.PresenterAdvice>;
+export type SequenceWords = Translation<typeof sequence, sequence.SequenceAdvice>;
 export type TimelineWords = Translation<typeof timeline, timeline.TimelineAdvice>;
 export type ValueWords = Translation<typeof value, value.ValueAdvice>;

@@ -143,6 +143,7 @@ export const concept: Concept<LoadBalancerConfig, LoadBalancerState> = {
   panels: () => import('./load-balancer.panels.ts'),
   readouts,
   measures: () => import('./load-balancer.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./load-balancer.sequence.ts').then(({ notation }) => notation),
   expects: ['available'],
   verdicts,
   strings: { ...preview.strings, ...liveWords },

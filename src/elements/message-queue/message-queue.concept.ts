@@ -158,6 +158,7 @@ export const concept: Concept<QueueConfig, QueueState> = {
   sentence,
   readouts,
   measures: () => import('./message-queue.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./message-queue.sequence.ts').then(({ notation }) => notation),
   expects: ['no-loss', 'no-lost-write', 'no-duplicates', 'available'],
   verdicts,
   panels: () => import('./message-queue.panels.ts'),

@@ -152,6 +152,7 @@ export const concept: Concept<PartitionConfig, PartitionState> = {
   sentence,
   readouts,
   measures: () => import('./network-partition.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./network-partition.sequence.ts').then(({ notation }) => notation),
   expects: ['one-primary', 'no-conflict', 'no-lost-write'],
   verdicts,
   panels: () => import('./network-partition.panels.ts'),

@@ -132,6 +132,7 @@ export const concept: Concept<ObservabilityConfig, ObservabilityState> = {
   panels: () => import('./observability.panels.ts'),
   readouts,
   measures: () => import('./observability.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./observability.sequence.ts').then(({ notation }) => notation),
   exports: observabilityExports,
   imports: async (text) => (await import('./observability.imports.ts')).snapshotOf(text),
   strings: { ...preview.strings, ...liveWords },

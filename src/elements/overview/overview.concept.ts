@@ -103,6 +103,7 @@ export const concept: Concept<OverviewConfig, OverviewState> = {
   readouts,
   opening,
   measures: () => import('./overview.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./overview.sequence.ts').then(({ notation }) => notation),
   panels: () => import('./overview.panels.ts'),
   strings: { ...preview.strings, ...liveWords },
 };

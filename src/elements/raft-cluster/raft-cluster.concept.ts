@@ -134,6 +134,7 @@ export const concept: Concept<ClusterConfig, ClusterState> = {
   panels: () => import('./raft-cluster.panels.ts'),
   readouts,
   measures: () => import('./raft-cluster.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./raft-cluster.sequence.ts').then(({ notation }) => notation),
   expects: ['one-leader', 'no-stale-read'],
   verdicts,
   strings: { ...preview.strings, ...liveWords },

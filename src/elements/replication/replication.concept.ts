@@ -215,6 +215,7 @@ export const concept: Concept<StrategyConfig, StrategyState> = {
   sentence: byKind(sentence, peers.sentence),
   readouts: byKind(readouts, peers.readouts),
   measures: () => import('./replication.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./replication.sequence.ts').then(({ notation }) => notation),
   expects: ['no-loss', 'no-lost-write', 'no-stale-read', 'one-primary'],
   verdicts: byKind(verdicts, peers.verdicts),
   panels: () => import('./panels.ts'),

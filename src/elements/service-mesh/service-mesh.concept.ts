@@ -115,6 +115,7 @@ export const concept: Concept<ServiceMeshConfig, ServiceMeshState> = {
   panels: () => import('./service-mesh.panels.ts'),
   readouts,
   measures: () => import('./service-mesh.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./service-mesh.sequence.ts').then(({ notation }) => notation),
   expects: ['available'],
   verdicts,
   strings: { ...preview.strings, ...liveWords },

@@ -166,6 +166,7 @@ export const concept: Concept<SystemConfig, SystemState> = {
   panels: () => import('./system.panels.ts'),
   readouts,
   measures: () => import('./system.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./system.sequence.ts').then(({ notation }) => notation),
   expects: expectations,
   verdicts,
   strings: { ...preview.strings, ...liveWords },

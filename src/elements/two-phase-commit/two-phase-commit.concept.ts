@@ -92,6 +92,7 @@ export const concept: Concept<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
   sentence,
   readouts,
   measures: () => import('./two-phase-commit.measures.ts').then(({ measures }) => measures),
+  notation: () => import('./two-phase-commit.sequence.ts').then(({ notation }) => notation),
   expects: ['atomic', 'no-blocking'],
   verdicts,
   panels: () => import('./two-phase-commit.panels.ts'),

@@ -20,6 +20,7 @@ const slugs = [
   'two-phase-commit',
   'steps',
   'presenter',
+  'sequence',
   'value',
   'timeline',
 ];

@@ -14,6 +14,7 @@ export const concepts: Language['concepts'] = {
   presenter: () => import('./presenter.ts'),
   'raft-cluster': () => import('./raft-cluster.ts'),
   replication: () => import('./replication.ts'),
+  sequence: () => import('./sequence.ts'),
   'service-mesh': () => import('./service-mesh.ts'),
   system: () => import('./system.ts'),
   timeline: () => import('./timeline.ts'),

@@ -1,0 +1,39 @@
+/** How `<ds-sequence>` draws the replicated store: each read or write is an exchange. */
+import type { Message } from '../../models/cap-theorem/messages.ts';
+import type { CapState } from '../../models/cap-theorem/state.ts';
+import { clientsLane } from '../base/notation.ts';
+import type { MessageStyle, Notation } from '../base/notation.ts';
+import { looksOf, roleOf } from './cap-theorem.picture.ts';
+
+function styleOf(message: Message): Omit<MessageStyle, 'role'> {
+  switch (message.kind) {
+    case 'client-request': {
+      const { op, key, value } = message.call;
+      return op === 'write'
+        ? { weight: 'traffic', label: 'write-value', values: { key, value: value ?? '' } }
+        : { weight: 'traffic', label: 'read-key', values: { key } };
+    }
+    case 'client-reply':
+      return message.ok ? { weight: 'routine', label: 'response' } : { weight: 'story', label: 'rejected' };
+    case 'query':
+      return { weight: 'traffic', label: 'query' };
+    case 'update':
+      return { weight: 'traffic', label: message.why === 'write' ? 'replicate' : message.why };
+    case 'update-ack':
+      return { weight: 'routine', label: 'ack' };
+    case 'forward':
+      return { weight: 'traffic', label: 'forward' };
+    case 'query-reply':
+    case 'forward-reply':
+      return { weight: 'routine', label: 'response' };
+  }
+}
+
+export const notation: Notation<CapState, Message> = {
+  lanes: ({ clients, replicas }) => [
+    clientsLane(clients.map(({ id }) => id)),
+    ...[...replicas].map(([id, replica]) => ({ id, role: roleOf(replica) })),
+  ],
+  message: (message) => ({ role: looksOf(message).role, ...styleOf(message) }),
+  names: { clients: 'sequence.clients' },
+};

@@ -1,0 +1,123 @@
+/** English for sequence diagrams. */
+import { attachedWords } from './attached.ts';
+import type { AttachedAdvice } from './attached.ts';
+
+export const strings = {
+  ...attachedWords,
+  'sequence.title': 'Sequence diagram',
+  'sequence.messages': 'Messages',
+  'sequence.keys': 'Messages. Use the arrow keys to choose one and Enter to inspect it.',
+  'sequence.whole-run': 'Whole run',
+  'sequence.clients': 'Clients',
+  'sequence.controller': 'Controller',
+  'sequence.summary': '{count} {count|message|messages} between {nodes} from {from} to {until}; {lost} lost.',
+  'sequence.event': 'At {time}: {event}.',
+  'sequence.details': '{from} to {to}: {message}. Sent at {sent}, {outcome}.',
+  'sequence.column-sent': 'Sent',
+  'sequence.column-message': 'Message',
+  'sequence.column-from': 'From',
+  'sequence.column-to': 'To',
+  'sequence.column-outcome': 'Outcome',
+  'sequence.arrives': 'arrives at {time}',
+  'sequence.lost-loss': 'lost at {time} (packet loss)',
+  'sequence.lost-cut': 'lost at {time} (partition)',
+  'sequence.lost-dropped': 'dropped at {time}',
+  'sequence.lost-down': 'lost at {time} (receiver unavailable)',
+
+  'sequence.key-wedges': 'Wedges show the time left on each election timeout.',
+  'sequence.key-dots': 'Dots are messages in flight.',
+  'sequence.key-hairlines': 'Hairlines are background traffic.',
+  'sequence.key-loss': '× marks a loss.',
+  'sequence.key-folds': 'Breaks in the axis skip time with no messages to show.',
+  'sequence.key-old-future': 'Faint lines show the roles without the latest action.',
+  'sequence.key-clients': 'Client messages are hidden.',
+  'sequence.key-omitted': '{count} more {count|node is|nodes are} not shown.',
+  'sequence.key-request': 'Only request {id} is shown.',
+  'sequence.key-empty': 'There are no messages in this period.',
+  'sequence.thick-lock': 'A thick line is a participant holding a lock.',
+  'sequence.thick-primary': 'A thick line is a node acting as primary.',
+  'sequence.thick-call': 'A thick line is a call that is queued or in progress.',
+
+  'sequence.crashes': '{node} crashes',
+  'sequence.recovers': '{node} recovers',
+  'sequence.freezes': '{node} freezes',
+  'sequence.resumes': '{node} resumes',
+  'sequence.leads': '{node} leads',
+  'sequence.leads-term': '{node} leads term {term}',
+  'sequence.is-primary': '{node} is primary',
+  'sequence.out-of-rotation': '{node} is out of rotation',
+  'sequence.drains': '{node} is draining',
+  'sequence.ejected': '{node} is ejected',
+  'sequence.times-out': '{node} times out',
+  'sequence.last-heartbeat': 'last heartbeat',
+  'sequence.partition': 'partition',
+  'sequence.link-cut': 'link cut',
+  'sequence.heals': 'network heals',
+  'sequence.asks-for-votes': 'asks for votes',
+  'sequence.say-yes': '{count} {count|says|say} yes',
+  'sequence.say-no': '{count} {count|says|say} no',
+
+  'sequence.abort': 'abort',
+  'sequence.ack': 'ack',
+  'sequence.assignment': 'assignment',
+  'sequence.certificate': 'certificate',
+  'sequence.certificate-request': 'certificate request',
+  'sequence.commit': 'commit',
+  'sequence.configuration': 'config v{version}',
+  'sequence.confirmed': 'confirmed',
+  'sequence.connect': 'connect',
+  'sequence.connection-failed': 'connection error',
+  'sequence.deliver': 'deliver',
+  'sequence.entries': 'log entries',
+  'sequence.error': 'error {status}',
+  'sequence.fetch': 'fetch',
+  'sequence.forward': 'forward',
+  'sequence.handshake': 'handshake',
+  'sequence.heartbeat': 'heartbeat',
+  'sequence.hint': 'missed write',
+  'sequence.hit': 'cache hit',
+  'sequence.inquiry': 'in doubt: asks',
+  'sequence.join': 'join group',
+  'sequence.leave': 'leave',
+  'sequence.lock-request': 'lock request',
+  'sequence.metadata': 'metadata',
+  'sequence.miss': 'cache miss',
+  'sequence.no': 'vote no',
+  'sequence.power-off': 'power off',
+  'sequence.pre-vote': 'pre-vote request',
+  'sequence.prepare': 'prepare',
+  'sequence.probe': 'health check',
+  'sequence.probe-failed': 'health check fails',
+  'sequence.query': 'query',
+  'sequence.read-key': 'read {key}',
+  'sequence.records': 'records',
+  'sequence.rejected': 'rejected',
+  'sequence.repair': 'repair',
+  'sequence.replicate': 'replicate',
+  'sequence.request': 'request',
+  'sequence.response': 'response',
+  'sequence.retry': 'retry {number}',
+  'sequence.snapshot': 'snapshot',
+  'sequence.telemetry': 'telemetry',
+  'sequence.too-late': 'late response',
+  'sequence.transfer': 'leadership transfer',
+  'sequence.vote-request': 'vote request',
+  'sequence.write': 'write',
+  'sequence.write-token': 'write, token {token}',
+  'sequence.write-value': 'write {key}={value}',
+  'sequence.yes': 'vote yes',
+};
+
+type WithoutPrefix<Key> = Key extends `sequence.${infer Term}` ? Term : never;
+export type SequenceTerm = WithoutPrefix<keyof typeof strings>;
+
+/** Messages for authors. The English text is the key. */
+export type SequenceAdvice =
+  | AttachedAdvice
+  | '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead'
+  | 'The sequence diagram could not be drawn: {why}'
+  | 'until ({until} ms) must be later than from ({from} ms)'
+  | '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms'
+  | 'nodes="{value}": there is no node "{name}". Choose from: {choices}'
+  | 'nodes has {count} entries. The limit is {limit}'
+  | 'There are more than {limit} messages between from and until. Set until to less than {time} ms';

@@ -1,0 +1,50 @@
+/** How `<ds-sequence>` draws a Raft cluster: elections tell the story, and replication is background traffic. */
+import { clientId } from '../../models/raft-cluster/cluster.ts';
+import type { ClusterState, Member, Message } from '../../models/raft-cluster/cluster.ts';
+import { mayCampaign } from '../../models/raft-cluster/node.ts';
+import { clientsLane } from '../base/notation.ts';
+import type { Lane, MessageStyle, Notation } from '../base/notation.ts';
+import { isHeartbeat, looksOf } from './live.picture.ts';
+import { roleOf } from './raft-cluster.picture.ts';
+
+function laneOf(member: Member): Lane {
+  const { node, electionDeadlineUs } = member;
+  const role = roleOf(member);
+  if (role === 'leader')
+    return { id: node.id, role, thick: true, label: 'leads-term', values: { term: node.durable.currentTerm } };
+  const isWaiting = role === 'follower' && electionDeadlineUs >= 0 && mayCampaign(node);
+  return { id: node.id, role, thick: role === 'candidate', ...(isWaiting && { deadlineUs: electionDeadlineUs }) };
+}
+
+function styleOf(message: Message): Omit<MessageStyle, 'role'> {
+  switch (message.kind) {
+    case 'request-vote':
+      return { weight: 'story', label: 'vote-request', caption: 'asks-for-votes' };
+    case 'pre-vote':
+      return { weight: 'story', label: 'pre-vote' };
+    case 'vote-reply':
+    case 'pre-vote-reply':
+      return message.granted
+        ? { weight: 'story', label: 'yes', caption: 'say-yes' }
+        : { weight: 'story', label: 'no', caption: 'say-no' };
+    case 'append-entries':
+      return isHeartbeat(message) ? { weight: 'routine', label: 'heartbeat' } : { weight: 'traffic', label: 'entries' };
+    case 'append-reply':
+      return message.success ? { weight: 'routine', label: 'ack' } : { weight: 'story', label: 'rejected' };
+    case 'install-snapshot':
+      return { weight: 'story', label: 'snapshot' };
+    case 'timeout-now':
+      return { weight: 'story', label: 'transfer' };
+    case 'client-request':
+      return { weight: 'traffic', label: 'request' };
+    case 'client-reply':
+      return { weight: 'routine', label: message.ok ? 'response' : 'rejected' };
+  }
+}
+
+export const notation: Notation<ClusterState, Message> = {
+  lanes: ({ members }) => [clientsLane([clientId]), ...[...members.values()].map(laneOf)],
+  message: (message) => ({ role: looksOf(message).role, ...styleOf(message) }),
+  names: { clients: 'sequence.clients' },
+  hiddenClients: 'clients',
+};

@@ -1,0 +1,164 @@
+/** What the labels in the plot say, most important first. */
+import { ROLES } from '../../scene/roles.ts';
+import type { Term } from '../base/notation.ts';
+import type { Frame, Spot } from './frame.ts';
+import { contains, hasExpired, isStopped, overlaps } from './recording.ts';
+import type { Lifeline, RecordedMessage, Span } from './recording.ts';
+import type { Words } from './words.ts';
+
+export interface Annotation {
+  readonly text: string;
+  readonly token: string;
+  readonly timeUs: number;
+  /** The points that it describes. It is placed near one of them. */
+  readonly anchors: readonly Spot[];
+  /** The arrows that it describes. */
+  readonly messages?: readonly RecordedMessage[];
+}
+
+function tokenOf({ role }: Span): string {
+  const { accent, text } = ROLES[role];
+  return accent ? `${accent}-text` : text;
+}
+
+function faultOf(span: Span, before: Span | undefined): Term['label'] | undefined {
+  if (isStopped(span)) return span.role === 'crashed' ? 'crashes' : 'freezes';
+  if (before && isStopped(before)) return before.role === 'crashed' ? 'recovers' : 'resumes';
+  return undefined;
+}
+
+function roleChanges(frame: Frame, { id, spans }: Lifeline, words: Words): Annotation[] {
+  const across = frame.lanes.get(id)!;
+  return spans.flatMap((span, index) => {
+    const fault = faultOf(span, spans[index - 1]);
+    const label = fault ?? span.label;
+    if (!label || (index === 0 && !fault) || !contains(frame.excerpt, span.fromUs)) return [];
+    const [from, to] = frame.range(span);
+    return {
+      text: words.term({ label, values: { ...span.values, node: words.name(id) } }),
+      token: fault ? 'text' : tokenOf(span),
+      timeUs: span.fromUs,
+      anchors: [[fault ? from : Math.min(from + 80, (from + to) / 2), across - 1]],
+    };
+  });
+}
+
+function partitionChanges(frame: Frame, words: Words): Annotation[] {
+  const { excerpt } = frame;
+  const [top = 0] = frame.lanes.values();
+  const at = (timeUs: number, label: Term['label'], token: string, shift = 0): Annotation => ({
+    text: words.term({ label }),
+    token,
+    timeUs,
+    anchors: [[Math.max(frame.start, frame.along(timeUs)) + shift, top - 9]],
+  });
+  return excerpt.partitions.flatMap(({ fromUs, untilUs, sides }, index) => {
+    const heals = contains(excerpt, untilUs) && excerpt.partitions[index + 1]?.fromUs !== untilUs;
+    return [
+      at(fromUs, sides.size > 0 ? 'partition' : 'link-cut', 'fail-text', 24),
+      ...(heals ? [at(untilUs, 'heals', 'text')] : []),
+    ];
+  });
+}
+
+function firstTimeout(frame: Frame, words: Words): Annotation[] {
+  const [first] = frame.excerpt.timeouts
+    .filter((timeout) => hasExpired(timeout) && contains(frame.excerpt, timeout.untilUs))
+    .sort((a, b) => a.untilUs - b.untilUs);
+  if (!first) return [];
+  const [from, to] = frame.range(first);
+  return [
+    {
+      text: words.term({ label: 'times-out', values: { node: words.name(first.lane) } }),
+      token: 'follower-text',
+      timeUs: first.untilUs,
+      anchors: [[from + 0.58 * (to - from), frame.lanes.get(first.lane)! - 1]],
+    },
+  ];
+}
+
+/** Faults, role changes and timeouts in the window. */
+export function eventsOf(frame: Frame, words: Words): readonly Annotation[] {
+  const changes = frame.excerpt.lifelines.flatMap((lifeline) => roleChanges(frame, lifeline, words));
+  return [...partitionChanges(frame, words), ...changes, ...firstTimeout(frame, words)];
+}
+
+/** One label for each burst: the arrows of one kind that an exchange sends at about the same time. */
+function bursts(frame: Frame, words: Words): Annotation[] {
+  const { excerpt } = frame;
+  const groups: RecordedMessage[][] = [];
+  for (const message of excerpt.arrows) {
+    const { style, exchange, fromUs, announces } = message;
+    // The new role already has a label.
+    if (announces && style.weight !== 'story') continue;
+    const group = groups.find(
+      ([first]) =>
+        words.term(first!.style) === words.term(style) &&
+        (first!.exchange === exchange || first!.fromUs === fromUs) &&
+        (first!.from === message.from || first!.to === message.to) &&
+        fromUs - first!.fromUs < excerpt.time.hopUs,
+    );
+    if (group) group.push(message);
+    else groups.push([message]);
+  }
+  const rankOf = ([first]: readonly RecordedMessage[]): number =>
+    first!.style.role === 'fail' ? 0 : /^(ack|response)$/.test(first!.style.label) ? 2 : 1;
+  return groups
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .map((messages) => {
+      const { style, fromUs } = messages[0]!;
+      const count = new Set(messages.map(({ sender }) => sender)).size;
+      // A count would be wrong if some of the burst might be out of view.
+      const isWhole =
+        excerpt.omitted === 0 && fromUs >= excerpt.fromUs && fromUs + excerpt.time.hopUs <= excerpt.untilUs;
+      return {
+        text: words.term(isWhole && style.caption ? { label: style.caption, values: { count } } : style),
+        token: ROLES[style.role].text,
+        timeUs: fromUs,
+        messages,
+        anchors: messages.slice(-6).flatMap((message) => {
+          const [from, to] = frame.route(message);
+          return [0.3, 0.5, 0.75, 0].map((share): Spot => [
+            from[0] + (to[0] - from[0]) * share,
+            from[1] + (to[1] - from[1]) * share,
+          ]);
+        }),
+      };
+    });
+}
+
+/** Names the roles that began before the window, for when there are labels to spare. */
+function standingRoles(frame: Frame, words: Words): Annotation[] {
+  const { lifelines, fromUs } = frame.excerpt;
+  return lifelines.flatMap(({ id, spans }) => {
+    const span = spans.find((each) => overlaps(each, frame.excerpt));
+    if (!span?.label || !span.thick || span.fromUs > fromUs || frame.range(span)[1] < frame.start + 150) return [];
+    return {
+      text: words.term({ label: span.label, values: { ...span.values, node: words.name(id) } }),
+      token: tokenOf(span),
+      timeUs: fromUs,
+      anchors: [[frame.start + 50, frame.lanes.get(id)! - 1]],
+    };
+  });
+}
+
+/** Marks the start of the silence that ends in a timeout. */
+function silence(frame: Frame, words: Words): Annotation[] {
+  const { timeouts, messages } = frame.excerpt;
+  const last = timeouts.at(-1);
+  const reset = last && messages.find(({ to, untilUs }) => to === last.lane && untilUs === last.fromUs);
+  if (!reset || reset.style.role !== 'leader') return [];
+  const [, [along, across]] = frame.route(reset);
+  return [
+    {
+      text: words.term({ label: 'last-heartbeat' }),
+      token: 'muted',
+      timeUs: reset.untilUs,
+      anchors: [[along, across + 9]],
+    },
+  ];
+}
+
+export function annotationsOf(frame: Frame, words: Words): readonly Annotation[] {
+  return [...eventsOf(frame, words), ...bursts(frame, words), ...silence(frame, words), ...standingRoles(frame, words)];
+}

@@ -1,0 +1,127 @@
+/** The time axis with its ticks, breaks and thumb, and the names of the lifelines. */
+import { fitted, textWidth } from '../../scene/layout/widths.ts';
+import { group, label, multiples, roundStep, thumb } from '../base/plot/index.ts';
+import type { Shape } from '../base/plot/index.ts';
+import { clamp } from './frame.ts';
+import type { Box, Frame } from './frame.ts';
+import { stroke } from './marks.ts';
+import { intersects } from './place-labels.ts';
+import type { Words } from './words.ts';
+
+interface AxisLabel {
+  readonly box: Box;
+  readonly shape: Shape;
+}
+
+/** Small text centred on a point, but kept inside the drawing. */
+function centred({ room }: Frame, x: number, y: number, text: string): AxisLabel {
+  const width = textWidth(text, 12);
+  const middle = clamp(x, width / 2, room.width - width / 2);
+  return {
+    box: { x: middle - width / 2, y: y - 7, width, height: 14 },
+    shape: label(middle, y + 4, text, { anchor: 'middle' }),
+  };
+}
+
+function withoutOverlaps(labels: readonly AxisLabel[], padding: number): readonly AxisLabel[] {
+  const kept: AxisLabel[] = [];
+  for (const each of labels) if (!kept.some(({ box }) => intersects(box, each.box, padding))) kept.push(each);
+  return kept;
+}
+
+/** Round times. A stretch between two folds that is too short for the usual step gets one finer tick. */
+function tickTimes(frame: Frame): number[] {
+  const { fromUs, untilUs, time } = frame.excerpt;
+  const stepUs = roundStep(Math.max(1, (58 * time.hopUs) / frame.pxPerHop));
+  const { folds } = frame;
+  return [fromUs, ...folds.map((fold) => fold.untilUs)].flatMap((startUs, index) => {
+    const marginUs = (8 * time.hopUs) / frame.pxPerHop;
+    const [from, to] = [startUs + (index > 0 ? marginUs : 0), (folds[index]?.fromUs ?? untilUs) - marginUs];
+    const ticks = multiples(from, to, stepUs);
+    return ticks.length > 0 ? ticks : multiples(from, to, stepUs / 2).slice(0, 1);
+  });
+}
+
+export class Axis {
+  /** The time that each fold skips. These are inside the plot, so other labels must avoid them. */
+  readonly foldLabels: readonly AxisLabel[];
+  readonly #frame: Frame;
+  readonly #words: Words;
+  readonly #ticks: readonly AxisLabel[];
+  readonly #fixed: Shape;
+
+  constructor(frame: Frame, words: Words) {
+    const { axis, room, folds } = frame;
+    this.#frame = frame;
+    this.#words = words;
+    const foldLabels = folds.map((fold) => {
+      const [along] = frame.range(fold);
+      const text = `+${words.duration(fold.untilUs - fold.fromUs)}`;
+      return room.vertical ? centred(frame, axis + 74, along + 2, text) : centred(frame, along + 3, axis - 15, text);
+    });
+    this.foldLabels = withoutOverlaps(foldLabels, 0);
+    const ticks = tickTimes(frame).map((timeUs, index) => {
+      const along = frame.along(timeUs);
+      const text = words.tick(timeUs, index === 0 && !room.vertical);
+      const { box, shape } = room.vertical
+        ? centred(frame, axis - 9 - textWidth(text, 12) / 2, along, text)
+        : centred(frame, along, axis + 19, text);
+      const mark = stroke(frame.path([along, axis], [along, axis + (room.vertical ? -6 : 6)]), 'muted', 1, {
+        opacity: 0.6,
+      });
+      return { box, shape: group([mark, shape]) };
+    });
+    this.#ticks = withoutOverlaps(ticks, 8);
+    const breaks = folds
+      .flatMap((fold) => frame.range(fold))
+      .map((along) => frame.path([along - 2, axis + 6], [along + 2, axis - 6]));
+    this.#fixed = group([
+      stroke(this.#track(frame.end), 'link', 3, { opacity: 0.45 }),
+      ...breaks.map((d) => stroke(d, 'muted', 1.2)),
+      ...this.foldLabels.map(({ shape }) => shape),
+      ...(room.vertical ? [label(axis - 9, 16, words.unit, { anchor: 'end' })] : []),
+      ...this.#names(),
+    ]);
+  }
+
+  #names(): Shape[] {
+    const { lanes, room, start, gap } = this.#frame;
+    const style = { size: 13, weight: 600, token: 'text' };
+    return [...lanes].map(([id, across]) => {
+      const name = fitted(this.#words.name(id), 13, 600, room.vertical ? Math.min(gap, 64) : start - 9);
+      return room.vertical
+        ? label(across, 16, name, { ...style, anchor: 'middle' })
+        : label(start - 11, across + 4.5, name, { ...style, anchor: 'end' });
+    });
+  }
+
+  /** The axis line up to a position, with a gap at each fold. */
+  #track(until: number): string {
+    const frame = this.#frame;
+    const gaps = frame.folds.map((fold) => frame.range(fold));
+    return [frame.start, ...gaps.map(([, to]) => to)]
+      .filter((from) => from <= until)
+      .map((from, index) => frame.path([from, frame.axis], [Math.min(until, gaps[index]?.[0] ?? until), frame.axis]))
+      .join('');
+  }
+
+  /** A playhead outside the window waits at the nearer end, with an arrow that points to where it is. */
+  draw(nowUs: number): Shape {
+    const frame = this.#frame;
+    const { room, excerpt } = frame;
+    const along = clamp(frame.along(nowUs), frame.start, frame.end);
+    const [earlier, later] = room.vertical ? '↑↓' : '←→';
+    const time = this.#words.time(nowUs);
+    const text = nowUs < excerpt.fromUs ? `${earlier} ${time}` : nowUs > excerpt.untilUs ? `${time} ${later}` : time;
+    const [x, y] = room.vertical ? [0, along] : [along, frame.axis];
+    const covered = { ...centred(frame, x, y, text).box, y: y - 12, height: 26 };
+    return group([
+      this.#fixed,
+      stroke(this.#track(along), 'muted', 3),
+      ...this.#ticks.map(({ box, shape }) =>
+        group([shape], { visibility: intersects(box, covered) ? 'hidden' : undefined }),
+      ),
+      thumb(x, y, text, room.width),
+    ]);
+  }
+}

@@ -1,0 +1,73 @@
+/** A sheet in words: the key under the plot, the summary for screen readers, and the data table. */
+import type { Table } from '../base/concept.ts';
+import { eventsOf } from './annotations.ts';
+import { hasExpired } from './recording.ts';
+import type { RecordedMessage } from './recording.ts';
+import type { Sheet } from './sheet.ts';
+
+/** Explains the marks. A window that moves has one key for the whole run, so that the page does not jump as it plays. */
+export function keyOf({ excerpt, frame, replay, words, options }: Sheet): string {
+  const { recording, notation } = replay;
+  const isFixed = excerpt.valid.untilUs === Infinity;
+  const { messages } = isFixed ? excerpt : recording;
+  const timeouts = isFixed ? excerpt.timeouts : excerpt.lifelines.flatMap((lifeline) => lifeline.timeouts);
+  const hasFolds = isFixed ? frame.folds.length > 0 : notation.followsRequest === true || excerpt.time.folds.length > 0;
+  const hasThickLines =
+    notation.followsRequest ?? excerpt.lifelines.some(({ spans }) => spans.some(({ thick }) => thick));
+  const marks = words.sentences([
+    timeouts.some(hasExpired) && 'key-wedges',
+    hasThickLines && notation.thickMeans,
+    messages.length > 0 ? 'key-dots' : 'key-empty',
+    messages.some(({ style }) => style.weight !== 'story') && 'key-hairlines',
+    messages.some(({ loss }) => loss) && 'key-loss',
+    hasFolds && 'key-folds',
+    [...(options.oldFuture?.values() ?? [])].some((spans) => spans.length > 0) && 'key-old-future',
+  ]);
+  return `${marks} ${words.omissions(excerpt)}`.trim();
+}
+
+export function summaryOf(sheet: Sheet): string {
+  const { excerpt, frame, words } = sheet;
+  const totals = words.text('sequence.summary', {
+    count: excerpt.messages.length,
+    lost: excerpt.messages.filter(({ loss }) => loss).length,
+    nodes: excerpt.lifelines.map(({ id }) => words.name(id)).join(words.text.comma),
+    from: words.time(excerpt.fromUs),
+    until: words.time(excerpt.untilUs),
+  });
+  const events = [...eventsOf(frame, words)]
+    .sort((a, b) => a.timeUs - b.timeUs)
+    .map(({ timeUs, text }) => words.text('sequence.event', { time: words.time(timeUs), event: text }));
+  return [totals, ...events, words.omissions(excerpt)].join(' ').trim();
+}
+
+function fieldsOf(
+  { words, replay }: Sheet,
+  { from, to, sender, receiver, style, fromUs, untilUs, loss }: RecordedMessage,
+) {
+  const nameOf = (id: string, address: string): string =>
+    replay.recording.lifelines.get(id)!.addresses.length > 1
+      ? `${words.name(id)} (${words.name(address)})`
+      : words.name(id);
+  return {
+    sent: words.time(fromUs),
+    message: words.term(style),
+    from: nameOf(from, sender),
+    to: nameOf(to, receiver),
+    outcome: words.term({ label: loss ? `lost-${loss}` : 'arrives', values: { time: words.time(untilUs) } }),
+  };
+}
+
+export const describeMessage = (sheet: Sheet, message: RecordedMessage): string =>
+  sheet.words.text('sequence.details', fieldsOf(sheet, message));
+
+export function tableOf(sheet: Sheet): Table {
+  const columns = ['sent', 'message', 'from', 'to', 'outcome'] as const;
+  return {
+    caption: sheet.words.term({ label: 'messages' }),
+    columns: columns.map((column) => sheet.words.term({ label: `column-${column}` })),
+    rows: sheet.excerpt.messages
+      .map((message) => fieldsOf(sheet, message))
+      .map((fields) => columns.map((column) => fields[column])),
+  };
+}

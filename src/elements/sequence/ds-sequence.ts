@@ -1,0 +1,240 @@
+import { css, nothing } from 'lit';
+import type { CSSResultGroup, TemplateResult } from 'lit';
+import { TimeView } from '../base/attached/index.ts';
+import type { Scene, Size, Source, TimeAxis } from '../base/attached/index.ts';
+import type { Table } from '../base/concept.ts';
+import { toMs, toUs } from '../base/events.ts';
+import type { Notation } from '../base/notation.ts';
+import { define, loadPart } from '../base/page/index.ts';
+import { setting } from '../base/settings/index.ts';
+import { BackgroundReplay } from './background-replay.ts';
+import { keyOf, summaryOf, tableOf } from './descriptions.ts';
+import { naturalHeight, phoneWidth } from './frame.ts';
+import { oldFutureOf } from './old-future.ts';
+import { Picker, pickerStyles } from './picker.ts';
+import { contains } from './recording.ts';
+import type { RecordedMessage } from './recording.ts';
+import type { Replay } from './replay.ts';
+import { cannotDraw, endOf, focusOf, own, readOverrides, sendsNoMessages } from './sequence.settings.ts';
+import type { Choices, Mistake } from './sequence.settings.ts';
+import { Sheet } from './sheet.ts';
+
+/** A finished recording and the author's checked attributes. */
+interface Prepared extends Choices {
+  readonly replay: Replay;
+  readonly endUs: number;
+}
+
+/** A sequence further than this many px from its diagram does not share a phone's screen with it. */
+const nearby = 200;
+
+function axisOf({ frame, excerpt }: Sheet): TimeAxis {
+  const { start, end, axis, room } = frame;
+  return {
+    box: room.vertical ? frame.box([start, 0], [end, axis + 16]) : frame.box([start, axis - 16], [end, axis + 28]),
+    vertical: room.vertical,
+    timeAt: (position) => toMs(frame.timeAt(position)),
+    stepMs: toMs(Math.ceil(excerpt.time.hopUs / 2)),
+  };
+}
+
+/**
+ * A sequence diagram of another diagram's run: a lifeline for each node, and an arrow for each message from when it is sent until
+ * it arrives or is lost. For `<ds-system>`, it follows one request.
+ *
+ * It shares the diagram's playhead, so dragging the time axis seeks. Selecting an arrow opens that message in the diagram's
+ * inspector. Placed inside a diagram, it becomes the strip under the picture.
+ *
+ * @summary The messages of a run as a live sequence diagram.
+ * @tag ds-sequence
+ * @slot - Fallback content for pages without JavaScript.
+ * @slot caption - Replaces the key under the drawing.
+ * @fires {CustomEvent<ErrorDetail>} ds-error - An attribute is invalid, or the diagram sends no messages.
+ * @csspart base - The whole figure.
+ * @csspart canvas - The drawing.
+ * @csspart caption - The key under the drawing.
+ * @csspart table - The data table.
+ * @csspart error - Messages about invalid attributes.
+ */
+export class DsSequence extends TimeView {
+  static override styles: CSSResultGroup = [
+    TimeView.styles,
+    pickerStyles,
+    css`
+      .root:not(.strip) .caption {
+        margin-block-start: 8px;
+      }
+      @media (forced-colors: active) {
+        .bar {
+          stroke: CanvasText;
+        }
+      }
+    `,
+  ];
+
+  /** The id of the diagram. Not needed inside one. */
+  @setting(own.for) for!: string;
+  /** Start of a fixed window. Without `from` and `until`, the window follows the playhead. */
+  @setting(own.from) from!: number;
+  /** End of a fixed window, which may contain up to 2,000 messages. */
+  @setting(own.until) until!: number;
+  /** Names or ids of up to 24 lifelines to show, in order, separated by spaces or commas. */
+  @setting(own.nodes) nodes!: string;
+  /** Which way time runs. `auto` is `right`, except on a phone when the diagram is hidden or not next to the sequence. */
+  @setting(own.direction) direction!: string;
+  /** Accessible name. Defaults to “Sequence diagram”. */
+  @setting(own.label) label!: string;
+  /** `auto` follows the surrounding diagram or page. */
+  @setting(own.theme) theme!: string;
+
+  protected readonly slug = 'sequence';
+  protected readonly mostSources = 1;
+  readonly #background = new BackgroundReplay(() => this.requestRefresh());
+  readonly #picker = new Picker({
+    nowUs: () => toUs(this.#source?.nowMs ?? 0),
+    seek: (timeUs) => this.#source?.parts.view.seek(toMs(timeUs)),
+    inspect: (message) => this.#inspect(message),
+    changed: () => this.requestUpdate(),
+  });
+  #source: Source | undefined;
+  #notation: Notation | Mistake | undefined;
+  #mistake: Mistake | undefined;
+  #checked: { readonly replay: Replay; readonly key: string; readonly result: Prepared | Mistake } | undefined;
+  #prepared: Prepared | undefined;
+  #sheet: Sheet | undefined;
+  #sheetInputs: readonly unknown[] = [];
+  #isApart: boolean | undefined;
+
+  protected override prepare(): void {
+    const [source] = this.sources;
+    if (source !== this.#source) void this.#attachTo(source);
+    const result = source && this.#record(source);
+    // While a new run is being recorded, the last drawing stays.
+    if (!result) return;
+    this.#prepared = 'phrase' in result ? undefined : result;
+    this.#report('phrase' in result ? result : undefined);
+  }
+
+  async #attachTo(source: Source | undefined): Promise<void> {
+    this.#source = source;
+    this.#notation = this.#prepared = this.#sheet = this.#isApart = undefined;
+    this.#background.stop();
+    this.#report(undefined);
+    this.requestUpdate();
+    if (!source) return;
+    const { notation, slug } = source.parts.session.current.concept;
+    const loaded = notation ? await loadPart(notation).catch(cannotDraw) : sendsNoMessages(slug);
+    if (source !== this.#source) return;
+    this.#notation = loaded;
+    this.requestRefresh();
+  }
+
+  #record(source: Source): Prepared | Mistake | undefined {
+    const notation = this.#notation;
+    if (!notation || 'phrase' in notation) return notation;
+    const { story, nowMs, endMs, parts } = source;
+    const endUs = endOf(this, endMs, parts.session.clock.durationMs, story.concept.pace);
+    if (typeof endUs !== 'number') return endUs;
+    if (!this.isNear) return undefined;
+    const replay = this.#background.request(story, notation, focusOf(this, nowMs), endUs, this.printing);
+    if (!replay) return this.#background.error ? cannotDraw(this.#background.error) : undefined;
+    const key = [replay.recording.untilUs, endUs, this.from, this.until, this.nodes].join();
+    if (this.#checked?.replay !== replay || this.#checked.key !== key)
+      this.#checked = { replay, key, result: { ...readOverrides(this, replay), replay, endUs } };
+    return this.#checked.result;
+  }
+
+  #report(mistake: Mistake | undefined): void {
+    if (JSON.stringify(mistake?.phrase) === JSON.stringify(this.#mistake?.phrase)) return;
+    this.#mistake = mistake;
+    this.#sheet = undefined;
+    if (!mistake) return this.problems.clear('sequence');
+    const { attribute, phrase } = mistake;
+    const value = this.getAttribute(attribute) ?? String(this[attribute]);
+    this.problems.report('sequence', {
+      code: 'bad-attribute',
+      topic: JSON.stringify(phrase),
+      recoverable: true,
+      attribute,
+      value,
+      phrase,
+    });
+  }
+
+  #runsDown(width: number, isStrip: boolean): boolean {
+    if (this.direction !== 'auto') return this.direction === 'down';
+    if (isStrip || width >= phoneWidth || !this.#source) return false;
+    if (this.#isApart === undefined) {
+      const [box, diagram] = [this.getBoundingClientRect(), this.#source.element.getBoundingClientRect()];
+      this.#isApart = diagram.width === 0 || Math.max(box.top - diagram.bottom, diagram.top - box.bottom) > nearby;
+    }
+    return this.#isApart;
+  }
+
+  protected override naturalHeight(width: number, isStrip: boolean): number {
+    if (this.problems.messages(this.text).length > 0 && !this.#prepared) return 0;
+    return naturalHeight(this.#prepared?.rows ?? 5, width, this.#runsDown(width, isStrip));
+  }
+
+  protected override draw({ width, height, isStrip }: Size): Scene | null {
+    const [prepared, source] = [this.#prepared, this.#source];
+    if (!prepared || !source) return null;
+    const { text } = this;
+    const { replay } = prepared;
+    const { selection } = source.parts.view;
+    const selected = selection?.kind === 'message' ? selection.id : undefined;
+    const nowUs = toUs(source.nowMs);
+    const room = { width, height, vertical: this.#runsDown(width, isStrip) };
+    // The packets of one request have ids such as `r7` and `r7.1`.
+    const request = replay.notation.followsRequest ? selected?.split('.')[0] : undefined;
+    const inputs = [prepared, width, height, room.vertical, text, request];
+    const isStale = inputs.some((input, index) => input !== this.#sheetInputs[index]);
+    if (!this.#sheet || isStale || (!this.#sheet.suits(nowUs) && contains(replay.recording, nowUs))) {
+      const { before } = this.#background;
+      const oldFuture = before && oldFutureOf(before, replay.recording);
+      this.#sheet = new Sheet(replay, { ...prepared, room, nowUs, text, request, oldFuture, hasKey: !isStrip });
+      this.#sheetInputs = inputs;
+      this.requestUpdate();
+    }
+    const sheet = this.#sheet;
+    const highlighted = this.#picker.activeIn(sheet) ?? sheet.excerpt.messages.find(({ id }) => id === selected);
+    return { ...sheet.draw(nowUs, highlighted), axis: axisOf(sheet) };
+  }
+
+  /** The inspector knows only messages in flight, so the playhead moves onto the arrow first. */
+  #inspect(message: RecordedMessage | undefined): void {
+    if (!this.#source || !this.#sheet) return;
+    const { view, session } = this.#source.parts;
+    if (!message) return view.deselect();
+    const { excerpt } = this.#sheet;
+    const [fromUs, untilUs] = [Math.max(message.fromUs, excerpt.fromUs), Math.min(message.untilUs, excerpt.untilUs)];
+    view.pause();
+    view.seek(toMs(Math.floor((fromUs + untilUs) / 2)));
+    session.clock.whenThere(() => view.select('message', excerpt.request ?? message.id));
+  }
+
+  protected override describe(): { readonly title: string; readonly summary: string; readonly note: string } {
+    const sheet = this.#sheet;
+    return {
+      title: this.text('sequence.title'),
+      summary: sheet ? summaryOf(sheet) : '',
+      note: sheet ? keyOf(sheet) : '',
+    };
+  }
+
+  protected override table(): Table {
+    return tableOf(this.#sheet!);
+  }
+
+  protected override overlay(): TemplateResult | typeof nothing {
+    return this.#sheet ? this.#picker.render(this.#sheet) : nothing;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ds-sequence': DsSequence;
+  }
+}
+
+define('ds-sequence', DsSequence);

@@ -1,0 +1,132 @@
+/** Decides what to show of a recording: the window, the lifelines, and the messages that stand out. */
+import { extentOf, groupBy, hasExpired, overlaps } from './recording.ts';
+import type { Interval, Lifeline, Partition, RecordedMessage, Timeout } from './recording.ts';
+import type { Replay } from './replay.ts';
+import { chooseRequest, chooseWindow } from './window.ts';
+import type { TimeWindow } from './window.ts';
+
+export interface Excerpt extends TimeWindow {
+  readonly lifelines: readonly Lifeline[];
+  /** How many lifelines were left out for lack of room. */
+  readonly omitted: number;
+  readonly hidesClients: boolean;
+  /** The messages drawn as arrows. The others are hairlines. */
+  readonly arrows: ReadonlySet<RecordedMessage>;
+  /** The timeouts that were running when one of them expired. */
+  readonly timeouts: readonly (Timeout & { readonly lane: string })[];
+  readonly partitions: readonly Partition[];
+}
+
+export interface ExcerptOptions {
+  readonly bounds: Partial<Interval>;
+  /** The lifelines chosen by the author, in order. Empty to choose automatically. */
+  readonly nodes: readonly string[];
+  readonly nowUs: number;
+  /** The request that the reader has selected. */
+  readonly request?: string;
+}
+
+/** The lifelines to choose from. */
+export function lifelinesOf({ recording, notation }: Replay, nodes: readonly string[]): readonly Lifeline[] {
+  return nodes.length > 0
+    ? nodes.flatMap((id) => recording.lifelines.get(id) ?? [])
+    : [...recording.lifelines.values()].filter(({ id }) => id !== notation.hiddenClients);
+}
+
+function between(lifelines: readonly Lifeline[], messages: readonly RecordedMessage[]): readonly RecordedMessage[] {
+  const ids = new Set(lifelines.map(({ id }) => id));
+  return messages.filter(({ from, to }) => ids.has(from) && ids.has(to));
+}
+
+/** The story's messages and, if they are few, example exchanges that do not overlap. At most `max`, in whole exchanges. */
+function chooseArrows({ messages, fromUs }: TimeWindow, max: number): Set<RecordedMessage> {
+  const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
+  const story = messages.filter(isStory);
+  if (story.length >= 6 && story.length <= max) return new Set(story);
+
+  const isCrowded = story.length > max;
+  const arrows = new Set(isCrowded ? [] : story);
+  const exchanges = [...groupBy(messages, ({ exchange }) => exchange).values()].filter((exchange) =>
+    exchange.some((message) => isStory(message) || (!isCrowded && message.style.weight === 'traffic')),
+  );
+  const rankOf = (exchange: readonly RecordedMessage[]): number => {
+    const [first] = exchange;
+    const startsHere = first!.id === first!.exchange && first!.fromUs >= fromUs;
+    return 2 * Number(exchange.some(isStory)) + Number(startsHere);
+  };
+  const taken: Interval[] = [];
+  for (const exchange of exchanges.sort((a, b) => rankOf(b) - rankOf(a))) {
+    const extent = extentOf(exchange);
+    const isFull = taken.length > 0 && arrows.size + exchange.length > (isCrowded ? max : max / 2);
+    if (isFull || taken.some((other) => overlaps(other, extent))) continue;
+    taken.push(extent);
+    for (const message of exchange.slice(0, max)) arrows.add(message);
+  }
+  return arrows;
+}
+
+/** Keeps the lifelines that matter most in the window, in their original order. */
+function chooseLifelines(
+  all: readonly Lifeline[],
+  window: TimeWindow,
+  arrows: ReadonlySet<RecordedMessage>,
+  max: number,
+): readonly Lifeline[] {
+  const changed = all.filter(({ spans }) => spans.filter((span) => overlaps(span, window)).length > 1);
+  const ranked = new Set([
+    ...changed.slice(0, max / 2).map(({ id }) => id),
+    ...[...arrows, ...window.messages].flatMap(({ from, to }) => [from, to]),
+    ...all.map(({ id }) => id),
+  ]);
+  const kept = [...ranked].slice(0, max);
+  return all.filter(({ id }) => kept.includes(id));
+}
+
+function racingTimeouts(lifelines: readonly Lifeline[], window: TimeWindow): Excerpt['timeouts'] {
+  const all = lifelines.flatMap(({ id, timeouts }) =>
+    timeouts.filter((timeout) => overlaps(timeout, window)).map((timeout) => ({ ...timeout, lane: id })),
+  );
+  const expired = all.filter(hasExpired);
+  // A timeout that heartbeats keep resetting is not in the race.
+  return all.filter(({ fromUs, untilUs }) =>
+    expired.some((first) => untilUs >= first.untilUs && fromUs <= (first.fromUs + first.untilUs) / 2),
+  );
+}
+
+/**
+ * @param length - Approximate length of the time axis in px.
+ * @param maxLifelines - How many lifelines fit. Those that the author chose are all shown.
+ */
+export function excerptOf(replay: Replay, options: ExcerptOptions, length: number, maxLifelines: number): Excerpt {
+  const { recording, notation, story } = replay;
+  const all = lifelinesOf(replay, options.nodes);
+  const input = {
+    ...options,
+    run: recording,
+    messages: between(all, recording.messages),
+    changesUs: [
+      ...all.flatMap(({ spans }) => spans.map(({ fromUs }) => fromUs)),
+      ...recording.partitions.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]),
+    ].filter((timeUs) => timeUs > recording.fromUs && timeUs < Infinity),
+    paceUs: story.concept.pace * 1000,
+    length,
+  };
+  const window = notation.followsRequest ? chooseRequest(input, options.request) : chooseWindow(input);
+  const arrows = window.request ? new Set(window.messages) : chooseArrows(window, 20 + length / 30);
+  const lifelines = options.nodes.length > 0 ? all : chooseLifelines(all, window, arrows, maxLifelines);
+  return {
+    ...window,
+    lifelines,
+    omitted: all.length - lifelines.length,
+    hidesClients: notation.hiddenClients !== undefined && !options.nodes.includes(notation.hiddenClients),
+    messages: between(lifelines, window.messages),
+    arrows: new Set(
+      between(
+        lifelines,
+        window.messages.filter((message) => arrows.has(message)),
+      ),
+    ),
+    timeouts: racingTimeouts(lifelines, window),
+    partitions: recording.partitions.filter((partition) => overlaps(partition, window)),
+  };
+}

@@ -1,0 +1,152 @@
+/**
+ * Where things go, in px. Positions are given along the time axis and across the lifelines, so the same code draws time running
+ * rightwards or downwards.
+ */
+import { textWidth } from '../../scene/layout/widths.ts';
+import type { Excerpt } from './excerpt.ts';
+import { contains } from './recording.ts';
+import type { Interval, Partition, RecordedMessage } from './recording.ts';
+
+export type Spot = readonly [along: number, across: number];
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+  readonly vertical: boolean;
+}
+
+/** The most lifelines shown unless the author names more. */
+export const maxLifelines = 12;
+export const phoneWidth = 480;
+export const overviewHeight = 36;
+/** Room above the first lifeline, between the last one and the axis, and under the axis. */
+const [above, below, underAxis] = [30, 38, 32];
+const chrome = above + below + underAxis + overviewHeight;
+/** In a vertical drawing, the x of the axis and of the first lifeline. */
+const [axisX, firstLaneX] = [52, 84];
+
+export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
+
+export function naturalHeight(lifelines: number, width: number, vertical: boolean): number {
+  const gap = width < phoneWidth || lifelines > 6 ? 32 : 45;
+  return vertical ? 540 : chrome + gap * (Math.max(2, lifelines) - 1);
+}
+
+/** How many lifelines fit. */
+export function capacityOf({ width, height, vertical }: Room): number {
+  return clamp(1 + Math.floor(vertical ? (width - firstLaneX - 20) / 40 : (height - chrome) / 19), 3, maxLifelines);
+}
+
+export class Frame {
+  readonly excerpt: Excerpt;
+  readonly room: Room;
+  /** The ends of the time axis, and its position across. */
+  readonly start: number;
+  readonly end: number;
+  readonly axis: number;
+  /** The position of each lifeline, and the distance between neighbours. */
+  readonly lanes: ReadonlyMap<string, number>;
+  readonly gap: number;
+  /** Where the plot begins and ends across. */
+  readonly near: number;
+  readonly far: number;
+  readonly pxPerHop: number;
+  readonly #origin: number;
+
+  constructor(excerpt: Excerpt, room: Room, names: readonly string[], hasOverview: boolean) {
+    const { lifelines, time, fromUs, untilUs } = excerpt;
+    const { width, vertical } = room;
+    const height = room.height - (hasOverview ? overviewHeight : 0);
+    const nameWidth = Math.max(...names.map((name) => textWidth(name, 13, 600)));
+    this.excerpt = excerpt;
+    this.room = room;
+    this.start = vertical ? 28 : Math.min(nameWidth + 13, width / 4);
+    this.end = vertical ? height - 14 : width;
+    this.axis = vertical ? axisX : height - underAxis;
+    [this.near, this.far] = vertical ? [axisX + 6, width] : [0, this.axis - 6];
+    const [first, last] = vertical ? [firstLaneX, width - clamp(nameWidth / 2, 14, 30)] : [above, this.axis - below];
+    this.gap = clamp((last - first) / Math.max(1, lifelines.length - 1), 4, vertical ? 160 : 64);
+    const offset = (first + last - this.gap * (lifelines.length - 1)) / 2;
+    this.lanes = new Map(lifelines.map(({ id }, index) => [id, Math.round(offset + index * this.gap)]));
+    this.#origin = time.positionOf(fromUs);
+    this.pxPerHop = (this.end - this.start) / (time.positionOf(untilUs) - this.#origin);
+  }
+
+  /** The position of a time. It is off the axis for times outside the window. */
+  along(timeUs: number): number {
+    return this.start + (this.excerpt.time.positionOf(timeUs) - this.#origin) * this.pxPerHop;
+  }
+
+  timeAt(along: number): number {
+    const { time, fromUs, untilUs } = this.excerpt;
+    return clamp(Math.round(time.timeAt(this.#origin + (along - this.start) / this.pxPerHop)), fromUs, untilUs);
+  }
+
+  /** The part of an interval that is on the axis. */
+  range({ fromUs, untilUs }: Interval): readonly [from: number, to: number] {
+    return [clamp(this.along(fromUs), this.start, this.end), clamp(this.along(untilUs), this.start, this.end)];
+  }
+
+  /** The folds, cut to the window. */
+  get folds(): readonly Interval[] {
+    const { time, fromUs, untilUs } = this.excerpt;
+    return time.folds
+      .map((fold) => ({ fromUs: Math.max(fromUs, fold.fromUs), untilUs: Math.min(untilUs, fold.untilUs) }))
+      .filter((fold) => fold.untilUs > fold.fromUs);
+  }
+
+  /** Converts a spot to x and y, or back. */
+  point([along, across]: Spot): readonly [x: number, y: number] {
+    return this.room.vertical ? [across, along] : [along, across];
+  }
+
+  box(from: Spot, to: Spot): Box {
+    const [[x, y], [right, bottom]] = [this.point(from), this.point(to)];
+    return { x, y, width: Math.max(0, right - x), height: Math.max(0, bottom - y) };
+  }
+
+  /** SVG path data for a line through the spots. */
+  path(...spots: readonly Spot[]): string {
+    return `M${spots.map((spot) => this.point(spot).map((value) => Math.round(value * 10) / 10)).join(' ')}`;
+  }
+
+  /** Where a partition separates neighbouring lifelines. */
+  walls({ sides }: Partition): readonly number[] {
+    const lanes = [...this.lanes].filter(([id]) => sides.has(id));
+    return lanes.flatMap(([id, across], index) =>
+      index > 0 && sides.get(id) !== sides.get(lanes[index - 1]![0]) ? across - this.gap / 2 : [],
+    );
+  }
+
+  /** A message's line: from where it is sent to where it arrives or is lost. */
+  route(message: RecordedMessage): readonly [Spot, Spot] {
+    const [from, to] = [this.lanes.get(message.from)!, this.lanes.get(message.to)!];
+    // A message from a node to itself runs beside the lifeline.
+    const [first, last] =
+      from === to ? [from - 7, from - 7] : [from, message.loss ? this.#lostAt(message, from, to) : to];
+    return [
+      [this.along(message.fromUs), first],
+      [this.along(message.untilUs), last],
+    ];
+  }
+
+  #lostAt({ fromUs, untilUs, dueUs, loss }: RecordedMessage, from: number, to: number): number {
+    const partition = loss === 'cut' && this.excerpt.partitions.find((each) => contains(each, untilUs));
+    const wall = partition && this.walls(partition).find((across) => (across - from) * (across - to) < 0);
+    if (wall) return wall;
+    const distance = Math.abs(to - from);
+    // The cross stays clear of both lifelines.
+    return (
+      from +
+      Math.sign(to - from) *
+        clamp((distance * (untilUs - fromUs)) / (dueUs - fromUs), Math.min(14, distance / 2), distance - 8)
+    );
+  }
+}

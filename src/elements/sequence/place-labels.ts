@@ -1,0 +1,91 @@
+/** Puts each label in free space near what it describes. A label that has no such place is left out. */
+import { textWidth } from '../../scene/layout/widths.ts';
+import type { Annotation } from './annotations.ts';
+import { clamp } from './frame.ts';
+import type { Box, Frame, Spot } from './frame.ts';
+
+export interface PlacedLabel extends Annotation {
+  readonly box: Box;
+}
+
+type Point = readonly [x: number, y: number];
+
+export const labelSize = 13;
+const lineHeight = 15;
+/** The furthest a label may be from its anchor, in px. */
+const maxDistance = 30;
+
+export const intersects = (a: Box, b: Box, padding = 0): boolean =>
+  a.x < b.x + b.width + padding && b.x < a.x + a.width + padding && a.y < b.y + b.height && b.y < a.y + a.height;
+
+/** Whether a line segment passes through a box. */
+export function crosses({ x, y, width, height }: Box, [x1, y1]: Point, [x2, y2]: Point): boolean {
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const [offsetX, offsetY] = [x + width / 2 - (x1 + x2) / 2, y + height / 2 - (y1 + y2) / 2];
+  // They are apart if the x axis, the y axis or the segment's normal separates them.
+  return (
+    2 * Math.abs(offsetX) < width + Math.abs(dx) &&
+    2 * Math.abs(offsetY) < height + Math.abs(dy) &&
+    2 * Math.abs(dx * offsetY - dy * offsetX) < width * Math.abs(dy) + height * Math.abs(dx)
+  );
+}
+
+/** Boxes for a label around an anchor, with a cost that grows with the distance. */
+function* candidates(frame: Frame, anchor: Spot, width: number): Generator<{ box: Box; cost: number }> {
+  const [length, breadth] = frame.point([width, lineHeight]);
+  const clearance = frame.room.vertical ? breadth / 2 + 7 : Math.min(15, frame.gap / 2);
+  const lanes = [...frame.lanes.values()];
+  // There is more room outside the first and the last lifeline.
+  const outside = Math.max(clearance, 19);
+  const rows = lanes.flatMap((lane) => [
+    lane - (lane === lanes[0] ? outside : clearance),
+    lane + (lane === lanes.at(-1) ? outside : clearance),
+  ]);
+  for (const across of rows) {
+    const gapAcross = Math.max(0, Math.abs(across - anchor[1]) - breadth / 2);
+    if (gapAcross > maxDistance || across - breadth / 2 < frame.near || across + breadth / 2 > frame.far) continue;
+    const steps = Math.floor((length / 2 + maxDistance) / 5);
+    for (let step = -steps; step <= steps; step += 1) {
+      const along = clamp(anchor[0] + 5 * step, frame.start + length / 2, frame.end - length / 2);
+      const offset = Math.abs(along - anchor[0]);
+      const distance = Math.hypot(gapAcross, Math.max(0, offset - length / 2));
+      if (distance > maxDistance) continue;
+      const box = frame.box([along - length / 2, across - breadth / 2], [along + length / 2, across + breadth / 2]);
+      // Prefer a label that is centred above its anchor.
+      yield { box, cost: distance + offset / 20 + (across > anchor[1] ? 4 : 0) };
+    }
+  }
+}
+
+export function placeLabels(
+  frame: Frame,
+  annotations: readonly Annotation[],
+  obstacles: readonly Box[],
+  max: number,
+): readonly PlacedLabel[] {
+  const arrows = [...frame.excerpt.arrows].map((message) => frame.route(message).map((spot) => frame.point(spot)));
+  const lifelines = [...frame.lanes.values()].map((across) =>
+    frame.box([frame.start, across - 1], [frame.end, across + 1]),
+  );
+  const placed: PlacedLabel[] = [];
+  const isFree = (box: Box): boolean =>
+    !placed.some((label) => intersects(box, label.box, 8)) &&
+    !obstacles.some((obstacle) => intersects(box, obstacle)) &&
+    !arrows.some(([from, to]) => crosses({ ...box, x: box.x - 3, width: box.width + 6 }, from!, to!));
+
+  for (const annotation of annotations.slice(0, 8 * max)) {
+    if (placed.length === max) break;
+    if (annotation.messages && placed.some(({ text }) => text === annotation.text)) continue;
+    const width = textWidth(annotation.text, labelSize, 500);
+    if (width > frame.room.width - frame.start) continue;
+    let best: { box?: Box; cost: number } = { cost: Infinity };
+    for (const anchor of annotation.anchors.filter(([along]) => along >= frame.start && along <= frame.end))
+      for (const { box, cost } of candidates(frame, anchor, width)) {
+        // In a vertical drawing, a long label has to interrupt a lifeline.
+        const total = cost < best.cost && lifelines.some((lifeline) => intersects(box, lifeline)) ? cost + 40 : cost;
+        if (total < best.cost && isFree(box)) best = { box, cost: total };
+      }
+    if (best.box) placed.push({ ...annotation, box: best.box });
+  }
+  return placed;
+}

@@ -1,0 +1,87 @@
+/** What a sequence diagram is drawn from: the messages, roles, timeouts and partitions of a run. Times are in µs. */
+import type { LossReason } from '../../models/kernel/network-state.ts';
+import type { Role } from '../../scene/picture.ts';
+import type { MessageStyle, Term } from '../base/notation.ts';
+
+export interface Interval {
+  readonly fromUs: number;
+  /** Infinity while it lasts. */
+  untilUs: number;
+}
+
+/** A message from when it is sent until it arrives or is lost. */
+export interface RecordedMessage extends Interval {
+  /** The id of its envelope. */
+  readonly id: string;
+  /** Lifeline ids. */
+  readonly from: string;
+  readonly to: string;
+  /** Network addresses. These differ from the ids where several nodes share a lifeline. */
+  readonly sender: string;
+  readonly receiver: string;
+  readonly style: MessageStyle;
+  /** Shared by a request and the messages it causes. */
+  readonly exchange: string;
+  /** Sent as its sender took a leading role, such as a new leader's first heartbeat. */
+  readonly announces: boolean;
+  /** When it arrives, or would have arrived. */
+  dueUs: number;
+  loss: LossReason | null;
+}
+
+/** A stretch of a lifeline in one role. */
+export interface Span extends Interval, Partial<Term> {
+  readonly role: Role;
+  readonly thick: boolean;
+}
+
+/** A timeout from when it is set until it is reset or expires. */
+export interface Timeout extends Interval {
+  readonly deadlineUs: number;
+}
+
+export interface Lifeline {
+  readonly id: string;
+  addresses: readonly string[];
+  spans: Span[];
+  timeouts: Timeout[];
+}
+
+export interface Partition extends Interval {
+  /** The side of each lifeline that is entirely on one side. Empty if only single links are cut. */
+  readonly sides: ReadonlyMap<string, number>;
+}
+
+export interface Recording extends Readonly<Interval> {
+  readonly lifelines: ReadonlyMap<string, Lifeline>;
+  /** In the order they were sent. */
+  readonly messages: readonly RecordedMessage[];
+  readonly partitions: readonly Partition[];
+}
+
+export const overlaps = (a: Interval, b: Interval): boolean => a.fromUs <= b.untilUs && a.untilUs >= b.fromUs;
+
+export const contains = ({ fromUs, untilUs }: Interval, timeUs: number): boolean =>
+  timeUs >= fromUs && timeUs <= untilUs;
+
+export const hasExpired = ({ untilUs, deadlineUs }: Timeout): boolean => untilUs === deadlineUs;
+
+export const isStopped = ({ role }: { readonly role: Role }): boolean => role === 'crashed' || role === 'frozen';
+
+/** The interval that covers all of the given ones. */
+export const extentOf = (intervals: readonly Interval[]): Interval => ({
+  fromUs: intervals.reduce((first, { fromUs }) => Math.min(first, fromUs), Infinity),
+  untilUs: intervals.reduce((last, { untilUs }) => Math.max(last, untilUs), -Infinity),
+});
+
+/** `Map.groupBy`, which the oldest supported browsers lack. */
+export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    const group = groups.get(key);
+    if (group) group.push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}

@@ -1,0 +1,55 @@
+/** A hidden run of a story that is recorded ahead of the playhead, in bounded memory. */
+import type { Model } from '../../models/kernel/model.ts';
+import { toMs } from '../base/events.ts';
+import type { Networked, Notation } from '../base/notation.ts';
+import { startRun } from '../base/plot/index.ts';
+import type { Story, StoryRun } from '../base/plot/index.ts';
+import { Recorder } from './recorder.ts';
+import type { Recording } from './recording.ts';
+
+/** A longer run is recorded only around the time being shown. */
+export const maxRecorded = 8000;
+
+export class Replay {
+  readonly story: Story;
+  readonly notation: Notation;
+  readonly run: StoryRun;
+  readonly #recorder: Recorder;
+
+  constructor(story: Story, notation: Notation) {
+    this.story = story;
+    this.notation = notation;
+    this.#recorder = new Recorder(notation);
+    const model = this.#recorder.wrap(story.concept.model as Model<object, Networked>);
+    this.run = startRun({ ...story, concept: { ...story.concept, model } });
+  }
+
+  get recording(): Recording {
+    return this.#recorder;
+  }
+
+  /** Whether the run is recorded up to `endUs`, or as far past `focusUs` as the limit allows. */
+  isComplete(focusUs: number, endUs: number): boolean {
+    const { messages, untilUs } = this.#recorder;
+    return untilUs >= endUs || (messages.length >= maxRecorded && focusUs < messages[maxRecorded / 2]!.fromUs);
+  }
+
+  /** Records while `hasTime` allows. Returns true when the recording is complete. */
+  record(focusUs: number, endUs: number, hasTime = (): boolean => true): boolean {
+    const recorder = this.#recorder;
+    while (!this.isComplete(focusUs, endUs)) {
+      if (!hasTime()) return false;
+      if (recorder.messages.length >= maxRecorded) recorder.forgetBefore(recorder.messages[maxRecorded / 4]!.fromUs);
+      this.run.runOn(toMs(endUs), () => recorder.messages.length < maxRecorded && hasTime());
+      recorder.untilUs = this.run.timeline.nowUs;
+    }
+    return true;
+  }
+
+  /** The display name of a lifeline or a network address. */
+  nameOf(id: string): string {
+    const { story, notation, run } = this;
+    const key = notation.names?.[id];
+    return key === undefined ? story.nameOf(id, run.timeline.state) : story.text(key);
+  }
+}

@@ -1,0 +1,168 @@
+/** One laid-out window of a sequence diagram. Only the playhead is redrawn as time passes. */
+import { futureOpacity, group, label, shape } from '../base/plot/index.ts';
+import type { Drawing, Shape } from '../base/plot/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import { annotationsOf } from './annotations.ts';
+import { Axis } from './axis.ts';
+import { excerptOf } from './excerpt.ts';
+import type { Excerpt, ExcerptOptions } from './excerpt.ts';
+import { capacityOf, clamp, Frame, phoneWidth } from './frame.ts';
+import type { Box, Room } from './frame.ts';
+import {
+  crossesOf,
+  drawArrow,
+  drawCrosses,
+  drawHairlines,
+  drawInFlight,
+  drawLifelines,
+  drawOldFuture,
+  stroke,
+} from './marks.ts';
+import type { OldFuture } from './old-future.ts';
+import { drawOverview } from './overview.ts';
+import type { Overview } from './overview.ts';
+import { labelSize, placeLabels } from './place-labels.ts';
+import type { PlacedLabel } from './place-labels.ts';
+import { contains } from './recording.ts';
+import type { RecordedMessage } from './recording.ts';
+import type { Replay } from './replay.ts';
+import { Words } from './words.ts';
+
+export interface SheetOptions extends ExcerptOptions {
+  readonly room: Room;
+  readonly endUs: number;
+  readonly text: Translate;
+  readonly oldFuture?: OldFuture;
+  /** Without a key under it, the drawing itself says what has been left out. */
+  readonly hasKey: boolean;
+}
+
+const outline = ({ x, y, width, height }: Box): string =>
+  `M${x.toFixed(1)},${y.toFixed(1)}h${width.toFixed(1)}v${height.toFixed(1)}h${(-width).toFixed(1)}z`;
+
+/** A clip path for the first box, with a hole for each further one. */
+const clipPath = (name: string, ...boxes: readonly Box[]): Shape =>
+  shape('clipPath', { id: `sequence-${name}` }, [
+    shape('path', { d: boxes.map(outline).join(''), 'clip-rule': 'evenodd' }),
+  ]);
+
+const clipped = (name: string, content: readonly Shape[], opacity?: number): Shape =>
+  group(content, { 'clip-path': `url(#sequence-${name})`, opacity });
+
+export class Sheet {
+  readonly replay: Replay;
+  readonly options: SheetOptions;
+  readonly excerpt: Excerpt;
+  readonly frame: Frame;
+  readonly words: Words;
+  readonly labels: readonly PlacedLabel[];
+  /** Absent if the window is the whole run. */
+  readonly overview: Overview | undefined;
+  readonly #axis: Axis;
+  readonly #fixed: Shape;
+
+  constructor(replay: Replay, options: SheetOptions) {
+    const { room, endUs, text, oldFuture } = options;
+    const excerpt = excerptOf(replay, options, (room.vertical ? room.height : room.width) - 32, capacityOf(room));
+    const words = new Words(text, (id) => replay.nameOf(id), excerpt);
+    const note = options.hasKey ? '' : words.omissions(excerpt);
+    const hasOverview = note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs;
+    const frame = new Frame(
+      excerpt,
+      room,
+      excerpt.lifelines.map(({ id }) => words.name(id)),
+      hasOverview,
+    );
+    this.replay = replay;
+    this.options = options;
+    this.excerpt = excerpt;
+    this.words = words;
+    this.frame = frame;
+    this.overview = hasOverview ? drawOverview(frame, replay.recording, endUs, words, note) : undefined;
+    this.#axis = new Axis(frame, words);
+
+    const crosses = crossesOf(frame);
+    const obstacles = [
+      ...crosses.map(([along, across]) => frame.box([along - 6, across - 5], [along + 6, across + 5])),
+      ...this.#axis.foldLabels.map(({ box }) => box),
+    ];
+    this.labels = placeLabels(
+      frame,
+      annotationsOf(frame, words),
+      obstacles,
+      room.width < phoneWidth && !room.vertical ? 4 : 7,
+    );
+    const faint = oldFuture ? drawOldFuture(frame, oldFuture) : [];
+    this.#fixed = this.#compose([
+      clipped('labels', [...drawHairlines(frame), clipped('folds', [...faint, ...drawLifelines(frame)])]),
+      ...[...excerpt.arrows].flatMap((message) => drawArrow(frame, message)),
+      ...drawCrosses(frame, crosses),
+    ]);
+  }
+
+  /** Lines are clipped around labels instead of being painted over, because the page's background colour is unknown. */
+  #compose(marks: readonly Shape[]): Shape {
+    const { frame, labels } = this;
+    const everything = { x: 0, y: 0, width: frame.room.width, height: frame.room.height };
+    return group([
+      clipPath('labels', everything, ...[...labels, ...this.#axis.foldLabels].map(({ box }) => box)),
+      clipPath(
+        'folds',
+        this.#slice(frame.start, frame.end),
+        ...frame.folds.map((fold) => this.#slice(...frame.range(fold))),
+      ),
+      clipped('past', [group(marks, { id: 'sequence-marks' })]),
+      clipped('future', [shape('use', { href: '#sequence-marks' })], futureOpacity),
+      ...labels.map(({ box, text, token }) =>
+        label(box.x + box.width / 2, box.y + 12, text, {
+          size: labelSize,
+          weight: token === 'text' ? 600 : token === 'muted' ? 400 : 500,
+          anchor: 'middle',
+          token,
+        }),
+      ),
+      ...(this.overview ? [this.overview.shape] : []),
+    ]);
+  }
+
+  #slice(from: number, to: number): Box {
+    return this.frame.box([from, this.frame.near], [to, this.frame.far]);
+  }
+
+  /** Whether this is still the window to show with the playhead at a time. */
+  suits(nowUs: number): boolean {
+    return contains(this.excerpt, nowUs) || contains(this.excerpt.valid, nowUs);
+  }
+
+  draw(nowUs: number, highlighted?: RecordedMessage): Drawing {
+    const { frame } = this;
+    const { width, height, vertical } = frame.room;
+    const now = clamp(frame.along(nowUs), frame.start, frame.end);
+    const playhead = stroke(frame.path([now, vertical ? width : 16], [now, frame.axis]), 'text', 1.3);
+    const shapes = [
+      clipPath('past', this.#slice(frame.start, now)),
+      clipPath('future', this.#slice(now, frame.end)),
+      this.#fixed,
+      clipped('folds', highlighted ? drawArrow(frame, highlighted, 'text', 2.6) : []),
+      clipped('labels', contains(this.excerpt, nowUs) ? [playhead, ...drawInFlight(frame, nowUs)] : []),
+      this.#axis.draw(nowUs),
+    ];
+    return { width, height, shapes };
+  }
+
+  /** The message nearest to a point, within a finger's reach. An arrow wins over a hairline that is only slightly nearer. */
+  messageAt(x: number, y: number): RecordedMessage | undefined {
+    const [along, across] = this.frame.point([x, y]);
+    let nearest: { message?: RecordedMessage; distance: number } = { distance: 14 };
+    for (const message of this.excerpt.messages) {
+      const [from, to] = this.frame.route(message);
+      const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
+      const share = clamp(((along - from[0]) * dx + (across - from[1]) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+      const distance =
+        Math.hypot(from[0] + share * dx - along, from[1] + share * dy - across) +
+        (this.excerpt.arrows.has(message) ? 0 : 3);
+      if (distance < nearest.distance) nearest = { message, distance };
+    }
+    return nearest.message;
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * Chooses the stretch of time to show. The run is divided into pages that keep related events together, so the drawing stands
+ * still while the playhead crosses it.
+ */
+import { FoldedTime } from './folded-time.ts';
+import { contains, extentOf, groupBy, overlaps } from './recording.ts';
+import type { Interval, RecordedMessage } from './recording.ts';
+
+export interface TimeWindow extends Readonly<Interval> {
+  readonly time: FoldedTime;
+  readonly messages: readonly RecordedMessage[];
+  /** The playhead positions for which this window remains the right one. */
+  readonly valid: Interval;
+  /** The request being followed. */
+  readonly request?: string;
+}
+
+export interface WindowInput {
+  /** The recorded part of the run. */
+  readonly run: Interval;
+  readonly messages: readonly RecordedMessage[];
+  /** When a lifeline changes its role, or a partition begins or ends. */
+  readonly changesUs: readonly number[];
+  /** The bounds set by the author. */
+  readonly bounds: Partial<Interval>;
+  readonly nowUs: number;
+  /** Simulated time per second of viewing. */
+  readonly paceUs: number;
+  /** Length of the time axis in px. */
+  readonly length: number;
+}
+
+type Page = readonly [from: number, until: number];
+
+const always: Interval = { fromUs: 0, untilUs: Infinity };
+const instant = (timeUs: number): Interval => ({ fromUs: timeUs, untilUs: timeUs });
+
+function medianHopUs(messages: readonly RecordedMessage[]): number {
+  return Float64Array.from(messages, ({ fromUs, dueUs }) => dueUs - fromUs).sort()[messages.length >> 1] ?? 0;
+}
+
+/** Groups ascending positions into episodes of at most `width`. A longer one is split at its longest pause. */
+function* episodes(positions: readonly number[], width: number): Generator<Page> {
+  const pauseAfter = (index: number): number => (positions[index + 1] ?? Infinity) - positions[index]!;
+  for (let first = 0; first < positions.length;) {
+    const start = positions[first]!;
+    let last = first;
+    for (let index = first; positions[index]! - start <= width; index += 1)
+      if (positions[last]! - start < width / 2 || pauseAfter(index) >= pauseAfter(last)) last = index;
+    yield [start, positions[last]!];
+    first = last + 1;
+  }
+}
+
+/** The start of the page with `now` on it: one centred on an episode, or one of those that fill the gap before it. */
+function pageStart(positions: readonly number[], width: number, now: number): number {
+  let gapStart = 0;
+  for (const [first, last] of episodes(positions, 0.86 * width)) {
+    const start = (first + last - width) / 2;
+    if (now < start) break;
+    gapStart = start + width;
+    const next = positions.find((position) => position > last) ?? Infinity;
+    if (now <= gapStart && now < next) return start;
+  }
+  return gapStart + Math.floor((now - gapStart) / width) * width;
+}
+
+export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, length }: WindowInput): TimeWindow {
+  // The lower limit keeps a very fast network from turning several pages a second.
+  const hopUs = Math.max(medianHopUs(messages), 0.15 * paceUs);
+  const ends = [run.fromUs, run.untilUs, bounds.fromUs ?? run.fromUs, bounds.untilUs ?? run.untilUs];
+  const time = new FoldedTime([...messages, ...[...changesUs, ...ends].map(instant)], hopUs);
+  const [first, last] = [time.positionOf(run.fromUs), time.positionOf(run.untilUs)];
+
+  // A hop gets about 23 px on a phone, 40 px in a text column and 50 px on a wide stage. Heavy traffic gets more.
+  const messagesPerHop = messages.length / (last - first);
+  const width = Math.max(8, Math.min(11.3 + length / 122, (60 + length / 12) / messagesPerHop));
+  const startOfPage = (): number => {
+    if (bounds.fromUs !== undefined) return time.positionOf(bounds.fromUs);
+    if (bounds.untilUs !== undefined) return time.positionOf(bounds.untilUs) - width;
+    const story = messages.filter(({ style, announces }) => announces || style.weight === 'story');
+    const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
+    const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
+    return Math.max(first, Math.min(last - width, pageStart(positions, width, time.positionOf(nowUs))));
+  };
+
+  const fitsWhole = last - first <= Math.min(1.6 * width, length / 20);
+  const start = startOfPage();
+  const shown = {
+    fromUs: bounds.fromUs ?? (fitsWhole ? run.fromUs : Math.max(run.fromUs, Math.floor(time.timeAt(start)))),
+    untilUs: Math.min(run.untilUs, bounds.untilUs ?? (fitsWhole ? Infinity : Math.ceil(time.timeAt(start + width)))),
+  };
+  return {
+    ...shown,
+    time,
+    messages: messages.filter((message) => overlaps(message, shown)),
+    valid: (bounds.fromUs ?? bounds.untilUs) === undefined ? shown : always,
+  };
+}
+
+/** Seconds of viewing for which a request stays on show. Most requests are over in a fraction of that. */
+const secondsPerRequest = 3;
+
+/**
+ * A window around one request: the given one, or else the one with the most messages among those that started shortly before the
+ * playhead. That favours cache misses and retries, which have the most to show.
+ */
+export function chooseRequest(input: WindowInput, wanted: string | undefined): TimeWindow {
+  const { run, bounds, nowUs, paceUs } = input;
+  const requests = groupBy(input.messages, ({ exchange }) => exchange);
+  const slotUs = secondsPerRequest * paceUs;
+  const slotStartUs = Math.floor(nowUs / slotUs) * slotUs;
+  const isFixed = (bounds.fromUs ?? bounds.untilUs) !== undefined;
+  const fromUs = bounds.fromUs ?? Math.max(0, (bounds.untilUs ?? slotStartUs) - paceUs);
+  const period = { fromUs, untilUs: Math.min(bounds.untilUs ?? Infinity, fromUs + paceUs) };
+  const distanceOf = ([first]: readonly RecordedMessage[]): number =>
+    contains(period, first!.fromUs) ? 0 : Math.abs(first!.fromUs - period.untilUs);
+  const messages =
+    requests.get(wanted ?? '') ??
+    [...requests.values()].sort((a, b) => distanceOf(a) - distanceOf(b) || b.length - a.length)[0];
+  if (!messages) return chooseWindow(input);
+
+  const extent = extentOf(messages);
+  const hopUs = Math.max(medianHopUs(messages), (extent.untilUs - extent.fromUs) / 60);
+  const shown =
+    bounds.fromUs !== undefined && bounds.untilUs !== undefined
+      ? { fromUs: bounds.fromUs, untilUs: Math.min(run.untilUs, bounds.untilUs) }
+      : { fromUs: Math.max(0, Math.floor(extent.fromUs - hopUs / 2)), untilUs: Math.ceil(extent.untilUs + hopUs / 2) };
+  const request = messages[0]!.exchange;
+  return {
+    ...shown,
+    time: new FoldedTime(
+      [
+        ...messages,
+        ...[...input.changesUs, shown.fromUs, shown.untilUs].filter((timeUs) => contains(shown, timeUs)).map(instant),
+      ],
+      hopUs,
+    ),
+    messages: messages.filter((message) => overlaps(message, shown)),
+    valid: isFixed || request === wanted ? always : { fromUs: slotStartUs, untilUs: slotStartUs + slotUs - 1 },
+    request,
+  };
+}

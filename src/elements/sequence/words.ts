@@ -1,0 +1,62 @@
+/** Names, terms and times in the reader's language. */
+import type { Term } from '../base/notation.ts';
+import { addDefaults, formatNumber } from '../base/text/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import { strings } from '../languages/en/sequence.ts';
+import type { Excerpt } from './excerpt.ts';
+import type { TimeWindow } from './window.ts';
+
+addDefaults('en', strings);
+
+const usPer = { ms: 1e3, s: 1e6 };
+
+export class Words {
+  readonly text: Translate;
+  readonly name: (id: string) => string;
+  /** One unit for the whole axis. */
+  readonly unit: keyof typeof usPer;
+  readonly #decimals: number;
+
+  constructor(text: Translate, name: (id: string) => string, { untilUs, time }: TimeWindow) {
+    this.text = text;
+    this.name = name;
+    this.unit = untilUs < 1e7 && time.hopUs < 1e5 ? 'ms' : 's';
+    // Enough to tell the two ends of a hop apart.
+    this.#decimals = Math.max(0, Math.ceil(Math.log10((4 * usPer[this.unit]) / time.hopUs)));
+  }
+
+  term({ label, values }: Term): string {
+    return this.text(`sequence.${label}`, values);
+  }
+
+  /** Joins the sentences that apply. */
+  sentences(labels: readonly (Term['label'] | false | undefined)[], values?: Term['values']): string {
+    return labels.flatMap((label) => (label ? this.term({ label, values }) : [])).join(' ');
+  }
+
+  /** Says what has been left out. */
+  omissions({ request, hidesClients, omitted }: Excerpt): string {
+    return this.sentences(
+      [request !== undefined && 'key-request', hidesClients && 'key-clients', omitted > 0 && 'key-omitted'],
+      { count: omitted, id: Number(request?.slice(1)) },
+    );
+  }
+
+  time(timeUs: number): string {
+    return `${formatNumber(timeUs / usPer[this.unit], this.text.tag, this.#decimals)}\u202f${this.unit}`;
+  }
+
+  tick(timeUs: number, withUnit: boolean): string {
+    return this.#exact(timeUs / usPer[this.unit]) + (withUnit ? `\u202f${this.unit}` : '');
+  }
+
+  /** A length of time, to three digits. */
+  duration(us: number): string {
+    const unit = us < usPer.s ? 'ms' : 's';
+    return `${this.#exact(Number((us / usPer[unit]).toPrecision(3)))}\u202f${unit}`;
+  }
+
+  #exact(value: number): string {
+    return formatNumber(value, this.text.tag, String(Number(value.toFixed(6))).split('.')[1]?.length ?? 0);
+  }
+}

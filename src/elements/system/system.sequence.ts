@@ -1,0 +1,41 @@
+/** How `<ds-sequence>` draws a system: one traced request at a time, with a lifeline for each part. */
+import type { Message, SystemState } from '../../models/system/state.ts';
+import { responseStyle, roleWhileUp } from '../base/notation.ts';
+import type { Lane, MessageStyle, Notation } from '../base/notation.ts';
+import { roles } from './telling.ts';
+
+function lanes({ config, nodes }: SystemState): readonly Lane[] {
+  return config.nodes.map(({ id, kind }, index) => {
+    if (kind === 'clients') return { id, role: roles[kind] };
+    const { replicas } = nodes[index]!;
+    const running = replicas.filter(({ up }) => up);
+    const frozen = running.every(({ frozenSinceUs }) => frozenSinceUs !== null);
+    return {
+      id,
+      role: roleWhileUp({ up: running.length > 0, frozen }, roles[kind]),
+      addresses: replicas.map((replica) => replica.id),
+    };
+  });
+}
+
+function styleOf({ call, answer, hit }: Message, { calls, config }: SystemState): Omit<MessageStyle, 'weight'> {
+  if (answer === undefined)
+    return call.attempt > 1
+      ? { role: 'warn', label: 'retry', values: { number: call.attempt - 1 } }
+      : { role: 'client', label: call.writes ? 'write' : 'request' };
+  if (!calls.has(call.id)) return { role: 'idle', label: 'too-late' };
+  const isCache = config.nodes[config.links[call.link]!.to]!.kind === 'cache';
+  if (answer === 200 && isCache && hit !== undefined) return { role: 'backend', label: hit ? 'hit' : 'miss' };
+  return responseStyle(answer, 'backend');
+}
+
+export const notation: Notation<SystemState, Message> = {
+  lanes,
+  message(message, state) {
+    const { id, traced } = message.call;
+    return traced === 0 ? null : { ...styleOf(message, state), weight: 'story', exchange: `r${traced}`, call: id };
+  },
+  thickMeans: 'thick-call',
+  changesRarely: true,
+  followsRequest: true,
+};

@@ -1,0 +1,50 @@
+/** How `<ds-sequence>` draws two-phase commit: a lifeline is thick while its participant holds a lock. */
+import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
+import { roleWhileUp } from '../base/notation.ts';
+import type { Lane, MessageStyle, Notation } from '../base/notation.ts';
+
+const coordinatorLane = (coordinator: Coordinator): Lane => ({
+  id: coordinator.id,
+  role: roleWhileUp(coordinator, coordinator.role === 'leader' ? 'acting-primary' : 'primary'),
+  ...(coordinator.role === 'leader' && { label: 'leads' }),
+});
+
+const participantLane = (participant: Participant): Lane => ({
+  id: participant.id,
+  role: roleWhileUp(participant, participant.inDoubt.size > 0 ? 'warn' : 'replica'),
+  thick: participant.locks.size > 0,
+});
+
+function styleOf(message: Message): MessageStyle {
+  switch (message.kind) {
+    case 'prepare':
+      return { role: 'primary', weight: 'story', label: 'prepare' };
+    case 'vote':
+      return message.yes
+        ? { role: 'ok', weight: 'story', label: 'yes', caption: 'say-yes' }
+        : { role: 'fail', weight: 'story', label: 'no', caption: 'say-no' };
+    case 'decision':
+      return { role: message.decision === 'commit' ? 'ok' : 'fail', weight: 'story', label: message.decision };
+    case 'inquiry':
+      return { role: 'warn', weight: 'story', label: 'inquiry' };
+    case 'ack':
+      return { role: 'replica', weight: 'story', label: 'ack' };
+    case 'campaign':
+      return { role: 'primary', weight: 'story', label: 'vote-request', caption: 'asks-for-votes' };
+    case 'promise':
+      return { role: 'primary', weight: 'story', label: 'yes', caption: 'say-yes' };
+    case 'store':
+      return { role: 'primary', weight: 'routine', label: 'replicate' };
+    case 'stored':
+      return { role: 'primary', weight: 'routine', label: 'ack' };
+  }
+}
+
+export const notation: Notation<TwoPhaseCommitState, Message> = {
+  lanes: ({ coordinators, participants }) => [
+    ...[...coordinators.values()].map(coordinatorLane),
+    ...[...participants.values()].map(participantLane),
+  ],
+  message: styleOf,
+  thickMeans: 'thick-lock',
+};
