@@ -290,6 +290,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get notes(): readonly NoteDetail[] {
     return this.#session.spoken.notes;
   }
+  get narrated(): boolean {
+    return this.#session.spoken.narrated;
+  }
   get caption(): Caption | null {
     return this.#session.spoken.caption;
   }

@@ -13,7 +13,7 @@ import { Language } from './language.ts';
 import { Problems } from './messages/index.ts';
 import { Preferences, Updates, Visibility } from './page/index.ts';
 import type { Page } from './page/index.ts';
-import { Expectations, LookAhead, Session, Sync } from './playback/index.ts';
+import { ClaimChecker, Expectations, LookAhead, Session, Sync } from './playback/index.ts';
 import type { Settings } from './settings/index.ts';
 import { PictureExport, RunExport, SavedRuns } from './sharing/index.ts';
 import { Stage } from './stage/index.ts';
@@ -78,10 +78,11 @@ export class DiagramParts<Config extends object, State> {
     this.runExport = new RunExport(context, session);
     const expectations = new Expectations(context, session);
     new LookAhead(context, session);
+    new ClaimChecker(context, session.current);
     this.view = new DiagramViewModel(context, session, { ...this, expectations });
     this.shell = new Shell(this.view, () => host.shadowRoot!);
     this.pictureExport = new PictureExport(context, session, this.stage, this.view);
-    this.readingSteps = new ReadingSteps(host, session);
+    this.readingSteps = new ReadingSteps(host, session, () => this.shell.closePanels());
     this.#sync = new Sync(context, session);
     this.#visibility = new Visibility(host, () => this.#seen());
     context.changes.listen((change) => {

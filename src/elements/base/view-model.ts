@@ -41,6 +41,8 @@ export interface Caption {
   readonly text: string;
   /** Who it speaks of, as the author names them; found in the text when absent. */
   readonly look?: string;
+  /** Conditions on the readouts at `fromMs`. */
+  readonly expect?: string;
 }
 
 export interface ViewModel {
@@ -129,6 +131,8 @@ export interface ViewModel {
   readonly sentence: Sentence;
   readonly table: Table;
   readonly caption: Caption | null;
+  /** A reading step describes this moment, so neither caption nor sentence is shown. */
+  readonly narrated: boolean;
   /** What the page says of the whole diagram. */
   readonly figureCaption: string;
   readonly legend: readonly {

@@ -95,7 +95,7 @@ const mostFaults = 8;
 export function reportBadChildren(
   problems: Problems,
   faults: readonly Phrase[],
-  key: 'child' | 'idle' | 'inside' | 'reading' | 'look' | 'system' = 'child',
+  key: 'child' | 'claims' | 'idle' | 'inside' | 'reading' | 'look' | 'system' = 'child',
 ): void {
   const [fault] = faults;
   if (!fault) return problems.clear(key);

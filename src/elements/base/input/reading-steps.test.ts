@@ -3,11 +3,8 @@ import { until } from '../../../../test/until.ts';
 import { ReadingSteps } from './reading-steps.ts';
 import type { StepRequest } from '../markup/reading-plan.ts';
 
-/** Longer than a step must be current before it acts: a timer of that length which began earlier has run then. */
-const longEnough = () => new Promise((resolve) => setTimeout(resolve, 200));
-
 /** A column of steps below one another, each 400 px high, in a page that can scroll. */
-function setUp(occupied = false) {
+function setUp() {
   const list = document.createElement('ol');
   for (let i = 0; i < 5; i++) {
     const step = document.createElement('li');
@@ -23,17 +20,19 @@ function setUp(occupied = false) {
   document.body.append(figure, list);
   let plan: readonly StepRequest[] = [];
   const orders: (StepRequest | undefined)[] = [];
-  // The reader has a sheet open.
-  const sheet = document.createElement('div');
-  const setOccupied = (on: boolean): void => void sheet.classList.toggle('sheet', on);
-  figure.attachShadow({ mode: 'open' }).append(sheet);
-  setOccupied(occupied);
-  const steps = new ReadingSteps(figure, {
-    useSteps: (all) => {
-      plan = all;
+  const panels = { open: false };
+  const steps = new ReadingSteps(
+    figure,
+    {
+      useSteps: (all) => {
+        plan = all;
+      },
+      clock: { goToStep: (step) => orders.push(plan[step]) },
     },
-    clock: { goToStep: (step) => orders.push(plan[step]) },
-  });
+    () => {
+      panels.open = false;
+    },
+  );
   steps.hostConnected();
   const current = () => [...list.children].map((step) => (step.hasAttribute('aria-current') ? 1 : 0)).join('');
   const comesTo = (marks: string, what = 'there') => until(() => current() === marks, `${marks} (${what})`);
@@ -42,7 +41,7 @@ function setUp(occupied = false) {
     list,
     orders,
     steps,
-    setOccupied,
+    panels,
     current,
     comesTo,
     end: () => {
@@ -79,13 +78,27 @@ describe('reading steps', () => {
     }
   });
 
-  it('change nothing while the reader works in the figure', async () => {
-    const { orders, comesTo, end } = setUp(true);
+  it('close an open panel and keep driving the figure', async () => {
+    const { orders, panels, end } = setUp();
     try {
+      await until(() => orders.length === 1, 'the first step');
+      panels.open = true;
       scrollTo(0, 5000);
-      await comesTo('00001', 'the mark moves all the same');
-      await longEnough();
-      assert.deepEqual(orders, []);
+      await until(() => orders.at(-1)?.timeMs === 4000, 'the last step');
+      assert.equal(panels.open, false);
+    } finally {
+      end();
+    }
+  });
+
+  it('become current when they get keyboard focus', async () => {
+    const { list, orders, current, end } = setUp();
+    try {
+      for (const index of [3, 1]) {
+        list.children[index]!.querySelector('a')!.focus({ preventScroll: true });
+        await until(() => orders.at(-1)?.timeMs === index * 1000, `step ${index}`);
+        assert.equal(current().indexOf('1'), index);
+      }
     } finally {
       end();
     }

@@ -7,13 +7,9 @@
  * Observers tell when a step crosses the line, so nothing runs while nothing crosses, and the page gets no scroll listener.
  */
 import type { ReactiveController } from 'lit';
-import { parseCommands } from '../markup/index.ts';
-import type { StepRequest } from '../markup/index.ts';
+import { parseStep } from '../markup/index.ts';
 import type { Session } from '../playback/index.ts';
 import { idOfDiagram } from '../page/index.ts';
-import { excerpt, parseDuration } from '../../../models/kernel/grammar.ts';
-import type { Phrase } from '../text/index.ts';
-import { message } from '../messages/index.ts';
 
 /** What the steps move. */
 type Moved = Pick<Session<object, unknown>, 'useSteps'> & {
@@ -29,56 +25,6 @@ const settleMs = 120;
 const pinnedMs = 1500;
 const mostSteps = 200;
 
-/** Attributes that a step may have. */
-const known = /^data-ds-(?:for|time|until|do|target|look|steps|files|island)$/;
-
-/** What a step asks for. */
-function orderOf(step: Element): StepRequest {
-  const faults: Phrase[] = [];
-  const timeOf = (attribute: string): number | null => {
-    const value = step.getAttribute(attribute);
-    const time = parseDuration(value ?? '').value ?? null;
-    if (value !== null && time === null)
-      faults.push(
-        message('{attribute}="{value}" is not {allowed}; {used} is used', {
-          attribute,
-          value: excerpt(value),
-          allowed: message('a duration such as 150ms or 2s{range}', { range: '' }),
-          used: message('none'),
-        }),
-      );
-    return time;
-  };
-  const written = step.getAttribute('data-ds-do');
-  const parsed = parseCommands(written ?? '');
-  if (written !== null && !parsed.ok)
-    faults.push(
-      message('{attribute}="{value}": {why}; {used} is used', {
-        attribute: 'data-ds-do',
-        value: excerpt(written),
-        why: message(parsed.reason),
-        used: message('none'),
-      }),
-    );
-  for (const name of step.getAttributeNames())
-    if (name.startsWith('data-ds-') && !known.test(name))
-      faults.push(message('<{tag}> has no attribute {attribute}', { tag: step.localName, attribute: name }));
-  const target = step.getAttribute('data-ds-target')?.slice(0, 256);
-  const commands = (parsed.ok ? parsed.commands : []).map((command) =>
-    target && command.target === undefined ? { ...command, target } : command,
-  );
-  const times = { timeMs: timeOf('data-ds-time'), untilMs: timeOf('data-ds-until') };
-  const looks = commands.filter(({ action }) => action === 'look').map(({ target: at = '' }) => at);
-  const look = step.getAttribute('data-ds-look')?.slice(0, 256) ?? looks.at(-1);
-  return {
-    ...times,
-    commands: commands.filter(({ action }) => action !== 'look'),
-    text: (step.textContent ?? '').slice(0, 4096),
-    ...(look !== undefined && { look }),
-    ...(faults.length > 0 && { faults }),
-  };
-}
-
 /** How far down the window a diagram covers the column of a step, in px: 0 where it scrolls away or stands beside it. */
 function coveredBy(figure: Element, step: Element): number {
   const column = step.getBoundingClientRect();
@@ -92,6 +38,10 @@ function coveredBy(figure: Element, step: Element): number {
   return 0;
 }
 
+/** Distance of the line from the top of the window, in px. */
+const readingLine = (covered: number): number =>
+  Math.round(covered > 0 ? covered + (innerHeight - covered) * lineBelow : innerHeight * line);
+
 /** Whether a reader sees most of an element. */
 function inView(element: Element): boolean {
   const { top, bottom, height } = element.getBoundingClientRect();
@@ -101,6 +51,7 @@ function inView(element: Element): boolean {
 export class ReadingSteps implements ReactiveController {
   readonly #diagram: HTMLElement;
   readonly #session: Moved;
+  readonly #closePanels: () => void;
   readonly #page: Document;
   #id = '';
   #steps: readonly Element[] = [];
@@ -111,11 +62,17 @@ export class ReadingSteps implements ReactiveController {
   #observed = 0;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #pinnedUntil = 0;
+  /** Scroll position at which the keyboard chose the current step. The step stays current until the page moves. */
+  #focusedAt: number | null = null;
+  #lastFocused: EventTarget | null = null;
+  readonly #onFocus = (event: Event) => this.#followFocus(event as FocusEvent);
   #waiting: (() => void) | null = null;
   readonly #onClick = (event: Event) => this.#followLink(event as MouseEvent);
   readonly #onResize = () => this.#evaluate();
 
-  constructor(diagram: HTMLElement, session: Moved) {
+  /** @param closePanels - Closes the inspector and any sheet, which belong to the moment that the reader is leaving. */
+  constructor(diagram: HTMLElement, session: Moved, closePanels: () => void) {
+    this.#closePanels = closePanels;
     this.#diagram = diagram;
     this.#page = diagram.ownerDocument;
     this.#session = session;
@@ -127,11 +84,6 @@ export class ReadingSteps implements ReactiveController {
 
   hostDisconnected(): void {
     this.#stop();
-  }
-
-  /** True while the reader works in the diagram: scrolling changes nothing then. */
-  get #occupied(): boolean {
-    return Boolean(this.#diagram.shadowRoot?.querySelector('.sheet, :focus-visible'));
   }
 
   /** Looks for the steps of the diagram, once the page has been read. */
@@ -158,10 +110,11 @@ export class ReadingSteps implements ReactiveController {
     this.#steps = found;
     for (const step of found) {
       step.addEventListener('click', this.#onClick);
+      step.addEventListener('focusin', this.#onFocus);
       step.parentElement?.setAttribute('data-ds-steps', this.#id);
     }
     addEventListener('resize', this.#onResize);
-    this.#session.useSteps(found.map(orderOf));
+    this.#session.useSteps(found.map(parseStep));
     this.#evaluate();
   }
 
@@ -182,6 +135,7 @@ export class ReadingSteps implements ReactiveController {
     this.#timer = null;
     for (const step of this.#steps) {
       step.removeEventListener('click', this.#onClick);
+      step.removeEventListener('focusin', this.#onFocus);
       step.removeAttribute('aria-current');
       step.parentElement?.removeAttribute('data-ds-steps');
     }
@@ -207,10 +161,16 @@ export class ReadingSteps implements ReactiveController {
   #evaluate(): void {
     const [first] = this.#steps;
     if (!first) return;
-    const covered = coveredBy(this.#diagram, first);
-    const at = Math.round(covered > 0 ? covered + (innerHeight - covered) * lineBelow : innerHeight * line);
+    const at = readingLine(coveredBy(this.#diagram, first));
     this.#observe(innerHeight - at);
-    if (performance.now() < this.#pinnedUntil) return;
+    // Full screen moves the text without the reader scrolling.
+    if (
+      performance.now() < this.#pinnedUntil ||
+      scrollY === this.#focusedAt ||
+      this.#page.fullscreenElement?.contains(first) === false
+    )
+      return;
+    this.#focusedAt = null;
     const next = this.#stepAt(at);
     if (next) this.#makeCurrent(next);
   }
@@ -240,9 +200,24 @@ export class ReadingSteps implements ReactiveController {
 
   #drive(asked = false): void {
     const step = this.#current;
-    if (!step || (!asked && (step === this.#driven || this.#occupied))) return;
+    if (!step || (!asked && step === this.#driven)) return;
+    if (this.#driven) this.#closePanels();
     this.#driven = step;
     this.#session.clock.goToStep(this.#steps.indexOf(step), asked);
+  }
+
+  /** Tabbing into a step makes it current and scrolls it to the line, so that scrolling continues from there. */
+  #followFocus({ currentTarget, target, relatedTarget }: FocusEvent): void {
+    const [step, focused] = [currentTarget as Element, target as Element];
+    const isWindowFocus = focused === this.#lastFocused && !relatedTarget;
+    this.#lastFocused = focused;
+    if (isWindowFocus || !focused.matches(':focus-visible')) return;
+    const covered = coveredBy(this.#diagram, step);
+    const toLine = step.getBoundingClientRect().top - readingLine(covered);
+    const intoView = focused.getBoundingClientRect().bottom - innerHeight;
+    scrollBy({ top: Math.max(toLine, intoView) + hysteresis, behavior: 'instant' });
+    this.#focusedAt = scrollY;
+    this.#makeCurrent(step);
   }
 
   /** The link to the diagram in a step makes it current and runs it; the reader's place stays where the diagram is in view. */

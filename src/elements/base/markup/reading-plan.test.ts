@@ -56,6 +56,18 @@ describe('the plan of reading steps', () => {
     assert.deepEqual([until(500), until(2000), until(100)], [500, 899.999, 200]);
   });
 
+  it('rests before the next step, on a pause, at the end of the story, or four seconds into an endless one', () => {
+    const rests = (endMs: number): number[] =>
+      planReading(steps('0', '200 pause', '500'), () => 25, 0, endMs).steps.map(({ restMs }) => restMs);
+    assert.deepEqual(rests(900), [199.999, 200, 900]);
+    assert.deepEqual(rests(Infinity), [199.999, 200, 600]);
+  });
+
+  it('stops an endless last step at the moment of its claim', () => {
+    const last = { timeMs: 500, untilMs: null, commands: [], expect: 'term=1' };
+    assert.equal(planReading([last], () => 25, 0).steps[0]?.untilMs, 600);
+  });
+
   it('lets a story go back in time', () => {
     assert.deepEqual(
       plan('500', 'crash', '0').steps.map(({ atMs, untilMs }) => [atMs, untilMs]),

@@ -16,6 +16,8 @@ export interface StepRequest {
   readonly commands: readonly Action[];
   /** Who it speaks of, as the author names them; found in its text when absent. */
   readonly look?: string;
+  /** Conditions on the readouts at the moment where the step rests. */
+  readonly expect?: string;
   readonly text?: string;
   /** What of it could not be used. */
   readonly faults?: readonly Phrase[];
@@ -27,6 +29,8 @@ export interface PlannedStep {
   readonly atMs: number;
   /** How far it may go while the step is read: the moment before a later step, Infinity after the last. */
   readonly untilMs: number;
+  /** The moment that its text describes: where the run stops, or a few seconds in if it never does. */
+  readonly restMs: number;
   /** What moves the view when the reader comes to the step. */
   readonly view: readonly Action[];
 }
@@ -47,11 +51,13 @@ const movesView = ({ action }: Action): boolean => action !== 'pace' && viewComm
 /**
  * @param paceAt - Simulated ms in a second of viewing, at a time.
  * @param openMs - The moment that the diagram opens at.
+ * @param endMs - The end of the story.
  */
 export function planReading(
   orders: readonly StepRequest[],
   paceAt: (ms: number) => number,
   openMs: number,
+  endMs = Infinity,
 ): ReadingPlan {
   const times: number[] = [];
   orders.forEach(({ timeMs, commands }, at) => {
@@ -61,12 +67,17 @@ export function planReading(
     else times.push(whole(before + Math.min(longest * paceAt(before), roomAfter(orders, at, before))));
   });
   return {
-    steps: orders.map(({ commands, untilMs }, at) => {
+    steps: orders.map(({ commands, untilMs, expect }, at) => {
       const atMs = times[at]!;
       const next = times.slice(at + 1).find((time) => time > atMs) ?? Infinity;
+      const waitMs = Math.min(whole(next - 0.001), Math.max(untilMs ?? Infinity, atMs));
+      const stopMs = commands.some(({ action }) => action === 'pause') ? atMs : Math.min(waitMs, Math.max(endMs, atMs));
+      const restMs = Number.isFinite(stopMs) ? stopMs : whole(atMs + longest * paceAt(atMs));
       return {
         atMs,
-        untilMs: Math.min(whole(next - 0.001), Math.max(untilMs ?? Infinity, atMs)),
+        // A last step runs on, unless it makes a claim about one moment.
+        untilMs: waitMs === Infinity && expect !== undefined ? restMs : waitMs,
+        restMs,
         view: commands.filter(movesView),
       };
     }),

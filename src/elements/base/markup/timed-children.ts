@@ -50,7 +50,7 @@ export interface Child {
 }
 
 /** What says the same in both spellings, wherever it is written. */
-const shared = /^(?:time|until|do|target|look|groups|factor)$/;
+const shared = /^(?:time|until|do|target|look|expect|groups|factor)$/;
 
 /** What the author wrote about one child, whichever of the two spellings it has. */
 function fieldsOf(
@@ -178,7 +178,8 @@ function readNote(
     .replace(/\s+/g, ' ')
     .trim();
   const letters = [...text];
-  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|look)$/.test(name));
+  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|look|expect)$/.test(name));
+  const expect = fields.get('expect');
   const look = fields.get('look')?.slice(0, 256);
   if (written !== undefined && (until === undefined || until <= fromMs))
     faults.push(
@@ -196,6 +197,7 @@ function readNote(
     untilMs: until !== undefined && until > fromMs ? until : Infinity,
     text: letters.slice(0, noteLength).join(''),
     ...(look !== undefined && { look }),
+    ...(expect !== undefined && { expect }),
   };
 }
 

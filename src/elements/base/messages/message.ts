@@ -84,6 +84,15 @@ export type MessageTemplate =
   | '{why}. {other} is probably meant'
   | '{name} must be {allowed}'
   | '{attribute}="{value}": the picture shows no {name}'
+  // Expectations of steps and notes.
+  | '{attribute}="{value}" at {time} ms: {why}'
+  | '{name} is {actual}; change the time or the expectation'
+  | '{name} is not a readout; use one of {names}'
+  | 'write comparisons separated by semicolons, such as a=0; b>=1'
+  | 'compare {name} with a value such as {example}'
+  | 'only numbers have an order; use = or !='
+  | 'the story ends at {end} ms; use an earlier time'
+  | 'only the first {count} events are checked; use an earlier time'
   // Other diagrams and files.
   | 'no figure has this id; the id of another figure of the page is allowed'
   | 'the figures would follow each other; one of them must run by itself'

@@ -16,7 +16,7 @@ import { Seeking } from './seeking.ts';
 
 /** They know the model; the clock does not. */
 type Reports = Pick<EventReporter<object, unknown>, 'report'>;
-type Camera = Pick<CameraLooks<object, unknown>, 'ask' | 'atStep' | 'clear'>;
+type Camera = Pick<CameraLooks<object, unknown>, 'ask' | 'atStep' | 'inStep' | 'clear'>;
 
 export class Clock implements Playable {
   readonly playback: Playback;
@@ -99,7 +99,7 @@ export class Clock implements Playable {
     if (this.leader) return this.leader.play('author');
     if (this.playback.playing || this.halted) return;
     if (this.destinationMs >= this.durationMs) void this.seek(0);
-    if (this.destinationMs >= this.#waitMs) this.#waitMs = Infinity;
+    if (this.destinationMs >= this.#waitMs) this.#leaveStep();
     if (by === 'user') this.#stoppedByReader = false;
     this.playback.play();
     this.#showPaused(false);
@@ -133,9 +133,14 @@ export class Clock implements Playable {
     return result?.arrived ?? true;
   }
 
-  /** To the next event, for readers who want no motion. */
+  /** Plays without motion: jumps to the end of the current reading step, or else to the next event. */
   stepOn(): void {
-    if (!this.underway) this.#stepBy(1);
+    if (this.underway) return;
+    if (this.#waitMs === Infinity) return this.#stepBy(1);
+    const from = this.nowMs;
+    void this.go(this.#waitMs, undefined, true);
+    this.tellSeek(from);
+    this.pause('author');
   }
 
   /** It came to where it stops. */
@@ -152,9 +157,8 @@ export class Clock implements Playable {
 
   /** A reader acted, so that there is more to see than the story; `now`: the clock starts, since it stood at the end. */
   goOn(now: boolean): void {
-    this.#looks.clear();
+    this.#leaveStep();
     this.#goesOn = true;
-    this.#waitMs = Infinity;
     if (this.leader) this.leader.goOn(now);
     else if (now && !this.#context.preferences.reduced) this.play('user');
   }
@@ -175,6 +179,7 @@ export class Clock implements Playable {
     this.arrive();
     if (this.leader) return this.leader.step(n, 'author');
     this.pause(by);
+    if (this.#looks.inStep) this.#leaveStep();
     this.#stepBy(n);
     return this.nowMs;
   }
@@ -198,8 +203,7 @@ export class Clock implements Playable {
     if (branch !== undefined && !run.branches.some(({ id }) => id === branch))
       throw new RangeError(`no branch "${String(branch).slice(0, 40)}"`);
     const from = this.underway ? this.#leftMs : run.nowMs;
-    this.#waitMs = Infinity;
-    this.#looks.clear();
+    this.#leaveStep();
     if (branch !== undefined && branch !== run.branch) {
       this.#current.guard(() => run.enter(ms, branch));
       this.#goesOn = this.#current.touched;
@@ -311,8 +315,7 @@ export class Clock implements Playable {
   #begin(work: () => void): void {
     this.#seeking.leave();
     work();
-    this.#waitMs = Infinity;
-    this.#looks.clear();
+    this.#leaveStep();
     this.#goesOn = false;
     this.playback.wake();
     this.#context.changes.tell('restart');
@@ -326,26 +329,38 @@ export class Clock implements Playable {
   }
 
   /**
-   * The reader comes to a reading step: the run that nobody has touched goes to its moment and on, as far as the next one.
+   * Plays a reading step on the author's branch, from its start to the moment it describes. With reduced motion, or after
+   * the reader paused, it shows that moment at once.
    *
-   * @param asked - By a button of the step, not by scrolling.
+   * @param asked - By the step's button, not by scrolling. The step then always begins at its start.
    */
   goToStep(index: number, asked: boolean): void {
     const step = this.#current.plan.steps[index];
     if (!step) return;
     const { run, nowMs } = this.#current;
+    const { reduced } = this.#context.preferences;
     const untouched = run.branches[0]?.id;
-    // It waits right before this moment: what happens now is seen to happen.
-    if (!this.underway && run.branch === untouched && nowMs < step.atMs && nowMs >= this.#waitMs)
-      this.advance(step.atMs, () => false);
-    else void this.seek(step.atMs, untouched, true);
-    this.#waitMs = step.untilMs;
-    this.#looks.atStep(index);
-    this.inTurn(step.view, (command) => obeyView(this, command, 'author'));
     if (asked) this.#stoppedByReader = false;
+    const plays = step.restMs > step.atMs && (asked || !(reduced || this.#stoppedByReader));
+    const startMs = plays ? step.atMs : step.restMs;
+    if (!plays) this.pause('author');
+    // It waits right before this moment: what happens now is seen to happen.
+    if (!this.underway && run.branch === untouched && startMs === step.atMs && nowMs < startMs && nowMs >= this.#waitMs)
+      this.advance(startMs, () => false);
+    else void this.seek(startMs, untouched, true);
+    this.#waitMs = reduced ? step.restMs : step.untilMs;
+    this.#looks.atStep(index);
+    // At rest, `play` would run into the next step.
+    const commands = step.view.filter(({ action }) => plays || action !== 'play');
+    this.inTurn(commands, (command) => obeyView(this, command, 'author'));
     this.whenThere(() => {
-      const stands = step.untilMs <= step.atMs || step.view.some(({ action }) => action === 'pause');
-      if (!stands && !this.#stoppedByReader && !this.#context.preferences.reduced) this.play('author');
+      if (plays && !this.#stoppedByReader) this.play('author');
     });
+  }
+
+  /** The run no longer shows what the current reading step describes. */
+  #leaveStep(): void {
+    this.#waitMs = Infinity;
+    this.#looks.clear();
   }
 }

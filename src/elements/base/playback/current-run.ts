@@ -124,7 +124,7 @@ export class CurrentRun<Config extends object, State> {
     const scenario = this.concept.scenarios.get(String(settings.get('scenario')));
     const timed = [...(scenario?.actions ?? []), ...this.children.actions];
     const pace = (ms: number): number => paceAt(ms, this.concept.pace, scenario, timed);
-    return planReading(this.steps, pace, Number(settings.get('time')));
+    return planReading(this.steps, pace, Number(settings.get('time')), this.storyMs);
   }
 
   /** What settings, children and steps ask for now. */

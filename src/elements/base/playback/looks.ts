@@ -50,10 +50,16 @@ export class CameraLooks<Config extends object, State> {
       );
   }
 
+  /** Whether a reading step drives the diagram. */
+  get inStep(): boolean {
+    return this.#step !== null;
+  }
+
   /** The reader is at this reading step now. */
   atStep(index: number): void {
     this.#asked = null;
     this.#step = this.#current.steps[index] ?? null;
+    this.#context.changes.tell('words');
   }
 
   /** Time was moved, or a reader acted. */

@@ -209,6 +209,7 @@ export class Session<Config extends object, State> implements ReactiveController
     const faults = steps.flatMap((step) => step.faults ?? []);
     reportBadChildren(this.#context.problems, faults, 'reading');
     if (JSON.stringify(this.current.plan.actions) !== before) this.#rebuild();
+    this.#context.changes.tell('words');
   }
 
   /** Other actions belong to the run: it is built anew with them and goes on where it was. */

@@ -42,8 +42,14 @@ export class Spoken<Config extends object, State> {
     return shown.map((note) => ({ time: note.fromMs, until: note.untilMs, text: note.text }));
   }
 
+  /** Whether a reading step describes this moment, so that a caption would compete with it. */
+  get narrated(): boolean {
+    return this.#looks.inStep;
+  }
+
   /** The caption that holds now. */
   get caption(): Caption | null {
+    if (this.narrated) return null;
     const { children, scenario, descriptions, nowMs } = this.#current;
     const holds = ({ fromMs, untilMs }: { readonly fromMs: number; readonly untilMs: number }) =>
       fromMs <= nowMs && nowMs < untilMs;

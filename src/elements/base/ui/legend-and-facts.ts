@@ -60,5 +60,5 @@ export function factLine(view: ViewModel): TemplateResult {
           </div>`,
       )}
     </dl>
-    ${caption ? html`<p class="told">${caption.text}</p>` : html`<p><b>${strong}</b> ${rest}</p>`}`;
+    ${caption ? html`<p class="told">${caption.text}</p>` : view.narrated ? nothing : html`<p><b>${strong}</b> ${rest}</p>`}`;
 }

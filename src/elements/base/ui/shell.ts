@@ -32,6 +32,8 @@ export interface ControlsPart {
   key(key: string): boolean;
   /** Closes what is open; false when nothing was. */
   close(): boolean;
+  /** Closes the open sheet without moving focus. */
+  dismiss(): void;
   dispose(): void;
 }
 
@@ -351,6 +353,12 @@ export class Shell {
       default:
         return this.#controls?.key(key) ?? false;
     }
+  }
+
+  /** Closes the inspector and any sheet without moving focus. */
+  closePanels(): void {
+    this.#controls?.dismiss();
+    this.#view.deselect();
   }
 
   #escape(): boolean {

@@ -305,6 +305,16 @@ export const strings: BaseWords = {
     'die Anführungszeichen sind typografisch, sodass der Wert am ersten Leerzeichen endet; gerade schreiben',
   'a switch is on while its name is there, whatever its value; leave the name out to turn it off':
     'ein Schalter ist an, solange sein Name dasteht, gleich mit welchem Wert; zum Ausschalten den Namen weglassen',
+  '{attribute}="{value}" at {time} ms: {why}': '{attribute}="{value}" bei {time} ms: {why}',
+  '{name} is {actual}; change the time or the expectation': '{name} ist {actual}; Zeitpunkt oder Erwartung anpassen',
+  '{name} is not a readout; use one of {names}': '{name} ist kein Messwert; möglich sind {names}',
+  'write comparisons separated by semicolons, such as a=0; b>=1':
+    'erwartet werden Vergleiche, durch Semikolons getrennt, etwa a=0; b>=1',
+  'compare {name} with a value such as {example}': '{name} braucht einen Vergleichswert wie {example}',
+  'only numbers have an order; use = or !=': 'nur Zahlen lassen sich der Größe nach vergleichen; = oder != verwenden',
+  'the story ends at {end} ms; use an earlier time': 'der Ablauf endet bei {end} ms; einen früheren Zeitpunkt wählen',
+  'only the first {count} events are checked; use an earlier time':
+    'nur die ersten {count} Ereignisse werden geprüft; einen früheren Zeitpunkt wählen',
   '{attribute}="{value}": the picture shows no {name}':
     '{attribute}="{value}": Das Bild zeigt nichts mit dem Namen {name}',
   '{why}. {other} is probably meant': '{why}. Gemeint ist wohl {other}',

@@ -305,6 +305,16 @@ export const strings: BaseWords = {
     'las comillas son tipográficas, así que el valor termina en el primer espacio; escríbalas rectas',
   'a switch is on while its name is there, whatever its value; leave the name out to turn it off':
     'un interruptor está activo mientras figure su nombre, sea cual sea el valor; para apagarlo, quite el nombre',
+  '{attribute}="{value}" at {time} ms: {why}': '{attribute}="{value}" a los {time} ms: {why}',
+  '{name} is {actual}; change the time or the expectation': '{name} es {actual}; cambia el momento o el valor esperado',
+  '{name} is not a readout; use one of {names}': '{name} no es una medida; usa una de estas: {names}',
+  'write comparisons separated by semicolons, such as a=0; b>=1':
+    'escribe comparaciones separadas por punto y coma, como a=0; b>=1',
+  'compare {name} with a value such as {example}': 'compara {name} con un valor como {example}',
+  'only numbers have an order; use = or !=': 'solo los números tienen orden; usa = o !=',
+  'the story ends at {end} ms; use an earlier time': 'la historia termina a los {end} ms; usa un momento anterior',
+  'only the first {count} events are checked; use an earlier time':
+    'solo se comprueban los primeros {count} eventos; usa un momento anterior',
   '{attribute}="{value}": the picture shows no {name}':
     '{attribute}="{value}": la imagen no muestra nada llamado {name}',
   '{why}. {other} is probably meant': '{why}. Seguramente se quería decir {other}',

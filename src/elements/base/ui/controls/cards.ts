@@ -103,7 +103,7 @@ export function cardColumn(view: ViewModel, showAll: () => void): TemplateResult
       ${view.text('ui.readouts.all')}
     </button>
     <div class="words">
-      <p class="card now"><b>${strong}</b> ${rest}</p>
+      ${view.narrated ? nothing : html`<p class="card now"><b>${strong}</b> ${rest}</p>`}
       ${view.caption ? html`<p class="card told">${view.caption.text}</p>` : nothing}
     </div>`;
 }

@@ -144,6 +144,10 @@ export class Controls implements ControlsPart {
     return true;
   }
 
+  dismiss(): void {
+    if (this.#open !== null) this.#set(null);
+  }
+
   dispose(): void {
     this.#open = null;
     this.#late.dispose();

@@ -9,6 +9,8 @@ const EDGE = 8;
 const LOW = 200;
 const NARROW = 240;
 const WIDEST = 348;
+/** Share of the room below the picture that the inspector may take from reading steps. */
+const STEPS_SHARE = 0.4;
 
 /** Whether something round the diagram would cut off what reaches beyond it. */
 function isCut(figure: Element): boolean {
@@ -54,10 +56,11 @@ export class PanelPlacement {
     if (panel === this.#panel && key === this.#placed) return;
     this.#panel = panel;
     this.#placed = key;
-    this.#stand(panel, stage, base);
+    const sparesText = panel.matches('.inspector') && root.host.closest('ds-steps,[data-ds=steps]') !== null;
+    this.#stand(panel, stage, base, sparesText);
   }
 
-  #stand(panel: HTMLElement, stage: HTMLElement, base: HTMLElement): void {
+  #stand(panel: HTMLElement, stage: HTMLElement, base: HTMLElement, sparesText: boolean): void {
     const box = base.getBoundingClientRect();
     const seen = stage.getBoundingClientRect();
     // Px of the layout: on the screen the diagram may be scaled.
@@ -74,9 +77,11 @@ export class PanelPlacement {
       return;
     }
     set('--left', 0);
-    set('--top', (seen.bottom - box.top) / scale);
+    // The inspector sits at the bottom of the window, and the current step stays readable above it.
+    const spared = sparesText && below >= LOW ? below * (1 - STEPS_SHARE) : 0;
+    set('--top', (seen.bottom - box.top) / scale + spared);
     set('--wide', base.offsetWidth);
-    set('--most', Math.max(LOW, below));
+    set('--most', Math.max(LOW, below) - spared);
     // The page makes room, as far as the picture stays whole.
     const short = Math.min((LOW - below) * scale, seen.top);
     if (short > 0) scrollBy({ top: short, behavior: 'instant' });

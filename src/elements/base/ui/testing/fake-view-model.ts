@@ -147,6 +147,7 @@ export class FakeViewModel implements ViewModel {
     ],
   };
   caption: Caption | null = null;
+  narrated = false;
   legend: ViewModel['legend'] = [
     { role: 'leader', label: 'Leader' },
     { role: 'follower', label: 'Follower' },

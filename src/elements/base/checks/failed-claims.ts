@@ -1,0 +1,64 @@
+/** Replays a story to check the claims of its steps and notes. Needs no DOM, and is loaded only if there are claims. */
+import { excerpt } from '../../../models/kernel/grammar.ts';
+import type { Claim } from '../markup/index.ts';
+import { message } from '../messages/index.ts';
+import { momentOf, startRun } from '../plot/index.ts';
+import type { Story } from '../plot/index.ts';
+import { withIds } from '../text/index.ts';
+import type { Phrase } from '../text/index.ts';
+import { failedConditions } from './readout-conditions.ts';
+
+export interface FailedClaim {
+  readonly claim: Claim;
+  readonly phrase: Phrase;
+}
+
+/** Longest time that the replay blocks the page, in ms. */
+const sliceMs = 6;
+/** Bounds the work that a mistyped time, such as `2h` for `2s`, can cause. */
+const maxEvents = 2_000_000;
+
+/**
+ * Returns one entry for each condition that fails, in order of time.
+ *
+ * @param endMs - End of the story, or Infinity.
+ * @param isWanted - The replay stops early once this returns false.
+ */
+export async function failedClaims(
+  claims: readonly Claim[],
+  story: Story,
+  endMs: number,
+  isWanted: () => boolean = () => true,
+): Promise<readonly FailedClaim[]> {
+  const { concept, text } = story;
+  const measures = (await concept.measures?.()) ?? {};
+  const run = startRun(story);
+  const failed: FailedClaim[] = [];
+  for (const claim of [...claims].sort((a, b) => a.timeMs - b.timeMs)) {
+    const { attribute, expect, timeMs } = claim;
+    const fail = (condition: string, why: Phrase): void => {
+      const values = { attribute, value: excerpt(condition), time: timeMs, why };
+      failed.push({ claim, phrase: message('{attribute}="{value}" at {time} ms: {why}', values) });
+    };
+    if (timeMs > endMs) {
+      fail(expect, message('the story ends at {end} ms; use an earlier time', { end: endMs }));
+      continue;
+    }
+    while (run.timeline.handled < maxEvents) {
+      const start = performance.now();
+      if (run.runOn(timeMs, () => performance.now() - start < sliceMs)) break;
+      await new Promise((resolve) => setTimeout(resolve));
+      if (!isWanted()) return failed;
+    }
+    if (run.nowMs < timeMs) {
+      fail(expect, message('only the first {count} events are checked; use an earlier time', { count: maxEvents }));
+      continue;
+    }
+    const moment = momentOf(story, run);
+    const idOf = (target: string): string =>
+      withIds({ action: '', target }, concept.nodes(moment.state), moment.name).target;
+    const measured = { readouts: concept.readouts(moment), measures, text, nameOf: moment.name, idOf };
+    for (const { condition, why } of failedConditions(expect, measured)) fail(condition, why);
+  }
+  return failed;
+}

@@ -1,0 +1,52 @@
+/** Reports steps and notes whose `expect` does not hold. What a reader does to the run is never checked. */
+import { reportBadChildren } from '../checks/index.ts';
+import type { DiagramContext } from '../context.ts';
+import { claimsOf } from '../markup/index.ts';
+import type { Claim } from '../markup/index.ts';
+import { loadPart } from '../page/index.ts';
+import type { Story } from '../plot/index.ts';
+import type { CurrentRun } from './current-run.ts';
+
+export class ClaimChecker<Config extends object, State> {
+  readonly #context: DiagramContext;
+  readonly #current: CurrentRun<Config, State>;
+  #claims: readonly Claim[] = [];
+
+  constructor(context: DiagramContext, current: CurrentRun<Config, State>) {
+    this.#context = context;
+    this.#current = current;
+    context.changes.listen((change) => {
+      if (change !== 'restart' && change !== 'words') return;
+      const claims = claimsOf(current.children.notes, current.steps, current.plan);
+      if (change === 'words' && JSON.stringify(claims) === JSON.stringify(this.#claims)) return;
+      this.#claims = claims;
+      if (claims.length === 0) context.problems.clear('claims');
+      // The visible run reports a broken model or a lost connection.
+      else this.#check(claims).catch(() => undefined);
+    });
+  }
+
+  async #check(claims: readonly Claim[]): Promise<void> {
+    const { host, problems, settings, language } = this.#context;
+    const current = this.#current;
+    // A permalink, or actions repeated from another diagram, make it the reader's story.
+    const isWanted = (): boolean => claims === this.#claims && !current.restored && current.repeated.length === 0;
+    await host.ready;
+    const { failedClaims } = await loadPart(() => import('../checks/failed-claims.ts'));
+    if (!isWanted()) return;
+    const story: Story = {
+      concept: current.concept as unknown as Story['concept'],
+      specs: settings.specs,
+      recipe: current.run.recipe,
+      text: language.text,
+      nameOf: (id, state) => current.descriptions.nameOf(id, state as State),
+    };
+    const failed = await failedClaims(claims, story, current.storyMs, isWanted);
+    if (isWanted())
+      reportBadChildren(
+        problems,
+        failed.map(({ phrase }) => phrase),
+        'claims',
+      );
+  }
+}
