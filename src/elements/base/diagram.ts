@@ -30,6 +30,7 @@ export type { BranchDetail };
  * A live figure of a distributed system.
  *
  * @slot - Readable text for pages without JavaScript; replaced by the figure.
+ * @slot strip - A chart or sequence diagram between the picture and the controls.
  * @slot caption - Text under the figure.
  * @slot description - Replaces the generated summary that is read out before the picture.
  * @fires {CustomEvent<ReadyDetail>} ds-ready - The first picture is there.
@@ -46,6 +47,12 @@ export type { BranchDetail };
  * @fires {CustomEvent<ErrorDetail>} ds-error - Input that could not be used, or surroundings that failed.
  * @fires {CustomEvent<EndDetail>} ds-end - The end of the run was reached.
  * @csspart base - The panel.
+ * @csspart header - The title and legend above the picture.
+ * @csspart legend - The legend.
+ * @csspart cards - The column of readout cards in the wide layout.
+ * @csspart readouts - The line of readouts that replaces the cards in other layouts.
+ * @csspart strip - The area under the picture that holds a chart or sequence diagram.
+ * @csspart scrubber - The time slider.
  * @csspart canvas - The drawing surface.
  * @csspart controls - Playback and actions.
  * @csspart nodes - The layer of node buttons.

@@ -182,11 +182,11 @@ describe('the shell', () => {
     }
   });
 
-  it('renders its three slots whatever there is to put in them', () => {
+  it('renders its four slots whatever there is to put in them', () => {
     const figure = mount(640);
     assert.deepEqual(
       [...figure.root.querySelectorAll('slot')].map((slot) => slot.name),
-      ['description', '', 'caption'],
+      ['description', '', 'strip', 'caption'],
     );
     assert.ok(figure.find('.caption').hidden);
   });

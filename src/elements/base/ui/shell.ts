@@ -168,13 +168,13 @@ export class Shell {
             aria-roledescription=${text('ui.diagram')}
             aria-label=${text('ui.nodes')}
           ></div>
-          <div class="header">
+          <div class="header" part="header">
             <p class="title">${view.heading}</p>
             <span class="subtitle">${view.subtitle}</span>
             ${view.badge ? html`<span class="badge2d">${view.badge}</span>` : nothing}
             ${
               layout !== 'phone' && view.showsPanel('legend')
-                ? html`<ul class="legend" aria-label=${text('ui.legend')}>
+                ? html`<ul class="legend" part="legend" aria-label=${text('ui.legend')}>
                     ${legendItems(view.legend)}
                   </ul>`
                 : nothing
@@ -190,9 +190,10 @@ export class Shell {
                 </li>`,
             )}
           </ul>
-          ${layout === null || layout === 'wide' ? html`<div class="cards">${this.#cards()}</div>` : nothing}
+          ${layout === null || layout === 'wide' ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
         </div>
-        ${layout === 'wide' ? nothing : html`<div class="line ${view.noControls ? 'beside' : ''}">${factLine(view)}</div>`}
+        ${layout === 'wide' ? nothing : html`<div class="line ${view.noControls ? 'beside' : ''}" part="readouts">${factLine(view)}</div>`}
+        <slot name="strip" part="strip"></slot>
         ${this.#bar()} ${this.#controls?.sheets() ?? nothing}
         <div class="status ${view.statusIsAnswer ? 'answer' : ''}" part="status" role="status">${view.status}</div>
         ${this.#details()}

@@ -110,7 +110,7 @@ export class Transport {
     const { text } = view;
     const end = Math.max(view.scrubberEnd, 1);
     const widest = formatTime(end, view.language, end).length;
-    return html`<div class="scrubber" ${ref(this.#scrubber)}>
+    return html`<div class="scrubber" part="scrubber" ${ref(this.#scrubber)}>
         <input
           type="range"
           min="0"

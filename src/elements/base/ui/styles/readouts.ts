@@ -61,6 +61,14 @@ export const readoutStyles = css`
     padding-inline-start: 9px;
     border-inline-start: 3px solid var(--_accent);
   }
+  slot[name='strip'] {
+    display: block;
+    flex: none;
+    padding-inline: 16px;
+  }
+  .compact slot[name='strip'] {
+    display: none;
+  }
   .cards {
     position: absolute;
     z-index: 2;
