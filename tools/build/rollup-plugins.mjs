@@ -66,6 +66,7 @@ export const signed = {
     const others = [
       ...(holds('lit', '@lit/') ? ['lit (BSD-3-Clause)'] : []),
       ...(holds('three/') ? ['three.js (MIT)'] : []),
+      ...(holds('@dagrejs/') ? ['dagre (MIT)'] : []),
     ];
     const thanks = others.length > 0 ? `. Holds parts of ${others.join(' and ')}: see THIRD-PARTY.md` : '';
     return edited(code, (text) => text.prepend(`/*! ds-elements ${version}, MIT${thanks} */\n`));
