@@ -66,13 +66,16 @@ function firstTimeout(frame: Frame, words: Words): Annotation[] {
     .filter((timeout) => hasExpired(timeout) && contains(frame.excerpt, timeout.untilUs))
     .sort((a, b) => a.untilUs - b.untilUs);
   if (!first) return [];
-  const [from, to] = frame.range(first);
+  const { timeouts, showsAll } = frame.excerpt;
+const rivals = timeouts.filter((timeout) => timeout !== first && overlaps(timeout, first));
+const isFirst = showsAll && rivals.length > 0 && first.untilUs - frame.excerpt.fromUs > frame.excerpt.time.hopUs && rivals.every(({ deadlineUs }) => deadlineUs > first.deadlineUs);
+const [from, to] = frame.range(first);
   return [
     {
-      text: words.term({ label: 'times-out', values: { node: words.name(first.lane) } }),
+      text: words.term({ label: isFirst ? 'times-out-first' : 'times-out', values: { node: words.name(first.lane) } }),
       token: 'follower-text',
       timeUs: first.untilUs,
-      anchors: [[from + 0.58 * (to - from), frame.lanes.get(first.lane)! - 1]],
+      anchors: [[Math.max(to - 110, (from + to) / 2), frame.lanes.get(first.lane)! - 1]],
     },
   ];
 }
@@ -110,7 +113,7 @@ function bursts(frame: Frame, words: Words): Annotation[] {
       const count = new Set(messages.map(({ sender }) => sender)).size;
       // A count would be wrong if some of the burst might be out of view.
       const isWhole =
-        excerpt.omitted === 0 && fromUs >= excerpt.fromUs && fromUs + excerpt.time.hopUs <= excerpt.untilUs;
+        excerpt.showsAll && fromUs >= excerpt.fromUs && fromUs + excerpt.time.hopUs <= excerpt.untilUs;
       return {
         text: words.term(isWhole && style.caption ? { label: style.caption, values: { count } } : style),
         token: ROLES[style.role].text,
@@ -118,7 +121,7 @@ function bursts(frame: Frame, words: Words): Annotation[] {
         messages,
         anchors: messages.slice(-6).flatMap((message) => {
           const [from, to] = frame.route(message);
-          return [0.3, 0.5, 0.75, 0].map((share): Spot => [
+          return (message.loss && messages.some(({ loss }) => !loss) ? [] : [0.3, 0.5, 0.75, 0]).map((share): Spot => [
             from[0] + (to[0] - from[0]) * share,
             from[1] + (to[1] - from[1]) * share,
           ]);

@@ -57,7 +57,7 @@ export class Axis {
     const foldLabels = folds.map((fold) => {
       const [along] = frame.range(fold);
       const text = `+${words.duration(fold.untilUs - fold.fromUs)}`;
-      return room.vertical ? centred(frame, axis + 74, along + 2, text) : centred(frame, along + 3, axis - 15, text);
+      return room.vertical ? centred(frame, axis + 74, along + 2, text) : centred(frame, along + 3, axis - 18, text);
     });
     this.foldLabels = withoutOverlaps(foldLabels, 0);
     const ticks = tickTimes(frame).map((timeUs, index) => {
@@ -88,7 +88,7 @@ export class Axis {
     const { lanes, room, start, gap } = this.#frame;
     const style = { size: 13, weight: 600, token: 'text' };
     return [...lanes].map(([id, across]) => {
-      const name = fitted(this.#words.name(id), 13, 600, room.vertical ? Math.min(gap, 64) : start - 9);
+      const name = fitted(this.#words.name(id), 13, 600, room.vertical ? Math.min(gap, 64) : (start - 12) / 1.1);
       return room.vertical
         ? label(across, 16, name, { ...style, anchor: 'middle' })
         : label(start - 11, across + 4.5, name, { ...style, anchor: 'end' });

@@ -104,6 +104,8 @@ export class DsSequence extends TimeView {
   #sheet: Sheet | undefined;
   #sheetInputs: readonly unknown[] = [];
   #isApart: boolean | undefined;
+/** A time that the reader picked in the window. The window must not move away under their pointer. */
+#heldUs: number | undefined;
 
   protected override prepare(): void {
     const [source] = this.sources;
@@ -189,7 +191,9 @@ export class DsSequence extends TimeView {
     const request = replay.notation.followsRequest ? selected?.split('.')[0] : undefined;
     const inputs = [prepared, width, height, room.vertical, text, request];
     const isStale = inputs.some((input, index) => input !== this.#sheetInputs[index]);
-    if (!this.#sheet || isStale || (!this.#sheet.suits(nowUs) && contains(replay.recording, nowUs))) {
+    if (this.dragging) this.#heldUs = nowUs;
+const mayTurn = nowUs !== this.#heldUs && contains(replay.recording, nowUs);
+if (!this.#sheet || isStale || (mayTurn && !contains(this.#sheet.excerpt.valid, nowUs))) {
       const { before } = this.#background;
       const oldFuture = before && oldFutureOf(before, replay.recording);
       this.#sheet = new Sheet(replay, { ...prepared, room, nowUs, text, request, oldFuture, hasKey: !isStrip });
@@ -208,8 +212,8 @@ export class DsSequence extends TimeView {
     if (!message) return view.deselect();
     const { excerpt } = this.#sheet;
     const [fromUs, untilUs] = [Math.max(message.fromUs, excerpt.fromUs), Math.min(message.untilUs, excerpt.untilUs)];
-    view.pause();
-    view.seek(toMs(Math.floor((fromUs + untilUs) / 2)));
+    this.#heldUs = Math.floor((fromUs + untilUs) / 2);
+view.pause(); view.seek(toMs(this.#heldUs));
     session.clock.whenThere(() => view.select('message', excerpt.request ?? message.id));
   }
 

@@ -10,6 +10,8 @@ export interface Excerpt extends TimeWindow {
   /** How many lifelines were left out for lack of room. */
   readonly omitted: number;
   readonly hidesClients: boolean;
+/** Whether all nodes are shown, so that counting or comparing them is safe. */
+readonly showsAll: boolean;
   /** The messages drawn as arrows. The others are hairlines. */
   readonly arrows: ReadonlySet<RecordedMessage>;
   /** The timeouts that were running when one of them expired. */
@@ -42,14 +44,16 @@ function between(lifelines: readonly Lifeline[], messages: readonly RecordedMess
 function chooseArrows({ messages, fromUs }: TimeWindow, max: number): Set<RecordedMessage> {
   const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
   const story = messages.filter(isStory);
-  if (story.length >= 6 && story.length <= max) return new Set(story);
-
   const isCrowded = story.length > max;
-  const arrows = new Set(isCrowded ? [] : story);
-  const exchanges = [...groupBy(messages, ({ exchange }) => exchange).values()].filter((exchange) =>
-    exchange.some((message) => isStory(message) || (!isCrowded && message.style.weight === 'traffic')),
-  );
-  const rankOf = (exchange: readonly RecordedMessage[]): number => {
+const arrows = new Set(isCrowded ? [] : story);
+const isExample = (exchange: readonly RecordedMessage[]): boolean => {
+  if (isCrowded) return exchange.some(isStory);
+  // An error makes more sense with the request that caused it.
+  if (exchange.some(isStory)) return !isStory(exchange[0]!);
+  return story.length < 6 && exchange.some(({ style }) => style.weight === 'traffic');
+};
+const exchanges = [...groupBy(messages, ({ exchange }) => exchange).values()].filter(isExample);
+const rankOf = (exchange: readonly RecordedMessage[]): number => {
     const [first] = exchange;
     const startsHere = first!.id === first!.exchange && first!.fromUs >= fromUs;
     return 2 * Number(exchange.some(isStory)) + Number(startsHere);
@@ -118,6 +122,7 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
     ...window,
     lifelines,
     omitted: all.length - lifelines.length,
+showsAll: lifelinesOf(replay, []).every((lifeline) => lifelines.includes(lifeline)),
     hidesClients: notation.hiddenClients !== undefined && !options.nodes.includes(notation.hiddenClients),
     messages: between(lifelines, window.messages),
     arrows: new Set(

@@ -27,7 +27,7 @@ export const maxLifelines = 12;
 export const phoneWidth = 480;
 export const overviewHeight = 36;
 /** Room above the first lifeline, between the last one and the axis, and under the axis. */
-const [above, below, underAxis] = [30, 38, 32];
+const [above, below, underAxis] = [29, 36, 28];
 const chrome = above + below + underAxis + overviewHeight;
 /** In a vertical drawing, the x of the axis and of the first lifeline. */
 const [axisX, firstLaneX] = [52, 84];
@@ -67,7 +67,7 @@ export class Frame {
     const nameWidth = Math.max(...names.map((name) => textWidth(name, 13, 600)));
     this.excerpt = excerpt;
     this.room = room;
-    this.start = vertical ? 28 : Math.min(nameWidth + 13, width / 4);
+    this.start = vertical ? 28 : Math.min(1.1 * nameWidth + 13, width / 4);
     this.end = vertical ? height - 14 : width;
     this.axis = vertical ? axisX : height - underAxis;
     [this.near, this.far] = vertical ? [axisX + 6, width] : [0, this.axis - 6];

@@ -157,7 +157,8 @@ export function crossesOf(frame: Frame): readonly Spot[] {
   for (const message of new Set([...excerpt.arrows, ...excerpt.messages])) {
     if (!message.loss || !contains(excerpt, message.untilUs)) continue;
     const [, end] = frame.route(message);
-    if (crosses.every(([along, across]) => Math.hypot(along - end[0], across - end[1]) > 15)) crosses.push(end);
+const spacing = excerpt.arrows.has(message) ? 14 : 22;
+    if (crosses.every(([along, across]) => Math.hypot(along - end[0], across - end[1]) > spacing)) crosses.push(end);
   }
   return crosses;
 }

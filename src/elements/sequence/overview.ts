@@ -27,7 +27,7 @@ export function drawOverview(
   // On a phone there is no room for both the note and the title.
   const title = note !== '' && room.width < 600 ? '' : words.term({ label: 'whole-run' });
   const shortNote = fitted(note, 12, 400, 0.55 * room.width);
-  const x = textWidth(shortNote, 12) + textWidth(title, 12) + (note && title ? 32 : 4);
+  const x = textWidth(shortNote, 12) + textWidth(title, 12) + (note && title ? 40 : 12);
   const box = {
     x,
     y: room.height - overviewHeight + 3,

@@ -76,7 +76,8 @@ export function placeLabels(
   for (const annotation of annotations.slice(0, 8 * max)) {
     if (placed.length === max) break;
     if (annotation.messages && placed.some(({ text }) => text === annotation.text)) continue;
-    const width = textWidth(annotation.text, labelSize, 500);
+    // The widest common fallback font, DejaVu Sans, exceeds the estimate.
+const width = 1.06 * textWidth(annotation.text, labelSize, 500);
     if (width > frame.room.width - frame.start) continue;
     let best: { box?: Box; cost: number } = { cost: Infinity };
     for (const anchor of annotation.anchors.filter(([along]) => along >= frame.start && along <= frame.end))

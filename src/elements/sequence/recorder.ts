@@ -7,6 +7,7 @@ import type { Addressed, Envelope } from '../../models/kernel/network-state.ts';
 import type { Lane, Networked, Notation } from '../base/notation.ts';
 import { isStopped } from './recording.ts';
 import type { Interval, Lifeline, Partition, RecordedMessage, Recording } from './recording.ts';
+import { sidesOf } from './sides.ts';
 
 /** Ends the last interval of a list if it is still open. */
 function close(intervals: Interval[], nowUs: number): void {
@@ -192,23 +193,11 @@ export class Recorder implements Recording {
     return lifeline;
   }
 
-  #readCuts({ network: { groups, cutLinks, outside } }: Networked, nowUs: number): void {
-    const cuts = groups?.join('|') ?? (cutLinks.size > 0 ? 'links' : '');
-    if (cuts === this.#cuts) return;
-    this.#cuts = cuts;
-    close(this.partitions, nowUs);
-    if (cuts === '') return;
-    const sides = new Map<string, number>();
-    for (const { id, addresses } of this.lifelines.values()) {
-      if (!groups || addresses.some((address) => outside.includes(address))) continue;
-      // The network puts nodes that are in no group on the last side.
-      const [side, otherSide] = new Set(
-        addresses.map((address) =>
-          groups.findIndex((group, index) => group.includes(address) || index === groups.length - 1),
-        ),
-      );
-      if (side !== undefined && otherSide === undefined) sides.set(id, side);
-    }
-    this.partitions.push({ fromUs: nowUs, untilUs: Infinity, sides });
+  #readCuts({ network }: Networked, nowUs: number): void {
+const cuts = network.groups?.join('|') ?? [...network.cutLinks].join();
+if (cuts === this.#cuts) return;
+this.#cuts = cuts;
+close(this.partitions, nowUs);
+if (cuts !== '') this.partitions.push({ fromUs: nowUs, untilUs: Infinity, sides: sidesOf(network, this.#lanes) });
   }
 }

@@ -129,11 +129,6 @@ export class Sheet {
     return this.frame.box([from, this.frame.near], [to, this.frame.far]);
   }
 
-  /** Whether this is still the window to show with the playhead at a time. */
-  suits(nowUs: number): boolean {
-    return contains(this.excerpt, nowUs) || contains(this.excerpt.valid, nowUs);
-  }
-
   draw(nowUs: number, highlighted?: RecordedMessage): Drawing {
     const { frame } = this;
     const { width, height, vertical } = frame.room;

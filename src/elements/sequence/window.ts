@@ -30,7 +30,14 @@ export interface WindowInput {
   readonly length: number;
 }
 
-type Page = readonly [from: number, until: number];
+type Episode = readonly [first: number, last: number];
+
+/** Where a page starts, and the playhead positions for which it is shown. All in hops. */
+interface Page {
+readonly start: number;
+readonly from: number;
+readonly until: number;
+}
 
 const always: Interval = { fromUs: 0, untilUs: Infinity };
 const instant = (timeUs: number): Interval => ({ fromUs: timeUs, untilUs: timeUs });
@@ -40,7 +47,7 @@ function medianHopUs(messages: readonly RecordedMessage[]): number {
 }
 
 /** Groups ascending positions into episodes of at most `width`. A longer one is split at its longest pause. */
-function* episodes(positions: readonly number[], width: number): Generator<Page> {
+function* episodes(positions: readonly number[], width: number): Generator<Episode> {
   const pauseAfter = (index: number): number => (positions[index + 1] ?? Infinity) - positions[index]!;
   for (let first = 0; first < positions.length;) {
     const start = positions[first]!;
@@ -52,17 +59,24 @@ function* episodes(positions: readonly number[], width: number): Generator<Page>
   }
 }
 
-/** The start of the page with `now` on it: one centred on an episode, or one of those that fill the gap before it. */
-function pageStart(positions: readonly number[], width: number, now: number): number {
-  let gapStart = 0;
-  for (const [first, last] of episodes(positions, 0.86 * width)) {
+/** The page for a playhead position: one centred on an episode, or one of those that fill the gap before it. */
+function pageAt(now: number, all: readonly Episode[], width: number): Page {
+  let [gapFrom, gapUntil] = [0, Infinity];
+  for (const [index, [first, last]] of all.entries()) {
     const start = (first + last - width) / 2;
-    if (now < start) break;
-    gapStart = start + width;
-    const next = positions.find((position) => position > last) ?? Infinity;
-    if (now <= gapStart && now < next) return start;
+    if (now < start) {
+      gapUntil = start;
+      break;
+    }
+    const until = Math.min(start + width, all[index + 1]?.[0] ?? Infinity);
+    if (now < until) return { start, from: Math.max(start, gapFrom), until };
+    gapFrom = until;
   }
-  return gapStart + Math.floor((now - gapStart) / width) * width;
+  // These pages overlap, so that each begins with some of the past.
+  const gap = gapUntil - gapFrom;
+  const stride = gap < Infinity ? gap / Math.ceil(gap / (0.8 * width)) : 0.8 * width;
+  const from = gapFrom + Math.floor((now - gapFrom) / stride) * stride;
+  return { start: from + stride - width, from, until: from + stride };
 }
 
 export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, length }: WindowInput): TimeWindow {
@@ -75,18 +89,16 @@ export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, 
   // A hop gets about 23 px on a phone, 40 px in a text column and 50 px on a wide stage. Heavy traffic gets more.
   const messagesPerHop = messages.length / (last - first);
   const width = Math.max(8, Math.min(11.3 + length / 122, (60 + length / 12) / messagesPerHop));
-  const startOfPage = (): number => {
-    if (bounds.fromUs !== undefined) return time.positionOf(bounds.fromUs);
-    if (bounds.untilUs !== undefined) return time.positionOf(bounds.untilUs) - width;
-    const story = messages.filter(({ style, announces }) => announces || style.weight === 'story');
-    const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
-    const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
-    return Math.max(first, Math.min(last - width, pageStart(positions, width, time.positionOf(nowUs))));
-  };
+  const story = messages.filter(({ style, announces }) => announces || style.weight === 'story');
+const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
+const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
+const page = pageAt(time.positionOf(nowUs), [...episodes(positions, 0.86 * width)], width);
 
-  const fitsWhole = last - first <= Math.min(1.6 * width, length / 20);
-  const start = startOfPage();
-  const shown = {
+let start = Math.max(first, Math.min(last - width, page.start));
+if (bounds.fromUs !== undefined) start = time.positionOf(bounds.fromUs);
+else if (bounds.untilUs !== undefined) start = time.positionOf(bounds.untilUs) - width;
+const fitsWhole = last - first <= Math.min(1.25 * width, length / 20);
+const shown = {
     fromUs: bounds.fromUs ?? (fitsWhole ? run.fromUs : Math.max(run.fromUs, Math.floor(time.timeAt(start)))),
     untilUs: Math.min(run.untilUs, bounds.untilUs ?? (fitsWhole ? Infinity : Math.ceil(time.timeAt(start + width)))),
   };
@@ -94,7 +106,7 @@ export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, 
     ...shown,
     time,
     messages: messages.filter((message) => overlaps(message, shown)),
-    valid: (bounds.fromUs ?? bounds.untilUs) === undefined ? shown : always,
+    valid: (bounds.fromUs ?? bounds.untilUs) === undefined ? { fromUs: Math.floor(time.timeAt(page.from)), untilUs: Math.ceil(time.timeAt(page.until)) } : always,
   };
 }
 

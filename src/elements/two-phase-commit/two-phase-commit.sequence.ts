@@ -28,7 +28,7 @@ function styleOf(message: Message): MessageStyle {
     case 'inquiry':
       return { role: 'warn', weight: 'story', label: 'inquiry' };
     case 'ack':
-      return { role: 'replica', weight: 'story', label: 'ack' };
+      return { role: 'idle', weight: 'story', label: 'ack' };
     case 'campaign':
       return { role: 'primary', weight: 'story', label: 'vote-request', caption: 'asks-for-votes' };
     case 'promise':

@@ -49,6 +49,7 @@ export const strings: SequenceWords = {
   'sequence.drains': '{node} läuft leer',
   'sequence.ejected': '{node} wird ausgeschlossen',
   'sequence.times-out': 'Timeout bei {node}',
+  'sequence.times-out-first': 'erster Timeout bei {node}',
   'sequence.last-heartbeat': 'letzter Heartbeat',
   'sequence.partition': 'Partition',
   'sequence.link-cut': 'Verbindung getrennt',
@@ -74,7 +75,7 @@ export const strings: SequenceWords = {
   'sequence.forward': 'weiterleiten',
   'sequence.handshake': 'Handshake',
   'sequence.heartbeat': 'Heartbeat',
-  'sequence.hint': 'verpasster Schreibzugriff',
+  'sequence.hint': 'erneut senden',
   'sequence.hit': 'Cache-Treffer',
   'sequence.inquiry': 'ungewiss: fragt',
   'sequence.join': 'Gruppe beitreten',
@@ -107,15 +108,11 @@ export const strings: SequenceWords = {
   'sequence.write-value': 'schreibe {key}={value}',
   'sequence.yes': 'Ja-Stimme',
 
-  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead':
-    '{tag} sendet keine Nachrichten und hat daher kein Sequenzdiagramm. Verwende stattdessen <ds-chart>',
+  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead': '{tag} sendet keine Nachrichten und hat daher kein Sequenzdiagramm. Verwende stattdessen <ds-chart>',
   'The sequence diagram could not be drawn: {why}': 'Das Sequenzdiagramm konnte nicht gezeichnet werden: {why}',
   'until ({until} ms) must be later than from ({from} ms)': 'until ({until} ms) muss nach from ({from} ms) liegen',
-  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms':
-    '{attribute} ({time} ms) ist für diesen Lauf zu spät. Wähle eine Zeit vor {limit} ms',
-  'nodes="{value}": there is no node "{name}". Choose from: {choices}':
-    'nodes="{value}": Es gibt keinen Knoten "{name}". Zur Wahl stehen: {choices}',
+  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms': '{attribute} ({time} ms) ist für diesen Lauf zu spät. Wähle eine Zeit vor {limit} ms',
+  'nodes="{value}": there is no node "{name}". Choose from: {choices}': 'nodes="{value}": Es gibt keinen Knoten "{name}". Zur Wahl stehen: {choices}',
   'nodes has {count} entries. The limit is {limit}': 'nodes hat {count} Einträge. Die Grenze liegt bei {limit}',
-  'There are more than {limit} messages between from and until. Set until to less than {time} ms':
-    'Zwischen from und until liegen mehr als {limit} Nachrichten. Setze until auf weniger als {time} ms',
+  'There are more than {limit} messages between from and until. Set until to less than {time} ms': 'Zwischen from und until liegen mehr als {limit} Nachrichten. Setze until auf weniger als {time} ms',
 };

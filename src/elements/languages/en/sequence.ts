@@ -49,6 +49,7 @@ export const strings = {
   'sequence.drains': '{node} is draining',
   'sequence.ejected': '{node} is ejected',
   'sequence.times-out': '{node} times out',
+  'sequence.times-out-first': '{node} times out first',
   'sequence.last-heartbeat': 'last heartbeat',
   'sequence.partition': 'partition',
   'sequence.link-cut': 'link cut',
@@ -74,7 +75,7 @@ export const strings = {
   'sequence.forward': 'forward',
   'sequence.handshake': 'handshake',
   'sequence.heartbeat': 'heartbeat',
-  'sequence.hint': 'missed write',
+  'sequence.hint': 'resend write',
   'sequence.hit': 'cache hit',
   'sequence.inquiry': 'in doubt: asks',
   'sequence.join': 'join group',
@@ -112,12 +113,11 @@ type WithoutPrefix<Key> = Key extends `sequence.${infer Term}` ? Term : never;
 export type SequenceTerm = WithoutPrefix<keyof typeof strings>;
 
 /** Messages for authors. The English text is the key. */
-export type SequenceAdvice =
-  | AttachedAdvice
-  | '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead'
-  | 'The sequence diagram could not be drawn: {why}'
-  | 'until ({until} ms) must be later than from ({from} ms)'
-  | '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms'
-  | 'nodes="{value}": there is no node "{name}". Choose from: {choices}'
-  | 'nodes has {count} entries. The limit is {limit}'
-  | 'There are more than {limit} messages between from and until. Set until to less than {time} ms';
+export type SequenceAdvice = AttachedAdvice
+ | '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead'
+ | 'The sequence diagram could not be drawn: {why}'
+ | 'until ({until} ms) must be later than from ({from} ms)'
+ | '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms'
+ | 'nodes="{value}": there is no node "{name}". Choose from: {choices}'
+ | 'nodes has {count} entries. The limit is {limit}'
+ | 'There are more than {limit} messages between from and until. Set until to less than {time} ms';

@@ -49,6 +49,7 @@ export const strings: SequenceWords = {
   'sequence.drains': '{node} se vacía',
   'sequence.ejected': '{node} es expulsado',
   'sequence.times-out': 'vence el plazo de {node}',
+  'sequence.times-out-first': '{node} vence primero',
   'sequence.last-heartbeat': 'último latido',
   'sequence.partition': 'partición',
   'sequence.link-cut': 'enlace cortado',
@@ -74,7 +75,7 @@ export const strings: SequenceWords = {
   'sequence.forward': 'reenviar',
   'sequence.handshake': 'negociación',
   'sequence.heartbeat': 'latido',
-  'sequence.hint': 'escritura pendiente',
+  'sequence.hint': 'reenviar escritura',
   'sequence.hit': 'acierto de caché',
   'sequence.inquiry': 'en duda: pregunta',
   'sequence.join': 'unirse al grupo',
@@ -107,15 +108,11 @@ export const strings: SequenceWords = {
   'sequence.write-value': 'escribir {key}={value}',
   'sequence.yes': 'voto a favor',
 
-  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead':
-    '{tag} no envía mensajes, así que no tiene diagrama de secuencia. Usa <ds-chart>',
+  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead': '{tag} no envía mensajes, así que no tiene diagrama de secuencia. Usa <ds-chart>',
   'The sequence diagram could not be drawn: {why}': 'No se pudo dibujar el diagrama de secuencia: {why}',
   'until ({until} ms) must be later than from ({from} ms)': 'until ({until} ms) debe ser posterior a from ({from} ms)',
-  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms':
-    '{attribute} ({time} ms) es demasiado tarde para esta ejecución. Usa un tiempo anterior a {limit} ms',
-  'nodes="{value}": there is no node "{name}". Choose from: {choices}':
-    'nodes="{value}": no existe el nodo "{name}". Elige entre: {choices}',
+  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms': '{attribute} ({time} ms) es demasiado tarde para esta ejecución. Usa un tiempo anterior a {limit} ms',
+  'nodes="{value}": there is no node "{name}". Choose from: {choices}': 'nodes="{value}": no existe el nodo "{name}". Elige entre: {choices}',
   'nodes has {count} entries. The limit is {limit}': 'nodes tiene {count} entradas. El límite es {limit}',
-  'There are more than {limit} messages between from and until. Set until to less than {time} ms':
-    'Hay más de {limit} mensajes entre from y until. Pon en until menos de {time} ms',
+  'There are more than {limit} messages between from and until. Set until to less than {time} ms': 'Hay más de {limit} mensajes entre from y until. Pon en until menos de {time} ms',
 };
