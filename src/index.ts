@@ -17,4 +17,7 @@ export { DsPresenter } from './elements/presenter/ds-presenter.ts';
 export { DsSteps } from './elements/steps/ds-steps.ts';
 export { DsTimeline } from './elements/timeline/ds-timeline.ts';
 export { DsSequence } from './elements/sequence/ds-sequence.ts';
+export { DsChart } from './elements/chart/ds-chart.ts';
+export type { ChartPoint, ChartSeries } from './elements/chart/ds-chart.ts';
+export { DsSlider } from './elements/slider/ds-slider.ts';
 export { DsValue } from './elements/value/ds-value.ts';

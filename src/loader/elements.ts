@@ -68,6 +68,8 @@ export const companions: ReadonlyMap<string, Importer> = new Map<string, Importe
   ['steps', { element: () => import('../elements/steps/ds-steps.ts') }],
   ['presenter', { element: () => import('../elements/presenter/ds-presenter.ts') }],
   ['sequence', { element: () => import('../elements/sequence/ds-sequence.ts') }],
+  ['chart', { element: () => import('../elements/chart/ds-chart.ts') }],
+  ['slider', { element: () => import('../elements/slider/ds-slider.ts') }],
   ['value', { element: () => import('../elements/value/ds-value.ts') }],
   // It has no code of its own: this judges tags that nobody knows.
   ['at', { element: () => import('../elements/base/checks/unknown-tag.ts') }],

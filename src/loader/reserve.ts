@@ -9,8 +9,9 @@ const narrow = '62.5% + 111px';
 const column = '62.5% + 93px';
 const wide = '62.5% - 101.5px';
 
-/** A list of events is as high whatever its width. */
-const timeline = ':where(ds-timeline):where(:not(:defined)){display:block;min-block-size:360px}';
+/** Lists of events, charts and sequence diagrams have about the same height at every width. */
+const timeline =
+  ':where(ds-timeline,ds-chart[for],ds-sequence[for]):where(:not(:defined)){display:block;min-block-size:360px}';
 
 /** Rules for tags of figures that are not defined yet. They carry no specificity: whatever the page says of their size holds. */
 export function reservedSpace(tags: readonly string[]): string {

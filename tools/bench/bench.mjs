@@ -7,6 +7,7 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../paths.mjs';
+import { chartFigures } from './chart.mjs';
 import { manyFigures } from './many.mjs';
 import { pageFigures } from './page.mjs';
 import { pixelFigures } from './pixels.mjs';
@@ -40,6 +41,7 @@ for (const file of readdirSync(join(root, 'bench'))
 const built = existsSync(join(root, 'cdn/ds-elements.js'));
 // Pixels cost the same from the sources.
 if (isWanted('pixels')) for (const [title, figures] of await pixelFigures({ built })) print(title, figures);
+if (isWanted('chart')) print('chart', await chartFigures({ built }));
 for (const [name, figuresOf] of [
   ['page', pageFigures],
   ['many', manyFigures],

@@ -41,6 +41,16 @@ const examples = new Map([
 <ds-timeline for="split" milestones>What happened, in order.</ds-timeline>`,
   ],
   [
+    'ds-chart',
+    `<ds-system id="storm" scenario="retry-storm">Retries keep a database overloaded.</ds-system>
+<ds-chart for="storm" name="offered goodput p99">Goodput stays at zero until the retries stop.</ds-chart>`,
+  ],
+  [
+    'ds-slider',
+    `<p>Raise <ds-slider for="even" name="vnodes" max="64">virtual nodes</ds-slider> to even out the shares.</p>
+<ds-hash-ring id="even" scenario="none">Four servers share a ring.</ds-hash-ring>`,
+  ],
+  [
     'ds-value',
     `<p>The fifth server took <ds-value for="fifth" name="lastMove.share">17%</ds-value> of the keys.</p>
 <ds-hash-ring id="fifth" scenario="server-joins" time="4s">A fifth server joins a ring of four.</ds-hash-ring>`,

@@ -9,6 +9,7 @@ import type { Frame, Pose } from '../../scene/view.ts';
 import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { SettingTable } from '../../models/kernel/settings.ts';
 import type { Notation } from './notation.ts';
+import type { ParameterTargets } from './parameter.ts';
 import type { Measures, Phrase, Translate } from './text/index.ts';
 
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */
@@ -292,6 +293,8 @@ export interface Concept<Config extends object, State>
   readonly readouts: (moment: Moment<State>) => { readonly [key: string]: Plain };
   /** Names and units of the read-outs, for values in sentences. */
   readonly measures?: () => Promise<Measures>;
+  /** The settings of single parts, for sliders and sweeps. */
+  readonly targets?: () => Promise<ParameterTargets>;
   /** How `<ds-sequence>` draws it. Absent if the model has no network. */
   readonly notation?: () => Promise<Notation>;
   /**

@@ -1,7 +1,7 @@
 /** From what a page says to the system that runs: `flow` and children, or where there is neither, the system of the scenario. */
 import type { SettingTable } from '../../models/kernel/settings.ts';
-import { systemConfig } from '../../models/system/configuration/index.ts';
 import type { Configured } from '../../models/system/configuration/index.ts';
+import { overridden } from '../../models/system/configuration/overrides.ts';
 import { isFlowchart, readSystem } from '../../models/system/reading/children.ts';
 import type { Child } from '../../models/system/reading/children.ts';
 import type { Read } from '../../models/system/reading/read.ts';
@@ -13,6 +13,7 @@ import type { Said } from './children.ts';
 export const settings = {
   flow: { kind: 'string', fallback: '', length: 8192, change: 'restart' },
   parts: { kind: 'string', fallback: '', length: 65_536, change: 'restart' },
+  overrides: { kind: 'string', fallback: '', length: 4096, change: 'restart' },
 } as const satisfies SettingTable;
 
 export type ReadChart = (text: string) => Read;
@@ -70,12 +71,15 @@ function chartsIn(flow: string, said: readonly Said[]): readonly string[] {
   return [...(isFlowchart(flow) ? [flow] : []), ...charts.filter((text) => isAlone || isFlowchart(text))];
 }
 
-function understand({ flow, parts, scenario }: SettingValues): Understood {
+function understand({ flow, parts, scenario, overrides = '' }: SettingValues): Understood {
   const named = String(scenario);
   let written = String(flow);
   let said = partsIn(String(parts));
   if (written === '' && said.length === 0)
-    return { ...systemConfig(described(systemScenarios.get(named) ?? systemScenarios.get('default')!)), slips: [] };
+    return {
+      ...overridden(described(systemScenarios.get(named) ?? systemScenarios.get('default')!), String(overrides)),
+      slips: [],
+    };
   if (written === '' && named !== 'none') ({ flow: written, said } = overlaid(named, said));
   const charts = chartsIn(written, said);
   if (isFlowchart(written)) written = '';
@@ -86,10 +90,10 @@ function understand({ flow, parts, scenario }: SettingValues): Understood {
   });
   if (charts[1] !== undefined)
     return {
-      ...systemConfig(description),
+      ...overridden(description, String(overrides)),
       slips: [...slips, { source: 'flowchart', fault: 'second', line: 1, column: 1, piece: '' }],
     };
-  return { ...systemConfig(description), slips };
+  return { ...overridden(description, String(overrides)), slips };
 }
 
 /** The same for the same settings, which are asked for by configuration and messages. */

@@ -49,6 +49,8 @@ export class DsSystem extends DsDiagram<SystemConfig, SystemState> {
   @setting(own.flow) flow!: string;
   /** What `<ds-node>`, `<ds-link>` and a flowchart in the element say, as JSON. Write those children instead. */
   @setting(own.parts) parts!: string;
+  /** Changes single attributes of parts and links: `clients.retries=0; api>postgres.timeout=1s`. `<ds-slider>` sets it. */
+  @setting(own.overrides) overrides!: string;
 
   /** Its flowchart cannot be read yet. */
   #waits = false;

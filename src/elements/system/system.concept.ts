@@ -167,6 +167,7 @@ export const concept: Concept<SystemConfig, SystemState> = {
   readouts,
   measures: () => import('./system.measures.ts').then(({ measures }) => measures),
   notation: () => import('./system.sequence.ts').then(({ notation }) => notation),
+  targets: () => import('./system.targets.ts').then(({ targets }) => targets),
   expects: expectations,
   verdicts,
   strings: { ...preview.strings, ...liveWords },

@@ -4,9 +4,11 @@ import type { SettingTable } from '../../../models/kernel/settings.ts';
 import { attachedWords } from '../../languages/en/attached.ts';
 import type { AttachedAdvice } from '../../languages/en/attached.ts';
 import type { Change } from '../changes.ts';
+import { reportMissingControls, reportModelError } from '../checks/index.ts';
 import { Companion } from '../companion.ts';
 import { LinkedDiagrams } from '../linked-diagrams.ts';
-import { diagramIds } from '../page/index.ts';
+import { diagramIds, loadPart } from '../page/index.ts';
+import { BadAttribute } from '../plot/index.ts';
 import { addDefaults } from '../text/index.ts';
 import type { Phrase, PhraseValues } from '../text/index.ts';
 import { Source } from './source.ts';
@@ -31,6 +33,7 @@ export abstract class Attached extends Companion {
   );
   #sources: readonly Source[] = [];
   #pending = false;
+  readonly #fetched = new Map<unknown, unknown>();
 
   constructor() {
     super();
@@ -67,11 +70,53 @@ export abstract class Attached extends Companion {
   }
 
   /** Shows a message about an attribute, or removes it. */
-  protected complain(attribute: string, phrase: Phrase | null): void {
-    if (!phrase) return this.problems.clear(attribute);
+  protected complain(attribute: string, phrase: Phrase | null, key = attribute): void {
+    if (!phrase) return this.problems.clear(key);
     const value = excerpt(String(this.readSetting(attribute)));
     const topic = `${attribute} ${value}`;
-    this.problems.report(attribute, { code: 'bad-attribute', topic, recoverable: true, attribute, value, phrase });
+    this.problems.report(key, { code: 'bad-attribute', topic, recoverable: true, attribute, value, phrase });
+  }
+
+  /** Runs code that may throw `BadAttribute` or a model's error. If it does, shows the message and returns null. */
+  protected checked<Result>(work: () => Result): Result | null {
+    try {
+      const result = work();
+      this.problems.clear('checked');
+      this.problems.clear('invariant');
+      return result;
+    } catch (error) {
+      if (error instanceof BadAttribute) this.complain(error.attribute, error.phrase, 'checked');
+      else reportModelError(this.problems, error, null);
+      return null;
+    }
+  }
+
+  /** True while a message explains why there is nothing to show. */
+  protected get isBlocked(): boolean {
+    return ['for', 'checked', 'invariant', 'controls'].some((key) => this.problems.has(key));
+  }
+
+  /** A lazily loaded part of a concept. Null until it arrives, which calls `refresh`. */
+  protected fetched<Part>(load: (() => Promise<Part>) | undefined): Part | null | undefined {
+    if (load && !this.#fetched.has(load)) {
+      this.#fetched.set(load, null);
+      this.#fetch(load);
+    }
+    return this.#fetched.get(load) as Part | null | undefined;
+  }
+
+  #fetch(load: () => Promise<unknown>): void {
+    loadPart(load).then(
+      (part) => {
+        this.#fetched.set(load, part);
+        reportMissingControls(this.problems, 'controls', null);
+        this.requestRefresh();
+      },
+      (error: unknown) => {
+        reportMissingControls(this.problems, 'controls', error);
+        addEventListener('online', () => this.#fetch(load), { once: true });
+      },
+    );
   }
 
   #attach(): void {

@@ -97,6 +97,7 @@ export abstract class TimeView extends Attached {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    this.#replaceScrubbers([]);
     this.#listening?.abort();
     this.#resize?.disconnect();
     this.#resize = null;

@@ -23,6 +23,8 @@ const slugs = [
   'sequence',
   'value',
   'timeline',
+  'chart',
+  'slider',
 ];
 /** Whether an element of ours has this tag, though its code may not have come yet. */
 export const isOurs = (tag: string): boolean => slugs.some((slug) => tag === `ds-${slug}`);

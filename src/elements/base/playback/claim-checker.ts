@@ -29,8 +29,9 @@ export class ClaimChecker<Config extends object, State> {
   async #check(claims: readonly Claim[]): Promise<void> {
     const { host, problems, settings, language } = this.#context;
     const current = this.#current;
-    // A permalink, or actions repeated from another diagram, make it the reader's story.
-    const isWanted = (): boolean => claims === this.#claims && !current.restored && current.repeated.length === 0;
+    // A permalink, a slider, or actions repeated from another diagram, make it the reader's story.
+    const isWanted = (): boolean =>
+      claims === this.#claims && !current.restored && !current.varied && current.repeated.length === 0;
     await host.ready;
     const { failedClaims } = await loadPart(() => import('../checks/failed-claims.ts'));
     if (!isWanted()) return;

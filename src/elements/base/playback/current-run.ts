@@ -41,6 +41,8 @@ export class CurrentRun<Config extends object, State> {
   #restored = false;
   /** The model broke its own rules: it does not go on. */
   halted = false;
+  /** A reader has changed a setting with a slider, so the story is no longer the author's. */
+  varied = false;
   /** What the author wrote inside of the diagram. */
   children: TimedChildren = noTimedChildren;
   /** The reading steps that tell of this run. */

@@ -5,6 +5,7 @@ export const base: Language['base'] = () => import('./base.ts');
 
 export const concepts: Language['concepts'] = {
   'cap-theorem': () => import('./cap-theorem.ts'),
+  chart: () => import('./chart.ts'),
   'hash-ring': () => import('./hash-ring.ts'),
   'load-balancer': () => import('./load-balancer.ts'),
   'message-queue': () => import('./message-queue.ts'),
@@ -16,6 +17,7 @@ export const concepts: Language['concepts'] = {
   replication: () => import('./replication.ts'),
   sequence: () => import('./sequence.ts'),
   'service-mesh': () => import('./service-mesh.ts'),
+  slider: () => import('./slider.ts'),
   system: () => import('./system.ts'),
   timeline: () => import('./timeline.ts'),
   'two-phase-commit': () => import('./two-phase-commit.ts'),

@@ -1,0 +1,28 @@
+import { excerpt } from '../../../models/kernel/grammar.ts';
+import { attribute as written, nearest, withMeant } from '../checks/index.ts';
+import { inEnglish } from '../messages/index.ts';
+import type { Phrase } from '../text/index.ts';
+
+/** An attribute that cannot be used. An element shows the phrase; a command prints the message. */
+export class BadAttribute extends Error {
+  readonly attribute: string;
+  readonly phrase: Phrase;
+
+  constructor(attribute: string, phrase: Phrase) {
+    super(inEnglish(phrase));
+    this.attribute = attribute;
+    this.phrase = phrase;
+  }
+}
+
+/** A word that is not among the choices. The template may use `{attribute}`, `{value}` and `{choices}`. */
+export function badChoice(
+  template: string,
+  attribute: string,
+  value: string,
+  choices: readonly string[],
+): BadAttribute {
+  const meant = nearest(value, choices);
+  const values = { attribute, value: excerpt(value), choices: choices.join(', ') };
+  return new BadAttribute(attribute, withMeant({ template, values }, meant && written(attribute, meant)));
+}

@@ -1,0 +1,40 @@
+/** Computes and draws a chart in one go, without a page. */
+import { BadAttribute, storyLength } from '../base/plot/index.ts';
+import type { Poster, PosterRequest } from '../base/plot/index.ts';
+import { faultOf, Settings } from '../base/settings/index.ts';
+import { own } from './chart.settings.ts';
+import type { ChartSettings } from './chart.settings.ts';
+import type { Chart } from './chart.ts';
+import { createChart } from './create-chart.ts';
+import { Sampler } from './sampler.ts';
+
+/** The chart that the attributes describe, not yet computed. Rejects with `BadAttribute`. */
+export async function readChart({ stories, attributes, nowMs, text }: Omit<PosterRequest, 'width'>): Promise<Chart> {
+  const settings = new Settings(new Map(Object.entries(own)));
+  for (const [name, value] of attributes) settings.writeText(name, value);
+  const [bad] = settings.bad;
+  if (bad) throw new BadAttribute(bad.attribute, faultOf(bad, settings.specs.get(bad.name)!, String(bad.used)));
+  const ids = (attributes.get('for') ?? '').trim().split(/[\s,]+/);
+  const subjects = stories.map(async (story, at) => ({
+    id: ids[at] ?? '',
+    label: String(story.recipe.settings['label'] || (ids[at] ?? '')),
+    story,
+    endMs: Math.max(storyLength(story), nowMs),
+    measures: (await story.concept.measures?.()) ?? {},
+    targets: await story.concept.targets?.(),
+  }));
+  return createChart(await Promise.all(subjects), settings.values as ChartSettings, text);
+}
+
+export async function drawPoster(request: PosterRequest): Promise<Poster> {
+  const { width, nowMs, stories } = request;
+  const chart = await readChart(request);
+  chart.work(() => true);
+  const view = chart.view();
+  const size = { width, height: chart.naturalHeight(width, false), isStrip: false };
+  const readouts = stories.map((story) => () => new Sampler(story).readAt(nowMs)!);
+  return {
+    drawing: view.draw(size, { timeMs: nowMs, isMoving: false, readouts }),
+    summary: `${view.title}. ${view.summary} ${view.note}`.trim(),
+  };
+}

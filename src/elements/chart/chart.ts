@@ -1,0 +1,80 @@
+/** What the two kinds of chart, over time and over a setting, have in common. */
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import type { Scene, Size } from '../base/attached/index.ts';
+import type { Table } from '../base/concept.ts';
+import { BadAttribute, measuredText } from '../base/plot/index.ts';
+import type { Story } from '../base/plot/index.ts';
+import type { ParameterTargets } from '../base/settings/index.ts';
+import type { Measures, PhraseValues, Translate, Unit } from '../base/text/index.ts';
+import type { ChartAdvice } from '../languages/en/chart.ts';
+import type { Readouts } from './sampler.ts';
+
+/** A diagram that is plotted. */
+export interface Subject {
+  readonly id: string;
+  /** Its name in a comparison. */
+  readonly label: string;
+  readonly story: Story;
+  readonly endMs: number;
+  readonly measures: Measures;
+  readonly targets: ParameterTargets | undefined;
+  /** How the reader made this story from the previous one. */
+  readonly cause?: 'action' | 'setting' | undefined;
+}
+
+export interface ChartPoint {
+  /** Simulated ms, or in a sweep the value of the setting. */
+  readonly x: SettingValue;
+  /** The readout, or in a sweep its median. Null if there is no value. */
+  readonly y: number | null;
+  /** The range over the seeds of a sweep. */
+  readonly low?: number;
+  readonly high?: number;
+}
+
+/** One line of a chart. */
+export interface ChartSeries {
+  /** Id of the diagram, as written in `for`. */
+  readonly for: string;
+  /** Name of the readout, such as `waiting.postgres`. */
+  readonly name: string;
+  readonly unit: Unit;
+  readonly points: readonly ChartPoint[];
+}
+
+export interface Playhead {
+  readonly timeMs: number;
+  /** While it plays, a move of less than a pixel is not drawn. */
+  readonly isMoving: boolean;
+  /** For each subject that is at this time, a function that returns its readouts. */
+  readonly readouts: readonly ((() => Readouts) | null)[];
+}
+
+/** The results so far, ready to be shown. */
+export interface ChartView {
+  readonly series: readonly ChartSeries[];
+  readonly title: string;
+  readonly summary: string;
+  readonly note: string;
+  table(): Table;
+  draw(size: Size, playhead: Playhead): Scene;
+}
+
+/** Constructors and methods throw `BadAttribute`. */
+export interface Chart {
+  /** Finished and total runs of a sweep. */
+  readonly progress?: readonly [done: number, total: number];
+  naturalHeight(width: number, isStrip: boolean): number;
+  /** Computes while there is time. True when complete. */
+  work(hasTime: () => boolean): boolean;
+  view(): ChartView;
+}
+
+export const mistake = (attribute: string, template: ChartAdvice, values: PhraseValues = {}): BadAttribute =>
+  new BadAttribute(attribute, { template, values });
+
+export const cellText = (value: number | null | undefined, unit: Unit, { tag }: Translate): string =>
+  typeof value === 'number' ? measuredText(value, unit, tag) + (unit === 'per-second' ? '/s' : '') : '–';
+
+export const isSameSize = (a: Size, b: Size): boolean =>
+  a.width === b.width && a.height === b.height && a.isStrip === b.isStrip;

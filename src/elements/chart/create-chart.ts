@@ -1,0 +1,31 @@
+import { addDefaults } from '../base/text/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import { parameterWords, strings } from '../languages/en/chart.ts';
+import type { ChartSettings } from './chart.settings.ts';
+import { mistake } from './chart.ts';
+import type { Chart, Subject } from './chart.ts';
+import { SweepChart } from './sweep-chart.ts';
+import { TimeChart } from './time-chart.ts';
+
+addDefaults('en', { ...parameterWords, ...strings });
+
+/**
+ * The chart that the attributes describe. It reuses the results of `previous` that are still valid.
+ *
+ * @throws `BadAttribute`
+ */
+export function createChart(
+  subjects: readonly Subject[],
+  settings: ChartSettings,
+  text: Translate,
+  previous?: Chart | null,
+): Chart {
+  if (settings.vary.trim() !== '') {
+    if (settings.until !== Infinity) throw mistake('until', 'until does not apply to a sweep. Use time="…"');
+    return new SweepChart(subjects, settings, text, previous instanceof SweepChart ? previous : undefined);
+  }
+  for (const attribute of ['values', 'target', 'time'] as const)
+    if (settings[attribute] !== '' && settings[attribute] !== Infinity)
+      throw mistake(attribute, '{attribute} only applies to a sweep. Add vary="…" or remove it', { attribute });
+  return new TimeChart(subjects, settings, text, previous instanceof TimeChart ? previous : undefined);
+}

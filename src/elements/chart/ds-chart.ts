@@ -1,0 +1,240 @@
+import { css, html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { inSlices, isReplay, TimeView } from '../base/attached/index.ts';
+import type { Scene, Size, Source } from '../base/attached/index.ts';
+import type { Table } from '../base/concept.ts';
+import { define } from '../base/page/index.ts';
+import { setting } from '../base/settings/index.ts';
+import { mostDiagrams, own } from './chart.settings.ts';
+import type { Chart, ChartSeries, ChartView, Subject } from './chart.ts';
+import { createChart } from './create-chart.ts';
+
+export type { ChartPoint, ChartSeries } from './chart.ts';
+
+/** Partial results are drawn this often, in ms. Shorter work replaces the old lines without a flicker. */
+const showEveryMs = 300;
+/** How long a chart may hold up printing, in ms. */
+const printBudgetMs = 3000;
+
+/**
+ * Plots numeric readouts of a diagram over time, with one panel per unit and a mark for each action. The time axis is the
+ * diagram's scrubber. After the reader changes something, the earlier run stays as a faint line. Inside a diagram, the
+ * chart becomes the strip under the picture.
+ *
+ * With `vary`, it plots the readouts against a setting instead, from several runs for each value.
+ *
+ * If an editor strips unknown tags, write `<div data-ds="chart" data-ds-for="shop" data-ds-name="p99"></div>`.
+ *
+ * @summary A chart of a diagram's readouts, over time or against a setting.
+ * @tag ds-chart
+ * @slot - Content for pages without JavaScript.
+ * @slot caption - Replaces the note under the chart.
+ * @fires {CustomEvent<ErrorDetail>} ds-error - An attribute cannot be used, or a sweep exceeds a limit.
+ * @csspart base - The whole chart.
+ * @csspart canvas - The drawing.
+ * @csspart caption - The note under the chart.
+ * @csspart progress - The progress and button of a sweep.
+ * @csspart table - The data table.
+ * @csspart error - Messages about bad input.
+ */
+export class DsChart extends TimeView {
+  static override styles = [
+    TimeView.styles,
+    css`
+      .progress {
+        position: absolute;
+        inset: auto auto 4px 0;
+        color: var(--_muted);
+        font-variant-numeric: tabular-nums;
+      }
+      button {
+        min-block-size: 24px;
+        padding: 0 8px;
+        border: 1px solid var(--_hairline);
+        border-radius: 8px;
+        background: var(--_button);
+        color: var(--_text);
+        font: inherit;
+        cursor: pointer;
+      }
+    `,
+  ];
+
+  /** Id of the diagram, or up to 4 ids to compare their runs. Defaults to the diagram around it. */
+  @setting(own.for) for!: string;
+  /** Readouts, separated by spaces. `waiting.api` plots one part and `waiting.*` all of them. Each diagram has a default. */
+  @setting(own.name) name!: string;
+  /** End of the time axis. By default it covers the story and grows with the run. */
+  @setting(own.until) until!: number;
+  /** The setting to sweep, by its attribute name, such as `rate`. */
+  @setting(own.vary) vary!: string;
+  /** The part or link of a `<ds-system>` that has the setting. */
+  @setting(own.target) target!: string;
+  /** From 2 to 24 values of the setting. For a keyword or a switch, defaults to all of them. */
+  @setting(own.values) values!: string;
+  /** Runs for each value of a sweep, counting up from the diagram's seed. */
+  @setting(own.seeds) seeds!: number;
+  /** The moment of the story that a sweep measures. Without it, runs leave out the timed actions and are measured at their end. */
+  @setting(own.time) time!: number;
+  /** Title and accessible name. */
+  @setting(own.label) label!: string;
+  /** `auto` follows the page, or in a strip the diagram. */
+  @setting(own.theme) theme!: string;
+
+  protected readonly slug = 'chart';
+  protected readonly mostSources = mostDiagrams;
+  #chart: Chart | null = null;
+  #view: ChartView | null = null;
+  /** What the chart was made from. */
+  #inputs: readonly unknown[] = [];
+  #state: 'waiting' | 'working' | 'cancelled' | 'done' = 'waiting';
+  #work: AbortController | undefined;
+  #waiting: (() => void)[] = [];
+  /** The number of actions that each run had when it was last plotted. */
+  readonly #plotted = new WeakMap<object, number>();
+
+  /** The lines plotted so far. Times and durations are in ms, shares from 0 to 1. */
+  get series(): readonly ChartSeries[] {
+    return (this.#view?.series ?? []).map(({ for: id, name, unit, points }) => ({ for: id, name, unit, points }));
+  }
+
+  /** Resolves when the current run is plotted, a sweep is cancelled, or a message is shown. Also starts a chart that is off screen. */
+  get ready(): Promise<void> {
+    this.requestRefresh();
+    return new Promise<void>((resolve) => this.#waiting.push(resolve)).then(async () => {
+      while (!(await this.updateComplete));
+    });
+  }
+
+  /** Stops a sweep and keeps its results so far. */
+  cancel(): void {
+    if (this.#chart?.progress && this.#state !== 'done') this.#enter('cancelled');
+  }
+
+  /** Continues a cancelled sweep. */
+  resume(): void {
+    if (this.#state === 'cancelled') this.#enter('waiting');
+  }
+
+  protected override follow(): void {
+    this.#inputs = [this];
+    this.resume();
+    super.follow();
+  }
+
+  #enter(state: 'waiting' | 'cancelled' | 'done'): void {
+    this.#work?.abort();
+    this.#state = state;
+    if (state !== 'waiting') this.#show();
+    this.requestUpdate();
+  }
+
+  #causeOf(source: Source): Subject['cause'] {
+    const { run } = source.parts.session;
+    const before = this.#plotted.get(run);
+    this.#plotted.set(run, run.actions.length);
+    if (before === undefined) return isReplay(source) ? 'setting' : undefined;
+    return run.actions.length > before || run.branch !== run.branches[0]?.id ? 'action' : undefined;
+  }
+
+  protected override prepare(): void {
+    const { sources, text } = this;
+    const found = sources.flatMap(({ id, element, story, endMs }) => {
+      const measures = this.fetched(story.concept.measures);
+      const targets = this.fetched(this.vary ? story.concept.targets : undefined);
+      return measures && targets !== null ? { id, label: element.label || id, story, endMs, measures, targets } : [];
+    });
+    const subjects = found.length === sources.length ? found : [];
+    // The names of some actions arrive with a diagram's panels.
+    const panels = sources.map(({ parts }) => parts.session.current.descriptions.panels.table);
+    const inputs = [text, ...panels, ...subjects.flatMap((subject) => Object.values(subject))];
+    if (inputs.length !== this.#inputs.length || inputs.some((input, at) => input !== this.#inputs[at])) {
+      this.#inputs = inputs;
+      const caused = subjects.map((subject, at) => ({ ...subject, cause: this.#causeOf(sources[at]!) }));
+      this.#chart = this.checked(() => (caused.length > 0 ? createChart(caused, this, text, this.#chart) : null));
+      this.#enter(this.#state === 'cancelled' ? 'cancelled' : 'waiting');
+      if (!this.#chart || this.#chart.progress) this.#show();
+    }
+    if (this.#chart && this.#state === 'waiting' && (this.isNear || this.#waiting.length > 0)) this.#start();
+    if (this.printing && this.#state === 'working') {
+      const deadline = performance.now() + printBudgetMs;
+      if (!this.#compute(() => performance.now() < deadline)) this.#show();
+    }
+    const isSettled = this.#chart ? /done|cancelled/.test(this.#state) : this.isBlocked;
+    if (isSettled) for (const resolve of this.#waiting.splice(0)) resolve();
+  }
+
+  #start(): void {
+    this.#state = 'working';
+    this.#work = new AbortController();
+    let shownAt = performance.now();
+    void inSlices((hasTime) => {
+      if (this.#compute(hasTime)) return true;
+      if (performance.now() - shownAt < showEveryMs) return false;
+      shownAt = performance.now();
+      this.#show();
+      return false;
+    }, this.#work.signal);
+  }
+
+  /** True when there is nothing left to do. */
+  #compute(hasTime: () => boolean): boolean {
+    const chart = this.#chart;
+    const isDone = chart && this.checked(() => chart.work(hasTime));
+    if (isDone === false) return false;
+    if (isDone === null) this.#chart = null;
+    this.#enter('done');
+    return true;
+  }
+
+  #show(): void {
+    const chart = this.#chart;
+    this.#view = chart && this.checked(() => chart.view());
+    if (!this.#view) this.#chart = null;
+    this.requestUpdate();
+  }
+
+  protected override naturalHeight(width: number, isStrip: boolean): number {
+    if (this.#chart) return this.#chart.naturalHeight(width, isStrip);
+    return this.isBlocked ? 0 : isStrip ? 232 : this.vary ? 282 : 374;
+  }
+
+  protected override draw(size: Size): Scene | null {
+    const { sources } = this;
+    const { nowMs: timeMs, parts } = sources[0]!;
+    const readouts = sources.map(({ parts: { session } }) =>
+      Math.abs(session.clock.nowMs - timeMs) < 0.001 ? () => session.moment.readouts : null,
+    );
+    return this.#view?.draw(size, { timeMs, isMoving: parts.session.clock.running, readouts }) ?? null;
+  }
+
+  protected override describe(): { readonly title: string; readonly summary: string; readonly note: string } {
+    return this.#view ?? { title: this.text('chart.title'), summary: '', note: '' };
+  }
+
+  protected override table(): Table {
+    return this.#view!.table();
+  }
+
+  protected override overlay(): TemplateResult | typeof nothing {
+    const [done, total] = this.#chart?.progress ?? [0, 0];
+    if (done === total) return nothing;
+    const isCancelled = this.#state === 'cancelled';
+    return html`<p class="progress" part="progress">
+      <button type="button" @click=${isCancelled ? this.resume : this.cancel}>
+        ${this.text(isCancelled ? 'chart.resume' : 'chart.cancel')}
+      </button>
+      <span role="progressbar" aria-label=${this.text('chart.runs')} aria-valuenow=${done} aria-valuemax=${total}
+        >${done}/${total}</span
+      >
+    </p>`;
+  }
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ds-chart': DsChart;
+  }
+}
+
+define('ds-chart', DsChart);

@@ -1,0 +1,131 @@
+/** Places labels next to their points: never on another label, and off the lines if possible. */
+import { fitted, textWidth } from '../../scene/layout/widths.ts';
+import { colour, group, label, shape } from '../base/plot/index.ts';
+import type { Shape } from '../base/plot/index.ts';
+import { extentsOf } from './paths.ts';
+import type { Curve, Point } from './paths.ts';
+
+export interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+export interface LabelRequest {
+  readonly at: Point;
+  /** Set in bold, between the other two. */
+  readonly value?: string;
+  readonly before?: string;
+  readonly after?: string;
+  readonly token?: string;
+  readonly size?: number;
+  /** In order of preference. */
+  readonly anchors?: readonly Anchor[];
+  /** Horizontal distance from the point. */
+  readonly offset?: number;
+  /** Left out unless there is a clear place close to the point. */
+  readonly isOptional?: boolean;
+  /** Identifies a moving label from one frame to the next. */
+  readonly key?: object;
+}
+
+type Anchor = 'start' | 'middle' | 'end';
+
+/** Where moving labels were. They stay there until another place is clearly better. */
+export type LabelMemory = Map<object, { readonly anchor: Anchor; readonly y: number }>;
+
+/** Costs are in px of distance from the point. */
+const costs = { crossing: 45, otherSide: 16, below: 5, moving: 9, optional: 32 };
+
+const overlap = (a: Box, b: Box): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+export class LabelPlacer {
+  readonly #bounds: Box;
+  readonly #curves: readonly Curve[];
+  readonly #taken: Box[];
+  readonly #memory: LabelMemory | undefined;
+
+  constructor(bounds: Box, curves: readonly Curve[], obstacles: readonly Box[] = [], memory?: LabelMemory) {
+    this.#bounds = bounds;
+    this.#curves = curves;
+    this.#taken = [...obstacles];
+    this.#memory = memory;
+  }
+
+  /** The label, or nothing if there is no room. */
+  place(request: LabelRequest): Shape[] {
+    const { at, value = '', before = '', token = 'muted', size = 12, offset = 9, isOptional, key } = request;
+    const { left, right } = this.#bounds;
+    const fixed = textWidth(before, size) + textWidth(value, size, 700);
+    const room = isOptional ? Infinity : Math.max(right - at[0], at[0] - left) - offset - fixed - 1;
+    const after = fitted(request.after ?? '', size, 500, room);
+    const best = this.#bestPlace(request, fixed + textWidth(after, size), size + 1);
+    if (!best || (isOptional && best.cost > costs.optional)) return [];
+    const { box, anchor, y, crossings } = best;
+    this.#taken.push(box);
+    if (key) this.#memory?.set(key, best);
+    const x = anchor === 'start' ? box.left : anchor === 'end' ? box.right : at[0];
+    const spans = [before, value, after].flatMap((part, index) =>
+      part ? shape('tspan', { 'font-weight': index === 1 ? 700 : undefined }, part) : [],
+    );
+    const halo = { stroke: colour('page'), 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
+    const style = { size, anchor, token, weight: value ? 500 : 400 };
+    return [group([label(x, y + size * 0.36, spans, style)], crossings > 0 ? halo : {})];
+  }
+
+  #bestPlace(
+    { at: [x, wanted], anchors = ['start', 'end'], offset = 9, key }: LabelRequest,
+    width: number,
+    height: number,
+  ) {
+    const bounds = this.#bounds;
+    const last = key && this.#memory?.get(key);
+    let best: { box: Box; anchor: Anchor; y: number; crossings: number; cost: number } | undefined;
+    for (const [rank, anchor] of anchors.entries()) {
+      const left = anchor === 'start' ? x + offset : anchor === 'end' ? x - offset - width : x - width / 2;
+      const right = left + width;
+      if (left < bounds.left - 0.5 || right > bounds.right + 0.5) continue;
+      const extents = this.#curves.flatMap((curve) => extentsOf(curve, left - 2, right + 2));
+      for (let y = bounds.bottom - height / 2; y >= bounds.top + height / 2; y -= 2) {
+        const box = { left, right, top: y - height / 2, bottom: y + height / 2 };
+        if (this.#taken.some((other) => overlap(box, other))) continue;
+        const crossings = extents.filter(([top, bottom]) => top < box.bottom + 4 && bottom > box.top - 4).length;
+        const cost =
+          Math.abs(y - wanted) +
+          Math.sqrt(crossings) * costs.crossing +
+          rank * costs.otherSide +
+          (y > wanted ? costs.below : 0) +
+          (last ? (Number(last.y !== y) + Number(last.anchor !== anchor)) * costs.moving : 0);
+        if (!best || cost < best.cost) best = { box, anchor, y, crossings, cost };
+      }
+    }
+    return best;
+  }
+}
+
+/** Labels on one baseline. Earlier ones win. */
+export class LabelRow {
+  readonly #width: number;
+  readonly #taken: (readonly [from: number, to: number])[] = [];
+
+  constructor(width: number) {
+    this.#width = width;
+  }
+
+  /** Reserves room around `x`, moved by at most `slack` to clear a neighbour. Returns its centre, or null. */
+  reserve(x: number, width: number, slack = 0): number | null {
+    const half = width / 2;
+    const home = Math.max(half, Math.min(this.#width - half, x));
+    const beside = this.#taken.flatMap(([from, to]) => [from - half - 9, to + half + 9]);
+    const centre = [home, ...beside.filter((each) => Math.abs(each - x) <= slack)].find(
+      (each) =>
+        each >= half &&
+        each <= this.#width - half &&
+        this.#taken.every(([from, to]) => each + half + 8 < from || each - half - 8 > to),
+    );
+    if (centre !== undefined) this.#taken.push([centre - half, centre + half]);
+    return centre ?? null;
+  }
+}

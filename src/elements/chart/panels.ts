@@ -1,0 +1,153 @@
+/** Groups lines into one panel per unit, and gives each line its label and colour. */
+import { badChoice } from '../base/plot/index.ts';
+import type { Translate, Unit } from '../base/text/index.ts';
+import type { ChartPoint, ChartSeries, Subject } from './chart.ts';
+import { isPlaceholder, unknownReadout } from './readout-names.ts';
+import type { ReadoutName } from './readout-names.ts';
+import type { NamedColumn } from './recording.ts';
+
+export interface Line extends ChartSeries {
+  /** Index of its subject. */
+  readonly subject: number;
+  readonly entry: string;
+  /** Only what the panel's title does not say. */
+  readonly label: string;
+  readonly fullLabel: string;
+  /** Palette tokens. */
+  readonly stroke: string;
+  readonly ink: string;
+  readonly dashes: string | undefined;
+  readonly style: 'line' | 'area' | 'limit';
+}
+
+export interface Panel {
+  readonly unit: Unit;
+  readonly title: string;
+  readonly lines: readonly Line[];
+  /** Lines that did not fit. They are still in the data table. */
+  readonly omitted: readonly Line[];
+}
+
+/** What was measured for one subject. */
+export interface Measured {
+  readonly subject: Subject;
+  readonly names: readonly ReadoutName[];
+  readonly columns: ReadonlyMap<string, NamedColumn>;
+  readonly isComplete: boolean;
+  pointsOf(path: string): readonly ChartPoint[];
+}
+
+export const mostLines = 8;
+const hues = ['client', 'leader', 'replica', 'ok', 'owner-4', 'follower', 'fail', 'slate'];
+/** A hash ring colours its servers in this order. */
+const ownerHues = ['owner-1', 'owner-2', 'owner-3', 'owner-4'];
+const dashPatterns = [undefined, '6 3', '2 3', '8 3 2 3'];
+const isLatency = (entry: string): boolean => /(^p|P)\d\d(\.|$)/.test(entry);
+
+/** Requests, responses and failures have the colours of their packets. */
+function hueOf(entry: string): string | undefined {
+  if (/^(goodput|answered|responses)$/.test(entry)) return 'follower';
+  return /fail(ed)?$|error|^lost|losses|aborted|violations/i.test(entry) ? 'fail' : undefined;
+}
+
+function readoutLabel(entry: string, text: Translate): string {
+  const name = entry.split('.').filter((part) => !isPlaceholder(part));
+  if (name[0] === 'compared') return text('chart.compared', { name: readoutLabel(name.slice(1).join('.'), text) });
+  if (isLatency(entry)) return `p${/\d\d/.exec(entry)![0]}`;
+  const key = [name.join('.'), name.at(-1)].map((each) => `chart.readout.${each}`).find((each) => text(each) !== each);
+  return key ? text(key) : name.join(' ').replace(/[A-Z]/g, ' $&').toLowerCase();
+}
+
+const keyOf = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
+
+function columnsOf({ written, entry, ids }: ReadoutName, { columns, isComplete }: Measured): NamedColumn[] {
+  const all = [...columns.values()].filter((column) => column.entry === entry);
+  const found = all.filter((column) =>
+    ids.every((id, at) => id === '*' || [column.ids[at]!, column.names[at]!].some((own) => keyOf(own) === keyOf(id))),
+  );
+  // A node may join late, so an id is only known to be wrong at the end.
+  if (found.length > 0 || all.length === 0 || !isComplete) return found;
+  const choices = all.slice(0, 48).map(({ path }) => path);
+  throw badChoice(unknownReadout, 'name', written, choices);
+}
+
+export const peakOf = (points: readonly ChartPoint[]): number => Math.max(0, ...points.map(({ y }) => y ?? 0));
+
+export const unitsOf = (names: readonly (readonly ReadoutName[])[]): Unit[] => [
+  ...new Set(names.flat().map(({ unit }) => unit)),
+];
+
+function titleOf(unit: Unit, entries: readonly string[], text: Translate): string {
+  const only = entries.length === 1 ? readoutLabel(entries[0]!, text) : '';
+  if (entries.every(isLatency)) return [text('chart.latency'), only].filter(Boolean).join(text.comma);
+  if (!only)
+    return text(entries.some((entry) => /^(offered|goodput)$/.test(entry)) ? 'chart.requests' : `chart.unit.${unit}`);
+  const title = unit === 'per-second' ? text('chart.per-second', { name: only }) : only;
+  return title[0]!.toUpperCase() + title.slice(1);
+}
+
+function panelOf(unit: Unit, all: readonly Measured[], text: Translate, title: string): Panel {
+  const namesOf = ({ names }: Measured): ReadoutName[] => names.filter((name) => name.unit === unit);
+  const entries = [...new Set(all.flatMap(namesOf).map(({ entry }) => entry))];
+  const isComparison = all.length > 1;
+  const found = all.flatMap((measured, subject) =>
+    [...new Set(namesOf(measured).flatMap((name) => columnsOf(name, measured)))].map((column, index) => ({
+      subject,
+      column,
+      index,
+      points: measured.pointsOf(column.path),
+    })),
+  );
+  const hasValues = found.filter(({ points }) => points.some(({ y }) => y !== null));
+  const shown = new Set([...hasValues].sort((a, b) => peakOf(b.points) - peakOf(a.points)).slice(0, mostLines));
+  const free = new Set(hues);
+  const lines = found.map((item): Line => {
+    const { subject, column, index, points } = item;
+    const { entry, path, names } = column;
+    const { id, label: run } = all[subject]!.subject;
+    const isLimit = entry === 'capacity' && entries.length > 1 && !isComparison;
+    const meant = hueOf(entry);
+    let hue = meant && free.has(meant) ? meant : ([...free][0] ?? 'slate');
+    if (isComparison) hue = hues[subject]!;
+    else if (isLimit) hue = 'idle';
+    else if (found.length === 1 && unit === 'ms') hue = 'text';
+    else if (/^(ring|key)Share/.test(entry) && found.length > 1)
+      hue = ownerHues[index] ?? ['client', 'ok', 'fail', 'slate'][index % 4]!;
+    if (shown.has(item)) free.delete(hue);
+    const which = [...names, isComparison ? run : ''].filter(Boolean);
+    const fullLabel = [readoutLabel(entry, text), ...which].join(text.comma);
+    return {
+      for: id,
+      name: path,
+      unit,
+      points,
+      subject,
+      entry,
+      label: entries.length > 1 || title ? fullLabel : which.join(text.comma),
+      fullLabel,
+      stroke: hue,
+      ink: hue === 'text' ? hue : `${hue}-text`,
+      dashes: isLimit ? '3 3' : isComparison ? dashPatterns[index % dashPatterns.length] : undefined,
+      style: isLimit ? 'limit' : entry === 'goodput' && !isComparison ? 'area' : 'line',
+    };
+  });
+  return {
+    unit,
+    title: title || titleOf(unit, entries, text),
+    lines: lines.filter((_, at) => shown.has(found[at]!)),
+    omitted: lines.filter((_, at) => !shown.has(found[at]!)),
+  };
+}
+
+/** @throws `BadAttribute` if a name has an id that the run never had. */
+export const panelsOf = (all: readonly Measured[], text: Translate, title = ''): Panel[] =>
+  unitsOf(all.map(({ names }) => names)).map((unit, at) => panelOf(unit, all, text, at === 0 ? title : ''));
+
+export const allLines = (panels: readonly Panel[]): Line[] =>
+  panels.flatMap(({ lines, omitted }) => [...lines, ...omitted]);
+
+/** Says so if lines with values are not drawn. */
+export const omissionNote = (panels: readonly Panel[], text: Translate): string =>
+  panels.some(({ omitted }) => omitted.some(({ points }) => points.some(({ y }) => y !== null)))
+    ? text('chart.omitted', { most: mostLines })
+    : '';

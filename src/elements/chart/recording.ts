@@ -1,0 +1,102 @@
+/** Some readouts of one story at evenly spaced times. Its size does not depend on the length of the run. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
+import { roundStep } from '../base/plot/index.ts';
+import type { Story } from '../base/plot/index.ts';
+import { MarkLog } from './marks.ts';
+import type { Mark } from './marks.ts';
+import { readEntry } from './readout-names.ts';
+import type { Column } from './readout-names.ts';
+import { Sampler } from './sampler.ts';
+import type { Readouts } from './sampler.ts';
+
+export const mostSamples = 240;
+
+export interface NamedColumn extends Column {
+  /** Display names of `ids`. */
+  readonly names: readonly string[];
+}
+
+export class Recording {
+  readonly story: Story;
+  readonly entries: readonly string[];
+  readonly columns = new Map<string, NamedColumn>();
+  /** Every part that has been the bottleneck, by display name. */
+  readonly bottlenecks = new Set<string>();
+  rows: { readonly timeMs: number; readonly values: ReadonlyMap<string, number | null> }[] = [];
+  readonly #sampler: Sampler;
+  readonly #log = new MarkLog((id) => this.#sampler.nameOf(id));
+  #commandsSeen = 0;
+  /** In µs, so that the times are exact. */
+  #stepUs: number;
+  #endMs: number;
+
+  constructor(story: Story, entries: readonly string[], endMs: number) {
+    this.story = story;
+    this.entries = entries;
+    this.#endMs = endMs;
+    this.#stepUs = Math.ceil(roundStep((endMs * 1000) / mostSamples, [1, 2, 2.5, 5]));
+    this.#sampler = new Sampler(story, (events) => this.#note(events));
+    this.#note(this.#sampler.run.timeline.events(0, 1));
+  }
+
+  get marks(): readonly Mark[] {
+    return this.#log.marks;
+  }
+
+  get endMs(): number {
+    return this.#endMs;
+  }
+
+  get isComplete(): boolean {
+    return this.rows.at(-1)?.timeMs === this.#endMs;
+  }
+
+  /** Continues to a later end, and drops samples to stay within the limit. */
+  extend(endMs: number): void {
+    if (endMs <= this.#endMs) return;
+    this.#endMs = endMs;
+    while (endMs * 1000 > this.#stepUs * mostSamples) this.#stepUs *= 2;
+    this.rows = this.rows.filter(({ timeMs }) => Math.round(timeMs * 1000) % this.#stepUs === 0);
+  }
+
+  /** Records while there is time. True when complete. */
+  work(hasTime: () => boolean): boolean {
+    while (!this.isComplete && hasTime()) {
+      const timeMs = Math.min(this.#endMs, (this.rows.length * this.#stepUs) / 1000);
+      const readouts = this.#sampler.readAt(timeMs, hasTime);
+      if (readouts) this.#record(timeMs, readouts);
+    }
+    return this.isComplete;
+  }
+
+  #record(timeMs: number, readouts: Readouts): void {
+    this.rows.push({ timeMs, values: readColumns(readouts, this.entries, this.columns, this.#sampler) });
+    if (typeof readouts['bottleneck'] === 'string') this.bottlenecks.add(this.#sampler.nameOf(readouts['bottleneck']));
+  }
+
+  #note(events: readonly ModelEvent[]): void {
+    const { run, rejected } = this.#sampler;
+    const due = run.timeline.commands.slice(this.#commandsSeen).filter(({ timeUs }) => timeUs <= run.timeline.nowUs);
+    this.#commandsSeen += due.length;
+    this.#log.add(
+      due.filter((command) => !rejected.has(command)),
+      events,
+    );
+  }
+}
+
+/** The values of the entries by path. Columns that are new are added to `columns`. */
+export function readColumns(
+  readouts: Readouts,
+  entries: readonly string[],
+  columns: Map<string, NamedColumn>,
+  sampler: Sampler,
+): ReadonlyMap<string, number | null> {
+  const values = new Map<string, number | null>();
+  for (const [column, value] of entries.flatMap((entry) => readEntry(readouts, entry))) {
+    values.set(column.path, value);
+    if (!columns.has(column.path))
+      columns.set(column.path, { ...column, names: column.ids.map((id) => sampler.nameOf(id)) });
+  }
+  return values;
+}

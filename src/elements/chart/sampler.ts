@@ -1,0 +1,50 @@
+/** Reads a story's readouts at many times in one pass over its run. Needs no DOM. */
+import type { Action, ModelEvent, Plain } from '../../models/kernel/model.ts';
+import { Run } from '../base/playback/index.ts';
+import { momentOf } from '../base/plot/index.ts';
+import type { Story, StoryRun } from '../base/plot/index.ts';
+
+export type Readouts = { readonly [name: string]: Plain };
+
+export class Sampler {
+  readonly run: StoryRun;
+  /** Actions that the model has rejected so far. */
+  readonly rejected = new Set<Action>();
+  readonly #story: Story;
+  readonly #happened: ((events: readonly ModelEvent[]) => void) | undefined;
+
+  /** @param happened - Receives the events after time 0 in order, each once. */
+  constructor(story: Story, happened?: (events: readonly ModelEvent[]) => void) {
+    const { concept, specs, recipe } = story;
+    // The timeline spaces its keyframes by the size of the state. This run never goes back, so it needs none.
+    const model = { ...concept.model, size: () => Infinity };
+    this.#story = story;
+    this.#happened = happened;
+    this.run = new Run({ ...concept, model }, specs, recipe, (action) => this.rejected.add(action));
+  }
+
+  /**
+   * The readouts that a diagram has after `seek(timeMs)`. Times must not decrease.
+   *
+   * @returns null if `hasTime` turned false first. Call it again to continue.
+   */
+  readAt(timeMs: number, hasTime: () => boolean = () => true): Readouts | null {
+    do {
+      const { events, arrived } = this.run.advance(timeMs, () => true);
+      this.#happened?.(events);
+      if (arrived) return this.#story.concept.readouts(momentOf(this.#story, this.run));
+    } while (hasTime());
+    return null;
+  }
+
+  /** Display name of an id, or of both ends of a link. */
+  nameOf(id: string): string {
+    const { concept, nameOf } = this.#story;
+    const { state } = this.run.timeline;
+    const nodes = concept.nodes(state);
+    return id
+      .split('>')
+      .map((end) => (nodes.includes(end) ? nameOf(end, state) : end))
+      .join(' → ');
+  }
+}

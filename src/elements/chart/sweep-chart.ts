@@ -1,0 +1,193 @@
+/** A chart of readouts against the values of one setting. */
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import type { Scene, Size } from '../base/attached/index.ts';
+import { exactText, findParameter, parseValues, settingText, unitOf, withValue } from '../base/plot/index.ts';
+import type { Parameter } from '../base/settings/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import type { ChartSettings } from './chart.settings.ts';
+import { cellText, isSameSize, mistake } from './chart.ts';
+import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
+import { defaultNames } from './defaults.ts';
+import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
+import type { Line } from './panels.ts';
+import { parseNames } from './readout-names.ts';
+import type { ReadoutName } from './readout-names.ts';
+import { drawSweep } from './sweep-drawing.ts';
+import { Sweep } from './sweep.ts';
+
+interface Track {
+  readonly subject: Subject;
+  readonly names: readonly ReadoutName[];
+  readonly sweep: Sweep;
+  /** Equal for sweeps with the same results, whatever value the setting has now. */
+  readonly key: string;
+}
+
+/** The values to run: the author's, and the present one if it lies between them. */
+function valuesFor(
+  { story }: Subject,
+  parameter: Parameter,
+  written: string,
+  present: SettingValue | undefined,
+): readonly SettingValue[] {
+  if (parameter.spec.change === 'view' || /^(seed|scenario)$/.test(parameter.name))
+    throw mistake('vary', 'vary="{value}" cannot be swept. Choose a setting of the simulated system', {
+      value: parameter.name,
+    });
+  const values = parseValues(parameter, written);
+  for (const value of values) {
+    const used = parameter.read(withValue(story, parameter, value).recipe.settings);
+    if (used !== value)
+      throw mistake(
+        'values',
+        'values: {value} conflicts with the other settings of the diagram, which would use {used}',
+        { value: String(value), used: String(used) },
+      );
+  }
+  if (!unitOf(parameter)) return values;
+  const numbers = values.map(Number);
+  const isBetween = Number(present) > Math.min(...numbers) && Number(present) < Math.max(...numbers);
+  return [...new Set(isBetween ? [...numbers, Number(present)] : numbers)].sort((a, b) => a - b);
+}
+
+export class SweepChart implements Chart {
+  readonly #tracks: readonly Track[];
+  readonly #settings: ChartSettings;
+  readonly #text: Translate;
+  /** The diagram's own value. Undefined if the diagrams of a comparison differ in it. */
+  readonly #present: SettingValue | undefined;
+
+  constructor(subjects: readonly Subject[], settings: ChartSettings, text: Translate, previous?: SweepChart) {
+    const { vary, target, seeds, time: timeMs } = settings;
+    const parameters = subjects.map(({ story, targets }) =>
+      findParameter(story, targets, { attribute: 'vary', name: vary, target }),
+    );
+    const [present, other] = new Set(subjects.map(({ story }, at) => parameters[at]!.read(story.recipe.settings)));
+    this.#present = other === undefined ? present : undefined;
+    this.#settings = settings;
+    this.#text = text;
+    this.#tracks = subjects.map((subject, at): Track => {
+      const { story, measures } = subject;
+      const parameter = parameters[at]!;
+      const names = parseNames(settings.name, measures);
+      if (names.length === 0) names.push(parseNames(defaultNames(subject), measures).at(-1)!);
+      const entries = [...names.map(({ entry }) => entry), ...(parameter.isLoad ? ['capacity'] : [])];
+      const values = valuesFor(subject, parameter, settings.values, this.#present);
+      const fresh = new Sweep({ story, parameter, entries, seeds, timeMs }, values);
+      const { settings: all, ...recipe } = withValue(fresh.story, parameter, values[0]!).recipe;
+      const own = ['names', ...Object.keys(story.concept.settings)].map((name) => all[name]);
+      const key = JSON.stringify([recipe, own, vary, target, entries, seeds, fresh.timeMs, text.tag]);
+      const before = previous && previous.#tracks[at];
+      const sweep = before?.key === key ? before.sweep : fresh;
+      sweep.values = values;
+      return { subject, names, sweep, key };
+    });
+  }
+
+  get progress(): readonly [number, number] {
+    const sum = (of: 'finishedRuns' | 'totalRuns'): number =>
+      this.#tracks.reduce((all, { sweep }) => all + sweep[of], 0);
+    return [sum('finishedRuns'), sum('totalRuns')];
+  }
+
+  naturalHeight(width: number, isStrip: boolean): number {
+    const more = unitsOf(this.#tracks.map(({ names }) => names)).length - 1;
+    return (isStrip ? 232 : width < 500 ? 262 : 282) + more * 120;
+  }
+
+  work(hasTime: () => boolean): boolean {
+    return this.#tracks.every(({ sweep }) => sweep.work(hasTime));
+  }
+
+  /** The capacity, if it does not depend on the load. */
+  #capacity(): number | undefined {
+    const [{ sweep }, other] = this.#tracks as [Track, Track?];
+    const found = sweep.values.flatMap((value) => sweep.resultOf(value, 'capacity')?.median ?? []);
+    const isSteady = Math.max(...found) <= Math.min(...found) * 1.02;
+    return sweep.plan.parameter.isLoad && !other && isSteady ? found[0] : undefined;
+  }
+
+  view(): ChartView {
+    const text = this.#text;
+    const { sweep, subject } = this.#tracks[0]!;
+    const { parameter, seeds } = sweep.plan;
+    const [done, total] = this.progress;
+    const measured = this.#tracks.map((track) => ({
+      ...track,
+      columns: track.sweep.columns,
+      isComplete: done === total,
+      pointsOf: (path: string) =>
+        track.sweep.values.map((x): ChartPoint => {
+          const result = track.sweep.resultOf(x, path);
+          return result ? { x, y: result.median, low: result.low, high: result.high } : { x, y: null };
+        }),
+    }));
+    const setting = parameter.isLoad ? text('chart.load') : parameter.name;
+    const panels = panelsOf(measured, text).map((panel, at) =>
+      at > 0
+        ? panel
+        : { ...panel, title: this.#settings.label || text('chart.against', { title: panel.title, setting }) },
+    );
+    const drawn = panels.flatMap((panel) => panel.lines);
+    const isSteady =
+      this.#settings.time === Infinity && sweep.story.recipe.actions.length < subject.story.recipe.actions.length;
+    if (done === total && drawn.length === 0 && isSteady)
+      throw mistake(
+        'time',
+        'These readouts have no value without the timed actions. Add time="…" to include the actions up to that time',
+      );
+    const lines = allLines(panels);
+    const axisTitle = parameter.isLoad
+      ? text('chart.load.axis')
+      : [this.#settings.target, setting].filter(Boolean).join(': ');
+    const data = {
+      panels,
+      parameter,
+      values: sweep.values,
+      present: this.#present,
+      capacity: this.#capacity(),
+      axisTitle,
+      text,
+    };
+    const title = panels.map((panel) => panel.title).join('; ');
+    const at = (value: SettingValue): string => settingText(parameter, value, text);
+    const sentence = ({ fullLabel, points, unit }: Line): string =>
+      `${fullLabel}: ${points.map(({ x, y }) => text('chart.at', { value: cellText(y, unit, text), at: at(x) })).join(text.comma)}.`;
+    let last: { readonly size: Size; readonly scene: Scene } | undefined;
+    return {
+      series: lines,
+      title,
+      summary: drawn.map(sentence).join(' '),
+      note: [
+        text(seeds > 1 ? 'chart.note.sweep' : 'chart.note.single', {
+          seeds,
+          time: exactText(sweep.timeMs, 'ms', text.tag),
+        }),
+        isSteady && text('chart.note.steady'),
+        omissionNote(panels, text),
+      ]
+        .filter(Boolean)
+        .join(' '),
+      table: () => ({
+        caption: title,
+        columns: [
+          axisTitle,
+          ...lines.flatMap(({ fullLabel: name }) =>
+            ['median', 'low', 'high'].map((key) => text(`chart.${key}`, { name })),
+          ),
+        ],
+        rows: sweep.values.map((value) => [
+          at(value),
+          ...lines.flatMap(({ points, unit }) => {
+            const point = points.find(({ x }) => x === value);
+            return [point?.y, point?.low, point?.high].map((each) => cellText(each, unit, text));
+          }),
+        ]),
+      }),
+      draw: (size) => {
+        if (!last || !isSameSize(last.size, size)) last = { size, scene: drawSweep(data, size) };
+        return last.scene;
+      },
+    };
+  }
+}

@@ -1,0 +1,221 @@
+/** Draws a sweep: medians as dots, their range as a band, and the diagram's present setting. */
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import { fitted, textWidth } from '../../scene/layout/widths.ts';
+import type { Size } from '../base/attached/index.ts';
+import {
+  exactText,
+  group,
+  label,
+  line,
+  measuredText,
+  multiples,
+  roundStep,
+  settingText,
+  thumb,
+  unitOf,
+} from '../base/plot/index.ts';
+import type { Drawing, Shape } from '../base/plot/index.ts';
+import type { Parameter } from '../base/settings/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import { frameOf, scaleFor } from './frame.ts';
+import type { Frame, PlacedPanel, Scale } from './frame.ts';
+import { LabelPlacer, LabelRow } from './labels.ts';
+import type { Line, Panel } from './panels.ts';
+import { clipped, curveOf, dot, filled, stroked } from './paths.ts';
+import type { Curve } from './paths.ts';
+
+export interface SweepData {
+  readonly panels: readonly Panel[];
+  readonly parameter: Parameter;
+  readonly values: readonly SettingValue[];
+  readonly present: SettingValue | undefined;
+  readonly capacity: number | undefined;
+  readonly axisTitle: string;
+  readonly text: Translate;
+}
+
+interface Axis {
+  /** Keywords and switches are spaced evenly and not joined by a line. */
+  readonly isContinuous: boolean;
+  readonly ticks: readonly SettingValue[];
+  x(value: SettingValue): number;
+  has(value: SettingValue | undefined): value is SettingValue;
+  textOf(value: SettingValue): string;
+}
+
+/** If a few results dwarf the rest, the scale shows the bend and lets those overflow. */
+function scaleToBend({ lines, unit }: Panel): Scale {
+  const medians = lines.map(({ points }) => points.flatMap(({ y }) => y ?? []).sort((a, b) => a - b));
+  const typical = Math.max(0, ...medians.map((sorted) => sorted[(sorted.length - 1) >> 1]!));
+  const peak = Math.max(0, ...lines.flatMap(({ points }) => points.map(({ high = 0 }) => high)));
+  if (unit === 'share' || typical === 0 || peak <= 12 * typical) return scaleFor(peak, unit);
+  const max = roundStep(5 * typical, [1, 2, 4, 6]);
+  return { max, ticks: [0, max / 2, max] };
+}
+
+function axisOf({ parameter, values, text }: SweepData, { left, right }: Frame): Axis {
+  const unit = unitOf(parameter);
+  if (!unit || values.includes(Infinity))
+    return {
+      isContinuous: false,
+      ticks: values,
+      x: (value) => left + ((values.indexOf(value) + 0.5) / values.length) * (right - left),
+      has: (value): value is SettingValue => values.includes(value!),
+      textOf: (value) => settingText(parameter, value, text),
+    };
+  const min = Math.min(0, Number(values[0]));
+  const max = min + (Number(values.at(-1)) - min) * 1.05;
+  const step = roundStep((max - min) / 6);
+  return {
+    isContinuous: true,
+    ticks: multiples(min, max, unit === 'count' ? Math.ceil(step) : step),
+    x: (value) => left + ((Number(value) - min) / (max - min)) * (right - left),
+    has: (value): value is SettingValue => Number(value) >= min && Number(value) <= max,
+    textOf: (value) => exactText(Number(value), unit, text.tag, max),
+  };
+}
+
+const curveAlong = ({ points }: Line, key: 'y' | 'low' | 'high', panel: PlacedPanel, axis: Axis): Curve =>
+  curveOf(points.map((point) => (point.y === null ? null : [axis.x(point.x), panel.y(point[key]!)])));
+
+function drawLine(each: Line, panel: PlacedPanel, axis: Axis, width: number): Shape[] {
+  const { top, bottom } = panel;
+  const [medians = [], lows = [], highs = []] = (['y', 'low', 'high'] as const).map((key) =>
+    curveAlong(each, key, panel, axis),
+  );
+  const spread = axis.isContinuous
+    ? [
+        filled(
+          highs.map((stretch, at) => [...stretch, ...[...lows[at]!].reverse()]),
+          each.stroke,
+          0.14,
+        ),
+        stroked(medians, each.stroke, { 'stroke-dasharray': each.dashes }),
+      ]
+    : [
+        stroked(
+          highs.flat().map((high, at) => [high, lows.flat()[at]!]),
+          each.stroke,
+          { 'stroke-width': 14, opacity: 0.14 },
+        ),
+      ];
+  const arrow = (x: number): Shape =>
+    filled(
+      [
+        [
+          [x, top - 8],
+          [x + 4.5, top + 1],
+          [x - 4.5, top + 1],
+        ],
+      ],
+      each.stroke,
+      1,
+    );
+  return [
+    clipped(0, top - 1, width, bottom - top + 3, spread),
+    ...medians
+      .flat()
+      .map((point) =>
+        point[1] < top - 0.01 ? arrow(point[0]) : dot(point, each.stroke, axis.isContinuous ? 2.7 : 4.75),
+      ),
+  ];
+}
+
+function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis): Shape[] {
+  const { present, capacity, text } = data;
+  const { left, right, hasTitles } = frame;
+  const { top, bottom, lines, unit, max } = panel;
+  const show = (value: number): string => measuredText(value, unit, text.tag);
+  const pointAt = (x: SettingValue, y: number) => [axis.x(x), y > max ? top - 9 : panel.y(y)] as const;
+  const marks = lines.flatMap(({ points }) => points.flatMap(({ x, y }) => (y === null ? [] : [pointAt(x, y)])));
+  const obstacles = marks.map(([x, y]) => ({ left: x - 6, right: x + 6, top: y - 8, bottom: y + 8 }));
+  const curves = axis.isContinuous
+    ? lines.map((each) => curveAlong(each, 'y', { ...panel, y: (y) => Math.max(top + 4, panel.y(y)) }, axis))
+    : [];
+  const placer = new LabelPlacer({ left, right, top: top - (top === frame.top ? 20 : 6), bottom }, curves, obstacles);
+  const shapes = lines.flatMap((each) => drawLine(each, panel, axis, right + 1));
+  const isAlone = lines.length === 1;
+  for (const each of lines) {
+    const known = each.points.filter(({ y }) => y !== null);
+    const name = hasTitles ? each.label : each.fullLabel;
+    const own = known.find(({ x }) => x === present);
+    const point = own ?? known.at(-1)!;
+    const at = pointAt(point.x, point.y!);
+    const token = own && isAlone ? 'accent' : each.ink;
+    if (own) shapes.push(line(at[0], Math.max(top, at[1]), at[0], bottom + 6, 'accent', { 'stroke-width': 1.5 }));
+    if (own && own.y! <= max) shapes.push(dot(at, token, 5.75));
+    const before = own && isAlone ? `${text('chart.yours')} ` : '';
+    if (own || name)
+      shapes.push(
+        ...placer.place({
+          at,
+          before,
+          value: show(point.y!),
+          after: name && ` ${name}`,
+          token,
+          size: 13,
+          anchors: ['middle', 'end', 'start'],
+        }),
+      );
+    const highest = known.reduce((a, b) => (b.y! > a.y! ? b : a));
+    const widest = known.reduce((a, b) => (b.high! > a.high! ? b : a));
+    const [key, over, value] =
+      highest.y! > max ? ['chart.at', highest, highest.y!] : ['chart.up-to', widest, widest.high!];
+    if (value <= max || (key === 'chart.at' && over === point && (own || name))) continue;
+    const after = text(key, { value: show(value), at: axis.textOf(over.x) });
+    shapes.push(
+      ...placer.place({
+        at: pointAt(over.x, value),
+        after,
+        size: 13,
+        token: isAlone ? 'muted' : each.ink,
+        anchors: ['end', 'start'],
+      }),
+    );
+  }
+  if (!axis.has(capacity)) return shapes;
+  const x = axis.x(capacity);
+  const after = `${text('chart.readout.capacity')} ${measuredText(capacity, 'per-second', text.tag)}`;
+  const name =
+    top === frame.top ? placer.place({ at: [x, bottom - 10], after, anchors: ['end', 'start'], offset: 6 }) : [];
+  return [line(x, top, x, bottom, 'idle', { 'stroke-dasharray': '3 3' }), ...shapes, ...name];
+}
+
+/** Keywords that do not fit side by side are slanted, because none of them can be guessed from its neighbours. */
+function drawTicks({ present }: SweepData, axis: Axis, y: number, width: number, isSlanted: boolean): Shape[] {
+  const row = new LabelRow(width);
+  const hasThumb = axis.has(present) && !isSlanted;
+  if (hasThumb) row.reserve(axis.x(present), Math.max(28, textWidth(axis.textOf(present), 12, 600) + 6));
+  const shapes = axis.ticks.flatMap((tick) => {
+    const [x, words] = [axis.x(tick), axis.textOf(tick)];
+    const mark = line(x, y, x, y + 5, 'link');
+    if (isSlanted) {
+      const name = label(0, 0, fitted(words, 12, 400, Math.min(115, x * 1.3)), {
+        anchor: 'end',
+        token: tick === present ? 'accent' : 'muted',
+      });
+      return [mark, group([name], { transform: `translate(${(x + 4).toFixed(1)} ${y + 14}) rotate(-40)` })];
+    }
+    const centre = row.reserve(x, textWidth(words, 12));
+    return centre === null ? mark : [mark, label(centre, y + 21, words, { anchor: 'middle' })];
+  });
+  return hasThumb ? [...shapes, thumb(axis.x(present), y + 17, axis.textOf(present), width, 'accent', 36)] : shapes;
+}
+
+export function drawSweep(data: SweepData, size: Size): Drawing {
+  const { width, height } = size;
+  const frameWith = (footer: number): Frame =>
+    frameOf(data.panels, data.panels.map(scaleToBend), size, footer, data.text);
+  const usual = frameWith(58);
+  const axis = axisOf(data, usual);
+  const slot = (usual.right - usual.left) / axis.ticks.length;
+  const isSlanted = !axis.isContinuous && axis.ticks.some((tick) => textWidth(axis.textOf(tick), 12, 600) + 14 > slot);
+  const frame = isSlanted ? frameWith(108) : usual;
+  const shapes = [
+    ...frame.shapes,
+    ...frame.panels.flatMap((panel) => drawPanel(data, frame, panel, axis)),
+    ...drawTicks(data, axis, frame.bottom, width, isSlanted),
+    label(width, height - 12, fitted(data.axisTitle, 12, 400, width), { anchor: 'end' }),
+  ];
+  return { width, height, shapes };
+}

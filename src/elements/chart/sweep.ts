@@ -1,0 +1,104 @@
+/** Runs a story once for each value of a setting and each of several seeds. Needs no DOM. */
+import { parseSeed } from '../../models/kernel/fnv.ts';
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import { storyLength, withValue } from '../base/plot/index.ts';
+import type { Story } from '../base/plot/index.ts';
+import type { Parameter } from '../base/settings/index.ts';
+import { mistake } from './chart.ts';
+import { readColumns } from './recording.ts';
+import type { NamedColumn } from './recording.ts';
+import { Sampler } from './sampler.ts';
+
+/** Events in one run of a sweep: a few seconds of computing. */
+const mostEvents = 2_000_000;
+/** After this many events, the rest of a run can be estimated. */
+const probeEvents = 100_000;
+
+export interface SweepPlan {
+  readonly story: Story;
+  readonly parameter: Parameter;
+  readonly entries: readonly string[];
+  readonly seeds: number;
+  /** Reads the story at this time. With Infinity, it runs without its timed actions and is read at its end. */
+  readonly timeMs: number;
+}
+
+export class Sweep {
+  readonly plan: SweepPlan;
+  readonly story: Story;
+  readonly timeMs: number;
+  readonly columns = new Map<string, NamedColumn>();
+  values: readonly SettingValue[];
+  readonly #results = new Map<SettingValue, ReadonlyMap<string, number | null>[]>();
+  #running: { readonly value: SettingValue; readonly sampler: Sampler } | null = null;
+
+  constructor(plan: SweepPlan, values: readonly SettingValue[]) {
+    const { story, timeMs } = plan;
+    const isSteady = timeMs === Infinity;
+    // Actions at time 0 are part of the set-up.
+    const actions = story.recipe.actions.filter((action) => action.timeMs <= (isSteady ? 0 : timeMs));
+    this.plan = plan;
+    this.values = values;
+    this.story = { ...story, recipe: { ...story.recipe, actions } };
+    this.timeMs = isSteady ? storyLength(this.story) : timeMs;
+  }
+
+  #runsOf(value: SettingValue): readonly ReadonlyMap<string, number | null>[] {
+    return this.#results.get(value) ?? [];
+  }
+
+  get finishedRuns(): number {
+    return this.values.reduce<number>((sum, value) => sum + this.#runsOf(value).length, 0);
+  }
+
+  get totalRuns(): number {
+    return this.values.length * this.plan.seeds;
+  }
+
+  /** Median, lowest and highest result of the runs so far. Null if none has a value. */
+  resultOf(value: SettingValue, path: string): { median: number; low: number; high: number } | null {
+    const sorted = this.#runsOf(value)
+      .flatMap((run) => run.get(path) ?? [])
+      .sort((a, b) => a - b);
+    if (sorted.length === 0) return null;
+    const median = (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2;
+    return { median, low: sorted[0]!, high: sorted.at(-1)! };
+  }
+
+  /**
+   * Runs while there is time. True when complete.
+   *
+   * @throws `BadAttribute` if a run is too long.
+   */
+  work(hasTime: () => boolean): boolean {
+    while (this.finishedRuns < this.totalRuns && hasTime()) {
+      if (!this.#running || !this.values.includes(this.#running.value)) this.#running = this.#start();
+      const { value, sampler } = this.#running;
+      const { run } = sampler;
+      const isTooLong = (): boolean =>
+        run.timeline.handled > probeEvents && run.timeline.handled * this.timeMs > mostEvents * run.nowMs;
+      const readouts = sampler.readAt(this.timeMs, () => hasTime() && !isTooLong());
+      if (isTooLong())
+        throw mistake(
+          'values',
+          'values: a run with {value} would exceed the limit of {most} events. Use other values or an earlier time="…"',
+          { value: String(value), most: mostEvents },
+        );
+      if (!readouts) break;
+      this.#results.set(value, [
+        ...this.#runsOf(value),
+        readColumns(readouts, this.plan.entries, this.columns, sampler),
+      ]);
+      this.#running = null;
+    }
+    return this.finishedRuns === this.totalRuns;
+  }
+
+  /** The value with the fewest runs goes next, so the whole curve appears early and then settles. */
+  #start(): { readonly value: SettingValue; readonly sampler: Sampler } {
+    const value = this.values.reduce((a, b) => (this.#runsOf(b).length < this.#runsOf(a).length ? b : a));
+    const story = withValue(this.story, this.plan.parameter, value);
+    const seed = String((parseSeed(story.recipe.seed) + this.#runsOf(value).length) >>> 0);
+    return { value, sampler: new Sampler({ ...story, recipe: { ...story.recipe, seed } }) };
+  }
+}

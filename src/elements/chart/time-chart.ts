@@ -1,0 +1,191 @@
+/** A chart of readouts over time, for one diagram or several. */
+import { exactText } from '../base/plot/index.ts';
+import type { Story } from '../base/plot/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import type { ChartSettings } from './chart.settings.ts';
+import { cellText, isSameSize } from './chart.ts';
+import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
+import { defaultNames } from './defaults.ts';
+import { markTexts } from './marks.ts';
+import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
+import type { Line } from './panels.ts';
+import { parseNames } from './readout-names.ts';
+import type { ReadoutName } from './readout-names.ts';
+import { Recording } from './recording.ts';
+import { TimeDrawing } from './time-drawing.ts';
+import type { NamedMark } from './time-drawing.ts';
+
+interface Track {
+  readonly subject: Subject;
+  readonly names: readonly ReadoutName[];
+  readonly recording: Recording;
+  /** The run before the reader's change. */
+  readonly ghost: { readonly recording: Recording; readonly cause: Subject['cause'] } | undefined;
+}
+
+const isSameRun = (a: Story, b: Story): boolean =>
+  a.concept === b.concept && JSON.stringify(a.recipe) === JSON.stringify(b.recipe);
+
+function ghostAfter({ recording, ghost }: Track, { story, cause }: Subject): Track['ghost'] {
+  if (isSameRun(story, recording.story)) return ghost;
+  // A drag passes through many values. The comparison is with the one before the first.
+  return cause === 'setting' && ghost?.cause === cause ? ghost : cause && { recording, cause };
+}
+
+const pointsOf = ({ rows }: Recording, path: string): ChartPoint[] =>
+  rows.map(({ timeMs, values }) => ({ x: timeMs, y: values.get(path) ?? null }));
+
+export class TimeChart implements Chart {
+  readonly #tracks: readonly Track[];
+  readonly #endMs: number;
+  readonly #text: Translate;
+  readonly #label: string;
+
+  constructor(subjects: readonly Subject[], settings: ChartSettings, text: Translate, previous?: TimeChart) {
+    this.#text = text;
+    this.#label = settings.label;
+    this.#tracks = subjects.map((subject, at): Track => {
+      const { story, measures } = subject;
+      const names = parseNames(settings.name, measures);
+      if (names.length === 0) names.push(...parseNames(defaultNames(subject), measures));
+      if (subjects.length === 1 && 'capacity' in measures && names.some(({ entry }) => entry === 'offered'))
+        names.push(...parseNames('capacity', measures));
+      const entries = [...new Set(names.map(({ entry }) => entry))];
+      const endMs = settings.until === Infinity ? subject.endMs : settings.until;
+      const before = previous && previous.#tracks[at];
+      const isAlike = before?.recording.entries.join() === entries.join();
+      const isValid = isAlike && before.recording.story === story && before.recording.endMs <= endMs;
+      const recording = isValid ? before.recording : new Recording(story, entries, endMs);
+      const ghost = isAlike ? ghostAfter(before, subject) : undefined;
+      recording.extend(endMs);
+      ghost?.recording.extend(endMs);
+      return { subject, names, recording, ghost };
+    });
+    this.#endMs = Math.max(...this.#tracks.map(({ recording }) => recording.endMs));
+  }
+
+  naturalHeight(width: number, isStrip: boolean): number {
+    const more = unitsOf(this.#tracks.map(({ names }) => names)).length - 1;
+    if (isStrip) return (width < 500 ? 200 : 232) + Math.max(0, more - 1) * 60;
+    return width < 500 ? 240 + more * 102 : 260 + more * 114;
+  }
+
+  work(hasTime: () => boolean): boolean {
+    return this.#tracks.every(
+      ({ recording, ghost }) => recording.work(hasTime) && (ghost?.recording.work(hasTime) ?? true),
+    );
+  }
+
+  /** In a comparison, an action that not every run has is labelled with the runs that have it. */
+  #marks(): NamedMark[] {
+    const found = new Map<string, { mark: NamedMark; runs: Set<Subject> }>();
+    for (const { recording, subject } of this.#tracks)
+      for (const each of recording.marks) {
+        const mark = { fromMs: each.fromMs, untilMs: each.untilMs, texts: markTexts(each, subject.story, this.#text) };
+        const key = JSON.stringify(mark);
+        found.set(key, { mark, runs: (found.get(key)?.runs ?? new Set()).add(subject) });
+      }
+    return [...found.values()].map(({ mark, runs }) => {
+      const labels = [...runs].map(({ label }) => label).join(this.#text.comma);
+      return runs.size === this.#tracks.length
+        ? mark
+        : { ...mark, texts: mark.texts.map((text) => `${text} (${labels})`) };
+    });
+  }
+
+  /** The part of the earlier line from where it differs. */
+  #ghostOf({ subject, name, points }: Line): readonly ChartPoint[] {
+    const { ghost } = this.#tracks[subject]!;
+    const before = ghost ? pointsOf(ghost.recording, name).filter(({ x }) => Number(x) <= this.#endMs) : [];
+    const now = new Map(points.map(({ x, y }) => [x, y]));
+    const fork = before.findIndex(({ x, y }) => now.get(x) !== y);
+    return fork < 0 ? [] : before.slice(Math.max(0, fork - 1));
+  }
+
+  view(): ChartView {
+    const text = this.#text;
+    const measured = this.#tracks.map(({ subject, names, recording }) => ({
+      subject,
+      names,
+      columns: recording.columns,
+      isComplete: recording.isComplete,
+      pointsOf: (path: string) => pointsOf(recording, path),
+    }));
+    const panels = panelsOf(measured, text, this.#label);
+    const lines = allLines(panels);
+    const drawn = panels.flatMap((panel) => panel.lines);
+    const marks = this.#marks();
+    const ghosts = new Map(
+      drawn.map((line) => [line, this.#ghostOf(line)] as const).filter(([, points]) => points.length > 0),
+    );
+    const [bottleneck, other] = this.#tracks[0]!.recording.bottlenecks;
+    const isComplete = measured.every((each) => each.isComplete);
+    const data = {
+      panels,
+      marks,
+      ghosts,
+      bottleneck: other ? undefined : bottleneck,
+      endMs: this.#endMs,
+      isComplete,
+      text,
+    };
+    const title = panels.map((panel) => panel.title).join('; ');
+    const time = (ms: unknown): string => exactText(Number(ms), 'ms', text.tag, this.#endMs);
+    const has = (pattern: RegExp): boolean => lines.some(({ entry }) => pattern.test(entry));
+    let drawing: TimeDrawing | undefined;
+    return {
+      series: lines,
+      title,
+      summary:
+        [
+          ...drawn.map((line) => summaryOf(line, time, text)),
+          ...marks
+            .slice(0, 12)
+            .map(({ fromMs, untilMs, texts: [name = ''] }) =>
+              untilMs > fromMs && untilMs < Infinity
+                ? text('chart.summary.band', { name, from: time(fromMs), until: time(untilMs) })
+                : text('chart.summary.mark', { name, time: time(fromMs) }),
+            ),
+        ].join(' ') || text('chart.empty'),
+      note: [
+        has(/^goodput$/) && text('chart.note.goodput'),
+        has(/^p\d\d$/) && text('chart.note.latency'),
+        omissionNote(panels, text),
+      ]
+        .filter(Boolean)
+        .join(' '),
+      table: () => {
+        const values = lines.map(({ points }) => new Map(points.map(({ x, y }) => [x, y])));
+        const times = [...new Set(values.flatMap((column) => [...column.keys()].map(Number)))].sort((a, b) => a - b);
+        return {
+          caption: title,
+          columns: [text('attached.time'), ...lines.map(({ fullLabel }) => fullLabel)],
+          rows: times.map((ms) => [
+            time(ms),
+            ...lines.map(({ unit }, at) => cellText(values[at]!.get(ms), unit, text)),
+          ]),
+        };
+      },
+      draw: (size, playhead) => {
+        if (!drawing || !isSameSize(drawing.size, size)) drawing = new TimeDrawing(data, size);
+        return drawing.draw(playhead);
+      },
+    };
+  }
+}
+
+function summaryOf({ points, unit, fullLabel: name }: Line, time: (ms: unknown) => string, text: Translate): string {
+  const known = points.filter(({ y }) => y !== null);
+  const low = known.reduce((a, b) => (b.y! < a.y! ? b : a));
+  const high = known.reduce((a, b) => (b.y! > a.y! ? b : a));
+  const show = ({ y }: ChartPoint): string => cellText(y, unit, text);
+  if (low.y === high.y) return text('chart.summary.flat', { name, value: show(low) });
+  return text('chart.summary.line', {
+    name,
+    low: show(low),
+    lowAt: time(low.x),
+    high: show(high),
+    highAt: time(high.x),
+    last: show(known.at(-1)!),
+  });
+}

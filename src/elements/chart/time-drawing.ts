@@ -1,0 +1,283 @@
+/** Draws readouts over time. The lines are built once; only the playhead and its labels change while a diagram plays. */
+import { textWidth } from '../../scene/layout/widths.ts';
+import type { Scene, Size } from '../base/attached/index.ts';
+import {
+  colour,
+  futureOpacity,
+  group,
+  label,
+  line,
+  measuredText,
+  multiples,
+  plainNumber,
+  roundStep,
+  shape,
+  thumb,
+  timeUnit,
+} from '../base/plot/index.ts';
+import type { Shape } from '../base/plot/index.ts';
+import { formatTime } from '../base/text/index.ts';
+import type { Translate } from '../base/text/index.ts';
+import type { ChartPoint, Playhead } from './chart.ts';
+import { frameOf, scaleFor } from './frame.ts';
+import type { Frame, PlacedPanel } from './frame.ts';
+import { LabelPlacer, LabelRow } from './labels.ts';
+import type { LabelMemory } from './labels.ts';
+import { peakOf } from './panels.ts';
+import type { Line, Panel } from './panels.ts';
+import { clipped, curveOf, dot, filled, stroked } from './paths.ts';
+import type { Curve } from './paths.ts';
+import { readEntry } from './readout-names.ts';
+import type { Readouts } from './sampler.ts';
+
+export interface NamedMark {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  /** From the longest to the shortest. */
+  readonly texts: readonly string[];
+}
+
+export interface TimeData {
+  readonly panels: readonly Panel[];
+  readonly marks: readonly NamedMark[];
+  /** What a line would have been without the reader's change. */
+  readonly ghosts: ReadonlyMap<Line, readonly ChartPoint[]>;
+  /** The part that limits the capacity, if it is the same one throughout. */
+  readonly bottleneck: string | undefined;
+  readonly endMs: number;
+  readonly isComplete: boolean;
+  readonly text: Translate;
+}
+
+export class TimeDrawing {
+  readonly size: Size;
+  readonly #data: TimeData;
+  readonly #frame: Frame;
+  readonly #axisY: number;
+  readonly #curves = new Map<Line, Curve>();
+  readonly #background: Shape;
+  readonly #lines: readonly Shape[];
+  readonly #markLabels: readonly { readonly x: number; readonly text: string; readonly fromMs: number }[];
+  readonly #memory: LabelMemory = new Map();
+  #last: { readonly key: string; readonly scene: Scene } | undefined;
+
+  constructor(data: TimeData, size: Size) {
+    const { panels, ghosts, text } = data;
+    const scales = panels.map(({ lines, unit }) => {
+      const measured = lines.filter(({ style }) => style !== 'limit');
+      const peak = peakOf(measured.flatMap((each) => [...each.points, ...(ghosts.get(each) ?? [])]));
+      // A capacity far above the load would flatten the other lines.
+      const withLimit = peakOf(lines.flatMap(({ points }) => points));
+      return scaleFor(withLimit > peak && withLimit < 3 * peak ? withLimit : peak, unit);
+    });
+    this.size = size;
+    this.#data = data;
+    this.#frame = frameOf(panels, scales, size, size.isStrip ? 46 : 56, text);
+    this.#axisY = this.#frame.bottom + (size.isStrip ? 18 : 20);
+    for (const panel of this.#frame.panels)
+      for (const each of panel.lines) this.#curves.set(each, this.#curveOf(panel, each, each.points));
+    this.#background = group([
+      ...this.#drawMarks(),
+      ...this.#frame.shapes,
+      ...this.#frame.panels.flatMap((panel) => this.#drawBackdrop(panel)),
+      ...this.#drawAxis(),
+    ]);
+    this.#lines = this.#frame.panels.flatMap((panel) => this.#drawLines(panel));
+    this.#markLabels = this.#placeMarkLabels();
+  }
+
+  #x(timeMs: number): number {
+    const { left, right } = this.#frame;
+    return left + Math.min(1, timeMs / this.#data.endMs) * (right - left);
+  }
+
+  #curveOf(panel: PlacedPanel, { style, unit }: Line, points: readonly ChartPoint[]): Curve {
+    return curveOf(
+      points.map(({ x, y }) => (y === null || y > panel.max ? null : [this.#x(Number(x)), panel.y(y)])),
+      style === 'limit' || (unit === 'count' && panel.max <= 30),
+    );
+  }
+
+  #drawMarks(): Shape[] {
+    const bands: Shape[] = [];
+    const hairlines: Shape[] = [];
+    for (const { top, bottom } of this.#frame.panels)
+      for (const { fromMs, untilMs } of this.#data.marks) {
+        const x = Math.round(this.#x(fromMs));
+        const width = this.#x(untilMs) - x;
+        const isInsideBand = this.#data.marks.some((other) => other.fromMs < fromMs && other.untilMs >= fromMs);
+        if (width >= 2) bands.push(shape('rect', { x, y: top, width, height: bottom - top }));
+        if (width < 2 || isInsideBand) hairlines.push(line(x + 0.5, top, x + 0.5, bottom, 'link', { opacity: 0.6 }));
+      }
+    return [group(bands, { fill: colour('link'), opacity: 0.15, class: 'bands' }), ...hairlines];
+  }
+
+  /** Uses the long labels unless the short ones name more marks. */
+  #placeMarkLabels() {
+    const lasts = ({ fromMs, untilMs }: NamedMark): number => Number(untilMs > fromMs);
+    const marks = [...this.#data.marks].sort((a, b) => lasts(b) - lasts(a));
+    const [long, short] = [0, -1].map((first) => {
+      const row = new LabelRow(this.size.width);
+      const named = new Set<string | undefined>();
+      return marks.flatMap(({ fromMs, untilMs, texts }) => {
+        if (named.has(texts[0])) return [];
+        for (const text of texts.slice(first)) {
+          const width = textWidth(text, 13, 500);
+          const start = this.#x(fromMs);
+          const x = row.reserve(start + Math.min(this.#x(untilMs) - start, width) / 2, width, width / 2);
+          if (x === null) continue;
+          named.add(texts[0]);
+          return { x, text, fromMs };
+        }
+        return [];
+      });
+    });
+    return short!.length > long!.length ? short! : long!;
+  }
+
+  /** What looks the same before and after the playhead. */
+  #drawBackdrop(panel: PlacedPanel): Shape[] {
+    const { ghosts, isComplete, text } = this.#data;
+    if (panel.lines.length === 0 && isComplete)
+      return [label(this.#frame.left + 9, (panel.top + panel.bottom) / 2 + 4, text('chart.empty'))];
+    return panel.lines.flatMap((each) => {
+      const thin = { 'stroke-width': 1.2, 'stroke-dasharray': each.dashes };
+      if (each.style === 'limit') return stroked(this.#curves.get(each)!, each.stroke, thin);
+      const ghost = ghosts.get(each);
+      return ghost
+        ? stroked(this.#curveOf(panel, each, ghost), each.stroke, { ...thin, opacity: 0.28, class: 'ghost' })
+        : [];
+    });
+  }
+
+  #drawLines({ lines, bottom }: PlacedPanel): Shape[] {
+    return [...lines].reverse().flatMap((each) => {
+      if (each.style === 'limit') return [];
+      const curve = this.#curves.get(each)!;
+      const path = stroked(curve, each.stroke, { 'stroke-dasharray': each.dashes });
+      if (each.style === 'line') return path;
+      const outlines: Curve = curve.map((points) => [[points[0]![0], bottom], ...points, [points.at(-1)![0], bottom]]);
+      return [filled(outlines, each.stroke, 0.25), path];
+    });
+  }
+
+  #drawAxis(): Shape[] {
+    const { endMs, text } = this.#data;
+    const { left, right } = this.#frame;
+    const y = this.#axisY;
+    const [unit, unitMs] = timeUnit(endMs);
+    const count = Math.max(1, Math.min(8, Math.floor((right - left) / 46)));
+    const ticks = multiples(0, endMs / unitMs, roundStep(endMs / unitMs / count));
+    return [
+      line(left, y, right, y, 'grid', { 'stroke-width': 3, 'stroke-linecap': 'round' }),
+      ...ticks.flatMap((tick, at) => {
+        const x = this.#x(tick * unitMs);
+        const words = plainNumber(tick, text.tag) + (at === ticks.length - 1 ? `\u202f${unit}` : '');
+        const centre = Math.min(x, this.size.width - textWidth(words, 12) / 2);
+        return [line(x, y, x, y + 6, 'link'), label(centre, y + 24, words, { anchor: 'middle' })];
+      }),
+    ];
+  }
+
+  #drawValues(panel: PlacedPanel, timeMs: number, readouts: readonly (Readouts | undefined)[]): Shape[] {
+    const { text, bottleneck } = this.#data;
+    const { left, right, hasTitles } = this.#frame;
+    const { top, bottom, lines, unit } = panel;
+    const x = this.#x(timeMs);
+    const curves = lines.map((each) => this.#curves.get(each)!);
+    const playhead = { left: x - 6, right: x + 6, top: top - 9, bottom };
+    const placer = new LabelPlacer({ left, right, top: top - 5, bottom }, curves, [playhead], this.#memory);
+    const isWide = right - left > 420;
+    const show = (value: number): string =>
+      measuredText(value, unit, text.tag) + (unit === 'per-second' && !hasTitles ? '/s' : '');
+    const shapes = lines
+      .filter(({ style }) => style !== 'limit')
+      .map((each) => ({ each, value: valueAt(each, timeMs, readouts[each.subject]) }))
+      .sort((a, b) => (a.value ?? Infinity) - (b.value ?? Infinity))
+      .flatMap(({ each, value }) => {
+        const at = [x, Math.max(top, panel.y(value ?? each.points.find(({ y }) => y !== null)!.y!))] as const;
+        let name = hasTitles || (each.label && lines.length > 2 && each !== lines[0]) ? each.label : each.fullLabel;
+        if (isWide && name === text('chart.readout.offered')) name = text('chart.offered');
+        const size = isWide && lines.length < 4 ? 14 : lines.length < 4 ? 13 : 12;
+        const request = {
+          at,
+          value: value === null ? '–' : show(value),
+          after: name && ` ${name}`,
+          token: each.ink,
+          size,
+        };
+        return [...(value === null ? [] : [dot(at, each.stroke)]), ...placer.place({ ...request, key: each })];
+      });
+    for (const each of lines) {
+      const known = each.points.filter(({ y }) => y !== null);
+      const [first, last] = [known[0]!, known.at(-1)!];
+      if (each.style === 'limit') {
+        const value = show(last.y!);
+        const name =
+          isWide && bottleneck ? text('chart.can-do', { name: bottleneck, value }) : `${each.label} ${value}`;
+        const after = last.y! > panel.max ? `${name} ↑` : name;
+        const at = [this.#x(Number(last.x)), Math.max(top, panel.y(last.y!))] as const;
+        shapes.push(...placer.place({ at, after, anchors: ['end'], offset: 0, isOptional: true }));
+      } else if (lines.length === 1 && unit === 'ms') {
+        // A normal latency is too close to zero to be read off the scale of an outage.
+        const calm = known[Math.min(known.length - 1, 10)] ?? first;
+        const at = [this.#x(Number(calm.x)), panel.y(calm.y!)] as const;
+        if (calm.y! > 0 && calm.y! < panel.max / 10 && x - at[0] > 60)
+          shapes.push(
+            ...placer.place({ at, after: show(calm.y!), anchors: ['middle', 'start'], offset: -8, isOptional: true }),
+          );
+      }
+    }
+    return shapes;
+  }
+
+  draw({ timeMs: nowMs, isMoving, readouts }: Playhead): Scene {
+    const { endMs, text } = this.#data;
+    const timeMs = Math.min(nowMs, endMs);
+    const x = this.#x(timeMs);
+    const key = isMoving ? `${Math.round(x)} px` : [nowMs, ...readouts.map(Boolean)].join();
+    if (this.#last?.key === key) return this.#last.scene;
+    if (!isMoving) this.#memory.clear();
+    const { width, height } = this.size;
+    const { left, right, top, panels } = this.#frame;
+    const y = this.#axisY;
+    const current = readouts.map((read) => (nowMs <= endMs ? read?.() : undefined));
+    // The playhead passes behind the titles between the panels.
+    const stretches = panels.map((panel, at) => {
+      const next = panels[at + 1];
+      const meetsTitle = next && next.top - panel.bottom > 30 && x < textWidth(next.title, 14, 600);
+      return line(x, panel.top, x, meetsTitle ? panel.bottom + 12 : (next?.top ?? y), 'text', { 'stroke-width': 1.3 });
+    });
+    const shapes = [
+      this.#background,
+      group(this.#lines, { opacity: futureOpacity }),
+      clipped(0, 0, x, height, this.#lines),
+      ...this.#markLabels.map((mark) =>
+        label(mark.x, top - 8, mark.text, {
+          size: 13,
+          weight: 500,
+          anchor: 'middle',
+          token: mark.fromMs <= timeMs ? 'text' : 'muted',
+        }),
+      ),
+      line(left, y, x, y, 'muted', { 'stroke-width': 3, 'stroke-linecap': 'round' }),
+      ...stretches,
+      thumb(x, y, formatTime(timeMs, text.tag, endMs), width),
+      ...panels.map((panel) => group(this.#drawValues(panel, timeMs, current))),
+    ];
+    const axis = {
+      box: { x: 0, y: top, width, height: y + 24 - top },
+      timeAt: (position: number) => Math.max(0, Math.min(1, (position - left) / (right - left))) * endMs,
+      stepMs: roundStep(endMs / 120),
+    };
+    this.#last = { key, scene: { width, height, shapes, axis } };
+    return this.#last.scene;
+  }
+}
+
+/** The diagram's own readout if it is at this time, otherwise the latest sample. */
+function valueAt({ entry, name, points }: Line, timeMs: number, readouts: Readouts | undefined): number | null {
+  if (readouts) return readEntry(readouts, entry).find(([{ path }]) => path === name)?.[1] ?? null;
+  const next = points.findIndex(({ x }) => Number(x) >= timeMs);
+  return points[points[next]?.x === timeMs ? next : next - 1]?.y ?? null;
+}

@@ -1,0 +1,14 @@
+/** Spanish for the slider. */
+import type * as english from '../en/slider.ts';
+import type { Translation } from '../language.ts';
+import { attachedWords } from './attached.ts';
+import { parameterWords } from './parameter.ts';
+
+export const strings: Translation<typeof english, english.SliderAdvice> = {
+  ...attachedWords,
+  ...parameterWords,
+  'slider.colon': ':',
+
+  'min ({min}) must be less than max ({max})': 'min ({min}) debe ser menor que max ({max})',
+  'step must be more than 0 and at most {most}': 'step debe ser mayor que 0 y como máximo {most}',
+};

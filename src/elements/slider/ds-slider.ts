@@ -1,0 +1,205 @@
+import { html, nothing } from 'lit';
+import type { TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import { Attached, replay } from '../base/attached/index.ts';
+import { define } from '../base/page/index.ts';
+import { findParameter, parseValues, settingText, unitOf } from '../base/plot/index.ts';
+import type { Story } from '../base/plot/index.ts';
+import { setting } from '../base/settings/index.ts';
+import type { Parameter, ParameterTargets } from '../base/settings/index.ts';
+import { vars } from '../base/style/index.ts';
+import { addDefaults } from '../base/text/index.ts';
+import { parameterWords, strings } from '../languages/en/slider.ts';
+import { positionOf, rangeOf, rangeOver } from './range.ts';
+import type { Range } from './range.ts';
+import { own } from './slider.settings.ts';
+import { sliderStyles } from './slider.styles.ts';
+
+addDefaults('en', { ...parameterWords, ...strings });
+
+interface Control {
+  /** One for each diagram. */
+  readonly parameters: readonly Parameter[];
+  readonly range: Range | null;
+  readonly choices: readonly SettingValue[];
+}
+
+/**
+ * A setting of a diagram inside a sentence: a range input for a number, a checkbox for a switch, and a select for anything
+ * else. Changing it replays the same story with the new value and keeps the playhead. The diagram fires `ds-change`.
+ *
+ * If an editor strips unknown tags, write
+ * `<span data-ds="slider" data-ds-for="ring" data-ds-name="servers">servers</span>`.
+ *
+ * @summary A setting that the reader can change, in a sentence.
+ * @tag ds-slider
+ * @slot - The label. Defaults to the name of the setting.
+ * @fires {CustomEvent<ErrorDetail>} ds-error - An attribute cannot be used.
+ * @csspart base - The label, value and input.
+ * @csspart value - The current value.
+ * @csspart input - The range input, checkbox or select.
+ * @csspart error - Messages about bad input.
+ */
+export class DsSlider extends Attached {
+  static override styles = sliderStyles;
+
+  /** Ids of up to 4 diagrams, separated by spaces. Defaults to the diagram around it. */
+  @setting(own.for) for!: string;
+  /** The setting, by its attribute name, such as `retries`. */
+  @setting(own.name) name!: string;
+  /** The part or link of a `<ds-system>` that has the setting, such as `clients` or `api > postgres`. */
+  @setting(own.target) target!: string;
+  /** Lowest value, such as `0` or `50ms`. Defaults to the setting's lower limit. */
+  @setting(own.min) min!: string;
+  /** Highest value. Defaults to the setting's upper limit; a very wide range then gets a logarithmic track. */
+  @setting(own.max) max!: string;
+  /** Distance between two values. */
+  @setting(own.step) step!: string;
+  /** The only values to offer, at most 24. Separate them with semicolons if they contain spaces. */
+  @setting(own.values) values!: string;
+  /** `auto` follows the page. */
+  @setting(own.theme) theme!: string;
+
+  protected readonly slug = 'slider';
+  protected readonly mostSources = 4;
+  #stories: readonly Story[] = [];
+  #control: Control | null = null;
+  /** The value that the track is built around. It must not follow the thumb. */
+  #initial: SettingValue | undefined;
+  #value: SettingValue = '';
+  /** The reader's choice, while the diagram is still replaying the one before. */
+  #wanted: SettingValue | undefined;
+
+  protected override follow(): void {
+    this.#stories = [];
+    this.#initial = undefined;
+    super.follow();
+  }
+
+  protected override refresh(): void {
+    const stories = this.sources.map(({ story }) => story);
+    const targets = stories.map(({ concept }) => this.fetched(concept.targets));
+    if (stories.length === 0 || targets.includes(null)) {
+      if (this.#control) this.requestUpdate();
+      this.#control = null;
+      this.#stories = [];
+    } else if (stories.some((story, at) => story !== this.#stories[at])) {
+      this.#stories = stories;
+      this.#control = this.checked(() => this.#build(targets));
+      this.requestUpdate();
+    }
+    const parameter = this.#control?.parameters[0];
+    if (!parameter || this.#read(parameter) === this.#value) return;
+    this.#value = this.#read(parameter);
+    this.requestUpdate();
+  }
+
+  #read(parameter: Parameter): SettingValue {
+    const { parts, story } = this.sources[0]!;
+    return parameter.read(parameter.spec.change === 'view' ? parts.context.settings.values : story.recipe.settings);
+  }
+
+  #build(targets: readonly (ParameterTargets | null | undefined)[]): Control {
+    const named = { attribute: 'name', name: this.name, target: this.target };
+    const parameters = this.#stories.map((story, at) => findParameter(story, targets[at] ?? undefined, named));
+    const parameter = parameters[0]!;
+    const initial = (this.#initial ??= this.#read(parameter));
+    if (!unitOf(parameter)) return { parameters, range: null, choices: parseValues(parameter, this.values) };
+    const range = this.values.trim()
+      ? rangeOver(parseValues(parameter, this.values).map(Number))
+      : rangeOf(parameter, Number(initial), this);
+    return { parameters, range, choices: range.stops ?? [range.min, range.max - range.step, range.max] };
+  }
+
+  /** Values that the thumb passes during a replay are skipped, so that a drag keeps showing finished results. */
+  async #choose(value: SettingValue): Promise<void> {
+    const isWaiting = this.#wanted !== undefined;
+    this.#wanted = value;
+    this.requestUpdate();
+    if (isWaiting) return;
+    const clock = this.sources[0]?.parts.session.clock;
+    if (clock?.underway) await Promise.race([clock.arrived(), new Promise((resolve) => setTimeout(resolve, 250))]);
+    const wanted = this.#wanted;
+    this.#wanted = undefined;
+    for (const [at, source] of this.sources.entries()) {
+      const parameter = this.#control?.parameters[at];
+      if (parameter) replay(source, parameter, wanted);
+    }
+    this.refresh();
+    this.requestUpdate();
+  }
+
+  #show(value: SettingValue): string {
+    return settingText(this.#control!.parameters[0]!, value, this.text);
+  }
+
+  #renderInput({ range, choices }: Control, value: SettingValue): TemplateResult {
+    const inputOf = (event: Event) => event.target as HTMLInputElement;
+    if (typeof value === 'boolean')
+      return html`<input
+        part="input"
+        type="checkbox"
+        .checked=${live(value)}
+        @change=${(event: Event) => this.#choose(inputOf(event).checked)}
+      />`;
+    if (!range)
+      return html`<select part="input" @change=${(event: Event) => this.#choose(inputOf(event).value)}>
+        ${[...new Set([...choices, value])].map(
+          (choice) => html`<option value=${String(choice)} .selected=${live(choice === value)}>${choice}</option>`,
+        )}
+      </select>`;
+    const { min, max, step, stops } = range;
+    const position = positionOf(range, Number(value));
+    const valueAt = (at: number): number => stops?.[at] ?? at;
+    return html`<input
+      part="input"
+      type="range"
+      min=${min}
+      max=${max}
+      step=${step}
+      .value=${live(String(position))}
+      aria-valuetext=${this.#show(value)}
+      ${vars({ '--filled': `${(100 * (position - min)) / (max - min)}%` })}
+      @input=${(event: Event) => this.#choose(valueAt(inputOf(event).valueAsNumber))}
+    />`;
+  }
+
+  #renderValue({ choices }: Control, value: SettingValue): TemplateResult {
+    const [longest] = choices.map((choice) => this.#show(choice)).sort((a, b) => b.length - a.length);
+    return html`<span aria-hidden="true"
+      >${this.text('slider.colon')}
+      <span class="value" part="value" data-longest=${longest!}>${this.#show(value)}</span></span
+    >`;
+  }
+
+  protected override render(): TemplateResult {
+    const control = this.#control;
+    const value = this.#wanted ?? this.#value;
+    const messages = this.problems.messages(this.text);
+    const { preferences } = this;
+    // No white space between the tags: it would show in the sentence.
+    return html`<label
+        class="root ${preferences.scheme(this.theme)} ${preferences.rightToLeft ? 'rtl' : ''} ${control ? 'live' : ''}"
+        part="base"
+        @keydown=${keepKey}
+        ><span><slot>${this.name}</slot>${control?.range ? this.#renderValue(control, value) : nothing}</span
+        >${control ? this.#renderInput(control, value) : nothing}</label
+      ><span class="error" part="error" role="status" lang=${this.text.words} ?hidden=${messages.length === 0}
+        >${messages.join(' ')}</span
+      >`;
+  }
+}
+
+/** Keys that operate the input must not also turn a slide. */
+function keepKey(event: KeyboardEvent): void {
+  if (/^(Arrow|Page|Home$|End$| $)/.test(event.key)) event.stopPropagation();
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    'ds-slider': DsSlider;
+  }
+}
+
+define('ds-slider', DsSlider);

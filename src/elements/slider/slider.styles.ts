@@ -1,0 +1,112 @@
+import { css, unsafeCSS } from 'lit';
+import { tokenRules } from '../base/style/index.ts';
+
+const track = css`
+  block-size: 4px;
+  border-radius: 2px;
+  background: linear-gradient(to var(--_end, right), var(--_accent) var(--filled), var(--_track) 0);
+`;
+
+const thumb = css`
+  appearance: none;
+  box-sizing: border-box;
+  inline-size: 20px;
+  block-size: 20px;
+  border: 2.5px solid var(--_accent);
+  border-radius: 50%;
+  background: var(--_page);
+`;
+
+export const sliderStyles = css`
+  ${unsafeCSS(tokenRules())}
+  :host([hidden]),
+  [hidden] {
+    display: none !important;
+  }
+  .rtl {
+    --_end: left;
+  }
+  .live {
+    display: inline-flex;
+    align-items: baseline;
+    gap: 0.45em;
+    max-inline-size: 100%;
+    color: var(--_accent);
+    font-weight: 600;
+    text-indent: 0;
+  }
+  /* The longest value reserves the width, so the track does not move while it is dragged. */
+  .value {
+    display: inline-grid;
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+  .value::after {
+    content: attr(data-longest);
+    block-size: 0;
+    visibility: hidden;
+  }
+  input {
+    flex: none;
+    align-self: center;
+    inline-size: 18px;
+    block-size: 24px;
+    margin: 0;
+    accent-color: var(--_accent);
+    cursor: pointer;
+  }
+  [type='range'] {
+    appearance: none;
+    inline-size: 96px;
+    border-radius: 12px;
+    background: none;
+    touch-action: pan-y;
+    forced-color-adjust: none;
+  }
+  ::-webkit-slider-runnable-track {
+    ${track}
+  }
+  ::-moz-range-track {
+    ${track}
+  }
+  ::-webkit-slider-thumb {
+    margin-block-start: -8px;
+    ${thumb}
+  }
+  ::-moz-range-thumb {
+    ${thumb}
+  }
+  select {
+    min-inline-size: 0;
+    min-block-size: 24px;
+    padding: 0 0.2em;
+    border: 1px solid var(--_link);
+    border-radius: 6px;
+    background: var(--_page);
+    color: inherit;
+    font: inherit;
+  }
+  :focus-visible {
+    outline: 2px solid var(--_focus);
+    outline-offset: 2px;
+  }
+  .error {
+    display: inline-block;
+    margin-inline-start: 0.4em;
+    padding: 0 0.4em;
+    border: 1px solid;
+    border-radius: 0.4em;
+    font-size: 0.8em;
+    overflow-wrap: anywhere;
+  }
+  @media print {
+    .live,
+    select {
+      background: none;
+      color: inherit;
+    }
+    [type='range'] {
+      display: none;
+    }
+  }
+`;

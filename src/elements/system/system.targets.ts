@@ -1,0 +1,51 @@
+/** The settings of each part and link, for sliders and sweeps. They are changed through the `overrides` attribute. */
+import { attributeOf } from '../../models/kernel/settings.ts';
+import type { SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';
+import { linkSpecs } from '../../models/system/configuration/links.ts';
+import { nodeSettings } from '../../models/system/settings.ts';
+import type { Parameter, ParameterTargets } from '../base/settings/index.ts';
+import { systemOf } from './description.ts';
+
+function parametersOf(id: string, specs: SettingSpecs, isOnlyClient = false): Parameter[] {
+  return [...specs].map(([key, spec]) => {
+    const name = attributeOf(key, spec);
+    const isDuration = spec.kind === 'duration';
+    return {
+      name,
+      spec,
+      isLoad: isOnlyClient && key === 'rate',
+      read(settings) {
+        const { nodes, links } = systemOf(settings).config;
+        const fields = new Map<string, SettingValue>(
+          Object.entries([...nodes, ...links].find((each) => each.id === id) ?? {}),
+        );
+        return isDuration ? Number(fields.get(`${key}Us`)) / 1000 : (fields.get(key) ?? '');
+      },
+      write({ overrides = '' }, value) {
+        const prefix = `${id}.${name}=`;
+        const others = String(overrides)
+          .split(';')
+          .map((item) => item.trim())
+          .filter((item) => item !== '' && !item.startsWith(prefix));
+        const written = value === Infinity ? 'never' : `${value}${isDuration ? 'ms' : ''}`;
+        return ['overrides', [...others, prefix + written].join('; ')];
+      },
+    };
+  });
+}
+
+export const targets: ParameterTargets = (settings) => {
+  const { nodes, links } = systemOf(settings).config;
+  const clients = nodes.filter(({ kind }) => kind === 'clients');
+  const fields = ['name', 'label', 'id'] as const;
+  return [
+    ...nodes.map((node) => ({
+      names: fields.map((field) => node[field]),
+      parameters: parametersOf(node.id, nodeSettings(node.kind), clients.length === 1),
+    })),
+    ...links.map(({ id, from, to }) => ({
+      names: fields.map((field) => `${nodes[from]![field]} > ${nodes[to]![field]}`),
+      parameters: parametersOf(id, linkSpecs),
+    })),
+  ];
+};
