@@ -1,4 +1,5 @@
 /** What the panels say: cards, table, inspector, and when captions are true. Fetched after the first picture. */
+import { resultOf, totalsOf } from '../../models/two-phase-commit/outcomes.ts';
 import type { Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Card, Inspection, Panels, Table } from '../base/concept.ts';
@@ -20,7 +21,10 @@ const stateText = ({ state, text }: CommitMoment, participant: Participant): str
 
 export function cards(moment: CommitMoment): readonly Card[] {
   const { state, text } = moment;
-  const latest = [...state.transactions].slice(-LISTED).reverse();
+  const latest = [...state.transactions]
+    .slice(-LISTED)
+    .reverse()
+    .map(([transaction, known]) => ({ ...known, transaction, outcome: resultOf(state, transaction) }));
   return [
     { kind: 'facts', facts: facts(moment).slice(0, 2) },
     ...(latest.length === 0
@@ -30,10 +34,10 @@ export function cards(moment: CommitMoment): readonly Card[] {
             kind: 'bars' as const,
             title: text('two-phase-commit.recent'),
             note: text('two-phase-commit.field.votes'),
-            rows: latest.map(([transaction, { yes, participants, outcome }]) => ({
+            rows: latest.map(({ transaction, yes, participants, outcome }) => ({
               label: transaction,
               role:
-                outcome === 'commit' ? ('ok' as const) : outcome === 'abort' ? ('fail' as const) : ('primary' as const),
+                outcome === 'commit' ? ('ok' as const) : outcome === null ? ('primary' as const) : ('fail' as const),
               share: yes.length / participants.length,
               value: text(outcome === null ? 'two-phase-commit.open' : `two-phase-commit.short.${outcome}`),
             })),
@@ -155,6 +159,7 @@ export const captions: NonNullable<Panels<TwoPhaseCommitState>['captions']> = {
   'two-phase-commit.note.taken-over': ({ state }) =>
     !isAway(state) && leaderOf(state)?.id !== 'c1' && hasApplied(state, 't1', 'commit'),
   'two-phase-commit.note.operator-aborts': ({ state, last }) =>
-    last?.('tpc.heuristic')?.data['decision'] === 'abort' && state.stats.mixed === 0,
-  'two-phase-commit.note.not-atomic': ({ state }) => state.stats.mixed > 0,
+    last?.('tpc.heuristic')?.data['decision'] === 'abort' && totalsOf(state).mixed === 0,
+  'two-phase-commit.note.not-atomic': ({ state }) =>
+    outcome(state, 't1') === 'commit' && resultOf(state, 't1') === 'split',
 };

@@ -1,4 +1,5 @@
 /** The system as marks: coordinators at the back, participants with their locks in front, and messages between them. */
+import { outcomeAt } from '../../models/two-phase-commit/outcomes.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
@@ -45,16 +46,20 @@ type Status = 'ready' | 'waiting' | 'prepared' | 'in-doubt' | 'commit' | 'abort'
 
 /** What a participant is doing, and for which transaction: what holds a lock comes first, then what it did last. */
 export function statusOf(
-  { transactions }: TwoPhaseCommitState,
-  { id, inDoubt, log, waiting }: Participant,
+  state: TwoPhaseCommitState,
+  participant: Participant,
 ): { readonly status: Status; readonly transaction: string } {
+  const { inDoubt, log, waiting } = participant;
   const [doubtful] = inDoubt;
   if (doubtful !== undefined) return { status: 'in-doubt', transaction: doubtful };
   const prepared = [...log].find(([, { byOperator }]) => !byOperator);
   if (prepared) return { status: 'prepared', transaction: prepared[0] };
   if (waiting[0]) return { status: 'waiting', transaction: waiting[0].transaction };
-  const last = [...transactions].reverse().find(([, { applied }]) => applied.has(id));
-  return last ? { status: last[1].applied.get(id)!, transaction: last[0] } : { status: 'ready', transaction: '' };
+  for (const transaction of [...state.transactions.keys()].reverse()) {
+    const status = outcomeAt(state, participant, transaction);
+    if (status !== null) return { status, transaction };
+  }
+  return { status: 'ready', transaction: '' };
 }
 
 const placeOf = ({ places }: Layout, id: string): Floor => places.get(id) ?? { x: 0, z: 0 };

@@ -1,5 +1,6 @@
 /** What two-phase commit says of itself at first sight: facts, sentence, read-outs, verdicts. */
 import type { Plain } from '../../models/kernel/model.ts';
+import { resultOf, totalsOf } from '../../models/two-phase-commit/outcomes.ts';
 import { readoutsOf } from '../../models/two-phase-commit/readouts.ts';
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
@@ -47,7 +48,8 @@ export function sentence({ state, text, name }: CommitWordsMoment): Sentence {
     return say('doubt-one', 'doubt-rest', { name: name(first.id), transaction: [...first.inDoubt][0]! });
   if (first) return say('doubt', 'doubt-rest-many', { count: doubtful.length });
   const leader = leaderOf(state);
-  if (leader === undefined) return say('away', 'away-rest');
+  const { committed, aborted, mixed } = totalsOf(state);
+  if (leader === undefined) return mixed > 0 ? say('mixed', 'mixed-rest') : say('away', 'away-rest');
   const [voting] = leader.voting;
   if (voting) {
     const [transaction, { yes, participants }] = voting;
@@ -56,9 +58,17 @@ export function sentence({ state, text, name }: CommitWordsMoment): Sentence {
   const [writing] = leader.untold.keys();
   if (writing !== undefined) return say('writing', 'writing-rest', { transaction: writing });
   const [telling] = leader.log.decisions;
-  if (telling) return say(`telling-${telling[1].decision}`, 'telling-rest', { transaction: telling[0] });
-  const { committed, aborted, mixed } = state.stats;
+  if (telling && (resultOf(state, telling[0]) ?? telling[1].decision) === telling[1].decision)
+    return say(`telling-${telling[1].decision}`, 'telling-rest', { transaction: telling[0] });
   if (mixed > 0) return say('mixed', 'mixed-rest');
+  const latest = telling?.[0] ?? `t${state.nextTransaction - 1}`;
+  const decided = state.transactions.get(latest)?.outcome;
+  const result = resultOf(state, latest);
+  if (decided && result !== decided) return say('overruled', `overruled-${result}`, { transaction: latest });
+  for (const { id, locks } of state.participants.values()) {
+    const [lock] = locks.values();
+    if (lock) return say('locked', 'locked-rest', { name: name(id), transaction: lock.transaction });
+  }
   return committed + aborted === 0 ? say('none', 'none-rest') : say('idle', 'idle-rest', { committed, aborted });
 }
 
@@ -71,8 +81,8 @@ export const readouts = ({ state, nowUs }: CommitWordsMoment): { readonly [key: 
 });
 
 /** Breaches that an author may name in `expect`. */
-export function verdicts({ state: { stats }, text }: CommitWordsMoment): readonly Breach[] {
+export function verdicts({ state, text }: CommitWordsMoment): readonly Breach[] {
   const breach = (verdict: string, count: number): readonly Breach[] =>
     count === 0 ? [] : [{ verdict, message: text(`two-phase-commit.verdict.${verdict}`, { count }) }];
-  return [...breach('atomic', stats.mixed), ...breach('no-blocking', stats.doubts)];
+  return [...breach('atomic', totalsOf(state).mixed), ...breach('no-blocking', state.stats.doubts)];
 }

@@ -5,12 +5,10 @@
  */
 import { recordDecision } from './invariants.ts';
 import { inOffice, store } from './coordinator-log.ts';
+import { forgetOldest } from './outcomes.ts';
 import { send, startTimer } from './process.ts';
 import type { Context } from './process.ts';
 import type { Coordinator, Decision } from './state.ts';
-
-/** Transactions that are remembered for read-outs and the picture. */
-const KEPT = 128;
 
 /** Asks everybody to prepare. */
 export function begin(context: Context, coordinator: Coordinator, item: string): void {
@@ -31,7 +29,7 @@ export function begin(context: Context, coordinator: Coordinator, item: string):
     messages: 0,
     forcedWrites: 0,
   });
-  if (state.transactions.size > KEPT) state.transactions.delete(state.transactions.keys().next().value!);
+  forgetOldest(state);
   coordinator.voting.set(transaction, { participants, yes: [] });
   world.emit('tpc.begin', { node: id, transaction, participants: participants.length });
   for (const to of participants)

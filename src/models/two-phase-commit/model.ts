@@ -29,6 +29,7 @@ import { copyState, leaderOf } from './state.ts';
 export function twoPhaseCommit(rules: Rules = commitRules): Model<TwoPhaseCommitConfig, TwoPhaseCommitState> {
   return {
     slug: 'two-phase-commit',
+    revision: 2,
     create(config, world) {
       const state = startCommitting(config, world);
       startCoordinators({ state, world, rules });

@@ -3,6 +3,7 @@
  * decision it may neither commit nor abort, whatever happens, and its lock stays.
  */
 import { recordApplied, recordVote } from './invariants.ts';
+import { outcomeAt } from './outcomes.ts';
 import { force, send, startTimer, stop } from './process.ts';
 import type { Context } from './process.ts';
 import type { Decision, Message, Participant, Prepare, Prepared } from './state.ts';
@@ -123,7 +124,11 @@ export function onDecision(context: Context, participant: Participant, message: 
 
 /** It has committed or aborted for good. */
 function finish(context: Context, participant: Participant, transaction: string, prepared: Prepared): void {
-  if (!prepared.byOperator) recordApplied(context.state, participant, transaction, prepared.decision ?? 'abort');
+  const known = context.state.transactions.get(transaction);
+  if (!prepared.byOperator || (known?.mixed && prepared.decision === known.outcome))
+    recordApplied(context.state, participant, transaction, prepared.decision ?? 'abort');
+  // An abort that a crash undid may have been decided differently by hand since.
+  else if (prepared.decision !== known?.outcome) known?.applied.delete(participant.id);
   changed(participant, transaction, null);
   participant.inquiries.delete(transaction);
   unlock(context, participant, transaction);
@@ -152,8 +157,9 @@ function unlock(context: Context, participant: Participant, transaction: string)
 
 /** An operator decides for a participant that is in doubt: a heuristic decision. Its lock is free; whether it was right shows later. */
 export function resolve(context: Context, participant: Participant, transaction: string, decision: Decision): void {
-  const { world } = context;
+  const { state, world } = context;
   const prepared = participant.log.get(transaction)!;
+  recordVote(state, participant, transaction);
   participant.inDoubt.delete(transaction);
   changed(participant, transaction, { ...prepared, decision, byOperator: true });
   force(context, participant, { kind: 'resolve' }, transaction);
@@ -170,6 +176,9 @@ function compareWithOperator(
 ): void {
   const known = state.transactions.get(transaction);
   if (prepared.decision === decision || known?.mixed !== false) return;
+  for (const other of state.participants.values())
+    if (!other.log.has(transaction) && outcomeAt(state, other, transaction) === decision)
+      recordApplied(state, other, transaction, decision);
   known.mixed = true;
   state.stats.mixed += 1;
   world.emit('tpc.heuristic', { node: id, transaction, decision: prepared.decision ?? decision, decided: decision });

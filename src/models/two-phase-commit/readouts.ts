@@ -1,4 +1,5 @@
 /** What is measured of a run. */
+import { totalsOf } from './outcomes.ts';
 import type { TwoPhaseCommitState } from './state.ts';
 
 export interface TwoPhaseCommitReadouts {
@@ -20,10 +21,9 @@ export interface TwoPhaseCommitReadouts {
 /** Transactions that means are taken of. */
 const LAST = 16;
 
-export function readoutsOf(
-  { stats, participants, transactions }: TwoPhaseCommitState,
-  nowUs: number,
-): TwoPhaseCommitReadouts {
+export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseCommitReadouts {
+  const { participants, transactions } = state;
+  const stats = totalsOf(state);
   const all = [...participants.values()];
   const held = all.flatMap(({ locks }) => [...locks.values()].map(({ sinceUs }) => nowUs - sinceUs));
   const done = [...transactions.values()].filter((each) => each.done).slice(-LAST);

@@ -128,9 +128,9 @@ export interface Transaction {
   yes: readonly string[];
   /** The first decision that anybody was told. */
   outcome: Decision | null;
-  /** What participants have done, an operator's decisions aside. */
+  /** Participants that followed the protocol. Once `mixed`, also those whose operator agreed with the coordinator. */
   readonly applied: Map<string, Decision>;
-  /** An operator decided otherwise than the coordinator. */
+  /** A participant has found that its operator and the coordinator decided differently. */
   mixed: boolean;
   /** Everybody has acknowledged, or nobody has to. */
   done: boolean;
@@ -138,12 +138,13 @@ export interface Transaction {
   forcedWrites: number;
 }
 
+/** As the protocol sees them. `totalsOf` corrects them for decisions made by hand. */
 export interface Stats {
   committed: number;
   aborted: number;
   /** How often a participant was in doubt. */
   doubts: number;
-  /** Transactions that an operator broke in two. */
+  /** Transactions on which an operator and the coordinator disagreed. */
   mixed: number;
   /** Longest time that a lock was held, of those released, µs. */
   longestLockUs: number;

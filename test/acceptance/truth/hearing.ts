@@ -40,6 +40,15 @@ export interface HearingOptions {
   readonly events?: number;
 }
 
+/** A run on an empty stage with the given settings and actions. */
+export interface Script {
+  readonly settings: { readonly [name: string]: string };
+  readonly actions: readonly (Action & { readonly timeMs: number })[];
+  readonly untilMs: number;
+  /** Least time between two checks; every moment is checked when absent. */
+  readonly everyMs?: number;
+}
+
 type Message = { readonly from: string; readonly to: string };
 type Networked = { readonly network?: NetworkState<Message> };
 
@@ -76,7 +85,7 @@ class Hearing {
   #english: Translate = translator('en');
 
   /** @param alone - A scenario that is played as it is, without a reader. */
-  constructor(concept: AnyConcept, judge: AnyJudge, seed: number, alone?: string) {
+  constructor(concept: AnyConcept, judge: AnyJudge, seed: number, alone?: string, script?: Script) {
     this.#concept = concept;
     this.#judge = judge;
     this.#seed = seed;
@@ -87,8 +96,9 @@ class Hearing {
     settings.writeText('scenario', this.#scenario);
     if (alone !== undefined || this.#random.chance(0.7)) settings.writeText('seed', String(seed));
     if (alone === undefined) writeSettings(settings, concept, judge, this.#random);
+    for (const [name, text] of Object.entries(script?.settings ?? {})) settings.writeText(name, text);
     resolveSettings(settings, concept);
-    this.#plan = (concept.scenarios.get(this.#scenario)?.actions ?? [])
+    this.#plan = (script?.actions ?? concept.scenarios.get(this.#scenario)?.actions ?? [])
       .filter(({ action }) => action !== 'pace')
       .sort((a, b) => a.timeMs - b.timeMs);
     const own = Object.keys(concept.settings).map((name) => `${name}=${String(settings.values[name])}`);
@@ -216,6 +226,12 @@ class Hearing {
     }
   }
 
+  /** Checks the current moment and returns it. */
+  finish(): Moment<unknown> {
+    this.#judgeMoment();
+    return this.#moment(this.#english);
+  }
+
   /** Texts as a reader gets them; what is said is given to the judge. */
   #listener(event: ModelEvent | null): Translate {
     const say = (key: string, values: PhraseValues = {}): string => {
@@ -268,6 +284,12 @@ class Hearing {
       const breached = isBreached(seen);
       if (breached !== told.has(verdict)) this.#fail(verdict, breached ? 'kept' : 'breached', !breached);
     }
+    const readouts = this.#judge.readouts ? this.#concept.readouts(this.#moment(this.#english)) : {};
+    for (const [name, check] of Object.entries(this.#judge.readouts ?? {})) {
+      const value = readouts[name];
+      const verdict = value === undefined ? 'there is no such read-out' : check(value, seen);
+      if (verdict !== true) this.#fail(name, JSON.stringify(value), verdict);
+    }
     for (const fact of this.#concept.facts(this.#moment(this.#english))) {
       const verdict = this.#judge.facts?.[fact.label]?.(fact, seen) ?? true;
       if (verdict !== true) this.#fail(fact.label, `${fact.value} ${fact.note ?? ''}`, verdict);
@@ -317,6 +339,13 @@ export const hear = (
 export function hearScenario(concept: AnyConcept, judge: AnyJudge, scenario: string, seed: number): Untruth | null {
   const untilMs = Math.max(0, ...(concept.scenarios.get(scenario)?.notes ?? []).map((note) => note.untilMs));
   return untruthOf(() => new Hearing(concept, judge, seed, scenario).watch(untilMs, 250));
+}
+
+/** Plays a script up to its first event at or after `untilMs`, and returns that moment. Throws at the first false statement. */
+export function playScript(concept: AnyConcept, judge: AnyJudge, script: Script, seed = 1): Moment<unknown> {
+  const hearing = new Hearing(concept, judge, seed, 'none', script);
+  hearing.watch(script.untilMs, script.everyMs ?? 0);
+  return hearing.finish();
 }
 
 function untruthOf(run: () => void): Untruth | null {

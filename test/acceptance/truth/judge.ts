@@ -7,7 +7,7 @@
  */
 import type { Fact } from '../../../src/elements/base/concept.ts';
 import type { PhraseValues } from '../../../src/elements/base/text/strings.ts';
-import type { Action, ModelEvent, RandomStream } from '../../../src/models/kernel/model.ts';
+import type { Action, ModelEvent, Plain, RandomStream } from '../../../src/models/kernel/model.ts';
 
 /** A moment of a run, with what was noted until then. */
 export interface Seen<State, Ledger> {
@@ -51,6 +51,8 @@ export interface Judge<State, Ledger> {
   readonly verdicts?: { readonly [verdict: string]: (seen: Seen<State, Ledger>) => boolean };
   /** Figures beside the picture, by their English label. */
   readonly facts?: { readonly [label: string]: (fact: Fact, seen: Seen<State, Ledger>) => boolean | string };
+  /** Read-outs by name, each checked against the ledger. */
+  readonly readouts?: { readonly [name: string]: (value: Plain, seen: Seen<State, Ledger>) => boolean | string };
   /** Kernel events that a run is heard for, where the usual number is over in a moment. */
   readonly events?: number;
   /** Settings to try besides what their kinds allow: texts as an author writes them. */

@@ -15,6 +15,8 @@ interface Transaction {
   decision: string | null;
   /** Participants that were resolved by hand. */
   readonly byHand: Map<string, string>;
+  /** What each participant did when it finished, or voted no. */
+  readonly finished: Map<string, string>;
   done: boolean;
 }
 
@@ -22,7 +24,8 @@ interface Ledger {
   readonly transactions: Map<string, Transaction>;
   /** Participants that said that they are in doubt, since then in µs. */
   doubts: number;
-  mixed: number;
+  /** Each participant's log after the previous step. */
+  readonly logs: Map<string, Participant['log']>;
 }
 
 type Sight = Seen<TwoPhaseCommitState, Ledger>;
@@ -40,6 +43,37 @@ const isLed = ({ state }: Sight): boolean =>
 const decided = ({ ledger }: Sight, decision: string): number =>
   [...ledger.transactions.values()].filter((each) => each.decision === decision).length;
 const idOf = (name: unknown): string => String(name).toLowerCase();
+
+/** What each database did with a transaction; null where it is still open. */
+function outcomes(seen: Sight, transaction: string): readonly (string | null)[] {
+  const { finished, decision } = known(seen, transaction)!;
+  return participants(seen).map(({ id, log }) => {
+    const entry = log.get(transaction);
+    return entry?.byOperator ? entry.decision : (finished.get(id) ?? (!entry && decision === 'abort' ? 'abort' : null));
+  });
+}
+const allOutcomes = (seen: Sight): readonly (readonly (string | null)[])[] =>
+  [...seen.ledger.transactions.keys()].map((transaction) => outcomes(seen, transaction));
+const differ = (seen: Sight): boolean =>
+  allOutcomes(seen).some((each) => each.includes('commit') && each.includes('abort'));
+/** The coordinator's decision counts, unless an operator stepped in and all participants ended the same way. */
+const ended = (seen: Sight, wanted: string): number =>
+  [...seen.ledger.transactions].filter(([transaction, { decision, byHand }]) => {
+    const [one, ...others] = byHand.size > 0 ? outcomes(seen, transaction) : [];
+    return (one && others.every((other) => other === one) ? one : decision) === wanted;
+  }).length;
+const everywhere = (seen: Sight, wanted: string): number =>
+  allOutcomes(seen).filter((each) => each.every((outcome) => outcome === wanted)).length;
+const overruledTo =
+  (wanted: string): Judged =>
+  ({ transaction }, seen) =>
+    !differ(seen) && outcomes(seen, String(transaction)).every((outcome) => outcome === wanted);
+const holdsLock: Judged = ({ name, transaction }, { state }) =>
+  state.participants.get(idOf(name))?.log.get(String(transaction))?.byOperator === false;
+const disagrees: Judged = ({ transaction }, seen) => {
+  const { byHand, decision } = known(seen, transaction)!;
+  return decision !== null && [...byHand.values()].some((each) => each !== decision);
+};
 
 const wasDecided =
   (decision: string): Judged =>
@@ -65,19 +99,23 @@ function note({ transactions }: Ledger, { type, node = '', data, timeUs }: Model
       no: false,
       decision: null,
       byHand: new Map(),
+      finished: new Map(),
       done: false,
     });
   const transaction = transactions.get(id);
   if (transaction === undefined) return;
   if (type === 'tpc.vote' && data['vote'] === 'yes') transaction.yes.add(node);
-  if (type === 'tpc.vote' && data['vote'] === 'no') transaction.no = true;
+  if (type === 'tpc.vote' && data['vote'] === 'no') {
+    transaction.no = true;
+    transaction.finished.set(node, 'abort');
+  }
   if (type === 'tpc.decide') transaction.decision = String(data['decision']);
   if (type === 'tpc.done') transaction.done = true;
   if (type === 'tpc.heuristic') transaction.byHand.set(node, String(data['decision']));
 }
 
 export const judge: Judge<TwoPhaseCommitState, Ledger> = {
-  begin: () => ({ transactions: new Map(), doubts: 0, mixed: 0 }),
+  begin: () => ({ transactions: new Map(), doubts: 0, logs: new Map() }),
   note(ledger, { state, nowUs, events, arrived }) {
     for (const message of arrived as readonly Message[]) {
       if (message.kind !== 'vote' || state.coordinators.get(message.to)?.frozen !== false) continue;
@@ -87,7 +125,12 @@ export const judge: Judge<TwoPhaseCommitState, Ledger> = {
     for (const event of events) {
       note(ledger, event, state.config.timeoutUs);
       if (event.type === 'tpc.in-doubt') ledger.doubts += 1;
-      if (event.type === 'tpc.heuristic' && event.data['decided'] !== undefined) ledger.mixed += 1;
+    }
+    for (const { id, log, up } of state.participants.values()) {
+      // An entry that goes without a decision on record is a presumed abort.
+      for (const [transaction, { decision }] of ledger.logs.get(id) ?? [])
+        if (up && !log.has(transaction)) ledger.transactions.get(transaction)?.finished.set(id, decision ?? 'abort');
+      ledger.logs.set(id, log);
     }
   },
   claims: {
@@ -114,13 +157,21 @@ export const judge: Judge<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.telling-commit': wasDecided('commit'),
     'two-phase-commit.telling-abort': wasDecided('abort'),
     'two-phase-commit.telling-rest': part,
-    'two-phase-commit.mixed': (_, { ledger }) => ledger.mixed > 0,
-    'two-phase-commit.mixed-rest': (_, { ledger }) => ledger.mixed > 0,
+    'two-phase-commit.mixed': (_, seen) => differ(seen),
+    'two-phase-commit.mixed-rest': (_, seen) => differ(seen),
     'two-phase-commit.none': (_, seen) => decided(seen, 'commit') + decided(seen, 'abort') === 0,
     'two-phase-commit.none-rest': (_, seen) => isLed(seen),
-    'two-phase-commit.idle': (_, seen) => isLed(seen),
+    'two-phase-commit.overruled': disagrees,
+    'two-phase-commit.overruled-commit': overruledTo('commit'),
+    'two-phase-commit.overruled-abort': overruledTo('abort'),
+    'two-phase-commit.locked': holdsLock,
+    'two-phase-commit.locked-rest': holdsLock,
+    'two-phase-commit.idle': (_, seen) => isLed(seen) && waits(seen).length === 0,
     'two-phase-commit.idle-rest': ({ committed, aborted }, seen) =>
-      decided(seen, 'commit') === committed && decided(seen, 'abort') === aborted && seen.ledger.mixed === 0,
+      everywhere(seen, 'commit') === committed &&
+      ended(seen, 'abort') === aborted &&
+      everywhere(seen, 'abort') >= aborted &&
+      !differ(seen),
     'two-phase-commit.say.begin': part,
     'two-phase-commit.say.prepare': part,
     'two-phase-commit.say.yes': ({ transaction }, seen, event) =>
@@ -137,7 +188,7 @@ export const judge: Judge<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.say.in-doubt': (_, seen, event) => waits(seen).some(({ id }) => id === event?.node),
     'two-phase-commit.say.operator': ({ transaction }, seen, event) =>
       known(seen, transaction)?.byHand.has(event?.node ?? '') === true,
-    'two-phase-commit.say.mixed': (_, { ledger }) => ledger.mixed > 0,
+    'two-phase-commit.say.mixed': disagrees,
     'two-phase-commit.say.leader': (_, { state }, event) =>
       state.coordinators.get(event?.node ?? '')?.role === 'leader',
     'two-phase-commit.note.prepare': (_, { ledger }) => ledger.transactions.size > 0,
@@ -160,15 +211,20 @@ export const judge: Judge<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.note.taken-over': both(first('t1', 'commit'), (_, seen) => isLed(seen)),
     'two-phase-commit.note.operator-aborts': (_, { ledger }) =>
       [...ledger.transactions.values()].some(({ byHand }) => [...byHand.values()].includes('abort')),
-    'two-phase-commit.note.not-atomic': (_, { ledger }) => ledger.mixed > 0,
+    'two-phase-commit.note.not-atomic': (_, seen) => differ(seen),
   },
   verdicts: {
-    atomic: ({ ledger }) => ledger.mixed > 0,
+    atomic: differ,
     'no-blocking': ({ ledger }) => ledger.doubts > 0,
+  },
+  readouts: {
+    atomic: (value, seen) => value === !differ(seen),
+    committed: (value, seen) => value === ended(seen, 'commit'),
+    aborted: (value, seen) => value === ended(seen, 'abort'),
   },
   facts: {
     Committed: ({ value, note: aborted }, seen) =>
-      Number(value.replace(',', '')) === decided(seen, 'commit') && aborted === `${decided(seen, 'abort')} aborted`,
+      Number(value.replace(',', '')) === ended(seen, 'commit') && aborted === `${ended(seen, 'abort')} aborted`,
     'In doubt': ({ value }, seen) => Number(value) <= waits(seen).length,
   },
   actions: (_, random) => [

@@ -61,7 +61,14 @@ export const strings: TwoPhaseCommitWords = {
     'Die Entscheidung ist endgültig. Der Koordinator wiederholt sie, bis alle Teilnehmer sie bestätigt haben.',
   'two-phase-commit.mixed': 'Die Datenbanken unterscheiden sich.',
   'two-phase-commit.mixed-rest':
-    'Ein Operator entschied für einen Teilnehmer in der Schwebe, und der Koordinator hatte anders entschieden.',
+    'Nach dem Eingriff eines Operators wurde eine Transaktion bei einem Teilnehmer festgeschrieben und bei einem anderen abgebrochen.',
+  'two-phase-commit.overruled': 'Ein Operator hat den Koordinator übergangen.',
+  'two-phase-commit.overruled-commit':
+    '{transaction} wurde bei jedem Teilnehmer von Hand festgeschrieben, also stimmen die Datenbanken überein.',
+  'two-phase-commit.overruled-abort':
+    '{transaction} wurde bei jedem Teilnehmer von Hand abgebrochen, also stimmen die Datenbanken überein.',
+  'two-phase-commit.locked': '{name} hält noch seine Sperre für {transaction}.',
+  'two-phase-commit.locked-rest': 'Die Sperre wird frei, sobald {name} die Entscheidung umsetzt.',
   'two-phase-commit.none': 'Noch ist keine Transaktion entschieden.',
   'two-phase-commit.none-rest': 'Der Koordinator wird jeden Teilnehmer um seine Stimme bitten.',
   'two-phase-commit.idle': 'Keine Transaktion läuft.',
@@ -94,7 +101,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.say.in-doubt': '{node} ist wegen {transaction} in der Schwebe: Keine Entscheidung kommt an.',
   'two-phase-commit.say.operator': 'Ein Operator entscheidet für {node}: {transaction} {decision}.',
   'two-phase-commit.say.mixed':
-    '{transaction} ist nicht atomar: Der Koordinator hatte anders entschieden als der Operator bei {node}.',
+    'Der Koordinator und der Operator bei {node} haben über {transaction} verschieden entschieden.',
   'two-phase-commit.say.leader': '{node} ist jetzt der Koordinator.',
   'two-phase-commit.word.commit': 'festschreiben',
   'two-phase-commit.word.abort': 'abbrechen',
@@ -137,6 +144,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.column.waiting': 'Wartet auf Sperre',
   'two-phase-commit.recent': 'Letzte Transaktionen',
   'two-phase-commit.open': 'offen',
+  'two-phase-commit.short.split': 'Gemischt',
   'two-phase-commit.field.votes': 'Stimmen',
   'two-phase-commit.field.voting': 'Sammelt Stimmen für',
   'two-phase-commit.field.unacknowledged': 'Nicht bestätigt',

@@ -61,7 +61,13 @@ export const liveWords = {
     'The decision is final. The coordinator repeats it until every participant has acknowledged it.',
   'two-phase-commit.mixed': 'The databases differ.',
   'two-phase-commit.mixed-rest':
-    'An operator decided for a participant in doubt, and the coordinator had decided otherwise.',
+    'After an operator stepped in, a transaction committed at one participant and aborted at another.',
+  'two-phase-commit.overruled': 'An operator overruled the coordinator.',
+  'two-phase-commit.overruled-commit':
+    '{transaction} was committed by hand at every participant, so the databases agree.',
+  'two-phase-commit.overruled-abort': '{transaction} was aborted by hand at every participant, so the databases agree.',
+  'two-phase-commit.locked': '{name} still holds its lock for {transaction}.',
+  'two-phase-commit.locked-rest': 'The lock is released when {name} applies the decision.',
   'two-phase-commit.none': 'No transaction has been decided yet.',
   'two-phase-commit.none-rest': 'The coordinator will ask every participant for its vote.',
   'two-phase-commit.idle': 'No transaction is in progress.',
@@ -94,8 +100,7 @@ export const panelWords = {
   'two-phase-commit.say.done': '{transaction} is finished.',
   'two-phase-commit.say.in-doubt': '{node} is in doubt about {transaction}: it hears no decision.',
   'two-phase-commit.say.operator': 'An operator decides for {node}: {decision} {transaction}.',
-  'two-phase-commit.say.mixed':
-    '{transaction} is not atomic: the coordinator had decided otherwise than the operator at {node}.',
+  'two-phase-commit.say.mixed': 'The coordinator and the operator at {node} decided {transaction} differently.',
   'two-phase-commit.say.leader': '{node} is the coordinator now.',
   'two-phase-commit.word.commit': 'commit',
   'two-phase-commit.word.abort': 'abort',
@@ -135,6 +140,7 @@ export const panelWords = {
   'two-phase-commit.column.waiting': 'Waiting for a lock',
   'two-phase-commit.recent': 'Latest transactions',
   'two-phase-commit.open': 'open',
+  'two-phase-commit.short.split': 'Mixed',
   'two-phase-commit.field.votes': 'Votes',
   'two-phase-commit.field.voting': 'Collects votes for',
   'two-phase-commit.field.unacknowledged': 'Not acknowledged',

@@ -61,7 +61,14 @@ export const strings: TwoPhaseCommitWords = {
     'La decisión es definitiva. El coordinador la repite hasta que todos los participantes acusan recibo.',
   'two-phase-commit.mixed': 'Las bases de datos difieren.',
   'two-phase-commit.mixed-rest':
-    'Un operador decidió por un participante en duda, y el coordinador había decidido otra cosa.',
+    'Tras intervenir un operador, una transacción se confirmó en un participante y se abortó en otro.',
+  'two-phase-commit.overruled': 'Un operador contradijo al coordinador.',
+  'two-phase-commit.overruled-commit':
+    '{transaction} se confirmó a mano en todos los participantes, así que las bases de datos coinciden.',
+  'two-phase-commit.overruled-abort':
+    '{transaction} se abortó a mano en todos los participantes, así que las bases de datos coinciden.',
+  'two-phase-commit.locked': '{name} aún mantiene su bloqueo para {transaction}.',
+  'two-phase-commit.locked-rest': 'El bloqueo se libera cuando {name} aplica la decisión.',
   'two-phase-commit.none': 'Aún no se ha decidido ninguna transacción.',
   'two-phase-commit.none-rest': 'El coordinador pedirá su voto a cada participante.',
   'two-phase-commit.idle': 'No hay ninguna transacción en curso.',
@@ -94,7 +101,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.say.in-doubt': '{node} está en duda sobre {transaction}: no le llega ninguna decisión.',
   'two-phase-commit.say.operator': 'Un operador decide por {node}: {decision} {transaction}.',
   'two-phase-commit.say.mixed':
-    '{transaction} no es atómica: el coordinador había decidido otra cosa que el operador en {node}.',
+    'El coordinador y el operador en {node} tomaron decisiones distintas sobre {transaction}.',
   'two-phase-commit.say.leader': '{node} es ahora el coordinador.',
   'two-phase-commit.word.commit': 'confirmar',
   'two-phase-commit.word.abort': 'abortar',
@@ -133,6 +140,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.column.waiting': 'Espera un bloqueo',
   'two-phase-commit.recent': 'Últimas transacciones',
   'two-phase-commit.open': 'abierta',
+  'two-phase-commit.short.split': 'Mixta',
   'two-phase-commit.field.votes': 'Votos',
   'two-phase-commit.field.voting': 'Reúne votos para',
   'two-phase-commit.field.unacknowledged': 'Sin acuse de recibo',

@@ -1,0 +1,81 @@
+import { Stream } from '../../../src/models/kernel/random.ts';
+import { pick } from '../../../src/models/kernel/testing.ts';
+import type { TwoPhaseCommitState } from '../../../src/models/two-phase-commit/state.ts';
+import { assert } from '../../assert.ts';
+import { at, faultsThenRepair, play, setAt } from './scripts.ts';
+import type { Timed } from './scripts.ts';
+
+const afterBegin = (untilMs: number, ...actions: readonly Timed[]) =>
+  play('two-phase-commit', {
+    settings: { transactionRate: '0' },
+    actions: [at(100, 'begin'), ...actions],
+    untilMs,
+    everyMs: untilMs / 200,
+  });
+const byHand = (ms: number, ...decisions: readonly string[]): readonly Timed[] =>
+  decisions.map((decision, n) => at(ms, 'resolve', `p${n + 1}`, { decision }));
+
+describe('two-phase commit after faults', () => {
+  const overruled = [at(152, 'crash', 'c1'), ...byHand(700, 'abort', 'abort', 'abort'), at(900, 'recover')];
+
+  it('is atomic when every participant is aborted by hand', async () => {
+    const { sentence, readouts } = await afterBegin(3000, ...overruled);
+    assert.match(sentence, /aborted by hand at every participant, so the databases agree/);
+    assert.deepEqual([readouts['atomic'], readouts['committed'], readouts['aborted']], [true, 0, 1]);
+  });
+
+  it('is not atomic as soon as two participants differ, even without a coordinator', async () => {
+    const { sentence, readouts } = await afterBegin(
+      701,
+      at(152, 'crash', 'c1'),
+      ...byHand(700, 'commit', 'abort', 'abort'),
+    );
+    assert.match(sentence, /^The databases differ/);
+    assert.equal(readouts['atomic'], false);
+  });
+
+  it('names a crashed participant that still holds its lock', async () => {
+    const { sentence } = await afterBegin(2000, at(100, 'vote-no', 'p1'), at(130, 'crash', 'p2'));
+    assert.match(sentence, /^p2 still holds its lock for t1/);
+  });
+
+  it('judges atomicity correctly after hundreds of later transactions', async function () {
+    this.timeout(60_000);
+    const busy = setAt(1000, 'transactionRate', 20);
+    assert.equal((await afterBegin(12_000, ...overruled, busy)).readouts['atomic'], true);
+    const late = await afterBegin(12_000, at(148, 'cut', 'p1'), busy, ...byHand(11_000, 'abort'));
+    assert.equal(late.readouts['atomic'], false);
+  });
+
+  it('reports what the databases did and releases every lock after random faults', async function () {
+    this.timeout(60_000);
+    for (let seed = 1; seed <= 40; seed += 1) {
+      const random = Stream.named(seed, 'operators');
+      const nodes = ['c1', 'p1', 'p2', 'p3'].slice(0, random.integer(3, 4));
+      const resolve = (ms: number): Timed =>
+        at(ms, 'resolve', 'in-doubt', { decision: pick(random, ['commit', 'abort']) });
+      const { actions, repairedMs } = faultsThenRepair(random, nodes, (ms, node) => [
+        at(ms, 'begin'),
+        at(ms, 'begin'),
+        at(ms, 'crash', 'c1'),
+        at(ms, 'recover'),
+        resolve(ms),
+        resolve(ms),
+        at(ms, pick(random, ['vote-no', 'crash', 'recover']), node),
+      ]);
+      const settings = {
+        transactionRate: '0',
+        participants: String(nodes.length - 1),
+        protocol: pick(random, ['presumed-abort', 'presumed-nothing']),
+        loss: pick(random, ['0', '0.2']),
+      };
+      const { state } = await play<TwoPhaseCommitState>(
+        'two-phase-commit',
+        { settings, actions, untilMs: repairedMs + 10_000 },
+        seed,
+      );
+      for (const { id, locks, log } of state.participants.values())
+        assert.equal(locks.size + log.size, 0, `seed ${seed}: ${id}`);
+    }
+  });
+});
