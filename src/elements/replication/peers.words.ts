@@ -1,6 +1,12 @@
 /** What is said of servers that all take writes: subtitle, facts, sentence, verdicts. */
 import type { Plain } from '../../models/kernel/model.ts';
-import { behindOf, peerReadouts, reachOfPeer, siblingsIn } from '../../models/replication/peers/readouts.ts';
+import {
+  behindOf,
+  haveSeenAll,
+  peerReadouts,
+  reachOfPeer,
+  siblingsIn,
+} from '../../models/replication/peers/readouts.ts';
 import type { Peer, PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf, runs } from '../../models/replication/peers/state.ts';
 import type { Breach, Fact, Moment, Sentence } from '../base/concept.ts';
@@ -67,7 +73,10 @@ function lostSentence({ state, text, last, nowUs }: PeersMoment): Sentence | nul
     value: Number(event.data['value']),
     kept: String(event.data['kept']),
   };
-  return { strong: text('replication.peers.lost', values), rest: text('replication.peers.lost-rest', values) };
+  return {
+    strong: text('replication.peers.lost', values),
+    rest: text(event.data['tie'] ? 'replication.peers.lost-rest-tie' : 'replication.peers.lost-rest', values),
+  };
 }
 
 function behindSentence({ state, text, name }: PeersMoment, running: readonly Peer[]): Sentence | null {
@@ -108,13 +117,16 @@ export function sentence(moment: PeersMoment): Sentence {
       }),
       rest: text('replication.peers.siblings-rest'),
     };
+  const behind = behindSentence(moment, running);
+  if (behind !== null) return behind;
+  const { lost: count } = state.stats;
+  if (count > 0)
+    return { strong: text('replication.lost-so-far', { count }), rest: text('replication.peers.level-remaining') };
   const how = servers === 1 ? 'alone' : mode === 'leaderless' ? 'level-quorums' : 'level-leaders';
-  return (
-    behindSentence(moment, running) ?? {
-      strong: text('replication.peers.level'),
-      rest: text(`replication.peers.${how}`, { read, write, servers }),
-    }
-  );
+  return {
+    strong: text(haveSeenAll(state, running) ? 'replication.peers.level' : 'replication.peers.level-remaining'),
+    rest: text(`replication.peers.${how}`, { read, write, servers }),
+  };
 }
 
 export const readouts = ({ state }: Pick<PeersMoment, 'state'>): { readonly [key: string]: Plain } =>

@@ -72,6 +72,12 @@ export function facts(moment: ReplicationMoment): readonly Fact[] {
   ];
 }
 
+/** The key of a sentence about every confirmed write, or of its narrower form once some are missing from the primary's log. */
+function qualified({ stats, servers }: ReplicationState, key: string): string {
+  const isComplete = stats.lost === 0 && [...servers.values()].every(({ deposedAcks }) => deposedAcks === 0);
+  return isComplete ? key : `${key}-remaining`;
+}
+
 function range(from: number, to: number): string {
   return from === to ? `${from}` : `${from}–${to}`;
 }
@@ -91,7 +97,7 @@ function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence
     due === null
       ? text('replication.down-manual', { name: name(next) })
       : text('replication.down-auto', { name: name(next), ms: inMs(due - nowUs) });
-  const what = missing === 0 ? 'safe' : missing === 1 ? 'risk-one' : 'risk';
+  const what = missing === 0 ? qualified(state, 'safe') : missing === 1 ? 'risk-one' : 'risk';
   return { strong, rest: `${who} ${text(`replication.down-${what}`, { count: missing })}` };
 }
 
@@ -145,7 +151,7 @@ function waitingSentence(moment: ReplicationMoment, primary: Server): Sentence {
   const writes = range(primary.waiting[0]!.lsn, primary.waiting.at(-1)!.lsn);
   return {
     strong: text(primary.waiting.length === 1 ? 'replication.waits-one' : 'replication.waits', { writes }),
-    rest: text('replication.waits-rest', { rule }),
+    rest: text(qualified(state, 'replication.waits-rest'), { rule }),
   };
 }
 
@@ -171,9 +177,9 @@ export function sentence(moment: ReplicationMoment): Sentence {
     };
   if (primary.waiting.length > 0 && ruleFor(state, primary).count > 0) return waitingSentence(moment, primary);
   const lag = furthestBehind(moment, true);
-  const strong = text('replication.safe');
+  const { lost } = state.stats;
   return {
-    strong,
+    strong: lost > 0 ? text('replication.lost-so-far', { count: lost }) : text(qualified(state, 'replication.safe')),
     rest:
       lag && lag.entries > 0
         ? text('replication.safe-lag', { name: name(lag.id), count: lag.entries, ms: Math.round(lag.ms) })

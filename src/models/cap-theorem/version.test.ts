@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { assertMergeLaws } from '../../../test/merge-laws.ts';
 import { Stream } from '../kernel/random.ts';
 import { clockOf, clockText, compareClocks, emptyClock, mergeClocks } from '../kernel/vector-clock.ts';
 import type { ConflictRule, Version } from './version.ts';
@@ -50,6 +51,14 @@ describe('A copy', () => {
         const random = Stream.named(seed, settling);
         const versions = written(random);
         const expected = mergeVersions([], versions, settling, versionRules).versions;
+        const merge = (a: readonly Version[], b: readonly Version[]) =>
+          mergeVersions(a, b, settling, versionRules).versions;
+        const copy = () =>
+          merge(
+            [],
+            versions.filter(() => random.chance(0.4)),
+          );
+        assertMergeLaws(merge, text, [copy(), copy(), copy()], `${settling}, seed ${seed}`);
         for (let trial = 0; trial < 4; trial += 1) {
           let held: readonly Version[] = [];
           const left = [...versions, ...versions.slice(0, 2)];

@@ -12,6 +12,10 @@ import type { PeersLedger } from './replication.peers.ts';
 interface Ledger {
   /** Records whose client was told that they are done, by the primary in charge: by number of the write. */
   readonly done: Map<number, LogRecord>;
+  /** Every confirmed record, including those of a deposed primary. Nothing is ever removed. */
+  readonly confirmed: LogRecord[];
+  /** Confirmed records that the primary in charge has lacked at some time. */
+  readonly dropped: Set<LogRecord>;
   /** What the latest failover lost, and who of the others had some of it then. */
   lost: number;
   spared: ReadonlyMap<string, number>;
@@ -70,21 +74,45 @@ const most: Judged = ({ name }, seen) => {
 const risk = (seen: Sight): number =>
   Math.min(seen.ledger.done.size, ...couldLead(seen).map((server) => lacks(seen, server)));
 
+const allSafe: Judged = (_, seen) =>
+  seen.ledger.confirmed.every((record) => couldLead(seen).some((server) => has(server, record)));
+
+/** A write that a deposed primary confirmed need not be counted while a log still has it. */
+function isLossCount(count: unknown, seen: Sight): true | string {
+  const { dropped } = seen.ledger;
+  const least = [...dropped].filter((record) => !servers(seen).some((server) => has(server, record))).length;
+  return (
+    (least <= Number(count) && Number(count) <= dropped.size) || `the log has ${least} to ${dropped.size} lost writes`
+  );
+}
+
 const logJudge: Judge<ReplicationState, Ledger> = {
-  begin: () => ({ done: new Map(), lost: 0, spared: new Map(), heir: null, rewound: false }),
+  begin: () => ({
+    done: new Map(),
+    confirmed: [],
+    dropped: new Set(),
+    lost: 0,
+    spared: new Map(),
+    heir: null,
+    rewound: false,
+  }),
   note(ledger, { state, events }) {
     for (const { type, node = '', data } of events) {
       const server = state.servers.get(node);
       if (server === undefined) continue;
       if (type === 'replication.rewind') ledger.rewound = true;
-      if (type === 'replication.confirm' && node === state.primary) {
+      if (type === 'replication.confirm') {
         const lsn = Number(data['lsn']);
         const record = server.log.records[lsn - server.log.base - 1];
-        if (record !== undefined) ledger.done.set(record.write, record);
+        if (record === undefined) continue;
+        ledger.confirmed.push(record);
+        if (node === state.primary) ledger.done.set(record.write, record);
+        else ledger.dropped.add(record);
       }
       if (type === 'replication.failover') {
         const gone = [...ledger.done.values()].filter((record) => !has(server, record));
         ledger.lost = gone.length;
+        for (const record of gone) ledger.dropped.add(record);
         ledger.heir = node;
         ledger.spared = new Map(
           [...state.servers.values()]
@@ -106,7 +134,8 @@ const logJudge: Judge<ReplicationState, Ledger> = {
       couldLead(seen).every((server) => endOf(server) === 0) || couldLead(seen).length === 0,
     'replication.down-manual': most,
     'replication.down-auto': both(most, (_, { state }) => state.config.failover === 'auto'),
-    'replication.down-safe': (_, seen) => risk(seen) === 0,
+    'replication.down-safe': allSafe,
+    'replication.down-safe-remaining': (_, seen) => risk(seen) === 0,
     'replication.down-risk-one': (_, seen) => risk(seen) === 1,
     'replication.down-risk': ({ count }, seen) => risk(seen) === count,
     'replication.two': ({ old }, seen) => {
@@ -138,7 +167,8 @@ const logJudge: Judge<ReplicationState, Ledger> = {
     'replication.blocked-due': leading,
     'replication.waits-one': (_, seen) => chief(seen).waiting.length === 1,
     'replication.waits': (_, seen) => chief(seen).waiting.length > 1,
-    'replication.waits-rest': (_, seen) => risk(seen) === 0,
+    'replication.waits-rest': allSafe,
+    'replication.waits-rest-remaining': (_, seen) => risk(seen) === 0,
     'replication.rule.none': part,
     'replication.rule.one': part,
     'replication.rule.any': ({ members }, seen) => followers(seen).length === members,
@@ -150,7 +180,9 @@ const logJudge: Judge<ReplicationState, Ledger> = {
     'replication.degraded-rest': (_, seen) => chief(seen).degraded,
     'replication.risk': (_, seen) => risk(seen) > 0,
     'replication.risk-rest': (_, seen) => risk(seen) > 0,
-    'replication.safe': (_, seen) => risk(seen) === 0,
+    'replication.safe': allSafe,
+    'replication.safe-remaining': (_, seen) => risk(seen) === 0,
+    'replication.lost-so-far': ({ count }, seen) => isLossCount(count, seen),
     'replication.safe-lag': ({ name }, seen) => {
       const server = seen.state.servers.get(String(name))!;
       return (
@@ -233,6 +265,7 @@ const logJudge: Judge<ReplicationState, Ledger> = {
   verdicts: {
     'one-primary': (seen) => servers(seen).filter(({ up, role }) => up && role === 'primary').length > 1,
   },
+  readouts: { lostInAll: isLossCount, writesConfirmed: (count, { ledger }) => count === ledger.confirmed.length },
   settings: {
     standbys: ['all', 'any 1', 'any 2', 'first 1'],
     latency: ['40ms 60ms 400ms', '5ms', '200ms'],
@@ -295,6 +328,15 @@ export const judge: Judge<Any, Ledgers> = {
       !isPeers(seen.state) &&
       logJudge.verdicts!['one-primary']!({ ...seen, state: seen.state, ledger: seen.ledger.log! }),
   },
+  readouts: Object.fromEntries(
+    Object.entries(logJudge.readouts!).map(([name, check]) => [
+      name,
+      (value, { state, ledger, ...rest }) =>
+        isPeers(state)
+          ? peersJudge.readouts![name]!(value, { ...rest, state, ledger: ledger.peers! })
+          : check(value, { ...rest, state, ledger: ledger.log! }),
+    ]),
+  ),
   settings: logJudge.settings!,
   actions: (state, random) => (isPeers(state) ? peersJudge.actions!(state, random) : logJudge.actions!(state, random)),
 };

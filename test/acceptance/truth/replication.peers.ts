@@ -3,8 +3,12 @@ import { isCut } from '../../../src/models/kernel/network-state.ts';
 import type { Peer, PeerMessage, PeerState } from '../../../src/models/replication/peers/state.ts';
 import type { Claim, Judge, Seen } from './judge.ts';
 import { part } from './judge.ts';
+import { WriteLog } from './replication.writes.ts';
 
 export interface PeersLedger {
+  readonly log: WriteLog;
+  /** Confirmed writes that a wipe left on no disk. */
+  readonly erased: Set<number>;
   /** Confirmed writes, as `x=3`. */
   readonly confirmed: Set<string>;
   /** By server: writes that have reached its copy, as `x=3`. */
@@ -37,10 +41,7 @@ const mode =
 const holds: Judged = ({ node, key, value }, seen) =>
   seen.ledger.had.get(String(node))?.has(`${key}=${value}`) === true;
 /** A running server whose copy lacks one that was confirmed and is held elsewhere. */
-const lags = (seen: Sight, peer: Peer, key: string): boolean =>
-  [...seen.ledger.confirmed].some(
-    (write) => write.startsWith(`${key}=`) && seen.ledger.had.get(peer.id)?.has(write) !== true,
-  ) || seen.ledger.wiped;
+const lags = (seen: Sight, { id }: Peer, key: string): boolean => seen.ledger.log.lacks(id, key);
 const isSilent = (seen: Sight): Peer | undefined =>
   all(seen).find(
     (peer) =>
@@ -51,13 +52,41 @@ const isUp =
   (_, seen) =>
     (seen.state.peers.get(id)?.up ?? !wanted) === wanted;
 
+const concurrent: Judged = ({ value, kept }, { ledger }) => ledger.log.areConcurrent(Number(value), Number(kept));
+
+/** Exact without wipes. A write that a wipe erased may be counted even if it was also overwritten. */
+function isLossCount(count: unknown, { state, ledger: { log, erased } }: Sight): true | string {
+  const least = new Set([...log.discarded, ...log.vanished(state)]).size;
+  const most = new Set([...log.discarded, ...erased]).size;
+  return (least <= Number(count) && Number(count) <= most) || `the log has ${least} to ${most} lost writes`;
+}
+
+/** Every confirmed write that another disk has and this one lacks has lost a conflict, or would lose it here. */
+function isUpToDate(seen: Sight, { id, store }: Peer): boolean {
+  const { log } = seen.ledger;
+  const missing = log.missingOn(id).filter((value) => !log.discarded.includes(value));
+  return all(seen)
+    .flatMap((other) => [...other.store])
+    .every(([key, versions]) =>
+      versions.every(
+        ({ value, stampUs }) =>
+          !missing.includes(value) ||
+          (seen.state.config.resolve === 'lww' && store.get(key)?.some((held) => held.stampUs >= stampUs)),
+      ),
+    );
+}
+
 export const peersJudge: Judge<PeerState, PeersLedger> = {
   begin: (state) => ({
+    log: new WriteLog(),
+    erased: new Set(),
     confirmed: new Set(),
     had: new Map([...state.peers.keys()].map((id) => [id, new Set()])),
     wiped: false,
   }),
-  note(ledger, { state, events, arrived }) {
+  note(ledger, step) {
+    const { state, events, arrived } = step;
+    ledger.log.note(step);
     for (const message of arrived as readonly PeerMessage[])
       if (message.kind === 'store' || message.kind === 'copy')
         for (const { value } of message.versions) ledger.had.get(message.to)?.add(`${message.key}=${value}`);
@@ -68,6 +97,7 @@ export const peersJudge: Judge<PeerState, PeersLedger> = {
       if (type === 'replication.agreed') ledger.confirmed.add(`${data['key']}=${data['value']}`);
       if (type === 'fault.wipe') {
         ledger.wiped = true;
+        for (const value of ledger.log.offDisk) ledger.erased.add(value);
         ledger.had.get(node)?.clear();
       }
     }
@@ -89,8 +119,9 @@ export const peersJudge: Judge<PeerState, PeersLedger> = {
     'replication.peers.cut-write': ({ write }, seen) => partners(seen, isSilent(seen)!) < Number(write),
     'replication.peers.cut-read': ({ read }, seen) => partners(seen, isSilent(seen)!) < Number(read),
     'replication.peers.lost': ({ key, value }, seen) =>
-      seen.ledger.confirmed.has(`${key}=${value}`) && seen.state.config.resolve === 'lww',
-    'replication.peers.lost-rest': part,
+      seen.ledger.confirmed.has(`${key}=${value}`) && seen.ledger.log.discarded.includes(Number(value)),
+    'replication.peers.lost-rest': concurrent,
+    'replication.peers.lost-rest-tie': concurrent,
     'replication.peers.siblings': ({ key, values }, seen) =>
       all(seen).some((peer) => runs(peer) && listed(values).every((value) => valuesOn(peer, key).includes(value))),
     'replication.peers.siblings-rest': part,
@@ -101,11 +132,15 @@ export const peersJudge: Judge<PeerState, PeersLedger> = {
     'replication.peers.behind-apart': ({ read, write, servers }, { state }) =>
       Number(read) + Number(write) <= Number(servers) && state.config.mode === 'leaderless',
     'replication.peers.level': (_, seen) =>
+      seen.ledger.log.discarded.length === 0 &&
       all(seen)
         .filter(runs)
-        .every((peer, _at, running) =>
-          ['x', 'y', 'z'].every((key) => valuesOn(peer, key).join() === valuesOn(running[0]!, key).join()),
-        ) || hasOpenWrites(seen),
+        .every(({ id }) => seen.ledger.log.missingOn(id).length === 0),
+    'replication.peers.level-remaining': (_, seen) =>
+      all(seen)
+        .filter(runs)
+        .every((peer) => isUpToDate(seen, peer)),
+    'replication.lost-so-far': ({ count }, seen) => isLossCount(count, seen),
     'replication.peers.level-leaders': mode('multi-leader'),
     'replication.peers.level-quorums': mode('leaderless'),
     'replication.peers.alone': (_, seen) => all(seen).length === 1,
@@ -130,7 +165,8 @@ export const peersJudge: Judge<PeerState, PeersLedger> = {
       valuesOn(of(seen, 'l1'), 'x').join() !== valuesOn(of(seen, 'l3'), 'x').join(),
     'replication.note.both-stay': (_, seen) => all(seen).some((peer) => valuesOn(peer, 'x').length > 1),
     'replication.note.one-again': (_, seen) => valuesOn(of(seen, 'l2'), 'x').length === 1,
-    'replication.note.last-wins': (_, { state }) => state.config.resolve === 'lww' && state.stats.lost > 0,
+    'replication.note.last-wins': (_, { state, ledger }) =>
+      state.config.resolve === 'lww' && ledger.log.discarded.length > 0,
     'replication.note.two-of-three': (_, seen) => all(seen).length === 3,
     'replication.note.without-third': isUp('r3', false),
     'replication.note.third-stale': (_, seen) => lags(seen, of(seen, 'r3'), 'x'),
@@ -138,6 +174,7 @@ export const peersJudge: Judge<PeerState, PeersLedger> = {
     'replication.note.hint': (_, seen) => !runs(of(seen, 'r3')),
     'replication.note.handed-over': isUp('r3', true),
   },
+  readouts: { lostInAll: isLossCount, writesConfirmed: (count, { ledger }) => count === ledger.confirmed.size },
   actions: ({ peers }) => [
     ...[...peers.keys()].flatMap((target) => [
       { action: 'write', target },
@@ -147,18 +184,3 @@ export const peersJudge: Judge<PeerState, PeersLedger> = {
     { action: 'crash', target: 'random' },
   ],
 };
-
-/** Copies may differ by writes that no client was told of. */
-function hasOpenWrites(seen: Sight): boolean {
-  return all(seen)
-    .filter(runs)
-    .every((peer) =>
-      [...seen.ledger.confirmed].every((write) => {
-        const [key = '', value = ''] = write.split('=');
-        const newest = Math.max(...valuesOn(peer, key).map(Number));
-        return (
-          seen.ledger.had.get(peer.id)!.has(write) || newest > Number(value) || seen.state.config.resolve === 'lww'
-        );
-      }),
-    );
-}

@@ -80,6 +80,7 @@ export const strings: ReplicationWords = {
   'replication.down-manual': 'Ein Replikat muss befördert werden; {name} hat am meisten.',
   'replication.down-auto': 'Hält das Schweigen an, übernimmt in {ms} ms {name}, das am meisten hat.',
   'replication.down-safe': 'Es hat jeden bestätigten Schreibvorgang.',
+  'replication.down-safe-remaining': 'Es hat die bestätigten Schreibvorgänge des aktuellen Logs.',
   'replication.down-risk-one': 'Ein bestätigter Schreibvorgang fehlt ihm.',
   'replication.down-risk': '{count} bestätigte Schreibvorgänge fehlen ihm.',
   'replication.two': '{old} hält sich noch für den Primary.',
@@ -105,6 +106,7 @@ export const strings: ReplicationWords = {
   'replication.waits': 'Schreibvorgänge {writes} warten.',
   'replication.waits-rest':
     'Ein Schreibvorgang gilt als bestätigt, wenn {rule}; alles bisher Bestätigte liegt auf einem Replikat.',
+  'replication.waits-rest-remaining': 'Ein Schreibvorgang gilt als bestätigt, wenn {rule}.',
   'replication.degraded-strong': '{name} wartet nicht mehr.',
   'replication.degraded-rest':
     'Zu wenige Replikate haben rechtzeitig geantwortet. Bis sie aufgeholt haben, bestätigt der Primary allein.',
@@ -112,6 +114,9 @@ export const strings: ReplicationWords = {
   'replication.risk-rest':
     'Der Client hat sein Ok für {writes}, aber kein Replikat, das übernehmen könnte, hat das schon.',
   'replication.safe': 'Jeder bestätigte Schreibvorgang liegt auf einem Replikat.',
+  'replication.safe-remaining': 'Ein Replikat hat die bestätigten Schreibvorgänge des aktuellen Logs.',
+  'replication.lost-so-far':
+    '{count} {count|bestätigter Schreibvorgang ist|bestätigte Schreibvorgänge sind} verloren gegangen.',
   'replication.safe-lag': '{name} liegt um {count} zurück ({ms}\u00a0ms): Lesen kann dort veraltet sein.',
   'replication.safe-level': 'Alle Replikate zeigen dasselbe.',
   'replication.alone': 'Es gibt kein Replikat.',
@@ -152,6 +157,7 @@ export const strings: ReplicationWords = {
   'replication.peers.cut-read': 'Lesen braucht {read}, also kann er nur schreiben.',
   'replication.peers.lost': '{key}={value} ist verloren, obwohl es bestätigt war.',
   'replication.peers.lost-rest': 'Es war nebenläufig zu {key}={kept}, das den späteren Zeitstempel hat.',
+  'replication.peers.lost-rest-tie': 'Es hat denselben Zeitstempel wie {key}={kept}, und der Servername entscheidet.',
   'replication.peers.siblings': '{key} hat nebenläufige Versionen: {values}.',
   'replication.peers.siblings-rest':
     'Kein Schreibvorgang hat beide gesehen. Sie bleiben, bis ein Client beide liest und neu schreibt.',
@@ -162,6 +168,7 @@ export const strings: ReplicationWords = {
     'Unter je {read} Servern ist einer der {write}, die ihn haben, also findet Lesen ihn trotzdem.',
   'replication.peers.behind-apart': 'R + W ist nicht mehr als {servers}, also kann Lesen ihn verfehlen.',
   'replication.peers.level': 'Jeder laufende Server hat alle bestätigten Schreibvorgänge.',
+  'replication.peers.level-remaining': 'Kein laufender Server liegt bei den verbliebenen Schreibvorgängen zurück.',
   'replication.peers.level-leaders':
     'Jeder Leader bestätigt einen Schreibvorgang allein und sendet ihn dann an die anderen.',
   'replication.peers.level-quorums':

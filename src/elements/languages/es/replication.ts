@@ -81,6 +81,7 @@ export const strings: ReplicationWords = {
   'replication.down-manual': 'Hay que promover una réplica; {name} es la que más tiene.',
   'replication.down-auto': 'Si sigue el silencio, en {ms} ms toma el relevo {name}, que es la que más tiene.',
   'replication.down-safe': 'Tiene todas las escrituras confirmadas.',
+  'replication.down-safe-remaining': 'Tiene las escrituras confirmadas del registro actual.',
   'replication.down-risk-one': 'Le falta una escritura confirmada.',
   'replication.down-risk': 'Le faltan {count} escrituras confirmadas.',
   'replication.two': '{old} todavía se cree el primario.',
@@ -106,6 +107,7 @@ export const strings: ReplicationWords = {
   'replication.waits': 'Las escrituras {writes} esperan.',
   'replication.waits-rest':
     'Una escritura se confirma cuando {rule}; todo lo confirmado hasta ahora está en una réplica.',
+  'replication.waits-rest-remaining': 'Una escritura se confirma cuando {rule}.',
   'replication.degraded-strong': '{name} ya no espera.',
   'replication.degraded-rest':
     'Muy pocas réplicas respondieron a tiempo. Hasta que se pongan al día, el primario confirma solo.',
@@ -113,6 +115,8 @@ export const strings: ReplicationWords = {
   'replication.risk-rest':
     'El cliente tiene su ok de {writes}, pero ninguna réplica que pudiera tomar el relevo lo tiene aún.',
   'replication.safe': 'Todas las escrituras confirmadas están en una réplica.',
+  'replication.safe-remaining': 'Una réplica tiene las escrituras confirmadas del registro actual.',
+  'replication.lost-so-far': 'Se {count|ha|han} perdido {count} {count|escritura confirmada|escrituras confirmadas}.',
   'replication.safe-lag': '{name} lleva {count} de retraso ({ms}\u00a0ms): leer allí puede dar datos obsoletos.',
   'replication.safe-level': 'Todas las réplicas muestran lo mismo.',
   'replication.alone': 'No hay ninguna réplica.',
@@ -153,6 +157,8 @@ export const strings: ReplicationWords = {
   'replication.peers.cut-read': 'Una lectura necesita {read}, así que solo puede escribir.',
   'replication.peers.lost': '{key}={value} se ha perdido, aunque estaba confirmada.',
   'replication.peers.lost-rest': 'Era concurrente con {key}={kept}, que tiene la marca de tiempo posterior.',
+  'replication.peers.lost-rest-tie':
+    'Tiene la misma marca de tiempo que {key}={kept}, y el nombre del servidor desempata.',
   'replication.peers.siblings': '{key} tiene versiones concurrentes: {values}.',
   'replication.peers.siblings-rest':
     'Ninguna escritura ha visto ambas. Quedan hasta que un cliente lea ambas y escriba de nuevo.',
@@ -163,6 +169,7 @@ export const strings: ReplicationWords = {
     'Entre {read} servidores cualesquiera hay uno de los {write} que la tienen, así que una lectura la encuentra.',
   'replication.peers.behind-apart': 'R + W no es más que {servers}, así que una lectura puede no verla.',
   'replication.peers.level': 'Cada servidor en marcha tiene todas las escrituras confirmadas.',
+  'replication.peers.level-remaining': 'Ningún servidor en marcha va atrasado en las escrituras que quedan.',
   'replication.peers.level-leaders': 'Cada líder confirma una escritura por sí mismo y luego la envía a los demás.',
   'replication.peers.level-quorums':
     'Una escritura la confirman {write} de {servers} servidores, y una lectura pregunta a {read}.',

@@ -5,12 +5,13 @@ import { alone, cutter, delayBy, drop, healCut } from '../../kernel/network-acti
 import { done } from '../../kernel/refusal.ts';
 import { refused } from '../reasons.ts';
 import { slowNodeOrLink } from '../slow-links.ts';
+import { reconcile } from './anti-entropy.ts';
 import { nextPeer, nextValue, scheduleTick } from './client.ts';
 import type { PeerConfig } from './config.ts';
-import { onRetry, addHint, takeRead, takeWrite } from './coordinator.ts';
+import { onRetry, addHint, store, takeRead, takeWrite } from './coordinator.ts';
+import { eraseDisk } from './losses.ts';
 import type { Peer, PeerContext } from './state.ts';
-import { copyOf, keys, runs } from './state.ts';
-import { covers } from './versions.ts';
+import { keys, runs } from './state.ts';
 
 const LONGEST_SKEW_MS = 3_600_000;
 
@@ -39,7 +40,13 @@ function onPeer(verb: (peer: Peer, call: Call) => ActionResult): Verb {
   };
 }
 
+/** Applies last write wins to siblings that were stored before it was switched on. */
+function resolveSiblings(peer: Peer, context: PeerContext): void {
+  for (const key of peer.store.keys()) store(context, peer, key, []);
+}
+
 function wakeUp(peer: Peer, context: PeerContext): void {
+  resolveSiblings(peer, context);
   if (peer.owed.size > 0) onRetry(context, peer, true);
 }
 
@@ -57,13 +64,8 @@ const faults = faultsOf<Peer, Call>({
 function wipe(peer: Peer, call: Call): ActionResult {
   const { state, world } = call;
   if (peer.up) faults.crash(peer, call);
-  peer.store.clear();
-  peer.owed.clear();
-  state.steady = false;
+  eraseDisk(state, peer);
   const rest = [...state.peers.values()].filter((other) => other !== peer);
-  for (const [key, versions] of state.confirmed)
-    for (const version of versions)
-      if (!rest.some((other) => covers(copyOf(other, key), version, state.config.resolve))) state.stats.lost += 1;
   for (const other of rest)
     for (const to of state.peers.keys())
       if (to !== other.id) for (const [key, versions] of other.store) addHint(call, other, to, key, versions);
@@ -137,7 +139,8 @@ export function actOnPeers(context: PeerContext, { action, target, args = {} }: 
 }
 
 /** Takes over live settings. The servers are there from the start. */
-export function configurePeers({ state, world }: PeerContext, config: PeerConfig): void {
+export function configurePeers(context: PeerContext, config: PeerConfig): void {
+  const { state } = context;
   const before = state.config;
   const most = state.peers.size;
   state.config = {
@@ -149,5 +152,7 @@ export function configurePeers({ state, world }: PeerContext, config: PeerConfig
   const { readQuorum, writeQuorum, resolve, writeRate } = state.config;
   if (readQuorum !== before.readQuorum || writeQuorum !== before.writeQuorum || resolve !== before.resolve)
     state.steady = false;
-  if (writeRate !== before.writeRate) scheduleTick({ state, world });
+  if (writeRate !== before.writeRate) scheduleTick(context);
+  for (const peer of state.peers.values()) if (runs(peer)) resolveSiblings(peer, context);
+  for (const key of keys) reconcile(context, key);
 }

@@ -5,16 +5,16 @@
  */
 import { send } from '../../kernel/network.ts';
 import { compareClocks, increment, mergeClocks } from '../../kernel/vector-clock.ts';
+import { actorFor, isConfirmed } from './losses.ts';
 import { mergeVersions, covers, peerRules } from './versions.ts';
-import type { Version } from './versions.ts';
+import type { MergedVersions, Version } from './versions.ts';
 import type { Hint, Peer, PeerMessage, PeerContext, Request } from './state.ts';
-import { copyOf, peerLatencyUs } from './state.ts';
+import { copyOf, KEPT, peerLatencyUs } from './state.ts';
 
 /** How long a client waits for a quorum. */
 export const PATIENCE_US = 1_000_000;
 /** After this, what was not acknowledged is sent again. */
 const RETRY_US = 500_000;
-const KEPT = 256;
 const SHOWN_READS = 8;
 
 function post({ state, world }: PeerContext, message: PeerMessage): void {
@@ -34,14 +34,17 @@ export function takeWrite(context: PeerContext, peer: Peer, key: string, value: 
   const seen = [...copyOf(peer, key), ...known];
   let clock = seen[0]?.clock ?? new Map<string, number>();
   for (const version of seen) clock = mergeClocks(clock, version.clock);
-  const write = state.nextRequest;
-  const version: Version = {
+  const actor = actorFor(state, peer, key, clock);
+  let version: Version = {
     value,
-    write,
+    write: state.nextRequest,
     node: peer.id,
-    clock: increment(clock, peer.id),
+    ...(actor !== peer.id && { actor }),
+    clock: increment(clock, actor),
     stampUs: world.nowUs + peer.skewUs,
   };
+  // A write must beat the versions it overwrites, even if they came from a clock that runs ahead.
+  for (const older of seen) if (peerRules.wins(older, version)) version = { ...version, stampUs: older.stampUs + 1 };
   world.emit('replication.taken', { node: peer.id, key, value });
   store(context, peer, key, [version]);
   const request = begin(context, peer, 'write', key, version);
@@ -121,15 +124,15 @@ function confirm({ state, world }: PeerContext, { id }: Peer, { key, version, an
 
 /** After a write a client reads the key back, perhaps elsewhere. */
 const READ_AFTER_US = 150_000;
-function found({ state, rules }: PeerContext, { answers }: Request): readonly Version[] {
+function found({ state, rules }: PeerContext, { answers }: Request): MergedVersions {
   const copies = rules.readsAll ? answers.flatMap(({ versions }) => versions) : answers[0]!.versions;
-  return mergeVersions([], copies, state.config.resolve, rules).versions;
+  return mergeVersions([], copies, state.config.resolve, rules);
 }
 
 function emitRead(context: PeerContext, { id }: Peer, request: Request): void {
   const { state, world } = context;
   const { readQuorum, writeQuorum, servers, resolve } = state.config;
-  const versions = found(context, request);
+  const { versions } = found(context, request);
   const stale = request.expected.some((version) => !covers(versions, version, resolve));
   const values = versions.map(({ value }) => value);
   state.stats.reads += 1;
@@ -148,7 +151,15 @@ function repair(context: PeerContext, peer: Peer, request: Request): void {
   const { state, world } = context;
   if (state.config.mode === 'multi-leader') return;
   const { key } = request;
-  const newest = found(context, request);
+  const { versions: newest, discarded } = found(context, request);
+  // The merged version would replace both sides of a conflict without the loss ever being reported.
+  if (discarded.some(({ write }) => !state.discarded.includes(write)))
+    store(
+      context,
+      peer,
+      key,
+      request.answers.flatMap(({ versions }) => versions),
+    );
   for (const { node: to, versions } of request.answers) {
     const missing = newest.filter(
       ({ clock }) => !versions.some((held) => ['equal', 'after'].includes(compareClocks(held.clock, clock))),
@@ -256,13 +267,15 @@ export function store(
     }
     world.emit('replication.conflict', { node: peer.id, key, versions: pair.map(({ value }) => value).join(' | ') });
   }
-  for (const { write, value } of discarded) {
+  for (const version of discarded) {
+    const { write, value, stampUs } = version;
+    const confirmed = isConfirmed(state, version);
     const isNew = !state.discarded.includes(write);
-    const lost = isNew && state.told.includes(write);
     if (isNew) state.discarded = [...state.discarded, write].slice(-KEPT);
-    if (lost) state.stats.lost += 1;
-    const kept = versions.map((version) => version.value).join(' | ');
-    world.emit('replication.discarded', { node: peer.id, key, kept, value, confirmed: state.told.includes(write) });
+    if (isNew && confirmed) state.stats.lost += 1;
+    const kept = versions.map((each) => each.value).join(' | ');
+    const tie = versions[0]?.stampUs === stampUs;
+    world.emit('replication.discarded', { node: peer.id, key, kept, value, confirmed, ...(tie && { tie }) });
   }
 }
 

@@ -14,9 +14,11 @@ import type { Model, Scheduled, World } from '../../kernel/model.ts';
 import { InvariantViolation } from '../../kernel/model.ts';
 import { arrive, hold, lose, loseOnArrival } from '../../kernel/network.ts';
 import { actOnPeers, configurePeers } from './actions.ts';
+import { reconcile } from './anti-entropy.ts';
 import { onReadBack, onTick, scheduleTick } from './client.ts';
 import type { PeerConfig } from './config.ts';
 import { onPatience, onRetry, receive } from './coordinator.ts';
+import { countLosses } from './losses.ts';
 import type { PeerContext, PeerState } from './state.ts';
 import { copyPeers, makePeers, runs } from './state.ts';
 import type { PeerRules } from './versions.ts';
@@ -32,8 +34,15 @@ export function peerReplication(rules: PeerRules = peerRules): Model<PeerConfig,
   return {
     slug: 'replication',
     create: startPeers,
-    handle: (state, event, world) => handle({ state, world, rules }, event),
-    act: (state, action, world) => actOnPeers({ state, world, rules }, action),
+    handle(state, event, world) {
+      handle({ state, world, rules }, event);
+      countLosses(state);
+    },
+    act(state, action, world) {
+      const result = actOnPeers({ state, world, rules }, action);
+      countLosses(state);
+      return result;
+    },
     configure: (state, config, _changed, world) => configurePeers({ state, world, rules }, config),
     copy: copyPeers,
     check({ broken }) {
@@ -78,5 +87,8 @@ function deliver(context: PeerContext, id: string): void {
   if (envelope === null || peer === undefined) return;
   if (!peer.up) loseOnArrival(network, envelope, context.world);
   else if (!runs(peer)) hold(network, envelope);
-  else receive(context, peer, envelope.message);
+  else {
+    receive(context, peer, envelope.message);
+    reconcile(context, envelope.message.key);
+  }
 }

@@ -1,8 +1,9 @@
 /** What can be read off servers that all take writes, in ms and counts. */
 import { isCut } from '../../kernel/network-state.ts';
+import { confirmedVersions } from './losses.ts';
 import type { Peer, PeerState } from './state.ts';
 import { copyOf, keys, runs } from './state.ts';
-import { covers } from './versions.ts';
+import { covers, hasSeen } from './versions.ts';
 
 /** Running servers that one exchanges messages with, itself included. */
 export const reachOfPeer = ({ peers, network }: PeerState, { id }: Peer): number =>
@@ -10,11 +11,23 @@ export const reachOfPeer = ({ peers, network }: PeerState, { id }: Peer): number
     (other) => other.id === id || (runs(other) && !isCut(network, id, other.id) && !isCut(network, other.id, id)),
   ).length;
 
-/** Keys of which a server lacks a confirmed version. */
-export const behindOf = ({ confirmed, config }: PeerState, peer: Peer): readonly string[] =>
-  [...confirmed]
-    .filter(([key, versions]) => versions.some((version) => !covers(copyOf(peer, key), version, config.resolve)))
+/** Keys for which a server lacks a confirmed version that it can still get. */
+export const behindOf = (state: PeerState, peer: Peer): readonly string[] =>
+  [...state.confirmed]
+    .filter(([key, newest]) =>
+      (state.steady ? newest : confirmedVersions(state, key)).some(
+        (version) => !covers(copyOf(peer, key), version, state.config.resolve),
+      ),
+    )
     .map(([key]) => key);
+
+/** Whether these servers have seen every confirmed write, including those that are going to lose a conflict. */
+export const haveSeenAll = (state: PeerState, peers: readonly Peer[]): boolean =>
+  keys.every((key) =>
+    confirmedVersions(state, key).every((version) =>
+      peers.every((peer) => copyOf(peer, key).some((copy) => hasSeen(copy, version))),
+    ),
+  );
 
 /** Keys that are kept for servers which did not acknowledge them. */
 export const hintsOf = ({ owed }: Peer): number =>

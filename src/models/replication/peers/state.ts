@@ -6,6 +6,8 @@ import type { PeerConfig } from './config.ts';
 import type { PeerRules, Version } from './versions.ts';
 
 export const keys = ['x', 'y', 'z'] as const;
+/** Length of the lists of recent writes. */
+export const KEPT = 256;
 
 interface Between {
   readonly from: string;
@@ -100,9 +102,11 @@ export interface PeerState {
   client: { tickUs: number; asked: number; reads: PeerRead[] };
   /** Newest confirmed versions, by key. */
   confirmed: Map<string, readonly Version[]>;
-  /** Latest writes that were confirmed, and that lost to others: the ones in both are lost. */
+  /** Latest writes that were confirmed, and that lost to others or were wiped: the ones in both are lost. */
   told: number[];
   discarded: number[];
+  /** Confirmed writes that exist only in messages after a wipe, by number. Replaced, never changed. */
+  atRisk?: ReadonlyMap<number, { readonly key: string; readonly version: Version }>;
   /** Pairs of writes that met as concurrent versions, the latest ones. */
   met: string[];
   stats: PeerStats;

@@ -1,6 +1,6 @@
 /** Versions of a key, which of two is newer, and what a server keeps of concurrent ones. */
 import type { VectorClock } from '../../kernel/vector-clock.ts';
-import { compareClocks, descends, mergeClocks } from '../../kernel/vector-clock.ts';
+import { compareClocks, mergeClocks } from '../../kernel/vector-clock.ts';
 import type { Resolve } from './config.ts';
 
 /** What a write made. Immutable. */
@@ -10,16 +10,18 @@ export interface Version {
   readonly write: number;
   /** Who took it. */
   readonly node: string;
+  /** Its entry in version vectors, if that is not `node`: see `actorFor`. */
+  readonly actor?: string;
   /** All writes that it has seen, by the server that took them (a version vector). */
   readonly clock: VectorClock;
-  /** The clock of who took it: what `lww` goes by. */
+  /** The timestamp that `lww` compares: the server's clock, advanced past every version that the write has seen. */
   readonly stampUs: number;
 }
 
 /** The decisions on which the promises rest, so that a test can spoil one and show that a check notices. */
 export interface PeerRules {
   readonly compare: typeof compareClocks;
-  /** Does `a` win, by timestamp, then by server? */
+  /** Does `a` win, by timestamp, then by server, then by order of writing? A total order. */
   readonly wins: (a: Version, b: Version) => boolean;
   readonly isEnough: (answers: number, needed: number) => boolean;
   /** Whether what a silent server missed is kept for it. */
@@ -30,7 +32,8 @@ export interface PeerRules {
 
 export const peerRules: PeerRules = {
   compare: compareClocks,
-  wins: (a, b) => a.stampUs > b.stampUs || (a.stampUs === b.stampUs && a.node > b.node),
+  wins: (a, b) =>
+    a.stampUs !== b.stampUs ? a.stampUs > b.stampUs : a.node !== b.node ? a.node > b.node : a.write > b.write,
   isEnough: (answers, needed) => answers >= needed,
   keepsHints: true,
   readsAll: true,
@@ -44,42 +47,54 @@ export interface MergedVersions {
   readonly discarded: readonly Version[];
 }
 
-/** A copy with further versions in it; their order does not matter. */
+/** Whether `copy` is the write `version`, or has overwritten or discarded it. */
+export const hasSeen = (copy: Version, { clock, node, actor = node }: Version): boolean =>
+  (copy.clock.get(actor) ?? 0) >= (clock.get(actor) ?? 0);
+
+/** Merges versions into a replica's copy. The result is commutative, associative and idempotent, so replicas converge. */
 export function mergeVersions(
   held: readonly Version[],
   incoming: readonly Version[],
   resolve: Resolve,
   rules: PeerRules,
 ): MergedVersions {
+  return resolve === 'siblings' ? keepSiblings(held, incoming, rules) : keepLast([...held, ...incoming], rules);
+}
+
+function keepSiblings(held: readonly Version[], incoming: readonly Version[], rules: PeerRules): MergedVersions {
   let versions = held;
   const conflicts: (readonly [Version, Version])[] = [];
-  const discarded: Version[] = [];
   for (const version of incoming) {
     const relations = versions.map(({ clock }) => rules.compare(clock, version.clock));
     if (relations.includes('equal') || relations.includes('after')) continue;
     const rivals = versions.filter((_, at) => relations[at] === 'concurrent');
     for (const rival of rivals) conflicts.push([rival, version]);
-    if (resolve === 'siblings' || rivals.length === 0) {
-      versions = [...rivals, version].sort((a, b) => a.write - b.write);
-      continue;
-    }
-    let winner = version;
-    for (const rival of rivals) {
-      const [kept, lost] = rules.wins(rival, winner) ? [rival, winner] : [winner, rival];
-      discarded.push(lost);
-      // Who settled it has seen both.
-      winner = { ...kept, clock: mergeClocks(kept.clock, lost.clock) };
-    }
-    versions = [winner];
+    versions = [...rivals, version].sort((a, b) => a.write - b.write);
   }
-  return { versions, conflicts, discarded };
+  return { versions, conflicts, discarded: [] };
+}
+
+/**
+ * Timestamps alone pick the winner; version vectors only detect conflicts. Letting both decide makes a cycle when a clock
+ * is skewed (A beats C, C beats B, B overwrites A), and the winner then depends on arrival order.
+ */
+function keepLast([first, ...rest]: readonly Version[], rules: PeerRules): MergedVersions {
+  const conflicts: (readonly [Version, Version])[] = [];
+  const discarded: Version[] = [];
+  if (first === undefined) return { versions: [], conflicts, discarded };
+  let winner = first;
+  for (const version of rest) {
+    const [kept, other] = rules.wins(version, winner) ? [version, winner] : [winner, version];
+    if (!hasSeen(kept, other)) {
+      conflicts.push([winner, version]);
+      discarded.push(other);
+    }
+    const isCovered = rules.compare(kept.clock, other.clock) === 'before';
+    winner = { ...kept, clock: isCovered ? other.clock : mergeClocks(kept.clock, other.clock) };
+  }
+  return { versions: [winner], conflicts, discarded };
 }
 
 /** Whether copies have a version, or one that has seen it, or (last write wins) one that beats it. */
 export const covers = (copies: readonly Version[], version: Version, resolve: Resolve): boolean =>
-  copies.some(
-    (copy) =>
-      copy.write === version.write ||
-      descends(copy.clock, version.clock) ||
-      (resolve === 'lww' && peerRules.wins(copy, version)),
-  );
+  copies.some((copy) => hasSeen(copy, version) || (resolve === 'lww' && peerRules.wins(copy, version)));

@@ -1,0 +1,83 @@
+/**
+ * A raw log of writes for multi-leader and leaderless replication. Causality is kept as explicit sets of writes, so that a
+ * mistake in the model's version vectors cannot hide here. Each write has a unique value, which identifies it.
+ */
+import type { PeerState } from '../../../src/models/replication/peers/state.ts';
+import type { Step } from './judge.ts';
+
+interface Write {
+  readonly key: string;
+  /** Writes that its server held, or that its client knew of, when it was made. */
+  readonly overwrites: ReadonlySet<number>;
+  confirmed: boolean;
+  discarded: boolean;
+}
+
+export class WriteLog {
+  readonly #writes = new Map<number, Write>();
+  /** Values by server, after the previous step. */
+  #held = new Map<string, readonly number[]>();
+
+  note({ state, events }: Step<PeerState>): void {
+    for (const { type, node = '', data } of events) {
+      const value = Number(data['value']);
+      if (type === 'replication.agreed') this.#writes.get(value)!.confirmed = true;
+      if (type === 'replication.discarded') this.#writes.get(value)!.discarded = true;
+      if (type !== 'replication.taken') continue;
+      const key = String(data['key']);
+      const known = [...(this.#held.get(node) ?? []), ...(state.config.mode === 'leaderless' ? this.confirmed : [])];
+      const overwrites = this.#withAncestors(known.filter((each) => this.#writes.get(each)!.key === key));
+      this.#writes.set(value, { key, overwrites, confirmed: false, discarded: false });
+    }
+    this.#held = new Map(
+      [...state.peers].map(([id, { store }]) => [id, [...store.values()].flat().map(({ value }) => value)]),
+    );
+  }
+
+  get confirmed(): readonly number[] {
+    return [...this.#writes].filter(([, { confirmed }]) => confirmed).map(([value]) => value);
+  }
+
+  /** Confirmed writes that a server reported as discarded. */
+  get discarded(): readonly number[] {
+    return this.confirmed.filter((value) => this.#writes.get(value)!.discarded);
+  }
+
+  /** Confirmed writes that a server does not hold and that no later write has overwritten. */
+  missingOn(id: string): readonly number[] {
+    const overwritten = new Set<number>();
+    for (const { overwrites } of this.#writes.values()) for (const value of overwrites) overwritten.add(value);
+    return this.confirmed.filter((value) => !overwritten.has(value) && !this.#held.get(id)?.includes(value));
+  }
+
+  /** Confirmed writes that were never overwritten but are not on any disk, in any message or in any open read. */
+  vanished({ peers, network }: PeerState): readonly number[] {
+    const carriers = [
+      ...[...network.inFlight.values(), ...[...network.waiting.values()].flat()].map(({ message }) => message),
+      ...[...peers.values()].flatMap(({ requests }) => [...requests.values()].flatMap(({ answers }) => answers)),
+    ];
+    const carried = carriers.flatMap((each) => ('versions' in each ? each.versions.map(({ value }) => value) : []));
+    const existing = new Set([...carried, ...[...this.#held.values()].flat()]);
+    return this.missingOn([...peers.keys()][0]!).filter((value) => !existing.has(value));
+  }
+
+  /** Confirmed writes that, at this moment, no disk holds or has overwritten. */
+  get offDisk(): readonly number[] {
+    const stored = this.#withAncestors([...this.#held.values()].flat());
+    return this.confirmed.filter((value) => !stored.has(value));
+  }
+
+  /** Whether there is a confirmed write of the key that a server neither holds nor has overwritten. */
+  lacks(id: string, key: string): boolean {
+    const stored = this.#withAncestors(this.#held.get(id) ?? []);
+    return this.confirmed.some((value) => this.#writes.get(value)!.key === key && !stored.has(value));
+  }
+
+  areConcurrent(a: number, b: number): boolean {
+    return a !== b && !this.#writes.get(a)!.overwrites.has(b) && !this.#writes.get(b)!.overwrites.has(a);
+  }
+
+  #withAncestors(values: readonly number[]): ReadonlySet<number> {
+    return new Set(values.flatMap((value) => [value, ...this.#writes.get(value)!.overwrites]));
+  }
+}
