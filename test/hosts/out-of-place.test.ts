@@ -63,9 +63,9 @@ describe('markup out of place', () => {
     await until(() => box.querySelector('#wrong')!.textContent === 'Add', 'no message');
   });
 
-  it('is named by a diagram that another element took the id from, and by one that does not show what it holds', async () => {
+  it('is named by a diagram that another diagram took the id from, and by one that does not show what it holds', async () => {
     await hears(
-      `<h2 id="ring">Ring</h2>${ring('id="ring"')}<button commandfor="ring" command="--add">Add</button>
+      `${ring('id="ring"')}${ring('id="ring"')}<button commandfor="ring" command="--add">Add</button>
       <section>${ring(
         '',
         `<ds-raft-cluster paused>Inner.</ds-raft-cluster><p slot="captions">Below.</p><button command="--add">Add</button>
@@ -73,7 +73,7 @@ describe('markup out of place', () => {
       )} And on.</section>`,
       [
         ['ds-hash-ring', /A ring/],
-        [':scope', /id="ring" stands twice on this page, first on <h2>/],
+        [':scope', /id="ring" stands twice on this page, first on <ds-hash-ring>/],
         ['section', /<ds-raft-cluster> inside of a diagram is not shown; put it behind <\/ds-hash-ring>/],
         ['section', /slot="captions" is not one of caption, description.*slot="caption" is probably meant/],
         ['section', /<button> inside of a diagram is not shown/],

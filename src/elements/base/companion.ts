@@ -1,8 +1,7 @@
 /** What elements share that are no diagrams themselves but work with the diagrams of a page: settings, messages, words, theme. */
-import { LitElement } from 'lit';
 import type { PropertyValues } from 'lit';
 import { Settings, settingsOf } from './settings/index.ts';
-import { version, Internals, Preferences } from './page/index.ts';
+import { version, Internals, Preferences, StyledElement } from './page/index.ts';
 import { Problems } from './messages/index.ts';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingValue } from '../../models/kernel/settings.ts';
@@ -15,7 +14,7 @@ import { sizeType } from './style/index.ts';
 
 const mostIds = 16;
 
-export abstract class Companion extends LitElement implements HasSettings {
+export abstract class Companion extends StyledElement implements HasSettings {
   /** Version of the library. */
   static readonly version = version;
 

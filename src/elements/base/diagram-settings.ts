@@ -1,12 +1,12 @@
 /** The settings that every diagram has, and how attributes and properties become settings, in whatever order they come. */
-import { LitElement } from 'lit';
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec, SettingValue } from '../../models/kernel/settings.ts';
 import type { Concept } from './concept.ts';
+import { StyledElement } from './page/index.ts';
 import { common, setting, Settings, settingsOf } from './settings/index.ts';
 import type { HasSettings } from './settings/index.ts';
 
-export abstract class DiagramSettings<Config extends object, State> extends LitElement implements HasSettings {
+export abstract class DiagramSettings<Config extends object, State> extends StyledElement implements HasSettings {
   static override get observedAttributes(): string[] {
     const own = [...settingsOf(this)].map(([name, spec]) => attributeOf(name, spec));
     return [...super.observedAttributes, ...own, 'id', 'lang', 'dir'];
@@ -37,7 +37,7 @@ export abstract class DiagramSettings<Config extends object, State> extends LitE
   @setting(common.panels) panels!: string;
   /** Play, scrub and inspect are allowed, faults and writes are not. */
   @setting(common.readonly) readonly!: boolean;
-  /** `auto` follows `color-scheme`, then the reader's preference. */
+  /** `auto` follows the background of the page. */
   @setting(common.theme) theme!: string;
   /** `3d` falls back to `2d` by itself. */
   @setting(common.view) view!: string;

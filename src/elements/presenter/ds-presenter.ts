@@ -62,7 +62,7 @@ export class DsPresenter extends Companion {
   @setting(own.for) for!: string;
   /** Words of the button; “Present” when absent. */
   @setting(own.label) label!: string;
-  /** `auto` follows `color-scheme`, then the reader's preference. */
+  /** `auto` follows the background of the page. */
   @setting(own.theme) theme!: string;
 
   protected readonly slug = 'presenter';

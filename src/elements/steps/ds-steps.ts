@@ -1,9 +1,11 @@
 import { stepsStyles } from './steps.styles.ts';
+import { allowSticky, releaseSticky } from './sticky-ancestors.ts';
 
 /** A page of no document has no elements to extend. */
 const Base = (globalThis as { HTMLElement?: typeof HTMLElement }).HTMLElement ?? (class {} as typeof HTMLElement);
 
-let sheet: CSSStyleSheet | null = null;
+/** A constructed sheet works only in the document that it was made for. */
+const sheets = new WeakMap<Document, CSSStyleSheet>();
 
 /**
  * Text that is read beside its diagram, which stays in view: above the text on phones and in narrow columns, beside it where
@@ -20,12 +22,21 @@ let sheet: CSSStyleSheet | null = null;
 export class DsSteps extends Base {
   connectedCallback(): void {
     const root = this.getRootNode() as Document | ShadowRoot;
+    const page = this.ownerDocument;
+    if (!page.defaultView) return;
+    let sheet = sheets.get(page);
     if (!sheet) {
-      sheet = new CSSStyleSheet();
+      sheet = new page.defaultView.CSSStyleSheet();
+      sheets.set(page, sheet);
       sheet.replaceSync(stepsStyles);
     }
     if (root.adoptedStyleSheets && !root.adoptedStyleSheets.includes(sheet))
       root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
+    allowSticky(this);
+  }
+
+  disconnectedCallback(): void {
+    releaseSticky(this);
   }
 }
 

@@ -1,6 +1,6 @@
 /** A diagram with a flowchart begins when that can be read: its own system is the first that it shows. */
 import type { SettingValues } from '../base/concept.ts';
-import { recipeInAddress } from '../base/sharing/index.ts';
+import { recipeInAddress, runsInUrl } from '../base/sharing/index.ts';
 import { children } from './children.ts';
 import { fetches } from './flowcharts.ts';
 
@@ -9,7 +9,7 @@ type Described = HTMLElement & { readonly flow?: string; readonly parts?: string
 /** The settings of the run in the address of the page. Whatever is wrong with it is said later. */
 function inAddress({ id, ownerDocument }: HTMLElement): SettingValues {
   try {
-    const saved = id && recipeInAddress(ownerDocument.location.hash, id);
+    const saved = id && recipeInAddress(runsInUrl(ownerDocument), id);
     return saved ? ((JSON.parse(saved) as { readonly config?: SettingValues }).config ?? {}) : {};
   } catch {
     return {};

@@ -58,7 +58,7 @@ export class DsTimeline extends Companion {
   @setting(own.milestones) milestones!: boolean;
   /** Title and accessible name; “Events” when absent. */
   @setting(own.label) label!: string;
-  /** `auto` follows `color-scheme`, then the reader's preference. */
+  /** `auto` follows the background of the page. */
   @setting(own.theme) theme!: string;
 
   /** Resolves when the list is there for the first time. */

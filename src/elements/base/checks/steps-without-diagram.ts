@@ -1,7 +1,7 @@
 /** Reading steps that name a diagram which is not there. They have no diagram to say so: the first one of the page does. */
 import { excerpt } from '../../../models/kernel/grammar.ts';
 import { message } from '../messages/index.ts';
-import { isDiagramTag, watchIds } from '../page/index.ts';
+import { elementWithId, isDiagramTag, watchIds } from '../page/index.ts';
 import { attribute, withMeant } from './meant.ts';
 import type { LostStep } from './report-bad-input.ts';
 
@@ -46,7 +46,7 @@ function lostIds(page: Document, hosts: readonly HTMLElement[]): readonly string
   const steps = [...page.querySelectorAll('[data-ds-for]:not([data-ds])')].slice(0, mostSteps);
   const ids = new Set(steps.map((step) => step.getAttribute('data-ds-for') ?? ''));
   return [...ids].filter((id) => {
-    const named = page.getElementById(id);
+    const named = elementWithId(page, id);
     // Its code may not have come yet.
     return (
       !named?.localName.startsWith('ds-') && !named?.hasAttribute('data-ds') && hosts.every((host) => host.id !== id)

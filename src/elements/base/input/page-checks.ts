@@ -4,7 +4,7 @@ import type { Concept } from '../concept.ts';
 import type { DiagramContext } from '../context.ts';
 import { checkAttributes, reportBadCommand, reportStepsWithoutDiagram } from '../checks/index.ts';
 import type { StepsWithoutDiagram } from '../checks/index.ts';
-import { idOfDiagram, loadPart } from '../page/index.ts';
+import { elementWithId, idOfDiagram, loadPart } from '../page/index.ts';
 
 export class PageChecks implements ReactiveController {
   readonly #context: DiagramContext;
@@ -57,14 +57,14 @@ export class PageChecks implements ReactiveController {
       );
   }
 
-  /** Buttons that reach no diagram, and an id that another element has before this one. */
+  /** Buttons that reach no diagram, and an id that another diagram has before this one. */
   #lookAtReferences(page: Document): void {
     const { host, problems } = this.#context;
     const lost = [...page.querySelectorAll<HTMLElement>('[command^="--"]')].filter(
       (button) => button.localName !== 'button' || !page.getElementById(button.getAttribute('commandfor') ?? ''),
     );
     const id = idOfDiagram(host);
-    const first = id && host.getRootNode() === page ? page.getElementById(id) : null;
+    const first = id && host.getRootNode() === page ? elementWithId(page, id) : null;
     const isShared = first !== null && !first.contains(host);
     if (lost.length > 0 || isShared)
       loadPart(() => import('../checks/page-references.ts')).then(

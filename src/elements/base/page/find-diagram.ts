@@ -10,16 +10,20 @@ export const diagramIds = (near: Node): readonly string[] =>
     isDiagramTag(dataset['ds'] ? `ds-${dataset['ds']}` : localName) ? id : [],
   );
 
+/** Like `getElementById`, but prefers our elements: Markdown gives the heading "Raft" the id `raft` too. */
+export function elementWithId(near: Node, id: string): Element | null {
+  const root = near.getRootNode() as ParentNode & Partial<NonElementParentNode>;
+  const isOurs = (element: Element): boolean => element.localName.startsWith('ds-') || element.hasAttribute('data-ds');
+  const first = root.getElementById?.(id) ?? null;
+  return !first || isOurs(first) ? first : ([...root.querySelectorAll(`#${CSS.escape(id)}`)].find(isOurs) ?? first);
+}
+
 /**
  * The element with this id in the tree of `near`; the diagram inside it where it is a stand-in (`data-ds`). Null when there
  * is none. `#ring`, as in a link, is `ring`.
  */
 export function diagramWithId(near: Node, id: string): Element | null {
-  const root = near.getRootNode();
-  const found =
-    root instanceof Document || root instanceof DocumentFragment
-      ? (root.getElementById(id) ?? root.getElementById(id.replace(/^#/, '')))
-      : null;
+  const found = elementWithId(near, id) ?? elementWithId(near, id.replace(/^#/, ''));
   return found?.hasAttribute('data-ds') ? (found.firstElementChild ?? found) : found;
 }
 

@@ -1,23 +1,39 @@
 /** What the diagrams of one page share: the frame loop, the stage, and one listener for command buttons. */
+import { diagramWithId } from './find-diagram.ts';
 import { Ticker } from './frame-loop.ts';
 import type { FrameSource } from './frame-loop.ts';
 
-/** Listens for command buttons where the browser does not: one listener a page, removed with the last diagram. */
+function send(target: Element | null, command: string, source: Element | undefined): void {
+  target?.dispatchEvent(Object.assign(new Event('command', { cancelable: true }), { command, source }));
+}
+
+/** Delivers the commands that the browser does not. One listener per page, removed with the last diagram. */
 class CommandButtons {
   readonly #document: Document;
   #users = 0;
   readonly #onClick = (event: MouseEvent) => this.#press(event);
+  /** Browsers send a command to the first element with the id, which may be a heading or a `data-ds` wrapper. */
+  readonly #onCommand = (event: Event): void => {
+    const { command, source, target } = event as Event & { command?: string; source?: Element; target: Element };
+    const diagram = diagramWithId(target, target.id);
+    if (command?.startsWith('--') && !target.localName.startsWith('ds-') && diagram !== target)
+      send(diagram, command, source);
+  };
 
   constructor(document: Document) {
     this.#document = document;
   }
 
   acquire(): void {
-    if (this.#users++ === 0 && !CommandButtons.native) this.#document.addEventListener('click', this.#onClick);
+    if (this.#users++ > 0) return;
+    if (CommandButtons.native) this.#document.addEventListener('command', this.#onCommand, true);
+    else this.#document.addEventListener('click', this.#onClick);
   }
 
   release(): void {
-    if (--this.#users === 0) this.#document.removeEventListener('click', this.#onClick);
+    if (--this.#users > 0) return;
+    this.#document.removeEventListener('command', this.#onCommand, true);
+    this.#document.removeEventListener('click', this.#onClick);
   }
 
   /** HTML's invoker commands reach the element by themselves. */
@@ -30,8 +46,7 @@ class CommandButtons {
     const button = event.target.closest<HTMLButtonElement>('button[commandfor][command]');
     const command = button?.getAttribute('command');
     if (!button || button.disabled || !command?.startsWith('--')) return;
-    const target = this.#document.getElementById(button.getAttribute('commandfor') ?? '');
-    target?.dispatchEvent(Object.assign(new Event('command', { cancelable: true }), { command, source: button }));
+    send(diagramWithId(button, button.getAttribute('commandfor') ?? ''), command, button);
   }
 }
 

@@ -1,7 +1,9 @@
 /** Preferences of reader, page and author as a live element needs them: heard when they change, and not read in every frame. */
 import type { ReactiveController } from 'lit';
-import { isEnglish, isRightToLeft, languageOf, motion, prefersStill, schemeOf } from './preferred.ts';
-import type { Scheme } from './preferred.ts';
+import { isEnglish, isRightToLeft, languageOf, motion, prefersStill } from './preferred.ts';
+import { schemeOf } from './page-scheme.ts';
+import type { Scheme } from './page-scheme.ts';
+import { watchBackground } from './watch-background.ts';
 
 const looks = ['(prefers-color-scheme: dark)', '(prefers-contrast: more)', '(forced-colors: active)'];
 
@@ -21,13 +23,20 @@ export class Preferences implements ReactiveController {
   hostConnected(): void {
     this.forget();
     if (this.#stop) return;
-    const looksChanged = () => this.#changed('looks');
+    const looksChanged = () => {
+      this.forget();
+      this.#changed('looks');
+    };
+    const stopWatching = watchBackground(this.#element, () => {
+      if (this.#ofPage && this.#ofPage !== schemeOf(this.#element)) looksChanged();
+    });
     const motionChanged = () => this.#changed('motion');
     const queries = looks.map((query) => matchMedia(query));
     const still = matchMedia(motion);
     for (const query of queries) query.addEventListener('change', looksChanged);
     still.addEventListener('change', motionChanged);
     this.#stop = () => {
+      stopWatching();
       for (const query of queries) query.removeEventListener('change', looksChanged);
       still.removeEventListener('change', motionChanged);
     };
@@ -43,7 +52,7 @@ export class Preferences implements ReactiveController {
     return prefersStill();
   }
 
-  /** `theme` where the author chose one, else what the page says, else the reader's preference. */
+  /** `theme` where the author chose one, else the scheme of the page's background. */
   scheme(theme: string): Scheme {
     if (theme === 'light' || theme === 'dark') return theme;
     return (this.#ofPage ??= schemeOf(this.#element));

@@ -59,7 +59,7 @@ function opensAtRest<Config extends object, State>(
     !acted &&
     settings.get('src') === '' &&
     settings.get('sync') === '' &&
-    !(element.id && location.hash.includes(`ds-${element.id}=`))
+    !(element.id && location.href.includes(`ds-${element.id}=`))
   );
 }
 

@@ -2,6 +2,7 @@ export type { ClipOptions } from './clip.ts';
 export { deepest } from './recorded-run.ts';
 export { PictureExport } from './picture-export.ts';
 export type { ImageOptions } from './picture-export.ts';
+export { runsInUrl } from './permalink.ts';
 export { RunExport } from './run-export.ts';
 export { SavedRuns } from './saved-runs.ts';
 export { plainArguments, readSnapshot, recipeInAddress } from './snapshot.ts';

@@ -2,6 +2,7 @@
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/index.ts';
 import type { Session } from '../playback/index.ts';
+import { linkTo } from './permalink.ts';
 import { takeSnapshot, toBase64Url } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -46,8 +47,7 @@ export class RunExport<Config extends object, State> {
   /** Address of the page that opens this run. */
   permalink(): string {
     const { id, ownerDocument } = this.#context.host;
-    const [page = ''] = ownerDocument.location.href.split('#', 1);
-    return `${page}#ds-${encodeURIComponent(id)}=${toBase64Url(this.toText('ds-json'))}`;
+    return linkTo(ownerDocument, id, toBase64Url(this.toText('ds-json')));
   }
 
   /** Null where the diagram or the page has none that others could open. */

@@ -3,6 +3,7 @@ import type { ReactiveController } from 'lit';
 import { version, loadPart } from '../page/index.ts';
 import type { DiagramContext } from '../context.ts';
 import { excerpt } from '../../../models/kernel/grammar.ts';
+import { runsInUrl } from './permalink.ts';
 import { readSnapshot, recipeInAddress } from './snapshot.ts';
 import type { SavedRun } from './snapshot.ts';
 import type { Session } from '../playback/index.ts';
@@ -39,7 +40,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     if (this.#addressRead || !id) return;
     this.#addressRead = true;
     try {
-      const saved = recipeInAddress(ownerDocument.location?.hash ?? '', id);
+      const saved = recipeInAddress(runsInUrl(ownerDocument), id);
       if (saved !== null) void this.#judge(await this.#replay(saved));
     } catch (error) {
       this.#context.problems.report('address', {

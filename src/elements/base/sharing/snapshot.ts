@@ -218,9 +218,9 @@ export function fromBase64Url(code: string): string | null {
 }
 
 /** The saved run that the address of the page holds for the element with this id, or null. Throws `TypeError` for one that is damaged. */
-export function recipeInAddress(hash: string, id: string): string | null {
+export function recipeInAddress(address: string, id: string): string | null {
   const prefixes = [id, encodeURIComponent(id)].flatMap((each) => [`ds-${each}=`, `ds-${each}%3D`]);
-  for (const part of hash.replace(/^#/, '').split('&', 32)) {
+  for (const part of address.split(/[#?&]/, 64)) {
     const prefix = prefixes.find((each) => part.startsWith(each));
     if (prefix === undefined) continue;
     // Mail programs break long links, and take the full stop behind them along.

@@ -2,8 +2,8 @@
 import { css } from 'lit';
 
 /**
- * A page can change its `color-scheme` without any event: a class, an attribute, a style sheet. The system colour of this
- * element follows, and its transition tells. So does its shadow where a colour of the page changes, and so do its margin and
+ * A page can change its `color-scheme` without any event: a class, an attribute, a style sheet. The background and inherited colour of
+ * this element follow, which starts a transition. So does its shadow where a colour of the page changes, and so do its margin and
  * outline where `dir` or `lang` do; the language is the host's, as Firefox knows none inside of a shadow root.
  */
 export const styleProbeStyles = css`
@@ -12,11 +12,12 @@ export const styleProbeStyles = css`
     inline-size: 0;
     block-size: 0;
     visibility: hidden;
-    color: CanvasText;
+    background-color: CanvasText;
     font-size: medium;
     margin-inline-start: 1px;
     transition:
       color 1ms,
+      background-color 1ms,
       font-size 1ms,
       box-shadow 1ms,
       margin 1ms,

@@ -1,7 +1,7 @@
 /** Styles that come later join those of the shell. */
 import type { CSSResult } from 'lit';
+import { addStyles } from '../../page/index.ts';
 
-export function adopt(root: ParentNode, { styleSheet }: CSSResult): void {
-  if (root instanceof ShadowRoot && styleSheet && !root.adoptedStyleSheets.includes(styleSheet))
-    root.adoptedStyleSheets = [...root.adoptedStyleSheets, styleSheet];
+export function adopt(root: ParentNode, styles: CSSResult): void {
+  if ('host' in root) addStyles(root as ShadowRoot, styles);
 }

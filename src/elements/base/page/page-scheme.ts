@@ -1,0 +1,48 @@
+/** Decides whether the page behind an element is light or dark. */
+
+export type Scheme = 'light' | 'dark';
+
+/** The element and its ancestors as they are rendered, through slots and shadow roots. */
+export function ancestry(element: Element): Element[] {
+  const parent = element.assignedSlot ?? element.parentElement ?? (element.parentNode as ShadowRoot | null)?.host;
+  return parent ? [element, ...ancestry(parent)] : [element];
+}
+
+/** Approximate lightness and opacity of a computed colour, both from 0 to 1. */
+function measure(colour: string): [lightness: number, opacity: number] {
+  const numbers = colour.match(/(?<=[( ])(?:-?[\d.][\d.e-]*|none)/g) ?? [];
+  const [first = 0, green = 0, blue = 0, opacity = 1] = numbers.map((text) => Number(text) || 0);
+  if (/^(ok)?l/.test(colour)) return [first / (colour[0] === 'l' ? 100 : 1), opacity];
+  return [(0.3 * first + 0.59 * green + 0.11 * blue) / (colour[0] === 'r' ? 255 : 1), opacity];
+}
+
+/** Lightness implied by a `color-scheme` value, if it names exactly one scheme. */
+function declared(schemes: string): number | undefined {
+  const light = schemes.includes('light');
+  return light === schemes.includes('dark') ? undefined : Number(light);
+}
+
+/** Lightness behind the first of these nested boxes. */
+function backdrop([style, ...outer]: readonly CSSStyleDeclaration[], canvas: number, byText: number): number {
+  const [parent] = outer;
+  if (!parent) return canvas;
+  // An author can give one section its own scheme without painting it.
+  const own = style!.colorScheme === parent.colorScheme ? undefined : declared(style!.colorScheme);
+  if (own !== undefined) return own;
+  // Images cannot be read, but the text colour was chosen to contrast with them.
+  if (parent.backgroundImage !== 'none') return byText;
+  const [lightness, opacity] = measure(parent.backgroundColor);
+  return opacity === 1 ? lightness : lightness * opacity + backdrop(outer, canvas, byText) * (1 - opacity);
+}
+
+/** The scheme that matches the background. The reader's preference counts only if the page follows it. */
+export function schemeOf(element: Element): Scheme {
+  const styles = ancestry(element).map((each) => getComputedStyle(each));
+  const byText = Number(measure(styles[0]!.color)[0] < 0.6);
+  const meta = element.ownerDocument.querySelector<HTMLMetaElement>('meta[name="color-scheme" i]');
+  const schemes = styles.at(-1)!.colorScheme.replace('normal', meta?.content ?? '');
+  const canvas =
+    declared(schemes) ??
+    (schemes.includes('dark') ? Number(!matchMedia('(prefers-color-scheme: dark)').matches) : byText);
+  return backdrop(styles, canvas, byText) < 0.5 ? 'dark' : 'light';
+}

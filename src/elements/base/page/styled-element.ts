@@ -1,0 +1,43 @@
+/** A constructed style sheet belongs to one document: browsers drop it when an element moves to a frame or another window. */
+import { LitElement } from 'lit';
+import type { CSSResult } from 'lit';
+
+const stylesByRoot = new WeakMap<ShadowRoot, Set<CSSResult>>();
+const sheetsByDocument = new WeakMap<Document, Map<CSSResult, CSSStyleSheet>>();
+
+function sheetFor(page: Document, styles: CSSResult): CSSStyleSheet | undefined {
+  if (page === document) return styles.styleSheet;
+  if (!page.defaultView) return undefined;
+  const sheets = sheetsByDocument.get(page) ?? new Map<CSSResult, CSSStyleSheet>();
+  if (!sheets.has(styles)) {
+    const sheet = new page.defaultView.CSSStyleSheet();
+    sheet.replaceSync(styles.cssText);
+    sheetsByDocument.set(page, sheets.set(styles, sheet));
+  }
+  return sheets.get(styles);
+}
+
+/** Adds styles to a shadow root, and restores any that it lost in a move. */
+export function addStyles(root: ShadowRoot, ...added: readonly CSSResult[]): void {
+  const all = new Set([...(stylesByRoot.get(root) ?? []), ...added]);
+  stylesByRoot.set(root, all);
+  const sheets = [...all].flatMap((styles) => sheetFor(root.ownerDocument, styles) ?? []);
+  root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, ...sheets])];
+}
+
+/** A `LitElement` that keeps its styles in any document. */
+export class StyledElement extends LitElement {
+  protected override createRenderRoot(): HTMLElement | DocumentFragment {
+    const { shadowRootOptions, elementStyles } = this.constructor as typeof LitElement;
+    // eslint-disable-next-line wc/attach-shadow-constructor -- This is where lit attaches it.
+    const root = this.shadowRoot ?? this.attachShadow(shadowRootOptions);
+    addStyles(root, ...(elementStyles as CSSResult[]));
+    this.renderOptions.renderBefore ??= root.firstChild;
+    return root;
+  }
+
+  /** @internal */
+  adoptedCallback(): void {
+    if (this.shadowRoot) addStyles(this.shadowRoot);
+  }
+}

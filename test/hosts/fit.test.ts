@@ -1,0 +1,127 @@
+/** Diagrams adapt to the theme, router, ids and wrappers of a host page. */
+import { emulateMedia } from '@web/test-runner-commands';
+import '../../src/elements/hash-ring/ds-hash-ring.ts';
+import '../../src/elements/steps/ds-steps.ts';
+import '../../src/elements/value/ds-value.ts';
+import type { DsDiagram } from '../../src/elements/base/diagram.ts';
+import { schemeOf } from '../../src/elements/base/page/index.ts';
+import { linkTo } from '../../src/elements/base/sharing/permalink.ts';
+import { assert } from '../assert.ts';
+import { frames, until } from '../until.ts';
+
+const ring = '<ds-hash-ring id="ring" view="2d" scenario="none" servers="3" paused>A ring.</ds-hash-ring>';
+const { href } = location;
+let box: HTMLElement;
+
+async function show(markup: string): Promise<DsDiagram> {
+  box.innerHTML = markup;
+  const diagram = box.querySelector<DsDiagram>('ds-hash-ring')!;
+  await diagram.ready;
+  return diagram;
+}
+
+describe('a host page', () => {
+  beforeEach(() => {
+    box = document.body.appendChild(document.createElement('div'));
+  });
+
+  afterEach(async () => {
+    box.remove();
+    history.replaceState(null, '', href);
+    scrollTo(0, 0);
+    await emulateMedia({ colorScheme: 'no-preference' });
+  });
+
+  it('sets the scheme by its background, even on a dark OS', async () => {
+    await emulateMedia({ colorScheme: 'dark' });
+    for (const [outer, inner, scheme] of [
+      ['', '', 'light'],
+      ['background:#111', '', 'dark'],
+      ['background:#111', 'background:#fff', 'light'],
+      ['background:#111', 'background:#fff1', 'dark'],
+      ['', 'background:#000d', 'dark'],
+      ['color-scheme:dark;background:#fff', '', 'light'],
+      ['background:oklch(0.2 0.04 265)', '', 'dark'],
+      ['background:oklch(0.98 0 none)', '', 'light'],
+      ['background:lab(10 2 -9)', '', 'dark'],
+      ['background:color(display-p3 0.1 0.1 0.2)', '', 'dark'],
+      ['background:#fff', 'background:linear-gradient(#000,#123);color:#eee', 'dark'],
+    ]) {
+      box.innerHTML = `<div style="${outer}"><div style="${inner}"><i></i></div></div>`;
+      assert.equal(schemeOf(box.querySelector('i')!), scheme, `${outer} > ${inner}`);
+    }
+  });
+
+  it('switches the theme by a class or a style rule, unless the diagram has its own', async () => {
+    const diagram = await show(`<style>.night{background:#111;transition:background 30ms}</style>${ring}`);
+    const becomes = (scheme: string) => until(() => !!diagram.shadowRoot!.querySelector(`.root.${scheme}`), scheme);
+    await becomes('light');
+    box.className = 'night';
+    await becomes('dark');
+    box.className = '';
+    await becomes('light');
+    box.querySelector('style')!.sheet!.insertRule('body{background:#111;color:#eee}');
+    await becomes('dark');
+    diagram.theme = 'light';
+    await becomes('light');
+  });
+
+  for (const route of ['#/guide', '#!guide', '#guide', '#/guide?id=ring'])
+    it(`keeps its route ${route} in a permalink`, async () => {
+      history.replaceState(null, '', route);
+      const diagram = await show(ring);
+      diagram.act('add');
+      const link = diagram.permalink();
+      assert.equal(new URL(link).hash, route);
+      history.replaceState(null, '', link);
+      assert.equal((await show(ring)).permalink(), link);
+    });
+
+  it('keeps long runs out of the request, and uses the fragment if there is no router', () => {
+    assert.equal(new URL(linkTo(document, 'ring', 'abc')).hash, '#ds-ring=abc');
+    box.innerHTML = '<a href="#/guide">Guide</a>';
+    assert.match(linkTo(document, 'ring', 'abc'), /[?&]ds-ring=abc$/);
+    history.replaceState(null, '', '#/guide');
+    assert.match(linkTo(document, 'ring', 'a'.repeat(9000)), /#\/guide\?ds-ring=a{9000}$/);
+  });
+
+  it('may give a heading the id of a diagram', async () => {
+    const diagram = await show(`<h2 id="ring">Ring</h2>${ring}<ds-value for="ring" name="servers"></ds-value>
+      <button commandfor="ring" command="--add">Add</button><p data-ds-for="ring">A step.</p>`);
+    box.querySelector('button')!.click();
+    assert.equal(diagram.snapshot().actions.length, 1);
+    await until(() => /[34]/.test(box.querySelector('ds-value')!.shadowRoot!.textContent), 'the value');
+  });
+
+  it('may move a diagram into a frame and back', async () => {
+    const diagram = await show(`${ring.replace('>', ' style="width:600px">')}<iframe width="700" height="500"></iframe>`);
+    const root = diagram.shadowRoot!;
+    await until(() => !!root.querySelector('.scrubber'), 'the controls');
+    await frames(3);
+    const measure = () => [diagram.offsetHeight, root.adoptedStyleSheets.length];
+    const before = measure();
+    for (const parent of [box.querySelector('iframe')!.contentDocument!.body, box]) {
+      parent.append(diagram);
+      await frames(3);
+      assert.deepEqual(measure(), before);
+    }
+  });
+
+  const steps = `<ds-steps>${ring}<p data-ds-for="ring" style="height:400vh">A step.</p></ds-steps>`;
+
+  it('may wrap reading steps in overflow-x: hidden', async () => {
+    box.style.overflowX = 'hidden';
+    const diagram = await show(steps);
+    scrollTo(0, innerHeight * 2);
+    await until(() => scrollY > 0 && diagram.getBoundingClientRect().top >= 0, 'a diagram in view');
+    box.replaceChildren();
+    assert.equal(box.style.cssText, 'overflow-x: hidden;');
+  });
+
+  it('keeps a wrapper that really scrolls', async () => {
+    box.style.cssText = 'overflow-x:hidden;height:90vh';
+    await show(steps);
+    await frames();
+    assert.equal(getComputedStyle(box).overflowY, 'auto');
+  });
+});
