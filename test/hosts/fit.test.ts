@@ -94,11 +94,13 @@ describe('a host page', () => {
   });
 
   it('may move a diagram into a frame and back', async () => {
-    const diagram = await show(`${ring.replace('>', ' style="width:600px">')}<iframe width="700" height="500"></iframe>`);
+    const diagram = await show(
+      `${ring.replace('>', ' style="width:600px">')}<iframe width="${innerWidth}" height="${innerHeight}"></iframe>`,
+    );
     const root = diagram.shadowRoot!;
     await until(() => !!root.querySelector('.scrubber'), 'the controls');
     await frames(3);
-    const measure = () => [diagram.offsetHeight, root.adoptedStyleSheets.length];
+    const measure = () => [diagram.offsetHeight, root.querySelector('.scrubber')!.clientHeight];
     const before = measure();
     for (const parent of [box.querySelector('iframe')!.contentDocument!.body, box]) {
       parent.append(diagram);

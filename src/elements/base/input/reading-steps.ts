@@ -52,7 +52,6 @@ export class ReadingSteps implements ReactiveController {
   readonly #diagram: HTMLElement;
   readonly #session: Moved;
   readonly #closePanels: () => void;
-  readonly #page: Document;
   #id = '';
   #steps: readonly Element[] = [];
   #current: Element | null = null;
@@ -74,8 +73,11 @@ export class ReadingSteps implements ReactiveController {
   constructor(diagram: HTMLElement, session: Moved, closePanels: () => void) {
     this.#closePanels = closePanels;
     this.#diagram = diagram;
-    this.#page = diagram.ownerDocument;
     this.#session = session;
+  }
+
+  get #page(): Document {
+    return this.#diagram.ownerDocument;
   }
 
   hostConnected(): void {

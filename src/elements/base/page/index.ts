@@ -8,7 +8,7 @@ export { Preferences } from './preferences.ts';
 export { isEnglish, isRightToLeft, languageOf, prefersStill } from './preferred.ts';
 export { schemeOf } from './page-scheme.ts';
 export type { Scheme } from './page-scheme.ts';
-export { addStyles, StyledElement } from './styled-element.ts';
+export { addStyles, avoidHeightQuirk, StyledElement } from './styled-element.ts';
 export { retryImport } from './retry-import.ts';
 export { Updates } from './updates.ts';
 export { Visibility } from './visibility.ts';

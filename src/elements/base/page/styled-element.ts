@@ -1,5 +1,5 @@
 /** A constructed style sheet belongs to one document: browsers drop it when an element moves to a frame or another window. */
-import { LitElement } from 'lit';
+import { css, LitElement } from 'lit';
 import type { CSSResult } from 'lit';
 
 const stylesByRoot = new WeakMap<ShadowRoot, Set<CSSResult>>();
@@ -40,4 +40,16 @@ export class StyledElement extends LitElement {
   adoptedCallback(): void {
     if (this.shadowRoot) addStyles(this.shadowRoot);
   }
+}
+
+const quirksStyles = css`
+  :host(:not([hidden])) {
+    display: grid;
+    grid-template: 100% / 100%;
+  }
+`;
+
+/** Blank frames and pop-ups have no doctype. There, `height: 100%` inside a block means the height of the window. */
+export function avoidHeightQuirk({ ownerDocument, shadowRoot }: Element): void {
+  if (shadowRoot && ownerDocument.compatMode === 'BackCompat') addStyles(shadowRoot, quirksStyles);
 }

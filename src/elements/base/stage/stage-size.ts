@@ -3,6 +3,7 @@
  * that decides how sharp a picture is drawn, and nothing else.
  */
 import type { Frame } from '../../../scene/view.ts';
+import { avoidHeightQuirk } from '../page/index.ts';
 import { HEADER, insetsAt, isCompact, layoutAt, sizeType } from '../style/index.ts';
 import type { Shell } from '../ui/index.ts';
 
@@ -79,6 +80,7 @@ export class StageSize {
 
   /** The element is on a page: known before the first render, its width spares a second one. */
   connect(): void {
+    avoidHeightQuirk(this.#element);
     this.#hostWidth = this.#element.clientWidth;
     this.#compact = isCompact(this.#element);
     // A page that fits a slide to its window leaves the layout as it is.
@@ -96,7 +98,8 @@ export class StageSize {
     const { stage, title, header } = shell;
     this.#shell = shell;
     if (this.#observer || !stage) return;
-    this.#observer = new ResizeObserver(this.forget);
+    // An observer runs in the frames of its own window, and the diagram may have moved to another.
+    this.#observer = new (stage.ownerDocument.defaultView ?? window).ResizeObserver(this.forget);
     this.#observer.observe(stage);
     if (title) this.#observer.observe(title);
     if (header) this.#observer.observe(header);
