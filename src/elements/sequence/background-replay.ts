@@ -9,11 +9,10 @@ import { Replay } from './replay.ts';
 export class BackgroundReplay {
   /** The run as it was before the latest action. */
   before: Recording | undefined;
-  /** Why the model stopped, if it did. */
-  error: unknown;
   readonly #finished: () => void;
   #replay: Replay | undefined;
   #task: AbortController | undefined;
+  #error: unknown;
   #target: readonly [focusUs: number, endUs: number] = [0, 0];
 
   constructor(finished: () => void) {
@@ -24,6 +23,7 @@ export class BackgroundReplay {
    * Returns the replay if it is recorded far enough. Otherwise it records in the background and then calls `finished`.
    *
    * @param blocking - Record now, however long it takes.
+   * @throws The error that stopped the model, if any.
    */
   request(story: Story, notation: Notation, focusUs: number, endUs: number, blocking: boolean): Replay | undefined {
     this.#target = [focusUs, endUs];
@@ -31,11 +31,11 @@ export class BackgroundReplay {
     if (last?.story !== story) this.before = last && branchesFrom(story, last.story) ? last.recording : undefined;
     if (last?.story !== story || focusUs < last.recording.fromUs || endUs < last.recording.untilUs) {
       this.stop();
-      this.error = undefined;
+      this.#error = undefined;
       this.#replay = new Replay(story, notation);
     }
     if (blocking) this.#record();
-    if (this.error) return undefined;
+    if (this.#error) throw this.#error;
     if (this.#replay!.isComplete(focusUs, endUs)) return this.#replay;
     if (!this.#task) void this.#start();
     return undefined;
@@ -57,7 +57,7 @@ export class BackgroundReplay {
     try {
       return this.#replay!.record(...this.#target, hasTime);
     } catch (error) {
-      this.error = error;
+      this.#error = error;
       return true;
     }
   }

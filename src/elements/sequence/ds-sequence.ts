@@ -5,18 +5,19 @@ import type { Scene, Size, Source, TimeAxis } from '../base/attached/index.ts';
 import type { Table } from '../base/concept.ts';
 import { toMs, toUs } from '../base/events.ts';
 import type { Notation } from '../base/notation.ts';
-import { define, loadPart } from '../base/page/index.ts';
+import { define } from '../base/page/index.ts';
 import { setting } from '../base/settings/index.ts';
 import { BackgroundReplay } from './background-replay.ts';
 import { keyOf, summaryOf, tableOf } from './descriptions.ts';
 import { naturalHeight, phoneWidth } from './frame.ts';
 import { oldFutureOf } from './old-future.ts';
+import { endOf, focusOf, readOverrides, sendsNoMessages } from './overrides.ts';
+import type { Choices } from './overrides.ts';
 import { Picker, pickerStyles } from './picker.ts';
 import { contains } from './recording.ts';
 import type { RecordedMessage } from './recording.ts';
 import type { Replay } from './replay.ts';
-import { cannotDraw, endOf, focusOf, own, readOverrides, sendsNoMessages } from './sequence.settings.ts';
-import type { Choices, Mistake } from './sequence.settings.ts';
+import { own } from './sequence.settings.ts';
 import { Sheet } from './sheet.ts';
 
 /** A finished recording and the author's checked attributes. */
@@ -27,6 +28,9 @@ interface Prepared extends Choices {
 
 /** A sequence further than this many px from its diagram does not share a phone's screen with it. */
 const nearby = 200;
+
+type Inputs = readonly unknown[];
+const areSame = (now: Inputs, before: Inputs): boolean => now.every((input, index) => input === before[index]);
 
 function axisOf({ frame, excerpt }: Sheet): TimeAxis {
   const { start, end, axis, room } = frame;
@@ -97,70 +101,64 @@ export class DsSequence extends TimeView {
     changed: () => this.requestUpdate(),
   });
   #source: Source | undefined;
-  #notation: Notation | Mistake | undefined;
-  #mistake: Mistake | undefined;
-  #checked: { readonly replay: Replay; readonly key: string; readonly result: Prepared | Mistake } | undefined;
   #prepared: Prepared | undefined;
+  #preparedInputs: Inputs = [];
+  /** The inputs that the current error message is about. */
+  #rejectedInputs: Inputs = [];
+  readonly #waiting: (() => void)[] = [];
   #sheet: Sheet | undefined;
-  #sheetInputs: readonly unknown[] = [];
+  #sheetInputs: Inputs = [];
   #isApart: boolean | undefined;
-/** A time that the reader picked in the window. The window must not move away under their pointer. */
-#heldUs: number | undefined;
+  /** A time that the reader picked in the window. The window must not move away under their pointer. */
+  #heldUs: number | undefined;
+
+  /** Resolves when the current run is drawn or a message is shown. Also starts a sequence that is off screen. */
+  get ready(): Promise<void> {
+    this.requestRefresh();
+    return new Promise<void>((resolve) => this.#waiting.push(resolve)).then(async () => {
+      while (!(await this.updateComplete));
+    });
+  }
 
   protected override prepare(): void {
     const [source] = this.sources;
-    if (source !== this.#source) void this.#attachTo(source);
-    const result = source && this.#record(source);
-    // While a new run is being recorded, the last drawing stays.
-    if (!result) return;
-    this.#prepared = 'phrase' in result ? undefined : result;
-    this.#report('phrase' in result ? result : undefined);
+    if (source !== this.#source) {
+      this.#source = source;
+      this.#isApart = undefined;
+      this.checked(() => this.#clear());
+    }
+    const isDone = source !== undefined && this.#catchUp(source);
+    if (isDone || this.isBlocked) for (const resolve of this.#waiting.splice(0)) resolve();
   }
 
-  async #attachTo(source: Source | undefined): Promise<void> {
-    this.#source = source;
-    this.#notation = this.#prepared = this.#sheet = this.#isApart = undefined;
+  #clear(): void {
+    this.#prepared = this.#sheet = undefined;
+    this.#preparedInputs = this.#rejectedInputs = [];
     this.#background.stop();
-    this.#report(undefined);
     this.requestUpdate();
-    if (!source) return;
-    const { notation, slug } = source.parts.session.current.concept;
-    const loaded = notation ? await loadPart(notation).catch(cannotDraw) : sendsNoMessages(slug);
-    if (source !== this.#source) return;
-    this.#notation = loaded;
-    this.requestRefresh();
   }
 
-  #record(source: Source): Prepared | Mistake | undefined {
-    const notation = this.#notation;
-    if (!notation || 'phrase' in notation) return notation;
-    const { story, nowMs, endMs, parts } = source;
+  /** Returns whether the recording is up to date. Until it is, the last drawing stays. */
+  #catchUp(source: Source): boolean {
+    const notation = this.fetched(source.story.concept.notation);
+    const inputs = [source.story, source.endMs, this.from, this.until, this.nodes];
+    if (notation === null || areSame(inputs, this.#rejectedInputs)) return false;
+    const isDone = this.checked(() => this.#record(source, notation));
+    if (isDone === null) this.#clear();
+    this.#rejectedInputs = isDone === null ? inputs : [];
+    return isDone === true;
+  }
+
+  #record({ story, nowMs, endMs, parts }: Source, notation: Notation | undefined): boolean {
+    if (!notation) throw sendsNoMessages(story.concept.slug);
     const endUs = endOf(this, endMs, parts.session.clock.durationMs, story.concept.pace);
-    if (typeof endUs !== 'number') return endUs;
-    if (!this.isNear) return undefined;
+    if (!this.isNear && this.#waiting.length === 0) return false;
     const replay = this.#background.request(story, notation, focusOf(this, nowMs), endUs, this.printing);
-    if (!replay) return this.#background.error ? cannotDraw(this.#background.error) : undefined;
-    const key = [replay.recording.untilUs, endUs, this.from, this.until, this.nodes].join();
-    if (this.#checked?.replay !== replay || this.#checked.key !== key)
-      this.#checked = { replay, key, result: { ...readOverrides(this, replay), replay, endUs } };
-    return this.#checked.result;
-  }
-
-  #report(mistake: Mistake | undefined): void {
-    if (JSON.stringify(mistake?.phrase) === JSON.stringify(this.#mistake?.phrase)) return;
-    this.#mistake = mistake;
-    this.#sheet = undefined;
-    if (!mistake) return this.problems.clear('sequence');
-    const { attribute, phrase } = mistake;
-    const value = this.getAttribute(attribute) ?? String(this[attribute]);
-    this.problems.report('sequence', {
-      code: 'bad-attribute',
-      topic: JSON.stringify(phrase),
-      recoverable: true,
-      attribute,
-      value,
-      phrase,
-    });
+    if (!replay) return false;
+    const inputs = [replay, replay.recording.untilUs, endUs, this.from, this.until, this.nodes];
+    if (!areSame(inputs, this.#preparedInputs)) this.#prepared = { ...readOverrides(this, replay), replay, endUs };
+    this.#preparedInputs = inputs;
+    return true;
   }
 
   #runsDown(width: number, isStrip: boolean): boolean {
@@ -174,7 +172,7 @@ export class DsSequence extends TimeView {
   }
 
   protected override naturalHeight(width: number, isStrip: boolean): number {
-    if (this.problems.messages(this.text).length > 0 && !this.#prepared) return 0;
+    if (this.isBlocked) return 0;
     return naturalHeight(this.#prepared?.rows ?? 5, width, this.#runsDown(width, isStrip));
   }
 
@@ -190,10 +188,10 @@ export class DsSequence extends TimeView {
     // The packets of one request have ids such as `r7` and `r7.1`.
     const request = replay.notation.followsRequest ? selected?.split('.')[0] : undefined;
     const inputs = [prepared, width, height, room.vertical, text, request];
-    const isStale = inputs.some((input, index) => input !== this.#sheetInputs[index]);
+    const isStale = !areSame(inputs, this.#sheetInputs);
     if (this.dragging) this.#heldUs = nowUs;
-const mayTurn = nowUs !== this.#heldUs && contains(replay.recording, nowUs);
-if (!this.#sheet || isStale || (mayTurn && !contains(this.#sheet.excerpt.valid, nowUs))) {
+    const mayTurn = nowUs !== this.#heldUs && contains(replay.recording, nowUs);
+    if (!this.#sheet || isStale || (mayTurn && !contains(this.#sheet.excerpt.valid, nowUs))) {
       const { before } = this.#background;
       const oldFuture = before && oldFutureOf(before, replay.recording);
       this.#sheet = new Sheet(replay, { ...prepared, room, nowUs, text, request, oldFuture, hasKey: !isStrip });
@@ -213,7 +211,8 @@ if (!this.#sheet || isStale || (mayTurn && !contains(this.#sheet.excerpt.valid, 
     const { excerpt } = this.#sheet;
     const [fromUs, untilUs] = [Math.max(message.fromUs, excerpt.fromUs), Math.min(message.untilUs, excerpt.untilUs)];
     this.#heldUs = Math.floor((fromUs + untilUs) / 2);
-view.pause(); view.seek(toMs(this.#heldUs));
+    view.pause();
+    view.seek(toMs(this.#heldUs));
     session.clock.whenThere(() => view.select('message', excerpt.request ?? message.id));
   }
 

@@ -66,6 +66,8 @@ export function drawOverview(
       label(0, middle + 4, shortNote),
       label(x - 7, middle + 4, title, { anchor: 'end' }),
       label(room.width, middle + 4, total, { anchor: 'end' }),
+      // A long run is recorded only around the playhead. A single line stands for the rest.
+      stroke(`M${x},${middle}H${xOf(0)}M${xOf(endUs)},${middle}H${x + box.width}`, 'link', 1, { opacity: 0.5 }),
       ...partitions,
       ...lines,
       shape('rect', { ...window, rx: Math.min(4, window.width / 2), fill: 'none', stroke: colour('muted') }),

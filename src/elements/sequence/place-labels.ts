@@ -3,6 +3,7 @@ import { textWidth } from '../../scene/layout/widths.ts';
 import type { Annotation } from './annotations.ts';
 import { clamp } from './frame.ts';
 import type { Box, Frame, Spot } from './frame.ts';
+import type { RecordedMessage } from './recording.ts';
 
 export interface PlacedLabel extends Annotation {
   readonly box: Box;
@@ -15,11 +16,18 @@ const lineHeight = 15;
 /** The furthest a label may be from its anchor, in px. */
 const maxDistance = 30;
 
+const grown = ({ x, y, width, height }: Box, dx: number, dy: number): Box => ({
+  x: x - dx,
+  y: y - dy,
+  width: width + 2 * dx,
+  height: height + 2 * dy,
+});
+
 export const intersects = (a: Box, b: Box, padding = 0): boolean =>
   a.x < b.x + b.width + padding && b.x < a.x + a.width + padding && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /** Whether a line segment passes through a box. */
-export function crosses({ x, y, width, height }: Box, [x1, y1]: Point, [x2, y2]: Point): boolean {
+function crosses({ x, y, width, height }: Box, [x1, y1]: Point, [x2, y2]: Point): boolean {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const [offsetX, offsetY] = [x + width / 2 - (x1 + x2) / 2, y + height / 2 - (y1 + y2) / 2];
   // They are apart if the x axis, the y axis or the segment's normal separates them.
@@ -35,12 +43,9 @@ function* candidates(frame: Frame, anchor: Spot, width: number): Generator<{ box
   const [length, breadth] = frame.point([width, lineHeight]);
   const clearance = frame.room.vertical ? breadth / 2 + 7 : Math.min(15, frame.gap / 2);
   const lanes = [...frame.lanes.values()];
-  // There is more room outside the first and the last lifeline.
-  const outside = Math.max(clearance, 19);
-  const rows = lanes.flatMap((lane) => [
-    lane - (lane === lanes[0] ? outside : clearance),
-    lane + (lane === lanes.at(-1) ? outside : clearance),
-  ]);
+  // Above the first lifeline there is room to clear a crossbar.
+  const before = (lane: number): number => (lane === lanes[0] ? Math.max(clearance, 19) : clearance);
+  const rows = lanes.flatMap((lane) => [lane - before(lane), lane + clearance]);
   for (const across of rows) {
     const gapAcross = Math.max(0, Math.abs(across - anchor[1]) - breadth / 2);
     if (gapAcross > maxDistance || across - breadth / 2 < frame.near || across + breadth / 2 > frame.far) continue;
@@ -63,27 +68,35 @@ export function placeLabels(
   obstacles: readonly Box[],
   max: number,
 ): readonly PlacedLabel[] {
-  const arrows = [...frame.excerpt.arrows].map((message) => frame.route(message).map((spot) => frame.point(spot)));
+  const lineOf = (message: RecordedMessage): Point[] => frame.route(message).map((spot) => frame.point(spot));
+  const arrows = [...frame.excerpt.arrows].map(lineOf);
   const lifelines = [...frame.lanes.values()].map((across) =>
     frame.box([frame.start, across - 1], [frame.end, across + 1]),
   );
   const placed: PlacedLabel[] = [];
   const isFree = (box: Box): boolean =>
-    !placed.some((label) => intersects(box, label.box, 8)) &&
+    !placed.some((label) => intersects(box, grown(label.box, 8, 4))) &&
     !obstacles.some((obstacle) => intersects(box, obstacle)) &&
-    !arrows.some(([from, to]) => crosses({ ...box, x: box.x - 3, width: box.width + 6 }, from!, to!));
+    !arrows.some(([from, to]) => crosses(grown(box, 3, 0), from!, to!));
 
   for (const annotation of annotations.slice(0, 8 * max)) {
     if (placed.length === max) break;
     if (annotation.messages && placed.some(({ text }) => text === annotation.text)) continue;
     // The widest common fallback font, DejaVu Sans, exceeds the estimate.
-const width = 1.06 * textWidth(annotation.text, labelSize, 500);
+    const width = (annotation.token === 'text' ? 1.16 : 1.06) * textWidth(annotation.text, labelSize);
     if (width > frame.room.width - frame.start) continue;
+    const { messages } = annotation;
+    const others = messages
+      ? [...frame.excerpt.arrows].filter((message) => !messages.includes(message)).map(lineOf)
+      : [];
+    // Next to another arrow, a label could be misread. Across a lifeline, which a vertical drawing may need, it hides a piece.
+    const penaltyOf = (box: Box): number =>
+      (others.some(([from, to]) => crosses(grown(box, 14, 8), from!, to!)) ? 12 : 0) +
+      (lifelines.some((lifeline) => intersects(box, lifeline)) ? 40 : 0);
     let best: { box?: Box; cost: number } = { cost: Infinity };
     for (const anchor of annotation.anchors.filter(([along]) => along >= frame.start && along <= frame.end))
       for (const { box, cost } of candidates(frame, anchor, width)) {
-        // In a vertical drawing, a long label has to interrupt a lifeline.
-        const total = cost < best.cost && lifelines.some((lifeline) => intersects(box, lifeline)) ? cost + 40 : cost;
+        const total = cost < best.cost ? cost + penaltyOf(box) : cost;
         if (total < best.cost && isFree(box)) best = { box, cost: total };
       }
     if (best.box) placed.push({ ...annotation, box: best.box });

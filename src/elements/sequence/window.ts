@@ -34,9 +34,9 @@ type Episode = readonly [first: number, last: number];
 
 /** Where a page starts, and the playhead positions for which it is shown. All in hops. */
 interface Page {
-readonly start: number;
-readonly from: number;
-readonly until: number;
+  readonly start: number;
+  readonly from: number;
+  readonly until: number;
 }
 
 const always: Interval = { fromUs: 0, untilUs: Infinity };
@@ -46,14 +46,14 @@ function medianHopUs(messages: readonly RecordedMessage[]): number {
   return Float64Array.from(messages, ({ fromUs, dueUs }) => dueUs - fromUs).sort()[messages.length >> 1] ?? 0;
 }
 
-/** Groups ascending positions into episodes of at most `width`. A longer one is split at its longest pause. */
+/** Groups ascending positions into episodes of at most `width`. A longer one is split at a long pause. */
 function* episodes(positions: readonly number[], width: number): Generator<Episode> {
   const pauseAfter = (index: number): number => (positions[index + 1] ?? Infinity) - positions[index]!;
   for (let first = 0; first < positions.length;) {
     const start = positions[first]!;
     let last = first;
     for (let index = first; positions[index]! - start <= width; index += 1)
-      if (positions[last]! - start < width / 2 || pauseAfter(index) >= pauseAfter(last)) last = index;
+      if (positions[last]! - start < width / 2 || pauseAfter(index) >= 0.9 * pauseAfter(last)) last = index;
     yield [start, positions[last]!];
     first = last + 1;
   }
@@ -90,15 +90,15 @@ export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, 
   const messagesPerHop = messages.length / (last - first);
   const width = Math.max(8, Math.min(11.3 + length / 122, (60 + length / 12) / messagesPerHop));
   const story = messages.filter(({ style, announces }) => announces || style.weight === 'story');
-const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
-const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
-const page = pageAt(time.positionOf(nowUs), [...episodes(positions, 0.86 * width)], width);
+  const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
+  const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
+  const page = pageAt(time.positionOf(nowUs), [...episodes(positions, 0.86 * width)], width);
 
-let start = Math.max(first, Math.min(last - width, page.start));
-if (bounds.fromUs !== undefined) start = time.positionOf(bounds.fromUs);
-else if (bounds.untilUs !== undefined) start = time.positionOf(bounds.untilUs) - width;
-const fitsWhole = last - first <= Math.min(1.25 * width, length / 20);
-const shown = {
+  let start = Math.max(first, Math.min(last - width, page.start));
+  if (bounds.fromUs !== undefined) start = time.positionOf(bounds.fromUs);
+  else if (bounds.untilUs !== undefined) start = time.positionOf(bounds.untilUs) - width;
+  const fitsWhole = last - first <= Math.min(1.25 * width, length / 20);
+  const shown = {
     fromUs: bounds.fromUs ?? (fitsWhole ? run.fromUs : Math.max(run.fromUs, Math.floor(time.timeAt(start)))),
     untilUs: Math.min(run.untilUs, bounds.untilUs ?? (fitsWhole ? Infinity : Math.ceil(time.timeAt(start + width)))),
   };
@@ -106,7 +106,10 @@ const shown = {
     ...shown,
     time,
     messages: messages.filter((message) => overlaps(message, shown)),
-    valid: (bounds.fromUs ?? bounds.untilUs) === undefined ? { fromUs: Math.floor(time.timeAt(page.from)), untilUs: Math.ceil(time.timeAt(page.until)) } : always,
+    valid:
+      (bounds.fromUs ?? bounds.untilUs) === undefined
+        ? { fromUs: Math.floor(time.timeAt(page.from)), untilUs: Math.ceil(time.timeAt(page.until)) }
+        : always,
   };
 }
 

@@ -27,7 +27,7 @@ export const strings: SequenceWords = {
   'sequence.key-wedges': 'Keile zeigen die Restzeit jedes Wahl-Timeouts.',
   'sequence.key-dots': 'Punkte sind Nachrichten, die unterwegs sind.',
   'sequence.key-hairlines': 'Haarlinien sind Hintergrundverkehr.',
-  'sequence.key-loss': '× markiert einen Verlust.',
+  'sequence.key-loss': '×\u00a0markiert einen Verlust.',
   'sequence.key-folds': 'Brüche in der Achse überspringen Zeit ohne gezeigte Nachrichten.',
   'sequence.key-old-future': 'Blasse Linien zeigen die Rollen ohne die letzte Aktion.',
   'sequence.key-clients': 'Client-Nachrichten sind ausgeblendet.',
@@ -108,11 +108,14 @@ export const strings: SequenceWords = {
   'sequence.write-value': 'schreibe {key}={value}',
   'sequence.yes': 'Ja-Stimme',
 
-  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead': '{tag} sendet keine Nachrichten und hat daher kein Sequenzdiagramm. Verwende stattdessen <ds-chart>',
-  'The sequence diagram could not be drawn: {why}': 'Das Sequenzdiagramm konnte nicht gezeichnet werden: {why}',
+  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead':
+    '{tag} sendet keine Nachrichten und hat daher kein Sequenzdiagramm. Verwende stattdessen <ds-chart>',
   'until ({until} ms) must be later than from ({from} ms)': 'until ({until} ms) muss nach from ({from} ms) liegen',
-  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms': '{attribute} ({time} ms) ist für diesen Lauf zu spät. Wähle eine Zeit vor {limit} ms',
-  'nodes="{value}": there is no node "{name}". Choose from: {choices}': 'nodes="{value}": Es gibt keinen Knoten "{name}". Zur Wahl stehen: {choices}',
+  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms':
+    '{attribute} ({time} ms) ist für diesen Lauf zu spät. Wähle eine Zeit vor {limit} ms',
+  'nodes="{value}": there is no node "{name}". Choose from: {choices}':
+    'nodes="{value}": Es gibt keinen Knoten "{name}". Zur Wahl stehen: {choices}',
   'nodes has {count} entries. The limit is {limit}': 'nodes hat {count} Einträge. Die Grenze liegt bei {limit}',
-  'There are more than {limit} messages between from and until. Set until to less than {time} ms': 'Zwischen from und until liegen mehr als {limit} Nachrichten. Setze until auf weniger als {time} ms',
+  'There are more than {limit} messages between from and until. Set until to less than {time} ms':
+    'Zwischen from und until liegen mehr als {limit} Nachrichten. Setze until auf weniger als {time} ms',
 };

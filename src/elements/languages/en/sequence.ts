@@ -27,7 +27,7 @@ export const strings = {
   'sequence.key-wedges': 'Wedges show the time left on each election timeout.',
   'sequence.key-dots': 'Dots are messages in flight.',
   'sequence.key-hairlines': 'Hairlines are background traffic.',
-  'sequence.key-loss': '× marks a loss.',
+  'sequence.key-loss': '×\u00a0marks a loss.',
   'sequence.key-folds': 'Breaks in the axis skip time with no messages to show.',
   'sequence.key-old-future': 'Faint lines show the roles without the latest action.',
   'sequence.key-clients': 'Client messages are hidden.',
@@ -113,11 +113,11 @@ type WithoutPrefix<Key> = Key extends `sequence.${infer Term}` ? Term : never;
 export type SequenceTerm = WithoutPrefix<keyof typeof strings>;
 
 /** Messages for authors. The English text is the key. */
-export type SequenceAdvice = AttachedAdvice
- | '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead'
- | 'The sequence diagram could not be drawn: {why}'
- | 'until ({until} ms) must be later than from ({from} ms)'
- | '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms'
- | 'nodes="{value}": there is no node "{name}". Choose from: {choices}'
- | 'nodes has {count} entries. The limit is {limit}'
- | 'There are more than {limit} messages between from and until. Set until to less than {time} ms';
+export type SequenceAdvice =
+  | AttachedAdvice
+  | '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead'
+  | 'until ({until} ms) must be later than from ({from} ms)'
+  | '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms'
+  | 'nodes="{value}": there is no node "{name}". Choose from: {choices}'
+  | 'nodes has {count} entries. The limit is {limit}'
+  | 'There are more than {limit} messages between from and until. Set until to less than {time} ms';

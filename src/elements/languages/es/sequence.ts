@@ -27,7 +27,7 @@ export const strings: SequenceWords = {
   'sequence.key-wedges': 'Las cuñas muestran lo que queda de cada plazo de elección.',
   'sequence.key-dots': 'Los puntos son mensajes en tránsito.',
   'sequence.key-hairlines': 'Las líneas finas son tráfico de fondo.',
-  'sequence.key-loss': '× marca una pérdida.',
+  'sequence.key-loss': '×\u00a0marca una pérdida.',
   'sequence.key-folds': 'Los cortes del eje omiten tiempo sin mensajes que mostrar.',
   'sequence.key-old-future': 'Las líneas tenues muestran los roles sin la última acción.',
   'sequence.key-clients': 'Los mensajes de clientes están ocultos.',
@@ -108,11 +108,14 @@ export const strings: SequenceWords = {
   'sequence.write-value': 'escribir {key}={value}',
   'sequence.yes': 'voto a favor',
 
-  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead': '{tag} no envía mensajes, así que no tiene diagrama de secuencia. Usa <ds-chart>',
-  'The sequence diagram could not be drawn: {why}': 'No se pudo dibujar el diagrama de secuencia: {why}',
+  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead':
+    '{tag} no envía mensajes, así que no tiene diagrama de secuencia. Usa <ds-chart>',
   'until ({until} ms) must be later than from ({from} ms)': 'until ({until} ms) debe ser posterior a from ({from} ms)',
-  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms': '{attribute} ({time} ms) es demasiado tarde para esta ejecución. Usa un tiempo anterior a {limit} ms',
-  'nodes="{value}": there is no node "{name}". Choose from: {choices}': 'nodes="{value}": no existe el nodo "{name}". Elige entre: {choices}',
+  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms':
+    '{attribute} ({time} ms) es demasiado tarde para esta ejecución. Usa un tiempo anterior a {limit} ms',
+  'nodes="{value}": there is no node "{name}". Choose from: {choices}':
+    'nodes="{value}": no existe el nodo "{name}". Elige entre: {choices}',
   'nodes has {count} entries. The limit is {limit}': 'nodes tiene {count} entradas. El límite es {limit}',
-  'There are more than {limit} messages between from and until. Set until to less than {time} ms': 'Hay más de {limit} mensajes entre from y until. Pon en until menos de {time} ms',
+  'There are more than {limit} messages between from and until. Set until to less than {time} ms':
+    'Hay más de {limit} mensajes entre from y until. Pon en until menos de {time} ms',
 };

@@ -27,7 +27,7 @@ export const strings: SequenceWords = {
   'sequence.key-wedges': '楔形表示各选举超时的剩余时间。',
   'sequence.key-dots': '圆点是传输中的消息。',
   'sequence.key-hairlines': '细线是背景流量。',
-  'sequence.key-loss': '× 表示丢失。',
+  'sequence.key-loss': '×\u00a0表示丢失。',
   'sequence.key-folds': '坐标轴的断口跳过没有消息可显示的时间。',
   'sequence.key-old-future': '淡线表示没有最近一次操作时的角色。',
   'sequence.key-clients': '客户端消息已隐藏。',
@@ -108,11 +108,14 @@ export const strings: SequenceWords = {
   'sequence.write-value': '写入 {key}={value}',
   'sequence.yes': '赞成票',
 
-  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead': '{tag} 不发送消息，因此没有时序图。请改用 <ds-chart>',
-  'The sequence diagram could not be drawn: {why}': '无法绘制时序图：{why}',
+  '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead':
+    '{tag} 不发送消息，因此没有时序图。请改用 <ds-chart>',
   'until ({until} ms) must be later than from ({from} ms)': 'until（{until} ms）必须晚于 from（{from} ms）',
-  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms': '{attribute}（{time} ms）对本次运行来说太晚。请使用 {limit} ms 之前的时间',
-  'nodes="{value}": there is no node "{name}". Choose from: {choices}': 'nodes="{value}"：没有节点“{name}”。可选：{choices}',
+  '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms':
+    '{attribute}（{time} ms）对本次运行来说太晚。请使用 {limit} ms 之前的时间',
+  'nodes="{value}": there is no node "{name}". Choose from: {choices}':
+    'nodes="{value}"：没有节点“{name}”。可选：{choices}',
   'nodes has {count} entries. The limit is {limit}': 'nodes 有 {count} 项，上限为 {limit}',
-  'There are more than {limit} messages between from and until. Set until to less than {time} ms': 'from 与 until 之间的消息超过 {limit} 条。请将 until 设为小于 {time} ms',
+  'There are more than {limit} messages between from and until. Set until to less than {time} ms':
+    'from 与 until 之间的消息超过 {limit} 条。请将 until 设为小于 {time} ms',
 };

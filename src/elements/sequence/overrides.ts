@@ -1,0 +1,113 @@
+/** Checks `from`, `until` and `nodes` against a run. Invalid values throw `BadAttribute`. */
+import { excerpt, plain } from '../../models/kernel/grammar.ts';
+import { toMs, toUs } from '../base/events.ts';
+import { BadAttribute } from '../base/plot/index.ts';
+import type { PhraseValues } from '../base/text/index.ts';
+import type { SequenceAdvice } from '../languages/en/sequence.ts';
+import { lifelinesOf } from './excerpt.ts';
+import type { ExcerptOptions } from './excerpt.ts';
+import { maxLifelines } from './frame.ts';
+import { overlaps } from './recording.ts';
+import type { Replay } from './replay.ts';
+
+/** What the author wrote. Times are in ms, and Infinity if absent. */
+export interface Overrides {
+  readonly from: number;
+  readonly until: number;
+  readonly nodes: string;
+}
+
+/** The attributes after checking. */
+export interface Choices extends Pick<ExcerptOptions, 'bounds' | 'nodes'> {
+  /** How many lifelines to make room for. */
+  readonly rows: number;
+}
+
+const maxNodes = 24;
+const maxMessages = 2000;
+/** In seconds of viewing. The run has to be simulated up to the window. */
+const maxLookAhead = 3600;
+
+const mistake = (attribute: string, template: SequenceAdvice, values: PhraseValues): BadAttribute =>
+  new BadAttribute(attribute, { template, values });
+
+export const sendsNoMessages = (slug: string): BadAttribute =>
+  mistake('for', '{tag} sends no messages, so it has no sequence diagram. Use <ds-chart> instead', {
+    tag: `<ds-${slug}>`,
+  });
+
+/** The time that a recording must cover: the author's window, or else the playhead. */
+export const focusOf = ({ from, until }: Overrides, nowMs: number): number =>
+  toUs([from, until].find(Number.isFinite) ?? nowMs);
+
+/**
+ * Where the recording ends. A run without a fixed duration is extended to include the author's window.
+ *
+ * @param endMs - Where the diagram's time axis ends for now.
+ */
+export function endOf({ from, until }: Overrides, endMs: number, durationMs: number, pace: number): number {
+  const limit = Number.isFinite(durationMs) ? durationMs : maxLookAhead * pace;
+  const start = Number.isFinite(from) ? from : 0;
+  if (until <= start)
+    throw mistake('until', 'until ({until} ms) must be later than from ({from} ms)', { from: start, until });
+  const tooLate = '{attribute} ({time} ms) is too late for this run. Use a time before {limit} ms';
+  if (start >= limit) throw mistake('from', tooLate, { attribute: 'from', time: from, limit });
+  if (until > limit && until < Infinity) throw mistake('until', tooLate, { attribute: 'until', time: until, limit });
+  return toUs(Math.min(durationMs, Math.max(endMs, Number.isFinite(until) ? until : start + 20 * pace)));
+}
+
+/** Reads ids or display names, separated by commas or spaces. Names may contain spaces too, so the longest match wins. */
+function readNodes(written: string, replay: Replay): readonly string[] {
+  const wordsOf = (text: string): string[] =>
+    plain(text)
+      .split(/[\s,;，、]+/)
+      .filter(Boolean);
+  const keyOf = (words: readonly string[]): string => words.join(' ').toLowerCase();
+  const ids = [...replay.recording.lifelines.keys()];
+  const known = new Map(
+    [...ids.map((id) => [id, id] as const), ...ids.map((id) => [replay.nameOf(id), id] as const)].map(([name, id]) => [
+      keyOf(wordsOf(name)),
+      id,
+    ]),
+  );
+  const nodes = new Set<string>();
+  for (const words = wordsOf(written); words.length > 0;) {
+    let count = Math.min(words.length, 12);
+    while (count > 0 && !known.has(keyOf(words.slice(0, count)))) count -= 1;
+    if (count === 0) {
+      const choices =
+        ids
+          .slice(0, maxNodes)
+          .map((id) => replay.nameOf(id))
+          .join(', ') + (ids.length > maxNodes ? ', …' : '');
+      throw mistake('nodes', 'nodes="{value}": there is no node "{name}". Choose from: {choices}', {
+        value: excerpt(written),
+        name: excerpt(words[0]!),
+        choices,
+      });
+    }
+    nodes.add(known.get(keyOf(words.splice(0, count)))!);
+  }
+  if (nodes.size > maxNodes)
+    throw mistake('nodes', 'nodes has {count} entries. The limit is {limit}', { count: nodes.size, limit: maxNodes });
+  return [...nodes];
+}
+
+export function readOverrides({ from, until, nodes: written }: Overrides, replay: Replay): Choices {
+  const nodes = readNodes(written, replay);
+  const [fromUs, untilUs] = [from, until].map((ms) => (Number.isFinite(ms) ? toUs(ms) : undefined));
+  if (fromUs !== undefined && untilUs !== undefined) {
+    const excess = replay.recording.messages.filter((message) => overlaps(message, { fromUs, untilUs }))[maxMessages];
+    if (excess)
+      throw mistake(
+        'until',
+        'There are more than {limit} messages between from and until. Set until to less than {time} ms',
+        { limit: maxMessages, time: Math.floor(toMs(excess.fromUs)) },
+      );
+  }
+  return {
+    bounds: { fromUs, untilUs },
+    nodes,
+    rows: nodes.length || Math.min(maxLifelines, lifelinesOf(replay, []).length),
+  };
+}

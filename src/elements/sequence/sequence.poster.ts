@@ -1,0 +1,42 @@
+/** Records and draws a sequence diagram in one go, without a page. */
+import type { SettingsOf } from '../../models/kernel/settings.ts';
+import { toUs } from '../base/events.ts';
+import { BadAttribute, storyLength } from '../base/plot/index.ts';
+import type { Poster, PosterRequest } from '../base/plot/index.ts';
+import { faultOf, Settings } from '../base/settings/index.ts';
+import { summaryOf } from './descriptions.ts';
+import { naturalHeight } from './frame.ts';
+import { endOf, focusOf, readOverrides, sendsNoMessages } from './overrides.ts';
+import { Replay } from './replay.ts';
+import { own } from './sequence.settings.ts';
+import { Sheet } from './sheet.ts';
+
+/** The sheet that the attributes describe. Rejects with `BadAttribute`. */
+export async function readSheet({ stories, attributes, width, nowMs, text }: PosterRequest): Promise<Sheet> {
+  const settings = new Settings(new Map(Object.entries(own)));
+  for (const [name, value] of attributes) settings.writeText(name, value);
+  const [bad] = settings.bad;
+  if (bad) throw new BadAttribute(bad.attribute, faultOf(bad, settings.specs.get(bad.name)!, String(bad.used)));
+  const values = settings.values as SettingsOf<typeof own>;
+
+  const story = stories[0]!;
+  const { concept, recipe } = story;
+  if (!concept.notation) throw sendsNoMessages(concept.slug);
+  const durationMs = Number(recipe.settings['until'] ?? Infinity);
+  const endUs = endOf(values, Math.max(storyLength(story), nowMs), durationMs, concept.pace);
+  const replay = new Replay(story, await concept.notation());
+  replay.record(focusOf(values, nowMs), endUs);
+
+  const choices = readOverrides(values, replay);
+  const vertical = values.direction === 'down';
+  const room = { width, height: naturalHeight(choices.rows, width, vertical), vertical };
+  return new Sheet(replay, { ...choices, room, endUs, nowUs: toUs(nowMs), text, hasKey: false });
+}
+
+export async function drawPoster(request: PosterRequest): Promise<Poster> {
+  const sheet = await readSheet(request);
+  return {
+    drawing: sheet.draw(toUs(request.nowMs)),
+    summary: `${request.text('sequence.title')}. ${summaryOf(sheet)}`,
+  };
+}
