@@ -93,6 +93,14 @@ export type MessageTemplate =
   | 'only numbers have an order; use = or !='
   | 'the story ends at {end} ms; use an earlier time'
   | 'only the first {count} events are checked; use an earlier time'
+  // Code fences.
+  | 'Code fence, line {line}: {why}'
+  | '<{tag}> is not allowed here. Move it outside the fence'
+  | '{attribute} is not allowed on <{tag}> here. Remove it'
+  | '<{tag}> is missing a closing quote or >'
+  | '{value} is not supported here. Type the character itself'
+  | 'It is longer than {most} characters. Split it into several fences'
+  | 'It is empty. Write markup, a flowchart, or a flow such as users > api > db'
   // Other diagrams and files.
   | 'no figure has this id; the id of another figure of the page is allowed'
   | 'the figures would follow each other; one of them must run by itself'

@@ -265,6 +265,18 @@ export const strings: BaseWords = {
     '{child} ist Kind und Leseschritt zugleich; es bleibt weg',
   '{child} stands outside of a diagram and does nothing. An empty line inside of a diagram may have closed it: leave none there':
     '{child} steht außerhalb eines Diagramms und bewirkt nichts. Vielleicht hat eine Leerzeile im Diagramm es geschlossen: dort keine lassen',
+  'Code fence, line {line}: {why}': 'Codeblock, Zeile {line}: {why}',
+  '<{tag}> is not allowed here. Move it outside the fence':
+    '<{tag}> ist hier nicht erlaubt. Es muss außerhalb des Codeblocks stehen',
+  '{attribute} is not allowed on <{tag}> here. Remove it':
+    '{attribute} ist hier an <{tag}> nicht erlaubt. Bitte entfernen',
+  '<{tag}> is missing a closing quote or >': 'Bei <{tag}> fehlt ein schließendes Anführungszeichen oder >',
+  '{value} is not supported here. Type the character itself':
+    '{value} wird hier nicht unterstützt. Bitte das Zeichen direkt eingeben',
+  'It is longer than {most} characters. Split it into several fences':
+    'Er ist länger als {most} Zeichen. Bitte auf mehrere Codeblöcke aufteilen',
+  'It is empty. Write markup, a flowchart, or a flow such as users > api > db':
+    'Er ist leer. Möglich sind Markup, ein Flussdiagramm oder ein Ablauf wie users > api > db',
   'There is no {tag}': '{tag} gibt es nicht',
   'An empty line closed the diagram before {child}, which was put back: leave none there':
     'Eine Leerzeile hat das Diagramm vor {child} geschlossen, das nun wieder an seinem Platz steht: dort keine lassen',

@@ -265,6 +265,18 @@ export const strings: BaseWords = {
     '{child} es hijo y paso de lectura a la vez; se omite',
   '{child} stands outside of a diagram and does nothing. An empty line inside of a diagram may have closed it: leave none there':
     '{child} está fuera de un diagrama y no hace nada. Quizá una línea vacía dentro del diagrama lo cerró: no deje ninguna ahí',
+  'Code fence, line {line}: {why}': 'Bloque de código, línea {line}: {why}',
+  '<{tag}> is not allowed here. Move it outside the fence':
+    '<{tag}> no se permite aquí. Debe ir fuera del bloque de código',
+  '{attribute} is not allowed on <{tag}> here. Remove it':
+    '{attribute} no se permite aquí en <{tag}>. Hay que quitarlo',
+  '<{tag}> is missing a closing quote or >': 'A <{tag}> le faltan las comillas de cierre o >',
+  '{value} is not supported here. Type the character itself':
+    '{value} no se admite aquí. Hay que escribir el carácter directamente',
+  'It is longer than {most} characters. Split it into several fences':
+    'Tiene más de {most} caracteres. Hay que dividirlo en varios bloques',
+  'It is empty. Write markup, a flowchart, or a flow such as users > api > db':
+    'Está vacío. Puede contener marcado, un diagrama de flujo o un flujo como users > api > db',
   'There is no {tag}': '{tag} no existe',
   'An empty line closed the diagram before {child}, which was put back: leave none there':
     'Una línea vacía cerró el diagrama antes de {child}, que se ha devuelto a su sitio: no deje ninguna ahí',

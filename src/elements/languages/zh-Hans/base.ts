@@ -257,6 +257,14 @@ export const strings: BaseWords = {
   '{child} is a child and a reading step at once; it is left out': '{child} 既是子元素又是阅读步骤；略去',
   '{child} stands outside of a diagram and does nothing. An empty line inside of a diagram may have closed it: leave none there':
     '{child} 位于图之外，不起作用。图内的空行可能使图提前关闭：不要在图内留空行',
+  'Code fence, line {line}: {why}': '代码块第 {line} 行：{why}',
+  '<{tag}> is not allowed here. Move it outside the fence': '此处不允许使用 <{tag}>。请将其移到代码块之外',
+  '{attribute} is not allowed on <{tag}> here. Remove it': '此处不允许在 <{tag}> 上使用 {attribute}。请将其删除',
+  '<{tag}> is missing a closing quote or >': '<{tag}> 缺少右引号或 >',
+  '{value} is not supported here. Type the character itself': '此处不支持 {value}。请直接输入该字符',
+  'It is longer than {most} characters. Split it into several fences': '内容超过 {most} 个字符。请拆分为多个代码块',
+  'It is empty. Write markup, a flowchart, or a flow such as users > api > db':
+    '内容为空。请写入标记、流程图或调用链，例如 users > api > db',
   'There is no {tag}': '没有 {tag} 这个标签',
   'An empty line closed the diagram before {child}, which was put back: leave none there':
     '空行使图在 {child} 之前关闭，已将其放回：不要在图内留空行',
