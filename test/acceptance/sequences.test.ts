@@ -77,7 +77,7 @@ function checkMessages({ story, recording, notation, run: recorded }: Replay): v
 /** A lifeline is dashed exactly when the picture shows its node as crashed or frozen. */
 function checkFaults({ story, recording }: Replay): void {
   const run = startRun(story);
-  // The picture of a system keeps a frozen part's role and says so in a label.
+  // The picture of a system greys out a frozen part without changing its role.
   const stopped = story.concept.slug === 'system' ? ['crashed'] : ['crashed', 'frozen'];
   const isStopped = (role: string): boolean => stopped.includes(role);
   for (let step = 0.5; step < 8; step += 1) {

@@ -12,6 +12,8 @@ export interface Annotation {
   readonly timeUs: number;
   /** The points that it describes. It is placed near one of them. */
   readonly anchors: readonly Spot[];
+  /** Where it may go if there is no room near an anchor. A label that names its node is clear anywhere at that time. */
+  readonly fallbacks?: readonly Spot[];
   /** The arrows that it describes. */
   readonly messages?: readonly RecordedMessage[];
 }
@@ -39,6 +41,7 @@ function roleChanges(frame: Frame, { id, spans }: Lifeline, words: Words): Annot
       token: fault ? 'text' : tokenOf(span),
       timeUs: span.fromUs,
       anchors: [[fault ? from : Math.min(from + 80, (from + to) / 2), across - 1]],
+      fallbacks: [...frame.lanes.values()].map((lane): Spot => [fault ? from : Math.min(from + 40, to), lane - 1]),
     };
   });
 }
@@ -67,9 +70,13 @@ function firstTimeout(frame: Frame, words: Words): Annotation[] {
     .sort((a, b) => a.untilUs - b.untilUs);
   if (!first) return [];
   const { timeouts, showsAll } = frame.excerpt;
-const rivals = timeouts.filter((timeout) => timeout !== first && overlaps(timeout, first));
-const isFirst = showsAll && rivals.length > 0 && first.untilUs - frame.excerpt.fromUs > frame.excerpt.time.hopUs && rivals.every(({ deadlineUs }) => deadlineUs > first.deadlineUs);
-const [from, to] = frame.range(first);
+  const rivals = timeouts.filter((timeout) => timeout !== first && overlaps(timeout, first));
+  const isFirst =
+    showsAll &&
+    rivals.length > 0 &&
+    first.untilUs - frame.excerpt.fromUs > frame.excerpt.time.hopUs &&
+    rivals.every(({ deadlineUs }) => deadlineUs > first.deadlineUs);
+  const [from, to] = frame.range(first);
   return [
     {
       text: words.term({ label: isFirst ? 'times-out-first' : 'times-out', values: { node: words.name(first.lane) } }),
@@ -112,8 +119,7 @@ function bursts(frame: Frame, words: Words): Annotation[] {
       const { style, fromUs } = messages[0]!;
       const count = new Set(messages.map(({ sender }) => sender)).size;
       // A count would be wrong if some of the burst might be out of view.
-      const isWhole =
-        excerpt.showsAll && fromUs >= excerpt.fromUs && fromUs + excerpt.time.hopUs <= excerpt.untilUs;
+      const isWhole = excerpt.showsAll && fromUs >= excerpt.fromUs && fromUs + excerpt.time.hopUs <= excerpt.untilUs;
       return {
         text: words.term(isWhole && style.caption ? { label: style.caption, values: { count } } : style),
         token: ROLES[style.role].text,

@@ -2,10 +2,12 @@
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
 import { group, label, multiples, roundStep, thumb } from '../base/plot/index.ts';
 import type { Shape } from '../base/plot/index.ts';
+import { formatTime } from '../base/text/index.ts';
 import { clamp } from './frame.ts';
 import type { Box, Frame } from './frame.ts';
 import { stroke } from './marks.ts';
 import { intersects } from './place-labels.ts';
+import { contains } from './recording.ts';
 import type { Words } from './words.ts';
 
 interface AxisLabel {
@@ -57,7 +59,9 @@ export class Axis {
     const foldLabels = folds.map((fold) => {
       const [along] = frame.range(fold);
       const text = `+${words.duration(fold.untilUs - fold.fromUs)}`;
-      return room.vertical ? centred(frame, axis + 74, along + 2, text) : centred(frame, along + 3, axis - 18, text);
+      return room.vertical
+        ? centred(frame, Math.max(...frame.lanes.values()) - frame.gap / 2, along + 2, text)
+        : centred(frame, along + 3, axis - 18, text);
     });
     this.foldLabels = withoutOverlaps(foldLabels, 0);
     const ticks = tickTimes(frame).map((timeUs, index) => {
@@ -87,11 +91,16 @@ export class Axis {
   #names(): Shape[] {
     const { lanes, room, start, gap } = this.#frame;
     const style = { size: 13, weight: 600, token: 'text' };
-    return [...lanes].map(([id, across]) => {
-      const name = fitted(this.#words.name(id), 13, 600, room.vertical ? Math.min(gap, 64) : (start - 12) / 1.1);
-      return room.vertical
-        ? label(across, 16, name, { ...style, anchor: 'middle' })
-        : label(start - 11, across + 4.5, name, { ...style, anchor: 'end' });
+    const isCrowded = [...lanes.keys()].some((id) => textWidth(this.#words.name(id), 13, 600) > gap - 8);
+    return [...lanes].map(([id, across], index) => {
+      const name = (width: number): string => fitted(this.#words.name(id), 13, 600, width / 1.1);
+      if (!room.vertical) return label(start - 11, across + 4.5, name(start - 12), { ...style, anchor: 'end' });
+      // Long names alternate between two rows.
+      const y = isCrowded ? 11 + 13 * (index % 2) : 16;
+      return label(across, y, name(2 * Math.min(gap, across - 44, room.width - across)), {
+        ...style,
+        anchor: 'middle',
+      });
     });
   }
 
@@ -111,7 +120,7 @@ export class Axis {
     const { room, excerpt } = frame;
     const along = clamp(frame.along(nowUs), frame.start, frame.end);
     const [earlier, later] = room.vertical ? '↑↓' : '←→';
-    const time = this.#words.time(nowUs);
+    const time = contains(excerpt, nowUs) ? this.#words.time(nowUs) : formatTime(nowUs / 1000, this.#words.text.tag);
     const text = nowUs < excerpt.fromUs ? `${earlier} ${time}` : nowUs > excerpt.untilUs ? `${time} ${later}` : time;
     const [x, y] = room.vertical ? [0, along] : [along, frame.axis];
     const covered = { ...centred(frame, x, y, text).box, y: y - 12, height: 26 };

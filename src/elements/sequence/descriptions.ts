@@ -14,7 +14,7 @@ export function keyOf({ excerpt, frame, replay, words, options }: Sheet): string
   const hasFolds = isFixed ? frame.folds.length > 0 : notation.followsRequest === true || excerpt.time.folds.length > 0;
   const hasThickLines =
     notation.followsRequest ?? excerpt.lifelines.some(({ spans }) => spans.some(({ thick }) => thick));
-  const marks = words.sentences([
+  const marks = [
     timeouts.some(hasExpired) && 'key-wedges',
     hasThickLines && notation.thickMeans,
     messages.length > 0 ? 'key-dots' : 'key-empty',
@@ -22,8 +22,8 @@ export function keyOf({ excerpt, frame, replay, words, options }: Sheet): string
     messages.some(({ loss }) => loss) && 'key-loss',
     hasFolds && 'key-folds',
     [...(options.oldFuture?.values() ?? [])].some((spans) => spans.length > 0) && 'key-old-future',
-  ]);
-  return `${marks} ${words.omissions(excerpt)}`.trim();
+  ] as const;
+  return [...marks.flatMap((label) => (label ? words.term({ label }) : [])), words.omissions(excerpt)].join(' ').trim();
 }
 
 export function summaryOf(sheet: Sheet): string {

@@ -65,8 +65,9 @@ export class DsSequence extends TimeView {
     TimeView.styles,
     pickerStyles,
     css`
+      .root:not(.strip) .plot,
       .root:not(.strip) .caption {
-        margin-block-start: 8px;
+        margin-block-start: 10px;
       }
       @media (forced-colors: active) {
         .bar {

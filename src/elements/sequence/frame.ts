@@ -71,7 +71,7 @@ export class Frame {
     this.end = vertical ? height - 14 : width;
     this.axis = vertical ? axisX : height - underAxis;
     [this.near, this.far] = vertical ? [axisX + 6, width] : [0, this.axis - 6];
-    const [first, last] = vertical ? [firstLaneX, width - clamp(nameWidth / 2, 14, 30)] : [above, this.axis - below];
+    const [first, last] = vertical ? [firstLaneX, width - clamp(0.56 * nameWidth, 14, 36)] : [above, this.axis - below];
     this.gap = clamp((last - first) / Math.max(1, lifelines.length - 1), 4, vertical ? 160 : 64);
     const offset = (first + last - this.gap * (lifelines.length - 1)) / 2;
     this.lanes = new Map(lifelines.map(({ id }, index) => [id, Math.round(offset + index * this.gap)]));

@@ -112,7 +112,7 @@ export function drawOldFuture(frame: Frame, oldFuture: OldFuture): Shape[] {
       .filter((span) => overlaps(span, frame.excerpt))
       .map((span) =>
         stroke(stretch(frame, span, across + 7), ROLES[span.role].line, span.thick ? 3 : 1, {
-          opacity: 0.4,
+          opacity: 0.55,
           class: 'old-future',
         }),
       ),
@@ -157,7 +157,7 @@ export function crossesOf(frame: Frame): readonly Spot[] {
   for (const message of new Set([...excerpt.arrows, ...excerpt.messages])) {
     if (!message.loss || !contains(excerpt, message.untilUs)) continue;
     const [, end] = frame.route(message);
-const spacing = excerpt.arrows.has(message) ? 14 : 22;
+    const spacing = excerpt.arrows.has(message) ? 14 : 22;
     if (crosses.every(([along, across]) => Math.hypot(along - end[0], across - end[1]) > spacing)) crosses.push(end);
   }
   return crosses;

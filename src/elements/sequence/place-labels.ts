@@ -93,13 +93,18 @@ export function placeLabels(
     const penaltyOf = (box: Box): number =>
       (others.some(([from, to]) => crosses(grown(box, 14, 8), from!, to!)) ? 12 : 0) +
       (lifelines.some((lifeline) => intersects(box, lifeline)) ? 40 : 0);
-    let best: { box?: Box; cost: number } = { cost: Infinity };
-    for (const anchor of annotation.anchors.filter(([along]) => along >= frame.start && along <= frame.end))
-      for (const { box, cost } of candidates(frame, anchor, width)) {
-        const total = cost < best.cost ? cost + penaltyOf(box) : cost;
-        if (total < best.cost && isFree(box)) best = { box, cost: total };
-      }
-    if (best.box) placed.push({ ...annotation, box: best.box });
+    const bestNear = (anchors: readonly Spot[] = []): Box | undefined => {
+      let best: { box?: Box; cost: number } = { cost: Infinity };
+      for (const anchor of anchors.filter(([along]) => along >= frame.start && along <= frame.end))
+        for (const { box, cost } of candidates(frame, anchor, width)) {
+          const total = cost < best.cost ? cost + penaltyOf(box) : cost;
+          if (total < best.cost && isFree(box)) best = { box, cost: total };
+        }
+      return best.box;
+    };
+    const box =
+      bestNear(annotation.anchors) ?? bestNear(annotation.fallbacks?.slice(0, 1)) ?? bestNear(annotation.fallbacks);
+    if (box) placed.push({ ...annotation, box });
   }
   return placed;
 }

@@ -65,7 +65,7 @@ export class Sheet {
     const { room, endUs, text, oldFuture } = options;
     const excerpt = excerptOf(replay, options, (room.vertical ? room.height : room.width) - 32, capacityOf(room));
     const words = new Words(text, (id) => replay.nameOf(id), excerpt);
-    const note = options.hasKey ? '' : words.omissions(excerpt);
+    const note = options.hasKey ? '' : words.omissions(excerpt, 'short');
     const hasOverview = note !== '' || excerpt.fromUs > 0 || excerpt.untilUs < endUs;
     const frame = new Frame(
       excerpt,

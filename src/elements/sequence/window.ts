@@ -32,9 +32,10 @@ export interface WindowInput {
 
 type Episode = readonly [first: number, last: number];
 
-/** Where a page starts, and the playhead positions for which it is shown. All in hops. */
+/** Where a page starts and ends, and the playhead positions for which it is shown. All in hops. */
 interface Page {
   readonly start: number;
+  readonly end: number;
   readonly from: number;
   readonly until: number;
 }
@@ -60,7 +61,7 @@ function* episodes(positions: readonly number[], width: number): Generator<Episo
 }
 
 /** The page for a playhead position: one centred on an episode, or one of those that fill the gap before it. */
-function pageAt(now: number, all: readonly Episode[], width: number): Page {
+function pageAt(now: number, all: readonly Episode[], folds: readonly number[], width: number): Page {
   let [gapFrom, gapUntil] = [0, Infinity];
   for (const [index, [first, last]] of all.entries()) {
     const start = (first + last - width) / 2;
@@ -68,15 +69,17 @@ function pageAt(now: number, all: readonly Episode[], width: number): Page {
       gapUntil = start;
       break;
     }
-    const until = Math.min(start + width, all[index + 1]?.[0] ?? Infinity);
-    if (now < until) return { start, from: Math.max(start, gapFrom), until };
+    // A fold is a natural end: what follows it would be cut off anyway.
+    const end = Math.min(start + width, folds.find((fold) => fold > Math.max(last, start + 0.75 * width)) ?? Infinity);
+    const until = Math.min(end, all[index + 1]?.[0] ?? Infinity);
+    if (now < until) return { start, end, from: Math.max(start, gapFrom), until };
     gapFrom = until;
   }
   // These pages overlap, so that each begins with some of the past.
   const gap = gapUntil - gapFrom;
   const stride = gap < Infinity ? gap / Math.ceil(gap / (0.8 * width)) : 0.8 * width;
   const from = gapFrom + Math.floor((now - gapFrom) / stride) * stride;
-  return { start: from + stride - width, from, until: from + stride };
+  return { start: from + stride - width, end: from + stride, from, until: from + stride };
 }
 
 export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, length }: WindowInput): TimeWindow {
@@ -92,15 +95,17 @@ export function chooseWindow({ run, messages, changesUs, bounds, nowUs, paceUs, 
   const story = messages.filter(({ style, announces }) => announces || style.weight === 'story');
   const times = [...changesUs, ...story.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])];
   const positions = times.sort((a, b) => a - b).map((timeUs) => time.positionOf(timeUs));
-  const page = pageAt(time.positionOf(nowUs), [...episodes(positions, 0.86 * width)], width);
+  const folds = time.folds.map(({ fromUs }) => time.positionOf(fromUs));
+  const page = pageAt(time.positionOf(nowUs), [...episodes(positions, 0.86 * width)], folds, width);
 
   let start = Math.max(first, Math.min(last - width, page.start));
   if (bounds.fromUs !== undefined) start = time.positionOf(bounds.fromUs);
   else if (bounds.untilUs !== undefined) start = time.positionOf(bounds.untilUs) - width;
+  const end = start === page.start ? page.end : start + width;
   const fitsWhole = last - first <= Math.min(1.25 * width, length / 20);
   const shown = {
     fromUs: bounds.fromUs ?? (fitsWhole ? run.fromUs : Math.max(run.fromUs, Math.floor(time.timeAt(start)))),
-    untilUs: Math.min(run.untilUs, bounds.untilUs ?? (fitsWhole ? Infinity : Math.ceil(time.timeAt(start + width)))),
+    untilUs: Math.min(run.untilUs, bounds.untilUs ?? (fitsWhole ? Infinity : Math.ceil(time.timeAt(end)))),
   };
   return {
     ...shown,

@@ -29,17 +29,12 @@ export class Words {
     return this.text(`sequence.${label}`, values);
   }
 
-  /** Joins the sentences that apply. */
-  sentences(labels: readonly (Term['label'] | false | undefined)[], values?: Term['values']): string {
-    return labels.flatMap((label) => (label ? this.term({ label, values }) : [])).join(' ');
-  }
-
-  /** Says what has been left out. */
-  omissions({ request, hidesClients, omitted }: Excerpt): string {
-    return this.sentences(
-      [request !== undefined && 'key-request', hidesClients && 'key-clients', omitted > 0 && 'key-omitted'],
-      { count: omitted, id: Number(request?.slice(1)) },
-    );
+  /** Says what has been left out: in sentences for the key, or briefly. */
+  omissions({ request, hidesClients, omitted }: Excerpt, form: 'key' | 'short' = 'key'): string {
+    const values = { count: omitted, id: Number(request?.slice(1)) };
+    return ([request !== undefined && 'request', omitted > 0 && 'omitted', hidesClients && 'clients'] as const)
+      .flatMap((what) => (what ? this.term({ label: `${form}-${what}`, values }) : []))
+      .join(form === 'key' ? ' ' : ' · ');
   }
 
   time(timeUs: number): string {
