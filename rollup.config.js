@@ -19,6 +19,7 @@ import {
   checks,
   checksSlug,
   companionSlugs,
+  fences,
   languageTags,
   loaderMap,
   moduleOf,
@@ -80,6 +81,7 @@ const concepts = slugs().flatMap((slug) => [
 const companions = [
   ...companionSlugs().map((slug) => [`elements/${slug}`, source(moduleOf(slug))]),
   [`elements/${checksSlug}`, source(checks)],
+  ['elements/fences', source(fences)],
 ];
 
 const modules = bundle({

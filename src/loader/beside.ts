@@ -7,16 +7,18 @@ export function namedFolder(): string | undefined {
   return script ? new URL(script.dataset['dsFiles']!.replace(/\/?$/, '/'), document.baseURI).href : undefined;
 }
 
-/** What lies there; nothing can be fetched without an address. */
+/** Imports one module from that folder. */
+export async function importFrom(folder: string | undefined, name: string): Promise<never> {
+  if (!folder) throw new Error('this loader does not know its own address');
+  return import(new URL(`elements/${name}.js`, folder).href) as Promise<never>;
+}
+
+/** Importers for the elements in that folder. */
 export function modulesIn(folder: string | undefined): ReadonlyMap<string, Importer> {
-  const fetched = async (name: string): Promise<never> => {
-    if (!folder) throw new Error('this loader does not know its own address');
-    return import(new URL(`elements/${name}.js`, folder).href) as Promise<never>;
-  };
-  const importerOf = (slug: string): Importer => ({ element: () => fetched(slug) });
+  const importerOf = (slug: string): Importer => ({ element: () => importFrom(folder, slug) });
   return new Map([
     ...[...importers.keys()].map(
-      (slug) => [slug, { ...importerOf(slug), preview: () => fetched(`${slug}.preview`) }] as const,
+      (slug) => [slug, { ...importerOf(slug), preview: () => importFrom(folder, `${slug}.preview`) }] as const,
     ),
     ...[...companions.keys()].map((slug) => [slug, importerOf(slug)] as const),
   ]);

@@ -3,10 +3,13 @@
  * none (`define`, `module`), and finds the elements' modules beside itself, whatever the page's base address.
  */
 import { retryImport } from '../elements/base/page/index.ts';
-import { modulesIn, namedFolder } from './beside.ts';
+import { importFrom, modulesIn, namedFolder } from './beside.ts';
+import { loadFences } from './fences.ts';
 import { watch } from './watch.ts';
 
 const script =
   (document.currentScript as HTMLScriptElement | null) ??
   document.querySelector<HTMLScriptElement>('script[src*="ds-elements.classic"]');
-watch(document, modulesIn(namedFolder() ?? script?.src), (error, _tries, slug) => retryImport(error, slug));
+const folder = namedFolder() ?? script?.src;
+loadFences(() => importFrom(folder, 'fences'));
+watch(document, modulesIn(folder), (error, _tries, slug) => retryImport(error, slug));

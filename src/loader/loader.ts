@@ -3,8 +3,9 @@
  * uses, when they come near the viewport. Importable where there is no document; it does nothing there.
  */
 import type * as Tools from '../elements/base/page/retry-import.ts';
-import { modulesIn, namedFolder } from './beside.ts';
+import { importFrom, modulesIn, namedFolder } from './beside.ts';
 import { companions, importers } from './elements.ts';
+import { loadFences } from './fences.ts';
 import { watch as watchFor } from './watch.ts';
 
 /**
@@ -27,4 +28,8 @@ export function watch(root: Document | ShadowRoot): () => void {
   return watchFor(root, folder ? modulesIn(folder) : new Map([...importers, ...companions]), anew);
 }
 
-if (typeof document !== 'undefined') watch(document);
+if (typeof document !== 'undefined') {
+  watch(document);
+  const folder = namedFolder();
+  loadFences(() => (folder ? importFrom(folder, 'fences') : import('../fences/page.ts')));
+}

@@ -13,6 +13,9 @@ const wide = '62.5% - 101.5px';
 const timeline =
   ':where(ds-timeline,ds-chart[for],ds-sequence[for]):where(:not(:defined)){display:block;min-block-size:360px}';
 
+/** A fence cannot carry styles, so it gets the spacing of a paragraph. */
+const fences = ':where(.ds-fence>*){margin-block:1em}';
+
 /** Rules for tags of figures that are not defined yet. They carry no specificity: whatever the page says of their size holds. */
 export function reservedSpace(tags: readonly string[]): string {
   const waiting = `:where(${tags.join()}):where(:not(:defined))`;
@@ -35,7 +38,7 @@ export class Reserve {
   }
 
   #write(): void {
-    this.#sheet.replaceSync(reservedSpace([...this.#tags]) + timeline);
+    this.#sheet.replaceSync(reservedSpace([...this.#tags]) + timeline + fences);
   }
 
   keepIn({ adoptedStyleSheets }: DocumentOrShadowRoot): void {

@@ -29,6 +29,9 @@ export function companionSlugs() {
 export const checksSlug = 'at';
 export const checks = 'src/elements/base/checks/unknown-tag.ts';
 
+/** Reads code fences. Built as `elements/fences.js`, where the classic loader can find it. */
+export const fences = 'src/fences/page.ts';
+
 /** Path of an element's module, from the root. */
 export function moduleOf(slug) {
   return `src/elements/${slug}/ds-${slug}.ts`;

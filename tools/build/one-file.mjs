@@ -10,9 +10,12 @@ const cdn = join(root, 'cdn');
 const wordsFile = new RegExp(`^words-(${languageTags.join('|')})-([a-z-]+)-[\\w-]{8}\\.js$`);
 
 export function allModules() {
-  return [...slugs(), ...companionSlugs()]
-    .map((slug) => `import ${JSON.stringify(join(cdn, `elements/${slug}.js`))};`)
-    .join('\n');
+  const built = (name) => JSON.stringify(join(cdn, `elements/${name}.js`));
+  return [
+    ...[...slugs(), ...companionSlugs()].map((slug) => `import ${built(slug)};`),
+    `import { loadFences } from ${JSON.stringify(join(root, 'src/loader/fences.ts'))};`,
+    `loadFences(() => import(${built('fences')}));`,
+  ].join('\n');
 }
 
 /** Hands the words of a language to the one file, by name of the concept. */

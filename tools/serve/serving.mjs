@@ -12,6 +12,7 @@ import {
   checks,
   checksSlug,
   companionSlugs,
+  fences,
   loaderMap,
   moduleOf,
   seedsSource,
@@ -48,6 +49,7 @@ async function fromSources(path) {
   const sought = /^\/cdn\/seeds\/([a-z-]+)\.js$/.exec(path)?.[1];
   if (slugs().includes(sought)) return seedsSource(sought, '/');
   if (path === `/cdn/elements/${checksSlug}.js`) return `export * from '/${checks}';`;
+  if (path === '/cdn/elements/fences.js') return `export * from '/${fences}';`;
   const slug = /^\/cdn\/elements\/([a-z-]+)\.js$/.exec(path)?.[1];
   return slug && [...slugs(), ...companionSlugs()].includes(slug) ? `export * from '/${moduleOf(slug)}';` : undefined;
 }

@@ -2,8 +2,10 @@
  * What an author says of a system in children: `<ds-node>`, `<ds-link>`, where an editor strips unknown tags `<div data-ds="node">`,
  * and a flowchart in a `<pre>`. As one text they are a setting like others.
  */
+import { codeText } from '../../fences/code-text.ts';
 import { fieldsOf, isFlowchart } from '../../models/system/reading/children.ts';
 import type { OwnChild, OwnChildren } from '../base/concept.ts';
+import { restoreLineBreaks } from './line-breaks.ts';
 
 export type Said = readonly ['node' | 'link', Readonly<Record<string, string>>] | readonly ['chart', string];
 
@@ -13,21 +15,13 @@ const most = 512;
 /** Longest flowchart that is read. */
 const longestChart = 40_000;
 
-/** Breaks in labels are elements to HTML. Where an editor made them of all ends of lines, they are these. */
-function textIn(node: Node, lineBreak: string): string {
-  if (node instanceof Text) return node.data;
-  return node instanceof HTMLBRElement
-    ? lineBreak
-    : [...node.childNodes].map((child) => textIn(child, lineBreak)).join('');
-}
-
 const valueOf = ({ attributes }: OwnChild, wanted: string): string =>
   [...attributes].find(({ name }) => name === wanted)?.value ?? '';
 
 /** The flowchart of a `<pre>`; none where it is text for readers without script. */
 function chartIn(child: OwnChild): string | undefined {
   const hasLines = child.textWith('').trim().includes('\n');
-  const text = child.textWith(hasLines ? '<br/>' : '\n');
+  const text = restoreLineBreaks(child.textWith(hasLines ? '<br/>' : '\n'));
   return text.trim() !== '' &&
     (isFlowchart(text) || /\bmermaid\b/.test(valueOf(child, 'class')) || /^[^\S\n]*\w[^\n]*--?>\s*\w/m.test(text))
     ? // With one more the reader can tell.
@@ -57,7 +51,7 @@ const read = (host: Element): string =>
     [...host.querySelectorAll(selector)].map((element) => ({
       localName: element.localName,
       attributes: element.attributes,
-      textWith: (lineBreak) => textIn(element, lineBreak),
+      textWith: (lineBreak) => codeText(element, lineBreak),
     })),
   );
 

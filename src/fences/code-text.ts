@@ -1,0 +1,23 @@
+/** Reads the source back out of a highlighted code block. */
+
+/** Copy buttons, language labels and line numbers. Hugo marks its numbers only with an inline style. */
+const decoration =
+  'button,[role=button],clipboard-copy,nav,svg,style,script,[hidden],[aria-hidden=true],[style*="user-select:none"],' +
+  '[style*="user-select: none"],[class*=copy i]:not(code),.gutter,.ln,.lnt,.lineno,.linenos,.linenumber,.hljs-ln-numbers';
+
+/** @param lineBreak - The text for `<br>`, which can end a line of source or be part of a flowchart label. */
+export function codeText(parent: Element, lineBreak: string): string {
+  let text = '';
+  for (const node of parent.childNodes) {
+    const child = node as Element;
+    if (node.nodeType === Node.TEXT_NODE) text += node.nodeValue;
+    else if (child.localName === 'br') text += lineBreak;
+    else if (node.nodeType === Node.ELEMENT_NODE && (!child.matches(decoration) || child.querySelector('code'))) {
+      const inner = codeText(child, lineBreak);
+      // Some highlighters give each line a block of its own, with no newline.
+      const isLine = child.matches('div,tr,li') && !inner.endsWith('\n') && !child.querySelector('br');
+      text += isLine ? `${inner}\n` : inner;
+    }
+  }
+  return text;
+}

@@ -1,0 +1,55 @@
+/** Turns the text of a Markdown code fence into a tree of our elements. Needs no DOM. */
+import type { MessageTemplate } from '../elements/base/messages/message.ts';
+import type { Phrase } from '../elements/base/text/index.ts';
+import { parseMarkup } from './markup.ts';
+import { element } from './tree.ts';
+import type { Fence, FenceProblem } from './tree.ts';
+
+const maxLength = 100_000;
+
+/** `%% ds`, optionally followed by attributes for `<ds-system>`, the first of which has a value. */
+const marker = /^[ \t]*%%[ \t]*ds([ \t]+[\w-]+=.*|[ \t]*)$/im;
+/** A `flow` line may start with a part named "graph". */
+const flowchart = /^\s*(?:---|%%|(?:flowchart|graph)\b(?![^\n]*\s>\s))|-->/i;
+
+const refuse = (template: MessageTemplate): Fence => ({
+  nodes: [],
+  problems: [{ phrase: { template, values: { most: maxLength } }, line: 1 }],
+});
+
+function readFlowchart(source: string): Fence {
+  const marked = marker.exec(source);
+  const line = source.slice(0, marked?.index ?? 0).split('\n').length;
+  const { nodes, problems } = parseMarkup(`<ds-system${marked?.[1] ?? ''}>`);
+  const attributes = typeof nodes[0] === 'object' ? nodes[0].attributes : [];
+  return {
+    nodes: [element('ds-system', attributes, [element('pre', [], [source.replace(/^\n+/, '')])])],
+    problems: problems.map(({ phrase }) => ({ phrase, line })),
+  };
+}
+
+/**
+ * Reads a `ds` fence, or a `mermaid` fence with a `%% ds` line. Returns null for any other fence. Never throws.
+ *
+ * @param info - The text after the opening backticks, such as `ds title="Shop"`.
+ */
+export function readFence(info: string, text: string): Fence | null {
+  const language = /^\s*(ds|mermaid)(?![^\s:{])/i.exec(info)?.[1]!.toLowerCase();
+  if (!language) return null;
+  const source = text
+    .replace(/^\ufeff/, '')
+    .replace(/\r\n?/g, '\n')
+    .trimEnd();
+  if (language === 'mermaid' && !marker.test(source)) return null;
+  if (source.length > maxLength) return refuse('It is longer than {most} characters. Split it into several fences');
+  if (source === '') return refuse('It is empty. Write markup, a flowchart, or a flow such as users > api > db');
+  if (language === 'ds' && /^\s*<|<ds-/i.test(source)) return parseMarkup(source);
+  if (language === 'mermaid' || flowchart.test(source)) return readFlowchart(source);
+  return { nodes: [element('ds-system', [['flow', source.trim()]], [source])], problems: [] };
+}
+
+/** A problem with its line, to show in place of the fence. */
+export const describeProblem = ({ phrase, line }: FenceProblem): Phrase => ({
+  template: 'Code fence, line {line}: {why}' satisfies MessageTemplate,
+  values: { line, why: phrase },
+});

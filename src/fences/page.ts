@@ -1,0 +1,89 @@
+/** Shows diagrams in place of the code fences on a page, including fences that are added later. */
+import { readCodeBlock } from './code-block.ts';
+import { describeProblem, readFence } from './fence.ts';
+import type { Fence, FenceNode } from './tree.ts';
+
+const blocks = 'pre,div.mermaid,div.language-ds';
+
+function create(node: FenceNode): Element | string {
+  if (typeof node === 'string') return node;
+  const created = document.createElement(node.tag);
+  for (const [name, value] of node.attributes) created.setAttribute(name, value);
+  for (const child of node.children) created.append(create(child));
+  return created;
+}
+
+function render({ nodes, problems }: Fence): HTMLElement {
+  const view = document.createElement('div');
+  view.className = 'ds-fence';
+  for (const node of nodes) view.append(create(node));
+  if (problems.length > 0)
+    import('../elements/base/checks/say-in-place.ts').then(({ sayInPlace }) => {
+      for (const phrase of problems.map(describeProblem))
+        sayInPlace(view, JSON.stringify(phrase), phrase, (text) =>
+          view.appendChild(document.createElement('p')).append(text),
+        );
+    }, console.error);
+  return view;
+}
+
+interface Shown {
+  readonly frame: HTMLElement;
+  readonly view: HTMLElement;
+  readonly source: string;
+}
+
+/** By code element. The original is hidden, not removed: a framework that rendered it would crash on finding it gone. */
+const shown = new Map<HTMLElement, Shown>();
+
+function restore(code: HTMLElement): void {
+  const { frame, view } = shown.get(code) ?? {};
+  shown.delete(code);
+  view?.remove();
+  frame?.removeAttribute('data-ds-source');
+  frame?.style.removeProperty('display');
+}
+
+function show(code: HTMLElement): void {
+  const before = shown.get(code);
+  const skipped = '.ds-fence,[data-ds-source],ds-system,[data-ds=system],pre pre';
+  if (!before && (!code.isConnected || code.isContentEditable || code.closest(skipped))) return;
+  if (code.localName !== 'pre' && code.querySelector('pre')) return;
+  const block = readCodeBlock(code);
+  if (!block || !/^(?:ds|mermaid|)$/i.test(block.language)) return restore(code);
+  const { frame, language, source } = block;
+  if (source === before?.source) return;
+  restore(code);
+  // Pygments names no language, and Material for MkDocs removes the class just before it runs Mermaid.
+  const fence = readFence(language || (/^\s*(?:---|%%|flowchart|graph)/.test(source) ? 'mermaid' : ''), source);
+  if (!fence) return;
+  const view = render(fence);
+  // Otherwise Mermaid would put its own picture there.
+  if (!language && frame === code) return code.replaceWith(view);
+  for (const each of [code, ...code.children])
+    for (const name of ['mermaid', 'language-mermaid']) each.classList.replace(name, 'language-ds');
+  frame.toggleAttribute('data-ds-source', true);
+  frame.style.setProperty('display', 'none', 'important');
+  frame.before(view);
+  shown.set(code, { frame, view, source });
+}
+
+function update(records: readonly MutationRecord[]): void {
+  for (const code of shown.keys()) if (!code.isConnected) restore(code);
+  const changed = new Set<HTMLElement | null | undefined>();
+  for (const { target, addedNodes } of records) {
+    for (const node of [target, ...addedNodes])
+      changed.add((node instanceof Element ? node : node.parentElement)?.closest<HTMLElement>(blocks));
+    for (const node of addedNodes)
+      if (node instanceof Element) for (const code of node.querySelectorAll<HTMLElement>(blocks)) changed.add(code);
+  }
+  for (const code of changed) if (code) show(code);
+}
+
+/** Returns a function that stops watching. */
+export function watchFences(root: ParentNode): () => void {
+  const observer = new MutationObserver(update);
+  for (const code of root.querySelectorAll<HTMLElement>(blocks)) show(code);
+  observer.observe(root, { childList: true, characterData: true, subtree: true });
+  return () => observer.disconnect();
+}

@@ -1,0 +1,28 @@
+/** The content of a fence as plain data. Lines count from 1, starting after the opening backticks. */
+import type { Phrase } from '../elements/base/text/index.ts';
+
+export interface FenceElement {
+  readonly tag: string;
+  readonly attributes: ReadonlyMap<string, string>;
+  readonly children: FenceNode[];
+  readonly line: number;
+}
+
+export type FenceNode = FenceElement | string;
+
+export interface FenceProblem {
+  readonly phrase: Phrase;
+  readonly line: number;
+}
+
+export interface Fence {
+  readonly nodes: readonly FenceNode[];
+  readonly problems: readonly FenceProblem[];
+}
+
+export const element = (
+  tag: string,
+  attributes: Iterable<readonly [string, string]>,
+  children: FenceNode[],
+  line = 1,
+): FenceElement => ({ tag, attributes: new Map(attributes), children, line });
