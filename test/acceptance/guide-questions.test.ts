@@ -1,33 +1,36 @@
 /** The guide's questions: what each button does to the real model, held against the answer that the page gives. */
-import type { ModelEvent } from '../../src/models/kernel/model.ts';
+import { momentOf, startRun } from '../../src/elements/base/plot/index.ts';
+import type { Action, ModelEvent } from '../../src/models/kernel/model.ts';
 import { assert } from '../assert.ts';
-import type { Question } from './guide-questions.ts';
-import { guide, obey, questionsOf, runOfDiagram } from './guide-questions.ts';
-
-const page = await guide();
-const questions = questionsOf(page);
+import { attribute, diagramsIn, examples, guide, readDiagram, tagsIn, textOf, withClass } from './guide-page.ts';
+import type { Tag } from './guide-page.ts';
 
 interface Ran {
   /** Read-outs at the moment of the button, with its actions done. */
   readonly asked: Readouts;
   /** Runs on and reads. */
   at(ms: number): Readouts;
+  /** Continues the story beyond what the page plays. */
+  act(action: Action): void;
   /** Model events since the button, of one type. */
   heard(type: string): readonly ModelEvent[];
 }
 // Their shapes differ by concept; a wrong name makes a check fail.
 type Readouts = ReturnType<typeof JSON.parse>;
 
-async function run({ diagram, command }: Pick<Question, 'diagram' | 'command'>): Promise<Ran> {
-  const figure = await runOfDiagram(page, diagram);
-  obey(figure.run, command);
+async function run(diagram: Tag): Promise<Ran> {
+  const { story, startMs } = await readDiagram(diagram);
+  const played = startRun(story);
+  const readouts = (): Readouts => structuredClone(story.concept.readouts(momentOf(story, played)));
+  played.seek(startMs);
   const events: ModelEvent[] = [];
   return {
-    asked: structuredClone(figure.readouts()),
+    asked: readouts(),
     at: (ms) => {
-      events.push(...figure.run.advance(ms, () => false).events);
-      return structuredClone(figure.readouts());
+      events.push(...played.advance(ms, () => false).events);
+      return readouts();
     },
+    act: (action) => assert.ok(played.act(action, 'script').ok),
     heard: (type) => events.filter((event) => event.type === type),
   };
 }
@@ -49,11 +52,12 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.ok(heard('cap.refused').length > 3);
     assert.ok(later.consistent);
   },
-  minority: ({ at, asked, heard }) => {
+  minority: ({ at, act, asked, heard }) => {
     const later = at(2690);
     assert.ok(later.commitIndex >= asked.commitIndex + 3);
     assert.ok(['n3', 'n4', 'n5'].includes(later.leader) && later.term > asked.term);
     assert.deepEqual([...new Set(heard('raft.leader').map(({ node }) => node))], [later.leader]);
+    act({ action: 'heal' });
     at(3000);
     assert.ok(heard('raft.step-down').length > 0 && heard('raft.truncate').length > 0);
   },
@@ -89,10 +93,11 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.primaries, ['n3']);
     assert.equal(later.sides[0].served, false);
   },
-  fenced: ({ at }) => {
+  fenced: ({ at, act }) => {
     const later = at(5900);
     assert.deepEqual(later.primaries, ['n3']);
     assert.equal(later.lostUpdates, 0);
+    act({ action: 'recover' });
     assert.ok(at(16_000).conflicts > 0);
   },
   'lost-context': ({ at, asked }) => {
@@ -103,7 +108,7 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
   },
   sampled: async ({ at, asked }) => {
     const later = at(2500);
-    const unsampled = (await run({ diagram: 'signals', command: '--reset; seek 1300ms' })).at(2500);
+    const unsampled = (await run(diagramsIn(guide).find((tag) => attribute(tag, 'id') === 'signals')!)).at(2500);
     assert.deepEqual([asked.alerts, later.alerts], [['HighLatency'], ['HighLatency']]);
     assert.equal(later.latencyP95, unsampled.latencyP95);
     assert.ok(later.sampledOutByHead > 15);
@@ -129,7 +134,7 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.ok(lastMove.pairs.every(({ to }: { to: string }) => to === 's5'));
   },
   'one-token': ({ at }) => {
-    const { lastMove, keyShare } = at(700);
+    const { lastMove, keyShare } = at(3500);
     assert.deepEqual(
       lastMove.pairs.map(({ from, to }: { from: string; to: string }) => [from, to]),
       [['s2', 's3']],
@@ -143,12 +148,13 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     const { errors } = at(4000);
     assert.equal(at(5500).errors, errors, 'none after it left the rotation');
   },
-  'slow-one': ({ at, heard }) => {
+  'slow-one': ({ at, act, heard }) => {
     at(7990);
     const picks = (backend: string) => heard('lb.pick').filter(({ data }) => data?.['backend'] === backend).length;
     assert.ok(Math.abs(picks('b2') - picks('b1')) <= 1, `${picks('b2')} and ${picks('b1')}`);
     assert.equal(heard('lb.down').length, 0);
     const before = ['b1', 'b2'].map(picks);
+    act({ action: 'set-algorithm', target: 'least-connections' });
     at(14_000);
     assert.ok(picks('b2') - before[1]! < (picks('b1') - before[0]!) / 2, 'fewer by least connections');
   },
@@ -191,36 +197,35 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
 
 describe('the questions of the guide', () => {
   it('are two or three in each chapter, each with options, a button and an answer', () => {
-    for (const [, id, chapter] of page.matchAll(/<section class="chapter" id="([a-z]+)"([\s\S]*?)<\/section>/g)) {
-      const here = questionsOf(chapter!);
-      assert.ok(here.length >= 2 && here.length <= 3, `${id}: ${here.length}`);
-      for (const { name, options, command, answer } of here)
-        assert.ok(options === 4 && command.startsWith('--reset; ') && answer.length > 100, name);
-    }
-    assert.deepEqual(questions.map(({ name }) => name).sort(), Object.keys(answers).sort());
+    const names = withClass(guide, 'chapter').flatMap((chapter) => {
+      const quizzes = withClass(chapter, 'quiz');
+      assert.ok(quizzes.length >= 2 && quizzes.length <= 3, attribute(chapter, 'id'));
+      return quizzes.map((quiz) => {
+        const name = attribute(withClass(quiz, 'run')[0]!, 'data-example');
+        const options = tagsIn(quiz).filter((tag) => attribute(tag, 'name') === name);
+        assert.equal(options.length, 4, name);
+        assert.equal(options.filter((option) => attribute(option, 'data-correct') === '').length, 1, name);
+        assert.ok(textOf(tagsIn(quiz).find(({ tagName }) => tagName === 'details')!).length > 100, name);
+        return name;
+      });
+    });
+    assert.deepEqual(names.sort(), Object.keys(answers).sort());
   });
 
-  for (const question of questions) {
-    it(`answer ${question.name} as the model does`, async () => {
-      await answers[question.name]?.(await run(question));
-    });
-  }
+  for (const [name, check] of Object.entries(answers))
+    it(`answer ${name} as the model does`, async () => check(await run(examples.get(name)!)));
 
   it('are joined by buttons that run what Raft needs besides', async () => {
-    const expected: readonly (readonly [event: string, untilMs: number])[] = [
-      ['raft.leader', 450],
-      ['raft.config', 610],
-      ['raft.snapshot', 600],
-      ['raft.client', 500],
-      ['raft.step-down', 1900],
-      ['raft.pre-vote', 1700],
+    const expected: readonly (readonly [name: string, event: string, untilMs: number])[] = [
+      ['hand-over', 'raft.leader', 450],
+      ['membership', 'raft.config', 610],
+      ['snapshots', 'raft.snapshot', 600],
+      ['read-index', 'raft.client', 500],
+      ['check-quorum', 'raft.step-down', 1900],
+      ['pre-vote', 'raft.pre-vote', 1700],
     ];
-    const commands = [...page.matchAll(/<button class="try"[^>]* commandfor="raft" command="([^"]+)"/g)].map(
-      ([, command]) => command!,
-    );
-    assert.equal(commands.length, expected.length);
-    for (const [index, [event, untilMs]] of expected.entries()) {
-      const { at, heard } = await run({ diagram: 'raft', command: commands[index]! });
+    for (const [name, event, untilMs] of expected) {
+      const { at, heard } = await run(examples.get(name)!);
       const later = at(untilMs);
       assert.ok(heard(event).length > 0, event);
       if (event === 'raft.client') assert.equal(later.readsStale, 0);

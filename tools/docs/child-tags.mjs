@@ -16,6 +16,7 @@ const timed = {
   'ds-note': [
     ['time', 'string | number', 'When it is shown: `500ms`, `2s`.'],
     ['until', 'string | number', 'When it goes.'],
+    ['expect', 'string', 'Conditions on readouts that must hold when it appears: `inDoubt=0; committed>=1`.'],
     ['look', 'string', 'What the camera shows meanwhile: `n2`, `leader`, `n1-n2`; everything where it is empty.'],
   ],
 };

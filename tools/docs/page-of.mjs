@@ -186,8 +186,11 @@ function page(chapters, documents, name) {
     <ul>
       <li><a href="../index.html">Guide</a></li>
       <li><a href="../playground.html">Playground</a></li>
+      <li><a href="../system.html">System editor</a></li>
       <li><a href="../elements.html">Elements</a></li>
-      <li><a href="authors-guide.html"${name === 'authors-guide' ? ' aria-current="page"' : ''}>Documents</a></li>
+      <li><a href="../side-by-side.html">Side by side</a></li>
+      <li><a href="../blog-post.html">Blog post</a></li>
+      <li><a href="authors-guide.html"${name === 'authors-guide' ? ' aria-current="page"' : ''}>Docs</a></li>
     </ul>
   </nav>
   <button class="theme" type="button">Theme</button>

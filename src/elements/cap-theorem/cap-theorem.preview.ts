@@ -64,7 +64,8 @@ export const preview: Preview<CapConfig, CapState> = {
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.replicas.keys()],
-  defaultName: (id) => id,
+  // A lamp is named by the letter on it.
+  defaultName: (id) => /^corner-([cap])$/.exec(id)?.[1]?.toUpperCase() ?? id,
   strings: firstWords,
 };
 

@@ -1,0 +1,39 @@
+/** Quizzes and "Show me" buttons play where the reader is. */
+import { assert } from '../assert.ts';
+import { until } from './support.ts';
+import type { Figure } from './support.ts';
+import { leave, visit } from './visiting.ts';
+
+describe('the examples of the guide', () => {
+  afterEach(leave);
+
+  it('play in view, and a quiz marks the answer', async function () {
+    this.timeout(60_000);
+    const { page, view, one, all } = await visit('/demo/index.html', { width: 390, height: 800 });
+    page.documentElement.style.scrollBehavior = 'auto';
+    const playsInView = (selector: string) =>
+      until(
+        () => {
+          const diagram = page.querySelector<Figure>(selector);
+          const box = diagram?.shadowRoot?.querySelector('.stage')?.getBoundingClientRect();
+          return (
+            !!diagram && !!box && box.top >= 0 && box.bottom <= view.innerHeight && diagram.currentTime > diagram.time
+          );
+        },
+        selector,
+        3000,
+      );
+
+    one('.quiz input:not([data-correct])').click();
+    one('.quiz .run').click();
+    await playsInView('.quiz ds-cap-theorem');
+    assert.equal(one('.quiz output').textContent, 'Incorrect. The answer is: Answers, some of them stale.');
+    one('.quiz input[data-correct]').click();
+    assert.equal(one('.quiz output').textContent, 'Correct.');
+
+    one('button[data-example="pre-vote"]').click();
+    await playsInView('dialog ds-raft-cluster');
+    one('dialog [autofocus]').click();
+    await until(() => all('dialog').length === 0, 'the dialog to close');
+  });
+});
