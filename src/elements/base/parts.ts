@@ -4,6 +4,7 @@
  */
 import { Announcer } from './announcer.ts';
 import { Changes } from './changes.ts';
+import { ClaimChecker } from './claim-checker.ts';
 import type { Concept } from './concept.ts';
 import type { DiagramContext } from './context.ts';
 import { DiagramViewModel } from './diagram-view-model.ts';
@@ -13,7 +14,7 @@ import { Language } from './language.ts';
 import { Problems } from './messages/index.ts';
 import { Preferences, Updates, Visibility } from './page/index.ts';
 import type { Page } from './page/index.ts';
-import { ClaimChecker, Expectations, LookAhead, Session, Sync } from './playback/index.ts';
+import { Expectations, LookAhead, Session, Sync } from './playback/index.ts';
 import type { Settings } from './settings/index.ts';
 import { PictureExport, RunExport, SavedRuns } from './sharing/index.ts';
 import { Stage } from './stage/index.ts';

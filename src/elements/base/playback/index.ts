@@ -7,7 +7,7 @@
  *   Session      what a page writes, taken over into all of them
  */
 export type { DryRunInput, IdleAction } from './dry-run.ts';
-export { ClaimChecker } from './claim-checker.ts';
+export type { CurrentRun } from './current-run.ts';
 export { Expectations } from './expectations.ts';
 export { LookAhead } from './look-ahead.ts';
 export { Run } from './run.ts';

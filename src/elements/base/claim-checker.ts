@@ -1,11 +1,11 @@
 /** Reports steps and notes whose `expect` does not hold. What a reader does to the run is never checked. */
-import { reportBadChildren } from '../checks/index.ts';
-import type { DiagramContext } from '../context.ts';
-import { claimsOf } from '../markup/index.ts';
-import type { Claim } from '../markup/index.ts';
-import { loadPart } from '../page/index.ts';
-import type { Story } from '../plot/index.ts';
-import type { CurrentRun } from './current-run.ts';
+import { reportBadChildren } from './checks/index.ts';
+import type { DiagramContext } from './context.ts';
+import { claimsOf } from './markup/index.ts';
+import type { Claim } from './markup/index.ts';
+import { loadPart } from './page/index.ts';
+import type { Story } from './plot/index.ts';
+import type { CurrentRun } from './playback/index.ts';
 
 export class ClaimChecker<Config extends object, State> {
   readonly #context: DiagramContext;
@@ -33,7 +33,7 @@ export class ClaimChecker<Config extends object, State> {
     const isWanted = (): boolean =>
       claims === this.#claims && !current.restored && !current.varied && current.repeated.length === 0;
     await host.ready;
-    const { failedClaims } = await loadPart(() => import('../checks/failed-claims.ts'));
+    const { failedClaims } = await loadPart(() => import('./checks/failed-claims.ts'));
     if (!isWanted()) return;
     const story: Story = {
       concept: current.concept as unknown as Story['concept'],
