@@ -116,6 +116,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.value.votes': '{yes} ja, {no} nein, von {servers}',
   'raft-cluster.value.progress': 'next {next}, match {match}',
   'raft-cluster.value.probing': 'next {next}, match {match}, tastet sich heran',
+  'raft-cluster.message.client-request': 'Client-Anfrage',
+  'raft-cluster.message.client-reply': 'Antwort an den Client',
   'raft-cluster.field.from': 'Von',
   'raft-cluster.field.to': 'An',
   'raft-cluster.field.last-log': 'Letzter Eintrag',

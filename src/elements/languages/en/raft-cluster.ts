@@ -117,6 +117,8 @@ export const panelWords = {
   'raft-cluster.value.votes': '{yes} yes, {no} no, of {servers}',
   'raft-cluster.value.progress': 'next {next}, match {match}',
   'raft-cluster.value.probing': 'next {next}, match {match}, probing',
+  'raft-cluster.message.client-request': 'Client request',
+  'raft-cluster.message.client-reply': 'Reply to the client',
   'raft-cluster.field.from': 'From',
   'raft-cluster.field.to': 'To',
   'raft-cluster.field.last-log': 'Last entry',

@@ -118,6 +118,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.value.votes': '{yes} sí, {no} no, de {servers}',
   'raft-cluster.value.progress': 'next {next}, match {match}',
   'raft-cluster.value.probing': 'next {next}, match {match}, tanteando',
+  'raft-cluster.message.client-request': 'Petición del cliente',
+  'raft-cluster.message.client-reply': 'Respuesta al cliente',
   'raft-cluster.field.from': 'De',
   'raft-cluster.field.to': 'A',
   'raft-cluster.field.last-log': 'Última entrada',

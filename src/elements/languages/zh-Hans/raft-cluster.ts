@@ -110,6 +110,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.value.votes': '{yes} 赞成，{no} 反对，共 {servers}',
   'raft-cluster.value.progress': 'next {next}, match {match}',
   'raft-cluster.value.probing': 'next {next}，match {match}，正在试探',
+  'raft-cluster.message.client-request': '客户端请求',
+  'raft-cluster.message.client-reply': '给客户端的回复',
   'raft-cluster.field.from': '从',
   'raft-cluster.field.to': '到',
   'raft-cluster.field.last-log': '最后条目',

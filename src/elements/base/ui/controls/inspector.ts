@@ -169,12 +169,15 @@ export class Inspector {
     this.#placedFor = key;
     const { left, right } = boxWithin(base, panel);
     const beside = about.right <= left || about.left >= right;
-    const below = base.offsetHeight - FOOT - about.bottom - EDGE;
+    // Stay above the strip: the reader may have picked the message there.
+    const strip = base.querySelector<HTMLElement>('slot[name=strip]')?.offsetHeight ?? 0;
+    panel.style.marginBlockEnd = `${strip}px`;
+    const below = base.offsetHeight - FOOT - strip - about.bottom - EDGE;
     const over = about.top - 2 * EDGE;
     const above = !beside && below < panel.scrollHeight + 2 && over > below;
     panel.classList.toggle('above', above);
-    if (beside) panel.style.removeProperty('--most');
-    else panel.style.setProperty('--most', `${Math.round(Math.max(LOWEST, above ? over : below))}px`);
+    const room = beside ? base.offsetHeight - FOOT - strip - EDGE : above ? over : below;
+    panel.style.setProperty('--most', `${Math.round(Math.max(LOWEST, room))}px`);
   }
 
   #nodeButton(id: string): HTMLElement | null {
