@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../paths.mjs';
 import { chartFigures } from './chart.mjs';
+import { sequenceFigures } from './sequence.mjs';
 import { manyFigures } from './many.mjs';
 import { pageFigures } from './page.mjs';
 import { pixelFigures } from './pixels.mjs';
@@ -42,6 +43,7 @@ const built = existsSync(join(root, 'cdn/ds-elements.js'));
 // Pixels cost the same from the sources.
 if (isWanted('pixels')) for (const [title, figures] of await pixelFigures({ built })) print(title, figures);
 if (isWanted('chart')) print('chart', await chartFigures({ built }));
+if (isWanted('sequence')) print('sequence on a page', await sequenceFigures({ built }));
 for (const [name, figuresOf] of [
   ['page', pageFigures],
   ['many', manyFigures],

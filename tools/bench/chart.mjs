@@ -8,7 +8,7 @@ const chart = (attributes = '') => `<ds-chart for="shop" ${attributes}></ds-char
 
 const median = (values) => values.sort((a, b) => a - b)[values.length >> 1];
 
-async function withPage(browser, address, body, measure) {
+export async function withPage(browser, address, body, measure) {
   const page = await browser.newPage();
   await page.setViewport({ width: 760, height: 1100 });
   await page.setRequestInterception(true);
@@ -19,7 +19,7 @@ async function withPage(browser, address, body, measure) {
   });
   await page.goto(`${address}/bench-page`);
   await page.evaluate(async () => {
-    for (const element of document.querySelectorAll('ds-system, ds-chart, ds-slider')) {
+    for (const element of document.querySelectorAll('ds-system, ds-raft-cluster, ds-chart, ds-sequence, ds-slider')) {
       await customElements.whenDefined(element.localName);
       await element.ready;
     }
@@ -30,18 +30,18 @@ async function withPage(browser, address, body, measure) {
   return result;
 }
 
-/** In the page: plays the storm for three seconds and counts the frames. */
+/** In the page: plays the diagram for three seconds and counts the frames. */
 async function play() {
-  const shop = document.querySelector('ds-system');
-  shop.play();
+  const figure = document.querySelector('ds-system, ds-raft-cluster');
+  figure.play();
   let frames = 0;
   for (const end = performance.now() + 3000; performance.now() < end; frames++)
     await new Promise(requestAnimationFrame);
-  shop.pause();
+  figure.pause();
   return frames;
 }
 
-async function frameCost(page) {
+export async function frameCost(page) {
   const session = await page.createCDPSession();
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const busy = async () =>
@@ -80,7 +80,7 @@ async function slide() {
   return rounds;
 }
 
-async function heap(page) {
+export async function heap(page) {
   await (await page.createCDPSession()).send('HeapProfiler.collectGarbage');
   return (await page.metrics()).JSHeapUsedSize / 1e6;
 }

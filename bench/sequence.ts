@@ -1,0 +1,37 @@
+/** The cost of recording a run for a sequence diagram, beside the model alone, and of laying out one window. */
+import { startRun } from '../src/elements/base/plot/index.ts';
+import { Replay } from '../src/elements/sequence/replay.ts';
+import { readSheet } from '../src/elements/sequence/sequence.poster.ts';
+import { Sheet } from '../src/elements/sequence/sheet.ts';
+import { storyOf } from '../test/stories.ts';
+import { median } from './figure.ts';
+import type { Figure } from './figure.ts';
+
+async function figuresFor(slug: string, scenario: string, nowMs: number): Promise<Figure[]> {
+  const story = await storyOf(slug, { scenario });
+  const { replay, options } = await readSheet({
+    stories: [story],
+    attributes: new Map(),
+    width: 696,
+    nowMs,
+    text: story.text,
+  });
+  const { untilUs } = replay.recording;
+  const timed = (name: string, work: () => void): Figure => ({
+    name: `${slug}: ${name}`,
+    value: median(5, work),
+    unit: 'ms',
+  });
+  return [
+    timed('model alone', () => startRun(story).timeline.seek(untilUs)),
+    timed('model with recording', () => new Replay(story, replay.notation).record(options.nowUs, untilUs)),
+    { ...timed('layout of one window', () => new Sheet(replay, options)), goal: 16 },
+  ];
+}
+
+export async function figures(): Promise<Figure[]> {
+  return [
+    ...(await figuresFor('raft-cluster', 'default', 785)),
+    ...(await figuresFor('system', 'retry-storm', 14_000)),
+  ];
+}
