@@ -29,8 +29,13 @@ function fromAddress() {
   return { tag, run, given: new Map(entries.filter(([name]) => name !== 'element').slice(0, 64)) };
 }
 
-function toAddress({ tag, attributes, colours }, run = '') {
-  const query = new URLSearchParams([['element', tag], ...attributes, ...colours]).toString();
+function toAddress({ tag, attributes, colours, strip }, run = '') {
+  const query = new URLSearchParams([
+    ['element', tag],
+    ...attributes,
+    ...colours,
+    ...(strip ? [['strip', strip]] : []),
+  ]).toString();
   return `#${query}${run ? `&${run}` : ''}`;
 }
 
@@ -54,8 +59,20 @@ function notice(key, text, lines = []) {
 }
 
 function figured() {
-  const { tag, attributes, colours, children, entry } = shown;
-  return { tag, name: entry.name, text: entry.text, attributes: [...attributes], colours: [...colours], children };
+  const { tag, attributes, colours, entry, strip } = shown;
+  const children = [
+    ...shown.children,
+    ...(strip ? [{ localName: `ds-${strip}`, attributes: [], textContent: '' }] : []),
+  ];
+  return {
+    tag,
+    name: entry.name,
+    text: entry.text,
+    attributes: [...attributes],
+    colours: [...colours],
+    children,
+    strip,
+  };
 }
 
 let form = 'html';
@@ -138,6 +155,13 @@ function paint(name, value) {
   else figure.style.setProperty(name, value);
   saveAddress();
   showSnippet();
+}
+
+/** Puts a chart or a sequence diagram under the picture, or neither. */
+function showStrip(of, strip) {
+  of.strip = part('strip').value = strip;
+  of.figure.querySelector('ds-chart, ds-sequence')?.remove();
+  if (strip) of.figure.append(make(`ds-${strip}`));
 }
 
 function act(action, target, args) {
@@ -223,6 +247,7 @@ function take(of, given, described) {
   for (const [name, value] of given) {
     if (names.has(name)) of.attributes.set(name, value);
     else if (colours.has(name) && CSS.supports('color', value)) of.colours.set(name, value);
+    else if (name === 'strip' && ['chart', 'sequence'].includes(value)) showStrip(of, value);
     else unknown.push(`${name}=${value}`.slice(0, 60));
   }
   for (const [name, value] of of.attributes)
@@ -265,6 +290,7 @@ async function open(tag, given) {
   };
   shown?.endSearch?.();
   shown = of;
+  showStrip(of, '');
   notice('manifest', '');
   heading(entry, known?.summary ?? '');
   listen(of);
@@ -353,6 +379,11 @@ function shared() {
 part('attributes').addEventListener('focusout', () => shown?.panel && refreshSoon());
 part('element').addEventListener('change', ({ target }) => {
   location.hash = `#element=${target.value}`;
+});
+part('strip').addEventListener('change', ({ target }) => {
+  showStrip(shown, target.value);
+  saveAddress();
+  showSnippet();
 });
 part('copy').addEventListener('click', async () => {
   await showSnippet();

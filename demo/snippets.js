@@ -53,13 +53,16 @@ export const snippets = {
       'data-ds-',
     )}>\n  ${escaped(text)}${inside(children, asData)}\n</div>\n<!-- /wp:html -->`;
   },
-  react({ tag, attributes, text, children }) {
+  react({ tag, attributes, text, children, strip }) {
+    const imports = [tag.slice(3), ...(strip ? [strip] : [])].map(
+      (name) => `import 'ds-elements/elements/${name}.js';\n`,
+    );
     const props = attributes
       .map(([name, value]) =>
         /["\\\n&{}]/.test(value) ? ` ${name}={${JSON.stringify(value)}}` : ` ${name}="${value}"`,
       )
       .join('');
-    return `import 'ds-elements/elements/${tag.slice(3)}.js';\n\nexport const Diagram = () => (\n  <${tag}${props}>\n    {${JSON.stringify(text)}}${inside(children, asTags).replaceAll('\n', '\n  ')}\n  </${tag}>\n);`;
+    return `${imports.join('')}\nexport const Diagram = () => (\n  <${tag}${props}>\n    {${JSON.stringify(text)}}${inside(children, asTags).replaceAll('\n', '\n  ')}\n  </${tag}>\n);`;
   },
   frame({ tag, name, attributes }, { embed }) {
     const query = new URLSearchParams([['element', tag], ...attributes]);

@@ -17,6 +17,7 @@ const chapters = [
       'authors-guide': 'Author’s guide',
       'your-own-system': 'Your own system',
       cookbook: 'Cookbook',
+      'sequence-diagrams': 'Sequence diagrams',
       presenting: 'Presenting',
     },
   ],
