@@ -54,6 +54,23 @@ const odd =
   '\ufeff<!DOCTYPE html>\r\n<p>Grüße &amp; <b>more<!-- <ds-hash-ring> -->\r\n<DS-Hash-Ring  SERVERS=4 id=ring>\r\n  Four servers &lt; five.\r\n</DS-Hash-Ring >\n<div data-ds="raft-cluster" data-ds-nodes=\'3\'>Three <i>servers</i>.</div><p>end';
 
 describe('the command poster', () => {
+  it('draws charts and sequence diagrams, also as strips, and replaces them on the next run', async () => {
+    const desk = new Desk({
+      'page.html': `<div data-ds="chart" data-ds-for="raft" data-ds-name="term" data-ds-label="a < b"></div>
+        <ds-raft-cluster id="raft"><ds-sequence></ds-sequence></ds-raft-cluster>`,
+      'wrong.html': '<ds-hash-ring id="ring"></ds-hash-ring>\n<ds-chart for="ring" name="key"></ds-chart>',
+    });
+    assert.equal(await runCommand(['poster', 'page.html'], desk), 0);
+    const text = desk.text('page.html');
+    assert.equal(text.match(image)?.length, 3);
+    assert.match(text, /alt="a &lt; b\. term: lowest 0 .*S1 down/);
+    assert.ok(!/var\(|undefined/.test(text), 'all colours are resolved');
+    await runCommand(['poster', 'page.html'], desk);
+    assert.equal(desk.text('page.html'), text);
+    assert.equal(await runCommand(['poster', 'wrong.html'], desk), 1);
+    assert.match(desk.complaints.join(), /2.*name="keys" is probably meant/);
+  });
+
   it('puts one picture into each diagram, and leaves every other byte', async () => {
     const desk = new Desk({ 'a/page.html': odd });
     assert.equal(await runCommand(['poster', 'a/page.html'], desk), 0);

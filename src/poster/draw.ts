@@ -8,6 +8,7 @@ import { commonWords } from '../elements/languages/en/base.ts';
 import { fetchWords } from '../elements/languages/index.ts';
 import { readSnapshot, stillSize, stillText } from '../elements/base/sharing/index.ts';
 import { Run } from '../elements/base/playback/index.ts';
+import type { Story } from '../elements/base/plot/index.ts';
 import { attributeOf } from '../models/kernel/settings.ts';
 import { inEnglish } from '../elements/base/messages/index.ts';
 import { defaults } from '../scene/palette.ts';
@@ -44,6 +45,12 @@ export interface Drawn {
   readonly height: number;
   /** Name and sentence, for those who do not see it. */
   readonly summary: string;
+}
+
+/** With the run that it shows, for charts and sequence diagrams. */
+export interface DrawnFigure extends Drawn {
+  readonly story: Story;
+  readonly nowMs: number;
 }
 
 /** Something of a diagram that cannot be drawn, told in a sentence. */
@@ -135,7 +142,7 @@ export async function drawFigure(
   all: readonly Prepared[],
   source: string | null,
   options: DrawOptions,
-): Promise<Drawn> {
+): Promise<DrawnFigure> {
   const { figure, concept, settings } = prepared;
   const leader = leaderOf(prepared, all);
   if (leader) resolveSettings(settings, concept, String(leader.settings.get('seed')));
@@ -153,7 +160,14 @@ export async function drawFigure(
           : (JSON.parse(source) as unknown);
     const run = runOf(prepared, names, recorded, options.timeMs, timeOf(leader ?? prepared));
     const { state, nowUs } = run.timeline;
-    const ids = concept.nodes(state);
+    const nameOf: Story['nameOf'] = (id, at) =>
+      concept.givenName?.(at, id, text) ??
+      names.of(
+        id,
+        () => concept.nodes(at),
+        (other) => concept.defaultName(other, text, at),
+      );
+    const story = { concept, specs: settings.specs, recipe: run.recipe, text, nameOf };
     const size = stillSize(options.width);
     const moment: Moment<unknown> = {
       state,
@@ -164,13 +178,7 @@ export async function drawFigure(
       selected: null,
       settings: run.settings,
       last: (type) => run.timeline.last(type),
-      name: (id) =>
-        concept.givenName?.(state, id, text) ??
-        names.of(
-          id,
-          () => ids,
-          (other) => concept.defaultName(other, text, state),
-        ),
+      name: (id) => nameOf(id, state),
     };
     const builder = new PictureBuilder();
     concept.draw(moment, builder);
@@ -189,7 +197,14 @@ export async function drawFigure(
       language: figure.language,
       rightToLeft: figure.rightToLeft,
     });
-    return { svg: squeeze(svg), width: size.width, height: size.height, summary: `${title}: ${description}` };
+    return {
+      svg: squeeze(svg),
+      width: size.width,
+      height: size.height,
+      summary: `${title}: ${description}`,
+      story,
+      nowMs: run.nowMs,
+    };
   } catch (error) {
     throw new DrawFault(error instanceof Error ? error.message : String(error));
   }

@@ -36,6 +36,15 @@ export interface FoundFigure {
   readonly posters: readonly Span[];
 }
 
+const viewSlugs = ['chart', 'sequence'] as const;
+
+/** A chart or sequence diagram. */
+export interface FoundView extends FoundFigure {
+  readonly slug: (typeof viewSlugs)[number];
+  /** The diagram whose strip it is. */
+  readonly parent: FoundFigure | undefined;
+}
+
 /** What is wrong, or worth knowing, and where. */
 export interface Remark {
   readonly line: number;
@@ -44,6 +53,7 @@ export interface Remark {
 
 export interface Found {
   readonly figures: readonly FoundFigure[];
+  readonly views: readonly FoundView[];
   /** What keeps the page from being edited. */
   readonly faults: readonly Remark[];
   /** What was left alone. */
@@ -121,6 +131,7 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
   const faults: Remark[] = [];
   const notes: Remark[] = [];
   const figures: FoundFigure[] = [];
+  const views: FoundView[] = [];
   const wrong = (at: number, text: string): void => void faults.push({ line: lineAt(html, at), text });
   let tags: readonly Tag[] = [];
   try {
@@ -132,9 +143,10 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
   const page = tags.find(({ kind, name }) => kind === 'start' && name === 'html');
   for (let at = 0; at < tags.length; at++) {
     const tag = tags[at]!;
-    const slug = slugOf(tag, slugs);
+    const parent = figures.find(({ content }) => tag.from < content.to);
+    const slug = slugOf(tag, parent ? viewSlugs : [...slugs, ...viewSlugs]);
     if (slug === null) {
-      tellUnknown(tag, slugs, (text) => notes.push({ line: lineAt(html, tag.from), text }));
+      if (!parent) tellUnknown(tag, slugs, (text) => notes.push({ line: lineAt(html, tag.from), text }));
       continue;
     }
     const label = tag.name.startsWith('ds-') ? `<${tag.name}>` : `<${tag.name} data-ds="${slug}">`;
@@ -166,9 +178,13 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
         );
     }
     const attributes = attributesOf(tag);
-    const language = attributes.get('lang') ?? valueOf(tag, 'lang') ?? (page && valueOf(page, 'lang'));
+    const language =
+      attributes.get('lang') ?? valueOf(tag, 'lang') ?? parent?.language ?? (page && valueOf(page, 'lang'));
     const direction = attributes.get('dir') ?? valueOf(tag, 'dir') ?? (page && valueOf(page, 'dir'));
-    figures.push({
+    const strips = within.flatMap((inner, index) =>
+      slugOf(inner, viewSlugs) ? within.slice(index, closing(within, index)) : [],
+    );
+    const found: FoundFigure = {
       slug,
       label,
       line: lineAt(html, tag.from),
@@ -179,11 +195,15 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
       children: timed.map((child) => childOf(child, tags, html)),
       own: own.map((child) => childOf(child, tags, html)),
       content: { from: tag.to, to: tags[end]!.from },
-      posters: within.filter(isPoster).map(({ from, to }) => ({ from, to })),
-    });
-    at = end;
+      posters: within
+        .filter((inner) => isPoster(inner) && !strips.includes(inner))
+        .map(({ from, to }) => ({ from, to })),
+    };
+    const view = viewSlugs.find((each) => each === slug);
+    if (view) views.push({ ...found, slug: view, parent });
+    else figures.push(found);
   }
-  return { figures, faults, notes };
+  return { figures, views, faults, notes };
 }
 
 /** Says of what looks like a diagram why it is none. Other libraries have `ds-` tags as well, so it is no fault. */

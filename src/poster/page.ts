@@ -1,9 +1,10 @@
 /** Puts a still of every diagram into the text of a page, as fallback content. Every byte that it does not replace stays. */
 import { inEnglish } from '../elements/base/messages/index.ts';
 import { drawFigure, DrawFault, prepare } from './draw.ts';
-import type { AnyConcept, DrawOptions, Drawn, Prepared } from './draw.ts';
+import type { AnyConcept, DrawOptions, Drawn, DrawnFigure, Prepared } from './draw.ts';
 import { findFigures, posterClass } from './figures.ts';
 import type { FoundFigure, Remark } from './figures.ts';
+import { drawView } from './views.ts';
 
 export interface PageOptions extends DrawOptions {
   /** Folder beside the page that pictures are written to, such as `stills`; null puts them into the page itself. */
@@ -104,20 +105,28 @@ export async function posterPage(html: string, around: PageSurroundings, options
       notes.push({ line: figure.line, text: `${figure.label} ${inEnglish(doubt)}` });
   const edits: Edit[] = [];
   const files = new Map<string, string>();
-  const names = options.files === null ? null : fileNames(found.figures, options.files);
-  for (const [at, prepared] of faults.length ? [] : all.entries()) {
-    const { figure } = prepared;
+  const pictured = [...found.figures, ...found.views];
+  const names = options.files === null ? null : fileNames(pictured, options.files);
+  const insert = async (figure: FoundFigure, draw: () => Promise<Drawn>): Promise<void> => {
     try {
-      const drawn = await drawFigure(prepared, all, await sourceOf(prepared, around), options);
-      const name = names?.[at];
+      const drawn = await draw();
+      const name = names?.[pictured.indexOf(figure)];
       if (name !== undefined) files.set(name, `${drawn.svg}\n`);
       edits.push(...editsFor(html, figure, imageTag(name ?? dataAddress(drawn.svg), drawn)));
     } catch (error) {
       if (!(error instanceof DrawFault)) throw error;
       faults.push({ line: figure.line, text: `${figure.label} ${error.message}` });
     }
-  }
+  };
+  const diagrams = new Map<FoundFigure, DrawnFigure>();
+  for (const prepared of faults.length ? [] : all)
+    await insert(prepared.figure, async () => {
+      const drawn = await drawFigure(prepared, all, await sourceOf(prepared, around), options);
+      diagrams.set(prepared.figure, drawn);
+      return drawn;
+    });
+  for (const view of faults.length ? [] : found.views) await insert(view, () => drawView(view, diagrams, options));
   faults.sort((a, b) => a.line - b.line);
   if (faults.length) return { html, files: new Map(), drawn: 0, faults, notes };
-  return { html: apply(html, edits), files, drawn: all.length, faults, notes };
+  return { html: apply(html, edits), files, drawn: pictured.length, faults, notes };
 }

@@ -76,7 +76,7 @@ describe('a chart over time', () => {
       const { series } = await plot({ name, until: `${story.concept.pace * 13}ms` }, story);
       const { points } = series[0]!;
       const run = startRun(story);
-      for (const at of [points.length - 1, 0, 97, 1, 40]) {
+      for (const at of [points.length - 1, 0, 77, 1, 40]) {
         const read = afterSeek(story, Number(points[at]!.x), run);
         for (const line of series) assert.equal(line.points[at]!.y, read(line.name), `${line.name}, sample ${at}`);
       }

@@ -1,23 +1,24 @@
 /** What a chart plots when `name` is absent: the readouts in which each diagram's faults show. */
 import type { Subject } from './chart.ts';
-import { numericMeasures } from './readout-names.ts';
+import { numericMeasures, parseNames } from './readout-names.ts';
+import type { ReadoutName } from './readout-names.ts';
 
-/** By slug, or by slug and `mode`. A sweep uses the last name. */
+/** By slug, or by slug and `mode`. */
 const defaults = new Map(
   Object.entries({
-    'cap-theorem': 'staleReads conflicts available',
+    'cap-theorem': 'available staleReads',
     'hash-ring': 'ringShare maxOverMean',
-    'load-balancer': 'active latencyP99',
+    'load-balancer': 'share latencyP99',
     'message-queue': 'groups.*.lag latencyP99',
     'message-queue queue': 'ready inFlight latencyP99',
     'network-partition': 'sides.*.accepted lostUpdates',
-    observability: 'errorShare latencyP99',
+    observability: 'latencyP50 latencyP99 errorShare',
     overview: 'nodesUp suspected measuredAvailability',
     'raft-cluster': 'commitIndex term commitLatencyP99',
     replication: 'lag.*.entries writeLatencyP99',
     'replication leaderless': 'behind writeLatencyP99',
     'replication multi-leader': 'behind writeLatencyP99',
-    'service-mesh': 'successShare latencyP99',
+    'service-mesh': 'retries failed latencyP99',
     system: 'requestsPerSecond p99',
     'two-phase-commit': 'committed aborted inDoubt longestLock',
   }),
@@ -29,4 +30,10 @@ export function defaultNames({ story: { concept, recipe }, measures }: Subject):
     defaults.get(concept.slug) ??
     Object.keys(numericMeasures(measures)).slice(0, 2).join(' ')
   );
+}
+
+/** A sweep plots one line: the tail latency if there is one. */
+export function defaultSweepName(subject: Subject): ReadoutName {
+  const names = parseNames(defaultNames(subject), subject.measures);
+  return names.find(({ entry }) => entry.endsWith('99')) ?? names.find(({ ids }) => ids.length === 0) ?? names[0]!;
 }

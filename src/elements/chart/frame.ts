@@ -73,7 +73,7 @@ export function frameOf(
   );
   const titleWidths = panels
     .map(({ title }) => sideTitle(title))
-    .flatMap(([a, b]) => [textWidth(a, 13, 600), textWidth(b, 12)]);
+    .flatMap(([a, b]) => [textWidth(a, 14, 600), textWidth(b, 12)]);
   const left = Math.ceil(
     Math.max(28, ...ticks.flat().map(([, tick]) => textWidth(tick, 12))) +
       8 +
@@ -92,7 +92,13 @@ export function frameOf(
     const y = (value: number): number => bottom - (value / max) * (bottom - from);
     next = bottom + gap;
     const style = { size: 14, weight: 600, token: 'text' };
-    if (isAbove) shapes.push(label(0, at === 0 ? 18 : from - 12, fitted(panel.title, 13, 600, width), style));
+    if (isAbove)
+      shapes.push(
+        label(0, at === 0 ? 18 : from - 12, fitted(panel.title, 13, 600, width), {
+          ...style,
+          size: textWidth(panel.title, 16, 600) > width ? 12 : 14,
+        }),
+      );
     if (isBeside) {
       const [first, rest] = sideTitle(panel.title);
       shapes.push(label(0, from + 12, first, { ...style, size: 13 }), label(0, from + 29, rest));

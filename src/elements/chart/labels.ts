@@ -35,8 +35,11 @@ type Anchor = 'start' | 'middle' | 'end';
 /** Where moving labels were. They stay there until another place is clearly better. */
 export type LabelMemory = Map<object, { readonly anchor: Anchor; readonly y: number }>;
 
+/** Some system fonts, such as DejaVu Sans, are wider than the estimate. */
+export const spare = 1.06;
+
 /** Costs are in px of distance from the point. */
-const costs = { crossing: 45, otherSide: 16, below: 5, moving: 9, optional: 32 };
+const costs = { crossing: 45, otherSide: 16, below: 12, moving: 9, optional: 32 };
 
 const overlap = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
@@ -58,10 +61,11 @@ export class LabelPlacer {
   place(request: LabelRequest): Shape[] {
     const { at, value = '', before = '', token = 'muted', size = 12, offset = 9, isOptional, key } = request;
     const { left, right } = this.#bounds;
-    const fixed = textWidth(before, size) + textWidth(value, size, 700);
+    const wide = size * spare;
+    const fixed = textWidth(before, wide) + textWidth(value, wide * spare, 700);
     const room = isOptional ? Infinity : Math.max(right - at[0], at[0] - left) - offset - fixed - 1;
-    const after = fitted(request.after ?? '', size, 500, room);
-    const best = this.#bestPlace(request, fixed + textWidth(after, size), size + 1);
+    const after = fitted(request.after ?? '', wide, 500, room);
+    const best = this.#bestPlace(request, fixed + textWidth(after, wide), size + 1);
     if (!best || (isOptional && best.cost > costs.optional)) return [];
     const { box, anchor, y, crossings } = best;
     this.#taken.push(box);

@@ -89,6 +89,10 @@ export class MarkLog {
   }
 }
 
+/** Which marks are labelled first: faults, then other changes, then single requests. */
+export const rankOf = ({ action, fromMs, untilMs }: Mark): number =>
+  untilMs > fromMs ? 0 : /^(request|read|write|lookup|produce|begin)$/.test(action.action) ? 2 : 1;
+
 /** A mark's label, and a shorter one for when there is little room. */
 export function markTexts({ action: { action, args = {} }, name }: Mark, story: Story, text: Translate): string[] {
   const withName = (short: string): string[] => (name ? [`${name}: ${short}`, short] : [short]);

@@ -9,7 +9,7 @@ import type { Column } from './readout-names.ts';
 import { Sampler } from './sampler.ts';
 import type { Readouts } from './sampler.ts';
 
-export const mostSamples = 240;
+export const mostSamples = 160;
 
 export interface NamedColumn extends Column {
   /** Display names of `ids`. */
@@ -95,8 +95,17 @@ export function readColumns(
   const values = new Map<string, number | null>();
   for (const [column, value] of entries.flatMap((entry) => readEntry(readouts, entry))) {
     values.set(column.path, value);
-    if (!columns.has(column.path))
-      columns.set(column.path, { ...column, names: column.ids.map((id) => sampler.nameOf(id)) });
+    if (!columns.has(column.path)) columns.set(column.path, { ...column, names: namesOf(column, readouts, sampler) });
   }
   return values;
+}
+
+/** An item of a list, such as `groups.0`, goes by its name or its client if it has one. */
+function namesOf({ entry, ids }: Column, readouts: Readouts, sampler: Sampler): string[] {
+  const list = readouts[entry.split('.')[0]!];
+  return ids.map((id, at) => {
+    const item = at === 0 && Array.isArray(list) ? (list[Number(id)] as Readouts) : undefined;
+    const name = String(item?.['name'] ?? item?.['client'] ?? id);
+    return /^\d+$/.test(name) ? `#${name}` : sampler.nameOf(name);
+  });
 }

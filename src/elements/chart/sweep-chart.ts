@@ -7,7 +7,7 @@ import type { Translate } from '../base/text/index.ts';
 import type { ChartSettings } from './chart.settings.ts';
 import { cellText, isSameSize, mistake } from './chart.ts';
 import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
-import { defaultNames } from './defaults.ts';
+import { defaultSweepName } from './defaults.ts';
 import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
 import type { Line } from './panels.ts';
 import { parseNames } from './readout-names.ts';
@@ -70,7 +70,7 @@ export class SweepChart implements Chart {
       const { story, measures } = subject;
       const parameter = parameters[at]!;
       const names = parseNames(settings.name, measures);
-      if (names.length === 0) names.push(parseNames(defaultNames(subject), measures).at(-1)!);
+      if (names.length === 0) names.push(defaultSweepName(subject));
       const entries = [...names.map(({ entry }) => entry), ...(parameter.isLoad ? ['capacity'] : [])];
       const values = valuesFor(subject, parameter, settings.values, this.#present);
       const fresh = new Sweep({ story, parameter, entries, seeds, timeMs }, values);

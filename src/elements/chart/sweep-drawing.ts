@@ -17,6 +17,7 @@ import {
 import type { Drawing, Shape } from '../base/plot/index.ts';
 import type { Parameter } from '../base/settings/index.ts';
 import type { Translate } from '../base/text/index.ts';
+import type { ChartPoint } from './chart.ts';
 import { frameOf, scaleFor } from './frame.ts';
 import type { Frame, PlacedPanel, Scale } from './frame.ts';
 import { LabelPlacer, LabelRow } from './labels.ts';
@@ -78,6 +79,14 @@ function axisOf({ parameter, values, text }: SweepData, { left, right }: Frame):
 const curveAlong = ({ points }: Line, key: 'y' | 'low' | 'high', panel: PlacedPanel, axis: Axis): Curve =>
   curveOf(points.map((point) => (point.y === null ? null : [axis.x(point.x), panel.y(point[key]!)])));
 
+/** The x at which the line to an overflowing point leaves the panel. */
+function exitOf({ points }: Line, point: ChartPoint, { max }: PlacedPanel, axis: Axis): number {
+  const at = points.indexOf(point);
+  const inside = [points[at - 1], points[at + 1]].find((other) => (other?.y ?? Infinity) <= max);
+  if (!inside || !axis.isContinuous || point.y! <= max) return axis.x(point.x);
+  return axis.x(inside.x) + ((axis.x(point.x) - axis.x(inside.x)) * (max - inside.y!)) / (point.y! - inside.y!);
+}
+
 function drawLine(each: Line, panel: PlacedPanel, axis: Axis, width: number): Shape[] {
   const { top, bottom } = panel;
   const [medians = [], lows = [], highs = []] = (['y', 'low', 'high'] as const).map((key) =>
@@ -87,8 +96,8 @@ function drawLine(each: Line, panel: PlacedPanel, axis: Axis, width: number): Sh
     ? [
         filled(
           highs.map((stretch, at) => [...stretch, ...[...lows[at]!].reverse()]),
-          each.stroke,
-          0.14,
+          each.stroke === 'text' ? 'muted' : each.stroke,
+          0.18,
         ),
         stroked(medians, each.stroke, { 'stroke-dasharray': each.dashes }),
       ]
@@ -113,11 +122,11 @@ function drawLine(each: Line, panel: PlacedPanel, axis: Axis, width: number): Sh
     );
   return [
     clipped(0, top - 1, width, bottom - top + 3, spread),
-    ...medians
-      .flat()
-      .map((point) =>
-        point[1] < top - 0.01 ? arrow(point[0]) : dot(point, each.stroke, axis.isContinuous ? 2.7 : 4.75),
-      ),
+    ...each.points.flatMap((point) => {
+      if (point.y === null) return [];
+      if (point.y > panel.max) return arrow(exitOf(each, point, panel, axis));
+      return dot([axis.x(point.x), panel.y(point.y)], each.stroke, axis.isContinuous ? 2.7 : 4.75);
+    }),
   ];
 }
 
@@ -129,9 +138,7 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
   const pointAt = (x: SettingValue, y: number) => [axis.x(x), y > max ? top - 9 : panel.y(y)] as const;
   const marks = lines.flatMap(({ points }) => points.flatMap(({ x, y }) => (y === null ? [] : [pointAt(x, y)])));
   const obstacles = marks.map(([x, y]) => ({ left: x - 6, right: x + 6, top: y - 8, bottom: y + 8 }));
-  const curves = axis.isContinuous
-    ? lines.map((each) => curveAlong(each, 'y', { ...panel, y: (y) => Math.max(top + 4, panel.y(y)) }, axis))
-    : [];
+  const curves = axis.isContinuous ? lines.map((each) => curveAlong(each, 'y', panel, axis)) : [];
   const placer = new LabelPlacer({ left, right, top: top - (top === frame.top ? 20 : 6), bottom }, curves, obstacles);
   const shapes = lines.flatMap((each) => drawLine(each, panel, axis, right + 1));
   const isAlone = lines.length === 1;
@@ -165,7 +172,7 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
     const after = text(key, { value: show(value), at: axis.textOf(over.x) });
     shapes.push(
       ...placer.place({
-        at: pointAt(over.x, value),
+        at: [exitOf(each, over, panel, axis), top - 9],
         after,
         size: 13,
         token: isAlone ? 'muted' : each.ink,

@@ -6,7 +6,7 @@ import type { ChartSettings } from './chart.settings.ts';
 import { cellText, isSameSize } from './chart.ts';
 import type { Chart, ChartPoint, ChartView, Subject } from './chart.ts';
 import { defaultNames } from './defaults.ts';
-import { markTexts } from './marks.ts';
+import { markTexts, rankOf } from './marks.ts';
 import { allLines, omissionNote, panelsOf, unitsOf } from './panels.ts';
 import type { Line } from './panels.ts';
 import { parseNames } from './readout-names.ts';
@@ -81,7 +81,12 @@ export class TimeChart implements Chart {
     const found = new Map<string, { mark: NamedMark; runs: Set<Subject> }>();
     for (const { recording, subject } of this.#tracks)
       for (const each of recording.marks) {
-        const mark = { fromMs: each.fromMs, untilMs: each.untilMs, texts: markTexts(each, subject.story, this.#text) };
+        const mark = {
+          fromMs: each.fromMs,
+          untilMs: each.untilMs,
+          rank: rankOf(each),
+          texts: markTexts(each, subject.story, this.#text),
+        };
         const key = JSON.stringify(mark);
         found.set(key, { mark, runs: (found.get(key)?.runs ?? new Set()).add(subject) });
       }

@@ -21,7 +21,7 @@ import type { Translate } from '../base/text/index.ts';
 import type { ChartPoint, Playhead } from './chart.ts';
 import { frameOf, scaleFor } from './frame.ts';
 import type { Frame, PlacedPanel } from './frame.ts';
-import { LabelPlacer, LabelRow } from './labels.ts';
+import { LabelPlacer, LabelRow, spare } from './labels.ts';
 import type { LabelMemory } from './labels.ts';
 import { peakOf } from './panels.ts';
 import type { Line, Panel } from './panels.ts';
@@ -33,6 +33,7 @@ import type { Readouts } from './sampler.ts';
 export interface NamedMark {
   readonly fromMs: number;
   readonly untilMs: number;
+  readonly rank: number;
   /** From the longest to the shortest. */
   readonly texts: readonly string[];
 }
@@ -92,9 +93,10 @@ export class TimeDrawing {
   }
 
   #curveOf(panel: PlacedPanel, { style, unit }: Line, points: readonly ChartPoint[]): Curve {
+    const changes = points.filter(({ y }, at) => y !== points[at - 1]?.y).length;
     return curveOf(
       points.map(({ x, y }) => (y === null || y > panel.max ? null : [this.#x(Number(x)), panel.y(y)])),
-      style === 'limit' || (unit === 'count' && panel.max <= 30),
+      style === 'limit' || (unit === 'count' && changes < points.length / 5),
     );
   }
 
@@ -114,15 +116,14 @@ export class TimeDrawing {
 
   /** Uses the long labels unless the short ones name more marks. */
   #placeMarkLabels() {
-    const lasts = ({ fromMs, untilMs }: NamedMark): number => Number(untilMs > fromMs);
-    const marks = [...this.#data.marks].sort((a, b) => lasts(b) - lasts(a));
+    const marks = [...this.#data.marks].sort((a, b) => a.rank - b.rank);
     const [long, short] = [0, -1].map((first) => {
       const row = new LabelRow(this.size.width);
       const named = new Set<string | undefined>();
       return marks.flatMap(({ fromMs, untilMs, texts }) => {
         if (named.has(texts[0])) return [];
         for (const text of texts.slice(first)) {
-          const width = textWidth(text, 13, 500);
+          const width = textWidth(text, 13 * spare, 500);
           const start = this.#x(fromMs);
           const x = row.reserve(start + Math.min(this.#x(untilMs) - start, width) / 2, width, width / 2);
           if (x === null) continue;
@@ -201,7 +202,7 @@ export class TimeDrawing {
         const size = isWide && lines.length < 4 ? 14 : lines.length < 4 ? 13 : 12;
         const request = {
           at,
-          value: value === null ? '–' : show(value),
+          value: value === null ? '–' : show(rounded(each, value)),
           after: name && ` ${name}`,
           token: each.ink,
           size,
@@ -245,7 +246,7 @@ export class TimeDrawing {
     // The playhead passes behind the titles between the panels.
     const stretches = panels.map((panel, at) => {
       const next = panels[at + 1];
-      const meetsTitle = next && next.top - panel.bottom > 30 && x < textWidth(next.title, 14, 600);
+      const meetsTitle = next && next.top - panel.bottom > 30 && x < textWidth(next.title, 16, 600);
       return line(x, panel.top, x, meetsTitle ? panel.bottom + 12 : (next?.top ?? y), 'text', { 'stroke-width': 1.3 });
     });
     const shapes = [
@@ -274,6 +275,10 @@ export class TimeDrawing {
     return this.#last.scene;
   }
 }
+
+/** The diagram labels its links with two digits, and the same traffic should read the same here. */
+const rounded = ({ entry }: Line, value: number): number =>
+  /^(offered|goodput|calls\.)/.test(entry) ? Number(value.toPrecision(2)) : value;
 
 /** The diagram's own readout if it is at this time, otherwise the latest sample. */
 function valueAt({ entry, name, points }: Line, timeMs: number, readouts: Readouts | undefined): number | null {

@@ -64,7 +64,7 @@ export function rangeOf(
   if (givenMax === undefined && max > 200 && max > 20 * typical)
     return rangeOver([
       ...[min, ...geometric(typical / 20, max), initial, max].filter(fits),
-      ...(limits.never ? [Infinity] : []),
+      ...(limits.never || initial === Infinity ? [Infinity] : []),
     ]);
   const coarse = Math.max(isWhole ? 1 : 0, roundStep((max - min) / 100));
   const divides = (size: number) => (value: number) => Number.isInteger(Number(((value - min) / size).toFixed(6)));

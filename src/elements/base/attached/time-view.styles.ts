@@ -25,6 +25,10 @@ export const timeViewStyles = css`
     text-transform: none;
     white-space: normal;
   }
+  .root:not(.strip) {
+    box-sizing: border-box;
+    padding-block-start: 16px;
+  }
   p {
     margin: 0;
   }

@@ -10,13 +10,13 @@ export function fitBar(bar: HTMLElement): number {
   const { columnGap, paddingInlineStart, paddingInlineEnd } = getComputedStyle(bar);
   const gap = parseFloat(columnGap);
   const parts = [...bar.children].filter(
-    (part): part is HTMLElement => part instanceof HTMLElement && !part.classList.contains('scrubber'),
+    (part): part is HTMLElement => part instanceof HTMLElement && !part.matches('.scrubber, .no-scrubber'),
   );
   const offered = parts.filter(isOffered);
   // Read first, then write: what is put away keeps its width, and nothing is laid out twice.
   const widths = offered.map((part) => part.offsetWidth + gap);
   const inner = bar.clientWidth - parseFloat(paddingInlineStart) - parseFloat(paddingInlineEnd);
-  let room = inner - Math.max(SLIDER.least, SLIDER.share * inner);
+  let room = inner - (bar.querySelector('.no-scrubber') ? 0 : Math.max(SLIDER.least, SLIDER.share * inner));
   for (const part of parts) if (!isOffered(part) && part.offsetWidth > 0) room -= part.offsetWidth + gap;
   const fits = widths.findIndex((width) => (room -= width) < 0);
   const kept = fits < 0 ? offered.length : fits;
