@@ -1,5 +1,5 @@
 /** Arcs as they are painted: joined where they are too short to be seen, and compared, so that a ring is not written anew while it stays as it is. */
-import { colour, mix } from './palette.ts';
+import { colour, dimmed } from './palette.ts';
 import type { ArcMark, Role } from './picture.ts';
 import { ROLES } from './roles.ts';
 import { trimmedArc } from './shapes.ts';
@@ -18,12 +18,12 @@ export interface Run {
 
 /** Colours of a run, whoever paints it. */
 export function runColours(
-  { colours, scheme }: Pick<Shot, 'colours' | 'scheme'>,
+  { colours }: Pick<Shot, 'colours'>,
   { role, dim }: Pick<Run, 'role' | 'dim'>,
 ): { readonly base: string; readonly line: string } {
-  const faded = (token: string, most: number): string =>
-    dim ? mix(colour(colours, token), colour(colours, 'plate'), most * dim) : colour(colours, token);
-  return { base: faded(ROLES[role].body, scheme === 'dark' ? 0.62 : 0.66), line: faded(ROLES[role].line, 0.5) };
+  const faded = (token: string): string =>
+    dim ? dimmed(colour(colours, token), colour(colours, 'plate'), dim) : colour(colours, token);
+  return { base: faded(ROLES[role].body), line: faded(ROLES[role].line) };
 }
 
 /** Runs shorter than this, in px on the outer edge, are joined. */

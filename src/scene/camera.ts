@@ -150,11 +150,16 @@ export function poseFor(
 
 const HOME = { target: { x: 0, z: 0 }, elevation: ELEVATION, azimuth: 0 };
 
-/** The camera that shows a whole plate in the middle of what the frame leaves free. */
-export function fitCamera(plate: Plate, frame: Frame): Camera {
+/** The pose that shows a whole plate from the given angles, in the middle of what the frame leaves free. */
+export function platePose(plate: Plate, frame: Frame, view: typeof HOME): Pose {
   const reach = Math.hypot(plate.width, plate.depth) / 2;
   const farthest = Math.max(reach * 400, roomIn(frame, MARGIN).focal * reach);
-  return cameraAt(plate, frame, poseFor(rim(plate), frame, HOME, MARGIN, [reach * 1.05, farthest]));
+  return poseFor(rim(plate), frame, view, MARGIN, [reach * 1.05, farthest]);
+}
+
+/** The camera at home. */
+export function fitCamera(plate: Plate, frame: Frame): Camera {
+  return cameraAt(plate, frame, platePose(plate, frame, HOME));
 }
 
 /** The camera of a shot: where it is told to stand, else at home. */

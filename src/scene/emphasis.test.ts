@@ -1,9 +1,10 @@
 import { assert } from '../../test/assert.ts';
 import { cameraOf } from './camera.ts';
-import { emphasised, quietened } from './emphasis.ts';
+import { emphasised, faded } from './emphasis.ts';
 import { extentOf, focusPose } from './focus.ts';
 import { tray } from './kits/tray.ts';
 import { layoutLabels } from './layout/labels.ts';
+import { channels, defaults } from './palette.ts';
 import { PictureBuilder } from './picture.ts';
 import type { Picture } from './picture.ts';
 
@@ -70,13 +71,26 @@ describe('what is spoken of', () => {
   });
 
   it('leaves the others their names, as long as they are in view', () => {
-    const picture = quietened(scene(), new Set(['web']));
+    const picture = scene();
     const pose = focusPose(picture, frame, ['web'])!;
     for (let x = 0; x < frame.width; x += 20) {
       const camera = cameraOf({ picture, frame, pose: { ...pose, centre: { ...pose.centre, x } } });
       const text = layoutLabels(picture, camera).texts.find(({ id }) => id === 'db');
       assert.equal(text?.text, camera.project({ x: 0, y: 0, z: 0 }).x <= frame.width ? 'db' : undefined);
-      assert.equal(text?.badge, undefined);
+    }
+  });
+
+  it('has a ring, unless most nodes are subjects', () => {
+    const ringed = (subjects: readonly string[]) =>
+      ids(lit(scene(), subjects).nodes.filter(({ selected }) => selected));
+    assert.deepEqual(ringed(['db']), ['db']);
+    assert.deepEqual(ringed(['db', 'web']), []);
+  });
+
+  it('leaves a dimmed leader gold', () => {
+    for (const scheme of ['light', 'dark'] as const) {
+      const [red, green, blue] = channels(faded(defaults(scheme), 1)['leader-body']!);
+      assert.ok(red > 220 && green > 160 && red - blue > 120, `${scheme}: ${red} ${green} ${blue}`);
     }
   });
 

@@ -1,14 +1,10 @@
-/** What is spoken of in full colour, and everything else fainter and without words, where it stood. Pure. */
+/** Rings the subjects and dims everything else, which keeps its hue and its labels. Pure. */
 import { belonging } from './belonging.ts';
 import type { Extent } from './focus.ts';
-import { isName } from './layout/names.ts';
-import { mix } from './palette.ts';
+import { dimmed } from './palette.ts';
 import type { Floor, NodeMark, PaintMark, Picture } from './picture.ts';
 import { ROLES } from './roles.ts';
 import type { Colours } from './view.ts';
-
-/** How far colours of what is not meant go over to the ground. */
-const FADE = 0.62;
 
 export interface Emphasis {
   readonly meant: Picture;
@@ -17,9 +13,6 @@ export interface Emphasis {
 
 const isWithin = ({ x, z }: Floor, { left, right, back, front }: Extent, room = 0): boolean =>
   x >= left - room && x <= right + room && z >= back - room && z <= front + room;
-
-/** Grey and flat, a subject that is down would be overlooked among others that are merely faint: it has the ring of what is selected. */
-const marked = (node: NodeMark): NodeMark => (ROLES[node.role].crossed ? { ...node, selected: true } : node);
 
 function split<Mark>(marks: readonly Mark[], isIn: (mark: Mark) => boolean): readonly [Mark[], Mark[]] {
   const parts: [Mark[], Mark[]] = [[], []];
@@ -43,6 +36,9 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
       : ring,
   );
   const [nodes, otherNodes] = split(picture.nodes, isMeant);
+  // A ring on most nodes would single out none. A crashed subject always gets one, because it is greyer than the dimmed nodes.
+  const marked = (node: NodeMark): NodeMark =>
+    nodes.length <= otherNodes.length || ROLES[node.role].crossed ? { ...node, selected: true } : node;
   const [gauges, otherGauges] = split(picture.gauges, (gauge) => owns(gauge) === true);
   const [lanes, otherLanes] = split(
     picture.lanes,
@@ -87,24 +83,6 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
   };
 }
 
-/** The same picture with words for its subjects only; the others keep their names. */
-export function quietened(picture: Picture, subjects: ReadonlySet<string>): Picture {
-  return {
-    ...picture,
-    nodes: picture.nodes.map((node) => {
-      if (subjects.has(node.id)) return node;
-      const { badge: _badge, ...plain } = node;
-      // Without an inlay, the caption is the name.
-      return node.inlay === '' ? plain : { ...plain, caption: '' };
-    }),
-    labels: picture.labels.flatMap((label) => {
-      if (label.node === undefined || subjects.has(label.node)) return [label];
-      const { badge: _badge, ...plain } = label;
-      return isName(label) ? [plain] : [];
-    }),
-  };
-}
-
 const fainter = new WeakMap<Colours, Map<number, Colours>>();
 
 /** Colours on their way to the ground, in ten steps, so that what was drawn with them can be kept. */
@@ -115,7 +93,7 @@ export function faded(colours: Colours, share: number): Colours {
   let found = steps.get(step);
   if (!found) {
     const ground = colours['plate'] ?? '#000000';
-    found = Object.fromEntries(Object.entries(colours).map(([name, value]) => [name, mix(value, ground, FADE * step)]));
+    found = Object.fromEntries(Object.entries(colours).map(([name, value]) => [name, dimmed(value, ground, step)]));
     steps.set(step, found);
   }
   return found;

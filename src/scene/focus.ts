@@ -1,6 +1,6 @@
 /**
- * The camera at what is spoken of: nearer, lower and a little from the side, so that bodies have weight and digits can be read.
- * Pure; who moves the camera there, and when, is not its business.
+ * The close-up that an author asks for with `look`: nearer, lower and a little from the side. It may crop everything but its
+ * subjects; the automatic camera, which does not, is in `framing.ts`. Pure.
  */
 import { cameraOf, fitCamera, poseFor } from './camera.ts';
 import { nodeHalfDepth, nodeHeight, nodeRadius } from './node-body.ts';
@@ -59,7 +59,7 @@ const belongsTo = (subjects: ReadonlySet<string>, id: string): boolean =>
   subjects.has(id) || id.split('/', 2).some((name) => subjects.has(name));
 
 /** Corners of everything that belongs to the subjects: ids of nodes, links, messages, log entries. */
-function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Point[] {
+export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Point[] {
   const isMeant = ({ id }: { readonly id: string }): boolean => subjects.has(id);
   const nodes = picture.nodes.filter(isMeant).flatMap((node) => {
     const crown = ROLES[node.role].crown ? CROWN.height + CROWN.ball : 0;

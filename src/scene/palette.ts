@@ -215,6 +215,16 @@ export function blend(from: string, to: string, share: number): string {
   return mix(mixed, hex(grey, grey, grey), 3 * share * (1 - share));
 }
 
+/**
+ * A colour moved towards the ground without losing its hue; `share` 1 is fully dimmed. Warm colours move less on a dark ground,
+ * because a darker gold or orange looks brown.
+ */
+export function dimmed(value: string, ground: string, share: number): string {
+  const [red, , blue] = channels(value);
+  const warmth = channels(ground)[0] < 128 ? smooth(0, 100, red - blue) : 0;
+  return mix(value, ground, share * (0.3 - 0.23 * warmth));
+}
+
 /** Each channel multiplied. */
 export function shade(colour: string, factor: number): string {
   const [red, green, blue] = channels(colour);

@@ -7,6 +7,8 @@ export interface Frame {
   readonly height: number;
   /** Px of the screen for each of these where the page is seen enlarged; 1 when absent. */
   readonly enlarged?: number;
+  /** No panel is drawn around the picture, so the edges of the frame are invisible. */
+  readonly unboxed?: boolean;
   readonly inset: { readonly top: number; readonly right: number; readonly bottom: number; readonly left: number };
 }
 

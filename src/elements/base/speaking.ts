@@ -9,6 +9,8 @@ export interface Topic {
   readonly ids?: readonly string[];
   readonly look?: string;
   readonly text?: string;
+  /** The caption of a built-in scenario, whose `look` never crops. */
+  readonly builtIn?: true;
   /** Nobody named it: it just happened. */
   readonly happened?: true;
 }
@@ -31,6 +33,8 @@ export interface Speaking {
   readonly pace: number;
   /** The author wants the camera to stay at home. */
   readonly still: boolean;
+  /** The author wants `look` to highlight without cropping. */
+  readonly fits?: boolean;
   readonly selection: SelectDetail | null;
   readonly looks: Looks;
   /** The caption that holds now. */

@@ -41,6 +41,8 @@ export interface Caption {
   readonly text: string;
   /** Who it speaks of, as the author names them; found in the text when absent. */
   readonly look?: string;
+  /** It comes from the scenario, not from the author. */
+  readonly builtIn?: true;
   /** Conditions on the readouts at `fromMs`. */
   readonly expect?: string;
 }

@@ -49,9 +49,9 @@ const heroStyles = css`
       flex-basis: calc(62.5cqi - 101.5px);
     }
   }
-  /* While the camera passes over the islands, they fade before the words beside them, and end at no seam. At rest a mask would cost each frame a layer. */
+  /* In a close-up, the islands fade before the words beside them, and end at no seam. At rest a mask would cost each frame a layer. */
   @container (min-width: 461px) {
-    .bare > .stage.away {
+    .bare > .stage.cropped {
       --across: linear-gradient(90deg, #0000 4%, #000 11% 94%, #0000);
       --down: linear-gradient(#0000, #000 5% 98%, #0000);
       -webkit-mask: var(--across), var(--down);

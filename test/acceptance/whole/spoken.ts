@@ -5,14 +5,13 @@ import { subjectsOf } from '../../../src/elements/base/stage/subjects.ts';
 import { cameWith } from '../../../src/elements/base/stage/topic.ts';
 import { layoutAt } from '../../../src/elements/base/style/breakpoints.ts';
 import { cameraOf } from '../../../src/scene/camera.ts';
-import { quietened } from '../../../src/scene/emphasis.ts';
-import { focusPose } from '../../../src/scene/focus.ts';
-import { gaugeBox, nodeBox } from '../../../src/scene/layout/boxes.ts';
+import { systemPose } from '../../../src/scene/framing.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Picture } from '../../../src/scene/picture.ts';
 import type { Frame, Pose } from '../../../src/scene/view.ts';
 import { conceptOf, momentOf, runOf } from '../../golden.ts';
+import { cropped } from './cropped.ts';
 import { faultsOf } from './faults.ts';
 import { stageAt, widths } from './moments.ts';
 import type { AnyConcept } from './moments.ts';
@@ -68,48 +67,28 @@ export async function* captionsOf(
       const caption = { text: words, ...(look !== undefined && { look }) };
       const subjects = subjectsOf([caption, cameWith(fromMs, { pace, events, isMilestone })], picture, naming);
       const where = `${concept.slug} ${scenario}, ${Math.round(run.nowMs)} ms, ${width} px`;
-      yield { where, words, picture, frame, subjects, pose: focusPose(picture, frame, subjects), after };
+      yield { where, words, picture, frame, subjects, pose: systemPose(picture, frame, subjects), after };
     }
   }
 }
 
-/** Subjects of a caption that are not wholly in what cards, title and edge leave free. */
-export function outOfView({ picture, frame, subjects, pose, where }: Spoken): readonly string[] {
+/** Bodies that the camera crops during a caption, and texts that cannot be read from there. */
+function faultsDuring({ picture, frame, pose, where }: Spoken): readonly string[] {
   if (!pose) return [];
-  const camera = cameraOf({ picture, frame, pose });
-  const { width, height, inset } = frame;
-  const bodies = [
-    ...picture.nodes.map((node) => ({ id: node.id, box: nodeBox(camera, node) })),
-    ...picture.gauges.map((gauge) => ({ id: gauge.id, box: gaugeBox(camera, gauge) })),
-  ];
-  return bodies
-    .filter(({ id }) => subjects.includes(id))
-    .filter(
-      ({ box: { left, right, top, bottom } }) =>
-        left < inset.left || right > width - inset.right || top < inset.top || bottom > height - inset.bottom,
-    )
-    .map(({ id }) => `${where}: ${id} is cut off`);
-}
-
-/** Texts that are not whole from where the camera stands for a caption. What is out of view may be cut off, but no subject's name. */
-function unreadable({ picture: whole, frame, subjects, pose, where }: Spoken): readonly string[] {
-  if (!pose) return [];
-  const picture = quietened(whole, new Set(subjects));
   const camera = cameraOf({ picture, frame, pose });
   const layout = layoutLabels(picture, camera, { badgesOnly: layoutAt(frame.width) === 'phone' });
-  const isMeant = (what: string): boolean =>
-    subjects.some((id) => what.includes(`(${id})`) || what.includes(`(${id}/`));
-  return faultsOf({ where, picture, camera, layout })
-    .filter(({ kind, what }) => ['covered', 'astray', 'wide'].includes(kind) || isMeant(what))
-    .map(({ kind, what }) => `${where}: ${kind}: ${what}`);
+  return [
+    ...cropped(picture, camera).map((id) => `${where}: ${id} is cut off`),
+    ...faultsOf({ where, picture, camera, layout }).map(({ kind, what }) => `${where}: ${kind}: ${what}`),
+  ];
 }
 
-/** Both for every scenario of a concept, each at one width in turn, or at all of them. */
+/** The faults of every scenario of a concept, each at one width in turn, or at all of them. */
 export async function allOutOfView(slug: string, thorough = false): Promise<readonly string[]> {
   const concept = await conceptOf(slug);
   const found: string[] = [];
   for (const [at, scenario] of [...concept.scenarios.keys()].entries())
     for await (const spoken of captionsOf(concept, scenario, thorough ? widths : [widths[at % widths.length]!]))
-      found.push(...outOfView(spoken), ...unreadable(spoken));
+      found.push(...faultsDuring(spoken));
   return found;
 }

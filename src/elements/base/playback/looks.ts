@@ -57,7 +57,7 @@ export class CameraLooks<Config extends object, State> {
 
   /** The reader is at this reading step now. */
   atStep(index: number): void {
-    this.#asked = null;
+    this.#asked = this.#done = null;
     this.#step = this.#current.steps[index] ?? null;
     this.#context.changes.tell('words');
   }
@@ -70,6 +70,6 @@ export class CameraLooks<Config extends object, State> {
   /** Shows what a reader did where it happened. */
   follow(events: readonly ModelEvent[]): void {
     const ids = events.flatMap(({ node }) => node ?? []).slice(0, 1);
-    this.#done = ids.length > 0 ? { atMs: this.#current.nowMs, ids } : null;
+    this.#done = { atMs: this.#current.nowMs, ids };
   }
 }

@@ -60,7 +60,7 @@ export class Spoken<Config extends object, State> {
     const text = note && this.#context.language.text(note.text);
     if (!note || text === undefined || text === note.text) return null;
     const isTrue = descriptions.panels.captions?.[note.text];
-    return this.#current.guard(() => isTrue?.(this.#moment.now) ?? true) ? { ...note, text } : null;
+    return this.#current.guard(() => isTrue?.(this.#moment.now) ?? true) ? { ...note, text, builtIn: true } : null;
   }
 
   /** What happened lately, oldest first. */
@@ -80,6 +80,7 @@ export class Spoken<Config extends object, State> {
       pace,
       looks: this.#looks.now,
       still: this.#context.settings.get('camera') === 'still',
+      fits: this.#context.settings.get('camera') === 'fit',
       selection: this.#moment.selection.current,
       caption: this.caption,
       captionedMs: Math.max(-1, ...begun),

@@ -21,7 +21,7 @@ export const common = {
   readonly: { kind: 'boolean', change: 'view' },
   theme: { kind: 'enum', fallback: 'auto', words: ['auto', 'light', 'dark'], change: 'view' },
   view: { kind: 'enum', fallback: '3d', words: ['3d', '2d'], change: 'view' },
-  camera: { kind: 'enum', fallback: 'follow', words: ['follow', 'still'], change: 'view' },
+  camera: { kind: 'enum', fallback: 'follow', words: ['follow', 'fit', 'still'], change: 'view' },
   loading: { kind: 'enum', fallback: 'lazy', words: ['lazy', 'eager'], change: 'view' },
   label: { kind: 'string', fallback: '', change: 'view' },
   names: { kind: 'list', fallback: '', items: 64, gaps: true, change: 'view' },

@@ -1,5 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { fitCamera } from '../../../scene/camera.ts';
+import { showsEverything } from '../../../scene/framing.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { opening } from '../../overview/opening.ts';
 import { CameraMoves } from './camera-moves.ts';
@@ -18,7 +19,7 @@ const frame = { width: 760, height: 475, inset: { top: 0, right: 0, bottom: 0, l
 function eye() {
   const moves = new CameraMoves();
   const at = (ms: number, subject: string | null, { asked = false, cut = false } = {}): number | null => {
-    const pose = moves.next(picture, frame, { subjects: subject ? [subject] : [], asked }, ms, cut);
+    const pose = moves.next(picture, frame, { subjects: subject ? [subject] : [], asked, crops: true }, ms, cut);
     return pose && Math.round(pose.target.x * 10) / 10;
   };
   at(0, null, { cut: true });
@@ -58,7 +59,7 @@ describe('the camera', () => {
     assert.equal(at(500, false), null);
     const home = fitCamera(picture.plate, frame).pose;
     assert.ok(Math.abs(at(1000)!.distance / home.distance - 1) < 1e-6 && moves.moving);
-    assert.ok(at(4000)!.distance < 0.7 * home.distance);
+    assert.ok(at(4000)!.elevation < home.elevation - 5);
     assert.equal(at(9000), null);
     assert.ok(!moves.moving);
     assert.equal(at(9100), null);
@@ -74,9 +75,21 @@ describe('the camera', () => {
     assert.equal(cut.at(1100), null);
   });
 
+  it('moves closer to the content by itself, and makes room at once for a node that joins', () => {
+    const moves = new CameraMoves();
+    const focus = { subjects: ['n1'], asked: false, crops: false };
+    const close = moves.next(picture, frame, focus, 0, true)!;
+    assert.ok(close.distance < 0.9 * fitCamera(picture.plate, frame).pose.distance);
+    assert.ok(showsEverything(picture, frame, close));
+    const grown = { ...picture, nodes: [...picture.nodes, { ...picture.nodes[0]!, id: 'n4', x: 5, z: 3 }] };
+    assert.ok(!showsEverything(grown, frame, close));
+    assert.ok(showsEverything(grown, frame, moves.next(grown, frame, focus, 16, false)!));
+  });
+
   it('is turned by hand by 20 degrees at most, and springs back', () => {
     const { at, moves } = eye();
-    const azimuth = (ms: number) => moves.next(picture, frame, { subjects: [], asked: false }, ms, false)?.azimuth ?? 0;
+    const azimuth = (ms: number) =>
+      moves.next(picture, frame, { subjects: [], asked: false, crops: false }, ms, false)?.azimuth ?? 0;
     moves.turn({ aside: 90, up: 0 });
     assert.equal(azimuth(100), 20);
     moves.turn(null);

@@ -3,12 +3,14 @@
  * on where it is seen from.
  */
 import { fitCamera } from '../../../scene/camera.ts';
-import { emphasised, faded, quietened } from '../../../scene/emphasis.ts';
+import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
+import { showsEverything, systemPose } from '../../../scene/framing.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../concept.ts';
 import type { Turn } from '../view-model.ts';
+import type { Focus } from './topic.ts';
 import { TurnByHand, turnedBy } from './turn-by-hand.ts';
 
 /** How long a move takes, in ms. */
@@ -46,6 +48,7 @@ export class CameraMoves {
   #waiting = false;
   /** The reader asked to see what is shown. */
   #asked = false;
+  #crops = false;
 
   readonly #hand = new TurnByHand();
   /** When the opening began; never again once it is over. */
@@ -58,6 +61,11 @@ export class CameraMoves {
     return this.#move !== null || this.#waiting || this.#hand.springs || Number.isFinite(this.#opened);
   }
 
+  /** The camera is in a close-up, or still leaving one. */
+  get crops(): boolean {
+    return this.#crops;
+  }
+
   /** The reader turns the view; null: lets go. */
   turn(by: Turn | null): void {
     this.#hand.turn(by);
@@ -67,19 +75,20 @@ export class CameraMoves {
    * Where the camera stands now; null at home.
    *
    * @param picture - As it will be at rest, not between two states: what is framed must not sway.
-   * @param asked - The reader wants to see it: the camera goes there at once, and back.
    * @param cut - Stand there at once: after a seek, while scrubbing, and for readers who want no motion.
    */
-  next(
-    picture: Picture,
-    frame: Frame,
-    { subjects, asked }: { readonly subjects: readonly string[]; readonly asked: boolean },
-    now: number,
-    cut: boolean,
-  ): Pose | null {
-    const goal = focusPose(picture, frame, subjects);
-    const hurried = cut || asked || this.#asked;
-    const pose = this.#poseAt(picture, frame, goal, now, { cut, hurried });
+  next(picture: Picture, frame: Frame, { subjects, asked, crops }: Focus, now: number, cut: boolean): Pose | null {
+    const goal = (crops ? focusPose : systemPose)(picture, frame, subjects);
+    // A node that joins, or a queue that grows, must not wait outside the frame for the next move.
+    const outgrown =
+      !crops &&
+      !this.#crops &&
+      this.#pose !== null &&
+      !same(this.#pose, goal) &&
+      !showsEverything(picture, frame, this.#pose);
+    const hurried = cut || asked || this.#asked || (this.#crops && !crops && goal !== null);
+    const pose = this.#poseAt(picture, frame, goal, now, { cut: cut || outgrown, hurried });
+    this.#crops = crops || (this.#crops && (this.#waiting || this.#move !== null));
     if (!this.#waiting) {
       this.#asked = asked;
       if (goal) this.#subjects = new Set(subjects);
@@ -110,11 +119,6 @@ export class CameraMoves {
     if (!around) return shot;
     const { meant, rest } = emphasised(shot.picture, this.#subjects, around, this.#faded);
     return { ...shot, picture: meant, aside: { picture: rest, colours: faded(shot.colours, this.#faded) } };
-  }
-
-  /** The picture as words lie over it: those of its subjects only. */
-  quieten(picture: Picture): Picture {
-    return this.#faded > 0.5 ? quietened(picture, this.#subjects) : picture;
   }
 
   #poseAt(
@@ -162,5 +166,11 @@ export class CameraMoves {
 function same(one: Pose | null, other: Pose | null): boolean {
   if (!one || !other) return one === other;
   const apart = Math.hypot(one.target.x - other.target.x, one.target.z - other.target.z);
-  return apart < 0.05 && Math.abs(one.distance / other.distance - 1) < 0.02;
+  const shifted = Math.hypot(one.centre.x - other.centre.x, one.centre.y - other.centre.y);
+  return (
+    apart < 0.05 &&
+    shifted < 8 &&
+    Math.abs(one.azimuth - other.azimuth) < 1 &&
+    Math.abs(one.distance / other.distance - 1) < 0.02
+  );
 }

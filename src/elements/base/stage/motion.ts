@@ -1,7 +1,7 @@
 /** What a diagram needs once its first picture is there: motion between pictures and what a pointer finds. One chunk. */
 export { hitTest, spotOf } from '../../../scene/hit.ts';
-export { idsNamed, subjectsOf } from './subjects.ts';
-export { topicsOf } from './topic.ts';
+export { idsNamed } from './subjects.ts';
+export { focusOf } from './topic.ts';
 export { keepHome, staysHome } from './camera-choice.ts';
 export { CameraMoves } from './camera-moves.ts';
 export { Tweener } from '../../../scene/tweener.ts';

@@ -26,8 +26,6 @@ interface Look {
   readonly unit: number;
   /** More pictures follow by themselves. */
   readonly moving: boolean;
-  /** The picture with the labels that are to be read now. */
-  readonly labelled: Picture;
 }
 
 export class Overlay {
@@ -62,7 +60,7 @@ export class Overlay {
     );
   }
 
-  show(shot: Shot, words: Words, { tall, unit, moving, labelled }: Look, now: number): void {
+  show(shot: Shot, words: Words, { tall, unit, moving }: Look, now: number): void {
     const { picture } = shot;
     const fitted = viewKey(shot);
     if (!this.#camera || fitted !== this.#fitted) {
@@ -72,7 +70,7 @@ export class Overlay {
     this.#picture = picture;
     this.#places = placesOf(picture, this.#camera, words);
     this.#nodes.update(this.#places);
-    this.#type.update(this.#texts.place(labelled, this.#camera, { unit, badgesOnly: tall, moving }, now), unit);
+    this.#type.update(this.#texts.place(picture, this.#camera, { unit, badgesOnly: tall, moving }, now), unit);
   }
 
   /** What lies under a point of the stage. */

@@ -6,9 +6,8 @@ import type { TweenMode, Tweener } from '../../../scene/tweener.ts';
 import type { Frame, Painter, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../concept.ts';
 import type { Naming, Speaking } from '../speaking.ts';
-import type { subjectsOf } from './subjects.ts';
 import type { staysHome } from './camera-choice.ts';
-import type { topicsOf } from './topic.ts';
+import type { focusOf } from './topic.ts';
 import type { CameraMoves } from './camera-moves.ts';
 import { Page, loadPart } from '../page/index.ts';
 import type { Turn } from '../view-model.ts';
@@ -65,8 +64,7 @@ export class Motion {
   #tweener: Tweener | null = null;
   #camera: CameraMoves | null = null;
   #find: {
-    readonly subjectsOf: typeof subjectsOf;
-    readonly topicsOf: typeof topicsOf;
+    readonly focusOf: typeof focusOf;
     readonly staysHome: typeof staysHome;
   } | null = null;
   #mode: TweenMode = 'cut';
@@ -76,25 +74,29 @@ export class Motion {
     return this.#tweener?.busy === true || this.#camera?.moving === true;
   }
 
+  /** A close-up may have pushed part of the system out of the frame. */
+  get crops(): boolean {
+    return this.#camera?.crops === true;
+  }
+
   /** Fetches what motion needs; until it has come, pictures follow each other as they are. */
   async load(): Promise<void> {
     if (this.#tweener) return;
-    const { CameraMoves, staysHome, subjectsOf, topicsOf, Tweener } = await loadPart(() => import('./motion.ts'));
+    const { CameraMoves, staysHome, focusOf, Tweener } = await loadPart(() => import('./motion.ts'));
     this.#tweener ??= new Tweener();
     this.#camera ??= new CameraMoves();
-    this.#find = { staysHome, subjectsOf, topicsOf };
+    this.#find = { staysHome, focusOf };
   }
 
   /** Where the camera stands for a picture: at what is spoken of; null at home. */
   pose(picture: Picture, frame: Frame, spoken: NamedTopic, now: number, cut: boolean, opening?: Opening): Pose | null {
     if (!this.#find || !this.#camera) return null;
-    const { staysHome, subjectsOf, topicsOf } = this.#find;
+    const { staysHome, focusOf } = this.#find;
     const still = spoken.speaking.still || staysHome();
     const arriving = this.#camera.open(still || cut ? undefined : opening, picture, frame, now);
     if (arriving) return arriving;
-    const subjects = still ? [] : subjectsOf(topicsOf(spoken.speaking), picture, spoken);
-    const { selection, looks } = spoken.speaking;
-    return this.#camera.next(picture, frame, { subjects, asked: selection !== null || looks.asked !== null }, now, cut);
+    const focus = still ? { subjects: [], asked: true, crops: false } : focusOf(spoken.speaking, picture, spoken);
+    return this.#camera.next(picture, frame, focus, now, cut);
   }
 
   /** The reader turns the view by hand; null: lets go. */
@@ -105,11 +107,6 @@ export class Motion {
   /** The same shot with what is spoken of in full colour and the rest fainter. */
   emphasise(shot: Shot): Shot {
     return this.#camera?.emphasise(shot) ?? shot;
-  }
-
-  /** The picture as words lie over it: those of what is spoken of. */
-  quieten(picture: Picture): Picture {
-    return this.#camera?.quieten(picture) ?? picture;
   }
 
   /** The picture to be shown at a moment of viewing time. */

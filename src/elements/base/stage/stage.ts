@@ -270,6 +270,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
       this.#painters.isLive && (clock.playback.running || this.#motion.moving) ? current.concept.opening : undefined;
     const pose = this.#printing ? null : this.#motion.pose(picture, frame, words, now, transition === 'cut', opening);
     this.#shell?.stage?.classList.toggle('away', pose !== null);
+    this.#shell?.stage?.classList.toggle('cropped', pose !== null && this.#motion.crops);
     const shown = this.#motion.next(picture, now, transition, clock.playback.running);
     this.#dirty = false;
     this.#transition = 'on';
@@ -283,9 +284,8 @@ export class Stage<Config extends object, State> implements ReactiveController {
     if (this.#printing) painter.surface.append((this.#printed = textOver(shot, false)));
     if (type && nodes) this.#overlay ??= new Overlay(type, nodes);
     const { tall, unit } = this.size;
-    const labelled = pose ? this.#motion.quieten(shown) : shown;
     const moving = clock.playback.running || this.#motion.moving;
-    this.#overlay?.show(shot, words, { tall, unit, moving, labelled }, now);
+    this.#overlay?.show(shot, words, { tall, unit, moving }, now);
     this.#shell?.tick();
     if (!this.#ready) this.#first(painter);
     if (this.#motion.moving) ticker.request(this.#frame, 'draw');

@@ -1,7 +1,7 @@
 import { assert } from '../../../../test/assert.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { idsNamed, subjectsIn, subjectsOf } from './subjects.ts';
-import { topicsOf } from './topic.ts';
+import { focusOf, topicsOf } from './topic.ts';
 import type { Speaking } from '../speaking.ts';
 
 const servers = [
@@ -90,20 +90,40 @@ describe('what an author names', () => {
 
 describe('what is spoken of', () => {
   const caption = { fromMs: 100, untilMs: 200, text: 'S2 asks.' };
-  const speaking = (now: Partial<Speaking>, looks: Partial<Speaking['looks']> = {}) =>
-    topicsOf({
-      nowMs: 150,
-      pace: 25,
-      still: false,
-      selection: null,
-      caption,
-      captionedMs: 100,
-      sentence: () => 'S4 lags.',
-      events: () => [],
-      isMilestone: () => true,
-      ...now,
-      looks: { asked: null, done: null, step: null, timed: null, ...looks },
-    });
+  const momentWith = (now: Partial<Speaking>, looks: Partial<Speaking['looks']> = {}): Speaking => ({
+    nowMs: 150,
+    pace: 25,
+    still: false,
+    selection: null,
+    caption,
+    captionedMs: 100,
+    sentence: () => 'S4 lags.',
+    events: () => [],
+    isMilestone: () => true,
+    ...now,
+    looks: { asked: null, done: null, step: null, timed: null, ...looks },
+  });
+
+  const speaking = (...given: Parameters<typeof momentWith>) => topicsOf(momentWith(...given));
+
+  it('is cropped to only for the look of an author, until the reader acts', () => {
+    const builder = new PictureBuilder();
+    builder.node({ id: 'n2', x: 0, z: 0, role: 'follower', inlay: '', caption: '', spoken: '' });
+    const naming = { text: ((key: string) => key) as never, nameOf: () => 'S2', idOf: (name: string) => name };
+    const crops = (...given: Parameters<typeof momentWith>): boolean => {
+      const focus = focusOf(momentWith(...given), builder.picture(), naming);
+      assert.deepEqual(focus.subjects, ['n2']);
+      return focus.crops;
+    };
+    const look = { ...caption, look: 'n2' };
+    assert.ok(crops({ caption: look }));
+    assert.ok(crops({}, { step: { look: 'n2' } }));
+    assert.ok(!crops({}), 'a name in a caption');
+    assert.ok(!crops({ selection: { kind: 'node', id: 'n2' } }), 'a selection');
+    assert.ok(!crops({ caption: { ...look, builtIn: true } }), 'a built-in scenario');
+    assert.ok(!crops({ caption: look, fits: true }), 'camera="fit"');
+    assert.ok(!crops({ caption: look }, { done: { atMs: 10, ids: ['n1'] } }), 'after a crash by the reader');
+  });
 
   it('is what was said last', () => {
     assert.deepEqual(speaking({}), [caption, {}]);

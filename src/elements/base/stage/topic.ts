@@ -3,7 +3,9 @@
  * a reading step, a caption or a milestone is about. Whatever was said last counts.
  */
 import type { ModelEvent } from '../../../models/kernel/model.ts';
-import type { Speaking, Topic } from '../speaking.ts';
+import type { Picture } from '../../../scene/picture.ts';
+import type { Naming, Speaking, Topic } from '../speaking.ts';
+import { subjectsOf } from './subjects.ts';
 
 /** Viewing time for which something that just happened is spoken of, in s. */
 const milestoneSeconds = 2.5;
@@ -41,10 +43,33 @@ export function topicsOf(speaking: Speaking): readonly Topic[] {
   const { selection, looks, caption, captionedMs, nowMs } = speaking;
   const { asked, done, step, timed } = looks;
   if (selection) return [{ ids: [selection.id] }];
-  if (done && nowMs >= done.atMs && nowMs < done.atMs + milestoneSeconds * speaking.pace) return [{ ids: done.ids }];
+  if (done?.ids.length && nowMs >= done.atMs && nowMs < done.atMs + milestoneSeconds * speaking.pace)
+    return [{ ids: done.ids }];
   const since = Math.max(captionedMs, timed?.atMs ?? -1);
   if (asked && asked.atMs <= nowMs && asked.atMs >= since) return [{ look: asked.look }];
   const first = step ? [step] : [];
   if (timed && timed.atMs > captionedMs) return [...first, { look: timed.look }];
   return [...first, ...(caption ? [caption, cameWith(caption.fromMs, speaking)] : [happened(speaking)])];
+}
+
+/** What the camera should show. */
+export interface Focus {
+  readonly subjects: readonly string[];
+  /** The reader asked for it, so the camera moves without delay. */
+  readonly asked: boolean;
+  /** The rest of the system may leave the frame. */
+  readonly crops: boolean;
+}
+
+/** Only an author's `look` crops, and not once the reader has acted: the consequences may show anywhere. */
+export function focusOf(speaking: Speaking, picture: Picture, naming: Naming): Focus {
+  const { selection, looks, fits } = speaking;
+  const asked = selection !== null || looks.asked !== null;
+  const mayCrop = !fits && (looks.done === null || looks.asked !== null);
+  for (const topic of topicsOf(speaking)) {
+    const subjects = subjectsOf([topic], picture, naming);
+    const isExplicit = topic.look !== undefined;
+    if (isExplicit || subjects.length > 0) return { subjects, asked, crops: mayCrop && isExplicit && !topic.builtIn };
+  }
+  return { subjects: [], asked, crops: false };
 }

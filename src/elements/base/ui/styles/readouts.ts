@@ -93,8 +93,8 @@ export const readoutStyles = css`
   }
   .cards::before {
     inset-block: -8px;
-    inset-inline: -46px -18px;
-    background: linear-gradient(to left, var(--_surface) 82%, transparent);
+    inset-inline: -28px -18px;
+    background: linear-gradient(to left, var(--_surface) 88%, transparent);
   }
   .rtl .cards::before {
     scale: -1 1;

@@ -1,0 +1,33 @@
+/** The automatic camera keeps every node, log and queue in view while a default story plays, also during its moves. */
+import { assert } from '../../assert.ts';
+import { CameraMoves } from '../../../src/elements/base/stage/camera-moves.ts';
+import { cameraOf } from '../../../src/scene/camera.ts';
+import { conceptOf, slugs } from '../../golden.ts';
+import { cropped } from './cropped.ts';
+import { moments } from './moments.ts';
+
+/** Viewing time between two samples, in ms: shorter than a camera move. */
+const INTERVAL = 500;
+
+describe('the automatic camera', () => {
+  for (const slug of slugs)
+    it(`loses no node of ${slug} at 390, 760 or 1200 px, whichever node is the subject`, async () => {
+      const concept = await conceptOf(slug);
+      const seed = String(concept.scenarios.get('default')!.seed ?? 1);
+      const cameras = new Map<number, { readonly moves: CameraMoves; count: number }>();
+      for (const { picture, camera, where } of moments(concept, { scenario: 'default', seed, count: 36 })) {
+        const { frame } = camera;
+        const viewer = cameras.get(frame.width) ?? { moves: new CameraMoves(), count: 0 };
+        cameras.set(frame.width, viewer);
+        const bodies = [...picture.nodes, ...picture.gauges];
+        const subjects = [bodies[Math.floor(viewer.count / 3) % bodies.length]!.id];
+        const now = INTERVAL * viewer.count++;
+        const pose =
+          concept.opening?.(camera.pose, frame, picture.plate, now) ??
+          viewer.moves.next(picture, frame, { subjects, asked: false, crops: false }, now, false);
+        assert.ok(pose, where);
+        assert.deepEqual(cropped(picture, camera), [], `${where}, at home`);
+        assert.deepEqual(cropped(picture, cameraOf({ picture, frame, pose })), [], where);
+      }
+    });
+});
