@@ -41,7 +41,7 @@ export abstract class DiagramSettings<Config extends object, State> extends Styl
   @setting(common.theme) theme!: string;
   /** `3d` falls back to `2d` by itself. */
   @setting(common.view) view!: string;
-  /** `follow`: the camera goes to what captions, reading steps and milestones speak of; `still`: it shows everything, always. */
+  /** `follow` highlights what captions, steps and milestones name, and crops only for a `look`; `fit` never crops; `still` neither moves nor highlights. */
   @setting(common.camera) camera!: string;
   /** `lazy` fetches nothing heavy until the element nears the viewport. */
   @setting(common.loading) loading!: string;

@@ -86,6 +86,12 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get compact(): boolean {
     return this.#parts.stage.size.compact;
   }
+  get unboxed(): boolean {
+    return this.#parts.stage.size.unboxed;
+  }
+  get allowsCards(): boolean {
+    return !this.unboxed && !this.compact && this.#context.settings.get('panels') !== 'none';
+  }
   get busy(): boolean {
     return this.#parts.savedRuns.loading || this.progress !== null;
   }

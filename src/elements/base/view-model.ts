@@ -66,6 +66,10 @@ export interface ViewModel {
   readonly width: number;
   /** The picture has little room: everything but a play button and one line of words is behind the three dots. */
   readonly compact: boolean;
+  /** The diagram is a full-window stage, without panel, title or cards. */
+  readonly unboxed: boolean;
+  /** Readout cards stand beside the picture where the diagram is wide enough. */
+  readonly allowsCards: boolean;
   /** The author wants the camera to stay where it shows everything. */
   readonly stillCamera: boolean;
   /** `no-controls`: only a pause button is shown. */

@@ -1,3 +1,4 @@
+import { keepFullWidth } from './full-width.ts';
 import { stepsStyles } from './steps.styles.ts';
 import { allowSticky, releaseSticky } from './sticky-ancestors.ts';
 
@@ -17,9 +18,13 @@ const sheets = new WeakMap<Document, CSSStyleSheet>();
  *
  * @summary Text beside a diagram that stays in view.
  * @tag ds-steps
+ * @attr {boolean} stage - On wide screens, the diagram fills the window beside a narrow column of text.
  * @cssprop [--ds-top=0px] - Height of what the page itself keeps at the top of the window, such as a bar.
  */
 export class DsSteps extends Base {
+  static readonly observedAttributes = ['stage'];
+  #stopWidening: (() => void) | null = null;
+
   connectedCallback(): void {
     const root = this.getRootNode() as Document | ShadowRoot;
     const page = this.ownerDocument;
@@ -33,10 +38,22 @@ export class DsSteps extends Base {
     if (root.adoptedStyleSheets && !root.adoptedStyleSheets.includes(sheet))
       root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
     allowSticky(this);
+    this.#widen();
   }
 
   disconnectedCallback(): void {
     releaseSticky(this);
+    this.#widen();
+  }
+
+  attributeChangedCallback(): void {
+    this.#widen();
+  }
+
+  #widen(): void {
+    this.#stopWidening?.();
+    const isStage = this.isConnected && this.ownerDocument.defaultView && this.hasAttribute('stage');
+    this.#stopWidening = isStage ? keepFullWidth(this) : null;
   }
 }
 

@@ -38,7 +38,21 @@ ds-steps>*{--_height:clamp(440px,100svh - 176px,min(620px,58cqi));--_covers:0px;
 ${diagram}{--ds-compact:0;inset-block-start:max(var(--ds-top,0px) + 24px,(100svh - var(--_height))/2)}
 ${diagram}>figcaption{display:block}${beside('calc(100% - clamp(22rem,36cqi,25.5rem) - 5cqi)', '5cqi')}`;
 
+/** `full-width.ts` measures the margins. They must win over themes that centre and limit every child of an article. */
+const fullWidth = `
+ds-steps[stage]{inline-size:auto!important;max-inline-size:none!important;margin-left:var(--_left,0px)!important;margin-right:var(--_right,0px)!important}`;
+
+/** The full-window stage: a text column of 26rem, also on sites that shrink the rem, and the diagram in all the rest. */
+const stage = `
+ds-steps[stage]>*{--_height:calc(100svh - var(--ds-top,0px));--_column:min(max(26rem,416px),36cqi);--_edge:clamp(0px,10cqi - 112px,48px)}
+ds-steps[stage]>:first-child{--ds-unboxed:1;inset-block-start:var(--ds-top,0px);inline-size:calc(100% - var(--_column) - var(--_edge))}
+ds-steps[stage]>:first-child>figcaption{display:none}
+ds-steps[stage]>:not(:first-child){margin-inline:max(16px,var(--_edge) - 8px) calc(100% - var(--_column) - var(--_edge) + 16px)}
+ds-steps[stage]>:nth-child(2){margin-block-start:24svh}
+ds-steps[stage]>:last-child{margin-block-end:16svh}`;
+
 export const stepsStyles = `ds-steps{display:flow-root}
 @media screen{ds-steps{container-type:inline-size}${above}}
 @media screen and (max-height:599px){@container (min-width:480px){${low}}}
-@media screen and (min-height:600px){@container (min-width:860px){${wide}}}`;
+@media screen and (min-height:600px){@container (min-width:860px){${wide}${stage}}}
+@media screen and (min-height:600px) and (min-width:1024px){${fullWidth}}`;

@@ -38,20 +38,21 @@ export function drawPlate(pen: Pen, plate: Plate): void {
   });
 }
 
+/** The shadow ends within the camera's margin, so the edge of the canvas never clips it. */
 function drawPlateShadow(pen: Pen, plate: Plate): void {
   const dark = pen.scheme === 'dark';
   const shadow = pen.colour('shadow');
   const round = plate.shape === 'round';
   const layers = 10;
   for (let i = 0; i < layers; i++) {
-    const grow = 0.62 - (i / layers) * 0.62;
+    const grow = 0.36 * (1 - i / layers);
     const outline = plateOutline({
       ...plate,
       width: plate.width + 2 * grow - 0.3,
       depth: round ? plate.width + 2 * grow - 0.3 : plate.depth + 2 * grow - 0.3,
       radius: plate.radius + grow,
     });
-    pen.add(`plate/shadow-${i}`, through(pen.outline(outline, -PLATE_THICKNESS - 0.28, { x: 0.06, z: 0.14 })), {
+    pen.add(`plate/shadow-${i}`, through(pen.outline(outline, -PLATE_THICKNESS - 0.06, { x: 0.02, z: 0.03 })), {
       fill: dark ? shadow : '#000000',
       opacity: dark ? 0.042 : 0.0105,
     });

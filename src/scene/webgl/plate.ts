@@ -8,8 +8,8 @@ import type { Studio } from './studio.ts';
 
 /** Depth of the shadow from where it begins: how far its outline lies outside that of the plate, and its share of the whole. */
 const SHADOW = [
-  [0.49, 0],
-  [0.17, 0.57],
+  [0.23, 0],
+  [0.04, 0.57],
   [-0.12, 1],
   [-0.6, 1],
 ] as const;
@@ -25,7 +25,7 @@ function drawShadow(sheet: Sheet, studio: Studio, plate: Plate): void {
       width: plate.width + 2 * grow,
       depth: plate.depth + 2 * grow,
       radius: Math.max(0.1, plate.radius + grow),
-    }).map(({ x, z }) => ({ x: x + 0.06, y: -PLATE_THICKNESS - 0.28, z: z + 0.14 })),
+    }).map(({ x, z }) => ({ x: x + 0.02, y: -PLATE_THICKNESS - 0.06, z: z + 0.03 })),
   }));
   for (let n = 0; n + 1 < rings.length; n += 1) {
     const [outer, inner] = [rings[n]!, rings[n + 1]!];

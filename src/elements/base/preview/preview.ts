@@ -20,10 +20,10 @@ import { isEnglish, isRightToLeft, languageOf, prefersStill, schemeOf } from '..
 import { attributeOf } from '../../../models/kernel/settings.ts';
 import type { SettingSpec } from '../../../models/kernel/settings.ts';
 import { node, path, textOver, words } from './svg.ts';
-import { HEADER, insetsAt, isCompact, layoutAt } from '../style/index.ts';
+import { HEADER, insetsAt, isCompact, isUnboxed, layoutAt } from '../style/index.ts';
 
 /** What lies below the stage: readouts and controls, as `loader/reserve.ts` keeps room for them. */
-const below = { wide: 50, middle: 93, phone: 116 };
+const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
 
 const none = { top: 0, right: 0, bottom: 0, left: 0 };
 
@@ -190,7 +190,10 @@ function drawPreview<Config extends object, State>(element: HTMLElement, preview
   const compact = isCompact(element);
   const settings = settingsOf(element, preview);
   const bare = preview.bare === true && settings.get('noControls') === true;
-  const stage = compact || bare ? height : height - below[layoutAt(width)];
+  const unboxed = isUnboxed(element);
+  const hasCards = !unboxed && settings.get('panels') !== 'none';
+  const layout = layoutAt(width) === 'wide' && !hasCards ? 'middle' : layoutAt(width);
+  const stage = compact || bare ? height : height - below[unboxed ? 'unboxed' : layout];
   if (width < 120 || stage < 120) return;
   if (!opensAtRest(element, preview, settings, prefersStill())) return;
   addDefaults('en', preview.strings);
@@ -226,7 +229,7 @@ function drawPreview<Config extends object, State>(element: HTMLElement, preview
   const colours = coloursOf(element, scheme);
   const shot: Shot = {
     picture: builder.picture(),
-    frame: { width, height: stage, inset: bare ? none : insetsAt(width, rightToLeft, true, compact) },
+    frame: { width, height: stage, inset: bare ? none : insetsAt(width, rightToLeft, hasCards, compact) },
     colours,
     scheme,
   };
@@ -245,7 +248,7 @@ function drawPreview<Config extends object, State>(element: HTMLElement, preview
   picture.append(...list.map(path));
   surface.append(
     definitions(list),
-    bare ? '' : panel(width, height, colours, compact ? '' : title, preview.subtitle(moment), rightToLeft),
+    bare || unboxed ? '' : panel(width, height, colours, compact ? '' : title, preview.subtitle(moment), rightToLeft),
     picture,
     textOver(shot, tall),
   );

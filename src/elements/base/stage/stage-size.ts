@@ -4,7 +4,7 @@
  */
 import type { Frame } from '../../../scene/view.ts';
 import { avoidHeightQuirk } from '../page/index.ts';
-import { HEADER, insetsAt, isCompact, layoutAt, sizeType } from '../style/index.ts';
+import { HEADER, insetsAt, isCompact, isUnboxed, layoutAt, sizeType } from '../style/index.ts';
 import type { Shell } from '../ui/index.ts';
 
 /** Before it was measured: a stage of 8:5. */
@@ -24,11 +24,12 @@ export class StageSize {
   #enlarged = 1;
   #hostWidth = 0;
   #compact = false;
+  #unboxed = false;
   #unit = 1;
   /** Px by which the header is higher than usual, for a legend of several lines, or lower. */
   #lines = 0;
-  /** Readouts stand over the stage, where it is wide enough for them. */
-  #column = true;
+  /** The header is shown. */
+  #framed = true;
   #onPaper = false;
 
   /** @param changed - Something may have another size now. */
@@ -61,6 +62,11 @@ export class StageSize {
     return this.#compact;
   }
 
+  /** Laid out as a full-window stage, see `isUnboxed`. */
+  get unboxed(): boolean {
+    return this.#unboxed;
+  }
+
   /** Px that one px of type over the picture is shown as. */
   get unit(): number {
     return this.#unit;
@@ -74,8 +80,14 @@ export class StageSize {
 
   frame(rightToLeft: boolean): Frame {
     if (this.#onPaper) return { ...paper, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
-    const inset = insetsAt(this.#hostWidth || this.#size.width, rightToLeft, this.#column, this.#compact);
-    return { ...this.#size, enlarged: this.#enlarged, inset: { ...inset, top: Math.max(0, inset.top + this.#lines) } };
+    const column = this.#framed && this.#shell?.hasCards !== false;
+    const inset = insetsAt(this.#hostWidth || this.#size.width, rightToLeft, column, this.#compact);
+    return {
+      ...this.#size,
+      enlarged: this.#enlarged,
+      unboxed: this.#unboxed,
+      inset: { ...inset, top: Math.max(0, inset.top + this.#lines) },
+    };
   }
 
   /** The element is on a page: known before the first render, its width spares a second one. */
@@ -83,6 +95,7 @@ export class StageSize {
     avoidHeightQuirk(this.#element);
     this.#hostWidth = this.#element.clientWidth;
     this.#compact = isCompact(this.#element);
+    this.#unboxed = isUnboxed(this.#element);
     // A page that fits a slide to its window leaves the layout as it is.
     this.#element.ownerDocument.defaultView?.addEventListener('resize', this.forget);
   }
@@ -113,18 +126,18 @@ export class StageSize {
 
   /** Returns what became of it: another size, and another layout of the element or lines that break elsewhere. */
   measure(): { readonly resized: boolean; readonly relaid: boolean } {
-    const before = { ...this.#size, host: this.#hostWidth, compact: this.#compact };
+    const before = { ...this.#size, host: this.#hostWidth, compact: this.#compact, unboxed: this.#unboxed };
     this.#read();
     return {
       resized: before.width !== this.#size.width || before.height !== this.#size.height,
-      relaid: before.host !== this.#hostWidth || before.compact !== this.#compact,
+      relaid: before.host !== this.#hostWidth || before.compact !== this.#compact || before.unboxed !== this.#unboxed,
     };
   }
 
   #read(): void {
     if (this.#onPaper) {
       this.#hostWidth = paper.width;
-      this.#compact = false;
+      this.#compact = this.#unboxed = false;
       return;
     }
     const { root, stage, header } = this.#shell ?? {};
@@ -137,13 +150,14 @@ export class StageSize {
     if (!(width >= 1 && height >= 1)) return;
     this.#size = { width, height };
     // A diagram without a frame hides it, and the readouts with it.
-    this.#column = !header || header.offsetHeight > 0;
+    this.#framed = !header || header.offsetHeight > 0;
     this.#lines =
-      header && this.#column
+      header && this.#framed
         ? Math.max(0, header.offsetHeight - parseFloat(getComputedStyle(header).minHeight))
         : -HEADER;
     this.#hostWidth = this.#element.clientWidth || Math.round(width);
     this.#compact = isCompact(this.#element);
+    this.#unboxed = isUnboxed(this.#element);
     const seen = stage.getBoundingClientRect().width / width;
     this.#enlarged = seen > 1.01 ? Math.round(seen * 100) / 100 : 1;
   }

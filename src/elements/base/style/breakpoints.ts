@@ -17,6 +17,10 @@ export const STRIP = 46;
 export const isCompact = (element: Element): boolean =>
   getComputedStyle(element).getPropertyValue('--ds-compact').trim() === '1';
 
+/** Whether the page asks for the form without panel, title and cards, as `<ds-steps stage>` does. */
+export const isUnboxed = (element: Element): boolean =>
+  getComputedStyle(element).getPropertyValue('--ds-unboxed').trim() === '1';
+
 export type Layout = 'wide' | 'middle' | 'phone';
 
 /** Layout at a container width in CSS px. */

@@ -1,4 +1,4 @@
-export { HEADER, WIDE, insetsAt, isCompact, layoutAt } from './breakpoints.ts';
+export { HEADER, WIDE, insetsAt, isCompact, isUnboxed, layoutAt } from './breakpoints.ts';
 export { readColours, tokenRules } from './tokens.ts';
 export { sizeType } from './type-size.ts';
 export { vars } from './vars.ts';

@@ -70,7 +70,7 @@ export function tokenRules(): string {
   return (
     `.root{--u:calc(var(--_px,1px)*var(--ds-type,1));${scheme('dark')}--_hairline:color-mix(in srgb,var(--_text) 14%,transparent);--_track:color-mix(in srgb,var(--_link) 45%,transparent);` +
     '--_card:color-mix(in srgb,var(--_link) 13%,transparent);--_button:color-mix(in srgb,var(--_link) 14%,var(--_surface));' +
-    '--_raised:color-mix(in srgb,var(--_link) 16%,var(--_surface));' +
+    '--_raised:color-mix(in srgb,var(--_link) 16%,var(--_pill));' +
     `color-scheme:dark}` +
     `.root.light{${scheme('light')}--_card:color-mix(in srgb,var(--_pill) 86%,transparent);--_button:var(--_pill);--_raised:var(--_pill);` +
     '--_hairline:color-mix(in srgb,var(--_text) 12%,transparent);--_track:color-mix(in srgb,var(--_text) 16%,transparent);color-scheme:light}' +
@@ -85,11 +85,11 @@ export function tokenRules(): string {
 
 const SIMPLE = /^#[0-9a-f]{6}$/i;
 
-/** `rgb(1, 2, 3)`, `rgba(…)` or `color(srgb 0 .5 1)` as `#rrggbb`; null when it is none of these. */
+/** `rgb(1, 2, 3)`, `rgba(…)` or `color(srgb 0 .5 1)` as `#rrggbb`; null when it is none of these, or transparent. */
 function parsed(computed: string): string | null {
   const numbers = computed.match(/-?[\d.]+(?:e-?\d+)?/gi)?.map(Number) ?? [];
-  const [red, green, blue] = numbers;
-  if (red === undefined || green === undefined || blue === undefined) return null;
+  const [red, green, blue, alpha] = numbers;
+  if (red === undefined || green === undefined || blue === undefined || alpha === 0) return null;
   if (computed.startsWith('rgb')) return hex(red, green, blue);
   return computed.startsWith('color(srgb') ? hex(red * 255, green * 255, blue * 255) : null;
 }

@@ -83,6 +83,12 @@ export class Shell {
     return this.#root().querySelector<HTMLElement>('.title');
   }
 
+  /** Whether the column of cards is rendered. Until the width is known, the style sheet decides whether it shows. */
+  get hasCards(): boolean {
+    const { allowsCards, width } = this.#view;
+    return allowsCards && (width === 0 || layoutAt(width) === 'wide');
+  }
+
   /** Where painters put their surface. Lit leaves its children alone. */
   get canvas(): HTMLElement | null {
     return this.#root().querySelector<HTMLElement>('.canvas');
@@ -144,12 +150,13 @@ export class Shell {
   render(): TemplateResult {
     const view = this.#view;
     const { text, problems } = view;
-    const { compact } = view;
+    const { compact, unboxed, allowsCards } = view;
     const layout = compact ? 'phone' : view.width > 0 ? layoutAt(view.width) : null;
+    const { hasCards } = this;
     this.#rendered = true;
     if (view.selection?.kind === 'node') this.#returnTo = view.selection.id;
     return html`<div
-      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''}"
+      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''}"
       lang=${text.words}
       @keydown=${this.#onKey}
       @keypress=${this.#keep}
@@ -171,6 +178,7 @@ export class Shell {
           <div class="header" part="header">
             <p class="title">${view.heading}</p>
             <span class="subtitle">${view.subtitle}</span>
+            ${unboxed ? this.#facts() : nothing}
             ${view.badge ? html`<span class="badge2d">${view.badge}</span>` : nothing}
             ${
               layout !== 'phone' && view.showsPanel('legend')
@@ -190,9 +198,9 @@ export class Shell {
                 </li>`,
             )}
           </ul>
-          ${layout === null || layout === 'wide' ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
+          ${hasCards ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
         </div>
-        ${layout === 'wide' ? nothing : html`<div class="line ${view.noControls ? 'beside' : ''}" part="readouts">${factLine(view)}</div>`}
+        ${unboxed || (hasCards && layout === 'wide') ? nothing : this.#facts()}
         <slot name="strip" part="strip"></slot>
         ${this.#bar()} ${this.#controls?.sheets() ?? nothing}
         <div class="status ${view.statusIsAnswer ? 'answer' : ''}" part="status" role="status">${view.status}</div>
@@ -201,6 +209,12 @@ export class Shell {
       <div class="caption" part="caption" ?hidden=${!this.#captioned}>
         <slot name="caption" @slotchange=${this.#onCaption}></slot>
       </div>
+    </div>`;
+  }
+
+  #facts(): TemplateResult {
+    return html`<div class="line ${this.#view.noControls ? 'beside' : ''}" part="readouts">
+      ${factLine(this.#view)}
     </div>`;
   }
 

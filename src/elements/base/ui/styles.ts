@@ -4,7 +4,8 @@ import { stageStyles } from './styles/stage.ts';
 import { readoutStyles } from './styles/readouts.ts';
 import { controlBarStyles } from './styles/controls.ts';
 import { layoutStyles } from './styles/layouts.ts';
+import { unboxedStyles } from './styles/unboxed.ts';
 
 export const shellStyles = css`
-  ${stageStyles} ${readoutStyles} ${controlBarStyles} ${layoutStyles}
+  ${stageStyles} ${readoutStyles} ${controlBarStyles} ${layoutStyles} ${unboxedStyles}
 `;

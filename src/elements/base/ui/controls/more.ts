@@ -33,6 +33,7 @@ export interface MoreRequests {
   /** Null where it is not possible. */
   readonly fullScreen: { readonly on: boolean; toggle(): void } | null;
   close(): void;
+  openReadouts(): void;
   openTable(): void;
   openKeys(): void;
 }
@@ -108,18 +109,26 @@ export class MoreSheet {
             </ul>`
           : nothing
       }
-      ${view.compact ? html`<p class="quiet">${view.figureCaption}</p>` : nothing} ${this.#requests.look()}
-      ${this.#branches()}
+      ${view.compact || view.unboxed ? html`<p class="quiet">${view.figureCaption}</p>` : nothing}
+      ${this.#requests.look()} ${this.#branches()}
       <div class="wrap foot">
         <button type="button" class="button" @click=${() => view.reset()}>${text('ui.reset')}</button
         ><button type="button" class="button" @click=${() => this.#requests.openTable()}>
           ${text('ui.table.show')}</button
         ><button type="button" class="button" @click=${() => this.#requests.openKeys()}>${text('ui.keys')}</button
-        >${this.#requests.copy.buttons()}${this.#fullScreen()}${this.#camera()}
+        >${this.#readouts()}${this.#requests.copy.buttons()}${this.#fullScreen()}${this.#camera()}
       </div>
       ${this.#requests.copy.field()}
       ${view.flatBecause === null ? nothing : html`<p class="quiet">${text(view.flatBecause === 'slow' ? 'ui.flat.slow' : view.flatBecause === 'context-lost' ? 'ui.flat.lost' : 'ui.flat.no')}</p>`}
     </div>`;
+  }
+
+  /** The full-window stage has no column of cards, so they open from here. */
+  #readouts(): TemplateResult | typeof nothing {
+    if (!this.#view.unboxed) return nothing;
+    return html`<button type="button" class="button" @click=${() => this.#requests.openReadouts()}>
+      ${this.#view.text('ui.readouts.all')}
+    </button>`;
   }
 
   /** Whether the camera moves, in all diagrams of the page. */

@@ -96,6 +96,7 @@ export class Sheets {
         show(null);
         openTable();
       },
+      openReadouts: () => show('readouts'),
       openKeys: () => show('keys'),
     });
   }

@@ -53,7 +53,7 @@ export const controlBarStyles = css`
   .button.play {
     min-inline-size: 40px;
     background: var(--_text);
-    color: var(--_surface);
+    color: var(--_pill);
     border-color: transparent;
   }
   .button.play:hover {
@@ -101,7 +101,7 @@ export const controlBarStyles = css`
     padding: 7px 13px;
     border-radius: 11px;
     background: var(--_text);
-    color: var(--_surface);
+    color: var(--_pill);
     font-weight: 550;
     box-shadow: 0 6px 20px #0004;
   }

@@ -31,8 +31,12 @@ export const layoutStyles = css`
     .cards {
       display: flex;
     }
-    .line {
+    .carded .line {
       display: none;
+    }
+    /* The line takes its height from the picture, so the diagram is as tall as the space reserved for it. */
+    :where(.root:not(.carded)) .stage {
+      flex-basis: calc((100cqi - 316px) * 0.625 + 3px - var(--grown, 0px));
     }
     .controls {
       padding-inline: 14px;

@@ -97,6 +97,8 @@ export class FakeViewModel implements ViewModel {
   printing = false;
   width = 0;
   compact = false;
+  unboxed = false;
+  allowsCards = true;
   figureCaption = '';
   noControls = false;
   busy = false;

@@ -116,7 +116,7 @@ export const transportStyles = css`
     display: grid;
     place-items: center;
     font-weight: 700;
-    color: var(--_surface);
+    color: var(--_pill);
     background: var(--_warn);
   }
   /* Keeps its width, so that it is known when there is room for it again. */

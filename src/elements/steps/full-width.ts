@@ -1,0 +1,51 @@
+/**
+ * Lets a stage leave the page's text column. CSS alone (`50% - 50vw`) would be wrong for a column that is not centred, would
+ * add a scrollbar, and would cover sidebars.
+ */
+
+/** The horizontal range that an element can use without being clipped or covering something beside it, in px. */
+function freeRange(element: Element): { readonly left: number; readonly right: number } {
+  const { documentElement: page } = element.ownerDocument;
+  let [left, right] = [0, page.clientWidth];
+  for (let inner = element.parentElement; inner && inner !== page; inner = inner.parentElement) {
+    const box = inner.getBoundingClientRect();
+    // The overflow of the body usually applies to the window, not to its own box.
+    if (inner.localName !== 'body' && getComputedStyle(inner).overflowX !== 'visible') {
+      left = Math.max(left, box.left + inner.clientLeft);
+      right = Math.min(right, box.left + inner.clientLeft + inner.clientWidth);
+    }
+    for (const sibling of inner.parentElement?.children ?? []) {
+      const other = sibling.getBoundingClientRect();
+      const isBeside = other.width > 1 && other.height > 64 && other.top < box.bottom && other.bottom > box.top;
+      if (isBeside && other.right <= box.left + 1) left = Math.max(left, other.right);
+      if (isBeside && other.left >= box.right - 1) right = Math.min(right, other.left);
+    }
+  }
+  return { left, right };
+}
+
+/** Keeps the margins that the style sheet gives a stage up to date. Returns a function that stops this. */
+export function keepFullWidth(element: HTMLElement): () => void {
+  const view = element.ownerDocument.defaultView!;
+  const update = (): void => {
+    const box = element.getBoundingClientRect();
+    if (box.width === 0) return;
+    const { marginLeft, marginRight } = getComputedStyle(element);
+    const { left, right } = freeRange(element);
+    element.style.setProperty('--_left', `${Math.min(0, left - box.left + parseFloat(marginLeft))}px`);
+    element.style.setProperty('--_right', `${Math.min(0, box.right + parseFloat(marginRight) - right)}px`);
+  };
+  let frame = 0;
+  // New margins resize what is observed, which is an error inside the observer's own callback.
+  const observer = new view.ResizeObserver(() => {
+    view.cancelAnimationFrame(frame);
+    frame = view.requestAnimationFrame(update);
+  });
+  observer.observe(element.ownerDocument.documentElement);
+  observer.observe(element);
+  update();
+  return () => {
+    observer.disconnect();
+    view.cancelAnimationFrame(frame);
+  };
+}
