@@ -1,16 +1,13 @@
-// Where the reader is, in the bar of narrow screens and in the rail of wide ones: the chapter, and in the rail its step.
-// The bar's list closes once a chapter is chosen.
-import { make } from './dom.js';
-
+// Marks the current chapter in the chapter bar, and closes the bar's list when the reader is done with it.
 const bar = document.querySelector('.bar');
 const shown = bar.querySelector('summary span');
 const title = shown.textContent;
-const [inBar, inRail] = ['.bar li a', '.rail li a'].map(
+const [inBar, byNumber] = ['.bar li a', '.numbers a'].map(
   (links) => new Map([...document.querySelectorAll(links)].map((link) => [link.hash.slice(1), link])),
 );
 
 function mark(id) {
-  for (const [each, link] of [...inBar, ...inRail]) {
+  for (const [each, link] of [...inBar, ...byNumber]) {
     if (each === id) link.setAttribute('aria-current', 'location');
     else link.removeAttribute('aria-current');
   }
@@ -28,19 +25,8 @@ const line = new IntersectionObserver(
 );
 for (const id of inBar.keys()) line.observe(document.getElementById(id));
 
-/** A small bar for each step of a chapter under its name in the rail; the library marks the current step. */
-for (const [id, link] of inRail) {
-  const steps = [...document.querySelectorAll(`#${id} .steps > li`)];
-  if (steps.length === 0) continue;
-  const bars = steps.map(() => make('i'));
-  link.append(make('span', { class: 'beats', 'aria-hidden': 'true' }, ...bars));
-  const show = () => bars.forEach((each, at) => each.classList.toggle('now', steps[at].hasAttribute('aria-current')));
-  new MutationObserver(show).observe(steps[0].parentElement, { subtree: true, attributeFilter: ['aria-current'] });
-  show();
-}
-
-bar.addEventListener('click', ({ target }) => {
-  if (target.closest('a')) bar.open = false;
+document.addEventListener('click', ({ target }) => {
+  if (target.closest('a') || !bar.contains(target)) bar.open = false;
 });
 bar.addEventListener('keydown', ({ key }) => {
   if (key !== 'Escape' || !bar.open) return;

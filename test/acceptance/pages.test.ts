@@ -100,7 +100,7 @@ for (const [width, pages] of [
   }
 }
 
-it('the guide names the chapter at hand and its step, and the list of its bar closes once another one is chosen', async function () {
+it('the guide names the current chapter, and the list of its bar closes once another one is chosen', async function () {
   this.timeout(60_000);
   const frame = document.createElement('iframe');
   frame.style.cssText = 'position:fixed;inset:0 auto auto 0;border:0;width:360px;height:700px';
@@ -126,15 +126,9 @@ it('the guide names the chapter at hand and its step, and the list of its bar cl
       }, name);
       assert.ok(shown.scrollWidth <= shown.clientWidth, `${name} is whole`);
       assert.deepEqual(
-        [...inner.querySelectorAll('.rail [aria-current]')].map((link) => link.getAttribute('href')),
-        [`#${id}`],
+        [...inner.querySelectorAll('.numbers [aria-current]')].map((link) => link.getAttribute('href')),
+        id === 'overview' ? [] : [`#${id}`],
       );
-      if (id !== 'overview')
-        await until(
-          () => inner.querySelectorAll('.rail [aria-current] .now').length === 1,
-          'its step in the rail',
-          1200,
-        );
       assert.equal(bar.querySelector('summary')!.offsetHeight, 52);
     }
     // How the way there looks is the browser's business.
