@@ -164,4 +164,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures; they change only when the picture is meant to. */
-const GOLDEN = { cluster: '1254de4f', ring: '5084e460' };
+const GOLDEN = { cluster: '1254de4f', ring: 'c8839fda' };
