@@ -45,6 +45,7 @@ describe('ds-load-balancer', () => {
       'latencyP99',
       'meanUtilisation',
       'noBackend',
+      'overdue',
       'queued',
       'requestsPerSecond',
       'responses',

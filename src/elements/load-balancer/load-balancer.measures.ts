@@ -22,9 +22,11 @@ export const measures = {
   meanUtilisation: 'share',
   /** As HAProxy shows it, such as `UP 2/3`. */
   'health.<backend>': 'word',
-  /** Half of the latest good answers were faster. */
+  /** Open requests that have waited longer than the round trip plus ten times `service-time`, or 5 s. */
+  overdue: 'count',
+  /** Median of the latest good answers and overdue requests. After 5 s without a good answer, only overdue requests count. */
   latencyP50: 'ms',
-  /** 99% of the latest good answers were faster. */
+  /** 99th percentile of the same requests. */
   latencyP99: 'ms',
   /** Requests, over the last 10 s. */
   requestsPerSecond: 'per-second',

@@ -3,7 +3,13 @@ import type { Plain } from '../../models/kernel/model.ts';
 import { isHealthy } from '../../models/load-balancer/counter.ts';
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
 import type { Backend, Balancer, LoadBalancerState } from '../../models/load-balancer/state.ts';
-import { isInRotation, loadBalancerReadouts, viewOf, waitingAt } from '../../models/load-balancer/readouts.ts';
+import {
+  isInRotation,
+  loadBalancerReadouts,
+  overdueWaits,
+  viewOf,
+  waitingAt,
+} from '../../models/load-balancer/readouts.ts';
 import type { LoadBalancerReadouts } from '../../models/load-balancer/readouts.ts';
 import type { Breach, Fact, Moment, Sentence } from '../base/concept.ts';
 import { statusOf } from './load-balancer.picture.ts';
@@ -119,8 +125,19 @@ function troubled(moment: BalancingMoment): Sentence | null {
     (draining && say('drains', draining, { open: draining.serving.length + waitingAt(draining) })) ??
     waits(moment, all, say) ??
     out(moment, all, say) ??
+    overdue(moment) ??
     starts(state, nowUs, all, say)
   );
+}
+
+/** Requests that hang although no backend looks ill: the balancer is frozen, or messages are lost. */
+function overdue({ state, nowUs, text }: BalancingMoment): Sentence | null {
+  const waitsUs = overdueWaits(state, nowUs);
+  if (waitsUs.length === 0) return null;
+  return {
+    strong: text('load-balancer.overdue', { count: waitsUs.length }),
+    rest: text('load-balancer.overdue-rest', { seconds: Math.floor(Math.max(...waitsUs) / 100_000) / 10 }),
+  };
 }
 
 function starts(state: LoadBalancerState, nowUs: number, all: readonly Backend[], say: Say): Sentence | null {

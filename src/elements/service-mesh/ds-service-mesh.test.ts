@@ -56,6 +56,7 @@ describe('ds-service-mesh', () => {
       'measuredSplit',
       'mode',
       'openCircuits',
+      'overdue',
       'overflows',
       'proxyVersions',
       'requests',

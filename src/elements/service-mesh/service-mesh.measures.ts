@@ -4,11 +4,13 @@ import type { Measures } from '../base/text/index.ts';
 export const measures = {
   /** Proxies beside services (`sidecar`) or on machines (`ambient`). */
   mode: 'word',
-  /** Requests of the last 60 s that were answered with a status below 500. */
+  /** Requests of the last 60 s that were answered with a status below 500. Overdue requests count against it. */
   successShare: 'share',
-  /** Half of the latest good answers were faster. */
+  /** Open requests that have waited longer than `timeout`, or 5 s. */
+  overdue: 'count',
+  /** Median of the latest good answers and overdue requests. After 5 s without a good answer, only overdue requests count. */
   latencyP50: 'ms',
-  /** 99% of the latest good answers were faster. */
+  /** 99th percentile of the same requests. */
   latencyP99: 'ms',
   /** Attempts for each call between services, over the last 60 s. */
   attemptsPerRequest: 'ratio',

@@ -1,10 +1,11 @@
 /** What a mesh says of itself at first sight: facts, sentence, read-outs. */
 import type { Plain } from '../../models/kernel/model.ts';
-import { ejectionOf, failingAt, serviceMeshReadouts } from '../../models/service-mesh/readouts.ts';
+import { ejectionOf, failingAt, overdueWaits, serviceMeshReadouts } from '../../models/service-mesh/readouts.ts';
 import { meshRules } from '../../models/service-mesh/rules.ts';
 import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { Policy } from '../../models/service-mesh/config.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
+import { lately } from '../../models/service-mesh/stats.ts';
 import type { Breach, Fact, Moment, Sentence } from '../base/concept.ts';
 import { statusOf } from './service-mesh.picture.ts';
 
@@ -163,6 +164,21 @@ function denied({ state, text }: MeshWords, say: Say): Sentence | null {
   return full ? say('denied', { budget: percentOf(full.policy!.budget, { text }) }) : null;
 }
 
+function overdue({ state, nowUs }: MeshWords, say: Say): Sentence | null {
+  const waitsUs = overdueWaits(state, nowUs);
+  const [longestUs] = waitsUs;
+  return longestUs === undefined
+    ? null
+    : say('overdue', { count: waitsUs.length, seconds: Math.floor(longestUs / 100_000) / 10 });
+}
+
+/** The success share looks back a minute, so it falls only slowly when every request fails. */
+function outage({ state, nowUs }: MeshWords, say: Say): Sentence | null {
+  const seconds = 2;
+  const { ok, failed } = lately(state.stats, nowUs, seconds + 1);
+  return ok === 0 && failed > 1 ? say('outage', { seconds }) : null;
+}
+
 /** Where configurations differ. */
 function stale({ state, name }: MeshWords, say: Say): Sentence | null {
   const { version } = state.plane;
@@ -196,7 +212,13 @@ export function sentence(moment: MeshWords): Sentence {
     strong: text(`service-mesh.${key}`, values),
     rest: text(`service-mesh.${rest}-rest`, values),
   });
-  const special = broken(moment, say) ?? troubled(moment, say) ?? stale(moment, say) ?? ordered(moment, say);
+  const special =
+    broken(moment, say) ??
+    troubled(moment, say) ??
+    overdue(moment, say) ??
+    stale(moment, say) ??
+    ordered(moment, say) ??
+    outage(moment, say);
   if (special !== null) return special;
   if (state.config.mode === 'ambient') return say('ambient-steady');
   const connections = [...state.connections.values()];
@@ -216,8 +238,15 @@ export function readouts({ state, nowUs }: MeshWords): { readonly [key: string]:
   return { ...serviceMeshReadouts(state, nowUs) };
 }
 
+/** Clients of the mesh never give up, so a request that hangs this long counts as a breach of `available`. */
+const hungUs = 5_000_000;
+
 /** Breaches that an author may name in `expect`. */
-export function verdicts({ state, text }: MeshWords): readonly Breach[] {
+export function verdicts({ state, nowUs, text }: MeshWords): readonly Breach[] {
   const { failed } = state.stats;
-  return failed > 0 ? [{ verdict: 'available', message: text('service-mesh.verdict.failed', { count: failed }) }] : [];
+  if (failed > 0) return [{ verdict: 'available', message: text('service-mesh.verdict.failed', { count: failed }) }];
+  const waitsUs = overdueWaits(state, nowUs);
+  return waitsUs.some((us) => us > hungUs)
+    ? [{ verdict: 'available', message: text('service-mesh.overdue', { count: waitsUs.length }) }]
+    : [];
 }

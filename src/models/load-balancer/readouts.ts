@@ -1,11 +1,13 @@
 /** What can be read off a running site: numbers in ms, shares 0–1, null where it is not known yet. */
+import { quantileOf } from '../kernel/quantile.ts';
 import { eligible, hashedOctets, ipHash, maglev } from './algorithms.ts';
 import { candidatesFor } from './balancing.ts';
+import { clientTimeoutUs, longFactor } from './clients.ts';
 import { balancingRules } from './rules.ts';
 import type { Algorithm, Backend, LoadBalancerState } from './state.ts';
 import { capacityOf, itemFor } from './state.ts';
 import { healthLabel } from './counter.ts';
-import { lateShares, latencyQuantile } from './stats.ts';
+import { lateShares, recentLatencies } from './stats.ts';
 import { isInRotation, rampOf, shownBalancer, viewOf, waitingAt } from './views.ts';
 
 export * from './views.ts';
@@ -32,7 +34,9 @@ export interface LoadBalancerReadouts {
   readonly meanUtilisation: number | null;
   /** As HAProxy shows it, e.g. `UP 2/3`. */
   readonly health: { readonly [backend: string]: string };
-  /** Of the latest 512 good answers, ms. */
+  /** Open requests that should have been answered by now. */
+  readonly overdue: number;
+  /** Of the latest 512 good answers and the waits of overdue requests, ms. */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
   /** Requests a second over the last 10 s, or since the start. */
@@ -90,6 +94,15 @@ function requestsPerSecond({ stats }: LoadBalancerState, nowUs: number): number 
   return picks / Math.min(10, second);
 }
 
+/** How long each overdue request has waited, in µs: more than the round trip plus ten service times, or half its timeout. */
+export function overdueWaits({ config, pending }: LoadBalancerState, nowUs: number): readonly number[] {
+  const usualUs = 4 * (config.latencyUs + config.jitterUs) + 10 * Math.max(0, ...config.serviceTimeUs);
+  const limitUs = Math.min(usualUs, clientTimeoutUs / 2);
+  return [...pending.values()].flatMap(({ startUs, long }) =>
+    nowUs - startUs > limitUs * (long ? longFactor : 1) ? nowUs - startUs : [],
+  );
+}
+
 export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): LoadBalancerReadouts {
   const all = [...state.backends.values()];
   const by = <Value>(of: (backend: Backend) => Value): { readonly [backend: string]: Value } =>
@@ -98,6 +111,8 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
   const picked = [...picks.values()].reduce((sum, count) => sum + count, 0);
   const expected = expectedShares(state, nowUs);
   const up = all.filter((backend) => backend.up);
+  const overdue = overdueWaits(state, nowUs);
+  const latencies = [...recentLatencies(state.stats, nowUs), ...overdue];
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   const busy = (backend: Backend): number => backend.serving.length / capacityOf(state, backend);
   return {
@@ -113,8 +128,9 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
     utilisation: by(busy),
     meanUtilisation: up.length === 0 ? null : up.reduce((sum, backend) => sum + busy(backend), 0) / up.length,
     health: by((backend) => healthLabel(viewOf(state, backend)?.health ?? 0, state.config)),
-    latencyP50: ms(latencyQuantile(state.stats, 0.5)),
-    latencyP99: ms(latencyQuantile(state.stats, 0.99)),
+    overdue: overdue.length,
+    latencyP50: ms(quantileOf(latencies, 0.5)),
+    latencyP99: ms(quantileOf(latencies, 0.99)),
     requestsPerSecond: requestsPerSecond(state, nowUs),
     responses: state.stats.responses,
     errors: state.stats.errors,

@@ -74,9 +74,6 @@ export function lateShares(stats: Stats, nowUs: number): ReadonlyMap<string, num
   return sum;
 }
 
-/** Nearest-rank quantile of the latest good answers, in µs; null before the first. */
-export function latencyQuantile({ answered }: Stats, quantile: number): number | null {
-  const sorted = answered.map(({ latencyUs }) => latencyUs).sort((a, b) => a - b);
-  if (sorted.length === 0) return null;
-  return sorted[Math.max(1, Math.min(sorted.length, Math.floor(quantile * sorted.length + 0.9999999))) - 1] ?? null;
-}
+/** Latencies of the latest good answers, in µs. After 5 s without one, they no longer describe the system. */
+export const recentLatencies = ({ answered }: Stats, nowUs: number): readonly number[] =>
+  answered.some(({ atUs }) => nowUs - atUs <= 5_000_000) ? answered.map(({ latencyUs }) => latencyUs) : [];

@@ -1,6 +1,7 @@
 /** What can be read off a running mesh: numbers in ms, shares 0–1, null where it is not known yet. */
+import { quantileOf } from '../kernel/quantile.ts';
 import type { ServiceMeshState } from './state.ts';
-import { lately, latencyQuantile } from './stats.ts';
+import { lately, recentLatencies } from './stats.ts';
 import { certificateOf, ejectionOf } from './views.ts';
 
 export * from './in-flight.ts';
@@ -8,9 +9,11 @@ export * from './views.ts';
 
 export interface ServiceMeshReadouts {
   readonly mode: 'sidecar' | 'ambient';
-  /** Requests answered with a status below 500, of those that ended in the last 60 s; null before the first. */
+  /** Requests answered with a status below 500, of those that ended in the last 60 s or are overdue; null before the first. */
   readonly successShare: number | null;
-  /** Of the latest 512 good answers, ms. */
+  /** Open requests that should have been answered by now. */
+  readonly overdue: number;
+  /** Of the latest 512 good answers and the waits of overdue requests, ms. */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
   /** Attempts sent for each call from one service to the next, over the last 60 s. */
@@ -39,19 +42,28 @@ export interface ServiceMeshReadouts {
   readonly handshakesFailed: number;
 }
 
+/** How long each overdue request has waited, in µs: more than the mesh's timeout, or 5 s. A frozen proxy enforces no timeout. */
+export function overdueWaits({ requests, plane }: ServiceMeshState, nowUs: number): readonly number[] {
+  const limitUs = Math.min(plane.policy.timeoutUs, 5_000_000);
+  return [...requests.values()].map(({ startUs }) => nowUs - startUs).filter((waitUs) => waitUs > limitUs);
+}
+
 export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): ServiceMeshReadouts {
   const { stats, plane, proxies } = state;
   const late = lately(stats, nowUs);
+  const overdue = overdueWaits(state, nowUs);
+  const latencies = [...recentLatencies(stats, nowUs), ...overdue];
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
-  const ended = late.ok + late.failed;
+  const ended = late.ok + late.failed + overdue.length;
   const { split } = plane.policy;
   const whole = split.reduce((sum, { weight }) => sum + weight, 0) || 1;
   const routed = [...stats.routed.values()].reduce((sum, each) => sum + each, 0);
   return {
     mode: state.config.mode,
     successShare: ended === 0 ? null : late.ok / ended,
-    latencyP50: ms(latencyQuantile(stats, 0.5)),
-    latencyP99: ms(latencyQuantile(stats, 0.99)),
+    overdue: overdue.length,
+    latencyP50: ms(quantileOf(latencies, 0.5)),
+    latencyP99: ms(quantileOf(latencies, 0.99)),
     attemptsPerRequest: late.calls === 0 ? null : late.attempts / late.calls,
     hosts: state.hosts.size,
     ejectedHosts: [...state.hosts.keys()].filter((id) => ejectionOf(state, id) !== null),

@@ -73,9 +73,9 @@ export function countLatency(stats: Stats, latencyUs: number): void {
   stats.nextLatency = (stats.nextLatency + 1) % windowSize;
 }
 
-/** Sums over the last 60 s. */
-export function lately({ seconds }: Stats, nowUs: number): Omit<Second, 'second'> {
-  const from = Math.floor(nowUs / 1_000_000) - keptSeconds;
+/** Sums over the last 60 s, or fewer. The current second counts as one. */
+export function lately({ seconds }: Stats, nowUs: number, window = keptSeconds): Omit<Second, 'second'> {
+  const from = Math.floor(nowUs / 1_000_000) - window;
   const sum = { ok: 0, failed: 0, calls: 0, attempts: 0 };
   for (const each of seconds) {
     if (each.second <= from) continue;
@@ -87,9 +87,6 @@ export function lately({ seconds }: Stats, nowUs: number): Omit<Second, 'second'
   return sum;
 }
 
-/** Nearest-rank quantile of the latest good answers, in µs; null before the first. */
-export function latencyQuantile({ latencies }: Stats, quantile: number): number | null {
-  const sorted = latencies.slice().sort((a, b) => a - b);
-  if (sorted.length === 0) return null;
-  return sorted[Math.max(1, Math.min(sorted.length, Math.floor(quantile * sorted.length + 0.9999999))) - 1] ?? null;
-}
+/** Latencies of the latest good answers, in µs. After 5 s without one, they no longer describe the system. */
+export const recentLatencies = (stats: Stats, nowUs: number): readonly number[] =>
+  lately(stats, nowUs, 5).ok > 0 ? stats.latencies : [];

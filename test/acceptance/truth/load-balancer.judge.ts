@@ -1,7 +1,8 @@
 /** Judges load balancing: which backends run, what probes found, who is chosen, and how requests ended. */
-import type { Backend, LoadBalancerState, Message } from '../../../src/models/load-balancer/state.ts';
+import type { Backend, LoadBalancerState } from '../../../src/models/load-balancer/state.ts';
 import type { Claim, Judge, Seen } from './judge.ts';
 import { part } from './judge.ts';
+import { RequestLog } from './request-log.ts';
 
 interface Row {
   good: number;
@@ -14,7 +15,7 @@ interface Ledger {
   /** Who is out of rotation, by balancer and backend, and whether real traffic showed it. */
   readonly out: Map<string, boolean>;
   failures: number;
-  readonly since: Map<string, number>;
+  readonly requests: RequestLog;
 }
 
 type Sight = Seen<LoadBalancerState, Ledger>;
@@ -177,7 +178,8 @@ const events: { readonly [key: string]: Says } = {
   pick: (_, { state }, event) => state.balancers.has(event!.node!),
   retry: (_, { state }, event) => event!.data['after'] !== event!.data['backend'] && (state.config.retries ?? 0) > 0,
   response: ({ latency }, { ledger, nowUs }, event) =>
-    Math.abs(Number(latency) - (nowUs - (ledger.since.get(String(event!.data['id'])) ?? nowUs)) / 1000) < 1,
+    Math.abs(Number(latency) - (nowUs - (ledger.requests.startedUs.get(String(event!.data['id'])) ?? nowUs)) / 1000) <
+    1,
   drop: told,
   'queue-full': ({ backend: id }, seen) => backend(seen, id).queue.length >= seen.state.config.queue,
   'no-backend': (_, seen, event) =>
@@ -208,9 +210,17 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
   Object.fromEntries(Object.entries(claims).map(([key, claim]) => [`load-balancer.${prefix}${key}`, claim]));
 const algorithms = Object.keys(sentences).flatMap((key) => (key.startsWith('how.') ? [key.slice(4)] : []));
 
+const overdue = ({ state, ledger, nowUs }: Sight): readonly number[] =>
+  ledger.requests.waits(
+    nowUs,
+    Math.min(5e6, 4 * (state.config.latencyUs + state.config.jitterUs) + 10 * Math.max(...state.config.serviceTimeUs)),
+  );
+const percentile = (percent: number, seen: Sight): number | null =>
+  seen.ledger.requests.percentile(percent, seen.nowUs - 5e6, overdue(seen));
+
 export const judge: Judge<LoadBalancerState, Ledger> = {
-  begin: () => ({ probes: new Map(), out: new Map(), failures: 0, since: new Map() }),
-  note(ledger, { state, nowUs, arrived, events: happened }) {
+  begin: () => ({ probes: new Map(), out: new Map(), failures: 0, requests: new RequestLog() }),
+  note(ledger, { state, nowUs, events: happened }) {
     for (const { type, data, node, peer } of happened) {
       const key = `${node} ${peer}`;
       if (type === 'lb.probe') {
@@ -226,9 +236,11 @@ export const judge: Judge<LoadBalancerState, Ledger> = {
           for (const each of map.keys()) if (each.startsWith(`${node} `)) map.delete(each);
       if (type === 'lb.drop' || type === 'lb.queue-full' || type === 'lb.no-backend') ledger.failures += 1;
       if (type === 'lb.response' && Number(data['status']) >= 500) ledger.failures += 1;
+      const id = String(data['id']);
+      if (type === 'lb.request') ledger.requests.start(id, nowUs, state.pending.get(id)?.long ? 20 : 1);
+      if (['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'].includes(type))
+        ledger.requests.end(id, nowUs, type === 'lb.response' && Number(data['status']) < 500);
     }
-    for (const id of state.pending.keys()) if (!ledger.since.has(id)) ledger.since.set(id, nowUs);
-    void (arrived as readonly Message[]);
   },
   claims: {
     ...keyed('by.', Object.fromEntries(algorithms.map((name) => [name, part]))),
@@ -237,8 +249,17 @@ export const judge: Judge<LoadBalancerState, Ledger> = {
       Object.fromEntries([...algorithms, 'fallback', 'timeout', 'refused'].map((name) => [name, part])),
     ),
     ...keyed('', sentences),
+    ...keyed('', {
+      overdue: ({ count }, seen) => count === overdue(seen).length,
+      'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,
+    }),
     ...keyed('note.', captions),
     ...keyed('say.', events),
+  },
+  readouts: {
+    overdue: (value, seen) => value === overdue(seen).length,
+    latencyP50: (value, seen) => value === percentile(50, seen),
+    latencyP99: (value, seen) => value === percentile(99, seen),
   },
   verdicts: { available: ({ ledger }) => ledger.failures > 0 },
   settings: {

@@ -4,12 +4,12 @@ import type { HostView } from '../../../src/models/service-mesh/cluster.ts';
 import type { Policy } from '../../../src/models/service-mesh/config.ts';
 import type { Claim, Judge, Seen } from './judge.ts';
 import { part } from './judge.ts';
+import { RequestLog } from './request-log.ts';
 
 interface Ledger {
   ok: number;
   failed: number;
-  /** When a request came in, µs. */
-  readonly since: Map<string, number>;
+  readonly requests: RequestLog;
   /** Host that was ejected last, and when. */
   readonly ejections: { readonly host: string; readonly atUs: number; readonly untilUs: number }[];
   /** Somebody without a certificate has asked a host of this service. */
@@ -211,7 +211,8 @@ const captions: { readonly [key: string]: Says } = {
 
 const events: { readonly [key: string]: Says } = {
   request: ({ latency }, { ledger, nowUs }, event) =>
-    Math.abs(Number(latency) - (nowUs - (ledger.since.get(String(event!.data['id'])) ?? nowUs)) / 1000) < 1,
+    Math.abs(Number(latency) - (nowUs - (ledger.requests.startedUs.get(String(event!.data['id'])) ?? nowUs)) / 1000) <
+    1,
   handshake: isEvent((seen, node, _, peer) => isCertified(seen, node) && isCertified(seen, peer)),
   'handshake-failed': isEvent(({ state }, node, _, peer) => state.connections.get(`${node}>${peer}`)?.open !== true),
   retry: isEvent(({ state }, node, { id }) =>
@@ -247,11 +248,23 @@ const events: { readonly [key: string]: Says } = {
 const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof part }) =>
   Object.fromEntries(Object.entries(claims).map(([key, claim]) => [`service-mesh.${prefix}${key}`, claim]));
 
+const overdue = ({ state, ledger, nowUs }: Sight): readonly number[] =>
+  ledger.requests.waits(nowUs, Math.min(5e6, state.plane.policy.timeoutUs));
+const percentile = (percent: number, seen: Sight): number | null =>
+  seen.ledger.requests.percentile(percent, (Math.floor(seen.nowUs / 1e6) - 4) * 1e6, overdue(seen));
+
+function successShare(seen: Sight): number | null {
+  const ended = seen.ledger.requests.ended.filter(({ endUs }) => endUs >= (Math.floor(seen.nowUs / 1e6) - 59) * 1e6);
+  const count = ended.length + overdue(seen).length;
+  return count === 0 ? null : ended.filter(({ ok }) => ok).length / count;
+}
+
 export const judge: Judge<ServiceMeshState, Ledger> = {
-  begin: () => ({ ok: 0, failed: 0, since: new Map(), ejections: [], intruded: new Set() }),
+  begin: () => ({ ok: 0, failed: 0, requests: new RequestLog(), ejections: [], intruded: new Set() }),
   note(ledger, { state, nowUs, events: happened }) {
     for (const { type, data } of happened) {
       if (type === 'mesh.request') ledger[Number(data['status']) < 500 ? 'ok' : 'failed'] += 1;
+      if (type === 'mesh.request') ledger.requests.end(String(data['id']), nowUs, Number(data['status']) < 500);
       if (type === 'mesh.eject')
         ledger.ejections.push({
           host: String(data['host']),
@@ -259,7 +272,7 @@ export const judge: Judge<ServiceMeshState, Ledger> = {
           untilUs: Math.round(Number(data['until']) * 1000),
         });
     }
-    for (const id of state.requests.keys()) if (!ledger.since.has(id)) ledger.since.set(id, nowUs);
+    for (const id of state.requests.keys()) ledger.requests.start(id, nowUs);
     for (const { message } of state.network.inFlight.values())
       if (message.from === 'o1') ledger.intruded.add(state.services.get(state.hosts.get(message.to)!.service)!.name);
   },
@@ -273,13 +286,28 @@ export const judge: Judge<ServiceMeshState, Ledger> = {
     ...keyed('limit.', { requests: part, pending: part, circuit: part, hosts: part }),
     ...keyed('reason.', { expired: part, 'no-certificate': part, plaintext: part, budget: part }),
     ...keyed('', sentences),
+    ...keyed('', {
+      overdue: ({ count }, seen) => count === overdue(seen).length,
+      'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,
+      outage: (_, { ledger }) => ledger.requests.ended.at(-1)?.ok === false,
+      'outage-rest': ({ seconds }, { ledger, nowUs }) =>
+        !ledger.requests.ended.some(({ ok, endUs }) => ok && nowUs - endUs < Number(seconds) * 1e6),
+    }),
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
-  verdicts: { available: ({ ledger }) => ledger.failed > 0 },
+  readouts: {
+    overdue: (value, seen) => value === overdue(seen).length,
+    latencyP50: (value, seen) => value === percentile(50, seen),
+    latencyP99: (value, seen) => value === percentile(99, seen),
+    successShare: (value, seen) => value === successShare(seen),
+  },
+  verdicts: { available: ({ ledger, nowUs }) => ledger.failed > 0 || ledger.requests.waits(nowUs, 5e6).length > 0 },
   facts: {
-    Success: ({ value }, { ledger: { ok, failed } }) =>
-      ok + failed === 0 ? value === '–' : Math.abs(Number.parseFloat(value) - (100 * ok) / (ok + failed)) < 0.06,
+    Success: ({ value }, seen) => {
+      const share = successShare(seen);
+      return share === null ? value === '–' : Math.abs(Number.parseFloat(value) - 100 * share) < 0.06;
+    },
     Ejected: ({ value, note }, seen) =>
       Number(value) === [...seen.state.hosts.keys()].filter((id) => isOut(seen, id)).length &&
       note === `of ${seen.state.hosts.size} hosts`,

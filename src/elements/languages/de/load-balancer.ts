@@ -98,6 +98,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.starts-rest':
     'Es bekommt {percent}\u00a0% seines Anteils und von Sekunde zu Sekunde mehr, bis es warm ist.',
   'load-balancer.verdict.failed': '{count} {count|Anfrage ist|Anfragen sind} gescheitert',
+  'load-balancer.overdue': '{count} {count|Anfrage ist|Anfragen sind} überfällig.',
+  'load-balancer.overdue-rest': 'Die längste Wartezeit beträgt bisher {seconds}\u00a0s.',
   'load-balancer.steady': 'Alle Backends kommen mit.',
   'load-balancer.how.round-robin': 'Sie wechseln sich ab, gleich wie beschäftigt jedes ist.',
   'load-balancer.how.weighted-round-robin': 'Sie sind nach Gewicht reihum dran, gleichmäßig gemischt.',

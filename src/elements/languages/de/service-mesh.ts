@@ -120,6 +120,10 @@ export const strings: ServiceMeshWords = {
   'service-mesh.opening': 'Zuerst kommen Handshakes.',
   'service-mesh.opening-rest':
     'Auf jeder neuen Verbindung zeigen beide Enden ihr Zertifikat, bevor eine einzige Anfrage gesendet wird.',
+  'service-mesh.overdue': '{count} {count|Anfrage ist|Anfragen sind} überfällig.',
+  'service-mesh.overdue-rest': 'Die längste Wartezeit beträgt bisher {seconds}\u00a0s.',
+  'service-mesh.outage': 'Anfragen schlagen fehl.',
+  'service-mesh.outage-rest': 'In den letzten {seconds}\u00a0s war keine erfolgreich.',
   'service-mesh.steady': 'Proxys tragen alle Aufrufe zwischen Diensten, verschlüsselt.',
   'service-mesh.steady-rest':
     'Nach Gewicht gehen {percent}\u00a0% der Aufrufe an {name} zu {version}. Die Dienste wissen nichts davon.',

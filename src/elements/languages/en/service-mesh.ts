@@ -115,6 +115,10 @@ export const liveWords = {
   'service-mesh.opening': 'Handshakes come first.',
   'service-mesh.opening-rest':
     'On each new connection, both ends show their certificates before a single request is sent.',
+  'service-mesh.overdue': '{count} {count|request is|requests are} overdue.',
+  'service-mesh.overdue-rest': 'The longest wait so far is {seconds} s.',
+  'service-mesh.outage': 'Requests are failing.',
+  'service-mesh.outage-rest': 'None has succeeded in the last {seconds} s.',
   'service-mesh.steady': 'Proxies carry all calls between services, encrypted.',
   'service-mesh.steady-rest':
     'By weight, {percent}% of the calls to {name} go to {version}. The services know nothing about it.',

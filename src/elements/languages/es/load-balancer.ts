@@ -95,6 +95,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.starts': '{name} arranca poco a poco.',
   'load-balancer.starts-rest': 'Recibe el {percent}\u00a0% de su parte, y más cada segundo hasta estar caliente.',
   'load-balancer.verdict.failed': '{count} {count|petición ha|peticiones han} fallado',
+  'load-balancer.overdue': '{count} {count|solicitud lleva|solicitudes llevan} demasiado tiempo sin respuesta.',
+  'load-balancer.overdue-rest': 'La espera más larga hasta ahora es de {seconds}\u00a0s.',
   'load-balancer.steady': 'Todos los backends dan abasto.',
   'load-balancer.how.round-robin': 'Se turnan, por ocupado que esté cada uno.',
   'load-balancer.how.weighted-round-robin': 'Se turnan según su peso, mezclados por igual.',

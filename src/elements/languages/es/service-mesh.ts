@@ -118,6 +118,10 @@ export const strings: ServiceMeshWords = {
   'service-mesh.opening': 'Primero vienen los handshakes.',
   'service-mesh.opening-rest':
     'En cada conexión nueva ambos extremos muestran su certificado antes de enviar una sola petición.',
+  'service-mesh.overdue': '{count} {count|solicitud lleva|solicitudes llevan} demasiado tiempo sin respuesta.',
+  'service-mesh.overdue-rest': 'La espera más larga hasta ahora es de {seconds}\u00a0s.',
+  'service-mesh.outage': 'Las solicitudes están fallando.',
+  'service-mesh.outage-rest': 'Ninguna ha tenido éxito en los últimos {seconds}\u00a0s.',
   'service-mesh.steady': 'Los proxies llevan todas las llamadas entre servicios, cifradas.',
   'service-mesh.steady-rest':
     'Por peso, el {percent}\u00a0% de las llamadas a {name} va a {version}. Los servicios no saben nada de ello.',

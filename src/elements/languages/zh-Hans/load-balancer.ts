@@ -92,6 +92,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.starts': '{name} 正在慢启动。',
   'load-balancer.starts-rest': '它得到自己份额的 {percent}%，逐秒增加，直到预热完成。',
   'load-balancer.verdict.failed': '{count} 个请求失败',
+  'load-balancer.overdue': '{count} 个请求迟迟未得到响应。',
+  'load-balancer.overdue-rest': '目前最长已等待 {seconds} 秒。',
   'load-balancer.steady': '所有后端都跟得上。',
   'load-balancer.how.round-robin': '它们轮流处理，不管各自有多忙。',
   'load-balancer.how.weighted-round-robin': '按权重依次轮到，均匀交错。',
