@@ -44,6 +44,7 @@ describe('ds-observability', () => {
       'latencyP95',
       'latencyP99',
       'linesPerSecond',
+      'overdue',
       'queue',
       'refused',
       'requests',
@@ -93,8 +94,8 @@ describe('ds-observability', () => {
   });
 
   /** What is told after `src` is set; an error, or nothing when a run was put in place. */
-  async function read(text: string | Uint16Array<ArrayBuffer>): Promise<string> {
-    element = make();
+  async function read(text: string | Uint16Array<ArrayBuffer>, attributes = {}): Promise<string> {
+    element = make(attributes);
     await element.ready;
     const { hash } = element.snapshot();
     let told = '';
@@ -128,6 +129,13 @@ describe('ds-observability', () => {
       assert.ok(element!.export('jaeger-json').includes(first!), 'ids stay');
       element!.remove();
     }
+  });
+
+  it('opens a trace at the time that the author wrote', async () => {
+    const span = { traceId: 'a', id: 'b', timestamp: 1, duration: 900, localEndpoint: { serviceName: 'desk' } };
+    assert.equal(await read(JSON.stringify([span]), { time: '2s' }), '');
+    assert.equal(element!.snapshot().time, 2000);
+    assert.equal(element!.readouts['tracesKept'], 1);
   });
 
   it('replays a file that PowerShell wrote, in UTF-16', async () => {

@@ -17,7 +17,7 @@ import { settings as own } from '../../models/observability/settings.ts';
  * Targets: ids `s1`…, `o1` or `collector`, names, `crashed`, `failing`, `slow`, `last`, `random`.
  *
  * `src` reads traces as well: JSON of OTLP (one object, or one on each line), Tempo, Jaeger and Zipkin, also within Markdown or
- * in UTF-16; 8 MB and 1,000 spans at most. Of more than 12 services the busiest keep their names, the rest is one.
+ * in UTF-16; 8 MB and 2,000 spans at most. Of more than 12 services the busiest keep their names, the rest is one.
  *
  * Exports: `otlp-json` (three lines: traces, metrics, logs), `prometheus` (text format 0.0.4), `openmetrics` (with
  * exemplars), `jaeger-json`, `ndjson`.

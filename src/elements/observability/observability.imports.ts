@@ -3,6 +3,7 @@ import type { Plain } from '../../models/kernel/model.ts';
 import type { ReadSpan, Recording } from '../../models/observability/reader.ts';
 import { readLimits, readTraces, UnreadableTrace } from '../../models/observability/reader.ts';
 import { deepest } from '../base/sharing/index.ts';
+import { preview } from './observability.preview.ts';
 
 /** Caller of each service: whose span stands above its first one; the way in where that is not known. */
 function callersIn({ services, spans }: Recording): readonly number[] {
@@ -25,6 +26,21 @@ const rowOf = (
   { services }: Recording,
   { traceId, spanId, parentSpanId, service, name, startUs, endUs, error }: ReadSpan,
 ): Plain => [traceId, spanId, parentSpanId, services.indexOf(service) + 1, name, startUs, endUs, error ? 1 : 0];
+
+/** Seconds that the replay of a long recording takes to watch. */
+const viewingSeconds = 20;
+
+/** Speeds up a long recording, and returns to the usual pace for the last spans' way to the collector. */
+function pacesOf({ spans }: Recording, usual: number): readonly Plain[] {
+  const endMs = Math.max(...spans.map(({ endUs }) => endUs)) / 1000;
+  const pace = Math.min(1e6, Math.ceil(endMs / viewingSeconds));
+  return pace <= usual
+    ? []
+    : [
+        { time: 0, action: 'pace', target: String(pace) },
+        { time: endMs, action: 'pace', target: String(usual) },
+      ];
+}
 
 /** A snapshot that replays the traces of a file, without requests of its own. @throws {UnreadableTrace} */
 export function snapshotOf(text: string): unknown {
@@ -49,6 +65,7 @@ export function snapshotOf(text: string): unknown {
         by: 'scenario',
         args: { callers, spans: recording.spans.map((span) => rowOf(recording, span)) },
       },
+      ...pacesOf(recording, preview.pace),
     ],
   };
 }

@@ -32,6 +32,8 @@ export const measures = {
   errors: 'count',
   /** Requests that found the entry down, of which no telemetry tells. */
   refused: 'count',
+  /** Requests unanswered for more than 1.5 s. Metrics and traces do not include them yet. */
+  overdue: 'count',
   /** Traces that began. */
   tracesStarted: 'count',
   /** Traces that were kept. */

@@ -3,6 +3,7 @@ import { ofLate } from '../../models/observability/alerts.ts';
 import { boundsUs } from '../../models/observability/histogram.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import {
+  activeAt,
   rootCauseOf,
   nestedSpans,
   observabilityReadouts,
@@ -187,7 +188,7 @@ export function table(moment: ObservingMoment): Table {
       return [
         name(service.id),
         stateOf(moment, service),
-        number(service.handling.size),
+        number(activeAt(moment.state, service, moment.nowUs)),
         number(point?.histogram.count),
         number(point?.errors),
         inMs(
@@ -249,14 +250,14 @@ function inspectTrace({ state, name, text }: ObservingMoment, id: string): Inspe
 
 function inspectService(moment: ObservingMoment, service: Service): Inspection {
   const { name, text } = moment;
-  const { id, number, up, frozen, sdk, handling, strips, failShare, slow } = service;
+  const { id, number, up, frozen, sdk, strips, failShare, slow } = service;
   const mean = sdk.histogram.count === 0 ? null : sdk.histogram.sumUs / sdk.histogram.count / 1000;
   const ails = strips || failShare !== null || slow.factor !== 1;
   return {
     title: `${name(id)} · ${stateOf(moment, service)}`,
     fields: fieldsOf(text, {
       ...(number === 1 ? {} : { caller: name(`s${callerOf(number, moment.state.callers)}`) }),
-      active: handling.size,
+      active: activeAt(moment.state, service, moment.nowUs),
       answered: sdk.histogram.count,
       errors: sdk.errors,
       mean: inMs(mean, moment),

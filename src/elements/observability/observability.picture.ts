@@ -3,7 +3,7 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import { collectorId } from '../../models/observability/state.ts';
 import type { Batch, ObservabilityState, Service, Span } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
-import { activeSeries, rootCauseOf, inFlight } from '../../models/observability/views.ts';
+import { activeAt, activeSeries, rootCauseOf, inFlight } from '../../models/observability/views.ts';
 import type { InFlight } from '../../models/observability/views.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import type { Moment } from '../base/concept.ts';
@@ -66,7 +66,7 @@ function drawService(
   picture: PictureBuilder,
 ): void {
   const { name, text, selected } = moment;
-  const { id, handling, slow, up } = service;
+  const { id, slow, up } = service;
   const at = placeOf(layout, id);
   const scale = layout.serviceScale;
   const top = drop(layout, at);
@@ -90,7 +90,7 @@ function drawService(
           ms: Math.round((culprit.endUs - culprit.startUs) / 1000),
         })
       : ailmentOf(moment, service);
-  const values = { open: handling.size, factor: slow.factor };
+  const values = { open: activeAt(moment.state, service, moment.nowUs), factor: slow.factor };
   picture.node({
     id,
     role: roleOf(service),

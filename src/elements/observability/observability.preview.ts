@@ -6,7 +6,7 @@ import { capped, labelsOf, productLimit, productOf } from '../../models/observab
 import { startObserving } from '../../models/observability/start.ts';
 import { collectorId, nameOf } from '../../models/observability/state.ts';
 import type { ObservabilityConfig, ObservabilityState } from '../../models/observability/state.ts';
-import { rootCauseOf } from '../../models/observability/views.ts';
+import { diagnose } from '../../models/observability/diagnosis.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
@@ -55,14 +55,15 @@ function reconcile({ labels, services }: SettingValues): readonly Adjustment<Obs
 /** How many services, and whether there is something to follow. */
 export function subtitle({ state, text }: Pick<Moment<ObservabilityState>, 'state' | 'text'>): string {
   const followed = followedIn(state, null);
-  const culprit = followed?.trace ? rootCauseOf(followed.trace) : null;
+  const diagnosis = followed?.trace && diagnose(followed.trace.spans);
   return text(
-    culprit === null
+    !diagnosis?.culprit
       ? 'observability.subtitle'
-      : culprit.error
+      : diagnosis.failed
         ? 'observability.subtitle-failed'
         : 'observability.subtitle-slow',
-    { services: state.services.size },
+    // A recording of a single service is padded with a nameless one.
+    { services: state.config.services.filter((name) => name !== '–').length },
   );
 }
 

@@ -1,10 +1,12 @@
 /** What observability says of itself at first sight: facts, sentence, read-outs. */
 import type { Plain } from '../../models/kernel/model.ts';
-import { observabilityReadouts, ownTimeOf, plainReadouts } from '../../models/observability/readouts.ts';
+import { observabilityReadouts, overdueRequests, plainReadouts } from '../../models/observability/readouts.ts';
+import { windowUs } from '../../models/observability/alerts.ts';
+import { diagnose } from '../../models/observability/diagnosis.ts';
 import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
 import type { ObservabilityState, Span } from '../../models/observability/state.ts';
 import type { Column } from '../../models/observability/views.ts';
-import { rootCauseOf } from '../../models/observability/views.ts';
+import { requestsIn } from '../../models/observability/span-tree.ts';
 import type { Fact, Moment, Sentence } from '../base/concept.ts';
 import { followedIn } from './lanes.ts';
 
@@ -36,7 +38,7 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
 }
 
 /** What ails those who are watched, and those who watch. */
-function troubled({ state, name, text }: ObservingMoment): Sentence | null {
+function troubled({ state, nowUs, name, text }: ObservingMoment): Sentence | null {
   const { collector, stats, services } = state;
   const say = (key: string, values: { readonly [name: string]: string | number } = {}): Sentence => ({
     strong: text(`observability.${key}`, values),
@@ -45,11 +47,13 @@ function troubled({ state, name, text }: ObservingMoment): Sentence | null {
   if (!collector.up) return say('collector-down');
   const wayIn = services.get('s1');
   if (wayIn?.up === false) return say('way-in-down', { name: name('s1') });
+  const overdue = overdueRequests(state, nowUs);
+  if (overdue > 0) return say('overdue', { count: overdue });
   const torn = [...services.values()].find(({ strips }) => strips);
   if (torn !== undefined) return say('torn', { name: name(torn.id) });
-  return collector.queue.length > 6
-    ? say('overloaded', { count: collector.queue.length, dropped: stats.dropped })
-    : null;
+  if (collector.queue.length > 6) return say('overloaded', { count: collector.queue.length, dropped: stats.dropped });
+  const ageUs = nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
+  return ageUs > windowUs ? say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) }) : null;
 }
 
 /** What the signals say. */
@@ -63,18 +67,11 @@ function told(moment: ObservingMoment): Sentence | null {
   if (read.alerts.includes('TooManySeries'))
     return say('many-series', { series: read.activeSeries, product: read.labelProduct });
   const followed = followedIn(state, moment.selected);
-  const culprit = followed?.trace ? rootCauseOf(followed.trace) : null;
-  if (culprit?.error) return failed(moment, followed!, culprit);
-  if (culprit !== null) {
-    const { spans } = followed!.trace!;
-    const own = spans
-      .filter(({ service }) => service === culprit.service)
-      .reduce((sum, span) => sum + ownTimeOf(span, spans), 0);
-    const values = {
-      name: name(culprit.service),
-      own: Math.round(own / 1000),
-      ms: Math.round(durationOf({ spans }) / 1000),
-    };
+  const diagnosis = followed?.trace && diagnose(followed.trace.spans);
+  if (diagnosis?.culprit) {
+    const { culprit, ownUs, durationUs } = diagnosis;
+    if (diagnosis.failed) return failed(moment, followed!, culprit);
+    const values = { name: name(culprit.service), own: Math.round(ownUs / 1000), ms: Math.round(durationUs / 1000) };
     // An exemplar leads from the histogram to the trace.
     const leads = state.config.exemplars && (read.latencyP99 ?? 0) * 1000 > slowTraceUs;
     return {
@@ -86,6 +83,7 @@ function told(moment: ObservingMoment): Sentence | null {
   if (read.alerts.includes('HighLatency') && sampling > 0 && sampling < 1 && tailSampling === 'none')
     return say('unseen', { times: Math.round(1 / sampling) });
   if (read.alerts.length > 0) return say('alert', { kept: read.tracesKept, all: read.tracesStarted });
+  if (followed?.trace && state.recording.length > 0) return succeeded(moment, followed.trace.spans);
   if (tailSampling === 'none') return null;
   return {
     strong: text('observability.tail'),
@@ -93,13 +91,45 @@ function told(moment: ObservingMoment): Sentence | null {
   };
 }
 
+/** A recorded request that was neither slow nor failed. Its trace can still contain errors and background work. */
+function succeeded(moment: ObservingMoment, spans: readonly Span[]): Sentence {
+  const { state, nowUs, name, text } = moment;
+  const errors = spans.filter(({ error }) => error);
+  const ms = (us: number): number => (us < 10_000 ? Math.round(us / 10) / 100 : Math.round(us / 1000));
+  return {
+    strong: text('observability.succeeded', { ms: ms(diagnose(spans).durationUs) }),
+    rest: errors[0]
+      ? text('observability.succeeded-errors-rest', { count: errors.length, name: name(errors[0].service) })
+      : state.recording.some(({ endUs }) => endUs > nowUs)
+        ? progress(moment)
+        : text('observability.succeeded-rest', { ms: ms(durationOf({ spans })) }),
+  };
+}
+
+const progress = ({ state: { recording }, nowUs, text }: ObservingMoment): string =>
+  text('observability.replaying-rest', {
+    ended: recording.filter(({ endUs }) => endUs <= nowUs).length,
+    count: recording.length,
+  });
+
+/** A file holds a selection of traces, so its failures are a count, not an error rate. */
+function recordedFailures({ state, nowUs, text }: ObservingMoment): string {
+  const ended = [...requestsIn(state.recording).roots.values()].filter(({ endUs }) => endUs <= nowUs);
+  const count = ended.filter(({ error }) => error).length;
+  return text(count > 1 ? 'observability.failed-recorded' : 'observability.failed-one', { count, all: ended.length });
+}
+
 /** A trace with an error: what the metrics say of how many fail, and what the log line says of this one. */
-function failed({ state, nowUs, name, text }: ObservingMoment, { logs }: Column, culprit: Span): Sentence {
+function failed(moment: ObservingMoment, { logs }: Column, culprit: Span): Sentence {
+  const { state, nowUs, name, text } = moment;
   const percent = Math.round((observabilityReadouts(state, nowUs).errorShare ?? 0) * 100);
   const body = logs.find(({ spanId }) => spanId === culprit.spanId)?.body.replace(/^failed: /, '');
   const values = { percent, name: name(culprit.service), body: body ?? '' };
   return {
-    strong: text(`observability.${percent > 0 ? 'failed' : 'failed-one'}`, values),
+    strong:
+      state.recording.length > 0
+        ? recordedFailures(moment)
+        : text(`observability.${percent > 0 ? 'failed' : 'failed-one'}`, values),
     rest: text(`observability.${body === undefined ? 'failed-bare-rest' : 'failed-rest'}`, values),
   };
 }
@@ -110,9 +140,11 @@ export function sentence(moment: ObservingMoment): Sentence {
 }
 
 /** While there is nothing to follow. */
-function plain({ state, text }: ObservingMoment): Sentence {
+function plain(moment: ObservingMoment): Sentence {
+  const { state, text } = moment;
   const { finished, services, stats, config } = state;
   if (finished.length === 0) {
+    if (state.recording.length > 0) return { strong: text('observability.replaying'), rest: progress(moment) };
     const isBusy = [...services.values()].some(({ handling }) => handling.size > 0);
     return { strong: text('observability.quiet'), rest: text(`observability.quiet-${isBusy ? '' : 'idle-'}rest`) };
   }

@@ -185,7 +185,8 @@ function settle(context: Context, trace: PendingTrace): void {
   collector.decided.set(traceId, verdict);
   if (collector.decided.size > decidedLimit) collector.decided.delete(collector.decided.keys().next().value!);
   if (kept) {
-    state.stats.kept += 1;
+    // After a crash, the collector decides again on a trace whose first spans are already stored.
+    if (!state.stores.traces.has(traceId)) state.stats.kept += 1;
     store(context, traceId, trace.spans);
   } else {
     state.stats.tailOut += 1;

@@ -30,6 +30,7 @@ import { check } from './invariants.ts';
 export function observability(rules: Rules = observingRules): Model<ObservabilityConfig, ObservabilityState> {
   return {
     slug: 'observability',
+    revision: 2,
     create: startObserving,
     handle: (state, event, world) => handle({ state, world, rules }, event, world),
     act: (state, action, world) => act({ state, world, rules }, action),

@@ -4,6 +4,14 @@ import type { Span } from './state.ts';
 /** A span of a file: `service` is a name here, and times begin at the earliest span. */
 export type ReadSpan = Omit<Span, 'request'>;
 
+/** A span as its format describes it, before `reader-repairs.ts` has used and removed the extra fields. */
+export interface RawSpan extends ReadSpan {
+  /** `client`, `server`, `producer` or `consumer`; anything else is local work. */
+  readonly kind: string;
+  /** The service, database or broker at the other end; empty if it is not named. */
+  readonly remote: string;
+}
+
 /** One sentence for the author: what is wrong with the file. */
 export class UnreadableTrace extends Error {
   override readonly name = 'UnreadableTrace';
@@ -14,6 +22,14 @@ export type Json = { readonly [key: string]: unknown };
 export const fail = (why: string): never => {
   throw new UnreadableTrace(why);
 };
+
+/** Limits on a trace file. */
+export const readLimits = { characters: 8_388_608, spans: 2000, services: 12, depth: 32 } as const;
+
+export function checkSpanCount(count: number): void {
+  if (count > readLimits.spans) fail(`${count} spans, more than ${readLimits.spans}`);
+}
+
 export const isRecord = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 export const records = (value: unknown): readonly Json[] => (Array.isArray(value) ? value.filter(isRecord) : []);
@@ -42,6 +58,18 @@ export const parentOf = (value: unknown): string | null =>
   value === undefined || value === null || (typeof value === 'string' && /^(?:0*|A+=*)$/.test(value))
     ? null
     : idOf(value, 16, 'parent id');
+
+/** µs as Jaeger and Zipkin write them. */
+export function wholeOf(value: unknown, span: string): number {
+  const us = typeof value === 'string' && /^\d{1,16}$/.test(value) ? Number(value) : value;
+  return typeof us === 'number' && Number.isSafeInteger(us) && us >= 0 ? us : fail(`span ${span} has no time`);
+}
+
+/** Tags that name the other end of a call, most specific first. */
+const remoteTags = ['peer.service', 'db.system.name', 'db.system', 'db.type', 'messaging.system'];
+
+export const remoteIn = (tag: (key: string) => unknown): string =>
+  remoteTags.map((key) => nameIn(tag(key), '')).find((name) => name !== '') ?? '';
 
 export const nameIn = (value: unknown, otherwise: string): string =>
   typeof value === 'string' && value.trim() !== '' ? value.trim().slice(0, 64) : otherwise;

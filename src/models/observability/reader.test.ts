@@ -250,6 +250,11 @@ describe('The reader of traces', () => {
       otlp(span, { ...span, spanId: 'b', parentSpanId: span.spanId }),
       { data: [{ spans: [{ traceID: '1', spanID: '2', startTime: 1, duration: 1, references: [{ spanID: '3' }] }] }] },
       [{ traceId: '1', id: '2', timestamp: 1, duration: 2, localEndpoint: { serviceName: 'a' }, tags: {} }],
+      [
+        { traceId: '1', id: '2', kind: 'CLIENT', timestamp: 5, duration: 9, remoteEndpoint: { serviceName: 'b' } },
+        { traceId: '1', id: '2', shared: true, annotations: [{ timestamp: 3 }] },
+        { traceId: '1', id: '3', parentId: '3' },
+      ],
     ];
     const spoilt = (value: unknown): unknown => {
       if (random() < 0.06) return pick(odd);
@@ -300,8 +305,8 @@ describe('The reader of traces', () => {
       [text({ ...span, endTimeUnixNano: '1' }), /ends before it begins/],
       [text(span, { ...span, endTimeUnixNano: '1544712662000000000' }), /there twice, and not the same/],
       [
-        text(...Array.from({ length: 1001 }, (_, at) => ({ ...span, spanId: (at + 1).toString(16) }))),
-        /^1001 spans, more than 1000$/,
+        text(...Array.from({ length: 2001 }, (_, at) => ({ ...span, spanId: (at + 1).toString(16) }))),
+        /^2001 spans, more than 2000$/,
       ],
       [`{"data":[{"spans":[{"traceID":"1","spanID":"2","startTime":"now","duration":1}]}]}`, /no time/],
       ['{"__proto__":{"resourceSpans":[]}}', /neither/],

@@ -2,16 +2,15 @@
  * Reads traces of real systems: OTLP in JSON (one object, or one on each line), Tempo's, Jaeger's and Zipkin's JSON. What
  * cannot be used is told in one sentence; nothing of a broken file is shown.
  */
-import { fail } from './reader-fields.ts';
-import type { ReadSpan } from './reader-fields.ts';
+import { checkSpanCount, fail, readLimits } from './reader-fields.ts';
+import type { RawSpan, ReadSpan } from './reader-fields.ts';
 import { spansIn } from './reader-formats.ts';
+import { attributeRemotes, closeGaps, correctSkew } from './reader-repairs.ts';
 import { documentsIn } from './reader-text.ts';
+import { nestedSpans } from './span-tree.ts';
 
-export { UnreadableTrace } from './reader-fields.ts';
+export { readLimits, UnreadableTrace } from './reader-fields.ts';
 export type { ReadSpan } from './reader-fields.ts';
-
-/** At most so much is read. */
-export const readLimits = { characters: 8_388_608, spans: 1000, services: 12, depth: 32 } as const;
 
 export interface Recording {
   /** Names in the order in which they are first called. */
@@ -21,7 +20,7 @@ export interface Recording {
 }
 
 /** Each span once: exporters that heard no answer send a batch again. */
-function once(spans: readonly ReadSpan[]): readonly ReadSpan[] {
+function once(spans: readonly RawSpan[]): readonly RawSpan[] {
   const seen = new Map<string, string>();
   return spans.filter((span) => {
     const key = `${span.traceId} ${span.spanId}`,
@@ -50,14 +49,16 @@ function busiest(spans: readonly ReadSpan[]): readonly ReadSpan[] {
 
 /** Spans of files that were parsed already. @throws {UnreadableTrace} */
 export function recordingOf(all: readonly unknown[]): Recording {
-  const spans = once(all.flatMap(spansIn));
-  if (spans.length === 0) fail('there is no span in it');
-  if (spans.length > readLimits.spans) fail(`${spans.length} spans, more than ${readLimits.spans}`);
-  const first = spans.reduce((least, { startUs }) => Math.min(least, startUs), Infinity);
+  const raw = once(spansIn(all));
+  if (raw.length === 0) fail('there is no span in it');
+  checkSpanCount(raw.length);
+  const spans = closeGaps(attributeRemotes(correctSkew(raw)));
+  checkSpanCount(spans.length);
+  // The sort is stable, so a caller comes before a span that starts at the same time.
   const ordered = busiest(
-    spans
-      .map((span) => ({ ...span, startUs: span.startUs - first, endUs: span.endUs - first }))
-      .sort((a, b) => a.startUs - b.startUs || b.endUs - a.endUs || (a.spanId < b.spanId ? -1 : 1)),
+    nestedSpans(spans)
+      .map(({ span }) => span)
+      .sort((a, b) => a.startUs - b.startUs),
   );
   return { services: [...new Set(ordered.map(({ service }) => service))], spans: ordered };
 }

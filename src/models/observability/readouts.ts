@@ -31,6 +31,8 @@ export interface ObservabilityReadouts {
   readonly errors: number;
   /** Refused because the way in was down: no telemetry tells of them. */
   readonly refused: number;
+  /** Unanswered for more than 1.5 s. Metrics and traces do not include them yet. */
+  readonly overdue: number;
   readonly tracesStarted: number;
   readonly tracesKept: number;
   readonly sampledOutByHead: number;
@@ -45,6 +47,17 @@ export interface ObservabilityReadouts {
   readonly batchesRefused: number;
   /** Spans and log lines that were lost. */
   readonly dropped: number;
+}
+
+/** Longer than the entry service waits for its calls. */
+const overdueUs = 1_500_000;
+
+export function overdueRequests({ services, network }: ObservabilityState, nowUs: number): number {
+  const started = [...services.get('s1')!.handling.values()].map(({ startUs }) => startUs);
+  const queued = (network.waiting.get('s1') ?? []).flatMap(({ message, sentUs }) =>
+    message.kind === 'call' ? sentUs : [],
+  );
+  return [...started, ...queued].filter((us) => nowUs - us > overdueUs).length;
 }
 
 export function observabilityReadouts(state: ObservabilityState, nowUs: number): ObservabilityReadouts {
@@ -69,6 +82,7 @@ export function observabilityReadouts(state: ObservabilityState, nowUs: number):
     requests: stats.requests,
     errors: stats.errors,
     refused: stats.refused,
+    overdue: overdueRequests(state, nowUs),
     tracesStarted: stats.traces,
     tracesKept: stats.kept,
     sampledOutByHead: stats.headOut,

@@ -6,11 +6,12 @@ import type { ActionArguments, ActionResult } from '../kernel/model.ts';
 import { refused } from './reasons.ts';
 import type { Context } from './context.ts';
 import type { ObservabilityState, Span } from './state.ts';
+import { requestsIn } from './span-tree.ts';
 import { callersOf } from './topology.ts';
 import { measureRecorded } from './telemetry.ts';
 
 /** Spans in a recording at most. */
-export const recordedLimit = 1000;
+export const recordedLimit = 2000;
 
 const isId = (value: unknown, digits: number): value is string =>
   typeof value === 'string' && value.length === digits && /^[0-9a-f]*[1-9a-f][0-9a-f]*$/.test(value);
@@ -74,7 +75,9 @@ export function onRecorded(context: Context, at: number): void {
   const span = state.recording[at];
   const service = state.services.get(span?.service ?? '');
   if (span === undefined || !service?.up) return;
-  measureRecorded(context, service, span);
+  if (requestsIn(state.recording).entries.has(span)) measureRecorded(context, service, span);
+  // The real system delivered this span, so the simulated buffer limit must not drop it.
+  service.sdk.spans.push(span);
   world.emit('obs.span', {
     node: service.id,
     traceId: span.traceId,
@@ -90,13 +93,10 @@ export function onRecorded(context: Context, at: number): void {
 /** The collector hears of a recorded span: that of a root is the end of a request. */
 export function finishRecorded(
   { state, world }: Pick<Context, 'state' | 'world'>,
-  { request, traceId, parentSpanId, startUs, endUs, error }: Span,
+  { request, traceId, spanId, startUs, endUs, error }: Span,
 ): void {
   const { recording, finished } = state;
-  if (
-    recording.some((other) => other.traceId === traceId && other.spanId === parentSpanId) ||
-    finished.some((each) => each.request === request)
-  )
+  if (requestsIn(recording).roots.get(traceId)?.spanId !== spanId || finished.some((each) => each.request === request))
     return;
   finished.push({ request, traceId, sampled: true, durationUs: endUs - startUs, error, atUs: world.nowUs });
 }

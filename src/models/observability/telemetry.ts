@@ -84,7 +84,7 @@ function measure(
   sdk.histogram = observed(sdk.histogram, bucket, valueUs, exemplar);
 }
 
-/** A recorded span is measured by its duration; what labels it had is not known, and it goes out as it is. */
+/** A recorded span is measured by its duration; what labels it had is not known. */
 export function measureRecorded({ state, rules }: Context, { sdk }: Service, span: Span): void {
   const valueUs = span.endUs - span.startUs;
   const { traceId, spanId, endUs, error } = span;
@@ -96,8 +96,6 @@ export function measureRecorded({ state, rules }: Context, { sdk }: Service, spa
     valueUs,
     state.config.exemplars ? { traceId, spanId, valueUs, atUs: endUs } : null,
   );
-  if (sdk.spans.length < processLimit) sdk.spans.push(span);
-  else state.stats.dropped += 1;
 }
 
 const ms = (us: number): number => Math.round(us / 1000);

@@ -1,6 +1,10 @@
 /** What a watcher sees of an observed system: what is on its way, what was told, which trace to follow. For pictures. */
-import { durationOf, slowTraceUs } from './durations.ts';
-import type { Finished, LogRecord, Message, ObservabilityState, Point, Span, StoredTrace } from './state.ts';
+import { diagnose } from './diagnosis.ts';
+import { requestsIn } from './span-tree.ts';
+import type { Finished, LogRecord, Message, ObservabilityState, Point, Service, Span, StoredTrace } from './state.ts';
+
+export { ownTimeOf } from './diagnosis.ts';
+export { nestedSpans } from './span-tree.ts';
 
 /** Series of one process: counters by labels, buckets with their +Inf, sum and count, errors, and the gauge of active requests. */
 export const seriesOf = ({ counters, histogram }: Point): number =>
@@ -45,54 +49,16 @@ export function isWorthFollowing(columns: readonly Column[]): Column | null {
   );
 }
 
-/** Time of a span that none of its calls covers, µs: what lies between two calls is its own as well. */
-export function ownTimeOf({ spanId, startUs, endUs }: Span, spans: readonly Span[]): number {
-  const below = spans.filter(({ parentSpanId }) => parentSpanId === spanId).sort((a, b) => a.startUs - b.startUs);
-  let own = 0,
-    coveredUs = startUs;
-  for (const call of below) {
-    own += Math.max(0, Math.min(call.startUs, endUs) - coveredUs);
-    coveredUs = Math.max(coveredUs, Math.min(call.endUs, endUs));
-  }
-  return own + endUs - coveredUs;
-}
+/** The span that a trace leads to; null for an ordinary trace. See `Diagnosis`. */
+export const rootCauseOf = ({ spans }: Pick<StoredTrace, 'spans'>): Span | null =>
+  spans.length === 0 ? null : diagnose(spans).culprit;
 
-/** The span that a trace leads to: where an error began, else the longest of the service that took the most time itself; null for an ordinary trace. */
-export function rootCauseOf({ spans }: Pick<StoredTrace, 'spans'>): Span | null {
-  const failed = spans.filter(
-    ({ error, spanId }) => error && !spans.some((other) => other.error && other.parentSpanId === spanId),
-  );
-  if (failed[0] !== undefined) return failed[0];
-  if (durationOf({ spans }) <= slowTraceUs) return null;
-  const own = new Map(spans.map((span) => [span, ownTimeOf(span, spans)]));
-  const services = new Map<string, number>();
-  for (const [{ service }, us] of own) services.set(service, (services.get(service) ?? 0) + us);
-  const most = Math.max(...services.values());
-  return spans
-    .filter(({ service }) => services.get(service) === most)
-    .reduce<Span | null>(
-      (longest, span) => (longest === null || own.get(span)! > own.get(longest)! ? span : longest),
-      null,
-    );
-}
-
-/** Spans as a tree is read, each below its caller, with how deep it lies. */
-export function nestedSpans(spans: readonly Span[]): readonly { readonly span: Span; readonly depth: number }[] {
-  const ids = new Set(spans.map(({ spanId }) => spanId));
-  const placed = new Set<Span>();
-  const below = (parent: string | null, depth: number): { readonly span: Span; readonly depth: number }[] =>
-    spans
-      .filter(({ parentSpanId }) =>
-        parent === null ? parentSpanId === null || !ids.has(parentSpanId) : parentSpanId === parent,
-      )
-      .sort((a, b) => a.startUs - b.startUs)
-      .flatMap((span) => {
-        if (placed.has(span)) return [];
-        placed.add(span);
-        return [{ span, depth }, ...below(span.spanId, depth + 1)];
-      });
-  return below(null, 0);
-}
+/** Requests that a service is working on, simulated or recorded. */
+export const activeAt = ({ recording }: ObservabilityState, { id, handling }: Service, nowUs: number): number =>
+  handling.size +
+  [...requestsIn(recording).entries].filter(
+    ({ service, startUs, endUs }) => service === id && startUs <= nowUs && nowUs < endUs,
+  ).length;
 
 /** Something on its way, for the picture. */
 export interface InFlight {

@@ -56,6 +56,8 @@ const decides =
     kinds.includes(seen.state.config.tailSampling) && some(values, seen, event);
 const works = ({ state }: Sight): boolean => [...state.services.values()].some(({ handling }) => handling.size > 0);
 
+const metricsAgeUs = ({ state, nowUs }: Sight): number => nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
+
 const sentences: { readonly [key: string]: Says | typeof part } = {
   subtitle: ({ services }, { state }) => services === state.services.size,
   'subtitle-slow': ({ services }, seen) => services === seen.state.services.size && traces(seen).some(isSlow),
@@ -66,6 +68,10 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'way-in-down-rest': (_, seen) => !service(seen, 's1').up,
   torn: ({ name }, seen) => service(seen, name).strips,
   'torn-rest': (_, { state }) => [...state.services.values()].some(({ strips }) => strips),
+  overdue: ({ count }, { state: { stats } }) => Number(count) <= stats.requests - stats.answered - stats.refused,
+  'overdue-rest': (_, { state }) => (state.stores.points.get('s1')?.histogram.count ?? 0) <= state.stats.answered,
+  outdated: (_, seen) => metricsAgeUs(seen) > 1e6,
+  'outdated-rest': ({ seconds }, seen) => metricsAgeUs(seen) >= Number(seconds) * 1e6,
   overloaded: (_, { state }) => state.collector.queue.length > 0,
   'overloaded-rest': ({ count }, { state }) => count === state.collector.queue.length,
   'many-series': ({ series }, { state }) =>
@@ -99,7 +105,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'alert-rest': some,
   calm: (_, seen) => !fires(seen),
   'calm-rest': some,
-  steady: (_, { state }) => state.config.sampling === 1,
+  steady: (_, seen) => seen.state.config.sampling === 1 && metricsAgeUs(seen) <= 1e6,
   'steady-rest': (_, { state }) => state.config.logFormat === 'json',
   quiet: (_, { state }) => state.finished.length === 0,
   'quiet-rest': (_, seen) => works(seen),

@@ -74,7 +74,9 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
         fetchSource(address, this.#context.host.ownerDocument.baseURI, signal, this.#session.current.concept.imports),
       )
       .then(async (run) => {
-        if (!signal.aborted) void this.#judge(await this.#replay(run));
+        const { settings } = this.#context;
+        const timeMs = settings.textOf('time') === null ? undefined : Number(settings.get('time'));
+        if (!signal.aborted) void this.#judge(await this.#replay(run, timeMs));
       })
       .catch((error: unknown) => {
         if (signal.aborted) return;
@@ -108,12 +110,12 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   }
 
   /** Puts a saved run in place of this one, at once unless something has to be fetched for it; what it ought to come to. */
-  async #replay(snapshot: unknown): Promise<SavedRun> {
+  async #replay(snapshot: unknown, timeMs?: number): Promise<SavedRun> {
     const { host, settings, problems } = this.#context;
     const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values);
     const coming = this.#session.current.concept.fetches?.(saved.recipe.settings);
     if (coming) await coming;
-    this.#session.restore(saved.recipe, saved.timeMs);
+    this.#session.restore(saved.recipe, timeMs ?? saved.timeMs);
     this.#noteVersion(saved.version);
     problems.clear('replay');
     return saved;

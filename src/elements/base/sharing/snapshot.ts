@@ -156,7 +156,7 @@ function plainOf(value: unknown, depth: number): Plain {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return value;
   if (typeof value === 'number') return Number.isFinite(value) ? value : null;
   if (depth <= 0) return null;
-  if (Array.isArray(value)) return (value as readonly unknown[]).slice(0, 1024).map((item) => plainOf(item, depth - 1));
+  if (Array.isArray(value)) return (value as readonly unknown[]).slice(0, 2048).map((item) => plainOf(item, depth - 1));
   return isRecord(value) ? Object.fromEntries(copyPlain(value, depth)) : null;
 }
 

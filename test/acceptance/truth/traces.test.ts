@@ -1,0 +1,191 @@
+/** Trace files from import to sentence. The cases are modelled on the shapes found in Zipkin's and Jaeger's sample traces. */
+import { Run } from '../../../src/elements/base/playback/run.ts';
+import { specsOf } from '../../../src/elements/base/settings/specs.ts';
+import { readSnapshot } from '../../../src/elements/base/sharing/snapshot.ts';
+import { translator } from '../../../src/elements/base/text/strings.ts';
+import { Stream } from '../../../src/models/kernel/random.ts';
+import { pick } from '../../../src/models/kernel/testing.ts';
+import { readTraces } from '../../../src/models/observability/reader.ts';
+import { nameOf } from '../../../src/models/observability/state.ts';
+import type { ObservabilityState } from '../../../src/models/observability/state.ts';
+import { assert } from '../../assert.ts';
+import { momentOf, runOf } from '../../golden.ts';
+import { courtOf } from './judges.ts';
+
+const epochUs = 1_700_000_000_000_000;
+const error = { tags: { error: 'timeout' } };
+
+const piece = (id: number, parent: number, serviceName: string, more = {}) => ({
+  traceId: 'a1',
+  id: id.toString(16),
+  parentId: parent.toString(16),
+  localEndpoint: { serviceName },
+  ...more,
+});
+const span = (id: number, parent: number, service: string, fromMs: number, toMs: number, more = {}) =>
+  piece(id, parent, service, { timestamp: epochUs + fromMs * 1000, duration: (toMs - fromMs) * 1000, ...more });
+const read = (file: unknown) => readTraces(JSON.stringify(file));
+
+async function replay(file: unknown, timeMs = 2500) {
+  const { concept } = await courtOf('observability');
+  const specs = specsOf(concept);
+  const { settings } = runOf(concept, { scenario: 'none', seed: '1' });
+  const { recipe } = readSnapshot(await concept.imports!(JSON.stringify(file)), 'ds-observability', specs, settings);
+  const run = new Run(concept, specs, recipe);
+  run.advance(timeMs, () => false);
+  const name = (id: string): string => nameOf(run.timeline.state as ObservabilityState, id);
+  const moment = { ...momentOf(concept, run), text: translator('en'), name };
+  const { strong, rest } = concept.sentence(moment);
+  return { run, text: `${strong} ${rest} ${concept.subtitle(moment)}`, readouts: concept.readouts(moment) };
+}
+
+const cases: { readonly [title: string]: readonly [RegExp, ...object[]] } = {
+  'calls a request successful after a retry': [
+    /^The request succeeded in 90 ms.* in rooms\. 2 services$/,
+    span(1, 0, 'desk', 0, 90),
+    span(2, 1, 'rooms', 1, 10, error),
+    span(3, 1, 'rooms', 11, 20),
+  ],
+  'calls a request slow, not failed, after a slow retry': [
+    /rooms takes 510 of its 520 ms.*one slow request/,
+    span(1, 0, 'desk', 0, 520),
+    span(2, 1, 'rooms', 0, 500, error),
+    span(3, 1, 'rooms', 505, 515),
+  ],
+  'blames a failure on the call that was not retried successfully': [
+    /^One request failed. The trace leads to pay/,
+    span(1, 0, 'desk', 0, 90, error),
+    span(2, 1, 'rooms', 1, 10, error),
+    span(3, 1, 'rooms', 11, 20),
+    span(4, 1, 'pay', 30, 80, error),
+  ],
+  'counts parallel calls once': [
+    /db takes 300 of its 500 ms/,
+    span(1, 0, 'desk', 0, 500),
+    span(2, 1, 'db', 0, 300),
+    ...[3, 4, 5, 6].map((id) => span(id, 1, 'route', 300, 450)),
+  ],
+  'does not blame background work': [
+    /db takes 300 of its 400 ms/,
+    span(1, 0, 'desk', 0, 400),
+    span(2, 1, 'mail', 5, 1500),
+    span(3, 1, 'db', 50, 350),
+  ],
+  'blames a database that is only a remote endpoint': [
+    /mysql takes 350 of its 400 ms/,
+    span(1, 0, 'desk', 0, 400),
+    span(2, 1, 'desk', 10, 360, { kind: 'CLIENT', remoteEndpoint: { serviceName: 'mysql' } }),
+  ],
+  'blames a server whose clock is behind': [
+    /rooms takes 380 of its 400 ms/,
+    span(1, 0, 'desk', 0, 400, { kind: 'CLIENT' }),
+    span(1, 0, 'rooms', -900, -520, { kind: 'SERVER' }),
+  ],
+  'does not take a span with a missing parent for the request': [
+    /^The request succeeded in 90 ms/,
+    span(1, 0, 'desk', 0, 90),
+    span(2, 9, 'rooms', 1, 10, error),
+  ],
+  'counts the failures among several traces': [
+    /^2 of 3 recorded requests failed/,
+    ...[1, 2, 3].map((n) => span(1, 0, 'desk', n, 50, { traceId: String(n), ...(n > 1 && error) })),
+  ],
+  'keeps every span of a large trace': [
+    /has 1,199 spans with an error/,
+    span(1, 0, 'desk', 0, 90),
+    ...Array.from({ length: 1199 }, (_, n) => span(n + 2, 1, 'db', 1, 2, error)),
+  ],
+};
+
+describe('a replayed trace', () => {
+  for (const [title, [expected, ...spans]] of Object.entries(cases))
+    it(title, async () => assert.match((await replay(spans)).text, expected));
+
+  it('counts requests, not spans, in the error share', async () => {
+    const { text, readouts } = await replay([span(1, 0, 'desk', 0, 290, error), span(2, 1, 'desk', 1, 280)], 800);
+    assert.match(text, /^One request failed.* 1 service ·/);
+    assert.equal(readouts['errorShare'], 1);
+  });
+
+  it('plays a long trace in 20 s and reports its progress', async () => {
+    const { run, text } = await replay([span(1, 0, 'desk', 0, 15_000), span(2, 1, 'db', 1, 2)]);
+    assert.match(text, /Spans finished so far: 1 of 2/);
+    assert.deepEqual([run.paceAt(0), run.paceAt(15_000)], [750, 50]);
+  });
+
+  it('shortens long pauses between traces', () => {
+    const { spans } = read([span(1, 0, 'desk', 0, 5), span(1, 0, 'desk', 86_400_000, 86_400_007, { traceId: 'b' })]);
+    assert.deepEqual(
+      spans.map(({ endUs }) => endUs),
+      [5000, 60_012_000],
+    );
+  });
+
+  it('places spans without a timestamp by their children or their parent', () => {
+    const { spans } = read([span(1, 0, 'a', 0, 90), piece(2, 1, 'b'), span(3, 2, 'c', 10, 30), piece(4, 3, 'd')]);
+    assert.deepEqual(
+      spans.map(({ service, startUs, endUs }) => `${service} ${startUs / 1000}-${endUs / 1000}`),
+      ['a 0-90', 'b 10-30', 'c 10-30', 'd 10-10'],
+    );
+  });
+
+  it('keeps several receivers of one message apart', () => {
+    const { spans } = read([
+      span(1, 0, 'a', 0, 0, { kind: 'CLIENT' }),
+      span(1, 0, 'b', 5, 9, { kind: 'SERVER' }),
+      span(1, 0, 'c', 6, 9, { kind: 'SERVER' }),
+      span(2, 1, 'b', 7, 8),
+    ]);
+    assert.deepEqual(
+      spans.map(({ parentSpanId }) => spans.findIndex(({ spanId }) => spanId === parentSpanId)),
+      [-1, 0, 0, 1],
+    );
+  });
+
+  it('finds databases in Jaeger tags and OTLP attributes', () => {
+    const jaeger = {
+      traceID: 'trace-1',
+      spanID: 'span-1',
+      startTime: 1,
+      duration: 5,
+      process: { serviceName: 'desk' },
+      tags: [{ key: 'peer.service', value: 'mysql' }],
+    };
+    assert.deepEqual(read({ data: [{ spans: [jaeger] }] }).services, ['desk', 'mysql']);
+    const otlp = {
+      traceId: '1',
+      spanId: '2',
+      kind: 3,
+      startTimeUnixNano: 1000,
+      endTimeUnixNano: 5000,
+      attributes: [{ key: 'db.system', value: { stringValue: 'redis' } }],
+    };
+    assert.deepEqual(read({ resourceSpans: [{ scopeSpans: [{ spans: [otlp] }] }] }).services, ['unknown', 'redis']);
+  });
+
+  it('reads random traces the same whole or in shuffled pieces, and reports the outcome of the root', async function () {
+    this.timeout(60_000);
+    for (let seed = 1; seed <= 30; seed += 1) {
+      const random = Stream.named(seed, 'pieces');
+      const whole = Array.from({ length: 8 }, (_, n) =>
+        span(
+          n + 1,
+          n === 0 ? 0 : random.integer(1, n),
+          pick(random, ['a', 'b', 'c']),
+          n,
+          random.integer(9, 600),
+          random.chance(0.4) ? error : {},
+        ),
+      );
+      const pieces: object[] = [];
+      for (const { traceId, id, ...fields } of whole)
+        for (const [key, value] of Object.entries(fields))
+          pieces.splice(random.integer(0, pieces.length), 0, { traceId, id, [key]: value });
+      assert.deepEqual(read(pieces), read(whole), `seed ${seed}`);
+      const { text } = await replay(pieces, 1000);
+      assert.equal(text.includes('fail'), 'tags' in whole[0]!, `seed ${seed}: ${text}`);
+      const [, own = 0, all = 0] = /takes (\d+) of its (\d+)/.exec(text) ?? [];
+      assert.ok(Number(own) <= Number(all), `seed ${seed}: ${text}`);
+    }
+  });
+});
