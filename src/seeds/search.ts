@@ -7,7 +7,7 @@ import type { Child } from '../elements/base/markup/timed-children.ts';
 import { Run } from '../elements/base/playback/index.ts';
 import type { Recipe } from '../elements/base/playback/index.ts';
 import { Settings, resolveSettings, specsOf } from '../elements/base/settings/index.ts';
-import { addDefaults, NodeNames, translator, withIds } from '../elements/base/text/index.ts';
+import { addDefaults, NodeNames, rootFor, translator, withIds } from '../elements/base/text/index.ts';
 
 type AnyConcept = Concept<object, unknown>;
 
@@ -32,7 +32,8 @@ export interface Found {
 const looks = 40;
 
 /** A read-out at the end of its path; undefined where there is none yet. */
-function read(value: Plain | undefined, name: string): Plain | undefined {
+function read(readouts: Plain, name: string): Plain | undefined {
+  let value: Plain | undefined = rootFor(name, readouts);
   for (const part of name.split('.'))
     value =
       typeof value === 'object' && value !== null && Object.hasOwn(value, part)

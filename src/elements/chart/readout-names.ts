@@ -1,7 +1,7 @@
 /** Turns the names that an author writes into entries of a diagram's readout table, and reads their values. */
 import type { Plain } from '../../models/kernel/model.ts';
 import { badChoice } from '../base/plot/index.ts';
-import { entryOf } from '../base/text/index.ts';
+import { entryOf, rootFor } from '../base/text/index.ts';
 import type { Measures, Unit } from '../base/text/index.ts';
 import type { ChartAdvice } from '../languages/en/chart.ts';
 
@@ -56,5 +56,5 @@ export function readEntry(readouts: Plain, entry: string): (readonly [Column, nu
     const record = (typeof value === 'object' && value ? value : {}) as { readonly [key: string]: Plain };
     return (isPlaceholder(part) ? Object.keys(record) : [part]).flatMap((key) => walk(record[key], [...keys, key]));
   };
-  return walk(readouts, []);
+  return walk(rootFor(entry, readouts), []);
 }

@@ -1,8 +1,12 @@
 /** When the captions of scenarios are true, by key: readers may have changed what was planned. */
 import type { LinkConfig, NodeConfig } from '../../models/system/config.ts';
+import { capacityOf } from '../../models/system/demand.ts';
+import { diagnose } from '../../models/system/diagnosis.ts';
+import { cutShare, replicasOf } from '../../models/system/reach.ts';
 import { linkReadouts, partFor, partReadouts, systemReadouts } from '../../models/system/readouts.ts';
 import type { PartReadouts } from '../../models/system/readouts.ts';
 import type { SystemState } from '../../models/system/state.ts';
+import { TimeWindow } from '../../models/system/window.ts';
 import type { SpokenMoment } from './system.words.ts';
 
 type Holds = (moment: SpokenMoment) => boolean;
@@ -67,6 +71,12 @@ const success =
   ({ state, nowUs }) =>
     isBetween(systemReadouts(state, nowUs).success, low, high);
 
+/** The system can serve this many requests a second. */
+const canServe =
+  (rate: number): Holds =>
+  ({ state, nowUs }) =>
+    (capacityOf(new TimeWindow(state, nowUs)).capacity ?? 0) > rate;
+
 const notes: { readonly [name: string]: Holds } = {
   morning: all(
     asks('shoppers', 90),
@@ -94,7 +104,7 @@ const notes: { readonly [name: string]: Holds } = {
     part('redis', ({ config }) => config.coalesce),
     success(0.99, 1),
   ),
-  calm: all(asks('clients', 140), loaded('postgres', 140, 0.7)),
+  calm: all(asks('clients', 140), loaded('postgres', 140, 0.7), canServe(140)),
   slowed: part('postgres', (each) => slowest(each) === 4),
   trigger: all(
     part('postgres', (each) => slowest(each) === 4),
@@ -108,7 +118,9 @@ const notes: { readonly [name: string]: Holds } = {
   'no-retries': all(
     link('clients>api', ({ retries }) => retries === 0),
     asks('clients', 140),
-    part('postgres', isWell),
+    canServe(140),
+    // Either the backlog is still draining, or requests succeed again.
+    (moment) => isOver('postgres')(moment) || success(0.5, 1)(moment),
   ),
   'one-in-ten': isChosen('web>reviews', 0.1),
   'all-workers': all(
@@ -166,9 +178,41 @@ const notes: { readonly [name: string]: Holds } = {
     asks('users', 240),
     part('api', ({ node }) => node.replicas.every(({ up, zone }) => up !== (zone === 'a')) && node.waiting > 0),
   ),
-  'two-again': part('api', isWhole),
+  'two-again': all(asks('users', 240), canServe(240)),
 };
 
+/** The fault that a caption is about: a part, and what is wrong with it. */
+const plannedFaults: { readonly [name: string]: string } = {
+  slowed: 'postgres slow',
+  trigger: 'postgres slow',
+  'all-workers': 'reviews slow',
+  bulkhead: 'reviews slow',
+  waiting: 'advice frozen',
+  open: 'advice frozen',
+  'one-zone': 'api down',
+};
+
+/** A caption assumes that nothing else is broken. If something is, the status sentence takes its place. */
+function isAsPlanned({ state, nowUs }: SpokenMoment, planned: string | undefined): boolean {
+  const { nodes, links } = state.config;
+  const arePartsWell = nodes.every(
+    ({ id, errors }, at) =>
+      errors === 0 &&
+      replicasOf(state, at).every(({ up, frozenSinceUs, slow }) => {
+        const fault = !up ? 'down' : frozenSinceUs !== null ? 'frozen' : slow > 1 ? 'slow' : null;
+        return fault === null || planned === `${id} ${fault}`;
+      }),
+  );
+  return (
+    arePartsWell &&
+    links.every(({ loss }, at) => loss === 0 && cutShare(state, at) === 0) &&
+    diagnose(state, nowUs)[0]!.key !== 'limit'
+  );
+}
+
 export const captions: { readonly [text: string]: Holds } = Object.fromEntries(
-  Object.entries(notes).map(([name, holds]) => [`system.note.${name}`, holds]),
+  Object.entries(notes).map(([name, holds]) => [
+    `system.note.${name}`,
+    all(holds, (moment) => isAsPlanned(moment, plannedFaults[name])),
+  ]),
 );

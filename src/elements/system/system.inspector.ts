@@ -1,7 +1,10 @@
 /** Every field of a part, a link or a request, and what can be done to it. Fetched when a reader looks at something. */
-import { isLinkCut } from '../../models/system/cuts.ts';
+import { dropped } from '../../models/system/limits.ts';
+import { cutShare } from '../../models/system/reach.ts';
 import { linkReadouts, partReadouts } from '../../models/system/readouts.ts';
 import type { Trace } from '../../models/system/traces.ts';
+import { expectedWait } from '../../models/system/waits.ts';
+import { TimeWindow } from '../../models/system/window.ts';
 import { ROLES } from '../../scene/roles.ts';
 import type { Inspection } from '../base/concept.ts';
 import { durationOf, percentOf, rateOf } from './system.words.ts';
@@ -66,7 +69,7 @@ function inspectPart(moment: SpokenMoment, at: number): Inspection {
       waiting: read.waiting,
       wait: durationOf(read.meanWait, moment),
       expected:
-        read.expectedWait === null && (read.utilisation ?? 0) > 0.99
+        expectedWait(new TimeWindow(state, nowUs).long, at) === Infinity
           ? text('system.grows')
           : durationOf(read.expectedWait, moment),
       p50: durationOf(read.p50, moment),
@@ -108,7 +111,14 @@ function inspectRequest(moment: SpokenMoment, { id, askedUs, endedUs, status, sp
     fields: [
       {
         label: text('system.result'),
-        value: status === null ? text('system.under-way') : status === 200 ? text('system.answered') : String(status),
+        value:
+          status === null
+            ? text('system.under-way')
+            : status === 200
+              ? text('system.answered')
+              : status === dropped
+                ? text('system.mark.limit')
+                : String(status),
       },
       { label: text('system.taken'), value: durationOf(((endedUs ?? nowUs) - askedUs) / 1000, moment) },
       ...calls,
@@ -122,7 +132,7 @@ function inspectLink(moment: SpokenMoment, at: number): Inspection {
   const { from, to } = state.config.links[at]!;
   const read = linkReadouts(state, at, nowUs);
   const [caller, callee] = [from, to].map((part) => state.config.nodes[part]!.id);
-  const isCut = isLinkCut(state, at);
+  const isCut = cutShare(state, at) > 0;
   return {
     title: text('system.link', { from: name(caller!), to: name(callee!) }),
     fields: fieldsOf(moment, {

@@ -4,13 +4,25 @@ import type { Measures } from '../base/text/index.ts';
 export const measures = {
   /** Requests of clients, over the last 2 s; over 10 s where few end. */
   requestsPerSecond: 'per-second',
-  /** Share of them that were answered. */
+  /** Requests of clients plus their retries, over the same time. */
+  offered: 'per-second',
+  /** Requests that succeeded while the client was still waiting. */
+  goodput: 'per-second',
+  /** Estimate of the highest request rate that every part can keep up with right now. */
+  capacity: 'per-second',
+  /** The part that limits `capacity`. */
+  bottleneck: 'name',
+  /** Answered requests, as a share of those that ended or became overdue. */
   success: 'share',
-  /** Half of the latest requests of clients took less time, retries and failures included. */
+  /** The same for one group of clients. Scripts read it as `readouts['success.users']`. */
+  'success.<clients>': 'share',
+  /** Requests in progress that should have been answered by now. */
+  overdue: 'count',
+  /** Half of the latest requests of clients took less time, including retries, failures and overdue requests. */
   p50: 'ms',
   /** 99% of them were faster. */
   p99: 'ms',
-  /** Attempts that clients made for each call that is over. */
+  /** Attempts per request on the call path with the most retries. */
   attempts: 'ratio',
   /** Requests of clients since the start. */
   asked: 'count',
@@ -22,6 +34,8 @@ export const measures = {
   failed: 'count',
   /** Those that clients gave up. */
   timedOut: 'count',
+  /** Those that the simulator dropped at one of its own limits. */
+  dropped: 'count',
   /** Requests that wait anywhere. */
   waitingAll: 'count',
   /** Share of the workers' time that was taken, over the last 2 s. */
@@ -36,7 +50,7 @@ export const measures = {
   'hitShare.<part>': 'share',
   /** Mean time that requests waited before a worker took them, over the last 10 s. */
   'meanWait.<part>': 'ms',
-  /** Mean wait that queueing theory expects at this load. */
+  /** Mean wait that queueing theory expects at this load, where a formula applies. */
   'expectedWait.<part>': 'ms',
   /** Calls on a link such as `api>postgres`, over the last 2 s. */
   'calls.<link>': 'per-second',

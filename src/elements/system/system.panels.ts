@@ -1,7 +1,10 @@
 /** What the panels of a described system say: cards and table here, the inspector beside. Fetched after the first picture. */
-import { partReadouts, systemReadouts, tracesOf } from '../../models/system/readouts.ts';
+import { awaitedParts, demandOf } from '../../models/system/demand.ts';
+import { partReadouts, systemReadouts } from '../../models/system/readouts.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/traces.ts';
+import { meanWait } from '../../models/system/waits.ts';
+import { share, TimeWindow } from '../../models/system/window.ts';
 import type { Card, Moment, Table } from '../base/concept.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { durationOf, facts, percentOf, rateOf } from './system.words.ts';
@@ -19,37 +22,30 @@ interface Spent {
   readonly ms: number;
 }
 
-/** Mean time of the latest requests in each part, waiting and work apart. */
-function timeSpent(state: SystemState): { readonly spent: readonly Spent[]; readonly totalMs: number } {
-  const traces = tracesOf(state).filter(({ endedUs }) => endedUs !== null);
-  const sums = new Map<string, number>();
-  let total = 0;
-  for (const { askedUs, endedUs, spans } of traces) {
-    total += endedUs! - askedUs;
-    for (const { link, arrivedUs, startedUs, workedUs } of spans.values()) {
-      const { to } = state.config.links[link]!;
-      if (arrivedUs === null || startedUs === null || startedUs < 0) continue;
-      const add = (kind: string, us: number): void =>
-        void sums.set(`${to} ${kind}`, (sums.get(`${to} ${kind}`) ?? 0) + us);
-      add('wait', startedUs - arrivedUs);
-      if (workedUs !== null) add('work', workedUs - startedUs);
-    }
-  }
-  const count = Math.max(1, traces.length) * 1000;
-  const spent = state.config.nodes.flatMap((_, at) =>
-    (['wait', 'work'] as const).flatMap((kind) => {
-      const ms = (sums.get(`${at} ${kind}`) ?? 0) / count;
-      return ms >= 0.05 ? [{ at, kind, ms }] : [];
-    }),
-  );
-  return { spent, totalMs: total / count };
+/**
+ * Mean waiting and work of a call to each part, weighted by the share of requests that need the part. It is measured at the
+ * parts, because a trace ends when its client gives up and would miss the longest waits.
+ */
+function timeSpent({ state, nowUs }: SpokenMoment): readonly Spent[] {
+  const window = new TimeWindow(state, nowUs).long;
+  const { parts, total } = demandOf(window);
+  return [...awaitedParts(state.config)]
+    .flatMap((at): Spent[] => {
+      const weight = Math.min(1, share(parts[at]!, total) ?? 1);
+      const workUs = share(window.part(at, 'workUs'), window.meter(at, 'started')) ?? 0;
+      return [
+        { at, kind: 'wait', ms: weight * (meanWait(window, at) ?? 0) },
+        { at, kind: 'work', ms: (weight * workUs) / 1000 },
+      ];
+    })
+    .filter(({ ms }) => ms >= 0.05);
 }
 
 const mostRows = 6;
 
 function timeCard(moment: SpokenMoment): readonly Card[] {
   const { state, name, text } = moment;
-  const { spent } = timeSpent(state);
+  const spent = timeSpent(moment);
   if (spent.length === 0) return [];
   const least = [...spent].sort((a, b) => b.ms - a.ms)[mostRows - 1]?.ms ?? 0;
   const shown = spent.filter(({ ms }) => ms >= least).slice(0, mostRows);

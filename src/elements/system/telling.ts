@@ -1,5 +1,6 @@
 /** What cards, table and inspector of a described system have in common. */
-import { tracesOf } from '../../models/system/readouts.ts';
+import { isOverloaded, tracesOf } from '../../models/system/rates.ts';
+import { isFrozen, replicasOf } from '../../models/system/reach.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/traces.ts';
 import type { Role } from '../../scene/picture.ts';
@@ -21,11 +22,16 @@ export const mostSpans = 9;
 export const followed = (state: SystemState, id: string | null): Trace | undefined =>
   id?.startsWith('r') ? tracesOf(state).find((trace) => `r${trace.id}` === id) : undefined;
 
-export function stateOf({ state, text }: SpokenMoment, at: number): string {
-  const { replicas: all, isOver } = state.nodes[at]!;
-  const replicas = all.filter(({ isLeaving }) => !isLeaving);
+export function stateOf({ state, nowUs, text }: SpokenMoment, at: number): string {
+  const replicas = replicasOf(state, at);
   const up = replicas.filter((replica) => replica.up).length;
   if (replicas.length > 0 && up === 0) return text('system.state.down');
+  const count = replicas.filter(isFrozen).length;
+  if (count > 0)
+    return text(count === replicas.length ? 'system.mark.frozen' : 'system.mark.frozen-part', {
+      count,
+      replicas: replicas.length,
+    });
   if (up < replicas.length) return text('system.state.part', { up, replicas: replicas.length });
-  return text(isOver ? 'system.state.over' : 'system.state.up');
+  return text(isOverloaded(state, at, nowUs) ? 'system.state.over' : 'system.state.up');
 }

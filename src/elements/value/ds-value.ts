@@ -8,7 +8,7 @@ import { diagramOf } from '../base/markup/index.ts';
 import { Companion } from '../base/companion.ts';
 import { define, diagramIds } from '../base/page/index.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
-import { entryOf, addDefaults, pathOf } from '../base/text/index.ts';
+import { entryOf, addDefaults, pathOf, rootFor } from '../base/text/index.ts';
 import type { Measures, Phrase } from '../base/text/index.ts';
 import { setting } from '../base/settings/index.ts';
 import { strings } from '../languages/en/value.ts';
@@ -259,7 +259,7 @@ export class DsValue extends Companion {
 
 /** What stands at the end of a path; ids may be written as names. */
 function valueOf(diagram: Measured, readouts: Readouts, name: string): Plain | undefined {
-  let value: Plain | undefined = readouts;
+  let value: Plain | undefined = rootFor(name, readouts);
   for (const part of name.split('.')) {
     if (typeof value !== 'object' || value === null) return undefined;
     const at: { readonly [key: string]: Plain } = value as { readonly [key: string]: Plain };

@@ -116,6 +116,8 @@ export interface Model<Config, State> {
   configure(state: State, config: Config, changed: string, world: World): void;
   /** Deep copy that shares only immutable records. */
   copy(state: State): State;
+  /** The part of the state that identifies a run; all of it when absent. May omit only what never influences the run. */
+  hashed?(state: State): unknown;
   /** Entries that a copy copies, where there can be thousands: the more, the more rarely a run is copied. */
   size?(state: State): number;
   /**

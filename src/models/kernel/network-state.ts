@@ -28,7 +28,7 @@ export interface NetworkState<Message extends Addressed> {
   /** Sides of a cut; null: none. Nodes in no group belong to the last. */
   groups: readonly (readonly string[])[] | null;
   /** Ids that stand outside every cut into sides, such as clients that reach everybody. */
-  readonly outside: readonly string[];
+  outside: readonly string[];
   /** Single directions that are cut, as `n1>n2`. */
   readonly cutLinks: Set<string>;
   /** Factor on the latency of all that a node sends or receives. */

@@ -244,6 +244,7 @@ export class Simulation<Config, State> {
     const streams = [...this.#streams]
       .map(([name, stream]) => [name, stream.state] as const)
       .sort(([a], [b]) => (a < b ? -1 : 1));
-    return hashOf([this.#nowUs, this.#config, this.#state, this.#queue.sorted(), streams, this.#nextEventSeq]);
+    const state = this.#parameters.model.hashed?.(this.#state) ?? this.#state;
+    return hashOf([this.#nowUs, this.#config, state, this.#queue.sorted(), streams, this.#nextEventSeq]);
   }
 }

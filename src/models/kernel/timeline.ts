@@ -38,6 +38,9 @@ const keyframeEvery = 1000;
 const entriesPerEvent = 3;
 /** A state takes up to 0.2 MB, and a run may hold 4 MB. */
 const keptKeyframes = 24;
+/** Large states get fewer keyframes: about this many entries in all, but at least `fewestKeyframes`. */
+const keptEntries = 200_000;
+const fewestKeyframes = 5;
 /** Keyframes lie closer together within this share of the run around the present. */
 const near = 1 / 64;
 const keptEvents = 10_000;
@@ -171,10 +174,17 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
     const { handled, nowUs, state } = this.#simulation;
     const { keyframes } = this.#track;
     const at = this.#keyframeAt(this.#track, nowUs);
-    const apart = Math.max(keyframeEvery, (this.#parameters.model.size?.(state) ?? 0) / entriesPerEvent);
+    const size = this.#parameters.model.size?.(state) ?? 0;
+    const apart = Math.max(keyframeEvery, size / entriesPerEvent);
     if (handled - keyframes[at]!.snapshot.handled < apart) return;
     keyframes.splice(at + 1, 0, { snapshot: this.#simulation.snapshot(), applied: this.#applied });
-    if (keyframes.length <= keptKeyframes) return;
+    const most = Math.max(fewestKeyframes, Math.min(keptKeyframes, keptEntries / size));
+    while (keyframes.length > most) this.#dropKeyframe();
+  }
+
+  #dropKeyframe(): void {
+    const { handled } = this.#simulation;
+    const { keyframes } = this.#track;
     const handledAt = (index: number): number => keyframes[index]!.snapshot.handled;
     const around = near * handledAt(keyframes.length - 1);
     let least = Infinity;

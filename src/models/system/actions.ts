@@ -11,7 +11,7 @@ import { ask } from './clients.ts';
 import type { SystemConfig } from './config.ts';
 import { cut, heal } from './cuts.ts';
 import type { Asked } from './faults.ts';
-import { replicaFaults } from './faults.ts';
+import { removeKeys, replicaFaults } from './faults.ts';
 import { handOutTo } from './messages.ts';
 import { refused } from './reasons.ts';
 import { resize } from './scaling.ts';
@@ -46,11 +46,23 @@ function only({ state, target }: Asked, kind: 'cache' | 'clients'): readonly num
   return state.config.nodes.flatMap((_, at) => (isKind(at) ? [at] : []));
 }
 
+/** Empties one replica of a cache, or the cache replicas in a zone. */
+function flushReplicas({ state, world, target = '' }: Asked): ActionResult {
+  const replicas = replicasFor(state, target, () => world.random('target').next()).filter(
+    ({ node }) => state.nodes[node]!.cache !== null,
+  );
+  for (const replica of replicas) {
+    removeKeys(state.nodes[replica.node]!, replica);
+    world.emit('system.flush', { node: replica.id });
+  }
+  return replicas.length > 0 ? done : refused('name a cache');
+}
+
 /** Empties a cache; all of them where none is named. */
 function flush(asked: Asked): ActionResult {
   const { state, world } = asked;
   const caches = only(asked, 'cache');
-  if (caches.length === 0) return refused('name a cache');
+  if (caches.length === 0) return flushReplicas(asked);
   for (const at of caches) {
     clear(state.nodes[at]!.cache!);
     world.emit('system.flush', { node: state.config.nodes[at]!.id });

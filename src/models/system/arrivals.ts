@@ -20,7 +20,7 @@ export function nextArrival({ state, world }: Clock, at: number): void {
   world.schedule(waitUs, 'arrival', [at, node.arrivals]);
 }
 
-export function think({ state, world }: Clock, at: number): void {
+export function think({ state, world }: Clock, at: number, pauseUs = 0): void {
   const { id, thinkUs } = state.config.nodes[at]!;
-  world.schedule(Math.max(1, Math.round(world.random(id).exponential(thinkUs))), 'think', at);
+  world.schedule(Math.max(1, Math.round(pauseUs + world.random(id).exponential(thinkUs))), 'think', at);
 }

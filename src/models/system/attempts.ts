@@ -4,6 +4,7 @@ import { send } from '../kernel/network.ts';
 import { admits, observe, pass } from './circuit.ts';
 import { awaitUntil } from './deadlines.ts';
 import { report } from './invariants.ts';
+import { dropped } from './limits.ts';
 import { handOut, putBack } from './messages.ts';
 import { chooseReplica } from './replicas.ts';
 import type { Context } from './context.ts';
@@ -30,6 +31,7 @@ export function attempt(context: Context, job: Job, link: number, number: number
     traced: job.traced,
   };
   state.nextId += 1;
+  if (number > 1) state.monitor.links[link]!.retried += 1;
   const isOpen = config.breaker > 0 && !admits(known.circuit, world.nowUs);
   const isFull = config.inFlight > 0 && known.open >= config.inFlight;
   if (call.replica >= 0 && !isOpen && !isFull) {
@@ -37,6 +39,7 @@ export function attempt(context: Context, job: Job, link: number, number: number
     return;
   }
   known.traffic.held += 1;
+  if (call.replica >= 0 && !isOpen) state.monitor.links[link]!.capped += 1;
   conclude(context, call, 503, false);
 }
 
@@ -69,10 +72,11 @@ export function end(context: Context, call: Call, status: Status, hit: boolean):
   state.calls.delete(call.id);
   if (call.traced > 0) settled(state.traces, call, status, world.nowUs);
   link.open -= 1;
+  state.monitor.links[call.link]!.spentUs += world.nowUs - call.sentUs;
   if (status === 200) link.traffic.answers += 1;
   else if (status === 503 || status === 429) link.traffic.refusals += 1;
-  else link.traffic.failures += 1;
-  if (breaker > 0 && observe(link.circuit, call.id, status === 200, breaker, world.nowUs))
+  else if (status !== dropped) link.traffic.failures += 1;
+  if (breaker > 0 && status !== dropped && observe(link.circuit, call.id, status === 200, breaker, world.nowUs))
     world.emit(status === 200 ? 'system.closed' : 'system.open', {
       node: state.config.nodes[from]!.id,
       peer: state.config.nodes[to]!.id,
@@ -82,7 +86,9 @@ export function end(context: Context, call: Call, status: Status, hit: boolean):
 }
 
 /** A call is over. Clients tell how often they had to try. */
-function countAttempts({ config, outcomes }: Context['state'], { link, attempt: made }: Call): void {
+function countAttempts({ config, outcomes, monitor }: Context['state'], { link, attempt: made }: Call): void {
+  monitor.links[link]!.settled += 1;
+  monitor.links[link]!.attempts += made;
   if (config.nodes[config.links[link]!.from]!.kind !== 'clients') return;
   outcomes.settled += 1;
   outcomes.attempts += made;
@@ -93,7 +99,7 @@ function conclude(context: Context, call: Call, status: Status, hit: boolean): v
   const { state, world } = context;
   const link = state.links[call.link]!;
   if (call.attempt > 1) link.retrying -= 1;
-  if (status === 200 || !mayRetry(context, call)) {
+  if (status === 200 || status === dropped || !mayRetry(context, call)) {
     link.deliveries.delete(call.by);
     countAttempts(state, call);
     context.stages.settle(context, call.by, status, hit);
@@ -102,7 +108,9 @@ function conclude(context: Context, call: Call, status: Status, hit: boolean): v
   if (call.attempt > retriesOf(context, call))
     report(state, 'nobody tries more often than it may', `${call.attempt} on ${state.config.links[call.link]!.id}`);
   link.retrying += 1;
-  world.schedule(backoffUs(context, call), 'retry', [call.by, call.link, call.attempt, call.rank]);
+  const waitUs = backoffUs(context, call);
+  state.monitor.links[call.link]!.spentUs += waitUs;
+  world.schedule(waitUs, 'retry', [call.by, call.link, call.attempt, call.rank]);
 }
 
 /** Attempts that may follow the first. */

@@ -4,7 +4,7 @@ import { settleCaches } from './beside.ts';
 import type { Option, Step } from './config.ts';
 import { keep } from './messages.ts';
 import type { Context } from './context.ts';
-import { mostOpen } from './state.ts';
+import { callLimit, dropped } from './limits.ts';
 import type { Job, Progress, Status } from './state.ts';
 
 /** A request's own work is done: it calls others, or is answered. */
@@ -39,8 +39,10 @@ function takeStep(context: Context, job: Job, { step: from, status, hit, writes 
   const links = step.choices.map((options) => pick(context, job, options));
   let pending = 0;
   for (const link of links) pending += state.config.links[link]!.fanOut;
-  if (state.calls.size + pending > mostOpen) {
-    context.stages.finish(context, job, 503, hit);
+  const limit = callLimit(state, job, links, pending);
+  if (limit !== null) {
+    state.monitor.parts[job.node]![limit] += 1;
+    context.stages.finish(context, job, dropped, hit);
     return;
   }
   const calling: Job = { ...job, phase: 'calling', step: at, pending, status, hit, writes };
@@ -76,7 +78,7 @@ export function settle(context: Context, id: number, result: Status, found: bool
   const { steps, kind } = state.config.nodes[job.node]!;
   const isLookup = steps[job.step]?.when === 'lookup';
   // A cache that does not answer is like one that does not have it.
-  const status = job.status !== 200 || isLookup ? job.status : result;
+  const status = job.status !== 200 || (isLookup && result !== dropped) ? job.status : result;
   const hit = job.hit || (isLookup && found);
   if (job.pending > 1) state.jobs.set(id, { ...job, pending: job.pending - 1, status, hit });
   else if (kind === 'queue') context.stages.finish(context, job, status);

@@ -3,6 +3,7 @@ import { nextArrival, think } from './arrivals.ts';
 import { sawEnd } from './expectations.ts';
 import type { Context } from './context.ts';
 import { count } from './context.ts';
+import { dropped, pacingUs } from './limits.ts';
 import type { Job, Status } from './state.ts';
 import { conclude, follow } from './traces.ts';
 
@@ -46,6 +47,7 @@ export function ask(context: Context, at: number): void {
     traced: 0,
   };
   state.nextId += 1;
+  state.monitor.open.add(job.id);
   const followed = { ...job, traced: follow(state.traces, job) };
   state.jobs.set(job.id, followed);
   context.stages.callOthers(context, followed);
@@ -57,14 +59,20 @@ export function endRequest(context: Context, { id, node: at, traced, arrivedUs }
   if (traced > 0) {
     conclude(state.traces, id, status, world.nowUs);
     const ms = (world.nowUs - arrivedUs) / 1000;
-    world.emit('system.request', { node: state.config.nodes[at]!.id, request: id, status, ms });
+    if (status !== dropped) world.emit('system.request', { node: state.config.nodes[at]!.id, request: id, status, ms });
   }
-  if (status !== 200) sawEnd(state, at, world.nowUs);
-  const { outcomes, config } = context.state;
-  context.state.open -= 1;
+  if (status !== 200 && status !== dropped) sawEnd(state, at, world.nowUs);
+  const { outcomes, config, monitor } = state;
+  state.open -= 1;
+  monitor.open.delete(id);
+  if (status === 504) monitor.parts[at]!.timedOut += 1;
   if (status === 200) outcomes.answered += 1;
+  else if (status === dropped) monitor.dropped += 1;
   else if (status === 429 || status === 503) outcomes.refused += 1;
   else if (status === 504) outcomes.timedOut += 1;
   else outcomes.failed += 1;
-  if (config.nodes[at]!.users > 0) think(context, at);
+  if (config.nodes[at]!.users === 0) return;
+  const pauseUs = pacingUs(state, at, world.nowUs - arrivedUs);
+  if (pauseUs > 0) monitor.parts[at]!.paceLimit += 1;
+  think(context, at, pauseUs);
 }

@@ -3,9 +3,12 @@ import { parseGroups } from '../kernel/grammar.ts';
 import type { ActionResult } from '../kernel/model.ts';
 import { healCut } from '../kernel/network-actions.ts';
 import { cutGroups, cutLink, heal as lift } from '../kernel/network.ts';
-import { isCut } from '../kernel/network-state.ts';
 import { done } from '../kernel/refusal.ts';
+import type { SystemConfig } from './config.ts';
 import type { Asked } from './faults.ts';
+import { clientsOf } from './headline.ts';
+import { cutShare } from './reach.ts';
+import { keyOf } from './reading/names.ts';
 import { refused } from './reasons.ts';
 import type { SystemState } from './state.ts';
 import { partFor, replicasFor } from './targets.ts';
@@ -31,11 +34,25 @@ function waysOf(state: SystemState, link: string): readonly string[] {
   return [];
 }
 
-/** Whether anything on a link is lost to a cut. */
-export function isLinkCut(state: SystemState, link: number): boolean {
-  const { nodes, links } = state.config;
-  const [from, to] = [links[link]!.from, links[link]!.to].map((at) => idsFor(state, nodes[at]!.id));
-  return from!.some((a) => to!.some((b) => isCut(state.network, a, b)));
+/**
+ * Partitions the network. Clients reach every side, as they do when zones lose contact with each other, except for those that
+ * `isPlaced` picks. If that would cut no link at all, every client is placed: unless named, on the last side.
+ */
+function partition(
+  { state, world }: Pick<Asked, 'state' | 'world'>,
+  sides: readonly (readonly string[])[],
+  isPlaced: (id: string) => boolean,
+): void {
+  const { network, config } = state;
+  const cutLinksWith = (outside: readonly string[]): SystemConfig['links'] => {
+    const trial = { ...state, network: { ...network, groups: sides, outside, cutLinks: new Set<string>() } };
+    return config.links.filter((_, link) => cutShare(trial, link) > 0);
+  };
+  const clients = clientsOf(state).map((at) => config.nodes[at]!.id);
+  const separated = cutLinksWith([]).map(({ from }) => config.nodes[from]!.id);
+  const outside = clients.filter((id) => !(separated.includes(id) && isPlaced(id)));
+  network.outside = cutLinksWith(outside).length > 0 ? outside : clients.filter((id) => !separated.includes(id));
+  cutGroups(network, sides, world);
 }
 
 export function cut({ state, world, target, args }: Asked): ActionResult {
@@ -45,8 +62,9 @@ export function cut({ state, world, target, args }: Asked): ActionResult {
   const one = idsFor(state, target);
   if (one.length > 0) {
     const others = everybody(state).filter((id) => !one.includes(id));
-    if (others.length === 0) return refused('a cut needs two sides with nodes on each, and every node once');
-    cutGroups(state.network, [one, others], world);
+    const isZone =
+      partFor(state, target) < 0 && state.config.nodes.some(({ zones }) => zones.map(keyOf).includes(keyOf(target)));
+    partition({ state, world }, [one, others], () => !isZone);
     world.emit('fault.cut', { groups: target });
     return done;
   }
@@ -68,7 +86,7 @@ function cutSides({ state, world }: Pick<Asked, 'state' | 'world'>, text: string
   const isWhole = sides.flat().every((each) => each.length > 0) && new Set(ids.flat()).size === ids.flat().length;
   if (ids.length < 2 || !isWhole || ids.some(({ length }) => length === 0))
     return refused('a cut needs two sides with nodes on each, and every node once');
-  cutGroups(state.network, ids, world);
+  partition({ state, world }, ids, (id) => ids.flat().includes(id));
   world.emit('fault.cut', { groups: text.slice(0, 200) });
   return done;
 }

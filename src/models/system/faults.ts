@@ -8,7 +8,7 @@ import { handOutTo } from './messages.ts';
 import type { Context } from './context.ts';
 import { count, countWorkers } from './context.ts';
 import { answer, takeWaiting } from './serving.ts';
-import type { Job, Replica } from './state.ts';
+import type { Job, Node, Replica } from './state.ts';
 
 export interface Asked extends Context {
   readonly target: string | undefined;
@@ -31,9 +31,13 @@ function crash(replica: Replica, context: Context): void {
   Object.assign(replica, { busy: 0, frozenSinceUs: null, held: [], waiting: makeFifo() });
   for (const job of lost) state.jobs.delete(job.id);
   for (const { call, early } of lost) if (call !== null && !early) answer(context, call, 502, false);
-  const { cache } = node;
+  removeKeys(node, replica);
+}
+
+/** Empties one replica of a cache. */
+export function removeKeys({ cache, replicas }: Node, replica: Replica): void {
   if (cache === null) return;
-  for (let key = replica.at; key < cache.keys; key += node.replicas.length) remove(cache, key);
+  for (let key = replica.at; key < cache.keys; key += replicas.length) remove(cache, key);
 }
 
 /** Work goes on where it was, and what came due meanwhile is due now. */

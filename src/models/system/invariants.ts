@@ -24,7 +24,7 @@ export function check(state: SystemState, scope: 'event' | 'full'): void {
 /** Each request of clients is open or has ended, in one way. */
 function checkEnds(state: SystemState): void {
   const { asked, answered, refused, failed, timedOut } = state.outcomes;
-  if (asked !== answered + refused + failed + timedOut + state.open)
+  if (asked !== answered + refused + failed + timedOut + state.monitor.dropped + state.open)
     report(state, 'each request ends once', `${asked} asked, ${state.open} are open`);
 }
 

@@ -61,17 +61,33 @@ export function record(latencies: Latencies, us: number, nowUs: number): void {
   latencies.count += 1;
 }
 
+/** The bucket counts of one or two periods. */
+type Samples = Pick<Latencies, 'now'> & Partial<Pick<Latencies, 'before'>> & { readonly weight?: number };
+
+/** Scales samples to stand for `count` requests, so that histograms with periods of different lengths can be combined. */
+export const scaledTo = (count: number, { now, before = nothing }: Samples): Samples => ({
+  now,
+  before,
+  weight: count / now.reduce((sum, each, at) => sum + each + before[at]!, 0),
+});
+
+export function samplesOf(timesUs: readonly number[]): Samples {
+  const now = new Uint32Array(buckets);
+  for (const us of timesUs) now[bucketOf(us)]! += 1;
+  return { now };
+}
+
 /** All counts of one question together. */
 const counts = new Float64Array(buckets);
 
 /** Time that this share of the latest stays below, µs; null when there was none. Several are taken together. */
-export function quantileOf(share: number, ...of: readonly Pick<Latencies, 'now' | 'before'>[]): number | null {
+export function quantileOf(share: number, ...of: readonly Samples[]): number | null {
   counts.fill(0);
   let total = 0;
-  for (const { now, before } of of)
+  for (const { now, before = nothing, weight = 1 } of of)
     for (let at = 0; at < buckets; at += 1) {
-      counts[at]! += now[at]! + before[at]!;
-      total += now[at]! + before[at]!;
+      counts[at]! += weight * (now[at]! + before[at]!);
+      total += weight * (now[at]! + before[at]!);
     }
   if (total === 0) return null;
   let left = share * total;

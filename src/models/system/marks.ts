@@ -2,6 +2,7 @@
 import type { World } from '../kernel/model.ts';
 import { expect } from './expectations.ts';
 import { meterAt } from './meters.ts';
+import { copyCounters } from './monitor.ts';
 import type { Mark, SystemState } from './state.ts';
 
 const everyUs = 500_000;
@@ -18,4 +19,7 @@ export function onMark(state: SystemState, world: World): void {
   };
   expect(state, mark, world);
   state.marks = [...state.marks, mark].slice(-kept);
+  const { monitor } = state;
+  monitor.history = [...monitor.history, copyCounters(monitor)].slice(-kept);
+  monitor.slowestUs.fill(0);
 }

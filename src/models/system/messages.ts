@@ -32,9 +32,12 @@ function placesAt({ state }: Context, link: number): number {
 export function handOut(context: Context, link: number): void {
   const { state } = context;
   const { ready } = state.links[link]!;
-  for (let free = placesAt(context, link) - state.links[link]!.open; free > 0 && lengthOf(ready) > 0; free -= 1) {
+  let free = placesAt(context, link) - state.links[link]!.open;
+  while (free > 0 && lengthOf(ready) > 0) {
     const job = state.jobs.get(take(ready)!);
+    // A message that was lost in a crash takes no consumer.
     if (job === undefined) continue;
+    free -= 1;
     const { deliveries } = state.links[link]!;
     context.stages.attempt(context, job, link, (deliveries.get(job.id) ?? 0) + 1, job.rank);
   }

@@ -31,6 +31,8 @@ import { start } from './start.ts';
 import { copyState } from './state.ts';
 import type { SystemState } from './state.ts';
 import { check } from './invariants.ts';
+import { findViolations } from './violations.ts';
+import { sumOf } from './window.ts';
 
 export { systemConfig } from './configuration/index.ts';
 
@@ -40,13 +42,16 @@ const stages: Stages = { callOthers, attempt, settle, answerEarly, finish };
 export function system(rules: Rules = systemRules): Model<SystemConfig, SystemState> {
   return {
     slug: 'system',
+    revision: 2,
     hasParts: true,
     create: start,
     handle: (state, event, world) => handle({ state, world, rules, stages }, event, world),
     act: (state, action, world) => act({ state, world, rules, stages }, action),
     configure: (state, config, _changed, world) => takeOver({ state, world, rules, stages }, config),
     copy: copyState,
-    size: ({ jobs, calls }) => jobs.size + calls.size,
+    hashed: (state) => ({ ...state, monitor: undefined }),
+    size: ({ jobs, calls, network }) =>
+      jobs.size + calls.size + sumOf([...network.waiting.values()], ({ length }) => length),
     check,
   };
 }
@@ -76,6 +81,7 @@ function handle(context: Context, { kind, data }: Scheduled, world: World): void
       break;
     case 'mark':
       onMark(context.state, world);
+      findViolations(context.state, world.nowUs);
       break;
     case 'give-up':
       giveUp(context, data as number);
@@ -87,6 +93,7 @@ function handle(context: Context, { kind, data }: Scheduled, world: World): void
 function giveUp(context: Context, id: number): void {
   const call = context.state.calls.get(id);
   if (call === undefined || holdFor(context, call.link, call.from, { kind: 'give-up', data: id })) return;
+  context.state.monitor.links[call.link]!.expired += 1;
   end(context, call, 504, false);
 }
 

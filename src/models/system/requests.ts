@@ -1,7 +1,10 @@
 /** Requests inside parts, and the calls that their callers wait for. Plain data. */
 
-/** As HTTP has them: 200 done; 429 and 503 refused; 500 an error, 502 a lost connection; 504 nobody waited any longer. */
-export type Status = 200 | 429 | 500 | 502 | 503 | 504;
+/**
+ * As in HTTP: 200 success, 429 and 503 rejected, 500 an error, 502 a lost connection, 504 a timeout. 0 means that the simulator
+ * dropped the request; see `limits.ts`.
+ */
+export type Status = 0 | 200 | 429 | 500 | 502 | 503 | 504;
 
 /**
  * A request inside a part: at clients from the question to its end, elsewhere from its arrival to the answer. Replaced when

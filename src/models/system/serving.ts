@@ -9,7 +9,7 @@ import { sawQuery } from './lagging.ts';
 import { record } from './latencies.ts';
 import type { Context } from './context.ts';
 import { count, replicaId } from './context.ts';
-import { mostOpen } from './state.ts';
+import { admissionLimit, dropped, limits } from './limits.ts';
 import type { Call, Job, Message, Node, Replica, Status } from './state.ts';
 import { takeToken } from './tokens.ts';
 import { left } from './traces.ts';
@@ -23,7 +23,8 @@ export function onCall(context: Context, envelope: Envelope<Message>): void {
   const node = state.nodes[state.config.links[call.link]!.to]!;
   const replica = node.replicas[call.replica]!;
   if (replica.frozenSinceUs !== null) {
-    hold(state.network, envelope);
+    if ((state.network.waiting.get(replica.id)?.length ?? 0) < limits.messageLimit) hold(state.network, envelope);
+    else state.monitor.parts[replica.node]!.messageLimit += 1;
     return;
   }
   node.meter.arrived += 1;
@@ -42,10 +43,14 @@ function refusalOf(
   // Its machine is still there and says that nobody listens.
   if (!up) return 502;
   if (limit > 0 && !takeToken(node.tokens, limit, world.nowUs)) return 429;
-  if (state.jobs.size >= mostOpen || (kind === 'queue' && !rules.hasRoom(node.inside, entries))) return 503;
+  if (kind === 'queue' && !rules.hasRoom(node.inside, entries)) return 503;
   const count = lengthOf(waiting);
   const isFree = count === 0 && rules.hasWorker(busy, workers);
-  return isFree || rules.hasRoom(count, queue) ? null : 503;
+  if (!isFree && !rules.hasRoom(count, queue)) return 503;
+  const reached = admissionLimit(state, at);
+  if (reached === null) return null;
+  state.monitor.parts[at]![reached] += 1;
+  return dropped;
 }
 
 /** Takes a request in: to a worker, or behind those who wait. */
@@ -88,8 +93,12 @@ const jobFor = (call: Call, { node, at }: Replica, nowUs: number): Job => ({
 
 /** Says no without any work. */
 function refuse(context: Context, call: Call, status: Status): void {
-  const { meter } = context.state.nodes[context.state.config.links[call.link]!.to]!;
+  const { nodes, config, monitor } = context.state;
+  const { to } = config.links[call.link]!;
+  const { meter } = nodes[to]!;
+  if (status === 429) monitor.parts[to]!.limited += 1;
   if (status === 502) meter.failed += 1;
+  else if (status === dropped) meter.lost += 1;
   else meter.refused += 1;
   if (status === 503) meter.full += 1;
   answer(context, call, status, false);
@@ -111,6 +120,7 @@ function serve({ state, world }: Context, job: Job): void {
   replica.busy += 1;
   node.busy += 1;
   node.meter.started += 1;
+  state.monitor.parts[job.node]!.workUs += needsUs;
   if (job.phase === 'waiting' && world.nowUs > job.arrivedUs) node.meter.delayed += 1;
   node.meter.waited += world.nowUs - job.arrivedUs;
   if (job.arrivedUs < replica.servedUs)
@@ -156,6 +166,7 @@ export function onDone(context: Context, id: number): void {
   if (state.nodes[job.node]!.replicas[job.replica]!.frozenSinceUs !== null) return;
   const config = state.config.nodes[job.node]!;
   const isWrong = config.errors > 0 && world.random(`errors ${config.id}`).chance(config.errors);
+  if (isWrong) state.monitor.parts[job.node]!.errors += 1;
   if (config.kind === 'database') sawQuery(context, job);
   if (!holdsWorker(config.kind)) release(context, job);
   if (isWrong) finish(context, job, 500);
@@ -163,10 +174,17 @@ export function onDone(context: Context, id: number): void {
   else context.stages.callOthers(context, job);
 }
 
+function recordLatency({ state, world }: Context, { node, arrivedUs }: Job, status: Status): void {
+  const { parts, slowestUs } = state.monitor;
+  const tookUs = world.nowUs - arrivedUs;
+  record(state.nodes[node]!.latencies, tookUs, world.nowUs);
+  parts[node]!.timed += 1;
+  if (status === 200 && tookUs > slowestUs[node]!) slowestUs[node] = tookUs;
+}
+
 /** Answers while there is still something to do that nobody waits for. */
 export function answerEarly(context: Context, job: Job, status: Status): Job {
-  const { state, world } = context;
-  record(state.nodes[job.node]!.latencies, world.nowUs - job.arrivedUs, world.nowUs);
+  recordLatency(context, job, status);
   answer(context, job.call!, status, job.hit);
   return { ...job, early: true };
 }
@@ -179,8 +197,9 @@ export function finish(context: Context, job: Job, status: Status, hit = job.hit
   state.jobs.delete(job.id);
   count(node, world.nowUs);
   node.inside -= 1;
-  if (!job.early) record(node.latencies, world.nowUs - job.arrivedUs, world.nowUs);
+  if (!job.early && status !== dropped) recordLatency(context, job, status);
   if (status === 200) node.meter.answered += 1;
+  else if (status === dropped) node.meter.lost += 1;
   else if (status === 503 || status === 429) node.meter.refused += 1;
   else node.meter.failed += 1;
   if (job.call === null) {

@@ -9,6 +9,7 @@ import { makeFifo } from './fifo.ts';
 import { makeLatencies } from './latencies.ts';
 import { onMark } from './marks.ts';
 import { makeMeter, makeTraffic } from './meters.ts';
+import { makeMonitor } from './monitor.ts';
 import { replicaId } from './context.ts';
 import { makeTraces } from './traces.ts';
 import { warm } from './warming.ts';
@@ -71,6 +72,7 @@ export function start(config: SystemConfig, world: World): SystemState {
     outcomes: { settled: 0, attempts: 0, asked: 0, answered: 0, refused: 0, failed: 0, timedOut: 0 },
     open: 0,
     traces: makeTraces(),
+    monitor: makeMonitor(config),
     marks: [],
     breaches: new Map(),
     breach: null,

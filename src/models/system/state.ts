@@ -11,11 +11,16 @@ import { copyFifo } from './fifo.ts';
 import type { Latencies } from './latencies.ts';
 import { copyLatencies } from './latencies.ts';
 import type { Meter, Traffic } from './meters.ts';
+import type { Monitor } from './monitor.ts';
+import { copyMonitor } from './monitor.ts';
 import type { Call, Job, Status } from './requests.ts';
 import type { Tokens } from './tokens.ts';
 import type { Traces } from './traces.ts';
 import { copyTraces } from './traces.ts';
+import type { Breach } from './verdicts.ts';
 
+export { verdicts } from './verdicts.ts';
+export type { Breach } from './verdicts.ts';
 export type { Call, Job, Progress, Status } from './requests.ts';
 
 /** Something that came due while a replica was frozen. */
@@ -106,19 +111,6 @@ export interface Mark {
   readonly outcomes: Outcomes;
 }
 
-export const verdicts = ['available', 'no-overload', 'p99<500ms'] as const;
-export type Verdict = (typeof verdicts)[number];
-
-/** The first breach of each. */
-export interface Breach {
-  readonly verdict: Verdict;
-  readonly atUs: number;
-  /** The part that it was found at. */
-  readonly node: string;
-  /** Requests that failed, that wait, or ms. */
-  readonly count: number;
-}
-
 export interface SystemState {
   config: SystemConfig;
   readonly nodes: readonly Node[];
@@ -133,15 +125,13 @@ export interface SystemState {
   /** Requests of clients that have not ended. */
   open: number;
   readonly traces: Traces;
+  readonly monitor: Monitor;
   /** Every half second, newest last. */
   marks: readonly Mark[];
   /** What was first found against an author's expectations. */
   readonly breaches: Map<string, Breach>;
   breach: { readonly rule: string; readonly detail: string } | null;
 }
-
-/** Requests inside parts, and calls that wait for an answer: more of either are refused, so that a page stays responsive. */
-export const mostOpen = 20_000;
 
 /** Between replicas, by their ids. */
 export interface Message {
@@ -183,6 +173,7 @@ export function copyState(state: SystemState): SystemState {
     deadlines: new Map([...state.deadlines].map(([afterUs, calls]) => [afterUs, copyFifo(calls)])),
     outcomes: { ...state.outcomes },
     traces: copyTraces(state.traces),
+    monitor: copyMonitor(state.monitor),
     breaches: new Map(state.breaches),
   };
 }

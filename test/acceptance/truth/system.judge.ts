@@ -1,8 +1,9 @@
 /** Judges described systems: who waits, works and is held where, and what became of each request. */
-import type { Message, Replica, SystemState } from '../../../src/models/system/state.ts';
+import type { Message, SystemState } from '../../../src/models/system/state.ts';
 import { partFor } from '../../../src/models/system/targets.ts';
 import type { Judge } from './judge.ts';
 import { part } from './judge.ts';
+import { logClaims } from './system.audit.ts';
 import {
   answered,
   answersOf,
@@ -21,7 +22,6 @@ import {
   noteMessages,
   percentOf,
   piles,
-  refused,
   replicasAt,
   waitingAt,
 } from './system.ledger.ts';
@@ -30,10 +30,6 @@ import { notes } from './system.notes.ts';
 
 const slowed = (seen: Sight, name: string, factor: unknown): number =>
   replicasAt(seen, name).filter(({ up, slow }) => up && slow > 1 && Math.abs(slow - Number(factor)) < 0.5).length;
-const all =
-  (is: (replica: Replica) => boolean): Says =>
-  ({ name }, seen) =>
-    replicasAt(seen, name).length > 0 && replicasAt(seen, name).every(is);
 /** Who misses is answered later than who hits; few say little. */
 const hits: Says = ({ cache, percent }, seen) => {
   const asking = jobsAt(seen, cache, ({ phase }) => phase === 'calling' || phase === 'parked').length;
@@ -46,6 +42,12 @@ const hits: Says = ({ cache, percent }, seen) => {
 };
 
 const sentences: { readonly [key: string]: Says | typeof part } = {
+  ...Object.fromEntries(
+    Object.entries(logClaims).map(([key, claim]): [string, Says] => [
+      key,
+      (values, seen) => claim(values, { ...seen, log: seen.ledger.log }),
+    ]),
+  ),
   subtitle: ({ parts }, { state }) => state.config.nodes.length === parts,
   'subtitle-users': ({ parts }, { state }) => state.config.nodes.length === parts,
   over: ({ name }, seen) => waitingAt(seen, name) > 0,
@@ -61,32 +63,20 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     ),
   'over-missed': hits,
   'over-retries': ({ attempts }, seen) => isAmong(attempts, attemptsOf(seen), 0.1),
-  'over-held': ({ callee }, seen) => {
-    const { links } = seen.state.config;
-    const open = [...seen.state.calls.values()].filter(
-      ({ link }) => links[link]!.to === partFor(seen.state, String(callee)),
-    );
-    return piles(seen, (name) => open.length > (configAt(seen, name)!.workers * replicasAt(seen, name).length) / 3);
-  },
   'over-many': ({ rate }, seen) =>
     piles(seen, (name) => isAmong(rate, callsPerSecond(seen, name), Number(rate) / 10 + 1) === true),
   'over-backlog': (_, seen) => piles(seen, () => true),
-  down: all(({ up }) => !up),
   'down-rest': part,
-  frozen: all(({ frozenSinceUs }) => frozenSinceUs !== null),
   'frozen-rest': part,
   open: ({ from, name }, seen) => isOpen(from, name, seen),
   'open-rest': part,
-  limited: ({ name, percent }, seen) => isAmong(percent, (seconds) => percentOf(refused(seen, name, 429)(seconds)), 15),
   'limited-rest': ({ limit }, { state }) => state.config.nodes.some((each) => each.limit === limit),
-  rejects: ({ name, percent }, seen) => isAmong(percent, (seconds) => percentOf(refused(seen, name, 503)(seconds)), 15),
   'rejects-rest': (_, { ledger }) => ledger.answers.some(({ status }) => status === 503),
   failing: ({ percent }, seen) => isAmong(percent, (seconds) => percentOf(failing(seen)(seconds)), 5),
   'failing-rest': (_, seen) => (failing(seen)(10.5) ?? 0) > 0,
   absorbs: ({ name, count }, seen) => configAt(seen, name)!.kind === 'queue' && jobsAt(seen, name).length === count,
   'absorbs-rest': part,
   begins: (_, { ledger }) => ledger.open.size > 0 && ledger.ended.length === 0,
-  hanging: ({ count }, seen) => seen.ledger.open.size === count && failing(seen)(9.4) === null,
   idle: (_, { ledger }) => ledger.open.size === 0,
   steady: (_, seen) => (failing(seen)(1.4) ?? 0) === 0,
   'steady-cache': hits,
@@ -102,7 +92,13 @@ const tookSo: Says = ({ request, ms }, { ledger }) =>
 const events: { readonly [key: string]: Says | typeof part } = {
   answered: tookSo,
   failed: tookSo,
-  flush: ({ node }, seen) => nodeAt(seen, node)!.cache!.fetchedUs.every((each) => each === -Infinity),
+  flush: ({ node }, seen) => {
+    const [name, replica] = String(node).split('-');
+    const { cache, replicas } = nodeAt(seen, name)!;
+    const isFlushed = (key: number): boolean =>
+      replica === undefined || (key % replicas.length) + 1 === Number(replica);
+    return cache!.fetchedUs.every((each, key) => each === -Infinity || !isFlushed(key));
+  },
   surge: ({ node, factor }, seen) => nodeAt(seen, node)!.surge === factor,
   calm: ({ node }, seen) => nodeAt(seen, node)!.surge === 1,
   set: part,
@@ -138,15 +134,27 @@ const small = [
   ),
 );
 
+/** Whether the model reports a stall that the log confirms: a request was over 1 s old, and none was answered for 2 s. */
+const hasStalled = ({ state, ledger }: Sight): boolean =>
+  state.monitor.breaches.some(({ isStalled, atUs, node }) => {
+    const requests = [...ledger.log.requests.values()].filter((request) => request.node === partFor(state, node));
+    return (
+      isStalled === true &&
+      requests.some(({ askedUs, endedUs = Infinity }) => askedUs < atUs - 1_000_000 && endedUs >= atUs) &&
+      !requests.some(({ endedUs = Infinity }) => endedUs > atUs - 2_000_000 && endedUs < atUs)
+    );
+  });
+
 export const judge: Judge<SystemState, Ledger> = {
   begin: beginLedger,
   note(ledger, { state, nowUs, arrived }) {
+    ledger.log.update(nowUs);
     noteMessages(ledger, state, nowUs, arrived as readonly Message[]);
     noteJobs(ledger, state, nowUs);
     forget(ledger);
   },
   claims: { ...named('', sentences), ...named('say.', events), ...named('note.', notes) },
-  verdicts: { available: ({ ledger }) => ledger.failures > 0 },
+  verdicts: { available: (seen) => seen.ledger.failures > 0 || hasStalled(seen) },
   events: 900,
   settings: {
     flow: [

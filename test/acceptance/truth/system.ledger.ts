@@ -4,6 +4,7 @@ import { holdsWorker } from '../../../src/models/system/config.ts';
 import type { Job, Message, Node, Replica, SystemState } from '../../../src/models/system/state.ts';
 import { partFor } from '../../../src/models/system/targets.ts';
 import type { Claim, Seen } from './judge.ts';
+import { RequestLog } from './system.log.ts';
 
 interface Moment {
   readonly atUs: number;
@@ -32,6 +33,7 @@ interface Held extends Moment {
 }
 
 export interface Ledger {
+  readonly log: RequestLog;
   /** Requests of clients that have not ended. */
   readonly open: Map<number, Asked>;
   ended: Ended[];
@@ -105,15 +107,6 @@ export const answered =
   (seconds: number): number | null => {
     const all = latest(ledger.answers, nowUs, seconds).filter(({ node }) => node === partFor(state, String(name)));
     return all.length === 0 ? null : all.filter(is).length / all.length;
-  };
-/** Refusals by this status, of the calls that reached a part. */
-export const refused =
-  ({ state, ledger, nowUs }: Sight, name: unknown, by: number) =>
-  (seconds: number): number | null => {
-    const at = partFor(state, String(name));
-    const came = latest(ledger.calls, nowUs, seconds).filter(({ node }) => node === at).length;
-    const said = latest(ledger.answers, nowUs, seconds).filter(({ node, status }) => node === at && status === by);
-    return came === 0 ? null : said.length / came;
   };
 export const callsPerSecond =
   ({ state, ledger, nowUs }: Sight, name: unknown) =>
@@ -207,7 +200,8 @@ export function noteJobs(ledger: Ledger, state: SystemState, nowUs: number): voi
   }
 }
 
-export const beginLedger = (): Ledger => ({
+export const beginLedger = (state: SystemState): Ledger => ({
+  log: new RequestLog(state),
   open: new Map(),
   ended: [],
   answers: [],

@@ -12,7 +12,7 @@ import type { Plain } from '../../../models/kernel/model.ts';
 import { valueText } from '../../value/value-text.ts';
 import { message } from '../messages/index.ts';
 import type { Naming } from '../speaking.ts';
-import { entryOf, pathOf } from '../text/index.ts';
+import { entryOf, pathOf, rootFor } from '../text/index.ts';
 import type { Measures, Phrase, Unit } from '../text/index.ts';
 import { withMeant } from './meant.ts';
 import { nearest } from './nearest.ts';
@@ -79,7 +79,7 @@ function lookUp(
   { readouts, idOf }: Measured,
 ): { readonly value: Plain; readonly choices?: readonly string[] } {
   const parts = path.split('.');
-  let value: Plain = readouts;
+  let value: Plain = rootFor(path, readouts);
   for (const [depth, part] of parts.entries()) {
     if (typeof value !== 'object' || value === null) return { value: null };
     const entries: Map<string, Plain | undefined> = new Map(Object.entries(value));

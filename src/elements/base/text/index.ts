@@ -1,6 +1,6 @@
 export { formatNumber, formatTime } from './format.ts';
 export { allOf } from './lists.ts';
-export { entryOf, pathOf } from './measures.ts';
+export { entryOf, pathOf, rootFor } from './measures.ts';
 export type { Measures, Unit } from './measures.ts';
 export { withIds } from './node-ids.ts';
 export { NodeNames, sidesByIds } from './node-names.ts';

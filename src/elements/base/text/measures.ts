@@ -1,4 +1,5 @@
 /** What a read-out is measured in, which says how it is written in a sentence. */
+import type { Plain } from '../../../models/kernel/model.ts';
 
 export type Unit =
   /** 0–1, written as a percentage. */
@@ -31,6 +32,21 @@ export function entryOf(name: string, measures: Measures): string | undefined {
       own.every((part, at) => part.startsWith('<') || letters(part) === letters(parts[at]))
     );
   });
+}
+
+/**
+ * The object in which to look up a path. A readout that is a number cannot have members, so its breakdown uses keys with a
+ * dot, such as `success.users`. For a path into such a breakdown, this nests those keys.
+ */
+export function rootFor(path: string, readouts: Plain): Plain {
+  const prefix = path.slice(0, path.indexOf('.') + 1);
+  const members = prefix === '' ? [] : Object.entries(readouts ?? {}).filter(([key]) => key.startsWith(prefix));
+  if (members.length === 0) return readouts;
+  return {
+    [prefix.slice(0, -1)]: Object.fromEntries(
+      members.map(([key, value]) => [key.slice(prefix.length), value as Plain]),
+    ),
+  };
 }
 
 /** The name as it is in the table, with the ids that the author wrote. */

@@ -75,12 +75,19 @@ interface Part extends NodeDescription {
   readonly isDescribed?: boolean;
 }
 
+/** Whether two similar names are meant as two parts: `App 1` and `App 2`, or `orders` and an `orders db` that is in use. */
+function areDistinct(name: string, other: string, isOtherUsed: boolean): boolean {
+  return isOtherUsed || other.replace(/\d/g, '') === name.replace(/\d/g, '');
+}
+
 class Reader {
   readonly slips: SourcedSlip[] = [];
   readonly parts = new Map<string, Part>();
   readonly links: LinkDescription[] = [];
   /** Keys of parts by what stands on them in a flowchart. */
   readonly #labels = new Map<string, string>();
+  /** Keys of the parts that a flow or flowchart names. */
+  readonly #drawn = new Set<string>();
 
   slip(source: Source, fault: Fault, piece: string, values?: Slip['values'], unknown?: Slip['unknown']): void {
     this.slips.push({
@@ -103,6 +110,7 @@ class Reader {
     for (const node of nodes) {
       const key = this.keyOf(node.name);
       const before = this.parts.get(key);
+      this.#drawn.add(key);
       this.parts.set(key, before ? { ...before, calls: [...before.calls, ...node.calls] } : node);
       if (node.label !== undefined && !this.#labels.has(keyOf(node.label))) this.#labels.set(keyOf(node.label), key);
     }
@@ -192,10 +200,19 @@ class Reader {
       if (!this.parts.has(this.keyOf(to)))
         this.parts.set(keyOf(to), { name: to, zones: [], calls: [], attributes: {} });
     const described = [...this.parts.values()].filter(({ isDescribed }) => isDescribed).map(({ name }) => name);
+    const called = new Set(
+      [...this.parts.values()].flatMap(({ calls }) => calls.flat(2).map(({ to }) => this.keyOf(to))),
+    );
+    const isUsed = (key: string, beside: string): boolean =>
+      called.has(key) ||
+      this.#drawn.has(key) ||
+      this.parts
+        .get(key)
+        ?.calls.flat(2)
+        .some(({ to }) => to === beside) === true;
     if (described.length === 0) return;
     for (const { name, isDescribed } of this.parts.values()) {
-      // `App 1` and `App 2` are two.
-      const among = described.filter((other) => other.replace(/\d/g, '') !== name.replace(/\d/g, ''));
+      const among = described.filter((other) => !areDistinct(name, other, isUsed(this.keyOf(other), name)));
       if (isDescribed || name.length < 5) continue;
       const slip = {
         fault: 'unlike',

@@ -1,0 +1,223 @@
+/** Numbers and sentences stay true when a system breaks. */
+import { assert } from '../../assert.ts';
+import { captions, cards } from '../../../src/elements/system/system.panels.ts';
+import { concept } from '../../../src/elements/system/system.concept.ts';
+import { at, momentAt, settingsOf } from '../../../src/elements/system/testing.ts';
+import type { Setup } from '../../../src/elements/system/testing.ts';
+
+function look(seconds: number, setup: Setup) {
+  const moment = momentAt(seconds, setup);
+  const readouts = concept.readouts(moment);
+  const { strong, rest } = concept.sentence(moment);
+  const read = (name: string, part?: string): unknown =>
+    part === undefined ? readouts[name] : (readouts[name] as Record<string, unknown>)[part];
+  return { moment, read, says: `${strong} ${rest}`, violated: concept.verdicts!(moment).map(({ verdict }) => verdict) };
+}
+
+const between = (value: unknown, low: number, high: number): void =>
+  assert.ok(typeof value === 'number' && value >= low && value <= high, `${String(value)} is not in ${low}–${high}`);
+
+const short = 'users > api';
+const cached = 'users > api > redis, postgres';
+
+describe('the readouts of a system', () => {
+  for (const users of ['rate=100', 'rate=2', 'users=5 think=100ms timeout=never'])
+    it(`count overdue requests when nothing completes (${users})`, () => {
+      const { read, violated } = look(12, { flow: short, parts: { users }, actions: [at(3, 'freeze', 'api')] });
+      assert.deepEqual([read('success'), read('goodput')], [0, 0]);
+      between(read('p99'), 7500, 9500);
+      between(read('partP99', 'api'), 7500, 9500);
+      assert.ok(violated.includes('available') && violated.includes('p99<500ms'));
+    });
+
+  it('show half the requests failing while one of two replicas is frozen, before and after they time out', () => {
+    for (const seconds of [9, 20])
+      between(look(seconds, { flow: short, actions: [at(3, 'freeze', 'api-1')] }).read('success'), 0.42, 0.58);
+  });
+
+  it('do not repeat old values after traffic stops', () => {
+    const { read } = look(8, { actions: [at(5, 'surge', 'users', { factor: 0 })] });
+    assert.deepEqual([read('success'), read('p99'), read('attempts')], [null, null, null]);
+    assert.equal(look(8, { actions: [at(5, 'crash', 'api')] }).read('partP99', 'postgres'), null);
+  });
+
+  it('do not call a system overdue that is slow by design', () => {
+    const { read } = look(20, { flow: short, parts: { users: 'rate=20', api: 'workers=100 time=5s spread=fixed' } });
+    assert.deepEqual([read('success'), read('overdue')], [1, 0]);
+  });
+
+  it('give each group of clients its own success', () => {
+    const { read } = look(6, { flow: 'users > api; admins > console', actions: [at(2, 'crash', 'console')] });
+    assert.deepEqual([read('success.users'), read('success.admins')], [1, 0]);
+  });
+
+  it('show offered load above capacity and no goodput in a retry storm', () => {
+    assert.equal(look(10, { scenario: 'retry-storm' }).read('capacity'), 50);
+    const { read } = look(20, { scenario: 'retry-storm' });
+    assert.deepEqual([read('capacity'), read('bottleneck'), read('goodput')], [200, 'postgres', 0]);
+    between(read('offered'), 480, 640);
+  });
+
+  it('include the waits of abandoned requests in "Where the time goes"', () => {
+    const rows = cards(momentAt(15, { scenario: 'retry-storm' })).flatMap((card) =>
+      card.kind === 'bars' ? card.rows : [],
+    );
+    assert.match(rows.find(({ label }) => label === 'api, waiting')!.value, /^1\.3 s$/);
+  });
+
+  it('violate p99<500ms although few requests were answered', () => {
+    for (const seconds of [0, 1])
+      assert.ok(
+        look(8, {
+          parts: { users: 'rate=20 timeout=2s' },
+          actions: [at(seconds, 'freeze', 'postgres')],
+        }).violated.includes('p99<500ms'),
+      );
+  });
+
+  it('count retries on every link, multiplied along the path', () => {
+    const parts = { postgres: 'errors=100%', 'api > postgres': 'retries=3' };
+    assert.equal(look(8, { parts }).read('attempts'), 4);
+    assert.equal(look(8, { parts: { ...parts, users: 'rate=5 retries=1' } }).read('attempts'), 8);
+  });
+
+  it('predict the wait behind round robin, without noise at low rates', () => {
+    const expected = (rate: number, seconds: number, more = ''): unknown =>
+      look(seconds, { flow: short, parts: { users: `rate=${rate}`, api: `replicas=4 workers=1 ${more}` } }).read(
+        'expectedWait',
+        'api',
+      );
+    between(expected(160, 10), 45, 47);
+    between(expected(160, 10, 'balance=random'), 79.9, 80.1);
+    assert.equal(expected(160, 10, 'balance=least'), null);
+    assert.equal(expected(5, 10), expected(5, 20));
+  });
+
+  it('predict the wait that a long run measures at replicas with several workers', () => {
+    const { read, moment } = look(100, { flow: short, parts: { users: 'rate=270', api: 'replicas=3 workers=3' } });
+    const { waited, started } = moment.state.nodes[1]!.meter;
+    between(waited / started / 1000 / Number(read('expectedWait', 'api')), 0.85, 1.15);
+  });
+});
+
+describe('the status sentence of a system', () => {
+  const deep = 'users > web > api > postgres';
+  const cases: Record<string, readonly [seconds: number, setup: Setup, says: RegExp]> = {
+    'a cut link': [14, { actions: [at(5, 'cut', 'users > api')] }, /^The link from users to api is cut/],
+    'a cut return path': [9, { actions: [at(5, 'cut', 'postgres > api')] }, /api to postgres is cut/],
+    'requests that hang after a cut heals': [
+      9,
+      { actions: [at(3, 'cut', 'users > api'), at(5, 'heal')] },
+      /^\d+ requests are overdue/,
+    ],
+    'a frozen cache': [9, { flow: cached, actions: [at(5, 'freeze', 'redis')] }, /^redis has stopped.*wait for redis/],
+    'a slow cache': [9, { flow: cached, actions: [at(5, 'slow', 'redis', { factor: 1000 })] }, /redis.*1,000 times/],
+    'a frozen replica': [9, { flow: short, actions: [at(5, 'freeze', 'api-2')] }, /overdue.*1 of 2 replicas/],
+    'a slow part three calls down': [
+      9,
+      { flow: deep, actions: [at(3, 'slow', 'postgres', { factor: 50 })] },
+      /wait for postgres.*50 times/,
+    ],
+    'an overloaded primary': [
+      8,
+      { parts: { users: 'rate=300', api: 'workers=500', postgres: 'replicas=3 workers=2 writes=100%' } },
+      /pile up at postgres.*primary/,
+    ],
+    'a full queue below the rate limit': [
+      8,
+      { flow: 'users > stripe', parts: { users: 'rate=50', stripe: 'limit=1000 workers=1 queue=0' } },
+      /^stripe rejects.*queue was full/,
+    ],
+    'the origin of errors': [
+      5,
+      { flow: deep, parts: { postgres: 'errors=30%' } },
+      /postgres answers \d+% of its calls with an error/,
+    ],
+    'an in-flight limit': [5, { parts: { 'api > postgres': 'in-flight=1' } }, /api to postgres.*in-flight limit of 1/],
+    'packet loss': [5, { parts: { 'api > postgres': 'loss=5% timeout=100ms' } }, /time out.*loses 5%/],
+  };
+  for (const [cause, [seconds, setup, says]] of Object.entries(cases))
+    it(`names ${cause}`, () => assert.match(look(seconds, setup).says, says));
+
+  it('replaces a caption that an unplanned fault makes false', () => {
+    const holds = (...actions: ReturnType<typeof at>[]): boolean =>
+      captions['system.note.no-retries']!(momentAt(45, { scenario: 'retry-storm', actions }));
+    assert.deepEqual(
+      [holds(), holds(at(39, 'crash', 'api')), holds(at(39, 'cut', 'clients > api'))],
+      [true, false, false],
+    );
+  });
+});
+
+describe('the limits of the simulator', () => {
+  it('are reported as such, and not as failures of the system', () => {
+    const { says, read, violated } = look(6.5, {
+      flow: short,
+      parts: { users: 'rate=3000', api: 'replicas=4 workers=10000 time=5s' },
+    });
+    assert.match(says, /simulator.*20,000/);
+    assert.deepEqual([read('refused'), violated.includes('available')], [0, false]);
+    between(read('dropped'), 1, 5000);
+  });
+
+  it('let a queue hold 100,000 messages', () => {
+    const { moment, read } = look(10.5, {
+      flow: 'users > kafka > worker',
+      parts: { users: 'rate=10000' },
+      actions: [at(0, 'crash', 'worker')],
+    });
+    assert.deepEqual([moment.state.nodes[1]!.inside, read('dropped')], [100_000, 0]);
+  });
+
+  it('pace users who neither think nor wait', () => {
+    const { says, read } = look(0.05, { parts: { users: 'users=10 think=0' }, actions: [at(0, 'crash', 'api')] });
+    between(read('asked'), 1, 510);
+    assert.match(says, /^api is down.*simulator limits users/);
+  });
+
+  it('stop nested fan-outs before they multiply', () => {
+    const parts = {
+      users: 'rate=0',
+      api: 'workers=1000',
+      'users > api': 'fan-out=2000',
+      'api > postgres': 'fan-out=2000',
+    };
+    const { says, moment } = look(1, { parts, actions: [at(0, 'request')] });
+    assert.match(says, /simulator.*fan-out at api/);
+    assert.equal(moment.state.links[1]!.traffic.calls, 0);
+  });
+});
+
+describe('the targets of actions on a system', () => {
+  for (const target of ['users', 'api', 'users|api', 'eu', 'users > api'])
+    it(`cut "${target}" stops all answers until it heals, also for new replicas`, () => {
+      const actions = [
+        at(1, 'cut', target),
+        at(2, 'scale', 'api'),
+        at(6, 'heal', target.includes('|') ? undefined : target),
+      ];
+      const setup = { flow: short, parts: { users: 'timeout=1s', api: 'zone=eu' }, actions };
+      assert.deepEqual([look(5, setup).read('success'), look(10, setup).read('success')], [0, 1]);
+    });
+
+  it('flush empties one replica of a cache', () => {
+    const setup = { flow: 'users > api > memcached, postgres', parts: { memcached: 'replicas=4 keys=100' } };
+    assert.equal(momentAt(1, { ...setup, actions: [at(1, 'flush', 'memcached-1')] }).state.nodes[2]!.cache!.size, 75);
+  });
+
+  it('a queue that lost its backlog in a crash delivers new messages at once', () => {
+    const actions = [at(0, 'crash', 'worker'), at(20, 'crash', 'kafka'), at(21, 'recover')];
+    between(momentAt(22, { flow: 'users > kafka > worker', actions }).state.nodes[1]!.inside, 0, 15);
+  });
+});
+
+describe('similar names in a system', () => {
+  const warnings = async (flow: string, name: string): Promise<number> =>
+    (await concept.doubts!(settingsOf({ flow, parts: { [name]: '' } })))?.length ?? 0;
+
+  it('get a warning only if the described part is not in the flow', async () => {
+    assert.equal(await warnings('users > orders > orders db', 'orders db'), 0);
+    assert.equal(await warnings('users > users db', 'users'), 0);
+    assert.equal(await warnings('users > api > postgras', 'postgres'), 1);
+  });
+});
