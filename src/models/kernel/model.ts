@@ -36,6 +36,8 @@ export type ActionResult =
       readonly ok: true;
       /** After `set`: the value that holds now, which may have been brought into its bounds. */
       readonly value?: string | number | boolean;
+      /** A long seek is in progress, and the action will be applied when it ends. */
+      readonly pending?: true;
     }
   | {
       readonly ok: false;

@@ -59,24 +59,38 @@ export class Actions<Config extends object, State> {
   }
 
   /**
-   * Acts on the system at the moment that was asked for last: scripts get there at once, readers without holding up the page.
+   * Acts on the system at the moment that was asked for last: scripts get there at once if it is near; otherwise the action waits.
    * `ds-act` can refuse it, and so can the system.
    */
   act(action: string, target: string | undefined, args: ActionArguments | undefined, by: ActedBy): ActionResult {
     const { host, language } = this.#context;
+    this.#context.problems.clear('deferred action');
     const refused = (why: string): ActionResult => ({ ok: false, reason: language.text(`refused.${why}`) });
     if (this.#current.halted) return refused('stopped');
     if (by === 'user' && this.#clock.underway) {
       this.#clock.whenThere(() => this.act(action, target, args, by));
       return { ok: true };
     }
-    this.#clock.arrive();
+    if (this.#clock.deferIfFar(() => this.#actLater(action, target, args, by))) return { ok: true, pending: true };
     if (by === 'user' && this.readonly) return refused('readonly');
     if (by === 'user' && this.#actOnLeader(action, target, args)) return { ok: true };
     const asked = { action, ...(target !== undefined && { target }), ...(args && { args }) };
     if (!fire(host, 'ds-act', { ...asked, by })) return refused('page');
     const { concept, descriptions } = this.#current;
     return isSetting(concept.model, asked) ? this.#setByAction(args, by) : this.#apply(descriptions.withIds(asked), by);
+  }
+
+  /** The caller of a deferred action has its result already, so a refusal is reported in place. */
+  #actLater(action: string, target: string | undefined, args: ActionArguments | undefined, by: ActedBy): void {
+    const result = this.act(action, target, args, by);
+    if (result.ok) return;
+    const phrase = message('{child} does nothing: {why}', { child: `act("${action}")`, why: result.reason });
+    this.#context.problems.report('deferred action', {
+      code: 'bad-action',
+      fatal: false,
+      topic: 'deferred action',
+      phrase,
+    });
   }
 
   /** What a reader does to a diagram that follows another of its kind happens to both, where the leader takes it. */

@@ -176,7 +176,7 @@ export class Clock implements Playable {
       this.whenThere(() => this.step(n, by));
       return this.nowMs;
     }
-    this.arrive();
+    if (this.deferIfFar(() => this.step(n, by))) return this.destinationMs;
     if (this.leader) return this.leader.step(n, 'author');
     this.pause(by);
     if (this.#looks.inStep) this.#leaveStep();
@@ -202,6 +202,9 @@ export class Clock implements Playable {
     const { run } = this.#current;
     if (branch !== undefined && !run.branches.some(({ id }) => id === branch))
       throw new RangeError(`no branch "${String(branch).slice(0, 40)}"`);
+    // Cancelling the pending seek would lose an action that a script was told would happen.
+    if (!patient && this.#seeking.hasDeferred && this.deferIfFar(() => void this.seek(ms, branch)))
+      return this.arrived();
     const from = this.underway ? this.#leftMs : run.nowMs;
     this.#leaveStep();
     if (branch !== undefined && branch !== run.branch) {
@@ -262,6 +265,11 @@ export class Clock implements Playable {
       if (at === 0 && (command.action === 'seek' || command.action === 'reset')) obey(command);
       else this.whenThere(() => obey(command));
     }
+  }
+
+  /** As in `Seeking`, including a seek of the diagram that this one follows. */
+  deferIfFar(work: () => void): boolean {
+    return this.leader?.deferIfFar(work) === true || this.#seeking.deferIfFar(work);
   }
 
   /** Is there now, however long it takes. */

@@ -94,6 +94,20 @@ describe('a long seek', () => {
     }
   });
 
+  it('defers the commands of a script, in order, when finishing it would block the page', async function () {
+    this.timeout(30_000);
+    const figure = (await show())('a');
+    const veryFar = 4 * far;
+    void figure.seek(veryFar);
+    assert.deepEqual(figure.act('crash', 'n2'), { ok: true, pending: true });
+    figure.step(1);
+    figure.act('crash', 'n3');
+    assert.ok(figure.currentTime < far, `${figure.currentTime}`);
+    await figure.seek(veryFar + 500);
+    const { time, actions } = figure.snapshot();
+    assert.deepEqual([...actions.map((action) => action.time), time], [veryFar, veryFar + 1, veryFar + 500]);
+  });
+
   it('is given up for another one, and whoever waits for it goes on', async () => {
     const figure = (await show())('a');
     const told: SeekDetail[] = [];

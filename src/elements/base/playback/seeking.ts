@@ -21,6 +21,9 @@ interface Way {
 const shortEvents = 10_000;
 /** Events that tell how many the whole way will take. */
 const firstEvents = 1000;
+/** The most events that a script's action blocks the page for, and the events from which that number is estimated. */
+const blockingEvents = 200_000;
+const sampledEvents = 10_000;
 /** Longest slice of a long way, in ms. */
 const sliceMs = 10;
 /** A way that takes longer than this, in ms, is told. */
@@ -33,6 +36,8 @@ export class Seeking {
   readonly #current: AnyRun;
   #way: Way | null = null;
   #waiting: (() => void)[] = [];
+  /** The waiting work that came from `deferIfFar`. */
+  readonly #deferred = new WeakSet<() => void>();
   #shownAt = 0;
 
   constructor(context: DiagramContext, current: AnyRun) {
@@ -97,6 +102,28 @@ export class Seeking {
   /** Resolves when nothing is under way. */
   async arrived(): Promise<void> {
     while (this.#way) await this.#way.over;
+  }
+
+  /** Whether a script's command is waiting for the end of the seek. */
+  get hasDeferred(): boolean {
+    return this.#waiting.some((work) => this.#deferred.has(work));
+  }
+
+  /** Finishes a pending seek now and returns false, unless that would block the page: then `work` runs when it ends. */
+  deferIfFar(work: () => void): boolean {
+    while (this.#way) {
+      const { toMs } = this.#way;
+      const fromMs = this.#current.nowMs;
+      const isNear = (events: number): boolean =>
+        events < sampledEvents || events * (toMs - fromMs) <= blockingEvents * (this.#current.nowMs - fromMs);
+      if (this.hasDeferred || !this.#advance(toMs, isNear)) {
+        this.#deferred.add(work);
+        this.#waiting.push(work);
+        return true;
+      }
+      this.#end();
+    }
+    return false;
   }
 
   /** Goes all the way now, however long it takes. */

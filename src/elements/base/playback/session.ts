@@ -173,8 +173,10 @@ export class Session<Config extends object, State> implements ReactiveController
     if (changed.some(({ change }) => change === 'restart') || (live.length > 0 && !this.run.begun)) this.#startOver();
     else
       for (const { name, value } of live) {
-        this.clock.arrive();
-        this.actions.set(name, value, 'script');
+        const apply = (): void => {
+          if (!this.clock.deferIfFar(apply)) this.actions.set(name, value, 'script');
+        };
+        apply();
       }
     checkNames(this.#context, this.current);
   }
