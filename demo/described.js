@@ -1,6 +1,6 @@
 // A system as people write it: who calls whom, a mermaid flowchart, or HTML that they have on a page already.
 
-const tags = 'ds-node, ds-link, ds-at, ds-note, [data-ds]';
+const tags = 'ds-node, ds-link, ds-at, ds-note, ds-chart, ds-sequence, [data-ds]';
 const flowchart = /^\s*(?:---[\s\S]*?---\s*|%%.*\s*)*(?:flowchart|graph)\b/i;
 
 const pairs = (element) =>

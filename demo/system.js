@@ -23,6 +23,7 @@ function draw(text) {
   for (const { name } of [...figure.attributes]) if (name !== 'id' && !given.has(name)) figure.removeAttribute(name);
   for (const [name, value] of given) if (figure.getAttribute(name) !== value) figure.setAttribute(name, value);
   figure.replaceChildren(words, ...children.map(elementOf));
+  part('chart').hidden = figure.querySelector('ds-chart') !== null;
   const html = snippets.html({ tag: 'ds-system', attributes: [...given], children, text: words, colours: [] });
   part('snippet')
     .querySelector('code')

@@ -16,7 +16,8 @@ box.style.width = '760px';
 const raft = (attributes = '', id = 'a', inside = ''): string =>
   `<ds-raft-cluster id="${id}" view="2d" paused ${attributes}>${inside}</ds-raft-cluster>`;
 const storm = (id: string, inside = ''): string =>
-  `<ds-system id="${id}" scenario="retry-storm" until="12s" view="2d" paused>${inside}</ds-system>`;
+  `<ds-system id="${id}" scenario="retry-storm" until="4s" view="2d" paused>
+    <ds-at time="0s" do="slow" target="postgres" factor="4"></ds-at>${inside}</ds-system>`;
 const inside = <Found extends Element = HTMLInputElement>(host: Element, selector: string): Found =>
   host.shadowRoot!.querySelector<Found>(selector)!;
 
@@ -138,7 +139,7 @@ describe('<ds-slider>', () => {
   it('gives the run that the same value in markup gives, at the same playhead', async () => {
     const { chart, a, b } = await show(`<ds-slider for="a" target="clients" name="retries" max="5"></ds-slider>
       <ds-chart for="a"></ds-chart>${storm('a')}${storm('b', '<ds-node name="clients" retries="0"></ds-node>')}`);
-    await Promise.all([a.seek(11_000), b.seek(11_000)]);
+    await Promise.all([a.seek(3000), b.seek(3000)]);
     await choose('0');
     assert.equal(a.snapshot().hash, b.snapshot().hash);
     assert.ok(inside(chart, '.ghost'));

@@ -40,8 +40,9 @@ function afterSeek(story: Story, timeMs: number, run = startRun(story)): (path: 
   run.seek(timeMs);
   const readouts = story.concept.readouts(momentOf(story, run));
   return (path) =>
-    (path.split('.').reduce<unknown>((at, key) => (at as Record<string, unknown> | null)?.[key], readouts) ?? null) as
-      number | null;
+    (readouts[path] ??
+      path.split('.').reduce<unknown>((at, key) => (at as Record<string, unknown> | null)?.[key], readouts) ??
+      null) as number | null;
 }
 
 const textOf = ({ content }: Shape): string => (typeof content === 'string' ? content : content.map(textOf).join(''));

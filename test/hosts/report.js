@@ -34,6 +34,10 @@ async function report() {
       height: diagram.getBoundingClientRect().height,
     });
   }
+  for (const view of document.querySelectorAll('ds-chart, ds-slider')) {
+    await customElements.whenDefined(view.localName);
+    await (view.ready ?? view.updateComplete);
+  }
   parent.postMessage({ seen, answers, injected: globalThis.injected === true }, '*');
 }
 addEventListener('load', () => {

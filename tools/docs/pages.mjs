@@ -16,6 +16,7 @@ const chapters = [
     {
       'authors-guide': 'Author’s guide',
       'your-own-system': 'Your own system',
+      charts: 'Charts and sliders',
       cookbook: 'Cookbook',
       'sequence-diagrams': 'Sequence diagrams',
       presenting: 'Presenting',

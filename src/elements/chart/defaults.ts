@@ -19,7 +19,7 @@ const defaults = new Map(
     'replication leaderless': 'behind writeLatencyP99',
     'replication multi-leader': 'behind writeLatencyP99',
     'service-mesh': 'retries failed latencyP99',
-    system: 'requestsPerSecond p99',
+    system: 'offered goodput p99',
     'two-phase-commit': 'committed aborted inDoubt longestLock',
   }),
 );

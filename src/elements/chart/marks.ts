@@ -4,7 +4,7 @@ import type { Story } from '../base/plot/index.ts';
 import type { Translate } from '../base/text/index.ts';
 
 export interface Mark {
-  readonly action: Action;
+  readonly action: Action & Partial<Pick<Command, 'by'>>;
   /** Display name of the target. */
   readonly name: string;
   readonly fromMs: number;
@@ -89,9 +89,15 @@ export class MarkLog {
   }
 }
 
-/** Which marks are labelled first: faults, then other changes, then single requests. */
+/** Which marks are labelled first: the reader's, faults, other changes, then single requests. */
 export const rankOf = ({ action, fromMs, untilMs }: Mark): number =>
-  untilMs > fromMs ? 0 : /^(request|read|write|lookup|produce|begin)$/.test(action.action) ? 2 : 1;
+  action.by === 'user'
+    ? -1
+    : untilMs > fromMs
+      ? 0
+      : /^(request|read|write|lookup|produce|begin)$/.test(action.action)
+        ? 2
+        : 1;
 
 /** A mark's label, and a shorter one for when there is little room. */
 export function markTexts({ action: { action, args = {} }, name }: Mark, story: Story, text: Translate): string[] {
@@ -101,9 +107,14 @@ export function markTexts({ action: { action, args = {} }, name }: Mark, story: 
     const shown = typeof value === 'boolean' ? text(value ? 'parameter.on' : 'parameter.off') : String(value) || '–';
     return withName(`${String(setting).replace(/[A-Z]/g, '-$&').toLowerCase()} → ${shown}`);
   }
+  const [chosen] = Object.entries(args);
+  if (/^(scale|choose)$/.test(action) && chosen) return withName(chosen.join(' → '));
+  if (action.startsWith('set-')) return [`${action.slice('set-'.length)} → ${name || String(chosen?.[1] ?? '…')}`];
   const factor = Number(args['factor']);
   const key = `chart.mark.${action}${factor > 0 && /^(slow|surge)$/.test(action) ? '-by' : ''}`;
   if (text(key) !== key) return [name, ''].map((each) => text(key, { name: each, factor }).replace('  ', ' ').trim());
-  const label = story.concept.actions.find((spec) => spec.action === action)?.label ?? action;
+  // If several buttons do this action, each label describes only one use of it.
+  const [spec, other] = story.concept.actions.filter((each) => each.action === action);
+  const label = spec && !other ? spec.label : action;
   return withName(story.text(label) === label ? action.replaceAll('-', ' ') : story.text(label));
 }

@@ -86,7 +86,14 @@ function titleOf(unit: Unit, entries: readonly string[], text: Translate): strin
   return title[0]!.toUpperCase() + title.slice(1);
 }
 
-function panelOf(unit: Unit, all: readonly Measured[], text: Translate, title: string): Panel {
+/** @param nodeHues - Shared by all panels, so that a node keeps its colour. */
+function panelOf(
+  unit: Unit,
+  all: readonly Measured[],
+  text: Translate,
+  title: string,
+  nodeHues: Map<string, string>,
+): Panel {
   const namesOf = ({ names }: Measured): ReadoutName[] => names.filter((name) => name.unit === unit);
   const entries = [...new Set(all.flatMap(namesOf).map(({ entry }) => entry))];
   const isComparison = all.length > 1;
@@ -106,14 +113,15 @@ function panelOf(unit: Unit, all: readonly Measured[], text: Translate, title: s
     const { entry, path, names } = column;
     const { id, label: run } = all[subject]!.subject;
     const isLimit = entry === 'capacity' && entries.length > 1 && !isComparison;
-    const meant = hueOf(entry);
+    const meant = nodeHues.get(names.join()) ?? hueOf(entry);
     let hue = meant && free.has(meant) ? meant : ([...free][0] ?? 'slate');
     if (isComparison) hue = hues[subject]!;
     else if (isLimit) hue = 'idle';
-    else if (found.length === 1 && unit === 'ms') hue = 'text';
+    else if (found.length === 1 && unit === 'ms' && !meant) hue = 'text';
     else if (/^(ring|key)Share/.test(entry) && found.length > 1)
       hue = ownerHues[index] ?? ['client', 'ok', 'fail', 'slate'][index % 4]!;
     if (shown.has(item)) free.delete(hue);
+    if (shown.has(item) && names.length > 0) nodeHues.set(names.join(), hue);
     const which = [...names, isComparison ? run : ''].filter(Boolean);
     const fullLabel = [readoutLabel(entry, text), ...which].join(text.comma);
     return {
@@ -140,8 +148,12 @@ function panelOf(unit: Unit, all: readonly Measured[], text: Translate, title: s
 }
 
 /** @throws `BadAttribute` if a name has an id that the run never had. */
-export const panelsOf = (all: readonly Measured[], text: Translate, title = ''): Panel[] =>
-  unitsOf(all.map(({ names }) => names)).map((unit, at) => panelOf(unit, all, text, at === 0 ? title : ''));
+export function panelsOf(all: readonly Measured[], text: Translate, title = ''): Panel[] {
+  const nodeHues = new Map<string, string>();
+  return unitsOf(all.map(({ names }) => names)).map((unit, at) =>
+    panelOf(unit, all, text, at === 0 ? title : '', nodeHues),
+  );
+}
 
 export const allLines = (panels: readonly Panel[]): Line[] =>
   panels.flatMap(({ lines, omitted }) => [...lines, ...omitted]);

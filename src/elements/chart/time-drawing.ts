@@ -56,6 +56,7 @@ export class TimeDrawing {
   readonly #frame: Frame;
   readonly #axisY: number;
   readonly #curves = new Map<Line, Curve>();
+  readonly #ghosts = new Map<Line, Curve>();
   readonly #background: Shape;
   readonly #lines: readonly Shape[];
   readonly #markLabels: readonly { readonly x: number; readonly text: string; readonly fromMs: number }[];
@@ -76,7 +77,10 @@ export class TimeDrawing {
     this.#frame = frameOf(panels, scales, size, size.isStrip ? 46 : 56, text);
     this.#axisY = this.#frame.bottom + (size.isStrip ? 18 : 20);
     for (const panel of this.#frame.panels)
-      for (const each of panel.lines) this.#curves.set(each, this.#curveOf(panel, each, each.points));
+      for (const each of panel.lines) {
+        this.#curves.set(each, this.#curveOf(panel, each, each.points));
+        this.#ghosts.set(each, this.#curveOf(panel, each, ghosts.get(each) ?? []));
+      }
     this.#background = group([
       ...this.#drawMarks(),
       ...this.#frame.shapes,
@@ -144,9 +148,8 @@ export class TimeDrawing {
     return panel.lines.flatMap((each) => {
       const thin = { 'stroke-width': 1.2, 'stroke-dasharray': each.dashes };
       if (each.style === 'limit') return stroked(this.#curves.get(each)!, each.stroke, thin);
-      const ghost = ghosts.get(each);
-      return ghost
-        ? stroked(this.#curveOf(panel, each, ghost), each.stroke, { ...thin, opacity: 0.28, class: 'ghost' })
+      return ghosts.has(each)
+        ? stroked(this.#ghosts.get(each)!, each.stroke, { ...thin, opacity: 0.28, class: 'ghost' })
         : [];
     });
   }
@@ -185,7 +188,7 @@ export class TimeDrawing {
     const { left, right, hasTitles } = this.#frame;
     const { top, bottom, lines, unit } = panel;
     const x = this.#x(timeMs);
-    const curves = lines.map((each) => this.#curves.get(each)!);
+    const curves = lines.flatMap((each) => [this.#curves.get(each)!, this.#ghosts.get(each)!]);
     const playhead = { left: x - 6, right: x + 6, top: top - 9, bottom };
     const placer = new LabelPlacer({ left, right, top: top - 5, bottom }, curves, [playhead], this.#memory);
     const isWide = right - left > 420;
@@ -211,7 +214,7 @@ export class TimeDrawing {
       });
     for (const each of lines) {
       const known = each.points.filter(({ y }) => y !== null);
-      const [first, last] = [known[0]!, known.at(-1)!];
+      const last = known.at(-1)!;
       if (each.style === 'limit') {
         const value = show(last.y!);
         const name =
@@ -221,7 +224,7 @@ export class TimeDrawing {
         shapes.push(...placer.place({ at, after, anchors: ['end'], offset: 0, isOptional: true }));
       } else if (lines.length === 1 && unit === 'ms') {
         // A normal latency is too close to zero to be read off the scale of an outage.
-        const calm = known[Math.min(known.length - 1, 10)] ?? first;
+        const calm = known[Math.min(known.length - 1, 4)]!;
         const at = [this.#x(Number(calm.x)), panel.y(calm.y!)] as const;
         if (calm.y! > 0 && calm.y! < panel.max / 10 && x - at[0] > 60)
           shapes.push(

@@ -1,6 +1,6 @@
 /** Maps a numeric setting to the positions of a range input. */
 import type { SliderAdvice } from '../languages/en/slider.ts';
-import { BadAttribute, multiples, parseValue, roundStep } from '../base/plot/index.ts';
+import { BadAttribute, multiples, parseValue, roundStep, timeUnit } from '../base/plot/index.ts';
 import type { Parameter } from '../base/settings/index.ts';
 
 export interface Range {
@@ -60,10 +60,14 @@ export function rangeOf(
   if (step !== undefined) return { min, max, step };
   const isWhole = spec.kind === 'integer';
   const fits = (value: number): boolean => value >= min && value <= max && (!isWhole || Number.isInteger(value));
+  const tidy = (value: number): number => {
+    const unitMs = spec.kind === 'duration' ? timeUnit(value)[1] : 1;
+    return unitMs > 1000 ? Math.round(value / unitMs) * unitMs : value;
+  };
   // On a linear track from 1 ms to an hour, every useful value would be in the first pixel.
-  if (givenMax === undefined && max > 200 && max > 20 * typical)
+  if (givenMax === undefined && ((max > 200 && max > 20 * typical) || initial === Infinity))
     return rangeOver([
-      ...[min, ...geometric(typical / 20, max), initial, max].filter(fits),
+      ...[min, ...geometric(typical / 20, max).map(tidy), initial, max].filter(fits),
       ...(limits.never || initial === Infinity ? [Infinity] : []),
     ]);
   const coarse = Math.max(isWhole ? 1 : 0, roundStep((max - min) / 100));

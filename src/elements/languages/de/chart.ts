@@ -146,6 +146,7 @@ export const strings: Translation<typeof english, english.ChartAdvice> = {
   'chart.readout.nodesUp': 'laufende Maschinen',
   'chart.readout.offered': 'gesendet',
   'chart.readout.openCircuits': 'offene Circuit Breaker',
+  'chart.readout.overdue': 'überfällig',
   'chart.readout.overflows': 'abgelehnte Aufrufe',
   'chart.readout.partition': 'Partition',
   'chart.readout.predictedAvailability': 'erwartete Verfügbarkeit',

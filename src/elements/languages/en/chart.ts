@@ -145,6 +145,7 @@ export const strings = {
   'chart.readout.nodesUp': 'machines up',
   'chart.readout.offered': 'offered',
   'chart.readout.openCircuits': 'open circuits',
+  'chart.readout.overdue': 'overdue',
   'chart.readout.overflows': 'rejected calls',
   'chart.readout.partition': 'partition',
   'chart.readout.predictedAvailability': 'predicted availability',

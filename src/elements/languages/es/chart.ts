@@ -146,6 +146,7 @@ export const strings: Translation<typeof english, english.ChartAdvice> = {
   'chart.readout.nodesUp': 'máquinas activas',
   'chart.readout.offered': 'ofrecidas',
   'chart.readout.openCircuits': 'circuitos abiertos',
+  'chart.readout.overdue': 'atrasadas',
   'chart.readout.overflows': 'llamadas rechazadas',
   'chart.readout.partition': 'partición',
   'chart.readout.predictedAvailability': 'disponibilidad prevista',

@@ -146,6 +146,7 @@ export const strings: Translation<typeof english, english.ChartAdvice> = {
   'chart.readout.nodesUp': '在线机器',
   'chart.readout.offered': '请求量',
   'chart.readout.openCircuits': '已熔断',
+  'chart.readout.overdue': '已逾期',
   'chart.readout.overflows': '被拒调用',
   'chart.readout.partition': '分区',
   'chart.readout.predictedAvailability': '预测可用性',
