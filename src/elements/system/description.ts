@@ -16,7 +16,7 @@ export const settings = {
   overrides: { kind: 'string', fallback: '', length: 4096, change: 'restart' },
 } as const satisfies SettingTable;
 
-export type ReadChart = (text: string) => Read;
+export type ReadChart = (text: string, children: readonly Readonly<Record<string, string>>[]) => Read;
 
 let readChart: ReadChart | undefined;
 
@@ -75,7 +75,7 @@ function understand({ flow, parts, scenario, overrides = '' }: SettingValues): U
   const named = String(scenario);
   let written = String(flow);
   let said = partsIn(String(parts));
-  if (written === '' && said.length === 0)
+  if (written === '' && (parts ?? '') === '')
     return {
       ...overridden(described(systemScenarios.get(named) ?? systemScenarios.get('default')!), String(overrides)),
       slips: [],
@@ -83,11 +83,19 @@ function understand({ flow, parts, scenario, overrides = '' }: SettingValues): U
   if (written === '' && named !== 'none') ({ flow: written, said } = overlaid(named, said));
   const charts = chartsIn(written, said);
   if (isFlowchart(written)) written = '';
-  const { description, slips } = readSystem({
-    ...(written !== '' && { flow: written }),
+  const { description, slips: found } = readSystem({
+    ...((written !== '' || said.length + charts.length === 0) && { flow: written }),
     children: said.flatMap((each) => (each[0] === 'chart' ? [] : [childOf(each)])),
-    chart: charts[0] === undefined ? undefined : readChart?.(charts[0]),
+    chart:
+      charts[0] === undefined
+        ? undefined
+        : readChart?.(
+            charts[0],
+            said.flatMap((each) => (each[0] === 'chart' ? [] : [each[1]])),
+          ),
   });
+  // HTML has decoded `&#40;` and `&quot;` by now, so brackets and quotes in a label may well have been escaped.
+  const slips = found.filter(({ fault }) => charts[0] === flow || (fault !== 'brackets' && fault !== 'inner'));
   if (charts[1] !== undefined)
     return {
       ...overridden(description, String(overrides)),

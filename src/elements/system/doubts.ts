@@ -31,9 +31,27 @@ function phraseOf({ place, value, fault, values = {} }: Problem): Phrase {
     : { template: placed, values: { place, value, why } };
 }
 
+/** The same mistake in several places is reported once, with a list of the places. */
+function merged(phrases: readonly Phrase[]): readonly Phrase[] {
+  const groups = new Map<string, readonly Phrase[]>();
+  for (const phrase of phrases) {
+    const { why, value, name } = phrase.values ?? {};
+    const key = JSON.stringify([phrase.template, why, value, name]);
+    groups.set(key, [...(groups.get(key) ?? []), phrase]);
+  }
+  return [...groups.values()].map((group) => {
+    const list = (name: string): string => {
+      const all = [...new Set(group.map(({ values }) => values?.[name]))];
+      return [...all.slice(0, most), ...(all.length > most ? ['…'] : [])].join(', ');
+    };
+    const { template, values } = group[0]!;
+    return { template, values: { ...values, line: list('line'), piece: list('piece'), place: list('place') } };
+  });
+}
+
 /** One phrase of whole sentences. */
 export function phrasesOf(slips: readonly SourcedSlip[], problems: readonly Problem[]): readonly Phrase[] {
-  const all: readonly Phrase[] = [...sentencesOf(slips, nearest), ...problems.map(phraseOf)];
+  const all = merged([...sentencesOf(slips, nearest), ...problems.map(phraseOf)]);
   if (all.length === 0) return [];
   const more: Phrase = { template: further, values: { count: all.length - most } };
   const phrases = all.length > most ? [...all.slice(0, most), more] : all;

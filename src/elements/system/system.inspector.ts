@@ -7,23 +7,30 @@ import { expectedWait } from '../../models/system/waits.ts';
 import { TimeWindow } from '../../models/system/window.ts';
 import { ROLES } from '../../scene/roles.ts';
 import type { Inspection } from '../base/concept.ts';
+import { linkMeaning, partMeaning } from './meaning.ts';
+import type { SystemMoment } from './moment.ts';
 import { durationOf, percentOf, rateOf } from './system.words.ts';
 import type { SpokenMoment } from './system.words.ts';
 import { followed, mostSpans, roles, stateOf } from './telling.ts';
 
 type Field = Inspection['fields'][number];
 
+const withFields = (inspection: Inspection, first: readonly Field[]): Inspection => ({
+  ...inspection,
+  fields: [...first, ...inspection.fields],
+});
+
 export function inspect(
-  moment: SpokenMoment,
+  moment: SystemMoment,
   kind: 'node' | 'link' | 'message' | 'entry',
   id: string,
 ): Inspection | null {
   const at = kind === 'node' ? moment.state.config.nodes.findIndex((node) => node.id === id) : -1;
-  if (at >= 0) return inspectPart(moment, at);
+  if (at >= 0) return withFields(inspectPart(moment, at), partMeaning(moment, at));
   const trace = kind === 'message' ? followed(moment.state, id) : undefined;
   if (trace !== undefined) return inspectRequest(moment, trace);
   const link = kind === 'link' ? moment.state.config.links.findIndex((each) => each.id === id) : -1;
-  return link >= 0 ? inspectLink(moment, link) : null;
+  return link >= 0 ? withFields(inspectLink(moment, link), linkMeaning(moment, link)) : null;
 }
 
 const fieldsOf = (

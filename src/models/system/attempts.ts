@@ -3,6 +3,7 @@ import { allowedRetries } from '../kernel/choosing.ts';
 import { send } from '../kernel/network.ts';
 import { admits, observe, pass } from './circuit.ts';
 import { awaitUntil } from './deadlines.ts';
+import { poolOf } from './failover.ts';
 import { report } from './invariants.ts';
 import { dropped } from './limits.ts';
 import { handOut, putBack } from './messages.ts';
@@ -12,8 +13,18 @@ import { holdFor, replicaId } from './context.ts';
 import type { Call, Job, Message, Status } from './state.ts';
 import { sent, settled } from './traces.ts';
 
+type Sender = Pick<Job, 'id' | 'replica' | 'writes' | 'traced'>;
+
+/** No job waits for a one-way message. Its negative id matches none, and tells a retry which replica sent it. */
+export const oneWaySender = ({ config }: Context['state'], link: number, replica: number): Sender => ({
+  id: -1 - replica,
+  replica,
+  writes: config.links[link]!.kind === 'replication',
+  traced: 0,
+});
+
 /** Sends a call, unless it is clear already that it would be in vain. */
-export function attempt(context: Context, job: Job, link: number, number: number, rank: number): void {
+export function attempt(context: Context, job: Sender, link: number, number: number, rank: number): void {
   const { state, world } = context;
   const config = state.config.links[link]!;
   const known = state.links[link]!;
@@ -97,12 +108,15 @@ function countAttempts({ config, outcomes, monitor }: Context['state'], { link, 
 /** What follows from an attempt: another one, or its result. */
 function conclude(context: Context, call: Call, status: Status, hit: boolean): void {
   const { state, world } = context;
-  const link = state.links[call.link]!;
+  const { from, kind } = state.config.links[call.link]!;
+  // Another consumer may get the next delivery, so the count is kept where they share it.
+  const owner = state.config.nodes[from]!.kind === 'queue' ? poolOf(state.config, call.link)[0]! : call.link;
+  const link = state.links[owner]!;
   if (call.attempt > 1) link.retrying -= 1;
   if (status === 200 || status === dropped || !mayRetry(context, call)) {
     link.deliveries.delete(call.by);
     countAttempts(state, call);
-    context.stages.settle(context, call.by, status, hit);
+    context.stages.settle(context, call.by, kind === 'optional' && status !== dropped ? 200 : status, hit);
     return;
   }
   if (call.attempt > retriesOf(context, call))
@@ -110,7 +124,7 @@ function conclude(context: Context, call: Call, status: Status, hit: boolean): v
   link.retrying += 1;
   const waitUs = backoffUs(context, call);
   state.monitor.links[call.link]!.spentUs += waitUs;
-  world.schedule(waitUs, 'retry', [call.by, call.link, call.attempt, call.rank]);
+  world.schedule(waitUs, 'retry', [call.by, owner, call.attempt, call.rank]);
 }
 
 /** Attempts that may follow the first. */
@@ -143,8 +157,11 @@ export function onRetry(context: Context, data: readonly [number, number, number
   const { state } = context;
   const [by, link, made, rank] = data;
   const job = state.jobs.get(by);
-  if (job !== undefined && holdFor(context, link, job.replica, { kind: 'retry', data })) return;
-  if (job === undefined) state.links[link]!.retrying -= 1;
-  else if (state.config.nodes[job.node]!.kind === 'queue') putBack(context, job, link, made);
-  else attempt(context, job, link, made + 1, rank);
+  const { from } = state.config.links[link]!;
+  const isOneWay = by < 0 && state.nodes[from]!.replicas[-1 - by]?.up !== false;
+  const sender = isOneWay ? oneWaySender(state, link, -1 - by) : job;
+  if (sender !== undefined && holdFor(context, link, sender.replica, { kind: 'retry', data })) return;
+  if (sender === undefined) state.links[link]!.retrying -= 1;
+  else if (job !== undefined && state.config.nodes[from]!.kind === 'queue') putBack(context, job, link, made);
+  else attempt(context, sender, link, made + 1, rank);
 }

@@ -1,7 +1,8 @@
 /** What a request calls, one step after the other, and what the answers make of it. */
-import { attempt } from './attempts.ts';
+import { attempt, oneWaySender } from './attempts.ts';
 import { settleCaches } from './beside.ts';
 import type { Option, Step } from './config.ts';
+import { reroute } from './failover.ts';
 import { keep } from './messages.ts';
 import type { Context } from './context.ts';
 import { callLimit, dropped } from './limits.ts';
@@ -17,6 +18,23 @@ export function callOthers(context: Context, job: Job): void {
       steps.flatMap(({ choices }) => choices.map((options) => pick(context, job, options))),
     );
   else takeStep(context, job, { step: 0, status: 200, hit: job.hit, writes: isWrite(context, job) });
+}
+
+/** Sends what a request does not wait for. A database that has a share of writes replicates only those. */
+export function sendOneWay(context: Context, job: Job): void {
+  const { state } = context;
+  const { sends, writes } = state.config.nodes[job.node]!;
+  if (sends === undefined) return;
+  for (const options of sends) {
+    const link = pick(context, job, options);
+    const { kind, fanOut } = state.config.links[link]!;
+    if (kind === 'replication' && writes > 0 && !job.writes) continue;
+    const limit = callLimit(state, job, [link], fanOut);
+    if (limit !== null) state.monitor.parts[job.node]![limit] += 1;
+    else
+      for (let sent = 0; sent < fanOut; sent += 1)
+        attempt(context, oneWaySender(state, link, job.replica), link, 1, job.rank);
+  }
 }
 
 /** Whether a request changes something in a database that is called for it. */
@@ -62,12 +80,13 @@ function applies({ when }: Step, hit: boolean, writes: boolean): boolean {
 
 function pick({ state, world }: Context, { node }: Job, options: readonly Option[]): number {
   if (options.length === 1) return options[0]!.link;
+  const current = reroute(state, options, world.nowUs);
   let left = world.random(`choice ${state.config.nodes[node]!.id}`).next();
-  for (const { link, share } of options) {
+  for (const { link, share } of current) {
     if (left < share) return link;
     left -= share;
   }
-  return options.at(-1)!.link;
+  return current.at(-1)!.link;
 }
 
 /** A call is settled, after all its attempts. The last one of a step leads on. */

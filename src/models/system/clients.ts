@@ -50,6 +50,7 @@ export function ask(context: Context, at: number): void {
   state.monitor.open.add(job.id);
   const followed = { ...job, traced: follow(state.traces, job) };
   state.jobs.set(job.id, followed);
+  context.stages.sendOneWay(context, followed);
   context.stages.callOthers(context, followed);
 }
 

@@ -1,8 +1,8 @@
 /** The configuration of a system as its model runs it: parts and links by number, times in µs, shares 0–1. */
-import type { Kind } from './reading/kinds.ts';
+import type { Kind, LinkKind } from './reading/kinds.ts';
 
-export { kinds } from './reading/kinds.ts';
-export type { Kind } from './reading/kinds.ts';
+export { kinds, linkKinds } from './reading/kinds.ts';
+export type { Kind, LinkKind } from './reading/kinds.ts';
 
 export const spreads = ['fixed', 'exponential', 'lognormal'] as const;
 /** How the time of work is distributed round its mean. */
@@ -16,6 +16,8 @@ export type Balance = (typeof balances)[number];
 export interface Option {
   readonly link: number;
   readonly share: number;
+  /** Links that take its share while its callee is down. The consumers of a queue compete with these for messages. */
+  readonly fallbacks?: readonly number[];
 }
 
 /**
@@ -37,6 +39,8 @@ export interface NodeConfig {
   readonly zones: readonly string[];
   /** What it calls for each request, one step after the other. */
   readonly steps: readonly Step[];
+  /** What it sends for each request without waiting for an answer: one option of each choice. */
+  readonly sends?: Step['choices'];
   /** 1–64. */
   readonly replicas: number;
   /** Requests that each replica works on at a time. */
@@ -84,6 +88,8 @@ export interface LinkConfig {
   readonly from: number;
   readonly to: number;
   readonly label: string;
+  /** Absent for an ordinary call. */
+  readonly kind?: LinkKind;
   readonly latencyUs: number;
   readonly jitterUs: number;
   readonly loss: number;
@@ -104,7 +110,7 @@ export interface LinkConfig {
   readonly always: boolean;
   /** The callee is a cache beside the caller, which fetches by itself what the cache does not have, and stores it there. */
   readonly isBeside: boolean;
-  /** Closes a cycle of calls, or leads to clients: drawn, but nothing is ever sent along it. */
+  /** Nothing is ever sent along it: it closes a cycle, leads to clients, or is of the kind `drawn`. */
   readonly closesCycle: boolean;
 }
 
@@ -112,6 +118,10 @@ export interface SystemConfig {
   readonly nodes: readonly NodeConfig[];
   readonly links: readonly LinkConfig[];
 }
+
+/** Whether the sender carries on without waiting for the answer. */
+export const isOneWay = ({ kind }: LinkConfig): boolean =>
+  kind === 'async' || kind === 'replication' || kind === 'telemetry';
 
 /** Work and calls hold a worker until the answer; caches and queues go on with others meanwhile. */
 export const holdsWorker = (kind: Kind): boolean => kind !== 'cache' && kind !== 'queue';

@@ -8,6 +8,7 @@ import type { Held, Job, Node, Replica, Status, SystemState } from './state.ts';
  * find each other here, and no file needs the one that needs it.
  */
 export interface Stages {
+  sendOneWay(context: Context, job: Job): void;
   callOthers(context: Context, job: Job): void;
   attempt(context: Context, job: Job, link: number, number: number, rank: number): void;
   settle(context: Context, id: number, result: Status, found: boolean): void;

@@ -1,7 +1,8 @@
 /** The load that the configuration implies at each part, and how much of it the system could serve right now. */
-import type { NodeConfig, SystemConfig } from './config.ts';
+import type { NodeConfig, Option, SystemConfig } from './config.ts';
 import { holdsWorker } from './config.ts';
 import { inOrder, workOf } from './configuration/load.ts';
+import { reroute } from './failover.ts';
 import { cutShare, isServing } from './reach.ts';
 import type { TimeWindow } from './window.ts';
 import { share, sumOf } from './window.ts';
@@ -67,8 +68,8 @@ export function demandOf(window: TimeWindow): Demand {
   return demands.get(window)!;
 }
 
-/** @param stopsAtQueues - Leaves out the load that no client waits for. */
-function propagate(window: TimeWindow, stopsAtQueues: boolean): Demand {
+/** @param isRequiredOnly - Leaves out the load that no client depends on. */
+function propagate(window: TimeWindow, isRequiredOnly: boolean): Demand {
   const { config, nodes } = window.state;
   const shares = config.nodes.map((_, at) => stepShares(window, at));
   const parts = config.nodes.map(({ rate, users }, at) =>
@@ -77,22 +78,25 @@ function propagate(window: TimeWindow, stopsAtQueues: boolean): Demand {
   const total = sumOf(parts, (rate) => rate);
   const links = config.links.map(() => 0);
   for (const at of callOrder(config)) {
-    const { kind, steps } = config.nodes[at]!;
-    if (stopsAtQueues && kind === 'queue') continue;
-    steps.forEach(({ choices }, step) => {
-      for (const option of choices.flat()) {
-        const { to, fanOut } = config.links[option.link]!;
-        const rate = parts[at]! * shares[at]![step]! * option.share * fanOut;
+    const { kind, steps, sends = [], writes } = config.nodes[at]!;
+    if (isRequiredOnly && kind === 'queue') continue;
+    const add = (options: readonly Option[], taken: number): void => {
+      for (const option of reroute(window.state, options, window.nowUs)) {
+        const link = config.links[option.link]!;
+        if (isRequiredOnly && link.kind === 'optional') continue;
+        const rate = parts[at]! * taken * option.share * link.fanOut * ((link.kind === 'replication' && writes) || 1);
         links[option.link]! += rate;
-        parts[to]! += rate;
+        parts[link.to]! += rate;
       }
-    });
+    };
+    steps.forEach(({ choices }, step) => choices.forEach((options) => add(options, shares[at]![step]!)));
+    if (!isRequiredOnly) for (const options of sends) add(options, 1);
   }
   return { total, parts, links, ...callTimes(window, shares) };
 }
 
 function callTimes(
-  { state }: TimeWindow,
+  { state, nowUs }: TimeWindow,
   shares: readonly (readonly number[])[],
 ): Pick<Demand, 'callsUs' | 'roundTripUs'> {
   const { config, nodes } = state;
@@ -112,7 +116,9 @@ function callTimes(
     if (node.kind === 'queue') continue;
     for (const link of linksOf(node)) roundTripUs[link] = timeOf(link);
     node.steps.forEach(({ choices }, step) => {
-      const times = choices.map((options) => sumOf(options, (option) => option.share * roundTripUs[option.link]!));
+      const times = choices.map((options) =>
+        sumOf(reroute(state, options, nowUs), (option) => option.share * roundTripUs[option.link]!),
+      );
       callsUs[at]! += shares[at]![step]! * Math.max(...times);
     });
   }

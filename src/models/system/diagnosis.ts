@@ -4,6 +4,7 @@ import type { Finding } from './causes.ts';
 import { delayOn, failuresIn, frozenReplicas, outageOn, overloadCause, percent, plainOverload } from './causes.ts';
 import { holdsWorker } from './config.ts';
 import { awaitedParts, linksOf } from './demand.ts';
+import { isReplaced } from './failover.ts';
 import { clientReadouts, clientsOf } from './headline.ts';
 import type { Limit } from './limits.ts';
 import { limits } from './limits.ts';
@@ -87,6 +88,9 @@ function worstOutage(recent: TimeWindow, links: readonly number[]): Diagnosis | 
   const link = highest(links, (each) => (outageOn(recent, each) ? 1 + calls(each) : 0));
   if (link === undefined) return undefined;
   const outage = outageOn(recent, link)!;
+  if (outage.key === 'down' && state.config.links[link]!.kind === 'optional')
+    return [outage, { ...outage, key: 'not-required' }];
+  if (isReplaced(state, link, recent.nowUs)) return [outage, { ...outage, key: 'replaced' }];
   const pile = rootPile(recent);
   if (pile === undefined || !pile.chain.includes(link) || outage.key === 'open') return withDetail(outage);
   const parts = { name: pile.at, callee: state.config.links[link]!.to };
@@ -95,21 +99,34 @@ function worstOutage(recent: TimeWindow, links: readonly number[]): Diagnosis | 
 
 /** An outage of something that clients cannot do without. */
 const criticalOutage: Check = (recent) => {
-  const { config } = recent.state;
-  const callers = [...awaitedParts(config)].map((at) => config.nodes[at]!).filter(({ kind }) => kind !== 'queue');
-  // A crashed cache is bypassed at once, but callers wait for one that is frozen or cut off.
-  const isBypassed = (link: number): boolean =>
-    config.links[link]!.isBeside && ['down', 'open'].includes(outageOn(recent, link)?.key ?? '');
-  return worstOutage(
-    recent,
-    callers.flatMap(linksOf).filter((link) => !isBypassed(link)),
-  );
+  const { state, nowUs } = recent;
+  const { nodes, links } = state.config;
+  // A crashed cache or optional callee is bypassed at once, but callers wait for one that is frozen or cut off.
+  const failsFast = (link: number): boolean => ['down', 'open'].includes(outageOn(recent, link)?.key ?? '');
+  const critical: number[] = [];
+  const required = new Set(clientsOf(state));
+  for (const at of required)
+    for (const link of nodes[at]!.kind === 'queue' ? [] : linksOf(nodes[at]!)) {
+      const { to, kind, isBeside } = links[link]!;
+      if (isReplaced(state, link, nowUs) || ((isBeside || kind === 'optional') && failsFast(link))) continue;
+      critical.push(link);
+      if (kind !== 'optional') required.add(to);
+    }
+  return worstOutage(recent, critical);
 };
 
 const otherOutage: Check = (recent) => {
   const { config } = recent.state;
   const frozen = config.nodes.map((_, at) => frozenReplicas(recent, at)).find(Boolean);
-  return worstOutage(recent, config.nodes.flatMap(linksOf)) ?? (frozen && [frozen, { key: 'frozen-rest' }]);
+  const oneWay = config.nodes
+    .flatMap(({ sends = [] }) => sends.flat())
+    .map(({ link }) => outageOn(recent, link))
+    .find(Boolean);
+  return (
+    worstOutage(recent, config.nodes.flatMap(linksOf)) ??
+    (oneWay && [oneWay, { ...oneWay, key: 'not-awaited' }]) ??
+    (frozen && [frozen, { key: 'frozen-rest' }])
+  );
 };
 
 const rejections: Check = (recent) => {
@@ -149,8 +166,8 @@ function failureCause(window: TimeWindow): Diagnosis {
   const awaited = awaitedParts(config);
   const failure = highest(failuresIn(window), ({ at, count }) => (awaited.has(at) ? count : 0));
   const link = highest(config.links.keys(), (each) => {
-    const { from, isBeside } = config.links[each]!;
-    const reachesClients = awaited.has(from) && !isBeside && config.nodes[from]!.kind !== 'queue';
+    const { from, isBeside, kind } = config.links[each]!;
+    const reachesClients = awaited.has(from) && !kind && !isBeside && config.nodes[from]!.kind !== 'queue';
     return reachesClients ? window.link(each, 'expired') - (failure?.count ?? 0) : 0;
   });
   if (link === undefined) return [failure?.finding ?? { key: 'failing-rest' }];

@@ -2,6 +2,7 @@
  * What a queue does with a message: it answers at once, keeps the message, and hands it to each callee as that one has workers
  * free. A message that is not answered within `visibility` is handed out again, also when somebody still works on it.
  */
+import { poolOf } from './failover.ts';
 import { lengthOf, put, take } from './fifo.ts';
 import type { Context } from './context.ts';
 import type { Job } from './state.ts';
@@ -16,7 +17,7 @@ export function keep(context: Context, job: Job, links: readonly number[]): void
   }
   state.jobs.set(job.id, kept);
   for (const link of links) {
-    put(state.links[link]!.ready, job.id);
+    put(state.links[poolOf(state.config, link)[0]!]!.ready, job.id);
     handOut(context, link);
   }
 }
@@ -29,17 +30,21 @@ function placesAt({ state }: Context, link: number): number {
   return inFlight > 0 ? Math.min(inFlight, workers) : workers;
 }
 
+/** Competing consumers share the backlog of the first of them. Any that has a free worker may get the next message. */
 export function handOut(context: Context, link: number): void {
-  const { state } = context;
-  const { ready } = state.links[link]!;
-  let free = placesAt(context, link) - state.links[link]!.open;
-  while (free > 0 && lengthOf(ready) > 0) {
+  const { state, world } = context;
+  const pool = poolOf(state.config, link);
+  const { ready, deliveries } = state.links[pool[0]!]!;
+  const consumers = pool.map((each) => ({ link: each, free: placesAt(context, each) - state.links[each]!.open }));
+  while (lengthOf(ready) > 0) {
+    const idle = consumers.filter(({ free }) => free > 0);
+    if (idle.length === 0) return;
     const job = state.jobs.get(take(ready)!);
     // A message that was lost in a crash takes no consumer.
     if (job === undefined) continue;
-    free -= 1;
-    const { deliveries } = state.links[link]!;
-    context.stages.attempt(context, job, link, (deliveries.get(job.id) ?? 0) + 1, job.rank);
+    const consumer = idle[idle.length === 1 ? 0 : world.random('consumers').integer(0, idle.length - 1)]!;
+    consumer.free -= 1;
+    context.stages.attempt(context, job, consumer.link, (deliveries.get(job.id) ?? 0) + 1, job.rank);
   }
 }
 

@@ -17,7 +17,7 @@ import type { Model, Scheduled, World } from '../kernel/model.ts';
 import { arrive, hold, lose } from '../kernel/network.ts';
 import { act, takeOver } from './actions.ts';
 import { attempt, end, onAnswer, onRetry } from './attempts.ts';
-import { callOthers, settle } from './calling.ts';
+import { callOthers, sendOneWay, settle } from './calling.ts';
 import { onArrival, onThought } from './clients.ts';
 import type { SystemConfig } from './config.ts';
 import { onDeadline } from './deadlines.ts';
@@ -36,7 +36,7 @@ import { sumOf } from './window.ts';
 
 export { systemConfig } from './configuration/index.ts';
 
-const stages: Stages = { callOthers, attempt, settle, answerEarly, finish };
+const stages: Stages = { callOthers, sendOneWay, attempt, settle, answerEarly, finish };
 
 /** The model, by the rules given; tests give broken ones. */
 export function system(rules: Rules = systemRules): Model<SystemConfig, SystemState> {

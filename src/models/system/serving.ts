@@ -169,6 +169,7 @@ export function onDone(context: Context, id: number): void {
   if (isWrong) state.monitor.parts[job.node]!.errors += 1;
   if (config.kind === 'database') sawQuery(context, job);
   if (!holdsWorker(config.kind)) release(context, job);
+  if (!isWrong) context.stages.sendOneWay(context, job);
   if (isWrong) finish(context, job, 500);
   else if (config.kind === 'cache') lookUp(context, job);
   else context.stages.callOthers(context, job);

@@ -1,23 +1,32 @@
 /** From what a page says of a system to the configuration of its model, with all that is wrong or left out. */
 import type { Kind, LinkConfig, NodeConfig, SystemConfig } from '../config.ts';
-import { kinds } from '../config.ts';
-import type { NodeDescription, SystemDescription } from '../description.ts';
+import { isOneWay, kinds } from '../config.ts';
+import type { ChartDescription, LinkDescription, NodeDescription, SystemDescription } from '../description.ts';
 import { keyOf } from '../naming.ts';
 import { edgeTtl, nodeSettings } from '../settings.ts';
 import { closing } from './cycles.ts';
 import { idsOf } from './ids.ts';
-import { describedLinks, makeLink, withWrites } from './links.ts';
+import { describedLinks, kindOfLink, makeLink, withWrites } from './links.ts';
 import { healthyRate } from './load.ts';
 import { partsOf, placeOf } from './parts.ts';
+import type { Edge, Parts } from './parts.ts';
 import type { Problem } from './problems.ts';
-import { stepsOf } from './steps.ts';
+import { optionsOf, stepsOf } from './steps.ts';
 import { filled, valuesOf } from './values.ts';
 import type { Values } from './values.ts';
 
 export type { Problem } from './problems.ts';
 export { mostLinks, mostParts } from './parts.ts';
 
+/** What the page wrote, by id. The picture and the inspector need it; the model does not. */
+export interface Source {
+  readonly chart: ChartDescription | undefined;
+  readonly nodes: ReadonlyMap<string, NodeDescription>;
+  readonly links: ReadonlyMap<string, LinkDescription | undefined>;
+}
+
 export interface Configured {
+  readonly source: Source;
   readonly config: SystemConfig;
   readonly problems: readonly Problem[];
 }
@@ -44,18 +53,25 @@ function connect(
   parts: readonly NodeDescription[],
 ): readonly NodeConfig[] {
   const places = new Map(parts.map(({ name }, at) => [keyOf(name), at]));
-  const isOpen = ({ closesCycle }: LinkConfig): boolean => !closesCycle;
+  // A queue waits for its consumers to acknowledge; that is what makes them asynchronous for its producers.
+  const isSent = (link: LinkConfig): boolean =>
+    isOneWay(link) && !(link.kind === 'async' && nodes[link.from]!.kind === 'queue');
+  const isOpen = (link: LinkConfig): boolean => !link.closesCycle && !isSent(link);
   return nodes.map((node, from) => {
+    const finder = (accepts: (link: LinkConfig) => boolean) => (name: string) => {
+      const at = links.findIndex((link) => link.from === from && link.to === places.get(keyOf(name)) && accepts(link));
+      return at < 0 ? undefined : at;
+    };
+    const sends = parts[from]!.calls.flat()
+      .map((choice) => optionsOf(choice, { linkTo: finder((link) => !link.closesCycle && isSent(link)) }))
+      .filter(({ length }) => length > 0);
     const callees = {
-      linkTo: (name: string) => {
-        const at = links.findIndex((link) => link.from === from && link.to === places.get(keyOf(name)) && isOpen(link));
-        return at < 0 ? undefined : at;
-      },
+      linkTo: finder(isOpen),
       kindOf: (link: number) => nodes[links[link]!.to]!.kind,
       isThrough: (link: number) => links.some((each) => each.from === links[link]!.to && isOpen(each)),
       isAlways: (link: number) => links[link]!.always,
     };
-    return { ...node, steps: stepsOf(parts[from]!.calls, callees, node.kind) };
+    return { ...node, steps: stepsOf(parts[from]!.calls, callees, node.kind), ...(sends.length > 0 && { sends }) };
   });
 }
 
@@ -73,7 +89,13 @@ function withRates(config: SystemConfig, values: readonly Values[]): SystemConfi
   );
   if (free.length === 0) return config;
   const rate = healthyRate(config, free[0]!.rate);
-  return { ...config, nodes: config.nodes.map((node) => (free.includes(node) ? { ...node, rate } : node)) };
+  // Clients that call nothing would count as successes during any outage.
+  const isIdle = ({ steps, sends = [] }: NodeConfig): boolean =>
+    steps.length === 0 && sends.flat().every(({ link }) => config.links[link]!.kind === 'telemetry');
+  return {
+    ...config,
+    nodes: config.nodes.map((node) => (free.includes(node) ? { ...node, rate: isIdle(node) ? 0 : rate } : node)),
+  };
 }
 
 /** Tells what of a part has no effect beside the rest of it. */
@@ -94,16 +116,31 @@ function tellOfPart(
     });
 }
 
+/** Leaves out and reports the edges that close a cycle or lead to clients. */
+function activeEdges(known: Parts, edges: readonly Edge[], tell: (problem: Problem) => void): readonly Edge[] {
+  const cycles = closing(known.parts.length, edges);
+  return edges.filter((edge, at) => {
+    const fault = cycles.has(at) ? 'cycle' : known.kinds[edge.to] === 'clients' ? 'clients' : undefined;
+    if (fault) tell({ place: placeOf(known.parts, edge), value: known.parts[edge.to]!.name, fault });
+    return !fault;
+  });
+}
+
 export function systemConfig(description: SystemDescription): Configured {
   const problems: Problem[] = [];
   const tell = (problem: Problem): void => void problems.push(problem);
   const known = partsOf(description, tell);
   const { parts, edges } = known;
   const called = new Set(parts.flatMap(({ calls }) => calls.flat(2).map(({ to }) => keyOf(to))));
-  for (const { name, calls } of parts.length > 1 || known.kinds[0] === 'clients' ? parts : [])
-    if (calls.length === 0 && !called.has(keyOf(name))) tell({ place: name, value: '', fault: 'apart' });
-  const values = parts.map(({ name, attributes: { kind: _kind, ...own } }, at) =>
-    valuesOf(own, nodeSettings(known.kinds[at]!), name, tell),
+  for (const { name, calls, inferred } of parts.length > 1 || known.kinds[0] === 'clients' ? parts : [])
+    if (!inferred && calls.length === 0 && !called.has(keyOf(name))) tell({ place: name, value: '', fault: 'apart' });
+  const values = parts.map(({ name, inferred, attributes: { kind: _kind, ...own } }, at) =>
+    valuesOf(
+      { ...(inferred?.kind === known.kinds[at] && inferred?.defaults), ...own },
+      nodeSettings(known.kinds[at]!),
+      name,
+      tell,
+    ),
   );
   const ids = idsOf(parts.map(({ name }) => name));
   const isEdge = (at: number): boolean =>
@@ -113,19 +150,23 @@ export function systemConfig(description: SystemDescription): Configured {
     return makeNode(part, ids[at]!, known.kinds[at]!, given);
   });
   for (const part of nodes) tellOfPart(part, values[nodes.indexOf(part)]!, tell);
-  const cycles = closing(parts.length, edges);
-  const isIdle = (at: number): boolean => cycles.has(at) || known.kinds[edges[at]!.to] === 'clients';
-  edges.forEach((edge, at) => {
-    if (!isIdle(at)) return;
-    const fault = cycles.has(at) ? 'cycle' : 'clients';
-    tell({ place: placeOf(parts, edge), value: parts[edge.to]!.name, fault });
-  });
   const described = describedLinks(known, description.links, tell);
-  const links = edges.map((edge, at) => {
+  const descriptionOf = ({ from, to }: Edge): LinkDescription | undefined => described.get(`${from} ${to}`);
+  const active = activeEdges(
+    known,
+    edges.filter((edge) => kindOfLink(descriptionOf(edge)) !== 'drawn'),
+    tell,
+  );
+  const links = edges.map((edge) => {
     const ofCaller = filled(nodeSettings(known.kinds[edge.from]!), values[edge.from]!);
-    const link = makeLink({ parts, nodes, edge, values: ofCaller }, described.get(`${edge.from} ${edge.to}`), tell);
-    return { ...link, closesCycle: isIdle(at) };
+    const link = makeLink({ parts, nodes, edge, values: ofCaller }, descriptionOf(edge), tell);
+    return { ...link, closesCycle: !active.includes(edge) };
   });
   const connected = withWrites(connect(nodes, links, parts), links);
-  return { config: withRates({ nodes: connected, links: withCaches(connected, links) }, values), problems };
+  const source = {
+    chart: description.chart,
+    nodes: new Map(parts.map((part, at) => [ids[at]!, part])),
+    links: new Map(links.map((link) => [link.id, descriptionOf(link)])),
+  };
+  return { source, config: withRates({ nodes: connected, links: withCaches(connected, links) }, values), problems };
 }

@@ -1,8 +1,10 @@
 /** What is known of each call path: what `<ds-link>` says of it, what its caller says of all its calls, and defaults. */
 import type { SettingSpec } from '../../kernel/settings.ts';
-import type { Kind, LinkConfig, NodeConfig } from '../config.ts';
+import type { Kind, LinkConfig, LinkKind, NodeConfig } from '../config.ts';
+import { isOneWay } from '../config.ts';
 import type { LinkDescription } from '../description.ts';
 import { keyOf } from '../naming.ts';
+import { linkKindOf, linkKinds } from '../reading/kinds.ts';
 import { linkSettings, usualLatency } from '../settings.ts';
 import type { Edge, Parts } from './parts.ts';
 import { placeOf } from './parts.ts';
@@ -24,10 +26,13 @@ export function describedLinks(
     const from = places.get(keyOf(link.from));
     const to = places.get(keyOf(link.to));
     const place = `${link.from} > ${link.to}`;
+    // The author replaced this arrow with `calls`, or a limit dropped it and has been reported.
+    const isGone = !edges.some((edge) => edge.from === from && edge.to === to);
+    if (isGone && link.inferred && Object.keys(link.attributes).length === 0) continue;
     if (from === undefined || to === undefined) {
       const name = from === undefined ? link.from : link.to;
       tell({ place, value: name, fault: 'nobody', values: { name } });
-    } else if (!edges.some((edge) => edge.from === from && edge.to === to)) {
+    } else if (isGone) {
       const isReversed = edges.some((edge) => edge.from === to && edge.to === from);
       const values = { from: link.from, to: link.to };
       tell({ place, value: link.to, fault: isReversed ? 'reversed' : 'uncalled', values });
@@ -48,13 +53,16 @@ const ofCaller = (kind: Kind, values: Values): Values =>
 /** Notes of each part the largest share of writes among the databases that it calls. */
 export const withWrites = (nodes: readonly NodeConfig[], links: readonly LinkConfig[]): readonly NodeConfig[] =>
   nodes.map((node, from) => {
-    const callees = links.filter((link) => link.from === from && !link.closesCycle);
+    const callees = links.filter((link) => link.from === from && !link.closesCycle && !isOneWay(link));
     return { ...node, writing: Math.max(0, ...callees.map(({ to }) => nodes[to]!.writes)) };
   });
 
 /** How far away somebody is, ms. */
 const distance = ({ kind }: NodeConfig): number =>
   kind === 'clients' || kind === 'external' ? usualLatency[kind] : linkSettings.latency.fallback;
+
+export const kindOfLink = (link: LinkDescription | undefined): LinkKind =>
+  linkKindOf(link?.attributes['kind']) ?? link?.inferred?.kind ?? 'call';
 
 export function makeLink(
   { parts, nodes, edge, values }: { parts: Parts['parts']; nodes: readonly NodeConfig[]; edge: Edge; values: Values },
@@ -63,12 +71,24 @@ export function makeLink(
 ): LinkConfig {
   const caller = nodes[edge.from]!;
   const callee = nodes[edge.to]!;
-  const own = valuesOf(described?.attributes ?? {}, linkSpecs, placeOf(parts, edge), tell);
+  const place = placeOf(parts, edge);
+  const { kind: written, ...attributes } = described?.attributes ?? {};
+  const own = valuesOf(attributes, linkSpecs, place, tell);
+  const kind = kindOfLink(described);
+  if (written !== undefined && linkKindOf(written) === undefined)
+    tell({
+      place,
+      value: `kind="${written.slice(0, 40)}"`,
+      fault: 'value',
+      values: { attribute: 'kind', allowed: linkKinds.join(', '), used: kind },
+    });
   return {
     ...filled(linkSpecs, { latency: Math.max(distance(caller), distance(callee)) }),
     backoffJitterUs: 0,
     ...ofCaller(caller.kind, values),
+    ...(described?.inferred?.always && { always: true }),
     ...given(linkSpecs, own),
+    ...(kind !== 'call' && { kind }),
     id: `${caller.id}>${callee.id}`,
     ...edge,
     label: described?.label ?? '',

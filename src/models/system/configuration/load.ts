@@ -29,7 +29,7 @@ export const workOf = ({ timeUs, slowShare, slowTimeUs }: NodeConfig): number =>
 function visitsOf({ nodes, links }: SystemConfig): readonly number[] {
   const visits = nodes.map(({ kind, rate }) => (kind === 'clients' ? Math.min(1, rate) : 0));
   for (const at of inOrder({ nodes, links }))
-    for (const { choices } of nodes[at]!.steps)
+    for (const choices of [...nodes[at]!.steps.map((step) => step.choices), nodes[at]!.sends ?? []])
       for (const options of choices)
         for (const { link, share } of options) visits[links[link]!.to]! += visits[at]! * share * links[link]!.fanOut;
   return visits;

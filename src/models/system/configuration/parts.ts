@@ -2,6 +2,7 @@
 import type { Kind } from '../config.ts';
 import type { Callee, NodeDescription, SystemDescription } from '../description.ts';
 import { keyOf, kindOf } from '../naming.ts';
+import { statedKind } from '../reading/kinds.ts';
 import type { Problem } from './problems.ts';
 
 export const mostParts = 48;
@@ -62,18 +63,29 @@ const calledBy = (edges: readonly Edge[]): ReadonlySet<number> =>
     }),
   );
 
+/** Whether a part that is not in the flowchart calls this one, which the flowchart could not know. */
+const hasOutsideCaller = (parts: readonly NodeDescription[], edges: readonly Edge[], at: number): boolean =>
+  edges.some(({ from, to }) => to === at && !parts[from]!.inferred);
+
 function kindsOf(parts: readonly NodeDescription[], edges: readonly Edge[]): readonly Kind[] {
   const called = calledBy(edges);
   return parts.map((part, at) =>
-    kindOf(part, { called: called.has(at), calling: edges.some(({ from, to }) => from === at && to !== at) }),
+    part.inferred && !(part.inferred.kind === 'clients' && hasOutsideCaller(parts, edges, at))
+      ? (statedKind(part.attributes['kind']) ?? part.inferred.kind)
+      : kindOf(part, { called: called.has(at), calling: edges.some(({ from, to }) => from === at && to !== at) }),
   );
 }
 
-/** Clients in front of everything that nobody calls. */
-function clientsFor(parts: readonly NodeDescription[], edges: readonly Edge[]): NodeDescription {
+/** The parts that need clients added in front of them. */
+function entriesOf(parts: readonly NodeDescription[], edges: readonly Edge[]): readonly NodeDescription[] {
+  const inferred = parts.filter((part, at) => part.inferred?.needsClients && !hasOutsideCaller(parts, edges, at));
+  if (inferred.length > 0 || kindsOf(parts, edges).includes('clients')) return inferred;
   const called = calledBy(edges);
   const first = parts.filter((_, at) => !called.has(at));
-  const callees = first.length > 0 ? first : parts.slice(0, 1);
+  return first.length > 0 ? first : parts.slice(0, 1);
+}
+
+function clientsFor(parts: readonly NodeDescription[], callees: readonly NodeDescription[]): NodeDescription {
   const names = new Set(parts.map(({ name }) => keyOf(name)));
   let name = 'clients';
   for (let more = 2; names.has(name); more += 1) name = `clients ${more}`;
@@ -84,9 +96,9 @@ function clientsFor(parts: readonly NodeDescription[], edges: readonly Edge[]): 
 export function partsOf(description: SystemDescription, tell: Tell): Parts {
   const described = allOf(description, tell);
   const edges = edgesOf(described, () => {});
-  const isLed = described.length === 0 || kindsOf(described, edges).includes('clients');
-  // Where the room is full, clients take the place of the last part.
-  const parts = isLed ? described : [clientsFor(described, edges), ...described].slice(0, mostParts);
+  const entries = entriesOf(described, edges);
+  // Added clients do not count against the limit, or they would displace one of the author's parts.
+  const parts = entries.length === 0 ? described : [clientsFor(described, entries), ...described];
   const all = edgesOf(parts, tell);
   return { parts, edges: all, kinds: kindsOf(parts, all) };
 }

@@ -12,13 +12,14 @@ export interface Callees {
   readonly isAlways: (link: number) => boolean;
 }
 
-function optionsOf(choice: Choice, { linkTo }: Callees): readonly Option[] {
-  const known = choice.flatMap(({ to, share }) => {
+export function optionsOf(choice: Choice, { linkTo }: Pick<Callees, 'linkTo'>): readonly Option[] {
+  const known = choice.flatMap(({ to, share, fallbacks: names = [] }) => {
     const link = linkTo(to);
-    return link === undefined ? [] : [{ link, share }];
+    const fallbacks = names.flatMap((name) => linkTo(name) ?? []);
+    return link === undefined ? [] : [{ link, share, ...(fallbacks.length > 0 && { fallbacks }) }];
   });
   const sum = known.reduce((total, { share }) => total + share, 0);
-  return known.map(({ link, share }) => ({ link, share: sum > 0 ? share / sum : 1 / known.length }));
+  return known.map((option) => ({ ...option, share: sum > 0 ? option.share / sum : 1 / known.length }));
 }
 
 /**

@@ -114,10 +114,11 @@ describe('a system that a page describes', () => {
       zones: ['Europe'],
       calls: [],
       attributes: { workers: '5' },
+      inferred: { kind: 'database', defaults: {}, heading: 'Orders', detail: '', needsClients: false },
     });
     assert.deepEqual(
       description.links.map(({ from, to, label = '' }) => `${from} ${to} ${label}`),
-      ['a1 db reads', 'a2 db reads'],
+      ['u lb ', 'lb a1 90%', 'lb a2 ', 'lb r ', 'a1 db reads', 'a2 db reads'],
     );
   });
 
@@ -125,7 +126,7 @@ describe('a system that a page describes', () => {
     const chart = readFlowchart(
       'graph\nu --> edge --> web\nsubgraph edge\ndns --> cdn\nend\nsubgraph web\nw1\nw2\nend',
     );
-    assert.deepEqual(calls({ chart }), ['u > dns', 'dns > cdn', 'cdn > w1 > w2', 'w1', 'w2']);
+    assert.deepEqual(calls({ chart }), ['u > dns', 'dns > cdn', 'cdn > w1 50% | w2 50%', 'w1', 'w2']);
   });
 
   it('names parts by labels of several lines, and knows them by all of these', () => {
@@ -133,10 +134,10 @@ describe('a system that a page describes', () => {
       'graph\na[Shop] --> b[("Cache<br/>Redis")] --> c["Subscriptions<br/>PostgreSQL 16, EU"]',
     ).description;
     assert.deepEqual(
-      nodes.map(({ label, attributes }) => [label, attributes['kind']]),
+      nodes.map(({ label, inferred }) => [label, inferred?.kind]),
       [
-        ['Shop', undefined],
-        ['Cache Redis', undefined],
+        ['Shop', 'clients'],
+        ['Cache Redis', 'cache'],
         ['Subscriptions', 'database'],
       ],
     );

@@ -65,6 +65,7 @@ const known = {
   link: new Set([
     'from',
     'to',
+    'kind',
     'label',
     ...Object.entries(linkSettings).map(([name, spec]) => attributeOf(name, spec)),
   ]),
@@ -179,6 +180,9 @@ class Reader {
       const among = [...this.parts.values()].map((part) => part.name);
       return this.slip('link', 'nobody', piece, { name }, { word: name, among });
     }
+    // `worker -->|consumes| kafka` is a link from kafka, but may be named as it was drawn.
+    if (this.links.some((known) => known.inferred?.isReversed && known.to === ends[0] && known.from === ends[1]))
+      ends.reverse();
     const at = this.links.findIndex((known) => known.from === ends[0] && known.to === ends[1]);
     const before = this.links[at]?.attributes ?? {};
     const [attribute] = Object.keys(attributes).filter((name) => Object.hasOwn(before, name));
@@ -211,9 +215,9 @@ class Reader {
         ?.calls.flat(2)
         .some(({ to }) => to === beside) === true;
     if (described.length === 0) return;
-    for (const { name, isDescribed } of this.parts.values()) {
+    for (const { name, isDescribed, inferred } of this.parts.values()) {
       const among = described.filter((other) => !areDistinct(name, other, isUsed(this.keyOf(other), name)));
-      if (isDescribed || name.length < 5) continue;
+      if (isDescribed || inferred || name.length < 5) continue;
       const slip = {
         fault: 'unlike',
         line: 1,
@@ -243,7 +247,7 @@ class Reader {
 
 /** Whether a text is a flowchart, or another diagram that is none, rather than a `flow`. */
 export const isFlowchart = (text: string): boolean =>
-  /^\s*(?:---|%%|[`~:]{3}|mermaid\s*\n|(?:(?:flowchart|graph)\b|(?:sequence|class|state|er)Diagram|C4Context|mindmap|architecture-beta|block-beta)(?!\s*[,;+|>-]|[^\n]*\s>\s))|[-=.]>\|/i.test(
+  /^\s*(?:---|%%|[`~:]{3}|mermaid\s*\n|(?:(?:flowchart|graph)\b|(?:sequence|class|state|er)Diagram|C4(?:Context|Container|Component|Dynamic|Deployment)|mindmap|architecture-beta|block-beta)(?!\s*[,;+|>-]|[^\n]*\s>\s))|[-=.]>\|/i.test(
     text,
   );
 
@@ -264,5 +268,5 @@ export function readSystem({ flow, children = [], chart }: Written): Read {
   for (const child of read) if (!isLink(child)) reader.node(child);
   reader.complete();
   for (const child of read) if (isLink(child)) reader.link(child);
-  return { description: { nodes: reader.nodes, links: reader.links }, slips: reader.slips };
+  return { description: { ...chart?.description, nodes: reader.nodes, links: reader.links }, slips: reader.slips };
 }

@@ -4,6 +4,20 @@ import type { NodeDescription } from '../description.ts';
 export const kinds = ['clients', 'service', 'cache', 'database', 'queue', 'external'] as const;
 export type Kind = (typeof kinds)[number];
 
+export const linkKinds = ['call', 'optional', 'async', 'replication', 'telemetry', 'drawn'] as const;
+export type LinkKind = (typeof linkKinds)[number];
+
+/** Also accepts `optional call`, `asynchronous` and `drawn only`. */
+export const linkKindOf = (written = ''): LinkKind | undefined =>
+  linkKinds.find(
+    (kind) =>
+      kind ===
+      written
+        .trim()
+        .toLowerCase()
+        .replace(/hronous|[ _-](?:call|only)$/g, ''),
+  );
+
 /** Who calls a node, and whether it calls. */
 export interface Standing {
   readonly called: boolean;
@@ -82,7 +96,7 @@ function findIn(text: string, [word, kind]: readonly [string, Kind]): Found | un
 }
 
 /** The kind that a name speaks of. */
-function kindIn(name: string, { called }: Standing): Kind | undefined {
+export function kindIn(name: string, { called }: Standing): Kind | undefined {
   const spaced = name.slice(0, 128).replace(/[\s_.:-]+/g, ' ');
   // `CloudFront` is one word, `PostgresPrimary` two.
   for (const each of new Set([spaced, spaced.replace(/(\p{Ll})(?=\p{Lu})/gu, '$1 ')])) {
@@ -102,25 +116,27 @@ function kindIn(name: string, { called }: Standing): Kind | undefined {
   return undefined;
 }
 
-/** Whether `kind` can be understood: by its own name or that of a product. */
-export const isKnownKind = (written: string): boolean =>
-  kinds.some((kind) => kind === written.trim().toLowerCase()) ||
-  kindIn(written, { called: false, calling: true }) !== undefined;
+export const kindOfShape = (shape: string): Kind | undefined =>
+  Object.hasOwn(shapes, shape) ? shapes[shape] : undefined;
+
+/** The value of a `kind` attribute, which may also name a product. */
+export const statedKind = (written = ''): Kind | undefined =>
+  kinds.find((kind) => kind === written.trim().toLowerCase()) ?? kindIn(written, { called: false, calling: true });
+
+export const isKnownKind = (written: string): boolean => statedKind(written) !== undefined;
 
 /** What a node is: what its author says, its label or name, its shape in a flowchart, its place. */
 export function kindOf(
   { name, label = '', shape = '', attributes: { kind = '' } }: Omit<NodeDescription, 'zones' | 'calls'>,
   standing: Standing,
 ): Kind {
-  const said = kind.trim().toLowerCase();
   const named = kindIn(label, standing) ?? kindIn(name, standing);
   // Somebody else's service that nobody calls sends webhooks.
   const isSender = named === 'external' && standing.calling && !standing.called;
   return (
-    kinds.find((each) => each === said) ??
-    kindIn(said, { ...standing, called: false }) ??
+    statedKind(kind) ??
     (isSender ? 'clients' : named) ??
-    (Object.hasOwn(shapes, shape) ? shapes[shape] : undefined) ??
+    kindOfShape(shape) ??
     (standing.calling && !standing.called ? 'clients' : 'service')
   );
 }

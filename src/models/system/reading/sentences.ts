@@ -33,6 +33,8 @@ export const faults = {
   long: 'A flowchart has at most {most} characters. The rest is left out.',
   header: 'A flowchart begins with a line such as flowchart LR.',
   diagram: '{found} is another kind of diagram. Only flowcharts can be read.',
+  format: 'This looks like {format}, which is not supported. Use a mermaid flowchart, flow or <ds-node>.',
+  unknown: 'This text is not a flowchart. Use a mermaid flowchart, flow or <ds-node>.',
   direction: 'After the first word comes LR, RL, TB or BT, then a new line.',
   comment: 'A comment needs a line of its own that begins with %%.',
   curly: 'The quotes are curly. Write straight ones.',

@@ -46,6 +46,9 @@ export type Fault =
   | 'header'
   | 'diagram'
   | 'direction'
+  /** The text is in another format, which is recognised or not. */
+  | 'format'
+  | 'unknown'
   /** A comment after a statement, curly quotes, a label that is not closed, or with brackets in it. */
   | 'comment'
   | 'curly'

@@ -5,6 +5,7 @@
  */
 import type { Fault, Slip } from '../slips.ts';
 import type { Arrow } from './arrow.ts';
+import { formatOf } from './formats.ts';
 import type { Vertex } from './node.ts';
 import { repairs } from './repairs.ts';
 import { Scanner } from './scanner.ts';
@@ -33,6 +34,8 @@ export interface ChartZone {
 
 export interface Chart {
   readonly title?: string | undefined;
+  readonly accTitle?: string | undefined;
+  readonly accDescr?: string | undefined;
   readonly direction: string;
   readonly nodes: readonly ChartNode[];
   readonly links: readonly ChartLink[];
@@ -157,6 +160,11 @@ class Reader {
     scanner.take(/\s+/y);
     const from = scanner.at;
     const line = /[^\n;]*/y;
+    const format = formatOf(scanner.text);
+    if (format !== undefined) {
+      this.slip('format', from, 0, { format });
+      return false;
+    }
     if (!scanner.take(/(?:flowchart-elk|flowchart|graph)\b/y)) {
       line.lastIndex = from;
       const written = line.exec(scanner.text)![0];
@@ -164,6 +172,11 @@ class Reader {
         /^(?:\w+Diagram(?:-v2)?|[a-zA-Z0-9]+-beta|gantt|pie|journey|gitGraph|mindmap|timeline|kanban|C4\w+|zenuml|@startuml)\b/.exec(
           written,
         );
+      // Without a header or an arrow, every word would become a node.
+      if (!other && !/--|==|[-.–—]>|→/.test(scanner.text)) {
+        this.slip('unknown', from, written.length);
+        return false;
+      }
       this.slip(other ? 'diagram' : 'header', from, written.length, { found: other?.[0] ?? '' });
       // A first line of one or two words was meant as one.
       if (!other && /^\w+(?:[^\S\n]+\w{2})?[^\S\n]*$/.test(written) && scanner.text.includes('--'))
@@ -315,9 +328,20 @@ export function readChart(written: string): Chart {
   if (text !== written) reader.slip('long', text.length - 1, 1, { most: longest });
   reader.read();
   const { direction, links, zones, slips } = reader;
-  const title = /^\s*---[^\S\n]*\n(?:[^]*?\n)?title:[^\S\n]*([^\n]*)/.exec(text.replace(/\r\n?/g, '\n'))?.[1];
+  const plain = unwrapped(text);
+  const frontMatter = /^\s*---[^\S\n]*\n([^]*?)\n[^\S\n]*---/.exec(plain)?.[1] ?? '';
+  const field = (source: string, pattern: RegExp): string | undefined =>
+    pattern
+      .exec(source)
+      ?.slice(1)
+      .join('')
+      .replace(/\s+/g, ' ')
+      .trim()
+      .replace(/^(["'])(.*)\1$/, '$2') || undefined;
   return {
-    title: title?.trim().replace(/^(["'])(.*)\1$/, '$2'),
+    title: field(frontMatter, /^[ \t]*title:(.*)/m),
+    accTitle: field(plain, /^[ \t]*accTitle[ \t]*:(.*)/m),
+    accDescr: field(plain, /^[ \t]*accDescr[ \t]*(?::(.*)|\{([^}]*))/m),
     direction,
     nodes: [...reader.nodes.values()],
     links,

@@ -8,6 +8,11 @@ const named: Readonly<Record<string, string>> = {
   nbsp: ' ',
   apos: "'",
   hash: '#',
+  rarr: '→',
+  larr: '←',
+  middot: '·',
+  bull: '•',
+  times: '×',
 };
 
 function character(all: string, name: string): string {
@@ -16,8 +21,9 @@ function character(all: string, name: string): string {
   return Object.hasOwn(named, name) ? named[name]! : all;
 }
 
-/** `#quot;`, `#35;` as flowcharts write them, and `&quot;`, `&#35;` as HTML does. */
-const decoded = (text: string): string => text.replace(/(?:#|&#?)(x[\da-f]{1,6}|\w{1,8});/gi, character);
+/** `#quot;`, `#35;` as flowcharts write them, and `&quot;`, `&#35;` as HTML does, where a number needs no semicolon. */
+const decoded = (text: string): string =>
+  text.replace(/&#\d{1,7}(?![\d;])/g, '$&;').replace(/(?:#|&#?)(x[\da-f]{1,6}|\w{1,8});/gi, character);
 
 /** Emphasis of Markdown. */
 const unmarked = (text: string): string =>

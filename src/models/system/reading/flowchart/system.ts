@@ -1,136 +1,123 @@
-/** A flowchart as a description of a system: arrows are calls, subgraphs are zones. Fetched where a page has one. */
-import type { Calls, Choice, LinkDescription, NodeDescription } from '../../description.ts';
+/** A flowchart as a description of a system. Loaded only by pages that have one. */
+import type { LinkDescription, NodeDescription } from '../../description.ts';
+import { linkKindOf, statedKind } from '../kinds.ts';
+import { keyOf } from '../names.ts';
 import type { Read } from '../read.ts';
-import { kindOf } from '../kinds.ts';
-import { readChart, type Chart, type ChartLink } from './chart.ts';
+import { callsOf } from './calls.ts';
+import { readChart } from './chart.ts';
+import { distancesFrom, graphOf } from './graph.ts';
+import type { Box } from './graph.ts';
+import { inferLinks } from './link-kinds.ts';
+import type { Link } from './link-kinds.ts';
+import { inferKinds, stemOf, subjectOf } from './node-kinds.ts';
+import type { Kinds } from './node-kinds.ts';
+import { arrowSays, nodeIs } from './vocabulary.ts';
 
-/** Who hands each request to one of several others. */
-const routers =
-  /\b(?:[aen]?lb|balancers?|gateways?|gw|proxy|proxies|router|ingress|nginx|haproxy|envoy|traefik|kong)\b|网关/i;
+type Attributes = Readonly<Record<string, string>>;
 
-/** More than may be drawn, so that the model can tell. */
-const mostNodes = 128;
-
-type Ends = Pick<ChartLink, 'from' | 'to'>;
-
-/** Parts inside a subgraph, at any depth. */
-function insideOf({ zones }: Chart, id: string, seen = new Set<string>()): readonly string[] {
-  if (seen.has(id)) return [];
-  seen.add(id);
-  const members = zones.filter((zone) => zone.id === id).flatMap((zone) => zone.members);
-  return members.flatMap((each) =>
-    zones.some((zone) => zone.id === each) ? insideOf({ zones } as Chart, each, seen) : each,
-  );
-}
-
-/** An arrow to a subgraph leads to those inside whom none of them calls; one from it comes from those who call none of them. */
-function endsOf(chart: Chart, id: string, side: 'from' | 'to'): readonly string[] {
-  if (!chart.zones.some((zone) => zone.id === id)) return [id];
-  const inside = new Set(insideOf(chart, id));
-  const within = chart.links.filter(({ from, to }) => inside.has(from) && inside.has(to));
-  const ends = [...inside].filter((each) => !within.some((link) => link[side] === each));
-  return ends.length > 0 ? ends : [...inside];
-}
-
-/** `90%` on an arrow is a share. */
-function shareIn(label: string): number | undefined {
-  const [, number] = /^\s*(\d{1,3}(?:[.,]\d{1,9})?)\s*%\s*$/.exec(label) ?? [];
-  return number === undefined ? undefined : Number(number.replace(',', '.')) / 100;
-}
-
-/** Longest label of several lines that stands in one. */
+/** Sentences name a node by its whole label up to this length, otherwise by its heading. */
 const longestJoined = 24;
 
-/** A label in one line: the first where all together are long, for it names the part. */
-function nameOn(label: string): string {
-  const joined = label.replace(/\n/g, ' ');
-  return joined.length > longestJoined ? label.split('\n')[0]! : joined;
-}
+const labelOf = ({ label, heading }: Box): string =>
+  (label.length > longestJoined ? heading : label).replace(/\n/g, ' ');
 
-interface Call extends Ends {
-  readonly label: string;
-}
+const isNamed = (box: Box, name = ''): boolean =>
+  [box.name, labelOf(box)].some((own) => keyOf(own) === keyOf(name.trim()));
 
-function callsIn(chart: Chart): readonly Call[] {
-  const calls = new Map<string, Call>();
-  for (const { from, to, label, stroke } of chart.links) {
-    if (stroke === 'invisible') continue;
-    for (const caller of endsOf(chart, from, 'from'))
-      for (const callee of endsOf(chart, to, 'to')) {
-        const key = JSON.stringify([caller, callee]);
-        if (!calls.has(key)) calls.set(key, { from: caller, to: callee, label });
-      }
-  }
-  return [...calls.values()];
-}
-
-/** Shares of those that have one, the rest in equal parts, together 1. */
-function choiceOf(calls: readonly Call[]): Choice {
-  const given = calls.map(({ label }) => shareIn(label));
-  const sum = given.reduce<number>((total, share = 0) => total + share, 0);
-  const open = given.filter((share) => share === undefined).length;
-  const rest = open > 0 ? Math.max(0, 1 - sum) / open : 0;
-  const total = sum + rest * open;
-  return calls.map(({ to }, at) => ({ to, share: total > 0 ? (given[at] ?? rest) / total : 1 / calls.length }));
-}
-
-/** Names of the zones by part: the innermost subgraph, with the one around it where two have the same title. */
-function zonesOf({ zones }: Chart): ReadonlyMap<string, string> {
-  const named = new Map<string, string>();
-  const titles = zones.map(({ title, id }) => title || id);
-  zones.forEach(({ id, members }, at) => {
-    const title = titles[at]!;
-    const outer = zones.findIndex((zone) => zone.members.includes(id));
-    const isTwice = titles.indexOf(title) !== titles.lastIndexOf(title);
-    const name = isTwice ? `${title} (${titles[outer] ?? id})` : title;
-    for (const member of members) named.set(member, name.replace(/\s+/g, ' '));
-  });
-  return named;
-}
-
-/** Reads a flowchart. Nothing throws. */
-export function readFlowchart(text: string): Read {
-  const chart = readChart(text);
-  const isZone = new Set(chart.zones.map(({ id }) => id));
-  const zones = zonesOf(chart);
-  const nodes = chart.nodes.filter(({ id }) => !isZone.has(id)).slice(0, mostNodes);
-  const known = new Set(nodes.map(({ id }) => id));
-  const calls = callsIn(chart).filter(({ from, to }) => known.has(from) && known.has(to));
-  const kinds = new Map(
-    nodes.map(({ id, label, shape }) => {
-      const standing = { called: calls.some(({ to }) => to === id), calling: calls.some(({ from }) => from === id) };
-      return [id, kindOf({ name: id, label, shape, attributes: {} }, standing)] as const;
-    }),
+/** Where requests enter if the chart draws no clients, or only clients of a minor part of the system. */
+function entriesOf(boxes: readonly Box[], links: readonly Link[], kinds: Kinds): readonly Box[] {
+  const used = links.filter(({ kind }) => kind !== 'drawn' && kind !== 'telemetry');
+  const roots = boxes.filter((box) => used.some(({ from }) => from === box) && !used.some(({ to }) => to === box));
+  const clients = roots.filter((box) => kinds.get(box) === 'clients');
+  const others = roots.filter((box) => !clients.includes(box));
+  const services = others.filter(
+    (box) => kinds.get(box) !== 'database' && !nodeIs.scheduled(box.label) && !nodeIs.worker(box.heading),
   );
-  const described = (id: string): Omit<NodeDescription, 'calls'> => {
-    const { label: whole = id, shape } = nodes.find((node) => node.id === id) ?? {};
-    const zone = zones.get(id);
-    const label = nameOn(whole);
-    const kind = kinds.get(id);
+  if (clients.length === 0)
+    return (
+      [services, others].find(({ length }) => length > 0) ??
+      boxes.filter((box) => kinds.get(box) !== 'clients').slice(0, 1)
+    );
+  const served = distancesFrom(clients, used);
+  return services.filter(
+    (box) => [...distancesFrom([box], used).keys()].filter((each) => !served.has(each)).length > served.size,
+  );
+}
+
+/** Attributes that the chart implies. */
+function defaultsOf(box: Box, links: readonly Link[], kinds: Kinds, isInstance: boolean): Attributes {
+  const labels = links.filter(({ to }) => to === box).map(({ label }) => label);
+  if (kinds.get(box) === 'database')
+    return labels.some((label) => arrowSays.read(label) && arrowSays.write(label)) ? { writes: '20%' } : {};
+  if (kinds.get(box) !== 'service') return {};
+  const count = /(?:[\s(]x|×) ?([1-9]\d?)\b(?![.:_-])|(?<![\w.–-])([1-9]\d?) (?:replica|instance|pod)s\b/i.exec(
+    box.label,
+  );
+  const replicas = Number(count?.[1] ?? count?.[2]);
+  // A collector takes reports from every service, and must not be the bottleneck of an idle system.
+  const isCollector = links.some(({ to, kind }) => to === box && kind === 'telemetry');
+  return {
+    ...(replicas < 64 ? { replicas: String(replicas) } : isInstance && { replicas: '1', workers: '8' }),
+    ...(isCollector && { time: '1ms' }),
+  };
+}
+
+function describeLink(
+  { from, to, label, kind, evidence, heads, isReversed, fromZone, toZone }: Link,
+  kinds: Kinds,
+): LinkDescription {
+  // A cache cannot answer a write.
+  const always = kinds.get(to) === 'database' && arrowSays.write(label) && !arrowSays.read(label);
+  return {
+    from: from.name,
+    to: to.name,
+    ...(label !== '' && { label }),
+    attributes: {},
+    inferred: { kind, evidence, always, heads, isReversed, fromZone, toZone },
+  };
+}
+
+/**
+ * Reads a flowchart. Never throws.
+ *
+ * @param children - Attributes of the `<ds-node>` and `<ds-link>` elements next to it. A stated kind changes what is
+ * inferred for its neighbours too.
+ */
+export function readFlowchart(text: string, children: readonly Attributes[] = []): Read {
+  const chart = readChart(text);
+  const graph = graphOf(chart);
+  const { boxes, arrows, zones } = graph;
+  const stated = children.filter((child) => 'kind' in child);
+  const kinds = inferKinds(graph, (box) => statedKind(stated.find((child) => isNamed(box, child['name']))?.['kind']));
+  const links = inferLinks(arrows, kinds, ({ from, to }) =>
+    linkKindOf(stated.find((child) => isNamed(from, child['from']) && isNamed(to, child['to']))?.['kind']),
+  );
+  const calls = boxes.map((box) => callsOf(box, links, kinds));
+  const pooled = new Set(calls.flat(3).flatMap(({ fallbacks = [] }) => fallbacks));
+  const stems = boxes.map(stemOf);
+  const entries = entriesOf(boxes, links, kinds);
+  const nodes = boxes.map((box, at): NodeDescription => {
+    const { name, shape, zone, heading, detail } = box;
+    const hasTwin = stems.indexOf(stems[at]!) !== stems.lastIndexOf(stems[at]!);
+    const isInstance = pooled.has(name) || hasTwin || /(?:[ #_-]|\p{Ll}{2})0?\d$/u.test(subjectOf(box));
+    const defaults = defaultsOf(box, links, kinds, isInstance);
     return {
-      name: id,
-      ...(label !== id && label !== '' && { label }),
+      name,
+      ...(labelOf(box) !== name && { label: labelOf(box) }),
       ...(shape !== undefined && { shape }),
       zones: zone === undefined ? [] : [zone],
-      // What the other lines say of it.
-      attributes: label !== whole.replace(/\n/g, ' ') && kind !== undefined ? { kind } : {},
+      calls: calls[at]!,
+      attributes: {},
+      inferred: { kind: kinds.get(box)!, defaults, heading, detail, needsClients: entries.includes(box) },
     };
-  };
-  /** Clients and whoever distributes requests ask one service each time; others ask all in turn. */
-  const callsOf = ({ id, label, shape }: Chart['nodes'][number]): Calls => {
-    const own = calls.filter(({ from }) => from === id);
-    const chooses = kinds.get(id) === 'clients' || shape === 'diamond' || routers.test(`${label} ${id}`);
-    const chosen = own.filter(
-      ({ to, label: said }) => shareIn(said) !== undefined || (chooses && kinds.get(to) === 'service'),
-    );
-    const others = own.filter((call) => !chosen.includes(call)).map(({ to }) => [[{ to, share: 1 }]]);
-    return chosen.length > 0 ? [...others, [choiceOf(chosen)]] : others;
-  };
-  const links = calls
-    .filter(({ label }) => label !== '' && shareIn(label) === undefined)
-    .map(({ from, to, label }): LinkDescription => ({ from, to, label, attributes: {} }));
+  });
+  const { title, accTitle, accDescr, direction } = chart;
   return {
-    description: { nodes: nodes.map((node) => ({ ...described(node.id), calls: callsOf(node) })), links },
+    description: {
+      nodes,
+      links: links.map((link) => describeLink(link, kinds)),
+      chart: { title, accTitle, accDescr, direction, zones },
+    },
     slips: chart.slips.map((slip) => ({ ...slip, source: 'flowchart' as const })),
   };
 }

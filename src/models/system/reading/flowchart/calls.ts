@@ -1,0 +1,119 @@
+/** Decides whether a node uses all of its arrows for each request or picks one, and which targets replace each other. */
+import type { Calls, Choice } from '../../description.ts';
+import type { Box } from './graph.ts';
+import { isRouter } from './link-kinds.ts';
+import type { Link } from './link-kinds.ts';
+import { isStore, stemOf, subjectOf } from './node-kinds.ts';
+import type { Kinds } from './node-kinds.ts';
+import { arrowSays, nodeIs } from './vocabulary.ts';
+
+/** Links whose targets do the same job. */
+type Pool = readonly Link[];
+
+/** `90%` on an arrow is a share. */
+function shareIn({ label }: Link): number | undefined {
+  const [, number] = /^\s*(\d{1,3}(?:[.,]\d{1,9})?)\s*%(?: (?:of )?traffic)?\s*$/i.exec(label) ?? [];
+  return number === undefined ? undefined : Number(number.replace(',', '.')) / 100;
+}
+
+const isStandby = ({ label }: Link): boolean => arrowSays.standby(label);
+
+function groupBy(links: readonly Link[], keyOf: (link: Link) => string): readonly Pool[] {
+  const groups = new Map<string, Pool>();
+  for (const link of links) groups.set(keyOf(link), [...(groups.get(keyOf(link)) ?? []), link]);
+  return [...groups.values()];
+}
+
+/** Labels that differ by more than a number, such as `/api` and `/admin`, send different requests. */
+const routeOf = (link: Link): string => (shareIn(link) === undefined ? link.label.replace(/\d+/g, '') : '');
+
+/** A topic sends a message to every subscriber. On a work queue, consumers compete for it. */
+function consumerPools(queue: Box, own: readonly Link[], kinds: Kinds): readonly Pool[] {
+  const isTopic = nodeIs.topic(queue.label);
+  const isWorkQueue = !isTopic && !nodeIs.log(queue.label) && nodeIs.workQueue(queue.label);
+  return groupBy(own, (link) => {
+    if (isTopic || nodeIs.topic(link.label) || isStore(kinds.get(link.to))) return `#${link.to.name}`;
+    if (isWorkQueue) return routeOf(link);
+    // Kafka delivers to every consumer group, so consumers compete only where the chart names their group.
+    if (nodeIs.log(queue.label) && /group/i.test(link.label || (link.to.zone ?? '')))
+      return link.label || link.to.zone!;
+    return nodeIs.log(queue.label) ? `#${link.to.name}` : stemOf(link.to);
+  });
+}
+
+function calleePools(caller: Box, own: readonly Link[], links: readonly Link[], kinds: Kinds): readonly Pool[] {
+  const primaryOf = (box: Box): Box => links.find(({ to, kind }) => to === box && kind === 'replication')?.from ?? box;
+  const pools = groupBy(own, (link) => {
+    const kind = kinds.get(link.to);
+    const isCluster =
+      nodeIs.shard(link.to.label) ||
+      links.some((each) => each.kind === 'replication' && [each.from, each.to].includes(link.to));
+    // `db1` and `db2` hold different data unless the chart says otherwise.
+    const isSeparate =
+      kind === 'external' || (isStore(kind) && !isCluster && !isRouter(caller) && !nodeIs.replica(link.to.label));
+    return isSeparate ? `#${link.to.name}` : `${kind} ${stemOf(primaryOf(link.to))} ${routeOf(link)}`;
+  });
+  const isBalancer = nodeIs.balancer(`${subjectOf(caller)} ${caller.name}`) || /balanc/i.test(caller.label);
+  if (!isBalancer || pools.length < own.length) return pools;
+  // Backends with unrelated names are still a pool, unless their names or dependencies show different jobs.
+  return groupBy(own, (link) => {
+    const { heading } = link.to;
+    const job = /\w\w (?:service|api)\b/i.test(heading) ? heading : /api|backend/i.test(heading);
+    const needs = links
+      .filter(({ from, kind }) => from === link.to && kind === 'call')
+      .map(({ to }) => stemOf(primaryOf(to)));
+    return JSON.stringify([kinds.get(link.to), job, routeOf(link), needs.sort()]);
+  });
+}
+
+/** Stated shares are kept, the rest is divided equally, and a standby gets nothing until it is needed. */
+function choiceOf(pools: readonly Pool[], links: readonly Link[], kinds: Kinds): Choice {
+  const options = pools.flat();
+  const given = options.map((link) => shareIn(link) ?? (isStandby(link) ? 0 : undefined));
+  const sum = given.reduce<number>((total, share = 0) => total + share, 0);
+  const open = given.filter((share) => share === undefined).length;
+  const rest = open > 0 ? Math.max(0, 1 - sum) / open : 0;
+  const total = sum + rest * open;
+  const isReplica = (box: Box): boolean =>
+    nodeIs.replica(box.label) || links.some(({ to, kind }) => to === box && kind === 'replication');
+  return options.map((link, at) => {
+    // A replica cannot take the primary's writes, nor one shard another's keys.
+    const isUnique = nodeIs.shard(link.to.label) || (kinds.get(link.to) === 'database' && !isReplica(link.to));
+    const others = pools
+      .find((pool) => pool.includes(link))!
+      .filter((other) => other !== link && (!isUnique || isStandby(other)));
+    return {
+      to: link.to.name,
+      share: total > 0 ? (given[at] ?? rest) / total : 1 / options.length,
+      ...(others.length > 0 && { fallbacks: others.map(({ to }) => to.name) }),
+    };
+  });
+}
+
+/** Clients, routers and arrows between subgraphs pick one service for each request. Other nodes call each pool in turn. */
+export function callsOf(caller: Box, links: readonly Link[], kinds: Kinds): Calls {
+  const kind = kinds.get(caller);
+  const own = links.filter(({ from }) => from === caller);
+  const regular = own.filter((link) => link.kind === (kind === 'queue' ? 'async' : 'call') && !isStandby(link));
+  const found = kind === 'queue' ? consumerPools(caller, regular, kinds) : calleePools(caller, regular, links, kinds);
+  const pools = found.map((pool) => [...pool]);
+  for (const link of own.filter((each) => !regular.includes(each))) {
+    const peers = pools.filter(([first]) => first!.kind === 'call' && kinds.get(first!.to) === kinds.get(link.to));
+    const replaced = peers.filter(([first]) => own.indexOf(first!) < own.indexOf(link)).at(-1) ?? peers[0];
+    if (replaced && link.kind === 'call') replaced.push(link);
+    else pools.push([link]);
+  }
+  pools.sort((a, b) => own.indexOf(a[0]!) - own.indexOf(b[0]!));
+  const chooses = kind === 'clients' || isRouter(caller);
+  const chosen = pools.filter((pool) =>
+    pool.some(
+      (link) =>
+        shareIn(link) !== undefined ||
+        ((chooses || (link.fromZone !== undefined && link.toZone !== undefined)) &&
+          link.kind === 'call' &&
+          kinds.get(link.to) === 'service'),
+    ),
+  );
+  const steps = [...pools.filter((pool) => !chosen.includes(pool)).map((pool) => [pool]), chosen];
+  return steps.filter(({ length }) => length > 0).map((step) => [choiceOf(step, links, kinds)]);
+}

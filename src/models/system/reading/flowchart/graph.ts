@@ -1,0 +1,160 @@
+/** A parsed flowchart as boxes and arrows between boxes: subgraphs are resolved, and parallel arrows merged. */
+import type { ArrowStyle, Zone } from '../../description.ts';
+import { keyOf } from '../names.ts';
+import type { Chart } from './chart.ts';
+
+export interface Box {
+  /** Unique even without case, unlike mermaid's ids. */
+  readonly name: string;
+  readonly label: string;
+  /** The first lines of the label, which name the node. */
+  readonly heading: string;
+  /** The other lines. */
+  readonly detail: string;
+  readonly shape: string | undefined;
+  readonly zone: string | undefined;
+}
+
+export interface Arrow extends ArrowStyle {
+  readonly from: Box;
+  readonly to: Box;
+  readonly label: string;
+  readonly isDotted: boolean;
+  /** Written `--x`. */
+  readonly isCrossed: boolean;
+}
+
+export interface Graph {
+  readonly boxes: readonly Box[];
+  readonly arrows: readonly Arrow[];
+  readonly zones: readonly Zone[];
+}
+
+/** Above the model's limits, so that it can report them. */
+const maxBoxes = 128;
+const maxArrows = 256;
+
+/** Nodes inside a subgraph, at any depth. */
+function insideOf(chart: Chart, id: string, seen = new Set<string>()): readonly string[] {
+  if (seen.has(id)) return [];
+  seen.add(id);
+  const members = chart.zones.filter((zone) => zone.id === id).flatMap((zone) => zone.members);
+  return members.flatMap((each) => (chart.zones.some((zone) => zone.id === each) ? insideOf(chart, each, seen) : each));
+}
+
+/** An arrow to a subgraph reaches its first nodes. An arrow from it leaves its last nodes, other than data stores. */
+function endsOf(chart: Chart, id: string, side: 'from' | 'to'): readonly string[] {
+  const stores = new Set(chart.nodes.filter(({ shape }) => shape === 'cylinder').map((node) => node.id));
+  const all = insideOf(chart, id);
+  const inside = new Set(side === 'from' ? all.filter((each) => !stores.has(each)) : all);
+  const within = chart.links.filter(
+    ({ from, to, stroke }) => stroke !== 'invisible' && inside.has(from) && inside.has(to),
+  );
+  const ends = [...inside].filter((each) => !within.some((link) => link[side] === each));
+  return ends.length > 0 ? ends : all;
+}
+
+/** Zones by subgraph id. Two with the same title are told apart by the subgraph around them. */
+function zonesOf({ zones }: Chart): ReadonlyMap<string, Zone> {
+  const titles = zones.map(({ title, id }) => (title || id).replace(/\s+/g, ' '));
+  const parents = zones.map(({ id }) => zones.findIndex((zone) => zone.id !== id && zone.members.includes(id)));
+  const names = new Map<string, string>();
+  zones.forEach(({ id }, at) => {
+    const title = titles[at]!;
+    const isShared = zones.some((other, n) => other.id !== id && titles[n] === title);
+    const name = isShared ? `${title} (${titles[parents[at]!] ?? id})` : title;
+    if (!names.has(id)) names.set(id, [...names.values()].includes(name) ? `${title} (${id})` : name);
+  });
+  return new Map(
+    zones.map(({ id, title }, at) => [
+      id,
+      { name: names.get(id)!, title, parent: names.get(zones[parents[at]!]?.id ?? '') },
+    ]),
+  );
+}
+
+/** The heading needs words, not just an icon, and enough lines to differ from other labels. */
+function splitLabel(label: string, all: readonly string[]): Pick<Box, 'heading' | 'detail'> {
+  const lines = label.split('\n');
+  // A name that was only broken to fit its box, such as `Load<br>Balancer`.
+  let count = /^\p{Lu}\p{L}*\n\p{Lu}\p{Ll}+$/u.test(label) ? 2 : 1;
+  const isEnough = (text: string): boolean =>
+    /[\p{L}\d]/u.test(text) && !all.some((other) => other !== label && `${other}\n`.startsWith(`${text}\n`));
+  while (count < lines.length && !isEnough(lines.slice(0, count).join('\n'))) count += 1;
+  return {
+    heading: lines
+      .slice(0, count)
+      .join('\n')
+      .replace(/^([^\p{L}\d\n]+)\n/u, '$1 '),
+    detail: lines.slice(count).join('\n'),
+  };
+}
+
+function boxesOf(chart: Chart, zones: ReadonlyMap<string, Zone>): ReadonlyMap<string, Box> {
+  const nodes = chart.nodes.filter(({ id }) => !zones.has(id)).slice(0, maxBoxes);
+  const labels = nodes.map(({ id, label }) => label.replace(/\n+/g, '\n') || id);
+  const taken = new Set<string>();
+  return new Map(
+    nodes.map(({ id, shape }, at) => {
+      let name = id;
+      for (let n = 2; taken.has(keyOf(name)); n += 1) name = `${id} ${n}`;
+      taken.add(keyOf(name));
+      const label = labels[at]!;
+      const zone = zones.get(chart.zones.find(({ members }) => members.includes(id))?.id ?? '')?.name;
+      return [id, { name, label, ...splitLabel(label, labels), shape, zone }];
+    }),
+  );
+}
+
+/** Mermaid draws an empty subgraph as a node. */
+function withoutEmptyZones(chart: Chart): Chart {
+  const zones = chart.zones.filter(({ members }) => members.length > 0).slice(0, maxBoxes);
+  const empty = chart.zones.filter(({ id, members }) => members.length === 0 && !zones.some((zone) => zone.id === id));
+  const added = empty.map(({ id, title }) => ({ id, label: title }));
+  return { ...chart, zones, nodes: [...new Map([...chart.nodes, ...added].map((node) => [node.id, node])).values()] };
+}
+
+/** Two arrows between the same nodes are one link with both labels. */
+export const mergeLabels = (one: string, other: string): string =>
+  [...new Set(`${one}\n${other}`.split('\n'))].join('\n').trim();
+
+export function graphOf(parsed: Chart): Graph {
+  const chart = withoutEmptyZones(parsed);
+  const zones = zonesOf(chart);
+  const boxes = boxesOf(chart, zones);
+  const resolver = (side: 'from' | 'to') => {
+    const ends = new Map([...zones.keys()].map((id) => [id, endsOf(chart, id, side)]));
+    return (id: string) => (ends.get(id) ?? [id]).flatMap((each) => boxes.get(each) ?? []);
+  };
+  const [sources, targets] = [resolver('from'), resolver('to')];
+  const arrows = new Map<string, Arrow>();
+  for (const link of chart.links) {
+    if (link.stroke === 'invisible' || arrows.size >= maxArrows) continue;
+    for (const from of sources(link.from))
+      for (const to of targets(link.to)) {
+        if (from === to && link.from !== link.to) continue;
+        const key = JSON.stringify([from.name, to.name]);
+        const earlier = arrows.get(key);
+        arrows.set(key, {
+          from,
+          to,
+          heads: link.type === 'open' ? 'none' : link.type.startsWith('double') ? 'both' : 'end',
+          fromZone: zones.get(link.from)?.name,
+          toZone: zones.get(link.to)?.name,
+          isCrossed: link.type.endsWith('cross'),
+          ...earlier,
+          label: mergeLabels(earlier?.label ?? '', link.label),
+          isDotted: link.stroke === 'dotted' && (earlier?.isDotted ?? true),
+        });
+      }
+  }
+  return { boxes: [...boxes.values()], arrows: [...arrows.values()].slice(0, maxArrows), zones: [...zones.values()] };
+}
+
+/** The number of arrows on the shortest path to each box that can be reached. */
+export function distancesFrom(starts: readonly Box[], arrows: readonly Arrow[]): ReadonlyMap<Box, number> {
+  const distances = new Map(starts.map((box) => [box, 0]));
+  for (const [box, distance] of distances)
+    for (const { from, to } of arrows) if (from === box && !distances.has(to)) distances.set(to, distance + 1);
+  return distances;
+}

@@ -1,0 +1,151 @@
+/** Infers what each arrow of a flowchart means from its style, its label and the nodes at its ends. */
+import type { LinkKind } from '../../config.ts';
+import type { Evidence } from '../../description.ts';
+import { distancesFrom, mergeLabels } from './graph.ts';
+import type { Arrow, Box } from './graph.ts';
+import { isConsumer, isMonitor, isStore, isTooling, stemOf, subjectOf } from './node-kinds.ts';
+import type { Kinds } from './node-kinds.ts';
+import { arrowSays, nodeIs } from './vocabulary.ts';
+
+/** An arrow with its meaning. `from` is the sender, even where the arrow was drawn the other way. */
+export interface Link extends Arrow {
+  readonly kind: LinkKind;
+  /** Undefined where a `<ds-link>` states the kind. */
+  readonly evidence: Evidence | undefined;
+}
+
+type Guess = readonly [kind: LinkKind, evidence: Evidence | undefined, isReversed?: boolean];
+
+export const isAwaited = ({ kind }: Link): boolean => kind === 'call' || kind === 'optional';
+
+export const isRouter = (box: Box): boolean =>
+  box.shape === 'diamond' || [subjectOf(box), box.name].some((text) => nodeIs.balancer(text) || nodeIs.router(text));
+
+/** Monitoring and deployment, which requests do not depend on. */
+function guessOperations({ from, to, label }: Arrow, arrows: readonly Arrow[], kinds: Kinds): Guess | undefined {
+  if (isTooling(from) || isTooling(to)) return ['drawn', 'ends'];
+  const feedsTooling = arrows.some((each) => each.from === to && isTooling(each.to));
+  if (feedsTooling && (nodeIs.codeHost(to.heading) || /\b(?:git|repo|repository)\b/i.test(to.heading)))
+    return ['drawn', 'ends'];
+  if (isMonitor(to)) return ['telemetry', 'ends'];
+  if (!isMonitor(from)) return undefined;
+  // The arrow of a scrape points against the data.
+  const isInUse = arrows.some((each) => (each.to === to && !isMonitor(each.from)) || each.from === to);
+  const isWatched = kinds.get(to) !== 'clients' && kinds.get(to) !== 'external' && isInUse;
+  return ['telemetry', 'ends', isWatched || /scrap/i.test(label)];
+}
+
+/** Data stores do not wait for other nodes, except a database for its disk and a cache for its origin. */
+function guessFromStore({ from, to, label }: Arrow, arrows: readonly Arrow[], kinds: Kinds): Guess | undefined {
+  const [source, target] = [kinds.get(from), kinds.get(to)];
+  if (!isStore(source)) return undefined;
+  if (arrowSays.replication(label)) return ['replication', 'label'];
+  if (source === target && (nodeIs.replica(to.label) || stemOf(from) === stemOf(to))) return ['replication', 'ends'];
+  if (source === 'queue') return [/\bdlq\b|dead.?letter|zookeeper/i.test(to.label) ? 'drawn' : 'async', 'ends'];
+  if (source === 'cache') return nodeIs.disk(to.heading) || nodeIs.worker(to.heading) ? ['async', 'ends'] : undefined;
+  if (target === 'database') return [nodeIs.disk(to.label) ? 'call' : 'replication', 'ends'];
+  // No arrow leads to this database, so its arrows show the direction of the data that others read.
+  const isRead =
+    !arrows.some((each) => each.to === from) && arrows.some((each) => each.to === to && !isStore(kinds.get(each.from)));
+  return isRead && target === 'service' ? ['call', 'ends', true] : ['async', 'ends'];
+}
+
+function guessFromLabelAndStyle(arrow: Arrow, arrows: readonly Arrow[], kinds: Kinds): Guess {
+  const { from, to, label, isDotted } = arrow;
+  const target = kinds.get(to);
+  const isEntry = kinds.get(from) === 'clients' || isRouter(from);
+  const isQuery = target === 'database' && (arrowSays.read(label) || arrowSays.write(label));
+  if (arrowSays.optional(label)) return ['optional', 'label'];
+  if (arrowSays.standby(label)) return ['call', 'label'];
+  if (isEntry && !(isDotted && arrows.some((each) => each.from === from && !each.isDotted))) return ['call', 'default'];
+  if (isQuery && !/\basync(?:hronous(?:ly)?)?\b/i.test(label)) return ['call', 'label'];
+  for (const kind of ['telemetry', 'replication', 'async'] as const) if (arrowSays[kind](label)) return [kind, 'label'];
+  if (!isDotted) return ['call', 'default'];
+  return [target === 'queue' || arrowSays.event(label) ? 'async' : 'optional', 'style'];
+}
+
+function guess(arrow: Arrow, arrows: readonly Arrow[], kinds: Kinds, hasOperations: boolean): Guess {
+  const { from, to, label } = arrow;
+  if (from === to) return ['drawn', 'ends'];
+  if (kinds.get(to) === 'clients') return ['drawn', 'response'];
+  if (arrow.isCrossed) return ['drawn', 'style'];
+  if (hasOperations && arrowSays.drawn(label)) return ['drawn', 'label'];
+  const operations = hasOperations ? guessOperations(arrow, arrows, kinds) : undefined;
+  if (operations) return operations;
+  if (kinds.get(to) === 'queue' && kinds.get(from) === 'service' && isConsumer(arrow, arrows))
+    return ['async', arrowSays.consume(label) ? 'label' : 'ends', true];
+  return guessFromStore(arrow, arrows, kinds) ?? guessFromLabelAndStyle(arrow, arrows, kinds);
+}
+
+function reversed(link: Link): Link {
+  const { from, to, fromZone, toZone, heads } = link;
+  return {
+    ...link,
+    from: to,
+    to: from,
+    fromZone: toZone,
+    toZone: fromZone,
+    heads: heads === 'end' ? 'start' : heads,
+    isReversed: true,
+  };
+}
+
+/** A reversed arrow may now repeat another one. */
+function merged(links: readonly Link[]): readonly Link[] {
+  const unique = new Map<string, Link>();
+  for (const link of links) {
+    const key = JSON.stringify([link.from.name, link.to.name]);
+    const earlier = unique.get(key);
+    unique.set(
+      key,
+      earlier ? { ...earlier, label: mergeLabels(earlier.label, link.label), heads: 'both', isReversed: true } : link,
+    );
+  }
+  return [...unique.values()];
+}
+
+/** In each cycle, one arrow is taken for a response: preferably one that says so, or that leads back towards the clients. */
+function withResponses(links: readonly Link[], kinds: Kinds): readonly Link[] {
+  const active = links.filter(({ kind }) => kind !== 'drawn');
+  const roots = active.map(({ from }) => from).filter((box) => !active.some(({ to }) => to === box));
+  const clients = roots.filter((box) => kinds.get(box) === 'clients');
+  const depths = distancesFrom(clients.length > 0 ? clients : roots, active);
+  const doubt = ({ from, to, label, kind, evidence }: Link): number => {
+    if (evidence === undefined) return 0;
+    if (kind === 'telemetry') return 5;
+    // A consumer that also publishes keeps consuming, if there is a pure producer.
+    const consumes = (box: Box): boolean => active.some((each) => each.from === to && each.to === box);
+    if (kinds.get(to) === 'queue' && consumes(from) && active.some((each) => each.to === to && !consumes(each.from)))
+      return 3;
+    if ((depths.get(to) ?? 0) > (depths.get(from) ?? Infinity)) return 1;
+    return kinds.get(from) === 'queue' ? 2 : arrowSays.response(label) || isStore(kinds.get(from)) ? 4 : 3;
+  };
+  const kept: Link[] = [];
+  for (const link of active.sort((a, b) => doubt(a) - doubt(b)))
+    if (!distancesFrom([link.to], kept).has(link.from)) kept.push(link);
+  return links.map((link) =>
+    link.kind === 'drawn' || kept.includes(link) ? link : { ...link, kind: 'drawn', evidence: 'response' },
+  );
+}
+
+/** @param stated - The kind that a `<ds-link>` gives an arrow, which wins. */
+export function inferLinks(
+  arrows: readonly Arrow[],
+  kinds: Kinds,
+  stated: (arrow: Arrow) => LinkKind | undefined,
+): readonly Link[] {
+  const infer = (hasOperations: boolean): readonly Link[] =>
+    arrows.map((arrow) => {
+      const [guessed, evidence, isReversed] = guess(arrow, arrows, kinds, hasOperations);
+      const kind = stated(arrow);
+      const link = { ...arrow, kind: kind ?? guessed, evidence: kind ? undefined : evidence };
+      return isReversed && link.kind === guessed ? reversed(link) : link;
+    });
+  const links = infer(true);
+  // In a chart of nothing but monitoring or deployment, that is the system to simulate.
+  const hasSystem = links.some(
+    (link) =>
+      isAwaited(link) || (link.kind === 'telemetry' && kinds.get(link.from) === 'service' && !isMonitor(link.from)),
+  );
+  return withResponses(merged(hasSystem ? links : infer(false)), kinds);
+}

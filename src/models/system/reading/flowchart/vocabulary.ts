@@ -1,0 +1,75 @@
+/** Words that architecture diagrams use for nodes and arrows. Products that `flow` also knows are in `../kinds.ts`. */
+
+/** Lower-case words separated by single spaces. `split` also separates `OrderWorker2` into three words. */
+function normalise(text: string, split: boolean): string {
+  const short = text.slice(0, 256);
+  return (split ? short.replace(/(\p{Ll})(?=\p{Lu})|(\p{L})(?=\d)/gu, '$1$2 ') : short)
+    .toLowerCase()
+    .replace(/[^\p{L}\d]+/gu, ' ')
+    .trim();
+}
+
+export const wordsIn = (text: string): readonly string[] => normalise(text, true).split(' ');
+
+/** In a list, a hyphen stands for an optional space and `*` for any ending. Plurals match, and Chinese needs no spaces. */
+function matcher(list: string, suffix: string): (text: string) => boolean {
+  const words = list.split(/\s+/).map((word) => word.replace(/-/g, ' ?').replace('*', '[a-z]*'));
+  const pattern = new RegExp(`(?<![a-z])(?:${words.join('|')})s?${suffix}`);
+  return (text) => pattern.test(normalise(text, false)) || pattern.test(normalise(text, true));
+}
+
+const contains = (list: string) => matcher(list, '(?![a-z])');
+/** The last noun says what something is. An instance number or letter may follow it. */
+const endsWith = (list: string) => matcher(list, '(?: \\d+| [a-z])?$');
+
+export const nodeIs = {
+  person: endsWith(`actor admin administrator analyst buyer customer developer employee engineer guest member operator
+    owner people person player reader shopper staff student user usuario utilisateur benutzer visitor 用户`),
+  client: contains(`android browser cli client dashboard desktop device front-end internet ios kiosk laptop mobile phone
+    portal pwa sensor spa ui web-app 前端 客户端 小程序`),
+  code: endsWith(`adapter bot builder client connector consumer controller dao dispatcher dns exporter front-end
+    function generator handler importer indexer listener loader manager middleware module orchestrator pages parser
+    processor producer publisher repository router routes runner scheduler sdk subscriber tunnel ui validator worker`),
+  database: contains(`bucket cosmos dynamo faiss chroma file-system object-store object-storage postgis vector-store
+    file-storage event-store lakehouse`),
+  store: endsWith('storage store table backup snapshot 存储'),
+  disk: contains('disk hyperdisk volume pvc pv ebs efs nfs claim'),
+  queue: contains('bullmq dlq jetstream event-stream queue topic pub-sub 队列'),
+  broker: endsWith('broker bus'),
+  external: contains('external externo third-part* 3rd-part* vendor saas 外部 第三方'),
+  vendor: contains('bedrock claude discord gemini gmail groq open-router razorpay resend youtube'),
+  codeHost: contains('bitbucket circle-ci docker-hub gitee git-hub git-lab travis'),
+  monitor: contains(`alert-manager alloy apm app-insights application-insights aws-x-ray azure-monitor cloud-watch
+    datadog dynatrace elk filebeat fluent-bit fluentd grafana graylog honeycomb jaeger kibana langfuse langsmith logging
+    logs logstash loki metrics mimir monitoring new-relic observability open-telemetry otel pager-duty prometheus promtail
+    sentry splunk stats-d telegraf tempo thanos tracing zabbix zipkin 监控 日志`),
+  delivery: contains(`acme-sh ansible argo-cd cert-manager certbot ci ci-cd circle-ci code-build code-pipeline
+    container-registry docker-hub docker-registry ecr flux-cd ghcr git-hub-actions harbor helm hpa jenkins terraform travis`),
+  scheduled: contains('airflow beat cron cron-job migration monitor quartz scheduler timer 定时'),
+  worker: contains('celery consumer listener processor sidekiq subscriber worker 消费者'),
+  replica: contains('backup follower replica secondary slave snapshot standby 从库 备份'),
+  shard: contains('partition shard'),
+  balancer: contains('alb balancer elb glb haproxy lb load-balanc* nlb traffic-manager 负载均衡'),
+  router: contains(`api-management apim caddy cdn cloud-front cloudflare dns envoy front-door gateway gw ingress kong
+    nginx proxies proxy route-53 router traefik waf 网关`),
+  workQueue: contains('beanstalkd bullmq celery job queue resque sidekiq sqs task 队列'),
+  topic: contains('event-bridge event-bus exchange fan-out pub-sub sns topic'),
+  log: contains('event-hub kafka kinesis nats pulsar redpanda stream'),
+};
+
+export const arrowSays = {
+  replication: contains('replicat* replica backup binlog log-shipping mirror* snapshot wal 复制 主从 备份'),
+  telemetry: contains(
+    'logs logging log-line metrics monitor* otlp scrap* spans telemetry traces tracing 监控 日志 指标',
+  ),
+  async: contains('async asynchronous* background cdc fire-and-forget fire-forget non-blocking 异步'),
+  event: contains('emit event notif* publish* webhook'),
+  optional: contains('best-effort degrad* if-enabled optional* 可选'),
+  standby: contains('fail-over fall-back standby'),
+  drawn: contains('blocked configures denied deploy deployed future health-check planned provision 部署'),
+  response: contains('ack answer replies reply respond response result return 响应 返回'),
+  consume: contains('blpop brpop consum* dequeu* fetch* listen* poll* pop pull read receive subscrib* 消费 订阅'),
+  produce: contains('emit enqueu* produc* publish* push* send write 发布'),
+  read: contains('crud fetch* get load lookup miss queries query r-w read rw select sql 读'),
+  write: contains('crud insert persist r-w rw save store update upsert write 写'),
+};
