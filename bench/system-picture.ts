@@ -1,13 +1,14 @@
 /** What the picture of a described system costs: to lay out 24 parts, and for each frame with 2,000 requests a second through six. */
 import { Simulation } from '../src/models/kernel/simulation.ts';
-import { layoutOf } from '../src/elements/system/layout.ts';
+import { systemOf } from '../src/elements/system/description.ts';
+import { contentOf } from '../src/elements/system/graph/content.ts';
+import { graphLayout } from '../src/elements/system/graph/graph-layout.ts';
 import { concept } from '../src/elements/system/system.concept.ts';
 import { PictureBuilder } from '../src/scene/picture.ts';
 import { median } from './figure.ts';
 import type { Figure } from './figure.ts';
 
 const crowd = Array.from({ length: 22 }, (_, at) => `part ${at - (at % 4)} > part ${at + 1}`).join('; ');
-const configOf = (flow: string) => concept.configure({ flow, parts: '', scenario: 'none' });
 
 function frames(): number {
   const parts = JSON.stringify([['node', { name: 'readers', rate: '2000' }]]);
@@ -25,8 +26,16 @@ function frames(): number {
 }
 
 export function figures(): Figure[] {
-  const config = configOf(`users > part 0; ${crowd}`);
-  const laidOut = (isDown: boolean): number => median(60, () => void layoutOf({ ...config }, isDown));
+  const { config, source } = systemOf({ flow: `users > part 0; ${crowd}`, parts: '', scenario: 'none' });
+  const laidOut = (isNarrow: boolean): number =>
+    median(
+      20,
+      () =>
+        void graphLayout(
+          contentOf(config, source, (id) => id, isNarrow),
+          { width: isNarrow ? 360 : 760, height: Infinity },
+        ),
+    );
   return [
     { name: 'system: 24 parts laid out', value: laidOut(false), unit: 'ms', goal: 20 },
     { name: 'system: 24 parts laid out on a phone', value: laidOut(true), unit: 'ms', goal: 20 },

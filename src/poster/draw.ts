@@ -6,7 +6,7 @@ import { excerpt } from '../models/kernel/grammar.ts';
 import { withIds, NodeNames, addDefaults, translator } from '../elements/base/text/index.ts';
 import { commonWords } from '../elements/languages/en/base.ts';
 import { fetchWords } from '../elements/languages/index.ts';
-import { readSnapshot, stillSize, stillText } from '../elements/base/sharing/index.ts';
+import { readSnapshot, grownStillSize, stillRoom, stillSize, stillText } from '../elements/base/sharing/index.ts';
 import { Run } from '../elements/base/playback/index.ts';
 import type { Story } from '../elements/base/plot/index.ts';
 import { attributeOf } from '../models/kernel/settings.ts';
@@ -168,11 +168,10 @@ export async function drawFigure(
         (other) => concept.defaultName(other, text, at),
       );
     const story = { concept, specs: settings.specs, recipe: run.recipe, text, nameOf };
-    const size = stillSize(options.width);
     const moment: Moment<unknown> = {
       state,
       nowUs,
-      tall: size.tall,
+      tall: stillSize(options.width).tall,
       usPerViewingMs: run.paceAt(run.nowMs) * Number(settings.get('speed')),
       text,
       selected: null,
@@ -181,10 +180,12 @@ export async function drawFigure(
       name: (id) => nameOf(id, state),
     };
     const builder = new PictureBuilder();
-    concept.draw(moment, builder);
-    const title = String(settings.get('label')) || text(`${concept.slug}.title`);
+    const size = await grownStillSize(concept.growth, moment, options.width);
+    concept.draw({ ...moment, room: stillRoom(size) }, builder);
+    const titles = concept.titles?.(settings.values);
+    const title = String(settings.get('label')) || titles?.heading || text(`${concept.slug}.title`);
     const { strong, rest } = concept.sentence(moment);
-    const description = `${strong} ${rest}`.trim();
+    const description = `${titles?.description ?? ''} ${strong} ${rest}`.trim();
     const theme = String(settings.get('theme'));
     const scheme = theme === 'light' || theme === 'dark' ? theme : options.theme;
     const svg = stillText(builder.picture(), concept.marks, {

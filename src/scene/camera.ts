@@ -3,6 +3,7 @@
  * aside is done by shifting the lens, never by turning it, so the plate stays straight. Pure arithmetic; both painters, the
  * labels, the node buttons and the hit test share it, so they coincide.
  */
+import { chartPose } from './chart-view.ts';
 import type { Floor, Plate, Point } from './picture.ts';
 import { plateOutline, PLATE_THICKNESS } from './shapes.ts';
 import type { Frame, Pose, Shot } from './view.ts';
@@ -159,7 +160,7 @@ export function platePose(plate: Plate, frame: Frame, view: typeof HOME): Pose {
 
 /** The camera at home. */
 export function fitCamera(plate: Plate, frame: Frame): Camera {
-  return cameraAt(plate, frame, platePose(plate, frame, HOME));
+  return cameraAt(plate, frame, plate.scale ? chartPose(plate, frame) : platePose(plate, frame, HOME));
 }
 
 /** The camera of a shot: where it is told to stand, else at home. */
@@ -173,7 +174,7 @@ export const viewKey = ({ picture, frame, pose }: Pick<Shot, 'picture' | 'frame'
 
 function cameraAt(plate: Plate, frame: Frame, pose: Pose): Camera {
   const { target, distance, centre } = pose;
-  const { focal } = roomIn(frame, MARGIN);
+  const { focal = roomIn(frame, MARGIN).focal } = pose;
   const { right, up, back } = axesOf(pose);
   const position = { x: target.x + back.x * distance, y: back.y * distance, z: target.z + back.z * distance };
   const depthOf = (point: Point): number => along(back, position) - along(back, point);

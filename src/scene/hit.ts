@@ -47,7 +47,7 @@ function arcAt(picture: Picture, camera: Camera, x: number, y: number): string |
 
 /** Where on the stage a message, entry or link is drawn, px; null when it is not. */
 export function spotOf(
-  { packets, lanes, solids, links }: Picture,
+  { packets, lanes, solids, links, paints }: Picture,
   camera: Camera,
   kind: Hit['kind'],
   id: string,
@@ -57,6 +57,11 @@ export function spotOf(
     return packet ? camera.project(packetPoint(packet)) : null;
   }
   if (kind === 'link') {
+    const line = paints.find((paint) => paint.form === 'line' && paint.link === id);
+    if (line?.form === 'line') {
+      const [from, to] = [line.points[(line.points.length - 1) >> 1]!, line.points[line.points.length >> 1]!];
+      return camera.project({ x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 });
+    }
     const link = links.find((each) => each.id === id);
     return link ? camera.project({ x: (link.from.x + link.to.x) / 2, y: 0, z: (link.from.z + link.to.z) / 2 }) : null;
   }
@@ -114,5 +119,10 @@ export function hitTest(picture: Picture, camera: Camera, x: number, y: number):
       link.id,
       toSegment(x, y, camera.project({ ...link.from, y: 0 }), camera.project({ ...link.to, y: 0 })),
     );
+  for (const paint of picture.paints) {
+    if (paint.form !== 'line' || paint.link === undefined) continue;
+    const points = paint.points.map((point) => camera.project({ y: 0, ...point }));
+    offer('link', paint.link, Math.min(...points.map((point, at) => toSegment(x, y, points[at - 1] ?? point, point))));
+  }
   return best;
 }

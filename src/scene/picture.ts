@@ -35,6 +35,8 @@ export interface Plate {
   readonly depth: number;
   /** Corner radius of a rectangle. */
   readonly radius: number;
+  /** Px per world unit, for a picture that was laid out in px. It is seen as `chart-view.ts` says. */
+  readonly scale?: number;
   /** Dotted grid, decorative. */
   readonly dots: boolean;
   /** Not drawn: what stands on it brings its own ground. The camera fits it all the same. */
@@ -272,6 +274,11 @@ export interface LabelMark {
   readonly sure?: boolean;
   /** Written small, where several stand close together. */
   readonly small?: boolean;
+  /**
+   * The layout has kept room for it, so it is never moved, shortened or dropped. It may have several lines, and scales with
+   * the plate. `ground` is the colour token of a background that hides the lines under it.
+   */
+  readonly block?: { readonly size: number; readonly weight: number; readonly ground?: string | undefined };
   /** Labels of one group are seen together or not at all: some alone would say something that is not so. */
   readonly group?: string;
 }

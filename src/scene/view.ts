@@ -22,6 +22,8 @@ export interface Pose {
   readonly azimuth: number;
   /** From the eye to the target, in world units. */
   readonly distance: number;
+  /** Focal length in px; follows from the frame when absent. */
+  readonly focal?: number;
   /** Where the target appears: the shifted centre of the lens, in px. */
   readonly centre: { readonly x: number; readonly y: number };
 }

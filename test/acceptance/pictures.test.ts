@@ -75,7 +75,7 @@ describe('the pictures', () => {
             check(drawn(concept, moment), kindsOf(concept.marks), `${scenario} at ${time} ms`);
             // What happens at 0 is left to the whole element.
             const acted = concept.scenarios.get(scenario)?.actions.some(({ timeMs }) => timeMs === 0);
-            if (time === 0 && !acted && (preview.covers?.(run.settings) ?? true))
+            if (time === 0 && !acted && (preview.covers?.(run.settings, false) ?? true))
               check(drawn(preview, moment), kindsOf(preview.marks), `the first picture of ${scenario}`);
           }
         }

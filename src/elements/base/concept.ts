@@ -3,6 +3,7 @@
  * controls, keys, errors, painters) is `DsDiagram`'s and the same for all.
  */
 import type { Action, ActionArguments, Model, ModelEvent, Plain } from '../../models/kernel/model.ts';
+import type { Size } from '../../scene/chart-view.ts';
 import type { FlatMarks } from '../../scene/flat/marks.ts';
 import type { Cell, GaugeMark, PictureBuilder, Plate, Role } from '../../scene/picture.ts';
 import type { Frame, Pose } from '../../scene/view.ts';
@@ -10,6 +11,7 @@ import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { SettingTable } from '../../models/kernel/settings.ts';
 import type { Notation } from './notation.ts';
 import type { ParameterTargets } from './parameter.ts';
+import type { Viewport, ViewportHost } from './stage/index.ts';
 import type { Measures, Phrase, Translate } from './text/index.ts';
 
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */
@@ -22,6 +24,8 @@ export interface Moment<State> {
   readonly nowUs: number;
   /** Phone layout: the scene is re-laid narrow and deep, badges only. */
   readonly tall: boolean;
+  /** The free part of the stage in px, for pictures that are laid out in px. */
+  readonly room?: Size;
   /** Simulated µs that pass in one ms of viewing; a hop seen for under 250 ms is drawn as flow. */
   readonly usPerViewingMs: number;
   /** Display name of an id. */
@@ -227,6 +231,15 @@ export interface OwnChildren {
   readonly markup: (text: string) => readonly string[];
 }
 
+/** For concepts whose picture may need a higher stage than usual. */
+export interface Growth<State> {
+  /** Loads the code that lays out this moment; null if nothing is missing. */
+  load(moment: Moment<State>): Promise<unknown> | null;
+  /** The size that the picture takes at this width, px; undefined if it scales to any stage. */
+  size(moment: Moment<State>, width: number): Size | undefined;
+  viewport(host: ViewportHost): Viewport | undefined;
+}
+
 export type Opening = (home: Pose, frame: Frame, plate: Plate, ms: number) => Pose | null;
 
 /**
@@ -243,7 +256,7 @@ export interface Preview<Config extends object, State> {
   readonly settings: SettingTable;
   readonly children?: OwnChildren;
   /** False where only the whole element can draw what these settings ask for; always true when absent. */
-  readonly covers?: (settings: SettingValues) => boolean;
+  readonly covers?: (settings: SettingValues, tall: boolean) => boolean;
   /** Without toolbars it has neither frame nor readouts. */
   readonly bare?: true;
   /** Settings → configuration of the model (ms to µs happens here). */
@@ -280,11 +293,18 @@ export interface Concept<Config extends object, State>
   readonly events: ReadonlyMap<string, EventSpec>;
   /** Where the camera stands so many ms after a run was first seen in 3D; null once it is home, and for good. */
   readonly opening?: Opening;
+  readonly growth?: Growth<State>;
+  /** The heading, accessible name and description that the author's content gives. `label` overrides the first two. */
+  readonly titles?: (settings: SettingValues) => {
+    readonly [text in 'heading' | 'name' | 'description']?: string | undefined;
+  };
   /** Entries of the legend: role or packet shape with the key of its word. */
   readonly legend: (moment: Moment<State>) => readonly {
     readonly role: Role;
     readonly shape?: 'cube' | 'octahedron' | 'ball' | 'square' | 'key';
     readonly pattern?: GaugeMark['pattern'];
+    /** Shows a piece of a line instead of a shape. */
+    readonly line?: 'dash' | 'dots' | 'double';
     readonly label: string;
   }[];
   readonly facts: (moment: Moment<State>) => readonly Fact[];

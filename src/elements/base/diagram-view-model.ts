@@ -68,8 +68,18 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get language(): string {
     return this.#context.language.tag;
   }
+  get #titles() {
+    return this.#session.current.concept.titles?.(this.#context.settings.values);
+  }
+  get accessibleName(): string {
+    return String(this.#context.settings.get('label')) || this.#titles?.name || this.heading;
+  }
   get heading(): string {
-    return String(this.#context.settings.get('label')) || this.text(`${this.#session.current.concept.slug}.title`);
+    return (
+      String(this.#context.settings.get('label')) ||
+      this.#titles?.heading ||
+      this.text(`${this.#session.current.concept.slug}.title`)
+    );
   }
   get scheme(): 'light' | 'dark' {
     return this.#parts.stage.scheme;
@@ -290,7 +300,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   summary(): string {
     const { strong, rest } = this.sentence;
-    return `${strong} ${rest}`.trim();
+    return `${this.#titles?.description ?? ''} ${strong} ${rest}`.trim();
   }
 
   get notes(): readonly NoteDetail[] {

@@ -178,7 +178,7 @@ export abstract class DsDiagram<Config extends object = object, State = unknown>
 
   protected override updated(): void {
     const { context, session, stage, shell, view } = this.#parts;
-    this.#internals.label = view.heading;
+    this.#internals.label = view.accessibleName;
     this.#internals.state('playing', session.clock.playback.running);
     this.#internals.state('reduced', context.preferences.reduced);
     this.#internals.state('fallback', stage.reason !== null);

@@ -145,6 +145,7 @@ export interface ViewModel {
     readonly role: Role;
     readonly shape?: string;
     readonly pattern?: GaugeMark['pattern'];
+    readonly line?: 'dash' | 'dots' | 'double';
     readonly label: string;
   }[];
   readonly recentEvents: readonly ModelEvent[];

@@ -11,6 +11,7 @@ import { joinMessages } from '../base/messages/index.ts';
 import { strings } from '../languages/en/presenter.ts';
 import type { PresenterAdvice } from '../languages/en/presenter.ts';
 import { own } from './presenter.settings.ts';
+import { problemList } from '../base/ui/index.ts';
 import { presenterStyles } from './presenter.styles.ts';
 import { Presentation } from './presentation.ts';
 import type { PresentedDiagram } from './presentation.ts';
@@ -188,9 +189,6 @@ export class DsPresenter extends Companion {
   protected override render(): TemplateResult {
     const { text } = this;
     const messages = this.problems.messages(text);
-    const mark = html`<svg viewBox="0 0 16 16" aria-hidden="true">
-      <path d="M8 2.2 14.5 13.5h-13ZM8 6.5v3M8 11.5v.2"></path>
-    </svg>`;
     return html`<div
       class="root ${this.preferences.scheme(this.theme)} ${this.preferences.rightToLeft ? 'rtl' : ''}"
       lang=${text.words}
@@ -201,10 +199,7 @@ export class DsPresenter extends Companion {
           <path d="M1.5 2.5h13M2.7 2.5v7.3h10.6V2.5M8 9.8v2M5 14.3 8 11.8l3 2.5"></path></svg
         >${this.label || text('presenter.present')}
       </button>
-      <ul class="error" part="error" role="status" ?hidden=${messages.length === 0}>
-        ${messages.map((message) => html`<li>${mark}<span>${message}</span></li>`)}
-      </ul>
-      ${this.#bar()}
+      ${problemList(messages, text)} ${this.#bar()}
     </div>`;
   }
 

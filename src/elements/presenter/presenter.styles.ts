@@ -1,5 +1,6 @@
 /** Style sheet of the presenter, in the colours of the diagrams. */
 import { css, unsafeCSS } from 'lit';
+import { problemListStyles } from '../base/ui/index.ts';
 import { tokenRules } from '../base/style/index.ts';
 
 export const presenterStyles = css`
@@ -69,21 +70,7 @@ export const presenterStyles = css`
     stroke-linejoin: round;
     stroke-linecap: round;
   }
-  .error {
-    margin: 8px 0 0;
-    padding: 0;
-    list-style: none;
-    max-inline-size: 60ch;
-  }
-  .error li {
-    display: flex;
-    gap: 8px;
-    overflow-wrap: anywhere;
-  }
-  .error svg {
-    margin-block-start: 0.15em;
-    stroke: var(--_warn);
-  }
+  ${problemListStyles}
   .bar {
     position: fixed;
     /* For browsers without popovers, which are above everything by themselves. */

@@ -2,6 +2,7 @@
 import type { SettingValues } from '../base/concept.ts';
 import { loadPart } from '../base/page/index.ts';
 import { isUnread } from './description.ts';
+import { loadGraphLayout } from './growth.ts';
 
 /** Key of its translations. */
 export const unread = 'What reads flowcharts could not be loaded: {why}';
@@ -12,6 +13,8 @@ let coming: Promise<unknown> | null = null;
 function fetchReader(): Promise<unknown> {
   if (coming) return coming;
   coming = loadPart(() => import('./system.late.ts'));
+  // Every flowchart needs the graph layout. If this early request fails, the stage asks again and reports it.
+  loadGraphLayout().catch(() => undefined);
   const again = (): void => {
     coming = null;
   };

@@ -45,7 +45,7 @@ export function formOf(node: NodeConfig, count: number, isDown: boolean): Form {
       return { width, depth: width, rows: 1, slots: 0 };
     }
     case 'queue':
-      return { width: isCrowded ? 1.2 : 1.5, depth: 0.5, rows: 1, slots: isCrowded ? 5 : 6 };
+      return { width: isCrowded ? 1.2 : 1.5, depth: isCrowded ? 0.8 : 0.5, rows: 1, slots: isCrowded ? 5 : 6 };
     case 'external':
       return { width: isCrowded ? 1.1 : 1.5, depth: isCrowded ? 1 : 1.3, rows: 1, slots: 0 };
     case 'database': {

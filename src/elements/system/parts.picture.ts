@@ -88,13 +88,19 @@ function nodeMark(
 
 /** The name of a part where the layout has kept room for it, with a number that matters. */
 function nameAt(
-  { isNamedBelow, spot }: Layout,
+  { isNamedBelow, spot, cards }: Layout,
   { at, config, place }: Part,
   text: string,
   picture: PictureBuilder,
   badge = '',
 ): void {
   const { x, z, form } = place;
+  if (cards) {
+    // The name is on its card already.
+    const line = badge !== '' && cards.badges[at];
+    if (line) picture.label({ ...line, text: badge });
+    return;
+  }
   const isBelow = isNamedBelow[at] === true;
   picture.label({
     id: `${config.id}/name`,
@@ -177,7 +183,12 @@ const bodies: { readonly [kind in NodeConfig['kind']]: Draw } = {
     const isRetrying = reads.some(({ retries, calls }) => retries > 0.02 * calls);
     standing(moment, layout, part, place, 'client', picture);
     if (isRetrying)
-      retryLoop(picture, { id: `${config.id}/again`, ...place, radius: 0.84, end: layout.isDown ? 0.5 : 0.25 });
+      retryLoop(picture, {
+        id: `${config.id}/again`,
+        ...place,
+        radius: layout.isCrowded ? 0.64 : 0.84,
+        end: layout.isDown ? 0.5 : 0.25,
+      });
   },
   service(moment, layout, part, picture) {
     const { isDown } = layout;
@@ -302,7 +313,7 @@ const bodies: { readonly [kind in NodeConfig['kind']]: Draw } = {
         z,
         y: isFull ? 0.004 : 0,
         width: pitch * 0.8,
-        depth: 0.36,
+        depth: form.depth - 0.14,
         height: isFull ? 0.24 : 0,
         role: isFull ? 'client' : 'link',
         shadow: false,
@@ -340,12 +351,12 @@ const most = { waiting: 200, crowded: 80 } as const;
 /** The pile in front of a part, where requests come in. */
 function drawWaiting(
   { state, text }: SystemMoment,
-  { isCrowded }: Layout,
+  { isCrowded, cards }: Layout,
   { config, place, read }: Part,
   picture: PictureBuilder,
 ): void {
   if (read.waiting < 1) return;
-  const columns = columnsOf(config, state.config.nodes.length);
+  const columns = columnsOf(config, cards ? Infinity : state.config.nodes.length);
   const piles = state.nodes.filter(({ waiting }) => waiting > 0).length;
   const count = Math.min(read.waiting, Math.ceil((isCrowded ? most.crowded : most.waiting) / piles));
   const isLong = (read.longestWait ?? 0) > 3 * (config.timeUs / 1000);
@@ -362,15 +373,15 @@ function drawWaiting(
   picture.label({
     id: `${config.id}/waiting`,
     node: config.id,
-    // In a crowd names stand where there is room below.
-    at: isCrowded
+    // On a card, the name is below.
+    at: cards
       ? { ...place.heap, y: heapHeight(count, columns) }
       : { ...place.heap, y: 0, z: place.heap.z + heapForm(columns).deep * 0.11 },
     text: text('system.waiting', { count: read.waiting }),
     brief: String(read.waiting),
     role: 'text',
     priority: 38,
-    side: isCrowded ? 'above' : 'below',
+    side: cards ? 'above' : 'below',
     ground: 'pill',
     small: isCrowded,
   });

@@ -8,8 +8,8 @@ import type { Layout } from './layout.ts';
 import type { SystemMoment } from './moment.ts';
 import { isSeenSingly } from './roads.picture.ts';
 
-/** Requests a second up to which each is a packet of its own. */
-const singly = 30;
+/** Requests a second up to which each is a packet of its own. Short links have room for fewer. */
+const singly = { usual: 30, crowded: 3 };
 /** Viewing time of a hop, ms. */
 const hopMs = 480;
 /** Packets at a time. */
@@ -30,8 +30,8 @@ export interface Requests {
   readonly held: readonly (readonly number[])[];
 }
 
-export function requestsIn({ state, nowUs, usPerViewingMs, selected }: SystemMoment): Requests {
-  const isSingly = (systemReadouts(state, nowUs).requestsPerSecond ?? 0) <= singly;
+export function requestsIn({ state, nowUs, usPerViewingMs, selected }: SystemMoment, { isCrowded }: Layout): Requests {
+  const isSingly = (systemReadouts(state, nowUs).requestsPerSecond ?? 0) <= (isCrowded ? singly.crowded : singly.usual);
   const all = tracesOf(state).flatMap((trace): Request[] => {
     const where = whereabouts(trace, nowUs, hopMs * usPerViewingMs);
     if (where !== null) return [{ id: trace.id, ...where }];
@@ -108,7 +108,7 @@ function packetOf(
     shape: isFollowed ? 'octahedron' : isAnswer ? 'ball' : 'cube',
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
-    share: straight ? share : 0.5,
+    share: straight ? share : 0,
     scale: isFollowed ? 0.8 : 0.7,
     ...(!isFollowed && { plain: true }),
     spoken: text('system.followed', { id }),

@@ -7,6 +7,7 @@ import type { Lane } from '../../scene/kits/road.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { columnsOf, hasHeap, isPile } from './forms.ts';
 import type { Layout } from './layout.ts';
+import { drawLink } from './links.picture.ts';
 import type { SystemMoment } from './moment.ts';
 
 /** Viewing time that something takes over a road: to start with, and for each unit of its length, ms. */
@@ -28,35 +29,31 @@ export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolea
   const { links, nodes } = state.config;
   const reads = links.map((_, at) => linkReadouts(state, at, nowUs));
   const busiest = Math.max(broad, ...reads.map(({ calls }) => calls));
-  links.forEach(({ id, to, closesCycle }, at) => {
+  links.forEach(({ id, to, closesCycle, kind }, at) => {
     const whole = layout.roads[at]!;
-    if (closesCycle) {
-      picture.paint({
-        form: 'line',
-        id: `road/${id}`,
-        tone: 'link',
-        width: 0.035,
-        dash: 'dash',
-        arrow: true,
-        points: whole,
-      });
-      return;
-    }
+    const isLine = layout.isCrowded || closesCycle || kind !== undefined;
+    if (isLine || layout.cards)
+      drawLink(moment, layout, at, reads[at]!, isLine ? Math.sqrt(reads[at]!.calls / busiest) : 0, picture);
+    if (closesCycle) return;
     const { heap } = layout.places[to]!;
     // Who comes where others wait stands behind them.
-    const isFull = !layout.isDown && hasHeap(nodes[to]!) && isPile(state.nodes[to]!.waiting);
+    const isFull = !layout.cards && !layout.isDown && hasHeap(nodes[to]!) && isPile(state.nodes[to]!.waiting);
     const end = heap.x - heapWidth(columnsOf(nodes[to]!, nodes.length)) / 2 - 0.04;
     const points = isFull ? [...whole.slice(0, -1), { x: end, z: (whole.at(-1)!.z + heap.z) / 2 }] : whole;
-    picture.paint({ form: 'line', id: `road/${id}/bed`, tone: 'link', width: 0.03, opacity: 0.5, points });
+    if (!isLine && !layout.cards)
+      picture.paint({ form: 'line', id: `road/${id}/bed`, link: id, tone: 'link', width: 0.03, opacity: 0.5, points });
     const lanes = lanesOf(moment, reads[at]!, busiest, points, at);
-    const isEmpty = isSingly && isSeenSingly(reads[at]!);
+    // One-way messages are in no request's trace, and no sender waits for their answers.
+    const isSent = nodes[links[at]!.from]!.sends?.flat().some(({ link }) => link === at) === true;
+    const isEmpty = !isSent && isSingly && isSeenSingly(reads[at]!);
     road(picture, {
       id: `road/${id}`,
       isPlain: layout.isCrowded,
+      isBare: isLine,
       points,
-      lanes: isEmpty ? lanes.map((lane) => ({ ...lane, at: [] })) : lanes,
+      lanes: isEmpty ? lanes.map((lane) => ({ ...lane, at: [] })) : isSent ? lanes.slice(0, 1) : lanes,
     });
-    if (!isEmpty && !layout.isCrowded && !layout.isDown)
+    if (!isEmpty && !layout.cards && !layout.isDown)
       drawCount(moment, layout, id, reads[at]!.calls, points, lanes, picture);
   });
 }

@@ -12,6 +12,8 @@ import type { Phrase } from '../base/text/index.ts';
 import { liveWords } from '../languages/en/system.ts';
 import { systemOf } from './description.ts';
 import { fetches, unread } from './flowcharts.ts';
+import { growth } from './growth.ts';
+import { kindOf, linkLooks } from './links.picture.ts';
 import { preview } from './system.preview.ts';
 import { facts, readouts, sentence, verdicts } from './system.words.ts';
 
@@ -122,12 +124,14 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say),
 ]);
 
-function legend({ text }: Moment<SystemState>): ReturnType<Concept<SystemConfig, SystemState>['legend']> {
+function legend({ state, text }: Moment<SystemState>): ReturnType<Concept<SystemConfig, SystemState>['legend']> {
+  const kinds = new Set(state.config.links.map(kindOf).filter((kind) => kind !== 'call'));
   return [
     { role: 'client', shape: 'cube', label: text('system.legend.call') },
     { role: 'backend', shape: 'ball', label: text('system.legend.answer') },
     { role: 'fail', shape: 'ball', label: text('system.legend.refusal') },
     { role: 'span', shape: 'octahedron', label: text('role.span') },
+    ...[...kinds].map((kind) => ({ ...linkLooks[kind], label: text(`system.kind.${kind}`) })),
   ];
 }
 
@@ -158,6 +162,11 @@ export const concept: Concept<SystemConfig, SystemState> = {
   model: system(),
   fetches,
   doubts,
+  growth,
+  titles(values) {
+    const { title, accTitle, accDescr } = systemOf(values).source.chart ?? {};
+    return { heading: title ?? accTitle, name: accTitle, description: accDescr };
+  },
   actions,
   events,
   legend,

@@ -5,6 +5,7 @@ import { partReadouts } from '../../models/system/readouts.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import { translator } from '../base/text/index.ts';
+import './graph/index.ts';
 import { whereabouts } from './journeys.ts';
 import { concept } from './system.concept.ts';
 

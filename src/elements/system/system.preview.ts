@@ -11,6 +11,7 @@ import { showPreview } from '../base/preview/index.ts';
 import { firstWords } from '../languages/en/system.ts';
 import { children } from './children.ts';
 import { isDrawn, settings, systemOf } from './description.ts';
+import { fitsSmallLayout } from './layout.ts';
 import { drawSystem } from './system.picture.ts';
 
 /** Why settings give way; keys of their translations. */
@@ -41,7 +42,7 @@ export const preview: Preview<SystemConfig, SystemState> = {
   model: { create: start },
   settings,
   children,
-  covers: (values) => !isDrawn(values),
+  covers: (values, tall) => !isDrawn(values) && fitsSmallLayout(systemOf(values).config, tall),
   configure: (values) => systemOf(values).config,
   reconcile,
   scenarios: systemScenarios,

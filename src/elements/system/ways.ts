@@ -6,7 +6,6 @@ import type { Form } from './forms.ts';
 export function roadsOf(
   { links }: SystemConfig,
   places: readonly (Floor & { readonly form: Form })[],
-  bends: readonly (readonly Floor[])[],
   isDown: boolean,
 ): readonly (readonly Floor[])[] {
   const across = ({ x, z }: Floor): number => (isDown ? x : z);
@@ -29,5 +28,5 @@ export function roadsOf(
       ? { x: x + aside, z: z + (ahead * form.depth) / 2 }
       : { x: x + (ahead * form.width) / 2, z: z + aside };
   };
-  return links.map((_, link) => [port(link, 'from'), ...(bends[link] ?? []), port(link, 'to')]);
+  return links.map((_, link) => [port(link, 'from'), port(link, 'to')]);
 }

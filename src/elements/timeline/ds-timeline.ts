@@ -16,6 +16,7 @@ import { rowsOf } from './rows.ts';
 import type { Row, Rows } from './rows.ts';
 import { badge, diamond, tableOf } from './table.ts';
 import { own } from './timeline.settings.ts';
+import { problemList } from '../base/ui/index.ts';
 import { timelineStyles } from './timeline.styles.ts';
 import { EventSentences } from './event-sentences.ts';
 import type { DiagramEvent } from './event-sentences.ts';
@@ -206,16 +207,7 @@ export class DsTimeline extends Companion {
           <p class="title">${this.label || text('timeline.title')}</p>
           ${this.#filter(text)}
         </div>
-        <ul class="error" part="error" role="status" ?hidden=${messages.length === 0}>
-          ${messages.map(
-            (message) =>
-              html`<li>
-                <svg viewBox="0 0 16 16" aria-hidden="true">
-                  <path d="M8 2.2 14.5 13.5h-13ZM8 6.5v3M8 11.5v.2"></path></svg
-                ><span>${message}</span>
-              </li>`,
-          )}
-        </ul>
+        ${problemList(messages, text)}
         <div class="scroll" part="list" @scroll=${this.#onScroll}>
           ${this.#list.rows.length > 0 ? this.#table(text) : html`<p class="empty">${this.#emptyWords(text)}</p>`}
         </div>

@@ -1,5 +1,6 @@
 /** The list of events, in the colours and sizes of the diagrams. */
 import { css, unsafeCSS } from 'lit';
+import { problemListStyles } from '../base/ui/index.ts';
 import { tokenRules } from '../base/style/index.ts';
 
 export const listStyles = css`
@@ -159,33 +160,7 @@ export const listStyles = css`
     block-size: calc(12 * var(--u));
     fill: var(--_accent);
   }
-  .error {
-    margin: 0;
-    padding: 8px 16px;
-    list-style: none;
-    border-block-end: 1px solid var(--_hairline);
-    background: var(--_pill);
-    font-size: calc(12.5 * var(--u));
-    flex: none;
-    max-block-size: 40%;
-    overflow: auto;
-  }
-  .error li {
-    display: flex;
-    gap: 8px;
-    overflow-wrap: anywhere;
-  }
-  .error svg {
-    flex: none;
-    inline-size: 1.2em;
-    block-size: 1.2em;
-    margin-block-start: 0.12em;
-    fill: none;
-    stroke: var(--_warn);
-    stroke-width: 1.6;
-    stroke-linejoin: round;
-    stroke-linecap: round;
-  }
+  ${problemListStyles}
   .scroll {
     flex: 1 1 0;
     min-block-size: 0;

@@ -1,5 +1,6 @@
 /** Texts as paths and words for SVG: the ground of a pill, its badge, and where each word stands. */
 import type { LaidText } from '../layout/labels.ts';
+import { LINE_HEIGHT } from '../layout/text.ts';
 import { colour, mix, type Scheme } from '../palette.ts';
 import { ROLES } from '../roles.ts';
 import type { Colours } from '../view.ts';
@@ -95,15 +96,23 @@ export function textPrimitives(
       weight: 600,
     });
   }
-  if (item.text !== '')
-    words.unshift({
-      text: item.text,
+  if (item.ground)
+    paths.push({
+      key: `${item.key}/ground`,
+      d: plaque(item.left, item.top, item.right, item.bottom, 3),
+      fill: of(item.ground),
+    });
+  const lines = item.text === '' ? [] : item.text.split('\n');
+  words.unshift(
+    ...lines.map((text, line) => ({
+      text,
       x: rounded(item.textX),
-      y: rounded(item.y + item.size * 0.355),
+      y: rounded(item.y + item.size * (0.355 + (line - (lines.length - 1) / 2) * LINE_HEIGHT)),
       fill: of(item.tone),
       size: item.size,
       weight: item.weight,
       ...(item.rimmed && { rim: of('plate') }),
-    });
+    })),
+  );
   return { paths, words };
 }

@@ -8,6 +8,8 @@ export interface RoadSpec {
   readonly lanes: readonly Lane[];
   /** One of so many that what drives on it has no contour. */
   readonly isPlain?: boolean;
+  /** The lanes have no ground, and keep close to the line. */
+  readonly isBare?: boolean;
 }
 
 export interface Lane {
@@ -69,14 +71,14 @@ export const isWide = (width: number): boolean => width > 1.6 * BODY;
 export const lengthOf = (points: readonly Floor[]): number =>
   points.slice(1).reduce((sum, point, at) => sum + Math.hypot(point.x - points[at]!.x, point.z - points[at]!.z), 0);
 
-export function road(picture: PictureBuilder, { id, points, lanes, isPlain = false }: RoadSpec): void {
-  const used = lanes.filter(({ width }) => width > 0);
+export function road(picture: PictureBuilder, { id, points, lanes, isPlain = false, isBare = false }: RoadSpec): void {
+  const used = lanes.filter(({ width }) => width > 0).map((lane) => (isBare ? { ...lane, width: BODY / 2 } : lane));
   const whole = used.reduce((sum, { width }) => sum + width + GAP, -GAP);
   let from = -whole / 2;
   for (const { id: lane, role, tone, shape, width, back, at } of used) {
     const middle = beside(points, from + width / 2);
     from += width + GAP;
-    for (const [part, points] of strips(middle, width).entries())
+    for (const [part, points] of isBare ? [] : strips(middle, width).entries())
       picture.paint({ form: 'area', id: `${id}/${lane}/${part}`, tone, opacity: 0.4, points });
     // Bodies end where the road does, not within what stands there.
     const edge = Math.min(0.5, (0.6 * BODY) / lengthOf(middle));

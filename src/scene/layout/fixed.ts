@@ -2,13 +2,14 @@
 import type { Camera } from '../camera.ts';
 import type { LaneMark, NodeMark, Picture } from '../picture.ts';
 import { formOf } from '../node-body.ts';
+import { ROLES } from '../roles.ts';
 import { cellCentre, cellHeight, LANE } from '../shapes.ts';
-import { overRing } from './boxes.ts';
+import { boxAround, overRing } from './boxes.ts';
 import { columnTexts } from './column-text.ts';
 import { nameOn, SMALLEST } from './names.ts';
 import { ringTexts } from './ring-text.ts';
 import { solidTexts } from './solid-text.ts';
-import { write, type LaidText } from './text.ts';
+import { LINE_HEIGHT, write, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
 
 /** Narrowest cell, in px at the middle of the plate, that carries a digit: all rows agree. */
@@ -48,11 +49,40 @@ function laneTexts(camera: Camera, { id, x, z, cells, first }: LaneMark): LaidTe
   });
 }
 
+function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
+  const zoom = camera.scale / (plate.scale ?? camera.scale);
+  return labels.flatMap(({ id, at, text, role, block }): LaidText[] => {
+    if (!block) return [];
+    const { x, y } = camera.project(at);
+    const size = Math.round(block.size * zoom * 10) / 10;
+    const lines = text.split('\n');
+    const width = Math.max(...lines.map((line) => textWidth(line, size, block.weight)));
+    const box = boxAround(x, y, width, (lines.length * LINE_HEIGHT - 0.1) * size);
+    return [
+      {
+        ...box,
+        ...block,
+        key: `label/${id}`,
+        id,
+        kind: 'block',
+        x,
+        y,
+        textX: x,
+        text,
+        role,
+        size,
+        tone: ROLES[role].text,
+      },
+    ];
+  });
+}
+
 /** All fixed texts of a picture. */
 export function fixedTexts(picture: Picture, camera: Camera): LaidText[] {
   const { nodes, gauges, rings, lanes, solids } = picture;
   const texts = [
     ...nodes.flatMap((node) => nodeText(camera, node)),
+    ...blockTexts(camera, picture),
     ...columnTexts(camera, gauges, (box) => overRing(picture, camera, box)),
     ...rings.flatMap((ring) => ringTexts(camera, ring)),
     ...lanes.flatMap((lane) => laneTexts(camera, lane)),

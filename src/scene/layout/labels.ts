@@ -356,7 +356,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   const wishes = [
     ...nodeWishes(picture, camera, options.badgesOnly ?? false),
     ...packetWishes(picture, camera),
-    ...picture.labels.map((label) => labelWish(picture, camera, label)),
+    ...picture.labels.filter(({ block }) => !block).map((label) => labelWish(picture, camera, label)),
   ]
     .filter(({ id, node = '', named }) => !(unseen.has(node) && (named || id === node)))
     .map((wish): Wish => (small ? { ...wish, small } : wish));

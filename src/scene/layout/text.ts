@@ -4,13 +4,16 @@ import type { Point, Role } from '../picture.ts';
 import { boxAround, type Box } from './boxes.ts';
 import { textWidth } from './widths.ts';
 
+/** Of a block of text, as a multiple of its font size. */
+export const LINE_HEIGHT = 1.2;
+
 /** A text with its place. Sizes and places in CSS px; `x`, `y` is the middle of its box. */
 export interface LaidText extends Box {
   /** Stable: the same text of the same mark has the same key in every picture. */
   readonly key: string;
   /** Mark that it belongs to. */
   readonly id: string;
-  readonly kind: 'inlay' | 'arc' | 'digit' | 'gauge' | 'pill' | 'badge' | 'plain';
+  readonly kind: 'inlay' | 'arc' | 'digit' | 'gauge' | 'pill' | 'badge' | 'plain' | 'block';
   readonly x: number;
   readonly y: number;
   readonly text: string;
@@ -22,6 +25,8 @@ export interface LaidText extends Box {
   readonly tone: string;
   /** Its letters have a rim in the colour of the plate. */
   readonly rimmed?: boolean;
+  /** Colour token of the background of a block. */
+  readonly ground?: string | undefined;
   /** Middle of text and of badge, for those who write them one by one. */
   readonly textX: number;
   readonly badgeX?: number;

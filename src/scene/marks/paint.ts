@@ -41,6 +41,8 @@ export interface LinePaint extends PaintBase {
   readonly dash?: 'dash' | 'dots';
   /** An open arrow head at its end. */
   readonly arrow?: boolean;
+  /** The link that a pointer on this line selects. */
+  readonly link?: string;
 }
 
 /** A ring or a piece of one, by turns clockwise from the back; whole from 0 to 1. */

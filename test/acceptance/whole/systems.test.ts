@@ -2,11 +2,13 @@
 import { assert } from '../../assert.ts';
 import { addDefaults, translator } from '../../../src/elements/base/text/strings.ts';
 import { layoutAt } from '../../../src/elements/base/style/breakpoints.ts';
+import '../../../src/elements/system/graph/index.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
 import { Timeline } from '../../../src/models/kernel/timeline.ts';
+import { chartSize, freeSize } from '../../../src/scene/chart-view.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { faultsOf } from './faults.ts';
-import { seenAt, widths } from './moments.ts';
+import { seenAt, stageAt, widths } from './moments.ts';
 import type { Seen } from './moments.ts';
 
 const shop = `web users + mobile users > cdn > gateway; gateway > auth, catalog, cart, search, profile; auth > sessions cache, users db;
@@ -48,8 +50,12 @@ function seen(
     const builder = new PictureBuilder();
     const tall = layoutAt(width) === 'phone';
     const name = (id: string): string => concept.defaultName(id, text, state);
-    concept.draw({ state, nowUs, tall, usPerViewingMs: 1000, name, text, selected: null, settings }, builder);
-    return seenAt(builder.picture(), width, flow);
+    const stage = stageAt(width);
+    const room = { ...freeSize(stage), height: Infinity };
+    concept.draw({ state, nowUs, tall, room, usPerViewingMs: 1000, name, text, selected: null, settings }, builder);
+    const picture = builder.picture();
+    const height = Math.max(stage.height, stage.inset.top + chartSize(picture.plate).height);
+    return seenAt(picture, width, flow, { ...stage, height });
   });
 }
 

@@ -1,4 +1,5 @@
 import { css, unsafeCSS } from 'lit';
+import { problemListStyles } from '../ui/index.ts';
 import { tokenRules } from '../style/index.ts';
 
 export const timeViewStyles = css`
@@ -75,14 +76,7 @@ export const timeViewStyles = css`
   .caption {
     color: var(--_muted);
   }
-  .error {
-    margin-block: 6px;
-    padding: 8px 12px;
-    border: 1px solid var(--_warn);
-    border-radius: 8px;
-    background: var(--_surface);
-    overflow-wrap: anywhere;
-  }
+  ${problemListStyles}
   /* The table appears over the drawing when it has the focus, like a skip link. */
   details {
     position: absolute;

@@ -12,6 +12,7 @@ import { paint } from './paint.ts';
 import { Scrubber } from './scrubber.ts';
 import type { TimeAxis } from './scrubber.ts';
 import type { Source } from './source.ts';
+import { problemList } from '../ui/index.ts';
 import { timeViewStyles } from './time-view.styles.ts';
 
 /** The room for a drawing, in px at the default text size. */
@@ -181,9 +182,7 @@ export abstract class TimeView extends Attached {
     return html`<div class="root ${this.#scheme} ${this.isStrip ? 'strip' : ''}" part="base" lang=${text.words}>
       <slot hidden></slot>
       <p class="summary">${summary}</p>
-      <div class="error" part="error" role="status" ?hidden=${messages.length === 0}>
-        ${messages.map((message) => html`<p>${message}</p>`)}
-      </div>
+      ${problemList(messages, text)}
       <div class="plot" part="canvas" ${ref(this.#plot)}>
         <svg aria-hidden="true" preserveAspectRatio="xMinYMin" ${ref(this.#svg)}></svg>
         ${this.#scrubber.render(text)} ${this.overlay()}

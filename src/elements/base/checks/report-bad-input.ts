@@ -103,7 +103,7 @@ export function reportBadChildren(
     code: 'bad-child',
     topic: `${key} ${inEnglish(fault)}`,
     recoverable: true,
-    phrase: joinMessages(faults.slice(0, mostFaults)),
+    phrase: joinMessages([...new Map(faults.map((each) => [inEnglish(each), each])).values()].slice(0, mostFaults)),
   });
 }
 

@@ -12,6 +12,7 @@ export type MessageTemplate =
   | 'view="3d" is not possible here: {why}; the flat picture is shown'
   | 'The saved run in the address cannot be read: {why}; the usual one is shown'
   | 'This run was saved by version {saved}; version {version} replays it, and it may differ'
+  | 'The graph layout could not be loaded: {why}'
   | 'The controls could not be loaded: {why}'
   | 'The words for lang="{value}" could not be loaded: {why}'
   | 'The model stopped: {why} ({where}, scenario {scenario})'

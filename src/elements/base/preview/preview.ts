@@ -54,7 +54,7 @@ function opensAtRest<Config extends object, State>(
       (at) => !((parseDuration(at.getAttribute('time') ?? at.getAttribute('data-ds-time') ?? '').value ?? 1) > 0),
     );
   return (
-    (preview.covers?.(settings.values) ?? true) &&
+    (preview.covers?.(settings.values, layoutAt(element.clientWidth) === 'phone') ?? true) &&
     open === 0 &&
     !acted &&
     settings.get('src') === '' &&

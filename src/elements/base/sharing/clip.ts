@@ -6,6 +6,7 @@ import { Run } from '../playback/index.ts';
 import type { Recipe } from '../playback/index.ts';
 import type { SettingSpecs } from '../../../models/kernel/settings.ts';
 import { paintSvg } from './still-image.ts';
+import { stillRoom } from './still-size.ts';
 import { stillText } from './still.ts';
 import type { StillLook } from './still.ts';
 
@@ -78,6 +79,7 @@ class Film<Config extends object, State> {
       state,
       nowUs,
       tall: look.size.tall,
+      room: stillRoom(look.size),
       selected: null,
       settings,
       usPerViewingMs: this.rateAt(ms) * 1000,

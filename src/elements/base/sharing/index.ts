@@ -7,6 +7,6 @@ export { RunExport } from './run-export.ts';
 export { SavedRuns } from './saved-runs.ts';
 export { plainArguments, readSnapshot, recipeInAddress } from './snapshot.ts';
 export type { Snapshot } from './snapshot.ts';
-export { stillSize } from './still-size.ts';
+export { grownStillSize, stillRoom, stillSize } from './still-size.ts';
 export { stillText } from './still.ts';
 export type { StillLook } from './still.ts';

@@ -6,7 +6,7 @@ import type { Stage } from '../stage/index.ts';
 import { readColours } from '../style/index.ts';
 import type { ViewModel } from '../view-model.ts';
 import type { ClipOptions } from './clip.ts';
-import { stillSize } from './still-size.ts';
+import { grownStillSize, stillRoom, stillSize } from './still-size.ts';
 import type { StillLook } from './still.ts';
 
 export interface ImageOptions {
@@ -40,8 +40,9 @@ export class PictureExport<Config extends object, State> {
     if (this.#session.clock.underway) await this.#session.clock.arrived();
     const { type = 'png' } = options;
     if (type !== 'png' && type !== 'svg') throw new RangeError('toImage({type}) is "png" or "svg"');
-    const look = this.#lookFor('toImage', options);
-    const picture = this.#stage.picture(look.size.tall);
+    const usual = this.#lookFor('toImage', options);
+    const look = this.#session.current.concept.growth ? await this.#grown(usual, options) : usual;
+    const picture = this.#stage.picture(look.size.tall, stillRoom(look.size));
     if (!picture) throw new Error('there is no picture of a model that stopped');
     const { stillImage } = await loadPart(() => import('./still-image.ts'));
     return stillImage(picture, this.#session.current.concept.marks, look, type, this.#context.host.ownerDocument);
@@ -62,7 +63,12 @@ export class PictureExport<Config extends object, State> {
       document: host.ownerDocument,
     };
     const { recordClip } = await loadPart(() => import('./clip.ts'));
-    return recordClip(source, options);
+    return recordClip({ ...source, look: await this.#grown(look, options) }, options);
+  }
+
+  async #grown(look: StillLook, { height }: Pick<ImageOptions, 'height'>): Promise<StillLook> {
+    const { current, moment } = this.#session;
+    return { ...look, size: await grownStillSize(current.concept.growth, moment.now, look.size.width, height) };
   }
 
   /** Size, colours and words of a still of this moment. Throws for a size that cannot be. */

@@ -1,5 +1,7 @@
 /** How large stills are, and how large they are laid out. */
-import { layoutAt, WIDE } from '../style/index.ts';
+import type { Size } from '../../../scene/chart-view.ts';
+import type { Growth, Moment } from '../concept.ts';
+import { HEADER, layoutAt, WIDE } from '../style/index.ts';
 
 /** Size of a still, and the size it is laid out at: beyond that it is enlarged, so that its words stay in proportion. */
 export interface StillSize {
@@ -8,6 +10,24 @@ export interface StillSize {
   readonly laid: { readonly width: number; readonly height: number };
   /** Phone layout. */
   readonly tall: boolean;
+}
+
+/** A still cannot be panned, so its picture is laid out in full and then scaled to fit. */
+export const stillRoom = ({ laid }: StillSize): Size => ({ width: laid.width, height: Infinity });
+
+/** Like `stillSize`, but as high as a growing picture needs. Loads the code that lays it out. */
+export async function grownStillSize<State>(
+  growth: Growth<State> | undefined,
+  moment: Moment<State>,
+  width: number,
+  height?: number,
+): Promise<StillSize> {
+  const usual = stillSize(width, height);
+  await growth?.load({ ...moment, tall: usual.tall });
+  const content = height === undefined && growth?.size({ ...moment, tall: usual.tall }, usual.laid.width);
+  if (!content) return usual;
+  const laidHeight = HEADER + content.height * Math.min(1, usual.laid.width / content.width);
+  return stillSize(width, Math.max(usual.height, Math.ceil((laidHeight * width) / usual.laid.width)));
 }
 
 /**

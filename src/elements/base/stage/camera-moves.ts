@@ -100,6 +100,11 @@ export class CameraMoves {
     return turned ? turnedBy(turned, pose ?? fitCamera(picture.plate, frame).pose) : pose;
   }
 
+  turned(pose: Pose, now: number): Pose {
+    const turn = this.#hand.at(now, false);
+    return turn ? turnedBy(turn, pose) : pose;
+  }
+
   /** The one flight over a picture when it is first seen; null at all other times. What cuts, ends it. */
   open(opening: Opening | undefined, { plate }: Picture, frame: Frame, now: number): Pose | null {
     if (opening) this.#opened ??= this.#flownMs = now;

@@ -101,9 +101,10 @@ export class Overlay {
 }
 
 /** In the order in which they were drawn; nodes have buttons of their own. */
-function drawnOf({ packets, links, lanes, solids }: Picture, kind: SelectionKind): string[] {
+function drawnOf({ packets, links, lanes, solids, paints }: Picture, kind: SelectionKind): string[] {
   if (kind === 'message') return packets.map(({ id }) => id);
-  if (kind === 'link') return links.map(({ id }) => id);
+  if (kind === 'link')
+    return [...links.map(({ id }) => id), ...paints.flatMap((paint) => (paint.form === 'line' && paint.link) || [])];
   const cells = lanes.flatMap((lane) =>
     lane.cells.flatMap(({ state }, at) => (state === 'free' ? [] : [`${lane.id}:${lane.first + at}`])),
   );

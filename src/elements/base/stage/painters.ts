@@ -68,6 +68,8 @@ export class Motion {
     readonly staysHome: typeof staysHome;
   } | null = null;
   #mode: TweenMode = 'cut';
+  /** What the reader selected or the author's `look` names. */
+  subject: string | undefined;
 
   /** The next picture will differ even if nothing else changes. */
   get moving(): boolean {
@@ -96,7 +98,15 @@ export class Motion {
     const arriving = this.#camera.open(still || cut ? undefined : opening, picture, frame, now);
     if (arriving) return arriving;
     const focus = still ? { subjects: [], asked: true, crops: false } : focusOf(spoken.speaking, picture, spoken);
-    return this.#camera.next(picture, frame, focus, now, cut);
+    this.subject = focus.asked || focus.crops ? focus.subjects[0] : undefined;
+    // A picture with a viewport of its own uses only the emphasis of these moves, which assume the usual lens.
+    const { scale, ...plate } = picture.plate;
+    return this.#camera.next(scale ? { ...picture, plate } : picture, frame, focus, now, cut);
+  }
+
+  /** A pose from elsewhere, as the reader has turned it. */
+  turned(pose: Pose, now: number): Pose {
+    return this.#camera?.turned(pose, now) ?? pose;
   }
 
   /** The reader turns the view by hand; null: lets go. */

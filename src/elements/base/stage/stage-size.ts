@@ -2,6 +2,7 @@
  * How large a stage is, in px of its own layout. What is seen of it may be scaled, zoomed or half way through an animation:
  * that decides how sharp a picture is drawn, and nothing else.
  */
+import type { Size } from '../../../scene/chart-view.ts';
 import type { Frame } from '../../../scene/view.ts';
 import { avoidHeightQuirk } from '../page/index.ts';
 import { HEADER, insetsAt, isCompact, isUnboxed, layoutAt, sizeType } from '../style/index.ts';
@@ -11,6 +12,8 @@ import type { Shell } from '../ui/index.ts';
 const assumed = { width: 640, height: 400 };
 /** A diagram on paper: its picture alone, which the style sheet makes as wide as the column. */
 const paper = { width: 680, height: 400 };
+/** The highest picture that fits on a sheet of A4 or Letter below its heading. */
+const pageHeight = 860;
 /** Most px that one px of type over the picture may become: more would leave no room for the picture. */
 const mostUnit = 1.5;
 
@@ -31,6 +34,8 @@ export class StageSize {
   /** The header is shown. */
   #framed = true;
   #onPaper = false;
+  #content: Size | undefined;
+  #contentHeight = '';
 
   /** @param changed - Something may have another size now. */
   constructor(element: HTMLElement, changed: () => void) {
@@ -79,7 +84,12 @@ export class StageSize {
   }
 
   frame(rightToLeft: boolean): Frame {
-    if (this.#onPaper) return { ...paper, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+    if (this.#onPaper)
+      return {
+        ...paper,
+        height: Math.min(pageHeight, this.#content?.height ?? paper.height),
+        inset: { top: 0, right: 0, bottom: 0, left: 0 },
+      };
     const column = this.#framed && this.#shell?.hasCards !== false;
     const inset = insetsAt(this.#hostWidth || this.#size.width, rightToLeft, column, this.#compact);
     return {
@@ -88,6 +98,15 @@ export class StageSize {
       unboxed: this.#unboxed,
       inset: { ...inset, top: Math.max(0, inset.top + this.#lines) },
     };
+  }
+
+  /** Asks for a stage that is high enough for a picture. A height that the page gives the element still wins. */
+  fitContent(content: Size | undefined): void {
+    this.#content = content;
+    const height = content ? `${Math.ceil(content.height * this.#unit + this.frame(false).inset.top)}px` : '';
+    if (this.#onPaper || height === this.#contentHeight) return;
+    this.#shell?.stage?.style.setProperty('--_content', (this.#contentHeight = height));
+    this.#known = false;
   }
 
   /** The element is on a page: known before the first render, its width spares a second one. */

@@ -19,6 +19,7 @@ import { textOver } from '../preview/index.ts';
 import { readColours } from '../style/index.ts';
 import type { Shell } from '../ui/index.ts';
 import type { NodePlace, Turn } from '../view-model.ts';
+import { GrowingStage } from './growing-stage.ts';
 import { Overlay } from './overlay.ts';
 import { PainterSwitch } from './painter-switch.ts';
 import type { PainterChange } from './painter-switch.ts';
@@ -45,6 +46,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   readonly #resolveReady: (detail: ReadyDetail) => void;
   readonly #motion = new Motion();
   readonly #painters: PainterSwitch;
+  readonly #growing: GrowingStage;
   readonly #frame = (now: number) => this.#onFrame(now);
   /** What it is drawn into; null before the first render. */
   #shell: Shell | null = null;
@@ -79,6 +81,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#page = page;
     this.#resolveReady = resolveReady;
     this.size = new StageSize(host, () => this.#request());
+    this.#growing = new GrowingStage(context, this.size, () => this.#changed('cut'));
     this.#painters = new PainterSwitch(
       () => flatPainter(host.ownerDocument, session.current.concept.marks),
       (change) => this.#paintersChanged(change),
@@ -147,12 +150,12 @@ export class Stage<Config extends object, State> implements ReactiveController {
   }
 
   /** What is to be seen now; null when the concept fails. */
-  picture(tall = this.size.tall): Picture | null {
+  picture(tall = this.size.tall, room = this.#growing.room): Picture | null {
     const { current, moment } = this.#session;
     return (
       current.guard(() => {
         const builder = new PictureBuilder();
-        current.concept.draw({ ...moment.now, tall }, builder);
+        current.concept.draw({ ...moment.now, tall, room }, builder);
         return builder.picture();
       }) ?? null
     );
@@ -183,6 +186,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     setTimeout(() => {
       if (host.isConnected) return;
       this.#painters.clear();
+      this.#growing.dispose();
       this.#overlay?.dispose();
       this.#overlay = null;
     });
@@ -258,7 +262,17 @@ export class Stage<Config extends object, State> implements ReactiveController {
   #paint(now: number): void {
     if (!this.size.known) this.#measure();
     const { preferences, ticker } = this.#context;
-    const picture = this.picture();
+    const { growth } = this.#session.current.concept;
+    if (growth && this.#shell) {
+      const prepare = (): boolean => this.#growing.prepare(growth, this.#session.moment.now, this.#shell!);
+      if (!this.#session.current.guard(prepare)) return;
+      if (!this.size.known) this.#measure();
+    }
+    // Paper cannot be panned, so a picture is scaled down there instead of losing its labels.
+    const picture = this.picture(this.size.tall, {
+      ...this.#growing.room,
+      ...(this.#printing && { height: Infinity }),
+    });
     const { canvas, root, type, nodes } = this.#shell ?? {};
     if (!picture || !canvas || !root) return;
     const still = preferences.reduced || this.#printing;
@@ -268,9 +282,15 @@ export class Stage<Config extends object, State> implements ReactiveController {
     const frame = this.size.frame(preferences.rightToLeft);
     const opening =
       this.#painters.isLive && (clock.playback.running || this.#motion.moving) ? current.concept.opening : undefined;
-    const pose = this.#printing ? null : this.#motion.pose(picture, frame, words, now, transition === 'cut', opening);
-    this.#shell?.stage?.classList.toggle('away', pose !== null);
-    this.#shell?.stage?.classList.toggle('cropped', pose !== null && this.#motion.crops);
+    const viewport = this.#printing ? undefined : this.#growing.viewport;
+    const automatic = this.#printing
+      ? null
+      : this.#motion.pose(picture, frame, words, now, transition === 'cut', opening);
+    const pose = viewport
+      ? this.#motion.turned(viewport.pose(picture, frame, this.size.unit, this.#motion.subject), now)
+      : automatic;
+    this.#shell?.stage?.classList.toggle('away', !viewport && pose !== null);
+    this.#shell?.stage?.classList.toggle('cropped', !viewport && pose !== null && this.#motion.crops);
     const shown = this.#motion.next(picture, now, transition, clock.playback.running);
     this.#dirty = false;
     this.#transition = 'on';

@@ -70,6 +70,9 @@ export class TextPlacement {
     this.#moved = moving;
     // From near by, bodies reach beyond the stage: half of “12” would read as another number.
     const { width, height } = view.frame;
-    return texts.filter(({ left, top, right, bottom }) => left >= 0 && top >= 0 && right <= width && bottom <= height);
+    return texts.filter(
+      ({ kind, left, top, right, bottom }) =>
+        kind === 'block' || (left >= 0 && top >= 0 && right <= width && bottom <= height),
+    );
   }
 }

@@ -30,10 +30,22 @@ export function glyph(role: Role, shape?: string, pattern: keyof typeof PATTERNS
   </svg>`;
 }
 
+const LINES = { dash: 'M0 8h5.5m5 0H16', dots: 'M1 8h.1M5.5 8h.1M10 8h.1M14.5 8h.1', double: 'M0 6h16M0 10h16' };
+
+const lineGlyph = (role: Role, line: keyof typeof LINES): TemplateResult =>
+  html`<svg class="glyph r-${role}" viewBox="0 0 16 16" aria-hidden="true">
+    <path class="over" d=${LINES[line]}></path>
+  </svg>`;
+
 /** Items of the legend, each a silhouette with its word. */
 export function legendItems(legend: readonly LegendEntry[]): TemplateResult[] {
   return legend.map(
-    (entry) => html`<li>${glyph(entry.role, entry.shape, entry.pattern)}<span>${entry.label}</span></li>`,
+    (entry) =>
+      html`<li>
+        ${entry.line ? lineGlyph(entry.role, entry.line) : glyph(entry.role, entry.shape, entry.pattern)}<span
+          >${entry.label}</span
+        >
+      </li>`,
   );
 }
 

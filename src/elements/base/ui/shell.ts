@@ -12,6 +12,7 @@ import { addDefaults, formatTime } from '../text/index.ts';
 import { CLOSE, icon, PAUSE, PLAY } from './icons.ts';
 import { layoutAt } from '../style/index.ts';
 import { NodeLayer } from './node-layer.ts';
+import { problemList } from './problem-list.ts';
 import { SteadyHeight } from './steady-height.ts';
 import { TextLayer } from './text-layer.ts';
 import { factLine, legendItems } from './legend-and-facts.ts';
@@ -162,6 +163,7 @@ export class Shell {
       @keypress=${this.#keep}
       @keyup=${this.#keep}
     >
+      ${problemList(problems, text, false)}
       <div class="base ${view.noControls ? 'bare' : ''}" part="base" aria-busy=${view.busy}>
         <div class="vh"><slot name="description">${view.summary()}</slot></div>
         <slot hidden></slot>
@@ -187,17 +189,8 @@ export class Shell {
                   </ul>`
                 : nothing
             }
+            <div class="tools"></div>
           </div>
-          <ul class="error" part="error" ?hidden=${problems.length === 0}>
-            ${problems.map(
-              (problem) =>
-                html`<li>
-                  <svg viewBox="0 0 16 16" aria-hidden="true">
-                    <path d="M8 2.2 14.5 13.5h-13ZM8 6.5v3M8 11.5v.2"></path></svg
-                  ><span>${problem}</span>
-                </li>`,
-            )}
-          </ul>
           ${hasCards ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
         </div>
         ${unboxed || (hasCards && layout === 'wide') ? nothing : this.#facts()}
@@ -368,6 +361,10 @@ export class Shell {
       default:
         return this.#controls?.key(key) ?? false;
     }
+  }
+
+  toggleFullScreen(): void {
+    this.#controls?.key('f');
   }
 
   /** Closes the inspector and any sheet without moving focus. */

@@ -7,7 +7,7 @@ import type { LaidText } from '../../../scene/layout/labels.ts';
 /** A piece of text at its place on the stage, as `layoutLabels` gives it. */
 export type PlacedText = Pick<
   LaidText,
-  'key' | 'kind' | 'x' | 'y' | 'text' | 'badge' | 'role' | 'size' | 'weight' | 'tone' | 'rimmed' | 'leader'
+  'key' | 'kind' | 'x' | 'y' | 'text' | 'badge' | 'role' | 'size' | 'weight' | 'tone' | 'rimmed' | 'ground' | 'leader'
 >;
 
 interface Kept {
@@ -70,13 +70,14 @@ export class TextLayer {
 
   #show(kept: Kept, text: PlacedText): void {
     const { element } = kept;
-    const look = `${text.rimmed ? 'rimmed' : text.kind} r-${text.role} ${text.tone} ${text.size} ${text.weight}`;
+    const look = `${text.rimmed ? 'rimmed' : text.kind} r-${text.role} ${text.tone} ${text.size} ${text.weight} ${text.ground}`;
     if (look !== kept.look) {
       kept.look = look;
       // The digit of a hollow tile is higher than the hole, and as light as the frame.
       const rimmed = text.rimmed || (text.kind === 'digit' && text.tone === 'text');
       element.className = `${text.kind} r-${text.role} ${text.size < 13 ? 'small' : ''} ${rimmed ? 'rimmed' : ''}`;
       element.style.color = `var(--_${text.tone})`;
+      element.style.background = text.ground ? `var(--_${text.ground})` : '';
       element.style.fontSize = `${text.size}px`;
       element.style.fontWeight = String(text.weight);
     }

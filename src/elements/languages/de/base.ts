@@ -42,6 +42,7 @@ export const strings: BaseWords = {
 
   'ui.diagram': 'Diagramm',
   'ui.nodes': 'Knoten. Pfeiltasten gehen von einem zum anderen, das Fragezeichen zeigt alle Tasten.',
+  'ui.problems': 'Alle Warnungen anzeigen',
   'ui.legend': 'Legende',
   'ui.play': 'Abspielen',
   'ui.pause': 'Pause',
@@ -208,6 +209,7 @@ export const strings: BaseWords = {
   'This run was saved with newer simulation rules, so the result may differ':
     'Dieser Lauf wurde mit neueren Simulationsregeln gespeichert. Das Ergebnis kann daher abweichen',
   'it is cut off or damaged': 'er ist abgeschnitten oder beschädigt',
+  'The graph layout could not be loaded: {why}': 'Das Graph-Layout konnte nicht geladen werden: {why}',
   'The controls could not be loaded: {why}': 'Die Bedienelemente konnten nicht geladen werden: {why}',
   'The words for lang="{value}" could not be loaded: {why}':
     'Die Texte für lang="{value}" konnten nicht geladen werden: {why}',

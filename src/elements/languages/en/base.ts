@@ -48,6 +48,7 @@ export const roleWords = {
 export const shellWords = {
   'ui.diagram': 'diagram',
   'ui.nodes': 'Nodes. Arrow keys move between them; question mark lists all keys.',
+  'ui.problems': 'Show all warnings',
   'ui.legend': 'Legend',
   'ui.play': 'Play',
   'ui.pause': 'Pause',

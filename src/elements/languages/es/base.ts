@@ -42,6 +42,7 @@ export const strings: BaseWords = {
 
   'ui.diagram': 'Diagrama',
   'ui.nodes': 'Nodos. Las flechas van de uno a otro; el signo de interrogación muestra todas las teclas.',
+  'ui.problems': 'Mostrar todos los avisos',
   'ui.legend': 'Leyenda',
   'ui.play': 'Reproducir',
   'ui.pause': 'Pausa',
@@ -208,6 +209,7 @@ export const strings: BaseWords = {
   'This run was saved with newer simulation rules, so the result may differ':
     'Esta ejecución se guardó con reglas de simulación más recientes, por lo que el resultado puede variar',
   'it is cut off or damaged': 'está incompleta o dañada',
+  'The graph layout could not be loaded: {why}': 'No se pudo cargar la disposición del grafo: {why}',
   'The controls could not be loaded: {why}': 'No se pudieron cargar los controles: {why}',
   'The words for lang="{value}" could not be loaded: {why}':
     'No se pudieron cargar los textos de lang="{value}": {why}',

@@ -42,6 +42,7 @@ export const strings: BaseWords = {
 
   'ui.diagram': '图',
   'ui.nodes': '节点。方向键在节点间移动，问号列出全部按键。',
+  'ui.problems': '显示所有警告',
   'ui.legend': '图例',
   'ui.play': '播放',
   'ui.pause': '暂停',
@@ -205,6 +206,7 @@ export const strings: BaseWords = {
   'This run was saved with newer simulation rules, so the result may differ':
     '此运行是用较新的模拟规则保存的，因此结果可能不同',
   'it is cut off or damaged': '它被截断或已损坏',
+  'The graph layout could not be loaded: {why}': '无法加载图布局：{why}',
   'The controls could not be loaded: {why}': '无法加载控件：{why}',
   'The words for lang="{value}" could not be loaded: {why}': '无法加载 lang="{value}" 的文字：{why}',
   'The model stopped: {why} ({where}, scenario {scenario})': '模型已停止：{why}（{where}，场景 {scenario}）',

@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const layoutStyles = css`
   @container (min-width: 861px) {
     .stage {
-      flex-basis: calc((100cqi - 316px) * 0.625 + 46px);
+      --usual: calc((100cqi - 316px) * 0.625 + 46px);
     }
     .header {
       padding-inline: 18px;
@@ -36,14 +36,10 @@ export const layoutStyles = css`
     }
     /* The line takes its height from the picture, so the diagram is as tall as the space reserved for it. */
     :where(.root:not(.carded)) .stage {
-      flex-basis: calc((100cqi - 316px) * 0.625 + 3px - var(--grown, 0px));
+      --usual: calc((100cqi - 316px) * 0.625 + 3px - var(--grown, 0px));
     }
     .controls {
       padding-inline: 14px;
-    }
-    .error {
-      inset-inline-end: 300px;
-      max-inline-size: 58ch;
     }
   }
   /* Where a line of words stands below the picture, answers must not cover it. */
@@ -54,7 +50,7 @@ export const layoutStyles = css`
   }
   @container (max-width: 460px) {
     .stage {
-      flex-basis: calc(100cqi - var(--grown, 0px));
+      --usual: calc(100cqi - var(--grown, 0px));
     }
     .header .legend {
       display: none;

@@ -111,7 +111,8 @@ export const stageStyles = css`
   /* Stage: canvas, type and node buttons fill it; header and readouts lie over it. It alone gives or takes height where the author set one. */
   .stage {
     position: relative;
-    flex: 1 1 calc(62.5cqi - var(--grown, 0px));
+    --usual: calc(62.5cqi - var(--grown, 0px));
+    flex: 1 1 max(var(--usual), var(--_content, 0px));
     min-block-size: 180px;
     min-inline-size: 0;
     touch-action: pan-y pinch-zoom;
@@ -208,6 +209,11 @@ export const stageStyles = css`
       1px -1px var(--rim),
       -1px -1px var(--rim),
       0 0 3px var(--_plate);
+  }
+  .type .block {
+    border-radius: 3px;
+    text-align: center;
+    unicode-bidi: plaintext;
   }
   .type .digit {
     font-variant-numeric: tabular-nums;
@@ -317,44 +323,32 @@ export const stageStyles = css`
     stroke: var(--_key-line);
     stroke-width: 2.4;
   }
+  .tools {
+    display: none;
+  }
+  @media screen {
+    .pans .tools {
+      display: flex;
+      gap: 4px;
+      margin-inline-start: auto;
+      direction: ltr;
+      pointer-events: auto;
+    }
+    .pans :is(.canvas, .type, .nodes) {
+      clip-path: inset(var(--free));
+    }
+    .pans .nodes {
+      cursor: grab;
+    }
+    :host(:fullscreen) .pans .nodes {
+      touch-action: none;
+    }
+  }
   .badge2d {
     font-size: calc(12 * var(--u));
     color: var(--_muted);
     border: 1px solid var(--_hairline);
     border-radius: 6px;
     padding: 0 6px;
-  }
-
-  .error {
-    position: absolute;
-    z-index: 3;
-    inset-block-start: 46px;
-    inset-inline: 14px;
-    inline-size: fit-content;
-    max-inline-size: min(62ch, 100% - 28px);
-    margin: 0;
-    padding: 7px 12px;
-    border-radius: 11px;
-    list-style: none;
-    background: var(--_pill);
-    color: var(--_text);
-    border: 1px solid var(--_warn);
-    font-size: calc(12.5 * var(--u));
-  }
-  .error li {
-    display: flex;
-    gap: 8px;
-    overflow-wrap: anywhere;
-  }
-  .error svg {
-    flex: none;
-    inline-size: 1.2em;
-    block-size: 1.2em;
-    margin-block-start: 0.12em;
-    fill: none;
-    stroke: var(--_warn);
-    stroke-width: 1.6;
-    stroke-linejoin: round;
-    stroke-linecap: round;
   }
 `;

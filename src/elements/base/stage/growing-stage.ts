@@ -1,0 +1,90 @@
+/** Lets the stage follow a picture that has a size of its own (`Concept.growth`). */
+import { freeSize } from '../../../scene/chart-view.ts';
+import type { Size } from '../../../scene/chart-view.ts';
+import type { Picture } from '../../../scene/picture.ts';
+import type { Frame, Pose } from '../../../scene/view.ts';
+import type { Growth, Moment } from '../concept.ts';
+import type { DiagramContext } from '../context.ts';
+import { errorMessage, message } from '../messages/index.ts';
+import type { Shell } from '../ui/index.ts';
+import type { StageSize } from './stage-size.ts';
+
+export interface ViewportHost {
+  readonly element: HTMLElement;
+  readonly stage: HTMLElement;
+  text(key: string): string;
+  repaint(): void;
+  toggleFullScreen(): void;
+}
+
+/** Takes the place of the automatic camera. */
+export interface Viewport {
+  /**
+   * @param unit - The reader's text size, as a factor.
+   * @param subject - A node to keep in view.
+   */
+  pose(picture: Picture, frame: Frame, unit: number, subject: string | undefined): Pose;
+  dispose(): void;
+}
+
+export class GrowingStage {
+  readonly #context: DiagramContext;
+  readonly #size: StageSize;
+  readonly #repaint: () => void;
+  #loading: 'no' | 'yes' | 'failed' = 'no';
+  viewport: Viewport | undefined;
+
+  constructor(context: DiagramContext, size: StageSize, repaint: () => void) {
+    this.#context = context;
+    this.#size = size;
+    this.#repaint = repaint;
+  }
+
+  /** The free part of the stage, in px of the picture's text. */
+  get room(): Size {
+    const { width, height } = freeSize(this.#size.frame(false));
+    return { width: width / this.#size.unit, height: height / this.#size.unit };
+  }
+
+  /** Sets the height of the stage for a moment. Returns false while the picture has to wait for its layout code. */
+  prepare<State>(growth: Growth<State>, moment: Moment<State>, shell: Shell): boolean {
+    if (this.#loading === 'no') this.#waitFor(growth.load(moment));
+    const { stage } = shell;
+    if (this.#loading === 'yes' || !stage) return false;
+    const size = growth.size(moment, this.room.width);
+    this.#size.fitContent(size);
+    if (!size) this.dispose();
+    else
+      this.viewport ??= growth.viewport({
+        element: this.#context.host,
+        stage,
+        text: (key) => this.#context.language.text(key),
+        repaint: this.#repaint,
+        toggleFullScreen: () => shell.toggleFullScreen(),
+      });
+    return true;
+  }
+
+  dispose(): void {
+    this.viewport?.dispose();
+    this.viewport = undefined;
+  }
+
+  #waitFor(loading: Promise<unknown> | null): void {
+    if (!loading) return;
+    this.#loading = 'yes';
+    const { problems } = this.#context;
+    const resume = (): void => {
+      this.#loading = 'no';
+      problems.clear('layout');
+      this.#repaint();
+    };
+    loading.then(resume, (error: unknown) => {
+      this.#loading = 'failed';
+      const phrase = message('The graph layout could not be loaded: {why}', { why: errorMessage(error) });
+      problems.report('layout', { code: 'load', topic: 'layout', recoverable: true, phrase });
+      addEventListener('online', resume, { once: true });
+      this.#repaint();
+    });
+  }
+}

@@ -1,0 +1,83 @@
+/** Each part stands on a card with its text. Styles range from roomy to tight; sizes are in px. */
+import { FORESHORTENING } from '../../../scene/chart-view.ts';
+import type { Size, Sizes, Spot } from '../../../scene/graph/graph.ts';
+import { wrap } from '../../../scene/graph/wrap.ts';
+import type { TextBlock } from '../../../scene/graph/wrap.ts';
+import type { Form } from '../forms.ts';
+import type { Content, NodeContent } from './content.ts';
+
+export interface Style {
+  /** Width at which names wrap. */
+  readonly measure: number;
+  /** The text is next to the body instead of below it. */
+  readonly isBeside: boolean;
+  /** Replicas and worker slots are drawn. */
+  readonly isDetailed: boolean;
+  readonly hasDetails: boolean;
+  readonly hasLinkLabels: boolean;
+}
+
+/** Positions are centres, relative to the centre of the card. */
+export interface Card extends Size {
+  readonly form: Form;
+  readonly body: Spot;
+  readonly heading: TextBlock & Spot;
+  readonly detail: TextBlock & Spot;
+  /** A line kept free for a live number. */
+  readonly badge: Spot | undefined;
+}
+
+export interface Typeset extends Sizes {
+  readonly nodes: readonly Card[];
+  readonly labels: readonly TextBlock[];
+}
+
+/** Px per world unit at which the smallest body, a service's orb, is over 32 px wide. */
+export const scaleOf = ({ isDetailed }: Style): number => (isDetailed ? 57 : 43);
+
+const PADDING = 5;
+/** How far a body rises above its footprint on screen, in world units. */
+const RISE = 0.24;
+const BADGE = { width: 96, height: 15 };
+
+export const wrapTitle = (title: string, width: number): TextBlock => wrap(title, width, 12, 600);
+
+function cardOf(node: NodeContent, style: Style): Card {
+  const form = (style.isDetailed && node.detailed) || node.simple;
+  const scale = scaleOf(style);
+  const rise = (node.kind === 'queue' ? 0 : RISE) * scale;
+  const body = { width: form.width * scale, height: form.depth * FORESHORTENING * scale + rise };
+  const heading = wrap(node.heading, style.measure, style.measure > 100 ? 13 : 12, 500);
+  const detail = wrap(style.hasDetails ? node.detail : '', Math.max(style.measure * 1.15, heading.width), 12);
+  const badge = style.isDetailed && (node.kind === 'cache' || node.kind === 'queue') ? BADGE : { width: 0, height: 0 };
+  const text = {
+    width: Math.max(heading.width, detail.width, badge.width),
+    height: heading.height + detail.height + badge.height,
+  };
+  const width = style.isBeside ? body.width + text.width + 2 * PADDING : Math.max(body.width, text.width);
+  const height = style.isBeside ? Math.max(body.height, text.height) : body.height + 1 + text.height;
+  const x = style.isBeside ? body.width / 2 : 0;
+  const top = style.isBeside ? -text.height / 2 : height / 2 - text.height;
+  return {
+    form,
+    width: width + 2 * PADDING,
+    height: height + 2 * PADDING - 2,
+    body: style.isBeside
+      ? { x: (body.width - width) / 2, y: rise / 2 }
+      : { x: 0, y: (body.height + rise - height) / 2 },
+    heading: { ...heading, x, y: top + heading.height / 2 },
+    detail: { ...detail, x, y: top + heading.height + detail.height / 2 },
+    badge: badge === BADGE ? { x, y: top + text.height - badge.height / 2 } : undefined,
+  };
+}
+
+export function typeset({ nodes, links, zones, graph }: Content, style: Style): Typeset {
+  return {
+    nodes: nodes.map((node) => cardOf(node, style)),
+    labels: links.map(({ label }, at) =>
+      wrap(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style.measure * 0.85, 12),
+    ),
+    titles: zones.map(({ title }) => wrapTitle(title, style.measure * 1.5)),
+    portGap: style.isDetailed ? 30 : 15,
+  };
+}

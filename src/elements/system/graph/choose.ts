@@ -1,0 +1,96 @@
+/** Chooses the direction, card style and folding that show the most in the available room. */
+import type { Size } from '../../../scene/graph/graph.ts';
+import type { GraphLayout, Plan } from '../../../scene/graph/place.ts';
+import { typeset } from './cards.ts';
+import type { Style, Typeset } from './cards.ts';
+import type { Content } from './content.ts';
+
+export interface Choice extends Plan {
+  readonly style: Style;
+  readonly sizes: Typeset;
+}
+
+/** What each compromise costs, in px of height that would be as bad. */
+const costs = {
+  simpleBodies: 900,
+  noDetails: 1000,
+  noLinkLabels: 1200,
+  turned: 500,
+  folded: 450,
+  panning: 2600,
+  /** For each further screenful to pan across. */
+  overflow: 5000,
+} as const;
+
+const cardShapes = [
+  { measure: 170, isBeside: true, cost: 0 },
+  { measure: 110, isBeside: true, cost: 40 },
+  { measure: 140, isBeside: false, cost: 0 },
+  { measure: 100, isBeside: false, cost: 60 },
+  { measure: 78, isBeside: false, cost: 140 },
+  { measure: 56, isBeside: false, cost: 260 },
+] as const;
+
+/** Ordered by cost. */
+function stylesFor({ nodes, links }: Content): readonly (Style & { readonly cost: number })[] {
+  const options = (isPresent: boolean, cost: number) => [
+    { on: isPresent, cost: 0 },
+    ...(isPresent ? [{ on: false, cost }] : []),
+  ];
+  const styles = [];
+  for (const bodies of options(
+    nodes.some(({ detailed }) => detailed),
+    costs.simpleBodies,
+  ))
+    for (const details of options(
+      nodes.some(({ detail }) => detail),
+      costs.noDetails,
+    ))
+      for (const labels of options(
+        links.some(({ label }) => label),
+        costs.noLinkLabels,
+      ))
+        for (const shape of cardShapes)
+          styles.push({
+            ...shape,
+            isDetailed: bodies.on,
+            hasDetails: details.on,
+            hasLinkLabels: labels.on,
+            cost: shape.cost + bodies.cost + details.cost + labels.cost,
+          });
+  return styles.sort((a, b) => a.cost - b.cost);
+}
+
+export function choose(content: Content, layout: GraphLayout, room: Size): Choice {
+  const isSideways = /LR|RL/.test(content.direction);
+  const widths = new Set([150, 210, 115].map((card) => Math.max(1, Math.round(room.width / card))));
+  const arrangements = [
+    { isTurned: isSideways, perRank: Infinity, cost: 0 },
+    { isTurned: !isSideways, perRank: Infinity, cost: costs.turned },
+    ...[...widths].map((perRank) => ({
+      isTurned: false,
+      perRank,
+      cost: costs.folded + (isSideways ? costs.turned : 0),
+    })),
+  ];
+  const styles = stylesFor(content);
+  const typesets = new Map<Style, Typeset>();
+  let best: { readonly choice: Choice; readonly cost: number; readonly isComplete: boolean } | undefined;
+  for (const arrangement of arrangements) {
+    for (const style of styles) {
+      if (best && arrangement.cost + style.cost >= best.cost) break;
+      const sizes = typesets.get(style) ?? typeset(content, style);
+      typesets.set(style, sizes);
+      const choice = { ...arrangement, style, sizes };
+      const { width, height } = layout.measure(choice, room);
+      const overflow = Math.max(1, (width - 0.5) / room.width) * Math.max(1, (height - 0.5) / room.height) - 1;
+      const cost =
+        arrangement.cost + style.cost + height + (overflow > 0 ? costs.panning + overflow * costs.overflow : 0);
+      if (!best || cost < best.cost)
+        best = { choice, cost, isComplete: overflow === 0 && style.cost < costs.simpleBodies };
+    }
+    // This keeps the author's direction whenever everything fits, and each folding would cost another run of dagre.
+    if (best?.isComplete) break;
+  }
+  return best!.choice;
+}

@@ -1,0 +1,109 @@
+/** What the graph layout of a system depends on, as plain data. Equal content gives an equal layout. */
+import type { Kind, SystemConfig } from '../../../models/system/config.ts';
+import type { Source } from '../../../models/system/configuration/index.ts';
+import type { Zone } from '../../../models/system/description.ts';
+import type { Edge, Graph } from '../../../scene/graph/graph.ts';
+import { formOf, isCrowd } from '../forms.ts';
+import type { Form } from '../forms.ts';
+
+export interface NodeContent {
+  readonly id: string;
+  readonly kind: Kind;
+  readonly heading: string;
+  readonly detail: string;
+  /** A single body. */
+  readonly simple: Form;
+  /** With replicas and worker slots, in systems that show them. */
+  readonly detailed: Form | undefined;
+}
+
+export interface Content {
+  readonly graph: Graph;
+  readonly direction: string;
+  readonly nodes: readonly NodeContent[];
+  readonly zones: readonly Zone[];
+  /** `drawnAs` is the link whose route it shares: an arrow to a subgraph is several links, but one line. */
+  readonly links: readonly { readonly id: string; readonly label: string; readonly drawnAs: number }[];
+}
+
+/** The zones that contain a part, outer ones first. */
+function zonesOf({ nodes }: SystemConfig, { chart }: Source): readonly Zone[] {
+  const zones: Zone[] = [];
+  const seen = new Set<string>();
+  const add = (name: string | undefined): void => {
+    if (name === undefined || seen.has(name)) return;
+    seen.add(name);
+    const zone = chart?.zones.find((each) => each.name === name) ?? { name, title: name, parent: undefined };
+    add(zone.parent);
+    // Subgraphs may name each other as members.
+    zones.push(zones.some((each) => each.name === zone.parent) ? zone : { ...zone, parent: undefined });
+  };
+  for (const node of nodes) if (node.zones.length === 1) add(node.zones[0]);
+  return zones;
+}
+
+function nodesOf({ nodes }: SystemConfig, source: Source, nameOf: (id: string) => string): readonly NodeContent[] {
+  const hasNumbers = [...source.nodes.values()].some(
+    ({ attributes }) => 'replicas' in attributes || 'workers' in attributes,
+  );
+  const isDetailed = !isCrowd(nodes.length) && (!source.chart || hasNumbers);
+  return nodes.map((node) => {
+    const { id, kind, replicas } = node;
+    const { inferred, attributes = {} } = source.nodes.get(id) ?? {};
+    const name = nameOf(id);
+    // `names` and `label` replace what the flowchart says.
+    const isOriginal =
+      inferred &&
+      [inferred.heading, `${inferred.heading} ${inferred.detail}`].some((text) => text.replace(/\n/g, ' ') === name);
+    const count =
+      kind === 'service' && replicas > 1 && (isDetailed || 'replicas' in attributes) ? `\u00a0×\u00a0${replicas}` : '';
+    return {
+      id,
+      kind,
+      heading: (isOriginal ? inferred.heading : name) + count,
+      detail: isOriginal ? inferred.detail : '',
+      simple: formOf(node, Infinity, false),
+      detailed: isDetailed ? formOf(node, nodes.length, false) : undefined,
+    };
+  });
+}
+
+export function contentOf(
+  config: SystemConfig,
+  source: Source,
+  nameOf: (id: string) => string,
+  isNarrow: boolean,
+): Content {
+  const zones = zonesOf(config, source);
+  const groups = new Map<string | undefined, number>(zones.map(({ name }, at) => [name, at]));
+  const styles = config.links.map(({ id }) => source.links.get(id)?.inferred);
+  const arrows = config.links.map(({ from, to }, at) =>
+    JSON.stringify([styles[at]?.fromZone ?? from, styles[at]?.toZone ?? to]),
+  );
+  const links = config.links.map(({ id, label }, at) => {
+    const same = arrows.flatMap((arrow, other) => (arrow === arrows[at] ? other : []));
+    return { id, label, drawnAs: same[same.length >> 1]! };
+  });
+  const edges = config.links.map(({ from, to, closesCycle }, at): Edge => ({
+    from,
+    to,
+    fromGroup: groups.get(styles[at]?.fromZone),
+    toGroup: groups.get(styles[at]?.toZone),
+    isHidden: links[at]!.drawnAs !== at,
+    isWeak: closesCycle,
+  }));
+  return {
+    graph: {
+      // A part that spans several zones stands outside them.
+      nodes: config.nodes.map((node) => (node.zones.length === 1 ? groups.get(node.zones[0]) : undefined)),
+      groups: zones.map(({ parent }) => groups.get(parent)),
+      edges,
+      // A flow is typed link by link, and its parts should stay where they are. A flowchart is pasted whole.
+      toleratedCrossings: source.chart ? 0 : Math.floor(edges.length / 5),
+    },
+    direction: source.chart?.direction ?? (isNarrow ? 'TB' : 'LR'),
+    nodes: nodesOf(config, source, nameOf),
+    zones,
+    links,
+  };
+}

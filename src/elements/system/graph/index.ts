@@ -1,0 +1,42 @@
+/** Everything that only flowcharts and large systems need for their picture. Loading it turns the graph layout on. */
+import type { SystemConfig } from '../../../models/system/config.ts';
+import { chartSize } from '../../../scene/chart-view.ts';
+import type { Size } from '../../../scene/chart-view.ts';
+import { systemOf } from '../description.ts';
+import { useGraphLayout } from '../layout.ts';
+import type { Layout } from '../layout.ts';
+import type { SystemMoment } from '../moment.ts';
+import { contentOf } from './content.ts';
+import { graphLayout } from './graph-layout.ts';
+
+export { PanZoom } from './pan-zoom.ts';
+
+/** Sizes are rounded down to this, so that resizing a window does not lay out every frame, px. */
+const STEP = 10;
+const KEPT = 8;
+
+const byConfig = new WeakMap<SystemConfig, Map<string, Layout>>();
+/** `set` and sliders replace the configuration, but rarely change its layout. */
+const byContent = new Map<string, Layout>();
+
+function cached(cache: Map<string, Layout>, key: string, create: () => Layout): Layout {
+  const layout = cache.get(key) ?? create();
+  cache.set(key, layout);
+  if (cache.size > KEPT) cache.delete(cache.keys().next().value!);
+  return layout;
+}
+
+function layoutIn({ state: { config }, settings, name, tall }: SystemMoment, room: Size): Layout {
+  const [width, height] = [Math.floor(room.width / STEP) * STEP, Math.floor(room.height / STEP) * STEP];
+  const layouts = byConfig.get(config) ?? new Map<string, Layout>();
+  byConfig.set(config, layouts);
+  return cached(layouts, [width, height, tall, ...config.nodes.map(({ id }) => name(id))].join(), () => {
+    const content = contentOf(config, systemOf(settings).source, name, tall);
+    return cached(byContent, JSON.stringify([width, height, content]), () => graphLayout(content, { width, height }));
+  });
+}
+
+useGraphLayout((moment, room) => {
+  const free = layoutIn(moment, { ...room, height: Infinity });
+  return chartSize(free.plate).height <= room.height + 1 ? free : layoutIn(moment, room);
+});

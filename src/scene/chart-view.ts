@@ -1,0 +1,50 @@
+/** The view of a plate that was laid out in px (`Plate.scale`): almost without perspective, so that the px stay true. */
+import type { Plate } from './picture.ts';
+import type { Frame, Pose } from './view.ts';
+
+const ELEVATION = 52;
+const FOCAL = 80_000;
+
+/** Px down the screen for each px of depth. */
+export const FORESHORTENING = Math.sin((ELEVATION * Math.PI) / 180);
+/** Around the plate, px. Its edge and shadow are at the bottom. */
+export const CHART_MARGIN = { side: 5, top: 2, bottom: 20 } as const;
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The part of a frame that no header or readout covers. */
+export const freeSize = ({ width, height, inset }: Frame): Size => ({
+  width: Math.max(16, width - inset.left - inset.right),
+  height: Math.max(16, height - inset.top - inset.bottom),
+});
+
+/** With its margins, at a zoom of 1. */
+export const chartSize = ({ width, depth, scale = 1 }: Plate): Size => ({
+  width: width * scale + 2 * CHART_MARGIN.side,
+  height: depth * scale * FORESHORTENING + CHART_MARGIN.top + CHART_MARGIN.bottom,
+});
+
+/** The zoom that shows the whole plate. A small one is enlarged, but not beyond the proportions of the page's text. */
+export function zoomToFit(plate: Plate, frame: Frame): number {
+  const [room, size] = [freeSize(frame), chartSize(plate)];
+  return Math.min(1.4, room.width / size.width, room.height / size.height);
+}
+
+/** @param pan - Px from the centre of the free part of the frame to the centre of the plate. */
+export function chartPose(plate: Plate, frame: Frame, zoom = zoomToFit(plate, frame), pan = { x: 0, y: 0 }): Pose {
+  const { width, height } = freeSize(frame);
+  return {
+    target: { x: 0, z: 0 },
+    elevation: ELEVATION,
+    azimuth: 0,
+    focal: FOCAL * zoom,
+    distance: FOCAL / (plate.scale ?? 1),
+    centre: {
+      x: frame.inset.left + width / 2 + pan.x,
+      y: frame.inset.top + (height + (CHART_MARGIN.top - CHART_MARGIN.bottom) * zoom) / 2 + pan.y,
+    },
+  };
+}

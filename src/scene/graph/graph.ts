@@ -1,0 +1,71 @@
+/**
+ * Input and output of the graph layout, in px. Dagre ranks, orders and aligns the nodes (`skeleton.ts`). The other files
+ * fit its result into a given width and route the edges, which dagre would let cross nodes.
+ *
+ * They all work from top to bottom; `place.ts` swaps the axes for other directions.
+ */
+import type { Size } from '../chart-view.ts';
+import type { Box } from '../layout/boxes.ts';
+
+export type { Size };
+
+export interface Spot {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Edge {
+  readonly from: number;
+  readonly to: number;
+  /** The edge ends at the border of this group around its node. */
+  readonly fromGroup?: number | undefined;
+  readonly toGroup?: number | undefined;
+  /** Affects the ranks, but takes no space and gets no route. */
+  readonly isHidden?: boolean;
+  /** In a cycle, this edge is the one to point backwards. */
+  readonly isWeak?: boolean;
+  /** Ranks from one end to the other; at least 1 when absent. */
+  readonly span?: number;
+}
+
+export interface Graph {
+  /** The innermost group of each node. */
+  readonly nodes: readonly (number | undefined)[];
+  /** The parent of each group. No group is empty. */
+  readonly groups: readonly (number | undefined)[];
+  readonly edges: readonly Edge[];
+  /** Extra crossings that are accepted to keep the nodes in their given order. */
+  readonly toleratedCrossings?: number;
+}
+
+/** Indexed like the graph. An edge without a label has a size of 0. */
+export interface Sizes {
+  readonly nodes: readonly Size[];
+  readonly labels: readonly Size[];
+  readonly titles: readonly Size[];
+  /** Minimum distance between the ends of edges on one side of a node, if the side is long enough. */
+  readonly portGap: number;
+}
+
+export interface Placement extends Size {
+  readonly nodes: readonly Box[];
+  readonly groups: readonly Box[];
+  readonly labels: readonly (Box | undefined)[];
+  readonly routes: readonly (readonly Spot[])[];
+}
+
+/** A group and those around it, innermost first. */
+export const ancestry = (graph: Graph, group: number | undefined): readonly number[] =>
+  group === undefined ? [] : [group, ...ancestry(graph, graph.groups[group])];
+
+export const centreOf = ({ left, right, top, bottom }: Box): Spot => ({ x: (left + right) / 2, y: (top + bottom) / 2 });
+
+/** Whether a line passes through a box (Liang–Barsky clipping). */
+export function crosses(line: readonly Spot[], { left, right, top, bottom }: Box): boolean {
+  return line.some((to, at) => {
+    const from = line[at - 1] ?? to;
+    const [dx, dy] = [to.x - from.x || 1e-9, to.y - from.y || 1e-9];
+    const [x1, x2, y1, y2] = [(left - from.x) / dx, (right - from.x) / dx, (top - from.y) / dy, (bottom - from.y) / dy];
+    return Math.max(0, Math.min(x1, x2), Math.min(y1, y2)) < Math.min(1, Math.max(x1, x2), Math.max(y1, y2));
+  });
+}

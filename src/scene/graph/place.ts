@@ -1,0 +1,109 @@
+/** Lays out one graph. Trying other sizes or directions is cheap, because ranks and order do not depend on them. */
+import { boxAround } from '../layout/boxes.ts';
+import type { Box } from '../layout/boxes.ts';
+import { folded } from './fold.ts';
+import type { Graph, Placement, Size, Sizes } from './graph.ts';
+import { routesOf } from './routes.ts';
+import { acyclic, flipped, skeletonOf } from './skeleton.ts';
+import type { Item, Skeleton } from './skeleton.ts';
+import { PADDING, spacingOf } from './spacing.ts';
+import type { Spacing } from './spacing.ts';
+
+export interface Plan {
+  readonly sizes: Sizes;
+  /** Ranks are columns instead of rows. */
+  readonly isTurned: boolean;
+  /** The most nodes in one rank; may be Infinity. */
+  readonly perRank: number;
+}
+
+const turnSize = ({ width, height }: Size): Size => ({ width: height, height: width });
+const turnBox = ({ left, right, top, bottom }: Box): Box => ({ left: top, right: bottom, top: left, bottom: right });
+
+const upright = ({ sizes, isTurned }: Plan): Sizes =>
+  isTurned
+    ? {
+        ...sizes,
+        nodes: sizes.nodes.map(turnSize),
+        labels: sizes.labels.map(turnSize),
+        titles: sizes.titles.map(turnSize),
+      }
+    : sizes;
+
+function boxesOf({ graph, nodes, bends, sides }: Skeleton, { xs, rows }: Spacing, sizes: Sizes, isTurned: boolean) {
+  const boxOf = (item: Item, { width, height }: Size): Box =>
+    boxAround(xs.get(item)!, (rows[item.first]!.top + rows[item.first]!.bottom) / 2, width, height);
+  const nodeBoxes = nodes.map((item, at) => boxOf(item, sizes.nodes[at]!));
+  const labels = bends.map((items, at) => {
+    const item = items.find(({ kind }) => kind === 'label');
+    return item && sizes.labels[at]!.width > 0 ? boxOf(item, sizes.labels[at]!) : undefined;
+  });
+  const groupBox = (group: number): Box => {
+    const [left, right] = sides[group]!;
+    const inside = [
+      ...nodes.flatMap(({ first }, at) => (graph.nodes[at] === group ? rows[first]! : [])),
+      ...graph.groups.flatMap((parent, at) => (parent === group ? groupBox(at) : [])),
+    ];
+    return {
+      left: xs.get(left)!,
+      right: xs.get(right)!,
+      top: Math.min(...inside.map(({ top }) => top)) - PADDING - (isTurned ? 0 : sizes.titles[group]!.height),
+      bottom: Math.max(...inside.map(({ bottom }) => bottom)) + PADDING,
+    };
+  };
+  return { nodes: nodeBoxes, labels, groups: graph.groups.map((_, at) => groupBox(at)) };
+}
+
+export class GraphLayout {
+  readonly #given: Graph;
+  readonly #graph: Graph;
+  /** By `perRank`, each with the plan that dagre aligned it for. */
+  readonly #skeletons = new Map<number, { readonly plan: Plan; readonly skeleton: Skeleton }>();
+
+  /** @param isBackwards - Edges point up or to the left. */
+  constructor(graph: Graph, isBackwards = false) {
+    this.#given = graph;
+    this.#graph = { ...graph, edges: acyclic(isBackwards ? graph.edges.map(flipped) : graph.edges) };
+  }
+
+  /** The size that a plan takes. It exceeds the room only where it must. */
+  measure(plan: Plan, room: Size): Size {
+    const { isTurned } = plan;
+    const size = spacingOf(this.#skeleton(plan).skeleton, upright(plan), isTurned, isTurned ? turnSize(room) : room);
+    return isTurned ? turnSize(size) : size;
+  }
+
+  place(plan: Plan, room: Size): Placement {
+    const { isTurned } = plan;
+    const sizes = upright(plan);
+    const known = this.#skeleton(plan);
+    const isAligned = known.plan.sizes === plan.sizes && known.plan.isTurned === isTurned;
+    const skeleton = isAligned ? known.skeleton : skeletonOf(known.skeleton.graph, sizes, known.skeleton.order);
+    this.#skeletons.set(plan.perRank, { plan, skeleton });
+    const spacing = spacingOf(skeleton, sizes, isTurned, isTurned ? turnSize(room) : room);
+    const boxes = boxesOf(skeleton, spacing, sizes, isTurned);
+    const downwards = routesOf(skeleton, spacing, boxes, sizes.portGap);
+    const routes = this.#given.edges.map(({ from }, at) =>
+      this.#graph.edges[at]!.from === from ? downwards[at]! : [...downwards[at]!].reverse(),
+    );
+    if (!isTurned) return { width: spacing.width, height: spacing.height, ...boxes, routes };
+    return {
+      ...turnSize(spacing),
+      nodes: boxes.nodes.map(turnBox),
+      groups: boxes.groups.map(turnBox),
+      labels: boxes.labels.map((box) => box && turnBox(box)),
+      routes: routes.map((route) => route.map(({ x, y }) => ({ x: y, y: x }))),
+    };
+  }
+
+  #skeleton(plan: Plan): { readonly plan: Plan; readonly skeleton: Skeleton } {
+    const { perRank } = plan;
+    let known = this.#skeletons.get(perRank);
+    if (!known) {
+      const graph =
+        perRank === Infinity ? this.#graph : folded(this.#skeleton({ ...plan, perRank: Infinity }).skeleton, perRank);
+      this.#skeletons.set(perRank, (known = { plan, skeleton: skeletonOf(graph, upright(plan)) }));
+    }
+    return known;
+  }
+}
