@@ -2,9 +2,9 @@
 
 /** What HTML needs; arrows stay arrows. */
 const encoded = (text) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
-/** Text that stands in JSX, too. */
+/** JSX rejects a bare `>`, and WordPress takes one in an attribute for the end of the tag. */
 const escaped = (text) => encoded(text).replace(/>/g, '&gt;');
-const quoted = (text) => `"${encoded(text).replace(/"/g, '&quot;')}"`;
+const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
 const written = (attributes, prefix = '') =>
   attributes
     .map(([name, value]) =>
@@ -30,7 +30,8 @@ const inside = (children, opened) =>
     })
     .join('');
 const asTags = (tag, attributes) => [tag, written(attributes)];
-const asData = (tag, attributes) => ['div', ` data-ds="${tag.slice(3)}"${written(attributes, 'data-ds-')}`];
+const asData = (tag, attributes) =>
+  tag === 'pre' ? asTags(tag, attributes) : ['div', ` data-ds="${tag.slice(3)}"${written(attributes, 'data-ds-')}`];
 
 function html(figure) {
   const { tag, attributes, text, children } = figure;

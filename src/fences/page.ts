@@ -58,8 +58,8 @@ function show(code: HTMLElement): void {
   const fence = readFence(language || (/^\s*(?:---|%%|flowchart|graph)/.test(source) ? 'mermaid' : ''), source);
   if (!fence) return;
   const view = render(fence);
-  // Otherwise Mermaid would put its own picture there.
-  if (!language && frame === code) return code.replaceWith(view);
+  // Mermaid may have started on this block already, and would replace it with its own picture.
+  if (frame === code && (!language || code.matches('pre.mermaid'))) return code.replaceWith(view);
   for (const each of [code, ...code.children])
     for (const name of ['mermaid', 'language-mermaid']) each.classList.replace(name, 'language-ds');
   frame.toggleAttribute('data-ds-source', true);

@@ -59,7 +59,10 @@ describe('the page for systems', () => {
     await until(() => parts().length === 5, 'the first system', 1200);
     type('people > shop > ledger\n<ds-node name="ledger" workers="3"></ds-node>');
     await until(() => parts().join() === 'people,shop,ledger', 'the system that was written');
-    assert.match(one('#snippet').textContent, /flow="people > shop > ledger"[^]*<ds-node name="ledger" workers="3">/);
+    assert.match(
+      one('#snippet').textContent,
+      /flow="people &gt; shop &gt; ledger"[^]*<ds-node name="ledger" workers="3">/,
+    );
     type(chart);
     await until(() => parts().length === 3 && one('#snippet').textContent.includes('users --> shop'), 'the flowchart');
     const { hash } = view.location;

@@ -27,6 +27,7 @@ const chapters = [
     'Publish',
     {
       integrations: 'Integrations',
+      markdown: 'Markdown',
       publishing: 'Publishing',
       embedding: 'Embedding',
       stills: 'Stills and clips',
