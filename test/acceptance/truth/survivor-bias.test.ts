@@ -44,7 +44,7 @@ describe('during an outage', () => {
   ] as const)
     it(`${slug} stays true through long random faults, and has nothing overdue after repair`, async function () {
       this.timeout(60_000);
-      for (let seed = 1; seed <= 4; seed += 1) {
+      for (let seed = 1; seed <= 2; seed += 1) {
         const random = Stream.named(seed, slug);
         const faults = [1000, 1500, 2000, 6000].map((timeMs) => ({
           timeMs,

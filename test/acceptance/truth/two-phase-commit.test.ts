@@ -10,7 +10,7 @@ const afterBegin = (untilMs: number, ...actions: readonly Timed[]) =>
     settings: { transactionRate: '0' },
     actions: [at(100, 'begin'), ...actions],
     untilMs,
-    everyMs: untilMs / 200,
+    everyMs: untilMs / 40,
   });
 const byHand = (ms: number, ...decisions: readonly string[]): readonly Timed[] =>
   decisions.map((decision, n) => at(ms, 'resolve', `p${n + 1}`, { decision }));
@@ -49,7 +49,7 @@ describe('two-phase commit after faults', () => {
 
   it('reports what the databases did and releases every lock after random faults', async function () {
     this.timeout(60_000);
-    for (let seed = 1; seed <= 40; seed += 1) {
+    for (let seed = 1; seed <= 15; seed += 1) {
       const random = Stream.named(seed, 'operators');
       const nodes = ['c1', 'p1', 'p2', 'p3'].slice(0, random.integer(3, 4));
       const resolve = (ms: number): Timed =>

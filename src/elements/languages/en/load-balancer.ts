@@ -97,7 +97,7 @@ export const liveWords = {
   'load-balancer.starts-rest': 'It gets {percent}% of its share, and more from second to second, until it is warm.',
   'load-balancer.verdict.failed': '{count} {count|request|requests} failed',
   'load-balancer.overdue': '{count} {count|request is|requests are} overdue.',
-  'load-balancer.overdue-rest': 'The longest wait so far is {seconds} s.',
+  'load-balancer.overdue-rest': 'The longest wait so far is {seconds}\u00a0s.',
   'load-balancer.steady': 'Every backend keeps up.',
   'load-balancer.how.round-robin': 'They take turns, however busy each one is.',
   'load-balancer.how.weighted-round-robin': 'They take turns by their weights, evenly mixed.',

@@ -116,7 +116,7 @@ export const liveWords = {
   'service-mesh.opening-rest':
     'On each new connection, both ends show their certificates before a single request is sent.',
   'service-mesh.overdue': '{count} {count|request is|requests are} overdue.',
-  'service-mesh.overdue-rest': 'The longest wait so far is {seconds} s.',
+  'service-mesh.overdue-rest': 'The longest wait so far is {seconds}\u00a0s.',
   'service-mesh.outage': 'Requests are failing.',
   'service-mesh.outage-rest': 'None has succeeded in the last {seconds} s.',
   'service-mesh.steady': 'Proxies carry all calls between services, encrypted.',
