@@ -1,6 +1,6 @@
 /** What the picture of a described system is drawn from. */
 import type { NodeConfig } from '../../models/system/config.ts';
-import type { PartReadouts } from '../../models/system/readouts.ts';
+import type { PartLoad } from '../../models/system/rates.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { Moment } from '../base/concept.ts';
 import type { Place } from './layout.ts';
@@ -11,7 +11,7 @@ export interface Part {
   readonly at: number;
   readonly config: NodeConfig;
   readonly place: Place;
-  readonly read: PartReadouts;
+  readonly read: PartLoad;
   readonly node: SystemState['nodes'][number];
   /** Requests that are shown one by one and that it has now, by replica. */
   readonly held: readonly number[];

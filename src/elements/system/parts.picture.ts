@@ -1,6 +1,6 @@
 /** The parts of a described system: bodies by kind, workers as slots that fill, what waits as a pile. */
 import type { NodeConfig } from '../../models/system/config.ts';
-import { linkReadouts } from '../../models/system/readouts.ts';
+import { isOverloaded, linkReadouts } from '../../models/system/rates.ts';
 import { CUP, cup } from '../../scene/kits/cup.ts';
 import { heap, heapForm, heapHeight } from '../../scene/kits/heap.ts';
 import { retryLoop } from '../../scene/kits/retry-loop.ts';
@@ -51,7 +51,7 @@ const isOut = ({ node, config }: Part): boolean => config.kind !== 'clients' && 
 
 export function drawPart(moment: SystemMoment, layout: Layout, part: Part, picture: PictureBuilder): void {
   const { config, node, place } = part;
-  if (node.isOver)
+  if (node.isOver || isOverloaded(moment.state, part.at, moment.nowUs))
     picture.paint({
       form: 'glow',
       id: `${config.id}/over`,

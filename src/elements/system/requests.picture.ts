@@ -1,12 +1,14 @@
 /** Requests that are seen one by one: all of a few, else one of many, and the way of the one that a reader follows. */
-import { linkReadouts, systemReadouts, tracesOf } from '../../models/system/readouts.ts';
+import { linkReadouts, tracesOf } from '../../models/system/rates.ts';
+import { cutShare } from '../../models/system/reach.ts';
+import { sumOf, TimeWindow } from '../../models/system/window.ts';
 import { along, beside } from '../../scene/kits/road.ts';
 import type { Floor, PacketMark, PictureBuilder } from '../../scene/picture.ts';
 import { whereabouts } from './journeys.ts';
 import type { Hop, Whereabouts } from './journeys.ts';
 import type { Layout } from './layout.ts';
 import type { SystemMoment } from './moment.ts';
-import { isSeenSingly } from './roads.picture.ts';
+import { faultAt, isSeenSingly } from './roads.picture.ts';
 
 /** Requests a second up to which each is a packet of its own. Short links have room for fewer. */
 const singly = { usual: 30, crowded: 3 };
@@ -30,11 +32,28 @@ export interface Requests {
   readonly held: readonly (readonly number[])[];
 }
 
+/** A trace does not record that a call was lost, so its packet would pass the cut. */
+const stoppedAtCuts = ({ hops, within, links }: Whereabouts, isCut: readonly boolean[]): Whereabouts => ({
+  hops: hops.filter(({ link, share, isAnswer }) => !isCut[link] || isAnswer || share < faultAt),
+  within: within.filter(({ link }) => !isCut[link]),
+  links,
+});
+
+function requestsPerSecond(recent: TimeWindow): number {
+  const { nodes } = recent.state.config;
+  return (
+    recent.perSecond(
+      sumOf([...nodes.keys()], (at) => (nodes[at]!.kind === 'clients' ? recent.meter(at, 'arrived') : 0)),
+    ) ?? 0
+  );
+}
+
 export function requestsIn({ state, nowUs, usPerViewingMs, selected }: SystemMoment, { isCrowded }: Layout): Requests {
-  const isSingly = (systemReadouts(state, nowUs).requestsPerSecond ?? 0) <= (isCrowded ? singly.crowded : singly.usual);
+  const isSingly = requestsPerSecond(new TimeWindow(state, nowUs)) <= (isCrowded ? singly.crowded : singly.usual);
+  const isCut = state.links.map((_, link) => cutShare(state, link, 'calls') === 1);
   const all = tracesOf(state).flatMap((trace): Request[] => {
     const where = whereabouts(trace, nowUs, hopMs * usPerViewingMs);
-    if (where !== null) return [{ id: trace.id, ...where }];
+    if (where !== null) return [{ id: trace.id, ...stoppedAtCuts(where, isCut) }];
     // The way of the one that was chosen stays lit when it is done.
     return `r${trace.id}` === selected && trace.askedUs <= nowUs
       ? [{ id: trace.id, hops: [], within: [], links: [...trace.spans.values()].map(({ link }) => link) }]

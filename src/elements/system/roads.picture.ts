@@ -1,6 +1,7 @@
 /** The links of a described system: roads as wide as their traffic, with a lane for calls, answers and refusals. */
-import { linkReadouts } from '../../models/system/readouts.ts';
-import type { LinkReadouts } from '../../models/system/readouts.ts';
+import { linkReadouts } from '../../models/system/rates.ts';
+import type { LinkReadouts } from '../../models/system/rates.ts';
+import { cutShare } from '../../models/system/reach.ts';
 import { heapWidth } from '../../scene/kits/heap.ts';
 import { along, beside, isWide, lengthOf, road } from '../../scene/kits/road.ts';
 import type { Lane } from '../../scene/kits/road.ts';
@@ -18,6 +19,9 @@ const lanes = { widest: 0.28, narrowest: 0.06, apart: 0.36 } as const;
 const broad = 120;
 /** Bodies on all lanes of one kind: a scene has 30,000 triangles. */
 const most = { driving: 50 } as const;
+
+/** Where on a road its fault is drawn: before the middle, because a pile may cover the far end. */
+export const faultAt = 0.4;
 
 /** Up to so many calls a second, each is seen. */
 const singly = 60;
@@ -42,7 +46,9 @@ export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolea
     const points = isFull ? [...whole.slice(0, -1), { x: end, z: (whole.at(-1)!.z + heap.z) / 2 }] : whole;
     if (!isLine && !layout.cards)
       picture.paint({ form: 'line', id: `road/${id}/bed`, link: id, tone: 'link', width: 0.03, opacity: 0.5, points });
-    const lanes = lanesOf(moment, reads[at]!, busiest, points, at);
+    const isCut = cutShare(state, at, 'calls') === 1;
+    const driven = isCut ? [0, 0.25, 0.5, 0.75, 1].map((share) => along(whole, share * faultAt)) : points;
+    const lanes = lanesOf(moment, reads[at]!, busiest, driven, at);
     // One-way messages are in no request's trace, and no sender waits for their answers.
     const isSent = nodes[links[at]!.from]!.sends?.flat().some(({ link }) => link === at) === true;
     const isEmpty = !isSent && isSingly && isSeenSingly(reads[at]!);
@@ -50,10 +56,10 @@ export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolea
       id: `road/${id}`,
       isPlain: layout.isCrowded,
       isBare: isLine,
-      points,
+      points: driven,
       lanes: isEmpty ? lanes.map((lane) => ({ ...lane, at: [] })) : isSent ? lanes.slice(0, 1) : lanes,
     });
-    if (!isEmpty && !layout.cards && !layout.isDown)
+    if (!isEmpty && !isCut && !layout.cards && !layout.isDown)
       drawCount(moment, layout, id, reads[at]!.calls, points, lanes, picture);
   });
 }

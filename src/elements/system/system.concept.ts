@@ -11,9 +11,11 @@ import { eventSentences, faultActions, faultEvents } from '../base/descriptions/
 import type { Phrase } from '../base/text/index.ts';
 import { liveWords } from '../languages/en/system.ts';
 import { systemOf } from './description.ts';
+import { drawFaults } from './faults.picture.ts';
 import { fetches, unread } from './flowcharts.ts';
 import { growth } from './growth.ts';
 import { kindOf, linkLooks } from './links.picture.ts';
+import { layoutOf } from './layout.ts';
 import { preview } from './system.preview.ts';
 import { facts, readouts, sentence, verdicts } from './system.words.ts';
 
@@ -159,6 +161,11 @@ export const concept: Concept<SystemConfig, SystemState> = {
   ...preview,
   // No request is followed in a first picture.
   marks: [...preview.marks, packetMarks],
+  // The first picture is drawn before any action, so it does not load the code for faults.
+  draw(moment, picture) {
+    preview.draw(moment, picture);
+    drawFaults(moment, layoutOf(moment), picture);
+  },
   model: system(),
   fetches,
   doubts,

@@ -1,10 +1,11 @@
 /** What the panels of a described system say: cards and table here, the inspector beside. Fetched after the first picture. */
 import { awaitedParts, demandOf } from '../../models/system/demand.ts';
+import { cutShare } from '../../models/system/reach.ts';
 import { partReadouts, systemReadouts } from '../../models/system/readouts.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/traces.ts';
 import { meanWait } from '../../models/system/waits.ts';
-import { share, TimeWindow } from '../../models/system/window.ts';
+import { share, sumOf, TimeWindow } from '../../models/system/window.ts';
 import type { Card, Moment, Table } from '../base/concept.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { durationOf, facts, percentOf, rateOf } from './system.words.ts';
@@ -18,7 +19,7 @@ export const inspector = () => import('./system.inspector.ts');
 
 interface Spent {
   readonly at: number;
-  readonly kind: 'work' | 'wait';
+  readonly kind: 'work' | 'wait' | 'cut';
   readonly ms: number;
 }
 
@@ -29,11 +30,19 @@ interface Spent {
 function timeSpent({ state, nowUs }: SpokenMoment): readonly Spent[] {
   const window = new TimeWindow(state, nowUs).long;
   const { parts, total } = demandOf(window);
+  const cut = state.config.links.map(({ to }, link) => (cutShare(state, link) === 1 ? to : -1));
   return [...awaitedParts(state.config)]
     .flatMap((at): Spent[] => {
       const weight = Math.min(1, share(parts[at]!, total) ?? 1);
       const workUs = share(window.part(at, 'workUs'), window.meter(at, 'started')) ?? 0;
+      const lost = cut.includes(at) ? [...state.calls.values()].filter(({ link }) => cut[link] === at) : [];
+      const lostUs =
+        share(
+          sumOf(lost, ({ sentUs }) => nowUs - sentUs),
+          lost.length,
+        ) ?? 0;
       return [
+        { at, kind: 'cut', ms: (weight * lostUs) / 1000 },
         { at, kind: 'wait', ms: weight * (meanWait(window, at) ?? 0) },
         { at, kind: 'work', ms: (weight * workUs) / 1000 },
       ];
@@ -61,8 +70,12 @@ function timeCard(moment: SpokenMoment): readonly Card[] {
         const begins = from;
         from += ms / whole;
         return {
-          label: kind === 'wait' ? text('system.waiting-at', { name: name(node.id) }) : name(node.id),
-          role: kind === 'wait' ? ('warn' as const) : roles[node.kind],
+          label: {
+            wait: text('system.waiting-at', { name: name(node.id) }),
+            cut: `${name(node.id)} · ${text('system.mark.cut')}`,
+            work: name(node.id),
+          }[kind],
+          role: ({ wait: 'warn', cut: 'fail', work: roles[node.kind] } as const)[kind],
           from: begins,
           share: ms / whole,
           value: durationOf(ms, moment),

@@ -1,5 +1,5 @@
 /** A described system as marks: zones, roads, parts, and the requests that can be seen one by one. */
-import { partReadouts } from '../../models/system/readouts.ts';
+import { partLoad } from '../../models/system/rates.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { layoutOf } from './layout.ts';
 import type { Part, SystemMoment } from './moment.ts';
@@ -18,7 +18,7 @@ export function drawSystem(moment: SystemMoment, picture: PictureBuilder): void 
     at,
     config,
     place: layout.places[at]!,
-    read: partReadouts(state, at, nowUs),
+    read: partLoad(state, at, nowUs),
     node: state.nodes[at]!,
     held: requests.held[at] ?? [],
   }));

@@ -1,4 +1,5 @@
 /** How `<ds-sequence>` draws a system: one traced request at a time, with a lifeline for each part. */
+import { dropped } from '../../models/system/limits.ts';
 import type { Message, SystemState } from '../../models/system/state.ts';
 import { responseStyle, roleWhileUp } from '../base/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../base/notation.ts';
@@ -33,7 +34,10 @@ export const notation: Notation<SystemState, Message> = {
   lanes,
   message(message, state) {
     const { id, traced } = message.call;
-    return traced === 0 ? null : { ...styleOf(message, state), weight: 'story', exchange: `r${traced}`, call: id };
+    // A call that the simulator dropped got no response from the system.
+    return traced === 0 || message.answer === dropped
+      ? null
+      : { ...styleOf(message, state), weight: 'story', exchange: `r${traced}`, call: id };
   },
   thickMeans: 'thick-call',
   changesRarely: true,

@@ -5,6 +5,7 @@ import { delayOn, failuresIn, frozenReplicas, outageOn, overloadCause, percent, 
 import { holdsWorker } from './config.ts';
 import { awaitedParts, linksOf } from './demand.ts';
 import { isReplaced } from './failover.ts';
+import { lengthOf } from './fifo.ts';
 import { clientReadouts, clientsOf } from './headline.ts';
 import type { Limit } from './limits.ts';
 import { limits } from './limits.ts';
@@ -67,6 +68,14 @@ function endOf(
     chain.filter((each) => delayOn(window, each)).at(-1) ??
     chain.at(-1)!;
   return { callee: window.state.config.links[link]!.to, fault: delayOn(window, link) };
+}
+
+/** The fault or the part that a part mostly waits for, if any. */
+function blockerOf(window: TimeWindow, at: number): Finding | undefined {
+  const chain = blockingChain(window, blockingLink(window, at));
+  if (chain.length === 0) return undefined;
+  const { callee, fault } = endOf(window, chain);
+  return fault ?? { key: 'waits-for', parts: { name: at, callee } };
 }
 
 const overload: Check = (recent) => {
@@ -133,8 +142,10 @@ const rejections: Check = (recent) => {
   const worst = highest(failuresIn(recent), ({ count, finding }) => (finding.values!['percent']! >= 2 ? count : 0));
   if (worst === undefined || worst.finding.key === 'errors') return undefined;
   // A short queue or a bulkhead overflows instead of piling up, often because of a fault further down.
-  const chain = worst.finding.key === 'limited' ? [] : blockingChain(recent, blockingLink(recent, worst.at));
-  return present(...withDetail(worst.finding), chain.length > 0 ? endOf(recent, chain).fault : undefined);
+  return present(
+    ...withDetail(worst.finding),
+    worst.finding.key === 'limited' ? undefined : blockerOf(recent, worst.at),
+  );
 };
 
 const overdue: Check = (recent) => {
@@ -188,16 +199,22 @@ const failures: Check = (recent) => {
 };
 
 const silence: Check = (recent) => {
-  const { open, outcomes } = recent.state;
+  const { open, outcomes, config, nodes } = recent.state;
   if (clientReadouts(recent, clientsOf(recent.state)).success !== null) return undefined;
-  return [{ key: open === 0 ? 'idle' : open === outcomes.asked ? 'begins' : 'hanging', values: { count: open } }];
+  const isSending = config.nodes.some(({ rate, users }, at) => (rate + users) * nodes[at]!.surge > 0);
+  if (open === 0) return [{ key: isSending ? 'quiet' : 'idle' }];
+  return [{ key: open === outcomes.asked ? 'begins' : 'hanging', values: { count: open } }];
 };
 
-const backlog: Check = ({ state: { config, nodes } }) => {
+const backlog: Check = (recent) => {
+  const { config, nodes, links } = recent.state;
   const at = highest(nodes.keys(), (part) => (config.nodes[part]!.kind === 'queue' ? nodes[part]!.inside - 20 : 0));
-  return at === undefined
-    ? undefined
-    : withDetail({ key: 'absorbs', parts: { name: at }, values: { count: nodes[at]!.inside } });
+  if (at === undefined) return undefined;
+  const link = highest(linksOf(config.nodes[at]!), (each) => lengthOf(links[each]!.ready));
+  return present(
+    ...withDetail({ key: 'absorbs', parts: { name: at }, values: { count: nodes[at]!.inside } }),
+    link === undefined ? undefined : (delayOn(recent, link) ?? blockerOf(recent, config.links[link]!.to)),
+  );
 };
 
 function steady(recent: TimeWindow): Diagnosis {

@@ -3,9 +3,10 @@
  * success and latency count these too.
  */
 import type { Spread, SystemConfig } from './config.ts';
-import { callOrder, demandOf } from './demand.ts';
+import { callOrder, demandOf, linksOf } from './demand.ts';
 import { quantileOf, samplesOf, scaledTo } from './latencies.ts';
-import { isFrozen } from './reach.ts';
+import { cutShare, isFrozen } from './reach.ts';
+import type { SystemState } from './state.ts';
 import { sumOf, TimeWindow } from './window.ts';
 
 const leastUs = 1_000_000;
@@ -32,9 +33,25 @@ function allowancesOf(config: SystemConfig): readonly number[] {
   return times;
 }
 
+/** Whether a part, or something that it waits for, is frozen or behind a cut. */
+function canHang(state: SystemState, at: number): boolean {
+  const { nodes, links } = state.config;
+  const parts = new Set([at]);
+  for (const part of parts) {
+    const used = nodes[part]!.kind === 'queue' ? [] : linksOf(nodes[part]!);
+    if (state.nodes[part]!.replicas.some(isFrozen) || used.some((link) => cutShare(state, link) === 1)) return true;
+    for (const link of used) parts.add(links[link]!.to);
+  }
+  return false;
+}
+
 /** The age at which a request to a part is overdue, µs. A long queue that keeps moving raises it. */
-export const overdueAfterUs = (recent: TimeWindow, at: number): number =>
-  Math.max(leastUs, allowancesOf(recent.state.config)[at]!, 2 * recent.slowestUs(at));
+export function overdueAfterUs(recent: TimeWindow, at: number): number {
+  const observedUs = Math.max(leastUs, 2 * recent.slowestUs(at));
+  const allowedUs = allowancesOf(recent.state.config)[at]!;
+  // Slow work does not explain the wait when no work is being done.
+  return allowedUs <= observedUs || canHang(recent.state, at) ? observedUs : allowedUs;
+}
 
 /** The ages of the overdue requests of a group of clients, or at another part, µs. */
 export function overdueAges(recent: TimeWindow, at: number): readonly number[] {

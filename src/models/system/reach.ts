@@ -15,13 +15,14 @@ export function endpointsOf(state: SystemState, at: number): readonly string[] {
   return kind === 'clients' ? [id] : replicasOf(state, at).map((replica) => replica.id);
 }
 
-/** The share of a link's caller and callee pairs that are cut in either direction. */
-export function cutShare(state: SystemState, link: number): number {
+/** The share of a link's caller and callee pairs that are cut in either direction, or only on the way to the callee. */
+export function cutShare(state: SystemState, link: number, way: 'either' | 'calls' = 'either'): number {
   const { network, config } = state;
   if (network.groups === null && network.cutLinks.size === 0) return 0;
   const callers = endpointsOf(state, config.links[link]!.from);
   const callees = endpointsOf(state, config.links[link]!.to);
   let cut = 0;
-  for (const a of callers) for (const b of callees) if (isCut(network, a, b) || isCut(network, b, a)) cut += 1;
+  for (const a of callers)
+    for (const b of callees) if (isCut(network, a, b) || (way === 'either' && isCut(network, b, a))) cut += 1;
   return cut / (callers.length * callees.length);
 }

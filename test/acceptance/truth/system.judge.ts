@@ -77,7 +77,10 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   absorbs: ({ name, count }, seen) => configAt(seen, name)!.kind === 'queue' && jobsAt(seen, name).length === count,
   'absorbs-rest': part,
   begins: (_, { ledger }) => ledger.open.size > 0 && ledger.ended.length === 0,
-  idle: (_, { ledger }) => ledger.open.size === 0,
+  quiet: (_, { ledger }) => ledger.open.size === 0,
+  idle: (_, { ledger, state }) =>
+    ledger.open.size === 0 &&
+    state.config.nodes.every(({ rate, users }, at) => (rate + users) * state.nodes[at]!.surge === 0),
   steady: (_, seen) => (failing(seen)(1.4) ?? 0) === 0,
   'steady-cache': hits,
   'steady-busy': ({ name, percent }, seen) =>

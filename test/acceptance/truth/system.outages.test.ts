@@ -1,4 +1,5 @@
 /** Numbers and sentences stay true when a system breaks. */
+import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
 import { captions, cards } from '../../../src/elements/system/system.panels.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
@@ -44,6 +45,15 @@ describe('the readouts of a system', () => {
   it('do not call a system overdue that is slow by design', () => {
     const { read } = look(20, { flow: short, parts: { users: 'rate=20', api: 'workers=100 time=5s spread=fixed' } });
     assert.deepEqual([read('success'), read('overdue')], [1, 0]);
+  });
+
+  it('notice a freeze as quickly in a system that is slow by design', () => {
+    assert.equal(
+      look(7, { parts: { users: 'rate=3', api: 'time=2s workers=50' }, actions: [at(4, 'freeze', 'api')] }).read(
+        'success',
+      ),
+      0,
+    );
   });
 
   it('give each group of clients its own success', () => {
@@ -134,6 +144,16 @@ describe('the status sentence of a system', () => {
       /postgres answers \d+% of its calls with an error/,
     ],
     'an in-flight limit': [5, { parts: { 'api > postgres': 'in-flight=1' } }, /api to postgres.*in-flight limit of 1/],
+    'the callee behind a full queue': [
+      5,
+      { parts: { users: 'rate=100', api: 'queue=0', postgres: 'time=200ms' } },
+      /^api rejects.*waits for postgres/,
+    ],
+    'the cause of a backlog': [
+      5,
+      { flow: 'users > kafka > worker > postgres', actions: [at(1, 'slow', 'postgres', { factor: 50 })] },
+      /^kafka holds.*postgres takes/,
+    ],
     'packet loss': [5, { parts: { 'api > postgres': 'loss=5% timeout=100ms' } }, /time out.*loses 5%/],
   };
   for (const [cause, [seconds, setup, says]] of Object.entries(cases))
@@ -208,6 +228,36 @@ describe('the targets of actions on a system', () => {
   it('a queue that lost its backlog in a crash delivers new messages at once', () => {
     const actions = [at(0, 'crash', 'worker'), at(20, 'crash', 'kafka'), at(21, 'recover')];
     between(momentAt(22, { flow: 'users > kafka > worker', actions }).state.nodes[1]!.inside, 0, 15);
+  });
+});
+
+describe('the picture of a system', () => {
+  const flow = 'users > api > redis, postgres; api > kafka';
+  const faultMarks = (setup: Setup): readonly [labels: readonly string[], hasShape: boolean] => {
+    const builder = new PictureBuilder();
+    concept.draw(momentAt(2, { flow, ...setup }), builder);
+    const { labels, paints } = builder.picture();
+    return [
+      labels.filter(({ id }) => id.endsWith('/fault')).map(({ text }) => text),
+      paints.some(({ id }) => id.includes('/fault/')),
+    ];
+  };
+  const faults: Record<string, Setup> = {
+    Cut: { actions: [at(1, 'cut', 'users > api')] },
+    'Partly cut': { actions: [at(1, 'cut', 'api-1 > postgres')] },
+    '1 of 3 down': { parts: { redis: 'replicas=3' }, actions: [at(1, 'crash', 'redis-2')] },
+    '1 of 2 down': { parts: { postgres: 'replicas=2' }, actions: [at(1, 'crash', 'postgres-1')] },
+    Down: { actions: [at(1, 'crash', 'kafka')] },
+    Frozen: { actions: [at(1, 'freeze', 'redis')] },
+    'Max 1 in flight': { parts: { 'users > api': 'in-flight=1' } },
+    'Lag 800 ms': { parts: { postgres: 'replicas=2 lag=800ms' } },
+  };
+  for (const [label, setup] of Object.entries(faults))
+    it(`marks "${label}" with a label and a shape`, () => assert.deepEqual(faultMarks(setup), [[label], true]));
+
+  it('removes the marks after a repair', () => {
+    const actions = [at(1, 'cut', 'api'), at(1, 'crash', 'kafka'), at(1.5, 'heal'), at(1.5, 'recover')];
+    assert.deepEqual(faultMarks({ actions }), [[], false]);
   });
 });
 

@@ -84,6 +84,7 @@ export const strings: SystemWords = {
   'system.absorbs-rest': 'Sie werden verarbeitet, sobald Worker frei sind; kein Client wartet darauf.',
   'system.begins': 'Die ersten Anfragen sind unterwegs.',
   'system.hanging': 'Zuletzt wurde keine Anfrage fertig. {count} laufen noch.',
+  'system.quiet': 'Gerade läuft keine Anfrage.',
   'system.idle': 'Clients senden keine Anfragen.',
   'system.steady': 'Jede Anfrage wird beantwortet.',
   'system.steady-cache': '{cache} beantwortet {percent}\u00a0% der Abfragen.',

@@ -84,6 +84,7 @@ export const strings: SystemWords = {
   'system.absorbs-rest': 'Se procesan cuando hay workers libres; ningún cliente espera por ello.',
   'system.begins': 'Las primeras solicitudes están en camino.',
   'system.hanging': 'Ninguna solicitud ha terminado últimamente. Hay {count} en curso.',
+  'system.quiet': 'No hay ninguna solicitud en curso.',
   'system.idle': 'Los clientes no envían solicitudes.',
   'system.steady': 'Todas las solicitudes reciben respuesta.',
   'system.steady-cache': '{cache} responde el {percent}\u00a0% de las consultas.',

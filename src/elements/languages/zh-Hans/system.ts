@@ -84,6 +84,7 @@ export const strings: SystemWords = {
   'system.absorbs-rest': '工作线程空闲时就会处理它们，没有客户端为此等待。',
   'system.begins': '第一批请求正在途中。',
   'system.hanging': '最近没有请求结束。有 {count} 个仍在进行。',
+  'system.quiet': '当前没有进行中的请求。',
   'system.idle': '客户端没有发送请求。',
   'system.steady': '每个请求都得到响应。',
   'system.steady-cache': '{cache} 回答了 {percent}% 的查询。',

@@ -1,0 +1,144 @@
+/** Draws what is broken in a system. Each fault has a shape as well as a label, because labels give way where space is tight. */
+import { outageOn, percent, rounded } from '../../models/system/causes.ts';
+import { cutShare, isFrozen, replicasOf } from '../../models/system/reach.ts';
+import type { Replica } from '../../models/system/state.ts';
+import { TimeWindow } from '../../models/system/window.ts';
+import { along, beside } from '../../scene/kits/road.ts';
+import { cornersAt } from '../../scene/kits/tray.ts';
+import type { Floor, PictureBuilder, Point } from '../../scene/picture.ts';
+import type { Layout } from './layout.ts';
+import type { SystemMoment } from './moment.ts';
+import { faultAt } from './roads.picture.ts';
+
+/** Its label is the string `system.mark.<key>`. */
+interface Fault {
+  readonly key: string;
+  readonly role: 'fail' | 'warn' | 'muted';
+  readonly values?: Readonly<Record<string, number>>;
+}
+
+/** The most serious fault of a part. */
+function partFault(recent: TimeWindow, at: number): Fault | undefined {
+  const replicas = replicasOf(recent.state, at);
+  const affecting = (key: string, role: Fault['role'], { length: count }: readonly Replica[]): Fault | undefined =>
+    count === 0
+      ? undefined
+      : { key: count === replicas.length ? key : `${key}-part`, role, values: { count, replicas: replicas.length } };
+  const stopped =
+    affecting(
+      'down',
+      'fail',
+      replicas.filter(({ up }) => !up),
+    ) ?? affecting('frozen', 'warn', replicas.filter(isFrozen));
+  if (stopped) return stopped;
+  if (
+    (['requestLimit', 'messageLimit', 'fanOutLimit', 'paceLimit'] as const).some((limit) => recent.part(at, limit) > 0)
+  )
+    return { key: 'limit', role: 'muted' };
+  const factor = Math.max(1, ...replicas.map(({ slow }) => slow));
+  if (factor > 1) return { key: 'slow', role: 'warn', values: { factor: rounded(factor) } };
+  const { lagUs } = recent.state.config.nodes[at]!;
+  return lagUs > 0 && replicas.length > 1
+    ? { key: 'lag', role: 'warn', values: { ms: rounded(lagUs / 1000) } }
+    : undefined;
+}
+
+function linkFault(recent: TimeWindow, link: number): Fault | undefined {
+  const { inFlight, loss } = recent.state.config.links[link]!;
+  const cut = cutShare(recent.state, link);
+  if (cut > 0) return cut === 1 ? { key: 'cut', role: 'fail' } : { key: 'cut-part', role: 'warn' };
+  if (outageOn(recent, link)?.key === 'open') return { key: 'open', role: 'fail' };
+  if (inFlight > 0 && recent.link(link, 'capped') > 0)
+    return { key: 'capped', role: 'fail', values: { limit: inFlight } };
+  return loss > 0 ? { key: 'loss', role: 'warn', values: { percent: percent(loss) } } : undefined;
+}
+
+function drawCross(id: string, { x, y, z }: Point, reach: number, tone: string, picture: PictureBuilder): void {
+  for (const slope of [-1, 1])
+    picture.paint({
+      form: 'line',
+      id: `${id}/cross${slope}`,
+      tone,
+      width: reach / 2.5,
+      over: true,
+      points: [-reach, reach].map((offset) => ({ x: x + offset, y, z: z + slope * offset })),
+    });
+}
+
+const mostLamps = 5;
+const lampPitch = 0.26;
+
+/** A row of lamps for a part that is drawn as one body: a dot for a healthy replica, a ring if impaired, a cross if crashed. */
+function drawReplicas({ state }: SystemMoment, at: number, { x, z }: Floor, picture: PictureBuilder): void {
+  const { id, lagUs } = state.config.nodes[at]!;
+  const replicas = replicasOf(state, at);
+  const primary = replicas.find(({ up }) => up);
+  const all = replicas.map((replica) => {
+    if (!replica.up) return 'fail';
+    return isFrozen(replica) || replica.slow > 1 || (lagUs > 0 && replica !== primary) ? 'warn' : 'follower';
+  });
+  // With too many replicas, each condition that occurs gets one lamp.
+  const tones = all.length > mostLamps ? [...new Set(all)] : all;
+  const y = 0.34;
+  const points = cornersAt(x, z, tones.length * lampPitch + 0.08, 0.32, 0.12).map((point) => ({ ...point, y }));
+  picture.paint({ form: 'area', id: `${id}/fault/lamps`, tone: 'plate', edge: 'link', over: true, points });
+  tones.forEach((tone, index) => {
+    const lamp = {
+      id: `${id}/fault/replica-${index}`,
+      at: { x: x + (index - (tones.length - 1) / 2) * lampPitch, y: y + 0.01, z },
+    };
+    const width = tone === 'warn' ? 0.04 : 0.1;
+    if (tone === 'fail') drawCross(lamp.id, lamp.at, 0.09, tone, picture);
+    else picture.paint({ ...lamp, form: 'ring', tone, radius: 0.1 - width / 2, width, over: true });
+  });
+}
+
+export function drawFaults(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, nowUs, text } = moment;
+  const recent = new TimeWindow(state, nowUs);
+  const labelOf = ({ key, role, values }: Fault) =>
+    ({
+      text: text(`system.mark.${key}`, values),
+      role,
+      priority: 36,
+      side: 'above',
+      ground: 'pill',
+      small: true,
+    }) as const;
+  state.config.nodes.forEach(({ id, kind }, at) => {
+    const fault = partFault(recent, at);
+    if (fault === undefined) return;
+    const { x, z, form } = layout.places[at]!;
+    const top = { x, y: 0.25, z: z - form.depth / 2 };
+    // Cards are close together, so a label that moved aside would seem to belong to a neighbour.
+    const place = layout.cards ? ({ at: top, side: 'centre', sure: true } as const) : { at: top };
+    picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, ...place });
+    // Databases and external services have a crashed body of their own.
+    if (fault.key === 'down' && kind !== 'database' && kind !== 'external')
+      drawCross(
+        `${id}/fault`,
+        { x, y: kind === 'queue' ? 0.1 : 0.62, z },
+        kind === 'queue' ? 0.2 : 0.3,
+        'fail',
+        picture,
+      );
+    if (fault.key !== 'down' && fault.key !== 'limit' && (kind !== 'service' || layout.isCrowded))
+      drawReplicas(moment, at, { x, z: z + form.depth / 2 }, picture);
+  });
+  state.config.links.forEach(({ id }, link) => {
+    const fault = linkFault(recent, link);
+    if (fault === undefined) return;
+    const stretch = [faultAt, faultAt + 0.01].map((share) => along(layout.roads[link]!, share));
+    const at = { ...stretch[0]!, y: 0.1 };
+    const isUpright = Math.abs(stretch[1]!.z - at.z) > Math.abs(stretch[1]!.x - at.x);
+    if (fault.key === 'open' || fault.key === 'capped') {
+      const points = [-0.36, 0.36].map((offset) => ({ ...beside(stretch, offset)[0]!, y: at.y }));
+      picture.paint({ form: 'line', id: `${id}/fault/gate`, tone: fault.role, width: 0.12, over: true, points });
+    } else drawCross(`${id}/fault`, at, fault.key === 'cut' ? 0.22 : 0.15, fault.role, picture);
+    picture.label({
+      ...labelOf(fault),
+      id: `${id}/fault`,
+      ...(isUpright ? { at: { ...at, x: at.x - 0.3 }, side: 'left' } : { at: { ...at, z: at.z - 0.3 } }),
+    });
+  });
+}
