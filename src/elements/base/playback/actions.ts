@@ -87,7 +87,6 @@ export class Actions<Config extends object, State> {
     const phrase = message('{child} does nothing: {why}', { child: `act("${action}")`, why: result.reason });
     this.#context.problems.report('deferred action', {
       code: 'bad-action',
-      fatal: false,
       topic: 'deferred action',
       phrase,
     });
