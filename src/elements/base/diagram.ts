@@ -17,7 +17,7 @@ import { plainArguments } from './sharing/index.ts';
 import type { ClipOptions, ImageOptions, Snapshot } from './sharing/index.ts';
 import { pageOf } from './stage/index.ts';
 import type { StageLike } from './stage/index.ts';
-import { addDefaults, addStrings, PageTranslation } from './text/index.ts';
+import { addDefaults, PageTranslation } from './text/index.ts';
 import type { Measures } from './text/index.ts';
 import { shellStyles, styleProbeStyles } from './ui/index.ts';
 
@@ -109,7 +109,7 @@ export abstract class DsDiagram<Config extends object = object, State = unknown>
   }
 
   #make(): DiagramParts<Config, State> {
-    addStrings('en', this.concept.strings);
+    addDefaults('en', this.concept.strings);
     return new DiagramParts(this, this.concept, {
       settings: this.settings,
       page: (this.constructor as typeof DsDiagram).page(this.ownerDocument),

@@ -56,6 +56,20 @@ describe('languages', () => {
       );
     });
 
+    it(`gives a key that elements share one text, in English and in ${tag}`, async () => {
+      const tables = Object.entries({ base, ...concepts });
+      const originals = (await Promise.all(tables.map(([slug]) => english(slug)))).flat();
+      const translations = await Promise.all(tables.map(async ([, load]) => (await load()).strings));
+      for (const parts of [originals, translations]) {
+        const entries = parts.flatMap((part) => Object.entries(part));
+        const merged = new Map(entries);
+        assert.deepEqual(
+          entries.filter(([key, text]) => !isPhrase(key) && merged.get(key) !== text),
+          [],
+        );
+      }
+    });
+
     for (const [slug, load] of Object.entries({ base, ...concepts })) {
       it(`says all that ${slug} says in ${tag}, in the same order, with the same places for values`, async () => {
         const parts = await english(slug);

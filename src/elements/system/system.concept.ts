@@ -132,7 +132,7 @@ function legend({ state, text }: Moment<SystemState>): ReturnType<Concept<System
     { role: 'client', shape: 'cube', label: text('system.legend.call') },
     { role: 'backend', shape: 'ball', label: text('system.legend.answer') },
     { role: 'fail', shape: 'ball', label: text('system.legend.refusal') },
-    { role: 'span', shape: 'octahedron', label: text('role.span') },
+    { role: 'span', shape: 'octahedron', label: text('system.traced-request') },
     ...[...kinds].map((kind) => ({ ...linkLooks[kind], label: text(`system.kind.${kind}`) })),
   ];
 }

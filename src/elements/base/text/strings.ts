@@ -26,6 +26,12 @@ const tables = new Map<string, Map<string, string>>();
 
 /** Adds or overrides strings of a language (BCP 47 tag; `de` serves `de-AT` too, `zh-Hans` serves `zh-CN`). */
 export function addStrings(language: string, strings: Strings): void {
+  // In 0.1.0 this key also labelled the traced request of <ds-system>, and authors' tables may rely on that.
+  const span = strings['role.span'];
+  store(language, span === undefined ? strings : { 'system.traced-request': span, ...strings });
+}
+
+function store(language: string, strings: Strings): void {
   const tag = language.toLowerCase();
   const table = tables.get(tag) ?? new Map<string, string>();
   for (const [key, value] of Object.entries(strings)) table.set(key, value);
@@ -35,10 +41,7 @@ export function addStrings(language: string, strings: Strings): void {
 /** As `addStrings`, but only where the language has no such key yet: what ships late must not undo what an author has said. */
 export function addDefaults(language: string, strings: Strings): void {
   const table = tables.get(language.toLowerCase());
-  addStrings(
-    language,
-    table ? Object.fromEntries(Object.entries(strings).filter(([key]) => !table.has(key))) : strings,
-  );
+  store(language, table ? Object.fromEntries(Object.entries(strings).filter(([key]) => !table.has(key))) : strings);
 }
 
 /** A tag and what serves it too, `de-AT`, `de-Latn` and `de`; English for what is no tag of a language. */

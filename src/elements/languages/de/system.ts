@@ -2,14 +2,14 @@
 import type { SystemWords } from '../words.ts';
 
 export const strings: SystemWords = {
-  'role.client': 'Clients',
-  'role.service': 'Service',
+  'role.client': 'Client',
+  'role.service': 'Dienst',
   'role.cache': 'Cache',
   'role.database': 'Datenbank',
   'role.queue': 'Queue',
   'role.external': 'Externer Dienst',
   'role.crashed': 'Abgestürzt',
-  'role.span': 'Verfolgte Anfrage',
+  'system.traced-request': 'Verfolgte Anfrage',
   'system.title': 'System',
   'system.subtitle': '{parts} {parts|Teil|Teile} · {rate} Anfragen/s',
   'system.subtitle-users': '{parts} {parts|Teil|Teile} · {users} Nutzer',

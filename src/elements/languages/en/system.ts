@@ -1,13 +1,13 @@
 /** English of described systems. */
 export const firstWords = {
-  'role.client': 'Clients',
+  'role.client': 'Client',
   'role.service': 'Service',
   'role.cache': 'Cache',
   'role.database': 'Database',
   'role.queue': 'Queue',
   'role.external': 'External service',
   'role.crashed': 'Crashed',
-  'role.span': 'Traced request',
+  'system.traced-request': 'Traced request',
   'system.title': 'System',
   'system.subtitle': '{parts} {parts|part|parts} · {rate} requests/s',
   'system.subtitle-users': '{parts} {parts|part|parts} · {users} users',

@@ -2,14 +2,14 @@
 import type { SystemWords } from '../words.ts';
 
 export const strings: SystemWords = {
-  'role.client': 'Clientes',
+  'role.client': 'Cliente',
   'role.service': 'Servicio',
   'role.cache': 'Caché',
   'role.database': 'Base de datos',
   'role.queue': 'Cola',
   'role.external': 'Servicio externo',
   'role.crashed': 'Caído',
-  'role.span': 'Solicitud trazada',
+  'system.traced-request': 'Solicitud trazada',
   'system.title': 'Sistema',
   'system.subtitle': '{parts} {parts|parte|partes} · {rate} solicitudes/s',
   'system.subtitle-users': '{parts} {parts|parte|partes} · {users} usuarios',

@@ -9,7 +9,7 @@ export const strings: SystemWords = {
   'role.queue': '队列',
   'role.external': '外部服务',
   'role.crashed': '已崩溃',
-  'role.span': '追踪的请求',
+  'system.traced-request': '追踪的请求',
   'system.title': '系统',
   'system.subtitle': '{parts} 个组件 · 每秒 {rate} 个请求',
   'system.subtitle-users': '{parts} 个组件 · {users} 个用户',
