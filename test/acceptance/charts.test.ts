@@ -112,6 +112,10 @@ describe('a chart over time', () => {
     );
   });
 
+  it('names a removed node as the diagram did', async () => {
+    assert.match((await plot({ name: 'servers', until: '12s' }, await storyOf('hash-ring'))).summary, /: B removed/);
+  });
+
   it('stays exact and bounded when the run grows', async () => {
     const story = await storyOf('raft-cluster');
     const recording = new Recording(story, ['commitIndex'], 333);

@@ -89,6 +89,8 @@ export class DsChart extends TimeView {
   #inputs: readonly unknown[] = [];
   #state: 'waiting' | 'working' | 'cancelled' | 'done' = 'waiting';
   #work: AbortController | undefined;
+  /** Kept when work restarts, so that a long drag of a slider still shows results. */
+  #staleSince: number | undefined;
   #waiting: (() => void)[] = [];
   /** The number of actions that each run had when it was last plotted. */
   readonly #plotted = new WeakMap<object, number>();
@@ -167,14 +169,19 @@ export class DsChart extends TimeView {
   #start(): void {
     this.#state = 'working';
     this.#work = new AbortController();
-    let shownAt = performance.now();
-    void inSlices((hasTime) => {
-      if (this.#compute(hasTime)) return true;
-      if (performance.now() - shownAt < showEveryMs) return false;
-      shownAt = performance.now();
-      this.#show();
-      return false;
-    }, this.#work.signal);
+    this.#staleSince ??= performance.now();
+    // Lines that are out of date go before a sweep and before the diagram's own seek.
+    const urgentMs = this.#view && !this.#chart?.progress ? showEveryMs : 0;
+    void inSlices(
+      (hasTime) => {
+        if (this.#compute(hasTime)) return true;
+        if (performance.now() - (this.#staleSince ??= performance.now()) < showEveryMs) return false;
+        this.#show();
+        return false;
+      },
+      this.#work.signal,
+      urgentMs,
+    );
   }
 
   /** True when there is nothing left to do. */
@@ -188,6 +195,7 @@ export class DsChart extends TimeView {
   }
 
   #show(): void {
+    this.#staleSince = undefined;
     const chart = this.#chart;
     this.#view = chart && this.checked(() => chart.view());
     if (!this.#view) this.#chart = null;

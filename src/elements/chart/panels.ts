@@ -39,8 +39,11 @@ export interface Measured {
 
 export const mostLines = 8;
 const hues = ['client', 'leader', 'replica', 'ok', 'owner-4', 'follower', 'fail', 'slate'];
-/** A hash ring colours its servers in this order. */
-const ownerHues = ['owner-1', 'owner-2', 'owner-3', 'owner-4'];
+/** The colours that pictures give to the servers of a hash ring and to consumer groups, in order. */
+const pictureHues = [
+  [/^(ring|key)Share\./, ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'client', 'ok', 'fail', 'slate']],
+  [/^groups\./, ['follower', 'replica', 'owner-4']],
+] as const;
 const dashPatterns = [undefined, '6 3', '2 3', '8 3 2 3'];
 const isLatency = (entry: string): boolean => /(^p|P)\d\d(\.|$)/.test(entry);
 
@@ -48,6 +51,11 @@ const isLatency = (entry: string): boolean => /(^p|P)\d\d(\.|$)/.test(entry);
 function hueOf(entry: string): string | undefined {
   if (/^(goodput|answered|responses)$/.test(entry)) return 'follower';
   return /fail(ed)?$|error|^lost|losses|aborted|violations/i.test(entry) ? 'fail' : undefined;
+}
+
+function pictureHue(column: NamedColumn, { columns }: Measured): string | undefined {
+  const order = pictureHues.find(([pattern]) => pattern.test(column.entry))?.[1];
+  return order?.[[...columns.values()].filter(({ entry }) => entry === column.entry).indexOf(column)];
 }
 
 function readoutLabel(entry: string, text: Translate): string {
@@ -118,8 +126,7 @@ function panelOf(
     if (isComparison) hue = hues[subject]!;
     else if (isLimit) hue = 'idle';
     else if (found.length === 1 && unit === 'ms' && !meant) hue = 'text';
-    else if (/^(ring|key)Share/.test(entry) && found.length > 1)
-      hue = ownerHues[index] ?? ['client', 'ok', 'fail', 'slate'][index % 4]!;
+    else hue = pictureHue(column, all[subject]!) ?? hue;
     if (shown.has(item)) free.delete(hue);
     if (shown.has(item) && names.length > 0) nodeHues.set(names.join(), hue);
     const which = [...names, isComparison ? run : ''].filter(Boolean);

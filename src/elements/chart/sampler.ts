@@ -10,6 +10,8 @@ export class Sampler {
   readonly run: StoryRun;
   /** Actions that the model has rejected so far. */
   readonly rejected = new Set<Action>();
+  /** Remembered, because an action may remove the node that it names. */
+  readonly #names = new Map<string, string>();
   readonly #story: Story;
   readonly #happened: ((events: readonly ModelEvent[]) => void) | undefined;
 
@@ -29,6 +31,7 @@ export class Sampler {
    * @returns null if `hasTime` turned false first. Call it again to continue.
    */
   readAt(timeMs: number, hasTime: () => boolean = () => true): Readouts | null {
+    this.#learnNames();
     do {
       const { events, arrived } = this.run.advance(timeMs, () => true);
       this.#happened?.(events);
@@ -37,14 +40,18 @@ export class Sampler {
     return null;
   }
 
-  /** Display name of an id, or of both ends of a link. */
-  nameOf(id: string): string {
+  #learnNames(): void {
     const { concept, nameOf } = this.#story;
     const { state } = this.run.timeline;
-    const nodes = concept.nodes(state);
+    for (const id of concept.nodes(state)) if (!this.#names.has(id)) this.#names.set(id, nameOf(id, state));
+  }
+
+  /** Display name of an id, or of both ends of a link. */
+  nameOf(id: string): string {
+    this.#learnNames();
     return id
       .split('>')
-      .map((end) => (nodes.includes(end) ? nameOf(end, state) : end))
+      .map((end) => this.#names.get(end) ?? end)
       .join(' → ');
   }
 }

@@ -138,6 +138,8 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
   const pointAt = (x: SettingValue, y: number) => [axis.x(x), y > max ? top - 9 : panel.y(y)] as const;
   const marks = lines.flatMap(({ points }) => points.flatMap(({ x, y }) => (y === null ? [] : [pointAt(x, y)])));
   const obstacles = marks.map(([x, y]) => ({ left: x - 6, right: x + 6, top: y - 8, bottom: y + 8 }));
+  const stem = axis.has(present) && marks.find(([x]) => x === axis.x(present));
+  if (stem) obstacles.push({ left: stem[0] - 2, right: stem[0] + 2, top: stem[1], bottom });
   const curves = axis.isContinuous ? lines.map((each) => curveAlong(each, 'y', panel, axis)) : [];
   const placer = new LabelPlacer({ left, right, top: top - (top === frame.top ? 20 : 6), bottom }, curves, obstacles);
   const shapes = lines.flatMap((each) => drawLine(each, panel, axis, right + 1));

@@ -1,6 +1,6 @@
 /** Maps a numeric setting to the positions of a range input. */
 import type { SliderAdvice } from '../languages/en/slider.ts';
-import { BadAttribute, multiples, parseValue, roundStep, timeUnit } from '../base/plot/index.ts';
+import { BadAttribute, isAutomatic, multiples, parseValue, roundStep, timeUnit } from '../base/plot/index.ts';
 import type { Parameter } from '../base/settings/index.ts';
 
 export interface Range {
@@ -68,6 +68,7 @@ export function rangeOf(
   if (givenMax === undefined && ((max > 200 && max > 20 * typical) || initial === Infinity))
     return rangeOver([
       ...[min, ...geometric(typical / 20, max).map(tidy), initial, max].filter(fits),
+      ...(isAutomatic(parameter, initial) ? [initial] : []),
       ...(limits.never || initial === Infinity ? [Infinity] : []),
     ]);
   const coarse = Math.max(isWhole ? 1 : 0, roundStep((max - min) / 100));

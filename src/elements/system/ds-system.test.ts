@@ -6,7 +6,7 @@ import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { until } from '../../../test/until.ts';
 
-describeFigure('ds-system', DsSystem, { flow: 'users > api > postgres' });
+describeFigure('ds-system', DsSystem, { flow: 'users > api > postgres', overrides: 'postgres.workers=7' });
 
 function make(inside: string, attributes: Readonly<Record<string, string>> = {}): DsSystem {
   const element = document.createElement('ds-system');

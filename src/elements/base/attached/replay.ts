@@ -1,7 +1,7 @@
 /** Runs a diagram's story again with another value of one setting, up to the same playhead. */
 import type { SettingValue } from '../../../models/kernel/settings.ts';
 import { fire } from '../events.ts';
-import { withValue } from '../plot/index.ts';
+import { isAutomatic, withValue } from '../plot/index.ts';
 import type { HasSettings, Parameter } from '../settings/index.ts';
 import type { Source } from './source.ts';
 
@@ -36,7 +36,8 @@ function restart(source: Source, parameter: Parameter, value: SettingValue, writ
 
 export function replay(source: Source, parameter: Parameter, value: SettingValue): void {
   const [name, written] = parameter.write(source.story.recipe.settings, value);
-  const write = (): void => (source.element as unknown as HasSettings).writeSetting(name, written);
+  const write = (): void =>
+    (source.element as unknown as HasSettings).writeSetting(name, isAutomatic(parameter, value) ? null : written);
   if (parameter.spec.change === 'view') write();
   else restart(source, parameter, value, write);
   fire(source.element, 'ds-change', { name, value: written });

@@ -2,8 +2,12 @@
 
 const sliceMs = 10;
 
+type Scheduler = { postTask(task: () => void, options: { readonly priority: string }): Promise<void> };
+
 /** A message instead of a timer, which browsers delay by 4 ms, or by a second in a background tab. */
-function nextTask(): Promise<void> {
+function nextTask(isUrgent: boolean): Promise<void> {
+  const { scheduler } = globalThis as { readonly scheduler?: Partial<Scheduler> };
+  if (isUrgent && scheduler?.postTask) return scheduler.postTask(() => undefined, { priority: 'user-blocking' });
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {
@@ -17,11 +21,17 @@ function nextTask(): Promise<void> {
 /**
  * Calls `work` once per task until it returns true. It should return as soon as `hasTime` is false.
  *
+ * @param urgentMs - For this long it goes before other tasks, in browsers that have priorities.
  * @returns false if the signal aborted it first.
  */
-export async function inSlices(work: (hasTime: () => boolean) => boolean, signal: AbortSignal): Promise<boolean> {
+export async function inSlices(
+  work: (hasTime: () => boolean) => boolean,
+  signal: AbortSignal,
+  urgentMs = 0,
+): Promise<boolean> {
+  const urgentUntil = performance.now() + urgentMs;
   for (;;) {
-    await nextTask();
+    await nextTask(performance.now() < urgentUntil);
     if (signal.aborted) return false;
     const start = performance.now();
     if (work(() => performance.now() - start < sliceMs)) return true;

@@ -29,6 +29,8 @@ export interface Scene extends Drawing {
 
 /** A diagram keeps its own scrubber if the time axis is more than this many px away. */
 const nearby = 400;
+/** A wider drawing would be scaled down on paper until its text is too small. */
+const paperWidth = 680;
 
 export abstract class TimeView extends Attached {
   static override styles: CSSResultGroup = timeViewStyles;
@@ -117,7 +119,7 @@ export abstract class TimeView extends Attached {
     if (!plot) return;
     const { sources, isStrip } = this;
     const zoom = this.#zoom;
-    const width = this.#room.width / zoom;
+    const width = Math.min(this.#room.width / zoom, this.#printing ? paperWidth : Infinity);
     const isShown = width > 0 && this.isConnected;
     const natural = isShown ? this.naturalHeight(width, isStrip) * zoom : this.#natural;
     if (natural !== this.#natural) {

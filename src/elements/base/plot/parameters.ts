@@ -89,9 +89,14 @@ export function unitOf({ name, spec: { kind } }: Parameter): Unit | null {
   return kind === 'duration' ? 'ms' : kind === 'share' ? 'share' : kind === 'integer' ? 'count' : null;
 }
 
+/** A default below the allowed range lets the model decide. It is written by leaving the attribute out. */
+export const isAutomatic = ({ spec }: Parameter, value: SettingValue): boolean =>
+  'min' in spec && value === spec.fallback && Number(value) < spec.min!;
+
 export function settingText(parameter: Parameter, value: SettingValue, text: Translate): string {
   const unit = unitOf(parameter);
   if (typeof value === 'boolean') return text(value ? 'parameter.on' : 'parameter.off');
+  if (isAutomatic(parameter, value)) return text('parameter.auto');
   if (typeof value === 'string' || !unit) return String(value);
   return exactText(value, unit, text.tag) + (unit === 'per-second' ? '/s' : '');
 }

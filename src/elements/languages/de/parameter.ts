@@ -3,6 +3,7 @@ import type * as english from '../en/parameter.ts';
 import type { Translation } from '../language.ts';
 
 export const parameterWords: Translation<typeof english, english.ParameterAdvice> = {
+  'parameter.auto': 'automatisch',
   'parameter.on': 'an',
   'parameter.off': 'aus',
 

@@ -1,6 +1,7 @@
 /** English for the setting that a slider or a sweep varies. */
 
 export const parameterWords = {
+  'parameter.auto': 'auto',
   'parameter.on': 'on',
   'parameter.off': 'off',
 };

@@ -3,6 +3,7 @@ import type * as english from '../en/parameter.ts';
 import type { Translation } from '../language.ts';
 
 export const parameterWords: Translation<typeof english, english.ParameterAdvice> = {
+  'parameter.auto': '自动',
   'parameter.on': '开',
   'parameter.off': '关',
 
