@@ -87,6 +87,7 @@ export class Actions<Config extends object, State> {
     const phrase = message('{child} does nothing: {why}', { child: `act("${action}")`, why: result.reason });
     this.#context.problems.report('deferred action', {
       code: 'bad-action',
+      recoverable: true,
       topic: 'deferred action',
       phrase,
     });
