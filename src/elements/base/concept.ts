@@ -306,6 +306,8 @@ export interface Concept<Config extends object, State>
     /** Shows a piece of a line instead of a shape. */
     readonly line?: 'dash' | 'dots' | 'double';
     readonly label: string;
+    /** The picture names it too, so the full-window stage omits the entry. */
+    readonly labelled?: boolean;
   }[];
   readonly facts: (moment: Moment<State>) => readonly Fact[];
   readonly sentence: (moment: Moment<State>) => Sentence;

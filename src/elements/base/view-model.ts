@@ -147,6 +147,8 @@ export interface ViewModel {
     readonly pattern?: GaugeMark['pattern'];
     readonly line?: 'dash' | 'dots' | 'double';
     readonly label: string;
+    /** The picture names it too, so the full-window stage omits the entry. */
+    readonly labelled?: boolean;
   }[];
   readonly recentEvents: readonly ModelEvent[];
   describe(event: ModelEvent): string;

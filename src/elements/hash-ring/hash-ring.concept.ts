@@ -67,6 +67,7 @@ function legend({
   const servers = all.map(({ number }) => ({
     role: ownerRole(number),
     shape: 'square' as const,
+    labelled: true,
     pattern: ownerPattern(number),
     label: all.length > 4 ? name(`s${number}`) : text('hash-ring.server', { name: name(`s${number}`) }),
   }));

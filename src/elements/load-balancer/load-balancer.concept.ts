@@ -121,8 +121,8 @@ function legend({
   text,
 }: Moment<LoadBalancerState>): ReturnType<Concept<LoadBalancerConfig, LoadBalancerState>['legend']> {
   return [
-    { role: 'client', label: text('role.client') },
-    { role: 'balancer', label: text('role.balancer') },
+    { role: 'client', label: text('role.client'), labelled: true },
+    { role: 'balancer', label: text('role.balancer'), labelled: true },
     { role: 'backend', label: text('role.backend') },
     { role: 'client', shape: 'cube', label: text('load-balancer.legend.request') },
     { role: 'backend', shape: 'ball', label: text('load-balancer.legend.response') },

@@ -137,8 +137,8 @@ function legend({ state, text }: Moment<QueueState>): ReturnType<Concept<QueueCo
     [...state.members.values()].some((member) => member.group === name),
   );
   return [
-    { role: 'producer', label: text('role.producer') },
-    { role: 'broker', label: text('role.broker') },
+    { role: 'producer', label: text('role.producer'), labelled: true },
+    { role: 'broker', label: text('role.broker'), labelled: true },
     ...groups
       .slice(0, 3)
       .map(({ name, index }) => ({ role: groupRole(index), label: text('message-queue.group', { name }) })),

@@ -132,8 +132,8 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
 
 function legend({ text }: Moment<PartitionState>): ReturnType<Concept<PartitionConfig, PartitionState>['legend']> {
   return [
-    { role: 'acting-primary', label: text('role.primary') },
-    { role: 'replica', label: text('role.replica') },
+    { role: 'acting-primary', label: text('role.primary'), labelled: true },
+    { role: 'replica', label: text('role.replica'), labelled: true },
     { role: 'client', label: text('role.client') },
     { role: 'version-a', label: text('network-partition.legend.a') },
     { role: 'version-b', label: text('network-partition.legend.b') },

@@ -115,6 +115,7 @@ function legend({
 }: Moment<ObservabilityState>): ReturnType<Concept<ObservabilityConfig, ObservabilityState>['legend']> {
   return (['service', 'collector', 'log', 'metric', 'span'] as const).map((role) => ({
     role,
+    labelled: role !== 'service',
     label: text(`role.${role}`),
   }));
 }

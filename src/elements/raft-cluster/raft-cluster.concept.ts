@@ -112,11 +112,11 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
 
 function legend({ text }: Moment<ClusterState>): ReturnType<Concept<ClusterConfig, ClusterState>['legend']> {
   return [
-    { role: 'leader', label: text('role.leader') },
-    { role: 'follower', label: text('role.follower') },
+    { role: 'leader', label: text('role.leader'), labelled: true },
+    { role: 'follower', label: text('role.follower'), labelled: true },
     { role: 'candidate', label: text('raft-cluster.legend.vote') },
     { role: 'leader', shape: 'cube', label: text('raft-cluster.legend.append') },
-    { role: 'crashed', label: text('role.crashed') },
+    { role: 'crashed', label: text('role.crashed'), labelled: true },
   ];
 }
 

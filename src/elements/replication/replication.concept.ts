@@ -191,7 +191,7 @@ function legendOfPeers({ text, state }: Moment<PeerState>): Legend {
 
 function legend({ text }: Moment<ReplicationState>): Legend {
   return [
-    { role: 'primary', label: text('role.primary') },
+    { role: 'primary', label: text('role.primary'), labelled: true },
     { role: 'replica', label: text('role.replica') },
     { role: 'primary', shape: 'cube', label: text('replication.legend.ship') },
     { role: 'replica', shape: 'ball', label: text('replication.legend.ack') },

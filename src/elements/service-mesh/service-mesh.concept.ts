@@ -96,8 +96,8 @@ function legend({
   return [
     { role: 'service', label: text('role.service') },
     { role: 'sidecar', label: text('role.sidecar') },
-    { role: 'control-plane', label: text('role.control-plane') },
-    { role: 'ejected', label: text('role.ejected') },
+    { role: 'control-plane', label: text('role.control-plane'), labelled: true },
+    { role: 'ejected', label: text('role.ejected'), labelled: true },
   ];
 }
 

@@ -18,8 +18,8 @@ ${diagram}>figcaption{display:none}
 ${drawn}{block-size:var(--_height)}
 ${text},${text} :is(a,button,[id]){scroll-margin-block-start:calc(var(--ds-top,0px) + var(--_covers) + 16px)}
 ${step}{box-sizing:content-box;min-block-size:var(--_least);padding-block-end:var(--_gap)}
-:where(${step}){border-inline-start:3px solid transparent;padding-inline-start:13px}
-:where(${step}[aria-current]){border-inline-start-color:currentColor}`;
+ds-steps :where(${step}){border-inline-start:3px solid transparent;padding-inline-start:13px}
+ds-steps :where(${step}[aria-current]){border-inline-start-color:currentColor}`;
 
 const beside = (width: string, gap: string): string => `
 ${diagram}{float:right;float:inline-end;inline-size:${width};margin:0}

@@ -81,9 +81,9 @@ export const concept: Concept<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
   actions,
   events,
   legend: ({ text }) => [
-    { role: 'acting-primary', label: text('two-phase-commit.coordinator') },
+    { role: 'acting-primary', label: text('two-phase-commit.coordinator'), labelled: true },
     { role: 'replica', label: text('two-phase-commit.legend.participant') },
-    { role: 'warn', label: text('two-phase-commit.doubtful') },
+    { role: 'warn', label: text('two-phase-commit.doubtful'), labelled: true },
     { role: 'primary', shape: 'octahedron', label: text('two-phase-commit.legend.prepare') },
     { role: 'ok', shape: 'ball', label: text('two-phase-commit.legend.yes') },
     { role: 'ok', shape: 'cube', label: text('two-phase-commit.legend.commit') },

@@ -185,7 +185,7 @@ export class Shell {
             ${
               layout !== 'phone' && view.showsPanel('legend')
                 ? html`<ul class="legend" part="legend" aria-label=${text('ui.legend')}>
-                    ${legendItems(view.legend)}
+                    ${legendItems(view.legend.filter(({ labelled }) => !(unboxed && labelled)))}
                   </ul>`
                 : nothing
             }

@@ -33,6 +33,9 @@ export const unboxedStyles = css`
     row-gap: 0;
     max-inline-size: 40%;
   }
+  .unboxed .header:not(:has(.line p)) .legend {
+    max-inline-size: 52%;
+  }
   .unboxed slot[name='strip'] {
     padding-inline: 28px;
   }
