@@ -14,6 +14,9 @@ const MARGIN = { side: 0.06, top: 0.09, bottom: 0.06, least: 24 } as const;
 /** Bounds are rounded outwards to this grid, in world units, so the camera does not follow every tile that comes or goes. */
 const GRID = 0.25;
 
+/** About how far a label beside its anchor extends, in world units. */
+const LABEL = 1;
+
 /** Everything that must stay in view. Messages are left out: they travel between these points. */
 function contentOf(picture: Picture): Point[] {
   const { nodes, lanes, gauges, solids, paints, labels, rings } = picture;
@@ -23,7 +26,11 @@ function contentOf(picture: Picture): Point[] {
     ...[-rail, rail].map((x) => ({ x, y: 0, z: 0 })),
     ...[-rail, rail].map((z) => ({ x: 0, y: 0, z })),
   ]);
-  return [...cornersOf({ ...picture, rings: [] }, ids), ...labels.map(({ at }) => at), ...circles];
+  const texts = labels.map(({ at, side }) => ({
+    ...at,
+    x: at.x + (side === 'right' ? LABEL : side === 'left' ? -LABEL : 0),
+  }));
+  return [...cornersOf({ ...picture, rings: [] }, ids), ...texts, ...circles];
 }
 
 /** The corners of the floor area that the content covers on screen: a tall body hides the floor behind it. */

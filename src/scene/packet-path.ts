@@ -14,8 +14,22 @@ export function hopPoint(from: Floor, to: Floor, share: number): Point {
 /** Kept clear of the centres of sender and receiver, so that a packet leaves from an edge and not from within a body. */
 const PACKET_TRIM = 0.5;
 
+/** How far a packet rebounds from a partition, in world units. */
+const REBOUND = 0.9;
+
+/** The share of its way at which a packet is drawn. One that bounces moves back, quickly at first, and never reaches its sender. */
+function shareNow({ path, share, lost = 0, bounces }: PacketMark): number {
+  const reached = travelled(share);
+  if (!bounces || path.kind === 'arc') return reached;
+  const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
+  return reached - Math.min(reached * 0.6, REBOUND / length) * (1 - (1 - lost) ** 3);
+}
+
+/** Where a lost packet was stopped. */
+export const impactPoint = (packet: PacketMark): Point => packetPoint(packet, travelled(packet.share));
+
 /** Where a packet is after `share` of its way (its own share when not given), its hop and its easing included. */
-export function packetPoint(packet: PacketMark, share = travelled(packet.share)): Point {
+export function packetPoint(packet: PacketMark, share = shareNow(packet)): Point {
   const { path } = packet;
   if (path.kind === 'arc')
     return { ...onCircle(path.radius, path.from + (path.to - path.from) * share), y: PACKET.rest };

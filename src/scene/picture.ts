@@ -64,6 +64,8 @@ export interface NodeMark extends Floor {
   readonly inlay: string;
   /** Word in the pill above, e.g. `Leader`; the role's word when absent. Empty: no pill. */
   readonly caption: string;
+  /** The preferred side for the pill; above when absent. */
+  readonly captionSide?: 'right';
   /** Short badge in the pill, e.g. `T4`. Phones show only this. */
   readonly badge?: string;
   /** Text read out after name and caption, e.g. `term 4, 7 entries, 6 committed`. */
@@ -128,6 +130,8 @@ export interface PacketMark {
   readonly share: number;
   /** Set when it is already lost: it stands at `share`, with a ring of impact of this age, 0 (just now) to 1 (gone). */
   readonly lost?: number;
+  /** It was lost at a partition: it rebounds from there while it fades. */
+  readonly bounces?: boolean;
   /** Multiplies its size; 1 when absent. For what carries nothing new. */
   readonly scale?: number;
   /** One of many: no light and no trail of its own. */

@@ -90,7 +90,8 @@ export const ROLES: { readonly [role in Role]: RoleLook } = {
   balancer: look('replica', 'role.balancer', 'octagon', { size: 1.4, height: 1.5, ring: 'thin' }),
   backend: look('follower', 'role.backend', 'round'),
   draining: look('follower', 'role.draining', 'round', { height: 0.72 }),
-  down: look('idle', 'role.down', 'round', { height: 0.38, opacity: 0.55, crossed: true, hollow: true }),
+  // Running, but out of rotation: grey, without the cross of a crash.
+  down: look('idle', 'role.down', 'round'),
   probe: look('ok', 'role.probe', 'round', { glyph: 'plus' }),
   service: look('client', 'role.service', 'round', { form: 'orb' }),
   sidecar: look('leader', 'role.sidecar', 'round', { form: 'orb', size: 0.5, glyph: 'small' }),

@@ -192,6 +192,7 @@ function drawPackets(moment: CapMoment, layout: Layout, picture: PictureBuilder)
       picture.packet({
         ...packetMark(moment, layout, envelope),
         lost: age,
+        bounces: envelope.reason === 'cut',
         ...(envelope === last ? { label: text('cap-theorem.dropped') } : {}),
       });
   }

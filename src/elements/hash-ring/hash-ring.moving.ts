@@ -10,6 +10,7 @@ import { gaugeHeight } from '../../scene/shapes.ts';
 import { formatNumber } from '../base/text/index.ts';
 import { columnPlaces, loadOf, makeColumns, ownerRole } from './hash-ring.columns.ts';
 import type { Columns, RingMoment } from './hash-ring.columns.ts';
+import { drawMoved } from './hash-ring.moved.ts';
 import { at, drawRing, radii } from './hash-ring.picture.ts';
 
 const shareOf = (nowUs: number, startUs: number, endUs: number): number =>
@@ -243,6 +244,7 @@ export function draw(moment: RingMoment, picture: PictureBuilder): void {
   const { first, second } = columnPlaces(state);
   drawFull(moment, first, picture);
   if (second) drawCompared(moment, first, second, picture);
+  else drawMoved(moment, picture);
   for (const walk of state.walks) if (nowUs < walk.forgetUs) drawWalk(moment, walk, first, picture);
   drawScores(moment, first, picture);
   drawReplicas(moment, first, picture);

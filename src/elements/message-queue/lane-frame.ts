@@ -74,11 +74,12 @@ function drawHead(
   if (part.leader === null && isOutput === false && (row.replica === null || row.replica === part.replicas[0])) {
     picture.label({
       id: `${row.id}/offline`,
-      at: { x: headX + (tall ? 2.4 : 2.2), y: 0.2, z: row.z - (OFFSET.tray * scale) / 2 },
+      at: { x: headX + (tall ? 1.6 : 2.2), y: 0.2, z: row.z + (tall ? 0.25 : -0.1) * scale },
       text: text('message-queue.offline', { partition: row.partition }),
       role: 'fail',
       priority: 48,
-      side: 'centre',
+      // On phones the producers stand right behind the first lane.
+      side: tall ? 'below' : 'above',
       ground: 'pill',
     });
   }

@@ -12,6 +12,7 @@ import type { Moment } from '../base/concept.ts';
 import { crossing, layoutOf, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
+import { drawSiblingClocks } from './sibling-clocks.ts';
 import { keyShown, stripOf } from './tiles.ts';
 
 export type PartitionMoment = Moment<PartitionState>;
@@ -51,6 +52,7 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
   const key = keyShown(state);
   for (const node of state.nodes.values()) drawNode(moment, layout, node, key, picture);
   for (const { id, outstanding } of state.clients.values()) drawClient(moment, layout, id, outstanding.size, picture);
+  if (key !== null) drawSiblingClocks(moment, layout, key, picture);
   drawServices(moment, layout, picture);
   drawPackets(moment, layout, picture);
   if (!tall)
@@ -90,9 +92,11 @@ function drawNode(
   const at = placeOf(layout, node.id);
   picture.node(nodeMark(moment, layout, node));
   if (key === null || !node.up) return;
-  const { versions, siblings, clock } = stripOf(state, node, key, tall);
+  const { versions, siblings } = stripOf(state, node, key, tall);
   if (versions.length === 0) return;
-  const showsClock = !tall && scale > 0.75 && (siblings || node.volatile.role === 'primary');
+  const { clock, by } = versions.at(-1)!;
+  // A clock explains nothing while every node has the same version.
+  const showsClock = !tall && scale > 0.75 && (siblings || (node.volatile.role === 'primary' && by !== 'ancestor'));
   versionTiles(picture, {
     id: node.id,
     x: at.x,
@@ -270,6 +274,7 @@ function drawPackets(moment: PartitionMoment, layout: Layout, picture: PictureBu
     picture.packet({
       ...packetMark(moment, layout, envelope),
       lost: age,
+      bounces: envelope.reason === 'cut',
       ...(envelope === lost.at(-1) ? { label: text('network-partition.dropped') } : {}),
     });
   }

@@ -9,10 +9,8 @@ import { sidesNow } from './layout.ts';
 const MOST = 3;
 
 export interface Strip {
-  readonly versions: readonly Version[];
+  readonly versions: readonly (Version & { readonly clock: string })[];
   readonly siblings: boolean;
-  /** Clock of the newest tile. */
-  readonly clock: string;
 }
 
 /** Node that took the write: `n1` of the dot `n1:3`, or of `n1.2:1` with its third disk. */
@@ -59,8 +57,8 @@ export function stripOf(state: PartitionState, node: PartitionNode, key: string,
       id: tile.id,
       text: isVersion(tile) && !tall ? `${tile.key}=${tile.value}` : tile.value,
       by: by(tile),
+      clock: tile.clockText,
     })),
     siblings: tiles.some(({ siblings }) => siblings.length > 0),
-    clock: tiles.at(-1)?.clockText ?? '',
   };
 }

@@ -46,7 +46,7 @@ export function placeColumns(
   return placed;
 }
 
-const roleOfLog: Readonly<Record<string, Role>> = { ERROR: 'fail', WARN: 'warn', INFO: 'log' };
+export const roleOfLog: Readonly<Record<string, Role>> = { ERROR: 'fail', WARN: 'warn', INFO: 'log' };
 
 /** The requests that the lanes have room for, newest first, in their places. */
 export const placedIn = (state: ObservabilityState, layout: Pick<Layout, 'lanes' | 'word'>): readonly Placed[] =>

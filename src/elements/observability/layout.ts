@@ -17,6 +17,13 @@ export interface Layout {
   readonly collector: Floor;
   readonly collectorScale: number;
   readonly lanes: { readonly logs: LaneForm; readonly metrics: LaneForm; readonly traces: LaneForm };
+  /** Centres of the labels for the log line and the p95. */
+  readonly logLine: Floor;
+  readonly quantile: Floor;
+  /** `x` is its left edge, and `height` that of its tallest bar. */
+  readonly histogram: Floor & { readonly width: number; readonly height: number };
+  /** `names` is the width of the column of names. */
+  readonly waterfall: LaneForm & { readonly rows: number; readonly names: number };
   /** Of the word of a lane, from its left edge: telemetry begins behind it. */
   readonly word: number;
   /** Room for words beside every service. */
@@ -74,32 +81,45 @@ function placesOf(
 /** The plate for a stage; tall ones are laid out anew, with the collector in front of the lanes. */
 export function layoutOf(callers: Callers, tall: boolean): Layout {
   const rows = Math.max(...rowsOf(callers).values()) + 1;
-  const shared = { serviceScale: rows <= 2 ? (tall ? 0.9 : 1) : Math.max(0.42, 2.4 / rows), wordy: rows <= 3 };
+  const shared = { serviceScale: Math.min(tall ? 0.62 : 0.75, Math.max(0.42, 2.2 / rows)), wordy: rows <= 3 };
   if (tall) {
-    const lane = (z: number): LaneForm => ({ x: -3.85, z, width: 7.7, depth: 0.86 });
+    const lane = (z: number): LaneForm => ({ x: -3.85, z, width: 7.7, depth: 0.72 });
     return {
       ...shared,
-      plate: { shape: 'rectangle', width: 8.8, depth: 9.8, radius: 1.3, dots: true },
+      plate: { shape: 'rectangle', width: 8.8, depth: 10.4, radius: 1.3, dots: true },
       places: placesOf(callers, {
         left: -3.1,
         right: 3.2,
-        back: rows > 3 ? -4.2 : -2.9,
-        front: rows > 3 ? -1.9 : -1.5,
+        back: rows > 3 ? -4.7 : -3.75,
+        front: rows > 3 ? -2.5 : -2.35,
       }),
-      collector: { x: 0, z: 3.75 },
-      collectorScale: 1.12,
-      lanes: { logs: lane(-0.45), metrics: lane(0.62), traces: lane(1.7) },
+      collector: { x: 3.05, z: 3.9 },
+      collectorScale: 0.8,
+      lanes: { logs: lane(-1.32), metrics: lane(0.36), traces: lane(2.06) },
+      logLine: { x: 0, z: -0.5 },
+      quantile: { x: -1.25, z: 1.21 },
+      histogram: { x: 2.15, z: 1.45, width: 1.7, height: 0.6 },
+      waterfall: { x: -3.85, z: 3.74, width: 5.9, depth: 2.3, rows: 4, names: 3.5 },
       word: 1.75,
     };
   }
-  const lane = (z: number): LaneForm => ({ x: -5.05, z, width: 7.6, depth: 0.82 });
+  const lane = (z: number): LaneForm => ({ x: -5.05, z, width: 7.6, depth: 0.7 });
   return {
     ...shared,
-    plate: { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true },
-    places: placesOf(callers, { left: -4.1, right: 3.9, back: rows > 3 ? -3.2 : -2.75, front: rows > 3 ? -0.7 : -1.1 }),
-    collector: { x: 4.15, z: 1.65 },
+    plate: { shape: 'rectangle', width: 11.6, depth: 9.2, radius: 1.3, dots: true },
+    places: placesOf(callers, {
+      left: -4.1,
+      right: 3.9,
+      back: rows > 3 ? -4.1 : -3.4,
+      front: rows > 3 ? -1.95 : -2.2,
+    }),
+    collector: { x: 4.15, z: 0.45 },
     collectorScale: 1,
-    lanes: { logs: lane(0.62), metrics: lane(1.68), traces: lane(2.74) },
+    lanes: { logs: lane(-1.15), metrics: lane(0.25), traces: lane(1.65) },
+    logLine: { x: -0.6, z: -0.56 },
+    quantile: { x: -2.9, z: 0.95 },
+    histogram: { x: 3, z: 3.5, width: 2.2, height: 1.2 },
+    waterfall: { x: -5.05, z: 3.22, width: 7.6, depth: 2.15, rows: 5, names: 2.5 },
     word: 1.35,
   };
 }

@@ -1,5 +1,6 @@
 /** What the panels of observability say: cards, table, inspector. Fetched after the first picture. */
 import { ofLate } from '../../models/observability/alerts.ts';
+import { durationOf } from '../../models/observability/durations.ts';
 import { boundsUs } from '../../models/observability/histogram.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import {
@@ -15,6 +16,7 @@ import { collectorId } from '../../models/observability/state.ts';
 import type { Message, Service, Span } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
 import type { Card, Inspection, Table } from '../base/concept.ts';
+import { BUCKETS, exemplarBucket, waterfallOf } from './findings.ts';
 import { followedIn } from './lanes.ts';
 import { roleOf } from './observability.picture.ts';
 import { inMs, percent } from './observability.words.ts';
@@ -34,40 +36,23 @@ const spanLabel = (name: ObservingMoment['name'], { service, name: operation }: 
 /** Spans as a waterfall, each below its caller; of many the longest, and the one that the trace leads to. */
 function waterfall({ name, text }: ObservingMoment, { traceId, trace }: Column): Card | null {
   if (trace === null) return null;
-  const { spans } = trace;
-  const startUs = Math.min(...spans.map((span) => span.startUs)),
-    endUs = Math.max(...spans.map((span) => span.endUs));
-  const whole = Math.max(1, endUs - startUs);
   const culprit = rootCauseOf(trace);
-  const lasts = (span: Span): number => (span === culprit ? Infinity : span.endUs - span.startUs);
-  const shown = new Set([...spans].sort((a, b) => lasts(b) - lasts(a)).slice(0, rowsAtMost));
-  const row = ({
-    span,
-    depth,
-  }: {
-    readonly span: Span;
-    readonly depth: number;
-  }): { label: string; role: 'span' | 'fail'; share: number; from: number; dim: boolean; value: string } => ({
-    label: spanLabel(name, span, depth),
-    role: span.error ? 'fail' : 'span',
-    share: Math.max(0.02, (span.endUs - span.startUs) / whole),
-    from: (span.startUs - startUs) / whole,
-    dim: culprit !== null && span.spanId !== culprit.spanId,
-    value: text('{ms}', { ms: Math.round((span.endUs - span.startUs) / 1000) }),
-  });
   return {
     kind: 'bars',
     title: text('observability.card.trace', { id: traceId.slice(0, 4) }),
-    note: text('observability.ms', { ms: Math.round(whole / 1000) }),
-    rows: nestedSpans(spans)
-      .filter(({ span }) => shown.has(span))
-      .map(row),
+    note: text('observability.ms', { ms: Math.round(durationOf(trace) / 1000) }),
+    rows: waterfallOf(trace, rowsAtMost).map(({ span, depth, from, share, ms }) => ({
+      label: spanLabel(name, span, depth),
+      role: span.error ? 'fail' : 'span',
+      share,
+      from,
+      dim: culprit !== null && span.spanId !== culprit.spanId,
+      value: text('{ms}', { ms }),
+    })),
   };
 }
 
-/** Buckets that are shown: from 50 ms to 2.5 s nearly everything lies. */
-const first = 3,
-  last = 11;
+const { first, last } = BUCKETS;
 
 /** Place of a value among the columns, 0–1; even within a bucket, as the estimate takes it. */
 function placeOf(ms: number): number {
@@ -84,8 +69,7 @@ function histogram(moment: ObservingMoment, followed: Column | null): Card | nul
   const { counts, count, p50, p95, p99 } = ofLate(state);
   if (count === 0) return null;
   const most = Math.max(...counts);
-  const dot =
-    followed?.trace && state.config.exemplars ? boundsUs.findIndex((bound) => followed.durationUs <= bound) : -1;
+  const dot = exemplarBucket(state, followed);
   const quantiles = { p50, p95, p99 };
   return {
     kind: 'columns',

@@ -7,6 +7,7 @@ import { activeAt, activeSeries, rootCauseOf, inFlight } from '../../models/obse
 import type { InFlight } from '../../models/observability/views.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import type { Moment } from '../base/concept.ts';
+import { drawLatency, drawLogLine, drawWaterfall } from './findings.ts';
 import { drawLanes, followedIn, placedIn } from './lanes.ts';
 import type { Focus } from './lanes.ts';
 import { layoutOf } from './layout.ts';
@@ -34,6 +35,8 @@ export function drawObserving(moment: ObservingMoment, picture: PictureBuilder):
     thread: followed === null || tall ? '' : text('observability.trace', { id: followed.traceId.slice(0, 4) }),
   };
   drawLanes(picture, layout, placed, followed, words, { focus, exemplars: state.config.exemplars });
+  for (const lane of lanesInOrder)
+    if (focus === 'all' || focus === lane) findings[lane](moment, layout, followed, picture);
   drawFeeds(layout, picture);
   drawCalls(moment, layout, picture);
   for (const service of state.services.values())
@@ -90,6 +93,8 @@ function drawService(
           ms: Math.round((culprit.endUs - culprit.startUs) / 1000),
         })
       : ailmentOf(moment, service);
+  const isFrontLeaf =
+    !moment.state.callers.includes(service.number) && [...layout.places.values()].some(({ z }) => z < at.z);
   const values = { open: activeAt(moment.state, service, moment.nowUs), factor: slow.factor };
   picture.node({
     id,
@@ -100,6 +105,8 @@ function drawService(
     ...(selected === id ? { selected: true } : {}),
     ...(badge === null || !up ? {} : { badge }),
     caption: name(id),
+    // Above a service in front, the name would cover the calls behind it. One that calls no other has room on its right.
+    ...(isFrontLeaf && { captionSide: 'right' }),
     spoken: text(slow.factor === 1 ? 'observability.spoken' : 'observability.spoken-slow', values),
   });
 }
@@ -186,6 +193,7 @@ function drawCalls({ state }: ObservingMoment, layout: Layout, picture: PictureB
 }
 
 const lanesInOrder = ['logs', 'metrics', 'traces'] as const;
+const findings = { logs: drawLogLine, metrics: drawLatency, traces: drawWaterfall };
 const tones = { logs: 'follower', metrics: 'replica', traces: 'owner-4' } as const;
 
 /** Where a lane ends, and where its feed meets the collector. */
@@ -196,11 +204,12 @@ function feedOf(
 ): readonly [Floor, Floor, Floor] {
   const from = { x: lane.x + lane.width + 0.12, z: lane.z };
   if (collector.z > lanes.traces.z) {
-    const to = { x: collector.x + 0.95 * collectorScale, z: collector.z + (index - 1) * 0.3 };
+    const x = collector.x + (index - 1) * 0.4;
+    const [start, end] = [lanes.traces.z + lane.depth / 2, collector.z - 0.9 * collectorScale];
     return [
-      { x: lane.x + lane.width - 0.35 - index * 0.5, z: lanes.traces.z + 0.5 },
-      { x: collector.x + 2.6 - index * 0.4, z: collector.z - 0.1 + (index - 1) * 0.25 },
-      to,
+      { x, z: start },
+      { x, z: (start + end) / 2 },
+      { x, z: end },
     ];
   }
   const to = { x: collector.x - 0.98 * collectorScale, z: collector.z + (index - 1) * 0.42 };

@@ -23,14 +23,15 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
   const { state, nowUs, text } = moment;
   const read = observabilityReadouts(state, nowUs);
   const followed = followedIn(state, moment.selected);
-  const alert = read.alerts.length > 0;
+  const alert = read.alerts.includes('HighLatency');
   return [
     { label: text('observability.p50'), value: inMs(read.latencyP50, moment) },
     {
-      label: text('observability.p99'),
-      value: inMs(read.latencyP99, moment),
+      label: text('observability.p95'),
+      value: inMs(read.latencyP95, moment),
       ...(alert ? { role: 'warn' as const } : {}),
     },
+    { label: text('observability.p99'), value: inMs(read.latencyP99, moment) },
     followed === null
       ? { label: text('observability.kept'), value: percent(read.tracesKeptShare, moment) }
       : { label: text('role.span'), value: followed.traceId.slice(0, 4), role: 'span' },

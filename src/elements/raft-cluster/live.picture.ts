@@ -33,7 +33,13 @@ function drawPackets(
     const age = (nowUs - (envelope.lostUs ?? nowUs)) / (IMPACT_MS * usPerViewingMs);
     if (age < 0 || age >= 1) continue;
     const packet = packetMark(moment, layout, cracks, envelope);
-    if (packet) picture.packet({ ...packet, lost: age, label: moment.text('raft-cluster.dropped') });
+    if (packet)
+      picture.packet({
+        ...packet,
+        lost: age,
+        bounces: envelope.reason === 'cut',
+        label: moment.text('raft-cluster.dropped'),
+      });
   }
 }
 

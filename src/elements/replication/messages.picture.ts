@@ -50,6 +50,7 @@ export function drawPackets(
       picture.packet({
         ...packetMark(moment, layout, cracks, envelope),
         lost: age,
+        bounces: envelope.reason === 'cut',
         label: text('replication.dropped'),
       });
   }

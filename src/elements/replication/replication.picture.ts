@@ -152,8 +152,16 @@ function drawServer(
     });
   const mark = nodeMark(moment, layout, server, at);
   picture.node(mark);
-  if (server.up && server.role === 'standby' && isOver(lagNow(state, server, nowUs)))
+  const lag = lagNow(state, server, nowUs);
+  if (server.up && server.role === 'standby' && isOver(lag)) {
     lagDot(picture, { id: server.id, ...at, scale: layout.scale, top: nodeHeight(mark) });
+    drawNote(lane, 'lag', moment.text('replication.row.late', { ms: Math.round(lag.ms) }), 'fail', picture);
+  }
+  const timeline = state.ledger.history.at(-1)?.timeline ?? 1;
+  if (server.id === state.primary && timeline > 1)
+    drawNote(lane, 'timeline', moment.text('replication.row.timeline', { timeline }), 'primary', picture);
+  const { length: count } = lostOn(state, server);
+  if (count > 0) drawNote(lane, 'loss', moment.text('replication.row.lost', { count }), 'fail', picture);
   const text = rowWords(moment, server);
   if (text === '') return;
   const right = { x: layout.lanesX + layout.slots * layout.slotPitch + 0.05, y: 0.1, z: at.z };
@@ -167,6 +175,21 @@ function drawServer(
     priority: 28,
     side: 'right',
     ground: 'pill',
+  });
+}
+
+/** A remark about a log, just behind its tray. */
+function drawNote(lane: OffsetLaneSpec, kind: string, text: string, role: Role, picture: PictureBuilder): void {
+  const at = { x: offsetX(lane, lane.first + lane.cells.length / 2), y: 0, z: lane.z - 0.55 };
+  picture.label({
+    id: `${lane.id}/${kind}`,
+    at,
+    text,
+    role,
+    priority: 27,
+    side: 'centre',
+    ground: 'pill',
+    small: true,
   });
 }
 

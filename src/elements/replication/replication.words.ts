@@ -69,6 +69,15 @@ export function facts(moment: ReplicationMoment): readonly Fact[] {
       note: lag === null ? '' : text('replication.lag-ms', { ms: Math.round(lag.ms) }),
       ...(lag !== null && isOver(lag) ? { role: 'fail' as const } : {}),
     },
+    ...(state.stats.lost > 0
+      ? [
+          {
+            label: text('replication.lost-writes'),
+            value: text('{count}', { count: state.stats.lost }),
+            role: 'fail' as const,
+          },
+        ]
+      : []),
   ];
 }
 

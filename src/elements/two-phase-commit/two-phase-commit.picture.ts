@@ -149,7 +149,8 @@ function drawPackets(moment: CommitMoment, layout: Layout, picture: PictureBuild
   for (const envelope of state.network.inFlight.values()) picture.packet(packetMark(moment, layout, envelope));
   for (const envelope of state.network.lost) {
     const age = (nowUs - (envelope.lostUs ?? nowUs)) / (IMPACT_MS * usPerViewingMs);
-    if (age >= 0 && age < 1) picture.packet({ ...packetMark(moment, layout, envelope), lost: age });
+    if (age >= 0 && age < 1)
+      picture.packet({ ...packetMark(moment, layout, envelope), lost: age, bounces: envelope.reason === 'cut' });
   }
 }
 

@@ -3,7 +3,7 @@ import { mix, satin, shade } from '../palette.ts';
 import type { PacketMark, Point } from '../picture.ts';
 import { packetOpacity, packetSize } from '../packet-looks.ts';
 import { ROLES } from '../roles.ts';
-import { packetPoint, travelled } from '../packet-path.ts';
+import { impactPoint, packetPoint, travelled } from '../packet-path.ts';
 import { circle, PACKET, roundedRectangle, SHADOW } from '../shapes.ts';
 import type { FlatMarks } from './marks.ts';
 import { disc, glow, hull, softened, through, type Dot, type Pen } from './pen.ts';
@@ -29,7 +29,7 @@ function drawPacketFloor(pen: Pen, packet: PacketMark): void {
     (dark ? 0.6 : 0.26) * whole,
     0.007,
   );
-  if (packet.lost !== undefined) drawImpact(pen, key, place, packet.lost);
+  if (packet.lost !== undefined) drawImpact(pen, key, impactPoint(packet), packet.lost);
   if (packet.plain) return;
   drawTrail(pen, key, packet, pen.colour(ROLES[role].line));
   const colour = pen.colour(packet.shape === 'key' && !dark ? 'shadow' : ROLES[role].body);

@@ -110,14 +110,15 @@ function drawPin(picture: PictureBuilder, spec: OffsetLaneSpec, pin: OffsetPin, 
   const scale = pitch / OFFSET.pitch;
   const z = spec.z + (behind ? -1 : 1) * (OFFSET.tray / 2 + 0.13);
   const x = Math.max(spec.x, offsetX(spec, pin.at)) + OFFSET.thirds[pin.shape] * scale;
-  const size = OFFSET.pin * (pin.shape === 'diamond' ? 1.25 : 1);
+  const size = OFFSET.pin * (pin.shape === 'diamond' ? 0.95 : 0.85);
   picture.solid({
     id: `${spec.id}/pin/${pin.id}`,
     shape: pin.shape === 'square' ? 'rounded-square' : pin.shape,
     x,
     z,
     width: size,
-    height: 0.16,
+    // Low and narrower than its third of a position, so that three pins side by side stay distinct.
+    height: 0.06,
     role: pin.role,
   });
   const last = spec.first + spec.cells.length - 1;

@@ -29,7 +29,8 @@ function ground(picture: PictureBuilder, spec: SignalLaneSpec): void {
       at: { x: spec.x + 0.5, y: 0, z: spec.z },
       text: spec.word,
       role: 'text',
-      priority: 27,
+      priority: 34,
+      small: true,
       side: 'centre',
       ground: 'pill',
     });
@@ -139,7 +140,7 @@ export interface TraceThreadSpec {
   readonly id: string;
   /** Places it runs through, from the back to the front. */
   readonly through: readonly { readonly x: number; readonly z: number }[];
-  /** Words of the pill at its front end: `trace 7f3a`; empty: none. */
+  /** Words of the pill beside its last stretch: `trace 7f3a`; empty: none. */
   readonly label: string;
 }
 
@@ -151,11 +152,11 @@ export function traceThread(picture: PictureBuilder, { id, through, label }: Tra
   if (label !== '')
     picture.label({
       id: `${id}/label`,
-      at: { x: end.x, y: 0, z: end.z + 0.42 },
+      at: { x: end.x, y: 0, z: end.z - 0.8 },
       text: label,
       role: 'span',
       priority: 28,
-      side: 'below',
+      side: 'right',
       ground: 'pill',
     });
 }

@@ -125,7 +125,7 @@ function nodeWishes(picture: Picture, camera: Camera, badgesOnly: boolean): Wish
       role: node.role,
       // The longer ones last: they can leave their badge where there is no room.
       priority: node.selected ? 50 : named ? (node.badge ? 45 : 46) : node.role === 'leader' ? 40 : 30,
-      side: 'above',
+      side: node.captionSide ?? 'above',
       around: aroundNode(camera, node),
       selected: node.selected === true,
       plain: false,
@@ -234,7 +234,14 @@ function measure(wish: Wish, { text: words, badge }: Said, most: number): Measur
   const rest = 2 * pad + (badgeWidth ? badgeWidth + PILL.gap - 2 : 0);
   const text = fitted(words, size, PILL.weight, most - rest);
   const width = textWidth(text, size, PILL.weight);
-  return { width: width + rest, height: wish.plain ? 16 : height, text, textWidth: width, badge, badgeWidth };
+  return {
+    width: width + rest,
+    height: wish.plain ? (wish.small ? 13 : 16) : height,
+    text,
+    textWidth: width,
+    badge,
+    badgeWidth,
+  };
 }
 
 function clamp(value: number, least: number, most: number): number {

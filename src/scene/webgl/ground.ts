@@ -14,7 +14,7 @@ import type {
 } from '../picture.ts';
 import { formOf, nodeHalfDepth, nodeHeight, nodeRadius, thinRing } from '../node-body.ts';
 import { ROLES } from '../roles.ts';
-import { packetPoint, travelled } from '../packet-path.ts';
+import { impactPoint, packetPoint, travelled } from '../packet-path.ts';
 import { ringSides } from '../solid-shapes.ts';
 import {
   arcPoints,
@@ -319,7 +319,8 @@ export function drawPacketFloor(sheet: Sheet, studio: Studio, packet: PacketMark
   if (packet.lost === undefined) return;
   const red = tone(studio, 'fail');
   const radius = PACKET.impact * (0.45 + 0.55 * Math.min(1, packet.lost * 1.6));
-  sheet.glow(at, 0.008, PACKET.impact * 1.7, glowPaint(studio, red, (dark ? 0.28 : 0.5) * whole));
+  const impact = impactPoint(packet);
+  sheet.glow(impact, 0.008, PACKET.impact * 1.7, glowPaint(studio, red, (dark ? 0.28 : 0.5) * whole));
   const width = ribbonWidth(studio, 0.045, 2.2);
   sheet.band(
     radius - width / 2,
@@ -328,7 +329,7 @@ export function drawPacketFloor(sheet: Sheet, studio: Studio, packet: PacketMark
     1,
     0.009,
     { colour: red, opacity: Math.min(1, whole * 1.6) },
-    at,
+    impact,
     40,
   );
 }

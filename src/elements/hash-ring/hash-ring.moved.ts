@@ -1,0 +1,39 @@
+/** What the last change of servers moved: a ring around each key that changed owner, their count, and that of hash mod N. */
+import { keysAt } from '../../models/hash-ring/moves.ts';
+import { turnOf } from '../../models/hash-ring/state.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import { ownerRole } from './hash-ring.columns.ts';
+import type { RingMoment } from './hash-ring.columns.ts';
+import { radii } from './hash-ring.picture.ts';
+import { changeShownUs } from './hash-ring.words.ts';
+
+export function drawMoved({ state, nowUs, text, tall }: RingMoment, picture: PictureBuilder): void {
+  const { lastChange, lastMove, handOvers, placement, config } = state;
+  if (!lastChange || !lastMove || lastChange.kind === 'rebuild' || nowUs - lastChange.atUs > changeShownUs) return;
+  // Of a large move the model keeps a sample, and rings around those alone would understate it.
+  if (handOvers.length === lastMove.count)
+    for (const { key, to } of handOvers) {
+      const turn = turnOf(placement.positions[key]!);
+      picture.trace({
+        id: `moved-${key}`,
+        radius: radii.rail,
+        from: turn,
+        to: turn,
+        role: ownerRole(to),
+        rings: 'from',
+      });
+    }
+  const keys = keysAt(lastMove);
+  const modulo = text('{count}', { count: Math.round(lastMove.modulo * keys) });
+  picture.label({
+    id: 'moved',
+    at: { x: 0, y: 0, z: 1.65 },
+    text: text(tall ? 'hash-ring.moved-short' : 'hash-ring.moved', { count: lastMove.count, keys }),
+    ...(config.algorithm !== 'modulo' && { badge: `mod N: ${modulo}` }),
+    role: 'text',
+    priority: 30,
+    side: 'centre',
+    ground: 'pill',
+    small: true,
+  });
+}

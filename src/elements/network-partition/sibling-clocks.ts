@@ -1,0 +1,32 @@
+import type { PartitionState } from '../../models/network-partition/state.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import type { Moment } from '../base/concept.ts';
+import type { Layout } from './layout.ts';
+import { stripOf } from './tiles.ts';
+
+/** The vector clocks of concurrent versions, side by side at the front of the plate so that they can be compared. */
+export function drawSiblingClocks(
+  { state, tall }: Moment<PartitionState>,
+  { plate }: Layout,
+  key: string,
+  picture: PictureBuilder,
+): void {
+  const strip = [...state.nodes.values()]
+    .filter(({ up }) => up)
+    .map((node) => stripOf(state, node, key, false))
+    .find(({ siblings }) => siblings);
+  strip?.versions.forEach(({ id, text, clock, by }, index, { length }) => {
+    picture.label({
+      id: `clock/${id}`,
+      at: { x: 7.4 * ((index + 0.5) / length - 0.5), y: 0, z: plate.depth / 2 - 0.35 },
+      text,
+      badge: `[${clock}]`,
+      role: by === 'b' ? 'version-b' : 'version-a',
+      priority: 35,
+      side: 'centre',
+      ground: 'pill',
+      small: tall,
+      group: 'clocks',
+    });
+  });
+}

@@ -1,0 +1,167 @@
+/** What each signal reveals, drawn next to its lane: the log line, the p95 with its histogram, and the trace as a waterfall. */
+import { limits, ofLate } from '../../models/observability/alerts.ts';
+import { boundsUs } from '../../models/observability/histogram.ts';
+import type { ObservabilityState, Span, StoredTrace } from '../../models/observability/state.ts';
+import { nestedSpans, rootCauseOf } from '../../models/observability/views.ts';
+import type { Column } from '../../models/observability/views.ts';
+import { tray } from '../../scene/kits/tray.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import type { Moment } from '../base/concept.ts';
+import { roleOfLog } from './lanes.ts';
+import type { Layout } from './layout.ts';
+
+type ObservingMoment = Moment<ObservabilityState>;
+
+/** The histogram buckets that are shown: nearly all requests take between 25 ms and 2.5 s. */
+export const BUCKETS = { first: 3, last: 11 } as const;
+
+export interface WaterfallRow {
+  readonly span: Span;
+  readonly depth: number;
+  /** Start and length, as shares of the whole trace. */
+  readonly from: number;
+  readonly share: number;
+  readonly ms: number;
+}
+
+/** Each span below its caller. Of more than `most` spans, the root cause and the longest others are kept. */
+export function waterfallOf(trace: StoredTrace, most: number): readonly WaterfallRow[] {
+  const { spans } = trace;
+  const startUs = Math.min(...spans.map((span) => span.startUs));
+  const wholeUs = Math.max(1, ...spans.map((span) => span.endUs - startUs));
+  const culprit = rootCauseOf(trace);
+  const weight = (span: Span): number => (span === culprit ? Infinity : span.endUs - span.startUs);
+  const shown = new Set([...spans].sort((a, b) => weight(b) - weight(a)).slice(0, most));
+  return nestedSpans(spans)
+    .filter(({ span }) => shown.has(span))
+    .map(({ span, depth }) => ({
+      span,
+      depth,
+      from: (span.startUs - startUs) / wholeUs,
+      share: Math.max(0.02, (span.endUs - span.startUs) / wholeUs),
+      ms: Math.round((span.endUs - span.startUs) / 1000),
+    }));
+}
+
+/** The bucket whose exemplar is the followed request; -1 if there is none. */
+export const exemplarBucket = ({ config }: ObservabilityState, followed: Column | null): number =>
+  followed?.trace && config.exemplars ? boundsUs.findIndex((bound) => followed.durationUs <= bound) : -1;
+
+/** The text of the raised tile: the most severe log line that carries the id of the followed trace. */
+export function drawLogLine(
+  { name, tall }: ObservingMoment,
+  { logLine }: Layout,
+  followed: Column | null,
+  picture: PictureBuilder,
+): void {
+  const line = followed?.logs[0];
+  if (!line?.traceId) return;
+  picture.label({
+    id: 'logs/line',
+    at: { ...logLine, y: 0 },
+    text: `${name(line.service)} · ${line.body}`,
+    badge: tall ? line.severity : `${line.severity} ${line.traceId.slice(0, 4)}`,
+    role: roleOfLog[line.severity] ?? 'log',
+    priority: 29,
+    side: 'centre',
+    ground: 'pill',
+    small: true,
+  });
+}
+
+/** The p95 against the threshold of its alert, and the histogram that it is estimated from. */
+export function drawLatency(
+  { state, text, tall }: ObservingMoment,
+  { quantile, histogram }: Layout,
+  followed: Column | null,
+  picture: PictureBuilder,
+): void {
+  const { counts, p95 } = ofLate(state);
+  if (p95 === null) return;
+  const fires = state.alerts.some(({ name, firing }) => name === 'HighLatency' && firing);
+  const [value, limit] = [p95, limits.latencyMs].map((ms) => text('observability.ms', { ms: Math.round(ms) }));
+  picture.label({
+    id: 'metrics/p95',
+    at: { ...quantile, y: 0 },
+    text: `p95 ${value} ${Math.round(p95) === limits.latencyMs ? '≈' : p95 > limits.latencyMs ? '>' : '<'} ${limit}`,
+    ...(fires && { badge: text('observability.firing') }),
+    role: fires ? 'warn' : 'metric',
+    priority: 29,
+    side: 'centre',
+    ground: 'pill',
+    small: true,
+  });
+  const { z, width } = histogram;
+  const pitch = width / (BUCKETS.last - BUCKETS.first);
+  for (let bucket = BUCKETS.first; bucket < BUCKETS.last; bucket += 1) {
+    const x = histogram.x + (bucket - BUCKETS.first + 0.5) * pitch;
+    const height = 0.02 + (histogram.height * (counts[bucket] ?? 0)) / Math.max(...counts);
+    const bar = { x, z, width: pitch * 0.8, shadow: false };
+    picture.solid({ ...bar, id: `metrics/bucket-${bucket}`, shape: 'block', height, role: 'metric' });
+    if (bucket === exemplarBucket(state, followed))
+      picture.solid({
+        ...bar,
+        id: 'metrics/exemplar',
+        shape: 'orb',
+        y: height,
+        height: bar.width,
+        role: 'span',
+        edge: 'text',
+        contour: 1.5,
+      });
+  }
+  if (tall) return;
+  const [from, to] = [BUCKETS.first, BUCKETS.last].map((bucket) => boundsUs[bucket - 1]! / 1000);
+  picture.label({
+    id: 'metrics/axis',
+    at: { x: histogram.x + width / 2, y: 0, z: z + 0.45 },
+    text: `${from}–${text('observability.ms', { ms: to! })}`,
+    role: 'muted',
+    priority: 12,
+    side: 'centre',
+    ground: 'plain',
+    small: true,
+  });
+}
+
+/** The followed trace, one named row for each span, with the root cause outlined. */
+export function drawWaterfall(
+  { name, text }: ObservingMoment,
+  { waterfall }: Layout,
+  followed: Column | null,
+  picture: PictureBuilder,
+): void {
+  const { x, z, width, depth, rows, names } = waterfall;
+  tray(picture, { id: 'traces/waterfall', x: x + width / 2, z, width, depth: depth + 0.1, corner: 0.18 });
+  if (!followed?.trace) return;
+  const culprit = rootCauseOf(followed.trace);
+  const length = width - names - 0.2;
+  waterfallOf(followed.trace, rows).forEach(({ span, from, share, ms }, row) => {
+    const rowZ = z + depth * ((row + 0.5) / rows - 0.5);
+    picture.solid({
+      id: `traces/span-${row}`,
+      shape: 'slab',
+      x: x + names + (from + share / 2) * length,
+      z: rowZ,
+      y: 0.004,
+      width: Math.max(0.1, share * length),
+      depth: 0.26,
+      height: 0.08,
+      role: span.error ? 'fail' : 'span',
+      shadow: false,
+      entry: `trace:${followed.traceId}`,
+      ...(span === culprit && { edge: 'text', contour: 2.2 }),
+    });
+    picture.label({
+      id: `traces/span-${row}/text`,
+      at: { x: x + names / 2, y: 0, z: rowZ },
+      text: `${name(span.service)} ${text('observability.ms', { ms })}`,
+      brief: name(span.service),
+      role: span === culprit ? 'span' : 'text',
+      priority: span === culprit ? 33 : 32,
+      side: 'centre',
+      ground: 'plain',
+      small: true,
+    });
+  });
+}
