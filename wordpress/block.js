@@ -7,12 +7,26 @@
   const parsed = (markup) => new window.DOMParser().parseFromString(markup, 'text/html').body;
   const diagramIn = (body) => body.querySelector(names.join());
 
-  /** The tags of the library and their text, and nothing else that a post may hold. */
+  /** WordPress takes the first `>` for the end of a tag, so the post would break if the plugin were deactivated. */
+  const escapeValues = (markup) =>
+    markup.replace(
+      /<[a-z](?:[^<>"']|"[^"]*"|'[^']*')*>/gi,
+      (tag) => `<${tag.slice(1, -1).replaceAll('<', '&lt;').replaceAll('>', '&gt;')}>`,
+    );
+
+  /** Copies our markup and nothing that could run script: an administrator may be reviewing an author's post. */
   const copied = (node, page) => {
     if (node.nodeType === 3) return page.createTextNode(node.data);
-    const copy = page.createElement(tags[node.localName] ? node.localName : 'span');
+    const known = node.localName?.startsWith('ds-') && tags[node.localName];
+    const copy = page.createElement(
+      known || /^(?:pre|br|p|div|button)$/.test(node.localName) ? node.localName : 'span',
+    );
     for (const { name, value } of node.attributes ?? [])
-      if (tags[node.localName]?.attributes[name] !== undefined) copy.setAttribute(name, value);
+      if (
+        /^(?:slot|lang|data-ds-[a-z-]+)$/.test(name) ||
+        (known && (name === 'id' || Object.hasOwn(known.attributes, name)))
+      )
+        copy.setAttribute(name, value);
     for (const child of node.childNodes) copy.append(copied(child, page));
     return copy;
   };
@@ -20,10 +34,10 @@
   function Preview({ content }) {
     const place = useRef();
     useEffect(() => {
-      const diagram = diagramIn(parsed(content));
+      const nodes = [...parsed(content).childNodes];
       // Not at every key that is pressed.
       const timer = setTimeout(
-        () => place.current.replaceChildren(...(diagram ? [copied(diagram, place.current.ownerDocument)] : [])),
+        () => place.current.replaceChildren(...nodes.map((node) => copied(node, place.current.ownerDocument))),
         400,
       );
       return () => clearTimeout(timer);
@@ -37,7 +51,7 @@
     const choose = (next) => setAttributes({ content: `<${next}>\n${tags[next].summary ?? ''}\n</${next}>` });
     const setScenario = (scenario) => {
       diagram.setAttribute('scenario', scenario);
-      setAttributes({ content: diagram.outerHTML });
+      setAttributes({ content: diagram.ownerDocument.body.innerHTML });
     };
     const option = (value) => ({ value, label: value.replace(/^ds-/, '').replaceAll('-', ' ') });
     return h(
@@ -57,19 +71,18 @@
           onChange: setScenario,
         }),
       diagram && h(Preview, { content }),
-      diagram &&
-        h(components.TextareaControl, {
-          label: __('Markup', 'ds-elements'),
-          help: __('Attributes, timed actions and notes, as the playground writes them.', 'ds-elements'),
-          value: content,
-          rows: 6,
-          onChange: (next) => setAttributes({ content: next }),
-        }),
+      h(components.TextareaControl, {
+        label: __('Markup', 'ds-elements'),
+        help: __('Attributes, timed actions and notes, as the playground writes them.', 'ds-elements'),
+        value: content,
+        rows: 6,
+        onChange: (next) => setAttributes({ content: next }),
+      }),
     );
   }
 
   blocks.registerBlockType('ds-elements/diagram', {
     edit: Edit,
-    save: ({ attributes }) => h(RawHTML, null, attributes.content ?? ''),
+    save: ({ attributes }) => h(RawHTML, null, escapeValues(attributes.content ?? '')),
   });
 })(window.wp, window.dsElementsTags);

@@ -11,6 +11,8 @@
 
 defined( 'ABSPATH' ) || exit;
 
+require_once __DIR__ . '/protect.php';
+
 /** Tags and the attributes that each may have, as the build found them. */
 function ds_elements_tags() {
 	static $tags = null;
@@ -20,18 +22,16 @@ function ds_elements_tags() {
 	return $tags;
 }
 
-/** The loader, which weighs 3 kB and fetches a diagram when a reader comes near it. The block names it, too. */
+/** The loader, which fetches a diagram when a reader comes near it. The block names it, too. */
 function ds_elements_register() {
 	wp_register_script( 'ds-elements', plugins_url( 'cdn/ds-elements.classic.js', __FILE__ ), array(), '{{version}}', true );
 	$editor = array( 'wp-blocks', 'wp-block-editor', 'wp-components', 'wp-element', 'wp-i18n' );
 	wp_register_script( 'ds-elements-block', plugins_url( 'block.js', __FILE__ ), $editor, '{{version}}', true );
 	wp_add_inline_script( 'ds-elements-block', 'window.dsElementsTags = ' . wp_json_encode( ds_elements_tags() ), 'before' );
 	register_block_type( __DIR__ );
-	add_shortcode( 'ds', 'ds_elements_shortcode' );
-	add_shortcode( 'ds-at', 'ds_elements_shortcode' );
-	add_shortcode( 'ds-note', 'ds_elements_shortcode' );
-	add_shortcode( 'ds-node', 'ds_elements_shortcode' );
-	add_shortcode( 'ds-link', 'ds_elements_shortcode' );
+	foreach ( array( 'ds', ...array_keys( ds_elements_tags() ) ) as $name ) {
+		add_shortcode( $name, 'ds_elements_shortcode' );
+	}
 }
 add_action( 'init', 'ds_elements_register' );
 
@@ -55,24 +55,22 @@ function ds_elements_allow( $allowed, $context ) {
 	if ( 'post' !== $context ) {
 		return $allowed;
 	}
-	$everywhere = array( 'class', 'id', 'style', 'title', 'lang', 'dir', 'slot', 'data-*' );
+	$everywhere = array( 'class', 'id', 'style', 'title', 'lang', 'dir', 'slot', 'role', 'aria-label', 'data-*' );
 	foreach ( ds_elements_tags() as $tag => $known ) {
 		$allowed[ $tag ] = array_fill_keys( array_merge( array_keys( $known['attributes'] ), $everywhere ), true );
 	}
 	// Buttons that act on a diagram: `<button commandfor="raft" command="--crash leader">`.
 	$allowed['button'] = array_merge( (array) ( $allowed['button'] ?? array() ), array_fill_keys( array( 'command', 'commandfor' ), true ) );
+	foreach ( array( 'p', 'span', 'div', 'figcaption' ) as $tag ) {
+		if ( is_array( $allowed[ $tag ] ?? null ) ) {
+			$allowed[ $tag ]['slot'] = true;
+		}
+	}
 	return $allowed;
 }
 add_filter( 'wp_kses_allowed_html', 'ds_elements_allow', 10, 2 );
 
-/** An empty line ends a paragraph for WordPress, and would end a diagram in the middle. */
-function ds_elements_keep_whole( $content ) {
-	$whole = fn( $found ) => preg_replace( '/\n\s*\n/', "\n", $found[0] );
-	return preg_replace_callback( '~<(ds-[a-z-]+)\b.*?</\1>~s', $whole, $content ) ?? $content;
-}
-add_filter( 'the_content', 'ds_elements_keep_whole', 9 );
-
-/** `[ds raft-cluster nodes="5"]Five servers.[/ds]`; inside it `[ds-at time="1s" do="crash" target="leader"]` and `[ds-note]`, `[ds-node]`, `[ds-link]`. */
+/** `[ds raft-cluster nodes="5"]Five servers.[/ds]`; every tag is a shortcode too, such as `[ds-at time="1s" do="heal"]`. */
 function ds_elements_shortcode( $given, $content, $name ) {
 	$given = (array) $given;
 	$tag   = 'ds' === $name ? 'ds-' . preg_replace( '/^ds-/', '', (string) ( $given[0] ?? '' ) ) : $name;
@@ -89,7 +87,8 @@ function ds_elements_shortcode( $given, $content, $name ) {
 		// A word alone switches something on: `paused`.
 		$attributes .= is_int( $key ) ? " $value" : " $key=\"" . esc_attr( $value ) . '"';
 	}
-	// WordPress made paragraphs of the lines before it came to the shortcode.
-	$inside = preg_replace( '~</?p>|<br\s*/?>~', '', do_shortcode( (string) $content ) );
+	// Removes the paragraphs and breaks that `wpautop` added, but not those of steps, captions and flowchart labels.
+	$added  = '~(?:<pre\b.*?</pre>|<p\s.*?</p>)(*SKIP)(*FAIL)|</?p>|<br\s*/?>~s';
+	$inside = preg_replace( $added, '', ds_elements_do_shortcode( (string) $content ) );
 	return wp_kses( "<$tag$attributes>$inside</$tag>", 'post' );
 }

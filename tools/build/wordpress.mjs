@@ -12,10 +12,15 @@ const elements = manifest.modules.flatMap(({ declarations }) => declarations).fi
 
 /** What timed actions are given, of all elements together. */
 const given = elements.flatMap((element) => (element['x-actions'] ?? []).flatMap((action) => action.arguments));
+/** `do="set"` takes any setting as an attribute. */
+const settings = [
+  ...elements.flatMap(({ attributes = [] }) => attributes.map(({ name }) => name)),
+  ...Object.values(childTags).flatMap((attributes) => attributes.map(([name]) => name)),
+];
 const children = Object.fromEntries(
   Object.entries(childTags).map(([tag, attributes]) => {
     const names = attributes.map(([name]) => name);
-    return [tag, tag === 'ds-at' ? [...new Set([...names, 'name', 'value', 'groups', ...given])] : names];
+    return [tag, tag === 'ds-at' ? [...new Set([...names, 'name', 'value', 'groups', ...given, ...settings])] : names];
   }),
 );
 
