@@ -1,10 +1,12 @@
 // Connects the forms of the page with the diagrams: each field is the attribute of its name.
+import { quoted } from './snippets.js';
+
 const diagrams = (form) => form.dataset.for.split(' ').map((id) => document.getElementById(id));
 
 function snippet(diagram) {
   const attributes = [...diagram.attributes]
     .filter(({ name }) => !['id', 'class', 'role', 'aria-label'].includes(name))
-    .map(({ name, value }) => (value === '' ? ` ${name}` : ` ${name}="${value}"`));
+    .map(({ name, value }) => (value === '' ? ` ${name}` : ` ${name}=${quoted(value)}`));
   return `<${diagram.localName}${attributes.join('')}>\n  ${diagram.textContent.trim()}\n</${diagram.localName}>`;
 }
 

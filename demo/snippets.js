@@ -4,7 +4,7 @@
 const encoded = (text) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
 /** JSX rejects a bare `>`, and WordPress takes one in an attribute for the end of the tag. */
 const escaped = (text) => encoded(text).replace(/>/g, '&gt;');
-const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
+export const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
 const written = (attributes, prefix = '') =>
   attributes
     .map(([name, value]) =>

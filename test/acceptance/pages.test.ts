@@ -24,6 +24,7 @@ const documents = [
   'models',
   'presenting',
   'integrations',
+  'markdown',
   'publishing',
   'embedding',
   'stills',

@@ -300,8 +300,8 @@ export const strings: SystemWords = {
   'A flowchart begins with a line such as flowchart LR.': 'Ein Flowchart beginnt mit einer Zeile wie flowchart LR.',
   '{found} is another kind of diagram. Only flowcharts can be read.':
     '{found} ist eine andere Art von Diagramm. Nur Flowcharts lassen sich lesen.',
-  'After the first word comes LR, RL, TB or BT, then a new line.':
-    'Nach dem ersten Wort kommt LR, RL, TB oder BT, dann eine neue Zeile.',
+  'After the first word comes LR, RL, TB or BT, then a new line. If line breaks were lost, put the flowchart in a <pre>.':
+    'Nach dem ersten Wort kommt LR, RL, TB oder BT, dann eine neue Zeile. Falls Zeilenumbrüche verloren gingen, gehört das Flussdiagramm in <pre>.',
   'A comment needs a line of its own that begins with %%.':
     'Ein Kommentar braucht eine eigene Zeile, die mit %% beginnt.',
   'In a label, write #quot; for a quote.': 'In einer Beschriftung steht für ein Anführungszeichen #quot;.',

@@ -302,8 +302,8 @@ export const strings: SystemWords = {
     'Un diagrama de flujo empieza con una línea como flowchart LR.',
   '{found} is another kind of diagram. Only flowcharts can be read.':
     '{found} es otro tipo de diagrama. Solo se leen diagramas de flujo.',
-  'After the first word comes LR, RL, TB or BT, then a new line.':
-    'Tras la primera palabra va LR, RL, TB o BT, y después una línea nueva.',
+  'After the first word comes LR, RL, TB or BT, then a new line. If line breaks were lost, put the flowchart in a <pre>.':
+    'Tras la primera palabra va LR, RL, TB o BT, y después una línea nueva. Si se perdieron los saltos de línea, el diagrama debe ir en <pre>.',
   'A comment needs a line of its own that begins with %%.':
     'Un comentario necesita su propia línea, que empieza con %%.',
   'In a label, write #quot; for a quote.': 'En una etiqueta, escriba #quot; para unas comillas.',

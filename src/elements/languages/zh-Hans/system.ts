@@ -281,7 +281,8 @@ export const strings: SystemWords = {
     '名称不说明谁调用谁。请写在 flow 或 calls 里。',
   'A flowchart begins with a line such as flowchart LR.': '流程图以 flowchart LR 这样的一行开始。',
   '{found} is another kind of diagram. Only flowcharts can be read.': '{found} 是另一种图。只能读取流程图。',
-  'After the first word comes LR, RL, TB or BT, then a new line.': '第一个词之后是 LR、RL、TB 或 BT，然后换行。',
+  'After the first word comes LR, RL, TB or BT, then a new line. If line breaks were lost, put the flowchart in a <pre>.':
+    '第一个词之后是 LR、RL、TB 或 BT，然后换行。如果换行丢失，请将流程图放入 <pre>。',
   'A comment needs a line of its own that begins with %%.': '注释需要单独一行，以 %% 开头。',
   'In a label, write #quot; for a quote.': '标签中的引号请写成 #quot;。',
   'A name has no blanks. Write them in a label, such as web["Web server"].':

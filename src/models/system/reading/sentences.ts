@@ -35,7 +35,8 @@ export const faults = {
   diagram: '{found} is another kind of diagram. Only flowcharts can be read.',
   format: 'This looks like {format}, which is not supported. Use a mermaid flowchart, flow or <ds-node>.',
   unknown: 'This text is not a flowchart. Use a mermaid flowchart, flow or <ds-node>.',
-  direction: 'After the first word comes LR, RL, TB or BT, then a new line.',
+  direction:
+    'After the first word comes LR, RL, TB or BT, then a new line. If line breaks were lost, put the flowchart in a <pre>.',
   comment: 'A comment needs a line of its own that begins with %%.',
   curly: 'The quotes are curly. Write straight ones.',
   unclosed: 'A bracket is not closed.',
