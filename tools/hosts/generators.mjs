@@ -1,0 +1,142 @@
+/** Builds the post with each site generator. Everything about ds-elements comes from the recipes in docs/markdown.md. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { marked } from 'marked';
+import { root } from '../paths.mjs';
+import { listenOn, loopback } from '../serve/listen.mjs';
+import { servePages } from '../serve/serve-for-tools.mjs';
+import { markdown, plainMermaid, steps } from './post.mjs';
+import { checkPost, checkSteps, withPage } from './reader.mjs';
+import { append, install, run } from './workspace.mjs';
+
+const layout = (head, content) => `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>Post</title>
+<meta name="viewport" content="width=device-width">${head}</head>
+<body style="max-width:760px;margin:auto;padding:16px;font-family:sans-serif">${content}</body></html>`;
+
+/** `files` are the rest of the site. `hasRouter` means that links are followed without a page load. */
+export const generators = {
+  vitepress: {
+    packages: ['vitepress@1.6.4'],
+    files: { 'index.md': '[Read](post.md)', 'post.md': markdown() },
+    build: 'npx vitepress build --outDir out',
+    path: '/post.html',
+    themeSwitch: '.VPSwitchAppearance',
+    hasRouter: true,
+  },
+  docusaurus: {
+    packages: ['@docusaurus/core@3.10.2', '@docusaurus/preset-classic@3.10.2', 'react@19', 'react-dom@19'],
+    files: {
+      'src/pages/index.md': '[Read](/docs/post/)',
+      'src/pages/jsx.mdx': markdown(steps),
+      'docs/post.md': markdown(),
+    },
+    build: 'npx docusaurus build --out-dir out',
+    path: '/docs/post/',
+    themeSwitch: '[class*=colorModeToggle] button',
+    hasRouter: true,
+    async checkMore(page, address) {
+      await page.goto(`${address}/jsx/`);
+      await page.waitForSelector('[data-has-hydrated=true]');
+      await checkSteps(page);
+    },
+  },
+  mkdocs: {
+    mermaidFolder: 'docs',
+    files: {
+      'docs/index.md': '[Read](post.md)',
+      'docs/post.md': markdown() + plainMermaid,
+      'mkdocs.yml': `  font: false
+  features: [content.code.copy, navigation.instant]
+  palette:
+    - { scheme: default, toggle: { icon: material/brightness-7, name: Dark } }
+    - { scheme: slate, toggle: { icon: material/brightness-4, name: Light } }
+site_url: !ENV SITE_URL
+extra_javascript: [mermaid.min.js]
+`,
+    },
+    build: 'mkdocs build --site-dir out',
+    path: '/post/',
+    themeSwitch: '[for^=__palette]:not([hidden])',
+    hasRouter: true,
+  },
+  hugo: {
+    mermaidFolder: 'static',
+    files: {
+      'hugo.toml': '[markup.highlight]\nlineNos = true\nguessSyntax = true',
+      'content/post.md': markdown() + plainMermaid,
+      'layouts/_default/single.html': layout(
+        '<script src="/mermaid.min.js"></script>{{ partial "diagrams.html" . }}',
+        '{{ .Content }}',
+      ),
+      'layouts/_default/_markup/render-codeblock-mermaid.html': '<pre class="mermaid">{{ .Inner }}</pre>',
+    },
+    build: 'hugo --minify --destination out',
+    path: '/post/',
+  },
+  jekyll: {
+    files: { '_config.yml': 'theme: minima', 'post.md': markdown() },
+    build: 'jekyll build --destination out',
+    path: '/post.html',
+  },
+  astro: {
+    packages: ['astro@5.18.2'],
+    files: {
+      'src/Layout.astro': `---\nimport Diagrams from './components/Diagrams.astro';\n---\n${layout('<Diagrams />', '<slot />')}`,
+      'src/pages/post.md': `---\nlayout: ../Layout.astro\n---\n${markdown()}`,
+    },
+    build: 'npx astro build --outDir out',
+    path: '/post/',
+  },
+};
+
+/** Runs the commands of a recipe, and writes each other code block to the file named just before it. */
+function followRecipe(name, folder) {
+  const sections = readFileSync(join(root, 'docs/markdown.md'), 'utf8').split(/^##+ /m);
+  let file;
+  for (const { type, lang, text } of marked.lexer(sections.find((section) => section.toLowerCase().startsWith(name)))) {
+    if (type === 'paragraph') file = /`([^`]+)`:$/.exec(text)?.[1];
+    else if (lang === 'sh') run(folder, 'sh', '-c', text);
+    else if (type === 'code') append(folder, { [file]: `${text}\n` });
+  }
+}
+
+export async function checkGenerator(name, browser, tarball) {
+  const { packages = [], files, build, path, themeSwitch, hasRouter, mermaidFolder, checkMore } = generators[name];
+  const folder = install(name, [...packages, tarball]);
+  followRecipe(name, folder);
+  append(folder, files);
+  if (mermaidFolder) {
+    const script = join(install('mermaid', ['mermaid@11.17.2']), 'node_modules/mermaid/dist/mermaid.min.js');
+    append(folder, { [`${mermaidFolder}/mermaid.min.js`]: readFileSync(script) });
+  }
+  const rootDir = join(folder, 'out');
+  const { address, stop } = await servePages({
+    built: true,
+    rootDir,
+    middleware: [],
+    plugins: [listenOn(loopback)],
+    injectWebSocket: false,
+  });
+  try {
+    run(folder, 'sh', '-c', `SITE_URL=${address}/ ${build}`);
+    await withPage(browser, async (page) => {
+      await page.goto(address + path);
+      await checkPost(page, name, themeSwitch);
+      if (mermaidFolder) {
+        await page.waitForSelector('div.mermaid, .mermaid svg');
+        assert.equal((await page.$$('.mermaid')).length, 1, 'Mermaid must draw only the unmarked fence');
+      }
+      if (hasRouter) {
+        // The elements are defined by now, so frameworks set properties instead of attributes.
+        await page.setViewport({ width: 1200, height: 800 });
+        await page.$eval('a.title, a.navbar__brand, a.md-logo', (home) => home.click());
+        await page.locator('a::-p-text(Read)').click();
+        await checkPost(page, `${name}-routed`, themeSwitch);
+      }
+      await checkMore?.(page, address);
+    });
+  } finally {
+    await stop();
+  }
+}

@@ -1,0 +1,59 @@
+/** The post that every host publishes. It has what hosts tend to damage: `>`, braces, brackets, blank lines and a shared id. */
+
+const story = `<ds-raft-cluster id="raft" scenario="none" until="1500ms" expect="one-leader" paused>
+    The leader crashes, and the others elect a new one.
+
+    <ds-at time="500ms" do="crash" target="leader"></ds-at>
+    <ds-note time="500ms" until="900ms">No heartbeat reaches the followers.</ds-note>
+    <span slot="caption">A failover.</span>
+</ds-raft-cluster>
+<p><button commandfor="raft" command="--seek 600ms">Skip to the crash</button></p>`;
+
+export const steps = `<ds-steps>
+  <ds-raft-cluster id="cluster" scenario="none" view="2d">Five servers.</ds-raft-cluster>
+  <p data-ds-for="cluster" data-ds-time="200ms">
+    One server leads.
+  </p>
+  <p data-ds-for="cluster" data-ds-time="500ms" data-ds-do="crash leader">The leader crashes.</p>
+  <p data-ds-for="cluster" data-ds-time="900ms">Another server takes over.</p>
+</ds-steps>`;
+
+export const flow = 'readers > cdn > api';
+
+const flowchart = `flowchart LR
+  guests --> lb{{HAProxy}}
+
+  lb --> v[video]
+  v <--> db[("Rooms<br>and rates")]`;
+
+const shop = 'id="shop" until="10s" paused';
+const chart = '<ds-chart for="shop" name="p99"></ds-chart>';
+const fence = (language, source) => `\`\`\`${language}\n${source}\n\`\`\``;
+
+export const plainMermaid = fence('mermaid', 'flowchart LR\n  left --> alone');
+
+export const markdown = (stepsSource = fence('ds', steps)) =>
+  `${[
+    '# Raft',
+    fence('ds', story),
+    stepsSource,
+    '## Our system',
+    fence('mermaid', `${flowchart}\n  %% ds ${shop}`),
+    fence('ds', chart),
+    fence('ds', flow),
+    'The end.',
+  ].join('\n\n')}\n\n`;
+
+export const tags = [
+  story,
+  steps,
+  `<ds-system ${shop}>\n<pre class="mermaid">\n${flowchart}\n</pre>\n</ds-system>\n${chart}`,
+  `<ds-system flow="${flow}">Readers, a CDN and an API.</ds-system>`,
+];
+
+export const shortcodes = tags.map((markup) =>
+  markup
+    .replace(/<(\/?ds-(?:[^>"]|"[^"]*")*)>/g, '[$1]')
+    .replace('[ds-system', '[ds system')
+    .replace('[/ds-system]', '[/ds]'),
+);

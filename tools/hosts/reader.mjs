@@ -1,0 +1,110 @@
+/** Reads the published post in a browser and checks what it shows. */
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '../paths.mjs';
+import { flow } from './post.mjs';
+
+/** Runs `work` with a fresh page on a dark OS, and fails on any uncaught error or any message from a diagram. */
+export async function withPage(browser, work) {
+  const context = await browser.createBrowserContext();
+  const page = await context.newPage();
+  const errors = [];
+  page.setDefaultTimeout(60_000);
+  page.on('pageerror', ({ message }) => errors.push(message));
+  page.on('console', (line) => {
+    if (/^(ds-|div:)|hydrat|React|Block validation/i.test(line.text())) errors.push(line.text());
+  });
+  await page.setViewport({ width: 1200, height: 800 });
+  await page.emulateMediaFeatures([
+    { name: 'prefers-color-scheme', value: 'dark' },
+    { name: 'prefers-reduced-motion', value: 'reduce' },
+  ]);
+  try {
+    await work(page);
+  } catch (error) {
+    errors.push(error.stack);
+    await screenshot(page, 'failure');
+  } finally {
+    await context.close();
+  }
+  if (errors.length > 0) throw new Error(errors.join('\n'));
+}
+
+export async function screenshot(page, name) {
+  const folder = join(root, 'shots/hosts');
+  mkdirSync(folder, { recursive: true });
+  await page.screenshot({ path: join(folder, `${name}.png`) });
+}
+
+/** Scrolls to an element and waits until it shows all of these words. */
+export async function shows(page, selector, ...words) {
+  await page.waitForFunction(
+    (selector, words) => {
+      const element = document.querySelector(selector);
+      element?.scrollIntoView({ block: 'center', behavior: 'instant' });
+      const text = element?.shadowRoot?.querySelector('.root')?.textContent;
+      return text && words.every((word) => text.includes(word));
+    },
+    { polling: 100 },
+    selector,
+    words,
+  );
+}
+
+export async function checkSteps(page) {
+  await shows(page, '#cluster');
+  await page.$eval('[data-ds-time="900ms"]', (step) =>
+    window.scrollBy({ top: step.getBoundingClientRect().top - window.innerHeight / 2, behavior: 'instant' }),
+  );
+  await page.waitForFunction(() => {
+    const diagram = document.querySelector('#cluster');
+    return diagram.currentTime >= 900 && diagram.getBoundingClientRect().top >= 0;
+  });
+}
+
+/** For themes without a switch of their own. */
+function darken() {
+  const style = document.createElement('style');
+  style.textContent = '.night body { background: #16181d !important; color: #eee !important }';
+  document.head.append(style);
+  document.documentElement.classList.toggle('night');
+}
+
+/** @param themeSwitch - Selects the host's own button for changing the theme. */
+export async function checkPost(page, name, themeSwitch) {
+  await shows(page, 'ds-raft-cluster#raft');
+  await page.locator('[commandfor=raft]').click();
+  await shows(page, 'ds-raft-cluster#raft', 'No heartbeat reaches');
+  assert.ok(await page.$('#raft [slot=caption]'), 'the caption is lost');
+  await checkSteps(page);
+  await screenshot(page, `${name}-steps`);
+  await shows(page, 'ds-system:not(#shop)', 'readers', 'cdn');
+  assert.equal(await page.$eval('ds-system:not(#shop)', (system) => system.flow), flow);
+  await shows(page, 'ds-chart', 'p99');
+  await shows(page, '#shop', 'HAProxy', 'video', 'Rooms');
+  const text = await page.$eval('body', (body) => body.innerText);
+  assert.match(text, /The end\./);
+  assert.doesNotMatch(text, /⚠|[<[]\/?ds|%% ds/);
+
+  const hasLightText = () => parseInt(getComputedStyle(document.querySelector('#shop')).color.split('(')[1]) > 128;
+  for (const scheme of ['light', 'dark']) {
+    // Some switches have a third state that follows the OS.
+    for (let clicks = 0; clicks < 3 && (await page.evaluate(hasLightText)) !== (scheme === 'dark'); clicks++) {
+      await (themeSwitch ? page.$eval(themeSwitch, (button) => button.click()) : page.evaluate(darken));
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    }
+    for (const selector of ['ds-raft-cluster#raft', '#cluster', '#shop', 'ds-chart'])
+      await page.waitForFunction(
+        (selector, scheme) => document.querySelector(selector).shadowRoot.querySelector(`.root.${scheme}`),
+        {},
+        selector,
+        scheme,
+      );
+    await shows(page, '#shop');
+    await screenshot(page, `${name}-${scheme}`);
+  }
+  await page.setViewport({ width: 390, height: 800 });
+  await checkSteps(page);
+  await screenshot(page, `${name}-phone`);
+}

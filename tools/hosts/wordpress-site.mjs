@@ -1,0 +1,81 @@
+/** A throwaway WordPress site with the plugin: MariaDB on a private socket, and PHP's own server on loopback. */
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir, userInfo } from 'node:os';
+import { join } from 'node:path';
+import { unzipSync } from 'fflate';
+import { root } from '../paths.mjs';
+import { loopback } from '../serve/listen.mjs';
+import { append, run } from './workspace.mjs';
+
+const source = process.env.WORDPRESS_PATH ?? '/usr/share/wordpress';
+
+/** Resolves with the match once a server logs that it is ready. */
+function logged(server, pattern) {
+  return new Promise((resolve, reject) => {
+    let log = '';
+    const fail = (reason) => reject(new Error(`${server.spawnfile} did not start: ${reason}\n${log}`));
+    setTimeout(fail, 60_000, 'timeout').unref();
+    server.on('error', fail).on('exit', fail);
+    server.stderr.on('data', (chunk) => {
+      const match = pattern.exec((log += chunk));
+      if (match) resolve(match[0]);
+    });
+  });
+}
+
+const config = (socket, address) => `<?php
+const DB_NAME = 'wp', DB_USER = 'root', DB_PASSWORD = '', DB_HOST = 'localhost:${socket}', DB_CHARSET = 'utf8mb4';
+const WP_HOME = '${address}', WP_SITEURL = WP_HOME, DISABLE_WP_CRON = true, WP_HTTP_BLOCK_EXTERNAL = true;
+define( 'WP_CONTENT_DIR', __DIR__ . '/wp-content' );
+function wp_mail() {}
+$table_prefix = 'wp_';
+require ABSPATH . 'wp-settings.php';`;
+
+export async function withWordPress(work) {
+  if (!existsSync(join(source, 'wp-load.php'))) throw new Error(`WordPress is not in ${source}. Set WORDPRESS_PATH.`);
+  const folder = mkdtempSync(join(tmpdir(), 'ds-wordpress-'));
+  const [site, socket] = ['site', 'db.sock'].map((name) => join(folder, name));
+  const servers = [];
+  const start = (ready, command, ...args) => {
+    servers.push(spawn(command, args, { stdio: ['ignore', 'ignore', 'pipe'] }));
+    return logged(servers.at(-1), ready);
+  };
+  try {
+    const filter = (path) => existsSync(path) && !path.endsWith('wp-config.php');
+    cpSync(source, site, { recursive: true, dereference: true, filter });
+    append(join(site, 'wp-content/plugins'), unzipSync(readFileSync(join(root, 'ds-elements-wordpress.zip'))));
+    const database = [`--datadir=${folder}`, `--socket=${socket}`, `--user=${userInfo().username}`];
+    await start(
+      /ready for connections/,
+      'mariadbd',
+      '--no-defaults',
+      '--skip-networking',
+      '--skip-grant-tables',
+      ...database,
+    );
+    run(site, 'php', '-r', `(new mysqli('localhost', 'root', '', '', 0, '${socket}'))->query('CREATE DATABASE wp');`);
+    const address = await start(/http:[^)]+(?=\))/, 'php', '-S', `${loopback}:0`, '-t', site);
+    append(site, { 'wp-config.php': config(socket, address) });
+    /** Runs PHP inside WordPress, with arguments in `$argv`. */
+    const php = (code, ...args) => run(site, 'php', '-r', `require 'wp-load.php'; ${code}`, '--', ...args);
+    const password = randomUUID();
+    run(
+      site,
+      'php',
+      '-r',
+      `const WP_INSTALLING = true; require 'wp-load.php'; require 'wp-admin/includes/upgrade.php';
+      wp_install('Blog', 'administrator', 'admin@example.com', false, '', '${password}');
+      wp_insert_user(['user_login' => 'author', 'user_pass' => '${password}', 'role' => 'author']);
+      update_option('show_avatars', 0);
+      update_option('permalink_structure', '');
+      activate_plugin('ds-elements/ds-elements.php');`,
+    );
+    await work({ address, password, php, site });
+  } finally {
+    await Promise.all(servers.filter((server) => server.kill()).map((server) => once(server, 'exit')));
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
