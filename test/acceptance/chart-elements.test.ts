@@ -110,6 +110,12 @@ describe('<ds-chart>', () => {
     assert.equal(chart.series.length, 1);
   });
 
+  it('shows the rest of the page if its closing tag is missing', async () => {
+    expectConsole('warn', /<\/ds-chart>/);
+    await show(`${raft()}<ds-chart for="a" /><h2>Next section</h2>`);
+    await until(() => box.querySelector('h2')!.offsetHeight > 0, 'the heading');
+  });
+
   it('cancels and resumes a sweep', async () => {
     const { chart } = await show(`${raft()}<ds-chart for="a" name="quorum"></ds-chart>`);
     Object.assign(chart, { vary: 'nodes', values: '3 7' });

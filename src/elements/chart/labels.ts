@@ -41,6 +41,9 @@ export const spare = 1.06;
 /** Costs are in px of distance from the point. */
 const costs = { crossing: 45, otherSide: 16, below: 12, moving: 9, optional: 32 };
 
+/** A line's name as it follows a value. A name such as “3 retries” must not read as part of the number. */
+export const afterValue = (name: string): string => name && (/^\d/.test(name) ? ` (${name})` : ` ${name}`);
+
 const overlap = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 

@@ -20,7 +20,7 @@ import type { Translate } from '../base/text/index.ts';
 import type { ChartPoint } from './chart.ts';
 import { frameOf, scaleFor } from './frame.ts';
 import type { Frame, PlacedPanel, Scale } from './frame.ts';
-import { LabelPlacer, LabelRow } from './labels.ts';
+import { afterValue, LabelPlacer, LabelRow } from './labels.ts';
 import type { Line, Panel } from './panels.ts';
 import { clipped, curveOf, dot, filled, stroked } from './paths.ts';
 import type { Curve } from './paths.ts';
@@ -160,7 +160,7 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
           at,
           before,
           value: show(point.y!),
-          after: name && ` ${name}`,
+          after: afterValue(name),
           token,
           size: 13,
           anchors: ['middle', 'end', 'start'],

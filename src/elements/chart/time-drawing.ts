@@ -21,7 +21,7 @@ import type { Translate } from '../base/text/index.ts';
 import type { ChartPoint, Playhead } from './chart.ts';
 import { frameOf, scaleFor } from './frame.ts';
 import type { Frame, PlacedPanel } from './frame.ts';
-import { LabelPlacer, LabelRow, spare } from './labels.ts';
+import { afterValue, LabelPlacer, LabelRow, spare } from './labels.ts';
 import type { LabelMemory } from './labels.ts';
 import { peakOf } from './panels.ts';
 import type { Line, Panel } from './panels.ts';
@@ -206,7 +206,7 @@ export class TimeDrawing {
         const request = {
           at,
           value: value === null ? '–' : show(rounded(each, value)),
-          after: name && ` ${name}`,
+          after: afterValue(name),
           token: each.ink,
           size,
         };

@@ -4,7 +4,7 @@ import type { CSSResultGroup, TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import type { Table } from '../concept.ts';
 import { diagramOf } from '../markup/index.ts';
-import { Visibility } from '../page/index.ts';
+import { loadPart, Visibility } from '../page/index.ts';
 import type { Drawing } from '../plot/index.ts';
 import { sizeType } from '../style/index.ts';
 import { Attached } from './attached.ts';
@@ -104,6 +104,23 @@ export abstract class TimeView extends Attached {
     this.#listening?.abort();
     this.#resize?.disconnect();
     this.#resize = null;
+  }
+
+  protected override firstUpdated(): void {
+    super.firstUpdated();
+    const page = this.ownerDocument;
+    if (page.readyState === 'loading')
+      page.addEventListener('DOMContentLoaded', () => this.#checkContent(), { once: true });
+    else this.#checkContent();
+  }
+
+  /** Without a closing tag, the rest of the page would be hidden as fallback content. */
+  #checkContent(): void {
+    if (this.isStrip || !this.querySelector(':scope > :not(img, [slot])')) return;
+    loadPart(() => import('../checks/unclosed-tag.ts')).then(
+      ({ checkContent }) => checkContent(this, this.problems),
+      () => undefined,
+    );
   }
 
   #print(printing: boolean): void {

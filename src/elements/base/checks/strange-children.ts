@@ -24,7 +24,7 @@ function faultOf(child: Element, tag: string): Phrase | null {
     return withMeant(why, other && attribute('slot', other));
   }
   if (child.closest('[slot]')) return null;
-  if ((isOurs(localName) && isDiagramTag(localName)) || child.matches('button[command],button[commandfor]'))
+  if ((isOurs(localName) && isDiagramTag(localName)) || child.matches('ds-slider,button[command],button[commandfor]'))
     return message('{child} inside of a diagram is not shown; put it behind </{tag}>', { child: written, tag });
   // Those that are like one of ours have been told by the loader.
   return /^ds-/.test(localName) && child.hasAttribute('time') && meantBy(localName) === undefined
