@@ -9,6 +9,7 @@ import type { PictureBuilder } from '../../scene/picture.ts';
 import type { Moment } from '../base/concept.ts';
 import { roleOfLog } from './lanes.ts';
 import type { Layout } from './layout.ts';
+import { shortId } from './short-id.ts';
 
 type ObservingMoment = Moment<ObservabilityState>;
 
@@ -60,7 +61,7 @@ export function drawLogLine(
     id: 'logs/line',
     at: { ...logLine, y: 0 },
     text: `${name(line.service)} · ${line.body}`,
-    badge: tall ? line.severity : `${line.severity} ${line.traceId.slice(0, 4)}`,
+    badge: tall ? line.severity : `${line.severity} ${shortId(line.traceId)}`,
     role: roleOfLog[line.severity] ?? 'log',
     priority: 29,
     side: 'centre',

@@ -8,6 +8,7 @@ import { faultActions, faultEvents, eventSentences } from '../base/descriptions/
 import { liveWords } from '../languages/en/observability.ts';
 import { preview } from './observability.preview.ts';
 import { facts, readouts, sentence } from './observability.words.ts';
+import { shortId } from './short-id.ts';
 
 const asState = (state: unknown): ObservabilityState => state as ObservabilityState;
 const isCutNow = (state: unknown): boolean =>
@@ -78,7 +79,7 @@ const actions: readonly ActionSpec[] = [
 
 /** Ids of traces are told by their first four digits. */
 const short = (field: string, value: string): string =>
-  field === 'traceId' || field === 'spanId' || field === 'parentSpanId' ? value.slice(0, 4) : value;
+  field === 'traceId' || field === 'spanId' || field === 'parentSpanId' ? shortId(value) : value;
 
 const percent = (share: unknown): { readonly share?: number } =>
   typeof share === 'number' ? { share: Math.round(share * 100) } : {};

@@ -21,6 +21,7 @@ import { followedIn } from './lanes.ts';
 import { roleOf } from './observability.picture.ts';
 import { inMs, percent } from './observability.words.ts';
 import type { ObservingMoment } from './observability.words.ts';
+import { shortId } from './short-id.ts';
 
 export { captions } from './observability.captions.ts';
 export { panelWords as strings } from '../languages/en/observability.ts';
@@ -39,7 +40,7 @@ function waterfall({ name, text }: ObservingMoment, { traceId, trace }: Column):
   const culprit = rootCauseOf(trace);
   return {
     kind: 'bars',
-    title: text('observability.card.trace', { id: traceId.slice(0, 4) }),
+    title: text('observability.card.trace', { id: shortId(traceId) }),
     note: text('observability.ms', { ms: Math.round(durationOf(trace) / 1000) }),
     rows: waterfallOf(trace, rowsAtMost).map(({ span, depth, from, share, ms }) => ({
       label: spanLabel(name, span, depth),
@@ -217,7 +218,7 @@ function inspectTrace({ state, name, text }: ObservingMoment, id: string): Inspe
   if (trace === undefined) return null;
   const { spans } = trace;
   return {
-    title: text('observability.card.trace', { id: trace.traceId.slice(0, 4) }),
+    title: text('observability.card.trace', { id: shortId(trace.traceId) }),
     fields: [
       { label: text('observability.column.trace-id'), value: trace.traceId },
       ...nestedSpans(spans).map(({ span, depth }) => ({

@@ -12,6 +12,7 @@ import { drawLanes, followedIn, placedIn } from './lanes.ts';
 import type { Focus } from './lanes.ts';
 import { layoutOf } from './layout.ts';
 import type { LaneForm, Layout } from './layout.ts';
+import { shortId } from './short-id.ts';
 
 export type ObservingMoment = Moment<ObservabilityState>;
 
@@ -32,7 +33,7 @@ export function drawObserving(moment: ObservingMoment, picture: PictureBuilder):
     logs: text('observability.logs'),
     metrics: text('observability.metrics'),
     traces: text('observability.traces'),
-    thread: followed === null || tall ? '' : text('observability.trace', { id: followed.traceId.slice(0, 4) }),
+    thread: followed === null || tall ? '' : text('observability.trace', { id: shortId(followed.traceId) }),
   };
   drawLanes(picture, layout, placed, followed, words, { focus, exemplars: state.config.exemplars });
   for (const lane of lanesInOrder)

@@ -9,6 +9,7 @@ import type { Column } from '../../models/observability/views.ts';
 import { requestsIn } from '../../models/observability/span-tree.ts';
 import type { Fact, Moment, Sentence } from '../base/concept.ts';
 import { followedIn } from './lanes.ts';
+import { shortId } from './short-id.ts';
 
 export type ObservingMoment = Pick<Moment<ObservabilityState>, 'state' | 'nowUs' | 'name' | 'text' | 'selected'>;
 
@@ -34,7 +35,7 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
     { label: text('observability.p99'), value: inMs(read.latencyP99, moment) },
     followed === null
       ? { label: text('observability.kept'), value: percent(read.tracesKeptShare, moment) }
-      : { label: text('role.span'), value: followed.traceId.slice(0, 4), role: 'span' },
+      : { label: text('role.span'), value: shortId(followed.traceId), role: 'span' },
   ];
 }
 

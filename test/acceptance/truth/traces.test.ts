@@ -36,7 +36,12 @@ async function replay(file: unknown, timeMs = 2500) {
   const name = (id: string): string => nameOf(run.timeline.state as ObservabilityState, id);
   const moment = { ...momentOf(concept, run), text: translator('en'), name };
   const { strong, rest } = concept.sentence(moment);
-  return { run, text: `${strong} ${rest} ${concept.subtitle(moment)}`, readouts: concept.readouts(moment) };
+  return {
+    run,
+    text: `${strong} ${rest} ${concept.subtitle(moment)}`,
+    facts: concept.facts(moment),
+    readouts: concept.readouts(moment),
+  };
 }
 
 const cases: { readonly [title: string]: readonly [RegExp, ...object[]] } = {
@@ -111,6 +116,11 @@ describe('a replayed trace', () => {
     const { run, text } = await replay([span(1, 0, 'desk', 0, 15_000), span(2, 1, 'db', 1, 2)]);
     assert.match(text, /Spans finished so far: 1 of 2/);
     assert.deepEqual([run.paceAt(0), run.paceAt(15_000)], [750, 50]);
+  });
+
+  it('labels a 64-bit trace id without its padding', async () => {
+    const { facts } = await replay([span(1, 0, 'desk', 0, 90, { traceId: 'a03ee8fff1dcd9b9' })]);
+    assert.equal(facts.at(-1)?.value, 'a03e');
   });
 
   it('shortens long pauses between traces', () => {
