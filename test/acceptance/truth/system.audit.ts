@@ -87,8 +87,8 @@ export function latencyBounds(
     (startUs) => {
       const times = isSilent
         ? []
-        : ended.flatMap(({ endedUs, askedUs }) => (endedUs! >= startUs ? endedUs! - askedUs : []));
-      const sorted = Float64Array.from([...times, ...overdueUs]).sort();
+        : ended.filter(({ endedUs }) => endedUs! >= startUs).map(({ endedUs, askedUs }) => endedUs! - askedUs);
+      const sorted = new Float64Array(times.concat(overdueUs)).sort();
       return sorted.length === 0
         ? []
         : [-0.03, 0.03].map(
