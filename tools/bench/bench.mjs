@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { root } from '../paths.mjs';
 import { chartFigures } from './chart.mjs';
 import { sequenceFigures } from './sequence.mjs';
+import { flowchartFigures } from './flowchart.mjs';
 import { manyFigures } from './many.mjs';
 import { pageFigures } from './page.mjs';
 import { pixelFigures } from './pixels.mjs';
@@ -47,6 +48,7 @@ if (isWanted('sequence')) print('sequence on a page', await sequenceFigures({ bu
 for (const [name, figuresOf] of [
   ['page', pageFigures],
   ['many', manyFigures],
+  ['flowchart', flowchartFigures],
 ]) {
   if (!isWanted(name)) continue;
   if (built) for (const [title, figures] of await figuresOf()) print(title, figures);

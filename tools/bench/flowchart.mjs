@@ -1,0 +1,98 @@
+/** The same flowchart in `<ds-system>` and in mermaid: time to the first picture and bytes, each with an empty cache. */
+import { gzipSync } from 'node:zlib';
+import { launchBrowser } from '../browser/browser.mjs';
+import { servePages } from '../serve/serve-for-tools.mjs';
+
+const runs = 3;
+
+/** A gateway and teams of five nodes, each team in a subgraph, with shared services for the remainder. */
+function flowchart(count) {
+  const lines = ['flowchart TD', 'users[Customers] -->|HTTPS| gateway[API Gateway]'];
+  const teams = Math.floor((count - 2) / 5);
+  for (let n = 1; n <= teams; n += 1)
+    lines.push(
+      `subgraph team${n} [Team ${n}]`,
+      `api${n}[Orders API ${n}] --> cache${n}[Redis] & db${n}[(Orders)]`,
+      `api${n} -->|publishes| queue${n}[Job Queue] --> worker${n}[Worker ${n}]`,
+      'end',
+      `gateway --> api${n}`,
+    );
+  for (let n = 2 + 5 * teams; n < count; n += 1) lines.push(`gateway --> shared${n}[Login Service]`);
+  return lines.join('\n');
+}
+
+const pages = {
+  'ds-system': (chart) => `<script>addEventListener('ds-ready', shown, { once: true })</script>
+    <script type="module" src="/cdn/ds-elements.js"></script><ds-system paused><pre>${chart}</pre></ds-system>`,
+  mermaid: (chart) => `<pre class="mermaid">${chart}</pre><script type="module">
+    import mermaid from '/node_modules/mermaid/dist/mermaid.esm.min.mjs';
+    mermaid.initialize({ startOnLoad: false });
+    mermaid.run().then(shown);</script>`,
+};
+
+function servePage(context, next) {
+  if (context.path !== '/bench-flowchart') return next();
+  context.type = 'html';
+  context.body = `<!doctype html><body style="margin:0">
+    <script>const shown = () => requestAnimationFrame(() => setTimeout(() => (window.shownAt = performance.now())))</script>
+    ${pages[context.query.library](flowchart(Number(context.query.count)))}`;
+}
+
+async function measure(browser, url) {
+  const context = await browser.createBrowserContext();
+  try {
+    const page = await context.newPage();
+    await page.setViewport({ width: 760, height: 900 });
+    await page.goto(url);
+    await page.waitForFunction(() => window.shownAt, { timeout: 60_000 });
+    await page.waitForNetworkIdle();
+    return await page.evaluate(() => ({
+      ms: window.shownAt,
+      scripts: performance
+        .getEntriesByType('resource')
+        .filter(({ name }) => /\.m?js$/.test(name))
+        .map(({ name, responseEnd }) => ({ name, isEarly: responseEnd <= window.shownAt })),
+    }));
+  } finally {
+    await context.close();
+  }
+}
+
+async function kilobytes(scripts) {
+  let bytes = 0;
+  for (const url of new Set(scripts.map(({ name }) => name)))
+    bytes += gzipSync(await (await fetch(url)).arrayBuffer()).length;
+  return bytes / 1000;
+}
+
+async function compare(browser, address, count) {
+  const samples = new Map(Object.keys(pages).map((library) => [library, []]));
+  for (let run = 0; run < runs; run += 1)
+    for (const [library, list] of samples)
+      list.push(await measure(browser, `${address}/bench-flowchart?library=${library}&count=${count}`));
+  const figures = [];
+  for (const [library, list] of samples) {
+    const { ms, scripts } = list.sort((a, b) => a.ms - b.ms)[runs >> 1];
+    figures.push(
+      { name: `${library}: first picture, median of ${runs}`, value: ms, unit: 'ms' },
+      {
+        name: `${library}: loaded by then`,
+        value: await kilobytes(scripts.filter(({ isEarly }) => isEarly)),
+        unit: 'kB gzip',
+      },
+      { name: `${library}: loaded in all`, value: await kilobytes(scripts), unit: 'kB gzip' },
+    );
+  }
+  return [`flowchart of ${count} nodes at 760 px`, figures];
+}
+
+export async function flowchartFigures() {
+  const server = await servePages({ built: true, middleware: [servePage] });
+  const browser = await launchBrowser();
+  try {
+    return [await compare(browser, server.address, 12), await compare(browser, server.address, 48)];
+  } finally {
+    await browser.close();
+    await server.stop();
+  }
+}
