@@ -42,6 +42,7 @@ export async function drawn({ slug, attributes, scheme, width }: Look): Promise<
       attributes: new Map(Object.entries(attributes)),
       children: [],
       own: [],
+      host: { localName: '', attributes: [], textWith: () => '' },
       content: { from: 0, to: 0 },
       posters: [],
     },

@@ -62,7 +62,7 @@ export function prepare(figure: FoundFigure, concept: AnyConcept): Prepared {
   const settings = new Settings(specs);
   for (const [name, spec] of specs) settings.writeText(name, figure.attributes.get(attributeOf(name, spec)) ?? null);
   const { children } = concept;
-  const said = children?.readText(figure.own);
+  const said = children?.readText(figure.own, figure.host);
   if (children && said) settings.writeText(children.setting, said);
   const together = resolveSettings(settings, concept).flatMap(({ name, reason }) => {
     const value = settings.textOf(name);

@@ -30,6 +30,8 @@ export interface FoundFigure {
   readonly children: readonly Child[];
   /** What may say something of a system, in their order. */
   readonly own: readonly OwnChild[];
+  /** The element itself, in the same form. */
+  readonly host: OwnChild;
   /** What stands between its tags. */
   readonly content: Span;
   /** Pictures put there before, in their order. */
@@ -168,7 +170,9 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
         `<${nested.name}> stands inside of ${label} of line ${lineAt(html, tag.from)}; is </${tag.name}> missing before it?`,
       );
     const timed = within.filter((inner) => isOneOf(inner, timedTags, timedKinds));
-    const own = within.filter((inner) => isOneOf(inner, ownTags, ownKinds));
+    const own = within.filter(
+      (inner) => isOneOf(inner, ownTags, ownKinds) || /(?:^|\s)mermaid(?:\s|$)/.test(valueOf(inner, 'class') ?? ''),
+    );
     for (const { name, raw, at: place } of [tag, ...timed, ...own].flatMap(({ attributes }) => attributes)) {
       const unknown = unknownReference(raw);
       if (unknown)
@@ -193,6 +197,7 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
       rightToLeft: direction?.toLowerCase() === 'rtl',
       attributes,
       children: timed.map((child) => childOf(child, tags, html)),
+      host: childOf(tag, tags, html),
       own: own.map((child) => childOf(child, tags, html)),
       content: { from: tag.to, to: tags[end]!.from },
       posters: within

@@ -125,6 +125,7 @@ export const childTags = {
     ['from', 'string', 'Who calls.'],
     ['to', 'string', 'Who is called.'],
     ['label', 'string', 'What stands on it.'],
+    ['kind', 'string', 'What the link means: `call`, `optional`, `async`, `replication`, `telemetry` or `drawn`.'],
     ...described(Object.entries(linkSettings), ofLink, (_name, spec) => written(spec.fallback, spec)),
   ],
 };

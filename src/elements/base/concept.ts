@@ -226,7 +226,7 @@ export interface OwnChildren {
   /** What they say, as the text of the setting; empty where nothing is said. */
   readonly read: (host: Element) => string;
   /** The same of children in the text of a page. */
-  readonly readText: (children: readonly OwnChild[]) => string;
+  readonly readText: (children: readonly OwnChild[], host: OwnChild) => string;
   /** The same as markup, a child each. */
   readonly markup: (text: string) => readonly string[];
 }

@@ -3,34 +3,18 @@
  * and a flowchart in a `<pre>`. As one text they are a setting like others.
  */
 import { codeText } from '../../fences/code-text.ts';
-import { fieldsOf, isFlowchart } from '../../models/system/reading/children.ts';
+import { fieldsOf } from '../../models/system/reading/children.ts';
 import type { OwnChild, OwnChildren } from '../base/concept.ts';
-import { restoreLineBreaks } from './line-breaks.ts';
+import { bareText, chartIn, otherDescription, valueOf } from './chart-text.ts';
 
 export type Said = readonly ['node' | 'link', Readonly<Record<string, string>>] | readonly ['chart', string];
 
-const selector = 'ds-node,ds-link,[data-ds="node"],[data-ds="link"],pre';
+const selector = 'ds-node,ds-link,[data-ds="node"],[data-ds="link"],pre,.mermaid';
 /** More than may be drawn, so that the reader can tell. */
 const most = 512;
-/** Longest flowchart that is read. */
-const longestChart = 40_000;
-
-const valueOf = ({ attributes }: OwnChild, wanted: string): string =>
-  [...attributes].find(({ name }) => name === wanted)?.value ?? '';
-
-/** The flowchart of a `<pre>`; none where it is text for readers without script. */
-function chartIn(child: OwnChild): string | undefined {
-  const hasLines = child.textWith('').trim().includes('\n');
-  const text = restoreLineBreaks(child.textWith(hasLines ? '<br/>' : '\n'));
-  return text.trim() !== '' &&
-    (isFlowchart(text) || /\bmermaid\b/.test(valueOf(child, 'class')) || /^[^\S\n]*\w[^\n]*--?>\s*\w/m.test(text))
-    ? // With one more the reader can tell.
-      text.slice(0, longestChart + 1)
-    : undefined;
-}
 
 function saidBy(child: OwnChild): Said | undefined {
-  if (child.localName === 'pre') {
+  if (!child.localName.startsWith('ds-') && !['node', 'link'].includes(valueOf(child, 'data-ds'))) {
     const chart = chartIn(child);
     return chart === undefined ? undefined : ['chart', chart];
   }
@@ -38,21 +22,29 @@ function saidBy(child: OwnChild): Said | undefined {
   return [isLink ? 'link' : 'node', Object.fromEntries(fieldsOf(child))];
 }
 
-function readText(children: readonly OwnChild[]): string {
+function readText(children: readonly OwnChild[], host: OwnChild): string {
   const said = children.slice(0, most).flatMap((child): readonly Said[] => {
     const one = saidBy(child);
     return one === undefined ? [] : [one];
   });
-  return said.length === 0 ? '' : JSON.stringify(said);
+  // A `<pre>` inside a `<div class="mermaid">` is found twice.
+  const isRepeat = ([, text]: Said, at: number): boolean =>
+    typeof text === 'string' && text.trim() === String(said[at + 1]?.[1]).trim();
+  if (said.length > 0) return JSON.stringify(said.filter((each, at) => !isRepeat(each, at)));
+  const other = otherDescription(children, host);
+  return other === undefined ? '' : JSON.stringify([['chart', other]]);
 }
 
 const read = (host: Element): string =>
   readText(
-    [...host.querySelectorAll(selector)].map((element) => ({
-      localName: element.localName,
-      attributes: element.attributes,
-      textWith: (lineBreak) => codeText(element, lineBreak),
-    })),
+    [...host.querySelectorAll(selector)]
+      .filter((element) => !element.matches('ds-system > [slot] pre,pre[slot]'))
+      .map((element) => ({
+        localName: element.localName,
+        attributes: element.attributes,
+        textWith: (lineBreak) => codeText(element, lineBreak),
+      })),
+    { localName: host.localName, attributes: host.attributes, textWith: (lineBreak) => bareText(host, lineBreak) },
   );
 
 const isFields = (value: unknown): value is Readonly<Record<string, string>> =>

@@ -239,7 +239,7 @@ class Reader {
     return [...this.parts.values()].map(({ isDescribed: _isDescribed, calls, ...part }) => ({
       ...part,
       calls: calls.map((together) =>
-        together.map((choice) => choice.map(({ to, share }) => ({ to: named(to), share }))),
+        together.map((choice) => choice.map((callee) => ({ ...callee, to: named(callee.to) }))),
       ),
     }));
   }

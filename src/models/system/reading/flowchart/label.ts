@@ -29,11 +29,15 @@ const decoded = (text: string): string =>
 const unmarked = (text: string): string =>
   text.replace(/(\*{1,3}|(?<![\p{L}\d_])_{1,3})(?=\S)([^*_]*[^*_\s])\1/gu, '$2');
 
+/** Other angle brackets, as in `Map<id, Session>`, are text. */
+const markup =
+  /<\/?(?:[abipsu]|big|br|center|code|del|div|em|font|h[1-6r]|img|kbd|li|mark|[ou]l|script|small|span|strong|style|su[bp]|svg|table|t[dhrt])(?:[\s/][^<>]*)?>/gi;
+
 /** The text of a label; `markdown`: it stood in backticks. */
 export function labelOf(written: string, markdown = false): string {
   const text = written
     .replace(/\\n|<br\s{0,9}\/?>/gi, '\n')
-    .replace(/<\/?[a-z][^<>]*>/gi, '')
+    .replace(markup, '')
     .replace(/\bfa[bklrs]?:fa-[\w-]+/g, '');
   return decoded(markdown ? unmarked(text) : text)
     .split('\n')

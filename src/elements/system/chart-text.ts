@@ -1,0 +1,55 @@
+/** Finds the text of a flowchart, or of something that was meant as one, in the content of a `<ds-system>`. */
+import { codeText } from '../../fences/code-text.ts';
+import { isFlowchart } from '../../models/system/reading/children.ts';
+import type { OwnChild } from '../base/concept.ts';
+import { restoreLineBreaks } from './line-breaks.ts';
+
+/** One more than the parser reads, so that it can report the excess. */
+const maxLength = 40_001;
+/** Starts a line of a diagram or configuration file, but not of prose. */
+const opening =
+  /^[ \t]*(?:---\s+(?:title|config):|(?:flowchart|graph)(?: +(?:TB|TD|BT|LR|RL)\b|$)|C4[A-Z]|[a-z]+Diagram\b|[a-z]+-beta$|services:$|apiVersion:|@start|digraph\b)/m;
+
+export const valueOf = ({ attributes }: OwnChild, wanted: string): string =>
+  [...attributes].find(({ name }) => name === wanted)?.value ?? '';
+
+/** A `<br>` is part of a label, unless an editor has put one at the end of each line. */
+function sourceOf(child: OwnChild): string {
+  const hasLines = child.textWith('').trim().includes('\n');
+  return restoreLineBreaks(child.textWith(hasLines ? '<br/>' : '\n').replace(/<br\/>\n/g, '\n')).slice(0, maxLength);
+}
+
+/** The flowchart in a code block; undefined if the block may be fallback text. */
+export function chartIn(block: OwnChild): string | undefined {
+  const text = sourceOf(block);
+  const isChart =
+    isFlowchart(text) || /\bmermaid\b/.test(valueOf(block, 'class')) || /^[^\S\n]*\w[^\n]*--?>\s*\w/m.test(text);
+  return isChart && text.trim() !== '' ? text : undefined;
+}
+
+/** Where nothing else says which system to show, any code block or bare diagram was meant to. */
+export function otherDescription(blocks: readonly OwnChild[], host: OwnChild): string | undefined {
+  if (
+    ['flow', 'parts', 'scenario', 'src'].some(
+      (name) => !/^(?:none)?$/.test(valueOf(host, name) || valueOf(host, `data-ds-${name}`)),
+    )
+  )
+    return undefined;
+  const bare = sourceOf(host);
+  return (
+    blocks.map(sourceOf).find((text) => text.trim() !== '') ??
+    (opening.test(bare) ? bare.slice(bare.search(opening)) : undefined)
+  );
+}
+
+/** The text of an element without its notes, captions and other children that have a meaning of their own. */
+export const bareText = (host: Element, lineBreak: string): string =>
+  [...host.childNodes]
+    .map((node) => {
+      if (node.nodeType !== Node.ELEMENT_NODE) return node.nodeType === Node.TEXT_NODE ? node.nodeValue : '';
+      const child = node as Element;
+      if (child.localName === 'br') return lineBreak;
+      if (child.localName.startsWith('ds-') || child.matches('[slot],[data-ds]')) return '';
+      return codeText(child, lineBreak) + (child.matches('p,div') ? '\n' : '');
+    })
+    .join('');

@@ -1,0 +1,173 @@
+import fc from 'fast-check';
+import { assert } from '../../../../../test/assert.ts';
+import { Timeline } from '../../../kernel/timeline.ts';
+import { systemConfig } from '../../configuration/index.ts';
+import { capacityOf } from '../../demand.ts';
+import { diagnose } from '../../diagnosis.ts';
+import { check } from '../../invariants.ts';
+import { system } from '../../model.ts';
+import { partFor } from '../../targets.ts';
+import { play, successWithin } from '../../testing.ts';
+import { TimeWindow } from '../../window.ts';
+import { readSystem } from '../children.ts';
+import { readFlowchart } from './system.ts';
+
+type Attributes = Readonly<Record<string, string>>;
+
+function configure(text: string, ...children: readonly Attributes[]) {
+  const { description, slips } = readSystem({
+    chart: readFlowchart(`flowchart TD\n${text}`, children),
+    children: children.map((child) => ({
+      localName: 'from' in child ? 'ds-link' : 'ds-node',
+      attributes: Object.entries(child).map(([name, value]) => ({ name, value })),
+    })),
+  });
+  const { config, problems } = systemConfig(description);
+  return { config, warnings: [...slips, ...problems].map(({ fault }) => fault) };
+}
+
+/** Runs a chart for 6 s, with a fault such as `crash api` at 1 s. */
+function simulate(text: string, fault = '', ...children: readonly Attributes[]) {
+  const { config, warnings } = configure(text, ...children);
+  assert.deepEqual(warnings, []);
+  const [action = '', target = ''] = fault.split(' ');
+  const commands = fault === '' ? [] : [{ action, target, timeUs: 1_000_000, by: 'scenario' as const }];
+  const run = new Timeline({ model: system(), config, seed: 1, commands });
+  const success = successWithin(run, 2000, 6000);
+  const arrived = (name: string): number => run.state.nodes[partFor(run.state, name)]!.meter.arrived;
+  return { run, success, arrived, findings: diagnose(run.state, run.nowUs).map(({ key }) => key) };
+}
+
+describe('the meaning of a flowchart', () => {
+  const crashes = [
+    ['api --> p[(Primary)] -.->|replication| x[(Replica)]', 1, 'not-awaited'],
+    ['api --> x[(Primary)] -.->|replication| r[(Replica)]', 0, 'down-rest'],
+    ['api -.->|metrics| x[Prometheus]', 1, 'not-awaited'],
+    ['api; x[Prometheus] -->|scrapes| api', 1, 'not-awaited'],
+    ['api -->|async| x[Mailer]', 1, 'not-awaited'],
+    ['api -.-> x[Recommendations]', 1, 'not-required'],
+    ['api -.->|SQL| x[(Orders)]', 0, 'down-rest'],
+    ['lb --> x[app1] & app2', 1, 'replaced'],
+    ['lb --> x[Frankfurt] & Dublin', 1, 'replaced'],
+    ['api --> x[(Orders)]; api -.->|failover| s[(Spare)]', 1, 'replaced'],
+    ['gateway --> x[Service A] & b[Service B]', 0.5, 'down-rest'],
+    ['lb -->|/shop| x[app1]; lb -->|/blog| app2', 0.5, 'down-rest'],
+    ['api; GitHub --> x[Jenkins] --> api', 1, 'steady-busy'],
+  ] as const;
+  for (const [chart, expected, explanation] of crashes)
+    it(`has ${expected * 100}% success after x crashes in: ${chart}`, () => {
+      const { run, success, findings } = simulate(`users --> ${chart}`, 'crash x');
+      assert.closeTo(success, expected, expected === 0.5 ? 0.1 : 0);
+      assert.equal(findings[1], explanation);
+      assert.equal(capacityOf(new TimeWindow(run.state, run.nowUs)).capacity! > 0, expected === 1);
+    });
+
+  it('takes a frozen backend out of rotation after its health checks', () => {
+    const { run } = simulate('users --> lb --> app1 & app2', 'freeze app1');
+    assert.equal(successWithin(run, 10_000, 12_000), 1);
+  });
+
+  it('delivers messages to a consumer whose arrow points at the queue', () => {
+    const { arrived } = simulate('users --> api --> kafka; worker -->|consumes| kafka', '', {
+      from: 'worker',
+      to: 'kafka',
+      latency: '2ms',
+    });
+    assert.ok(arrived('kafka') > 100);
+    assert.closeTo(arrived('worker'), arrived('kafka'), 5);
+  });
+
+  it('lets consumers of a work queue compete, and fans a topic out', () => {
+    for (const [queue, fault, share] of [
+      ['sqs', '', 0.5],
+      ['sqs', 'crash worker1', 0.92],
+      ['sns', '', 1],
+    ] as const) {
+      const { arrived } = simulate(`users --> api --> ${queue} --> worker1 & worker2`, fault);
+      assert.closeTo(arrived('worker2') / arrived(queue), share, 0.07, `${queue} ${fault}`);
+    }
+  });
+
+  it('sends every write past the cache', () => {
+    const { arrived } = simulate('users --> api --> redis; api -->|writes| postgres');
+    assert.closeTo(arrived('postgres') / arrived('api'), 1, 0.02);
+  });
+
+  it('retries a one-way message without holding up its sender', () => {
+    const { success, arrived } = simulate(
+      'users --> api --> mail',
+      '',
+      { from: 'api', to: 'mail', kind: 'Asynchronous', retries: '1' },
+      { name: 'mail', errors: '100%' },
+    );
+    assert.equal(success, 1);
+    assert.closeTo(arrived('mail') / arrived('api'), 2, 0.1);
+  });
+
+  it('lets <ds-link kind> override a guess, and reports an unknown kind', () => {
+    const link = { from: 'api', to: 'Prometheus' };
+    assert.equal(simulate('users --> api -.-> Prometheus', 'crash Prometheus', { ...link, kind: 'call' }).success, 0);
+    assert.deepEqual(configure('users --> api -.-> Prometheus', { ...link, kind: 'maybe' }).warnings, ['value']);
+  });
+
+  it('infers kinds and instances', () => {
+    const { config, warnings } = configure(
+      'Client --> api --> Client; api --> a["Billing Service<br>(Go + MySQL)"] & w[Worker 1] & API[Web &#40EU&#41 x3] & s[(S3)]',
+    );
+    assert.deepEqual(warnings, []);
+    assert.deepEqual(
+      config.nodes.map(({ label, kind, replicas }) => `${label}: ${replicas} ${kind}`),
+      [
+        'Client: 1 clients',
+        'api: 2 service',
+        'Billing Service: 2 service',
+        'Worker 1: 1 service',
+        'Web (EU) x3: 3 service',
+        'S3: 1 database',
+      ],
+    );
+  });
+
+  it('names other formats instead of drawing them', () => {
+    const texts = {
+      'Docker Compose': 'version: "3"\nservices:\n  a:\n    command: --x',
+      Kubernetes: '---\napiVersion: v1',
+      Graphviz: 'digraph { a -> b }',
+    };
+    for (const [format, text] of Object.entries(texts)) {
+      const { description, slips } = readFlowchart(text);
+      assert.deepEqual([description.nodes, slips.map(({ values }) => values)], [[], [{ format }]]);
+    }
+  });
+
+  it('runs any valid chart without a warning or a broken invariant', () => {
+    const node = fc.constantFrom(
+      ...'users lb app1 app2 redis db replica sqs kafka worker1 worker2 Grafana Jenkins Stripe zone'.split(' '),
+    );
+    const arrow = fc.constantFrom(
+      '-->',
+      '-->',
+      '-->',
+      '-.->',
+      '<-->',
+      '---',
+      ...['consumes', 'replication', 'failover', 'writes', '10%'].map((label) => `-->|${label}|`),
+    );
+    const property = fc.property(
+      fc.array(fc.tuple(node, arrow, node), { minLength: 1, maxLength: 16, size: 'max' }),
+      node,
+      (lines, target) => {
+        const { config, warnings } = configure(
+          `subgraph zone\napp1\napp2\nend\n${lines.map((line) => line.join(' ')).join('\n')}`,
+        );
+        assert.deepEqual(warnings, []);
+        const commands = [{ action: 'crash', target, timeUs: 300_000, by: 'scenario' as const }];
+        const state = play(new Timeline({ model: system(), config, seed: 1, commands }), 800);
+        check(state, 'full');
+        assert.ok(state.links.every(({ retrying, open }) => retrying >= 0 && open >= 0));
+        assert.ok(diagnose(state, 800_000).length > 0);
+      },
+    );
+    fc.assert(property, { seed: 1, numRuns: 60 });
+  });
+});
