@@ -121,7 +121,7 @@ function packetOf(
   // A road with bends is one way: the packet is where it would be on that.
   const straight = points.length === 2;
   const here = along(points, share);
-  const path = straight ? lengthened(points[0]!, points[1]!) : lengthened(here, { x: here.x + 0.02, z: here.z });
+  const path = straight ? lengthened(points[0]!, points[1]!) : { from: here, to: { x: here.x + 0.02, z: here.z } };
   return {
     id: idOf(id, n),
     shape: isFollowed ? 'octahedron' : isAnswer ? 'ball' : 'cube',

@@ -14,7 +14,7 @@ import type { SystemMoment } from './moment.ts';
 /** Viewing time that something takes over a road: to start with, and for each unit of its length, ms. */
 const crossing = { least: 500, unit: 420 } as const;
 /** The widest lane, and the narrowest that anything drives on; the distance of bodies on it. */
-const lanes = { widest: 0.28, narrowest: 0.06, apart: 0.36 } as const;
+const lanes = { widest: 0.28, narrowest: 0.06, apart: 0.36, apartOnLine: 2.2 } as const;
 /** Calls a second that make a lane as wide as it can be, unless another has more. */
 const broad = 120;
 /** Bodies on all lanes of one kind: a scene has 30,000 triangles. */
@@ -48,7 +48,7 @@ export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolea
       picture.paint({ form: 'line', id: `road/${id}/bed`, link: id, tone: 'link', width: 0.03, opacity: 0.5, points });
     const isCut = cutShare(state, at, 'calls') === 1;
     const driven = isCut ? [0, 0.25, 0.5, 0.75, 1].map((share) => along(whole, share * faultAt)) : points;
-    const lanes = lanesOf(moment, reads[at]!, busiest, driven, at);
+    const lanes = lanesOf(moment, reads[at]!, busiest, driven, at, isLine);
     // One-way messages are in no request's trace, and no sender waits for their answers.
     const isSent = nodes[links[at]!.from]!.sends?.flat().some(({ link }) => link === at) === true;
     const isEmpty = !isSent && isSingly && isSeenSingly(reads[at]!);
@@ -104,6 +104,7 @@ function lanesOf(
   busiest: number,
   points: readonly Floor[],
   link: number,
+  isLine: boolean,
 ): readonly Lane[] {
   const length = lengthOf(points);
   const crossingMs = crossing.least + crossing.unit * length;
@@ -111,7 +112,10 @@ function lanesOf(
     const width = rate <= 0 ? 0 : Math.max(lanes.narrowest, lanes.widest * Math.sqrt(rate / busiest));
     const abreast = isWide(width) ? 2 : 1;
     const share = Math.max(1, Math.floor(most.driving / Math.max(1, state.config.links.length)));
-    const places = Math.max(1, Math.min(share, Math.round((abreast * length) / lanes.apart)));
+    const places = Math.max(
+      1,
+      Math.min(share, Math.round(isLine ? length / lanes.apartOnLine : (abreast * length) / lanes.apart)),
+    );
     // So many are on the road at a time; where they are too many to see, fewer stand for them. Each keeps its place while others come.
     const many = Math.min(1, (rate * crossingMs * usPerViewingMs) / 1_000_000 / places);
     const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37;

@@ -25,9 +25,11 @@ const heights = { clients: 0.3, service: 0.4, cache: 0.45, database: 0.65, queue
 const rim = { x: 0.9, z: 0.9 } as const;
 /** Height of a name with its margin, px. */
 const line = { plain: 24, pill: 31, beside: 23 } as const;
-/** Px per world unit. Below `readable`, bodies are under 32 px wide. */
-const sizes = { least: 9, readable: 30, most: 84 } as const;
-const maxParts = 8;
+/** Px per world unit. */
+const sizes = { least: 9, most: 84 } as const;
+/** Below these sizes, bodies are under 32 px wide on the narrowest stage of each kind. */
+const readable = { wide: 44, tall: 29 } as const;
+const maxParts = 10;
 
 interface Sized {
   readonly config: SystemConfig;
@@ -36,10 +38,11 @@ interface Sized {
   readonly naming: Naming;
 }
 
-/** Width of a name with its badge or number of replicas, px. */
-const nameWidth = ({ label, kind, replicas }: NodeConfig): number =>
-  textWidth(label, 13, 500) +
-  (kind === 'cache' || kind === 'queue' ? 92 : kind === 'service' && replicas > 1 ? 28 : 18);
+/** Width of a name with its badge or number of replicas, px. On a phone, a badge gives way where it has no room. */
+function nameWidth({ label, kind, replicas }: NodeConfig, isDown: boolean): number {
+  const badge = kind === 'cache' ? 92 : kind === 'queue' ? (isDown ? 36 : 64) : undefined;
+  return textWidth(label, 13, 500) + (badge ?? (kind === 'service' && replicas > 1 ? 28 : 18));
+}
 
 /** Px of the disc on a body of size 1. */
 const disc = 2 * TOKEN.inlay;
@@ -52,7 +55,7 @@ const isOn = ({ label, kind }: NodeConfig, unit: number): boolean =>
   (kind === 'clients' || kind === 'database' || kind === 'external') && textWidth(label, 12, 600) <= disc * unit;
 
 /** What a part takes up, with the pile before it and the name that belongs to it. */
-function footprintOf({ config, forms, naming }: Sized, at: number, unit: number): Footprint {
+function footprintOf({ config, forms, naming, isDown }: Sized, at: number, unit: number): Footprint {
   const node = config.nodes[at]!;
   const form = forms[at]!;
   const count = config.nodes.length;
@@ -64,7 +67,7 @@ function footprintOf({ config, forms, naming }: Sized, at: number, unit: number)
   const top = half.z + (heights[node.kind] * rise) / tilt;
   const body = { left: half.x + heap, right: half.x, top, bottom: half.z };
   if (isOn(node, unit)) return body;
-  const name = nameWidth(node) / unit;
+  const name = nameWidth(node, isDown) / unit;
   const isPill = node.kind === 'cache' || node.kind === 'queue';
   const high = (isPill ? line.pill : line.plain) / unit / tilt;
   const beside = (isPill ? line.pill + 4 : line.beside) / unit / tilt;
@@ -104,7 +107,10 @@ function fitted(config: SystemConfig, isDown: boolean): Sized & { readonly unit:
   });
   // Names below every body lie on the roads, so that has to gain a lot.
   const gain = { ends: 1.05, beside: 1.05, below: 1.6 } as const;
-  return found.reduce((one, other) => (other.unit > one.unit * gain[other.naming] ? other : one));
+  const good = found.filter(({ unit }) => unit >= readable.tall);
+  return (good.length > 0 ? good : found).reduce((one, other) =>
+    other.unit > one.unit * gain[other.naming] ? other : one,
+  );
 }
 
 /** This layout draws no zones or link labels, and its straight roads can only join neighbouring ranks. */
@@ -155,6 +161,6 @@ export function smallLayout(config: SystemConfig, isDown: boolean): Layout & { r
     isOn: (node) => isOn(node, unit),
     places,
     roads: roadsOf(config, places, isDown),
-    isReadable: unit >= sizes.readable,
+    isReadable: unit >= (isDown ? readable.tall : readable.wide),
   };
 }

@@ -99,8 +99,9 @@ export function textPrimitives(
   if (item.ground)
     paths.push({
       key: `${item.key}/ground`,
-      d: plaque(item.left, item.top, item.right, item.bottom, 3),
+      d: plaque(item.left - 3, item.top, item.right + 3, item.bottom, 3),
       fill: of(item.ground),
+      ...(item.ground === 'pill' && { stroke: of('pill-edge'), width: 1 }),
     });
   const lines = item.text === '' ? [] : item.text.split('\n');
   words.unshift(

@@ -22,6 +22,8 @@ export interface Edge {
   readonly toGroup?: number | undefined;
   /** Affects the ranks, but takes no space and gets no route. */
   readonly isHidden?: boolean;
+  /** Points against the direction of the graph. */
+  readonly isBackwards?: boolean;
   /** In a cycle, this edge is the one to point backwards. */
   readonly isWeak?: boolean;
   /** Ranks from one end to the other; at least 1 when absent. */

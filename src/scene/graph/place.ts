@@ -8,6 +8,7 @@ import { acyclic, flipped, skeletonOf } from './skeleton.ts';
 import type { Item, Skeleton } from './skeleton.ts';
 import { PADDING, spacingOf } from './spacing.ts';
 import type { Spacing } from './spacing.ts';
+import { stacked } from './stack.ts';
 
 export interface Plan {
   readonly sizes: Sizes;
@@ -63,7 +64,8 @@ export class GraphLayout {
   /** @param isBackwards - Edges point up or to the left. */
   constructor(graph: Graph, isBackwards = false) {
     this.#given = graph;
-    this.#graph = { ...graph, edges: acyclic(isBackwards ? graph.edges.map(flipped) : graph.edges) };
+    const edges = graph.edges.map((edge) => (isBackwards === (edge.isBackwards ?? false) ? edge : flipped(edge)));
+    this.#graph = stacked({ ...graph, edges: acyclic(edges) });
   }
 
   /** The size that a plan takes. It exceeds the room only where it must. */

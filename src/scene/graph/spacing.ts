@@ -92,10 +92,10 @@ function rowHeights({ items, nodes, rowCount }: Skeleton, sizes: Sizes, isTurned
 }
 
 /** The space above each row: what it needs, and what would let edges that go far sideways curve gently. */
-function gapsOf({ graph, nodes, bends, sides, rowCount }: Skeleton, xs: Spacing['xs']) {
+function gapsOf({ graph, nodes, bends, sides, rowCount }: Skeleton, xs: Spacing['xs'], isTurned: boolean) {
   const gaps = Array.from({ length: rowCount + 1 }, () => ({ least: 2, extra: 0 }));
   for (const [{ first, last }] of sides) gaps[first]!.least = gaps[first + 1]!.least = gaps[last]!.least = PADDING;
-  for (const { first } of nodes) gaps[first]!.least = gaps[first + 1]!.least = 13;
+  for (const { first } of nodes) gaps[first]!.least = gaps[first + 1]!.least = isTurned ? 13 : 17;
   graph.edges.forEach(({ from, to }, at) => {
     const path = bends[at]!.length > 0 ? [nodes[from]!, ...bends[at]!, nodes[to]!] : [];
     path.slice(1).forEach((item, n) => {
@@ -110,7 +110,7 @@ function gapsOf({ graph, nodes, bends, sides, rowCount }: Skeleton, xs: Spacing[
 export function spacingOf(skeleton: Skeleton, sizes: Sizes, isTurned: boolean, room: Size): Spacing {
   const { xs, width } = spaceAcross(skeleton, sizes, isTurned, room.width);
   const heights = rowHeights(skeleton, sizes, isTurned);
-  const gaps = gapsOf(skeleton, xs);
+  const gaps = gapsOf(skeleton, xs, isTurned);
   const needed = heights.reduce((sum, height, row) => sum + height + gaps[row]!.least, 0);
   const extra = gaps.reduce((sum, gap) => sum + gap.extra, 1e-6);
   const ease = Math.max(0.3, Math.min(1, (room.height - needed) / extra));

@@ -80,8 +80,8 @@ export function road(picture: PictureBuilder, { id, points, lanes, isPlain = fal
     from += width + GAP;
     for (const [part, points] of isBare ? [] : strips(middle, width).entries())
       picture.paint({ form: 'area', id: `${id}/${lane}/${part}`, tone, opacity: 0.4, points });
-    // Bodies end where the road does, not within what stands there.
-    const edge = Math.min(0.5, (0.6 * BODY) / lengthOf(middle));
+    // Bodies end where the road does, not within what stands there, and keep off the arrowheads of a bare one.
+    const edge = Math.min(0.5, ((isBare ? 2 : 0.6) * BODY) / lengthOf(middle));
     for (const [n, gone] of at.entries()) {
       const share = edge + gone * (1 - 2 * edge);
       // Wide lanes carry them side by side.

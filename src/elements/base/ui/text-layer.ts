@@ -75,7 +75,7 @@ export class TextLayer {
       kept.look = look;
       // The digit of a hollow tile is higher than the hole, and as light as the frame.
       const rimmed = text.rimmed || (text.kind === 'digit' && text.tone === 'text');
-      element.className = `${text.kind} r-${text.role} ${text.size < 13 ? 'small' : ''} ${rimmed ? 'rimmed' : ''}`;
+      element.className = `${text.kind} r-${text.role} ${text.size < 13 ? 'small' : ''} ${rimmed ? 'rimmed' : text.ground === 'pill' ? 'boxed' : ''}`;
       element.style.color = `var(--_${text.tone})`;
       element.style.background = text.ground ? `var(--_${text.ground})` : '';
       element.style.fontSize = `${text.size}px`;

@@ -71,11 +71,14 @@ function cardOf(node: NodeContent, style: Style): Card {
   };
 }
 
+const padded = (block: TextBlock): TextBlock =>
+  block.text === '' ? block : { ...block, width: block.width + 6, height: block.height + 2 };
+
 export function typeset({ nodes, links, zones, graph }: Content, style: Style): Typeset {
   return {
     nodes: nodes.map((node) => cardOf(node, style)),
     labels: links.map(({ label }, at) =>
-      wrap(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style.measure * 0.85, 12),
+      padded(wrap(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style.measure * 0.85, 12)),
     ),
     titles: zones.map(({ title }) => wrapTitle(title, style.measure * 1.5)),
     portGap: style.isDetailed ? 30 : 15,

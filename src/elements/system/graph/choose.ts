@@ -63,7 +63,7 @@ function stylesFor({ nodes, links }: Content): readonly (Style & { readonly cost
 
 export function choose(content: Content, layout: GraphLayout, room: Size): Choice {
   const isSideways = /LR|RL/.test(content.direction);
-  const widths = new Set([150, 210, 115].map((card) => Math.max(1, Math.round(room.width / card))));
+  const widths = new Set([135, 215, 330].map((card) => Math.max(1, Math.round(room.width / card))));
   const arrangements = [
     { isTurned: isSideways, perRank: Infinity, cost: 0 },
     { isTurned: !isSideways, perRank: Infinity, cost: costs.turned },

@@ -91,6 +91,7 @@ export function contentOf(
     toGroup: groups.get(styles[at]?.toZone),
     isHidden: links[at]!.drawnAs !== at,
     isWeak: closesCycle,
+    isBackwards: styles[at]?.heads === 'start',
   }));
   return {
     graph: {

@@ -70,8 +70,6 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   // Nested zones alternate in tone.
   const toneOf = (group: number | undefined): string =>
     group === undefined || toneOf(content.graph.groups[group]) === 'lane' ? 'plate' : 'lane';
-  const toneAt = (box: Box): string =>
-    toneOf(placed.groups.flatMap((zone, at) => (overlaps(zone, box) ? at : [])).at(-1));
   const labels = [
     ...content.nodes.flatMap(({ id }, at) => {
       const { heading, detail } = sizes.nodes[at]!;
@@ -86,7 +84,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     }),
     ...content.links.flatMap(({ id }, at) => {
       const box = placed.labels[at];
-      return box ? label(`road/${id}/label`, sizes.labels[at]!, floor(centreOf(box)), 'muted', toneAt(box)) : [];
+      return box ? label(`road/${id}/label`, sizes.labels[at]!, floor(centreOf(box)), 'text', 'pill') : [];
     }),
   ];
   const roads = placed.routes.map((route) => route.map(floor));
@@ -107,7 +105,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     cards: {
       grounds: [
         ...content.zones.map(({ name }, at) => area(`zone/${name}`, placed.groups[at]!, toneOf(at), 'plate-edge')),
-        ...content.nodes.map(({ id }, at) => area(`${id}/card`, placed.nodes[at]!, 'pill', 'pill-edge')),
+        ...content.nodes.map(({ id }, at) => area(`${id}/card`, placed.nodes[at]!, 'pill', 'idle')),
       ],
       labels: labels.filter(({ text }) => text !== ''),
       badges: sizes.nodes.map(

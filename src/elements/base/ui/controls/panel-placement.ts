@@ -9,6 +9,8 @@ const EDGE = 8;
 const LOW = 200;
 const NARROW = 240;
 const WIDEST = 348;
+/** Px from the centre of the selection to a panel over the picture. */
+const CLEARANCE = 56;
 /** Share of the room below the picture that the inspector may take from reading steps. */
 const STEPS_SHARE = 0.4;
 
@@ -36,14 +38,25 @@ export class PanelPlacement {
     this.#root = root;
   }
 
-  /** After renders. @param small - The picture has not the room for a panel over it. */
-  place(small: boolean): void {
+  /**
+   * Call after each render.
+   *
+   * @param small - The picture has no room for a panel over it.
+   * @param selectedY - Where the selection is on the stage, px.
+   */
+  place(small: boolean, selectedY = 0): void {
     const root = this.#root();
     const outer = root.querySelector<HTMLElement>('.root');
     const panels = root.querySelectorAll<HTMLElement>('.sheet, .table[open]');
     const panel = panels[panels.length - 1];
     const stage = root.querySelector<HTMLElement>('.stage');
     const base = stage?.parentElement;
+    // A stage that has grown beyond the window has no visible edge for the inspector to stand at.
+    const isTall = stage?.style.getPropertyValue('--_content') && stage.offsetHeight > innerHeight - LOW;
+    if (stage && isTall && panel?.matches('.inspector') && (small || root.querySelector('.spot'))) {
+      if (panel !== this.#panel) this.#standInWindow((this.#panel = panel), stage, selectedY);
+      return;
+    }
     if (!outer || !base || !panel || !small || !(root instanceof ShadowRoot) || isCut(root.host)) {
       this.#panel = null;
       outer?.classList.remove('spills');
@@ -58,6 +71,19 @@ export class PanelPlacement {
     this.#placed = key;
     const sparesText = panel.matches('.inspector') && root.host.closest('ds-steps,[data-ds=steps]') !== null;
     this.#stand(panel, stage, base, sparesText);
+  }
+
+  /** Takes the half of the window that the selection is not in. */
+  #standInWindow(panel: HTMLElement, stage: HTMLElement, selectedY: number): void {
+    const height = Math.max(LOW, innerHeight / 2 - CLEARANCE - EDGE);
+    const isLow = stage.getBoundingClientRect().top + selectedY > innerHeight / 2;
+    const isAbove = selectedY > height + CLEARANCE && (isLow || selectedY + CLEARANCE + height > stage.offsetHeight);
+    const top = isAbove ? selectedY - CLEARANCE - height : selectedY + CLEARANCE;
+    const width = Math.min(WIDEST, stage.offsetWidth - 2 * EDGE);
+    panel.classList.add('beside');
+    for (const [name, px] of Object.entries({ left: (stage.offsetWidth - width) / 2, top, wide: width, most: height }))
+      panel.style.setProperty(`--${name}`, `${Math.round(px)}px`);
+    panel.scrollIntoView({ block: 'nearest' });
   }
 
   #stand(panel: HTMLElement, stage: HTMLElement, base: HTMLElement, sparesText: boolean): void {

@@ -125,8 +125,12 @@ export class Sheets {
 
   /** Puts panels where they belong. After every render, and in every frame of a run. */
   tick(rendered: boolean): void {
-    const { compact, width } = this.#view;
-    if (rendered) this.#beside.place(compact || (width > 0 && layoutAt(width) === 'phone'));
+    const { compact, width, selection, places } = this.#view;
+    if (rendered) {
+      const selected =
+        selection && (places.find(({ id }) => id === selection.id) ?? this.#view.spotOf(selection.kind, selection.id));
+      this.#beside.place(compact || (width > 0 && layoutAt(width) === 'phone'), selected?.y);
+    }
     this.#inspector.tick();
   }
 

@@ -215,6 +215,10 @@ export const stageStyles = css`
     text-align: center;
     unicode-bidi: plaintext;
   }
+  .type .boxed {
+    padding-inline: 3px;
+    box-shadow: 0 0 0 1px var(--_pill-edge);
+  }
   .type .digit {
     font-variant-numeric: tabular-nums;
   }

@@ -1,0 +1,84 @@
+import fc from 'fast-check';
+import { assert } from '../../../test/assert.ts';
+import { overlaps } from '../layout/boxes.ts';
+import type { Box } from '../layout/boxes.ts';
+import { ancestry, crosses } from './graph.ts';
+import type { Graph, Spot } from './graph.ts';
+import { GraphLayout } from './place.ts';
+import { wrap } from './wrap.ts';
+
+const size = fc.record({ width: fc.integer({ min: 40, max: 160 }), height: fc.integer({ min: 20, max: 90 }) });
+const cases = fc.record({
+  nodes: fc.array(fc.record({ size, group: fc.nat(6) }), { minLength: 4, maxLength: 14, size: 'max' }),
+  parents: fc.array(fc.nat(4), { maxLength: 4 }),
+  edges: fc.array(fc.record({ from: fc.nat(), to: fc.nat(), label: fc.option(size, { freq: 2 }) }), {
+    maxLength: 18,
+    size: 'max',
+  }),
+  isTurned: fc.boolean(),
+  isBackwards: fc.boolean(),
+  perRank: fc.constantFrom(Infinity, Infinity, 2, 4),
+  width: fc.integer({ min: 200, max: 1200 }),
+});
+
+const shrunk = ({ left, right, top, bottom }: Box, by = 0.5): Box => ({
+  left: left + by,
+  right: right - by,
+  top: top + by,
+  bottom: bottom - by,
+});
+const touches = (spot: Spot, box: Box): boolean => crosses([spot], shrunk(box, -0.5));
+
+describe('graph layout', () => {
+  it('keeps nodes apart and inside their groups, and routes edges around nodes', () => {
+    const property = fc.property(cases, ({ nodes, parents, edges, isTurned, isBackwards, perRank, width }) => {
+      const graph: Graph = {
+        nodes: nodes.map(({ group }, at) => [at, group].find((each) => each < parents.length)),
+        groups: parents.map((parent, at) => (parent < at ? parent : undefined)),
+        edges: edges.map(({ from, to }) => ({ from: from % nodes.length, to: to % nodes.length })),
+      };
+      const sizes = {
+        nodes: nodes.map((node) => node.size),
+        labels: edges.map(({ label }) => label ?? { width: 0, height: 0 }),
+        titles: parents.map(() => ({ width: 90, height: 15 })),
+        portGap: 15,
+      };
+      const layout = new GraphLayout(graph, isBackwards);
+      const room = { width, height: Infinity };
+      layout.measure({ sizes, isTurned: false, perRank }, room);
+      const placed = layout.place({ sizes, isTurned, perRank }, room);
+      const boxes = [...placed.nodes, ...placed.labels.filter((box) => box !== undefined)];
+      boxes.forEach((box, at) => {
+        assert.ok(!boxes.slice(at + 1).some((other) => overlaps(box, other)), `box ${at} overlaps another`);
+        assert.ok(box.left > -1 && box.top > -1 && box.right < placed.width + 1 && box.bottom < placed.height + 1);
+      });
+      placed.nodes.forEach((box, at) => {
+        const around = placed.groups.flatMap((group, index) => (overlaps(group, box) ? index : []));
+        assert.deepEqual(around, [...ancestry(graph, graph.nodes[at])].reverse(), `groups of node ${at}`);
+      });
+      graph.edges.forEach(({ from, to }, at) => {
+        const route = placed.routes[at]!;
+        assert.ok(
+          touches(route[0]!, placed.nodes[from]!) && touches(route.at(-1)!, placed.nodes[to]!),
+          `ends of edge ${at}`,
+        );
+        assert.ok(!placed.nodes.some((box) => crosses(route, shrunk(box))), `edge ${at} crosses a node`);
+      });
+    });
+    fc.assert(property, { seed: 1, numRuns: 40 });
+  });
+
+  it('wraps text without losing a character', () => {
+    const visible = (text: string): string => text.replace(/\s/g, '');
+    const texts = fc.string({ unit: fc.constantFrom(...'abW /-_.\n温🛎'), maxLength: 120, size: 'max' });
+    fc.assert(
+      fc.property(
+        texts,
+        fc.integer({ min: 40, max: 200 }),
+        (text, width) => visible(wrap(text, width, 12).text) === visible(text),
+      ),
+      { seed: 1 },
+    );
+    assert.equal(wrap('🛎️ Reception of the house', 60, 12).text, '🛎️ Reception\nof the\nhouse');
+  });
+});

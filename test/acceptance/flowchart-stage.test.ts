@@ -1,0 +1,89 @@
+/** Flowcharts on a page: where they are found, how the stage follows them, and what is said when they cannot be read. */
+import '../../src/elements/system/system.late.ts';
+import { assert } from '../assert.ts';
+import { until } from '../until.ts';
+import { clear, figureIn, inside, put, warningsOf } from './support.ts';
+
+const chart = `flowchart TD
+accTitle: Warehouse
+accDescr: Orders reach the records.
+users --> a[Content Delivery Edge] --> b[Public Entry Gateway] --> c[Web &#40EU&#41] --> d["📦<br>Order Intake"]
+d -->|reserves| e[Stock Keeping Service] & f[Price Finding Service] & g[Parcel Booking Service] --> h[(Records)]`;
+
+async function show(content: string, style = 'width:760px') {
+  const figure = figureIn(put(`<ds-system paused view="2d" style="${style}">${content}</ds-system>`));
+  await figure.ready;
+  const all = (selector: string) => [...inside(figure).querySelectorAll<HTMLElement>(selector)];
+  return { figure, all, box: (selector: string) => all(selector)[0]!.getBoundingClientRect() };
+}
+
+describe('a flowchart on a page', () => {
+  afterEach(clear);
+
+  for (const width of [760, 390])
+    it(`grows the stage to show every name and label at ${width} px`, async () => {
+      const { figure, all, box } = await show(`<pre>${chart}</pre>`, `width:${width}px`);
+      const stage = box('.stage');
+      assert.equal(all('.type .block').length, 12);
+      for (const text of all('.type .block')) {
+        const { left, right, bottom } = text.getBoundingClientRect();
+        assert.ok(left > stage.left && right < stage.right && bottom < stage.bottom, text.textContent);
+        assert.ok(parseFloat(text.style.fontSize) >= 12);
+      }
+      assert.ok(all('.node').every(({ offsetWidth }) => offsetWidth >= 32));
+      assert.deepEqual(all('.tools button, .error li'), []);
+      assert.equal(all('.title')[0]!.textContent, 'Warehouse');
+      assert.match(await (await figure.toImage({ type: 'svg' })).text(), /<desc>Orders reach the records.*>reserves</);
+    });
+
+  it('pans and zooms within a height that the author set, and leaves the wheel to the page', async () => {
+    const { figure, all, box } = await show(`<pre>${chart}</pre>`, 'width:390px;height:400px');
+    assert.equal(figure.offsetHeight, 400);
+    const before = box('.node');
+    all('[aria-label="Pan down"], [aria-label="Pan right"]')[0]!.click();
+    await until(() => box('.node').x + box('.node').y < before.x + before.y - 50, 'the pan');
+    const wheel = (ctrlKey: boolean) =>
+      all('.nodes')[0]!.dispatchEvent(
+        new WheelEvent('wheel', { deltaY: -100, ctrlKey, bubbles: true, cancelable: true }),
+      );
+    assert.deepEqual([wheel(false), wheel(true)], [true, false]);
+    await until(() => box('.node').width > before.width, 'the zoom');
+  });
+
+  it('is found outside a <pre>', async () => {
+    const text = 'graph LR\nguests --> desk';
+    for (const content of [
+      `<div class="mermaid">${text}</div>`,
+      `<div class="mermaid"><pre>${text}</pre></div>`,
+      `<code>${text}</code>`,
+      `A desk.\n${text}<ds-note time="1s">Busy now.</ds-note>`,
+    ]) {
+      const { figure, all } = await show(content);
+      assert.deepEqual(
+        all('.node').map(({ dataset }) => dataset['id']),
+        ['guests', 'desk'],
+        content,
+      );
+      figure.remove();
+    }
+  });
+
+  it('names another format in one expandable line above an empty picture', () =>
+    warningsOf(async () => {
+      const { all, box } = await show('<pre>services:\n  desk:\n    image: desk</pre>', 'width:390px');
+      await until(() => all('.error li').length > 0, 'the message');
+      assert.match(all('.error li')[0]!.textContent, /Docker Compose/);
+      assert.deepEqual(all('.node'), []);
+      const collapsed = box('.error');
+      assert.ok(collapsed.height < 36 && collapsed.bottom <= box('.stage').top);
+      all('.error button')[0]!.click();
+      assert.ok(box('.error').height > collapsed.height);
+    }));
+
+  it('reports a repeated mistake once, with its lines', () =>
+    warningsOf(async () => {
+      const { all } = await show('<pre>graph LR\na -> b\nb -> c</pre>');
+      await until(() => all('.error li').length > 0, 'the message');
+      assert.match(all('.error li')[0]!.textContent, /^Flowchart, line 2, 3: [^:]*$/);
+    }));
+});
