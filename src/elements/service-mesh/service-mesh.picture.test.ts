@@ -42,6 +42,12 @@ function at(name: string, ms: number): Mesh {
 }
 
 describe('The picture of a service mesh', () => {
+  it('labels a link with the weight or header rule that its proxy has received', () => {
+    const toV2 = (scenario: string, ms: number) =>
+      pictureOf(at(scenario, ms)).labels.find(({ id }) => id === 'h2-h5/label')?.text;
+    assert.deepEqual([toV2('canary', 2010), toV2('canary', 2100), toV2('ab-header', 500)], ['10%', '50%', 'user=beta']);
+  });
+
   it('shows one packet for each message between proxies, one body for each on the control bus, and each id once', () => {
     for (const scenario of ['default', 'config-push', 'ambient', 'cert-rotation']) {
       const mesh = scenarioMesh(scenario);

@@ -222,6 +222,7 @@ function drawLink(
     host.version === '' || blocked || (share === 0 && way.weight === 0)
       ? ''
       : text('service-mesh.percent', { percent: Math.round(share * 100) });
+  const match = state.proxies.get(from)?.policy?.match;
   const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
   const count = moving.filter(
     (each) => (each.from === from && each.to === to) || (each.from === to && each.to === from),
@@ -251,7 +252,12 @@ function drawLink(
     mtls: !blocked && wire === 'mtls',
     narrow: tall,
     weight: host.version === '' ? 0.2 : share,
-    label: circuit === 'closed' ? (tall ? '' : percent) : text(`service-mesh.circuit.${circuit}`),
+    label:
+      circuit === 'closed'
+        ? match?.version === host.version && !blocked
+          ? `${percent && `${percent} + `}${match.header}=${match.value}`
+          : percent
+        : text(`service-mesh.circuit.${circuit}`),
     ...(flow && count > 0 && !cut ? { flow: Math.round(count / hopSeconds) } : {}),
   });
 }

@@ -19,12 +19,14 @@ export function waysOf(state: ServiceMeshState): readonly Way[] {
     const way = wayTo(leaf);
     way.slice(1).forEach((to, at) => pairs.set(`${way[at]!}>${to}`, [way[at]!, to]));
   }
-  const { split } = state.plane.policy;
-  const whole = split.reduce((sum, { weight }) => sum + weight, 0) || 1;
   return [...pairs.values()].flatMap(([from, to]) => {
     const hosts = state.services.get(to)!.hosts.map((id) => state.hosts.get(id)!);
     return state.services.get(from)!.hosts.flatMap((caller) =>
       hosts.map((host): Way => {
+        // The proxy that routes the call may not have the control plane's newest weights.
+        const { split } =
+          state.proxies.get(state.config.mode === 'ambient' ? 'w1' : caller)?.policy ?? state.plane.policy;
+        const whole = split.reduce((sum, { weight }) => sum + weight, 0) || 1;
         const peers = hosts.filter(({ version }) => version === host.version).length;
         const share =
           host.version === '' ? 1 : (split.find(({ version }) => version === host.version)?.weight ?? 0) / whole;
