@@ -23,6 +23,7 @@ async function createExample(name) {
   const figure = runs.querySelector(`[data-example="${name}"]`).cloneNode(true);
   figure.className = 'example';
   const diagram = figure.lastElementChild;
+  diagram.setAttribute('camera', 'still');
   // The closing note is true only of the run as it is written.
   diagram.toggleAttribute('readonly', true);
   if (matchMedia('(prefers-reduced-motion: reduce)').matches)

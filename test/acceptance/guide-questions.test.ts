@@ -93,11 +93,10 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.deepEqual(later.primaries, ['n3']);
     assert.equal(later.sides[0].served, false);
   },
-  fenced: ({ at, act }) => {
+  fenced: ({ at }) => {
     const later = at(5900);
     assert.deepEqual(later.primaries, ['n3']);
     assert.equal(later.lostUpdates, 0);
-    act({ action: 'recover' });
     assert.ok(at(16_000).conflicts > 0);
   },
   'lost-context': ({ at, asked }) => {

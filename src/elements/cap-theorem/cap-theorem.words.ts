@@ -16,7 +16,7 @@ export function facts({ state, text }: CapMoment): readonly Fact[] {
   const { live } = state.stats;
   const yesNo = (is: boolean): string => text(is ? 'cap-theorem.yes' : 'cap-theorem.no');
   const lampOf = (is: boolean) => (is ? 'lamp-lit' : 'lamp-dark');
-  const { latencyP50, staleReads } = readoutsOf(state);
+  const { latencyP50, staleReads, lostWrites } = readoutsOf(state);
   return [
     { label: text('cap-theorem.holds.c'), value: yesNo(isConsistent(state)), role: lampOf(isConsistent(state)) },
     {
@@ -30,6 +30,9 @@ export function facts({ state, text }: CapMoment): readonly Fact[] {
       value: latencyP50 === null ? '–' : text('cap-theorem.ms', { ms: Math.round(latencyP50) }),
       note: staleReads === 0 ? '' : text('cap-theorem.stale-count', { count: staleReads }),
     },
+    ...(lostWrites > 0
+      ? [{ label: text('cap-theorem.lost-writes'), value: String(lostWrites), role: 'fail' as const }]
+      : []),
   ];
 }
 

@@ -68,6 +68,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.overlap-broken': 'R + W ist mehr als N, und doch erklärt keine Reihenfolge die Antworten.',
   'cap-theorem.no-write-back-broken':
     'Ein Lesen zeigt vielleicht einen laufenden Schreibvorgang, und das nächste verfehlt ihn. Nur Write-back verhindert das.',
+  'cap-theorem.lost-writes': 'Verlorene Schreibvorgänge',
   'cap-theorem.lost': '{lost} {lost|bestätigter Schreibvorgang wurde|bestätigte Schreibvorgänge wurden} aufgegeben.',
   'cap-theorem.lost-rest.lww':
     'Zwei Knoten hatten denselben Schlüssel nebenläufig geschrieben. Der spätere Zeitstempel gewann.',

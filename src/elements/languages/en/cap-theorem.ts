@@ -67,6 +67,7 @@ export const liveWords = {
   'cap-theorem.overlap-broken': 'R + W is more than N, and still no order explains the answers.',
   'cap-theorem.no-write-back-broken':
     'A read may show a write in progress, and the next read miss it. Only write-back prevents that.',
+  'cap-theorem.lost-writes': 'Writes lost',
   'cap-theorem.lost': '{lost} confirmed {lost|write was|writes were} discarded.',
   'cap-theorem.lost-rest.lww': 'Two nodes had taken concurrent writes of the same key. The later timestamp won.',
   'cap-theorem.lost-rest.order':

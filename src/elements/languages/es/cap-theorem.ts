@@ -68,6 +68,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.overlap-broken': 'R + W es más que N, y aun así ningún orden explica las respuestas.',
   'cap-theorem.no-write-back-broken':
     'Una lectura puede mostrar una escritura en curso, y la siguiente no verla. Solo el write-back lo evita.',
+  'cap-theorem.lost-writes': 'Escrituras perdidas',
   'cap-theorem.lost': 'Se renunció a {lost} {lost|escritura confirmada|escrituras confirmadas}.',
   'cap-theorem.lost-rest.lww':
     'Dos nodos habían aceptado escrituras concurrentes de la misma clave. Ganó la marca de tiempo posterior.',

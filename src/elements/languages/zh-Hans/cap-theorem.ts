@@ -65,6 +65,7 @@ export const strings: CapTheoremWords = {
   'cap-theorem.overlap-broken': 'R + W 大于 N，但没有任何顺序能解释这些答复。',
   'cap-theorem.no-write-back-broken':
     '一次读取可能显示进行中的写入，下一次却看不到。只有写回（write-back）能防止这一点。',
+  'cap-theorem.lost-writes': '丢失的写入',
   'cap-theorem.lost': '{lost} 个已确认的写入被放弃。',
   'cap-theorem.lost-rest.lww': '两个节点接受了对同一个键的并发写入。较晚的时间戳胜出。',
   'cap-theorem.lost-rest.order': '两个节点接受了对同一个键的并发写入。较高的版本号胜出。',
