@@ -162,7 +162,8 @@ function drawMember(
     role: 'broker',
     shadow: false,
     node: id,
-    ...(tall ? {} : { text: record.key === null ? `${record.offset}` : record.key }),
+    // A phone has room for an offset, but not for a key.
+    ...(tall && record.key !== null ? {} : { text: record.key ?? `${record.offset}` }),
   });
 }
 

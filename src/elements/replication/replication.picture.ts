@@ -118,8 +118,8 @@ function drawLost(
     picture.solid({
       ...tile,
       id: `${lane.id}/${lsn}/lost`,
-      z: plate.depth / 2 + 0.1,
-      y: -0.3,
+      z: plate.depth / 2 + 0.01,
+      y: 0,
       height: 0.15,
       turn: 0.3,
       text: String(lsn),
