@@ -29,6 +29,11 @@ describe('a code fence', () => {
       assert.deepEqual(readFence('ds', source), { nodes, problems: [] });
   });
 
+  it('holds actions after a flow line', () => {
+    assert.equal(htmlOf('a\n<ds-at do=heal>'), '<ds-system flow="a">a\n<ds-at do="heal"></ds-at></ds-system>');
+    assert.match(problemsOf('a > b\n\n<ds-at style=x>'), /^3: style/);
+  });
+
   it('is left to Mermaid unless it has a %% ds line', () => {
     for (const comment of ['', '%% dsl', '%% ds is the data store'])
       assert.equal(readFence('mermaid', `${chart}\n${comment}`), null);
@@ -97,11 +102,11 @@ describe('the Markdown plugins', () => {
   });
 
   it('report the line in the file to remark, and in place', () => {
-    const code = { type: 'code', lang: 'ds', value: '<ds-overview>\n<img>', position: { start: { line: 10 } } };
+    const code = { type: 'code', lang: 'ds', value: '<ds-overview loop>\n<img>', position: { start: { line: 10 } } };
     const tree = { type: 'root', children: [{ type: 'blockquote', children: [code] }] };
     const lines: number[] = [];
     remarkDs()(tree, { message: (_reason, { line }) => lines.push(line) });
     assert.deepEqual(lines, [12]);
-    assert.match(JSON.stringify(tree), /"hName":"ds-overview".*line 2: <img> is not allowed/);
+    assert.match(JSON.stringify(tree), /"hName":"ds-overview".*"loop":true.*line 2: <img> is not allowed/);
   });
 });

@@ -3,12 +3,12 @@ import type { MessageTemplate } from '../elements/base/messages/message.ts';
 import type { Phrase } from '../elements/base/text/index.ts';
 import { parseMarkup } from './markup.ts';
 import { element } from './tree.ts';
-import type { Fence, FenceProblem } from './tree.ts';
+import type { Fence, FenceElement, FenceProblem } from './tree.ts';
 
 const maxLength = 100_000;
 
 /** `%% ds`, optionally followed by attributes for `<ds-system>`, the first of which has a value. */
-const marker = /^[ \t]*%%[ \t]*ds([ \t]+[\w-]+=.*|[ \t]*)$/im;
+const marker = /^[ \t\xa0]*%%[ \t\xa0]*ds([ \t\xa0]+[\w-]+=.*|[ \t\xa0]*)$/im;
 /** A `flow` line may start with a part named "graph". */
 const flowchart = /^\s*(?:---|%%|(?:flowchart|graph)\b(?![^\n]*\s>\s))|-->/i;
 
@@ -28,6 +28,11 @@ function readFlowchart(source: string): Fence {
   };
 }
 
+const readSystem = (source: string): Fence =>
+  flowchart.test(source)
+    ? readFlowchart(source)
+    : { nodes: [element('ds-system', [['flow', source.trim()]], [source])], problems: [] };
+
 /**
  * Reads a `ds` fence, or a `mermaid` fence with a `%% ds` line. Returns null for any other fence. Never throws.
  *
@@ -43,9 +48,15 @@ export function readFence(info: string, text: string): Fence | null {
   if (language === 'mermaid' && !marker.test(source)) return null;
   if (source.length > maxLength) return refuse('It is longer than {most} characters. Split it into several fences');
   if (source === '') return refuse('It is empty. Write markup, a flowchart, or a flow such as users > api > db');
-  if (language === 'ds' && /^\s*<|<ds-/i.test(source)) return parseMarkup(source);
-  if (language === 'mermaid' || flowchart.test(source)) return readFlowchart(source);
-  return { nodes: [element('ds-system', [['flow', source.trim()]], [source])], problems: [] };
+  if (language === 'mermaid') return readFlowchart(source);
+  const firstTag = source.search(/^\s*<|<ds-/i);
+  if (firstTag < 0) return readSystem(source);
+  const [head, tail] = [source.slice(0, firstTag), source.slice(firstTag)];
+  if (!head || !/^<ds-(?:at|note|node|link)\b/i.test(tail)) return parseMarkup(source);
+  // As in the system editor, settings and actions may follow a description. The newlines keep line numbers right.
+  const [system, rest] = [readSystem(head.trimEnd()), parseMarkup(head.replace(/[^\n]+/g, '') + tail)];
+  (system.nodes[0] as FenceElement).children.push(...rest.nodes);
+  return { nodes: system.nodes, problems: [...system.problems, ...rest.problems] };
 }
 
 /** A problem with its line, to show in place of the fence. */

@@ -41,7 +41,9 @@ const literal = (value: string): MarkdownNode => ({ type: 'dsText', value });
 
 function toElement(node: FenceNode): MarkdownNode {
   if (typeof node === 'string') return literal(node);
-  const data = { hName: node.tag, hProperties: Object.fromEntries(node.attributes) };
+  // An empty string would turn off an attribute that HTML knows as boolean, such as `loop`.
+  const properties = [...node.attributes].map(([name, value]) => [name, value || true] as const);
+  const data = { hName: node.tag, hProperties: Object.fromEntries(properties) };
   return { type: 'dsElement', data, children: node.children.map(toElement) };
 }
 

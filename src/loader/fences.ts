@@ -7,8 +7,8 @@ export function loadFences(load: () => Promise<typeof Fences>): void {
   if (!document.querySelector('script[data-ds-fences]')) return;
   // Mermaid may start before the reader arrives, and it discards the source of what it draws.
   for (const name of ['mermaid', 'language-mermaid'])
-    for (const block of document.querySelectorAll(`.${name}`))
-      if (/^[ \t]*%%[ \t]*ds([ \t]+[\w-]+=|\s*$)/im.test(block.textContent))
+    for (const block of document.querySelectorAll(`.${name}:not(ds-system *)`))
+      if (/^[ \t\xa0]*%%[ \t\xa0]*ds([ \t\xa0]+[\w-]+=|\s*$)/im.test(block.textContent))
         block.classList.replace(name, 'language-ds');
   load().then(({ watchFences }) => watchFences(document), console.error);
 }
