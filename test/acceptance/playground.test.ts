@@ -231,6 +231,16 @@ describe('the playground', () => {
     assert.equal(input.hasAttribute('aria-invalid'), false);
   });
 
+  it('puts a strip under the picture and into the snippet, and removes it again', async () => {
+    const { page, figure } = await benchOf('element=ds-raft-cluster&paused=&view=2d&strip=sequence');
+    await until(() => page.querySelector('#snippet')!.textContent.includes('<ds-sequence>'), 'the snippet');
+    assert.ok(figure().querySelector('ds-sequence'));
+    const choice = page.querySelector<HTMLSelectElement>('#strip')!;
+    choice.value = '';
+    choice.dispatchEvent(new Event('change'));
+    assert.equal(figure().querySelector('ds-sequence'), null);
+  });
+
   it('takes a message back when another attribute mends it', async () => {
     const { one, figure } = await benchOf('element=ds-hash-ring&view=2d&paused=&servers=64&vnodes=1024');
     const problem = one('[data-attribute="vnodes"] .problem');

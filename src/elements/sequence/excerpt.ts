@@ -10,8 +10,8 @@ export interface Excerpt extends TimeWindow {
   /** How many lifelines were left out for lack of room. */
   readonly omitted: number;
   readonly hidesClients: boolean;
-/** Whether all nodes are shown, so that counting or comparing them is safe. */
-readonly showsAll: boolean;
+  /** Whether all nodes are shown, so that counting or comparing them is safe. */
+  readonly showsAll: boolean;
   /** The messages drawn as arrows. The others are hairlines. */
   readonly arrows: ReadonlySet<RecordedMessage>;
   /** The timeouts that were running when one of them expired. */
@@ -41,29 +41,31 @@ function between(lifelines: readonly Lifeline[], messages: readonly RecordedMess
 }
 
 /** The story's messages and, if they are few, example exchanges that do not overlap. At most `max`, in whole exchanges. */
-function chooseArrows({ messages, fromUs }: TimeWindow, max: number): Set<RecordedMessage> {
+function chooseArrows({ messages, fromUs, time }: TimeWindow, max: number): Set<RecordedMessage> {
   const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
   const story = messages.filter(isStory);
   const isCrowded = story.length > max;
-const arrows = new Set(isCrowded ? [] : story);
-const isExample = (exchange: readonly RecordedMessage[]): boolean => {
-  if (isCrowded) return exchange.some(isStory);
-  // An error makes more sense with the request that caused it.
-  if (exchange.some(isStory)) return !isStory(exchange[0]!);
-  return story.length < 6 && exchange.some(({ style }) => style.weight === 'traffic');
-};
-const exchanges = [...groupBy(messages, ({ exchange }) => exchange).values()].filter(isExample);
-const rankOf = (exchange: readonly RecordedMessage[]): number => {
+  const arrows = new Set(isCrowded ? [] : story);
+  const isExample = (exchange: readonly RecordedMessage[]): boolean => {
+    if (isCrowded) return exchange.some(isStory);
+    // An error makes more sense with the request that caused it.
+    if (exchange.some(isStory)) return !isStory(exchange[0]!);
+    return story.length < 6 && exchange.some(({ style }) => style.weight === 'traffic');
+  };
+  const exchanges = [...groupBy(messages, ({ exchange }) => exchange).values()].filter(isExample);
+  const rankOf = (exchange: readonly RecordedMessage[]): number => {
     const [first] = exchange;
     const startsHere = first!.id === first!.exchange && first!.fromUs >= fromUs;
     return 2 * Number(exchange.some(isStory)) + Number(startsHere);
   };
+  // With many to choose from, spread the examples over the window.
+  const pauseUs = exchanges.length > 6 ? 3 * time.hopUs : 0;
   const taken: Interval[] = [];
   for (const exchange of exchanges.sort((a, b) => rankOf(b) - rankOf(a))) {
     const extent = extentOf(exchange);
     const isFull = taken.length > 0 && arrows.size + exchange.length > (isCrowded ? max : max / 2);
     if (isFull || taken.some((other) => overlaps(other, extent))) continue;
-    taken.push(extent);
+    taken.push({ ...extent, untilUs: extent.untilUs + pauseUs });
     for (const message of exchange.slice(0, max)) arrows.add(message);
   }
   return arrows;
@@ -122,7 +124,7 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
     ...window,
     lifelines,
     omitted: all.length - lifelines.length,
-showsAll: lifelinesOf(replay, []).every((lifeline) => lifelines.includes(lifeline)),
+    showsAll: lifelinesOf(replay, []).every((lifeline) => lifelines.includes(lifeline)),
     hidesClients: notation.hiddenClients !== undefined && !options.nodes.includes(notation.hiddenClients),
     messages: between(lifelines, window.messages),
     arrows: new Set(

@@ -22,7 +22,9 @@ export async function readSheet({ stories, attributes, width, nowMs, text }: Pos
   const story = stories[0]!;
   const { concept, recipe } = story;
   if (!concept.notation) throw sendsNoMessages(concept.slug);
-  const durationMs = Number(recipe.settings['until'] ?? Infinity);
+  const durationMs =
+    [Number(recipe.settings['until']), concept.scenarios.get(recipe.scenario)?.untilMs].find(Number.isFinite) ??
+    Infinity;
   const endUs = endOf(values, Math.max(storyLength(story), nowMs), durationMs, concept.pace);
   const replay = new Replay(story, await concept.notation());
   replay.record(focusOf(values, nowMs), endUs);

@@ -164,14 +164,14 @@ export class Inspector {
     const base = panel.parentElement;
     const thing = node ?? this.#spot.value;
     if (key === this.#placedFor || !base || !thing) return;
+    // Stay above the strip: the reader may have picked the message there.
+    const strip = base.querySelector<HTMLElement>('slot[name=strip]')?.offsetHeight ?? 0;
+    panel.style.marginBlockEnd = `${strip}px`;
     const about = boxWithin(base, thing);
     if (about.width === 0) return;
     this.#placedFor = key;
     const { left, right } = boxWithin(base, panel);
     const beside = about.right <= left || about.left >= right;
-    // Stay above the strip: the reader may have picked the message there.
-    const strip = base.querySelector<HTMLElement>('slot[name=strip]')?.offsetHeight ?? 0;
-    panel.style.marginBlockEnd = `${strip}px`;
     const below = base.offsetHeight - FOOT - strip - about.bottom - EDGE;
     const over = about.top - 2 * EDGE;
     const above = !beside && below < panel.scrollHeight + 2 && over > below;
