@@ -45,14 +45,19 @@ const row = (inner) => `<div style="display:grid;grid-template-columns:1fr 1fr;g
 const diagrams = (tags, camera = 'camera="still"') =>
   `<script type="module" src="/cdn/ds-elements.js"></script>${row(tags.map((tag) => `<${tag} view="3d" ${camera}>A diagram.</${tag}>`).join(''))}`;
 
-/** The canvases are as large as the stages of the diagrams. */
-const bare = `${row('<canvas width="616" height="385" style="width:100%"></canvas>'.repeat(2))}
+/** The full-window stage. Its text is not a step, because a step would bring the run to rest. */
+const stage = (tag) =>
+  `<script type="module" src="/cdn/ds-elements.js"></script><ds-steps stage style="--ds-top:44px"><${tag} view="3d">A diagram.</${tag}><p>Text.</p></ds-steps>`;
+const largeWindow = { width: 1920, height: 1080 };
+
+/** The canvases are as large as the pictures of the diagrams. */
+const bare = (count, [width, height]) => `${row(`<canvas width="${width}" height="${height}"></canvas>`.repeat(count))}
 <script type="importmap">{"imports":{"three":"/node_modules/three/build/three.module.js"}}</script>
 <script type="module">
   import * as THREE from 'three';
-  const renderer = new THREE.WebGLRenderer({ canvas: new OffscreenCanvas(616, 385), antialias: true, alpha: true });
-  renderer.setSize(616, 385, false);
-  const camera = new THREE.PerspectiveCamera(16, 1.6, 1, 100);
+  const renderer = new THREE.WebGLRenderer({ canvas: new OffscreenCanvas(${width}, ${height}), antialias: true, alpha: true });
+  renderer.setSize(${width}, ${height}, false);
+  const camera = new THREE.PerspectiveCamera(16, ${width / height}, 1, 100);
   camera.position.set(0, 20, 16);
   camera.lookAt(0, 0, 0);
   const place = new THREE.Matrix4();
@@ -74,9 +79,9 @@ const bare = `${row('<canvas width="616" height="385" style="width:100%"></canva
   requestAnimationFrame(frame);
 </script>`;
 
-async function open(browser, address, body) {
+async function open(browser, address, body, viewport = { width: 1280, height: 640 }) {
   const page = await browser.newPage();
-  await page.setViewport({ width: 1280, height: 640 });
+  await page.setViewport(viewport);
   await page.evaluateOnNewDocument(prepare);
   const session = await page.createCDPSession();
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -151,36 +156,38 @@ export async function pixelFigures({ built = true, tags = ['ds-raft-cluster', 'd
     const tabs = {
       ours: await open(browser, server.address, diagrams(tags)),
       following: await open(browser, server.address, diagrams(tags, '')),
-      plain: await open(browser, server.address, bare),
+      stage: await open(browser, server.address, stage(tags[0]), largeWindow),
     };
-    const seen = { ours: [], following: [], plain: [] };
+    const large = await tabs.stage.page.$eval('>>> .stage', (each) => [each.clientWidth, each.clientHeight]);
+    tabs.plain = await open(browser, server.address, bare(2, [616, 385]));
+    tabs.plainStage = await open(browser, server.address, bare(1, large), largeWindow);
+    const seen = Object.fromEntries(Object.keys(tabs).map((name) => [name, []]));
     for (const moment of moments)
       for (const [name, tab] of Object.entries(tabs)) seen[name].push(await watch(system, tab, moment));
     const of = (name, what) => median(seen[name].map((turn) => turn[what]));
+    const compared = (ours, plain) => [
+      { name: 'graphics process', value: of(ours, 'graphics'), unit: 'ms', goal: 1.5 * of(plain, 'graphics') },
+      { name: 'yardstick: graphics process', value: of(plain, 'graphics'), unit: 'ms' },
+      {
+        name: 'graphics process, against the yardstick',
+        value: of(ours, 'graphics') / of(plain, 'graphics'),
+        unit: '×',
+        goal: 1.5,
+      },
+      { name: 'main thread', value: of(ours, 'main'), unit: 'ms', goal: 3 },
+      { name: 'yardstick: main thread', value: of(plain, 'main'), unit: 'ms' },
+      { name: 'draws', value: of(ours, 'draws'), unit: '' },
+    ];
     return [
       [
         `a frame of ${tags.join(' and ')} without a GPU, 1280 px`,
         [
-          {
-            name: 'graphics process',
-            value: of('ours', 'graphics'),
-            unit: 'ms',
-            goal: 1.5 * of('plain', 'graphics'),
-          },
-          { name: 'yardstick: graphics process', value: of('plain', 'graphics'), unit: 'ms' },
-          {
-            name: 'graphics process, against the yardstick',
-            value: of('ours', 'graphics') / of('plain', 'graphics'),
-            unit: '×',
-            goal: 1.5,
-          },
-          { name: 'main thread', value: of('ours', 'main'), unit: 'ms', goal: 3 },
-          { name: 'yardstick: main thread', value: of('plain', 'main'), unit: 'ms' },
-          { name: 'draws', value: of('ours', 'draws'), unit: '' },
+          ...compared('ours', 'plain'),
           { name: 'camera following the story: graphics process', value: of('following', 'graphics'), unit: 'ms' },
           { name: 'camera following the story: main thread', value: of('following', 'main'), unit: 'ms' },
         ],
       ],
+      [`a frame of ${tags[0]} on the full-window stage, ${large.join(' × ')} px`, compared('stage', 'plainStage')],
     ];
   } finally {
     await browser.close();

@@ -64,4 +64,38 @@ describe('ds-steps', () => {
     assert.ok(desk.text.right <= desk.box.left && desk.text.width > 320, 'beside');
     assert.equal(desk.figure.shadowRoot!.querySelector('.root.compact'), null);
   });
+
+  it('fills the window as a stage, out of a narrow column but not over a sidebar, and leaves phones as they are', async function () {
+    this.timeout(60_000);
+    const markup = `<nav></nav><main>${tags.replace('<ds-steps>', '<ds-steps stage>')}</main>`;
+    const { page, figure } = await pageWith(markup, 1280, 720);
+    const box = (selector: string): DOMRect => page.querySelector(selector)!.getBoundingClientRect();
+    const isShown = (selector: string): boolean =>
+      figure.shadowRoot!.querySelector(selector)?.checkVisibility() === true;
+    const { documentElement: root } = page;
+    const spansFrom = (left: number) =>
+      until(
+        () => box('ds-steps').left === left && box('ds-steps').right === root.clientWidth,
+        `a stage from ${left} px`,
+      );
+    page.querySelector('main')!.style.cssText = 'width:600px;margin-left:220px;--ds-top:44px';
+    await spansFrom(0);
+    await until(() => isShown('.unboxed .header .line'), 'readouts above the picture');
+    const { width, height, left } = box('ds-raft-cluster');
+    assert.ok(width * height >= 0.6 * 1280 * 720, `${width} × ${height}`);
+    assert.ok(box('[data-ds-for]').right <= left);
+    assert.equal(root.scrollWidth, root.clientWidth);
+    assert.deepEqual(['.title', '.cards'].filter(isShown), []);
+    assert.equal(figure.shadowRoot!.querySelectorAll('.legend li').length, 2, 'only messages need a legend');
+
+    const { style: frame } = [...open][0]!;
+    page.querySelector('nav')!.style.cssText = 'position:fixed;inset:0 auto 0 0;width:200px';
+    frame.width = '1440px';
+    await spansFrom(200);
+
+    page.querySelector('main')!.style.cssText = '';
+    frame.width = '390px';
+    await until(() => isShown('.compact:not(.unboxed)'), 'the phone layout');
+    assert.equal(root.scrollWidth, root.clientWidth);
+  });
 });

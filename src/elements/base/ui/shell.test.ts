@@ -182,6 +182,25 @@ describe('the shell', () => {
     }
   });
 
+  it('replaces the cards with a line of readouts where the author wants no panels, at the same height', () => {
+    const view = new FakeViewModel();
+    const figure = mount(1200, view);
+    const height = figure.find('.base').offsetHeight;
+    view.allowsCards = false;
+    figure.draw();
+    assert.equal(figure.root.querySelector('.cards'), null);
+    assert.ok(figure.find('.line').offsetHeight > 0);
+    assert.closeTo(figure.find('.base').offsetHeight, height, 1);
+  });
+
+  it('keeps the play icon visible on a transparent surface', () => {
+    const figure = mount(640);
+    figure.find('.root').style.setProperty('--ds-surface', 'transparent');
+    const { color, backgroundColor } = getComputedStyle(figure.find('.play'));
+    assert.match(color, /^rgb\(/);
+    assert.ok(color !== backgroundColor);
+  });
+
   it('renders its four slots whatever there is to put in them', () => {
     const figure = mount(640);
     assert.deepEqual(
