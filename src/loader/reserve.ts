@@ -18,7 +18,7 @@ const fences = ':where(.ds-fence>*){margin-block:1em}';
 
 /** Rules for tags of figures that are not defined yet. They carry no specificity: whatever the page says of their size holds. */
 export function reservedSpace(tags: readonly string[]): string {
-  const waiting = `:where(${tags.join()}):where(:not(:defined))`;
+  const waiting = `:where(${tags.join()}):where(:not(:defined,[hidden]))`;
   const float = (height: string): string =>
     `${waiting}::before{content:"";float:left;inline-size:0;padding-block-end:calc(${height})}`;
   const upTo = (width: number, height: string): string => `@container (max-width:${width}px){${float(height)}}`;

@@ -265,7 +265,7 @@ const sidesOf = (readouts: Read): readonly { readonly refused: number }[] =>
   readouts['sides'] as readonly { readonly refused: number }[];
 const shareMoved = (readouts: Read): number => (readouts['lastMove'] as { readonly share: number }).share;
 
-for (const file of ['authors-guide.md', 'your-own-system.md', 'sequence-diagrams.md', 'cookbook.md']) {
+for (const file of ['authors-guide.md', 'your-own-system.md', 'charts.md', 'sequence-diagrams.md', 'cookbook.md']) {
   const examples = await examplesOf(file);
 
   describe(`docs/${file}`, () => {

@@ -176,6 +176,24 @@ describe('sequence diagrams', () => {
     }
   });
 
+  it('tell a fenced node from a crashed one', async () => {
+    const story = await storyOf('network-partition', { scenario: 'stonith-race' });
+    const summary = summaryOf(await sheetOf(story, 0, { from: '0', until: '6s' }));
+    assert.ok(summary.includes('is fenced') && !summary.includes('crashes'), summary);
+  });
+
+  it('show the request that overloads a machine as delivered', async () => {
+    const { recording } = (await sheetOf(await storyOf('overview', { scenario: 'cascade', until: '20s' }), 0)).replay;
+    const fatal = recording.messages.filter(({ to, untilUs }) =>
+      recording.lifelines.get(to)!.spans.some(({ role, fromUs }) => role === 'crashed' && fromUs === untilUs),
+    );
+    assert.ok(fatal.length > 0);
+    assert.deepEqual(
+      fatal.filter(({ loss }) => loss),
+      [],
+    );
+  });
+
   it('follow one request through a system, or the selected one', async () => {
     const { excerpt, replay, options } = await sheetOf(await storyOf('system', { until: '2s' }), 1000);
     assert.deepEqual([...new Set(excerpt.messages.map(({ exchange }) => exchange))], [excerpt.request]);

@@ -7,6 +7,7 @@ import { looksOf, roleOf } from './network-partition.picture.ts';
 
 function nodeLane(node: PartitionNode): Lane {
   const role = roleOf(node);
+  if (role === 'crashed' && node.fencedBy !== null) return { id: node.id, role, label: 'fenced' };
   return { id: node.id, role, ...(role === 'acting-primary' && { thick: true, label: 'is-primary' }) };
 }
 

@@ -18,13 +18,8 @@ export interface Annotation {
   readonly messages?: readonly RecordedMessage[];
 }
 
-function tokenOf({ role }: Span): string {
-  const { accent, text } = ROLES[role];
-  return accent ? `${accent}-text` : text;
-}
-
 function faultOf(span: Span, before: Span | undefined): Term['label'] | undefined {
-  if (isStopped(span)) return span.role === 'crashed' ? 'crashes' : 'freezes';
+  if (isStopped(span)) return span.label ?? (span.role === 'crashed' ? 'crashes' : 'freezes');
   if (before && isStopped(before)) return before.role === 'crashed' ? 'recovers' : 'resumes';
   return undefined;
 }
@@ -38,7 +33,7 @@ function roleChanges(frame: Frame, { id, spans }: Lifeline, words: Words): Annot
     const [from, to] = frame.range(span);
     return {
       text: words.term({ label, values: { ...span.values, node: words.name(id) } }),
-      token: fault ? 'text' : tokenOf(span),
+      token: fault ? 'text' : ROLES[span.role].text,
       timeUs: span.fromUs,
       anchors: [[fault ? from : Math.min(from + 80, (from + to) / 2), across - 1]],
       fallbacks: [...frame.lanes.values()].map((lane): Spot => [fault ? from : Math.min(from + 40, to), lane - 1]),
@@ -144,7 +139,7 @@ function standingRoles(frame: Frame, words: Words): Annotation[] {
     if (!span?.label || !span.thick || span.fromUs > fromUs || frame.range(span)[1] < frame.start + 150) return [];
     return {
       text: words.term({ label: span.label, values: { ...span.values, node: words.name(id) } }),
-      token: tokenOf(span),
+      token: ROLES[span.role].text,
       timeUs: fromUs,
       anchors: [[frame.start + 50, frame.lanes.get(id)! - 1]],
     };

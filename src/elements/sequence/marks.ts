@@ -15,8 +15,7 @@ const area = (d: string, token: string, opacity?: number): Shape => shape('path'
 
 /** A thick line in the role's body colour. The class lets forced colours, which blank body colours, restore it. */
 export function bar(d: string, role: Role, width: number): Shape {
-  const { accent, body } = ROLES[role];
-  return stroke(d, accent ? `${accent}-body` : body, width, { class: 'bar' });
+  return stroke(d, ROLES[role].body, width, { class: 'bar' });
 }
 
 function stretch(frame: Frame, interval: Interval, across: number): string {

@@ -65,8 +65,9 @@ export class Recorder implements Recording {
         hasEmitted = false;
         const due = this.#messageOf(event, state);
         model.handle(state, event, watched);
-        if (hasEmitted || !this.#notation.changesRarely) this.#readNodes(state, event.timeUs);
+        // Before the roles are updated: a message that brings its receiver down has still arrived.
         if (due) this.#settle(due, state);
+        if (hasEmitted || !this.#notation.changesRarely) this.#readNodes(state, event.timeUs);
         this.#readSent(state, due);
       },
       act: (state, action, world) => {
@@ -194,10 +195,10 @@ export class Recorder implements Recording {
   }
 
   #readCuts({ network }: Networked, nowUs: number): void {
-const cuts = network.groups?.join('|') ?? [...network.cutLinks].join();
-if (cuts === this.#cuts) return;
-this.#cuts = cuts;
-close(this.partitions, nowUs);
-if (cuts !== '') this.partitions.push({ fromUs: nowUs, untilUs: Infinity, sides: sidesOf(network, this.#lanes) });
+    const cuts = network.groups?.join('|') ?? [...network.cutLinks].join();
+    if (cuts === this.#cuts) return;
+    this.#cuts = cuts;
+    close(this.partitions, nowUs);
+    if (cuts !== '') this.partitions.push({ fromUs: nowUs, untilUs: Infinity, sides: sidesOf(network, this.#lanes) });
   }
 }

@@ -3,11 +3,10 @@ import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../
 import { roleWhileUp } from '../base/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../base/notation.ts';
 
-const coordinatorLane = (coordinator: Coordinator): Lane => ({
-  id: coordinator.id,
-  role: roleWhileUp(coordinator, coordinator.role === 'leader' ? 'acting-primary' : 'primary'),
-  ...(coordinator.role === 'leader' && { label: 'leads' }),
-});
+function coordinatorLane(coordinator: Coordinator): Lane {
+  const role = roleWhileUp(coordinator, coordinator.role === 'leader' ? 'acting-primary' : 'primary');
+  return { id: coordinator.id, role, ...(role === 'acting-primary' && { label: 'leads' }) };
+}
 
 const participantLane = (participant: Participant): Lane => ({
   id: participant.id,

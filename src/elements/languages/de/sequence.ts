@@ -42,6 +42,7 @@ export const strings: SequenceWords = {
   'sequence.thick-call': 'Eine dicke Linie ist ein Aufruf, der wartet oder bearbeitet wird.',
 
   'sequence.crashes': '{node} stürzt ab',
+  'sequence.fenced': '{node} wird abgeschaltet',
   'sequence.recovers': '{node} startet neu',
   'sequence.freezes': '{node} friert ein',
   'sequence.resumes': '{node} läuft weiter',

@@ -42,6 +42,7 @@ export const strings = {
   'sequence.thick-call': 'A thick line is a call that is queued or in progress.',
 
   'sequence.crashes': '{node} crashes',
+  'sequence.fenced': '{node} is fenced',
   'sequence.recovers': '{node} recovers',
   'sequence.freezes': '{node} freezes',
   'sequence.resumes': '{node} resumes',

@@ -42,6 +42,7 @@ export const strings: SequenceWords = {
   'sequence.thick-call': 'Una línea gruesa es una llamada en cola o en curso.',
 
   'sequence.crashes': '{node} se cae',
+  'sequence.fenced': '{node} es apagado',
   'sequence.recovers': '{node} se recupera',
   'sequence.freezes': '{node} se congela',
   'sequence.resumes': '{node} se reanuda',

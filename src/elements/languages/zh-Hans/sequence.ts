@@ -42,6 +42,7 @@ export const strings: SequenceWords = {
   'sequence.thick-call': '粗线表示正在排队或处理的调用。',
 
   'sequence.crashes': '{node} 崩溃',
+  'sequence.fenced': '{node} 被断电隔离',
   'sequence.recovers': '{node} 恢复',
   'sequence.freezes': '{node} 冻结',
   'sequence.resumes': '{node} 继续运行',
