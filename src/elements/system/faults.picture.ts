@@ -109,7 +109,7 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     const fault = partFault(recent, at);
     if (fault === undefined) return;
     const { x, z, form } = layout.places[at]!;
-    const top = { x, y: 0.25, z: z - form.depth / 2 };
+    const top = { x, y: layout.cards ? 0.8 : 0.25, z: z - form.depth / 2 };
     // Cards are close together, so a label that moved aside would seem to belong to a neighbour.
     const place = layout.cards ? ({ at: top, side: 'centre', sure: true } as const) : { at: top };
     picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, ...place });

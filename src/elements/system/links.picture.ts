@@ -39,7 +39,7 @@ export function drawLink(
   const points = layout.roads[at]!;
   const id = `road/${link.id}`;
   const { role, width, line } = linkLooks[kindOf(link)];
-  const tone = read.refusals + read.failures > read.answers ? 'fail' : role;
+  const tone = read.refusals + read.failures + read.held > read.answers ? 'fail' : role;
   const stroke = { form: 'line', tone, width: line ? width : width + Math.round(2 * load) / 100 } as const;
   if (line === 'double') {
     picture.paint({ ...stroke, id, link: link.id, points: beside(points, 0.04) });

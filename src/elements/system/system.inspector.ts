@@ -15,9 +15,9 @@ import { followed, mostSpans, roles, stateOf } from './telling.ts';
 
 type Field = Inspection['fields'][number];
 
-const withFields = (inspection: Inspection, first: readonly Field[]): Inspection => ({
+const withFields = (inspection: Inspection, more: readonly Field[]): Inspection => ({
   ...inspection,
-  fields: [...first, ...inspection.fields],
+  fields: [...inspection.fields, ...more],
 });
 
 export function inspect(

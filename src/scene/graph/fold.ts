@@ -38,13 +38,13 @@ function ranksOf({ graph, nodes }: Skeleton, perRank: number): ReadonlyMap<numbe
   return ranks;
 }
 
-/** Dagre takes no ranks as input, so they are expressed as spans of edges. Hidden edges tie in what is not connected. */
+/** Dagre takes no ranks as input, so they are expressed as spans of edges. Hidden edges keep it from flattening a group again. */
 export function folded(skeleton: Skeleton, perRank: number): Graph {
   const { graph } = skeleton;
   const ranks = ranksOf(skeleton, perRank);
   const edges: Edge[] = graph.edges.map((edge) => ({ ...edge, span: ranks.get(edge.to)! - ranks.get(edge.from)! }));
   for (const [to, rank] of ranks) {
-    if (rank === 0 || graph.edges.some((edge) => edge.to === to && edge.from !== to)) continue;
+    if (rank === 0 || edges.some((edge) => edge.to === to && edge.span === 1)) continue;
     const above = [...ranks.keys()].filter((node) => ranks.get(node) === rank - 1);
     const column = [...ranks.keys()].filter((node) => ranks.get(node) === rank).indexOf(to);
     edges.push({ from: above[column] ?? above.at(-1)!, to, isHidden: true });

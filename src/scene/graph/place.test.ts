@@ -68,6 +68,21 @@ describe('graph layout', () => {
     fc.assert(property, { seed: 1, numRuns: 40 });
   });
 
+  it('lays out interleaved groups for which dagre returns an invalid order', () => {
+    let seed = 6;
+    const next = (): number => (seed = (seed * 48_271) % 2_147_483_647) % 32;
+    const nodes = Array.from({ length: 32 }, (_, at) => at % 8);
+    const edges = Array.from({ length: 40 }, () => ({ from: next(), to: next() }));
+    const all = edges.map(() => ({ width: 50, height: 20 }));
+    const { groups } = new GraphLayout({ nodes, edges, groups: new Array<undefined>(8).fill(undefined) }).place(
+      { sizes: { nodes: all, labels: all, titles: all, portGap: 15 }, isTurned: false, perRank: Infinity },
+      { width: 760, height: Infinity },
+    );
+    assert.ok(
+      groups.every((box, at) => box.left < box.right && !groups.slice(at + 1).some((other) => overlaps(box, other))),
+    );
+  });
+
   it('wraps text without losing a character', () => {
     const visible = (text: string): string => text.replace(/\s/g, '');
     const texts = fc.string({ unit: fc.constantFrom(...'abW /-_.\n温🛎'), maxLength: 120, size: 'max' });

@@ -18,6 +18,8 @@ export interface Plan {
   readonly perRank: number;
 }
 
+const MAX_FOLDED_SPANS = 260;
+
 const turnSize = ({ width, height }: Size): Size => ({ width: height, height: width });
 const turnBox = ({ left, right, top, bottom }: Box): Box => ({ left: top, right: bottom, top: left, bottom: right });
 
@@ -66,6 +68,13 @@ export class GraphLayout {
     this.#given = graph;
     const edges = graph.edges.map((edge) => (isBackwards === (edge.isBackwards ?? false) ? edge : flipped(edge)));
     this.#graph = stacked({ ...graph, edges: acyclic(edges) });
+  }
+
+  /** Dagre's time grows with the number of bends, and folding a dense graph multiplies them. */
+  canAfford(plan: Plan): boolean {
+    if (plan.perRank === Infinity) return true;
+    const { edges } = folded(this.#skeleton({ ...plan, perRank: Infinity }).skeleton, plan.perRank);
+    return edges.reduce((sum, { span = 1 }) => sum + span, 0) <= MAX_FOLDED_SPANS;
   }
 
   /** The size that a plan takes. It exceeds the room only where it must. */

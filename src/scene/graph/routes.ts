@@ -56,10 +56,12 @@ interface End {
   readonly row: number;
   /** The x of the nearest bend. */
   readonly towards: number;
+  readonly isGroup?: boolean;
 }
 
 /** Edges that share a side of a box leave it next to each other, in the order of where they go. */
 function portOf(end: End, all: readonly (End | undefined)[], gap: number): number {
+  if (end.isGroup && end.towards > end.box.left + gap && end.towards < end.box.right - gap) return end.towards;
   const peers = all.filter((other): other is End => other?.box === end.box).sort((a, b) => a.towards - b.towards);
   const pitch = Math.min(gap, (end.box.right - end.box.left - 8) / peers.length);
   return centreOf(end.box).x + (peers.indexOf(end) - (peers.length - 1) / 2) * pitch;
@@ -81,7 +83,7 @@ export function routesOf(
       const [border] = sides[group] ?? [];
       // Where groups stand side by side, the edge goes to the node itself.
       return border && (side === 'from' ? border.last < bend.first : border.first > bend.first)
-        ? { box: boxes.groups[group]!, row: side === 'from' ? border.last : border.first, towards }
+        ? { box: boxes.groups[group]!, row: side === 'from' ? border.last : border.first, towards, isGroup: true }
         : { box: boxes.nodes[edge[side]]!, row: nodes[edge[side]]!.first, towards };
     });
   const [starts, ends] = [endsAt('from'), endsAt('to')];

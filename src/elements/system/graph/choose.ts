@@ -82,6 +82,7 @@ export function choose(content: Content, layout: GraphLayout, room: Size): Choic
       const sizes = typesets.get(style) ?? typeset(content, style);
       typesets.set(style, sizes);
       const choice = { ...arrangement, style, sizes };
+      if (style === styles[0] && !layout.canAfford(choice)) break;
       const { width, height } = layout.measure(choice, room);
       const overflow = Math.max(1, (width - 0.5) / room.width) * Math.max(1, (height - 0.5) / room.height) - 1;
       const cost =

@@ -26,17 +26,23 @@ export interface Content {
   readonly links: readonly { readonly id: string; readonly label: string; readonly drawnAs: number }[];
 }
 
+/** Each level of nesting adds ranks to the whole graph. */
+const maxDepth = 8;
+
 /** The zones that contain a part, outer ones first. */
 function zonesOf({ nodes }: SystemConfig, { chart }: Source): readonly Zone[] {
   const zones: Zone[] = [];
   const seen = new Set<string>();
-  const add = (name: string | undefined): void => {
-    if (name === undefined || seen.has(name)) return;
+  const depths = new Map<string | undefined, number>();
+  const add = (name: string | undefined, levels = maxDepth): void => {
+    if (name === undefined || levels === 0 || seen.has(name)) return;
     seen.add(name);
     const zone = chart?.zones.find((each) => each.name === name) ?? { name, title: name, parent: undefined };
-    add(zone.parent);
-    // Subgraphs may name each other as members.
-    zones.push(zones.some((each) => each.name === zone.parent) ? zone : { ...zone, parent: undefined });
+    add(zone.parent, levels - 1);
+    // Subgraphs may name each other as members, so the parent may be missing.
+    const depth = ((depths.get(zone.parent) ?? -1) + 1) % maxDepth;
+    depths.set(name, depth);
+    zones.push(depth > 0 ? zone : { ...zone, parent: undefined });
   };
   for (const node of nodes) if (node.zones.length === 1) add(node.zones[0]);
   return zones;

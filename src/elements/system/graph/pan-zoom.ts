@@ -1,4 +1,4 @@
-/** The part of a large picture that is in view. It starts at a readable size, at the first node. */
+/** The part of a large picture that is in view. It starts at a readable size, at the clients. */
 import { chartPose, chartSize, FORESHORTENING, freeSize, zoomToFit } from '../../../scene/chart-view.ts';
 import type { Spot } from '../../../scene/graph/graph.ts';
 import type { Floor, Picture } from '../../../scene/picture.ts';
@@ -49,7 +49,9 @@ export class PanZoom implements Viewport {
       Math.max(0, Math.floor((size[side] * this.#zoom - room[side]) / 2));
     this.range = { x: excess('width'), y: excess('height') };
     if (isNew || subject !== this.#subject)
-      this.#bringIntoView(nodes.find(({ id }) => id === subject) ?? (isNew ? nodes[0] : undefined));
+      this.#bringIntoView(
+        nodes.find(({ id }) => id === subject) ?? (isNew ? nodes.find(({ role }) => role === 'client') : undefined),
+      );
     this.#subject = subject;
     this.#pan = { x: clamp(this.#pan.x, this.range.x), y: clamp(this.#pan.y, this.range.y) };
     this.isActive = this.range.x + this.range.y > 0 || this.#chosenZoom !== undefined;

@@ -16,7 +16,8 @@ function shareIn({ label }: Link): number | undefined {
   return number === undefined ? undefined : Number(number.replace(',', '.')) / 100;
 }
 
-const isStandby = ({ label }: Link): boolean => arrowSays.standby(label);
+const isStandby = ({ label, to }: Link): boolean =>
+  arrowSays.standby(label) || /\b(?:standby|passive)\b/i.test(to.label.replace(/(?:primary|active)[^]*/i, ''));
 
 function groupBy(links: readonly Link[], keyOf: (link: Link) => string): readonly Pool[] {
   const groups = new Map<string, Pool>();

@@ -50,6 +50,7 @@ describe('the meaning of a flowchart', () => {
     ['lb --> x[app1] & app2', 1, 'replaced'],
     ['lb --> x[Frankfurt] & Dublin', 1, 'replaced'],
     ['api --> x[(Orders)]; api -.->|failover| s[(Spare)]', 1, 'replaced'],
+    ['api --> p[(Leader)] & s[(Standby)]; s --> x[Disk]', 1, 'down-rest'],
     ['gateway --> x[Service A] & b[Service B]', 0.5, 'down-rest'],
     ['lb -->|/shop| x[app1]; lb -->|/blog| app2', 0.5, 'down-rest'],
     ['api; GitHub --> x[Jenkins] --> api', 1, 'steady-busy'],
