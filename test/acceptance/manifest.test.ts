@@ -47,7 +47,7 @@ const events = [
 const ofHtml = ['id', 'lang', 'dir'];
 /** What a page calls by itself, or what elements of this library say to each other. */
 const inner =
-  /^(constructor|.*Callback|render|update|updated|willUpdate|createRenderRoot|performUpdate|readSetting|writeSetting|concept|watched|journey|measures|nameOf|idOf|readNotes|readoutsAt|engine|_.*)$/;
+  /^(constructor|.*Callback|render|update|updated|willUpdate|createRenderRoot|performUpdate|readSetting|writeSetting|concept|watched|journey|measures|nameOf|idOf|readoutsAt|engine|_.*)$/;
 /** No colours. */
 const plain = ['--ds-font', '--ds-mono', '--ds-radius', '--ds-type'];
 

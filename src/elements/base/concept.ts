@@ -11,7 +11,7 @@ import type { Scenario } from '../../models/kernel/scenario.ts';
 import type { SettingTable } from '../../models/kernel/settings.ts';
 import type { Notation } from './notation.ts';
 import type { ParameterTargets } from './parameter.ts';
-import type { Viewport, ViewportHost } from './stage/index.ts';
+import type { Viewport, ViewportHost } from './viewport.ts';
 import type { Measures, Phrase, Translate } from './text/index.ts';
 
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */

@@ -12,6 +12,7 @@ import type { NoteDetail, SelectDetail, SelectionKind } from './events.ts';
 import { parseList } from '../../models/kernel/grammar.ts';
 import type { Caption, ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
 import type { DiagramContext } from './context.ts';
+import { LastInspection } from './last-inspection.ts';
 import { ScrubberTicks } from './playback/index.ts';
 import type { Expectations, Session } from './playback/index.ts';
 import type { RunExport, SavedRuns } from './sharing/index.ts';
@@ -37,7 +38,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   #moment: Moment<State> | null = null;
   /** The run stands still only while a message is looked at. */
   #held = false;
-  #inspected: { readonly selection: SelectDetail; readonly inspection: Inspection } | null = null;
+  readonly #lastInspection = new LastInspection();
   readonly #timeAxes = new Set<Element>();
   readonly #ticks: ScrubberTicks<Config, State>;
 
@@ -386,18 +387,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get inspection(): Inspection | null {
     const { selection } = this;
-    if (!selection) return null;
-    const now = this.#inspect(selection.kind, selection.id);
-    if (now) this.#inspected = { selection, inspection: now };
-    const last = this.#inspected;
-    if (now || last?.selection !== selection || selection.kind === 'node') return now;
-    // What was looked at is gone, or not there yet: what was known of it stays readable.
-    const { title, fields } = last.inspection;
-    return {
-      title,
-      fields: [...fields, { label: this.text('ui.gone'), value: this.text('ui.gone.now') }],
-      actions: [],
-    };
+    return selection && this.#lastInspection.resolve(selection, this.#inspect(selection.kind, selection.id), this.text);
   }
 
   #inspect(kind: SelectionKind, id: string): Inspection | null {

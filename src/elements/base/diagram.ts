@@ -350,11 +350,6 @@ export abstract class DsDiagram<Config extends object = object, State = unknown>
     return this.#parts.session.current.descriptions.idOf(name);
   }
 
-  /** @internal A value in a note has changed. */
-  readNotes(): void {
-    this.#parts.session.readChildren();
-  }
-
   // ---- what is so now
 
   /** Measured values as plain JSON; times in ms, `null` = not known yet. */

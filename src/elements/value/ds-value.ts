@@ -30,7 +30,7 @@ type Measured = Diagram & {
   measures(): Promise<Measures>;
   nameOf(id: string): string;
   idOf(name: string): string;
-  readNotes(): void;
+  readonly engine?: { readonly session: { readChildren(): void } };
 };
 
 const advice = (template: ValueAdvice, values?: Phrase['values']): Phrase => ({ template, ...(values && { values }) });
@@ -238,7 +238,7 @@ export class DsValue extends Companion {
 
   /** A note is read by its diagram, which shows it elsewhere. */
   #tellNote(): void {
-    if (this.closest('ds-note,[data-ds="note"]')) (diagramOf(this) as Measured | null)?.readNotes?.();
+    if (this.closest('ds-note,[data-ds="note"]')) (diagramOf(this) as Measured | null)?.engine?.session.readChildren();
   }
 
   protected override render(): TemplateResult {

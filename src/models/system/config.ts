@@ -1,8 +1,8 @@
 /** The configuration of a system as its model runs it: parts and links by number, times in µs, shares 0–1. */
-import type { Kind, LinkKind } from './reading/kinds.ts';
+import type { Kind, LinkKind } from './kinds.ts';
 
-export { kinds, linkKinds } from './reading/kinds.ts';
-export type { Kind, LinkKind } from './reading/kinds.ts';
+export { kinds, linkKinds } from './kinds.ts';
+export type { Kind, LinkKind } from './kinds.ts';
 
 export const spreads = ['fixed', 'exponential', 'lognormal'] as const;
 /** How the time of work is distributed round its mean. */

@@ -1,31 +1,12 @@
 /** Lets the stage follow a picture that has a size of its own (`Concept.growth`). */
 import { freeSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
-import type { Picture } from '../../../scene/picture.ts';
-import type { Frame, Pose } from '../../../scene/view.ts';
 import type { Growth, Moment } from '../concept.ts';
 import type { DiagramContext } from '../context.ts';
 import { errorMessage, message } from '../messages/index.ts';
 import type { Shell } from '../ui/index.ts';
 import type { StageSize } from './stage-size.ts';
-
-export interface ViewportHost {
-  readonly element: HTMLElement;
-  readonly stage: HTMLElement;
-  text(key: string): string;
-  repaint(): void;
-  toggleFullScreen(): void;
-}
-
-/** Takes the place of the automatic camera. */
-export interface Viewport {
-  /**
-   * @param unit - The reader's text size, as a factor.
-   * @param subject - A node to keep in view.
-   */
-  pose(picture: Picture, frame: Frame, unit: number, subject: string | undefined): Pose;
-  dispose(): void;
-}
+import type { Viewport } from '../viewport.ts';
 
 export class GrowingStage {
   readonly #context: DiagramContext;

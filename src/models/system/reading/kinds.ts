@@ -1,11 +1,10 @@
 /** What a part of a system is, by what people call it. To teach it a product, add its name to the line of its kind. */
 import type { NodeDescription } from '../description.ts';
+import { kinds, linkKinds } from '../kinds.ts';
+import type { Kind, LinkKind } from '../kinds.ts';
 
-export const kinds = ['clients', 'service', 'cache', 'database', 'queue', 'external'] as const;
-export type Kind = (typeof kinds)[number];
-
-export const linkKinds = ['call', 'optional', 'async', 'replication', 'telemetry', 'drawn'] as const;
-export type LinkKind = (typeof linkKinds)[number];
+export { kinds };
+export type { Kind };
 
 /** Also accepts `optional call`, `asynchronous` and `drawn only`. */
 export const linkKindOf = (written = ''): LinkKind | undefined =>
