@@ -32,6 +32,8 @@ export interface SvgOptions {
   readonly background?: string;
   /** Panel behind everything, with a heading at its top, as live figures have it. */
   readonly panel?: Panel;
+  /** SVG markup drawn last, in the same font. */
+  readonly overlay?: string;
   /** Size of the image in px where that differs from the frame's: the same picture, enlarged. */
   readonly size?: { readonly width: number; readonly height: number };
 }
@@ -164,5 +166,6 @@ export function svgText(shot: Shot, marks: readonly FlatMarks[], options: SvgOpt
     ? `<path fill="${options.background}" d="M0 0H${frame.width}V${frame.height}H0Z"/>`
     : '';
   const panel = options.panel ? panelMarkup(shot, options.panel, font) : '';
-  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${frame.width} ${frame.height}"${language}${options.title ? ' role="img"' : ''}>${title}${description}${definitions(list)}${background}${panel}${list.map(pathMarkup).join('')}${textMarkup(shot, texts, font)}</svg>`;
+  const overlay = options.overlay ? `<g${written([['font-family', font]])}>${options.overlay}</g>` : '';
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${frame.width} ${frame.height}"${language}${options.title ? ' role="img"' : ''}>${title}${description}${definitions(list)}${background}${panel}${list.map(pathMarkup).join('')}${textMarkup(shot, texts, font)}${overlay}</svg>`;
 }

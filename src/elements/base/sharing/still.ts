@@ -23,6 +23,8 @@ export interface StillLook {
   readonly rightToLeft: boolean;
   /** Behind the round corners of the panel; transparent when absent. */
   readonly background?: string;
+  /** SVG below the picture, and the height reserved for it. */
+  readonly footer?: { readonly height: number; readonly markup: string };
 }
 
 /**
@@ -31,10 +33,11 @@ export interface StillLook {
  * @param picture - Drawn for the layout of the size: `tall` on phones.
  */
 export function stillText(picture: Picture, marks: readonly FlatMarks[], look: StillLook): string {
-  const { size, colours, scheme, title, clause, description, language, rightToLeft, background } = look;
-  const frame = { ...size.laid, inset: { top: HEADER, right: 0, bottom: 0, left: 0 } };
+  const { size, colours, scheme, title, clause, description, language, rightToLeft, background, footer } = look;
+  const frame = { ...size.laid, inset: { top: HEADER, right: 0, bottom: footer?.height ?? 0, left: 0 } };
   return svgText({ picture, frame, colours, scheme }, marks, {
     ...(background !== undefined && { background }),
+    ...(footer && { overlay: footer.markup }),
     title,
     description,
     language,
