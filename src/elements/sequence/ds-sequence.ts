@@ -109,6 +109,8 @@ export class DsSequence extends TimeView {
   readonly #waiting: (() => void)[] = [];
   #sheet: Sheet | undefined;
   #sheetInputs: Inputs = [];
+  #scene: Scene | null = null;
+  #sceneInputs: Inputs = [];
   #isApart: boolean | undefined;
   /** A time that the reader picked in the window. The window must not move away under their pointer. */
   #heldUs: number | undefined;
@@ -201,7 +203,13 @@ export class DsSequence extends TimeView {
     }
     const sheet = this.#sheet;
     const highlighted = this.#picker.activeIn(sheet) ?? sheet.excerpt.messages.find(({ id }) => id === selected);
-    return { ...sheet.draw(nowUs, highlighted), axis: axisOf(sheet) };
+    // While playing, a move of less than a pixel is not worth a repaint. In a fold, the time on the thumb still has to run.
+    const isMoving = source.parts.session.clock.running && !sheet.frame.folds.some((fold) => contains(fold, nowUs));
+    const sceneInputs = [sheet, highlighted, isMoving, isMoving ? Math.round(sheet.frame.along(nowUs)) : nowUs];
+    if (!areSame(sceneInputs, this.#sceneInputs))
+      this.#scene = { ...sheet.draw(nowUs, highlighted), axis: axisOf(sheet) };
+    this.#sceneInputs = sceneInputs;
+    return this.#scene;
   }
 
   /** The inspector knows only messages in flight, so the playhead moves onto the arrow first. */

@@ -1,5 +1,5 @@
 /** Decides what to show of a recording: the window, the lifelines, and the messages that stand out. */
-import { extentOf, groupBy, hasExpired, overlaps } from './recording.ts';
+import { contains, extentOf, groupBy, hasExpired, overlaps } from './recording.ts';
 import type { Interval, Lifeline, Partition, RecordedMessage, Timeout } from './recording.ts';
 import type { Replay } from './replay.ts';
 import { chooseRequest, chooseWindow } from './window.ts';
@@ -41,7 +41,7 @@ function between(lifelines: readonly Lifeline[], messages: readonly RecordedMess
 }
 
 /** The story's messages and, if they are few, example exchanges that do not overlap. At most `max`, in whole exchanges. */
-function chooseArrows({ messages, fromUs, time }: TimeWindow, max: number): Set<RecordedMessage> {
+function chooseArrows({ messages, fromUs, time }: TimeWindow, nowUs: number, max: number): Set<RecordedMessage> {
   const isStory = ({ style, announces }: RecordedMessage): boolean => announces || style.weight === 'story';
   const story = messages.filter(isStory);
   const isCrowded = story.length > max;
@@ -56,7 +56,7 @@ function chooseArrows({ messages, fromUs, time }: TimeWindow, max: number): Set<
   const rankOf = (exchange: readonly RecordedMessage[]): number => {
     const [first] = exchange;
     const startsHere = first!.id === first!.exchange && first!.fromUs >= fromUs;
-    return 2 * Number(exchange.some(isStory)) + Number(startsHere);
+    return 4 * Number(exchange.some(isStory)) + 2 * Number(startsHere) + Number(contains(extentOf(exchange), nowUs));
   };
   // With many to choose from, spread the examples over the window.
   const pauseUs = exchanges.length > 6 ? 3 * time.hopUs : 0;
@@ -118,7 +118,7 @@ export function excerptOf(replay: Replay, options: ExcerptOptions, length: numbe
     length,
   };
   const window = notation.followsRequest ? chooseRequest(input, options.request) : chooseWindow(input);
-  const arrows = window.request ? new Set(window.messages) : chooseArrows(window, 20 + length / 30);
+  const arrows = window.request ? new Set(window.messages) : chooseArrows(window, options.nowUs, 20 + length / 30);
   const lifelines = options.nodes.length > 0 ? all : chooseLifelines(all, window, arrows, maxLifelines);
   return {
     ...window,
