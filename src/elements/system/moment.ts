@@ -3,7 +3,7 @@ import type { NodeConfig } from '../../models/system/config.ts';
 import type { PartLoad } from '../../models/system/rates.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { Moment } from '../base/concept.ts';
-import type { Place } from './layout.ts';
+import type { Place } from './layout.contract.ts';
 
 export type SystemMoment = Moment<SystemState>;
 

@@ -8,7 +8,7 @@ import type { Floor } from '../../scene/picture.ts';
 import { TOKEN } from '../../scene/shapes.ts';
 import { columnsOf, formOf, hasHeap, isCrowd } from './forms.ts';
 import type { Form } from './forms.ts';
-import type { Layout, Place } from './layout.ts';
+import type { Layout, Place } from './layout.contract.ts';
 import { roadsOf } from './ways.ts';
 
 /** Where names stand, with their bodies in view. `ends`: below those that call nobody, where no road runs, and beside all others. */
