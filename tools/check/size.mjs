@@ -16,7 +16,8 @@ const files = new Map();
 const budgetsFile = join(root, 'tools/check/size-budgets.json');
 /** Beyond these no reason counts: kB by the start of a title. */
 const limits = { loader: 3, 'classic loader': 3, 'first live 3D diagram': 205 };
-const mostRequests = 4;
+/** `<ds-system>` shares one more small chunk with code fences, which must not load the painter just to look for diagrams. */
+const mostRequests = (title) => (title.endsWith('system') ? 5 : 4);
 
 /** Sizes and imports of a built file. */
 function file(name) {
@@ -53,7 +54,11 @@ function sum(names, kind) {
 /** Everything that a first live diagram brings in the end. */
 function withLater(names) {
   const have = withNeeds(names);
-  for (const name of have) withNeeds(file(name).later, have);
+  for (const name of have)
+    withNeeds(
+      file(name).later.filter((later) => !onDemand.test(later)),
+      have,
+    );
   return have;
 }
 
@@ -72,17 +77,16 @@ const firsts = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}
 for (const [slug, first] of firsts) parts.set(`first picture, ${slug}`, first);
 
 /**
- * What a pointer, a button, an attribute, a timed action, a value in a sentence, a flowchart, a mistake or another language asks for, and no live
+ * What a pointer, a button, an attribute, a timed action, a value in a sentence, a flowchart, a chart, a mistake or another language asks for, and no live
  * diagram brings by itself.
  */
 const onDemand =
-  /^(chunks\/(retry-import|unclosed-tag|stray-children|nearest|say-in-place|say-unknown-tag|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|meant|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|doubts|companion|[\w-]+\.(measures|inspector|late))-|elements\/(value|at)\.js)/;
+  /^(chunks\/(retry-import|unclosed-tag|stray-children|nearest|say-in-place|say-unknown-tag|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|meant|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|doubts|companion|graph|failed-claims|[\w-]+\.(measures|inspector|late|sequence|targets))-|elements\/(value|at)\.js)/;
 const wholes = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}.js`], new Set(firsts.get(slug)))]));
 for (const [slug, whole] of wholes) {
   // The loader's own dynamic imports are the other elements.
   const live = withLater([...whole].filter((name) => !loader.has(name)));
-  const paid = [...live].filter((name) => !onDemand.test(name));
-  parts.set(`first live 3D diagram, ${slug}`, new Set([...paid, ...loader]));
+  parts.set(`first live 3D diagram, ${slug}`, new Set([...live, ...loader]));
 }
 for (const [slug, whole] of wholes) {
   const others = [...wholes].filter(([other]) => other !== slug).map(([, set]) => set);
@@ -108,9 +112,9 @@ for (const [title, names] of parts) {
   const gzip = sum(names, 'gzip');
   const isFirst = title.startsWith('first picture');
   // A part without a budget is new: it needs one.
-  const bad = !(gzip <= budgets[title] * kB) || (isFirst && names.size > mostRequests);
+  const bad = !(gzip <= budgets[title] * kB) || (isFirst && names.size > mostRequests(title));
   if (bad) over += 1;
-  const requests = `${names.size}${isFirst ? ` of ${mostRequests}` : ''}`;
+  const requests = `${names.size}${isFirst ? ` of ${mostRequests(title)}` : ''}`;
   console.log(
     `${bad ? '✗' : '✓'} ${title.padEnd(40)}${show(gzip, budgets[title] ?? 'none')}${show(sum(names, 'brotli'))}${requests}`,
   );
