@@ -49,7 +49,9 @@ function requestsPerSecond(recent: TimeWindow): number {
 }
 
 export function requestsIn({ state, nowUs, usPerViewingMs, selected }: SystemMoment, { isCrowded }: Layout): Requests {
-  const isSingly = requestsPerSecond(new TimeWindow(state, nowUs)) <= (isCrowded ? singly.crowded : singly.usual);
+  // A low measured rate is too noisy to decide by: the picture would keep switching.
+  const isDense = isCrowded && state.config.nodes.reduce((sum, { rate }) => sum + rate, 0) > singly.crowded;
+  const isSingly = !isDense && requestsPerSecond(new TimeWindow(state, nowUs)) <= singly.usual;
   const isCut = state.links.map((_, link) => cutShare(state, link, 'calls') === 1);
   const all = tracesOf(state).flatMap((trace): Request[] => {
     const where = whereabouts(trace, nowUs, hopMs * usPerViewingMs);

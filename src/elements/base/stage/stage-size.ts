@@ -13,7 +13,7 @@ const assumed = { width: 640, height: 400 };
 /** A diagram on paper: its picture alone, which the style sheet makes as wide as the column. */
 const paper = { width: 680, height: 400 };
 /** The highest picture that fits on a sheet of A4 or Letter below its heading. */
-const pageHeight = 860;
+const pageHeight = 760;
 /** Most px that one px of type over the picture may become: more would leave no room for the picture. */
 const mostUnit = 1.5;
 

@@ -1,6 +1,14 @@
 /** Pan and zoom by pointer, wheel and keyboard. The plain wheel and a vertical swipe always scroll the page. */
 import type { Spot } from '../../../scene/graph/graph.ts';
-import type { PanZoom } from './pan-zoom.ts';
+
+/** What gestures and buttons move. */
+export interface MovableView {
+  readonly isActive: boolean;
+  readonly range: Spot;
+  panBy(x: number, y: number): void;
+  zoomBy(factor: number, around?: Spot): void;
+  reveal(id: string): void;
+}
 
 /** A pointer that moves less than this is a click, px. */
 const SLOP = 6;
@@ -9,12 +17,12 @@ const ZOOM_STEP = 1.25;
 
 /** What the buttons and keys do. */
 export const commands = {
-  left: (view: PanZoom) => view.panBy(PAN_STEP, 0),
-  right: (view: PanZoom) => view.panBy(-PAN_STEP, 0),
-  up: (view: PanZoom) => view.panBy(0, PAN_STEP),
-  down: (view: PanZoom) => view.panBy(0, -PAN_STEP),
-  out: (view: PanZoom) => view.zoomBy(1 / ZOOM_STEP),
-  in: (view: PanZoom) => view.zoomBy(ZOOM_STEP),
+  left: (view: MovableView) => view.panBy(PAN_STEP, 0),
+  right: (view: MovableView) => view.panBy(-PAN_STEP, 0),
+  up: (view: MovableView) => view.panBy(0, PAN_STEP),
+  down: (view: MovableView) => view.panBy(0, -PAN_STEP),
+  out: (view: MovableView) => view.zoomBy(1 / ZOOM_STEP),
+  in: (view: MovableView) => view.zoomBy(ZOOM_STEP),
 };
 
 type Keys = Readonly<Record<string, keyof typeof commands>>;
@@ -24,7 +32,7 @@ const panKeys: Keys = { ArrowLeft: 'left', ArrowRight: 'right', ArrowUp: 'up', A
 const distance = (a: Spot, b: Spot): number => Math.hypot(a.x - b.x, a.y - b.y);
 
 /** Listens in the capture phase, so that a drag that pans does not also cut the network or turn the view. */
-export function listenForGestures(stage: HTMLElement, view: PanZoom, signal: AbortSignal): void {
+export function listenForGestures(stage: HTMLElement, view: MovableView, signal: AbortSignal): void {
   const pointers = new Map<number, Spot>();
   let isDragging = false;
   const on = <Type extends keyof HTMLElementEventMap>(

@@ -3,7 +3,7 @@ import { html, nothing, render } from 'lit';
 import type { Frame } from '../../../scene/view.ts';
 import type { ViewportHost } from '../../base/stage/index.ts';
 import { commands } from './gestures.ts';
-import type { PanZoom } from './pan-zoom.ts';
+import type { MovableView } from './gestures.ts';
 
 const icons = {
   left: 'M10 3 5 8l5 5',
@@ -17,12 +17,12 @@ const icons = {
 
 export class Toolbar {
   readonly #host: ViewportHost;
-  readonly #view: PanZoom;
+  readonly #view: MovableView;
   readonly #container: HTMLElement;
   /** Pan buttons stay once they have appeared, so that zooming moves no button from under the pointer. */
   #pans = { x: false, y: false };
 
-  constructor(host: ViewportHost, view: PanZoom) {
+  constructor(host: ViewportHost, view: MovableView) {
     this.#host = host;
     this.#view = view;
     this.#container = host.stage.querySelector('.tools')!;
