@@ -67,6 +67,7 @@ export const signed = {
       ...(holds('lit', '@lit/') ? ['lit (BSD-3-Clause)'] : []),
       ...(holds('three/') ? ['three.js (MIT)'] : []),
       ...(holds('@dagrejs/') ? ['dagre (MIT)'] : []),
+      ...(holds('gifenc/') ? ['gifenc (MIT)'] : []),
     ];
     const thanks = others.length > 0 ? `. Holds parts of ${others.join(' and ')}: see THIRD-PARTY.md` : '';
     return edited(code, (text) => text.prepend(`/*! ds-elements ${version}, MIT${thanks} */\n`));
