@@ -100,7 +100,7 @@ describe('a host page', () => {
     const root = diagram.shadowRoot!;
     await until(() => !!root.querySelector('.scrubber'), 'the controls');
     await frames(3);
-    const measure = () => [diagram.offsetHeight, root.querySelector('.scrubber')!.clientHeight];
+    const measure = () => [diagram.offsetHeight, diagram.scrollHeight, root.querySelector('.scrubber')!.clientHeight];
     const before = measure();
     for (const parent of [box.querySelector('iframe')!.contentDocument!.body, box]) {
       parent.append(diagram);

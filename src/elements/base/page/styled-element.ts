@@ -47,6 +47,10 @@ const quirksStyles = css`
     display: grid;
     grid-template: 100% / 100%;
   }
+  :host::before,
+  :host > * {
+    grid-area: 1 / 1;
+  }
 `;
 
 /** Blank frames and pop-ups have no doctype. There, `height: 100%` inside a block means the height of the window. */
