@@ -93,7 +93,13 @@ const straightPlugin = {
     path.startsWith('/src/') && path.endsWith('.ts') ? { body: straighten(body, join(root, path)) } : undefined,
 };
 
-const sources = esbuildPlugin({ ts: true, target, tsconfig: join(root, 'tsconfig.json') });
+// With a target the plugin would also rewrite JavaScript, and checks would not see the built files as they ship.
+const sources = esbuildPlugin({
+  ts: true,
+  target,
+  loaders: { '.js': undefined },
+  tsconfig: join(root, 'tsconfig.json'),
+});
 
 export const serving = {
   middleware: [anyOrigin],
