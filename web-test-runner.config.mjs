@@ -63,7 +63,7 @@ export default {
   browserLogs: false,
   browserStartTimeout: 60_000,
   testsStartTimeout: 60_000,
-  testsFinishTimeout: deep ? 3_600_000 : 240_000,
+  testsFinishTimeout: deep ? 3_600_000 : 600_000,
   testFramework: { config: { ui: 'bdd', timeout: 60_000 } },
   reporters: [defaultReporter({ reportTestProgress: Boolean(process.stdout.isTTY) }), closingReporter()],
   middleware: [losing, ...serving.middleware],
