@@ -1,7 +1,8 @@
-/** The automatic camera: it tilts, turns towards its subjects and moves closer, but keeps the whole system in view. Pure. */
-import { cameraOf, ELEVATION, fitCamera, platePose, poseFor } from './camera.ts';
+/** The automatic camera: it tilts, turns towards its subjects and moves closer, but keeps the whole system in view. */
+import { cameraOf, ELEVATION, fitCamera, platePose, poseFor, viewKey } from './camera.ts';
 import { cornersOf, extentOf } from './focus.ts';
 import type { Picture, Point } from './picture.ts';
+import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
 /** The lowered line of sight and the largest turn, in degrees. Any lower, and labels have no room between rows. */
@@ -20,8 +21,19 @@ const LABEL = 1;
 /** Everything that must stay in view. Messages are left out: they travel between these points. */
 function contentOf(picture: Picture): Point[] {
   const { nodes, lanes, gauges, solids, paints, labels, rings } = picture;
-  const resting = [...solids, ...paints].filter(({ moves }) => !moves);
-  const ids = new Set([...nodes, ...lanes, ...gauges, ...resting].map(({ id }) => id));
+  const ids = new Set([...nodes, ...lanes, ...gauges].map(({ id }) => id));
+  const points = cornersOf({ ...picture, rings: [], solids: [], paints: [] }, ids);
+  // This runs in every frame for hundreds of tiles, so each gives only its two outer corners.
+  for (const solid of solids) {
+    if (solid.moves) continue;
+    const [across, deep] = [solid.width / 2, solidDepth(solid) / 2];
+    points.push(
+      { x: solid.x - across, y: solidTop(solid), z: solid.z - deep },
+      { x: solid.x + across, y: solid.y ?? 0, z: solid.z + deep },
+    );
+  }
+  for (const paint of paints)
+    if (paint.form === 'area' && !paint.moves) for (const { x, y = 0, z } of paint.points) points.push({ x, y, z });
   const circles = rings.flatMap(({ outer, rail = outer }) => [
     ...[-rail, rail].map((x) => ({ x, y: 0, z: 0 })),
     ...[-rail, rail].map((z) => ({ x: 0, y: 0, z })),
@@ -30,7 +42,7 @@ function contentOf(picture: Picture): Point[] {
     ...at,
     x: at.x + (side === 'right' ? LABEL : side === 'left' ? -LABEL : 0),
   }));
-  return [...cornersOf({ ...picture, rings: [] }, ids), ...texts, ...circles];
+  return points.concat(texts, circles);
 }
 
 /** The corners of the floor area that the content covers on screen: a tall body hides the floor behind it. */
@@ -77,3 +89,25 @@ export function systemPose(picture: Picture, frame: Frame, subjects: readonly st
 
 /** Proportional to the on-screen distance between two rows. */
 const rowGap = ({ elevation, distance }: Pose): number => Math.sin((elevation * Math.PI) / 180) / distance;
+
+/** Holds a pose until the subjects change or the content grows. Otherwise the camera would breathe with every queue. */
+export class SteadyFraming {
+  #held: { readonly key: string; readonly footprint: readonly Point[]; readonly pose: Pose } | null = null;
+
+  /** @param afresh - After a seek: the same moment must look the same, however it was reached. */
+  pose(picture: Picture, frame: Frame, subjects: readonly string[], afresh: boolean): Pose | null {
+    if (subjects.length === 0) return null;
+    const key = viewKey({ picture, frame }) + subjects.join();
+    const footprint = footprintOf(contentOf(picture));
+    const held = this.#held;
+    if (!afresh && held?.key === key && covers(held.footprint, footprint)) return held.pose;
+    const pose = systemPose(picture, frame, subjects);
+    this.#held = pose && { key, footprint, pose };
+    return pose;
+  }
+}
+
+function covers(outer: readonly Point[], inner: readonly Point[]): boolean {
+  const [least, most] = [outer[0]!, outer.at(-1)!];
+  return inner.every(({ x, z }) => x >= least.x && x <= most.x && z >= least.z && z <= most.z);
+}

@@ -84,6 +84,8 @@ describe('the camera', () => {
     const grown = { ...picture, nodes: [...picture.nodes, { ...picture.nodes[0]!, id: 'n4', x: 5, z: 3 }] };
     assert.ok(!showsEverything(grown, frame, close));
     assert.ok(showsEverything(grown, frame, moves.next(grown, frame, focus, 16, false)!));
+    moves.next(picture, frame, focus, 9000, false);
+    assert.ok(!moves.moving, 'it does not close in again when the node leaves');
   });
 
   it('is turned by hand by 20 degrees at most, and springs back', () => {

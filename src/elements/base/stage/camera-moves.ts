@@ -5,7 +5,7 @@
 import { fitCamera } from '../../../scene/camera.ts';
 import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
-import { showsEverything, systemPose } from '../../../scene/framing.ts';
+import { showsEverything, SteadyFraming } from '../../../scene/framing.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../concept.ts';
@@ -50,6 +50,7 @@ export class CameraMoves {
   #asked = false;
   #crops = false;
 
+  readonly #framing = new SteadyFraming();
   readonly #hand = new TurnByHand();
   /** When the opening began; never again once it is over. */
   #opened: number | null = null;
@@ -78,7 +79,7 @@ export class CameraMoves {
    * @param cut - Stand there at once: after a seek, while scrubbing, and for readers who want no motion.
    */
   next(picture: Picture, frame: Frame, { subjects, asked, crops }: Focus, now: number, cut: boolean): Pose | null {
-    const goal = (crops ? focusPose : systemPose)(picture, frame, subjects);
+    const goal = crops ? focusPose(picture, frame, subjects) : this.#framing.pose(picture, frame, subjects, cut);
     // A node that joins, or a queue that grows, must not wait outside the frame for the next move.
     const outgrown =
       !crops &&

@@ -35,6 +35,7 @@ export const readoutStyles = css`
     color: var(--_muted);
   }
   .line dd,
+  .card dd,
   .cards dd {
     margin: 0;
   }
