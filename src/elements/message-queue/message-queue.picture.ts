@@ -156,7 +156,7 @@ function drawMember(
     shape: 'tile',
     x: at.x - 0.5 * scale,
     z: at.z + 0.42 * scale,
-    width: 0.34,
+    width: tall ? 0.48 : 0.34,
     depth: 0.34,
     height: 0.22,
     role: 'broker',
