@@ -1,8 +1,8 @@
 #!/usr/bin/env node
-/** The command `ds-elements`. What it does is said in dist/poster/command.js; here is what it needs of Node. */
+/** The command `ds-elements`. What it does is said in dist/cli/main.js; here is what it needs of Node. */
 import { machine } from './machine.mjs';
 
-const { runCommand } = await import('../dist/poster/command.js').catch((error) => {
+const { runCommand } = await import('../dist/cli/main.js').catch((error) => {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error(
     'ds-elements: dist/ is not built; in a copy of the project run npm run build, or npm run poster -- page.html',

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { chmod, mkdir, readFile, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { rasterize } from './rasterize.mjs';
 
 /** What went wrong with a file, without its path, which the caller names. */
 function reasonOf({ code, message }) {
@@ -23,6 +24,18 @@ async function told(work) {
   } catch (error) {
     throw new Error(reasonOf(error));
   }
+}
+
+let lastProgress;
+
+/** A terminal gets one line that updates. A log gets a line every two seconds, so short runs print none. */
+function progress(line) {
+  const { isTTY, columns } = process.stderr;
+  lastProgress ??= performance.now();
+  if (line !== '' && performance.now() - lastProgress < (isTTY ? 200 : 2000)) return;
+  lastProgress = performance.now();
+  if (isTTY) process.stderr.write(`\r\x1b[K${line.slice(1 - columns)}`);
+  else if (line !== '') console.error(line);
 }
 
 export const machine = {
@@ -53,4 +66,6 @@ export const machine = {
   beside: (file, path) => join(dirname(file), path),
   print: (line) => console.log(line),
   complain: (line) => console.error(line),
+  progress,
+  rasterize,
 };

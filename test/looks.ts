@@ -1,5 +1,6 @@
 /** Stills on record: what elements look like at a fixed seed and time. Text is laid out by tables of widths, so that they are the same wherever they are drawn. */
-import { drawFigure, prepare } from '../src/poster/draw.ts';
+import { drawFigure } from '../src/poster/draw.ts';
+import { openStory, prepare } from '../src/poster/story.ts';
 import { squeeze } from '../src/poster/squeeze.ts';
 import { conceptOf } from './golden.ts';
 
@@ -41,6 +42,7 @@ export async function drawn({ slug, attributes, scheme, width }: Look): Promise<
       rightToLeft: false,
       attributes: new Map(Object.entries(attributes)),
       children: [],
+      steps: [],
       own: [],
       host: { localName: '', attributes: [], textWith: () => '' },
       content: { from: 0, to: 0 },
@@ -48,7 +50,7 @@ export async function drawn({ slug, attributes, scheme, width }: Look): Promise<
     },
     await conceptOf(slug),
   );
-  const { svg } = await drawFigure(figure, [figure], null, { width, theme: scheme, timeMs: null });
+  const { svg } = await drawFigure(await openStory(figure, [figure], null), { width, theme: scheme, timeMs: null });
   return inLines(svg);
 }
 

@@ -15,6 +15,11 @@ export interface Span {
   readonly to: number;
 }
 
+export interface FoundChild extends Child, OwnChild {
+  readonly line: number;
+  readonly innerHtml: string;
+}
+
 export interface FoundFigure {
   readonly slug: string;
   /** As it is written, for messages: `<ds-raft-cluster>` or `<div data-ds="raft-cluster">`. */
@@ -27,9 +32,11 @@ export interface FoundFigure {
   /** By name, as the element takes them. */
   readonly attributes: ReadonlyMap<string, string>;
   /** Timed children, in their order. */
-  readonly children: readonly Child[];
+  readonly children: readonly FoundChild[];
+  /** The page's reading steps for this diagram. */
+  readonly steps: readonly FoundChild[];
   /** What may say something of a system, in their order. */
-  readonly own: readonly OwnChild[];
+  readonly own: readonly FoundChild[];
   /** The element itself, in the same form. */
   readonly host: OwnChild;
   /** What stands between its tags. */
@@ -106,23 +113,31 @@ function closing(tags: readonly Tag[], start: number): number {
 }
 
 /** Attributes as the element gets them; those of a stand-in lose their prefix, as on a page. */
-function attributesOf(tag: Tag): Map<string, string> {
+export function attributesOf(tag: Tag): Map<string, string> {
   const standsIn = !tag.name.startsWith('ds-');
   const named = tag.attributes.map(({ name, value }) => [standsIn ? plainNameOf(name) : name, value] as const);
   return new Map(named.filter((entry): entry is [string, string] => entry[0] !== null));
 }
 
+/** The text of some markup. Block elements separate words. */
+export const textOf = (markup: string): string =>
+  decodeReferences(
+    markup.replace(/<\/?([a-z][^\s>/]*)[^>]*>|<!--[^]*?-->/gi, (_, name?: string) =>
+      lines.test(name?.toLowerCase() ?? '') ? ' ' : '',
+    ),
+  );
+
 /** A child, with its text as it is written. */
-function childOf(tag: Tag, tags: readonly Tag[], html: string): Child & OwnChild {
+function childOf(tag: Tag, tags: readonly Tag[], html: string): FoundChild {
   const at = tags.indexOf(tag);
   const end = tags[closing(tags, at)];
   const inside = html.slice(tag.to, end?.from ?? tag.to);
   return {
     localName: tag.name,
     attributes: tag.attributes,
-    textContent: inside.replace(/<\/?([^\s>/]*)[^>]*>/g, (_, name: string) =>
-      lines.test(name.toLowerCase()) ? ' ' : '',
-    ),
+    line: lineAt(html, tag.from),
+    innerHtml: inside,
+    textContent: textOf(inside),
     textWith: (lineBreak) =>
       decodeReferences(inside.replace(/<[^>]*>/g, (each) => (/^<br\b/i.test(each) ? lineBreak : ''))),
   };
@@ -188,15 +203,20 @@ export function findFigures(html: string, slugs: readonly string[]): Found {
     const strips = within.flatMap((inner, index) =>
       slugOf(inner, viewSlugs) ? within.slice(index, closing(within, index)) : [],
     );
+    const id = valueOf(tag, 'id') ?? attributes.get('id') ?? '';
+    const steps = tags.filter(
+      (each) => id !== '' && valueOf(each, 'data-ds-for') === id && !attribute(each, 'data-ds'),
+    );
     const found: FoundFigure = {
       slug,
       label,
       line: lineAt(html, tag.from),
-      id: valueOf(tag, 'id') ?? '',
+      id,
       language: isLanguage(language) ? language : 'en',
       rightToLeft: direction?.toLowerCase() === 'rtl',
       attributes,
       children: timed.map((child) => childOf(child, tags, html)),
+      steps: steps.map((step) => childOf(step, tags, html)),
       host: childOf(tag, tags, html),
       own: own.map((child) => childOf(child, tags, html)),
       content: { from: tag.to, to: tags[end]!.from },

@@ -7,9 +7,9 @@ import { excerpt } from '../models/kernel/grammar.ts';
 import { escapeMarkup } from '../scene/flat/svg-text.ts';
 import { defaults } from '../scene/palette.ts';
 import type { Colours } from '../scene/view.ts';
-import { DrawFault } from './draw.ts';
-import type { DrawnFigure, Drawn, DrawOptions } from './draw.ts';
+import type { Drawn, DrawOptions } from './draw.ts';
 import type { FoundFigure, FoundView } from './figures.ts';
+import type { Diagram } from './story.ts';
 
 const drawers = {
   chart: () => import('../elements/chart/chart.poster.ts'),
@@ -29,23 +29,27 @@ function svgText({ tag, attributes, content }: Shape, colours: Colours): string 
   return `<${tag}${written.join('')}${inside === '' ? '/>' : `>${inside}</${tag}>`}`;
 }
 
-function diagramsOf({ attributes, parent }: FoundView, figures: readonly FoundFigure[]): FoundFigure[] {
+/** The diagrams that `for` names, or else the enclosing one. Throws a message for the author. */
+export function diagramsOf(
+  { attributes, parent }: Pick<FoundView, 'attributes' | 'parent'>,
+  figures: readonly FoundFigure[],
+): FoundFigure[] {
   const written = attributes.get('for')?.trim() ?? '';
   if (written === '' && parent) return [parent];
   return written.split(/[\s,]+/).map((id) => {
     const found = figures.find((figure) => figure.id !== '' && figure.id === id.replace(/^#/, ''));
     if (found) return found;
     const ids = figures.flatMap((figure) => figure.id || []).join(', ');
-    throw new DrawFault(
+    throw new Error(
       `for="${excerpt(id)}": no diagram has this id. ${ids ? `Choose from: ${ids}` : 'Give the diagram an id'}`,
     );
   });
 }
 
-/** @throws `DrawFault` */
+/** Rejects with a message for the author. */
 export async function drawView(
   view: FoundView,
-  drawn: ReadonlyMap<FoundFigure, DrawnFigure>,
+  drawn: ReadonlyMap<FoundFigure, Diagram>,
   options: DrawOptions,
 ): Promise<Drawn> {
   const { slug, attributes, language } = view;
@@ -58,12 +62,10 @@ export async function drawView(
     stories,
     attributes,
     width: width - 2 * margin,
-    nowMs: diagrams[0]!.nowMs,
+    nowMs: options.timeMs ?? diagrams[0]!.stillMs,
     text: translator(language),
   };
-  const { drawing, summary } = await drawPoster(request).catch((error: unknown) => {
-    throw new DrawFault(error instanceof Error ? error.message : String(error));
-  });
+  const { drawing, summary } = await drawPoster(request);
   const theme = attributes.get('theme')?.toLowerCase() ?? stories[0]!.recipe.settings['theme'];
   const height = Math.ceil(drawing.height) + margin;
   const root = shape(

@@ -31,6 +31,7 @@ const chapters = [
       publishing: 'Publishing',
       embedding: 'Embedding',
       stills: 'Stills and clips',
+      'command-line': 'Command line',
       languages: 'Languages',
     },
   ],

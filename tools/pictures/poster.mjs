@@ -2,5 +2,5 @@
 import '../ts-node-hook.mjs';
 import { machine } from '../../bin/machine.mjs';
 
-const { runCommand } = await import('../../src/poster/command.ts');
+const { runCommand } = await import('../../src/cli/main.ts');
 process.exitCode = await runCommand(['poster', ...process.argv.slice(2)], machine);

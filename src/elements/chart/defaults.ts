@@ -24,7 +24,7 @@ const defaults = new Map(
   }),
 );
 
-export function defaultNames({ story: { concept, recipe }, measures }: Subject): string {
+export function defaultNames({ story: { concept, recipe }, measures }: Pick<Subject, 'story' | 'measures'>): string {
   return (
     defaults.get(`${concept.slug} ${recipe.settings['mode']}`) ??
     defaults.get(concept.slug) ??

@@ -8,6 +8,8 @@ import { attribute, withMeant } from './meant.ts';
 import { nearest } from './nearest.ts';
 import { lettersOf } from './unknown-attributes.ts';
 
+type Attributed = Pick<Element, 'localName' | 'getAttribute' | 'getAttributeNames'>;
+
 /** What HTML gives to some or all elements besides. */
 const html =
   /^(?:accesskey|autofocus|contenteditable|draggable|enterkeyhint|exportparts|inputmode|popover|spellcheck|item[a-z]+)$/;
@@ -15,7 +17,7 @@ const html =
 const switches = /^(?:controls|autoplay|muted|playsinline|allowfullscreen|async|defer|disabled)$/;
 
 /** `label=Our new cache` without its quotes: the attribute that the words behind it belong to, written with quotes. */
-function unquoted(element: Element, name: string, specs: SettingSpecs): string | undefined {
+function unquoted(element: Attributed, name: string, specs: SettingSpecs): string | undefined {
   const names = element.getAttributeNames();
   const isWord = (each: string | undefined): boolean =>
     each !== undefined && element.getAttribute(each) === '' && !switches.test(each);
@@ -32,7 +34,7 @@ function unquoted(element: Element, name: string, specs: SettingSpecs): string |
 }
 
 /** What was probably meant by an attribute that an element does not know. */
-function meantAttribute(element: Element, name: string, known: readonly string[]): string | undefined {
+function meantAttribute(element: Attributed, name: string, known: readonly string[]): string | undefined {
   const value = element.getAttribute(name) ?? '';
   if (/^(?:width|height)$/.test(name)) return `style="${name}: ${value || '400px'}"`;
   const letters = lettersOf(name);
@@ -44,8 +46,8 @@ function meantAttribute(element: Element, name: string, known: readonly string[]
 
 /** Tells of attributes that an element does not know, with what was probably meant. */
 export function reportUnknownAttributes(
-  problems: Problems,
-  element: Element,
+  problems: Pick<Problems, 'report'>,
+  element: Attributed,
   names: readonly string[],
   specs: SettingSpecs,
 ): void {

@@ -9,6 +9,9 @@ import type { Settings } from '../settings/index.ts';
 import type { Phrase } from '../text/index.ts';
 import { joinMessages, inEnglish, message, errorMessage } from '../messages/index.ts';
 
+/** Receives problems: an element's own list, or the command line. */
+export type ProblemSink = Pick<Problems, 'report' | 'clear' | 'clearExcept'>;
+
 /** A reading step that moves nothing: the id that it names, and what is wrong. */
 export interface LostStep {
   readonly id: string;
@@ -22,7 +25,7 @@ interface Broken {
 }
 
 /** Attributes that hold what they may not. */
-export function reportBadSettings(problems: Problems, settings: Settings): void {
+export function reportBadSettings(problems: ProblemSink, settings: Settings): void {
   const keep = new Set<string>();
   for (const bad of settings.bad) {
     const { name, attribute, value, fault, used } = bad;
@@ -43,7 +46,7 @@ export function reportBadSettings(problems: Problems, settings: Settings): void 
 }
 
 /** Settings that do not go together. */
-export function reportConflicts(problems: Problems, settings: Settings, adjustments: readonly Adjustment[]): void {
+export function reportConflicts(problems: ProblemSink, settings: Settings, adjustments: readonly Adjustment[]): void {
   for (const { name, used, reason, values } of adjustments) {
     const value = settings.textOf(name);
     if (value === null) continue;
@@ -67,7 +70,7 @@ export function reportConflicts(problems: Problems, settings: Settings, adjustme
 }
 
 /** Names of the author that no node has. `shown`: those of all nodes; null where more may come. */
-export function reportUnusedNames(problems: Problems, settings: Settings, shown: readonly string[] | null): void {
+export function reportUnusedNames(problems: ProblemSink, settings: Settings, shown: readonly string[] | null): void {
   const given = parseList(String(settings.get('names'))).value ?? [];
   const unused = shown ? distinct(given).filter((name) => !shown.includes(name)) : [];
   if (unused.length === 0) return problems.clear('names');
@@ -165,7 +168,7 @@ export function reportMissingView(problems: Problems, { reason }: ReadyDetail, a
 }
 
 /** A button's command that cannot be read. */
-export function reportBadCommand(problems: Problems, text: string, reason: MessageTemplate): void {
+export function reportBadCommand(problems: ProblemSink, text: string, reason: MessageTemplate): void {
   problems.report('command', {
     code: 'bad-action',
     topic: `command ${reason}`,

@@ -39,6 +39,7 @@ const sliceMs = 6;
 export async function dryRun<Config extends object, State>(
   { concept, specs, recipe, own: [from, to], endMs }: DryRunInput<Config, State>,
   goesOn: () => boolean,
+  maxEvents = most,
 ): Promise<readonly IdleAction[]> {
   const found = new Map<number, IdleAction>();
   /** The place of an action and what was asked of its arguments, by the object that holds them. */
@@ -61,7 +62,7 @@ export async function dryRun<Config extends object, State>(
     const at = watched.get(args)?.at;
     if (at !== undefined && !refusal.ok) found.set(at, { at, refusal });
   });
-  while (goesOn() && run.timeline.handled < most) {
+  while (goesOn() && run.timeline.handled < maxEvents) {
     const start = performance.now();
     if (run.runOn(lastMs, () => performance.now() - start < sliceMs)) break;
     await new Promise((resolve) => setTimeout(resolve));

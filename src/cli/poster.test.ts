@@ -1,52 +1,7 @@
 import { assert } from '../../test/assert.ts';
-import { runCommand } from './command.ts';
-import type { Machine } from './command.ts';
 import { decode, encode, encodingOf } from './encoding.ts';
-
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-
-/** Files in memory, and all that was said and written. */
-class Desk implements Machine {
-  readonly files: Map<string, Uint8Array>;
-  readonly said: string[] = [];
-  readonly complaints: string[] = [];
-  readonly written: string[] = [];
-  readonly locked = new Set<string>();
-
-  constructor(files: Record<string, string | Uint8Array>) {
-    this.files = new Map(
-      Object.entries(files).map(([name, content]) => [name, typeof content === 'string' ? bytes(content) : content]),
-    );
-  }
-
-  read(path: string): Promise<Uint8Array> {
-    const content = this.files.get(path);
-    return content ? Promise.resolve(content) : Promise.reject(new Error('there is no such file'));
-  }
-
-  write(path: string, content: Uint8Array): Promise<void> {
-    if (this.locked.has(path)) return Promise.reject(new Error('it is not allowed'));
-    this.files.set(path, content);
-    this.written.push(path);
-    return Promise.resolve();
-  }
-
-  beside(file: string, path: string): string {
-    return file.includes('/') ? `${file.slice(0, file.lastIndexOf('/'))}/${path}` : path;
-  }
-
-  print(line: string): void {
-    this.said.push(line);
-  }
-
-  complain(line: string): void {
-    this.complaints.push(line);
-  }
-
-  text(path: string): string {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(this.files.get(path));
-  }
-}
+import { runCommand } from './main.ts';
+import { bytes, Desk } from './testing.ts';
 
 const image = /\s*<img class="ds-poster"[^>]*>/g;
 /** Odd on purpose: a byte order mark, line ends of two kinds, unquoted values, a tag in a comment, nothing closed at the end. */
@@ -250,12 +205,51 @@ describe('the command poster', () => {
     }
   });
 
+  it('fails on a rejected action', async () => {
+    const desk = new Desk({ 'p.html': '<ds-raft-cluster>\n<ds-at time="1s" do="crash S9"></ds-at></ds-raft-cluster>' });
+    assert.equal(await runCommand(['poster', 'p.html'], desk), 1);
+    assert.match(desk.complaints[0]!, /^p\.html:2: .*no server S9/);
+    assert.deepEqual(desk.written, []);
+  });
+
+  it('keeps the stills of two pages apart, also in separate runs', async () => {
+    const page = (servers: number): string => `<ds-hash-ring servers="${servers}"></ds-hash-ring>`;
+    const desk = new Desk({ 'a.html': page(3), 'b.html': page(4) });
+    for (const path of ['a.html', 'b.html']) await runCommand(['poster', '--files=s', path], desk);
+    assert.deepEqual(desk.written, ['s/hash-ring.svg', 'a.html', 's/b-hash-ring.svg', 'b.html']);
+    assert.equal(await runCommand(['poster', '--files=s', '--check', 'b.html', 'a.html'], desk), 0);
+  });
+
+  it('draws fences and elements in Markdown, and leaves code samples alone', async () => {
+    const ring = '<ds-hash-ring></ds-hash-ring>';
+    const samples = [
+      `---\ntitle: ${ring}\n---`,
+      `\`${ring}\` if a<b`,
+      `    ${ring}`,
+      `~~~html\n${ring}\n~~~`,
+      '````md\n```ds\na > b\n```\n````',
+    ];
+    const live = [
+      `- Item\n\n  ~~~ds\n  ${ring}\n  ~~~`,
+      `!!! note\n\n    ~~~ds\n    ${ring}\n    ~~~`,
+      '> <ds-hash-ring>\n> Text\n> </ds-hash-ring>\n',
+    ];
+    const source = [...samples, ...live].join('\n\n');
+    const desk = new Desk({ 'p.md': source });
+    assert.equal(await runCommand(['poster', '--files=s', 'p.md'], desk), 0, desk.complaints.join());
+    assert.equal(
+      desk.text('p.md').replace(/<img [^>]*src="\.\/s\/[^>]* \/>/g, 'IMG'),
+      source.replace(/^( +)~~~$/gm, '$&\n\n$1<noscript>IMG</noscript>').replace('> Text', '> IMG\n> Text'),
+    );
+    assert.equal(await runCommand(['poster', '--files=s', '--check', 'p.md'], desk), 0);
+  });
+
   it('says what it does not understand, and how it is used', async () => {
     for (const [given, message] of [
       [['poster'], /no page is named/],
       [[], /no command is named/],
-      [['paint', 'a.html'], /paint is no command/],
-      [['poster', '--wide', 'a.html'], /--wide is no option/],
+      [['paint', 'a.html'], /paint is not a command/],
+      [['poster', '--wide', 'a.html'], /--wide is not an option/],
       [['poster', '--width', '7', 'a.html'], /--width 7 is not a whole number from 120 to 4096/],
       [['poster', '--theme=red', 'a.html'], /light or dark/],
       [['poster', '--time=soon', 'a.html'], /not a duration/],

@@ -1,0 +1,84 @@
+/** Reads the command line. */
+import { nearest } from '../elements/base/checks/index.ts';
+import { parseDuration } from '../models/kernel/grammar.ts';
+import type { DrawOptions } from '../poster/draw.ts';
+
+/** A mistake on the command line, which is printed with the usage. */
+export class UsageError extends Error {}
+
+export function suggestion(word: string, choices: readonly string[]): string {
+  const meant = nearest(word, choices);
+  return meant === undefined ? '' : `. Did you mean ${meant}?`;
+}
+
+export class Arguments {
+  readonly pages: string[] = [];
+  readonly #values: (readonly [string, string])[] = [];
+
+  /** @param usage - Declares the options: `  --width N` takes a value, `  --check` does not. */
+  constructor(given: readonly string[], usage: string) {
+    const takesValue = new Map(
+      [...usage.matchAll(/^ {2}(--[a-z]+)( \S)?/gm)].map(([, name, value]) => [name!, !!value]),
+    );
+    const left = [...given];
+    for (let word = left.shift(); word !== undefined; word = left.shift()) {
+      const [, name, inline] = /^(-[^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+      if (name === undefined) this.pages.push(word);
+      else if (!takesValue.has(name))
+        throw new UsageError(`${name} is not an option${suggestion(name, [...takesValue.keys()])}`);
+      else {
+        const value = takesValue.get(name) ? (inline ?? left.shift()) : 'true';
+        if (!value || value.startsWith('--')) throw new UsageError(`${name} needs a value`);
+        this.#values.push([name.slice(2), value]);
+      }
+    }
+    if (this.pages.length === 0) throw new UsageError('no page is named');
+  }
+
+  get onlyPage(): string {
+    if (this.pages.length > 1)
+      throw new UsageError(`expected one page, but got ${this.pages.join(' and ')}. Quote values that contain spaces`);
+    return this.pages[0]!;
+  }
+
+  all(name: string): string[] {
+    return this.#values.filter(([key]) => key === name).map(([, value]) => value);
+  }
+
+  text(name: string): string | null {
+    return this.all(name).at(-1) ?? null;
+  }
+
+  duration(name: string): number | null {
+    const text = this.text(name);
+    if (text === null) return null;
+    const { value, fault } = parseDuration(text);
+    if (fault || !Number.isFinite(value))
+      throw new UsageError(`--${name} ${text} is not a duration such as 150ms or 2s`);
+    return value!;
+  }
+
+  integer(name: string, min: number, max: number): number | null {
+    const text = this.text(name);
+    if (text === null) return null;
+    const value = Number(/^(\d+)(?:px)?$/.exec(text)?.[1]);
+    if (value >= min && value <= max) return value;
+    throw new UsageError(`--${name} ${text} is not a whole number from ${min} to ${max}`);
+  }
+
+  /** The first choice is the default. */
+  choice<Choice extends string>(name: string, choices: readonly Choice[]): Choice {
+    const text = this.text(name) ?? choices[0]!;
+    const choice = choices.find((each) => each === text.toLowerCase());
+    if (choice === undefined) throw new UsageError(`--${name} ${text} is not ${choices.join(' or ')}`);
+    return choice;
+  }
+
+  get drawOptions(): DrawOptions {
+    return {
+      width: this.integer('width', 120, 4096) ?? 640,
+      theme: this.choice('theme', ['light', 'dark']),
+      timeMs: this.duration('time'),
+    };
+  }
+}

@@ -1,0 +1,65 @@
+/** The captions of a diagram, with each `<ds-value>` filled in for the moment shown. */
+import { parseTimedChildren } from '../elements/base/markup/index.ts';
+import { momentOf, startRun } from '../elements/base/plot/index.ts';
+import { loadCaptions } from '../elements/base/sharing/captions.ts';
+import type { CaptionAt } from '../elements/base/sharing/captions.ts';
+import { addDefaults, entryOf } from '../elements/base/text/index.ts';
+import type { Caption } from '../elements/base/view-model.ts';
+import { strings } from '../elements/languages/en/value.ts';
+import { fetchWords } from '../elements/languages/index.ts';
+import { valueText } from '../elements/value/value-text.ts';
+import { parseDuration } from '../models/kernel/grammar.ts';
+import { advance } from '../poster/advance.ts';
+import { attributesOf, textOf } from '../poster/figures.ts';
+import { tagsOf } from '../poster/html.ts';
+import type { Diagram } from '../poster/story.ts';
+import type { Page } from './page.ts';
+import { parseShown, select } from './sample.ts';
+
+addDefaults('en', strings);
+
+const valueElement = /(<ds-value\b[^]*?<\/ds-value\s*>|<span\b[^>]*data-ds=["']?value\b[^]*?<\/span\s*>)/i;
+
+/** As on a page, the element's own text stands in while there is no value. */
+async function readValue(markup: string, parent: Diagram, page: Page): Promise<CaptionAt<unknown>> {
+  const attributes = attributesOf(tagsOf(markup)[0]!);
+  const id = attributes.get('for')?.replace(/^#/, '');
+  const diagram = id ? [...page.diagrams.values()].find(({ figure }) => figure.id === id) : parent;
+  const measures = (await diagram?.concept.measures?.()) ?? {};
+  const name = attributes.get('name')?.trim() ?? '';
+  if (!diagram || !entryOf(name, measures)) return () => textOf(markup);
+  await fetchWords(parent.figure.language, 'value');
+  const shown = parseShown([name], measures)[0]!;
+  const format: CaptionAt<unknown> = (moment) => {
+    const value = select(diagram.concept.readouts(moment), shown, moment.name)[0]?.[1];
+    return valueText(value, shown.unit, parent.story.text, moment.name) ?? textOf(markup);
+  };
+  const timeMs = parseDuration(attributes.get('time') ?? '').value;
+  if (timeMs === undefined && diagram === parent) return format;
+  const run = startRun(diagram.story);
+  advance(run, Math.min(timeMs ?? diagram.stillMs, diagram.endMs));
+  return () => format(momentOf(diagram.story, run));
+}
+
+export async function captionsOf(diagram: Diagram, page: Page): Promise<CaptionAt<unknown>> {
+  const { concept, figure, story } = diagram;
+  const texts = new Map<Caption, CaptionAt<unknown>>();
+  for (const child of figure.children) {
+    const [note] = parseTimedChildren([child]).notes;
+    if (!note) continue;
+    const pieces = await Promise.all(
+      child.innerHtml
+        .split(valueElement)
+        .map((markup, at) => (at % 2 ? readValue(markup, diagram, page) : () => textOf(markup))),
+    );
+    texts.set(
+      note,
+      (moment) =>
+        parseTimedChildren([{ ...child, textContent: pieces.map((piece) => piece(moment)).join('') }]).notes[0]!.text,
+    );
+  }
+  const notes = [...texts.keys()].sort((a, b) => a.fromMs - b.fromMs);
+  return loadCaptions(concept, concept.scenarios.get(story.recipe.scenario), notes, (note, moment) =>
+    texts.get(note)!(moment),
+  );
+}

@@ -1,0 +1,196 @@
+/** Applies the element's own checks to a diagram's children, steps and run, and finds the line of each mistake. */
+import { failedClaims } from '../elements/base/checks/failed-claims.ts';
+import { idleActionMessages, shortStoryMessages } from '../elements/base/checks/suggestions.ts';
+import { unknownIn } from '../elements/base/checks/unknown-looks.ts';
+import { claimsOf, parseStep, parseTimedChildren, planReading } from '../elements/base/markup/index.ts';
+import { inEnglish } from '../elements/base/messages/index.ts';
+import { dryRun } from '../elements/base/playback/dry-run.ts';
+import { momentOf, startRun, storyLength } from '../elements/base/plot/index.ts';
+import { withIds } from '../elements/base/text/index.ts';
+import type { Phrase } from '../elements/base/text/index.ts';
+import { parseList } from '../models/kernel/grammar.ts';
+import type { FoundFigure, Remark } from '../poster/figures.ts';
+import type { Diagram, Prepared } from '../poster/story.ts';
+import { advance } from '../poster/advance.ts';
+import { reasonOf } from './machine.ts';
+import type { Machine } from './machine.ts';
+import { printRemarks, remarkOn } from './page.ts';
+import type { Page } from './page.ts';
+
+const onLine = (line: number, phrases: readonly Phrase[] = []): Remark[] =>
+  phrases.map((phrase) => ({ line, text: inEnglish(phrase) }));
+const childrenOf = ({ children }: FoundFigure) =>
+  children.map((child) => ({ ...parseTimedChildren([child]), line: child.line }));
+const stepsOf = ({ steps }: FoundFigure) => steps.map((step) => ({ ...parseStep(step), line: step.line }));
+
+/** The line of the flowchart, node or link that a message about a system names. */
+function lineOfDoubt({ own, line }: FoundFigure, { template, values = {} }: Phrase): number {
+  const chart = own.find(({ localName }) => localName === 'pre');
+  if (chart && template.includes('{line}')) return chart.line + parseInt(String(values['line'])) - 1;
+  if (template.startsWith('flow')) return line;
+  const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  const named = wordsOf([values['name'] ?? values['piece'], values['place'], values['value']].join(' '));
+  const scores = own.map(
+    ({ attributes }) =>
+      [...attributes].flatMap(({ name, value }) => wordsOf(`${name} ${value}`)).filter((word) => named.includes(word))
+        .length,
+  );
+  return own[scores.indexOf(Math.max(1, ...scores))]?.line ?? line;
+}
+
+/** Mistakes in the description of a system. */
+async function checkDescription({ figure, concept, settings }: Prepared): Promise<Remark[]> {
+  const doubts = (await concept.doubts?.(settings.values, (name) => settings.textOf(name))) ?? [];
+  // The element joins its sentences into one message.
+  const sentences = doubts.flatMap((doubt) =>
+    doubt.template.startsWith('{0}') ? (Object.values(doubt.values!) as Phrase[]) : doubt,
+  );
+  return sentences.map((sentence) => remarkOn({ ...figure, line: lineOfDoubt(figure, sentence) }, inEnglish(sentence)));
+}
+
+/** Mistakes that show without running the story. */
+export async function checkMarkup(prepared: Prepared): Promise<Remark[]> {
+  const { figure } = prepared;
+  const single = [...childrenOf(figure), ...stepsOf(figure)].flatMap(({ line, faults }) => onLine(line, faults));
+  const together = onLine(figure.line, parseTimedChildren(figure.children).faults).filter(
+    ({ text }) => !single.some((other) => other.text === text),
+  );
+  return [...single, ...together, ...(await checkDescription(prepared))];
+}
+
+/** Actions that do nothing, or less than they say. */
+async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRejected: boolean })[]> {
+  const { figure, concept, story, authored, endMs } = diagram;
+  if (diagram.isRecorded) return [];
+  const lines = [
+    ...childrenOf(figure)
+      .flatMap(({ actions, line }) => actions.map(() => line))
+      .slice(0, parseTimedChildren(figure.children).actions.length),
+    ...stepsOf(figure).flatMap((step) => planReading([step], () => 0, 0).actions.map(() => step.line)),
+  ];
+  const from = concept.scenarios.get(story.recipe.scenario)?.actions.length ?? 0;
+  const input = { ...story, endMs, own: [from, from + lines.length] as const };
+  const run = startRun(story);
+  const { state } = run.timeline;
+  const names = concept.nodes(state).flatMap((id) => [id, story.nameOf(id, state)]);
+  // This enforces the limit on events, so the dry run needs none.
+  advance(run, Math.min(endMs, Math.max(0, ...authored.slice(from).map(({ timeMs }) => timeMs))));
+  const idle = await dryRun(input, () => true, Infinity);
+  const messages = idleActionMessages(
+    idle,
+    authored,
+    input,
+    concept.actions.map(({ action }) => action),
+    names,
+  );
+  return idle.map(({ at, refusal }, index) => ({
+    line: lines[at - from]!,
+    text: inEnglish(messages[index]!),
+    isRejected: refusal !== undefined,
+  }));
+}
+
+function checkLength({ figure, settings, story, endMs }: Diagram): Remark[] {
+  const pace = startRun(story).paceAt(0);
+  const own = shortStoryMessages(settings, [], endMs, pace);
+  const late = childrenOf(figure).flatMap(({ notes, line }) =>
+    onLine(line, shortStoryMessages(settings, notes, endMs, pace).slice(own.length)),
+  );
+  return [...onLine(figure.line, own), ...late];
+}
+
+async function checkClaims({ figure, story, plan, endMs, isRecorded }: Diagram): Promise<Remark[]> {
+  if (isRecorded) return [];
+  const lines = new Map([
+    ...childrenOf(figure).flatMap(({ notes, line }) =>
+      claimsOf(notes, [], plan).map((claim) => [claim, line] as const),
+    ),
+    ...stepsOf(figure).flatMap((step, at) =>
+      claimsOf([], [step], { ...plan, steps: plan.steps.slice(at) }).map((claim) => [claim, step.line] as const),
+    ),
+  ]);
+  const failed = await failedClaims([...lines.keys()], story, endMs);
+  return failed.flatMap(({ claim, phrase }) => onLine(lines.get(claim)!, [phrase]));
+}
+
+async function checkLooks({ figure, concept, story, plan, endMs }: Diagram): Promise<Remark[]> {
+  const looks = [
+    ...childrenOf(figure).flatMap(({ notes, actions, line }) => [
+      ...notes.map(({ fromMs, look }) => ({ timeMs: fromMs, look, attribute: 'look', line })),
+      ...actions
+        .filter(({ action }) => action === 'look')
+        .map(({ timeMs, target }) => ({ timeMs, look: target, attribute: 'target', line })),
+    ]),
+    ...stepsOf(figure).map(({ look, line }, at) => ({
+      timeMs: plan.steps[at]!.atMs,
+      look,
+      attribute: 'data-ds-look',
+      line,
+    })),
+  ];
+  const run = startRun(story);
+  const found: Remark[] = [];
+  for (const { look, line, ...written } of looks.sort((a, b) => a.timeMs - b.timeMs)) {
+    if (!look || written.timeMs > endMs) continue;
+    advance(run, written.timeMs);
+    const moment = momentOf(story, run);
+    const idOf = (target: string): string =>
+      withIds({ action: '', target }, concept.nodes(moment.state), moment.name).target;
+    found.push(
+      ...onLine(
+        line,
+        await unknownIn({ ...written, look }, moment, concept, { text: story.text, nameOf: moment.name, idOf }),
+      ),
+    );
+  }
+  return found;
+}
+
+/** A breach can heal, so the run is inspected this many times. */
+const inspections = 240;
+
+/** The diagram's own `expect`, such as `linearizable`. */
+function checkVerdicts({ figure, concept, settings, story }: Diagram): Remark[] {
+  const expected = new Set(parseList(String(settings.get('expect'))).value);
+  const run = startRun(story);
+  const found: Remark[] = [];
+  for (let at = 0; at <= inspections && expected.size > 0; at++) {
+    advance(run, (storyLength(story) * at) / inspections, storyLength(story));
+    for (const { verdict, message } of concept.verdicts?.(momentOf(story, run)) ?? [])
+      if (expected.delete(verdict)) found.push(remarkOn(figure, story.text('expect.breached', { verdict, message })));
+  }
+  return found;
+}
+
+/** Mistakes that show when the story runs. */
+export async function checkStory(diagram: Diagram): Promise<Remark[]> {
+  const found: Remark[] = [];
+  for (const check of [checkLength, checkActions, checkClaims, checkLooks, checkVerdicts]) {
+    try {
+      found.push(...(await check(diagram)));
+    } catch (error) {
+      found.push(remarkOn(diagram.figure, reasonOf(error)));
+    }
+  }
+  return found;
+}
+
+/** Prints what is wrong with these figures. False if pictures or numbers made from them would not match the author's story. */
+export async function preflight(page: Page, figures: readonly FoundFigure[], machine: Machine): Promise<boolean> {
+  const faults = [...page.faults, ...page.remote.filter(({ line }) => figures.some((figure) => figure.line === line))];
+  const notes = [...page.notes];
+  for (const prepared of page.prepared.filter(({ figure }) => figures.includes(figure))) {
+    const { figure } = prepared;
+    const diagram = page.diagrams.get(figure);
+    faults.push(...prepared.faults.map((text) => remarkOn(figure, text)));
+    notes.push(...(await checkDescription(prepared)));
+    try {
+      for (const remark of diagram ? await checkActions(diagram) : [])
+        (remark.isRejected ? faults : notes).push(remark);
+    } catch (error) {
+      faults.push(remarkOn(figure, reasonOf(error)));
+    }
+  }
+  printRemarks(page, notes, machine, 'note: ');
+  return printRemarks(page, faults, machine) === 0;
+}

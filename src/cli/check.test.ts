@@ -1,0 +1,112 @@
+import { assert } from '../../test/assert.ts';
+import { runCommand } from './main.ts';
+import { Desk } from './testing.ts';
+
+/** The lines of a page, each with the message that it should get. */
+type Lines = readonly (readonly [string, RegExp?])[];
+
+const story: Lines = [
+  ['<ds-raft-cluster id="raft" scenario="none" until="2s"'],
+  ['  nodes="many"', /nodes="many" is not a whole number/],
+  ['  latancy="5ms">', /no attribute latancy/],
+  ['<ds-at time="500ms" do="crash" target="S9"></ds-at>', /target="S9"> does nothing/],
+  ['<ds-at time="soon" do="crash"></ds-at>', /time="soon"/],
+  ['<ds-at time="600ms" do="crash" target="S2"></ds-at>'],
+  ['<ds-note time="1s" expect="term=99">Late term</ds-note>', /expect="term=99"/],
+  ['<ds-note time="1.1s" look="moon">Look</ds-note>', /shows no moon/],
+  ['<ds-note time="9s">Too late</ds-note>', /ends before/],
+  ['<ds-node name="api"></ds-node>', /must be inside <ds-system>/],
+  ['<p slot="captoin">Text</p>', /Did you mean caption/],
+  ['</ds-raft-cluster>'],
+  ['<p data-ds-for="raft" data-ds-time="1s" data-ds-do="recover S2" data-ds-expect="term>=1">Fine</p>'],
+  ['<p data-ds-for="raft" data-ds-time="1.2s" data-ds-do="explode">No</p>', /explode/],
+  ['<p data-ds-for="raft" data-ds-time="1.5s" data-ds-expect="term=0">No</p>', /term=0/],
+  ['<p data-ds-for="rat">No</p>', /Choose from: raft/],
+  ['<button commandfor="raft" command="--crash leader">Fine</button>'],
+  ['<button commandfor="raft" command="--crsh">No</button>', /Did you mean crash/],
+  ['<button commandfor="rat" command="--crash">No</button>', /commandfor="rat"/],
+  ['<ds-chart for="raft" name="trem"></ds-chart>', /name="trem"/],
+  ['<ds-value for="raft" name="laeder"></ds-value>', /name="leader"/],
+  ['<ds-slider for="raft" name="nodes" max="lots"></ds-slider>', /"lots"/],
+  ['<ds-sequence for="rat"></ds-sequence>', /for="rat"/],
+  ['<ds-steps><p>Text</p></ds-steps>', /must start with its diagram/],
+  ['<ds-raft></ds-raft>', /<ds-raft-cluster>/],
+  ['<ds-at time="1s" do="crash"></ds-at>', /outside a diagram/],
+  ['<ds-hash-ring id="raft2" sync="nobody"></ds-hash-ring>', /sync="nobody"/],
+  ['<ds-system flow="users > api > db">'],
+  ['<ds-node name="api" workers="4"></ds-node>'],
+  ['<ds-node name="db" workers="lots"></ds-node>', /lots/],
+  ['</ds-system>'],
+  ['<ds-system><pre>'],
+  ['flowchart LR'],
+  ['  a --> b'],
+  ['  b --> c[open', /Flowchart/],
+  ['</pre></ds-system>'],
+];
+
+async function assertMessages(path: string, lines: Lines, newline = '\n'): Promise<void> {
+  const desk = new Desk({ [path]: lines.map(([text]) => text).join(newline) });
+  const expected = lines.flatMap(([, pattern], at) => (pattern ? { place: `${path}:${at + 1}:`, pattern } : []));
+  assert.equal(await runCommand(['check', path], desk), expected.length > 0 ? 1 : 0, desk.complaints.join('\n'));
+  assert.deepEqual(
+    desk.complaints.map((line) => line.split(' ')[0]),
+    expected.map(({ place }) => place),
+    desk.complaints.join('\n'),
+  );
+  expected.forEach(({ pattern }, at) => assert.match(desk.complaints[at]!, pattern));
+}
+
+describe('ds-elements check', () => {
+  it('reports each mistake on its own line', () => assertMessages('page.html', story));
+
+  it('reports the same mistakes in a quoted fence with CRLF line endings', () => {
+    const fence: Lines = [
+      ['```ds'],
+      ['<ds-raft-cluster id="raft" scenario="none" until="2s">'],
+      [''],
+      ...story.slice(3),
+      ['```'],
+    ];
+    return assertMessages(
+      'post.md',
+      [['# Raft'], ...fence.map(([text, ...rest]) => [`> ${text}`, ...rest] as const)],
+      '\r\n',
+    );
+  });
+
+  it('finds the line in a Mermaid fence', () =>
+    assertMessages('post.md', [
+      ['```mermaid'],
+      [''],
+      ['flowchart LR'],
+      ['%% ds'],
+      ['a --> b'],
+      ['b --> c[open', /Flowchart/],
+      ['```'],
+    ]));
+
+  it('reports a blank line that ends a diagram early', () =>
+    assertMessages('post.md', [['<ds-hash-ring>Text', /not closed in its paragraph/], [''], ['</ds-hash-ring>']]));
+
+  it('reports a breached expectation of the whole run', () =>
+    assertMessages('page.html', [
+      [
+        '<ds-cap-theorem choose="ap" scenario="bank-balance" expect="linearizable"></ds-cap-theorem>',
+        /Expected linearizable/,
+      ],
+    ]));
+
+  it('checks stand-ins', () =>
+    assertMessages('page.html', [
+      ['<div data-ds="raft-cluster"'],
+      ['nodes="3">', /data-ds-nodes/],
+      ['<div data-ds="at" data-ds-time="1s" data-ds-do="crash S9"></div></div>', /S9/],
+    ]));
+
+  it('passes a correct page and ignores other libraries', () =>
+    assertMessages('page.html', [
+      [
+        '<ds-hash-ring></ds-hash-ring><ds-button></ds-button><video id="v"></video><button commandfor="v" command="--play"></button>',
+      ],
+    ]));
+});

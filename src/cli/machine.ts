@@ -1,0 +1,26 @@
+/** What the commands need from Node. Paths are as given on the command line. */
+export interface Machine {
+  /** Rejects with a reason if the file cannot be read. */
+  read(path: string): Promise<Uint8Array>;
+  /** Writes atomically and creates folders. Rejects with a reason. */
+  write(path: string, bytes: Uint8Array): Promise<void>;
+  /** Resolves a path against the folder of a file. */
+  beside(file: string, path: string): string;
+  /** Renders SVG text to RGBA pixels. */
+  rasterize(svg: string): Promise<{ readonly pixels: Uint8Array; asPng(): Uint8Array }>;
+  print(line: string): void;
+  complain(line: string): void;
+  /** May be called often. An empty line ends the display. */
+  progress(line: string): void;
+}
+
+export const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Adds the file, option or element to the message of a failure. */
+export async function inContext<Result>(context: string, work: () => Result | Promise<Result>): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    throw new Error(`${context}: ${reasonOf(error)}`);
+  }
+}

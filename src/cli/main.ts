@@ -1,0 +1,32 @@
+/** The `ds-elements` command. Everything that needs Node is in `bin/`. */
+import { Arguments, suggestion, UsageError } from './arguments.ts';
+import * as check from './check.ts';
+import * as image from './image.ts';
+import { reasonOf } from './machine.ts';
+import type { Machine } from './machine.ts';
+import * as poster from './poster.ts';
+import * as run from './run.ts';
+
+const commands = new Map(Object.entries({ check, run, poster, image }));
+
+/** Returns the exit code. */
+export async function runCommand(given: readonly string[], machine: Machine): Promise<0 | 1> {
+  const [name = '', ...rest] = given;
+  const command = commands.get(name);
+  const usage = command?.usage ?? [...commands.values()].map((each) => each.usage).join('\n\n\n');
+  if (name === 'help' || given.includes('--help') || given.includes('-h')) {
+    machine.print(usage);
+    return 0;
+  }
+  try {
+    if (!command)
+      throw new UsageError(
+        name ? `${name} is not a command${suggestion(name, [...commands.keys()])}` : 'no command is named',
+      );
+    return (await command.execute(new Arguments(rest, usage), machine)) ? 0 : 1;
+  } catch (error) {
+    machine.progress('');
+    machine.complain(error instanceof UsageError ? `ds-elements: ${error.message}\n\n${usage}` : reasonOf(error));
+    return 1;
+  }
+}

@@ -1,0 +1,117 @@
+/** Reads an HTML or Markdown file and builds the stories of its diagrams. */
+import { importers } from '../loader/elements.ts';
+import { excerpt } from '../models/kernel/grammar.ts';
+import { findFigures } from '../poster/figures.ts';
+import type { Found, FoundFigure, Remark } from '../poster/figures.ts';
+import { openStory, prepare } from '../poster/story.ts';
+import type { AnyConcept, Diagram, Prepared } from '../poster/story.ts';
+import { decode, encodingOf } from './encoding.ts';
+import type { Encoding } from './encoding.ts';
+import { inContext, reasonOf } from './machine.ts';
+import type { Machine } from './machine.ts';
+import { readMarkdown } from './markdown.ts';
+import type { Markup } from './markdown.ts';
+
+export interface Page extends Found, Markup {
+  readonly path: string;
+  readonly source: string;
+  readonly encoding: Encoding;
+  readonly isMarkdown: boolean;
+  readonly prepared: readonly Prepared[];
+  /** The figures that can run. */
+  readonly diagrams: ReadonlyMap<FoundFigure, Diagram>;
+  /** Figures whose `src` only a browser can load. */
+  readonly remote: readonly Remark[];
+}
+
+async function conceptOf(slug: string): Promise<AnyConcept> {
+  const { concept } = (await import(`../elements/${slug}/${slug}.concept.ts`)) as { readonly concept: AnyConcept };
+  await concept.fetches?.();
+  return concept;
+}
+
+export const remarkOn = ({ line, label }: Pick<FoundFigure, 'line' | 'label'>, text: string): Remark => ({
+  line,
+  text: text.startsWith(label) ? text : `${label} ${text}`,
+});
+
+export async function readPage(path: string, machine: Machine): Promise<Page> {
+  const { source, encoding } = await inContext(`${path}: cannot be read`, async () => {
+    const bytes = await machine.read(path);
+    return { source: decode(bytes), encoding: encodingOf(bytes) };
+  });
+  const isMarkdown = /\.(?:md|mdx|markdown|mdown|mkd|qmd|rmd)$/i.test(path);
+  const markup: Markup = isMarkdown
+    ? readMarkdown(source, /\.mdx$/i.test(path))
+    : { html: source, fences: [], faults: [] };
+  const found = findFigures(markup.html, [...importers.keys()]);
+  const faults = [...markup.faults, ...found.faults];
+  const remote: Remark[] = [];
+  const prepared = await Promise.all(
+    found.figures.map(async (figure) => prepare(figure, await conceptOf(figure.slug))),
+  );
+  const diagrams = new Map<FoundFigure, Diagram>();
+  for (const each of prepared) {
+    const url = String(each.settings.get('src'));
+    const src = `src="${excerpt(url)}"`;
+    if (/^([a-z][a-z0-9+.-]*:|\/)/i.test(url)) {
+      remote.push(remarkOn(each.figure, `${src}: only files named from the page are read`));
+      continue;
+    }
+    const openFile = async () =>
+      openStory(each, prepared, decode(await machine.read(machine.beside(path, url.replace(/[?#].*$/s, '')))));
+    try {
+      diagrams.set(each.figure, await (url === '' ? openStory(each, prepared, null) : inContext(src, openFile)));
+    } catch (error) {
+      faults.push(remarkOn(each.figure, reasonOf(error)));
+    }
+  }
+  return { ...markup, ...found, faults, path, source, encoding, isMarkdown, prepared, diagrams, remote };
+}
+
+/** Prints `file:line: message` in line order, without repeats. Returns the number of lines. */
+export function printRemarks({ path }: Page, remarks: readonly Remark[], machine: Machine, prefix = ''): number {
+  const sorted = [...remarks].sort((a, b) => a.line - b.line);
+  const lines = new Set(sorted.map(({ line, text }) => `${path}:${line}: ${prefix}${oneLine(text)}`));
+  for (const line of lines) machine.complain(line);
+  return lines.size;
+}
+
+/** Text from a page must not move the terminal's cursor. */
+export const oneLine = (text: string): string => text.replace(/\p{Cc}+/gu, ' ');
+
+/** Goes on to the next page after a failure. True if all succeed. */
+export async function forEachPage(
+  paths: readonly string[],
+  machine: Machine,
+  work: (page: Page) => Promise<boolean>,
+): Promise<boolean> {
+  let succeeded = true;
+  for (const path of paths) {
+    try {
+      if (!(await work(await readPage(path, machine)))) succeeded = false;
+    } catch (error) {
+      machine.complain(reasonOf(error));
+      succeeded = false;
+    }
+  }
+  return succeeded;
+}
+
+/** The figure that `--id` names by its id or position. Optional if there is only one. */
+export function chooseFigure<Figure extends FoundFigure>(
+  { path }: Page,
+  figures: readonly Figure[],
+  id: string | null,
+): Figure {
+  if (figures.length === 0) throw new Error(`${path}: no diagrams found`);
+  if (id === null && figures.length === 1) return figures[0]!;
+  const figure = figures.find((each) => each.id === id?.replace(/^#/, '')) ?? figures[Number(id) - 1];
+  if (figure) return figure;
+  const choices = figures.map(
+    (each, at) => `\n  --id ${oneLine(each.id) || at + 1}  (${each.label}, line ${each.line})`,
+  );
+  throw new Error(
+    `${path}: ${id === null ? 'there are several diagrams' : `there is no diagram "${id}"`}. Choose one:${choices.join('')}`,
+  );
+}

@@ -1,0 +1,136 @@
+/** `ds-elements poster` */
+import { drawFigure } from '../poster/draw.ts';
+import type { Drawn, DrawOptions } from '../poster/draw.ts';
+import type { FoundFigure } from '../poster/figures.ts';
+import { drawView } from '../poster/views.ts';
+import { UsageError } from './arguments.ts';
+import type { Arguments } from './arguments.ts';
+import { captionsOf } from './captions.ts';
+import { preflight } from './check-story.ts';
+import { decode, encode } from './encoding.ts';
+import { insertStills } from './insert-stills.ts';
+import type { Still } from './insert-stills.ts';
+import { inContext, reasonOf } from './machine.ts';
+import type { Machine } from './machine.ts';
+import { forEachPage, printRemarks, remarkOn } from './page.ts';
+import type { Page } from './page.ts';
+
+export const usage = `ds-elements poster [options] page.html post.md …
+
+Draws every diagram of a page and inserts the still as fallback content, for feeds and readers
+without JavaScript. Replaces earlier stills and changes nothing else.
+
+  --width N       width in px, 120 to 4096 (640); up to 460 uses the phone layout
+  --theme T       light or dark, unless the diagram sets a theme (light)
+  --time T        the moment to show, such as 3s (each diagram's own)
+  --files FOLDER  write the stills to a folder beside the page instead of inlining them
+  --out FILE      write the page to another file
+  --check         write nothing; fail if a still is missing or out of date`;
+
+interface Options extends DrawOptions {
+  readonly folder: string | null;
+  readonly out: string | null;
+  readonly check: boolean;
+}
+
+/** A formatter may have rewrapped the page or closed its tags differently. */
+const withoutLayout = (text: string | null): string | undefined => text?.replace(/\s+/g, ' ').replace(/ ?\/?>/g, '>');
+
+const textAt = (machine: Machine, path: string): Promise<string | null> =>
+  machine
+    .read(path)
+    .then(decode)
+    .catch(() => null);
+
+/** Null after printing why not. */
+async function drawStills(page: Page, options: Options, machine: Machine): Promise<Still[] | null> {
+  if (!(await preflight(page, page.figures, machine))) return null;
+  const stills: Still[] = [];
+  const add = (figure: FoundFigure, drawing: Promise<Drawn>) =>
+    drawing.then(
+      (drawn) => stills.push({ ...drawn, figure, file: null }),
+      (error: unknown) => printRemarks(page, [remarkOn(figure, reasonOf(error))], machine),
+    );
+  for (const [figure, diagram] of page.diagrams)
+    await add(
+      figure,
+      captionsOf(diagram, page).then((captionAt) => drawFigure(diagram, options, captionAt)),
+    );
+  for (const view of page.views) await add(view, drawView(view, page.diagrams, options));
+  return stills.length === page.figures.length + page.views.length ? stills : null;
+}
+
+/** Each file records its page, so that pages can share a folder even when they are processed in separate runs. */
+async function assignFiles(
+  stills: readonly Still[],
+  target: string,
+  folder: string,
+  machine: Machine,
+): Promise<Still[]> {
+  const pageName = target.replace(/^.*[\\/]/, '');
+  const stem = pageName.replace(/\.[^.]*$/, '').replace(/[^\w-]+/g, '-');
+  const toPage = folder
+    .split('/')
+    .filter((part) => part !== '.')
+    .map(() => '../');
+  const owner = ` data-page="${toPage.join('')}${encodeURIComponent(pageName)}"`;
+  const current = await textAt(machine, target);
+  const assigned: Still[] = [];
+  const isFree = async (file: string): Promise<boolean> => {
+    const svg = await textAt(machine, machine.beside(target, file));
+    // A file from an earlier version has no owner, and belongs to the page that uses it.
+    return svg === null || svg.includes(owner) || (!svg.includes(' data-page="') && !!current?.includes(`${file}"`));
+  };
+  for (const still of stills) {
+    const { id, slug } = still.figure;
+    const name = /^[A-Za-z0-9][\w-]{0,63}$/.test(id) ? id : slug;
+    let file: string | undefined;
+    for (let n = 1; file === undefined; n++) {
+      const [short, long] = ['', `${stem}-`].map((prefix) => `${folder}/${prefix}${name}${n > 1 ? `-${n}` : ''}.svg`);
+      const candidate = !current?.includes(`${long}"`) && (await isFree(short!)) ? short! : long!;
+      const isUsed = assigned.some((other) => other.file!.toLowerCase() === candidate.toLowerCase());
+      if (!isUsed && (await isFree(candidate))) file = candidate;
+    }
+    assigned.push({ ...still, file, svg: `${still.svg.replace('>', `${owner}>`)}\n` });
+  }
+  return assigned;
+}
+
+async function poster(page: Page, options: Options, machine: Machine): Promise<boolean> {
+  const drawn = await drawStills(page, options, machine);
+  if (!drawn) throw new Error(`${page.path}: left as it was`);
+  const target = options.out ?? page.path;
+  const stills = options.folder === null ? drawn : await assignFiles(drawn, target, options.folder, machine);
+  const files = stills.flatMap(({ file, svg }) =>
+    file === null ? [] : [[machine.beside(target, file), svg] as const],
+  );
+  const changed = new Map<string, string>();
+  // The page comes last: it must not name a picture that could not be written.
+  for (const [path, text] of [...files, [target, insertStills(page, stills)] as const])
+    if (withoutLayout(await textAt(machine, path)) !== withoutLayout(text)) changed.set(path, text);
+  if (options.check) {
+    for (const path of changed.keys()) machine.complain(`${path}: its still is missing or old; run ds-elements poster`);
+    return changed.size === 0;
+  }
+  for (const [path, text] of changed)
+    await inContext(`${path}: cannot be written`, () =>
+      machine.write(path, encode(text, path === target ? page.encoding : 'utf-8')),
+    );
+  const count = stills.length === 1 ? '1 still' : `${stills.length} stills`;
+  machine.print(`${target}: ${count}${changed.size ? '' : ', nothing changed'}`);
+  return true;
+}
+
+export function execute(args: Arguments, machine: Machine): Promise<boolean> {
+  const [files, out] = [args.text('files'), args.text('out')];
+  if (files !== null && /^(\/|[a-z]+:)|(^|\/)\.\.(\/|$)|[\\"<>&?#]/i.test(files))
+    throw new UsageError(`--files ${files} is not a folder beside the page, such as stills`);
+  if (out !== null && args.pages.length > 1) throw new UsageError('--out is for one page');
+  const options = {
+    ...args.drawOptions,
+    folder: files?.replace(/\/+$/, '') ?? null,
+    out,
+    check: args.text('check') !== null,
+  };
+  return forEachPage(args.pages, machine, (page) => poster(page, options, machine));
+}

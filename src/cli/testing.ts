@@ -1,0 +1,61 @@
+import type { Machine } from './machine.ts';
+
+export const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+/** Files in memory, and all that was said and written. */
+export class Desk implements Machine {
+  readonly files: Map<string, Uint8Array>;
+  readonly said: string[] = [];
+  readonly complaints: string[] = [];
+  readonly written: string[] = [];
+  readonly progressed: string[] = [];
+  readonly rasterized: string[] = [];
+  readonly locked = new Set<string>();
+
+  constructor(files: Record<string, string | Uint8Array>) {
+    this.files = new Map(
+      Object.entries(files).map(([name, content]) => [name, typeof content === 'string' ? bytes(content) : content]),
+    );
+  }
+
+  read(path: string): Promise<Uint8Array> {
+    const content = this.files.get(path);
+    return content ? Promise.resolve(content) : Promise.reject(new Error('there is no such file'));
+  }
+
+  write(path: string, content: Uint8Array): Promise<void> {
+    if (this.locked.has(path)) return Promise.reject(new Error('it is not allowed'));
+    this.files.set(path, content);
+    this.written.push(path);
+    return Promise.resolve();
+  }
+
+  beside(file: string, path: string): string {
+    return file.includes('/') ? `${file.slice(0, file.lastIndexOf('/'))}/${path}` : path;
+  }
+
+  print(line: string): void {
+    this.said.push(line);
+  }
+
+  complain(line: string): void {
+    this.complaints.push(line);
+  }
+
+  progress(line: string): void {
+    this.progressed.push(line);
+  }
+
+  async rasterize(svg: string): ReturnType<Machine['rasterize']> {
+    this.rasterized.push(svg);
+    const { rasterize } = (await import(new URL('../../bin/rasterize.mjs', import.meta.url).href)) as Pick<
+      Machine,
+      'rasterize'
+    >;
+    return rasterize(svg);
+  }
+
+  text(path: string): string {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(this.files.get(path));
+  }
+}

@@ -1,0 +1,159 @@
+/** Builds the story of a diagram from the text of its page, as the element would. */
+import type { Concept } from '../elements/base/concept.ts';
+import { parseStep, parseTimedChildren, planReading } from '../elements/base/markup/index.ts';
+import type { ReadingPlan } from '../elements/base/markup/index.ts';
+import { inEnglish } from '../elements/base/messages/index.ts';
+import { paceAt, Run } from '../elements/base/playback/run.ts';
+import type { Recipe } from '../elements/base/playback/run.ts';
+import type { Story } from '../elements/base/plot/index.ts';
+import { allowedOf, Settings, resolveSettings, specsOf } from '../elements/base/settings/index.ts';
+import { readSnapshot } from '../elements/base/sharing/index.ts';
+import { withIds, NodeNames, addDefaults, translator } from '../elements/base/text/index.ts';
+import { commonWords } from '../elements/languages/en/base.ts';
+import { fetchWords } from '../elements/languages/index.ts';
+import { excerpt } from '../models/kernel/grammar.ts';
+import { attributeOf } from '../models/kernel/settings.ts';
+import type { FoundFigure } from './figures.ts';
+
+addDefaults('en', commonWords);
+
+export type AnyConcept = Concept<object, unknown>;
+
+/** A diagram with the settings that hold for it. */
+export interface Prepared {
+  readonly figure: FoundFigure;
+  readonly concept: AnyConcept;
+  readonly settings: Settings;
+  /** What the author wrote that cannot be used. */
+  readonly faults: readonly string[];
+}
+
+export interface Diagram extends Prepared {
+  readonly story: Story;
+  /** The actions of the recipe, with the names that the author wrote. */
+  readonly authored: Recipe['actions'];
+  readonly plan: ReadingPlan;
+  /** Infinity if the story has no end. */
+  readonly endMs: number;
+  /** The moment that a still shows by default. */
+  readonly stillMs: number;
+  /** The run comes from the file in `src`. */
+  readonly isRecorded: boolean;
+}
+
+/** Reads attributes and children. */
+export function prepare(figure: FoundFigure, concept: AnyConcept): Prepared {
+  const specs = specsOf(concept);
+  const settings = new Settings(specs);
+  for (const [name, spec] of specs) settings.writeText(name, figure.attributes.get(attributeOf(name, spec)) ?? null);
+  const { children } = concept;
+  const said = children?.readText(figure.own, figure.host);
+  if (children && said) settings.writeText(children.setting, said);
+  const together = resolveSettings(settings, concept).flatMap(({ name, reason }) => {
+    const value = settings.textOf(name);
+    return value === null
+      ? []
+      : [`${attributeOf(name, specs.get(name)!)}="${value}" does not go with the rest: ${reason}`];
+  });
+  const bad = settings.bad.map(
+    ({ name, attribute, value }) => `${attribute}="${value}" is not ${inEnglish(allowedOf(specs.get(name)!))}`,
+  );
+  return {
+    figure,
+    concept,
+    settings,
+    faults: [...bad, ...together, ...parseTimedChildren(figure.children).faults.map(inEnglish)],
+  };
+}
+
+/** Settings of the leader that a diagram follows by `sync`: it has the seed of that one. */
+function leaderOf(prepared: Prepared, all: readonly Prepared[]): Prepared | null {
+  let at = prepared;
+  for (let chain = 0; chain < 16; chain++) {
+    const id = String(at.settings.get('sync'));
+    if (id === '') return at === prepared ? null : at;
+    const next = all.find(({ figure }) => figure.id === id.replace(/^#/, ''));
+    if (!next) throw new Error(`sync="${excerpt(id)}": no diagram of this page has this id`);
+    at = next;
+  }
+  throw new Error(`sync="${excerpt(String(prepared.settings.get('sync')))}": the diagrams would follow each other`);
+}
+
+const scenarioOf = ({ concept, settings }: Prepared) => concept.scenarios.get(String(settings.get('scenario')));
+
+function endOf(prepared: Prepared): number {
+  const until = Number(prepared.settings.get('until'));
+  return Number.isFinite(until) ? until : (scenarioOf(prepared)?.untilMs ?? Infinity);
+}
+
+/** The author's `time`, or else the scenario's key moment. */
+function stillTimeOf(prepared: Prepared): number {
+  const { settings } = prepared;
+  const timeMs = settings.textOf('time') === null ? scenarioOf(prepared)?.stillMs : Number(settings.get('time'));
+  return Math.min(timeMs ?? 0, endOf(prepared));
+}
+
+function scriptOf(prepared: Prepared) {
+  const { figure, concept, settings } = prepared;
+  const scenario = scenarioOf(prepared);
+  const timed = [...(scenario?.actions ?? []), ...parseTimedChildren(figure.children).actions];
+  const pace = (ms: number): number => paceAt(ms, concept.pace, scenario, timed);
+  return { timed, plan: planReading(figure.steps.map(parseStep), pace, Number(settings.get('time')), endOf(prepared)) };
+}
+
+async function readRecording({ concept, settings }: Prepared, source: string) {
+  const recorded: unknown =
+    concept.imports && !source.slice(0, 64).includes('"ds-snapshot"')
+      ? await concept.imports(source)
+      : JSON.parse(source);
+  return readSnapshot(recorded, `ds-${concept.slug}`, settings.specs, settings.values);
+}
+
+/**
+ * Rejects with a message for the author if the diagram cannot run.
+ *
+ * @param all - All diagrams of the page, for `sync`.
+ * @param source - Text of the file that `src` names, or null.
+ */
+export async function openStory(prepared: Prepared, all: readonly Prepared[], source: string | null): Promise<Diagram> {
+  const { figure, concept, settings } = prepared;
+  const leader = leaderOf(prepared, all);
+  if (leader) resolveSettings(settings, concept, String(leader.settings.get('seed')));
+  addDefaults('en', concept.strings);
+  addDefaults('en', (await concept.panels?.())?.strings ?? {});
+  await fetchWords(figure.language, concept.slug);
+  const text = translator(figure.language);
+  const names = new NodeNames((id) => concept.defaultName(id, text));
+  names.use(String(settings.get('names')));
+  const nameOf: Story['nameOf'] = (id, state) =>
+    concept.givenName?.(state, id, text) ??
+    names.of(
+      id,
+      () => concept.nodes(state),
+      (other) => concept.defaultName(other, text, state),
+    );
+
+  const { timed, plan } = scriptOf(prepared);
+  // A follower repeats what reading steps do to its leader.
+  const repeated = (leader ? scriptOf(leader).plan.actions : []).filter(({ action }) =>
+    concept.actions.some((own) => own.action === action),
+  );
+  const recording = source === null ? null : await readRecording(prepared, source);
+  const recipe: Recipe = recording?.recipe ?? {
+    settings: settings.values,
+    seed: String(settings.get('seed')),
+    scenario: String(settings.get('scenario')),
+    actions: [...timed, ...[...plan.actions, ...repeated].map((action) => ({ ...action, by: 'script' as const }))],
+  };
+  const run = new Run(concept, settings.specs, recipe);
+  if (!recording) run.nameTargets((action, state) => withIds(action, concept.nodes(state), (id) => nameOf(id, state)));
+  return {
+    ...prepared,
+    story: { concept, specs: settings.specs, recipe: run.recipe, text, nameOf },
+    authored: recipe.actions,
+    plan,
+    endMs: endOf(prepared),
+    stillMs: recording?.timeMs ?? stillTimeOf(leader ?? prepared),
+    isRecorded: recording !== null,
+  };
+}
