@@ -106,11 +106,16 @@ function understand({ flow, parts, scenario, overrides = '' }: SettingValues): U
 
 /** The same for the same settings, which are asked for by configuration and messages. */
 const known = new WeakMap<SettingValues, Understood>();
+/** The run, the heading and each frame of a clip have their own copy of the same settings. */
+let latest: { readonly values: SettingValues; readonly understood: Understood } | undefined;
 
 export function systemOf(values: SettingValues): Understood {
   const before = known.get(values);
   if (before !== undefined) return before;
-  const understood = understand(values);
-  if (!isUnread(values)) known.set(values, understood);
+  if (isUnread(values)) return understand(values);
+  if (!latest || ['scenario', ...Object.keys(settings)].some((name) => latest?.values[name] !== values[name]))
+    latest = { values, understood: understand(values) };
+  const { understood } = latest;
+  known.set(values, understood);
   return understood;
 }
