@@ -9,10 +9,13 @@
 
   /** WordPress takes the first `>` for the end of a tag, so the post would break if the plugin were deactivated. */
   const escapeValues = (markup) =>
-    markup.replace(
-      /<[a-z](?:[^<>"']|"[^"]*"|'[^']*')*>/gi,
-      (tag) => `<${tag.slice(1, -1).replaceAll('<', '&lt;').replaceAll('>', '&gt;')}>`,
-    );
+    markup
+      // The editor would reject the block on reopening if a flowchart had a bare `<-->`.
+      .replace(/<(?![a-z/!])/gi, '&lt;')
+      .replace(
+        /<[a-z](?:[^<>"']|"[^"]*"|'[^']*')*>/gi,
+        (tag) => `<${tag.slice(1, -1).replaceAll('<', '&lt;').replaceAll('>', '&gt;')}>`,
+      );
 
   /** Copies our markup and nothing that could run script: an administrator may be reviewing an author's post. */
   const copied = (node, page) => {
