@@ -12,8 +12,11 @@ export function make(name, attributes = {}, ...children) {
   return made;
 }
 
-const timed = /<(ds-at|ds-note)\b([^>]*)>([^<]*)<\/\1>/g;
+const timed = /<(ds-at|ds-note)\b((?:[^>"']|"[^"]*"|'[^']*')*)>([^<]*)<\/\1>/g;
 const attribute = /([a-z-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"']+)))?/g;
+
+const characters = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", '#39': "'", nbsp: '\u00a0' };
+const decoded = (text) => text.replace(/&(amp|lt|gt|quot|apos|#39|nbsp);/g, (_, name) => characters[name]);
 
 /** Timed children from text, without making markup of it; null where there is more in it. */
 export function timedChildren(text) {
@@ -21,10 +24,10 @@ export function timedChildren(text) {
   return [...text.matchAll(timed)].map(([, localName, attributes, textContent]) => ({
     localName,
     attributes: [...attributes.matchAll(attribute)]
-      .map(([, name, ...values]) => ({ name, value: values.find((value) => value !== undefined) ?? '' }))
-      // Handlers are nothing that a diagram reads.
-      .filter(({ name }) => !name.startsWith('on')),
-    textContent,
+      .map(([, name, ...values]) => ({ name, value: decoded(values.find((value) => value !== undefined) ?? '') }))
+      // The text may come from a shared link.
+      .filter(({ name }) => !name.startsWith('on') && !['style', 'id'].includes(name)),
+    textContent: decoded(textContent),
   }));
 }
 

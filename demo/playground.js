@@ -6,6 +6,7 @@ import { readManifest, reconciled } from './manifest.js';
 import { actionsPanel, attributesPanel, eventsPanel, stylePanel } from './panels.js';
 import { seedPanel } from './seeds.js';
 import { pieces, snippets } from './snippets.js';
+import { captionForm, recordActions, unwrittenLines, withLines } from './story.js';
 
 const usual = 'ds-hash-ring';
 /** The id of the diagram: a run in the address is found by it. */
@@ -18,8 +19,8 @@ const places = {
 };
 
 /** What the address says: an element, attributes and colours by name, and a run, whose text is the library's own. */
-function fromAddress() {
-  const parts = location.hash
+function fromAddress({ hash } = location) {
+  const parts = hash
     .slice(1)
     .split('&')
     .filter((each) => each.includes('='));
@@ -29,14 +30,14 @@ function fromAddress() {
   return { tag, run, given: new Map(entries.filter(([name]) => name !== 'element').slice(0, 64)) };
 }
 
-function toAddress({ tag, attributes, colours, strip }, run = '') {
+function toAddress({ tag, attributes, colours, strip, story }, run = '') {
   const query = new URLSearchParams([
     ['element', tag],
     ...attributes,
     ...colours,
     ...(strip ? [['strip', strip]] : []),
   ]).toString();
-  return `#${query}${run ? `&${run}` : ''}`;
+  return `#${[query, run, story && new URLSearchParams({ story })].filter(Boolean).join('&')}`;
 }
 
 let manifest = { version: '', elements: new Map() };
@@ -44,6 +45,7 @@ let manifest = { version: '', elements: new Map() };
 let shown = null;
 let ownHash = '';
 let writing = 0;
+let typing = 0;
 
 function notice(key, text, lines = []) {
   part('notices').querySelector(`[data-key="${key}"]`)?.remove();
@@ -172,10 +174,15 @@ function act(action, target, args) {
   return result.ok ? { ok: true, timeMs } : result;
 }
 
-/** Gives the diagram timed children. Returns what is wrong with their text. */
-function tell(of, text) {
+/** Gives the diagram the lines of a story. Text with a mistake is kept as a draft, and the diagram stays as it is. */
+function showStory(of, text) {
+  of.story = part('story').value = text;
   const children = timedChildren(text);
-  if (!children) return 'Only <ds-at …></ds-at> and <ds-note …></ds-note> belong here.';
+  part('story').setAttribute('aria-invalid', String(!children));
+  part('story-problem').textContent = children
+    ? ''
+    : 'Only <ds-at …></ds-at> and <ds-note …></ds-note> belong here. Check the quotes and closing tags, and write < as &lt; in captions.';
+  if (!children) return;
   of.children = children;
   for (const old of of.figure.querySelectorAll('ds-at, ds-note')) old.remove();
   of.figure.append(
@@ -184,7 +191,23 @@ function tell(of, text) {
     ),
   );
   showSnippet();
-  return '';
+}
+
+async function editStory(text) {
+  if (text === shown.story) return;
+  showStory(shown, text);
+  if (!shown.restored) return saveAddress();
+  // A run from a link ignores its children, so the diagram is opened again without it.
+  const { currentTime } = shown.figure;
+  history.replaceState(null, '', toAddress(shown));
+  await openAddress();
+  shown.figure.pause();
+  shown.figure.seek(currentTime);
+}
+
+function addLines(lines, until) {
+  if (until) write(shown.panel.controls.get('until').attribute, until);
+  editStory(withLines(part('story').value, lines));
 }
 
 /** Listens before the diagram is in the page: the first messages come with its first update. */
@@ -197,9 +220,12 @@ function listen(of) {
       if (form === 'run' && ['ds-pause', 'ds-seek', 'ds-act'].includes(name)) queueMicrotask(showSnippet);
     });
   }
+  let acting = false;
   figure.addEventListener('ds-act', () => {
-    of.acted = true;
+    of.acted = acting = true;
+    queueMicrotask(() => (acting = false));
   });
+  recordActions(figure, (lines, until) => of === shown && addLines(lines, until));
   figure.addEventListener('ds-error', ({ detail }) => {
     if (!detail.attribute) return;
     problems.set(detail.attribute, detail);
@@ -210,11 +236,16 @@ function listen(of) {
     const control = [...(of.panel?.controls.values() ?? [])].find(
       ({ attribute }) => attribute.property === detail.name || attribute.name === detail.name,
     );
-    if (!control || of !== shown) return;
+    // A setting that an action changes becomes a line of the story instead.
+    if (!control || of !== shown || acting) return;
     const text = typeof detail.value === 'boolean' ? (detail.value ? '' : null) : String(detail.value);
     write(control.attribute, text);
   });
-  figure.addEventListener('ds-ready', () => of === shown && of.panel && refresh());
+  figure.addEventListener('ds-ready', () => {
+    if (of !== shown) return;
+    if (of.restored && !of.story) showStory(of, withLines('', unwrittenLines(figure)));
+    if (of.panel) refresh();
+  });
 }
 
 function describe(of, described) {
@@ -227,7 +258,6 @@ function describe(of, described) {
     workers: places.cdn,
     attributes: () => [...of.attributes],
     children: () => of.children,
-    story: (text) => tell(of, text),
     pace: () => of.figure.pace ?? 1000,
     use: (seed) => write(of.panel.controls.get('seed').attribute, seed),
     go: (ms) => {
@@ -248,7 +278,7 @@ function take(of, given, described) {
     if (names.has(name)) of.attributes.set(name, value);
     else if (colours.has(name) && CSS.supports('color', value)) of.colours.set(name, value);
     else if (name === 'strip' && ['chart', 'sequence'].includes(value)) showStrip(of, value);
-    else unknown.push(`${name}=${value}`.slice(0, 60));
+    else if (name !== 'story') unknown.push(`${name}=${value}`.slice(0, 60));
   }
   for (const [name, value] of of.attributes)
     if (of.figure.getAttribute(name) !== value) of.figure.setAttribute(name, value);
@@ -286,11 +316,13 @@ async function open(tag, given) {
     problems: new Map(),
     panel: null,
     acted: false,
+    restored: fromAddress().run !== '',
     events: eventsPanel(part('events'), known ?? { events: [] }),
   };
   shown?.endSearch?.();
   shown = of;
   showStrip(of, '');
+  showStory(of, given.get('story') ?? '');
   notice('manifest', '');
   heading(entry, known?.summary ?? '');
   listen(of);
@@ -370,7 +402,7 @@ async function toClipboard(text, done) {
 
 /** The address of this page, with the run where somebody acted on it. */
 function shared() {
-  const run = shown.acted && shown.figure.permalink ? new URL(shown.figure.permalink()).hash.slice(1) : '';
+  const run = shown.acted && shown.figure.permalink ? fromAddress(new URL(shown.figure.permalink())).run : '';
   ownHash = toAddress(shown, run);
   history.replaceState(null, '', ownHash);
   return location.href;
@@ -384,6 +416,12 @@ part('strip').addEventListener('change', ({ target }) => {
   showStrip(shown, target.value);
   saveAddress();
   showSnippet();
+});
+part('writing').prepend(captionForm(() => shown.figure, addLines));
+part('story').addEventListener('change', ({ target }) => editStory(target.value));
+part('story').addEventListener('input', ({ target }) => {
+  clearTimeout(typing);
+  typing = setTimeout(() => editStory(target.value), 300);
 });
 part('copy').addEventListener('click', async () => {
   await showSnippet();

@@ -80,11 +80,11 @@ function field(label, input, ...below) {
 }
 
 /**
- * Fills the panel for one element. `attributes()` and `children()` give what is written on it and in it, `story(text)` writes its timed
- * children and returns what is wrong with them, `pace()` its simulated ms a second, `use(seed)`
+ * Fills the panel for one element. `attributes()` and `children()` give what is written on it and in it,
+ * `pace()` its simulated ms a second, `use(seed)`
  * sets a seed, `go(ms)` moves the diagram. Returns what ends a search that is under way.
  */
-export function seedPanel(box, { tag, milestones, readouts }, { workers, attributes, children, story, pace, use, go }) {
+export function seedPanel(box, { tag, milestones, readouts }, { workers, attributes, children, pace, use, go }) {
   const options = [
     ...milestones.map((name) => ({
       of: 'event',
@@ -115,13 +115,6 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
   const text = { type: 'text', autocomplete: 'off', spellcheck: 'false' };
   const value = make('input', { ...text, id: 'wish-value', value: '1', 'aria-describedby': 'wish-problem' });
   const by = make('input', { ...text, id: 'wish-by', 'aria-describedby': 'wish-problem' });
-  const told = make('textarea', {
-    id: 'wish-story',
-    rows: 3,
-    spellcheck: 'false',
-    placeholder: '<ds-at time="500ms" do="crash" target="leader"></ds-at>',
-    'aria-describedby': 'wish-problem',
-  });
   const about = make('p', { class: 'about' });
   const problem = make('p', { class: 'problem', id: 'wish-problem', role: 'status' });
   const find = make('button', { type: 'submit', class: 'act' }, 'Find a seed');
@@ -213,9 +206,6 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
     stop(find);
   });
   next.addEventListener('click', () => start(from));
-  told.addEventListener('change', () => {
-    problem.textContent = story(told.value);
-  });
   what.addEventListener('change', choose);
   by.addEventListener('focus', () => {
     by.placeholder = durationText(Math.round(pace() * 20));
@@ -228,9 +218,8 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
     make(
       'p',
       { class: 'about lead' },
-      'Each seed is another run. Say what should happen, and the first seed that does it is set.',
+      'Each seed is another run. Say what should happen, and the first seed that does it is set. The search includes the actions of your story.',
     ),
-    field('Timed actions in the diagram', told),
     field('What', what, about),
     field('How much', is, value),
     field('Until', by),

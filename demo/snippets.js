@@ -3,7 +3,7 @@
 /** What HTML needs; arrows stay arrows. */
 const encoded = (text) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
 /** JSX rejects a bare `>`, and WordPress takes one in an attribute for the end of the tag. */
-const escaped = (text) => encoded(text).replace(/>/g, '&gt;');
+export const escaped = (text) => encoded(text).replace(/>/g, '&gt;');
 export const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
 const written = (attributes, prefix = '') =>
   attributes
@@ -33,10 +33,14 @@ const asTags = (tag, attributes) => [tag, written(attributes)];
 const asData = (tag, attributes) =>
   tag === 'pre' ? asTags(tag, attributes) : ['div', ` data-ds="${tag.slice(3)}"${written(attributes, 'data-ds-')}`];
 
-function html(figure) {
-  const { tag, attributes, text, children } = figure;
-  return `<${tag}${written(attributes)}>${text && `\n  ${escaped(text)}`}${inside(children, asTags)}\n</${tag}>${styleOf(figure)}`;
+function element({ tag, attributes, text, children }) {
+  return `<${tag}${written(attributes)}>${text && `\n  ${escaped(text)}`}${inside(children, asTags)}\n</${tag}>`;
 }
+
+const html = (figure) => element(figure) + styleOf(figure);
+
+/** Loads the library from where this page has it, which works before a version is published. */
+const script = ({ cdn }, more = '') => `<script type="module" src=${quoted(`${cdn}ds-elements.js`)}${more}></script>`;
 
 /** The line that loads a version for good, and what to write until npm has that version. */
 const line = ({ cdn, version }, file, type = '') =>
@@ -45,7 +49,12 @@ const line = ({ cdn, version }, file, type = '') =>
 
 /** By name of the tab: text of a figure `{tag, name, attributes, colours, text}` for a library of that `version`, also at `cdn`. */
 export const snippets = {
-  html,
+  html: (figure, places) => `${script(places)}\n\n${html(figure)}`,
+  markdown(figure, places) {
+    const markup = element(figure);
+    const fence = '`'.repeat(Math.max(2, ...(markup.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
+    return `${script(places, ' data-ds-fences')}${styleOf(figure)}\n\n${fence}ds\n${markup}\n${fence}`;
+  },
   module: (figure, places) => `${line(places, 'ds-elements.js', ' type="module"')}\n\n${html(figure)}`,
   // WordPress strips tags that it does not know; data attributes stay.
   wordpress({ tag, attributes, text, children }, places) {
@@ -65,9 +74,13 @@ export const snippets = {
       .join('');
     return `${imports.join('')}\nexport const Diagram = () => (\n  <${tag}${props}>\n    {${JSON.stringify(text)}}${inside(children, asTags).replaceAll('\n', '\n  ')}\n  </${tag}>\n);`;
   },
-  frame({ tag, name, attributes }, { embed }) {
+  frame({ tag, name, attributes, children }, { embed }) {
+    const warning =
+      children.length > 0
+        ? '<!-- A frame takes attributes only. For the story and the strip, copy the HTML. -->\n'
+        : '';
     const query = new URLSearchParams([['element', tag], ...attributes]);
-    return `<iframe\n  src=${quoted(`${embed}?${query}`)}\n  title=${quoted(name)} width="100%" height="600" loading="lazy"\n  sandbox="allow-scripts allow-popups"></iframe>`;
+    return `${warning}<iframe\n  src=${quoted(`${embed}?${query}`)}\n  title=${quoted(name)} width="100%" height="600" loading="lazy"\n  sandbox="allow-scripts allow-popups"></iframe>`;
   },
 };
 

@@ -1,14 +1,17 @@
 // A text becomes a running system while somebody types. The text stands in the fragment of the address, so that it can be shared.
 import { systemIn } from './described.js';
-import { make } from './dom.js';
+import { make, tabs } from './dom.js';
 import { examples } from './system-examples.js';
 import { pieces, snippets } from './snippets.js';
+import { captionForm, recordActions, withLines } from './story.js';
 
 /** Half a word is no system: the diagram follows when the writer pauses. */
 const pauseMs = 300;
 const part = (id) => document.getElementById(id);
 const field = part('text');
 const figure = part('system');
+const cdn = new URL('./', document.querySelector('script[src$="/ds-elements.js"]').src).href;
+let form = 'html';
 let timer = 0;
 let shown = '';
 
@@ -24,11 +27,17 @@ function draw(text) {
   for (const [name, value] of given) if (figure.getAttribute(name) !== value) figure.setAttribute(name, value);
   figure.replaceChildren(words, ...children.map(elementOf));
   part('chart').hidden = figure.querySelector('ds-chart') !== null;
-  const html = snippets.html({ tag: 'ds-system', attributes: [...given], children, text: words, colours: [] });
+  showSnippet();
+}
+
+function showSnippet() {
+  const { attributes, children, words } = systemIn(shown);
+  const pairs = attributes.map(({ name, value }) => [name, value]);
+  const snippet = snippets[form]({ tag: 'ds-system', attributes: pairs, children, text: words, colours: [] }, { cdn });
   part('snippet')
     .querySelector('code')
     .replaceChildren(
-      ...pieces(html).map(({ kind, text: each }) => (kind ? make('span', { class: kind }, each) : each)),
+      ...pieces(snippet).map(({ kind, text: each }) => (kind ? make('span', { class: kind }, each) : each)),
     );
 }
 
@@ -38,6 +47,16 @@ function follow() {
   if (field.value === shown) return;
   draw(field.value);
   history.replaceState(null, '', address());
+}
+
+/** Adds lines at the end of the text, or inside `<ds-system>` if the text is HTML. */
+function addLines(lines, until) {
+  const text = field.value.replace(/<ds-system((?:[^>"']|"[^"]*"|'[^']*')*)>/i, (tag, attributes) =>
+    until ? `<ds-system${attributes.replace(/\suntil\s*=\s*("[^"]*"|'[^']*'|\S+)/i, '')} until="${until}">` : tag,
+  );
+  const end = text.search(/<\/ds-system>|$/i);
+  field.value = `${withLines(text.slice(0, end), lines)}\n${text.slice(end)}`;
+  follow();
 }
 
 function openAddress() {
@@ -58,6 +77,13 @@ async function toClipboard(text, done) {
   }
 }
 
+recordActions(figure, addLines);
+part('writing').prepend(captionForm(() => figure, addLines));
+tabs(part('forms'), (name) => {
+  form = name;
+  showSnippet();
+});
+field.addEventListener('change', follow);
 field.addEventListener('input', () => {
   clearTimeout(timer);
   timer = setTimeout(follow, pauseMs);

@@ -161,7 +161,7 @@ describe('the playground, for every element', () => {
       for (const field of fields) turn(field);
       one('#form-html').click();
       const markup = await copied(bench);
-      assert.equal(markup.split('\n')[0]!.endsWith('>'), true, 'the opening tag stands alone on its line');
+      assert.equal(markup.split('\n')[2]!.endsWith('>'), true, 'the opening tag stands alone on its line');
       assert.deepEqual(written(parsed(markup, tag)), written(figure()));
       assert.ok(fields.length > 5 && Object.keys(written(figure())).length >= fields.length);
       assert.equal(one('#snippet').textContent, markup, 'what is shown is what is copied');
@@ -451,13 +451,13 @@ describe('the playground', () => {
     assert.match(one('.outcome').textContent, /^Stopped after/);
     assert.equal(one('progress').hidden, true);
     // A second leader before 800 ms comes of a crash, which the author writes.
-    const story = one<HTMLTextAreaElement>('#wish-story');
+    const story = one<HTMLTextAreaElement>('#story');
     const tell = (text: string): void => {
       story.value = text;
       story.dispatchEvent(new Event('change'));
     };
     tell('<b>Crash</b>');
-    assert.match(one('#wish-problem').textContent, /^Only <ds-at/);
+    assert.match(one('#story-problem').textContent, /^Only <ds-at/);
     tell('<ds-at time="400ms" do="crash" target="leader"></ds-at>');
     ask('raft.leader', '2');
     await until(() => /^Seed \d+ does it at 0:00/.test(one('.outcome').textContent), 'a seed', 2500);

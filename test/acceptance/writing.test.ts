@@ -1,0 +1,74 @@
+/** Writing a story by acting on a diagram, in the playground and the system editor. */
+import { readFence } from '../../src/fences/fence.ts';
+import { assert } from '../assert.ts';
+import { clear, figureIn, put, until } from './support.ts';
+import type { Figure } from './support.ts';
+import { leave, visit } from './visiting.ts';
+
+const caption = 'It <b>fails</b> & "stops" ```';
+const system = (text: string): string => `system.html#${new URLSearchParams({ text })}`;
+
+const cases = [
+  {
+    name: 'the playground',
+    address: 'playground.html#element=ds-raft-cluster&view=2d&scenario=none&paused=&until=400ms',
+    node: 'n1',
+    groups: 'n1,n2 | n3,n4,n5',
+  },
+  { name: 'a flowchart', address: system('flowchart LR\n users --> api["The<br>API"] --> db[(Orders)]'), node: 'db' },
+  { name: 'pasted HTML', address: system('<ds-system flow="users > db" until="400ms"></ds-system>'), node: 'db' },
+];
+
+async function open(address: string) {
+  const page = await visit(address);
+  const figure = (): Figure => page.one<Figure>('#stage > *');
+  await until(() => page.one('#snippet').textContent !== '' && 'ready' in figure(), 'the diagram', 1500);
+  await figure().ready;
+  figure().pause();
+  return { ...page, figure, field: page.one<HTMLTextAreaElement>('#story, #text') };
+}
+
+describe('writing by doing', () => {
+  afterEach(leave);
+  afterEach(clear);
+
+  for (const { name, address, node, groups } of cases) {
+    it(`records, copies, reopens and edits a story in ${name}`, async function () {
+      this.timeout(60_000);
+      const { one, figure, field, view } = await open(`/demo/${address}`);
+      await figure().seek(399.125);
+      assert.equal(figure().act('crash', 'nobody').ok, false);
+      assert.ok(figure().act('crash', node).ok);
+      if (groups) assert.ok(figure().act('cut', undefined, { groups }).ok);
+      const { hash } = figure().snapshot();
+      await until(() => field.value.includes(`<ds-at time="399.125ms" do="crash" target="${node}">`), 'the line');
+      one<HTMLInputElement>('#caption').value = caption;
+      one('.caption-form button').click();
+      await until(() => view.location.hash.includes('ds-note'), 'the draft');
+      assert.equal(figure().snapshot().actions.length, groups ? 2 : 1);
+
+      const [script, markup] = one('#snippet').textContent.split('</script>');
+      assert.match(script!, /^<script type="module" src="http.*ds-elements\.js">$/);
+      const pasted = figureIn(put(markup!.replace(/<ds-[a-z-]+/, '$& paused loading="eager"')));
+      await pasted.ready;
+      assert.equal(pasted.hasAttribute('time'), false);
+      assert.ok(pasted.duration > 400, 'the story runs long enough to show the effect');
+      await pasted.seek(399.125);
+      assert.equal(pasted.snapshot().hash, hash);
+      assert.deepEqual(pasted.notes, [{ time: 399.125, until: Infinity, text: caption }]);
+
+      one('#form-markdown').click();
+      await until(() => one('#snippet').textContent.includes('data-ds-fences'), 'the Markdown');
+      const fence = readFence('ds', /^````ds\n([^]*)\n````$/m.exec(one('#snippet').textContent)![1]!)!;
+      assert.deepEqual(fence.problems, []);
+      assert.ok(JSON.stringify(fence.nodes).includes(JSON.stringify(caption)));
+
+      one('#link').click();
+      const again = await open(view.location.href);
+      assert.equal(again.field.value, field.value);
+      again.field.value = field.value.replace(/<ds-at.*/g, '');
+      again.field.dispatchEvent(new Event('change'));
+      await until(() => again.figure().snapshot().actions.length === 0, 'a run without the deleted lines');
+    });
+  }
+});
