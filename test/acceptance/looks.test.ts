@@ -19,7 +19,7 @@ describe('the look', () => {
         put(`<ds-${slug} ${named} theme="${scheme}" view="2d" paused loading="eager" lang="en"></ds-${slug}>`, width),
       );
       await figure.ready;
-      const still = written(await (await figure.toImage({ type: 'svg', width })).text());
+      const still = written(await (await figure.toImage({ type: 'svg', width, captions: false })).text());
       assert.deepEqual(differences(still, await onRecord(fileOf(look))), [], fileOf(look));
     });
   }

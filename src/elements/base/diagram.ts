@@ -292,8 +292,8 @@ export abstract class DsDiagram<Config extends object = object, State = unknown>
   }
 
   /**
-   * The stretch of the current branch from `from` to `to`, in simulated ms, as a WebM film at the element's own pace. Takes as
-   * long as it lasts, at most 60 s; the element itself stays where it is.
+   * The stretch of the current branch from `from` to `to`, in simulated ms, as a WebM or GIF with captions, at the element's
+   * own pace and at most 60 s long. The element itself stays where it is.
    *
    * @throws `RangeError` for a stretch or size that cannot be; `Error` where the browser records no WebM.
    */

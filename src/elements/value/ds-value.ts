@@ -93,6 +93,12 @@ export class DsValue extends Companion {
     return this.#said;
   }
 
+  /** @internal Its text at another moment of the diagram around it, for the frames of a clip. */
+  textFor(readouts?: Readouts): string | null {
+    const follows = !Number.isFinite(this.time) && (this.#diagram as Element | undefined) === diagramOf(this);
+    return readouts && follows ? this.#format(readouts) : this.said;
+  }
+
   /** @internal What is wrong with it, for the diagram in whose note it stands unseen. */
   get faults(): readonly Phrase[] {
     return this.problems.phrases;
@@ -205,15 +211,9 @@ export class DsValue extends Companion {
           )
         : null,
     );
-    const unit = entry === undefined ? undefined : measures[entry];
-    const sayOf = (readouts: Readouts): void =>
-      this.#say(
-        unit
-          ? valueText(valueOf(diagram, readouts, pathOf(name, entry!)), unit, this.text, (id) => diagram.nameOf(id))
-          : null,
-      );
+    const sayOf = (readouts: Readouts): void => this.#say(this.#format(readouts));
     const { time } = this;
-    if (!unit || !Number.isFinite(time)) return sayOf(diagram.readouts);
+    if (entry === undefined || !Number.isFinite(time)) return sayOf(diagram.readouts);
     diagram.readoutsAt(time).then(
       (readouts) => {
         if (diagram === this.#diagram && time === this.time && name === this.name.trim()) sayOf(readouts);
@@ -221,6 +221,16 @@ export class DsValue extends Companion {
       // Its own text does.
       () => undefined,
     );
+  }
+
+  #format(readouts: Readouts): string | null {
+    const diagram = this.#diagram;
+    const measures = this.#measures ?? {};
+    const name = this.name.trim();
+    const entry = entryOf(name, measures);
+    const unit = entry && measures[entry];
+    if (!diagram || !entry || !unit) return null;
+    return valueText(valueOf(diagram, readouts, pathOf(name, entry)), unit, this.text, (id) => diagram.nameOf(id));
   }
 
   #say(said: string | null): void {

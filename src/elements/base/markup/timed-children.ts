@@ -74,29 +74,44 @@ export function diagramOf(child: Element): Element | null {
   return null;
 }
 
-/** Reads the children of a diagram, in their order. Nothing throws; what cannot be read is left out and told. */
-export function readTimedChildren(host: Element): TimedChildren {
+/**
+ * Reads the children of a diagram, in their order. Nothing throws; what cannot be read is left out and told.
+ *
+ * @param readouts - What the values in notes show, if not the current moment.
+ */
+export function readTimedChildren(host: Element, readouts?: Readouts): TimedChildren {
   const found = [...host.querySelectorAll(selector)].filter((child) => diagramOf(child) === host);
   const values = found.flatMap((child) => [...child.querySelectorAll<Value>('ds-value,[data-ds="value"]')]);
-  const script = parseTimedChildren(found);
+  const script = parseTimedChildren(
+    found.map((child) => ({
+      localName: child.localName,
+      attributes: child.attributes,
+      textContent: wordsOf(child, readouts),
+    })),
+  );
   if (values.length === 0) return script;
   // Notes are not seen where they stand, so that the loader does not come for what is in them.
   loadPart(() => import('../../value/ds-value.ts')).catch(() => undefined);
   return { ...script, faults: [...script.faults, ...values.flatMap(({ faults }) => faults ?? [])] };
 }
 
+type Readouts = { readonly [name: string]: Plain };
+
 /** A value in a sentence, as far as its code has come. */
-type Value = Element & { readonly said?: string | null; readonly faults?: readonly Phrase[] };
+type Value = Element & { textFor?(readouts?: Readouts): string | null; readonly faults?: readonly Phrase[] };
 
 /** What begins a line: its words are not those before it. */
 export const lines = /^(?:br|p|div|li|h[1-6]|blockquote)$/;
 
 /** The words of a note, with what its values say now. A note that was not closed holds the children behind it, which speak for themselves. */
-function wordsOf(node: Node): string {
-  const { said, localName } = node as Value;
+function wordsOf(node: Node, readouts?: Readouts): string {
+  const { localName } = node as Value;
+  const said = (node as Value).textFor?.(readouts);
   if (typeof said === 'string') return said;
   if (node instanceof Text) return node.data;
-  const words = [...node.childNodes].map((child) => ((child as Element).matches?.(selector) ? '' : wordsOf(child)));
+  const words = [...node.childNodes].map((child) =>
+    (child as Element).matches?.(selector) ? '' : wordsOf(child, readouts),
+  );
   return lines.test(localName) ? ` ${words.join('')} ` : words.join('');
 }
 
@@ -173,10 +188,7 @@ function readNote(
 ): Caption {
   const written = fields.get('until');
   const until = parseDuration(written ?? '').value;
-  const text = ('childNodes' in element ? wordsOf(element as Element) : (element.textContent ?? ''))
-    .slice(0, 4096)
-    .replace(/\s+/g, ' ')
-    .trim();
+  const text = (element.textContent ?? '').slice(0, 4096).replace(/\s+/g, ' ').trim();
   const letters = [...text];
   const strange = [...fields.keys()].filter((name) => !/^(?:time|until|look|expect)$/.test(name));
   const expect = fields.get('expect');

@@ -60,7 +60,7 @@ export class Film<Config extends object, State> {
   /** Reserves space in every frame for the captions of these times. */
   async reserveCaptions(times: readonly number[]): Promise<void> {
     for (const [index, ms] of times.entries()) {
-      this.#captions.add(this.#source.captionAt(this.#momentAt(ms)));
+      this.#captions.add(this.#source.captionAt(this.momentAt(ms)));
       // Keeps the page responsive.
       if (index % 25 === 24) await new Promise((resolve) => setTimeout(resolve));
     }
@@ -69,7 +69,7 @@ export class Film<Config extends object, State> {
   /** An opaque SVG image of one moment. */
   frameAt(ms: number): string {
     const { concept, look, captionAt } = this.#source;
-    const moment = this.#momentAt(ms);
+    const moment = this.momentAt(ms);
     const builder = new PictureBuilder();
     concept.draw(moment, builder);
     return stillText(builder.picture(), concept.marks, {
@@ -79,7 +79,7 @@ export class Film<Config extends object, State> {
     });
   }
 
-  #momentAt(ms: number): Moment<State> {
+  momentAt(ms: number): Moment<State> {
     const { concept, specs, moment: base, look } = this.#source;
     this.#run.seek(ms);
     const { timeline } = this.#run;

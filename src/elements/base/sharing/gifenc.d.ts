@@ -19,5 +19,5 @@ declare module 'gifenc' {
   const main:
     | typeof GIFEncoder
     | { GIFEncoder: typeof GIFEncoder; quantize: typeof quantize; nearestColorIndex: typeof nearestColorIndex };
-  export default main;
+  export { main as default };
 }

@@ -6,6 +6,7 @@ import type { Stage } from '../stage/index.ts';
 import { readColours } from '../style/index.ts';
 import type { ViewModel } from '../view-model.ts';
 import type { ClipOptions } from './clip.ts';
+import type { FilmSource } from './film.ts';
 import { grownStillSize, stillRoom, stillSize } from './still-size.ts';
 import type { StillLook } from './still.ts';
 
@@ -16,6 +17,8 @@ export interface ImageOptions {
   readonly width?: number;
   /** In px, 120–4096; when absent 8:5, and a square up to 460 px of width. */
   readonly height?: number;
+  /** `false` leaves out the caption. */
+  readonly captions?: boolean;
 }
 
 /** Bounds of the sides of an image in px. */
@@ -40,30 +43,39 @@ export class PictureExport<Config extends object, State> {
     if (this.#session.clock.underway) await this.#session.clock.arrived();
     const { type = 'png' } = options;
     if (type !== 'png' && type !== 'svg') throw new RangeError('toImage({type}) is "png" or "svg"');
+    const { host } = this.#context;
+    const { current } = this.#session;
     const usual = this.#lookFor('toImage', options);
-    const look = this.#session.current.concept.growth ? await this.#grown(usual, options) : usual;
+    const look = current.concept.growth ? await this.#grown(usual, options) : usual;
     const picture = this.#stage.picture(look.size.tall, stillRoom(look.size));
     if (!picture) throw new Error('there is no picture of a model that stopped');
-    const { stillImage } = await loadPart(() => import('./still-image.ts'));
-    return stillImage(picture, this.#session.current.concept.marks, look, type, this.#context.host.ownerDocument);
+    // The diagram may move on while the code loads, so the moment is noted first.
+    const source = this.#sourceFor(look);
+    const { nowMs } = current;
+    const { stillImage, captionedLook } = await loadPart(() => import('./still-image.ts'));
+    const captioned = options.captions === false ? look : await captionedLook(source, host, current, nowMs);
+    return stillImage(picture, current.concept.marks, captioned, type, host.ownerDocument);
   }
 
   /** A stretch of the run as a film; the diagram stays where it is. */
   async toClip(options: ClipOptions): Promise<Blob> {
-    const { settings, host } = this.#context;
-    const look = this.#lookFor('toClip', options);
+    const source = this.#sourceFor(this.#lookFor('toClip', options));
+    const { recordClip } = await loadPart(() => import('./clip.ts'));
+    const look = await this.#grown(source.look, options);
+    return recordClip({ ...source, look }, this.#context.host, this.#session.current, options);
+  }
+
+  #sourceFor(look: StillLook): Omit<FilmSource<Config, State>, 'captionAt'> {
+    const { settings } = this.#context;
     const { run, current, moment } = this.#session;
-    const source = {
+    return {
       concept: current.concept,
       specs: settings.specs,
       recipe: { ...run.recipe, actions: run.actions },
       speed: Number(settings.get('speed')),
       moment: moment.now,
       look,
-      document: host.ownerDocument,
     };
-    const { recordClip } = await loadPart(() => import('./clip.ts'));
-    return recordClip({ ...source, look: await this.#grown(look, options) }, options);
   }
 
   async #grown(look: StillLook, { height }: Pick<ImageOptions, 'height'>): Promise<StillLook> {

@@ -1,8 +1,26 @@
 /** A picture as a file. A chunk of its own: few pages ask for it. */
 import type { FlatMarks } from '../../../scene/flat/marks.ts';
 import type { Picture } from '../../../scene/picture.ts';
+import type { CurrentRun } from '../playback/index.ts';
+import { withCaption } from './captions.ts';
+import { Film } from './film.ts';
+import type { FilmSource } from './film.ts';
+import { captionsOf } from './live-story.ts';
 import { stillText } from './still.ts';
 import type { StillLook } from './still.ts';
+
+/** The look of a still with the caption at `ms`. */
+export async function captionedLook<Config extends object, State>(
+  source: Omit<FilmSource<Config, State>, 'captionAt'>,
+  host: Element,
+  current: CurrentRun<Config, State>,
+  ms: number,
+): Promise<StillLook> {
+  const captionAt = await captionsOf(host, current);
+  // Models change their state in place, so a moment that has passed is replayed.
+  const moment = current.nowMs === ms ? source.moment : new Film({ ...source, captionAt }).momentAt(ms);
+  return withCaption(source.look, captionAt(moment));
+}
 
 /** Paints an SVG text on a canvas, which it fills. Rejects where a policy of the page bars `blob:` images. */
 export async function paintSvg(

@@ -10,6 +10,7 @@ import { icon } from '../icons.ts';
 import { factLine, legendItems } from '../legend-and-facts.ts';
 import { ICONS } from './icons.ts';
 import { sheetHead } from './keys.ts';
+import { SaveButtons } from './save-buttons.ts';
 import { speedSelect } from './transport.ts';
 import { offerOf, verbsOf } from './verbs.ts';
 
@@ -72,6 +73,7 @@ export function textAction(view: ViewModel, spec: ActionSpec, target?: string): 
 export class MoreSheet {
   readonly #view: ViewModel;
   readonly #requests: MoreRequests;
+  readonly #save: SaveButtons;
   #choice: CameraChoice | null = null;
   #node = '';
   #from = '';
@@ -81,6 +83,7 @@ export class MoreSheet {
   constructor(view: ViewModel, requests: MoreRequests) {
     this.#view = view;
     this.#requests = requests;
+    this.#save = new SaveButtons(view);
     // It has come by now: it moves the picture.
     loadPart(() => import('../../stage/motion.ts')).then(
       (moving) => {
@@ -116,7 +119,7 @@ export class MoreSheet {
         ><button type="button" class="button" @click=${() => this.#requests.openTable()}>
           ${text('ui.table.show')}</button
         ><button type="button" class="button" @click=${() => this.#requests.openKeys()}>${text('ui.keys')}</button
-        >${this.#readouts()}${this.#requests.copy.buttons()}${this.#fullScreen()}${this.#camera()}
+        >${this.#readouts()}${this.#requests.copy.buttons()}${this.#save.render()}${this.#fullScreen()}${this.#camera()}
       </div>
       ${this.#requests.copy.field()}
       ${view.flatBecause === null ? nothing : html`<p class="quiet">${text(view.flatBecause === 'slow' ? 'ui.flat.slow' : view.flatBecause === 'context-lost' ? 'ui.flat.lost' : 'ui.flat.no')}</p>`}

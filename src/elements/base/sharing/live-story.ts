@@ -1,0 +1,32 @@
+/** What exports need to know about the story of a diagram on a page. */
+import { readTimedChildren } from '../markup/index.ts';
+import type { CurrentRun } from '../playback/index.ts';
+import { loadCaptions } from './captions.ts';
+import type { CaptionAt } from './captions.ts';
+
+/** A `<ds-value>` in a note shows the value of each frame, not the one that is on screen. */
+export function captionsOf<Config extends object, State>(
+  host: Element,
+  { concept, scenario }: CurrentRun<Config, State>,
+): Promise<CaptionAt<State>> {
+  const { notes } = readTimedChildren(host);
+  return loadCaptions(
+    concept,
+    scenario,
+    notes,
+    (note, moment) => readTimedChildren(host, concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',
+  );
+}
+
+/** Playback after the last action or caption, in s. */
+const AFTERMATH_SECONDS = 8;
+
+/** The end of the story. If it has none, or the reader went past it, a moment that shows the effect of the last action. */
+export function endOfStory<Config extends object, State>(current: CurrentRun<Config, State>): number {
+  const { run, storyMs, nowMs, children, scenario } = current;
+  const after = (ms: number): number => ms + AFTERMATH_SECONDS * run.paceAt(ms);
+  const hasEnd = Number.isFinite(storyMs);
+  const actions = run.actions.filter(({ by }) => !hasEnd || by === 'user').map(({ timeMs }) => after(timeMs));
+  const notes = [...children.notes, ...(scenario?.notes ?? [])].map(({ fromMs }) => after(fromMs));
+  return Math.max(nowMs, ...actions, ...(hasEnd ? [storyMs] : [after(0), ...notes]));
+}

@@ -1,0 +1,72 @@
+/** Buttons that download the diagram as a PNG or a GIF, for sites that allow no script. */
+import { html } from 'lit';
+import type { TemplateResult } from 'lit';
+import type { ClipOptions, ImageOptions } from '../../sharing/index.ts';
+import type { ViewModel } from '../../view-model.ts';
+
+/** The buttons need only the public methods of the element. */
+interface Diagram extends Element {
+  toImage(options: ImageOptions): Promise<Blob>;
+  toClip(options: ClipOptions): Promise<Blob>;
+}
+
+/** Files are viewed elsewhere, so their size does not depend on this screen. */
+const IMAGE_WIDTH = 1600;
+const ANIMATION_WIDTH = 760;
+
+const diagramOf = ({ target }: Event): Diagram => ((target as Node).getRootNode() as ShadowRoot).host as Diagram;
+
+export class SaveButtons {
+  readonly #view: ViewModel;
+  #rendering: AbortController | null = null;
+  #percent = 0;
+
+  constructor(view: ViewModel) {
+    this.#view = view;
+  }
+
+  render(): TemplateResult {
+    const { text } = this.#view;
+    return html`<button type="button" class="button" @click=${this.#saveImage}>${text('ui.save.image')}</button
+      ><button type="button" class="button" @click=${this.#saveAnimation}>
+        ${this.#rendering ? text('ui.save.cancel', { percent: this.#percent }) : text('ui.save.animation')}
+      </button>`;
+  }
+
+  readonly #saveImage = (event: Event): Promise<void> => {
+    const diagram = diagramOf(event);
+    return this.#download(diagram, 'png', diagram.toImage({ width: IMAGE_WIDTH }));
+  };
+
+  readonly #saveAnimation = async (event: Event): Promise<void> => {
+    if (this.#rendering) return this.#rendering.abort();
+    const diagram = diagramOf(event);
+    const { signal } = (this.#rendering = new AbortController());
+    const onProgress = (share: number): void => {
+      if (!diagram.isConnected) this.#rendering?.abort();
+      // Coarse steps, because screen readers announce each change of the focused button.
+      this.#percent = Math.floor(share * 10) * 10;
+      this.#view.requestUpdate();
+    };
+    onProgress(0);
+    await this.#download(diagram, 'gif', diagram.toClip({ type: 'gif', width: ANIMATION_WIDTH, signal, onProgress }));
+    this.#rendering = null;
+    this.#view.requestUpdate();
+  };
+
+  async #download(diagram: Diagram, extension: string, file: Promise<Blob>): Promise<void> {
+    const view = this.#view;
+    try {
+      const link = diagram.ownerDocument.createElement('a');
+      link.href = URL.createObjectURL(await file);
+      link.download = `${diagram.localName.slice('ds-'.length)}.${extension}`;
+      link.click();
+      // The browser may ask for confirmation before it reads the file.
+      setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+      view.answer(view.text('ui.save.done', { name: link.download }));
+    } catch (error) {
+      const { name, message } = error as Error;
+      if (name !== 'AbortError') view.answer(view.text('ui.save.failed', { why: message }));
+    }
+  }
+}
