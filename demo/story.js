@@ -31,11 +31,14 @@ export function recordActions(figure, add) {
     if (before) return;
     before = unwrittenLines(figure);
     const until = laterEnd(figure);
+    const { playing } = figure;
     // The event comes before the action, which may still be rejected.
     queueMicrotask(() => {
       const lines = unwrittenLines(figure).filter((line, index) => line !== before[index]);
       before = null;
       if (lines.length > 0) add(lines, until);
+      // Acting at the end of a story resumes it, but the author may want to caption this moment.
+      if (!playing) figure.pause();
     });
   });
 }

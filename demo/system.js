@@ -23,6 +23,8 @@ function draw(text) {
   shown = text;
   const { attributes, children, words } = systemIn(text);
   const given = new Map(attributes.map(({ name, value }) => [name, value]));
+  // An author who paused the diagram stays at that moment while the text changes.
+  if (figure.hasAttribute('paused')) given.set('paused', '');
   for (const { name } of [...figure.attributes]) if (name !== 'id' && !given.has(name)) figure.removeAttribute(name);
   for (const [name, value] of given) if (figure.getAttribute(name) !== value) figure.setAttribute(name, value);
   figure.replaceChildren(words, ...children.map(elementOf));

@@ -46,6 +46,7 @@ describe('writing by doing', () => {
       one('.caption-form button').click();
       await until(() => view.location.hash.includes('ds-note'), 'the draft');
       assert.equal(figure().snapshot().actions.length, groups ? 2 : 1);
+      assert.equal(figure().playing, false);
 
       const [script, markup] = one('#snippet').textContent.split('</script>');
       assert.match(script!, /^<script type="module" src="http.*ds-elements\.js">$/);
