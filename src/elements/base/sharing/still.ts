@@ -34,10 +34,10 @@ export interface StillLook {
  */
 export function stillText(picture: Picture, marks: readonly FlatMarks[], look: StillLook): string {
   const { size, colours, scheme, title, clause, description, language, rightToLeft, background, footer } = look;
-  const frame = { ...size.laid, inset: { top: HEADER, right: 0, bottom: footer?.height ?? 0, left: 0 } };
+  const frame = { ...size.laid, inset: { top: HEADER, right: 0, bottom: 0, left: 0 } };
   return svgText({ picture, frame, colours, scheme }, marks, {
     ...(background !== undefined && { background }),
-    ...(footer && { overlay: footer.markup }),
+    ...(footer && { footer }),
     title,
     description,
     language,
