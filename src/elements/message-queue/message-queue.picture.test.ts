@@ -148,6 +148,26 @@ describe('The picture of event streaming', () => {
     }
   });
 
+  it('puts a pin before the first tile exactly when its record has scrolled out of view', () => {
+    const run = scenario('default', 0);
+    let hidden = 0;
+    for (let at = 8000; at <= 26_000; at += 700) {
+      run.advance(at * ms);
+      const picture = pictureOf(run, { tall: true });
+      const layout = layoutOf(run.state, true);
+      for (const row of layout.rows) {
+        const first = windowOf(run.state, row, layout.slots).tiles[0] ?? assert.fail(row.id);
+        for (const { name, committed } of run.state.groups.values()) {
+          const pin = solid(picture, `${row.id}/pin/${name}`) ?? assert.fail(name);
+          const older = committed.get(row.partition)! < first.offset;
+          assert.equal(pin.x < layout.tilesX, older, `${row.id} ${name} at ${at} ms`);
+          if (older) hidden += 1;
+        }
+      }
+    }
+    assert.ok(hidden > 0);
+  });
+
   it('lets a lane start at the broker that leads it, also after a failover', () => {
     const run = scenario('broker-failure', 5000);
     const start = (): { readonly x: number; readonly z: number } => {

@@ -155,8 +155,9 @@ function drawMember(
     id: `${id}/work`,
     shape: 'tile',
     x: at.x - 0.5 * scale,
-    z: at.z + 0.42 * scale,
-    width: tall ? 0.48 : 0.34,
+    // On a phone the offset must clear the name of the member, or it is left out.
+    z: at.z + (tall ? 0.62 : 0.42) * scale,
+    width: tall ? 0.54 : 0.34,
     depth: 0.34,
     height: 0.22,
     role: 'broker',

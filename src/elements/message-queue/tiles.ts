@@ -21,7 +21,7 @@ export interface ShownRecords {
   /** Records after the last tile: of a replica that went on without its leader. */
   readonly later: number;
   readonly endOffset: number;
-  /** Place of an offset among the tiles: that of the first record not before it; 0 when it lies before the window. */
+  /** Place of an offset among the tiles: that of the first record not before it; -1 if that is before the window. */
   readonly placeOf: (offset: number) => number;
 }
 
@@ -55,6 +55,7 @@ export function windowOf(state: QueueState, row: Row, slots: number): ShownRecor
     ? firstShown(leader === replica ? records : all(leader), slots - 1)
     : Math.max(...copies.map((copy) => firstShown(all(copy), slots - 1)));
   const later = records.filter(({ offset }) => offset >= from);
+  const lastHidden = records[records.length - later.length - 1];
   const shown = later.slice(0, slots);
   const truth = leader === null || leader === replica ? null : new Set(all(leader));
   const newest = replica.state.leader === row.replica || row.replica === null ? records.at(-1) : undefined;
@@ -70,6 +71,7 @@ export function windowOf(state: QueueState, row: Row, slots: number): ShownRecor
     later: later.length - shown.length,
     endOffset: replica.log.endOffset,
     placeOf: (offset) => {
+      if (lastHidden && offset <= lastHidden.offset) return -1;
       const at = tiles.findIndex((tile) => tile.offset >= offset);
       return at < 0 ? tiles.length : at;
     },
