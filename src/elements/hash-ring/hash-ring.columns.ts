@@ -27,11 +27,12 @@ export class LastResult<Made> {
   }
 }
 
-const owners: readonly Role[] = ['owner-1', 'owner-2', 'owner-3', 'owner-4'];
+/** Short arcs have no room for a pattern, so a server that joins the default four has its own colour, as in charts. */
+const owners: readonly Role[] = ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'client'];
 const patterns = ['plain', 'stripes', 'dots'] as const;
 
-/** Four hues in the order of the servers, then the same with stripes, then with dots. */
-export const ownerRole = (server: number): Role => (server === 0 ? 'idle' : owners[(server - 1) % 4]!);
+/** Hues repeat every five servers and patterns change every four, so the first twelve all look different. */
+export const ownerRole = (server: number): Role => (server === 0 ? 'idle' : owners[(server - 1) % owners.length]!);
 export const ownerPattern = (server: number): (typeof patterns)[number] =>
   patterns[Math.floor((server - 1) / 4) % 3] ?? 'plain';
 
