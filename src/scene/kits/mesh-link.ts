@@ -9,7 +9,7 @@ export interface MeshLinkSpec {
   readonly role: Role;
   /** Mutual TLS: two lines and two padlocks. */
   readonly mtls: boolean;
-  /** One padlock in its middle, where those of neighbours would pile up at its ends. */
+  /** One padlock, in the middle or before the label, where those of neighbours would pile up at its ends. */
   readonly narrow?: boolean;
   /** Share of the calls, 0–1: width of the lines and their distance. */
   readonly weight: number;
@@ -44,7 +44,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
     x: from.x + ((to.x - from.x) * s) / length,
     z: from.z + ((to.z - from.z) * s) / length,
   });
-  if (mtls && spec.narrow) padlock(picture, `${id}/lock-a`, along(length / 2));
+  if (mtls && spec.narrow) padlock(picture, `${id}/lock-a`, along(length * (label === '' ? 0.5 : 0.28)));
   else if (mtls && length > 2.2 * LOCK + 0.4) {
     padlock(picture, `${id}/lock-a`, along(LOCK));
     padlock(picture, `${id}/lock-b`, along(length - LOCK));
