@@ -1,9 +1,6 @@
 /** The same flowchart in `<ds-system>` and in mermaid: time to the first picture and bytes, each with an empty cache. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { launchBrowser } from '../browser/browser.mjs';
-import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 
 const runs = 3;
@@ -34,12 +31,6 @@ const pages = {
 };
 
 function servePage(context, next) {
-  // The development server would transform scripts and append source maps to them.
-  if (/^\/(?:cdn|node_modules\/mermaid)\/.*\.m?js$/.test(context.path) && !context.path.includes('..')) {
-    context.type = 'js';
-    context.body = readFileSync(join(root, context.path));
-    return;
-  }
   if (context.path !== '/bench-flowchart') return next();
   context.type = 'html';
   context.body = `<!doctype html><body style="margin:0">
