@@ -163,6 +163,7 @@ function paint(name, value) {
 function showStrip(of, strip) {
   of.strip = part('strip').value = strip;
   of.figure.querySelector('ds-chart, ds-sequence')?.remove();
+  of.figure.classList.toggle('with-strip', Boolean(strip));
   if (strip) of.figure.append(make(`ds-${strip}`));
 }
 

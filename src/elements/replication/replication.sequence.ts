@@ -31,8 +31,9 @@ function styleOf(message: Message | PeerMessage, state: StrategyState): MessageS
       return { role, weight: 'story', label: 'connect' };
     case 'base-backup':
       return { role, weight: 'story', label: 'snapshot' };
-    case 'reset': return { role: 'idle', weight: 'routine', label: 'connection-failed' };
-case 'refuse':
+    case 'reset':
+      return { role: 'idle', weight: 'routine', label: 'connection-failed' };
+    case 'refuse':
       return { role: 'idle', weight: 'story', label: 'rejected' };
     case 'store':
       return { role: 'primary', weight: 'traffic', label: message.why };

@@ -68,7 +68,7 @@ export const timeViewStyles = css`
     outline: 2px solid var(--_focus);
     outline-offset: 2px;
   }
-  .plot:has(.scrubber:not(.pointed) :focus-visible) .thumb {
+  .scrubber:not(.pointed):focus-within {
     outline: 2px solid var(--_focus);
     outline-offset: 2px;
     border-radius: 12px;

@@ -206,7 +206,8 @@ export class Shell {
   }
 
   #facts(): TemplateResult {
-    return html`<div class="line ${this.#view.noControls ? 'beside' : ''}" part="readouts">
+    const { noControls, narrated } = this.#view;
+    return html`<div class="line ${noControls ? 'beside' : ''} ${narrated ? 'narrated' : ''}" part="readouts">
       ${factLine(this.#view)}
     </div>`;
   }

@@ -33,7 +33,7 @@ export const unboxedStyles = css`
     row-gap: 0;
     max-inline-size: 40%;
   }
-  .unboxed .header:not(:has(.line p)) .legend {
+  .unboxed .line.narrated ~ .legend {
     max-inline-size: 52%;
   }
   .unboxed slot[name='strip'] {
