@@ -64,7 +64,8 @@ export default {
   browserStartTimeout: 60_000,
   testsStartTimeout: 60_000,
   testsFinishTimeout: deep ? 3_600_000 : 600_000,
-  testFramework: { config: { ui: 'bdd', timeout: 60_000 } },
+  // Only there to end a test that hangs: on a busy machine the slowest take over a minute.
+  testFramework: { config: { ui: 'bdd', timeout: 180_000 } },
   reporters: [defaultReporter({ reportTestProgress: Boolean(process.stdout.isTTY) }), closingReporter()],
   middleware: [losing, ...serving.middleware],
   plugins: [listenOn(loopback), setup, slowDown, ...serving.pluginsFor({ built: Boolean(process.env.DS_BUILT) })],

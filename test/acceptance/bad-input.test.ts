@@ -71,7 +71,6 @@ for (const { tag, type, node } of elements) {
     }
 
     it('any attribute may hold anything: message on the page, event, and one warning each', async function () {
-      this.timeout(40_000);
       const first = figureIn(put(`<${tag} paused view="2d"></${tag}>`));
       await first.ready;
       const lines = await warningsOf(async () => {
@@ -112,7 +111,6 @@ for (const { tag, type, node } of elements) {
     });
 
     it('any property may be given anything', async function () {
-      this.timeout(40_000);
       const figure = figureIn(put(`<${tag} paused view="2d"></${tag}>`));
       await figure.ready;
       await warningsOf(async () => {

@@ -23,7 +23,6 @@ describe('a run that was copied', () => {
   });
 
   it('as markup is the same run at the same moment, with all that was done', async function () {
-    this.timeout(60_000);
     for (const slug of slugs) {
       const runs = await goldenRuns(slug);
       for (const { scenario, seed, acts } of [...runs.filter((run) => run.acts.length > 0), ...runs.slice(-1)]) {

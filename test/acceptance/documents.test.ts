@@ -281,7 +281,6 @@ for (const file of ['authors-guide.md', 'your-own-system.md', 'charts.md', 'sequ
 
     for (const { heading, markup } of examples) {
       it(`${heading}: its example runs to its end without a complaint, and keeps what it expects`, async function () {
-        this.timeout(30_000);
         const box = await mount(markup);
         const breaches: string[] = [];
         box.addEventListener('ds-violation', ({ detail }) => breaches.push(`${detail.verdict}: ${detail.message}`));
@@ -303,7 +302,6 @@ for (const file of ['authors-guide.md', 'your-own-system.md', 'charts.md', 'sequ
 
     for (const { heading, markup } of examples.filter((example) => example.markup.includes('commandfor'))) {
       it(`${heading}: its buttons are obeyed`, async function () {
-        this.timeout(30_000);
         const box = await mount(markup);
         assert.ok((await pressAll(box)) > 0);
       });

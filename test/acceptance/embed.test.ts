@@ -26,7 +26,6 @@ describe('a diagram in a frame', () => {
 
   for (const { tag } of elements) {
     it(`<${tag}> fills it, takes its attributes from the address and leads to the guide`, async function () {
-      this.timeout(40_000);
       const page = await embedded(
         `element=${tag}&seed=abc&view=2d&paused&label=${encodeURIComponent('<b>"1" & 2</b>')}`,
       );
@@ -97,7 +96,6 @@ describe('a diagram in a frame', () => {
   });
 
   it('tells the page around how high it would like to be, and works where a frame may only run scripts', async function () {
-    this.timeout(40_000);
     const frame = frameOf(600, 300);
     frame.setAttribute('sandbox', 'allow-scripts');
     const heard: { type: string; element: string; height: number }[] = [];

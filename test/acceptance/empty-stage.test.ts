@@ -5,7 +5,6 @@ import { conceptOf, runOf, slugs } from '../golden.ts';
 describe('an empty stage', () => {
   for (const slug of slugs) {
     it(`of ${slug} runs without a fault or a caption`, async function () {
-      this.timeout(30_000);
       const concept = await conceptOf(slug);
       const { actions, notes, untilMs } = concept.scenarios.get('none') ?? assert.fail('there is none');
       assert.deepEqual([actions, notes, untilMs], [[], undefined, undefined]);

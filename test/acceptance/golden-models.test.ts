@@ -5,7 +5,6 @@ import { conceptOf, goldenRuns, hashesOf, slugs } from '../golden.ts';
 describe('the models', () => {
   for (const slug of slugs) {
     it(`of ${slug} come to the state on record in every scenario`, async function () {
-      this.timeout(60_000);
       const concept = await conceptOf(slug);
       const runs = await goldenRuns(slug);
       assert.deepEqual(

@@ -8,7 +8,6 @@ describe('the examples of the guide', () => {
   afterEach(leave);
 
   it('play in view, and a quiz marks the answer', async function () {
-    this.timeout(60_000);
     const { page, view, one, all } = await visit('/demo/index.html', { width: 390, height: 800 });
     page.documentElement.style.scrollBehavior = 'auto';
     const playsInView = (selector: string) =>

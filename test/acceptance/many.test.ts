@@ -91,7 +91,6 @@ describe('many diagrams', () => {
   afterEach(clear);
 
   it('share one context, and do nothing while they are out of view or stand still', async function () {
-    this.timeout(60_000);
     const one = (at: number) =>
       `<${elements[at % elements.length]!.tag} view="3d" loading="eager" seed="${at}" style="display:block;width:320px"></${elements[at % elements.length]!.tag}>`;
     const box = put(
@@ -131,7 +130,6 @@ describe('many diagrams', () => {
   });
 
   it('that come and go leave nothing behind', async function () {
-    this.timeout(60_000);
     const listening = new Map<string, number>();
     const count = (target: EventTarget, where: string) => {
       const { addEventListener, removeEventListener } = target;

@@ -27,7 +27,6 @@ const holds: { readonly [unit in Unit]: (value: Plain) => boolean } = {
 describe('the table of read-outs', () => {
   for (const slug of slugs) {
     it(`of ${slug} names what there is, in its unit`, async function () {
-      this.timeout(60_000);
       const concept = await conceptOf(slug);
       const measures = (await concept.measures?.()) ?? assert.fail('no table');
       const seen = new Set<string>();

@@ -37,7 +37,6 @@ async function visit(script: string, markup: string) {
 
 describe('a page in an older browser', () => {
   it('has diagrams that load a run, follow each other, take another size, and are saved', async function () {
-    this.timeout(60_000);
     const { frame, errors, figure } = await visit(
       laterFeatures.map(taken).join(''),
       '<ds-hash-ring id="a" view="2d" paused></ds-hash-ring><ds-hash-ring id="b" sync="a" view="2d" paused></ds-hash-ring>',
@@ -73,7 +72,6 @@ describe('a page with an old library', () => {
     'no entries()': 'delete Array.prototype.entries;',
   }))
     it(`has diagrams that run: ${name}`, async function () {
-      this.timeout(60_000);
       const { frame, errors, figure } = await visit(
         `${script} const had = Boolean([].entries); globalThis.theirs = () => [Array.from('ab').length, had && [5, 6].entries()[1]];`,
         '<ds-hash-ring id="a" view="2d" paused></ds-hash-ring>',

@@ -48,7 +48,6 @@ for (const [width, pages] of [
 ] as const) {
   for (const page of pages) {
     it(`the page ${page} at ${width} px says nothing on the console, runs its diagrams and does not scroll sideways`, async function () {
-      this.timeout(60_000);
       const address = `/demo/${page}.html`;
       const source = await (await fetch(address)).text();
       const frame = document.createElement('iframe');
@@ -102,7 +101,6 @@ for (const [width, pages] of [
 }
 
 it('the guide names the current chapter, and the list of its bar closes once another one is chosen', async function () {
-  this.timeout(60_000);
   const frame = document.createElement('iframe');
   frame.style.cssText = 'position:fixed;inset:0 auto auto 0;border:0;width:360px;height:700px';
   frame.src = '/demo/index.html';

@@ -29,7 +29,6 @@ describe('two figures side by side', () => {
   afterEach(clear);
 
   it('lose confirmed writes without waiting for copies, and none with it', async function () {
-    this.timeout(30_000);
     const figure = await pair(`
       <ds-replication id="sync" ${figureSize} scenario="primary-crash" mode="sync" acks="2" expect="no-lost-write" until="3s"></ds-replication>
       <ds-replication id="async" ${figureSize} sync="sync" scenario="primary-crash" mode="async" expect="no-lost-write" until="3s"></ds-replication>
@@ -64,7 +63,6 @@ describe('two figures side by side', () => {
   });
 
   it('keep or lose a leader when a server with a higher term comes back, by pre-vote', async function () {
-    this.timeout(30_000);
     const figure = await pair(`
       <ds-raft-cluster id="off" ${figureSize} scenario="rejoin-disruption" until="1800ms" loop></ds-raft-cluster>
       <ds-raft-cluster id="on" ${figureSize} sync="off" scenario="rejoin-disruption" pre-vote until="1800ms"></ds-raft-cluster>`);

@@ -50,7 +50,6 @@ describe('the pictures', () => {
     });
 
     it(`of ${slug} are drawn whole in every scenario, wide and on phones`, async function () {
-      this.timeout(60_000);
       const concept = await conceptOf(slug);
       const { preview } = (await import(`../../src/elements/${slug}/${slug}.preview.ts`)) as {
         readonly preview: Preview<object, unknown>;

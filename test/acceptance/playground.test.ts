@@ -124,7 +124,6 @@ describe('the playground, for every element', () => {
 
   for (const { tag, node } of elements) {
     it(`turns every attribute of <${tag}> by its control, and takes it back`, async function () {
-      this.timeout(60_000);
       const bench = await nextOf(`element=${tag}&view=2d`);
       const { figure, all } = bench;
       assert.equal(bench.one('#notices').textContent, '', 'the manifest fits');
@@ -149,7 +148,6 @@ describe('the playground, for every element', () => {
     });
 
     it(`copies <${tag}> with the attributes that were changed, and as the run that it is`, async function () {
-      this.timeout(60_000);
       const bench = await nextOf(`element=${tag}&view=2d&paused=&label=${encodeURIComponent('<b>"1" & 2</b>')}`);
       const { figure, all, one } = bench;
       const fields = all('[data-attribute]').filter(
@@ -185,7 +183,6 @@ describe('the playground, for every element', () => {
     });
 
     it(`acts on <${tag}>, tells its events, and the address gives the same again`, async function () {
-      this.timeout(60_000);
       const bench = await nextOf(`element=${tag}&view=2d&seed=8&paused=`);
       const { figure, one, view } = bench;
       one('#side-actions').click();
@@ -267,7 +264,6 @@ describe('the playground', () => {
   });
 
   it('paints the diagram that stands in another colour, and gives it back', async function () {
-    this.timeout(40_000);
     const bench = await benchOf('element=ds-hash-ring&view=2d&paused=&time=2s');
     const { one, figure } = bench;
     const picture = (): string => figure().shadowRoot!.querySelector('.canvas > svg')?.outerHTML ?? '';
@@ -318,7 +314,6 @@ describe('the playground', () => {
   ];
   for (const [title, body, said] of cases) {
     it(`goes on with a manifest ${title}, and says so`, async function () {
-      this.timeout(40_000);
       const bench = await settled(await visitAfter('/demo/playground.html', withManifest(body)));
       await until(
         () => said.test(bench.one('#notices').textContent ?? ''),
@@ -376,7 +371,6 @@ describe('the playground', () => {
     [360, 740],
   ] as const) {
     it(`fits ${width} px, and an audit objects to nothing in any panel`, async function () {
-      this.timeout(60_000);
       const bench = await benchOf('element=ds-raft-cluster&view=2d&paused=&nodes=7', { width, height });
       for (const tab of ['attributes', 'actions', 'events', 'style']) {
         bench.one(`#side-${tab}`).click();
@@ -424,7 +418,6 @@ describe('the playground', () => {
   });
 
   it('finds a seed for a wish in a worker, and stops when it is told to', async function () {
-    this.timeout(120_000);
     // Made of the sources when it is first asked for, which takes longer than the page waits.
     await (await fetch('/custom-elements.json')).text();
     const bench = await benchOf('element=ds-raft-cluster&view=2d&scenario=none');

@@ -21,7 +21,6 @@ describe('a reader with nothing but a keyboard', () => {
   afterEach(clear);
 
   it('reaches the leader, crashes it, watches the election step by step, hears it, goes back, and leaves', async function () {
-    this.timeout(40_000);
     const before = put('<button class="before">before</button>');
     const figure = await show('<ds-raft-cluster paused view="2d" time="500ms"></ds-raft-cluster>');
     const after = put('<button class="after">after</button>');
@@ -188,7 +187,6 @@ describe('an audit of accessibility finds nothing', () => {
   for (const theme of ['light', 'dark']) {
     for (const width of [360, 1000]) {
       it(`in ${theme}, ${width} px wide`, async function () {
-        this.timeout(60_000);
         const found: string[] = [];
         for (const [at, [name, markup, change]] of states.entries()) {
           if ((at % 2 === 0) !== ((theme === 'light') === (width === 360))) continue;

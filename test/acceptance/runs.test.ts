@@ -16,7 +16,6 @@ describe('a run', () => {
   afterEach(clear);
 
   it('through an element is the run on record, in every scenario', async function () {
-    this.timeout(60_000);
     for (const slug of slugs) {
       for (const { scenario, seed, acts, times, hashes } of await goldenRuns(slug)) {
         const figure = make(`ds-${slug}`, { scenario, seed });
@@ -37,7 +36,6 @@ describe('a run', () => {
 
   for (const { tag, node, name } of elements) {
     it(`of <${tag}> is the same by seeking as by playing through, at random times`, async function () {
-      this.timeout(30_000);
       let draw = 2026;
       const random = () => (draw = (Math.imul(draw, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32;
       const seeker = make(tag, { seed: 9 });
@@ -156,7 +154,6 @@ describe('a run', () => {
   });
 
   it('is driven by the reading step at hand', async function () {
-    this.timeout(20_000);
     const box =
       put(`<ds-raft-cluster id="read" paused view="2d" style="position:fixed;top:0;right:0;width:400px"></ds-raft-cluster>
       <ol style="width:300px;padding-bottom:3000px">${[0, 400, 800].map((ms) => `<li style="height:500px" data-ds-for="read" data-ds-time="${ms}ms" ${ms === 800 ? 'data-ds-do="crash n2; pause"' : 'data-ds-do="pause"'}>At ${ms}</li>`).join('')}</ol>`);
@@ -183,7 +180,6 @@ describe('a run', () => {
   });
 
   it('is the same at each reading step for who reads slowly, who jumps and who has broken things', async function () {
-    this.timeout(30_000);
     const steps = ['data-ds-time="200ms"', 'data-ds-do="crash leader"', 'data-ds-time="700ms"'];
     const box =
       put(`<ds-raft-cluster id="told" scenario="election" speed="16" view="2d" style="position:fixed;top:0;right:0;width:400px"></ds-raft-cluster>

@@ -75,7 +75,6 @@ describe('saved files', () => {
   });
 
   it('are downloaded from the menu, where an animation can be cancelled', async function () {
-    this.timeout(60_000);
     const figure = await raft('scenario="none" until="6ms"');
     const press = async (label: string): Promise<void> => {
       const find = () =>

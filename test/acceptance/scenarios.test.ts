@@ -87,7 +87,6 @@ describe('scenarios as markup', () => {
 
   for (const { tag, own, node } of byHand) {
     it(`${tag} follows another of its kind, through play, seeks, faults and back`, async function () {
-      this.timeout(20_000);
       const figure = await show(
         `<${own} id="a" seed="11" view="2d" style="height: 300px"></${own}><${own} id="b" sync="a" seed="12" view="2d" style="height: 300px"></${own}>`,
       );
@@ -103,7 +102,6 @@ describe('scenarios as markup', () => {
     });
 
     it(`${tag} does to both what a reader does to one`, async function () {
-      this.timeout(20_000);
       const figure = await show(
         `<${own} id="a" paused view="2d" style="height: 300px"></${own}><${own} id="b" sync="a" paused view="2d" style="height: 300px"></${own}><button commandfor="b" command="--crash ${node}"></button>`,
       );
@@ -175,7 +173,6 @@ describe('scenarios as markup', () => {
 
   for (const { tag, verdict, scenario, timeMs, witness } of breaches) {
     it(`${tag} tells a breach of ${verdict}, and shows it`, async function () {
-      this.timeout(20_000);
       const figure = (
         await show(
           `<${tag}-by-hand id="a" paused view="2d" expect="${verdict}" scenario="${scenario}" style="height: 300px"></${tag}-by-hand>`,

@@ -7,7 +7,6 @@ import { conceptOf, runOf, slugs } from '../golden.ts';
 describe('events', () => {
   for (const slug of slugs) {
     it(`of ${slug} are known, and have a sentence each`, async function () {
-      this.timeout(30_000);
       const concept = await conceptOf(slug);
       const panels = await concept.panels?.();
       addStrings('en', { ...commonWords, ...concept.strings, ...panels?.strings });

@@ -37,7 +37,6 @@ describe('the recipe for slides', () => {
   afterEach(() => frame.remove());
 
   it('walks the notes of a diagram with the slides, forwards and backwards', async function () {
-    this.timeout(60_000);
     const text = await (await fetch('/docs/presenting.md')).text();
     const [recipe] = [...text.matchAll(/```html\n([\s\S]*?)```/g)]
       .map((match) => match[1] ?? '')

@@ -36,7 +36,6 @@ describe('on a slow machine', () => {
   afterEach(clear);
 
   it('whatever follows a seek happens at the moment that was sought', async function () {
-    this.timeout(60_000);
     const figure = show();
     void figure.seek(far);
     assert.ok(figure.currentTime < far, 'it is a long one');
@@ -50,7 +49,6 @@ describe('on a slow machine', () => {
   });
 
   it('a saved run is the same run, from a script, a file and an address', async function () {
-    this.timeout(60_000);
     assert.equal(await show().restore(saved), true);
     const { fetch } = globalThis;
     globalThis.fetch = () => Promise.resolve(new Response(JSON.stringify(saved)));
@@ -74,7 +72,6 @@ describe('on a slow machine', () => {
   });
 
   it('figures that follow each other are at the same moment of the same run', async function () {
-    this.timeout(60_000);
     const box = put(`${markup('id="leads"')}${markup('id="follows" sync="leads"')}`);
     const [leader, follower] = ['#leads', '#follows'].map((id) => figureIn(box, id)) as [Figure, Figure];
     await follower.ready;
@@ -86,7 +83,6 @@ describe('on a slow machine', () => {
   });
 
   it('a reading step acts at its time, and the page is not held up for it', async function () {
-    this.timeout(60_000);
     const box = put(
       `${markup('id="read"')}<p data-ds-for="read" data-ds-time="${far}ms" data-ds-do="slow db; pause"><a href="#read">Look</a></p>`,
     );

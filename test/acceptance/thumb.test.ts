@@ -117,7 +117,6 @@ describe('a thumb that scrolls through the guide', () => {
   for (const [width, height, sample] of sizes) {
     for (const chapter of all ? chapters : [sample]) {
       it(`finds diagram and text together in ${chapter} at ${width} × ${height}`, async function () {
-        this.timeout(120_000);
         await read(await visit('/demo/index.html', { width, height }), chapter);
       });
     }

@@ -34,7 +34,6 @@ describe('writing by doing', () => {
 
   for (const { name, address, node, groups } of cases) {
     it(`records, copies, reopens and edits a story in ${name}`, async function () {
-      this.timeout(60_000);
       const { one, figure, field, view } = await open(`/demo/${address}`);
       await figure().seek(399.125);
       assert.equal(figure().act('crash', 'nobody').ok, false);

@@ -48,21 +48,18 @@ function assertBothRun(report: Report): void {
 
 describe('on other people’s pages', () => {
   it('diagrams run under a strict content security policy with trusted types, without one report', async function () {
-    this.timeout(60_000);
     const report = await visit('strict-policy.html');
     assert.deepEqual(report.seen, []);
     assertBothRun(report);
   });
 
   it('diagrams run in a frame that may only run scripts', async function () {
-    this.timeout(60_000);
     const report = await visit('sandboxed.html', 'allow-scripts');
     assert.deepEqual(report.seen, []);
     assertBothRun(report);
   });
 
   it('nonsense in every place is answered by messages, runs no markup and stops no diagram', async function () {
-    this.timeout(60_000);
     const report = await visit('hostile-markup.html');
     assert.equal(report.injected, false);
     assert.ok(report.seen.length >= 6, report.seen.join('\n'));

@@ -48,7 +48,6 @@ describe('ds-steps', () => {
     ['what is left where an editor strips them', stripped],
   ] as const) {
     it(`stands above the text on a phone and moves with it, written in ${kind}`, async function () {
-      this.timeout(60_000);
       const { figure, box, text } = await pageWith(markup, 390, 700);
       assert.ok(box.bottom <= text.top && box.height < 0.4 * 700, `${box.bottom} above ${text.top}`);
       assert.ok(figure.shadowRoot!.querySelector('.root.compact'), 'picture and play button only');
@@ -57,7 +56,6 @@ describe('ds-steps', () => {
   }
 
   it('stands beside the text in a low window and on a desk, where it is whole', async function () {
-    this.timeout(60_000);
     const low = await pageWith(tags, 780, 390);
     assert.ok(low.text.right <= low.box.left && low.box.bottom <= 390, 'beside, and in view as a whole');
     const desk = await pageWith(tags, 1200, 800);
@@ -66,7 +64,6 @@ describe('ds-steps', () => {
   });
 
   it('fills the window as a stage, out of a narrow column but not over a sidebar, and leaves phones as they are', async function () {
-    this.timeout(60_000);
     const markup = `<nav></nav><main>${tags.replace('<ds-steps>', '<ds-steps stage>')}</main>`;
     const { page, figure } = await pageWith(markup, 1280, 720);
     const box = (selector: string): DOMRect => page.querySelector(selector)!.getBoundingClientRect();

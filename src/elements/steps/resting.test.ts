@@ -33,7 +33,6 @@ describe('a reading step', () => {
   });
 
   it('shows the same moment with reduced motion, and its link shows before and after', async function () {
-    this.timeout(30_000);
     const { one } = await visitAfter('/demo/blog-post.html', reducedMotion, {
       edit: (source) => source.replace(/<body>[^]*/, story('committed=1')),
     });

@@ -87,7 +87,6 @@ describe('what reads flowcharts', () => {
   });
 
   it('is asked for again when the network is back', async function () {
-    this.timeout(60_000);
     const { at, find } = lost('system.late.ts');
     frame = await pageWith(`<ds-system view="2d" paused>${chart}</ds-system>`, { code: at(module) });
     const figure = figureIn(frame);

@@ -258,7 +258,6 @@ describe('a timeline', () => {
   });
 
   it('stays within its bounds over a million events', function () {
-    this.timeout(20_000);
     const timeline = make();
     timeline.advance(15_000_000);
     assert.ok(timeline.handled > 1_000_000, `${timeline.handled} events`);

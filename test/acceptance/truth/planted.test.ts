@@ -121,7 +121,6 @@ const plants: { readonly [fault: string]: Plant } = {
 describe('the judges of what is said', () => {
   for (const [fault, { slug, of, from = 1, spoil }] of Object.entries(plants)) {
     it(`find ${fault}`, async function () {
-      this.timeout(60_000);
       const { concept, judge } = await courtOf(slug);
       const found = firstUntruth({ ...concept, ...spoil(concept) }, judge, { seeds: 400, from, of });
       assert.ok(found !== null, 'it got away');

@@ -29,7 +29,6 @@ describe('replication after faults', () => {
     });
 
     it(`converges and accounts for every confirmed write after random faults (${mode})`, async function () {
-      this.timeout(60_000);
       for (let seed = 1; seed <= 18; seed += 1) {
         const random = Stream.named(seed, mode);
         const nodes = Array.from({ length: random.integer(2, 5) }, (_, n) => `${letter}${n + 1}`);
@@ -90,7 +89,6 @@ describe('replication after faults', () => {
   });
 
   it('converges on one primary and one log after random faults', async function () {
-    this.timeout(60_000);
     for (let seed = 1; seed <= 6; seed += 1) {
       const random = Stream.named(seed, 'primary');
       const { actions, repairedMs } = faultsThenRepair(random, ['p1', 'r1', 'r2', 'r3'], (ms, node) => [

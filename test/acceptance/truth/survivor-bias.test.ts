@@ -43,7 +43,6 @@ describe('during an outage', () => {
     ['observability', ['s1', 's2', 'o1']],
   ] as const)
     it(`${slug} stays true through long random faults, and has nothing overdue after repair`, async function () {
-      this.timeout(60_000);
       for (let seed = 1; seed <= 2; seed += 1) {
         const random = Stream.named(seed, slug);
         const faults = [1000, 1500, 2000, 6000].map((timeMs) => ({

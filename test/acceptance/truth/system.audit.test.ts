@@ -151,7 +151,6 @@ function audit(seed: number, subject: Subject = concept): void {
 
 describe('a random system under random faults', () => {
   it('shows the numbers in its request log, names the root cause, and recovers after the repair', function () {
-    this.timeout(60_000);
     for (let seed = 1; seed <= 20; seed += 1) audit(seed);
   });
 

@@ -174,7 +174,6 @@ describe('a replayed trace', () => {
   });
 
   it('reads random traces the same whole or in shuffled pieces, and reports the outcome of the root', async function () {
-    this.timeout(60_000);
     for (let seed = 1; seed <= 15; seed += 1) {
       const random = Stream.named(seed, 'pieces');
       const whole = Array.from({ length: 8 }, (_, n) =>

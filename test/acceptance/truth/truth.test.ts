@@ -9,7 +9,6 @@ import { courtOf, judged } from './judges.ts';
 describe('what is said', () => {
   for (const slug of judged) {
     it(`by ${slug} is true under random actions at random times`, async function () {
-      this.timeout(60_000);
       const { concept, judge } = await courtOf(slug);
       for (let seed = 1; seed <= 40; seed += 1) assert.equal(hear(concept, judge, { seed })?.message ?? '', '');
     });

@@ -40,7 +40,6 @@ describe('two-phase commit after faults', () => {
   });
 
   it('judges atomicity correctly after hundreds of later transactions', async function () {
-    this.timeout(60_000);
     const busy = setAt(1000, 'transactionRate', 20);
     assert.equal((await afterBegin(12_000, ...overruled, busy)).readouts['atomic'], true);
     const late = await afterBegin(12_000, at(148, 'cut', 'p1'), busy, ...byHand(11_000, 'abort'));
@@ -48,7 +47,6 @@ describe('two-phase commit after faults', () => {
   });
 
   it('reports what the databases did and releases every lock after random faults', async function () {
-    this.timeout(60_000);
     for (let seed = 1; seed <= 15; seed += 1) {
       const random = Stream.named(seed, 'operators');
       const nodes = ['c1', 'p1', 'p2', 'p3'].slice(0, random.integer(3, 4));

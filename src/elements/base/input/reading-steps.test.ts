@@ -55,7 +55,6 @@ function setUp() {
 
 describe('reading steps', () => {
   it('have exactly one current at any place of the page, and drive their figure when they have been so for a moment', async function () {
-    this.timeout(10_000);
     const { list, orders, current, comesTo, end } = setUp();
     const driven = (...times: number[]) =>
       until(() => orders.map((order) => order?.timeMs).join() === times.join(), `the orders ${times.join()}`);

@@ -51,7 +51,6 @@ describe('a diagram whose parts were lost', () => {
     ],
   ] as const) {
     it(`says so, and has ${name} as soon as the network is back`, async function () {
-      this.timeout(60_000);
       const { at, find } = lost(file);
       const frame = document.createElement('iframe');
       frame.width = '900';

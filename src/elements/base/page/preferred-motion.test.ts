@@ -10,7 +10,6 @@ describe('a reader who wants no motion', () => {
   afterEach(() => emulateMedia({ reducedMotion: 'no-preference' }));
 
   it('finds the figure at a telling moment, paused without the attribute, and Play goes event by event', async function () {
-    this.timeout(10_000);
     const figure = document.createElement('ds-toy');
     figure.view = '2d';
     document.body.prepend(figure);

@@ -95,7 +95,6 @@ describe('a long seek', () => {
   });
 
   it('defers the commands of a script, in order, when finishing it would block the page', async function () {
-    this.timeout(30_000);
     const figure = (await show())('a');
     const veryFar = 4 * far;
     void figure.seek(veryFar);

@@ -41,7 +41,6 @@ describe('the picture in 3D', () => {
   afterEach(() => document.body.firstElementChild?.remove());
 
   it('is not begun where no GPU draws it, unless the author asks for it, then or later', async function () {
-    this.timeout(60_000);
     const figure = await show('<ds-toy paused></ds-toy>');
     await until(() => figure.matches(':state(fallback)'), 'the flat picture');
     assert.deepEqual(surfaces(figure), ['svg']);
