@@ -26,6 +26,8 @@ const commonArguments = [
   '--hide-scrollbars',
   '--mute-audio',
   '--no-first-run',
+  // Recent versions draw their toolbar as web pages, which costs more renderer processes for every window.
+  '--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup',
 ];
 
 const installedPaths = {
