@@ -21,6 +21,7 @@ const allowed = new Set([
   // Asked for by name first.
   'Float16Array',
   'VideoFrame',
+  'scheduler',
   'trustedTypes',
   // Declarations that a browser leaves out without harm.
   'accent-color',
