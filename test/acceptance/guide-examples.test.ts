@@ -1,6 +1,6 @@
 /** Quizzes and "Show me" buttons play where the reader is. */
 import { assert } from '../assert.ts';
-import { until } from './support.ts';
+import { frames, until } from './support.ts';
 import type { Figure } from './support.ts';
 import { leave, visit } from './visiting.ts';
 
@@ -23,6 +23,14 @@ describe('the examples of the guide', () => {
         3000,
       );
 
+    // A reader clicks a button that is in view. Diagrams above it change the layout while they load.
+    await until(
+      () => all('ds-steps, ds-steps > [id]').every((element) => element.matches(':defined')),
+      'the diagrams',
+      3000,
+    );
+    one('.quiz .run').scrollIntoView({ block: 'center' });
+    await frames(10);
     one('.quiz input:not([data-correct])').click();
     one('.quiz .run').click();
     await playsInView('.quiz ds-cap-theorem');
