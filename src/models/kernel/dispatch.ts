@@ -44,9 +44,13 @@ export function dispatcher<Context, Timers>(
   isDue?: (context: Context, timer: Timer<Timers>) => boolean,
 ): (context: Context, event: Scheduled) => void {
   // The queue forgets the types that `TypedWorld` checked, so they are asserted again here.
-  const table = new Map(Object.entries(handlers)) as Map<string, (context: Context, data: unknown) => void>;
+  const table = handlers as { readonly [kind: string]: (context: Context, data: unknown) => void };
+  const deliver = table['network.deliver'];
   return (context, { kind, data }) => {
-    if (isDue === undefined || isDue(context, { kind, data } as Timer<Timers>)) table.get(kind)?.(context, data);
+    if (isDue !== undefined && !isDue(context, { kind, data } as Timer<Timers>)) return;
+    // Most events are deliveries, and a call of their own can be inlined.
+    if (kind === 'network.deliver') deliver?.(context, data);
+    else table[kind]?.(context, data);
   };
 }
 

@@ -6,6 +6,8 @@
 
 const LN2_HIGH = 6.9314718036912381649e-1;
 const LN2_LOW = 1.90821492927058770002e-10;
+/** 1/23, 1/21, …, 1/3. */
+const lnSeries = Array.from({ length: 11 }, (_, at) => 1 / (23 - 2 * at));
 const view = new DataView(new ArrayBuffer(8));
 
 /** Returns 2^n exactly, for an integer −1022 ≤ n ≤ 1023. */
@@ -38,7 +40,7 @@ export function ln(x: number): number {
   const s = (mantissa - 1) / (mantissa + 1);
   const z = s * s;
   let sum = 0;
-  for (let k = 23; k >= 3; k -= 2) sum = (sum + 1 / k) * z;
+  for (let at = 0; at < lnSeries.length; at += 1) sum = (sum + lnSeries[at]!) * z;
   return exponent * LN2_HIGH + (2 * s + (2 * s * sum + exponent * LN2_LOW));
 }
 

@@ -28,6 +28,20 @@ describe('an event queue', () => {
     }
   });
 
+  it('keeps its order when a push directly follows a pop', () => {
+    const random = Stream.named(5, 'queue');
+    const list: Scheduled[] = [];
+    const queue = new EventQueue();
+    for (let seq = 0; seq < 2000; seq += 1) {
+      const item: Scheduled = { timeUs: random.integer(0, 20), seq, kind: 'k', data: null };
+      queue.push(item);
+      list.push(item);
+      list.sort(byTime);
+      while (random.chance(0.5)) assert.equal(queue.pop(), list.shift());
+      if (random.chance(0.1)) assert.deepEqual(queue.copy().sorted(), list);
+    }
+  });
+
   it('is unaffected by changes to its copy', () => {
     const queue = new EventQueue();
     for (let seq = 0; seq < 10; seq += 1) queue.push({ timeUs: 10 - seq, seq, kind: 'k', data: seq });

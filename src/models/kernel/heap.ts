@@ -3,20 +3,54 @@ import type { Scheduled } from './model.ts';
 /** A binary min-heap of events, ordered by time and then sequence number, so that ties are FIFO. */
 export class EventQueue {
   readonly #items: Scheduled[];
+  /** `pop` leaves a gap at the top. Most events schedule another, which can fill it. */
+  #hasGap = false;
 
   constructor(items: readonly Scheduled[] = []) {
     this.#items = items.slice();
   }
 
   get size(): number {
-    return this.#items.length;
+    return this.#closed().length;
   }
   peek(): Scheduled | undefined {
-    return this.#items[0];
+    return this.#closed()[0];
+  }
+
+  pop(): Scheduled | undefined {
+    const top = this.peek();
+    this.#hasGap = top !== undefined;
+    return top;
   }
 
   push(item: Scheduled): void {
-    this.#rise(item, this.#items.push(item) - 1);
+    if (this.#hasGap) this.#fill(item);
+    else this.#rise(item, this.#items.push(item) - 1);
+  }
+
+  /** Returns the items, after filling the gap with the last one. */
+  #closed(): Scheduled[] {
+    const items = this.#items;
+    if (!this.#hasGap) return items;
+    const last = items.pop()!;
+    if (items.length > 0) this.#fill(last);
+    this.#hasGap = false;
+    return items;
+  }
+
+  /** Most items belong near the bottom, so the gap sinks all the way and the item rises from there. */
+  #fill(item: Scheduled): void {
+    const items = this.#items;
+    const end = items.length;
+    let at = 0;
+    for (let child = 1; child < end; child = 2 * at + 1) {
+      // Either child is as likely to be first, so a branch on that would often be mispredicted.
+      if (child + 1 < end) child += Number(order(items[child + 1]!, items[child]!) < 0);
+      items[at] = items[child]!;
+      at = child;
+    }
+    this.#hasGap = false;
+    this.#rise(item, at);
   }
 
   /** Moves an item up from a free position to where it belongs. */
@@ -26,40 +60,23 @@ export class EventQueue {
     while (at > 0) {
       const parent = (at - 1) >> 1;
       const above = items[parent]!;
-      if (!before(item, above)) break;
+      if (order(item, above) > 0) break;
       items[at] = above;
       at = parent;
     }
     items[at] = item;
   }
 
-  pop(): Scheduled | undefined {
-    const items = this.#items;
-    const top = items[0];
-    const last = items.pop();
-    if (top === undefined || last === undefined || items.length === 0) return top;
-    // The last item nearly always belongs near the bottom, so the gap sinks all the way and the item rises from there.
-    let at = 0;
-    const end = items.length;
-    for (let child = 1; child < end; child = 2 * at + 1) {
-      if (child + 1 < end && before(items[child + 1]!, items[child]!)) child += 1;
-      items[at] = items[child]!;
-      at = child;
-    }
-    this.#rise(last, at);
-    return top;
-  }
-
   /** Entries are immutable, so a shallow copy is a full snapshot. */
   copy(): EventQueue {
-    return new EventQueue(this.#items);
+    return new EventQueue(this.#closed());
   }
   /** Returns the events ordered by time and sequence number, for hashing and inspection. */
   sorted(): Scheduled[] {
-    return this.#items.slice().sort((a, b) => a.timeUs - b.timeUs || a.seq - b.seq);
+    return this.#closed().slice().sort(order);
   }
 }
 
-function before(a: Scheduled, b: Scheduled): boolean {
-  return a.timeUs < b.timeUs || (a.timeUs === b.timeUs && a.seq < b.seq);
+function order(a: Scheduled, b: Scheduled): number {
+  return a.timeUs - b.timeUs || a.seq - b.seq;
 }

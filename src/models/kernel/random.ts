@@ -9,10 +9,11 @@ export type StreamState = readonly [number, number, number, number];
  * numbers. Seeded by splitmix32 from the run's seed and the stream's name.
  */
 export class Stream implements RandomStream {
-  #a: number;
-  #b: number;
-  #c: number;
-  #d: number;
+  // These start as numbers, or else Chrome would allocate an object for each value that needs all 32 bits.
+  #a = 0;
+  #b = 0;
+  #c = 0;
+  #d = 0;
 
   constructor(state: StreamState) {
     [this.#a, this.#b, this.#c, this.#d] = state;
@@ -34,7 +35,7 @@ export class Stream implements RandomStream {
     return [this.#a, this.#b, this.#c, this.#d];
   }
 
-  #bits(): number {
+  next(): number {
     const scrambled = Math.imul(this.#b, 5);
     const result = Math.imul((scrambled << 7) | (scrambled >>> 25), 9);
     const shifted = this.#b << 9;
@@ -44,11 +45,7 @@ export class Stream implements RandomStream {
     this.#a ^= this.#d;
     this.#c ^= shifted;
     this.#d = (this.#d << 11) | (this.#d >>> 21);
-    return result >>> 0;
-  }
-
-  next(): number {
-    return this.#bits() / 4294967296;
+    return (result >>> 0) / 4294967296;
   }
 
   integer(low: number, high: number): number {

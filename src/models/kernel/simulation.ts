@@ -167,7 +167,10 @@ export class Simulation<Config, State> {
     this.#world.nowUs = event.timeUs;
     this.#handled += 1;
     this.#parameters.model.handle(this.#state, event, this.#world);
-    this.#check(this.#handled % fullCheckEvery === 0 ? 'full' : 'event');
+    const isDue = this.#handled % fullCheckEvery === 0;
+    // Storing new events in a new array is cheaper for the garbage collector than storing them in an old one.
+    if (isDue) this.#queue = this.#queue.copy();
+    this.#check(isDue ? 'full' : 'event');
     return true;
   }
 
