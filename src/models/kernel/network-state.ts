@@ -39,7 +39,7 @@ export interface MessageRule {
 
 export interface NetworkState<Message extends Addressed> {
   nextId: number;
-  readonly inFlight: Map<string, Envelope<Message>>;
+  inFlight: Map<string, Envelope<Message>>;
   /** The last 48 lost messages, oldest first, for drawing. */
   lost: Envelope<Message>[];
   /** The sides of the partition, or null. Unlisted nodes belong to the last side. */

@@ -9,7 +9,9 @@
 import type { ActionResult, World } from './model.ts';
 import type { Addressed, Envelope, MessageRule, NetworkState } from './network-state.ts';
 import { isCut, messageType } from './network-state.ts';
+import { byName } from './prefixed.ts';
 import { refused } from './refusal.ts';
+import { renewed } from './renewed.ts';
 
 export type { Addressed, Envelope, LossReason, NetworkState } from './network-state.ts';
 export { copyNetwork, createNetwork, isCut } from './network-state.ts';
@@ -24,19 +26,27 @@ export interface NetworkSettings {
 }
 
 const keptLost = 48;
+const renewEvery = 2048;
 
 const halfWay = (envelope: { readonly sentUs: number; readonly dueUs: number }): number =>
   envelope.sentUs + Math.floor((envelope.dueUs - envelope.sentUs) / 2);
 
-const streams = new Map<string, Map<string, string>>();
+const streams = byName<{ [to: string]: string | undefined }>();
 
-/** Returns the name of a link's random stream. It is cached because every message needs it. */
-function streamOf(from: string, to: string): string {
-  let known = streams.get(from);
-  if (known === undefined) streams.set(from, (known = new Map<string, string>()));
-  let name = known.get(to);
-  if (name === undefined) known.set(to, (name = `network ${from}>${to}`));
-  return name;
+/** Returns the name of a link's random stream. Every message looks it up, so it is cached, and flattened by `join`. */
+const streamOf = (from: string, to: string): string =>
+  ((streams[from] ??= byName())[to] ??= ['network ', from, '>', to].join(''));
+
+const lastDigits = Array.from({ length: 100 }, (_, number) => `${number}`.padStart(2, '0'));
+
+let latest = { hundreds: 0, text: '' };
+
+/** Returns `m${number}`, converting only once per hundred. V8 caches each conversion, which keeps the text alive. */
+function idOf(number: number): string {
+  if (number < 100) return `m${number}`;
+  const hundreds = Math.floor(number / 100);
+  if (hundreds !== latest.hundreds) latest = { hundreds, text: `m${hundreds}` };
+  return latest.text + lastDigits[number % 100]!;
 }
 
 /** Sends a message. It always draws from the link's random stream, so changing a setting does not shift later draws. */
@@ -55,7 +65,7 @@ export function send<Message extends Addressed>(
   const factor = slow.size === 0 ? 1 : Math.max(slow.get(from) ?? 1, slow.get(to) ?? 1);
   const delayUs = Math.max(1, Math.round((settings.latencyUs + jitter * settings.jitterUs) * factor));
   let envelope: Envelope<Message> = {
-    id: `m${network.nextId}`,
+    id: idOf(network.nextId),
     message,
     sentUs: world.nowUs,
     dueUs: world.nowUs + delayUs,
@@ -63,6 +73,7 @@ export function send<Message extends Addressed>(
     reason: null,
   };
   network.nextId += 1;
+  if (network.nextId % renewEvery === 0) network.inFlight = renewed(network.inFlight);
   if (isLost)
     envelope = {
       ...envelope,

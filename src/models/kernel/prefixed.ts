@@ -1,12 +1,12 @@
+/** An empty table. Its keys are compared by identity, so a lookup is faster than in a Map, which compares their text. */
+export const byName = <Value>(): { [name: string]: Value | undefined } =>
+  Object.create(null) as { [name: string]: Value };
+
 /**
  * Returns a function that prefixes a name, such as a node id. Results are cached, because a newly built string must be
  * hashed again for each Map lookup.
  */
 export function prefixed(prefix: string): (name: string) => string {
-  const known = new Map<string, string>();
-  return (name) => {
-    let result = known.get(name);
-    if (result === undefined) known.set(name, (result = prefix + name));
-    return result;
-  };
+  const known = byName<string>();
+  return (name) => (known[name] ??= [prefix, name].join(''));
 }

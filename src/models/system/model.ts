@@ -16,6 +16,7 @@ import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { hold } from '../kernel/network.ts';
+import { renewed } from '../kernel/renewed.ts';
 import { act, takeOver } from './actions/actions.ts';
 import { attempt, end, onAnswer, onHedge, onRelay, onRetry } from './requests/attempts.ts';
 import { callOthers, sendOneWay, settle } from './requests/calling.ts';
@@ -90,9 +91,18 @@ const handle = dispatcher<Context, Timers>({
     closeOperations(context);
     onMark(context.state, context.world);
     findViolations(context.state, context.world.nowUs);
+    if (context.world.nowUs % renewEveryUs === 0) renewRequests(context.state);
   },
   'give-up': giveUp,
 });
+
+const renewEveryUs = 2_000_000;
+
+function renewRequests(state: SystemState): void {
+  state.jobs = renewed(state.jobs);
+  state.calls = renewed(state.calls);
+  state.monitor.open = renewed(state.monitor.open);
+}
 
 /** Times out a call. For a frozen caller, this is deferred until it resumes. */
 function giveUp(context: Context, id: number): void {

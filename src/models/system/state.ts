@@ -123,8 +123,8 @@ export interface SystemState {
   readonly nodes: readonly Node[];
   readonly links: readonly Link[];
   readonly network: NetworkState<Message>;
-  readonly jobs: Map<number, Job>;
-  readonly calls: Map<number, Call>;
+  jobs: Map<number, Job>;
+  calls: Map<number, Call>;
   nextId: number;
   /** Call ids by timeout value, in the order that they were sent. */
   readonly deadlines: Map<number, Fifo>;

@@ -76,7 +76,7 @@ export interface Monitor extends Counters {
   /** The counters at each of the state's `marks`. */
   history: readonly Counters[];
   /** Ids of client requests in progress, oldest first. */
-  readonly open: Set<number>;
+  open: Set<number>;
   /** Client requests that the simulator dropped at one of its limits. */
   dropped: number;
   /** Violations that finished requests alone do not reveal; see `violations.ts`. */
