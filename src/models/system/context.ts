@@ -1,4 +1,3 @@
-import type { NodeConfig } from './config.ts';
 import type { Rules } from './rules.ts';
 import type { Held, Job, Node, Replica, Status, SystemState } from './state.ts';
 import type { World } from './world.ts';
@@ -46,17 +45,8 @@ export function countWorkers({ state, world }: Pick<Context, 'state' | 'world'>,
 export const isRunning = ({ up, isLeaving }: Replica): boolean => up && !isLeaving;
 
 /** The id of a replica. A clients part has no replicas, and uses its own id. */
-export const replicaId = ({ id, kind }: NodeConfig, replica: number): string =>
-  kind === 'clients' ? id : idOf(id, replica);
-
-const ids = new Map<string, string[]>();
-
-/** Cached because every message needs it. */
-function idOf(node: string, replica: number): string {
-  let known = ids.get(node);
-  if (known === undefined) ids.set(node, (known = []));
-  return (known[replica] ??= `${node}-${replica + 1}`);
-}
+export const replicaId = ({ nodes, config }: SystemState, at: number, replica: number): string =>
+  nodes[at]!.replicas[replica]?.id ?? config.nodes[at]!.id;
 
 /** The replica that made a call, or undefined for clients. */
 export const callerOf = ({ state }: Context, link: number, replica: number): Replica | undefined =>

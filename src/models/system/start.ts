@@ -9,13 +9,12 @@ import { makeFifo } from './requests/fifo.ts';
 import { onMark } from './measures/samples.ts';
 import { makeMeter, makeTraffic } from './measures/meters.ts';
 import { makeMonitor } from './measures/monitor.ts';
-import { replicaId } from './context.ts';
 import { makeTraces } from './measures/traces.ts';
 import { warm } from './caches/warming.ts';
 import type { Link, Node, Replica, SystemState } from './state.ts';
 
 export const makeReplica = (config: NodeConfig, node: number, at: number): Replica => ({
-  id: replicaId(config, at),
+  id: `${config.id}-${at + 1}`,
   node,
   at,
   zone: config.zones[at % Math.max(1, config.zones.length)] ?? '',

@@ -18,7 +18,7 @@ export function lookUp(context: Context, job: Job): void {
   if (cache === null) return;
   const key = keyOf(job.rank, keys, skew);
   const isKnown = has(cache, key);
-  const under = cache.fetches.get(key);
+  const under = cache.fetches.size > 0 ? cache.fetches.get(key) : undefined;
   const isFetched = under !== undefined && world.nowUs - under.sinceUs < leaseUs;
   if (isKnown) touch(cache, key);
   const isFresh = isKnown && rules.isFresh(world.nowUs - cache.fetchedUs[key]!, ttlUs);
@@ -87,8 +87,9 @@ export function fill(context: Context, node: number, rank: number): void {
 
 function release(context: Context, node: number, key: number, status: Status): void {
   const { cache } = context.state.nodes[node]!;
-  const waiting = cache?.fetches.get(key)?.waiting ?? [];
-  cache?.fetches.delete(key);
+  if (cache === null || cache.fetches.size === 0) return;
+  const waiting = cache.fetches.get(key)?.waiting ?? [];
+  cache.fetches.delete(key);
   for (const id of waiting) {
     const job = context.state.jobs.get(id);
     if (job !== undefined) context.stages.finish(context, job, status, true);

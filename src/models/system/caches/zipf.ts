@@ -3,18 +3,25 @@ import { pow } from '../../kernel/exact-math.ts';
 
 /** The cumulative distribution, and a guide table of where to start searching it. */
 interface Table {
+  readonly keys: number;
+  readonly skew: number;
   readonly upTo: Float64Array;
   readonly guide: Int32Array;
 }
 
-/** Memoized tables. Each depends only on `keys` and `skew`, so caching cannot affect a run. */
-const tables = new Map<number, Map<number, Table>>();
+/** More than the parts of one system can use. */
+const keptTables = 64;
+/** Memoized tables, newest first. Each depends only on `keys` and `skew`, so caching cannot affect a run. */
+const tables: Table[] = [];
 
 function tableOf(keys: number, skew: number): Table {
-  let bySkew = tables.get(keys);
-  if (bySkew === undefined) tables.set(keys, (bySkew = new Map<number, Table>()));
-  const known = bySkew.get(skew);
-  if (known !== undefined) return known;
+  for (const known of tables) if (known.keys === keys && known.skew === skew) return known;
+  if (tables.length >= keptTables) tables.pop();
+  tables.unshift(makeTable(keys, skew));
+  return tables[0]!;
+}
+
+function makeTable(keys: number, skew: number): Table {
   const upTo = new Float64Array(keys);
   let sum = 0;
   for (let key = 0; key < keys; key += 1) {
@@ -28,10 +35,7 @@ function tableOf(keys: number, skew: number): Table {
     guide[at] = key;
   }
   for (let at = 0; at < keys; at += 1) upTo[at]! /= sum;
-  const table = { upTo, guide };
-  if (tables.size > 16) tables.delete(tables.keys().next().value!);
-  bySkew.set(skew, table);
-  return table;
+  return { keys, skew, upTo, guide };
 }
 
 /** Maps a quantile (0–1) to a key, where 0 is the most popular. A quantile has the same popularity in every part. */

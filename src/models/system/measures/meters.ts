@@ -33,6 +33,12 @@ export interface Meter {
   misses: number;
 }
 
+/**
+ * The start of a total in µs, which outgrows a small integer within seconds. V8 then discards all optimized code that
+ * uses the object, unless the field has been a float from the start.
+ */
+export const noTime = -0;
+
 export const makeMeter = (): Meter => ({
   arrived: 0,
   answered: 0,
@@ -42,11 +48,11 @@ export const makeMeter = (): Meter => ({
   lost: 0,
   started: 0,
   delayed: 0,
-  waited: 0,
-  busy: 0,
-  able: 0,
-  waiting: 0,
-  inside: 0,
+  waited: noTime,
+  busy: noTime,
+  able: noTime,
+  waiting: noTime,
+  inside: noTime,
   sinceUs: 0,
   outdated: 0,
   hits: 0,

@@ -4,6 +4,7 @@
  */
 import type { SystemConfig } from '../config.ts';
 import type { Histogram } from './latencies.ts';
+import { noTime } from './meters.ts';
 import type { Breach } from '../diagnosis/verdicts.ts';
 
 const partCounters = {
@@ -14,7 +15,7 @@ const partCounters = {
   /** Lookups that a cache could not serve from its entries or from a fetch in progress. */
   fetches: 0,
   /** The service time of started requests, excluding calls, in µs. */
-  workUs: 0,
+  workUs: noTime,
   /** Failures caused by `errors`, as opposed to those propagated from a callee. */
   errors: 0,
   /** Rejections by the part's own rate limit. */
@@ -30,10 +31,10 @@ const partCounters = {
   deduplicated: 0,
   lostWrites: 0,
   // If usage is tracked, in µs: CPU utilisation × time, uptime, and work without and with contention.
-  cpuUs: 0,
-  uptimeUs: 0,
-  aloneUs: 0,
-  contendedUs: 0,
+  cpuUs: noTime,
+  uptimeUs: noTime,
+  aloneUs: noTime,
+  contendedUs: noTime,
   // How often each simulator limit applied here; see `limits.ts`.
   requestLimit: 0,
   messageLimit: 0,
@@ -48,7 +49,7 @@ const linkCounters = {
   /** Second and later attempts, including those that failed before being sent. */
   retried: 0,
   /** Time that callers spent on finished attempts and on backoff, µs. */
-  spentUs: 0,
+  spentUs: noTime,
   /** Attempts rejected by `in-flight`. */
   capped: 0,
   /** Attempts whose timeout expired on this link. */

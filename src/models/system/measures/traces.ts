@@ -61,7 +61,7 @@ export const copyTraces = (traces: Traces): Traces => ({
 });
 
 /** Starts tracing a new request and returns its id, or returns 0 if the sampling limits are reached. */
-export function follow(traces: Traces, { id, node, arrivedUs }: Job, isWanted = false): number {
+export function follow(traces: Traces, id: number, node: number, arrivedUs: number, isWanted = false): number {
   const even = Math.max(arrivedUs, traces.latestUs + apartUs);
   if (traces.open.size < mostOpen && even - arrivedUs <= soonerUs) traces.latestUs = even;
   // A single request that someone sent by hand is traced even when the sample is full, so that they get its answer.

@@ -107,8 +107,8 @@ function dispatch(context: Context, call: Call): void {
   if (call.traced > 0) sent(state.traces, call);
   traffic.calls += 1;
   if (call.attempt > 1) traffic.retries += 1;
-  const from = replicaId(state.config.nodes[config.from]!, call.from);
-  const to = replicaId(state.config.nodes[config.to]!, call.replica);
+  const from = replicaId(state, config.from, call.from);
+  const to = replicaId(state, config.to, call.replica);
   send<Message>(state.network, config, { from, to, call }, world);
   startCallTimeout(context, call, config.timeoutUs);
 }
@@ -189,7 +189,7 @@ function conclude(context: Context, call: Call, status: Status, hit: boolean): v
   const link = state.links[owner]!;
   if (call.attempt > 1) link.retrying -= 1;
   if (status === 200 || status === dropped || !mayRetry(context, call)) {
-    link.deliveries.delete(call.by);
+    if (link.deliveries.size > 0) link.deliveries.delete(call.by);
     countAttempts(state, call);
     if (status !== 200 && status !== dropped && (call.by < 0 || state.config.nodes[from]!.kind === 'queue'))
       state.monitor.links[call.link]!.undelivered += 1;

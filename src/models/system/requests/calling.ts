@@ -1,7 +1,7 @@
 /** Runs a request's downstream calls step by step, and combines their responses. */
 import { attempt, oneWaySender } from './attempts.ts';
 import { settleCaches } from '../caches/cache-aside.ts';
-import { pick } from './choices.ts';
+import { pick, pickAll } from './choices.ts';
 import type { Step } from '../config.ts';
 import { storeMessage } from './messages.ts';
 import { copyJob } from './requests.ts';
@@ -20,7 +20,11 @@ export function callOthers(context: Context, job: Job): void {
     storeMessage(
       context,
       job,
-      steps.flatMap(({ choices }) => choices.map((options) => pick(context, job.node, options))),
+      pickAll(
+        context,
+        job.node,
+        steps.flatMap(({ choices }) => choices),
+      ),
     );
   else takeStep(context, job, { step: 0, status: 200, hit: job.hit, writes: isWrite(context, job) });
 }
@@ -64,7 +68,7 @@ function takeStep(context: Context, job: Job, { step: from, status, hit, writes 
     context.stages.finish(context, job, status, hit);
     return;
   }
-  const links = step.choices.map((options) => pick(context, job.node, options));
+  const links = pickAll(context, job.node, step.choices);
   let pending = 0;
   for (const link of links) pending += state.config.links[link]!.fanOut;
   const limit = callLimit(state, job, links, pending);

@@ -1,4 +1,4 @@
-import type { Option } from '../config.ts';
+import type { Option, Step } from '../config.ts';
 import type { Context } from '../context.ts';
 import { reroute } from './failover.ts';
 
@@ -12,4 +12,12 @@ export function pick({ state, world }: Context, node: number, options: readonly 
     left -= share;
   }
   return current.at(-1)!.link;
+}
+
+/** Picks a link for each choice. */
+export function pickAll(context: Context, node: number, choices: Step['choices']): readonly number[] {
+  if (choices.length === 1) return [pick(context, node, choices[0]!)];
+  const links: number[] = [];
+  for (const options of choices) links.push(pick(context, node, options));
+  return links;
 }

@@ -6,7 +6,7 @@ import { nextArrival, think } from './arrivals.ts';
 import { sawEnd } from '../diagnosis/expectations.ts';
 import type { Context } from '../context.ts';
 import { count } from '../context.ts';
-import { copyJob, gaveUp, reported } from './requests.ts';
+import { gaveUp, reported } from './requests.ts';
 import { dropped, pacingUs } from '../limits.ts';
 import type { Job, Status } from '../state.ts';
 import { conclude, follow } from '../measures/traces.ts';
@@ -33,8 +33,9 @@ export function ask(context: Context, at: number, isTraced = false): void {
   node.meter.arrived += 1;
   state.outcomes.asked += 1;
   state.open += 1;
+  const id = state.nextId;
   const job: Job = {
-    id: state.nextId,
+    id,
     node: at,
     replica: 0,
     call: null,
@@ -50,16 +51,14 @@ export function ask(context: Context, at: number, isTraced = false): void {
     status: 200,
     hit: false,
     early: false,
-    traced: 0,
+    traced: follow(state.traces, id, at, world.nowUs, isTraced),
   };
   state.nextId += 1;
-  state.monitor.open.add(job.id);
-  const followed = copyJob(job);
-  followed.traced = follow(state.traces, job, isTraced);
-  state.jobs.set(job.id, followed);
+  state.monitor.open.add(id);
+  state.jobs.set(id, job);
   if (state.traffic) beginOperation(state, job);
-  context.stages.sendOneWay(context, followed);
-  context.stages.callOthers(context, followed);
+  context.stages.sendOneWay(context, job);
+  context.stages.callOthers(context, job);
 }
 
 /** Records the outcome of a client request. */

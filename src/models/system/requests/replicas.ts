@@ -31,7 +31,7 @@ export function chooseReplica(
   }
   // The first available replica is the primary.
   if (writes) return next(replicas, -1, isOpen);
-  const other = avoid < 0 ? -1 : balance(context, link, (replica) => replica.at !== avoid && isOpen(replica));
+  const other = avoid < 0 ? -1 : balance(context, link, except(avoid, isOpen));
   return other < 0 ? balance(context, link, isOpen) : other;
 }
 
@@ -44,12 +44,17 @@ export function ownerOf(state: SystemState, at: number, key: number): Replica {
 
 type IsOpen = (replica: Replica) => boolean;
 
+const except =
+  (at: number, isOpen: IsOpen): IsOpen =>
+  (replica) =>
+    replica.at !== at && isOpen(replica);
+
 /** A filter for callable replicas. If all are cut off, the caller tries anyway and gets no response. */
 function callableFilter({ state }: Context, link: number, by: number): IsOpen {
   const { groups, cutLinks } = state.network;
   if (groups === null && cutLinks.size === 0) return isReady;
   const { from, to } = state.config.links[link]!;
-  const source = replicaId(state.config.nodes[from]!, by);
+  const source = replicaId(state, from, by);
   const isReached: IsOpen = (replica) => isReady(replica) && !isCut(state.network, source, replica.id);
   return state.nodes[to]!.replicas.some(isReached) ? isReached : isReady;
 }

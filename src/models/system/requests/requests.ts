@@ -49,6 +49,9 @@ export interface Job {
   readonly traced: number;
 }
 
+/** A job that is not in the state yet, so it can still be changed. */
+export type NewJob = { -readonly [Field in keyof Job]: Job[Field] };
+
 /** A request's progress through its steps. */
 export type Progress = Pick<Job, 'step' | 'status' | 'hit' | 'writes'>;
 
@@ -75,7 +78,7 @@ export interface Call {
  * Returns a copy of a job to change before it is stored. The fields are written out because V8 takes its slow path for
  * `{ ...job }`, which cost a fifth of a run.
  */
-export const copyJob = (job: Job): { -readonly [Field in keyof Job]: Job[Field] } => ({
+export const copyJob = (job: Job): NewJob => ({
   id: job.id,
   node: job.node,
   replica: job.replica,

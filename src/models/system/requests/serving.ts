@@ -16,6 +16,7 @@ import type { Context } from '../context.ts';
 import { count, replicaId } from '../context.ts';
 import { admissionLimit, dropped, limits } from '../limits.ts';
 import type { Call, Job, Message, Node, Replica, Status } from '../state.ts';
+import type { NewJob } from './requests.ts';
 import { copyJob, reported } from './requests.ts';
 import { takeToken } from './token-bucket.ts';
 import { left } from '../measures/traces.ts';
@@ -50,7 +51,7 @@ export function admitProbe(context: Context, job: Job): void {
   const { workers, queue } = state.config.nodes[job.node]!;
   const replica = state.nodes[job.node]!.replicas[job.replica]!;
   if (rules.hasWorker(replica.busy, workers) || rules.hasRoom(lengthOf(replica.waiting), queue))
-    admit(context, job, replica);
+    admit(context, copyJob(job), replica);
   else reportResult(context, job, 503);
 }
 
@@ -79,7 +80,7 @@ function refusalOf(context: Context, node: Node, replica: Replica, call: Call): 
 }
 
 /** Gives a request to a free worker, or queues it. */
-function admit(context: Context, job: Job, replica: Replica): void {
+function admit(context: Context, job: NewJob, replica: Replica): void {
   const { state, world, rules } = context;
   const node = state.nodes[replica.node]!;
   const { workers, queue } = state.config.nodes[replica.node]!;
@@ -99,7 +100,7 @@ function admit(context: Context, job: Job, replica: Replica): void {
     report(state, 'the queue stays within its limit', `${lengthOf(replica.waiting)} at ${replica.id}`);
 }
 
-const jobFor = (call: Call, { node, at }: Replica, nowUs: number): Job => ({
+const jobFor = (call: Call, { node, at }: Replica, nowUs: number): NewJob => ({
   id: call.id,
   node,
   replica: at,
@@ -134,8 +135,8 @@ function refuse(context: Context, call: Call, status: Status): void {
 
 export function answer({ state, world }: Context, call: Call, status: Status, hit: boolean): void {
   const link = state.config.links[call.link]!;
-  const from = replicaId(state.config.nodes[link.to]!, call.replica);
-  const to = replicaId(state.config.nodes[link.from]!, call.from);
+  const from = replicaId(state, link.to, call.replica);
+  const to = replicaId(state, link.from, call.from);
   if (status !== dropped) state.monitor.parts[link.to]!.responses += 1;
   send<Message>(state.network, link, { from, to, call, answer: reported(status), hit }, world);
 }
@@ -143,7 +144,7 @@ export function answer({ state, world }: Context, call: Call, status: Status, hi
 const isShallow = (job: Job, config: NodeConfig): boolean => job.internal === 'probe' && config.healthCheck !== 'deep';
 
 /** Starts a request on a worker. */
-function serve(context: Context, job: Job): void {
+function serve(context: Context, job: NewJob): void {
   const { state, world } = context;
   const config = state.config.nodes[job.node]!;
   const node = state.nodes[job.node]!;
@@ -163,15 +164,14 @@ function serve(context: Context, job: Job): void {
     node.meter.waited += world.nowUs - job.arrivedUs;
   }
   if (job.arrivedUs < replica.servedUs && !config.order && !state.config.links.some(({ priority }) => priority))
-    report(state, 'requests are served in arrival order', `${job.id} at ${replicaId(config, job.replica)}`);
+    report(state, 'requests are served in arrival order', `${job.id} at ${replica.id}`);
   if (replica.busy > config.workers)
-    report(state, 'active jobs never outnumber workers', `${replica.busy} at ${replicaId(config, job.replica)}`);
+    report(state, 'active jobs never outnumber workers', `${replica.busy} at ${replica.id}`);
   replica.servedUs = job.arrivedUs;
-  const working = copyJob(job);
-  working.phase = 'working';
-  working.startedUs = world.nowUs;
-  working.endsUs = world.nowUs + needsUs;
-  state.jobs.set(job.id, working);
+  job.phase = 'working';
+  job.startedUs = world.nowUs;
+  job.endsUs = world.nowUs + needsUs;
+  state.jobs.set(job.id, job);
   if (replica.usage) beginWork(context, replica, job.id, needsUs);
   else world.schedule(needsUs, 'done', job.id);
 }
@@ -185,7 +185,7 @@ function release(context: Context, { id, node: at, replica: number }: Job): void
   if (replica.usage) endWork(context, replica, id);
   replica.busy -= 1;
   node.busy -= 1;
-  takeWaiting(context, at, number);
+  if (lengthOf(replica.waiting) > 0) takeWaiting(context, at, number);
 }
 
 export function takeWaiting(context: Context, at: number, number: number): void {
@@ -198,7 +198,7 @@ export function takeWaiting(context: Context, at: number, number: number): void 
     if (next === undefined) return;
     count(node, world.nowUs);
     node.waiting -= 1;
-    serve(context, state.jobs.get(next)!);
+    serve(context, copyJob(state.jobs.get(next)!));
   }
 }
 

@@ -51,9 +51,8 @@ export function settleTwin({ state, world }: Context, call: Call, status: Status
   if (status !== 200 && status !== gaveUp) return false;
   closeCall(state, twin);
   if (twin.traced > 0) settled(state.traces, twin, dropped, world.nowUs);
-  const { nodes, links } = state.config;
-  const { from, to, latencyUs, jitterUs } = links[call.link]!;
-  if (status === 200 && !isCut(state.network, replicaId(nodes[from]!, twin.from), replicaId(nodes[to]!, twin.replica)))
+  const { from, to, latencyUs, jitterUs } = state.config.links[call.link]!;
+  if (status === 200 && !isCut(state.network, replicaId(state, from, twin.from), replicaId(state, to, twin.replica)))
     world.schedule(latencyUs + jitterUs, 'cancel', twin.id);
   return true;
 }
