@@ -83,6 +83,8 @@ function completedAfter(known: KeyHistory, zone: Zone): Operation | null {
   let first: Operation | null = null;
   for (const { write } of known.zones.values()) {
     if (write === null || write.answeredUs === null || write.invokedUs <= zone.endUs) continue;
+    // Writes are in the order that they began, so none of the rest can complete sooner.
+    if (first !== null && write.invokedUs >= (first.answeredUs ?? 0)) break;
     if (first === null || write.answeredUs < (first.answeredUs ?? 0)) first = write;
   }
   return first;
@@ -213,7 +215,5 @@ function recordViolation(
 }
 
 function remember(history: History, operation: Operation): void {
-  const recent = history.recent.slice(1 - KEPT_OPERATIONS);
-  recent.push(operation);
-  history.recent = recent;
+  if (history.recent.push(operation) > KEPT_OPERATIONS) history.recent.shift();
 }

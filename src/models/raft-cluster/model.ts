@@ -84,13 +84,14 @@ function afterEvent({ state, world, rules }: Context, member: Member): void {
 function deliver(context: Context, envelope: Envelope<Message>): void {
   const { state, world, rules } = context;
   const { message } = envelope;
-  if (message.kind === 'client-reply') return onClientReply(state, message, world);
+  const { kind } = message;
+  if (kind === 'client-reply') return onClientReply(state, message, world);
   const member = state.members.get(message.to);
   if (member === undefined) return loseOnArrival(state.network, envelope, world);
-  if (!member.up && message.kind === 'client-request') refuse(state, message, world);
+  if (!member.up && kind === 'client-request') refuse(state, message, world);
   else if (admit(context, envelope, member)) {
     const server = new Server(state, member, world, rules);
-    if (message.kind === 'client-request') server.takeRequest(message.request, message.op, message.command);
+    if (kind === 'client-request') server.takeRequest(message.request, message.op, message.command);
     else receive(member.node, message, rules, server);
   }
   afterEvent(context, member);

@@ -16,11 +16,12 @@ import type { Rules } from './rules.ts';
 
 /** Handles one incoming message. */
 export function receive(node: RaftNode, message: RaftMessage, rules: Rules, out: Outbox): void {
-  if (isVoteRequest(message) && ignores(node, message, out)) return;
+  const { kind } = message;
+  if ((kind === 'request-vote' || kind === 'pre-vote') && ignores(node, message, out)) return;
   // Pre-vote requests and grants carry a future term, which must not be adopted.
-  const isAhead = message.kind === 'pre-vote' || (message.kind === 'pre-vote-reply' && message.granted);
+  const isAhead = kind === 'pre-vote' || (kind === 'pre-vote-reply' && message.granted);
   if (message.term > node.durable.currentTerm && !isAhead) adoptTerm(node, message, out);
-  switch (message.kind) {
+  switch (kind) {
     case 'request-vote':
     case 'pre-vote':
       receiveVoteRequest(node, message, rules, out);
@@ -44,9 +45,6 @@ export function receive(node: RaftNode, message: RaftMessage, rules: Rules, out:
   }
   continueLeading(node, rules, out);
 }
-
-const isVoteRequest = (message: RaftMessage): message is RequestVote =>
-  message.kind === 'request-vote' || message.kind === 'pre-vote';
 
 function ignores(node: RaftNode, request: RequestVote, out: Outbox): boolean {
   const { currentTerm } = node.durable;
@@ -82,5 +80,5 @@ export function heartbeat(node: RaftNode, rules: Rules, out: Outbox): void {
  */
 export function propose(node: RaftNode, command: string, rules: Rules, out: Outbox, request?: number): number {
   if (node.volatile.role !== 'leader' || node.volatile.transfer !== null) return 0;
-  return appendEntry(node, { command, ...(request === undefined ? {} : { request }) }, rules, out);
+  return appendEntry(node, request === undefined ? { command } : { command, request }, rules, out);
 }

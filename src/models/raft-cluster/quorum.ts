@@ -59,7 +59,8 @@ export function jointIndex(
   outgoing: readonly string[],
   matchIndex: (id: string) => number,
 ): number {
-  return Math.min(majorityIndex(incoming, matchIndex), majorityIndex(outgoing, matchIndex));
+  const index = majorityIndex(incoming, matchIndex);
+  return outgoing.length === 0 ? index : Math.min(index, majorityIndex(outgoing, matchIndex));
 }
 
 /** Like `voteResult`, but both halves must be won. Losing either loses the vote. */

@@ -19,7 +19,7 @@ import type { AppendEntries, AppendRefusal, AppendReply, InstallSnapshot } from 
 import type { Progress, RaftNode } from './node.ts';
 import type { Outbox } from './outbox.ts';
 import type { Rules } from './rules.ts';
-import { apply, digestOf } from './state-machine.ts';
+import { apply, applyOne, digestOf } from './state-machine.ts';
 
 /** The payload of a new entry. */
 export interface NewEntry {
@@ -256,7 +256,8 @@ function learnMatch(node: RaftNode, reply: AppendReply, progress: Progress, rule
   if (reply.matchIndex > progress.matchIndex) {
     progress.matchIndex = reply.matchIndex;
     out.report(node, 'ack', reply.from, { matchIndex: reply.matchIndex });
-    advanceCommitIndex(node, rules, out);
+    // The slower followers confirm entries that a majority has already committed.
+    if (reply.matchIndex > node.volatile.commitIndex) advanceCommitIndex(node, rules, out);
   }
   progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
   if (progress.nextIndex <= node.durable.log.lastIndex && !isFull(progress, out))
@@ -307,7 +308,7 @@ function commitUpTo(node: RaftNode, index: number, out: Outbox): void {
     const entry = entryAt(node.durable.log, volatile.lastApplied + 1);
     if (entry === undefined) return;
     volatile.lastApplied = entry.index;
-    volatile.data = apply(volatile.data, [entry]);
+    volatile.data = applyOne(volatile.data, entry);
     volatile.digest = digestOf(volatile.digest, entry);
     out.applied(node, entry);
   }

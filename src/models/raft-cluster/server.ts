@@ -87,7 +87,7 @@ export class Server implements Outbox {
   applied(node: RaftNode, entry: LogEntry): void {
     this.#world.emit('raft.apply', { node: node.id }, { index: entry.index });
     const { pending } = this.#member;
-    const waiting = pending.get(entry.index);
+    const waiting = pending.size > 0 ? pending.get(entry.index) : undefined;
     if (waiting === undefined) return;
     pending.delete(entry.index);
     if (waiting.term !== entry.term) this.#answer(waiting.request, { reason: 'overwritten' });
@@ -95,12 +95,12 @@ export class Server implements Outbox {
       this.#answer(waiting.request, {
         ok: true,
         index: entry.index,
-        ...(waiting.op === 'read' ? this.#held(waiting.key) : {}),
+        held: waiting.op === 'read' ? this.#held(waiting.key) : null,
       });
   }
 
   readDone(_node: RaftNode, { request, key }: PendingRead, ok: boolean): void {
-    this.#answer(request, ok ? { ok, ...this.#held(key) } : { reason: 'not-the-leader' });
+    this.#answer(request, ok ? { ok, held: this.#held(key) } : { reason: 'not-the-leader' });
   }
 
   /** Handles a client request, or rejects it with a leader hint. */
@@ -108,7 +108,7 @@ export class Server implements Outbox {
     const { node, pending } = this.#member;
     const { role, transfer } = node.volatile;
     if (op === 'read' && this.settings.reads === 'stale') {
-      this.#answer(request, { ok: true, ...this.#held(command) });
+      this.#answer(request, { ok: true, held: this.#held(command) });
     } else if (role !== 'leader' || transfer !== null) {
       this.#answer(request, { reason: 'not-the-leader' });
     } else if (op === 'read' && this.settings.reads !== 'log') {
@@ -134,8 +134,8 @@ export class Server implements Outbox {
     if (changeMembership(node, this.#state.wanted, this.#rules, this, joint)) continueLeading(node, this.#rules, this);
   }
 
-  #held(key: string): Pick<ClientReply, 'held'> {
-    return { held: this.#member.node.volatile.data.get(key) ?? null };
+  #held(key: string): ClientReply['held'] {
+    return this.#member.node.volatile.data.get(key) ?? null;
   }
 
   #answer(request: number, reply: Partial<Pick<ClientReply, 'ok' | 'index' | 'held' | 'reason'>>): void {
@@ -149,11 +149,10 @@ export class Server implements Outbox {
         to: this.#state.client.id,
         request,
         leader: node.volatile.leader,
-        ok: false,
-        index: 0,
-        held: null,
-        reason: null,
-        ...reply,
+        ok: reply.ok ?? false,
+        index: reply.index ?? 0,
+        held: reply.held ?? null,
+        reason: reply.reason ?? null,
       },
       this.#world,
     );

@@ -28,6 +28,19 @@ export function apply(data: Data, entries: readonly LogEntry[]): Data {
   return changed ?? data;
 }
 
+/** The latest results of `applyOne`, by the last bits of the entry's index. */
+const applied: { readonly before: Data; readonly entry: LogEntry; readonly after: Data }[] = [];
+
+/** Every server applies the same entry to the same data at about the same time, so they share the result. */
+export function applyOne(data: Data, entry: LogEntry): Data {
+  const slot = entry.index % 16;
+  const known = applied[slot];
+  if (known?.entry === entry && known.before === data) return known.after;
+  const after = apply(data, [entry]);
+  applied[slot] = { before: data, entry, after };
+  return after;
+}
+
 /** Several times faster than `new Map(data)` for the few keys that a run has. */
 function copyOf(data: Data): Map<string, StoredValue> {
   const copy = new Map<string, StoredValue>();
