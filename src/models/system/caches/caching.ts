@@ -3,6 +3,7 @@
  * cache-aside, the service queries its database and stores the result.
  */
 import { has, remove, store, touch } from './cache.ts';
+import { jobWith } from '../requests/requests.ts';
 import type { Context } from '../context.ts';
 import type { Job, Status } from '../state.ts';
 import { report } from '../invariants.ts';
@@ -34,10 +35,10 @@ export function lookUp(context: Context, job: Job): void {
   meter[isOld ? 'hits' : 'misses'] += 1;
   if (coalesce && isFetched) {
     cache.fetches.set(key, { ...under, waiting: [...under.waiting, job.id] });
-    state.jobs.set(job.id, { ...job, phase: 'parked' });
+    state.jobs.set(job.id, jobWith(job, { phase: 'parked' }));
     return;
   }
-  fetch(context, isOld ? context.stages.answerEarly(context, { ...job, hit: true }, 200) : job, key);
+  fetch(context, isOld ? context.stages.answerEarly(context, jobWith(job, { hit: true }), 200) : job, key);
 }
 
 /**

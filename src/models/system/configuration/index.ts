@@ -151,6 +151,12 @@ function attributesOf(part: NodeDescription, kind: Kind): NodeDescription['attri
   };
 }
 
+/** V8 can give each object that a spread extends its own hidden class, which slows every event. Plain copies share one. */
+function withSharedShapes({ nodes, links }: SystemConfig): SystemConfig {
+  const copy = <Item extends object>(item: Item): Item => Object.assign({}, item);
+  return { nodes: nodes.map(copy), links: links.map(copy) };
+}
+
 export function systemConfig(description: SystemDescription): Configured {
   const problems: Problem[] = [];
   const tell = (problem: Problem): void => void problems.push(problem);
@@ -198,5 +204,5 @@ export function systemConfig(description: SystemDescription): Configured {
     links: new Map(links.map((link) => [link.id, descriptionOf(link)])),
   };
   const config = { nodes: connected, links: withOwnKeys(connected, withCaches(connected, links)) };
-  return { source, config: withRates(config, values), problems };
+  return { source, config: withSharedShapes(withRates(config, values)), problems };
 }

@@ -70,35 +70,63 @@ export function follow(traces: Traces, id: number, node: number, arrivedUs: numb
   return id;
 }
 
-function change(
-  { open }: Traces,
-  traced: number,
-  call: number,
-  of: (span: Span | undefined) => Span | undefined,
-): void {
-  const trace = open.get(traced);
-  const known = trace?.spans.get(call);
-  const span = trace && of(known);
-  // The span limit only blocks new spans. Existing ones are still updated.
-  if (trace === undefined || span === undefined || (known === undefined && trace.spans.size >= mostSpans)) return;
-  const { id, node, askedUs, endedUs, status, spans } = trace;
-  open.set(traced, { id, node, askedUs, endedUs, status, spans: spans.set(call, span) });
+/** Stores a span, and replaces the record of its trace. */
+function store({ open }: Traces, { id, node, askedUs, endedUs, status, spans }: OpenTrace, span: Span): void {
+  open.set(id, { id, node, askedUs, endedUs, status, spans: spans.set(span.call, span) });
 }
 
+/** Records that a call was sent. The span limit only blocks new spans. Existing ones are still updated. */
 export function sent(traces: Traces, { id, by, link, replica, attempt, sentUs, traced }: Call): void {
-  const known = { arrivedUs: null, startedUs: null, workedUs: null, leftUs: null, endedUs: null, status: null };
-  change(traces, traced, id, () => ({ call: id, by, link, replica, attempt, sentUs, ...known }));
+  const trace = traces.open.get(traced);
+  if (trace === undefined || trace.spans.size >= mostSpans) return;
+  store(traces, trace, {
+    call: id,
+    by,
+    link,
+    replica,
+    attempt,
+    sentUs,
+    arrivedUs: null,
+    startedUs: null,
+    workedUs: null,
+    leftUs: null,
+    endedUs: null,
+    status: null,
+  });
+}
+
+/** The fields are written out because V8 takes its slow path for a spread here. */
+function update(traces: Traces, traced: number, call: number, changes: Partial<Span>): void {
+  const trace = traces.open.get(traced);
+  const span = trace?.spans.get(call);
+  if (trace === undefined || span === undefined) return;
+  const { by, link, replica, attempt, sentUs } = span;
+  const { arrivedUs = span.arrivedUs, startedUs = span.startedUs, workedUs = span.workedUs } = changes;
+  const { leftUs = span.leftUs, endedUs = span.endedUs, status = span.status } = changes;
+  store(traces, trace, {
+    call,
+    by,
+    link,
+    replica,
+    attempt,
+    sentUs,
+    arrivedUs,
+    startedUs,
+    workedUs,
+    leftUs,
+    endedUs,
+    status,
+  });
 }
 
 /** Records that the callee has finished a call. */
 export function left(traces: Traces, { id, traced, arrivedUs, startedUs, endsUs }: Job, nowUs: number): void {
-  const done = { arrivedUs, startedUs, workedUs: endsUs, leftUs: nowUs };
-  change(traces, traced, id, (span) => span && { ...span, ...done });
+  update(traces, traced, id, { arrivedUs, startedUs, workedUs: endsUs, leftUs: nowUs });
 }
 
 /** Records that the caller got a response or gave up. */
 export function settled(traces: Traces, { id, traced }: Call, status: Status, nowUs: number): void {
-  change(traces, traced, id, (span) => span && { ...span, endedUs: nowUs, status });
+  update(traces, traced, id, { endedUs: nowUs, status });
 }
 
 /** Finishes the trace of a client request. */

@@ -109,8 +109,13 @@ export function settle(context: Context, id: number, result: Status, found: bool
   // A failed cache lookup counts as a miss.
   const status = job.status !== 200 || (isLookup && result !== dropped) ? job.status : result;
   const hit = job.hit || (isLookup && found);
-  if (job.pending > 1) state.jobs.set(id, { ...job, pending: job.pending - 1, status, hit });
-  else if (kind === 'queue' || isDependency) context.stages.finish(context, job, status);
+  if (job.pending > 1) {
+    const waiting = copyJob(job);
+    waiting.pending -= 1;
+    waiting.status = status;
+    waiting.hit = hit;
+    state.jobs.set(id, waiting);
+  } else if (kind === 'queue' || isDependency) context.stages.finish(context, job, status);
   else {
     const { step, writes } = job;
     settleCaches(context, job, { step, status, hit, writes });

@@ -97,3 +97,6 @@ export const copyJob = (job: Job): NewJob => ({
   early: job.early,
   traced: job.traced,
 });
+
+/** Returns a changed copy of a job. A spread would give it another hidden class, and slow down all code that reads jobs. */
+export const jobWith = (job: Job, changes: Partial<Job>): Job => Object.assign(copyJob(job), changes);
