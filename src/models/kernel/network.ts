@@ -49,15 +49,20 @@ function idOf(number: number): string {
   return latest.text + lastDigits[number % 100]!;
 }
 
-/** Sends a message. It always draws from the link's random stream, so changing a setting does not shift later draws. */
+/**
+ * Sends a message. It always draws from the random stream, so changing a setting does not shift later draws.
+ *
+ * @param stream - By default, each link has its own.
+ */
 export function send<Message extends Addressed>(
   network: NetworkState<Message>,
   settings: NetworkSettings,
   message: Message,
   world: World,
+  stream?: string,
 ): Envelope<Message> {
   const { from, to } = message;
-  const random = world.random(streamOf(from, to));
+  const random = world.random(stream ?? streamOf(from, to));
   const jitter = random.next();
   const isLost = random.chance(settings.loss);
   const lostAt = random.next();

@@ -8,7 +8,6 @@ import type { Message, OverviewState, Request, Context } from './state.ts';
 import { reportViolation, count, isRunning } from './state.ts';
 import { scheduleRequest } from './timers.ts';
 import { idOf, numberOf, ownersOf } from './topology.ts';
-import type { World } from './world.ts';
 
 /** The maximum number of requests in flight. Further requests fail immediately. */
 const MAX_REQUESTS_IN_FLIGHT = 512;
@@ -67,14 +66,7 @@ const patienceUs = ({ config }: OverviewState): number => 5 * (config.latencyUs 
 
 /** All links share one random stream, because hundreds of nodes have too many links for one each. */
 function post({ state, world }: Context, message: Message): void {
-  const { latencyUs, jitterUs, loss } = state.config;
-  const shared: World = {
-    nowUs: world.nowUs,
-    random: () => world.random('hops'),
-    schedule: (delayUs, kind, data) => world.schedule(delayUs, kind, data),
-    emit: (...event) => world.emit(...event),
-  };
-  send(state.network, { latencyUs, jitterUs, loss }, message, shared);
+  send(state.network, state.config, message, world, 'hops');
 }
 
 /** Serves a request if the node is running. The node crashes if this exceeds its capacity. */
