@@ -99,7 +99,8 @@ function serve(context: Context, backend: Backend, ticket: Ticket): void {
     (ticket.long ? longFactor : 1) *
     slowness(context, backend);
   const workUs = Math.max(1, Math.round(world.random(`service ${backend.id}`).exponential(meanUs)));
-  backend.serving.push({ ...ticket, startUs: world.nowUs, endUs: world.nowUs + workUs });
+  const { id, from, path, long, probe } = ticket;
+  backend.serving.push({ id, from, path, long, probe, startUs: world.nowUs, endUs: world.nowUs + workUs });
   world.schedule(workUs, 'done', [backend.id, ticket.id]);
 }
 

@@ -7,10 +7,10 @@ export interface Answered {
   readonly atUs: number;
 }
 
-/** Picks within one simulated second. */
+/** Picks within one simulated second. Only the latest one changes. */
 export interface Second {
   readonly second: number;
-  readonly picks: ReadonlyMap<string, number>;
+  readonly picks: Map<string, number>;
 }
 
 export interface Stats {
@@ -42,7 +42,9 @@ export function makeStats(): Stats {
 export const copyStats = (stats: Stats): Stats => ({
   ...stats,
   answered: stats.answered.slice(),
-  seconds: stats.seconds.slice(),
+  seconds: stats.seconds.map((each) =>
+    each === stats.seconds.at(-1) ? { ...each, picks: new Map(each.picks) } : each,
+  ),
 });
 
 export function countAnswer(stats: Stats, answered: Answered): void {
@@ -54,10 +56,7 @@ export function countPick(stats: Stats, backend: string, nowUs: number): void {
   const second = Math.floor(nowUs / 1_000_000);
   const last = stats.seconds.at(-1);
   if (last?.second === second) {
-    stats.seconds[stats.seconds.length - 1] = {
-      second,
-      picks: new Map(last.picks).set(backend, (last.picks.get(backend) ?? 0) + 1),
-    };
+    last.picks.set(backend, (last.picks.get(backend) ?? 0) + 1);
     return;
   }
   stats.seconds.push({ second, picks: new Map([[backend, 1]]) });

@@ -58,19 +58,14 @@ function endValue(
   return Math.min(values - 1, status >= 500 ? 1 : absent && values > 2 ? 2 : 0);
 }
 
-function measure(
-  context: Context,
-  { sdk, ...service }: Service,
-  handling: Handling,
-  status: number,
-  valueUs: number,
-): void {
+function measure(context: Context, service: Service, handling: Handling, status: number, valueUs: number): void {
   const { state, world, rules } = context;
+  const { sdk } = service;
   const { labels } = state.config;
   const index = indexOf(
     labels,
     labels.map((label, at) =>
-      endValue(context, { sdk, ...service }, label, Math.min(handling.labels[at] ?? 0, label.values - 1), status),
+      endValue(context, service, label, Math.min(handling.labels[at] ?? 0, label.values - 1), status),
     ),
   );
   const bucket = rules.bucketOf(valueUs);

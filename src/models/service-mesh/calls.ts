@@ -38,8 +38,28 @@ function routingOf({ state }: Context, call: Call): Routed | null {
   return { proxy, policy: proxy.policy, cluster: clusterOf(state, proxy, call.service, call.version) };
 }
 
-function change({ state }: Context, call: Call, changes: Partial<Call>): Call {
-  const next = { ...call, ...changes };
+type Changes = Partial<Pick<Call, 'version' | 'state' | 'attempt' | 'host' | 'tried' | 'retrying'>>;
+
+/** The fields are written out because V8 takes its slow path for a spread here. */
+function change({ state }: Context, call: Call, changes: Changes): Call {
+  const { id, request, from, job, service, proxy, startUs } = call;
+  const { version = call.version, state: phase = call.state, attempt = call.attempt } = changes;
+  const { host = call.host, tried = call.tried, retrying = call.retrying } = changes;
+  const next = {
+    id,
+    request,
+    from,
+    job,
+    service,
+    proxy,
+    version,
+    state: phase,
+    attempt,
+    host,
+    tried,
+    retrying,
+    startUs,
+  };
   state.calls.set(call.id, next);
   return next;
 }

@@ -1,12 +1,12 @@
 /** Run statistics. Only totals and fixed-size windows are kept, so memory is bounded. */
 
-/** Counts for one simulated second. Immutable. */
+/** Counts for one simulated second. Only the latest one changes. */
 export interface Second {
   readonly second: number;
-  readonly ok: number;
-  readonly failed: number;
-  readonly calls: number;
-  readonly attempts: number;
+  ok: number;
+  failed: number;
+  calls: number;
+  attempts: number;
 }
 
 export interface Stats {
@@ -56,14 +56,14 @@ export function makeStats(): Stats {
 export const copyStats = (stats: Stats): Stats => ({
   ...stats,
   latencies: stats.latencies.slice(),
-  seconds: stats.seconds.slice(),
+  seconds: stats.seconds.map((each) => (each === stats.seconds.at(-1) ? { ...each } : each)),
   routed: new Map(stats.routed),
 });
 
 export function count(stats: Stats, field: 'ok' | 'failed' | 'calls' | 'attempts', nowUs: number): void {
   const second = Math.floor(nowUs / 1_000_000);
   const last = stats.seconds.at(-1);
-  if (last?.second === second) stats.seconds[stats.seconds.length - 1] = { ...last, [field]: last[field] + 1 };
+  if (last?.second === second) last[field] += 1;
   else stats.seconds.push({ second, ok: 0, failed: 0, calls: 0, attempts: 0, [field]: 1 });
   while (stats.seconds[0]!.second <= second - keptSeconds) stats.seconds.shift();
 }
