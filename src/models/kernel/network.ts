@@ -77,8 +77,8 @@ export function send<Message extends Addressed>(
     lostUs: null,
     reason: null,
   };
+  if (network.nextId % renewEvery === 1) network.inFlight = renewed(network.inFlight);
   network.nextId += 1;
-  if (network.nextId % renewEvery === 0) network.inFlight = renewed(network.inFlight);
   if (isLost)
     envelope = {
       ...envelope,

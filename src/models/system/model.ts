@@ -55,6 +55,8 @@ export function system(rules: Rules = systemRules): Model<SystemConfig, SystemSt
     hasParts: true,
     create(config, world) {
       const state = start(config, world);
+      // Replacing these fields for the first time in mid-run would make V8 discard its optimized code.
+      renewRequests(state);
       enableTraffic(state);
       for (const at of config.nodes.keys()) supervise({ state, world, rules, stages }, at);
       return state;
