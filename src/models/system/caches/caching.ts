@@ -32,7 +32,8 @@ export function lookUp(context: Context, job: Job): void {
   }
   // Stale-while-revalidate: respond with the stale entry and refresh it in the background.
   const isOld = isKnown && stale && steps.length > 0;
-  meter[isOld ? 'hits' : 'misses'] += 1;
+  if (isOld) meter.hits += 1;
+  else meter.misses += 1;
   if (coalesce && isFetched) {
     cache.fetches.set(key, { ...under, waiting: [...under.waiting, job.id] });
     state.jobs.set(job.id, jobWith(job, { phase: 'parked' }));

@@ -53,8 +53,10 @@ export function sendOneWay(context: Context, job: Job): void {
 }
 
 /** Whether a request writes to a database that this part calls. */
-const isWrite = ({ state }: Context, { node, internal, rank }: Job): boolean =>
-  !internal && writeDraw(rank) < state.config.nodes[node]!.writing;
+function isWrite({ state }: Context, { node, internal, rank }: Job): boolean {
+  const { writing } = state.config.nodes[node]!;
+  return writing > 0 && !internal && writeDraw(rank) < writing;
+}
 
 /** Starts the next applicable step, or responds if there is none or a call has failed. */
 function takeStep(context: Context, job: Job, { step: from, status, hit, writes }: Progress): void {

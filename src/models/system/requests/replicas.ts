@@ -1,6 +1,7 @@
 /** Chooses the replica for a call. Callers know immediately which replicas are down, but not which are frozen. */
 import { betterOfTwo } from '../../kernel/choosing.ts';
 import { isCut } from '../../kernel/network-state.ts';
+import type { Balance } from '../config.ts';
 import type { Context } from '../context.ts';
 import { replicaId } from '../context.ts';
 import { isSharded, ownsData, shardOf } from '../fleet/shards.ts';
@@ -68,23 +69,31 @@ function next(replicas: readonly Replica[], after: number, isOpen: IsOpen): numb
   return -1;
 }
 
-/** @see nginx, `least_conn`, and Envoy, "Weighted least request": the load of a replica is the balancer's own open calls to it. */
-function balance({ state, world }: Context, link: number, isOpen: IsOpen): number {
-  const { id, from, to } = state.config.links[link]!;
+function balance(context: Context, link: number, isOpen: IsOpen): number {
+  const { state } = context;
+  const { from, to } = state.config.links[link]!;
   // A queue's consumers pull the next message when they are free.
-  const isFetched = state.config.nodes[from]!.kind === 'queue';
-  const way = isFetched ? 'least' : state.config.nodes[to]!.balance;
-  const { replicas } = state.nodes[to]!;
-  const turns = state.links[link]!;
-  const load = ({ at }: Replica): number => turns.openAt[at] ?? 0;
-  if (way === 'round-robin' || way === 'least') {
+  const way = state.config.nodes[from]!.kind === 'queue' ? 'least' : state.config.nodes[to]!.balance;
+  return way === 'round-robin' ? takeTurn(state, link, isOpen) : chooseAmong(context, link, way, isOpen);
+}
+
+function takeTurn({ config, nodes, links }: SystemState, link: number, isOpen: IsOpen): number {
+  const at = next(nodes[config.links[link]!.to]!.replicas, links[link]!.turn, isOpen);
+  if (at >= 0) links[link]!.turn = at;
+  return at;
+}
+
+/** @see nginx, `least_conn`, and Envoy, "Weighted least request": the load of a replica is the balancer's own open calls to it. */
+function chooseAmong({ state, world }: Context, link: number, way: Balance, isOpen: IsOpen): number {
+  const { id, to } = state.config.links[link]!;
+  const { openAt } = state.links[link]!;
+  const load = ({ at }: Replica): number => openAt[at] ?? 0;
+  const some = state.nodes[to]!.replicas.filter(isOpen);
+  if (way === 'least') {
+    const least = Math.min(...some.map(load));
     // Break ties by round robin.
-    const least = way === 'least' ? Math.min(...replicas.filter(isOpen).map(load)) : Infinity;
-    const at = next(replicas, turns.turn, way === 'least' ? (each) => load(each) === least && isOpen(each) : isOpen);
-    if (at >= 0) turns.turn = at;
-    return at;
+    return takeTurn(state, link, (each) => load(each) === least && isOpen(each));
   }
-  const some = replicas.filter(isOpen);
   if (some.length < 2) return some[0]?.at ?? -1;
   const random = world.random(`choice ${id}`);
   if (way === 'random') return some[random.integer(0, some.length - 1)]!.at;
