@@ -83,7 +83,7 @@ function completedAfter(known: KeyHistory, zone: Zone): Operation | null {
   let first: Operation | null = null;
   for (const { write } of known.zones.values()) {
     if (write === null || write.answeredUs === null || write.invokedUs <= zone.endUs) continue;
-    // Writes are in the order that they began, so none of the rest can complete sooner.
+    // Writes that get this far are in the order in which they began, so none of the rest can complete sooner.
     if (first !== null && write.invokedUs >= (first.answeredUs ?? 0)) break;
     if (first === null || write.answeredUs < (first.answeredUs ?? 0)) first = write;
   }
@@ -215,5 +215,7 @@ function recordViolation(
 }
 
 function remember(history: History, operation: Operation): void {
-  if (history.recent.push(operation) > KEPT_OPERATIONS) history.recent.shift();
+  const recent = history.recent.slice(1 - KEPT_OPERATIONS);
+  recent.push(operation);
+  history.recent = recent;
 }

@@ -38,7 +38,7 @@ export interface History {
   violations: number;
   staleReads: number;
   /** The last 64 finished or abandoned operations, oldest first. */
-  readonly recent: Operation[];
+  recent: readonly Operation[];
 }
 
 /** @param sinceUs When to start checking, whatever the registers contain. Null if they are empty and unused. */
@@ -49,7 +49,6 @@ export function makeHistory(sinceUs: number | null = null): History {
 export function copyHistory(history: History): History {
   return {
     ...history,
-    recent: history.recent.slice(),
     keys: new Map([...history.keys].map(([key, known]) => [key, { ...known, zones: new Map(known.zones) }])),
   };
 }

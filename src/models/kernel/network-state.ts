@@ -39,6 +39,7 @@ export interface MessageRule {
 
 export interface NetworkState<Message extends Addressed> {
   nextId: number;
+  /** `send` may replace this Map with a copy. */
   inFlight: Map<string, Envelope<Message>>;
   /** The last 48 lost messages, oldest first, for drawing. */
   lost: Envelope<Message>[];

@@ -41,7 +41,7 @@ const lastDigits = Array.from({ length: 100 }, (_, number) => `${number}`.padSta
 
 let latest = { hundreds: 0, text: '' };
 
-/** Returns `m${number}`, converting only once per hundred. V8 caches each conversion, which keeps the text alive. */
+/** Returns `m${number}`. It avoids V8's number-to-string cache, which would keep every id alive. */
 function idOf(number: number): string {
   if (number < 100) return `m${number}`;
   const hundreds = Math.floor(number / 100);

@@ -1,4 +1,4 @@
-/** An empty table. Its keys are compared by identity, so a lookup is faster than in a Map, which compares their text. */
+/** An empty table. V8 interns property names, so a lookup is faster than in a Map. */
 export const byName = <Value>(): { [name: string]: Value | undefined } =>
   Object.create(null) as { [name: string]: Value };
 

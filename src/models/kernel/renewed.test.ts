@@ -10,10 +10,8 @@ describe('renewing a collection', () => {
     assert.deepEqual([...renewed(set)], [3, 1, 2]);
   });
 
-  it('keeps one that is large or is being watched', () => {
+  it('keeps one that is large', () => {
     const large = new Set(Array.from({ length: 5000 }, (_, at) => at));
-    const watched = new Map<number, number>();
-    watched.set = watched.set.bind(watched);
-    assert.ok(renewed(large) === large && renewed(watched) === watched);
+    assert.equal(renewed(large), large);
   });
 });

@@ -38,7 +38,7 @@ export function makeStats(): Stats {
   return { issued: 0, responses: 0, errors: 0, dropped: 0, noBackend: 0, answered: [], nextAnswered: 0, seconds: [] };
 }
 
-/** Copies the arrays, sharing their immutable records. */
+/** Copies the arrays and the latest second, which still changes. The other records are shared. */
 export const copyStats = (stats: Stats): Stats => ({
   ...stats,
   answered: stats.answered.slice(),

@@ -5,7 +5,6 @@
  */
 import type { Operation as Judged } from '../kernel/operation.ts';
 import { beginWrite, endRead, endWrite, giveUp, INITIAL, neverHappened } from '../kernel/history-live.ts';
-import type { Plain } from '../kernel/model.ts';
 import { send } from '../kernel/network.ts';
 import type { ClientReply, ClusterState, Operation, Outstanding } from './cluster.ts';
 import { assignment } from './state-machine.ts';
@@ -134,16 +133,17 @@ function finish(
   const stale = recordOutcome(state, outstanding, outcome, held, world);
   if (op === 'write') countWrite(state, outcome, latencyUs);
   else if (outcome === 'acknowledged') state.stats.reads += 1;
-  const data: { [key: string]: Plain } = {
+  world.emit('raft.client', {
+    node: client.id,
     op,
     ok: outcome === 'acknowledged',
     outcome,
     latency: latencyUs / 1000,
     value: op === 'write' ? command : (held?.value ?? null),
-  };
-  if (op === 'read') Object.assign(data, { key: command, stale });
-  if (failure !== undefined) data['failure'] = failure;
-  world.emit('raft.client', reply === null ? { node: client.id } : { node: client.id, peer: reply.from }, data);
+    ...(op === 'read' ? { key: command, stale } : {}),
+    ...(failure === undefined ? {} : { failure }),
+    ...(reply === null ? {} : { peer: reply.from }),
+  });
 }
 
 function countWrite({ stats }: ClusterState, outcome: Outcome, latencyUs: number): void {

@@ -248,7 +248,6 @@ export function compareEverything(invariants: Invariants, nodes: Iterable<RaftNo
   const digests = new Map<number, number>();
   for (const node of nodes) {
     const { log } = node.durable;
-    const [first = log] = compared;
     let previousTerm = log.snapshotTerm;
     for (let index = log.snapshotIndex + 1; index <= log.lastIndex; index += 1) {
       const entry = entryAt(log, index);
@@ -257,8 +256,7 @@ export function compareEverything(invariants: Invariants, nodes: Iterable<RaftNo
       if (entry.previousTerm !== previousTerm)
         throw new InvariantViolation('log matching', `${node.id} has a mismatched entry before ${index}`);
       previousTerm = entry.term;
-      // Logs share their entries, so nearly all of them are the same object as in the first log.
-      if (first !== log && entryAt(first, index) !== entry) compareWithLogs(entry, compared);
+      compareWithLogs(entry, compared);
       const settled = entryAt(invariants.committed, index);
       if (index <= node.volatile.commitIndex && settled !== undefined && settled.term !== entry.term) {
         throw new InvariantViolation(

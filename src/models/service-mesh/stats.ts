@@ -52,7 +52,7 @@ export function makeStats(): Stats {
   };
 }
 
-/** Copies the statistics, sharing the immutable records. */
+/** Copies the statistics and the latest second, which still changes. The other records are shared. */
 export const copyStats = (stats: Stats): Stats => ({
   ...stats,
   latencies: stats.latencies.slice(),

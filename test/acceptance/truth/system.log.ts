@@ -5,6 +5,7 @@
 import type { ModelEvent } from '../../../src/models/kernel/model.ts';
 import type { LinkConfig, NodeConfig, SystemConfig } from '../../../src/models/system/config.ts';
 import type { Call, Job, Message, SystemState } from '../../../src/models/system/state.ts';
+import { watchMap } from './watch-map.ts';
 
 /** A timestamp and the preceding half-second mark, which determines the windows that it belongs to. */
 export interface Stamp {
@@ -91,22 +92,28 @@ export class RequestLog {
     [this.#busy, this.#waiting, this.refusedUs] = [zeros(), zeros(), zeros().fill(-1)];
     this.#working = state.nodes.map(() => []);
     this.#areas = state.nodes.map(() => ({ busy: 0, able: 0, cpu: 0, up: 0 }));
-    this.#watch(
-      state.jobs,
-      (job) => this.#jobChanged(job),
-      (job) => this.#jobEnded(job),
+    watchMap(state, 'jobs', (map) =>
+      this.#watch(
+        map,
+        (job) => this.#jobChanged(job),
+        (job) => this.#jobEnded(job),
+      ),
     );
-    this.#watch(
-      state.calls,
-      (call) => this.#callSent(call),
-      (call) => this.#callEnded(call),
+    watchMap(state, 'calls', (map) =>
+      this.#watch(
+        map,
+        (call) => this.#callSent(call),
+        (call) => this.#callEnded(call),
+      ),
     );
-    this.#watch(
-      state.network.inFlight,
-      ({ message }) => this.#packetSent(message),
-      ({ message, lostUs }) => {
-        if (lostUs === null) this.#packetArrived(message);
-      },
+    watchMap(state.network, 'inFlight', (map) =>
+      this.#watch(
+        map,
+        ({ message }) => this.#packetSent(message),
+        ({ message, lostUs }) => {
+          if (lostUs === null) this.#packetArrived(message);
+        },
+      ),
     );
     this.update(0, []);
   }

@@ -6,19 +6,21 @@ import type { Message, SystemState } from '../../../src/models/system/state.ts';
 import { configOf } from '../../../src/models/system/testing/systems.ts';
 import { trafficSwarm } from '../../../src/models/system/traffic/swarm.ts';
 import { assert } from '../../assert.ts';
+import { watchMap } from './watch-map.ts';
 
 type Run = Simulation<SystemConfig, SystemState>;
 type Packet = Message & { readonly atUs: number; readonly caller: number; readonly callee: number };
 
 /** Records every packet from now on. */
 function tap(run: Run, onPacket: (packet: Packet) => void): void {
-  const { inFlight } = run.state.network;
-  const set = inFlight.set.bind(inFlight);
-  inFlight.set = (id, envelope) => {
-    const { from, to } = run.state.config.links[envelope.message.call.link]!;
-    if (!inFlight.has(id)) onPacket({ ...envelope.message, atUs: run.nowUs, caller: from, callee: to });
-    return set(id, envelope);
-  };
+  watchMap(run.state.network, 'inFlight', (inFlight) => {
+    const set = inFlight.set.bind(inFlight);
+    inFlight.set = (id, envelope) => {
+      const { from, to } = run.state.config.links[envelope.message.call.link]!;
+      if (!inFlight.has(id)) onPacket({ ...envelope.message, atUs: run.nowUs, caller: from, callee: to });
+      return set(id, envelope);
+    };
+  });
 }
 
 /** Injects random faults into 40 runs of a system. `begin` returns the check to run after each fault. */

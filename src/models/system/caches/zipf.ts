@@ -9,15 +9,17 @@ interface Table {
   readonly guide: Int32Array;
 }
 
-/** More than the parts of one system can use. */
-const keptTables = 64;
+/** Limits on the cache: more tables than the parts of one system can use, and about 24 MB. */
+const [keptTables, keptKeys] = [64, 2_000_000];
 /** Memoized tables, newest first. Each depends only on `keys` and `skew`, so caching cannot affect a run. */
 const tables: Table[] = [];
 
 function tableOf(keys: number, skew: number): Table {
   for (const known of tables) if (known.keys === keys && known.skew === skew) return known;
-  if (tables.length >= keptTables) tables.pop();
   tables.unshift(makeTable(keys, skew));
+  let total = 0;
+  const excess = tables.findIndex((table, at) => (total += table.keys) > keptKeys || at >= keptTables);
+  if (excess > 0) tables.length = excess;
   return tables[0]!;
 }
 

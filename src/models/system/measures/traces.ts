@@ -75,7 +75,7 @@ function store({ open }: Traces, { id, node, askedUs, endedUs, status, spans }: 
   open.set(id, { id, node, askedUs, endedUs, status, spans: spans.set(span.call, span) });
 }
 
-/** Records that a call was sent. The span limit only blocks new spans. Existing ones are still updated. */
+/** Records that a call was sent, unless its trace has reached the span limit. */
 export function sent(traces: Traces, { id, by, link, replica, attempt, sentUs, traced }: Call): void {
   const trace = traces.open.get(traced);
   if (trace === undefined || trace.spans.size >= mostSpans) return;
@@ -95,8 +95,10 @@ export function sent(traces: Traces, { id, by, link, replica, attempt, sentUs, t
   });
 }
 
+type Progress = Pick<Span, 'arrivedUs' | 'startedUs' | 'workedUs' | 'leftUs' | 'endedUs' | 'status'>;
+
 /** The fields are written out because V8 takes its slow path for a spread here. */
-function update(traces: Traces, traced: number, call: number, changes: Partial<Span>): void {
+function update(traces: Traces, traced: number, call: number, changes: Partial<Progress>): void {
   const trace = traces.open.get(traced);
   const span = trace?.spans.get(call);
   if (trace === undefined || span === undefined) return;
