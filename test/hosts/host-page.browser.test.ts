@@ -84,6 +84,22 @@ describe('a host page', () => {
     await becomes('light');
   });
 
+  it('does not make a diagram read its styles when an unrelated transition ends or an image loads', async () => {
+    await show(`<p><img alt=""></p>${ring}`);
+    const { getComputedStyle } = window;
+    let reads = 0;
+    window.getComputedStyle = (element) => ((reads += 1), getComputedStyle(element));
+    try {
+      box.querySelector('p')!.dispatchEvent(new Event('transitionend', { bubbles: true }));
+      box.querySelector('img')!.dispatchEvent(new Event('load'));
+      assert.equal(reads, 0);
+      box.dispatchEvent(new Event('transitionend', { bubbles: true }));
+      assert.ok(reads > 0, 'a transition of an ancestor may have changed the background');
+    } finally {
+      window.getComputedStyle = getComputedStyle;
+    }
+  });
+
   for (const route of ['#/guide', '#!guide', '#guide', '#/guide?id=ring'])
     it(`keeps its route ${route} in a permalink`, async () => {
       history.replaceState(null, '', route);

@@ -9,12 +9,18 @@ const events = ['load', 'transitionend', 'change'];
  */
 export function watchBackground(element: Element, check: () => void): () => void {
   const page = element.ownerDocument;
+  const ancestors = ancestry(element);
   const observer = new MutationObserver(check);
-  for (const ancestor of ancestry(element)) observer.observe(ancestor, { attributes: true });
+  for (const ancestor of ancestors) observer.observe(ancestor, { attributes: true });
   if (page.head) observer.observe(page.head, { attributes: true, childList: true, subtree: true });
-  for (const type of events) page.addEventListener(type, check, true);
+  // A check forces a style recalculation, and a page can fire hundreds of unrelated events in one frame.
+  const onEvent = ({ type, target }: Event): void => {
+    const source = target as Element;
+    if (type === 'change' || ancestors.includes(source) || /^(link|style)$/.test(source.localName)) check();
+  };
+  for (const type of events) page.addEventListener(type, onEvent, true);
   return () => {
     observer.disconnect();
-    for (const type of events) page.removeEventListener(type, check, true);
+    for (const type of events) page.removeEventListener(type, onEvent, true);
   };
 }
