@@ -8,6 +8,7 @@ import type { Shape } from '../../story/plot/shapes.ts';
 import type { Unit } from '../../story/text/measures.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { Panel } from './panels.ts';
+import { formatDecimal } from '../../story/text/decimal.ts';
 
 export interface Scale {
   readonly max: number;
@@ -45,7 +46,7 @@ export function scaleFor(peak: number, unit: Unit): Scale {
 function tickText(value: number, unit: Unit, max: number, tag: string): string {
   if (value === 0) return plainNumber(0, tag);
   return unit !== 'ms' && max >= 10_000
-    ? plainNumber(value, tag, 1, { notation: 'compact' })
+    ? formatDecimal(value, tag, { most: 1, isCompact: true })
     : exactText(value, unit, tag, max);
 }
 

@@ -1,17 +1,10 @@
 /** Numbers with their units, in the reader's language. */
-import { isPlain } from '../text/plain-number.ts';
+import { formatDecimal } from '../text/decimal.ts';
 import type { Unit } from '../text/measures.ts';
 
-const formats = new Map<string, Intl.NumberFormat>();
-
 /** At most `decimals` decimals, without trailing zeros. */
-export function plainNumber(value: number, tag: string, decimals = 6, more?: Intl.NumberFormatOptions): string {
-  if (!more && decimals <= 6 && isPlain(value, tag, decimals)) return String(value);
-  const key = JSON.stringify([tag, decimals, more]);
-  const format = formats.get(key) ?? new Intl.NumberFormat(tag, { maximumFractionDigits: decimals, ...more });
-  formats.set(key, format);
-  return format.format(value);
-}
+export const plainNumber = (value: number, tag: string, decimals = 6): string =>
+  formatDecimal(value, tag, { most: decimals });
 
 /** The unit for displaying a duration, and its length in ms. */
 export const timeUnit = (ms: number): readonly [string, number] =>
@@ -22,7 +15,7 @@ export function measuredText(value: number, unit: Unit, tag: string): string {
   if (unit === 'share') {
     const rest = Math.min(value, 1 - value);
     const decimals = rest > 0 && rest < 0.01 ? Math.min(6, Math.ceil(-Math.log10(rest)) - 2) : 0;
-    return plainNumber(value, tag, decimals, { style: 'percent' });
+    return formatDecimal(value, tag, { most: decimals, isPercent: true });
   }
   if (unit !== 'ms') return plainNumber(value, tag, value >= 10 ? 0 : unit === 'ratio' || value < 1 ? 2 : 1);
   const [name, size] = timeUnit(value);
@@ -32,7 +25,7 @@ export function measuredText(value: number, unit: Unit, tag: string): string {
 /** A setting or a tick, which is not rounded. Durations take the unit that suits `scale`. */
 export function exactText(value: number, unit: Unit, tag: string, scale = value): string {
   if (value === Infinity) return '∞';
-  if (unit === 'share') return plainNumber(value, tag, 4, { style: 'percent' });
+  if (unit === 'share') return formatDecimal(value, tag, { most: 4, isPercent: true });
   if (unit !== 'ms') return plainNumber(value, tag);
   const [name, size] = timeUnit(scale);
   return `${plainNumber(value / size, tag, 3)}\u202f${name}`;

@@ -1,24 +1,9 @@
 /** Locale-aware formatting of numbers and times. */
-import { isPlain } from './plain-number.ts';
-
-const formats = new Map<string, Intl.NumberFormat>();
+import { formatDecimal } from './decimal.ts';
 
 /** Formats a number with a fixed number of decimals. */
-export function formatNumber(value: number, language: string, decimals = 0): string {
-  if (isPlain(value, language, decimals)) return value.toFixed(decimals);
-  const key = `${language} ${decimals}`;
-  let format = formats.get(key);
-  if (!format) {
-    const options = { minimumFractionDigits: decimals, maximumFractionDigits: decimals };
-    try {
-      format = new Intl.NumberFormat(language, options);
-    } catch {
-      format = new Intl.NumberFormat('en', options);
-    }
-    formats.set(key, format);
-  }
-  return format.format(value);
-}
+export const formatNumber = (value: number, language: string, decimals = 0): string =>
+  formatDecimal(value, language, { most: decimals, least: decimals });
 
 /**
  * Formats a simulated time with its unit: `320 ms`, `12.8 s`, `4 min 12 s`. The precision depends on the span, so that

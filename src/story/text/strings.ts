@@ -2,7 +2,7 @@
  * The string table for all reader-facing text. English is bundled, and other languages are lazy-loaded
  * (`languages/index.ts`).
  */
-import { isPlain } from './plain-number.ts';
+import { formatDecimal, isPlainEnglish } from './decimal.ts';
 
 /** The strings of one language, by key. */
 export type Strings = { readonly [key: string]: string };
@@ -76,7 +76,7 @@ function pluralsOf(language: string): (count: number) => number {
   let rules: Intl.PluralRules | undefined;
   let has: readonly Intl.LDMLPluralRule[] | undefined;
   return (count) => {
-    if (language === 'en' && isPlain(count, language, 3)) return count === 1 ? 0 : 1;
+    if (language === 'en') return formatDecimal(Math.abs(count), language, { most: 3 }) === '1' ? 0 : 1;
     rules ??= new Intl.PluralRules(language);
     has ??= rules.resolvedOptions().pluralCategories;
     return categories.filter((each) => has!.includes(each)).indexOf(rules.select(count));
@@ -123,19 +123,16 @@ export function translator(language: string): Translate {
   const known = [...tags, 'en'].filter((each) => tables.has(each.toLowerCase()));
   const chain = known.map((each) => tables.get(each.toLowerCase())!);
   // The first use of each `Intl` class loads locale data, which the first render often does not need.
-  let numbers: Intl.NumberFormat | undefined;
-  let comma: string | undefined;
+  let comma = isPlainEnglish(tag) ? ', ' : undefined;
   const plural = pluralsOf(known[0] ?? 'en');
   const find = (key: string): string | undefined => chain.find((table) => table.has(key))?.get(key);
   const say = (key: string, values?: PhraseValues): string => {
     const template = find(key) ?? key;
     return values ? fill(template, values, said, plural) : template;
   };
-  const format = (value: number): string =>
-    isPlain(value, tag, 3) ? String(value) : (numbers ??= new Intl.NumberFormat(tag)).format(value);
   const said = (value: string | number | Phrase): string =>
     typeof value === 'number'
-      ? format(value)
+      ? formatDecimal(value, tag, { most: 3 })
       : typeof value === 'string'
         ? value
         : fill(find(value.id ?? value.template) ?? value.template, value.values ?? {}, said, plural);

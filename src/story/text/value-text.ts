@@ -1,7 +1,7 @@
 /** Formats readouts for use in a sentence. */
 import type { Plain } from '../../models/kernel/model.ts';
 import type { Unit } from './measures.ts';
-import { isPlain } from './plain-number.ts';
+import { formatDecimal } from './decimal.ts';
 import type { Translate } from './strings.ts';
 
 /** A share close to 0 or 1 gets enough decimals to distinguish it from 0% or 100%. */
@@ -10,20 +10,20 @@ function decimalsOf(share: number): number {
   return rest > 0 && rest < 0.1 ? Math.min(4, Math.ceil(-Math.log10(rest)) - 1) : 0;
 }
 
+/** The number of decimals that makes at least three significant digits. */
+const threeDigits = (value: number): number => (value >= 100 ? 0 : value >= 10 ? 1 : 2);
+
 function timeOf(ms: number, tag: string): string {
   const [unit, one] = ms < 1000 ? ['ms', 1] : ms < 60_000 ? ['s', 1000] : ['min', 60_000];
-  const digits = ms < 1000 ? { maximumFractionDigits: ms < 10 ? 1 : 0 } : { maximumSignificantDigits: 3 };
-  return `${new Intl.NumberFormat(tag, digits).format(ms / one)}\u202f${unit}`;
+  const value = ms / one;
+  const most = ms < 1000 ? Number(ms < 10) : threeDigits(value);
+  return `${formatDecimal(value, tag, { most })}\u202f${unit}`;
 }
 
 function numberOf(value: number, unit: Unit, tag: string): string {
   if (unit === 'ms') return timeOf(value, tag);
-  if (unit !== 'share' && isPlain(value, tag, 0)) return String(value);
-  const options: Intl.NumberFormatOptions =
-    unit === 'share'
-      ? { style: 'percent', maximumFractionDigits: decimalsOf(value) }
-      : { maximumFractionDigits: unit === 'count' || value >= 100 ? 0 : value >= 10 ? 1 : 2 };
-  return new Intl.NumberFormat(tag, options).format(value);
+  if (unit === 'share') return formatDecimal(value, tag, { most: decimalsOf(value), isPercent: true });
+  return formatDecimal(value, tag, { most: unit === 'count' ? 0 : threeDigits(value) });
 }
 
 /** Null if there is no value yet. */
