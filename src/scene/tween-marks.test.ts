@@ -52,6 +52,16 @@ describe('tweening solids and paints', () => {
     }
   });
 
+  it('does not lift a falling solid higher when its place changes in every frame', () => {
+    const tweener = new Tweener();
+    tweener.next(holding(null), 0);
+    const heights = Array.from(
+      { length: 20 },
+      (_, at) => tweener.next(holding({ x: at / 10 }), 10 + 16 * at).solids[0]!.y ?? 0,
+    );
+    assert.equal(Math.max(...heights), heights[0]);
+  });
+
   it('eases in when a solid gets shorter', () => {
     const tweener = new Tweener();
     tweener.next(holding({ height: 0.3 }), 0);

@@ -72,7 +72,8 @@ export class MarkTweener<Mark extends { readonly id: string; readonly moves?: bo
     } else if (this.#ways.arises?.(track.mark, mark)) {
       Object.assign(track, { from: mark, changedMs: LONG_AGO, enteredMs: nowMs });
     } else if (!isSame(track.mark, mark)) {
-      const before = this.#now(track, progress);
+      // Without its drop, which is added to every frame and would otherwise pile up.
+      const before = this.#now(track, progress, 0);
       Object.assign(track, { from: before, changedMs: nowMs });
     }
     if (track.leftMs !== LONG_AGO) Object.assign(track, { leftMs: LONG_AGO, enteredMs: nowMs });
@@ -80,14 +81,14 @@ export class MarkTweener<Mark extends { readonly id: string; readonly moves?: bo
     return this.#now(track, progress);
   }
 
-  #now({ mark, from, changedMs, enteredMs }: Track<Mark>, progress: Progress): Mark {
+  #now({ mark, from, changedMs, enteredMs }: Track<Mark>, progress: Progress, drop = DROP): Mark {
     if (changedMs === LONG_AGO && enteredMs === LONG_AGO) return mark;
     const share = progress(changedMs, this.#ways.falls?.(from, mark)),
       presence = progress(enteredMs),
       fallen = progress(enteredMs, true);
     return share >= 1 && presence >= 1 && fallen >= 1
       ? mark
-      : this.#ways.between(from, mark, share, presence, DROP * (1 - fallen));
+      : this.#ways.between(from, mark, share, presence, drop * (1 - fallen));
   }
 }
 
