@@ -170,9 +170,18 @@ export function platePose(plate: Plate, frame: Frame, view: typeof HOME): Pose {
   return poseFor(rim(plate), frame, view, MARGIN, [reach * 1.05, farthest]);
 }
 
+/** The last result of `fitCamera`. The painter, the labels and the camera's moves all ask for the same one. */
+let fitted: { readonly of: string; readonly camera: Camera } | undefined;
+
 /** The camera in its home pose. */
 export function fitCamera(plate: Plate, frame: Frame): Camera {
-  return cameraAt(plate, frame, plate.scale ? chartPose(plate, frame) : platePose(plate, frame, HOME));
+  const of = JSON.stringify([plate, frame]);
+  if (fitted?.of !== of)
+    fitted = {
+      of,
+      camera: cameraAt(plate, frame, plate.scale ? chartPose(plate, frame) : platePose(plate, frame, HOME)),
+    };
+  return fitted.camera;
 }
 
 /** The camera for a shot: at the shot's pose if it has one, otherwise at the home pose. */

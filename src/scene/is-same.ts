@@ -3,8 +3,12 @@ import type { NodeMark } from './picture.ts';
 
 const anyTimer = { share: 1, urgent: false };
 
-/** Normalises the timer, which changes every frame but does not affect the node's body, shadow or text. */
-export const withoutTimerProgress = (node: NodeMark): NodeMark => (node.timer ? { ...node, timer: anyTimer } : node);
+/** Clears the timer's progress and the spoken text. They change in most frames, but not the body, shadow or labels. */
+export const steadyPartOf = (node: NodeMark): NodeMark => ({
+  ...node,
+  spoken: '',
+  ...(node.timer && { timer: anyTimer }),
+});
 
 type Fields = { readonly [key: string]: unknown };
 

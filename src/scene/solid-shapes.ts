@@ -143,6 +143,9 @@ export function solidColours(colours: Colours, solid: SolidMark): { readonly bas
     : { base, line };
 }
 
+export const hasShadow = ({ shadow, y = 0, finish }: SolidMark): boolean =>
+  shadow ?? (y < 0.05 && finish !== 'outline');
+
 /** Whether a paint goes below everything else. Areas and shadows do. */
 export const isGround = ({ form, tone, over }: PaintMark): boolean => !over && (form === 'area' || tone === 'shadow');
 

@@ -44,4 +44,6 @@ export interface Shot {
   readonly aside?: { readonly picture: Picture; readonly colours: Colours };
   readonly colours: Colours;
   readonly scheme: 'light' | 'dark';
+  /** Another frame follows at once, so a painter may reuse shapes that are off by less than a pixel. */
+  readonly isMoving?: boolean;
 }

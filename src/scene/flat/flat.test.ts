@@ -6,6 +6,7 @@ import { tokenOutline } from '../token-shapes.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Shot } from '../view.ts';
 import { hull } from './pen.ts';
+import type { Primitive } from './pen.ts';
 import { runsOf } from '../arcs.ts';
 import { allMarks } from './all-marks.ts';
 import { FlatScene, primitives } from './shapes-2d.ts';
@@ -112,6 +113,35 @@ describe('flat picture', () => {
     scene.primitives(shot(clusterPicture()));
     scene.primitives(shot(ringPicture(16)));
     assert.deepEqual(scene.primitives(shot(ringPicture())), primitives(shot(ringPicture()), allMarks));
+  });
+
+  it('keeps moved bodies within 1.5 px of their exact outline, while packets fly and the camera turns', () => {
+    const scene = new FlatScene(allMarks);
+    const cluster = clusterPicture();
+    const { pose } = fitCamera(cluster.plate, shot(cluster).frame);
+    const cornersOf = ({ d }: Primitive): number[][] =>
+      [...d.matchAll(/[ML](-?[\d.]+) (-?[\d.]+)/g)].map(([, x, y]) => [Number(x), Number(y)]);
+    const boundsOf = (corners: number[][]): number[] =>
+      [0, 1].flatMap((axis) => [Math.min, Math.max].map((end) => end(...corners.map((corner) => corner[axis]!))));
+    let moved = 0;
+    for (let frame = 0; frame < 40; frame += 1) {
+      const packets = cluster.packets.map((packet) => ({ ...packet, share: 0.3 + frame / 100 }));
+      const turned = { ...pose, azimuth: frame / 5, distance: pose.distance * (1 - frame / 200) };
+      const still = { ...shot({ ...cluster, packets }), ...(frame >= 10 && { pose: turned }) };
+      const exact = new Map(primitives(still, allMarks).map((primitive) => [primitive.key, primitive]));
+      for (const drawn of scene.draw({ ...still, isMoving: true })) {
+        if (!('transform' in drawn) || drawn.transform === '') continue;
+        const [scale = 1, , , , dx = 0, dy = 0] = drawn.transform.slice(7, -1).split(' ').map(Number);
+        for (const primitive of drawn.primitives) {
+          const seen = boundsOf(cornersOf(primitive).map(([x, y]) => [scale * x! + dx, scale * y! + dy]));
+          boundsOf(cornersOf(exact.get(primitive.key)!)).forEach((edge, at) =>
+            assert.closeTo(seen[at]!, edge, 1.5, `${primitive.key} in frame ${frame}`),
+          );
+          moved += 1;
+        }
+      }
+    }
+    assert.ok(moved > 1000, `${moved} paths were moved`);
   });
 
   it('merges sub-pixel arcs, and still covers over 85% of the ring', () => {

@@ -2,7 +2,7 @@
 import { crownOf, inlayColours, lookOfNode, scaleOf } from '../token-styles.ts';
 import type { TokenLook } from '../token-styles.ts';
 import { mix, satin, shade } from '../palette.ts';
-import type { Floor, NodeMark, Role } from '../picture.ts';
+import type { Floor, NodeMark, Point, Role } from '../picture.ts';
 import { formOf, nodeHalfDepth, nodeHeight, nodeRadius, thinRing } from '../node-body.ts';
 import { ROLES, type RoleLook } from '../roles.ts';
 import { arcOutline, circle, CROWN, FLOOR_RING, POOL, TOKEN } from '../shapes.ts';
@@ -10,6 +10,7 @@ import { blendedOutline, CROWN_BALLS, CROWN_OUTLINE, tokenOutline } from '../tok
 import { floorLayer, type FlatMarks } from './marks.ts';
 import { disc, polygonPath, type Pen } from './pen.ts';
 import { drawPrism } from './prism.ts';
+import { probesOf } from './rigid.ts';
 import { ribbon } from './strokes.ts';
 
 interface Body {
@@ -116,16 +117,11 @@ function drawTimer(pen: Pen, node: NodeMark): void {
   if (!node.timer) return;
   const scale = node.scale ?? 1;
   const fill = pen.colour(node.timer.urgent ? 'fail' : ROLES[node.role].line);
-  drawBand(
-    pen,
-    `node/${node.id}/timer`,
-    node,
-    FLOOR_RING.inner * scale,
-    FLOOR_RING.outer * scale,
-    1 - Math.max(0, Math.min(1, node.timer.share)),
-    1,
-    fill,
-    node.tween?.presence ?? 1,
+  const key = `node/${node.id}/timer`;
+  const from = 1 - Math.max(0, Math.min(1, node.timer.share));
+  const presence = node.tween?.presence ?? 1;
+  pen.memo(key, [node.x, node.z, scale, from, fill, presence], () =>
+    drawBand(pen, key, node, FLOOR_RING.inner * scale, FLOOR_RING.outer * scale, from, 1, fill, presence),
   );
 }
 
@@ -171,10 +167,14 @@ function drawRings(pen: Pen, key: string, node: NodeMark, look: RoleLook, change
     );
 }
 
+/** The probes reach as high as a crown. */
+export const probesOfNode = (node: NodeMark): readonly Point[] =>
+  probesOf({ x: node.x, y: 0, z: node.z }, nodeRadius(node), nodeHeight(node) + CROWN.height);
+
 /** Draws the token's body. */
 function drawNode(pen: Pen, node: NodeMark): void {
   const key = `node/${node.id}`;
-  pen.memo(key, [node.role, node.x, node.z, node.scale, node.tween], () => {
+  pen.body(key, [node.role, node.scale, node.tween], probesOfNode(node), () => {
     const body = bodyOfNode(pen, node);
     if (body.opacity <= 0.01) return;
     drawPrism(pen, key, {

@@ -1,12 +1,13 @@
 /** Draws packets in flight: the shape, its trail and shadow, and the impact ring of a lost packet. */
 import { mix, satin, shade } from '../palette.ts';
-import type { PacketMark, Point } from '../picture.ts';
+import type { PacketMark, Point, Role } from '../picture.ts';
 import { packetOpacity, packetSize } from '../packet-styles.ts';
 import { ROLES } from '../roles.ts';
 import { impactPoint, packetPoint, travelled } from '../packet-path.ts';
 import { circle, PACKET, roundedRectangle, SHADOW } from '../shapes.ts';
 import type { FlatMarks } from './marks.ts';
 import { disc, hull, roundedPolygonPath, polygonPath, type Dot, type Pen } from './pen.ts';
+import { probesOf } from './rigid.ts';
 import { ribbon } from './strokes.ts';
 
 /** How much of a packet remains: 1, falling to 0 once it is lost. */
@@ -14,13 +15,14 @@ function left(packet: PacketMark): number {
   return packet.lost === undefined ? 1 : Math.max(0, 1 - packet.lost);
 }
 
-/** Draws the shadow, glow and trail, above the floor and below the bodies. */
+const roleOf = ({ shape, role }: PacketMark): Role => (shape === 'key' ? 'key' : role);
+
+/** Draws the shadow and trail, above the floor and below the bodies. */
 function drawPacketFloor(pen: Pen, packet: PacketMark): void {
   const key = `packet/${packet.id}`;
   const dark = pen.scheme === 'dark';
   const place = packetPoint(packet);
   const whole = left(packet);
-  const role = packet.shape === 'key' ? 'key' : packet.role;
   pen.floorGlow(
     `${key}/shadow`,
     { x: place.x + SHADOW.fall.x * 0.5 * place.y, z: place.z + SHADOW.fall.z * 0.5 * place.y },
@@ -31,12 +33,15 @@ function drawPacketFloor(pen: Pen, packet: PacketMark): void {
   );
   if (packet.lost !== undefined) drawImpact(pen, key, impactPoint(packet), packet.lost);
   if (packet.plain) return;
-  drawTrail(pen, key, packet, pen.colour(ROLES[role].line));
-  const colour = pen.colour(packet.shape === 'key' && !dark ? 'shadow' : ROLES[role].body);
-  const at = pen.at(place);
-  const strength = (dark ? 0.55 : packet.shape === 'key' ? 0.2 : 0.24) * whole;
+  drawTrail(pen, key, packet, pen.colour(ROLES[roleOf(packet)].line));
+}
+
+function drawGlow(pen: Pen, key: string, packet: PacketMark, place: Point): void {
+  const dark = pen.scheme === 'dark';
+  const colour = pen.colour(packet.shape === 'key' && !dark ? 'shadow' : ROLES[roleOf(packet)].body);
+  const strength = (dark ? 0.55 : packet.shape === 'key' ? 0.2 : 0.24) * left(packet);
   if (strength > 0.02)
-    pen.add(`${key}/glow`, disc(at, PACKET.glow * (packet.scale ?? 1) * pen.camera.scale), {
+    pen.add(`${key}/glow`, disc(pen.at(place), PACKET.glow * (packet.scale ?? 1) * pen.camera.scale), {
       gradient: pen.glow(colour, Math.round(strength * 50) / 50),
     });
 }
@@ -60,12 +65,24 @@ function drawTrail(pen: Pen, key: string, packet: PacketMark, colour: string): v
   const end = travelled(packet.share);
   const start = Math.max(0, end - PACKET.trail);
   if (end - start < 0.01) return;
-  const steps = 9;
+  const along = (share: number): Point => packetPoint(packet, start + (end - start) * share);
   const half = packetSize(pen, packet) * pen.camera.scale * 0.62;
-  const line: Dot[] = Array.from({ length: steps + 1 }, (_, i) =>
-    pen.at(packetPoint(packet, start + ((end - start) * i) / steps)),
+  // The tip is too thin and faint to be worth a probe.
+  pen.body(`${key}/trail`, [colour, half, left(packet)], [1, 0.66, 0.33].map(along), () =>
+    writeTrail(pen, key, along, half, colour, left(packet)),
   );
-  const whole = left(packet);
+}
+
+function writeTrail(
+  pen: Pen,
+  key: string,
+  along: (share: number) => Point,
+  half: number,
+  colour: string,
+  whole: number,
+): void {
+  const steps = 9;
+  const line: Dot[] = Array.from({ length: steps + 1 }, (_, i) => pen.at(along(i / steps)));
   for (let part = 0; part < 3; part++) {
     const over: Dot[] = [],
       under: Dot[] = [];
@@ -85,14 +102,22 @@ function drawTrail(pen: Pen, key: string, packet: PacketMark, colour: string): v
   }
 }
 
-/** Draws the packet's body. */
+/** Draws the packet's glow and body. */
 function drawPacket(pen: Pen, packet: PacketMark): void {
   const key = `packet/${packet.id}`;
+  const place = packetPoint(packet);
+  const size = packetSize(pen, packet);
+  const { shape, role, plain, scale, lost } = packet;
+  pen.body(key, [shape, role, plain, scale, lost, size], probesOf(place, size), () => {
+    if (!plain) drawGlow(pen, key, packet, place);
+    writePacket(pen, key, packet, place, size);
+  });
+}
+
+function writePacket(pen: Pen, key: string, packet: PacketMark, place: Point, size: number): void {
   const opacity = Math.round(packetOpacity(packet) * 100) / 100;
   if (opacity <= 0.02) return;
   const fade = opacity < 1 ? { opacity } : {};
-  const place = packetPoint(packet);
-  const size = packetSize(pen, packet);
   switch (packet.shape) {
     case 'cube':
       return drawCube(pen, key, packet, place, size, fade);
@@ -115,7 +140,7 @@ function drawPacket(pen: Pen, packet: PacketMark): void {
 type Fade = { readonly opacity?: number };
 
 function contour(pen: Pen, packet: PacketMark): { stroke: string; width: number } {
-  const look = ROLES[packet.shape === 'key' ? 'key' : packet.role];
+  const look = ROLES[roleOf(packet)];
   const base = pen.colour(look.body);
   return pen.scheme === 'dark'
     ? { stroke: mix(base, '#ffffff', 0.2), width: 0.6 }

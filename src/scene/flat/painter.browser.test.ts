@@ -1,5 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { defaults } from '../palette.ts';
+import { PictureBuilder } from '../picture.ts';
 import type { Picture } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Shot } from '../view.ts';
@@ -66,6 +67,43 @@ describe('flat painter', () => {
     assert.ok(touched.size > 0 && touched.size < 45, `${touched.size} elements were touched`);
     observer.disconnect();
     painter.dispose();
+  });
+
+  it('moves a body with one attribute while the picture moves, and draws it exactly once that stops', () => {
+    const painter = new FlatPainter(document, allMarks);
+    const tileAt = (x: number, presence = 1): Shot => {
+      const builder = new PictureBuilder();
+      const tween = { from: 'warn', mix: presence, presence };
+      builder.solid({ id: 'a', shape: 'tile', x, z: 0, width: 0.4, height: 0.2, role: 'idle', shadow: false, tween });
+      return shot(builder.picture());
+    };
+    painter.paint({ ...tileAt(0), isMoving: true });
+    const observer = new MutationObserver(() => undefined);
+    observer.observe(painter.surface, { attributes: true, childList: true, subtree: true });
+    painter.paint({ ...tileAt(0.1), isMoving: true });
+    assert.deepEqual(
+      observer.takeRecords().map(({ attributeName }) => attributeName),
+      ['transform'],
+    );
+    for (const presence of [0.3, 0.55]) painter.paint({ ...tileAt(0.2, presence), isMoving: true });
+    const fresh = new FlatPainter(document, allMarks);
+    for (const each of [painter, fresh]) each.paint(tileAt(0.2, 0.55));
+    assert.ok(painter.surface.querySelector('g')!.isEqualNode(fresh.surface.querySelector('g')));
+    assert.equal(
+      painter.surface.querySelector('defs')!.children.length,
+      fresh.surface.querySelector('defs')!.children.length,
+    );
+  });
+
+  it('creates its elements over several calls when it warms up, and then has nothing left to do', () => {
+    const painter = new FlatPainter(document, allMarks);
+    let calls = 1;
+    while (!painter.warmUp(shot(ringPicture()), () => false)) calls += 1;
+    assert.ok(calls > 3);
+    const before = [...painter.surface.querySelectorAll('path')];
+    painter.paint(shot(ringPicture()));
+    const after = [...painter.surface.querySelectorAll('path')];
+    assert.ok(after.length === before.length && after.every((path, at) => path === before[at]));
   });
 
   it('uses no style attribute, which a strict CSP would block', () => {

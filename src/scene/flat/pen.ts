@@ -7,7 +7,8 @@ import { isSame } from '../is-same.ts';
 import { colour, type Scheme } from '../palette.ts';
 import type { Floor, Plate, Point } from '../picture.ts';
 import { shadesOf, shadowStrength } from '../shapes.ts';
-import type { Colours } from '../view.ts';
+import type { Colours, Shot } from '../view.ts';
+import { transformBetween } from './rigid.ts';
 
 export interface Stop {
   readonly at: number;
@@ -38,6 +39,17 @@ export interface Primitive {
   readonly opacity?: number;
   readonly evenOdd?: boolean;
 }
+
+/** The paths of one body. While it moves, they stay the same and only the transform and opacity change. */
+export interface Group {
+  readonly key: string;
+  readonly primitives: readonly Primitive[];
+  /** Empty if the paths are where they were drawn. */
+  readonly transform: string;
+  readonly opacity: number;
+}
+
+export type Drawn = Primitive | Group;
 
 type Look = Omit<Primitive, 'key' | 'd' | 'fill'> & { readonly fill?: string };
 
@@ -114,39 +126,45 @@ export function hull(points: readonly Dot[]): Dot[] {
 
 interface Memo {
   readonly inputs: unknown;
+  readonly camera: Camera;
+  /** Where a body's probes were on screen when it was drawn. */
+  readonly probes: readonly Projected[];
   readonly primitives: readonly Primitive[];
   isUsed: boolean;
 }
 
 /** The drawing context: camera, colours, output list and memo cache. */
 export class Pen {
-  readonly camera: Camera;
+  camera!: Camera;
   readonly colours: Colours;
   readonly scheme: Scheme;
-  readonly plate: Plate;
-  primitives: Primitive[] = [];
+  plate!: Plate;
+  /** See `Shot.isMoving`. */
+  isMoving = false;
+  drawn: Drawn[] = [];
   /** While this returns false, marks that are not cached are left out. */
   hasTime: (() => boolean) | undefined;
   readonly #memos = new Map<string, Memo>();
   readonly #glows = new Map<string, Gradient>();
 
-  constructor(camera: Camera, colours: Colours, scheme: Scheme, plate: Plate) {
-    this.camera = camera;
+  constructor(colours: Colours, scheme: Scheme) {
     this.colours = colours;
     this.scheme = scheme;
-    this.plate = plate;
   }
 
   /**
    * Starts a picture, evicting memo entries that the previous one did not use.
-   * @param primitives - The list to append to, when two pens draw one picture.
+   * @param drawn - The list to append to, when two pens draw one picture.
    */
-  begin(primitives: Primitive[] = []): void {
+  begin(camera: Camera, { picture, isMoving = false }: Shot, drawn: Drawn[]): void {
     this.#memos.forEach((memo, key) => {
       if (!memo.isUsed) this.#memos.delete(key);
       memo.isUsed = false;
     });
-    this.primitives = primitives;
+    this.camera = camera;
+    this.plate = picture.plate;
+    this.isMoving = isMoving;
+    this.drawn = drawn;
   }
 
   colour(token: string): string {
@@ -164,7 +182,7 @@ export class Pen {
 
   add(key: string, d: string, look: Look): void {
     if (d === '' || look.opacity === 0) return;
-    this.primitives.push({ key, d, fill: 'none', ...look });
+    this.drawn.push({ key, d, fill: 'none', ...look });
   }
 
   /** A soft radial gradient that fades a colour to transparent at the rim. It is cached, and with it its id. */
@@ -209,18 +227,43 @@ export class Pen {
   /**
    * Reuses the paths that `write` emitted for this key in the last picture, if the inputs are equal.
    *
-   * @param inputs - Plain data. It need not cover the camera or colours, which are fixed for the life of a pen.
+   * @param inputs - Plain data. It need not cover the camera or colours.
    */
   memo(key: string, inputs: unknown, write: () => void): void {
     const known = this.#memos.get(key);
-    if (known && isSame(known.inputs, inputs)) {
-      for (const primitive of known.primitives) this.primitives.push(primitive);
-      known.isUsed = true;
-      return;
-    }
-    if (this.hasTime?.() === false) return;
-    const from = this.primitives.length;
+    const memo =
+      known?.camera === this.camera && isSame(known.inputs, inputs) ? known : this.#record(key, inputs, write);
+    if (!memo) return;
+    memo.isUsed = true;
+    for (const primitive of memo.primitives) this.drawn.push(primitive);
+  }
+
+  /**
+   * Like `memo`, but for a rigid body. In a moving picture, its paths are moved on screen for as long as they still fit.
+   *
+   * @param inputs - Everything but its position.
+   * @param probes - Its position, followed by points on its outside.
+   * @param opacity - Applies to the body as a whole.
+   */
+  body(key: string, inputs: unknown, probes: readonly Point[], write: () => void, opacity = 1): void {
+    const seen = probes.map(this.camera.project);
+    const known = this.#memos.get(key);
+    const transform = known && isSame(known.inputs, inputs) ? transformBetween(known.probes, seen) : null;
+    const fits = this.isMoving ? transform !== null : transform === '' && known?.camera === this.camera;
+    const memo = fits ? known : this.#record(key, inputs, write, seen);
+    if (!memo) return;
+    memo.isUsed = true;
+    const { primitives } = memo;
+    if (primitives.length > 0) this.drawn.push({ key, primitives, transform: fits ? transform! : '', opacity });
+  }
+
+  #record(key: string, inputs: unknown, write: () => void, probes: readonly Projected[] = []): Memo | undefined {
+    if (this.hasTime?.() === false) return undefined;
+    const from = this.drawn.length;
     write();
-    this.#memos.set(key, { inputs, primitives: this.primitives.slice(from), isUsed: true });
+    const primitives = this.drawn.splice(from) as Primitive[];
+    const memo = { inputs, camera: this.camera, probes, primitives, isUsed: true };
+    this.#memos.set(key, memo);
+    return memo;
   }
 }

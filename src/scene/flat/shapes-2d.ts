@@ -3,7 +3,7 @@ import { cameraOf, viewKey, type Camera } from '../camera.ts';
 import type { Picture } from '../picture.ts';
 import type { Shot } from '../view.ts';
 import type { FlatMarks } from './marks.ts';
-import { Pen, type Primitive } from './pen.ts';
+import { Pen, type Drawn, type Primitive } from './pen.ts';
 import { drawPlate } from './plate.ts';
 
 /** Converts shots to paths, caching unchanged parts between shots. */
@@ -12,51 +12,42 @@ export class FlatScene {
   #pen: Pen | null = null;
   /** The pen for dimmed marks. */
   #faint: Pen | null = null;
-  #fitted = '';
+  #fitted: { readonly key: string; readonly camera: Camera } | null = null;
 
   /** @param marks - Draw functions for the kinds of marks to show. Other kinds are skipped. */
   constructor(marks: readonly FlatMarks[]) {
     this.#marks = marks;
   }
 
-  /** The camera of the last shot. */
-  get camera(): Camera | null {
-    return this.#pen?.camera ?? null;
-  }
-
   /**
-   * The paths of a shot, in paint order.
+   * The paths and groups of a shot, in paint order.
    *
    * @param hasTime - Once it returns false the list is incomplete, but what it holds is cached for the next call.
    */
-  primitives(shot: Shot, hasTime?: () => boolean): readonly Primitive[] {
-    const pen = this.#penFor(shot);
+  draw(shot: Shot, hasTime?: () => boolean): readonly Drawn[] {
+    const { picture, aside, scheme } = shot;
+    const key = viewKey(shot);
+    if (this.#fitted?.key !== key) this.#fitted = { key, camera: cameraOf(shot) };
+    const pen = (this.#pen = penFor(shot.colours, scheme, this.#pen));
+    this.#faint = aside ? penFor(aside.colours, scheme, this.#faint) : null;
+    const parts = [...(aside ? [{ pen: this.#faint!, picture: aside.picture }] : []), { pen, picture }];
+    const drawn: Drawn[] = [];
+    for (const part of parts) part.pen.begin(this.#fitted.camera, shot, drawn);
     pen.hasTime = hasTime;
-    pen.begin();
-    const { aside } = shot;
-    if (!aside) this.#faint = null;
-    else if (this.#faint?.camera !== pen.camera || this.#faint.colours !== aside.colours)
-      this.#faint = new Pen(pen.camera, aside.colours, shot.scheme, shot.picture.plate);
-    const parts = [{ pen, picture: shot.picture }];
-    if (aside && this.#faint) {
-      this.#faint.begin(pen.primitives);
-      parts.unshift({ pen: this.#faint, picture: aside.picture });
-    }
-    drawPlate(pen, shot.picture.plate);
+    drawPlate(pen, picture.plate);
     drawParts(parts, this.#marks);
-    return pen.primitives;
+    return drawn;
   }
 
-  #penFor(shot: Shot): Pen {
-    const { picture, colours, scheme } = shot;
-    const fitted = viewKey(shot);
-    const pen = this.#pen;
-    if (pen && this.#fitted === fitted && pen.scheme === scheme && sameColours(pen.colours, colours)) return pen;
-    this.#fitted = fitted;
-    this.#pen = new Pen(cameraOf(shot), colours, scheme, picture.plate);
-    return this.#pen;
+  /** The paths of a shot that is not moving, in paint order. */
+  primitives(shot: Shot): readonly Primitive[] {
+    return this.draw(shot).flatMap((each) => ('primitives' in each ? each.primitives : each));
   }
 }
+
+/** Keeps the previous pen, and with it its cache, unless the colours have changed. */
+const penFor = (colours: Shot['colours'], scheme: Shot['scheme'], previous: Pen | null): Pen =>
+  previous?.scheme === scheme && sameColours(previous.colours, colours) ? previous : new Pen(colours, scheme);
 
 function sameColours(one: Shot['colours'], other: Shot['colours']): boolean {
   if (one === other) return true;

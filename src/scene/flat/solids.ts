@@ -3,22 +3,50 @@ import { mix, satin, shade } from '../palette.ts';
 import { formOf, inlayOf, nodeHeight, nodeSolids } from '../node-body.ts';
 import type { NodeMark, SolidMark } from '../picture.ts';
 import { circle, roundedRectangle } from '../shapes.ts';
-import { bevelHeight, holeOf, shaped, solidColours, solidDepth, solidForm, solidTop, toneOf } from '../solid-shapes.ts';
+import {
+  bevelHeight,
+  hasShadow,
+  holeOf,
+  shaped,
+  solidColours,
+  solidDepth,
+  solidForm,
+  solidTop,
+  toneOf,
+} from '../solid-shapes.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
-import { drawNodeCrown } from './nodes.ts';
+import { drawNodeCrown, probesOfNode } from './nodes.ts';
 import { disc, polygonPath, type Gradient, type Pen } from './pen.ts';
 import { drawPrism } from './prism.ts';
+import { probesOf } from './rigid.ts';
 
-/** What a solid's paths depend on. The rest is for text and hit testing. */
-function inputsOf(solid: SolidMark): readonly unknown[] {
-  const { shape, x, y, z, width, depth, height, finish, opacity, turn, contour, edge, tween } = solid;
-  return [shape, x, y, z, width, depth, height, toneOf(solid), finish, opacity, turn, contour, edge, tween];
+/** A moving picture changes colour and opacity in steps, since each value needs its own gradients or a repaint. */
+const stepped = (share: number, steps: number): number => Math.round(share * steps) / steps;
+
+/**
+ * Draws a solid, or its shadow, as a rigid body. In a moving picture, it fades in and out as a whole.
+ * @param y - The height of what is drawn.
+ */
+function drawRigid(pen: Pen, key: string, solid: SolidMark, write: (solid: SolidMark) => void, y: number): void {
+  const { shape, x, z, width, height, finish, turn, contour, edge } = solid;
+  const tone = toneOf(solid);
+  const depth = solidDepth(solid);
+  const { from = tone, mix: exactShare = 1, presence = 1 } = solid.tween ?? {};
+  const share = from === tone ? 1 : pen.isMoving ? stepped(exactShare, 6) : exactShare;
+  const opacity = pen.isMoving && solid.tween ? stepped(solid.opacity ?? 1, 20) : (solid.opacity ?? 1);
+  const tween = { from: share < 1 ? from : tone, mix: share, presence: pen.isMoving ? 1 : presence };
+  pen.body(
+    key,
+    [shape, width, depth, height, tone, finish, opacity, turn, contour, edge, tween, (solid.y ?? 0) - y],
+    probesOf({ x, y, z }, Math.max(width, depth) / 2, height),
+    () => write({ ...solid, opacity, tween }),
+    pen.isMoving ? stepped(presence, 20) : 1,
+  );
 }
 
 /** Draws the floor shadow, which is painted before any body. */
 function drawSolidFloor(pen: Pen, solid: SolidMark): void {
-  if (!(solid.shadow ?? ((solid.y ?? 0) < 0.05 && solid.finish !== 'outline'))) return;
-  pen.memo(`shadow/${solid.id}`, inputsOf(solid), () => writeSolidFloor(pen, solid));
+  drawRigid(pen, `shadow/${solid.id}`, solid, (drawn) => writeSolidFloor(pen, drawn), 0);
 }
 
 function writeSolidFloor(pen: Pen, solid: SolidMark): void {
@@ -33,8 +61,9 @@ function writeSolidFloor(pen: Pen, solid: SolidMark): void {
 }
 
 /** Draws the solid's body. */
-function drawSolid(pen: Pen, solid: SolidMark, key = `solid/${solid.id}`): void {
-  pen.memo(key, inputsOf(solid), () => writeSolid(pen, solid, key));
+function drawSolid(pen: Pen, solid: SolidMark): void {
+  const key = `solid/${solid.id}`;
+  drawRigid(pen, key, solid, (drawn) => writeSolid(pen, drawn, key), solid.y ?? 0);
 }
 
 function writeSolid(pen: Pen, solid: SolidMark, key: string): void {
@@ -151,7 +180,7 @@ function writeNodeBody(pen: Pen, key: string, node: NodeMark): void {
 
 function drawNodeBody(pen: Pen, node: NodeMark): void {
   const key = `node/${node.id}`;
-  pen.memo(`body/${node.id}`, [node.role, node.body, node.x, node.z, node.scale, node.tween], () =>
+  pen.body(`body/${node.id}`, [node.role, node.body, node.scale, node.tween], probesOfNode(node), () =>
     writeNodeBody(pen, key, node),
   );
 }
@@ -166,7 +195,7 @@ export const solidMarks: FlatMarks = {
     {
       layer: floorLayer.solids,
       draw(pen, { solids }) {
-        for (const solid of solids) drawSolidFloor(pen, solid);
+        for (const solid of solids) if (hasShadow(solid)) drawSolidFloor(pen, solid);
         for (const solid of solids) if (isFloorOutline(solid)) drawSolid(pen, solid);
       },
     },

@@ -59,6 +59,8 @@ export class Pieces {
     }),
   };
   #camera!: Camera;
+  /** The camera has moved since the cache was last discarded, so the boxes are out of date. */
+  hasMoved = false;
   #before: ReadonlyMap<string, Piece> = new Map();
   #now = new Map<string, Piece>();
   #last = 0;
@@ -70,11 +72,12 @@ export class Pieces {
 
   /** Starts a picture. `afresh` discards the cache and forces a full redraw. */
   begin(camera: Camera, afresh: boolean): void {
+    this.hasMoved = !afresh && (this.hasMoved || camera !== this.#camera);
     this.#camera = camera;
     this.#before = afresh ? new Map() : this.#now;
     this.#now = new Map();
     this.#last = 0;
-    if (afresh) this.changed();
+    if (afresh || this.hasMoved) this.changed();
   }
 
   /** Marks the whole frame for redrawing. */
@@ -165,7 +168,7 @@ export class Pieces {
     const box = { left: region.left - 1, top: region.top - 1, right: region.right + 1, bottom: region.bottom + 1 };
     const pass: Pass = { floor: [], overlay: [], bodies: [] };
     const collect = <Shape>(placed: readonly Placed<Shape>[], into: Shape[]): void => {
-      for (const each of placed) if (touch(each.box, box)) into.push(each.shape);
+      for (const each of placed) if (this.hasMoved || touch(each.box, box)) into.push(each.shape);
     };
     for (const { floor, overlay, bodies } of this.#now.values()) {
       if (floor) collect(floor.parts, pass.floor);

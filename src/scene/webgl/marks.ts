@@ -1,8 +1,8 @@
 /** Maps the marks of a picture to shapes, in paint order. */
-import { withoutTimerProgress } from '../is-same.ts';
+import { steadyPartOf } from '../is-same.ts';
 import type { Picture } from '../picture.ts';
 import { GAUGE } from '../shapes.ts';
-import { isGround } from '../solid-shapes.ts';
+import { hasShadow, isGround } from '../solid-shapes.ts';
 import {
   drawGaugeFloor,
   drawHalo,
@@ -46,10 +46,10 @@ export function addFloors({ picture, context }: Part, add: Add): void {
     halos.filter(({ kind }) => kind === 'pool'),
     ({ floor }, halo) => drawHalo(floor, context, halo),
   );
-  add('node floor', nodes.map(withoutTimerProgress), ({ floor }, node) => drawNodeFloor(floor, context, node));
+  add('node floor', nodes.map(steadyPartOf), ({ floor }, node) => drawNodeFloor(floor, context, node));
   add(
     'timer',
-    nodes.filter(({ timer }) => timer),
+    nodes.flatMap((node) => (node.timer ? { ...node, spoken: '' } : [])),
     ({ floor }, node) => drawTimer(floor, context, node),
   );
   add(
@@ -65,7 +65,7 @@ export function addFloors({ picture, context }: Part, add: Add): void {
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, context, each));
   add('tray', lanes, ({ floor }, lane) => drawTray(floor, context, lane));
   add('gauge floor', gauges, ({ floor }, gauge) => drawGaugeFloor(floor, context, gauge, gauge.width ?? GAUGE.width));
-  add('solid floor', solids, ({ floor }, solid) => drawSolidFloor(floor, context, solid));
+  add('solid floor', solids.filter(hasShadow), ({ floor }, solid) => drawSolidFloor(floor, context, solid));
   add(
     'halo',
     halos.filter(({ kind }) => kind !== 'pool'),
@@ -77,7 +77,7 @@ export function addFloors({ picture, context }: Part, add: Add): void {
 export function addStanding({ picture, context }: Part, add: Add): void {
   const { paints, nodes, rings, traces, lanes, gauges, solids, packets } = picture;
   add('trace rings', traces, ({ overlay }, trace) => drawTraceRings(overlay, context, trace, rings), rings);
-  add('node', nodes.map(withoutTimerProgress), (targets, node) => drawNode(targets, context, node));
+  add('node', nodes.map(steadyPartOf), (targets, node) => drawNode(targets, context, node));
   add('lane', lanes, (targets, lane) => drawLane(targets, context, lane));
   add('gauge', gauges, (targets, gauge) => drawGauge(targets, context, gauge));
   add('solid', solids, (targets, solid) => drawSolid(targets, context, solid));

@@ -28,6 +28,9 @@ export interface PainterStage {
   release(painter: WebglPainter): void;
 }
 
+/** Beyond this change of scale, outlines look too thick or too thin. */
+const maxZoom = 0.08;
+
 export class WebglPainter implements Painter {
   readonly view = '3d';
   /** Clips the canvas, whose bitmap may be larger than the figure. */
@@ -45,6 +48,8 @@ export class WebglPainter implements Painter {
   /** The body shapes that each pass draws. */
   #passes: readonly { readonly names: ReadonlySet<SolidName>; readonly ends: boolean }[] = [];
   #fitted: { readonly shot: Shot; readonly camera: Camera; readonly key: string } | null = null;
+  /** What the cached shapes were built for. */
+  #built: RenderContext | null = null;
 
   constructor(stage: PainterStage, document: Document) {
     this.#stage = stage;
@@ -93,14 +98,24 @@ export class WebglPainter implements Painter {
     return this.#stage.draw(this, shot.frame, this.#canvas);
   }
 
-  /** The render context for a shot. A change of camera or colours forces a full redraw. */
+  /**
+   * The render context for a shot. Shapes depend only on the colours and the camera's scale, so a moving camera redraws the
+   * whole frame but keeps the shapes. They are rebuilt when it stops.
+   */
   #context(shot: Shot): RenderContext {
     const { picture, colours, scheme } = shot;
     const key = viewKey(shot);
     const known = this.#fitted;
     const camera = known?.key === key ? known.camera : cameraOf(shot);
-    const context: RenderContext = { camera, colours, scheme };
-    this.#pieces.begin(camera, known?.key !== key || known.shot.colours !== colours || known.shot.scheme !== scheme);
+    const built = this.#built;
+    const isKept =
+      built?.colours === colours &&
+      built.scheme === scheme &&
+      (camera === known?.camera
+        ? !this.#pieces.hasMoved
+        : shot.isMoving && Math.abs(camera.scale / built.camera.scale - 1) < maxZoom);
+    const context = (this.#built = isKept ? built : { camera, colours, scheme });
+    this.#pieces.begin(camera, !isKept);
     this.#pieces.add('plate', picture.plate, ({ floor }) => drawPlate(floor, context, picture.plate));
     this.#fitted = { shot, camera, key };
     this.#eye.matrixWorldInverse.fromArray([...camera.view]);

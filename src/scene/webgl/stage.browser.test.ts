@@ -350,6 +350,23 @@ describe('the 3D stage', () => {
     });
   }
 
+  it('draws exactly and in part again once a moving camera is back where it started', async () => {
+    const painter = stage.createPainter(document, quiet);
+    const home = shotOf(cluster(13));
+    const { pose } = fitCamera(home.picture.plate, frame);
+    painter.paint(home);
+    const whole = stage.info.triangles;
+    painter.paint({ ...home, isMoving: true, pose: { ...pose, azimuth: 10, distance: pose.distance * 1.05 } });
+    assert.equal(stage.info.triangles, whole, 'the turned camera reuses all shapes');
+    for (const packets of [13, 12, 13]) painter.paint({ ...shotOf(cluster(packets)), isMoving: true });
+    assert.ok(stage.info.triangles < whole / 2);
+    const other = stage.createPainter(document, quiet);
+    other.paint(home);
+    assert.equal(differingChannels(await pixels(painter), await pixels(other)), 0);
+    painter.dispose();
+    other.dispose();
+  });
+
   it('draws crossing outlines the same way, whichever shape it drew first', async () => {
     const nodes = [
       { id: 'a', role: 'leader', x: 0, z: 0 },

@@ -22,7 +22,6 @@ import { ballOf, drawShadow, glowPaint, ribbonWidth, tone } from './render-conte
 import type { DrawTargets, RenderContext } from './render-context.ts';
 
 export function drawSolidFloor(sheet: Sheet, context: RenderContext, solid: SolidMark): void {
-  if (!(solid.shadow ?? ((solid.y ?? 0) < 0.05 && solid.finish !== 'outline'))) return;
   const depth = solidDepth(solid);
   const reach = Math.min(solid.width, depth) / 2;
   const strength = (solid.tween?.presence ?? 1) * (solid.opacity ?? 1) * Math.min(1, 0.4 + solid.height);

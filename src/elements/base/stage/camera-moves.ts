@@ -38,6 +38,8 @@ export class CameraMoves {
   #move: Move | null = null;
   #pose: Pose | null = null;
   #seen = '';
+  /** Where the camera should be for a focus and a number of nodes. */
+  #aim: { readonly focus: Focus; readonly nodes: number; readonly goal: Pose | null } | null = null;
   /** The current subjects, or the previous ones until the camera is home. */
   #subjects: ReadonlySet<string> = new Set();
   /** How far the rest has faded, 0–1. */
@@ -78,17 +80,28 @@ export class CameraMoves {
    * @param picture - The settled picture rather than a tweened one, so that the framing does not sway.
    * @param cut - Skips the animation: after a seek, while scrubbing, and with reduced motion.
    */
-  next(picture: Picture, frame: Frame, { subjects, asked, crops }: Focus, now: number, cut: boolean): Pose | null {
-    const goal = crops ? focusPose(picture, frame, subjects) : this.#framing.pose(picture, frame, subjects, cut);
+  next(picture: Picture, frame: Frame, focus: Focus, now: number, cut: boolean): Pose | null {
+    const { subjects, asked, crops } = focus;
+    const seen = JSON.stringify([frame, picture.plate]);
+    // Framing visits every mark, so the goal is reused while playback passes the same focus and no node joins.
+    const nodes = picture.nodes.length;
+    const isSteady = !cut && seen === this.#seen && this.#aim?.focus === focus && this.#aim.nodes === nodes;
+    const aim = isSteady ? this.#aim : null;
+    const { goal } = (this.#aim = aim ?? {
+      focus,
+      nodes,
+      goal: crops ? focusPose(picture, frame, subjects) : this.#framing.pose(picture, frame, subjects, cut),
+    });
     // A node that joins, or a queue that grows, must not wait outside the frame for the next move.
     const outgrown =
+      !aim &&
       !crops &&
       !this.#crops &&
       this.#pose !== null &&
       !same(this.#pose, goal) &&
       !showsEverything(picture, frame, this.#pose);
     const hurried = cut || asked || this.#asked || (this.#crops && !crops && goal !== null);
-    const pose = this.#poseAt(picture, frame, goal, now, { cut: cut || outgrown, hurried });
+    const pose = this.#poseAt(picture, frame, goal, now, { cut: cut || outgrown, hurried, seen });
     this.#crops = crops || (this.#crops && (this.#waiting || this.#move !== null));
     if (!this.#waiting) {
       this.#asked = asked;
@@ -132,9 +145,8 @@ export class CameraMoves {
     frame: Frame,
     goal: Pose | null,
     now: number,
-    { cut, hurried }: { readonly cut: boolean; readonly hurried: boolean },
+    { cut, hurried, seen }: { readonly cut: boolean; readonly hurried: boolean; readonly seen: string },
   ): Pose | null {
-    const seen = JSON.stringify([frame, picture.plate]);
     // After a resize, the previous pose is not a valid starting point.
     if (cut || seen !== this.#seen) return this.#stand(goal, seen);
     const aim = this.#move ? (this.#move.home ? null : this.#move.to) : this.#pose;

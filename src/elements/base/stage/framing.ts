@@ -34,7 +34,7 @@ export function framed<Config extends object, State>(
   session: Session<Config, State>,
   motion: Motion,
   { now, frame, unit, transition: asked, viewport, printing, is3d }: Conditions,
-): Pick<Shot, 'picture' | 'frame' | 'pose'> {
+): Pick<Shot, 'picture' | 'frame' | 'pose' | 'isMoving'> {
   const transition = asked ? motion.revealing(String(session.moment.settings['hide']), now, asked) : 'cut';
   const cut = transition === 'cut';
   const picture = motion.reframe(target, now, cut);
@@ -43,5 +43,19 @@ export function framed<Config extends object, State>(
   const opening = is3d && (isPlaying || motion.moving) ? session.concept.opening : undefined;
   const automatic = printing ? null : motion.pose(picture, frame, topic, now, transition, opening);
   const pose = viewport ? motion.poseIn(viewport, picture, frame, { unit, now, cut }) : automatic;
-  return { picture: motion.next(picture, now, transition, isPlaying), frame, ...(pose && { pose }) };
+  const tweened = motion.next(picture, now, transition, isPlaying);
+  const isMoving = !cut && (isPlaying || motion.moving);
+  return { picture: isMoving ? withSteppedTimers(tweened) : tweened, frame, isMoving, ...(pose && { pose }) };
 }
+
+/** One step of a timer's ring is about a pixel at the home pose, so finer ones would only cause repaints. */
+const timerSteps = 256;
+
+const withSteppedTimers = (picture: Picture): Picture => ({
+  ...picture,
+  nodes: picture.nodes.map((node) =>
+    node.timer
+      ? { ...node, timer: { ...node.timer, share: Math.ceil(node.timer.share * timerSteps) / timerSteps } }
+      : node,
+  ),
+});

@@ -25,8 +25,6 @@ interface Look {
   readonly tall: boolean;
   /** Text scale factor. */
   readonly unit: number;
-  /** Whether the picture is animating. */
-  readonly moving: boolean;
 }
 
 export class Overlay {
@@ -61,7 +59,7 @@ export class Overlay {
     );
   }
 
-  show(shot: Shot, words: Words, { tall, unit, moving }: Look, now: number): void {
+  show(shot: Shot, words: Words, { tall, unit }: Look, now: number): void {
     const { picture } = shot;
     const fitted = viewKey(shot);
     if (!this.#camera || fitted !== this.#fitted) {
@@ -69,9 +67,15 @@ export class Overlay {
       this.#camera = cameraOf(shot);
     }
     this.#picture = picture;
+    const { layouts } = this.#texts;
+    this.#type.update(
+      this.#texts.place(picture, this.#camera, { unit, badgesOnly: tall, moving: shot.isMoving === true }, now),
+      unit,
+    );
+    // The buttons depend on the same marks as the labels. During playback, their names may lag by one layout.
+    if (layouts === this.#texts.layouts) return;
     this.#places = placesOf(picture, this.#camera, words);
     this.#nodes.update(this.#places);
-    this.#type.update(this.#texts.place(picture, this.#camera, { unit, badgesOnly: tall, moving }, now), unit);
   }
 
   /** Returns the item under a point on the stage. */

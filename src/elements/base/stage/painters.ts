@@ -63,7 +63,7 @@ export function flatPainter(document: Document, marks: readonly FlatMarks[]): Pa
 export type Transition = 'on' | 'to' | 'cut';
 
 const revealMs = 600;
-const refocusMs = 100;
+const refocusMs = 200;
 
 /** The camera's focus input, and the functions that resolve its names. */
 interface NamedTopic extends Naming {

@@ -40,6 +40,40 @@ describe('labels over a picture', () => {
     assert.ok(captionIn(place(true, 800)));
   });
 
+  it('follow their packets without a new layout', () => {
+    const texts = new TextPlacement();
+    const xAt = (share: number, nowMs: number): number => {
+      const path = { kind: 'line', from: { x: -4, z: 2 }, to: { x: 4, z: 2 } } as const;
+      const packets = [{ id: 'm1', shape: 'cube', role: 'leader', path, share, label: 'Vote', spoken: '' } as const];
+      return texts.place({ ...scene(false), packets }, camera, { ...look, moving: true }, nowMs).at(-1)!.x;
+    };
+    assert.ok(xAt(0.1, 0) + 20 < xAt(0.2, 16));
+    assert.equal(texts.layouts, 1);
+  });
+
+  it('show a changed count within 150 ms during playback, and immediately on pause', () => {
+    const texts = new TextPlacement();
+    const shown = (count: number, moving: boolean, nowMs: number): string => {
+      const at = { x: 3, y: 0, z: 2 };
+      const labels = [
+        {
+          id: 'queue',
+          at,
+          text: `${count} waiting`,
+          role: 'text',
+          side: 'above',
+          priority: 1,
+          ground: 'pill',
+        } as const,
+      ];
+      return texts.place({ ...scene(false), labels }, camera, { ...look, moving }, nowMs).at(-1)!.text;
+    };
+    assert.deepEqual(
+      [shown(1, true, 0), shown(2, true, 16), shown(3, true, 150), shown(4, false, 151)],
+      ['1 waiting', '1 waiting', '3 waiting', '4 waiting'],
+    );
+  });
+
   it('are omitted if the edge of the stage would clip them', () => {
     const picture = scene(false);
     const idAt = (x: number) => {

@@ -1,13 +1,30 @@
 /** Positions the labels over a picture from frame to frame. */
-import type { Camera } from '../../../scene/camera.ts';
-import { isSame, withoutTimerProgress } from '../../../scene/is-same.ts';
+import type { Camera, Projected } from '../../../scene/camera.ts';
+import { isSame, steadyPartOf } from '../../../scene/is-same.ts';
+import { boxAround, overlaps } from '../../../scene/layout/boxes.ts';
 import { labelledPackets, layoutLabels } from '../../../scene/layout/labels.ts';
-import type { LabelMemory } from '../../../scene/layout/labels.ts';
-import type { Picture } from '../../../scene/picture.ts';
+import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
+import { packetPoint } from '../../../scene/packet-path.ts';
+import type { LabelMark, Picture } from '../../../scene/picture.ts';
 import type { PlacedText } from '../ui/text-layer.ts';
 
-/** Layout interval in ms while no label or obstacle moves, since some labels may be waiting to switch sides. */
+/** Layout interval in ms while no text moves. A count may have changed, or a label may be waiting to switch sides. */
 const relayoutMs = 150;
+
+const withoutCount = (label: LabelMark): LabelMark => ({ ...label, text: label.text.replace(/\d/g, '') });
+
+/** The parts of a picture that have text on them or beside them. */
+function writtenOn({ nodes, gauges, rings, lanes, labels, packets, solids }: Picture): unknown[] {
+  return [
+    nodes.map(steadyPartOf),
+    gauges,
+    rings,
+    lanes,
+    labels.map(withoutCount),
+    packets.map(({ id, label, brief, role, lost }) => [id, label, brief, role, lost]),
+    solids.filter(({ text }) => text),
+  ];
+}
 
 /** The same camera, measured in multiples of `unit` px. */
 function inUnits(camera: Camera, unit: number): Camera {
@@ -28,6 +45,32 @@ function inUnits(camera: Camera, unit: number): Camera {
   };
 }
 
+/** In a close-up, nodes extend past the stage, and half of “12” would read as a different number. */
+const isWhole = ({ kind, left, top, right, bottom }: LaidText, { frame }: Camera): boolean =>
+  kind === 'block' || (left >= 0 && top >= 0 && right <= frame.width && bottom <= frame.height);
+
+interface Layout {
+  readonly of: unknown;
+  readonly atMs: number;
+  readonly texts: readonly LaidText[];
+  /** Where each labelled packet was, by the key of its label. */
+  readonly anchors: ReadonlyMap<string, Projected>;
+}
+
+/** Moves the labels of packets along with them. Returns null if one would run into another text or off the stage. */
+function carriedAlong(layout: Layout, anchors: Layout['anchors'], view: Camera): readonly LaidText[] | null {
+  if (!layout.texts.some(({ key }) => anchors.has(key))) return layout.texts;
+  const texts = layout.texts.map((text) => {
+    const [from, to] = [layout.anchors.get(text.key), anchors.get(text.key)];
+    if (!from || !to) return text;
+    const [x, y] = [text.x + to.x - from.x, text.y + to.y - from.y];
+    return { ...text, ...boxAround(x, y, text.right - text.left, text.bottom - text.top), x, y };
+  });
+  const isFree = (text: LaidText): boolean =>
+    isWhole(text, view) && texts.every((other) => other === text || !overlaps(text, other));
+  return texts.every((text) => !anchors.has(text.key) || isFree(text)) ? texts : null;
+}
+
 interface Look {
   /** Text scale factor, above 1 for readers who use larger text. */
   readonly unit: number;
@@ -44,21 +87,28 @@ interface Look {
 export class TextPlacement {
   #memory: LabelMemory | undefined;
   #moved = false;
-  #last: { readonly of: unknown; readonly atMs: number; readonly texts: readonly PlacedText[] } | null = null;
+  #last: Layout | null = null;
 
-  /** Returns the same array if nothing has changed. */
+  /** The number of complete layouts so far. Frames in between only move the labels of packets. */
+  layouts = 0;
+
   place(picture: Picture, camera: Camera, look: Look, nowMs: number): readonly PlacedText[] {
-    const packets = labelledPackets(picture, inUnits(camera, look.unit));
-    const worded = { ...picture, nodes: picture.nodes.map(withoutTimerProgress), packets, paints: [], halos: [] };
-    const of = [camera, look, worded];
-    if (!this.#last || !look.moving || nowMs - this.#last.atMs >= relayoutMs || !isSame(this.#last.of, of))
-      this.#last = { of, atMs: nowMs, texts: this.#layOut(worded, camera, look, nowMs) };
+    const view = inUnits(camera, look.unit);
+    const packets = labelledPackets(picture, view);
+    const worded = { ...picture, packets, paints: [], halos: [] };
+    const of = [camera, look, writtenOn(worded)];
+    const anchors = new Map(packets.map((packet) => [`packet/${packet.id}`, view.project(packetPoint(packet))]));
+    const last = this.#last;
+    const isRecent = last && look.moving && nowMs - last.atMs < relayoutMs && isSame(last.of, of);
+    const carried = isRecent && carriedAlong(last, anchors, view);
+    if (carried) return carried;
+    this.layouts += 1;
+    this.#last = { of, anchors, atMs: nowMs, texts: this.#layOut(worded, view, look, nowMs) };
     return this.#last.texts;
   }
 
-  #layOut(picture: Picture, camera: Camera, { unit, badgesOnly, moving }: Look, nowMs: number): readonly PlacedText[] {
+  #layOut(picture: Picture, view: Camera, { badgesOnly, moving }: Look, nowMs: number): readonly LaidText[] {
     const previous = moving || this.#moved ? this.#memory : undefined;
-    const view = inUnits(camera, unit);
     const { texts, memory } = layoutLabels(picture, view, {
       badgesOnly,
       nowMs,
@@ -68,11 +118,6 @@ export class TextPlacement {
     });
     this.#memory = memory;
     this.#moved = moving;
-    // In a close-up, nodes extend past the stage, and half of “12” would read as a different number.
-    const { width, height } = view.frame;
-    return texts.filter(
-      ({ kind, left, top, right, bottom }) =>
-        kind === 'block' || (left >= 0 && top >= 0 && right <= width && bottom <= height),
-    );
+    return texts.filter((text) => isWhole(text, view));
   }
 }

@@ -154,8 +154,8 @@ export class NodeLayer {
     const expanded = String(selection?.kind === 'node' && selection.id === place.id);
     if (kept.button.getAttribute('aria-expanded') !== expanded) kept.button.setAttribute('aria-expanded', expanded);
     // Screen readers repeat a focused button's name whenever it changes, so wait until playback pauses.
-    const focused = kept.button.matches(':focus');
-    if (kept.label.textContent !== place.name && !(focused && this.#view.playing && kept.label.textContent !== ''))
+    const name = kept.label.textContent;
+    if (name !== place.name && !(name !== '' && this.#view.playing && kept.button.matches(':focus')))
       kept.label.textContent = place.name;
   }
 

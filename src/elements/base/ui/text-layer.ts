@@ -40,12 +40,13 @@ export class TextLayer {
       style.scale = String(unit);
       style.width = style.height = `${100 / unit}%`;
     }
-    if (texts === this.#shown) return;
+    const before = this.#shown;
+    if (texts === before) return;
     this.#shown = texts;
     const seen = new Set<string>();
-    for (const text of texts) {
+    for (const [at, text] of texts.entries()) {
       seen.add(text.key);
-      this.#show(this.#kept.get(text.key) ?? this.#make(text.key), text);
+      if (text !== before[at]) this.#show(this.#kept.get(text.key) ?? this.#make(text.key), text);
     }
     for (const [key, kept] of this.#kept) {
       if (seen.has(key)) continue;
