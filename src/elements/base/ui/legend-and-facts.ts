@@ -63,10 +63,9 @@ export const factValue = ({ role, value }: Fact): TemplateResult =>
 
 /** Facts and the sentence on one line, for stages with no room beside them. A current caption replaces the sentence. */
 export function factLine(view: ViewModel): TemplateResult {
-  const {
-    caption,
-    sentence: { strong, rest },
-  } = view;
+  const { caption, sentence, narrated } = view;
+  const { strong, rest } = sentence;
+  const kept = keptSentence({ caption, sentence, narrated });
   const { readouts } = view.lesson;
   return html`<dl class=${readouts ? 'chosen' : ''}>
       ${(readouts ?? view.facts).slice(0, 4).map(
@@ -78,13 +77,13 @@ export function factLine(view: ViewModel): TemplateResult {
           </div>`,
       )}
     </dl>
-    ${caption ? html`<p class=${view.sentence.kept ? 'told wide' : 'told'}>${caption.text}${keptSentence(view)}</p>` : view.narrated || readouts ? nothing : html`<p><b>${strong}</b> ${rest}</p>`}
-    ${readouts || caption ? nothing : keptSentence(view)}`;
+    ${caption ? html`<p class=${sentence.kept ? 'told wide' : 'told'}>${caption.text}${kept}</p>` : narrated || readouts ? nothing : html`<p><b>${strong}</b> ${rest}</p>`}
+    ${readouts || caption ? nothing : kept}`;
 }
 
 /** The part of the sentence that a narrated diagram still shows. */
 export function keptSentence(
-  { sentence: { kept }, caption, narrated }: ViewModel,
+  { sentence: { kept }, caption, narrated }: Pick<ViewModel, 'sentence' | 'caption' | 'narrated'>,
   className = '',
 ): TemplateResult | typeof nothing {
   const isShown = kept && (caption ? caption.fromMs <= kept.untilMs : narrated && kept.untilMs === Infinity);

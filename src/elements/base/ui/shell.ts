@@ -179,7 +179,7 @@ export class Shell {
         <div class="vh"><slot name="description">${view.summary()}</slot></div>
         <slot hidden></slot>
         <div class="stage">
-          <div class="canvas" part="canvas" aria-hidden="true"></div>
+          <div class="canvas" part="canvas" aria-hidden="true" inert></div>
           <div class="type" aria-hidden="true"></div>
           <div
             class="nodes"

@@ -42,6 +42,8 @@ export class Controls implements ControlsPart {
   #focusOpened = false;
   #rendered = false;
   #inBar = 0;
+  /** The bar's width and text when it was last fitted. */
+  #fitted = '';
   /** The element that had focus before the last render. */
   #focused: Element | null = null;
   readonly #words = new SteadyHeight();
@@ -102,7 +104,13 @@ export class Controls implements ControlsPart {
       this.#words.settle(column.querySelector('.words'), this.#view.width);
       fitCards(column);
     }
-    const inBar = bar && !this.#view.compact ? fitBar(bar) : 0;
+    const { width, compact, playing } = this.#view;
+    // Measuring forces a layout, and playback renders several times a second without changing more than digits.
+    const contents = `${width} ${compact} ${bar?.textContent?.replace(/\d/g, '')}`;
+    if (playing && contents === this.#fitted) return;
+    this.#fitted = contents;
+    const inBar = bar && !compact ? fitBar(bar) : 0;
+    this.#transport.measure();
     if (inBar === this.#inBar) return;
     this.#inBar = inBar;
     if (this.#open === 'more') this.#view.requestUpdate();

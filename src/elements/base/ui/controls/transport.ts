@@ -59,6 +59,7 @@ export class Transport {
   /** The thumb's position, 0–1, and the track length in px. */
   #share = 0;
   #length = 0;
+  #measured: HTMLElement | undefined;
 
   constructor(view: ViewModel, requests: { toggleMore(): void }) {
     this.#view = view;
@@ -141,13 +142,19 @@ export class Transport {
     if (!scrubber) return;
     const end = Math.max(view.scrubberEnd, 1);
     const share = Math.min(1, view.destination / end);
-    const exact = rendered || !view.playing;
-    if (exact || Math.abs(share - this.#share) * this.#length >= 1) {
+    const isNew = scrubber !== this.#measured;
+    if (isNew) this.measure();
+    if (isNew || !view.playing || Math.abs(share - this.#share) * this.#length >= 1) {
       this.#share = share;
       scrubber.style.setProperty('--at', share.toFixed(4));
     }
-    if (exact) this.#tellTime(end);
-    if (rendered) this.#length = scrubber.clientWidth;
+    if (rendered || !view.playing) this.#tellTime(end);
+  }
+
+  /** Call when the scrubber's width may have changed. */
+  measure(): void {
+    this.#measured = this.#scrubber.value;
+    this.#length = this.#measured?.clientWidth ?? 0;
   }
 
   #tellTime(end: number): void {

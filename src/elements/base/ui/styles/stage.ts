@@ -134,6 +134,10 @@ export const stageStyles = css`
     inset: 0;
     overflow: hidden;
     overflow: clip;
+    /* Not inherited, so that a change of the stage's height does not restyle every mark. */
+    --usual: initial;
+    --grown: initial;
+    --_content: initial;
   }
   /* Contained, so that changes inside do not lay out the rest of the page. */
   .type,
@@ -150,6 +154,14 @@ export const stageStyles = css`
   .canvas > svg {
     -webkit-mask: linear-gradient(#000 calc(100% - 14px), transparent);
     mask: linear-gradient(#000 calc(100% - 14px), transparent);
+  }
+  /* Keeps a change of visibility from restyling hundreds of gradient stops. The canvas is inert for the same reason. */
+  .canvas defs {
+    visibility: visible;
+  }
+  /* By default, adding a summary makes the browser recount all list items on the page. */
+  summary {
+    counter-increment: none;
   }
   .type {
     transform-origin: 0 0;
