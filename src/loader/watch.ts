@@ -106,8 +106,8 @@ class Watch {
 
   /** Registers our own tags, and enters a component's shadow root as soon as it has one. */
   #look(element: HTMLElement): void {
-    const { dataset, shadowRoot, localName = '' } = element;
-    const slug = dataset?.['ds']?.toLowerCase();
+    const { shadowRoot, localName = '' } = element;
+    const slug = element.getAttribute?.('data-ds')?.toLowerCase();
     const tag = slug ? `ds-${slug}` : localName;
     if (/^ds(?!-(at|link|no[dt]e)$)/.test(tag)) {
       if (this.#importers.has(tag.slice(3))) return this.#add(element, slug);
@@ -119,7 +119,7 @@ class Watch {
           () => undefined,
         );
     }
-    if (element.matches?.('[commandfor]')) this.#nearby.observe(element);
+    if (element.hasAttribute?.('commandfor')) this.#nearby.observe(element);
     if (shadowRoot) this.#enter(shadowRoot);
     else if (localName.includes('-') && !this.#components.has(localName)) {
       this.#components.add(localName);

@@ -1,8 +1,9 @@
 /** Tests how flowcharts are found on a page, how the stage adapts to them, and how parse errors are reported. */
 import '../../src/elements/system/system.late.ts';
 import { show as showFirstPicture } from '../../src/elements/system/system.preview.ts';
+import { HEADER } from '../../src/story/picture/breakpoints.ts';
 import { assert } from '../assert.ts';
-import { until } from '../until.ts';
+import { frames, until } from '../until.ts';
 import { clear, figureIn, inside, put, warningsOf } from './support.ts';
 
 const chart = `flowchart TD
@@ -79,8 +80,11 @@ describe('a flowchart on a page', () => {
       await showFirstPicture(waiting);
       const [first, height] = [centres(waiting, 'text'), waiting.offsetHeight];
       waiting.remove();
-      const { figure } = await show(`<pre>${chart}</pre>`, style);
-      const live = centres(figure, '.type .block');
+      const { figure, box } = await show(`<pre>${chart}</pre>`, style);
+      await frames(3);
+      // The preview has no pan buttons. Where they wrap below the title, the picture is centred in what is left.
+      const lower = (box('.header').height - HEADER) / 2;
+      const live = centres(figure, '.type .block').map((value, at) => (at % 2 ? value - lower : value));
       assert.ok(live.length > 0);
       live.forEach((value, at) => assert.closeTo(first[at]!, value, 4));
       assert.closeTo(height, figure.offsetHeight, 1);

@@ -26,9 +26,9 @@ describe('the preview of an element that is not upgraded yet', () => {
     for (const step of undo.splice(0)) step();
   });
 
-  it('shows the initial state with a title and an accessible name', () => {
+  it('shows the initial state with a title and an accessible name', async () => {
     const element = undefinedTag({ servers: '3', names: 'Ann,Bob,Cid' });
-    showRing(element);
+    await showRing(element);
     const surface = element.shadowRoot!.querySelector('svg')!;
     assert.equal(surface.getAttribute('role'), 'img');
     assert.equal(surface.getAttribute('aria-label'), 'Consistent hashing');
@@ -40,34 +40,34 @@ describe('the preview of an element that is not upgraded yet', () => {
     );
   });
 
-  it('is positioned like the diagram, ignoring the padding for fallback text', () => {
+  it('is positioned like the diagram, ignoring the padding for fallback text', async () => {
     const element = undefinedTag();
     Object.assign(element.style, { boxSizing: 'border-box', padding: '24px 10.5px' });
-    showRing(element);
+    await showRing(element);
     const box = element.getBoundingClientRect();
     const picture = element.shadowRoot!.querySelector('svg')!.getBoundingClientRect();
     assert.deepEqual([picture.x, picture.y, picture.width], [box.x, box.y, box.width]);
   });
 
-  it('parses attributes like the element, with defaults for invalid values', () => {
+  it('parses attributes like the element, with defaults for invalid values', async () => {
     const one = undefinedTag({ servers: 'many' });
     const other = undefinedTag();
-    showRing(one);
-    showRing(other);
+    await showRing(one);
+    await showRing(other);
     assert.equal(one.shadowRoot!.innerHTML, other.shadowRoot!.innerHTML);
     const more = undefinedTag({ servers: '7' });
-    showRing(more);
+    await showRing(more);
     assert.notEqual(more.shadowRoot!.innerHTML, other.shadowRoot!.innerHTML);
   });
 
-  it("uses the page's colours and the requested theme", () => {
+  it("uses the page's colours and the requested theme", async () => {
     const element = undefinedTag({ theme: 'light' });
     element.style.setProperty('--ds-surface', '#fedcba');
-    showRing(element);
+    await showRing(element);
     assert.equal(element.shadowRoot!.querySelector('.panel stop:last-child')!.getAttribute('stop-color'), '#fedcba');
   });
 
-  it('is skipped if only the element can compute the initial state', () => {
+  it('is skipped if only the element can compute the initial state', async () => {
     const known: readonly Readonly<Record<string, string>>[] = [
       { time: '2s' },
       { src: 'run.json' },
@@ -76,7 +76,7 @@ describe('the preview of an element that is not upgraded yet', () => {
     ];
     for (const attributes of known) {
       const element = undefinedTag(attributes);
-      showRing(element);
+      await showRing(element);
       assert.equal(element.shadowRoot, null, JSON.stringify(attributes));
     }
     const acted = undefinedTag();
@@ -84,25 +84,25 @@ describe('the preview of an element that is not upgraded yet', () => {
     at.setAttribute('time', '0');
     at.setAttribute('do', 'add');
     acted.append(at);
-    showRing(acted);
+    await showRing(acted);
     assert.equal(acted.shadowRoot, null);
     at.setAttribute('time', '1s');
-    showRing(acted);
+    await showRing(acted);
     assert.ok(acted.shadowRoot);
   });
 
-  it('is skipped if the element is too small', () => {
+  it('is skipped if the element is too small', async () => {
     const element = undefinedTag({}, 80, 60);
-    showRing(element);
+    await showRing(element);
     assert.equal(element.shadowRoot, null);
   });
 
-  it('draws only the marks whose renderers it lists', () => {
+  it('draws only the marks whose renderers it lists', async () => {
     const kinds = new Set(ring.marks.flatMap((marks) => marks.kinds));
     assert.ok(!kinds.has('lanes') && !kinds.has('walls'));
     const bare: Preview<never, never> = { ...(ring as unknown as Preview<never, never>), marks: [] };
     const element = undefinedTag();
-    showPreview(element, bare);
+    await showPreview(element, bare);
     assert.ok(element.shadowRoot!.querySelectorAll('path').length < 40);
   });
 });

@@ -15,6 +15,7 @@ import { attributeOf, fallbackOf, wordsOf as choicesOf } from '../../src/models/
 import { settingsOf } from '../../src/story/settings/settings.ts';
 import type { SettingSpec, SettingValue } from '../../src/models/kernel/settings.ts';
 import type { HasSettings } from '../../src/story/settings/settings.ts';
+import { until } from '../until.ts';
 
 const markup = '<img src=x onerror="document.documentElement.dataset.injected=1">';
 const long = 'x'.repeat(100_000);
@@ -409,9 +410,7 @@ export function describeFigure<Config extends object, State>(
       await nextFrame();
       assert.equal(figure.snapshot().hash, hash);
       elsewhere.append(figure);
-      await figure.updateComplete;
-      await nextFrame();
-      assert.ok(figure.shadowRoot?.querySelector('.canvas > *'), 'it is drawn again');
+      await until(() => !!figure.shadowRoot?.querySelector('.canvas > :not([opacity])'), 'the picture');
       assert.equal(figure.currentTime, 200);
     });
 

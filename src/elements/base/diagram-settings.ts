@@ -91,7 +91,7 @@ export abstract class DiagramSettings<Config extends object, State> extends Defe
   abstract writeSetting(name: string, value: unknown): void;
 
   /** @internal */
-  abstract readonly engine: { readonly stage: { print(isOn: boolean): void } };
+  abstract readonly engine: { readonly stage: { readonly size: { measureHost(): void }; print(isOn: boolean): void } };
 
   /** A page can have dozens of scenes, so they wait even without the loader. */
   protected override get canWait(): boolean {
@@ -106,8 +106,10 @@ export abstract class DiagramSettings<Config extends object, State> extends Defe
     if (!isScene(this)) addEventListener('beforeprint', () => this.engine.stage.print(true), { signal });
   }
 
-  protected override beforeConnected(): void {
+  protected override beforeConnected(wasDormant: boolean): void {
     for (const [name, value] of this.#early) this.writeSetting(name, value);
     this.#early.clear();
+    // The layout is up to date now, but not once the shadow root is attached.
+    if (wasDormant) this.engine.stage.size.measureHost();
   }
 }

@@ -73,4 +73,4 @@ export const preview: Preview<CapConfig, CapState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): void => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);

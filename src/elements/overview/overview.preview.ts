@@ -59,4 +59,4 @@ export const preview: Preview<OverviewConfig, OverviewState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): void => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);

@@ -74,5 +74,5 @@ export async function show(element: HTMLElement): Promise<void> {
   const tall = layoutAt(element.clientWidth) === 'phone';
   if (!hasGraphLayout() && (isDrawn(values) || !fitsSmallLayout(systemOf(values).config, tall)))
     await import('./graph/index.ts');
-  showPreview(element, preview);
+  await showPreview(element, preview);
 }

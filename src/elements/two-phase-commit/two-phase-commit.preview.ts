@@ -31,4 +31,4 @@ export const preview: Preview<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): void => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);

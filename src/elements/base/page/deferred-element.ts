@@ -54,19 +54,20 @@ export abstract class DeferredElement extends StyledElement {
 
   /** Takes the place of `connectedCallback`. */
   protected startUp(): void {
+    const wasDormant = this.dormant !== null;
     this.#hasStarted = true;
     this.dormant = null;
     this.#waiting?.abort();
     this.#resolveDormant?.();
+    this.beforeConnected(wasDormant);
     this.removeAttribute(distantAttribute);
-    this.beforeConnected();
     super.connectedCallback();
     // Some are never displayed, such as a value in a note. Charts and sequences start when they are near.
     this.querySelectorAll(`[${distantAttribute}]:not(ds-chart,ds-sequence)`).forEach(demand);
   }
 
-  /** Called before the controllers are connected. */
-  protected beforeConnected(): void {}
+  /** Called before the controllers are connected. A dormant element still has its reserved space. */
+  protected beforeConnected(_wasDormant: boolean): void {}
 
   protected override getUpdateComplete(): Promise<boolean> {
     this.wake();

@@ -1,4 +1,5 @@
 /** Services shared by a page's diagrams: the frame loop, the stage, and one listener for command buttons. */
+import { nextTask } from '../../../story/run/slices.ts';
 import { diagramWithId } from './find-diagram.ts';
 import { Ticker } from './frame-loop.ts';
 import type { FrameSource } from './frame-loop.ts';
@@ -56,7 +57,7 @@ export class Page<Stage = unknown> {
   readonly #load: () => Promise<Stage>;
   readonly #objection: () => string | null;
   #stage: Promise<Stage> | null = null;
-  #objects: string | null | undefined;
+  #objects: Promise<string | null> | undefined;
 
   /** @param objection - Returns a reason to avoid 3D on this machine, or null. */
   constructor(
@@ -76,11 +77,10 @@ export class Page<Stage = unknown> {
    *
    * @param insists - Whether the author set view="3d" explicitly, which overrides the fallback heuristics.
    */
-  stage(insists = true): Promise<Stage> {
-    if (!insists) {
-      if (this.#objects === undefined) this.#objects = this.#objection();
-      if (this.#objects !== null) return Promise.reject(new Error(this.#objects));
-    }
+  async stage(insists = true): Promise<Stage> {
+    // The probe creates a WebGL context, which would make the first render a long task.
+    const objection = insists ? null : await (this.#objects ??= nextTask().then(this.#objection));
+    if (objection !== null) throw new Error(objection);
     this.#stage ??= this.#load().catch((error: unknown) => {
       this.#stage = null;
       throw error;

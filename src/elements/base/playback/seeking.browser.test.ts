@@ -54,6 +54,23 @@ describe('a long seek', () => {
     for (const box of boxes.splice(0)) box.remove();
   });
 
+  it('keeps the old picture until it arrives or shows its progress', async () => {
+    const figure = (await show())('a');
+    await until(() => figure.engine.visibility.state.visible, 'visibility');
+    figure.act('crash', 'n2');
+    await figure.seek(5000);
+    const picture = () => figure.shadowRoot!.querySelector('.canvas')!.innerHTML;
+    frames.pass(1);
+    const before = picture();
+    figure.reset();
+    const long = figure.seek(far);
+    frames.pass(1);
+    assert.equal(picture(), before);
+    await long;
+    frames.pass(1);
+    assert.notEqual(picture(), before);
+  });
+
   it('continues asynchronously and fires ds-seek on arrival, while a short one is synchronous', async () => {
     const figure = (await show())('a');
     const told: SeekDetail[] = [];

@@ -28,6 +28,7 @@ import { readSettings, specsOf } from '../../../story/settings/specs.ts';
 import { openingTime } from '../../../story/times.ts';
 import { titlesOf } from '../../../story/text/titles.ts';
 import { momentOf } from '../../../story/moment.ts';
+import { nextTask } from '../../../story/run/slices.ts';
 
 /** Height of the readouts and controls below the stage, as reserved by `loader/reserve.ts`. */
 const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
@@ -173,22 +174,29 @@ function panel(
 
 /**
  * Draws the opening moment into the shadow root of an element that is not defined yet, once its translation has loaded.
- * Never throws; at worst nothing is shown.
+ * The promise does not wait for a translation, so that the element's code loads at the same time.
  */
-export function showPreview<Config extends object, State>(element: HTMLElement, preview: Preview<Config, State>): void {
-  const nothing = (): void => undefined;
+export async function showPreview<Config extends object, State>(
+  element: HTMLElement,
+  preview: Preview<Config, State>,
+): Promise<void> {
   const language = languageOf(element);
-  if (isEnglish(language)) drawPreview(element, preview);
-  else
-    void import('../../../story/languages/index.ts')
-      .then(({ fetchWords }) => fetchWords(language, preview.slug))
-      .catch(nothing)
-      .then(() => drawPreview(element, preview))
-      .catch(nothing);
+  if (isEnglish(language)) return drawPreview(element, preview);
+  const nothing = (): void => undefined;
+  void import('../../../story/languages/index.ts')
+    .then(({ fetchWords }) => fetchWords(language, preview.slug))
+    .catch(nothing)
+    .then(() => drawPreview(element, preview))
+    .catch(nothing);
 }
 
-function drawPreview<Config extends object, State>(element: HTMLElement, preview: Preview<Config, State>): void {
-  if (element.shadowRoot || customElements.get(element.localName)) return;
+const isTaken = (element: Element): boolean => Boolean(element.shadowRoot ?? customElements.get(element.localName));
+
+async function drawPreview<Config extends object, State>(
+  element: HTMLElement,
+  preview: Preview<Config, State>,
+): Promise<void> {
+  if (isTaken(element)) return;
   const width = element.clientWidth;
   let height = element.clientHeight;
   const compact = isCompact(element);
@@ -228,15 +236,21 @@ function drawPreview<Config extends object, State>(element: HTMLElement, preview
   // Cancel out padding that is meant for fallback text: `:not(:defined) { padding: 24px }`.
   surface.style.margin = getComputedStyle(element).padding.replace(/(^| )/g, '$1-');
   surface.style.verticalAlign = 'top';
-  element.attachShadow({ mode: 'open' }).append(surface);
-  // The element has grown with the surface, unless the page sets its height.
-  if (content) surface.setAttribute('height', String((height = element.clientHeight)));
+  const attach = (): void => element.attachShadow({ mode: 'open' }).append(surface);
+  if (content) {
+    attach();
+    // The element has grown with the surface, unless the page sets its height.
+    surface.setAttribute('height', String((height = element.clientHeight)));
+  }
   surface.setAttribute('viewBox', `0 0 ${width} ${height}`);
   const frame = { width, height: height - footer, inset };
   const picture = pictureOf(preview, { ...moment, room: freeSize(frame) });
   const pose = content && preview.sizing?.firstPose(picture, frame);
   const shot: Shot = { picture, frame, colours, scheme, ...(pose && { pose }) };
+  // This code runs for the first time and is slow, so yield between steps, unless the surface is already showing.
+  if (!content) await nextTask();
   const list = primitives(shot, preview.marks);
+  if (!content) await nextTask();
   const clause = layoutAt(width) === 'wide' ? preview.subtitle(moment) : '';
   const drawing = node('g', []);
   drawing.append(...list.map(path), textOver(shot, tall));
@@ -246,4 +260,5 @@ function drawPreview<Config extends object, State>(element: HTMLElement, preview
     bare || unboxed ? '' : panel(width, height, colours, compact ? '' : heading, clause, rightToLeft),
     drawing,
   );
+  if (!content && !isTaken(element)) attach();
 }

@@ -5,7 +5,7 @@ const settlingMs = 4000;
 /** A frame that takes less than this, in ms, leaves enough time for everything else. */
 const cheapMs = 4;
 /** The pause after a more expensive frame, as a multiple of its duration. */
-const restFactor = 10;
+const restFactor = 20;
 
 /** Lowers the frame rate on a slow device while the page is loading, to free up the main thread. */
 export class LoadThrottle {

@@ -65,14 +65,22 @@ export class PainterSwitch {
     }
   }
 
-  /** See `Painter.warmUp`. */
-  warmUp(shot: Shot, hasTime: () => boolean): boolean {
-    return this.#live !== null || (this.#prepared ??= this.#makeFlat()).warmUp?.(shot, hasTime) !== false;
+  /** See `Painter.warmUp`. The surface is attached but transparent, so that the browser also styles it a part at a time. */
+  warmUp(container: HTMLElement, shot: Shot, hasTime: () => boolean): boolean {
+    if (this.#live || this.#shown) return true;
+    if (!this.#prepared) {
+      this.#prepared = this.#makeFlat();
+      container.appendChild(this.#prepared.surface).setAttribute('opacity', '0');
+    }
+    return this.#prepared.warmUp?.(shot, hasTime) !== false;
   }
 
   #flat(shot: Shot): Painter {
     const flat = this.#shown?.view === '2d' ? this.#shown : (this.#prepared ?? this.#makeFlat());
-    this.#prepared = null;
+    if (flat === this.#prepared) {
+      flat.surface.removeAttribute('opacity');
+      this.#prepared = null;
+    }
     flat.paint(shot);
     return flat;
   }
@@ -85,7 +93,8 @@ export class PainterSwitch {
     if (before === painter) return;
     this.#endFade();
     this.#shown = painter;
-    container.append(painter.surface);
+    this.#dropPrepared();
+    if (container.lastChild !== painter.surface) container.append(painter.surface);
     if (before?.view === '2d' && painter.view === '3d' && fades) {
       const animation = painter.surface.animate([{ opacity: 0 }, { opacity: 1 }], { duration: fadeMs });
       this.#fading = { painter: before, animation, view };
@@ -95,6 +104,11 @@ export class PainterSwitch {
       animation.finished.then(done, done);
     } else if (before === this.#live) before?.surface.remove();
     else drop(before);
+  }
+
+  #dropPrepared(): void {
+    drop(this.#prepared);
+    this.#prepared = null;
   }
 
   #endFade(): void {
@@ -163,6 +177,7 @@ export class PainterSwitch {
   /** Disposes of all painters. */
   clear(): void {
     this.#endFade();
+    this.#dropPrepared();
     this.dropLive();
     drop(this.#shown);
     this.#shown = null;

@@ -111,12 +111,17 @@ export class StageSize {
     this.#known = false;
   }
 
-  /** Measures the element on connection, since knowing its width before the first render saves a second one. */
-  connect(): void {
-    avoidHeightQuirk(this.#element);
+  /** Knowing the element's width before the first render saves a second one. */
+  measureHost(): void {
     this.#hostWidth = this.#element.clientWidth;
     this.#compact = isCompact(this.#element);
     this.#unboxed = isUnboxed(this.#element);
+  }
+
+  connect(): void {
+    avoidHeightQuirk(this.#element);
+    const isJustMeasured = !this.#shell && this.#hostWidth > 0;
+    if (!isJustMeasured) this.measureHost();
     // Scaling a slide to fit the window does not change the layout, so the observer would miss it.
     this.#element.ownerDocument.defaultView?.addEventListener('resize', this.forget);
   }

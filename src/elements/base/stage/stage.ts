@@ -42,6 +42,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   readonly #warmUp: WarmUp;
   readonly #throttle: LoadThrottle;
   readonly #frame = (now: number) => this.#onFrame(now);
+  readonly #layOut = () => this.#shell?.tick();
   /** The shell to draw into. Null before the first render. */
   #shell: Shell | null = null;
   #overlay: Overlay | null = null;
@@ -81,9 +82,10 @@ export class Stage<Config extends object, State> implements ReactiveController {
       (change) => this.#paintersChanged(change),
     );
     this.#throttle = new LoadThrottle(context);
-    this.#warmUp = new WarmUp(session.concept, {
+    this.#warmUp = new WarmUp({
+      layOut: this.#layOut,
       shoot: () => this.#shoot(context.ticker.now()),
-      prepare: (shot, hasTime) => this.#painters.warmUp(shot, hasTime),
+      prepare: (shot, hasTime) => !host.isConnected || this.#painters.warmUp(this.#shell!.canvas!, shot, hasTime),
       paint: () => this.#onFrame(context.ticker.now()),
     });
     changes.listen((change) => this.#changed(transitions[change]));
@@ -176,6 +178,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     defaultView?.removeEventListener('ds-camera', this.#cameraChosen);
     this.size.disconnect();
     ticker.cancel(this.#frame);
+    ticker.cancel(this.#layOut);
     this.#painters.wanted = false;
     setTimeout(() => {
       if (host.isConnected) return;
@@ -197,23 +200,24 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#painters.wanted = !this.#wants2d;
     if (this.#wants2d) this.#painters.dropLive();
     this.#askForLive();
-    // Paint the first picture during the first render, not a frame later.
+    // Start on the first picture during the first render, not a frame later.
     if (!this.#ready && this.#mayPaint) this.#paint(ticker.now());
     else {
-      // A scrollable list must be a tab stop from the start, even while off screen.
-      shell.tick();
+      // A scrollable list must be a tab stop even while off screen. The first layout is slow, so it waits for a frame.
+      if (this.#ready || !ticker.isReal) shell.tick();
+      else ticker.request(this.#layOut, 'draw');
       this.#request();
     }
   }
 
   /** Shows the preview until the first paint. */
-  #showPreview({ stage, canvas }: Shell): void {
+  #showPreview({ canvas }: Shell): void {
     const { preview } = this;
-    if (!preview || !stage || !canvas || preview.parentElement === canvas) return;
-    this.#fitStage();
+    if (!preview || !canvas || preview.parentElement === canvas) return;
+    if (this.#session.concept.growth) this.#fitStage();
     preview.querySelector('.panel')?.remove();
-    preview.setAttribute('height', String(stage.clientHeight));
-    preview.setAttribute('viewBox', `0 0 ${stage.clientWidth} ${stage.clientHeight}`);
+    preview.setAttribute('height', '100%');
+    preview.setAttribute('preserveAspectRatio', 'xMinYMin slice');
     preview.setAttribute('aria-hidden', 'true');
     canvas.append(preview);
   }
@@ -245,7 +249,10 @@ export class Stage<Config extends object, State> implements ReactiveController {
 
   #onFrame(now: number): void {
     if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#motion.moving)) return;
-    if (this.#transition !== 'on' || this.#painters.isLive) this.#paint(now);
+    // Keep the old picture until a seek ends or shows its progress. One from half-way would flicker, and be wasted.
+    const { seeking, progress } = this.#session.clock;
+    if (this.#ready && seeking && !progress) this.#request();
+    else if (this.#transition !== 'on' || this.#painters.isLive) this.#paint(now);
     else if (!this.#throttle.run(() => this.#paint(now))) this.#request();
   }
 
@@ -305,9 +312,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     });
     if (this.#printing) painter.surface.append((this.#printed = textOver(shot, false)));
     if (type && nodes) this.#overlay ??= new Overlay(type, nodes);
-    const { tall, unit } = this.size;
-    const moving = this.#session.clock.pacer.running || this.#motion.moving;
-    this.#overlay?.show(shot, this.#session.naming, { tall, unit, moving }, now);
+    this.#overlay?.show(shot, this.#session.naming, this.size, now);
     this.#shell?.tick();
     if (!this.#ready) this.#first(painter);
     if (this.#motion.moving) ticker.request(this.#frame, 'draw');
@@ -370,8 +375,6 @@ export class Stage<Config extends object, State> implements ReactiveController {
       if (this.#mayPaint) this.#paint(this.#context.ticker.now());
     }
   }
-
-  // ---- Printing
 
   /** Prints the current moment in 2D on a light background. */
   print(on: boolean): void {
