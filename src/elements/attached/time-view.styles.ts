@@ -17,7 +17,7 @@ export const timeViewStyles = css`
     display: flex;
     flex-direction: column;
     block-size: 100%;
-    contain: inline-size style;
+    contain: inline-size;
     color: var(--_text);
     font: 400 calc(13 * var(--u)) / 1.45 var(--ds-font, Inter, ui-sans-serif, system-ui, sans-serif);
     letter-spacing: normal;
@@ -101,8 +101,6 @@ export const timeViewStyles = css`
   summary {
     padding-block: 4px;
     cursor: pointer;
-    /* By default, adding a summary makes the browser recount all list items on the page. */
-    counter-increment: none;
   }
   .rows {
     max-block-size: 160px;
