@@ -27,7 +27,7 @@ import {
   languageTags,
   loaderMap,
   moduleOf,
-  previewOf,
+  firstPictureOf,
   protocolFiles,
   seedsSource,
   slugs,
@@ -84,7 +84,8 @@ const bundle = ({ input, plugins = [], output, minify = shorter }) => ({
 
 const source = (path) => join(root, path);
 const concepts = slugs().flatMap((slug) => [
-  [`elements/${slug}.preview`, source(previewOf(slug))],
+  // First pictures keep this released path, because a cached or inlined loader of an earlier release requests it.
+  [`elements/${slug}.preview`, source(firstPictureOf(slug))],
   [`elements/${slug}`, source(moduleOf(slug))],
 ]);
 const companions = [

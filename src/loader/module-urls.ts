@@ -18,7 +18,7 @@ export function modulesIn(folder: string | undefined): ReadonlyMap<string, Impor
   const importerOf = (slug: string): Importer => ({ element: () => importFrom(folder, slug) });
   return new Map([
     ...[...importers.keys()].map(
-      (slug) => [slug, { ...importerOf(slug), preview: () => importFrom(folder, `${slug}.preview`) }] as const,
+      (slug) => [slug, { ...importerOf(slug), firstPicture: () => importFrom(folder, `${slug}.preview`) }] as const,
     ),
     ...[...companions.keys()].map((slug) => [slug, importerOf(slug)] as const),
   ]);

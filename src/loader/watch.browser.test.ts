@@ -29,7 +29,7 @@ function probe(): Probe {
     tag: `ds-${slug}`,
     fetches: 0,
     importer: {
-      preview: () => Promise.resolve({ show: () => undefined }),
+      firstPicture: () => Promise.resolve({ show: () => undefined }),
       element: () => {
         made_.fetches += 1;
         if (!customElements.get(made_.tag)) customElements.define(made_.tag, class extends HTMLElement {});
@@ -55,7 +55,7 @@ function unreachable(anew?: RetryImport) {
   };
   expectConsole('error', `The code for ${tag} could not be loaded`);
   const importer: Importer = {
-    preview: () =>
+    firstPicture: () =>
       Promise.resolve({
         show: (shown) => {
           if (!shown.shadowRoot) shown.attachShadow({ mode: 'open' }).append('A picture');
@@ -89,7 +89,7 @@ describe('the loader', () => {
     for (const step of undo.splice(0)) step();
   });
 
-  it('loads an element without a preview, and reserves no space for it', async () => {
+  it('loads an element without a first picture, and reserves no space for it', async () => {
     const {
       slug,
       tag,
@@ -104,13 +104,18 @@ describe('the loader', () => {
     assert.ok(customElements.get(tag));
   });
 
-  it('requests the preview of a visible tag before the next frame', () => {
+  it('requests the first picture of a visible tag before the next frame', () => {
     const [shown, hidden] = [probe(), probe()];
     const requested: string[] = [];
-    const preview = ({ localName }: Element) => (requested.push(localName), Promise.resolve({ show: () => undefined }));
+    const firstPicture = ({ localName }: Element) => (
+      requested.push(localName),
+      Promise.resolve({ show: () => undefined })
+    );
     place(element(shown.tag, { style: 'position:fixed;top:0;width:100px' }));
     place(element(hidden.tag, { hidden: '' }));
-    undo.push(watch(document, new Map([shown, hidden].map(({ slug, importer }) => [slug, { ...importer, preview }]))));
+    undo.push(
+      watch(document, new Map([shown, hidden].map(({ slug, importer }) => [slug, { ...importer, firstPicture }]))),
+    );
     assert.deepEqual(requested, [shown.tag]);
   });
 
@@ -172,14 +177,14 @@ describe('the loader', () => {
     assert.equal(eager.fetches, 1);
   });
 
-  it('shows the preview before fetching the element, and fetches the element even if the preview fails', async () => {
+  it('shows the first picture before fetching the element, and fetches the element even if the picture fails', async () => {
     const order: string[] = [];
     const shown = probe();
     const bare = probe();
-    const importerOf = (each: Probe, preview: Importer['preview']): [string, Importer] => [
+    const importerOf = (each: Probe, firstPicture: Importer['firstPicture']): [string, Importer] => [
       each.slug,
       {
-        preview,
+        firstPicture,
         element: () => {
           order.push(`fetch ${each.slug}`);
           return each.importer.element();

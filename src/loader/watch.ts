@@ -47,7 +47,7 @@ class Watch {
     this.#importers = importers;
     this.#anew = anew;
     const slugs = [...importers.keys()];
-    this.#reserve = new Reserve(slugs.filter((slug) => importers.get(slug)?.preview).map((slug) => `ds-${slug}`));
+    this.#reserve = new Reserve(slugs.filter((slug) => importers.get(slug)?.firstPicture).map((slug) => `ds-${slug}`));
     this.#reserve.keepIn(root);
     this.#enter(root);
     this.#fetchVisible();
@@ -148,7 +148,7 @@ class Watch {
     )
       return this.#show(element);
     element.setAttribute(distantAttribute, '');
-    addStubs(element, !!this.#importers.get(element.localName.slice(3))!.preview);
+    addStubs(element, !!this.#importers.get(element.localName.slice(3))!.firstPicture);
     this.#onScreen.observe(element);
     this.#nearby.observe(element);
     if (isRequested(element.localName)) void this.#fetch(element);
@@ -173,7 +173,7 @@ class Watch {
     return [...this.#roots].flatMap((root) => [...root.querySelectorAll(`[${distantAttribute}]${selector}`)]);
   }
 
-  /** The element shows its preview, and starts as soon as it is defined. If its code failed to load, this retries. */
+  /** The element shows its first picture, and starts once it is defined. If its code failed to load, this retries. */
   #show(element: Element): void {
     if (!this.#waiting.has(element)) return;
     element.removeAttribute(distantAttribute);
@@ -193,16 +193,16 @@ class Watch {
       if (!this.#asked.has(element.localName.slice(3)) && isRequested(element.localName)) void this.#fetch(element);
   }
 
-  /** Loads and shows the preview first, then loads the element, retrying on failure. */
+  /** Loads and shows the first picture, then loads the element, retrying on failure. */
   async #fetch(target: Element): Promise<void> {
     const slug = target.localName.slice(3);
     const importer = this.#importers.get(slug)!;
     try {
-      // A preview hides the element's content, which is the rest of the article if the closing tag is missing.
-      const preview = target.querySelector('p,h2') ? null : await importer.preview?.(target);
-      if (!target.hasAttribute(distantAttribute)) await preview?.show(target as HTMLElement);
+      // A first picture hides the element's content, which is the rest of the article if the closing tag is missing.
+      const firstPicture = target.querySelector('p,h2') ? null : await importer.firstPicture?.(target);
+      if (!target.hasAttribute(distantAttribute)) await firstPicture?.show(target as HTMLElement);
     } catch {
-      // The preview is optional.
+      // The first picture is optional.
     }
     const now = this.#asked.get(slug);
     if (now) return now();
@@ -222,7 +222,7 @@ class Watch {
     }
   }
 
-  /** Reports the failure, and replaces the preview with the fallback text. */
+  /** Reports the failure, and replaces the first picture with the fallback text. */
   #failed(tag: string, error: unknown): void {
     const message = `The code for ${tag} could not be loaded: ${error}. Set its folder with <script data-ds-files="/cdn/">`;
     console.error(message);

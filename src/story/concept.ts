@@ -281,10 +281,10 @@ export interface Following<State, Message = never> {
 export type Opening = (home: Pose, frame: Frame, plate: Plate, ms: number) => Pose | null;
 
 /**
- * What a concept's preview needs. It loads first and separately: `<slug>.preview.ts` imports neither lit nor anything
- * that only a live diagram uses.
+ * What a concept's first picture needs. It loads first and separately: `<slug>.first-picture.ts` imports neither lit
+ * nor anything that only a live diagram uses.
  */
-export interface Preview<Config extends object, State> {
+export interface FirstPicture<Config extends object, State> {
   readonly slug: string;
   /** Simulated ms per second of playback at `speed="1"`. */
   readonly pace: number;
@@ -329,7 +329,7 @@ export interface Preview<Config extends object, State> {
 
 /** Everything that the base element needs from a concept. Panels are either included or lazy-loaded. */
 export interface Concept<Config extends object, State>
-  extends Preview<Config, State>, Partial<Omit<Panels<State>, 'strings'>> {
+  extends FirstPicture<Config, State>, Partial<Omit<Panels<State>, 'strings'>> {
   /** Loads the panels once, right after the first render. Announcements wait for their strings. */
   readonly panels?: () => Promise<Panels<State>>;
   readonly model: Model<Config, State>;

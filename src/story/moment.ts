@@ -5,7 +5,7 @@ import type { Settings } from './settings/settings.ts';
 import type { NameOf } from './text/node-names.ts';
 import type { Translate } from './text/strings.ts';
 
-/** A `Run`, or the initial state that a preview has before the timeline's code loads. */
+/** A `Run`, or the initial state that a first picture has before the timeline's code loads. */
 interface Source<State> {
   readonly timeline: Pick<Moment<State>, 'state' | 'nowUs' | 'last'>;
   readonly pace: number;

@@ -24,7 +24,7 @@ async function open(body: string): Promise<Visit> {
   return visit;
 }
 
-/** The elements among `slugs` whose code or preview the page has requested. */
+/** The elements among `slugs` whose code or first picture the page has requested. */
 const requested = ({ view }: Visit, slugs: readonly string[]): string[] =>
   slugs.filter((slug) =>
     view.performance.getEntriesByType('resource').some(({ name }) => name.includes('/cdn/') && name.includes(slug)),

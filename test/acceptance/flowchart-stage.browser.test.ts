@@ -1,6 +1,6 @@
 /** Tests how flowcharts are found on a page, how the stage adapts to them, and how parse errors are reported. */
 import '../../src/elements/system/system.late.ts';
-import { show as showFirstPicture } from '../../src/elements/system/system.preview.ts';
+import { show as showFirstPicture } from '../../src/elements/system/system.first-picture.ts';
 import { HEADER } from '../../src/story/picture/breakpoints.ts';
 import { assert } from '../assert.ts';
 import { frames, until } from '../until.ts';
@@ -69,7 +69,7 @@ describe('a flowchart on a page', () => {
   });
 
   for (const style of ['width:760px', 'width:390px;height:400px'])
-    it(`has a preview with the same height and end-node positions as the live diagram: ${style}`, async () => {
+    it(`has a first picture with the same height and end-node positions as the live diagram: ${style}`, async () => {
       const centres = (host: Element, selector: string) =>
         ['users', 'Records'].flatMap((name) => {
           const text = [...host.shadowRoot!.querySelectorAll(selector)].find((each) => each.textContent === name);
@@ -82,7 +82,7 @@ describe('a flowchart on a page', () => {
       waiting.remove();
       const { figure, box } = await show(`<pre>${chart}</pre>`, style);
       await frames(3);
-      // The preview has no pan buttons. Where they wrap below the title, the picture is centred in what is left.
+      // The first picture has no pan buttons. Where they wrap below the title, the picture is centred in what is left.
       const lower = (box('.header').height - HEADER) / 2;
       const live = centres(figure, '.type .block').map((value, at) => (at % 2 ? value - lower : value));
       assert.ok(live.length > 0);

@@ -1,5 +1,5 @@
 /** In every scenario, each element's pictures contain only marks that its renderers can draw. */
-import type { Moment, Preview } from '../../src/story/concept.ts';
+import type { Moment, FirstPicture } from '../../src/story/concept.ts';
 import { addStrings, translator } from '../../src/story/text/strings.ts';
 import { allMarks } from '../../src/scene/flat/all-marks.ts';
 import type { FlatMarks } from '../../src/scene/flat/marks.ts';
@@ -10,7 +10,7 @@ import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../golden.ts';
 
 const kindsOf = (marks: readonly FlatMarks[]): ReadonlySet<string> => new Set(marks.flatMap(({ kinds }) => kinds));
 
-function drawn({ draw }: Pick<Preview<object, unknown>, 'draw'>, moment: Moment<unknown>): Picture {
+function drawn({ draw }: Pick<FirstPicture<object, unknown>, 'draw'>, moment: Moment<unknown>): Picture {
   const builder = new PictureBuilder();
   draw(moment, builder);
   return builder.picture();
@@ -38,21 +38,21 @@ describe('the pictures', () => {
   });
 
   for (const slug of slugs) {
-    it(`of ${slug}, its preview and its panels agree on shared strings`, async () => {
+    it(`of ${slug}, its first picture and its panels agree on shared strings`, async () => {
       const concept = await conceptOf(slug);
-      const { preview } = (await import(`../../src/elements/${slug}/${slug}.preview.ts`)) as {
-        readonly preview: Preview<object, unknown>;
+      const { firstPicture } = (await import(`../../src/elements/${slug}/${slug}.first-picture.ts`)) as {
+        readonly firstPicture: FirstPicture<object, unknown>;
       };
       const late = (await concept.panels?.())?.strings ?? {};
-      for (const [key, words] of Object.entries(preview.strings)) assert.equal(concept.strings[key], words, key);
+      for (const [key, words] of Object.entries(firstPicture.strings)) assert.equal(concept.strings[key], words, key);
       for (const [key, words] of Object.entries(late))
         assert.ok(!Object.hasOwn(concept.strings, key) || concept.strings[key] === words, key);
     });
 
     it(`of ${slug} contain only drawable marks with unique ids in every scenario, on wide screens and phones`, async function () {
       const concept = await conceptOf(slug);
-      const { preview } = (await import(`../../src/elements/${slug}/${slug}.preview.ts`)) as {
-        readonly preview: Preview<object, unknown>;
+      const { firstPicture } = (await import(`../../src/elements/${slug}/${slug}.first-picture.ts`)) as {
+        readonly firstPicture: FirstPicture<object, unknown>;
       };
       addStrings('en', concept.strings);
       const text = translator('en');
@@ -72,10 +72,10 @@ describe('the pictures', () => {
               settings: run.settings,
             };
             check(drawn(concept, moment), kindsOf(concept.marks), `${scenario} at ${time} ms`);
-            // The preview does not handle actions at time 0.
+            // The first picture does not handle actions at time 0.
             const acted = concept.scenarios.get(scenario)?.actions.some(({ timeMs }) => timeMs === 0);
-            if (time === 0 && !acted && (preview.covers?.(run.settings, false) ?? true))
-              check(drawn(preview, moment), kindsOf(preview.marks), `the first picture of ${scenario}`);
+            if (time === 0 && !acted && (firstPicture.covers?.(run.settings, false) ?? true))
+              check(drawn(firstPicture, moment), kindsOf(firstPicture.marks), `the first picture of ${scenario}`);
           }
         }
       }

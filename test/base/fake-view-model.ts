@@ -1,5 +1,5 @@
 /**
- * A view model with fixed data, for previewing and testing the shell. It records calls in `asked`, and its time
+ * A view model with fixed data, for viewing and testing the shell. It records calls in `asked`, and its time
  * advances only when a test moves it.
  */
 import type { ActionArguments, ActionResult, ModelEvent } from '../../src/models/kernel/model.ts';

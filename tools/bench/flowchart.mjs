@@ -38,7 +38,7 @@ const watchDiagram = `
   const { attachShadow } = Element.prototype;
   Element.prototype.attachShadow = function (options) {
     const root = attachShadow.call(this, options);
-    queueMicrotask(() => root.querySelector('.preview')?.textContent.includes('Customers') && shown());
+    queueMicrotask(() => root.querySelector('.first-picture')?.textContent.includes('Customers') && shown());
     return root;
   };
   addEventListener('ds-ready', () => (shown(), mark('liveAt')), { once: true });`;

@@ -1,12 +1,12 @@
 /**
  * Assigns modules to chunks, so that a first picture needs few bytes and at most four requests. `picture` has the
- * shared modules of the preview with the tightest budget (the hash ring), `marks` the other previews' shared modules,
- * and `base` those of the live elements.
+ * shared modules of the first picture with the tightest budget (the hash ring), `marks` the other first pictures'
+ * shared modules, and `base` those of the live elements.
  * The bundler decides the rest: model code that only two elements share, and dynamic imports (controls, painter).
  */
 import { basename, dirname, join } from 'node:path';
 import { root } from '../paths.mjs';
-import { moduleOf, previewOf, slugs } from './entries.mjs';
+import { moduleOf, firstPictureOf, slugs } from './entries.mjs';
 
 const scene = join(root, 'src/scene/');
 
@@ -20,22 +20,22 @@ function reached(graph, id, seen = new Set()) {
 
 function chunksOf(graph) {
   const reachedFrom = (pathOf) => slugs().map((slug) => reached(graph, join(root, pathOf(slug))));
-  const previews = reachedFrom(previewOf);
+  const firstPictures = reachedFrom(firstPictureOf);
   const elements = reachedFrom(moduleOf);
-  const entries = new Set(slugs().flatMap((slug) => [join(root, previewOf(slug)), join(root, moduleOf(slug))]));
+  const entries = new Set(slugs().flatMap((slug) => [join(root, firstPictureOf(slug)), join(root, moduleOf(slug))]));
   const users = (sets, id) => sets.filter((set) => set.has(id)).length;
-  const tightest = previews[slugs().indexOf('hash-ring')];
+  const tightest = firstPictures[slugs().indexOf('hash-ring')];
   // Scene modules that lazy-loaded scene code, such as the painters and the tweener, also imports.
   const isOfScene = (id) =>
     id.startsWith(scene) &&
-    graph.getModuleInfo(id).importers.some((user) => user.startsWith(scene) && users(previews, user) === 0);
+    graph.getModuleInfo(id).importers.some((user) => user.startsWith(scene) && users(firstPictures, user) === 0);
   // A few lines shared by only two elements are not worth an extra request and a name in the loader.
   const isSmall = (id) => graph.getModuleInfo(id).code.length < 600;
-  const isShared = (id) => users(previews, id) > 1 || users(elements, id) > 1 || isOfScene(id);
+  const isShared = (id) => users(firstPictures, id) > 1 || users(elements, id) > 1 || isOfScene(id);
   return (id) => {
     if (entries.has(id) || !isShared(id)) return null;
     if (tightest.has(id)) return 'picture';
-    if (users(previews, id) > 0) return 'marks';
+    if (users(firstPictures, id) > 0) return 'marks';
     if (isSmall(id)) return 'base';
     return users(elements, id) > (id.startsWith(scene) ? 1 : 2) ? 'base' : null;
   };

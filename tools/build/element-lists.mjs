@@ -33,7 +33,7 @@ const lists = {
   'src/loader/elements.ts': [
     linesWithoutSystem(
       (slug) => `'${slug}': {
-        preview: () => import('../elements/${slug}/${slug}.preview.ts'),
+        firstPicture: () => import('../elements/${slug}/${slug}.first-picture.ts'),
         element: () => import('../elements/${slug}/ds-${slug}.ts'),
       },`,
     ),

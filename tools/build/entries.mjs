@@ -8,7 +8,7 @@ export const loaderMap = join(root, 'src/loader/elements.ts');
 const elements = readdirSync(join(root, 'src/elements'))
   .filter((slug) => existsSync(join(root, moduleOf(slug))))
   .sort();
-const hasPreview = (slug) => existsSync(join(root, previewOf(slug)));
+const hasFirstPicture = (slug) => existsSync(join(root, firstPictureOf(slug)));
 
 /** The tags of all languages other than English. */
 export const languageTags = readdirSync(join(root, 'src/story/languages'), { withFileTypes: true })
@@ -17,12 +17,12 @@ export const languageTags = readdirSync(join(root, 'src/story/languages'), { wit
 
 /** Slugs of the concept elements, which show a first picture before they run. */
 export function slugs() {
-  return elements.filter(hasPreview);
+  return elements.filter(hasFirstPicture);
 }
 
 /** Slugs of the companion elements, such as the chart and the slider. */
 export function companionSlugs() {
-  return elements.filter((slug) => !hasPreview(slug));
+  return elements.filter((slug) => !hasFirstPicture(slug));
 }
 
 /** The module that reports unknown tags. Loaders import it like an element; see `src/loader/elements.ts`. */
@@ -44,8 +44,8 @@ export function moduleOf(slug) {
 }
 
 /** The path of the module that shows its first picture. */
-export function previewOf(slug) {
-  return `src/elements/${slug}/${slug}.preview.ts`;
+export function firstPictureOf(slug) {
+  return `src/elements/${slug}/${slug}.first-picture.ts`;
 }
 
 /** Replaces the map of importers in the classic loader, which resolves modules relative to its own URL. */

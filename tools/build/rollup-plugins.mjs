@@ -106,8 +106,8 @@ export const fetchTogether = {
     if (loader.name !== 'ds-elements') return null;
     const dynamicImport = /(import\("\.\/([^"]+)"\))(\.then\(function\(\w\)\{return \w\.[\w$]+\}\))?/g;
     const withNeeds = (_match, call, element, pickExports = '') => {
-      const preview = chunks[element.replace(/\.js$/, '.preview.js')];
-      const loaded = [...loader.imports, ...(preview ? [preview.fileName, ...preview.imports] : [])];
+      const firstPicture = chunks[element.replace(/\.js$/, '.preview.js')];
+      const loaded = [...loader.imports, ...(firstPicture ? [firstPicture.fileName, ...firstPicture.imports] : [])];
       const needs = chunks[element].imports.filter((name) => !loaded.includes(name));
       const calls = [...needs.map((name) => `import("./${name}").catch(()=>{})`), call];
       // An entry chunk exposes its module's exports directly, alongside those that other chunks import.

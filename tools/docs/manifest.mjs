@@ -7,7 +7,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { create, ts } from '@custom-elements-manifest/analyzer';
 import { importFile, isMain, root } from '../paths.mjs';
-import { companionSlugs, previewOf, slugs } from '../build/entries.mjs';
+import { companionSlugs, firstPictureOf, slugs } from '../build/entries.mjs';
 import { codeSpans, diagrams } from './diagram-docs.mjs';
 import { grammarOf } from './grammar.mjs';
 
@@ -69,14 +69,14 @@ for (const slug of companionSlugs()) {
 }
 for (const slug of slugs()) {
   const className = classOf(slug);
-  const { preview } = await importFile(previewOf(slug));
+  const { firstPicture } = await importFile(firstPictureOf(slug));
   const diagram = diagrams.get(`ds-${slug}`);
   const { concept } = diagram;
-  tables.set(className, { own: preview.settings });
+  tables.set(className, { own: firstPicture.settings });
   concepts.set(className, {
     actions: actionsOf(diagram),
     targets: codeSpans(diagram.targets),
-    scenarios: [...preview.scenarios.keys()],
+    scenarios: [...firstPicture.scenarios.keys()],
     milestones: [...concept.events].filter(([, { milestone }]) => milestone).map(([type]) => type),
     readouts: await readoutsOf(slug),
   });

@@ -159,9 +159,9 @@ export abstract class DsDiagram<
     this.requestUpdate();
   }
 
-  /** Keeps an existing preview visible until the diagram has drawn its first frame. */
+  /** Keeps an existing first picture visible until the diagram has drawn its first frame. */
   protected override createRenderRoot(): HTMLElement | DocumentFragment {
-    this.#parts.stage.preview = this.shadowRoot?.querySelector<SVGElement>('.preview') ?? null;
+    this.#parts.stage.firstPicture = this.shadowRoot?.querySelector<SVGElement>('.first-picture') ?? null;
     const root = super.createRenderRoot();
     this.#pageTranslation.start(root);
     return root;

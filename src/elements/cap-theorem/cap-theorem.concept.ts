@@ -1,4 +1,4 @@
-/** Extends the store's preview with the full model, its actions and its narration. */
+/** Extends the store's first picture with the full model, its actions and its narration. */
 import { keyShown } from '../../models/cap-theorem/service.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { capTheorem } from '../../models/cap-theorem/model.ts';
@@ -11,7 +11,7 @@ import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/cap-theorem.ts';
-import { preview } from './cap-theorem.preview.ts';
+import { firstPicture } from './cap-theorem.first-picture.ts';
 import { facts, readouts, reasonKey, sentence, verdicts } from './cap-theorem.words.ts';
 import { following } from './cap-theorem.following.ts';
 
@@ -125,9 +125,9 @@ function legend({ text }: Moment<CapState>): ReturnType<Concept<CapConfig, CapSt
 }
 
 export const concept: Concept<CapConfig, CapState> = {
-  ...preview,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks, wallMarks],
+  ...firstPicture,
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks, wallMarks],
   model: capTheorem(),
   actions,
   events,
@@ -142,5 +142,5 @@ export const concept: Concept<CapConfig, CapState> = {
   workload: ['write', 'read'],
   verdicts,
   panels: () => import('./cap-theorem.panels.ts'),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

@@ -1,4 +1,4 @@
-/** Extends the ring's preview with the full model, its actions and its narration. */
+/** Extends the ring's first picture with the full model, its actions and its narration. */
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { hashRing } from '../../models/hash-ring/model.ts';
@@ -11,7 +11,7 @@ import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/hash-ring.ts';
 import { ownerPattern, ownerRole } from './hash-ring.columns.ts';
 import { draw } from './hash-ring.moving.ts';
-import { preview } from './hash-ring.preview.ts';
+import { firstPicture } from './hash-ring.first-picture.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
 import { following } from './hash-ring.following.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
@@ -86,10 +86,10 @@ function legend({
 }
 
 export const concept: Concept<HashRingConfig, HashRingState> = {
-  ...preview,
+  ...firstPicture,
   model: hashRing,
   draw,
-  marks: [...preview.marks, haloMarks, linkMarks, packetMarks, nodeMarks, paintMarks, solidMarks],
+  marks: [...firstPicture.marks, haloMarks, linkMarks, packetMarks, nodeMarks, paintMarks, solidMarks],
   actions,
   events,
   following,
@@ -99,5 +99,5 @@ export const concept: Concept<HashRingConfig, HashRingState> = {
   panels: () => import('./hash-ring.panels.ts'),
   readouts,
   measures: () => import('./hash-ring.measures.ts').then(({ measures }) => measures),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

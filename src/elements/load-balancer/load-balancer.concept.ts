@@ -1,4 +1,4 @@
-/** Extends the load balancer's preview with the full model, its actions and its narration. */
+/** Extends the load balancer's first picture with the full model, its actions and its narration. */
 import { loadBalancer } from '../../models/load-balancer/model.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
@@ -6,7 +6,7 @@ import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/load-balancer.ts';
-import { preview } from './load-balancer.preview.ts';
+import { firstPicture } from './load-balancer.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './load-balancer.words.ts';
 import { following } from './load-balancer.following.ts';
 
@@ -133,9 +133,9 @@ function legend({
 }
 
 export const concept: Concept<LoadBalancerConfig, LoadBalancerState> = {
-  ...preview,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  ...firstPicture,
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: loadBalancer(),
   actions,
   events,
@@ -150,5 +150,5 @@ export const concept: Concept<LoadBalancerConfig, LoadBalancerState> = {
   expects: ['available'],
   workload: ['request'],
   verdicts,
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

@@ -1,4 +1,4 @@
-/** Extends the message queue's preview with the full model, its actions and its narration. */
+/** Extends the message queue's first picture with the full model, its actions and its narration. */
 import type { QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
 import { messageQueue } from '../../models/message-queue/model.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
@@ -8,7 +8,7 @@ import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/message-queue.ts';
 import { drawMessageQueue } from './live.picture.ts';
 import { groupRole } from './picture-helpers.ts';
-import { preview } from './message-queue.preview.ts';
+import { firstPicture } from './message-queue.first-picture.ts';
 import { facts, lossOf, readouts, sentence, verdicts } from './message-queue.words.ts';
 import { following } from './message-queue.following.ts';
 
@@ -157,10 +157,10 @@ function legend({ state, text }: Moment<QueueState>): ReturnType<Concept<QueueCo
 }
 
 export const concept: Concept<QueueConfig, QueueState> = {
-  ...preview,
+  ...firstPicture,
   draw: drawMessageQueue,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: messageQueue(),
   actions,
   events,
@@ -175,5 +175,5 @@ export const concept: Concept<QueueConfig, QueueState> = {
   workload: ['produce'],
   verdicts,
   panels: () => import('./message-queue.panels.ts'),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

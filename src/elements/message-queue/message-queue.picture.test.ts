@@ -14,7 +14,7 @@ import { firstWords, liveWords, panelWords, inspectorWords } from '../../story/l
 import { layoutOf } from './layout.ts';
 import { drawMessageQueue } from './live.picture.ts';
 import { shownMessages } from './packets.ts';
-import { preview } from './message-queue.preview.ts';
+import { firstPicture } from './message-queue.first-picture.ts';
 import { inspect } from './message-queue.inspector.ts';
 import { cards, table } from './message-queue.panels.ts';
 import { sentence } from './message-queue.words.ts';
@@ -29,7 +29,7 @@ function moment(run: Run, more: Partial<Moment<QueueState>> = {}): Moment<QueueS
     nowUs: run.nowUs,
     tall: false,
     usPerViewingMs: 500,
-    name: (id) => preview.defaultName(id, translator('en')),
+    name: (id) => firstPicture.defaultName(id, translator('en')),
     text: translator('en'),
     selected: null,
     settings: {},
@@ -102,8 +102,8 @@ describe('The message queue picture', () => {
         for (const { share, id } of picture.packets) assert.ok(share >= 0 && share <= 1, `${name} at ${at} ms: ${id}`);
         const known = shownMessages(moment(run)).filter(
           ({ message }) =>
-            preview.nodes(run.state).includes(message.from) &&
-            preview.nodes(run.state).includes(message.to) &&
+            firstPicture.nodes(run.state).includes(message.from) &&
+            firstPicture.nodes(run.state).includes(message.to) &&
             message.from !== message.to,
         );
         assert.equal(
@@ -299,7 +299,7 @@ describe('The message queue picture', () => {
       const run = scenario(name, 9210);
       const entries = pictureOf(run).solids.flatMap(({ entry }) => (entry === undefined ? [] : [entry]));
       const found = [
-        ...preview.nodes(run.state).map((id) => ['node', id] as const),
+        ...firstPicture.nodes(run.state).map((id) => ['node', id] as const),
         ...[...run.state.network.inFlight.keys()]
           .filter((id) => pictureOf(run).packets.some((packet) => packet.id === id))
           .map((id) => ['message', id] as const),

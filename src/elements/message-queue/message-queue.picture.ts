@@ -12,7 +12,7 @@ import { groupRole, isRebalancing, placeOf } from './picture-helpers.ts';
 import type { QueueMoment } from './picture-helpers.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
 
-/** The parts that the preview omits: messages in flight, and anything in the middle other than empty lanes. */
+/** The parts that the first picture omits: messages in flight, and anything in the middle other than empty lanes. */
 export interface LiveMarks {
   /** Links with a message in flight, as `from>to`. */
   readonly busy: ReadonlySet<string>;

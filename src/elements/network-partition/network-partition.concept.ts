@@ -1,4 +1,4 @@
-/** Extends the network's preview with the full model, its actions and its narration. */
+/** Extends the network's first picture with the full model, its actions and its narration. */
 import type { PartitionConfig } from '../../models/network-partition/config.ts';
 import { networkPartition } from '../../models/network-partition/model.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
@@ -10,7 +10,7 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/network-partition.ts';
 import { isParted } from './network-partition.picture.ts';
-import { preview } from './network-partition.preview.ts';
+import { firstPicture } from './network-partition.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './network-partition.words.ts';
 import { following } from './network-partition.following.ts';
 import { keyShown } from './tiles.ts';
@@ -158,9 +158,9 @@ function legend({ text }: Moment<PartitionState>): ReturnType<Concept<PartitionC
 }
 
 export const concept: Concept<PartitionConfig, PartitionState> = {
-  ...preview,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  ...firstPicture,
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: networkPartition(),
   actions,
   events,
@@ -175,5 +175,5 @@ export const concept: Concept<PartitionConfig, PartitionState> = {
   workload: ['write'],
   verdicts,
   panels: () => import('./network-partition.panels.ts'),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

@@ -1,4 +1,4 @@
-/** Extends the observability preview with the full model, its actions and its narration. */
+/** Extends the observability first picture with the full model, its actions and its narration. */
 import { observabilityExports } from '../../models/observability/exporters/exporters.ts';
 import { observability } from '../../models/observability/model.ts';
 import type { ObservabilityConfig, ObservabilityState } from '../../models/observability/state.ts';
@@ -7,7 +7,7 @@ import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/observability.ts';
-import { preview } from './observability.preview.ts';
+import { firstPicture } from './observability.first-picture.ts';
 import { facts, readouts, sentence } from './observability.words.ts';
 import { shortId } from './short-id.ts';
 import { following } from './observability.following.ts';
@@ -146,9 +146,9 @@ function legend({
 }
 
 export const concept: Concept<ObservabilityConfig, ObservabilityState> = {
-  ...preview,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  ...firstPicture,
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: observability(),
   actions,
   events,
@@ -162,5 +162,5 @@ export const concept: Concept<ObservabilityConfig, ObservabilityState> = {
   notation: () => import('./observability.sequence.ts').then(({ notation }) => notation),
   exports: observabilityExports,
   imports: async (text) => (await import('./observability.imports.ts')).snapshotOf(text),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

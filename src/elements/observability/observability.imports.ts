@@ -3,7 +3,7 @@ import type { Plain } from '../../models/kernel/model.ts';
 import type { ReadSpan, Recording } from '../../models/observability/reader.ts';
 import { readLimits, readTraces, UnreadableTrace } from '../../models/observability/reader.ts';
 import { nestingDepth } from '../../story/run/recorded-run.ts';
-import { preview } from './observability.preview.ts';
+import { firstPicture } from './observability.first-picture.ts';
 
 /** Infers each service's caller from its first cross-service parent span, defaulting to the entry service. */
 function callersIn({ services, spans }: Recording): readonly number[] {
@@ -69,7 +69,7 @@ export function snapshotOf(text: string): unknown {
         by: 'scenario',
         args: { callers, spans: recording.spans.map((span) => rowOf(recording, span)) },
       },
-      ...pacesOf(recording, preview.pace),
+      ...pacesOf(recording, firstPicture.pace),
     ],
   };
 }

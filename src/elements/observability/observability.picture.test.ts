@@ -9,7 +9,7 @@ import { PictureBuilder } from '../../scene/picture.ts';
 import type { Moment } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
-import { subtitle } from './observability.preview.ts';
+import { subtitle } from './observability.first-picture.ts';
 import { followedIn, placedIn } from './lanes.ts';
 import { layoutOf } from './layout.ts';
 import { drawObserving } from './observability.picture.ts';

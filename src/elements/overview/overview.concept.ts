@@ -1,4 +1,4 @@
-/** Extends the overview's preview with the full model, its actions and its narration. */
+/** Extends the overview's first picture with the full model, its actions and its narration. */
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { OverviewConfig } from '../../models/overview/config.ts';
@@ -10,7 +10,7 @@ import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
 import { isCut } from './overview.picture.ts';
 import { opening } from './opening.ts';
-import { preview } from './overview.preview.ts';
+import { firstPicture } from './overview.first-picture.ts';
 import { facts, readouts, sentence } from './overview.words.ts';
 
 const asState = (state: unknown): OverviewState => state as OverviewState;
@@ -90,10 +90,10 @@ function legend({ text }: Moment<OverviewState>): ReturnType<Concept<OverviewCon
 }
 
 export const concept: Concept<OverviewConfig, OverviewState> = {
-  ...preview,
+  ...firstPicture,
 
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: overview(),
   actions,
   events,
@@ -105,5 +105,5 @@ export const concept: Concept<OverviewConfig, OverviewState> = {
   measures: () => import('./overview.measures.ts').then(({ measures }) => measures),
   notation: () => import('./overview.sequence.ts').then(({ notation }) => notation),
   panels: () => import('./overview.panels.ts'),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

@@ -1,4 +1,4 @@
-/** Extends the cluster's preview with the full model, its actions and its narration. */
+/** Extends the cluster's first picture with the full model, its actions and its narration. */
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { ClusterConfig, ClusterState } from '../../models/raft-cluster/cluster.ts';
 import { leaderOf } from '../../models/raft-cluster/cluster.ts';
@@ -11,7 +11,7 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/raft-cluster.ts';
 import { drawCluster } from './live.picture.ts';
-import { preview } from './raft-cluster.preview.ts';
+import { firstPicture } from './raft-cluster.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './raft-cluster.words.ts';
 import { following } from './raft-cluster.following.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
@@ -125,10 +125,10 @@ function legend({ text }: Moment<ClusterState>): ReturnType<Concept<ClusterConfi
 }
 
 export const concept: Concept<ClusterConfig, ClusterState> = {
-  ...preview,
+  ...firstPicture,
   draw: drawCluster,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, haloMarks, packetMarks, wallMarks, solidMarks, paintMarks],
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, haloMarks, packetMarks, wallMarks, solidMarks, paintMarks],
   model: raftCluster(),
   actions,
   events,
@@ -143,5 +143,5 @@ export const concept: Concept<ClusterConfig, ClusterState> = {
   expects: ['one-leader', 'no-stale-read'],
   workload: ['write', 'read'],
   verdicts,
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

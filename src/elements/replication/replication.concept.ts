@@ -1,4 +1,4 @@
-/** Extends the replication preview with the full model, its actions and its narration. */
+/** Extends the replication first picture with the full model, its actions and its narration. */
 import type { Peer, PeerState } from '../../models/replication/peers/state.ts';
 import { isPeers } from '../../models/replication/peers/state.ts';
 import { nextPrimary } from '../../models/replication/readouts.ts';
@@ -16,7 +16,7 @@ import { byKind } from './kinds.ts';
 import { isDeposed } from './lanes.ts';
 import { drawPeers } from './peers.picture.ts';
 import * as peers from './peers.words.ts';
-import { preview, subtitle } from './replication.preview.ts';
+import { firstPicture, subtitle } from './replication.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './replication.words.ts';
 import { following } from './replication.following.ts';
 
@@ -205,13 +205,13 @@ function legend({ text }: Moment<ReplicationState>): Legend {
 }
 
 export const concept: Concept<StrategyConfig, StrategyState> = {
-  ...preview,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks, wallMarks],
+  ...firstPicture,
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks, wallMarks],
   model: strategies(),
   configure: strategyConfig,
   following,
-  draw: byKind(preview.draw, drawPeers),
+  draw: byKind(firstPicture.draw, drawPeers),
   subtitle: byKind(subtitle, peers.subtitle),
   nodes: (state) => all(state).map(({ id }) => id),
   actions,
@@ -226,5 +226,5 @@ export const concept: Concept<StrategyConfig, StrategyState> = {
   workload: ['write', 'read', 'promote'],
   verdicts: byKind(verdicts, peers.verdicts),
   panels: () => import('./panels.ts'),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

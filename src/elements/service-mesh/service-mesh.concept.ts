@@ -1,4 +1,4 @@
-/** Extends the mesh's preview with the full model, its actions and its narration. */
+/** Extends the mesh's first picture with the full model, its actions and its narration. */
 import { isEjected } from '../../models/service-mesh/targets.ts';
 import { serviceMesh } from '../../models/service-mesh/model.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
@@ -9,7 +9,7 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/service-mesh.ts';
 import { drawMesh } from './live.picture.ts';
-import { preview } from './service-mesh.preview.ts';
+import { firstPicture } from './service-mesh.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './service-mesh.words.ts';
 import { following } from './service-mesh.following.ts';
 
@@ -104,10 +104,10 @@ function legend({
 }
 
 export const concept: Concept<ServiceMeshConfig, ServiceMeshState> = {
-  ...preview,
+  ...firstPicture,
   draw: drawMesh,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: serviceMesh(),
   actions,
   events,
@@ -122,5 +122,5 @@ export const concept: Concept<ServiceMeshConfig, ServiceMeshState> = {
   expects: ['available'],
   workload: ['request'],
   verdicts,
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

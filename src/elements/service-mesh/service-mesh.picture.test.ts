@@ -10,7 +10,7 @@ import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import { firstWords } from '../../story/languages/en/service-mesh.ts';
 import { withIds } from '../../story/text/node-ids.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
-import { preview, subtitle } from './service-mesh.preview.ts';
+import { firstPicture, subtitle } from './service-mesh.first-picture.ts';
 import { layoutOf } from './layout.ts';
 import { statusOf } from './service-mesh.picture.ts';
 import { drawMesh, looksOf } from './live.picture.ts';
@@ -45,8 +45,8 @@ function at(name: string, ms: number): Mesh {
 describe('A host with several copies', () => {
   it('can be targeted with or without the parentheses in its name', () => {
     const { state } = scenarioMesh('default');
-    const name = (id: string): string => nodeNames(preview, translator('en'), '')(id, state);
-    const ids = preview.nodes(state);
+    const name = (id: string): string => nodeNames(firstPicture, translator('en'), '')(id, state);
+    const ids = firstPicture.nodes(state);
     const id = ids.find((each) => name(each) === 'payment v1 (a)');
     assert.ok(id);
     for (const target of ['payment v1 (a)', 'payment v1 a'])

@@ -39,9 +39,9 @@ function wrapLeadingDiagrams(host: Element, steps: readonly Element[]): void {
   host.prepend(holder);
 }
 
-/** Whether a scene that has not rendered yet shows a preview, a still or fallback text. */
+/** Whether a scene that has not rendered yet shows a first picture, a still or fallback text. */
 const hasPlaceholder = (scene: HTMLElement): boolean =>
-  Boolean(scene.shadowRoot?.querySelector('.preview, .root')) ||
+  Boolean(scene.shadowRoot?.querySelector('.first-picture, .root')) ||
   [...scene.childNodes].some((node) => node.nodeName === 'IMG' || (node.nodeType === 3 && node.nodeValue?.trim()));
 
 export class Scenes {

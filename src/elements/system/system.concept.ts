@@ -1,4 +1,4 @@
-/** Extends the system's preview with the full model, its actions and its narration. */
+/** Extends the system's first picture with the full model, its actions and its narration. */
 import { tracesOf } from '../../models/system/measures/rates.ts';
 import type { ActionArguments } from '../../models/kernel/model.ts';
 import { changeable } from '../../models/system/actions/changes.ts';
@@ -22,7 +22,7 @@ import { kindOf, linesOf } from './links.picture.ts';
 import { layoutOf } from './layout.ts';
 import { drawRequests, requestsIn } from './requests.picture.ts';
 import { drawSystem } from './system.picture.ts';
-import { preview } from './system.preview.ts';
+import { firstPicture } from './system.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './system.words.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { following } from './system.following.ts';
@@ -208,10 +208,10 @@ function validate(values: SettingValues, textOf?: (name: string) => string | nul
 }
 
 export const concept: Concept<SystemConfig, SystemState> = {
-  ...preview,
-  // The preview draws no individual requests, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
-  // The preview is drawn before any request or action, so it does not load the code for either.
+  ...firstPicture,
+  // The first picture draws no individual requests, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
+  // The first picture is drawn before any request or action, so it does not load the code for either.
   draw(moment, picture) {
     const layout = layoutOf(moment);
     const requests = requestsIn(moment, layout);
@@ -237,5 +237,5 @@ export const concept: Concept<SystemConfig, SystemState> = {
   expects: expectations,
   workload: ['request'],
   verdicts,
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

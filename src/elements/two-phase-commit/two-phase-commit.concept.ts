@@ -1,4 +1,4 @@
-/** Extends the two-phase commit preview with the full model, its actions and its narration. */
+/** Extends the two-phase commit first picture with the full model, its actions and its narration. */
 import type { TwoPhaseCommitConfig } from '../../models/two-phase-commit/config.ts';
 import { twoPhaseCommit } from '../../models/two-phase-commit/model.ts';
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
@@ -8,7 +8,7 @@ import type { ActionSpec, Concept, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/two-phase-commit.ts';
-import { preview } from './two-phase-commit.preview.ts';
+import { firstPicture } from './two-phase-commit.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './two-phase-commit.words.ts';
 import { following } from './two-phase-commit.following.ts';
 
@@ -77,9 +77,9 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
 ]);
 
 export const concept: Concept<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
-  ...preview,
-  // The preview has no messages in flight, so it omits these marks.
-  marks: [...preview.marks, packetMarks],
+  ...firstPicture,
+  // The first picture has no messages in flight, so it omits these marks.
+  marks: [...firstPicture.marks, packetMarks],
   model: twoPhaseCommit(),
   actions,
   events,
@@ -101,5 +101,5 @@ export const concept: Concept<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
   workload: ['begin'],
   verdicts,
   panels: () => import('./two-phase-commit.panels.ts'),
-  strings: { ...preview.strings, ...liveWords },
+  strings: { ...firstPicture.strings, ...liveWords },
 };

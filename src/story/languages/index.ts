@@ -19,7 +19,7 @@ const fetched = new Map<string, Promise<void>>();
 /**
  * Loads a concept's strings for a language tag, once. Rejects on failure, leaving English in place, and can be retried.
  *
- * @param get - Loads a table. Previews use the default, to avoid bundling the retry code.
+ * @param get - Loads a table. First pictures use the default, to avoid bundling the retry code.
  */
 export function fetchWords(tag: string, slug: string, get: Get = (load) => load()): Promise<void> {
   const words = tagsFor(tag).find((each) => languages.has(each)) ?? '';

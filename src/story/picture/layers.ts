@@ -1,6 +1,6 @@
 /** Applies an author's `hide`. Hiding changes the picture, never the run. */
 import { parseList } from '../../models/kernel/grammar.ts';
-import type { Moment, Preview } from '../concept.ts';
+import type { Moment, FirstPicture } from '../concept.ts';
 import { meantBy } from '../text/node-names.ts';
 
 /** The layers that surround the picture. */
@@ -9,7 +9,7 @@ const frameLayers: readonly string[] = ['heading', 'legend', 'strip', 'future', 
 /** The layers that every diagram has. */
 export const commonLayers = [...frameLayers, 'faults'];
 
-export const layersOf = ({ layers = [] }: Pick<Preview<object, unknown>, 'layers'>): readonly string[] => [
+export const layersOf = ({ layers = [] }: Pick<FirstPicture<object, unknown>, 'layers'>): readonly string[] => [
   ...layers,
   ...commonLayers,
 ];

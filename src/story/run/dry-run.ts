@@ -1,5 +1,5 @@
 /**
- * Previews an author's timed actions on a hidden run, to find rejected actions, unused arguments and actions after the
+ * Tries an author's timed actions on a hidden run, to find rejected actions, unused arguments and actions after the
  * end, which would otherwise fail silently. Loaded only if there are timed actions.
  */
 import { excerpt } from '../../models/kernel/grammar.ts';

@@ -1,5 +1,5 @@
-/** Computes the effective settings from the scenario and concept. Shared by the preview and the live diagram. */
-import type { Adjustment, Preview } from '../concept.ts';
+/** Computes the effective settings from the scenario and concept. Shared by the first picture and the live diagram. */
+import type { Adjustment, FirstPicture } from '../concept.ts';
 import { sidesByIds } from '../text/node-names.ts';
 import type { Settings } from './settings.ts';
 
@@ -10,7 +10,7 @@ import type { Settings } from './settings.ts';
  */
 export function resolveSettings<Config extends object, State>(
   settings: Settings,
-  concept: Pick<Preview<Config, State>, 'scenarios' | 'reconcile'>,
+  concept: Pick<FirstPicture<Config, State>, 'scenarios' | 'reconcile'>,
   seed: string | null = null,
 ): readonly Adjustment[] {
   const scenario = concept.scenarios.get(String(settings.get('scenario')));

@@ -1,6 +1,6 @@
 /** Display names of nodes: the author's if given, or else the concept's. Ids never change. */
 import { distinct, groupsText, parseGroups, parseList, plain } from '../../models/kernel/grammar.ts';
-import type { Preview } from '../concept.ts';
+import type { FirstPicture } from '../concept.ts';
 import type { Translate } from './strings.ts';
 
 /** The 1-based number in an id such as `n3`, or 0 if there is none. */
@@ -50,7 +50,7 @@ export type NameOf<State> = (id: string, state: State) => string;
  * @param names - The value of the `names` setting. An empty item keeps that node's default name.
  */
 export function nodeNames<State>(
-  concept: Pick<Preview<object, State>, 'givenName' | 'defaultName' | 'nodes'>,
+  concept: Pick<FirstPicture<object, State>, 'givenName' | 'defaultName' | 'nodes'>,
   text: Translate,
   names: string,
 ): NameOf<State> {

@@ -1,9 +1,9 @@
-import type { Preview, SettingValues } from '../concept.ts';
+import type { FirstPicture, SettingValues } from '../concept.ts';
 import type { Translate } from './strings.ts';
 
 /** A diagram's heading, accessible name and description. `label` wins over titles in the author's content. */
 export function titlesOf(
-  concept: Pick<Preview<object, unknown>, 'slug' | 'titles'>,
+  concept: Pick<FirstPicture<object, unknown>, 'slug' | 'titles'>,
   settings: SettingValues,
   text: Translate,
 ): { readonly heading: string; readonly name: string; readonly description: string } {

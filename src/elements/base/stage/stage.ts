@@ -14,7 +14,7 @@ import type { ReadyDetail, SelectDetail, SelectionKind, View } from '../events.t
 import type { Page } from '../page/page.ts';
 import type { VisibilityState } from '../page/visibility.ts';
 import type { Session } from '../playback/session.ts';
-import { textOver } from '../preview/svg.ts';
+import { textOver } from '../first-picture/svg.ts';
 import { readColours } from '../style/tokens.ts';
 import type { Shell } from '../ui/shell.ts';
 import type { NodePlace, Turn } from '../view-model.ts';
@@ -46,8 +46,8 @@ export class Stage<Config extends object, State> implements ReactiveController {
   /** The shell to draw into. Null before the first render. */
   #shell: Shell | null = null;
   #overlay: Overlay | null = null;
-  /** The preview drawn before this code loaded, kept until the first paint. */
-  preview: SVGElement | null = null;
+  /** The picture drawn before this code loaded, kept until the first paint. */
+  firstPicture: SVGElement | null = null;
   #sight: VisibilityState = { near: false, visible: false };
   #dirty = true;
   #transition: Transition = 'cut';
@@ -195,7 +195,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     if (!shell.stage || !host.isConnected) return;
     this.#shell = shell;
     this.size.observe(shell);
-    this.#showPreview(shell);
+    this.#showFirstPicture(shell);
     this.#dirty = true;
     this.#painters.wanted = !this.#wants2d;
     if (this.#wants2d) this.#painters.dropLive();
@@ -210,16 +210,16 @@ export class Stage<Config extends object, State> implements ReactiveController {
     }
   }
 
-  /** Shows the preview until the first paint. */
-  #showPreview({ canvas }: Shell): void {
-    const { preview } = this;
-    if (!preview || !canvas || preview.parentElement === canvas) return;
+  /** Shows the first picture until the first paint. */
+  #showFirstPicture({ canvas }: Shell): void {
+    const { firstPicture } = this;
+    if (!firstPicture || !canvas || firstPicture.parentElement === canvas) return;
     if (this.#session.concept.growth) this.#fitStage();
-    preview.querySelector('.panel')?.remove();
-    preview.setAttribute('height', '100%');
-    preview.setAttribute('preserveAspectRatio', 'xMinYMin slice');
-    preview.setAttribute('aria-hidden', 'true');
-    canvas.append(preview);
+    firstPicture.querySelector('.panel')?.remove();
+    firstPicture.setAttribute('height', '100%');
+    firstPicture.setAttribute('preserveAspectRatio', 'xMinYMin slice');
+    firstPicture.setAttribute('aria-hidden', 'true');
+    canvas.append(firstPicture);
   }
 
   get #wants2d(): boolean {
@@ -326,8 +326,8 @@ export class Stage<Config extends object, State> implements ReactiveController {
 
   #tellReady(view: View): void {
     const { host, problems, updates } = this.#context;
-    this.preview?.remove();
-    this.preview = null;
+    this.firstPicture?.remove();
+    this.firstPicture = null;
     const detail: ReadyDetail = { view, ...(this.reason !== null && { reason: this.reason }) };
     this.#resolveReady(detail);
     fire(host, 'ds-ready', detail);

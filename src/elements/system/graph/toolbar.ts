@@ -1,9 +1,9 @@
 /**
  * Pan, zoom and full-screen buttons, shown in the header while the picture does not fit. Uses plain DOM, because the
- * preview loads this folder before lit.
+ * first picture loads this folder before lit.
  */
 import type { Frame } from '../../../scene/view.ts';
-import { node } from '../../base/preview/svg.ts';
+import { node } from '../../base/first-picture/svg.ts';
 import type { ViewportHost } from '../../../story/picture/viewport.ts';
 import { commands } from './gestures.ts';
 import type { MovableView } from './gestures.ts';

@@ -32,7 +32,7 @@ export const commonWords = {
   'follow.request': 'Request',
 };
 
-/** Roles shared by concepts. Previews that use them include them in their own strings. */
+/** Roles shared by concepts. First pictures that use them include them in their own strings. */
 export const roleWords = {
   'role.leader': 'Leader',
   'role.follower': 'Follower',

@@ -166,7 +166,7 @@ export class CutLine {
   #draw(from: Spot, to: Spot): void {
     const [cut, marks] = this.#line.value?.children ?? [];
     cut?.setAttribute('d', `M${from.x} ${from.y}L${to.x} ${to.y}`);
-    // Circle each node on the far side, to preview the cut.
+    // Circle each node on the far side, to show where the cut will be.
     const far = this.#far(from, to);
     marks?.setAttribute(
       'd',

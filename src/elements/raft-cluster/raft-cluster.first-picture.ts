@@ -9,8 +9,8 @@ import { raftScenarios } from '../../models/raft-cluster/scenarios.ts';
 import { laneMarks } from '../../scene/flat/lanes.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/raft-cluster/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
 import type { liveWords } from '../../story/languages/en/raft-cluster.ts';
@@ -70,7 +70,7 @@ function subtitle({ state, text }: Pick<Moment<ClusterState>, 'state' | 'text'>)
     : size;
 }
 
-export const preview: Preview<ClusterConfig, ClusterState> = {
+export const firstPicture: FirstPicture<ClusterConfig, ClusterState> = {
   slug: 'raft-cluster',
   pace: 25,
   model: { create: startCluster },
@@ -90,4 +90,4 @@ export const preview: Preview<ClusterConfig, ClusterState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

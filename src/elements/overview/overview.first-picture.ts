@@ -9,8 +9,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/overview/settings.ts';
 import type { liveWords } from '../../story/languages/en/overview.ts';
 import { firstWords } from '../../story/languages/en/overview.ts';
@@ -41,7 +41,7 @@ function subtitle({ state, text }: Pick<Moment<OverviewState>, 'state' | 'text'>
   return text(regions === 1 ? 'overview.subtitle-one' : 'overview.subtitle', { nodes, regions });
 }
 
-export const preview: Preview<OverviewConfig, OverviewState> = {
+export const firstPicture: FirstPicture<OverviewConfig, OverviewState> = {
   slug: 'overview',
   pace: 1000,
   model: { create: (config, world) => startOverview(config, world) },
@@ -59,4 +59,4 @@ export const preview: Preview<OverviewConfig, OverviewState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -18,8 +18,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/service-mesh/settings.ts';
 import type { liveWords } from '../../story/languages/en/service-mesh.ts';
 import { firstWords } from '../../story/languages/en/service-mesh.ts';
@@ -78,7 +78,7 @@ export function subtitle({ state, text }: Pick<Moment<ServiceMeshState>, 'state'
   return state.config.mode === 'ambient' ? `${text('service-mesh.ambient')} · ${all}` : all;
 }
 
-export const preview: Preview<ServiceMeshConfig, ServiceMeshState> = {
+export const firstPicture: FirstPicture<ServiceMeshConfig, ServiceMeshState> = {
   slug: 'service-mesh',
   pace: 100,
   model: { create: startMesh },
@@ -108,4 +108,4 @@ export const preview: Preview<ServiceMeshConfig, ServiceMeshState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -15,7 +15,7 @@ import { pictureOf } from '../../../story/picture/picture-of.ts';
 import type { Colours, Shot } from '../../../scene/view.ts';
 import { resolveSettings } from '../../../story/settings/resolve-settings.ts';
 import type { Settings } from '../../../story/settings/settings.ts';
-import type { Preview } from '../../../story/concept.ts';
+import type { FirstPicture } from '../../../story/concept.ts';
 import { parseDuration } from '../../../models/kernel/grammar.ts';
 import { nodeNames } from '../../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
@@ -36,22 +36,25 @@ const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
 const none = { top: 0, right: 0, bottom: 0, left: 0 };
 
 /** Reads the settings from the attributes and the scenario. */
-export function settingsOf<Config extends object, State>(element: Element, preview: Preview<Config, State>): Settings {
-  const settings = readSettings(specsOf(preview), (name) => element.getAttribute(name));
-  const { children } = preview;
+export function settingsOf<Config extends object, State>(
+  element: Element,
+  firstPicture: FirstPicture<Config, State>,
+): Settings {
+  const settings = readSettings(specsOf(firstPicture), (name) => element.getAttribute(name));
+  const { children } = firstPicture;
   if (children) settings.writeText(children.setting, children.read(element) || null);
-  resolveSettings(settings, preview);
+  resolveSettings(settings, firstPicture);
   return settings;
 }
 
 /** Whether the diagram opens at 0 with no actions applied. Anything else needs the full element. */
 function opensAtRest<Config extends object, State>(
   element: Element,
-  preview: Preview<Config, State>,
+  firstPicture: FirstPicture<Config, State>,
   settings: Settings,
   reduced: boolean,
 ): boolean {
-  const scenario = preview.scenarios.get(String(settings.get('scenario')));
+  const scenario = firstPicture.scenarios.get(String(settings.get('scenario')));
   const open = openingTime(settings, scenario, reduced);
   const acted =
     (scenario?.actions ?? []).some(({ timeMs }) => timeMs <= 0) ||
@@ -59,7 +62,7 @@ function opensAtRest<Config extends object, State>(
       (at) => !((parseDuration(at.getAttribute('time') ?? at.getAttribute('data-ds-time') ?? '').value ?? 1) > 0),
     );
   return (
-    (preview.covers?.(settings.values, layoutAt(element.clientWidth) === 'phone') ?? true) &&
+    (firstPicture.covers?.(settings.values, layoutAt(element.clientWidth) === 'phone') ?? true) &&
     open === 0 &&
     !acted &&
     settings.get('src') === '' &&
@@ -176,57 +179,57 @@ function panel(
  * Draws the opening moment into the shadow root of an element that is not defined yet, once its translation has loaded.
  * The promise does not wait for a translation, so that the element's code loads at the same time.
  */
-export async function showPreview<Config extends object, State>(
+export async function showFirstPicture<Config extends object, State>(
   element: HTMLElement,
-  preview: Preview<Config, State>,
+  firstPicture: FirstPicture<Config, State>,
 ): Promise<void> {
   const language = languageOf(element);
-  if (isEnglish(language)) return drawPreview(element, preview);
+  if (isEnglish(language)) return drawFirstPicture(element, firstPicture);
   const nothing = (): void => undefined;
   void import('../../../story/languages/index.ts')
-    .then(({ fetchWords }) => fetchWords(language, preview.slug))
+    .then(({ fetchWords }) => fetchWords(language, firstPicture.slug))
     .catch(nothing)
-    .then(() => drawPreview(element, preview))
+    .then(() => drawFirstPicture(element, firstPicture))
     .catch(nothing);
 }
 
 const isTaken = (element: Element): boolean => Boolean(element.shadowRoot ?? customElements.get(element.localName));
 
-async function drawPreview<Config extends object, State>(
+async function drawFirstPicture<Config extends object, State>(
   element: HTMLElement,
-  preview: Preview<Config, State>,
+  firstPicture: FirstPicture<Config, State>,
 ): Promise<void> {
   if (isTaken(element)) return;
   const width = element.clientWidth;
   let height = element.clientHeight;
   const compact = isCompact(element);
-  const settings = settingsOf(element, preview);
-  const bare = preview.bare === true && settings.get('noControls') === true;
+  const settings = settingsOf(element, firstPicture);
+  const bare = firstPicture.bare === true && settings.get('noControls') === true;
   const unboxed = isUnboxed(element);
   const hasCards = !unboxed && settings.get('panels') !== 'none';
   const layout = layoutAt(width) === 'wide' && !hasCards ? 'middle' : layoutAt(width);
   const footer = compact || bare ? 0 : below[unboxed ? 'unboxed' : layout];
   if (width < 120 || height - footer < 120) return;
-  if (!opensAtRest(element, preview, settings, prefersReducedMotion())) return;
-  addDefaults('en', preview.strings);
+  if (!opensAtRest(element, firstPicture, settings, prefersReducedMotion())) return;
+  addDefaults('en', firstPicture.strings);
   const text = translator(languageOf(element));
-  const state = preview.model.create(
-    preview.configure(settings.values),
+  const state = firstPicture.model.create(
+    firstPicture.configure(settings.values),
     opening(parseSeed(String(settings.get('seed')))),
   );
-  const nameOf = nodeNames(preview, text, String(settings.get('names')));
+  const nameOf = nodeNames(firstPicture, text, String(settings.get('names')));
   const tall = layoutAt(width) === 'phone';
-  const start = { timeline: { state, nowUs: 0 }, pace: preview.pace, settings: settings.values };
+  const start = { timeline: { state, nowUs: 0 }, pace: firstPicture.pace, settings: settings.values };
   const moment = momentOf({ text, nameOf }, start, { settings, tall });
   const theme = settings.get('theme');
   const scheme = theme === 'light' || theme === 'dark' ? theme : schemeOf(element);
   const rightToLeft = isRightToLeft(element);
   const colours = coloursOf(element, scheme);
   const inset = bare ? none : insetsAt(width, rightToLeft, hasCards, compact);
-  const { heading, name } = titlesOf(preview, settings.values, text);
-  const content = preview.sizing?.size(moment, width - inset.left - inset.right);
+  const { heading, name } = titlesOf(firstPicture, settings.values, text);
+  const content = firstPicture.sizing?.size(moment, width - inset.left - inset.right);
   const surface = node('svg', [
-    ['class', 'preview'],
+    ['class', 'first-picture'],
     ['role', 'img'],
     ['aria-label', name],
     ['width', width],
@@ -244,14 +247,14 @@ async function drawPreview<Config extends object, State>(
   }
   surface.setAttribute('viewBox', `0 0 ${width} ${height}`);
   const frame = { width, height: height - footer, inset };
-  const picture = pictureOf(preview, { ...moment, room: freeSize(frame) });
-  const pose = content && preview.sizing?.firstPose(picture, frame);
+  const picture = pictureOf(firstPicture, { ...moment, room: freeSize(frame) });
+  const pose = content && firstPicture.sizing?.firstPose(picture, frame);
   const shot: Shot = { picture, frame, colours, scheme, ...(pose && { pose }) };
   // This code runs for the first time and is slow, so yield between steps, unless the surface is already showing.
   if (!content) await nextTask();
-  const list = primitives(shot, preview.marks);
+  const list = primitives(shot, firstPicture.marks);
   if (!content) await nextTask();
-  const clause = layoutAt(width) === 'wide' ? preview.subtitle(moment) : '';
+  const clause = layoutAt(width) === 'wide' ? firstPicture.subtitle(moment) : '';
   const drawing = node('g', []);
   drawing.append(...list.map(path), textOver(shot, tall));
   if (pose) drawing.style.clipPath = `inset(${inset.top}px ${inset.right}px ${footer}px ${inset.left}px) view-box`;

@@ -9,8 +9,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/network-partition/settings.ts';
 import type { liveWords } from '../../story/languages/en/network-partition.ts';
 import { firstWords } from '../../story/languages/en/network-partition.ts';
@@ -55,7 +55,7 @@ const services = new Map([
   ['s1', 'storage'],
 ]);
 
-export const preview: Preview<PartitionConfig, PartitionState> = {
+export const firstPicture: FirstPicture<PartitionConfig, PartitionState> = {
   slug: 'network-partition',
   pace: 400,
   model: { create: startPartition },
@@ -73,4 +73,4 @@ export const preview: Preview<PartitionConfig, PartitionState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -1,10 +1,10 @@
-/** Everything that a flowchart's preview needs, so that the loader can request it in one round trip. */
-import { show as showSystem } from './system.preview.ts';
+/** Everything that a flowchart's first picture needs, so that the loader can request it in one round trip. */
+import { show as showSystem } from './system.first-picture.ts';
 import './graph/index.ts';
 import './system.late.ts';
 
 /**
- * Resolves once the preview is painted. Otherwise the element's code, if cached, would run first and delay the paint.
+ * Resolves once the picture is painted. Otherwise the element's code, if cached, would run first and delay the paint.
  */
 export async function show(element: HTMLElement): Promise<void> {
   await showSystem(element);

@@ -6,8 +6,8 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { gaugeMarks } from '../../scene/flat/gauges.ts';
 import { ringMarks } from '../../scene/flat/ring.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/hash-ring/settings.ts';
 import { hashRingConfig } from '../../models/hash-ring/config.ts';
 import type { liveWords } from '../../story/languages/en/hash-ring.ts';
@@ -57,7 +57,7 @@ function subtitle({ state, text }: Moment<HashRingState>): string {
   return parts.join(' · ');
 }
 
-export const preview: Preview<HashRingConfig, HashRingState> = {
+export const firstPicture: FirstPicture<HashRingConfig, HashRingState> = {
   slug: 'hash-ring',
   pace: 1000,
   model: { create: (config, world) => startRing(config, world, schemes) },
@@ -83,4 +83,4 @@ export const preview: Preview<HashRingConfig, HashRingState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

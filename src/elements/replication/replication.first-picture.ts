@@ -10,8 +10,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/replication/settings.ts';
 import type { liveWords } from '../../story/languages/en/replication.ts';
 import { firstWords } from '../../story/languages/en/replication.ts';
@@ -48,7 +48,7 @@ export function subtitle({ state, text }: Pick<Moment<ReplicationState>, 'state'
   );
 }
 
-export const preview = {
+export const firstPicture = {
   slug: 'replication',
   pace: 100,
   model: { create: startReplication },
@@ -64,7 +64,7 @@ export const preview = {
   nodes: (state) => [...state.servers.keys()],
   defaultName: (id, text) => (id === 'c1' ? text('replication.app') : id === 'p1' ? 'P' : id.toUpperCase()),
   strings: firstWords,
-} satisfies Preview<ReplicationConfig, ReplicationState>;
+} satisfies FirstPicture<ReplicationConfig, ReplicationState>;
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -8,8 +8,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/message-queue/settings.ts';
 import type { liveWords } from '../../story/languages/en/message-queue.ts';
 import { firstWords } from '../../story/languages/en/message-queue.ts';
@@ -80,7 +80,7 @@ function subtitle({ state: { config }, text }: Pick<Moment<QueueState>, 'state' 
   );
 }
 
-export const preview: Preview<QueueConfig, QueueState> = {
+export const firstPicture: FirstPicture<QueueConfig, QueueState> = {
   slug: 'message-queue',
   pace: 500,
   model: { create: startQueue },
@@ -110,4 +110,4 @@ export const preview: Preview<QueueConfig, QueueState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

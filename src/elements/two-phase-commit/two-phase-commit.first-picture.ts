@@ -9,12 +9,12 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Preview } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { FirstPicture } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { firstWords } from '../../story/languages/en/two-phase-commit.ts';
 import { drawCommit } from './two-phase-commit.picture.ts';
 
-export const preview: Preview<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
+export const firstPicture: FirstPicture<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
   slug: 'two-phase-commit',
   pace: 100,
   model: { create: startTwoPhaseCommit },
@@ -31,4 +31,4 @@ export const preview: Preview<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

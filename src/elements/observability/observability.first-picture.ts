@@ -11,8 +11,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/observability/settings.ts';
 import type { liveWords } from '../../story/languages/en/observability.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
@@ -62,7 +62,7 @@ export function subtitle({ state, text }: Pick<Moment<ObservabilityState>, 'stat
   );
 }
 
-export const preview: Preview<ObservabilityConfig, ObservabilityState> = {
+export const firstPicture: FirstPicture<ObservabilityConfig, ObservabilityState> = {
   slug: 'observability',
   pace: 50,
   model: { create: startObserving },
@@ -91,4 +91,4 @@ export const preview: Preview<ObservabilityConfig, ObservabilityState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

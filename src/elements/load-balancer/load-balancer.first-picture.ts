@@ -9,8 +9,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/load-balancer/settings.ts';
 import type { liveWords } from '../../story/languages/en/load-balancer.ts';
 import { firstWords } from '../../story/languages/en/load-balancer.ts';
@@ -58,7 +58,7 @@ function subtitle({ state, text }: Pick<Moment<LoadBalancerState>, 'state' | 'te
   return out === 0 ? all : `${all} · ${text('load-balancer.subtitle-out', { out })}`;
 }
 
-export const preview: Preview<LoadBalancerConfig, LoadBalancerState> = {
+export const firstPicture: FirstPicture<LoadBalancerConfig, LoadBalancerState> = {
   slug: 'load-balancer',
   pace: 250,
   model: { create: startBalancing },
@@ -77,4 +77,4 @@ export const preview: Preview<LoadBalancerConfig, LoadBalancerState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

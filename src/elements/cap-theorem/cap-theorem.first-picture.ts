@@ -8,8 +8,8 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/cap-theorem/settings.ts';
 import { wholeSides } from '../../models/kernel/sides.ts';
 import type { liveWords } from '../../story/languages/en/cap-theorem.ts';
@@ -54,7 +54,7 @@ function subtitle({ state, text }: Pick<Moment<CapState>, 'state' | 'text'>): st
   );
 }
 
-export const preview: Preview<CapConfig, CapState> = {
+export const firstPicture: FirstPicture<CapConfig, CapState> = {
   slug: 'cap-theorem',
   pace: 100,
   model: { create: startStore },
@@ -73,4 +73,4 @@ export const preview: Preview<CapConfig, CapState> = {
 };
 
 /** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showPreview(element, preview);
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

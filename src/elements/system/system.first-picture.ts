@@ -7,8 +7,8 @@ import type { SystemState } from '../../models/system/state.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, Preview, SettingValues } from '../../story/concept.ts';
-import { settingsOf, showPreview } from '../base/preview/preview.ts';
+import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import { settingsOf, showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { layoutAt } from '../../story/picture/breakpoints.ts';
 import type { liveWords } from '../../story/languages/en/system.ts';
 import { firstWords } from '../../story/languages/en/system.ts';
@@ -43,7 +43,7 @@ function subtitle({ state, text, settings }: Pick<Moment<SystemState>, 'state' |
       });
 }
 
-export const preview: Preview<SystemConfig, SystemState> = {
+export const firstPicture: FirstPicture<SystemConfig, SystemState> = {
   slug: 'system',
   pace: 1000,
   model: { create: start },
@@ -69,10 +69,10 @@ export const preview: Preview<SystemConfig, SystemState> = {
 
 /** Draws the initial state while the element's code is still loading. */
 export async function show(element: HTMLElement): Promise<void> {
-  const { values } = settingsOf(element, preview);
+  const { values } = settingsOf(element, firstPicture);
   if (isUnread(values)) await Promise.all([import('./system.late.ts'), import('./graph/index.ts')]);
   const tall = layoutAt(element.clientWidth) === 'phone';
   if (!hasGraphLayout() && (isDrawn(values) || !fitsSmallLayout(systemOf(values).config, tall)))
     await import('./graph/index.ts');
-  await showPreview(element, preview);
+  await showFirstPicture(element, firstPicture);
 }

@@ -1,7 +1,7 @@
 import { assert } from '../assert.ts';
-import { preview as ring, show as showRing } from '../../src/elements/hash-ring/hash-ring.preview.ts';
-import { showPreview } from '../../src/elements/base/preview/preview.ts';
-import type { Preview } from '../../src/story/concept.ts';
+import { firstPicture as ring, show as showRing } from '../../src/elements/hash-ring/hash-ring.first-picture.ts';
+import { showFirstPicture } from '../../src/elements/base/first-picture/first-picture.ts';
+import type { FirstPicture } from '../../src/story/concept.ts';
 
 const undo: (() => void)[] = [];
 let made = 0;
@@ -21,7 +21,7 @@ function undefinedTag(attributes: Readonly<Record<string, string>> = {}, width =
 const textsOf = (element: HTMLElement): string[] =>
   [...element.shadowRoot!.querySelectorAll('text')].map(({ textContent }) => textContent ?? '');
 
-describe('the preview of an element that is not upgraded yet', () => {
+describe('the first picture of an element that is not upgraded yet', () => {
   afterEach(() => {
     for (const step of undo.splice(0)) step();
   });
@@ -100,9 +100,9 @@ describe('the preview of an element that is not upgraded yet', () => {
   it('draws only the marks whose renderers it lists', async () => {
     const kinds = new Set(ring.marks.flatMap((marks) => marks.kinds));
     assert.ok(!kinds.has('lanes') && !kinds.has('walls'));
-    const bare: Preview<never, never> = { ...(ring as unknown as Preview<never, never>), marks: [] };
+    const bare: FirstPicture<never, never> = { ...(ring as unknown as FirstPicture<never, never>), marks: [] };
     const element = undefinedTag();
-    await showPreview(element, bare);
+    await showFirstPicture(element, bare);
     assert.ok(element.shadowRoot!.querySelectorAll('path').length < 40);
   });
 });
