@@ -15,3 +15,17 @@ export interface Painter {
   /** Releases its resources. The host removes the surface. */
   dispose(): void;
 }
+
+/** Callbacks from a 3D painter to its diagram. */
+export interface PainterClient {
+  /** The context is permanently lost or too slow, so the diagram should switch to 2D. */
+  lost(reason: string): void;
+  /** The context was lost or restored, or the pixel ratio changed. */
+  repaint(): void;
+}
+
+/** A page's 3D renderer, as its diagrams see it. */
+export interface Renderer {
+  /** Throws with a reason if it cannot draw on this machine. */
+  createPainter(document: Document, client: PainterClient): Painter;
+}

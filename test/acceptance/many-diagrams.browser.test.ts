@@ -64,10 +64,10 @@ async function untilIdle(what: string, count = 20): Promise<void> {
 }
 
 const painters = async () => {
-  const stage = (await DsDiagram.page(document).stage()) as unknown as {
+  const renderer = (await DsDiagram.page(document).renderer()) as unknown as {
     readonly info: { readonly painters: number; readonly contexts: number };
   };
-  return () => stage.info;
+  return () => renderer.info;
 };
 
 /** Runs the garbage collector if the browser exposes it. */
@@ -113,8 +113,8 @@ describe('many diagrams', () => {
     const figures = [...box.querySelectorAll<Figure>(elements.map(({ tag }) => tag).join())];
     assert.equal(figures.length, many);
     await Promise.all(figures.map((figure) => figure.ready));
-    const stage = await painters();
-    await until(() => stage().painters === many, 'a 3D painter for each', 1500);
+    const info = await painters();
+    await until(() => info().painters === many, 'a 3D painter for each', 1500);
     await until(() => inside(figures[0]!).querySelector('.canvas canvas') !== null, 'a 3D surface in view');
     assert.equal(contexts.length, 1, 'contexts');
     assert.equal(lost, 0);

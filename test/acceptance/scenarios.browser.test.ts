@@ -1,6 +1,5 @@
 /** Tests `sync`, `until` and `loop` frame by frame, and `expect` on every element. */
 import { Page } from '../../src/elements/base/page/page.ts';
-import type { StageLike } from '../../src/elements/base/stage/painters.ts';
 import { HandFrames } from '../base/frames.ts';
 import type { ViolationDetail } from '../../src/elements/base/events.ts';
 import { assert } from '../assert.ts';
@@ -19,7 +18,7 @@ import {
 import type { Figure } from './support.ts';
 
 const frames = new HandFrames();
-const page = new Page<StageLike>(document, () => Promise.reject(new Error('no 3D in this test')), frames);
+const page = new Page(document, () => Promise.reject(new Error('no 3D in this test')), frames);
 
 const byHand = elements.map(({ tag, type, node }) => {
   const own = `${tag}-by-hand`;
@@ -27,7 +26,7 @@ const byHand = elements.map(({ tag, type, node }) => {
   customElements.define(
     own,
     class extends Type {
-      static page(): Page<StageLike> {
+      static page(): Page {
         return page;
       }
     },

@@ -10,7 +10,7 @@ const cycles = 1000;
 
 /** Runs before the page's scripts. Records WebGL contexts, and counts draw calls and animation frame callbacks. */
 function count() {
-  const seen = (window.seen = { contexts: [], draws: 0, callbacks: 0, shown: 0, pictureAt: null, stageAt: null });
+  const seen = (window.seen = { contexts: [], draws: 0, callbacks: 0, shown: 0, pictureAt: null, webglAt: null });
   for (const canvas of [window.HTMLCanvasElement, window.OffscreenCanvas]) {
     const { getContext } = canvas.prototype;
     canvas.prototype.getContext = function (kind, ...rest) {
@@ -26,7 +26,7 @@ function count() {
     const draw = window.WebGL2RenderingContext.prototype[name];
     window.WebGL2RenderingContext.prototype[name] = function (...values) {
       seen.draws += 1;
-      seen.stageAt ??= performance.now();
+      seen.webglAt ??= performance.now();
       return draw.apply(this, values);
     };
   }
@@ -228,16 +228,16 @@ async function growth(browser, address) {
 /** Times in ms after navigation: the first picture, the first 3D frame, and the baseline's first frame. */
 async function firsts(browser, address, slowdown) {
   const tab = await open(browser, address, ours(1, 'view="3d" paused'), { slowdown });
-  await tab.page.waitForFunction(() => window.seen.stageAt !== null && window.seen.pictureAt !== null, {
+  await tab.page.waitForFunction(() => window.seen.webglAt !== null && window.seen.pictureAt !== null, {
     timeout: 120_000,
   });
-  const { pictureAt, stageAt } = await tab.page.evaluate(seenNow);
+  const { pictureAt, webglAt } = await tab.page.evaluate(seenNow);
   await tab.page.close();
   const yardstick = await open(browser, address, bare(1), { slowdown });
-  await yardstick.page.waitForFunction(() => window.seen.stageAt !== null, { timeout: 120_000 });
-  const bareAt = await yardstick.page.evaluate(() => window.seen.stageAt);
+  await yardstick.page.waitForFunction(() => window.seen.webglAt !== null, { timeout: 120_000 });
+  const bareAt = await yardstick.page.evaluate(() => window.seen.webglAt);
   await yardstick.page.close();
-  return { pictureAt, stageAt, bareAt };
+  return { pictureAt, webglAt, bareAt };
 }
 
 export async function manyFigures() {
@@ -290,12 +290,12 @@ export async function manyFigures() {
       [{ name: 'growth a time', value: (await growth(browser, address)) / 1000, unit: 'kB', goal: 2 }],
     ]);
     for (const slowdown of [1, 4]) {
-      const { pictureAt, stageAt, bareAt } = await firsts(browser, address, slowdown);
+      const { pictureAt, webglAt, bareAt } = await firsts(browser, address, slowdown);
       all.push([
         slowdown === 1 ? 'first picture, whole processor' : `first picture, 1/${slowdown} of the processor`,
         [
           { name: 'first picture after navigation', value: pictureAt, unit: 'ms' },
-          { name: 'first frame in depth', value: stageAt, unit: 'ms', goal: 1.15 * bareAt },
+          { name: 'first frame in depth', value: webglAt, unit: 'ms', goal: 1.15 * bareAt },
           { name: 'yardstick: first frame', value: bareAt, unit: 'ms' },
         ],
       ]);

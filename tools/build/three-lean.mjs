@@ -1,7 +1,7 @@
 /**
- * Strips the parts of three that the stage never uses. The renderer always references WebXR, shadow maps, lights,
+ * Strips the parts of three that the 3D painter never uses. The renderer always references WebXR, shadow maps, lights,
  * textures, environment maps and the shaders of every built-in material, so they cannot be tree-shaken. This replaces
- * them with no-op modules that have the same interface. The stage has its own materials, lighting and soft shadows, and
+ * them with no-op modules that have the same interface. The painter has its own materials, lighting and soft shadows, and
  * uses no textures. `npm run check:build` verifies that it still draws.
  */
 import { readFileSync, realpathSync } from 'node:fs';
@@ -202,7 +202,7 @@ const standIns = new Map([
 ]);
 
 /**
- * The stage uses only `RawShaderMaterial` and draws only meshes, which makes some conditions constant. Maps each path
+ * The painter uses only `RawShaderMaterial` and draws only meshes, which makes some conditions constant. Maps each path
  * to replacements that let the dead branches be removed.
  */
 const changesOf = new Map([

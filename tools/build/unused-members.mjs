@@ -1,6 +1,6 @@
 /**
  * Removes methods of three's classes that nothing in the bundle references. Bundlers keep or drop whole classes, but
- * the stage calls only a few methods of `Matrix4`, `Quaternion`, `Object3D` and the renderer's parts.
+ * the 3D painter calls only a few methods of `Matrix4`, `Quaternion`, `Object3D` and the renderer's parts.
  * This is a mark and sweep by name: any use of a name (`.name`, a key, a string) keeps every member with that name,
  * whose body is then searched too. Unmarked members could only be reached by computed names, which three uses only for
  * data.

@@ -37,7 +37,7 @@ const wanted = [...shots, ...unlisted.map((element) => ({ element, name: 'start'
   .filter(({ file }) => words.every((word) => file.includes(word)));
 
 /** Runs in the page. Creates the element, seeks to its moment and waits until it is drawn. */
-async function stage({ element, attributes = {}, actions = [], laterMs = 0, lang, dir }) {
+async function mount({ element, attributes = {}, actions = [], laterMs = 0, lang, dir }) {
   Object.assign(document.documentElement, { lang, dir });
   const made = document.createElement(`ds-${element}`);
   const frames = async (count) => {
@@ -93,7 +93,7 @@ try {
     await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: shot.scheme }]);
     await page.setViewport({ width: shot.width, height: 900, deviceScaleFactor: pixels });
     await page.goto(`${server.address}/tools/pictures/shots.html`, { waitUntil: 'load' });
-    const { view, refused, height, wide } = await page.evaluate(stage, shot);
+    const { view, refused, height, wide } = await page.evaluate(mount, shot);
     const element = await page.$(`ds-${shot.element}`);
     await element.screenshot({ path: join(out, shot.file) });
     const notes = [

@@ -1,22 +1,22 @@
 /** How reading steps decide which diagrams get a still, and what it shows. */
 import { parseStep } from '../../story/markup/parse-step.ts';
 import type { StepRequest } from '../../story/markup/reading-plan.ts';
-import { stageSteps } from '../../story/markup/scenes.ts';
+import { sceneSteps } from '../../story/markup/scenes.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { FoundFigure } from '../source/figures.ts';
 
-const stageStepsOf = ({ element, steps }: FoundFigure) => (steps.length > 0 ? stageSteps(element) : []);
+const sceneStepsOf = ({ element, steps }: FoundFigure) => (steps.length > 0 ? sceneSteps(element) : []);
 
 const chosenStep = ({ steps }: FoundFigure): number => steps.findIndex((step) => parseStep(step).isStill);
 
-/** If some steps of a stage have `data-ds-still`, only their scenes get a still. */
+/** If some steps of a `<ds-steps>` have `data-ds-still`, only their scenes get a still. */
 export const wantsStill = (figure: FoundFigure): boolean =>
-  chosenStep(figure) >= 0 || !stageStepsOf(figure).some((step) => step.hasAttribute('data-ds-still'));
+  chosenStep(figure) >= 0 || !sceneStepsOf(figure).some((step) => step.hasAttribute('data-ds-still'));
 
 /** The time at which the chosen step pauses, or else the scene's last step. */
 export function stepMoment({ figure, plan }: Diagram): number | undefined {
   const chosen = chosenStep(figure);
-  return chosen >= 0 || stageStepsOf(figure).length > 0 ? plan.steps.at(chosen)?.restMs : undefined;
+  return chosen >= 0 || sceneStepsOf(figure).length > 0 ? plan.steps.at(chosen)?.restMs : undefined;
 }
 
 /** The step whose `hide` and `follow` apply at a time. */

@@ -8,15 +8,14 @@ import { expectConsole } from '../../../test/console.ts';
 import { define } from './page/define.ts';
 import { forgetWarnings } from './checks/problems.ts';
 import { Page } from './page/page.ts';
-import type { StageLike } from './stage/painters.ts';
 import { HandFrames } from '../../../test/base/frames.ts';
 import { DsToy } from '../../../test/base/toy.ts';
 
 const frames = new HandFrames();
-const page = new Page<StageLike>(document, () => Promise.reject(new Error('no 3D in this test')), frames);
+const page = new Page(document, () => Promise.reject(new Error('no 3D in this test')), frames);
 
 class DsDriven extends DsToy {
-  static override page(): Page<StageLike> {
+  static override page(): Page {
     return page;
   }
 }

@@ -17,7 +17,7 @@ import { DiagramParts } from './parts.ts';
 import { plainArguments, type Snapshot } from '../../story/run/snapshot.ts';
 import type { ClipOptions } from './sharing/clip.ts';
 import type { ImageOptions } from './sharing/picture-export.ts';
-import { pageOf, type StageLike } from './stage/painters.ts';
+import { pageOf } from './stage/painters.ts';
 import { PageTranslation } from './page/page-translation.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Measures } from '../../story/text/measures.ts';
@@ -104,7 +104,7 @@ export abstract class DsDiagram<
   }
 
   /** Returns the services shared by all diagrams in a document. Tests can override it. */
-  static page(document: Document): Page<StageLike> {
+  static page(document: Document): Page {
     return pageOf(document);
   }
 

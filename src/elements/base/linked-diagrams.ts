@@ -120,7 +120,7 @@ export class LinkedDiagrams implements ReactiveController {
       for (const name of observedEvents) diagram.addEventListener(name, this.#happened);
   }
 
-  /** A dormant scene starts up with its stage, or when the reader approaches the element that needs it. */
+  /** A dormant scene starts up with its `<ds-steps>`, or when the reader approaches the element that needs it. */
   #awaitScene(id: string, scene: Element, started: Promise<void>): LinkedDiagram {
     if (!this.#waiting.has(`#${id}`)) {
       this.#waiting.add(`#${id}`);

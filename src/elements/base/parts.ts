@@ -30,13 +30,12 @@ import { PictureExport } from './sharing/picture-export.ts';
 import { RunExport } from './sharing/run-export.ts';
 import { SavedRuns } from './sharing/saved-runs.ts';
 import { Stage } from './stage/stage.ts';
-import type { StageLike } from './stage/painters.ts';
 import { Shell } from './ui/shell.ts';
 
 /** What the element provides to its parts. */
 interface ElementServices {
   readonly settings: Settings;
-  readonly page: Page<StageLike>;
+  readonly page: Page;
   renderNow(): void;
   resolveReady(detail: ReadyDetail): void;
 }

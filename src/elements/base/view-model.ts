@@ -69,7 +69,7 @@ export interface ViewModel {
   readonly width: number;
   /** Whether space is tight. Everything but a play button and one line of text then moves to the ⋯ sheet. */
   readonly compact: boolean;
-  /** The diagram is a full-window stage, without panel, title or cards. */
+  /** The diagram fills the window, without panel, title or cards. */
   readonly unboxed: boolean;
   /** Whether readout cards may appear beside the picture, if the diagram is wide enough. */
   readonly allowsCards: boolean;

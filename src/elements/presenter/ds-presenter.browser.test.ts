@@ -4,7 +4,6 @@ import { violations } from '../../../test/axe.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { define } from '../base/page/define.ts';
 import { Page } from '../base/page/page.ts';
-import type { StageLike } from '../base/stage/painters.ts';
 import { forgetWarnings } from '../base/checks/problems.ts';
 import { HandFrames } from '../../../test/base/frames.ts';
 import { DsToy } from '../../../test/base/toy.ts';
@@ -12,10 +11,10 @@ import type { DsPresenter, PresentDetail } from './ds-presenter.ts';
 import './ds-presenter.ts';
 
 const frames = new HandFrames();
-const page = new Page<StageLike>(document, () => Promise.reject(new Error('no 3D in this test')), frames);
+const page = new Page(document, () => Promise.reject(new Error('no 3D in this test')), frames);
 
 class DsTalked extends DsToy {
-  static override page(): Page<StageLike> {
+  static override page(): Page {
     return page;
   }
 }

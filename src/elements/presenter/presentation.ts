@@ -24,12 +24,12 @@ const justBefore = 0.001;
 const activatableSelector = 'a[href], button, summary, video, audio, [role="button"], [tabindex]:not([tabindex="-1"])';
 const editableSelector = 'input, select, textarea, [contenteditable]:not([contenteditable="false"])';
 
-/** The steps of a stage, in reading order. They are listed once, for its first scene. */
+/** The steps of a `<ds-steps>`, in reading order. They are listed once, for its first scene. */
 function stepSlides(scene: PresentedDiagram, scenes: readonly PresentedDiagram[]): Slide<PresentedDiagram>[] {
-  const stage = scene.closest('ds-steps');
-  const own = scenes.filter((each) => each.closest('ds-steps') === stage);
-  if (!stage || own[0] !== scene) return [];
-  return [...stage.querySelectorAll('[data-ds-for]:not([data-ds])')].flatMap((step) => {
+  const owner = scene.closest('ds-steps');
+  const own = scenes.filter((each) => each.closest('ds-steps') === owner);
+  if (!owner || own[0] !== scene) return [];
+  return [...owner.querySelectorAll('[data-ds-for]:not([data-ds])')].flatMap((step) => {
     const diagram = own.find((each) => idOfDiagram(each) === step.getAttribute('data-ds-for'));
     const text = ((step.querySelector('h2,h3,h4') ?? step).textContent ?? '').replace(/\s+/g, ' ').trim().slice(0, 280);
     const time = parseDuration(step.getAttribute('data-ds-time') ?? '').value;

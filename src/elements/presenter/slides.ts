@@ -19,7 +19,7 @@ export interface Slide<Each extends DiagramWithNotes> {
   /** When this note ends or the next begins, in simulated ms. Infinity if neither does. */
   readonly end: number;
   readonly text: string;
-  /** A stage with several scenes is presented by its reading steps instead of notes. */
+  /** A `<ds-steps>` with several scenes is presented by its reading steps instead of notes. */
   readonly step?: Element;
 }
 

@@ -63,15 +63,15 @@ export class DsSteps extends Base {
     this.#widen();
   }
 
-  /** @internal Scrolls to a step of a stage with several scenes, for `<ds-presenter>`. */
+  /** @internal Scrolls to a step when there are several scenes, for `<ds-presenter>`. */
   reveal(step: Element): void {
     this.#scenes.reveal(step);
   }
 
   #widen(): void {
     this.#stopWidening?.();
-    const isStage = this.isConnected && this.ownerDocument.defaultView && this.hasAttribute('stage');
-    this.#stopWidening = isStage ? keepFullWidth(this) : null;
+    const isFullWindow = this.isConnected && this.ownerDocument.defaultView && this.hasAttribute('stage');
+    this.#stopWidening = isFullWindow ? keepFullWidth(this) : null;
   }
 }
 

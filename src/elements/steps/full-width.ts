@@ -1,5 +1,5 @@
 /**
- * Lets a stage break out of the page's text column. CSS alone (`50% - 50vw`) would be wrong for a column that is not
+ * Lets `<ds-steps stage>` break out of the page's text column. CSS alone (`50% - 50vw`) would be wrong for a column that is not
  * centred, would add a scrollbar, and would cover sidebars.
  */
 import { fullWidthQuery } from './steps.styles.ts';
@@ -25,7 +25,7 @@ function freeRange(element: Element): { readonly left: number; readonly right: n
   return { left, right };
 }
 
-/** Keeps a stage's margins up to date. Returns a cleanup function. */
+/** Keeps the element's margins up to date. Returns a cleanup function. */
 export function keepFullWidth(element: HTMLElement): () => void {
   const view = element.ownerDocument.defaultView!;
   const update = (): void => {

@@ -12,7 +12,7 @@ const step = (id: string): string =>
   `<p data-ds-for="${id}" data-ds-time="200ms" data-ds-do="pause" data-ds-readout="partitionActive: Split">
     <b data-ds-point="n1">It</b> is cut off.</p>`;
 
-describe('a stage with several scenes', () => {
+describe('<ds-steps> with several scenes', () => {
   let page: HTMLElement;
   const scenes = () => [...page.querySelectorAll('ds-cap-theorem')];
   const states = (): string =>

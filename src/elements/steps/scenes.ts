@@ -1,6 +1,6 @@
-/** Shows one of several diagrams on the stage: the one that the current step names. */
+/** Shows one of several diagrams at a time: the one that the current step names. */
 import { StepTracker } from '../base/input/step-tracker.ts';
-// Import only the type, because the diagram code is large and the stage must work before it loads.
+// Import only the type, because the diagram code is large and `<ds-steps>` must work before it loads.
 import type { Scene, sceneAttribute, SceneState } from '../base/page/scene.ts';
 
 export const stateAttribute: typeof sceneAttribute = 'data-steps-scene';
@@ -53,7 +53,7 @@ export class Scenes {
   /** The scene that the reader sees, and the one before it, which may still be fading out. */
   #shown: HTMLElement | undefined;
   #previous: HTMLElement | undefined;
-  /** The step that the stage is showing or about to show. */
+  /** The step that is shown, or about to be. */
   #step: Element | undefined;
   #request = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -131,7 +131,7 @@ export class Scenes {
     this.#approach.observe(this.#host);
   }
 
-  /** Tracking measures the steps and loads the scene, so it waits until the stage is near. */
+  /** Tracking measures the steps and loads the scene, so it waits until the element is near. */
   #track(): StepTracker | null {
     if (this.#tracker || !this.#holder) return this.#tracker;
     this.#approach.disconnect();

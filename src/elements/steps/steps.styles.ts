@@ -46,8 +46,8 @@ ${diagram}>figcaption{display:block}${beside('calc(100% - clamp(22rem,36cqi,25.5
 const fullWidth = `
 ds-steps[stage]{inline-size:auto!important;max-inline-size:none!important;margin-left:var(--_left,0px)!important;margin-right:var(--_right,0px)!important}`;
 
-/** The full-window stage: a 26rem text column, even on sites that shrink the rem, with the diagram filling the rest. */
-const stage = `
+/** The full-window layout: a 26rem text column, even on sites that shrink the rem, with the diagram filling the rest. */
+const fullWindow = `
 ds-steps[stage]>*{--_height:calc(100svh - var(--ds-top,0px));--_column:min(max(26rem,416px),36cqi);--_edge:clamp(0px,10cqi - 112px,48px)}
 ds-steps[stage]>:first-child{--ds-unboxed:1;inset-block-start:var(--ds-top,0px);inline-size:calc(100% - var(--_column) - var(--_edge))}
 ds-steps[stage]>:first-child>figcaption{display:none}
@@ -83,5 +83,5 @@ export const fullWidthQuery = 'screen and (min-height:600px) and (min-width:1024
 export const stepsStyles = `ds-steps{display:flow-root}
 @media screen{ds-steps{container-type:inline-size}${above}${scenes}}
 @media screen and (max-height:599px){@container (min-width:480px){${low}}}
-@media screen and (min-height:600px){@container (min-width:860px){${wide}${stage}}}
+@media screen and (min-height:600px){@container (min-width:860px){${wide}${fullWindow}}}
 @media ${fullWidthQuery}{${fullWidth}}`;

@@ -6,7 +6,6 @@ import { expectConsole } from '../../../test/console.ts';
 import { define } from '../base/page/define.ts';
 import type { ErrorDetail } from '../base/events.ts';
 import { Page } from '../base/page/page.ts';
-import type { StageLike } from '../base/stage/painters.ts';
 import { forgetWarnings } from '../base/checks/problems.ts';
 import { HandFrames } from '../../../test/base/frames.ts';
 import { DsToy } from '../../../test/base/toy.ts';
@@ -15,10 +14,10 @@ import './ds-timeline.ts';
 import { withoutDelays } from '../../../test/timers.ts';
 
 const frames = new HandFrames();
-const page = new Page<StageLike>(document, () => Promise.reject(new Error('no 3D in this test')), frames);
+const page = new Page(document, () => Promise.reject(new Error('no 3D in this test')), frames);
 
 class DsListed extends DsToy {
-  static override page(): Page<StageLike> {
+  static override page(): Page {
     return page;
   }
 }

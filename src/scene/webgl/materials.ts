@@ -194,7 +194,7 @@ export interface Materials {
   readonly end: RawShaderMaterial;
 }
 
-/** One set per stage. A diagram's uniforms are set before its scene is drawn. */
+/** One set per renderer. A diagram's uniforms are set before its scene is drawn. */
 export function makeMaterials(surroundings: SharedUniforms): Materials {
   const { dark, shade, lit, half } = surroundings;
   const make = (vertexShader: string, fragmentShader: string, more: object): RawShaderMaterial =>

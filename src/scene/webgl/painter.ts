@@ -1,4 +1,4 @@
-/** Paints one diagram in 3D. It builds a scene of a few batches, which the stage renders into the diagram's canvas. */
+/** Paints one diagram in 3D. It builds a scene of a few batches, which the renderer draws into the diagram's canvas. */
 import { BufferAttribute, BufferGeometry, Camera as EyeCamera, Mesh, Scene } from 'three';
 import type { RawShaderMaterial } from 'three';
 import { cameraOf, viewKey } from '../camera.ts';
@@ -20,8 +20,8 @@ import type { SolidStore } from './solid-store.ts';
 import type { SolidName, RenderContext } from './render-context.ts';
 import type { Painter } from '../painter.ts';
 
-/** What a painter needs from the stage. */
-export interface PainterStage {
+/** What a painter needs from the renderer. */
+export interface PainterBackend {
   readonly materials: Materials;
   readonly solids: SolidStore;
   draw(painter: WebglPainter, frame: Frame, canvas: HTMLCanvasElement): boolean;
@@ -36,7 +36,7 @@ export class WebglPainter implements Painter {
   /** Clips the canvas, whose bitmap may be larger than the figure. */
   readonly surface: HTMLElement;
   readonly #canvas: HTMLCanvasElement;
-  readonly #stage: PainterStage;
+  readonly #renderer: PainterBackend;
   readonly #scene = new Scene();
   readonly #eye = new EyeCamera();
   readonly #floor: Batch;
@@ -51,8 +51,8 @@ export class WebglPainter implements Painter {
   /** What the cached shapes were built for. */
   #built: RenderContext | null = null;
 
-  constructor(stage: PainterStage, document: Document) {
-    this.#stage = stage;
+  constructor(renderer: PainterBackend, document: Document) {
+    this.#renderer = renderer;
     this.surface = document.createElement('div');
     this.#canvas = document.createElement('canvas');
     const { style } = this.surface;
@@ -66,11 +66,11 @@ export class WebglPainter implements Painter {
       maxInlineSize: 'none',
     });
     this.surface.append(this.#canvas);
-    const { materials } = stage;
+    const { materials } = renderer;
     this.#floor = new Batch(materials.floor, 1);
     this.#overlay = new Batch(materials.overlay, 4);
     this.#ring = new RingMesh(materials.solid);
-    this.#pieces = new Pieces((name) => stage.solids.reachOf(name));
+    this.#pieces = new Pieces((name) => renderer.solids.reachOf(name));
     this.#end = softEnd(materials.end);
     this.#scene.add(this.#floor.mesh, this.#overlay.mesh, this.#ring.mesh, this.#end);
     this.#scene.matrixWorldAutoUpdate = false;
@@ -80,7 +80,7 @@ export class WebglPainter implements Painter {
   #instances(name: SolidName): InstanceBatch {
     let instances = this.#instanceBatches.get(name);
     if (!instances) {
-      instances = new InstanceBatch(this.#stage.solids.of(name), this.#stage.materials);
+      instances = new InstanceBatch(this.#renderer.solids.of(name), this.#renderer.materials);
       // Sort by name, so that the order of crossing outlines does not depend on which shape was needed first.
       instances.rim.name = name;
       this.#instanceBatches.set(name, instances);
@@ -95,7 +95,7 @@ export class WebglPainter implements Painter {
       ...(shot.aside ? [{ picture: shot.aside.picture, context: { ...context, colours: shot.aside.colours } }] : []),
       { picture: shot.picture, context },
     ]);
-    return this.#stage.draw(this, shot.frame, this.#canvas);
+    return this.#renderer.draw(this, shot.frame, this.#canvas);
   }
 
   /**
@@ -141,7 +141,7 @@ export class WebglPainter implements Painter {
     };
   }
 
-  /** Called by the stage. Sets the shared uniforms and returns the regions to redraw, one per pass. */
+  /** Called by the renderer. Sets the shared uniforms and returns the regions to redraw, one per pass. */
   prepare(surroundings: SharedUniforms, whole: boolean): readonly Box[] {
     const { scheme, frame } = this.#fitted!.shot;
     if (whole) this.#pieces.changed();
@@ -164,7 +164,7 @@ export class WebglPainter implements Painter {
     return regions;
   }
 
-  /** Called by the stage. Returns the scene for one pass. */
+  /** Called by the renderer. Returns the scene for one pass. */
   show(pass: number): { readonly scene: Scene; readonly eye: EyeCamera } {
     this.#floor.show(pass);
     this.#overlay.show(pass);
@@ -180,7 +180,7 @@ export class WebglPainter implements Painter {
     this.#end.geometry.dispose();
     for (const instances of this.#instanceBatches.values()) instances.dispose();
     this.#instanceBatches.clear();
-    this.#stage.release(this);
+    this.#renderer.release(this);
   }
 }
 

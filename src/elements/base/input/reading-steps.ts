@@ -95,7 +95,7 @@ export class ReadingSteps implements ReactiveController {
     if (this.#hasWords) this.#words ??= create(this.#steps);
   }
 
-  /** For a scene, `<ds-steps>` tracks the steps of the whole stage. */
+  /** For a scene, `<ds-steps>` tracks the steps of all its scenes. */
   get #needsTracker(): boolean {
     return !this.#tracker && this.#steps.length > 0 && !this.#diagram.hasAttribute(sceneAttribute);
   }

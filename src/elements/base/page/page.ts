@@ -1,4 +1,5 @@
-/** Services shared by a page's diagrams: the frame loop, the stage, and one listener for command buttons. */
+/** Services shared by a page's diagrams: the frame loop, the 3D renderer, and one listener for command buttons. */
+import type { Renderer } from '../../../scene/painter.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import { diagramWithId } from './find-diagram.ts';
 import { Ticker } from './frame-loop.ts';
@@ -51,18 +52,18 @@ class CommandButtons {
   }
 }
 
-export class Page<Stage = unknown> {
+export class Page {
   readonly ticker: Ticker;
   readonly buttons: CommandButtons;
-  readonly #load: () => Promise<Stage>;
+  readonly #load: () => Promise<Renderer>;
   readonly #objection: () => string | null;
-  #stage: Promise<Stage> | null = null;
+  #renderer: Promise<Renderer> | null = null;
   #objects: Promise<string | null> | undefined;
 
   /** @param objection - Returns a reason to avoid 3D on this machine, or null. */
   constructor(
     document: Document,
-    load: () => Promise<Stage>,
+    load: () => Promise<Renderer>,
     frames?: FrameSource,
     objection: () => string | null = () => null,
   ) {
@@ -73,18 +74,18 @@ export class Page<Stage = unknown> {
   }
 
   /**
-   * The shared 3D stage, loaded on first use. Calling again after a failure retries.
+   * The shared 3D renderer, loaded on first use. Calling again after a failure retries.
    *
    * @param insists - Whether the author set view="3d" explicitly, which overrides the fallback heuristics.
    */
-  async stage(insists = true): Promise<Stage> {
+  async renderer(insists = true): Promise<Renderer> {
     // The probe creates a WebGL context, which would make the first render a long task.
     const objection = insists ? null : await (this.#objects ??= nextTask().then(this.#objection));
     if (objection !== null) throw new Error(objection);
-    this.#stage ??= this.#load().catch((error: unknown) => {
-      this.#stage = null;
+    this.#renderer ??= this.#load().catch((error: unknown) => {
+      this.#renderer = null;
       throw error;
     });
-    return this.#stage;
+    return this.#renderer;
   }
 }

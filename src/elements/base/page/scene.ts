@@ -1,5 +1,5 @@
-/** A scene is one of several diagrams that share the stage of a `<ds-steps>`. */
-import { stageSteps } from '../../../story/markup/scenes.ts';
+/** A scene is one of several diagrams that take turns in a `<ds-steps>`. */
+import { sceneSteps } from '../../../story/markup/scenes.ts';
 
 /** `<ds-steps>` keeps the `SceneState` of each scene in this attribute. */
 export const sceneAttribute = 'data-steps-scene';
@@ -22,10 +22,10 @@ export interface Scene extends HTMLElement {
 }
 
 /** Also true before `<ds-steps>` has loaded and marked its scenes. */
-export const isScene = (diagram: Element): boolean => stageSteps(diagram).length > 0;
+export const isScene = (diagram: Element): boolean => sceneSteps(diagram).length > 0;
 
-/** Whether the stage shows another scene instead of this one. */
-export const isOffStage = (diagram: Element): boolean =>
+/** Whether `<ds-steps>` shows another scene instead of this one. */
+export const isHiddenScene = (diagram: Element): boolean =>
   /leaving|near|far/.test(diagram.getAttribute(sceneAttribute) ?? '');
 
 /** Starts up a dormant scene. Does nothing for any other element. */

@@ -3,7 +3,7 @@
  * skipped by `content-visibility`.
  */
 import type { ReactiveController } from 'lit';
-import { isOffStage } from './scene.ts';
+import { isHiddenScene } from './scene.ts';
 
 export interface VisibilityState {
   /** On screen or within 1.5 viewports, and so worth loading resources for. */
@@ -93,7 +93,7 @@ export class Visibility implements ReactiveController {
   }
 
   update(): void {
-    const isHidden = this.#element.ownerDocument.visibilityState === 'hidden' || isOffStage(this.#element);
+    const isHidden = this.#element.ownerDocument.visibilityState === 'hidden' || isHiddenScene(this.#element);
     const visible = this.#onScreen && !this.#skipped && !isHidden;
     const near = this.#near || this.#onScreen;
     if (visible === this.#last.visible && near === this.#last.near) return;

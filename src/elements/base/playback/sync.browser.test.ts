@@ -6,16 +6,15 @@ import { wordsOf } from '../../../../test/visible-text.ts';
 import { define } from '../page/define.ts';
 import type { ErrorDetail, ViolationDetail } from '../events.ts';
 import { Page } from '../page/page.ts';
-import type { StageLike } from '../stage/painters.ts';
 import { forgetWarnings } from '../checks/problems.ts';
 import { HandFrames } from '../../../../test/base/frames.ts';
 import { DsToy } from '../../../../test/base/toy.ts';
 
 const frames = new HandFrames();
-const page = new Page<StageLike>(document, () => Promise.reject(new Error('no 3D in this test')), frames);
+const page = new Page(document, () => Promise.reject(new Error('no 3D in this test')), frames);
 
 class DsPaired extends DsToy {
-  static override page(): Page<StageLike> {
+  static override page(): Page {
     return page;
   }
 }

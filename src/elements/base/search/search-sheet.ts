@@ -57,7 +57,7 @@ const styles = css`
 /** The progress is drawn this often, in ms, so that rendering does not slow the search. */
 const redrawMs = 100;
 
-type Stage =
+type Phase =
   | { readonly kind: 'choosing' | 'found' }
   | { readonly kind: 'searching'; readonly guarantee: string; progress: SearchProgress }
   | { readonly kind: 'none'; readonly guarantee: string; readonly runs: number }
@@ -67,7 +67,7 @@ export class SearchSheet implements OwnSheetContent {
   readonly #host: Searchable;
   readonly #view: ViewModel;
   readonly #close: () => void;
-  #stage: Stage | null = null;
+  #phase: Phase | null = null;
   #work: AbortController | null = null;
 
   constructor(host: Searchable, view: ViewModel, close: () => void) {
@@ -83,15 +83,15 @@ export class SearchSheet implements OwnSheetContent {
 
   closed(): void {
     this.#work?.abort();
-    this.#stage = null;
+    this.#phase = null;
   }
 
-  #show(stage: Stage): void {
+  #show(phase: Phase): void {
     // The focused button is about to be removed.
     const root = this.#host.shadowRoot!;
     if (root.activeElement?.closest('.search'))
       root.querySelector<HTMLElement>('.search')!.focus({ preventScroll: true });
-    this.#stage = stage;
+    this.#phase = phase;
     this.#view.requestUpdate();
   }
 
@@ -99,11 +99,11 @@ export class SearchSheet implements OwnSheetContent {
   async #search(guarantee: string, before = 0): Promise<void> {
     this.#work?.abort();
     const { signal } = (this.#work = new AbortController());
-    const stage: Stage = { kind: 'searching', guarantee, progress: { runs: 0, total: defaultRuns, shrinking: false } };
-    this.#show(stage);
+    const phase: Phase = { kind: 'searching', guarantee, progress: { runs: 0, total: defaultRuns, shrinking: false } };
+    this.#show(phase);
     let drawnMs = 0;
     const onProgress = (progress: SearchProgress): void => {
-      stage.progress = progress;
+      phase.progress = progress;
       if (!progress.shrinking && performance.now() - drawnMs < redrawMs) return;
       drawnMs = performance.now();
       this.#view.requestUpdate();
@@ -142,38 +142,38 @@ export class SearchSheet implements OwnSheetContent {
     return guaranteesOf(this.#session.concept, this.#session.settings.values);
   }
 
-  #begin(): Stage {
+  #begin(): Phase {
     const { violation, touched } = this.#session;
     const [only, other] = this.#guarantees;
     if (violation && !touched) return { kind: 'found' };
     if (other !== undefined) return { kind: 'choosing' };
     void this.#search(only!);
-    return this.#stage!;
+    return this.#phase!;
   }
 
   /** The status line, and what follows it. */
-  #content(stage: Stage): [string, TemplateResult] {
+  #content(phase: Phase): [string, TemplateResult] {
     const { text, language } = this.#view;
     const { violation } = this.#session;
-    if (stage.kind === 'searching') {
-      const { runs, total, shrinking } = stage.progress;
+    if (phase.kind === 'searching') {
+      const { runs, total, shrinking } = phase.progress;
       const count = text('search.progress', { runs: this.#count(runs), total: this.#count(total) });
       return [
-        text(shrinking ? 'search.shrinking' : 'search.searching', { guarantee: stage.guarantee }),
+        text(shrinking ? 'search.shrinking' : 'search.searching', { guarantee: phase.guarantee }),
         html`<progress aria-label=${text('ui.search')} aria-valuetext=${count} max=${total} .value=${runs}></progress>
           <p class="quiet" aria-hidden="true">${count}</p>
           <div class="wrap">${this.#button(text('search.cancel'), this.#close)}</div>`,
       ];
     }
-    if (stage.kind === 'none')
+    if (phase.kind === 'none')
       return [
-        text('search.none', { guarantee: stage.guarantee, runs: this.#count(stage.runs) }),
+        text('search.none', { guarantee: phase.guarantee, runs: this.#count(phase.runs) }),
         html`<div class="wrap">
-          ${this.#button(text('search.again'), () => this.#search(stage.guarantee, stage.runs))}
+          ${this.#button(text('search.again'), () => this.#search(phase.guarantee, phase.runs))}
         </div>`,
       ];
-    if (stage.kind === 'failed') return [text('search.failed'), html`<p class="failure" lang="en">${stage.reason}</p>`];
-    if (stage.kind === 'choosing' || !violation)
+    if (phase.kind === 'failed') return [text('search.failed'), html`<p class="failure" lang="en">${phase.reason}</p>`];
+    if (phase.kind === 'choosing' || !violation)
       return [
         text('search.choose'),
         html`<div class="wrap">${this.#guarantees.map((name) => this.#button(name, () => this.#search(name)))}</div>`,
@@ -196,7 +196,7 @@ export class SearchSheet implements OwnSheetContent {
 
   render(): TemplateResult {
     const { text } = this.#view;
-    const [status, content] = this.#content((this.#stage ??= this.#begin()));
+    const [status, content] = this.#content((this.#phase ??= this.#begin()));
     return html`<div class="sheet search" role="dialog" aria-label=${text('ui.search')} tabindex="-1">
       ${sheetHead(text('ui.search'), text, this.#close)}
       <p role="status">${status}</p>

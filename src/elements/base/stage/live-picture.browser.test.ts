@@ -1,23 +1,22 @@
 /** Tests when the 3D view is used, and that it recovers from context loss. */
 import { assert } from '../../../../test/assert.ts';
 import { until } from '../../../../test/until.ts';
-import type { Stage } from '../../../scene/webgl/index.ts';
+import type { SharedRenderer } from '../../../scene/webgl/index.ts';
 import { define } from '../page/define.ts';
 import { Page } from '../page/page.ts';
-import type { StageLike } from './painters.ts';
 import { HandFrames } from '../../../../test/base/frames.ts';
 import { DsToy } from '../../../../test/base/toy.ts';
 
 const frames = new HandFrames();
-const page = new Page<StageLike>(
+const page = new Page(
   document,
-  () => import('../../../scene/webgl/index.ts').then(({ createStage }) => createStage(document)),
+  () => import('../../../scene/webgl/index.ts').then((webgl) => new webgl.SharedRenderer(document)),
   frames,
 );
 
 /** Plays only when the test advances frames. */
 class DsPlayed extends DsToy {
-  static override page(): Page<StageLike> {
+  static override page(): Page {
     return page;
   }
 }
@@ -55,7 +54,7 @@ describe('the 3D view', () => {
 
   it('recovers from repeated context loss during playback, without an empty frame', async () => {
     const figure = await show('<ds-played></ds-played>');
-    const stage = (await page.stage()) as unknown as Stage;
+    const renderer = (await page.renderer()) as SharedRenderer;
     const seen: string[] = [];
     const look = (): void => {
       frames.pass(1);
@@ -66,18 +65,18 @@ describe('the 3D view', () => {
         look();
         return isLive(figure);
       }, `3D before loss ${times}`);
-      const loser = stage.loser!;
+      const loser = renderer.loser!;
       loser.loseContext();
       assert.ok(figure.playing);
       // The frame runs before the context loss event fires.
       look();
       assert.deepEqual(surfaces(figure), ['svg']);
-      await until(() => stage.isLost, 'the news of it');
+      await until(() => renderer.isLost, 'the news of it');
       // The browser ignores the request until it has dispatched its own event.
       await until(() => {
         look();
-        if (stage.isLost) loser.restoreContext();
-        return !stage.isLost;
+        if (renderer.isLost) loser.restoreContext();
+        return !renderer.isLost;
       }, 'a restored context');
     }
     await until(() => {

@@ -4,8 +4,7 @@ import { defaults } from '../../../scene/palette.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import type { Shot } from '../../../scene/view.ts';
 import { PainterSwitch } from './painter-switch.ts';
-import type { StageClient } from './painters.ts';
-import type { Painter } from '../../../scene/painter.ts';
+import type { Painter, PainterClient } from '../../../scene/painter.ts';
 
 const shot: Shot = {
   picture: new PictureBuilder().picture(),
@@ -40,7 +39,7 @@ function setUp(fades = false) {
   const container = document.createElement('div');
   const live = new FakePainter('3d');
   const reasons: string[] = [];
-  const client: StageClient[] = [];
+  const client: PainterClient[] = [];
   const made: PainterSwitch = new PainterSwitch(
     () => new FakePainter('2d'),
     (change) => {

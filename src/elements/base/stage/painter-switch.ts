@@ -4,9 +4,8 @@
  */
 import { viewKey } from '../../../scene/camera.ts';
 import type { Shot } from '../../../scene/view.ts';
-import type { StageLike } from './painters.ts';
 import { PartUnavailable } from '../page/load-part.ts';
-import type { Painter } from '../../../scene/painter.ts';
+import type { Painter, Renderer } from '../../../scene/painter.ts';
 
 /** In order: 3D is ready; 3D is ready after a fallback; the diagram fell back to 2D; a full repaint is needed. */
 export type PainterChange = 'live' | 'live-again' | 'flat' | 'repaint';
@@ -118,11 +117,11 @@ export class PainterSwitch {
     drop(fading?.painter ?? null);
   }
 
-  /** Requests a 3D painter from the page's stage, once. */
-  ask(stage: () => Promise<StageLike>, document: Document): void {
+  /** Requests a 3D painter from the page's renderer, once. */
+  ask(renderer: () => Promise<Renderer>, document: Document): void {
     if (this.#live || this.#asking || this.#flatForGood) return;
     this.#asking = true;
-    stage()
+    renderer()
       .then((there) =>
         there.createPainter(document, {
           lost: (reason) => this.#fallBack(reason),

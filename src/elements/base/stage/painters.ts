@@ -16,31 +16,18 @@ import { loadPart } from '../page/load-part.ts';
 import { Page } from '../page/page.ts';
 import type { Turn } from '../view-model.ts';
 import { withoutGpu } from './webgl-support.ts';
-import type { Painter } from '../../../scene/painter.ts';
+import type { Painter, Renderer } from '../../../scene/painter.ts';
 import type { CropMotion } from '../../../scene/crop-motion.ts';
 
-/** Callbacks from a 3D painter to its diagram. */
-export interface StageClient {
-  /** The context is permanently lost, so the diagram falls back to 2D. */
-  lost(reason: string): void;
-  /** The context was restored, so everything must be repainted. */
-  repaint(): void;
-}
-
-/** The page's shared 3D stage. Throws with a reason if WebGL is unavailable. */
-export interface StageLike {
-  createPainter(document: Document, client: StageClient): Painter;
-}
-
-const pages = new WeakMap<Document, Page<StageLike>>();
+const pages = new WeakMap<Document, Page>();
 
 /** The services shared by a document's diagrams, created on first use. */
-export function pageOf(document: Document): Page<StageLike> {
+export function pageOf(document: Document): Page {
   const known = pages.get(document);
   if (known) return known;
-  const page = new Page<StageLike>(
+  const page = new Page(
     document,
-    () => loadStage(document),
+    () => loadRenderer(document),
     undefined,
     () => withoutGpu(document),
   );
@@ -48,9 +35,9 @@ export function pageOf(document: Document): Page<StageLike> {
   return page;
 }
 
-async function loadStage(document: Document): Promise<StageLike> {
-  const { createStage } = await loadPart(() => import('../../../scene/webgl/index.ts'));
-  return createStage(document);
+async function loadRenderer(document: Document): Promise<Renderer> {
+  const { SharedRenderer } = await loadPart(() => import('../../../scene/webgl/index.ts'));
+  return new SharedRenderer(document);
 }
 
 export function flatPainter(document: Document, marks: readonly FlatMarks[]): Painter {

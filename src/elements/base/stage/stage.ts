@@ -25,7 +25,7 @@ import { Overlay } from './overlay.ts';
 import { PainterSwitch } from './painter-switch.ts';
 import type { PainterChange } from './painter-switch.ts';
 import { flatPainter, Motion } from './painters.ts';
-import type { StageLike, Transition } from './painters.ts';
+import type { Transition } from './painters.ts';
 import { StageSize } from './stage-size.ts';
 import { WarmUp } from './warm-up.ts';
 import type { Painter } from '../../../scene/painter.ts';
@@ -34,7 +34,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   readonly size: StageSize;
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
-  readonly #page: Page<StageLike>;
+  readonly #page: Page;
   readonly #resolveReady: (detail: ReadyDetail) => void;
   readonly #motion = new Motion();
   readonly #painters: PainterSwitch;
@@ -67,7 +67,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   constructor(
     context: DiagramContext,
     session: Session<Config, State>,
-    page: Page<StageLike>,
+    page: Page,
     resolveReady: (detail: ReadyDetail) => void,
   ) {
     const { host, changes } = context;
@@ -359,7 +359,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     // A newly explicit request for 3D overrides an earlier fallback.
     if (insists && !this.#insisted) this.#painters.reconsider();
     this.#insisted = insists;
-    this.#painters.ask(() => this.#page.stage(insists), host.ownerDocument);
+    this.#painters.ask(() => this.#page.renderer(insists), host.ownerDocument);
   }
 
   #paintersChanged(change: PainterChange): void {

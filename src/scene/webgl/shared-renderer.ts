@@ -1,10 +1,11 @@
 /**
- * A page's 3D stage: one renderer and one WebGL context for all diagrams, each of which has its own visible canvas.
+ * A page's 3D renderer: one WebGL context for all diagrams, each of which has its own visible canvas.
  * It draws only on request, and only the regions that changed. The diagram's whole picture is then copied to a corner
  * of a shared buffer that never shrinks (resizing it per diagram costs tens of milliseconds), and from there to the
  * diagram's canvas, which its container clips.
  */
 import { WebGLRenderer } from 'three';
+import type { PainterClient, Renderer } from '../painter.ts';
 import type { Frame } from '../view.ts';
 import { FramebufferCache, type Area } from './framebuffer-cache.ts';
 import { makeMaterials, makeSharedUniforms } from './materials.ts';
@@ -13,16 +14,8 @@ import { WebglPainter } from './painter.ts';
 import { SolidStore } from './solid-store.ts';
 import type { Box } from './patch.ts';
 
-/** Callbacks from the stage to a diagram. */
-export interface StageClient {
-  /** The context is permanently lost or too slow, so the diagram should switch to 2D. */
-  lost(reason: string): void;
-  /** The context was lost or restored, or the pixel ratio changed. */
-  repaint(): void;
-}
-
 /** Statistics for tests and benchmarks. */
-export interface StageInfo {
+export interface RendererInfo {
   /** The number of contexts created so far. */
   readonly contexts: number;
   readonly painters: number;
@@ -44,7 +37,7 @@ const grain = 256;
 const retriesMs = [1000, 5000, 30_000];
 const restoreWithinMs = 3000;
 
-export class Stage {
+export class SharedRenderer implements Renderer {
   readonly #surroundings = makeSharedUniforms();
   readonly materials = makeMaterials(this.#surroundings);
   readonly solids = new SolidStore();
@@ -53,7 +46,7 @@ export class Stage {
   #buffer: Buffer;
   #kept: FramebufferCache;
   #offscreen: boolean;
-  readonly #clients = new Map<WebglPainter, StageClient>();
+  readonly #clients = new Map<WebglPainter, PainterClient>();
   readonly #ladder = ladder();
   #rung = 0;
   #contexts = 0;
@@ -138,7 +131,7 @@ export class Stage {
   }
 
   /** Throws if this machine has proved too slow, or if the context is lost and a new one cannot be created. */
-  createPainter(document: Document, client: StageClient): WebglPainter {
+  createPainter(document: Document, client: PainterClient): WebglPainter {
     if (this.#tooSlow) throw new Error('slow');
     // The retries may have stopped or failed, so try again for each new diagram.
     if (this.#lost) this.#reopen();
@@ -156,7 +149,7 @@ export class Stage {
     clearTimeout(this.#timer);
   }
 
-  get info(): StageInfo {
+  get info(): RendererInfo {
     const { render, memory } = this.#renderer.info;
     return {
       contexts: this.#contexts,
@@ -357,7 +350,7 @@ export class Stage {
     if (!context.isContextLost()) context.getExtension('WEBGL_lose_context')?.loseContext();
   }
 
-  /** Releases the context. The stage cannot draw afterwards. */
+  /** Releases the context. Nothing can be drawn afterwards. */
   dispose(): void {
     this.#retire();
     for (const material of Object.values(this.materials)) material.dispose();

@@ -8,7 +8,7 @@ import { PictureBuilder } from '../picture.ts';
 import type { ArcMark, Picture } from '../picture.ts';
 import { TOKEN } from '../shapes.ts';
 import type { Frame, Shot } from '../view.ts';
-import { createStage, Stage } from './index.ts';
+import { SharedRenderer } from './index.ts';
 import type { WebglPainter } from './index.ts';
 
 const frame: Frame = { width: 480, height: 300, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
@@ -140,42 +140,42 @@ function differingChannels(one: ImageData, other: ImageData): number {
   return one.data.filter((_, i) => Math.abs(premultiplied(one, i) - premultiplied(other, i)) > 1).length;
 }
 
-describe('the 3D stage', () => {
-  let stage: Stage;
+describe('the 3D renderer', () => {
+  let renderer: SharedRenderer;
   const quiet = { lost: (): void => undefined, repaint: (): void => undefined };
   /** A new context takes a second to compile its shaders, so only the tests that lose theirs have their own. */
-  let shared: Stage;
+  let shared: SharedRenderer;
   before(() => {
     // Its clock stands still, so that a busy machine does not lower the quality.
-    shared = new Stage(slowDocument(() => 0));
+    shared = new SharedRenderer(slowDocument(() => 0));
   });
   after(() => shared.dispose());
   beforeEach(() => {
-    stage = shared;
+    renderer = shared;
   });
   afterEach(async () => {
-    if (stage !== shared) stage.dispose();
+    if (renderer !== shared) renderer.dispose();
     if (devicePixelRatio !== 1) await setViewport(viewport);
   });
 
   it('serves twenty diagrams from one context', () => {
-    const { frames } = stage.info;
-    const painters = Array.from({ length: 20 }, () => stage.createPainter(document, quiet));
+    const { frames } = renderer.info;
+    const painters = Array.from({ length: 20 }, () => renderer.createPainter(document, quiet));
     for (const painter of painters) painter.paint(shotOf(cluster(4)));
-    assert.equal(stage.info.contexts, 1);
-    assert.equal(stage.info.frames, frames + 20);
+    assert.equal(renderer.info.contexts, 1);
+    assert.equal(renderer.info.frames, frames + 20);
     for (const painter of painters) painter.dispose();
-    assert.equal(stage.info.painters, 0);
-    assert.equal(stage.info.geometries, 0);
-    assert.equal(stage.info.textures, 0);
+    assert.equal(renderer.info.painters, 0);
+    assert.equal(renderer.info.geometries, 0);
+    assert.equal(renderer.info.textures, 0);
   });
 
   for (const scheme of ['dark', 'light'] as const) {
     it(`keeps its busiest pictures within 40 draw calls and 30,000 triangles (${scheme})`, () => {
       for (const [name, picture] of Object.entries({ cluster: cluster(), many: ring(16_384), few: ring(32) })) {
-        const painter = stage.createPainter(document, quiet);
+        const painter = renderer.createPainter(document, quiet);
         painter.paint(shotOf(picture, scheme));
-        const { draws, triangles } = stage.info;
+        const { draws, triangles } = renderer.info;
         assert.ok(draws > 3 && draws <= 40, `${name}: ${draws} draws`);
         assert.ok(triangles > 500 && triangles <= 30_000, `${name}: ${triangles} triangles`);
         painter.dispose();
@@ -187,7 +187,7 @@ describe('the 3D stage', () => {
     const builder = new PictureBuilder();
     builder.node({ id: 'n1', x: 0, z: 0, role: 'follower', inlay: '', caption: '', spoken: '' });
     const picture = builder.picture();
-    const painter = stage.createPainter(document, quiet);
+    const painter = renderer.createPainter(document, quiet);
     painter.paint(shotOf(picture));
     const camera = fitCamera(picture.plate, frame);
     const { x, y } = camera.project({ x: -0.43, y: TOKEN.height, z: 0 });
@@ -200,7 +200,7 @@ describe('the 3D stage', () => {
 
   it("puts the plate's left edge within 1.5 px of where the camera projects it", async () => {
     const picture = new PictureBuilder().picture();
-    const painter = stage.createPainter(document, quiet);
+    const painter = renderer.createPainter(document, quiet);
     painter.paint(shotOf(picture));
     const image = await pixels(painter);
     const camera = fitCamera(picture.plate, frame);
@@ -213,35 +213,35 @@ describe('the 3D stage', () => {
   });
 
   it('requests a repaint when a lost context is restored', async () => {
-    stage = createStage(document);
+    renderer = new SharedRenderer(document);
     let repaints = 0;
-    const painter = stage.createPainter(document, {
+    const painter = renderer.createPainter(document, {
       ...quiet,
       repaint: () => {
         repaints += 1;
       },
     });
     painter.paint(shotOf(cluster(2)));
-    const loser = stage.loser!;
+    const loser = renderer.loser!;
     loser.loseContext();
-    await until(() => stage.isLost, 'the loss of the context');
+    await until(() => renderer.isLost, 'the loss of the context');
     assert.equal(repaints, 1, 'by somebody else');
-    const before = stage.info.frames;
+    const before = renderer.info.frames;
     painter.paint(shotOf(cluster(2)));
-    assert.equal(stage.info.frames, before, 'nothing is drawn without a context');
+    assert.equal(renderer.info.frames, before, 'nothing is drawn without a context');
     loser.restoreContext();
     await until(() => repaints > 1, 'a repaint');
     painter.paint(shotOf(cluster(2)));
-    assert.equal(stage.info.frames, before + 1);
-    assert.equal(stage.info.contexts, 1);
+    assert.equal(renderer.info.frames, before + 1);
+    assert.equal(renderer.info.contexts, 1);
     assert.ok(await plateShows(painter), 'the plate is there again');
     painter.dispose();
   });
 
   it('paints nothing if a frame precedes the context-lost event, and resumes after the restore', async () => {
-    stage = createStage(document);
+    renderer = new SharedRenderer(document);
     let repaints = 0;
-    const painter = stage.createPainter(document, {
+    const painter = renderer.createPainter(document, {
       lost: (reason) => assert.fail(reason),
       repaint: () => {
         repaints += 1;
@@ -249,13 +249,13 @@ describe('the 3D stage', () => {
     });
     for (let times = 1; times <= 5; times += 1) {
       assert.equal(painter.paint(shotOf(cluster(2))), true);
-      const loser = stage.loser!;
+      const loser = renderer.loser!;
       loser.loseContext();
       assert.equal(painter.paint(shotOf(cluster(2))), false);
       assert.equal(repaints, times * 2 - 1, 'something else is to be painted');
       // The browser ignores the request until it has dispatched its own event.
       await until(() => {
-        if (stage.isLost) loser.restoreContext();
+        if (renderer.isLost) loser.restoreContext();
         return repaints >= times * 2;
       }, 'a repaint');
     }
@@ -264,8 +264,8 @@ describe('the 3D stage', () => {
   });
 
   it('reports a failed paint if transferToImageBitmap throws, and recovers once a painter is added', () => {
-    stage = createStage(document);
-    const painter = stage.createPainter(document, quiet);
+    renderer = new SharedRenderer(document);
+    const painter = renderer.createPainter(document, quiet);
     const { transferToImageBitmap } = OffscreenCanvas.prototype;
     OffscreenCanvas.prototype.transferToImageBitmap = () => {
       throw new DOMException('lost', 'InvalidStateError');
@@ -275,7 +275,7 @@ describe('the 3D stage', () => {
     } finally {
       OffscreenCanvas.prototype.transferToImageBitmap = transferToImageBitmap;
     }
-    const next = stage.createPainter(document, quiet);
+    const next = renderer.createPainter(document, quiet);
     assert.equal(painter.paint(shotOf(cluster(2))), true);
     painter.dispose();
     next.dispose();
@@ -283,7 +283,7 @@ describe('the 3D stage', () => {
 
   it('matches the device pixel ratio and page scale up to 2×, and repaints after a zoom', async () => {
     let repaints = 0;
-    const painter = stage.createPainter(document, {
+    const painter = renderer.createPainter(document, {
       ...quiet,
       repaint: () => {
         repaints += 1;
@@ -308,40 +308,40 @@ describe('the 3D stage', () => {
   });
 
   it('creates a new context for a diagram added after a context loss, and repaints the others', async () => {
-    stage = createStage(document);
+    renderer = new SharedRenderer(document);
     let repaints = 0;
-    const first = stage.createPainter(document, {
+    const first = renderer.createPainter(document, {
       ...quiet,
       repaint: () => {
         repaints += 1;
       },
     });
     first.paint(shotOf(cluster(2)));
-    stage.loser!.loseContext();
-    await until(() => stage.isLost, 'the loss of the context');
-    const second = stage.createPainter(document, quiet);
-    assert.equal(stage.info.contexts, 2);
-    assert.ok(!stage.isLost);
+    renderer.loser!.loseContext();
+    await until(() => renderer.isLost, 'the loss of the context');
+    const second = renderer.createPainter(document, quiet);
+    assert.equal(renderer.info.contexts, 2);
+    assert.ok(!renderer.isLost);
     assert.equal(repaints, 2, 'by somebody else, and again in 3D');
     for (const painter of [first, second]) {
       painter.paint(shotOf(cluster(2)));
       assert.ok(await plateShows(painter));
       painter.dispose();
     }
-    assert.equal(stage.info.geometries, 0);
+    assert.equal(renderer.info.geometries, 0);
   });
 
   for (const scheme of ['dark', 'light'] as const) {
     it(`draws under half the triangles for a small change, with the same pixels as a full redraw (${scheme})`, async () => {
-      const painter = stage.createPainter(document, quiet);
+      const painter = renderer.createPainter(document, quiet);
       painter.paint(shotOf(cluster(40), scheme));
-      const whole = stage.info.triangles;
-      const { frames } = stage.info;
+      const whole = renderer.info.triangles;
+      const { frames } = renderer.info;
       painter.paint(shotOf(cluster(40), scheme));
-      assert.equal(stage.info.frames, frames, 'the same picture is not drawn again');
+      assert.equal(renderer.info.frames, frames, 'the same picture is not drawn again');
       for (const packets of [39, 12, 13]) painter.paint(shotOf(cluster(packets), scheme));
-      assert.ok(stage.info.triangles < whole / 2, `${stage.info.triangles} triangles for one packet of ${whole}`);
-      const other = stage.createPainter(document, quiet);
+      assert.ok(renderer.info.triangles < whole / 2, `${renderer.info.triangles} triangles for one packet of ${whole}`);
+      const other = renderer.createPainter(document, quiet);
       other.paint(shotOf(cluster(13), scheme));
       const [partly, anew] = [await pixels(painter), await pixels(other)];
       assert.equal(differingChannels(partly, anew), 0);
@@ -351,16 +351,16 @@ describe('the 3D stage', () => {
   }
 
   it('draws exactly and in part again once a moving camera is back where it started', async () => {
-    const painter = stage.createPainter(document, quiet);
+    const painter = renderer.createPainter(document, quiet);
     const home = shotOf(cluster(13));
     const { pose } = fitCamera(home.picture.plate, frame);
     painter.paint(home);
-    const whole = stage.info.triangles;
+    const whole = renderer.info.triangles;
     painter.paint({ ...home, isMoving: true, pose: { ...pose, azimuth: 10, distance: pose.distance * 1.05 } });
-    assert.equal(stage.info.triangles, whole, 'the turned camera reuses all shapes');
+    assert.equal(renderer.info.triangles, whole, 'the turned camera reuses all shapes');
     for (const packets of [13, 12, 13]) painter.paint({ ...shotOf(cluster(packets)), isMoving: true });
-    assert.ok(stage.info.triangles < whole / 2);
-    const other = stage.createPainter(document, quiet);
+    assert.ok(renderer.info.triangles < whole / 2);
+    const other = renderer.createPainter(document, quiet);
     other.paint(home);
     assert.equal(differingChannels(await pixels(painter), await pixels(other)), 0);
     painter.dispose();
@@ -374,7 +374,7 @@ describe('the 3D stage', () => {
     ] as const;
     const seen: ImageData[] = [];
     for (const first of nodes) {
-      const painter = stage.createPainter(document, quiet);
+      const painter = renderer.createPainter(document, quiet);
       for (const shown of [[first], nodes]) {
         const builder = new PictureBuilder();
         for (const node of shown) builder.node({ ...node, inlay: '', caption: '', spoken: '' });
@@ -387,15 +387,15 @@ describe('the 3D stage', () => {
   });
 
   it('does not redraw a ring whose arcs are new objects with equal values', () => {
-    const painter = stage.createPainter(document, quiet);
-    const { frames } = stage.info;
+    const painter = renderer.createPainter(document, quiet);
+    const { frames } = renderer.info;
     for (let i = 0; i < 3; i += 1) painter.paint(shotOf(ring(8)));
-    assert.equal(stage.info.frames, frames + 1);
+    assert.equal(renderer.info.frames, frames + 1);
     painter.dispose();
   });
 
   it('shows solids of every finish, in either scheme', async () => {
-    const painter = stage.createPainter(document, quiet);
+    const painter = renderer.createPainter(document, quiet);
     for (const scheme of ['dark', 'light'] as const)
       for (const finish of ['solid', 'hollow', 'window', 'outline'] as const) {
         const builder = new PictureBuilder();
@@ -410,17 +410,17 @@ describe('the 3D stage', () => {
   });
 
   it('draws nothing while idle', async () => {
-    const painter = stage.createPainter(document, quiet);
+    const painter = renderer.createPainter(document, quiet);
     painter.paint(shotOf(cluster(2)));
-    const before = stage.info.frames;
+    const before = renderer.info.frames;
     for (let i = 0; i < 5; i += 1) await new Promise((resolve) => requestAnimationFrame(resolve));
-    assert.equal(stage.info.frames, before);
+    assert.equal(renderer.info.frames, before);
     painter.dispose();
   });
 
   it('falls back to 2D after sustained late frames, and rejects new painters', () => {
     let now = 1000;
-    const slow = new Stage(slowDocument(() => now));
+    const slow = new SharedRenderer(slowDocument(() => now));
     const reasons: string[] = [];
     const painter = slow.createPainter(document, { lost: (reason) => reasons.push(reason), repaint: () => undefined });
     for (let i = 0; i < 400 && reasons.length === 0; i += 1, now += 300) painter.paint(shotOf(cluster(i % 2)));
