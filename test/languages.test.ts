@@ -23,12 +23,9 @@ const isSentence = (text: string): boolean =>
     .split(/[^\p{L}]+/u)
     .filter((word) => word.length > 1).length > 2;
 
-/** Lists the problems in a translation table, compared with the English one. */
-function gaps(english: Strings, table: Strings): string[] {
-  const missing = Object.keys(english)
-    .filter((key) => !Object.hasOwn(table, key))
-    .map((key) => `${key} is missing`);
-  const wrong = Object.entries(table).flatMap(([key, value]) => {
+/** Lists the mistakes in a translation table, compared with the English one. */
+function mistakesIn(english: Strings, table: Strings): string[] {
+  return Object.entries(table).flatMap(([key, value]) => {
     const original = english[key];
     if (original === undefined) return [`${key} is no key of the English table`];
     if (placesOf(original) !== placesOf(value))
@@ -37,20 +34,29 @@ function gaps(english: Strings, table: Strings): string[] {
       ? [`${key} is not translated`]
       : [];
   });
-  return [...missing, ...wrong];
 }
 
 describe('translations', () => {
+  // The only check that fails for a new English string. Until it is translated, readers see it in English.
+  it('cover every English string', async () => {
+    const missing: string[] = [];
+    const slugs = new Set([
+      ...importers.keys(),
+      ...[...languages.values()].flatMap(({ concepts }) => Object.keys(concepts)),
+    ]);
+    for (const slug of ['base', ...slugs]) {
+      const ids = (await englishTables(slug)).flatMap((part) => Object.keys(part));
+      for (const [tag, { base, concepts }] of languages) {
+        if (unfinished.includes(tag)) continue;
+        const { strings = {} } = (await (slug === 'base' ? base : concepts[slug])?.()) ?? {};
+        const absent = ids.filter((id) => !Object.hasOwn(strings, id));
+        if (absent.length > 0) missing.push(`src/story/languages/${tag}/${slug}.ts: ${absent.join(', ')}`);
+      }
+    }
+    assert.ok(missing.length === 0, ['These strings are not translated yet:', ...missing].join('\n'));
+  });
+
   for (const [tag, { base, concepts }] of languages) {
-    if (unfinished.includes(tag)) continue;
-
-    it(`cover every diagram in ${tag}`, () => {
-      assert.deepEqual(
-        [...importers.keys()].filter((slug) => !concepts[slug]),
-        [],
-      );
-    });
-
     it(`use the same text for a key that elements share, in English and in ${tag}`, async () => {
       const tables = Object.entries({ base, ...concepts });
       const originals = (await Promise.all(tables.map(([slug]) => englishTables(slug)))).flat();
@@ -66,14 +72,14 @@ describe('translations', () => {
     });
 
     for (const [slug, load] of Object.entries({ base, ...concepts })) {
-      it(`cover every string of ${slug} in ${tag}, in the same order and with the same placeholders`, async () => {
+      it(`of ${slug} in ${tag} have the order and placeholders of the English strings`, async () => {
         const parts = await englishTables(slug);
         const { strings } = await load();
-        assert.deepEqual(gaps(Object.assign({}, ...parts) as Strings, strings), []);
+        assert.deepEqual(mistakesIn(Object.assign({}, ...parts) as Strings, strings), []);
         for (const part of parts)
           assert.deepEqual(
             Object.keys(strings).filter((key) => Object.hasOwn(part, key)),
-            Object.keys(part),
+            Object.keys(part).filter((key) => Object.hasOwn(strings, key)),
           );
       });
     }

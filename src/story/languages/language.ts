@@ -9,7 +9,7 @@ export interface Language {
 
 type KeysOf<Parts> = { readonly [Part in keyof Parts]: keyof Parts[Part] }[keyof Parts];
 
-/** A table in another language: exactly the ids of the English file, plus those that the model defines. */
+/** A table in another language: the ids of the English file and of the model. A missing id falls back to English. */
 export type Translation<English, ModelIds extends string = never> = {
-  readonly [Key in KeysOf<English> | ModelIds]: string;
+  readonly [Key in KeysOf<English> | ModelIds]?: string;
 };

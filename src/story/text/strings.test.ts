@@ -43,4 +43,13 @@ describe('the string table', () => {
     assert.equal(translator('zh-CN')('test.files', { count: 1 }), '1 个文件');
     assert.equal(translator('fr')('test.files', { count: 0 }), '0 files', 'English words are counted in English');
   });
+
+  it('falls back to English, with its plural rules, for a string that a language lacks', () => {
+    addStrings('zh-Hans', { 'test.translated': '{what}。' });
+    addStrings('en', { 'test.untranslated': '{count} {count|file|files}' });
+    const text = translator('zh-CN');
+    assert.equal(text('test.untranslated', { count: 5 }), '5 files');
+    const what = { id: 'test.unlisted', template: '{count} {count|key|keys}', values: { count: 5 } };
+    assert.equal(text('test.translated', { what }), '5 keys。');
+  });
 });

@@ -121,21 +121,22 @@ export function translator(language: string): Translate {
   const tags = tagsFor(language);
   const [tag = 'en'] = tags;
   const known = [...tags, 'en'].filter((each) => tables.has(each.toLowerCase()));
-  const chain = known.map((each) => tables.get(each.toLowerCase())!);
+  const chain = known.map((each) => ({ table: tables.get(each.toLowerCase())!, plural: pluralsOf(each) }));
   // The first use of each `Intl` class loads locale data, which the first render often does not need.
   let comma = isPlainEnglish(tag) ? ', ' : undefined;
-  const plural = pluralsOf(known[0] ?? 'en');
-  const find = (key: string): string | undefined => chain.find((table) => table.has(key))?.get(key);
-  const say = (key: string, values?: PhraseValues): string => {
-    const template = find(key) ?? key;
-    return values ? fill(template, values, said, plural) : template;
+  const lookUp = (key: string, otherwise: string, values?: PhraseValues): string => {
+    // A string that falls back to English also needs the plural rules of English.
+    const found = chain.find(({ table }) => table.has(key));
+    const template = found?.table.get(key) ?? otherwise;
+    return values ? fill(template, values, said, found?.plural) : template;
   };
+  const say = (key: string, values?: PhraseValues): string => lookUp(key, key, values);
   const said = (value: string | number | Phrase): string =>
     typeof value === 'number'
       ? formatDecimal(value, tag, { most: 3 })
       : typeof value === 'string'
         ? value
-        : fill(find(value.id ?? value.template) ?? value.template, value.values ?? {}, said, plural);
+        : lookUp(value.id ?? value.template, value.template, value.values ?? {});
   return Object.defineProperty(Object.assign(say, { tag, words: known[0] ?? 'en', comma: '' }), 'comma', {
     get: () => (comma ??= new Intl.ListFormat(tag).formatToParts(['1', '2', '3'])[1]?.value ?? ', '),
   });
