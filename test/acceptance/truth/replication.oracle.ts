@@ -4,7 +4,7 @@ import type { LogRecord } from '../../../src/models/replication/log.ts';
 import type { ReplicationState, Server } from '../../../src/models/replication/state.ts';
 import type { PeerState } from '../../../src/models/replication/peers/state.ts';
 import { isPeers } from '../../../src/models/replication/peers/state.ts';
-import type { Claim, Oracle, Seen } from './oracle.ts';
+import type { ReadoutCheck, Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
 import { peersOracle } from './replication.peers.ts';
 import type { PeersLedger } from './replication.peers.ts';
@@ -340,8 +340,12 @@ export const oracle: Oracle<Any, Ledgers> = {
       name,
       (value, { state, ledger, ...rest }) =>
         isPeers(state)
-          ? peersOracle.readouts![name]!(value, { ...rest, state, ledger: ledger.peers! })
-          : check(value, { ...rest, state, ledger: ledger.log! }),
+          ? (peersOracle.readouts![name] as ReadoutCheck<typeof state, unknown>)(value, {
+              ...rest,
+              state,
+              ledger: ledger.peers!,
+            })
+          : (check as ReadoutCheck<typeof state, unknown>)(value, { ...rest, state, ledger: ledger.log! }),
     ]),
   ),
   settings: logOracle.settings!,

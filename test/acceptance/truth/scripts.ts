@@ -2,7 +2,7 @@
 import type { ActionArguments, RandomStream } from '../../../src/models/kernel/model.ts';
 import { drawFault, pick } from '../../../src/models/kernel/testing.ts';
 import { playScript } from './verify.ts';
-import type { Script } from './verify.ts';
+import type { Script } from './oracle.ts';
 import { loadOracle } from './oracles.ts';
 
 export type Timed = Script['actions'][number];

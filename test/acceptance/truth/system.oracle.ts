@@ -11,6 +11,7 @@ import { beginLedger } from './system.ledger.ts';
 import type { Ledger, Says, Sight } from './system.ledger.ts';
 import { eventClaims } from './system.milestones.ts';
 import { notes } from './system.notes.ts';
+import { readoutTruths } from './system.readouts.ts';
 
 function named(prefix: string, claims: Readonly<Record<string, Claim>>): Record<string, Says> {
   return Object.fromEntries(
@@ -71,6 +72,7 @@ export const oracle: Oracle<SystemState, Ledger> = {
     ...Object.fromEntries(['ms', 'seconds', 'percent', 'times', 'per-second'].map((key) => [`system.${key}`, part])),
   },
   verdicts: { available: (seen) => hasFailed(seen) || hasStalled(seen) },
+  auditedReadouts: Object.keys(readoutTruths),
   audit: (seed, events) => void auditRandom(seed, events),
   events: 900,
   settings: {

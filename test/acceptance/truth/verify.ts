@@ -18,10 +18,12 @@ import { Stream } from '../../../src/models/kernel/random.ts';
 import { Simulation } from '../../../src/models/kernel/simulation.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import { part } from './oracle.ts';
-import type { Claim, Oracle, Seen } from './oracle.ts';
+import type { Claim, Oracle, Script, Seen } from './oracle.ts';
 import { drawAction, writeSettings } from './random-reader.ts';
 import { untrueAnswer } from './answers.ts';
 import { untrueLabel } from './labels.ts';
+import { readoutChecker } from './readouts.ts';
+import type { Sensitivity } from './readouts.ts';
 
 export type AnyConcept = Concept<object, unknown>;
 export type AnyOracle = Oracle<unknown, unknown>;
@@ -30,7 +32,7 @@ export type AnyOracle = Oracle<unknown, unknown>;
 export interface Untruth {
   readonly seed: number;
   readonly timeMs: number;
-  /** The sentence id, verdict name or fact label. */
+  /** The sentence id, verdict name, readout entry or fact label. */
   readonly of: string;
   /** Everything needed to reproduce it: the statement, why it is false, the settings and the actions. */
   readonly message: string;
@@ -40,15 +42,7 @@ export interface VerifyOptions {
   readonly seed: number;
   /** The number of kernel events. Defaults to the oracle's `events`, or 600. */
   readonly events?: number;
-}
-
-/** A run of the `none` scenario with the given settings and actions. */
-export interface Script {
-  readonly settings: { readonly [name: string]: string };
-  readonly actions: readonly (Action & { readonly timeMs: number })[];
-  readonly untilMs: number;
-  /** The minimum time between checks. By default, every moment is checked. */
-  readonly everyMs?: number;
+  readonly sensitivity?: Sensitivity;
 }
 
 type Message = { readonly from: string; readonly to: string };
@@ -80,6 +74,7 @@ class Verifier {
   readonly #written: string;
   readonly #done: string[] = [];
   readonly #ledger: unknown;
+  readonly #untrueReadout: ReturnType<typeof readoutChecker>;
   /** The settings that each config was built from. */
   readonly #origin = new WeakMap<object, Settings['values']>();
   #inFlight = new Map<string, Envelope<Message>>();
@@ -88,11 +83,17 @@ class Verifier {
   readonly #arrived: Message[] = [];
   #english: Translate = translator('en');
 
-  /** @param alone - A scenario to play unmodified, without a reader. */
-  constructor(concept: AnyConcept, oracle: AnyOracle, seed: number, alone?: string, script?: Script) {
+  /** `alone` is a scenario to play unmodified, without a reader. */
+  constructor(
+    concept: AnyConcept,
+    oracle: AnyOracle,
+    seed: number,
+    { alone, script, sensitivity }: { alone?: string; script?: Script; sensitivity?: Sensitivity | undefined },
+  ) {
     this.#concept = concept;
     this.#oracle = oracle;
     this.#seed = seed;
+    this.#untrueReadout = readoutChecker(concept.slug, oracle, sensitivity);
     this.#random = Stream.named(seed, 'reader');
     this.#specs = specsOf(concept);
     const settings = new Settings(this.#specs);
@@ -293,12 +294,9 @@ class Verifier {
       const breached = isBreached(seen);
       if (breached !== told.has(verdict)) this.#fail(verdict, breached ? 'kept' : 'breached', !breached);
     }
-    const readouts = this.#oracle.readouts ? this.#concept.readouts(this.#moment(this.#english)) : {};
-    for (const [name, check] of Object.entries(this.#oracle.readouts ?? {})) {
-      const value = readouts[name];
-      const verdict = value === undefined ? 'there is no such read-out' : check(value, seen);
-      if (verdict !== true) this.#fail(name, JSON.stringify(value), verdict);
-    }
+    const readout =
+      this.#oracle.readouts && this.#untrueReadout(this.#concept.readouts(this.#moment(this.#english)), seen);
+    if (readout) this.#fail(readout.entry, readout.said, readout.why);
     for (const fact of this.#concept.facts(this.#moment(this.#english))) {
       const verdict = this.#oracle.facts?.[fact.label]?.(fact, seen) ?? true;
       if (verdict !== true) this.#fail(fact.label, `${fact.value} ${fact.note ?? ''}`, verdict);
@@ -341,21 +339,27 @@ class Found extends Error {
 export const verifyRun = (
   concept: AnyConcept,
   oracle: AnyOracle,
-  { seed, events = oracle.events ?? 600 }: VerifyOptions,
-): Untruth | null => untruthOf(() => new Verifier(concept, oracle, seed).verifyRun(events));
+  { seed, events = oracle.events ?? 600, sensitivity }: VerifyOptions,
+): Untruth | null => untruthOf(() => new Verifier(concept, oracle, seed, { sensitivity }).verifyRun(events));
 
 /** Verifies an unmodified scenario to the end of its last caption. Returns the first false statement, or null. */
 export function verifyScenario(concept: AnyConcept, oracle: AnyOracle, scenario: string, seed: number): Untruth | null {
   const untilMs = Math.max(0, ...(concept.scenarios.get(scenario)?.notes ?? []).map((note) => note.untilMs));
-  return untruthOf(() => new Verifier(concept, oracle, seed, scenario).watch(untilMs, 250));
+  return untruthOf(() => new Verifier(concept, oracle, seed, { alone: scenario }).watch(untilMs, 250));
 }
 
 /**
  * Plays a script up to its first event at or after `untilMs`, and returns that moment. Throws on the first false
  * statement.
  */
-export function playScript(concept: AnyConcept, oracle: AnyOracle, script: Script, seed = 1): Moment<unknown> {
-  const verifier = new Verifier(concept, oracle, seed, 'none', script);
+export function playScript(
+  concept: AnyConcept,
+  oracle: AnyOracle,
+  script: Script,
+  seed = 1,
+  sensitivity?: Sensitivity,
+): Moment<unknown> {
+  const verifier = new Verifier(concept, oracle, seed, { alone: 'none', script, sensitivity });
   verifier.watch(script.untilMs, script.everyMs ?? 0);
   return verifier.finish();
 }
@@ -371,8 +375,8 @@ function untruthOf(run: () => void): Untruth | null {
 }
 
 /**
- * Returns the first false statement in `seeds` runs, starting at seed `from`. `of` filters by sentence, verdict or
- * fact.
+ * Returns the first false statement in `seeds` runs, starting at seed `from`. `of` filters by sentence, verdict,
+ * readout or fact.
  */
 export function firstUntruth(
   concept: AnyConcept,
