@@ -1,5 +1,5 @@
 /** Bundles sources in memory with esbuild. A browser or Node needs seconds to load them one module at a time. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
@@ -113,4 +113,12 @@ export function temporaryFolder() {
   const folder = mkdtempSync(join(root, '.cache', 'bundle-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   return folder;
+}
+
+/** Writes a module and its imports to one temporary file, and returns its URL. The path is relative to the root. */
+export async function bundleForNode(module) {
+  const { files } = await bundle({ 'main.js': `export * from './${module}';` }, { ...forNode, sourcemap: false });
+  const path = join(temporaryFolder(), 'main.mjs');
+  writeFileSync(path, files.get('main.js').contents);
+  return pathToFileURL(path).href;
 }

@@ -1,136 +1,107 @@
 /**
- * `npm run test:deep`: runs every model under random fault schedules, and checks every diagram's sentences against its
- * oracle, with far more cases than `npm test`. The default is 1,000 seeds × 10,000 events per model. After `--`, pass
- * for example:
+ * `npm run test:deep`: runs the suites in `test/deep-suites.ts`, with far more cases than `npm test`. The default is
+ * 1,000 seeds of 10,000 events. After `--`, pass for example:
  *
- * - `--seeds 1-100000 --events 2500 raft-cluster`: one model
- * - `--seeds 1-5000 --events 2000 truth`: the sentences, or just `truth/raft-cluster`
+ * - `--seeds 1-100000 --events 2500 raft-cluster`: one model under random faults, or `swarms` for all of them
+ * - `--seeds 1-5000 --events 2000 truth`: the sentences and readouts, or just `truth/raft-cluster`
  * - `whole`: whether pictures are complete, or just `whole/raft-cluster`
  * - `theory`: `<ds-system>` against queueing theory, or just `theory/m-m-c`
  * - `outages`: the stories in demo/outages.html, with ten seeds each
+ * - `--list`: the names of the selected suites as JSON, without running them
  */
-import { existsSync, readdirSync } from 'node:fs';
+import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
-import { root } from '../paths.mjs';
+import { parseArgs } from 'node:util';
+import { bundleForNode } from '../serve/bundler.mjs';
+import { countsLine } from './summary.mjs';
 
-const swarmOf = (model) => join(root, 'src/models', model, 'swarm.ts');
-const truth = join(root, 'test/acceptance/truth');
-const whole = join(root, 'test/acceptance/legibility/check-scenarios.ts');
-/** For `theory`, each seed is one case with millions of requests. */
-const theory = await import(pathToFileURL(join(root, 'test/acceptance/theory.ts')).href);
-const outages = await import(pathToFileURL(join(root, 'test/acceptance/outages.ts')).href);
-/** For `whole`, each seed covers every scenario at twenty moments and three widths. */
-const mostLooks = 10;
+const messageOf = (error) => error?.message || String(error);
 
-/** Returns a function that runs one seed and returns its failure, or null. */
-async function runnerOf(name) {
-  if (name.startsWith('truth/')) {
-    const { verifyDeep } = await import(pathToFileURL(join(truth, 'oracles.ts')).href);
-    return (seed, events) => verifyDeep(name.slice('truth/'.length), seed, events);
-  }
-  if (name.startsWith('whole/')) {
-    const { lookDeep } = await import(pathToFileURL(whole).href);
-    return (seed) => lookDeep(name.slice('whole/'.length), seed);
-  }
-  if (name.startsWith('outages/'))
-    return async (seed) => (await outages.problemsOf(name.slice('outages/'.length), seed)).join('; ') || null;
-  if (name.startsWith('theory/')) return (seed) => theory.compareDeep(name.slice('theory/'.length), seed);
-  const { runSwarm } = await import(pathToFileURL(swarmOf(name)).href);
-  return (seed, events) => {
-    const report = runSwarm({ schedules: 1, firstSeed: seed, events });
-    return report.failures?.[0]?.message ?? (report.events > 0 ? null : 'nothing was run');
-  };
+/** Answers each seed with its failure, or null. */
+async function serveSeeds({ url, name, events }) {
+  const { run } = (await import(url)).allSuites().find((suite) => suite.name === name);
+  const failureOf = async (seed) => run(seed, events);
+  parentPort.on('message', async (seed) => parentPort.postMessage(await failureOf(seed).catch(messageOf)));
 }
 
-async function inWorker({ model, from, to, events }) {
-  const run = await runnerOf(model);
-  // One seed at a time, so that a failure names its seed and the rest still runs.
-  for (let seed = from; seed <= to; seed++) {
-    let failure = null;
-    try {
-      failure = await run(seed, events);
-    } catch (error) {
-      failure = error.message ?? String(error);
-    }
-    parentPort.postMessage({ seed, failure });
+function readArguments() {
+  const { values, positionals: words } = parseArgs({
+    allowPositionals: true,
+    options: {
+      seeds: { type: 'string', default: '1-1000' },
+      events: { type: 'string', default: '10000' },
+      list: { type: 'boolean' },
+    },
+  });
+  const [from, to = from] = values.seeds.split('-').map(Number);
+  if (!/^\d+(-\d+)?$/.test(values.seeds) || from > to || !/^[1-9]\d*$/.test(values.events))
+    throw new Error('Use --seeds 1-1000 and --events 10000.');
+  return { words, from, to, events: Number(values.events), list: values.list };
+}
+
+/** The seeds of one suite, which threads take one at a time because their lengths differ widely. */
+class Job {
+  done = 0;
+  failures = [];
+  #taken = 0;
+  #started;
+
+  constructor({ name, mostSeeds }, { from, to, events }, url) {
+    this.name = name;
+    this.from = from;
+    this.count = Math.min(to - from + 1, mostSeeds ?? Infinity);
+    this.length = mostSeeds ? '' : `, up to ${events} events each`;
+    this.workerData = { url, name, events };
   }
-}
 
-function option(name, fallback) {
-  const index = process.argv.indexOf(`--${name}`);
-  return index === -1 ? fallback : process.argv[index + 1];
-}
-
-async function runModel(model, from, to, events) {
-  const started = Date.now();
-  const threads = Math.max(1, Math.min(availableParallelism(), to - from + 1));
-  const failures = [];
-  let done = 0;
-  await Promise.all(
-    Array.from({ length: threads }, (_, index) => {
-      const share = Math.ceil((to - from + 1) / threads);
-      const data = { model, from: from + index * share, to: Math.min(to, from + (index + 1) * share - 1), events };
-      return new Promise((resolve, reject) => {
-        const worker = new Worker(fileURLToPath(import.meta.url), { workerData: data });
-        worker.on('message', ({ seed, failure }) => {
-          done += 1;
-          if (failure) failures.push({ seed, failure });
-        });
-        worker.on('error', reject);
-        worker.on('exit', resolve);
+  /** Runs seeds until none is left. Each suite gets new workers, because V8 optimizes the kernel for one model. */
+  async work() {
+    let worker;
+    this.#started ??= Date.now();
+    while (this.#taken < this.count) {
+      const seed = this.from + this.#taken++;
+      worker ??= new Worker(new URL(import.meta.url), { workerData: this.workerData });
+      worker.postMessage(seed);
+      // A worker can also die, for example of a full heap.
+      const [failure] = await once(worker, 'message').catch((error) => {
+        worker = undefined;
+        return [messageOf(error)];
       });
-    }),
-  );
-  for (const { seed, failure } of failures.slice(0, 10)) console.log(`✗ ${model} seed ${seed}: ${failure}`);
-  console.log(
-    `${model}: ${done} seeds × ${events} events in ${((Date.now() - started) / 1000).toFixed(1)} s, ${failures.length} failed`,
-  );
-  return { passed: done - failures.length, failed: failures.length + (to - from + 1 - done) };
+      this.#record(seed, failure);
+    }
+    await worker?.terminate();
+  }
+
+  #record(seed, failure) {
+    if (failure !== null && this.failures.push(seed) <= 10) console.log(`✗ ${this.name} seed ${seed}: ${failure}`);
+    if (++this.done < this.count) return;
+    const seeds = `seeds ${this.from}-${this.from + this.count - 1}${this.length}`;
+    const seconds = ((Date.now() - this.#started) / 1000).toFixed(1);
+    console.log(`${this.name}: ${seeds}, ${this.failures.length} failed (${seconds} s)`);
+  }
 }
 
-if (!isMainThread) {
-  await inWorker(workerData);
-} else {
-  const [from, to = from] = option('seeds', '1-1000').split('-').map(Number);
-  const events = Number(option('events', '10000'));
-  const values = new Set([option('seeds'), option('events')]);
-  const words = process.argv.slice(2).filter((word) => !word.startsWith('--') && !values.has(word));
-  const oracles = readdirSync(truth).filter((name) => name.endsWith('.oracle.ts'));
-  const matches = (name, word) => name === word || name.startsWith(`${word}/`);
-  const known = [
-    ...readdirSync(join(root, 'src/models')).filter((model) => existsSync(swarmOf(model))),
-    ...oracles.map((name) => `truth/${name.replace('.oracle.ts', '')}`),
-    ...readdirSync(join(root, 'src/elements'))
-      .filter((slug) => existsSync(join(root, 'src/elements', slug, `${slug}.concept.ts`)))
-      .map((slug) => `whole/${slug}`),
-    'system/fleet',
-    'system/traffic',
-    ...Object.keys(outages.lessons).map((id) => `outages/${id}`),
-    ...[...theory.groups.keys()].map((group) => `theory/${group}`),
-  ];
-  const unknown = words.find((word) => !known.some((name) => matches(name, word)));
-  const models = known.filter((name) => words.length === 0 || words.some((word) => matches(name, word)));
-  if (!Number.isInteger(from) || !Number.isInteger(to) || from > to || !Number.isInteger(events) || unknown) {
-    console.error(
-      unknown
-        ? `Unknown test "${unknown}". Use one of: ${known.join(', ')}.`
-        : 'Use --seeds 1-1000 and --events 10000.',
-    );
-    process.exit(1);
-  }
-  let passed = 0;
-  let failed = 0;
-  for (const model of models) {
-    const cases = theory.groups.get(model.replace('theory/', ''))?.length;
-    const most = cases ?? (/^(whole|outages)\//.test(model) ? mostLooks : Infinity);
-    const last = Math.min(to, from + most - 1);
-    const result = await runModel(model, from, last, events);
-    passed += result.passed;
-    failed += result.failed;
-  }
-  console.log(`${passed} passed, ${failed} failed`);
-  process.exit(failed === 0 ? 0 : 1);
+async function main() {
+  const options = readArguments();
+  const url = await bundleForNode('test/deep-suites.ts');
+  const suites = (await import(url)).selectSuites(options.words);
+  if (options.list) return console.log(JSON.stringify(suites.map(({ name }) => name)));
+
+  const jobs = suites.map((suite) => new Job(suite, options, url));
+  const thread = async () => {
+    for (const job of jobs) await job.work();
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, thread));
+  const failed = jobs.reduce((sum, { failures }) => sum + failures.length, 0);
+  console.log(countsLine({ passed: jobs.reduce((sum, { done }) => sum + done, 0) - failed, failed }));
+  process.exitCode = failed === 0 ? 0 : 1;
 }
+
+if (isMainThread) {
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
+  await main().catch((error) => {
+    console.error(error.message);
+    process.exitCode = 1;
+  });
+} else await serveSeeds(workerData);

@@ -10,7 +10,7 @@ import { peerReplication } from './model.ts';
 import { behindOf, hintsOf, peerReadouts } from './readouts.ts';
 import type { PeerState } from './state.ts';
 import { copyOf } from './state.ts';
-import { peerSwarm, runPeerSwarm } from './swarm.ts';
+import { peerSwarm, runSwarm } from './swarm.ts';
 import type { PeerRules } from './versions.ts';
 import { peerRules } from './versions.ts';
 
@@ -176,7 +176,7 @@ function differ(rules: PeerRules): boolean {
 
 describe('Multi-leader and leaderless replication under random faults', () => {
   it('holds every invariant, makes progress after recovery and replays deterministically', () => {
-    const report = runPeerSwarm({ schedules: 40, events: 2500 });
+    const report = runSwarm({ schedules: 40, events: 2500 });
     assert.deepEqual(report.failures, []);
   });
 

@@ -66,4 +66,4 @@ export const peerSwarm: Swarm<PeerConfig, PeerState> = {
   calm: 40,
 };
 
-export const runPeerSwarm = swarmOf(peerSwarm);
+export const runSwarm = swarmOf(peerSwarm);

@@ -1,4 +1,4 @@
-/** Extends the swarm in `../testing/swarm.ts` with random fleet settings, both initial and changed during the run. */
+/** Extends the swarm in `../swarm.ts` with random fleet settings, both initial and changed during the run. */
 import type { Action } from '../../kernel/model.ts';
 import type { Swarm } from '../../kernel/testing.ts';
 import { pick, swarmOf } from '../../kernel/testing.ts';
@@ -6,7 +6,7 @@ import { changePart } from '../actions/changes.ts';
 import type { SystemConfig } from '../config.ts';
 import { linksOf } from '../measures/demand.ts';
 import type { SystemState } from '../state.ts';
-import { systemSwarm } from '../testing/swarm.ts';
+import { systemSwarm } from '../swarm.ts';
 
 /** The first value of each is the safe one, which `repair` restores. */
 const choices = Object.entries({

@@ -1,11 +1,11 @@
 /** Checks that random systems hold every invariant under random faults, and that injected bugs are caught. */
-import { assert } from '../../../../test/assert.ts';
-import { catches } from '../../kernel/testing.ts';
-import { makeFifo } from '../requests/fifo.ts';
-import type { Fifo } from '../requests/fifo.ts';
-import { system } from '../model.ts';
-import type { Rules } from '../rules.ts';
-import { systemRules } from '../rules.ts';
+import { assert } from '../../../test/assert.ts';
+import { catches } from '../kernel/testing.ts';
+import { makeFifo } from './requests/fifo.ts';
+import type { Fifo } from './requests/fifo.ts';
+import { system } from './model.ts';
+import type { Rules } from './rules.ts';
+import { systemRules } from './rules.ts';
 import { runSwarm, systemSwarm } from './swarm.ts';
 
 /** Serves in LIFO order. */
