@@ -263,5 +263,6 @@ export function readouts({ state }: RingMoment) {
       placement.room.length === 0
         ? null
         : Object.fromEntries(placement.members.map(({ number }, n) => [serverId(number), placement.room[n]!])),
+    ...state.counters,
   };
 }

@@ -233,6 +233,7 @@ export function readouts({ state }: RaftMoment) {
     writesUnknown: stats.writesUnknown,
     readsStale: stats.reads === 0 ? null : stats.readsStale,
     messagesPerEntry: stats.committed === 0 ? null : stats.messages / stats.committed,
+    ...state.counters,
   };
 }
 

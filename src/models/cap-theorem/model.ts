@@ -9,6 +9,7 @@
  * `invariants.ts` checks safety after every event. Tests check liveness: once faults end, requests are answered and
  * replicas converge.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { buffer, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -33,7 +34,7 @@ export { capConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> {
-  return {
+  return withCounters({
     slug: 'cap-theorem',
     revision: 2,
     create: startStore,
@@ -45,7 +46,7 @@ export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> 
     configure: (state, config, changed, world) => configure(state, config, changed, world),
     copy: copyState,
     check: (state) => check(state, rules.overlaps),
-  };
+  });
 }
 
 type Cluster = Omit<Context, 'replica'>;

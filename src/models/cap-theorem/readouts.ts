@@ -10,7 +10,7 @@ import { latencyQuantile } from './stats.ts';
 import { newestOf, visibleVersions, versionRules } from './version.ts';
 
 /** Times are in ms, or null if not known yet. */
-export interface CapReadouts {
+export interface CapReadouts extends Readonly<CapState['counters']> {
   /** The selected corner. */
   readonly corner: Corner;
   readonly readQuorum: number;
@@ -67,6 +67,7 @@ export function readoutsOf(state: CapState): CapReadouts {
     conflicts: stats.conflicts,
     lostWrites: stats.lostWrites,
     hints,
+    ...state.counters,
   };
 }
 

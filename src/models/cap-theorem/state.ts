@@ -70,6 +70,9 @@ export interface Outstanding {
   readonly sentUs: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface CapState {
   config: CapConfig;
   /** Current values, which actions may have changed from those in `config`. */
@@ -93,6 +96,7 @@ export interface CapState {
   stats: Stats;
   /** The first violation seen. The model's `check` throws it. */
   broken: { readonly rule: string; readonly detail: string } | null;
+  readonly counters: typeof initialCounters;
 }
 
 export const keys = ['x', 'y'] as const;
@@ -154,6 +158,7 @@ export function makeState(config: CapConfig): CapState {
     history: makeHistory(),
     stats: makeStats(),
     broken: null,
+    counters: { ...initialCounters },
   };
 }
 

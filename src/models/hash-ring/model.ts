@@ -3,6 +3,7 @@
  *
  * Each file in `algorithms/` cites its source. Simplifications are listed in docs/models.md.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { dispatcher } from '../kernel/dispatch.ts';
 import type { Action, ActionResult, Model, World } from '../kernel/model.ts';
 import type { Schemes } from './algorithms/index.ts';
@@ -301,7 +302,7 @@ export function hashRingOf(schemes: Schemes): Model<HashRingConfig, HashRingStat
     made.set(world, known);
     return known;
   };
-  return {
+  return withCounters({
     slug: 'hash-ring',
     create: (config, world) => startRing(config, world, schemes),
     handle: (state, event, world) => handle({ state, world: within(world) }, event),
@@ -311,7 +312,7 @@ export function hashRingOf(schemes: Schemes): Model<HashRingConfig, HashRingStat
     },
     copy,
     check,
-  };
+  });
 }
 
 export const hashRing = hashRingOf(allSchemes);

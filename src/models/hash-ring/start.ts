@@ -2,7 +2,7 @@
 import type { TypedWorld } from '../kernel/dispatch.ts';
 import type { Schemes } from './algorithms/index.ts';
 import type { Timers } from './lookups.ts';
-import { place } from './state.ts';
+import { initialCounters, place } from './state.ts';
 import type { HashRingState, Server } from './state.ts';
 import type { HashRingConfig } from './config.ts';
 
@@ -28,5 +28,6 @@ export function startRing(config: HashRingConfig, world: TypedWorld<Timers>, sch
     lastCompared: null,
     lastLookup: null,
     lookups: 0,
+    counters: { ...initialCounters },
   };
 }

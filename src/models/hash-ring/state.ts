@@ -70,6 +70,9 @@ export interface Lookup {
   readonly full: readonly string[];
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+export const initialCounters = {};
+
 export interface HashRingState {
   config: HashRingConfig;
   servers: readonly Server[];
@@ -90,6 +93,7 @@ export interface HashRingState {
   lastCompared: MoveReport | null;
   lastLookup: Lookup | null;
   lookups: number;
+  readonly counters: typeof initialCounters;
 }
 
 export const serverId = (number: number): string => `s${number}`;

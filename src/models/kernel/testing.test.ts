@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { withCounters } from './counters.ts';
 import type { Model, RandomStream, World } from './model.ts';
 import { InvariantViolation } from './model.ts';
 import type { NetworkState } from './network.ts';
@@ -40,6 +41,7 @@ interface State {
   holder: string;
   number: number;
   passes: number;
+  readonly counters: { events: number };
 }
 
 /** Rules that tests override to inject bugs. */
@@ -56,7 +58,7 @@ function tokenRing({ isOld, copySeen, regenerates }: Rules): Model<Config, State
     const to = state.ids[(state.ids.indexOf(from) + 1) % state.ids.length]!;
     send(state.network, state.config, { from, to, number }, world);
   };
-  return {
+  return withCounters({
     slug: 'token-ring',
     create(config, world) {
       world.schedule(0, 'watch', null);
@@ -70,9 +72,11 @@ function tokenRing({ isOld, copySeen, regenerates }: Rules): Model<Config, State
         holder: 'n1',
         number: 0,
         passes: 0,
+        counters: { events: 0 },
       };
     },
     handle(state, event, world) {
+      state.counters.events += 1;
       if (event.kind === 'network.lose') lose(state.network, event.data as string, world);
       if (event.kind === 'network.deliver') {
         const envelope = arrive(state.network, event.data as string, world);
@@ -141,7 +145,7 @@ function tokenRing({ isOld, copySeen, regenerates }: Rules): Model<Config, State
       seen: copySeen(state.seen) as Map<string, number>,
     }),
     check() {},
-  };
+  });
 }
 
 const swarm: Swarm<Config, State> = {
@@ -181,7 +185,7 @@ describe('a swarm test', () => {
     [
       'shares state between copies',
       { copySeen: (seen) => seen },
-      /does not show what was there|is not the run|each number once/,
+      /does not show what was there|the replay .* differs|each number once/,
     ],
   ];
   for (const [what, bug, expected] of planted) {
@@ -193,6 +197,16 @@ describe('a swarm test', () => {
       assert.ok(failure.message.includes(`event ${failure.event}`));
     });
   }
+
+  it('catches a model whose run depends on a counter', () => {
+    const model = tokenRing(rules);
+    const handle: typeof model.handle = (state, event, world) => {
+      if (state.counters.events > 10_000) world.random('extra').next();
+      model.handle(state, event, world);
+    };
+    const failure = catches(swarm, { ...model, handle }, { schedules: 1, events: 200 });
+    assert.match(failure?.message ?? '', /depends on a counter/);
+  });
 
   it('is deterministic for a given seed', () => {
     const once = swarmOf(swarm)({ schedules: 1, firstSeed: 7, events: 500 });

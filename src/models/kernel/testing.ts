@@ -1,10 +1,11 @@
 /**
  * The swarm test harness. Each seed picks a random system (sizes, latencies) and random faults, and invariants are
  * checked after every event. Then all faults are repaired and the system must make progress. Finally the run is
- * replayed, both from the start and by seeking, and must reach the same states.
+ * replayed, both from the start and by seeking, and must reach the same states whatever its counters hold.
  *
  * A model's `swarm.ts` exports `runSwarm = swarmOf({…})`, which `npm run test:deep` picks up.
  */
+import type { Counted } from './counters.ts';
 import type { Action, Command, Model, Plain, RandomStream } from './model.ts';
 import { Stream } from './random.ts';
 import { Timeline } from './timeline.ts';
@@ -61,6 +62,19 @@ export interface SwarmReport {
   readonly failures: readonly SwarmFailure[];
 }
 
+/** Returns the model with every counter starting high, which must make no difference to a run. */
+export function withRaisedCounters<Config, State>(model: Model<Config, State>): Model<Config, State> {
+  return {
+    ...model,
+    create(config, world) {
+      const state = model.create(config, world);
+      const { counters = {} } = state as Partial<Counted>;
+      for (const name of Object.keys(counters)) counters[name]! += 1_000_003;
+      return state;
+    },
+  };
+}
+
 interface Visit {
   readonly timeUs: number;
   readonly hash: string;
@@ -83,8 +97,8 @@ class Run<Config, State> {
     this.timeline = this.#timeline([]);
   }
 
-  #timeline(commands: readonly Command[]): Timeline<Config, State> {
-    const { model, reconfigure } = this.#swarm;
+  #timeline(commands: readonly Command[], model = this.#swarm.model): Timeline<Config, State> {
+    const { reconfigure } = this.#swarm;
     return new Timeline({
       model,
       config: this.#config,
@@ -137,9 +151,12 @@ class Run<Config, State> {
   replay(): void {
     const { timeline } = this;
     const end: Visit = { timeUs: timeline.nowUs, hash: timeline.hash() };
-    const again = this.#timeline(timeline.commands);
+    const again = this.#timeline(timeline.commands, withRaisedCounters(this.#swarm.model));
     again.advance(end.timeUs);
-    if (again.hash() !== end.hash) throw new Error(`the run replayed to ${end.timeUs} µs is not the run`);
+    if (again.hash() !== end.hash)
+      throw new Error(
+        `the replay to ${end.timeUs} µs differs: the run depends on a counter or on data outside its state`,
+      );
     [...this.#visits, end].forEach(({ timeUs, hash }, at) => {
       const run = at % 2 === 0 ? timeline : again;
       run.seek(timeUs);

@@ -4,6 +4,7 @@
  * Sources: `algorithms.ts` (nginx, Envoy, Finagle, Maglev), `health.ts` (HAProxy) and `backends.ts`. See `invariants.ts`
  * for safety and liveness. Simplifications are listed in docs/models.md.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -26,7 +27,7 @@ export { loadBalancerConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function loadBalancer(rules: Rules = balancingRules): Model<LoadBalancerConfig, LoadBalancerState> {
-  return {
+  return withCounters({
     slug: 'load-balancer',
     create: startBalancing,
     handle: (state, event, world) => handle({ state, world, rules }, event),
@@ -34,7 +35,7 @@ export function loadBalancer(rules: Rules = balancingRules): Model<LoadBalancerC
     configure: (state, config, changed, world) => configure({ state, world, rules }, config, changed),
     copy: copyState,
     check,
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

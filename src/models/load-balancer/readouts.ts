@@ -15,7 +15,7 @@ export * from './views.ts';
 /** Numbers by backend id. */
 export type ByBackend = { readonly [backend: string]: number };
 
-export interface LoadBalancerReadouts {
+export interface LoadBalancerReadouts extends Readonly<LoadBalancerState['counters']> {
   readonly algorithm: Algorithm;
   readonly backends: number;
   /** Number of backends that are up and not draining, according to the first live balancer. */
@@ -134,5 +134,6 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
     errors: state.stats.errors,
     dropped: state.stats.dropped,
     noBackend: state.stats.noBackend,
+    ...state.counters,
   };
 }

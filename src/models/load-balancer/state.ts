@@ -243,6 +243,9 @@ export type Message =
       readonly ok: boolean;
     };
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface LoadBalancerState {
   config: LoadBalancerConfig;
   algorithm: Algorithm;
@@ -260,6 +263,7 @@ export interface LoadBalancerState {
   network: NetworkState<Message>;
   stats: Stats;
   witness: Invariants;
+  readonly counters: typeof initialCounters;
 }
 
 /** Returns the list item for a backend number. The last item applies to higher numbers. */
@@ -336,6 +340,7 @@ export function makeState(config: LoadBalancerConfig): LoadBalancerState {
     network: createNetwork(Array.from({ length: 24 }, (_, at) => `c${at + 1}`)),
     stats: makeStats(),
     witness: makeInvariants(),
+    counters: { ...initialCounters },
   };
 }
 

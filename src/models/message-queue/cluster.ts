@@ -302,6 +302,9 @@ export interface WorkQueue {
   nextId: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+export const initialCounters = {};
+
 export interface QueueState {
   config: QueueConfig;
   network: NetworkState<Message>;
@@ -316,6 +319,7 @@ export interface QueueState {
   nextBatch: number;
   queue: WorkQueue;
   ledger: Ledger;
+  readonly counters: typeof initialCounters;
 }
 
 export const controllerId = 'k1';

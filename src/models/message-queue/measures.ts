@@ -22,7 +22,7 @@ export interface GroupReadout {
   readonly members: number;
   readonly idle: number;
 }
-export interface QueueReadout {
+export interface QueueReadout extends Readonly<QueueState['counters']> {
   readonly partitions: readonly PartitionReadout[];
   readonly groups: readonly GroupReadout[];
   readonly produced: number;
@@ -113,5 +113,6 @@ export function readouts(state: QueueState): QueueReadout {
     deadLetters: ledger.deadLetters,
     latencyP50: percentile(sorted, 0.5),
     latencyP99: percentile(sorted, 0.99),
+    ...state.counters,
   };
 }

@@ -12,6 +12,7 @@
  * duplicates; retention keeps uncommitted records; compaction keeps each key's latest record. Tests check liveness: once
  * faults end, records are produced and processed.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { buffer, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -38,7 +39,7 @@ export { queueConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, QueueState> {
-  return {
+  return withCounters({
     slug: 'message-queue',
     revision: 3,
     create: startQueue,
@@ -50,7 +51,7 @@ export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, Queu
       throwViolation(state.ledger);
       if (scope === 'full') checkEverything(state);
     },
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

@@ -1,7 +1,7 @@
 /** Creates the initial state: all nodes up, all replicas in sync, logs empty and timers scheduled. */
 import { createNetwork } from '../kernel/network-state.ts';
 import type { Broker, Group, Member, Producer, QueueConfig, QueueState, Replica, WorkQueue } from './cluster.ts';
-import { controllerId, partitionCount } from './cluster.ts';
+import { controllerId, initialCounters, partitionCount } from './cluster.ts';
 import { makeLedger } from './ledger-state.ts';
 import type { Message, PartitionState } from './messages.ts';
 import { makeLog, startEpoch } from './partition-log.ts';
@@ -176,6 +176,7 @@ export function makeState(config: QueueConfig): QueueState {
     nextBatch: 1,
     queue: makeQueue(),
     ledger: makeLedger(config.partitions, config.groups.length, config.groups.length),
+    counters: { ...initialCounters },
   };
 }
 

@@ -10,6 +10,7 @@
  * `invariants.ts` checks safety after every event. Tests check liveness: once faults end, writes are accepted and nodes
  * converge.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { admit, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -35,7 +36,7 @@ export { partitionConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function networkPartition(rules: Rules = partitionRules): Model<PartitionConfig, PartitionState> {
-  return {
+  return withCounters({
     slug: 'network-partition',
     revision: 2,
     create: startPartition,
@@ -62,7 +63,7 @@ export function networkPartition(rules: Rules = partitionRules): Model<Partition
       throwBreach(state.witness);
       if (scope === 'full') compareStores(state.witness, state.nodes.values());
     },
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

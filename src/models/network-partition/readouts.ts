@@ -16,7 +16,7 @@ export interface SideReadouts {
   readonly served: boolean;
 }
 
-export interface PartitionReadouts {
+export interface PartitionReadouts extends Readonly<PartitionState['counters']> {
   /** Nodes currently acting as primary, in order. More than one that can accept writes is a split brain. */
   readonly primaries: readonly string[];
   /** One entry per configured side, in order. */
@@ -40,6 +40,7 @@ export function readouts(state: PartitionState): PartitionReadouts {
     conflicts: stats.conflicts,
     lostUpdates: stats.lostUpdates,
     highestToken: state.config.policy === 'fencing-token' ? state.storage.highest : null,
+    ...state.counters,
   };
 }
 

@@ -119,6 +119,9 @@ export interface Storage {
   made: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface PartitionState {
   config: PartitionConfig;
   nodes: Map<string, PartitionNode>;
@@ -140,6 +143,7 @@ export interface PartitionState {
   nextValue: number;
   stats: Stats;
   witness: Invariants;
+  readonly counters: typeof initialCounters;
 }
 
 export function freshVolatile(nowUs: number, ids: readonly string[], id: string): Volatile {
@@ -208,6 +212,7 @@ export function makeState(config: PartitionConfig): PartitionState {
     nextValue: 1,
     stats: makeStats(clients.map(([id]) => id)),
     witness: makeInvariants(config),
+    counters: { ...initialCounters },
   };
 }
 

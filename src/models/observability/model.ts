@@ -6,6 +6,7 @@
  * (Prometheus), `series.ts` (OpenTelemetry's cardinality limit), `telemetry.ts` and `collector.ts` (OpenTelemetry SDK and
  * Collector). See `invariants.ts` for safety and liveness. Simplifications are listed in docs/models.md.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -28,7 +29,7 @@ export { observabilityConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function observability(rules: Rules = observingRules): Model<ObservabilityConfig, ObservabilityState> {
-  return {
+  return withCounters({
     slug: 'observability',
     revision: 3,
     create: startObserving,
@@ -37,7 +38,7 @@ export function observability(rules: Rules = observingRules): Model<Observabilit
     configure: (state, config, changed, world) => configure({ state, world, rules }, config, changed),
     copy: copyState,
     check,
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

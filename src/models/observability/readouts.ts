@@ -7,7 +7,7 @@ import { activeSeries } from './views.ts';
 
 export * from './views.ts';
 
-export interface ObservabilityReadouts {
+export interface ObservabilityReadouts extends Readonly<ObservabilityState['counters']> {
   readonly services: number;
   /** Received by the collector, over the last second. */
   readonly linesPerSecond: number | null;
@@ -92,6 +92,7 @@ export function observabilityReadouts(state: ObservabilityState, nowUs: number):
     queue: collector.queue.length + (collector.working === null ? 0 : 1),
     batchesRefused: stats.refusedBatches,
     dropped: stats.dropped,
+    ...state.counters,
   };
 }
 

@@ -240,6 +240,9 @@ export type Message =
       readonly ok: boolean;
     };
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface ObservabilityState {
   config: ObservabilityConfig;
   nextRequest: number;
@@ -263,6 +266,7 @@ export interface ObservabilityState {
   network: NetworkState<Message>;
   stats: Stats;
   witness: Invariants;
+  readonly counters: typeof initialCounters;
 }
 
 export const collectorId = 'o1';
@@ -333,6 +337,7 @@ export function makeState(config: ObservabilityConfig): ObservabilityState {
     network: createNetwork([outside]),
     stats: makeStats(),
     witness: makeInvariants(),
+    counters: { ...initialCounters },
   };
 }
 

@@ -8,6 +8,7 @@
  * `invariants.ts` and the callers of `reportViolation` check safety. Tests check liveness: requests are served once their
  * replicas are up, crashed nodes are suspected, and a heartbeat clears a suspicion.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -30,7 +31,7 @@ export { overviewConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function overview(rules: Rules = overviewRules): Model<OverviewConfig, OverviewState> {
-  return {
+  return withCounters({
     slug: 'overview',
     revision: 2,
     create: (config, world) => startOverview(config, world, rules),
@@ -52,7 +53,7 @@ export function overview(rules: Rules = overviewRules): Model<OverviewConfig, Ov
     },
     copy: copyState,
     check,
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

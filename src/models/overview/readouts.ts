@@ -4,7 +4,7 @@ import type { OverviewConfig } from './config.ts';
 import type { OverviewState } from './state.ts';
 import { regionOf } from './topology.ts';
 
-export interface Readouts {
+export interface Readouts extends Readonly<OverviewState['counters']> {
   readonly nodesUp: number;
   /** Total uptime as a fraction of total node time. Null at time 0. */
   readonly measuredAvailability: number | null;
@@ -54,6 +54,7 @@ export function readoutsOf(state: OverviewState, nowUs: number): Readouts {
     wronglySuspected,
     suspicions: stats.suspicions,
     wrongSuspicions: stats.wrongSuspicions,
+    ...state.counters,
   };
 }
 

@@ -38,6 +38,9 @@ export interface Answer {
   readonly atUs: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface OverviewState {
   config: OverviewConfig;
   readonly offsets: readonly number[];
@@ -86,6 +89,7 @@ export interface OverviewState {
   };
   /** The first invariant violation. The model's `check` throws it. */
   broken: { readonly rule: string; readonly detail: string } | null;
+  readonly counters: typeof initialCounters;
 }
 
 /** The context passed to event handlers. */
@@ -126,6 +130,7 @@ export function makeState(config: OverviewConfig, lifeSeed: number): OverviewSta
     answers: [],
     stats: { served: 0, failed: 0, crashes: 0, suspicions: 0, wrongSuspicions: 0 },
     broken: null,
+    counters: { ...initialCounters },
   };
 }
 

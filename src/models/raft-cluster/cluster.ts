@@ -108,6 +108,9 @@ export interface Client {
   tickUs: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface ClusterState {
   config: ClusterConfig;
   members: Map<string, Member>;
@@ -125,6 +128,7 @@ export interface ClusterState {
   settings: ProtocolSettings;
   stats: Stats;
   witness: Invariants;
+  readonly counters: typeof initialCounters;
 }
 
 export const clientId = 'c1';
@@ -180,6 +184,7 @@ export function makeCluster(config: ClusterConfig): ClusterState {
     settings: settingsOf(config, -1),
     stats: makeStats(),
     witness: makeInvariants(),
+    counters: { ...initialCounters },
   };
 }
 

@@ -6,6 +6,7 @@
  * `invariants.ts` checks safety after every event. Tests check liveness: with a connected majority and timeouts well
  * above the round trip, a leader is elected and writes are acknowledged.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { admit, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -27,7 +28,7 @@ export { clusterConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, ClusterState> {
-  return {
+  return withCounters({
     slug: 'raft-cluster',
     revision: 2,
     create: startCluster,
@@ -47,7 +48,7 @@ export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, Clus
           [...state.members.values()].map(({ node }) => node),
         );
     },
-  };
+  });
 }
 
 interface Context {

@@ -7,6 +7,7 @@
  * `invariants.ts` checks safety after every event. Tests check liveness: with enough connected standbys every write is
  * confirmed, and a degraded primary resumes waiting once they catch up.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { admit, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -31,7 +32,7 @@ export { replicationConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function replication(rules: Rules = replicationRules): Model<ReplicationConfig, ReplicationState> {
-  return {
+  return withCounters({
     slug: 'replication',
     create: startReplication,
     handle: (state, event, world) => handle({ state, world, rules }, event),
@@ -47,7 +48,7 @@ export function replication(rules: Rules = replicationRules): Model<ReplicationC
       if (scope === 'event') throwViolation(state.witness);
       else compareEverything(state);
     },
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

@@ -21,7 +21,7 @@ export function blockedWrites(state: ReplicationState): number {
   return count;
 }
 
-export interface Readouts {
+export interface Readouts extends Readonly<ReplicationState['counters']> {
   readonly primary: string;
   readonly timeline: number;
   /** The effective mode, which is `async` while degraded. */
@@ -71,5 +71,6 @@ export function readoutsOf(state: ReplicationState, nowUs: number): Readouts {
     failovers: stats.failovers,
     lostAfterFailover: stats.lastLost,
     lostInAll: lostInAll(state),
+    ...state.counters,
   };
 }

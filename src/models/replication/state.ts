@@ -112,6 +112,9 @@ export interface Client {
   reads: Read[];
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface ReplicationState {
   config: ReplicationConfig;
   servers: Map<string, Server>;
@@ -126,6 +129,7 @@ export interface ReplicationState {
   client: Client;
   stats: Stats;
   witness: Invariants;
+  readonly counters: typeof initialCounters;
 }
 
 export const clientId = 'c1';
@@ -178,6 +182,7 @@ export function makeState(config: ReplicationConfig): ReplicationState {
     client: { nextWrite: 1, tickUs: -1, lastConfirmed: 0, reads: [] },
     stats: makeStats(),
     witness: makeInvariants(),
+    counters: { ...initialCounters },
   };
   const primary = servers.get('p1')!;
   for (const server of servers.values()) {

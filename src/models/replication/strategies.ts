@@ -39,6 +39,7 @@ export function strategies(): Model<StrategyConfig, StrategyState> {
       else replace(state, create(config, world));
     },
     copy: (state) => (isPeers(state) ? peers.copy(state) : log.copy(state)),
+    hashed: (state) => (isPeers(state) ? peers.hashed!(state) : log.hashed!(state)),
     check: (state, scope) => (isPeers(state) ? peers.check(state, scope) : log.check(state, scope)),
   };
 }

@@ -5,6 +5,7 @@
  * Sources: `rules.ts` (Envoy, Istio, Nygard), `calls.ts`, `breaker.ts`, `connections.ts`, `certificates.ts` and
  * `control.ts`. See `invariants.ts` for safety and liveness. Simplifications are listed in docs/models.md.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { byKind, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Timer } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
@@ -37,7 +38,7 @@ export { serviceMeshConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function serviceMesh(rules: Rules = meshRules): Model<ServiceMeshConfig, ServiceMeshState> {
-  return {
+  return withCounters({
     slug: 'service-mesh',
     revision: 3,
     create: startMesh,
@@ -46,7 +47,7 @@ export function serviceMesh(rules: Rules = meshRules): Model<ServiceMeshConfig, 
     configure: (state, config, changed, world) => configure({ state, world, rules }, config, changed),
     copy: copyState,
     check,
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>(

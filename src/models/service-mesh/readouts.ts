@@ -7,7 +7,7 @@ import { certificateOf, ejectionOf } from './views.ts';
 export * from './retrying.ts';
 export * from './views.ts';
 
-export interface ServiceMeshReadouts {
+export interface ServiceMeshReadouts extends Readonly<ServiceMeshState['counters']> {
   readonly mode: 'sidecar' | 'ambient';
   /**
    * Fraction with a status below 500, among requests that ended in the last 60 s or are overdue. Null if there are
@@ -90,5 +90,6 @@ export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): Ser
     overflows: stats.overflows,
     handshakes: stats.handshakes,
     handshakesFailed: stats.handshakesFailed,
+    ...state.counters,
   };
 }

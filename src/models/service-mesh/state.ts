@@ -141,6 +141,9 @@ export interface Plane {
   serial: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface ServiceMeshState {
   config: ServiceMeshConfig;
   services: Map<string, Service>;
@@ -159,6 +162,7 @@ export interface ServiceMeshState {
   arrivals: number;
   stats: Stats;
   witness: Invariants;
+  readonly counters: typeof initialCounters;
 }
 
 /** The service whose versions are split: the third, or the second if there are only two. */
@@ -262,6 +266,7 @@ export function makeState(config: ServiceMeshConfig): ServiceMeshState {
     arrivals: 0,
     stats: makeStats(),
     witness: makeInvariants(),
+    counters: { ...initialCounters },
   };
 }
 

@@ -12,6 +12,7 @@
  * faults; cache writes take no time; limits, breakers and bulkheads apply per link; database failover is instant. Runs
  * start with warm caches. See `invariants.ts` for the invariants.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
@@ -49,7 +50,7 @@ const stages: Stages = { callOthers, sendOneWay, attempt, settle, answerEarly, f
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function system(rules: Rules = systemRules): Model<SystemConfig, SystemState> {
-  return {
+  return withCounters({
     slug: 'system',
     revision: 3,
     hasParts: true,
@@ -69,7 +70,7 @@ export function system(rules: Rules = systemRules): Model<SystemConfig, SystemSt
     size: ({ jobs, calls, network }) =>
       jobs.size + calls.size + sumOf([...network.waiting.values()], ({ length }) => length),
     check,
-  };
+  });
 }
 
 const handle = dispatcher<Context, Timers>({

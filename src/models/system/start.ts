@@ -11,6 +11,7 @@ import { makeMeter, makeTraffic } from './measures/meters.ts';
 import { makeMonitor } from './measures/monitor.ts';
 import { makeTraces } from './measures/traces.ts';
 import { warm } from './caches/warming.ts';
+import { initialCounters } from './state.ts';
 import type { Link, Node, Replica, SystemState } from './state.ts';
 
 export const makeReplica = (config: NodeConfig, node: number, at: number): Replica => ({
@@ -75,6 +76,7 @@ export function start(config: SystemConfig, world: World): SystemState {
     marks: [],
     breaches: new Map(),
     breach: null,
+    counters: { ...initialCounters },
   };
   warm(state, world);
   onMark(state, world);

@@ -118,6 +118,9 @@ export interface Mark {
   readonly outcomes: Outcomes;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+export const initialCounters = {};
+
 export interface SystemState {
   config: SystemConfig;
   readonly nodes: readonly Node[];
@@ -139,6 +142,7 @@ export interface SystemState {
   /** The first violation of each claim in `expect`. */
   readonly breaches: Map<string, Breach>;
   breach: { readonly rule: string; readonly detail: string } | null;
+  readonly counters: typeof initialCounters;
 }
 
 /** A call or a response, addressed by replica id. */

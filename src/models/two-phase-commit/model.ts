@@ -8,6 +8,7 @@
  * `invariants.ts` checks safety after every event. Tests check liveness: once faults end, no participant stays in doubt
  * and transactions commit.
  */
+import { withCounters } from '../kernel/counters.ts';
 import { admit, byKind, dispatcher, networkHandlers } from '../kernel/dispatch.ts';
 import type { Timer } from '../kernel/dispatch.ts';
 import type { Model } from '../kernel/model.ts';
@@ -31,7 +32,7 @@ export { twoPhaseCommitConfig } from './config.ts';
 
 /** Creates the model. Tests pass faulty rules to verify the invariants. */
 export function twoPhaseCommit(rules: Rules = commitRules): Model<TwoPhaseCommitConfig, TwoPhaseCommitState> {
-  return {
+  return withCounters({
     slug: 'two-phase-commit',
     revision: 2,
     create(config, world) {
@@ -44,7 +45,7 @@ export function twoPhaseCommit(rules: Rules = commitRules): Model<TwoPhaseCommit
     configure: (state, config, _, world) => configure({ state, world, rules }, config),
     copy: copyState,
     check,
-  };
+  });
 }
 
 const coordinatorOf = ({ state }: Context, id: string): Coordinator => state.coordinators.get(id)!;

@@ -2,7 +2,7 @@
 import { totalsOf } from './outcomes.ts';
 import type { TwoPhaseCommitState } from './state.ts';
 
-export interface TwoPhaseCommitReadouts {
+export interface TwoPhaseCommitReadouts extends Readonly<TwoPhaseCommitState['counters']> {
   readonly committed: number;
   readonly aborted: number;
   /** The number of participants currently in doubt. */
@@ -38,5 +38,6 @@ export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseC
     forcedWrites: mean('forcedWrites'),
     atomic: stats.mixed === 0,
     unblocked: stats.doubts === 0,
+    ...state.counters,
   };
 }

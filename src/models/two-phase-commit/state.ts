@@ -151,6 +151,9 @@ export interface Stats {
   longestLockUs: number;
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface TwoPhaseCommitState {
   config: TwoPhaseCommitConfig;
   readonly coordinators: Map<string, Coordinator>;
@@ -163,6 +166,7 @@ export interface TwoPhaseCommitState {
   arrivals: number;
   stats: Stats;
   broken: { readonly rule: string; readonly detail: string } | null;
+  readonly counters: typeof initialCounters;
 }
 
 export const idsOf = (letter: string, count: number): readonly string[] =>
@@ -217,6 +221,7 @@ export function makeState(config: TwoPhaseCommitConfig): TwoPhaseCommitState {
     arrivals: 0,
     stats: { committed: 0, aborted: 0, doubts: 0, mixed: 0, longestLockUs: 0 },
     broken: null,
+    counters: { ...initialCounters },
   };
 }
 

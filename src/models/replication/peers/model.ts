@@ -9,6 +9,7 @@
  * Safety, checked after every event: a confirmed write is on a write quorum; overlapping quorums read the latest write.
  * Liveness, checked by tests: once faults end, all servers converge.
  */
+import { withCounters } from '../../kernel/counters.ts';
 import { admit, dispatcher, networkHandlers } from '../../kernel/dispatch.ts';
 import type { Model, World } from '../../kernel/model.ts';
 import { InvariantViolation } from '../../kernel/model.ts';
@@ -32,7 +33,7 @@ export function startPeers(config: PeerConfig, world: World): PeerState {
 }
 
 export function peerReplication(rules: PeerRules = peerRules): Model<PeerConfig, PeerState> {
-  return {
+  return withCounters({
     slug: 'replication',
     create: startPeers,
     handle(state, event, world) {
@@ -49,7 +50,7 @@ export function peerReplication(rules: PeerRules = peerRules): Model<PeerConfig,
     check({ broken }) {
       if (broken !== null) throw new InvariantViolation(broken.rule, broken.detail);
     },
-  };
+  });
 }
 
 const handle = dispatcher<PeerContext, Timers>({

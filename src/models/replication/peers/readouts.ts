@@ -64,5 +64,6 @@ export function peerReadouts(state: PeerState) {
     lostInAll: stats.lost,
     repairs: stats.repairs,
     handoffs: stats.handoffs,
+    ...state.counters,
   };
 }

@@ -92,6 +92,9 @@ export interface PeerStats {
   latenciesUs: number[];
 }
 
+/** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
+const initialCounters = {};
+
 export interface PeerState {
   config: PeerConfig;
   peers: Map<string, Peer>;
@@ -113,6 +116,7 @@ export interface PeerState {
   /** False once a disk is wiped, or the quorums or conflict resolution change. */
   steady: boolean;
   broken: { readonly rule: string; readonly detail: string } | null;
+  readonly counters: typeof initialCounters;
 }
 
 export interface PeerContext {
@@ -171,6 +175,7 @@ export function makePeers(config: PeerConfig): PeerState {
     },
     steady: true,
     broken: null,
+    counters: { ...initialCounters },
   };
 }
 

@@ -91,7 +91,7 @@ export function clientReadouts(recent: TimeWindow, groups: readonly number[]): C
   };
 }
 
-export interface SystemReadouts extends ClientReadouts {
+export interface SystemReadouts extends ClientReadouts, Readonly<SystemState['counters']> {
   readonly waiting: number;
   readonly asked: number;
   readonly answered: number;
@@ -104,6 +104,15 @@ export interface SystemReadouts extends ClientReadouts {
 export function systemReadouts(state: SystemState, nowUs: number): SystemReadouts {
   const { asked, answered, refused, failed, timedOut } = state.outcomes;
   const waiting = sumOf(state.nodes, (node) => node.waiting);
-  const totals = { waiting, asked, answered, refused, failed, timedOut, dropped: state.monitor.dropped };
+  const totals = {
+    waiting,
+    asked,
+    answered,
+    refused,
+    failed,
+    timedOut,
+    dropped: state.monitor.dropped,
+    ...state.counters,
+  };
   return Object.assign(clientReadouts(new TimeWindow(state, nowUs), clientsOf(state)), totals);
 }
