@@ -26,8 +26,8 @@ import {
   fences,
   languageTags,
   loaderMap,
+  loadingOf,
   moduleOf,
-  firstPictureOf,
   protocolFiles,
   seedsSource,
   slugs,
@@ -85,7 +85,7 @@ const bundle = ({ input, plugins = [], output, minify = shorter }) => ({
 const source = (path) => join(root, path);
 const concepts = slugs().flatMap((slug) => [
   // First pictures keep this released path, because a cached or inlined loader of an earlier release requests it.
-  [`elements/${slug}.preview`, source(firstPictureOf(slug))],
+  [`elements/${slug}.preview`, source(loadingOf(slug))],
   [`elements/${slug}`, source(moduleOf(slug))],
 ]);
 const companions = [

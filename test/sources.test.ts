@@ -1,13 +1,16 @@
-/** Checks source files for length and import cycles. Runs in Node. */
+/** Checks source files for length, import cycles and what they load. Runs in Node. */
+import { diagramSlugs } from '../src/story/markup/tags.ts';
 import { assert } from './assert.ts';
 
 const mostLines = 400;
 
+const isTest = (path: string): boolean => /\.test\.ts$|\btesting\b/.test(path);
+
 /** Tests, test helpers and string tables are exempt. */
-const isAside = (path: string): boolean => /\.test\.ts$|\btesting\b|\/languages\/|\.words\.ts$/.test(path);
+const isAside = (path: string): boolean => isTest(path) || /\/languages\/|\.words\.ts$/.test(path);
 
 /** File contents, keyed by path from the repo root. */
-async function readSources(): Promise<ReadonlyMap<string, string>> {
+async function readSources(isLeftOut = isAside): Promise<ReadonlyMap<string, string>> {
   // A variable specifier stops bundlers and dev servers from resolving it for the browser.
   const name = 'node:fs';
   const { readdirSync, readFileSync } = (await import(name)) as {
@@ -18,15 +21,35 @@ async function readSources(): Promise<ReadonlyMap<string, string>> {
   const paths = readdirSync(src, { recursive: true }).map((path) => path.replaceAll('\\', '/'));
   return new Map(
     paths
-      .filter((path) => path.endsWith('.ts') && !isAside(path))
+      .filter((path) => path.endsWith('.ts') && !isLeftOut(path))
       .map((path) => [`src/${path}`, readFileSync(new URL(path, src), 'utf8')]),
   );
 }
 
+const resolved = (path: string, specifier: string): string => new URL(specifier, `file:///${path}`).pathname.slice(1);
+
 /** The files that a file imports or re-exports, including type imports but not dynamic ones. */
 function importsOf(path: string, text: string): string[] {
   const statements = text.matchAll(/^(?:import|export)\s(?:[^'";]*?\sfrom\s)?'(\.[^']+)';/gms);
-  return [...statements].map(([, to]) => new URL(to!, `file:///${path}`).pathname.slice(1));
+  return [...statements].map(([, to]) => resolved(path, to!));
+}
+
+/** The files that a file may load when it runs: static and dynamic imports, but not type imports. */
+function loadedBy(path: string, text: string): string[] {
+  const dynamic = [...text.matchAll(/\bimport\(\s*'(\.[^']+)'/g)].map(([, to]) => resolved(path, to!));
+  return [...importsOf(path, text.replace(/^(?:import|export) type\b/gm, '')), ...dynamic];
+}
+
+/** The shortest chains of imports that lead from `roots` into `base` or `attached`. */
+function chainsToPageCode(sources: ReadonlyMap<string, string>, roots: readonly string[]): string[] {
+  const isPageCode = (path: string): boolean => /^src\/elements\/(base|attached)\//.test(path);
+  const chains = new Map(roots.map((path) => [path, path]));
+  // The iterator also visits the entries that are added on the way.
+  for (const [path, chain] of chains) {
+    if (isPageCode(path)) continue;
+    for (const to of loadedBy(path, sources.get(path) ?? '')) if (!chains.has(to)) chains.set(to, `${chain} → ${to}`);
+  }
+  return [...chains].filter(([path]) => isPageCode(path)).map(([, chain]) => chain);
 }
 
 /** Returns an import cycle, with its first file repeated at the end, or null. */
@@ -61,5 +84,30 @@ describe('the sources', () => {
   it('have no static import cycles, including type imports', async () => {
     const imports = new Map([...(await readSources())].map(([path, text]) => [path, new Set(importsOf(path, text))]));
     assert.equal(circleIn(imports)?.join(' → ') ?? '', '', 'move what two files share into one below both');
+  });
+
+  it('load no page code from a concept or a command, even indirectly', async () => {
+    const sources = await readSources(isTest);
+    const paths = [...sources.keys()];
+    const concepts = paths.filter((path) => path.endsWith('.concept.ts'));
+    const commands = paths.filter((path) => path.startsWith('src/cli/'));
+    assert.equal(concepts.length, [...diagramSlugs, 'protocol'].length);
+    assert.ok(commands.includes('src/cli/main.ts'));
+    assert.deepEqual(
+      chainsToPageCode(sources, [...concepts, ...commands]),
+      [],
+      'pass in what needs a page, or move the code to src/story',
+    );
+  });
+
+  it('are followed through static imports, dynamic imports and re-exports, but not type imports', () => {
+    const sources = new Map([
+      ['src/cli/a.ts', "import { b } from './b.ts';\nimport type { T } from '../elements/base/types.ts';"],
+      ['src/cli/b.ts', "export const b = () => import('./c.ts');"],
+      ['src/cli/c.ts', "export { page } from '../elements/base/page.ts';"],
+    ]);
+    assert.deepEqual(chainsToPageCode(sources, ['src/cli/a.ts']), [
+      'src/cli/a.ts → src/cli/b.ts → src/cli/c.ts → src/elements/base/page.ts',
+    ]);
   });
 });

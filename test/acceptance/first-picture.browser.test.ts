@@ -1,6 +1,7 @@
 import { assert } from '../assert.ts';
-import { firstPicture as ring, show as showRing } from '../../src/elements/hash-ring/hash-ring.first-picture.ts';
-import { showFirstPicture } from '../../src/elements/base/first-picture/first-picture.ts';
+import { firstPicture as ring } from '../../src/elements/hash-ring/hash-ring.first-picture.ts';
+import { show as showRing } from '../../src/elements/hash-ring/hash-ring.loading.ts';
+import { showFirstPicture } from '../../src/elements/base/first-picture.ts';
 import type { FirstPicture } from '../../src/story/concept.ts';
 
 const undo: (() => void)[] = [];

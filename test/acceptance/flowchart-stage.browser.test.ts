@@ -1,6 +1,6 @@
 /** Tests how flowcharts are found on a page, how the stage adapts to them, and how parse errors are reported. */
 import '../../src/elements/system/system.late.ts';
-import { show as showFirstPicture } from '../../src/elements/system/system.first-picture.ts';
+import { show as showFirstPicture } from '../../src/elements/system/system.loading.ts';
 import { HEADER } from '../../src/story/picture/breakpoints.ts';
 import { assert } from '../assert.ts';
 import { frames, until } from '../until.ts';

@@ -6,7 +6,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { root } from '../paths.mjs';
-import { moduleOf, firstPictureOf, slugs } from './entries.mjs';
+import { fences, firstPictureOf, loadingOf, moduleOf, slugs } from './entries.mjs';
 
 const scene = join(root, 'src/scene/');
 
@@ -20,9 +20,14 @@ function reached(graph, id, seen = new Set()) {
 
 function chunksOf(graph) {
   const reachedFrom = (pathOf) => slugs().map((slug) => reached(graph, join(root, pathOf(slug))));
-  const firstPictures = reachedFrom(firstPictureOf);
+  const firstPictures = reachedFrom(loadingOf);
   const elements = reachedFrom(moduleOf);
-  const entries = new Set(slugs().flatMap((slug) => [join(root, firstPictureOf(slug)), join(root, moduleOf(slug))]));
+  const entries = new Set(slugs().map((slug) => join(root, moduleOf(slug))));
+  // The element imports only one of these two, so the bundler would separate them, at the cost of a request.
+  const ownChunks = new Map(
+    slugs().flatMap((slug) => [loadingOf, firstPictureOf].map((pathOf) => [join(root, pathOf(slug)), slug])),
+  );
+  const ofFences = reached(graph, join(root, fences));
   const users = (sets, id) => sets.filter((set) => set.has(id)).length;
   const tightest = firstPictures[slugs().indexOf('hash-ring')];
   // Scene modules that lazy-loaded scene code, such as the painters and the tweener, also imports.
@@ -33,6 +38,9 @@ function chunksOf(graph) {
   const isSmall = (id) => graph.getModuleInfo(id).code.length < 600;
   const isShared = (id) => users(firstPictures, id) > 1 || users(elements, id) > 1 || isOfScene(id);
   return (id) => {
+    if (ownChunks.has(id)) return ownChunks.get(id);
+    // A named chunk takes its unnamed imports with it, and code fences must not load a first picture.
+    if (!isShared(id) && ofFences.has(id) && users(firstPictures, id) > 0) return 'fence-text';
     if (entries.has(id) || !isShared(id)) return null;
     if (tightest.has(id)) return 'picture';
     if (users(firstPictures, id) > 0) return 'marks';

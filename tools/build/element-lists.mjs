@@ -33,7 +33,7 @@ const lists = {
   'src/loader/elements.ts': [
     linesWithoutSystem(
       (slug) => `'${slug}': {
-        firstPicture: () => import('../elements/${slug}/${slug}.first-picture.ts'),
+        firstPicture: () => import('../elements/${slug}/${slug}.loading.ts'),
         element: () => import('../elements/${slug}/ds-${slug}.ts'),
       },`,
     ),

@@ -43,7 +43,12 @@ export function moduleOf(slug) {
   return `src/elements/${slug}/ds-${slug}.ts`;
 }
 
-/** The path of the module that shows its first picture. */
+/** The path of the module that the loader imports to show its first picture. */
+export function loadingOf(slug) {
+  return `src/elements/${slug}/${slug}.loading.ts`;
+}
+
+/** The path of the module that describes its first picture. */
 export function firstPictureOf(slug) {
   return `src/elements/${slug}/${slug}.first-picture.ts`;
 }

@@ -4,14 +4,13 @@
  */
 import { pointsIn } from '../../story/markup/parse-step.ts';
 import type { WrittenStep } from '../../story/markup/parse-step.ts';
-import { importers } from '../../loader/elements.ts';
 import { unclosedTag, unusedChildren } from '../../story/checks/content.ts';
 import type { Finding } from '../../story/checks/finding.ts';
 import { strayChildren } from '../../story/checks/stray-children.ts';
 import { asChild, timedChildrenOf } from '../../story/markup/children.ts';
 import type { Child } from '../../story/markup/element.ts';
 import { idOfDiagram } from '../../story/markup/find-diagram.ts';
-import { isOurs } from '../../story/markup/tags.ts';
+import { diagramSlugs, isOurs } from '../../story/markup/tags.ts';
 import { importedConcepts } from '../imports.ts';
 import { parseTree } from './elements.ts';
 import type { SourceElement } from './elements.ts';
@@ -79,7 +78,7 @@ export interface Found {
 }
 
 const tagsFor = (slugs: Iterable<string>): string => [...slugs].map((slug) => `ds-${slug}`).join();
-const diagramTags = (): string => [tagsFor(importers.keys()), ...importedConcepts.keys()].join();
+const diagramTags = (): string => [tagsFor(diagramSlugs), ...importedConcepts.keys()].join();
 const drawnTags = (): string => `${diagramTags()},${tagsFor(viewSlugs)}`;
 
 const childOf = (element: SourceElement): FoundChild => ({ ...asChild(element), line: element.line, element });

@@ -9,7 +9,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/cap-theorem/settings.ts';
 import { wholeSides } from '../../models/kernel/sides.ts';
 import type { liveWords } from '../../story/languages/en/cap-theorem.ts';
@@ -71,6 +70,3 @@ export const firstPicture: FirstPicture<CapConfig, CapState> = {
   defaultName: (id) => /^corner-([cap])$/.exec(id)?.[1]?.toUpperCase() ?? id,
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -7,7 +7,6 @@ import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { gaugeMarks } from '../../scene/flat/gauges.ts';
 import { ringMarks } from '../../scene/flat/ring.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/hash-ring/settings.ts';
 import { hashRingConfig } from '../../models/hash-ring/config.ts';
 import type { liveWords } from '../../story/languages/en/hash-ring.ts';
@@ -81,6 +80,3 @@ export const firstPicture: FirstPicture<HashRingConfig, HashRingState> = {
   givenName: ({ servers }, id) => servers.find(({ number }) => serverId(number) === id.split('/').at(-1))?.name ?? null,
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -10,7 +10,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/network-partition/settings.ts';
 import type { liveWords } from '../../story/languages/en/network-partition.ts';
 import { firstWords } from '../../story/languages/en/network-partition.ts';
@@ -71,6 +70,3 @@ export const firstPicture: FirstPicture<PartitionConfig, PartitionState> = {
   defaultName: (id, text) => (services.has(id) ? text(`network-partition.${services.get(id)}`) : id),
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

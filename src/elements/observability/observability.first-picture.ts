@@ -12,7 +12,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/observability/settings.ts';
 import type { liveWords } from '../../story/languages/en/observability.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
@@ -89,6 +88,3 @@ export const firstPicture: FirstPicture<ObservabilityConfig, ObservabilityState>
   },
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -10,7 +10,6 @@ import { laneMarks } from '../../scene/flat/lanes.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/raft-cluster/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
 import type { liveWords } from '../../story/languages/en/raft-cluster.ts';
@@ -88,6 +87,3 @@ export const firstPicture: FirstPicture<ClusterConfig, ClusterState> = {
   defaultName: (id, text) => (id === clientId ? text('role.client') : id.replace(/^n/, 'S')),
   strings: { ...roleWords, ...firstWords },
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

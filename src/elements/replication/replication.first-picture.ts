@@ -11,7 +11,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/replication/settings.ts';
 import type { liveWords } from '../../story/languages/en/replication.ts';
 import { firstWords } from '../../story/languages/en/replication.ts';
@@ -65,6 +64,3 @@ export const firstPicture = {
   defaultName: (id, text) => (id === 'c1' ? text('replication.app') : id === 'p1' ? 'P' : id.toUpperCase()),
   strings: firstWords,
 } satisfies FirstPicture<ReplicationConfig, ReplicationState>;
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

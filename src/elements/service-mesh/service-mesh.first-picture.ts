@@ -19,7 +19,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { settings as own } from '../../models/service-mesh/settings.ts';
 import type { liveWords } from '../../story/languages/en/service-mesh.ts';
 import { firstWords } from '../../story/languages/en/service-mesh.ts';
@@ -106,6 +105,3 @@ export const firstPicture: FirstPicture<ServiceMeshConfig, ServiceMeshState> = {
   givenName: (state, id) => (state.hosts.has(id) ? hostName(state, state.hosts.get(id)!) : null),
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -11,6 +11,7 @@ import { setting } from '../../story/settings/settings.ts';
 import { beginAfter, loadDependenciesFor, loadDependenciesIn } from './dependencies.ts';
 import { settings as own } from './description.ts';
 import type { ExplainOptions, Explanation } from './explain/index.ts';
+import { useImporter } from './lazy-import.ts';
 import { concept } from './system.concept.ts';
 import type { readouts } from './system.words.ts';
 
@@ -93,6 +94,7 @@ declare global {
   }
 }
 
+useImporter(loadPart);
 const coming = typeof document === 'undefined' ? null : loadDependenciesIn(document, 'ds-system');
 const defineTag = (): void => define('ds-system', DsSystem);
 // Defer the definition until the parser loads. The diagram's space stays reserved until then.

@@ -1,15 +1,15 @@
 /** Few pages have a flowchart, so the parser is lazy-loaded for the first one. Later ones are parsed synchronously. */
 import type { SettingValues } from '../../story/concept.ts';
-import { loadPart } from '../base/page/load-part.ts';
 import { isUnread } from './description.ts';
 import { loadGraphLayout } from './growth.ts';
+import { lazyImport } from './lazy-import.ts';
 
 let coming: Promise<unknown> | null = null;
 
 /** A failed load is retried after the network comes back. Until then, callers get the same rejection. */
 function loadParser(): Promise<unknown> {
   if (coming) return coming;
-  coming = loadPart(() => import('./system.late.ts'));
+  coming = lazyImport(() => import('./system.late.ts'));
   // Every flowchart needs the graph layout. If this prefetch fails, the stage retries and reports the error.
   loadGraphLayout().catch(() => undefined);
   const again = (): void => {

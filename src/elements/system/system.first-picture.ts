@@ -8,13 +8,11 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import { settingsOf, showFirstPicture } from '../base/first-picture/first-picture.ts';
-import { layoutAt } from '../../story/picture/breakpoints.ts';
 import type { liveWords } from '../../story/languages/en/system.ts';
 import { firstWords } from '../../story/languages/en/system.ts';
 import { children } from './children.ts';
-import { isDrawn, isUnread, settings, systemOf } from './description.ts';
-import { fitsSmallLayout, hasGraphLayout, sizing } from './layout.ts';
+import { isDrawn, settings, systemOf } from './description.ts';
+import { sizing } from './layout.ts';
 import { drawSystem } from './system.picture.ts';
 
 /** A scenario does not apply to the author's own system, although the author can adjust a scenario's parts. */
@@ -66,13 +64,3 @@ export const firstPicture: FirstPicture<SystemConfig, SystemState> = {
   defaultName: (id, _text, state) => state?.config.nodes.find((node) => node.id === id)?.label ?? id,
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export async function show(element: HTMLElement): Promise<void> {
-  const { values } = settingsOf(element, firstPicture);
-  if (isUnread(values)) await Promise.all([import('./system.late.ts'), import('./graph/index.ts')]);
-  const tall = layoutAt(element.clientWidth) === 'phone';
-  if (!hasGraphLayout() && (isDrawn(values) || !fitsSmallLayout(systemOf(values).config, tall)))
-    await import('./graph/index.ts');
-  await showFirstPicture(element, firstPicture);
-}

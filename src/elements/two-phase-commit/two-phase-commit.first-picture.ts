@@ -10,7 +10,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { FirstPicture } from '../../story/concept.ts';
-import { showFirstPicture } from '../base/first-picture/first-picture.ts';
 import { firstWords } from '../../story/languages/en/two-phase-commit.ts';
 import { drawCommit } from './two-phase-commit.picture.ts';
 
@@ -29,6 +28,3 @@ export const firstPicture: FirstPicture<TwoPhaseCommitConfig, TwoPhaseCommitStat
   defaultName: (id) => id.toUpperCase(),
   strings: firstWords,
 };
-
-/** Draws the initial state while the element's code is still loading. */
-export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);

@@ -14,7 +14,7 @@ import type { ReadyDetail, SelectDetail, SelectionKind, View } from '../events.t
 import type { Page } from '../page/page.ts';
 import type { VisibilityState } from '../page/visibility.ts';
 import type { Session } from '../playback/session.ts';
-import { textOver } from '../first-picture/svg.ts';
+import { textOver } from '../../../scene/flat/svg-elements.ts';
 import { readColours } from '../style/tokens.ts';
 import type { Shell } from '../ui/shell.ts';
 import type { NodePlace, Turn } from '../view-model.ts';

@@ -3,7 +3,7 @@
  * first picture loads this folder before lit.
  */
 import type { Frame } from '../../../scene/view.ts';
-import { node } from '../../base/first-picture/svg.ts';
+import { node } from '../../../scene/flat/svg-elements.ts';
 import type { ViewportHost } from '../../../story/picture/viewport.ts';
 import { commands } from './gestures.ts';
 import type { MovableView } from './gestures.ts';

@@ -1,10 +1,10 @@
 /** Builds SVG elements for a picture: paths, text and overlay labels. */
-import { cameraOf } from '../../../scene/camera.ts';
-import { PATH_ATTRIBUTES, pathValues } from '../../../scene/flat/markup.ts';
-import type { Primitive } from '../../../scene/flat/pen.ts';
-import { rimOf, textPrimitives } from '../../../scene/flat/type.ts';
-import { layoutLabels } from '../../../scene/layout/labels.ts';
-import type { Shot } from '../../../scene/view.ts';
+import { cameraOf } from '../camera.ts';
+import { PATH_ATTRIBUTES, pathValues } from './markup.ts';
+import type { Primitive } from './pen.ts';
+import { rimOf, textPrimitives } from './type.ts';
+import { layoutLabels } from '../layout/labels.ts';
+import type { Shot } from '../view.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 

@@ -2,33 +2,33 @@
  * Draws a diagram's opening moment in 2D before its code has loaded, into the shadow root that the element will take
  * over. Needs only the model, picture and painter: no lit, timeline or controls.
  */
-import type { RandomStream, World } from '../../../models/kernel/model.ts';
-import { parseSeed } from '../../../models/kernel/fnv.ts';
-import { Stream } from '../../../models/kernel/random.ts';
-import { freeSize } from '../../../scene/chart-view.ts';
-import { gradientAttributes, gradientId, stopAttributes } from '../../../scene/flat/markup.ts';
-import type { Primitive } from '../../../scene/flat/pen.ts';
-import { primitives } from '../../../scene/flat/shapes-2d.ts';
-import { defaults, TOKENS } from '../../../scene/palette.ts';
-import type { Scheme } from '../../../scene/palette.ts';
-import { pictureOf } from '../../../story/picture/picture-of.ts';
-import type { Colours, Shot } from '../../../scene/view.ts';
-import { resolveSettings } from '../../../story/settings/resolve-settings.ts';
-import type { Settings } from '../../../story/settings/settings.ts';
-import type { FirstPicture } from '../../../story/concept.ts';
-import { parseDuration } from '../../../models/kernel/grammar.ts';
-import { nodeNames } from '../../../story/text/node-names.ts';
-import { addDefaults, translator } from '../../../story/text/strings.ts';
-import { schemeOf } from '../page/page-scheme.ts';
-import { isEnglish, isRightToLeft, languageOf, prefersReducedMotion } from '../page/preferred.ts';
-import { node, path, textOver, svgText } from './svg.ts';
-import { HEADER, insetsAt, layoutAt } from '../../../story/picture/breakpoints.ts';
-import { isCompact, isUnboxed } from '../style/layout-variants.ts';
-import { readSettings, specsOf } from '../../../story/settings/specs.ts';
-import { openingTime } from '../../../story/times.ts';
-import { titlesOf } from '../../../story/text/titles.ts';
-import { momentOf } from '../../../story/moment.ts';
-import { nextTask } from '../../../story/run/slices.ts';
+import type { RandomStream, World } from '../../models/kernel/model.ts';
+import { parseSeed } from '../../models/kernel/fnv.ts';
+import { Stream } from '../../models/kernel/random.ts';
+import { freeSize } from '../../scene/chart-view.ts';
+import { gradientAttributes, gradientId, stopAttributes } from '../../scene/flat/markup.ts';
+import type { Primitive } from '../../scene/flat/pen.ts';
+import { primitives } from '../../scene/flat/shapes-2d.ts';
+import { defaults, TOKENS } from '../../scene/palette.ts';
+import type { Scheme } from '../../scene/palette.ts';
+import { pictureOf } from '../../story/picture/picture-of.ts';
+import type { Colours, Shot } from '../../scene/view.ts';
+import { resolveSettings } from '../../story/settings/resolve-settings.ts';
+import type { Settings } from '../../story/settings/settings.ts';
+import type { FirstPicture } from '../../story/concept.ts';
+import { parseDuration } from '../../models/kernel/grammar.ts';
+import { nodeNames } from '../../story/text/node-names.ts';
+import { addDefaults, translator } from '../../story/text/strings.ts';
+import { schemeOf } from './page/page-scheme.ts';
+import { isEnglish, isRightToLeft, languageOf, prefersReducedMotion } from './page/preferred.ts';
+import { node, path, textOver, svgText } from '../../scene/flat/svg-elements.ts';
+import { HEADER, insetsAt, layoutAt } from '../../story/picture/breakpoints.ts';
+import { isCompact, isUnboxed } from './style/layout-variants.ts';
+import { readSettings, specsOf } from '../../story/settings/specs.ts';
+import { openingTime } from '../../story/times.ts';
+import { titlesOf } from '../../story/text/titles.ts';
+import { momentOf } from '../../story/moment.ts';
+import { nextTask } from '../../story/run/slices.ts';
 
 /** Height of the readouts and controls below the stage, as reserved by `loader/reserve.ts`. */
 const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
@@ -186,7 +186,7 @@ export async function showFirstPicture<Config extends object, State>(
   const language = languageOf(element);
   if (isEnglish(language)) return drawFirstPicture(element, firstPicture);
   const nothing = (): void => undefined;
-  void import('../../../story/languages/index.ts')
+  void import('../../story/languages/index.ts')
     .then(({ fetchWords }) => fetchWords(language, firstPicture.slug))
     .catch(nothing)
     .then(() => drawFirstPicture(element, firstPicture))

@@ -1,5 +1,5 @@
 /** Everything that a flowchart's first picture needs, so that the loader can request it in one round trip. */
-import { show as showSystem } from './system.first-picture.ts';
+import { show as showSystem } from './system.loading.ts';
 import './graph/index.ts';
 import './system.late.ts';
 

@@ -1,0 +1,5 @@
+import { showFirstPicture } from '../base/first-picture.ts';
+import { firstPicture } from './message-queue.first-picture.ts';
+
+/** Draws the initial state while the element's code is still loading. */
+export const show = (element: HTMLElement): Promise<void> => showFirstPicture(element, firstPicture);
