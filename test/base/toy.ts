@@ -208,16 +208,16 @@ export const toy: Concept<ToyConfig, ToyState> = {
 export class DsToy extends DsDiagram<ToyConfig, ToyState> {
   protected override readonly concept = toy;
   /** The number of beacons. */
-  @setting(own.beacons) beacons!: number;
+  @setting(own) beacons!: number;
   /** The time between blinks, in ms. */
-  @setting(own.interval) interval!: number;
+  @setting(own) interval!: number;
   /** Unused. Exercises the parsing of pairs. */
-  @setting(own.blinkTimeout) blinkTimeout!: string;
+  @setting(own) blinkTimeout!: string;
   /** Unused. These exercise the parsing of the other setting kinds. */
-  @setting(own.loss) loss!: number;
-  @setting(own.weights) weights!: string;
-  @setting(own.partition) partition!: string;
-  @setting(own.preBlink) preBlink!: boolean;
+  @setting(own) loss!: number;
+  @setting(own) weights!: string;
+  @setting(own) partition!: string;
+  @setting(own) preBlink!: boolean;
 }
 
 declare global {

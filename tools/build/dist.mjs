@@ -48,7 +48,7 @@ for (const name of readdirSync(dist, { recursive: true }).filter((name) => name.
     continue;
   }
   const text = withScripts(readFileSync(file, 'utf8'))
-    // The members that this internal interface requires are stripped from the class.
-    .replace(' implements HasSettings', '');
+    // These interfaces only check the sources, and the members that `HasSettings` requires are stripped.
+    .replace(/ implements (HasSettings, )?SettingProperties<typeof \w+>| implements HasSettings/, '');
   writeFileSync(file, withSetters(text, name));
 }

@@ -1,10 +1,11 @@
 /**
- * Gives each `@setting` property a setter type in the published declarations. A setting reads as one type but accepts more,
+ * Gives each `@setting` property its range and a setter type in the published declarations. A setting reads as one type but accepts more,
  * such as `'2s'` for a duration, and a decorated field cannot declare that.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import ts from 'typescript';
+import { rangeOf, specOf } from '../docs/setting-tables.mjs';
 import { root } from '../paths.mjs';
 
 const classesIn = (text) =>
@@ -14,9 +15,13 @@ const isSetting = (member) =>
   ts.isPropertyDeclaration(member) &&
   (ts.getDecorators(member) ?? []).some(({ expression }) => expression.expression?.getText() === 'setting');
 
-function accessorsOf(member, input) {
+function accessorsOf(member, className, input) {
   const [name, type] = [member.name.getText(), member.type.getText()];
-  const comment = member.getFullText().slice(0, member.getLeadingTriviaWidth());
+  const range = rangeOf(specOf(className, name));
+  const comment = member
+    .getFullText()
+    .slice(0, member.getLeadingTriviaWidth())
+    .replace(/(?=\s+\*\/)(?<=\S)/, range);
   return `${comment}get ${name}(): ${type};\n    set ${name}(value: ${input}<${type}>);`;
 }
 
@@ -38,7 +43,7 @@ export function withSetters(text, path) {
     const fields = declared.members.filter((member) => settings.has(member.name?.getText()));
     const rest = fields.reduce((left, field) => left.replace(field.getFullText(), ''), declared.getText());
     const parameters = declared.typeParameters?.map((parameter) => parameter.getText()).join(', ');
-    const accessors = fields.map((field) => accessorsOf(field, input)).join('');
+    const accessors = fields.map((field) => accessorsOf(field, name.text, input)).join('');
     const merged = `export interface ${name.text}${parameters ? `<${parameters}>` : ''} {${accessors}\n}`;
     result = result.replace(declared.getText(), () => `${rest}\n${merged}`);
   }

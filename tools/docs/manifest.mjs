@@ -2,17 +2,14 @@
  * Writes `custom-elements.json` from the elements' sources and doc comments: attributes, properties, methods, events,
  * slots and parts. Anything without a description is reported and fails the build.
  */
-import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { create, ts } from '@custom-elements-manifest/analyzer';
-import { importFile, isMain, root } from '../paths.mjs';
-import { companionSlugs, firstPictureOf, slugs } from '../build/entries.mjs';
+import { isMain, root } from '../paths.mjs';
+import { slugs } from '../build/entries.mjs';
 import { codeSpans, diagrams } from './diagram-docs.mjs';
 import { grammarOf } from './grammar.mjs';
-
-await import('../ts-node-hook.mjs');
-const { common } = await importFile('src/story/settings/common-settings.ts');
+import { classOf, rangeOf, specOf } from './setting-tables.mjs';
 
 const file = join(root, 'custom-elements.json');
 /** Members that only Lit, the platform or this library's own elements call. */
@@ -56,27 +53,15 @@ const htmlAttributes = new Set([
 
 const { version } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 
-/** Settings tables, keyed by the class that uses them in `@setting(table.name)`. */
-const tables = new Map([['DiagramSettings', { common }]]);
 /** Each element's actions, targets, scenarios, milestones and readouts, by class name. */
 const concepts = new Map();
-const classOf = (slug) => `Ds${slug.replace(/(^|-)([a-z])/g, (_all, _dash, letter) => letter.toUpperCase())}`;
-for (const slug of companionSlugs()) {
-  const settings = [`src/elements/${slug}`, 'src/story/settings']
-    .map((folder) => join(root, folder, `${slug}.settings.ts`))
-    .find(existsSync);
-  if (settings) tables.set(classOf(slug), await importFile(settings));
-}
 for (const slug of slugs()) {
-  const className = classOf(slug);
-  const { firstPicture } = await importFile(firstPictureOf(slug));
   const diagram = diagrams.get(`ds-${slug}`);
   const { concept } = diagram;
-  tables.set(className, { own: firstPicture.settings });
-  concepts.set(className, {
+  concepts.set(classOf(slug), {
     actions: actionsOf(diagram),
     targets: codeSpans(diagram.targets),
-    scenarios: [...firstPicture.scenarios.keys()],
+    scenarios: [...concept.scenarios.keys()],
     milestones: [...concept.events].filter(([, { milestone }]) => milestone).map(([type]) => type),
     readouts: await readoutsOf(slug),
   });
@@ -97,17 +82,15 @@ async function readoutsOf(slug) {
   return readouts;
 }
 
-/** The setting behind `@setting(table.name)` on a property, or null. */
+/** The setting behind a `@setting` property, or null for another member. */
 function settingOf(member, className) {
-  for (const decorator of ts.canHaveDecorators(member) ? (ts.getDecorators(member) ?? []) : []) {
-    const call = decorator.expression;
-    if (!ts.isCallExpression(call) || call.expression.getText() !== 'setting') continue;
-    const [table, name] = call.arguments[0].getText().split('.');
-    const spec = tables.get(className)?.[table]?.[name];
-    if (!spec) throw new Error(`${className}: no setting ${table}.${name}`);
-    return spec;
-  }
-  return null;
+  const decorators = ts.canHaveDecorators(member) ? (ts.getDecorators(member) ?? []) : [];
+  const isSetting = decorators.some(({ expression }) => expression.expression?.getText() === 'setting');
+  const spec = specOf(className, member.name?.getText());
+  // The compiler demands the property, but cannot see whether it has the decorator.
+  if (isSetting !== Boolean(spec))
+    throw new Error(`${className}.${member.name.getText()} needs both @setting and an entry in the settings table`);
+  return spec ?? null;
 }
 
 function typeOf(spec) {
@@ -154,7 +137,7 @@ const conceptExtensions = {
   },
 };
 
-/** Adds an attribute for each `@setting` property, with the default and range from the decorator. */
+/** Adds an attribute for each `@setting` property, with the default and range from its table. */
 const settings = {
   name: 'settings',
   analyzePhase({ node, moduleDoc }) {
@@ -173,6 +156,7 @@ const settings = {
       Object.assign(field, {
         type: { text: typeOf(spec) },
         attribute,
+        description: field.description && field.description + rangeOf(spec),
         ...(fallback !== undefined && { default: fallback }),
       });
       const entry = {

@@ -68,7 +68,7 @@ export const attributesTable = (attributes) =>
         code(name),
         allowedValues(grammar),
         defaults ?? defaultOf(json, grammar),
-        // Doc comments repeat the range for editor tooltips.
+        // The manifest adds the range for editor tooltips. Here it has its own column.
         description.replace(/\sRange:.*/s, '') + (grammar.change === 'restart' ? ' Changing it restarts the run.' : ''),
       ],
     ),

@@ -9,10 +9,13 @@ import { isScene, sceneAttribute } from './page/scene.ts';
 import { DeferredElement } from './page/deferred-element.ts';
 import { common } from '../../story/settings/common-settings.ts';
 import { setting, Settings, settingsOf } from '../../story/settings/settings.ts';
-import type { HasSettings } from '../../story/settings/settings.ts';
+import type { HasSettings, SettingProperties } from '../../story/settings/settings.ts';
 import { withChoices } from '../../story/settings/specs.ts';
 
-export abstract class DiagramSettings<Config extends object, State> extends DeferredElement implements HasSettings {
+export abstract class DiagramSettings<Config extends object, State>
+  extends DeferredElement
+  implements HasSettings, SettingProperties<typeof common>
+{
   static override get observedAttributes(): string[] {
     const own = [...settingsOf(this)].map(([name, spec]) => attributeOf(name, spec));
     return [...super.observedAttributes, ...own, 'id', 'lang', 'dir', sceneAttribute];
@@ -22,53 +25,53 @@ export abstract class DiagramSettings<Config extends object, State> extends Defe
   protected abstract readonly concept: Concept<Config, State>;
 
   /** The random seed. An integer below 2³² is used directly, and other text is hashed with 32-bit FNV-1a. */
-  @setting(common.seed) seed!: string;
-  /** Playback speed, as a multiple of `pace`. Range: 0.1–16. */
-  @setting(common.speed) speed!: number;
+  @setting(common) seed!: string;
+  /** Playback speed, as a multiple of `pace`. */
+  @setting(common) speed!: number;
   /** Whether playback is paused. Reflected, including when the reader pauses. */
-  @setting(common.paused) paused!: boolean;
+  @setting(common) paused!: boolean;
   /** The simulated time at which the diagram opens. Setting it later seeks. */
-  @setting(common.time) time!: number;
+  @setting(common) time!: number;
   /** The simulated time at which the story ends. The run continues past it if the reader acts. */
-  @setting(common.until) until!: number;
+  @setting(common) until!: number;
   /** Restarts playback when the story ends. */
-  @setting(common.loop) loop!: boolean;
+  @setting(common) loop!: boolean;
   /** A built-in story, listed on each element's page. With `none`, only your own timed actions run. */
-  @setting(common.scenario) scenario!: string;
+  @setting(common) scenario!: string;
   /** URL of a run saved with `export('ds-json')`, up to 8 MB. `<ds-observability>` also accepts trace files. */
-  @setting(common.src) src!: string;
+  @setting(common) src!: string;
   /** Hides all controls except the pause button. */
-  @setting(common.noControls) noControls!: boolean;
+  @setting(common) noControls!: boolean;
   /** If set, the `legend` and `events` panels appear only when listed. Only `none` hides the readout cards. */
-  @setting(common.panels) panels!: string;
+  @setting(common) panels!: string;
   /** Lets readers play, seek and inspect, but not inject faults or write. */
-  @setting(common.readonly) readonly!: boolean;
+  @setting(common) readonly!: boolean;
   /** The colour scheme. `auto` matches the page's background. */
-  @setting(common.theme) theme!: string;
+  @setting(common) theme!: string;
   /** Falls back to `2d` without WebGL. Without a GPU it also falls back, unless you set `3d` explicitly. */
-  @setting(common.view) view!: string;
+  @setting(common) view!: string;
   /**
    * `follow` highlights the nodes that captions, steps and milestones mention, and crops only for a `look`. `fit` never
    * crops. `still` neither moves nor highlights.
    */
-  @setting(common.camera) camera!: string;
+  @setting(common) camera!: string;
   /** `lazy` defers loading, simulating and rendering until the element is near the viewport or a script uses it. */
-  @setting(common.loading) loading!: string;
+  @setting(common) loading!: string;
   /** Title and accessible name. Defaults to the name of the diagram. */
-  @setting(common.label) label!: string;
+  @setting(common) label!: string;
   /** Display names for the nodes, in order. An item such as `c1=Paris` names any node or client by its id. Ids do not change. */
-  @setting(common.names) names!: string;
+  @setting(common) names!: string;
   /** Layers and nodes to leave out of the picture. The run does not change. Each element's page lists its layers. */
-  @setting(common.hide) hide!: string;
+  @setting(common) hide!: string;
   /** Labels each message, and keeps the last answer beside its receiver. Best with one request at a time. */
-  @setting(common.follow) follow!: boolean;
+  @setting(common) follow!: boolean;
   /**
    * Id of a diagram to follow. This one shares its time, play state and seed, and repeats reader and script actions where
    * they apply. It keeps its own attributes, scenario and timed children, and its controls operate the other diagram.
    */
-  @setting(common.sync) sync!: string;
+  @setting(common) sync!: string;
   /** Guarantees to check, listed on each element's page. A violation is shown in the diagram and fires `ds-violation`. */
-  @setting(common.expect) expect!: string;
+  @setting(common) expect!: string;
 
   /** The current setting values and their sources. */
   protected readonly settings: Settings;

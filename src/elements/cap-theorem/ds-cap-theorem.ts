@@ -4,6 +4,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './cap-theorem.concept.ts';
 import { settings as own } from '../../models/cap-theorem/settings.ts';
 import type { readouts } from './cap-theorem.words.ts';
@@ -23,44 +24,47 @@ import type { readouts } from './cap-theorem.words.ts';
  * @cssprop [--ds-ok=#3ECF8E] - Colour of a property that holds.
  * @cssprop [--ds-fail=#FF5A68] - Colour of the partition and lost messages.
  */
-export class DsCapTheorem extends DsDiagram<CapConfig, CapState, CapTheoremReadouts> {
+export class DsCapTheorem
+  extends DsDiagram<CapConfig, CapState, CapTheoremReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /** What to preserve in a partition: consistency (`cp`) or availability (`ap`). `ca` assumes that partitions never happen. */
-  @setting(own.choose) choose!: string;
-  /** Number of replicas. Range: 1–7. */
-  @setting(own.replicas) replicas!: number;
-  /** Replicas that a read queries, capped at `replicas` with a warning. Defaults to a majority for `cp`, otherwise 1. Range: 1–7. */
-  @setting(own.readQuorum) readQuorum!: number;
+  @setting(own) choose!: string;
+  /** Number of replicas. */
+  @setting(own) replicas!: number;
+  /** Replicas that a read queries, capped at `replicas` with a warning. Defaults to a majority for `cp`, otherwise 1. */
+  @setting(own) readQuorum!: number;
   /**
    * Replicas that a write waits for, capped at `replicas` with a warning. Defaults to a majority for `cp`, 1 for `ap` and
-   * all for `ca`. Range: 1–7.
+   * all for `ca`.
    */
-  @setting(own.writeQuorum) writeQuorum!: number;
+  @setting(own) writeQuorum!: number;
   /** Sides of the partition, such as `n1|n2,n3`. Unlisted nodes join the last side. Isolates the first node by default. */
-  @setting(own.partition) partition!: string;
+  @setting(own) partition!: string;
   /** When the partition starts. */
-  @setting(own.partitionAt) partitionAt!: number;
+  @setting(own) partitionAt!: number;
   /** When the partition heals. */
-  @setting(own.healAt) healAt!: number;
-  /** Total reads per simulated second. Range: 0–50. */
-  @setting(own.readRate) readRate!: number;
-  /** Total writes per simulated second. Range: 0–50. */
-  @setting(own.writeRate) writeRate!: number;
-  /** How long a client waits for a response. Range: 1 ms–1 h. */
-  @setting(own.timeout) timeout!: number;
+  @setting(own) healAt!: number;
+  /** Total reads per simulated second. */
+  @setting(own) readRate!: number;
+  /** Total writes per simulated second. */
+  @setting(own) writeRate!: number;
+  /** How long a client waits for a response. */
+  @setting(own) timeout!: number;
   /** How `ap` handles concurrent versions: keep the latest timestamp (`lww`), keep both (`siblings`) or `merge` them. */
-  @setting(own.resolve) resolve!: string;
+  @setting(own) resolve!: string;
   /**
    * Makes `cp` use Dynamo-style quorums: reads skip the write-back phase, and writes do not query the highest version.
    * Reads then need only `read-quorum` live replicas, but R + W > N no longer guarantees linearizability.
    */
-  @setting(own.noWriteBack) noWriteBack!: boolean;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) noWriteBack!: boolean;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
 }
 
 export type CapTheoremReadouts = ReadoutsOf<typeof readouts>;

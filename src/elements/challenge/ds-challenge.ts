@@ -10,6 +10,7 @@ import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import type { Parameter } from '../../story/parameter.ts';
 import { own } from '../../story/settings/challenge.settings.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { Attached } from '../attached/attached.ts';
 import { fire } from '../base/events.ts';
 import type { SolveDetail } from '../base/events.ts';
@@ -43,26 +44,26 @@ type Verdict = 'your-turn' | 'running' | 'missed' | 'out-of-moves' | 'solved' | 
  * @csspart error - Error messages.
  * @cssstate solved - The reader has met the goal.
  */
-export class DsChallenge extends Attached {
+export class DsChallenge extends Attached implements SettingProperties<typeof own> {
   static override styles = challengeStyles;
 
   /** Id of the diagram. The challenge takes control of it, so use a dedicated diagram. */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** Conditions on readouts, as in `data-ds-expect`, each with an optional label: `lostInAll=0: Orders lost; failovers=1`. */
-  @setting(own.goal) goal!: string;
+  @setting(own) goal!: string;
   /** The winning commands, in order: `set mode=sync` for a slider, or a button's `command`. */
-  @setting(own.solution) solution!: string;
+  @setting(own) solution!: string;
   /** When the story is judged. With 0, it is judged after each turn. */
-  @setting(own.time) time!: number;
+  @setting(own) time!: number;
   /**
    * How long the story runs after each button press, if there is no `time`. With 0, four seconds of playback at speed
    * 1.
    */
-  @setting(own.turn) turn!: number;
+  @setting(own) turn!: number;
   /** Maximum number of button presses in one attempt. */
-  @setting(own.actions) actions!: number;
+  @setting(own) actions!: number;
   /** `auto` follows the page. */
-  @setting(own.theme) theme!: string;
+  @setting(own) theme!: string;
 
   protected readonly slug = 'challenge';
   protected readonly mostSources = 1;

@@ -8,6 +8,7 @@ import type { Scene, Size } from '../attached/time-view.ts';
 import type { Table } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { mostDiagrams, own } from './chart.settings.ts';
 import type { Chart, ChartSeries, ChartView, Subject } from './chart.ts';
 import { createChart } from './create-chart.ts';
@@ -40,7 +41,7 @@ const printBudgetMs = 3000;
  * @csspart table - The data table.
  * @csspart error - Error messages.
  */
-export class DsChart extends TimeView {
+export class DsChart extends TimeView implements SettingProperties<typeof own> {
   static override styles = [
     TimeView.styles,
     css`
@@ -64,27 +65,27 @@ export class DsChart extends TimeView {
   ];
 
   /** Id of the diagram, or up to 4 ids to compare their runs. Defaults to the enclosing diagram. */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** Readouts, separated by spaces. `waiting.api` plots one part and `waiting.*` all of them. Each diagram has a default. */
-  @setting(own.name) name!: string;
+  @setting(own) name!: string;
   /** End of the time axis. By default it covers the story and grows with the run. */
-  @setting(own.until) until!: number;
+  @setting(own) until!: number;
   /** The setting to sweep, by its attribute name, such as `rate`. */
-  @setting(own.vary) vary!: string;
+  @setting(own) vary!: string;
   /** The part or link of a `<ds-system>` that has the setting. */
-  @setting(own.target) target!: string;
+  @setting(own) target!: string;
   /** From 2 to 24 values of the setting. For a keyword or boolean, defaults to all of them. */
-  @setting(own.values) values!: string;
+  @setting(own) values!: string;
   /** Runs for each value of a sweep, counting up from the diagram's seed. */
-  @setting(own.seeds) seeds!: number;
+  @setting(own) seeds!: number;
   /**
    * The story time at which a sweep measures. Without it, runs skip the timed actions and are measured at their end.
    */
-  @setting(own.time) time!: number;
+  @setting(own) time!: number;
   /** Title and accessible name. */
-  @setting(own.label) label!: string;
+  @setting(own) label!: string;
   /** `auto` follows the page, or the diagram if the chart is a strip. */
-  @setting(own.theme) theme!: string;
+  @setting(own) theme!: string;
 
   protected readonly slug = 'chart';
   protected readonly mostSources = mostDiagrams;

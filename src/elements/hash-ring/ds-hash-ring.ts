@@ -4,6 +4,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './hash-ring.concept.ts';
 import { settings as own } from '../../models/hash-ring/settings.ts';
 import type { readouts } from './hash-ring.words.ts';
@@ -30,36 +31,36 @@ import type { readouts } from './hash-ring.words.ts';
  * @cssprop [--ds-owner-3=#9A78FF] - Colour of the third server.
  * @cssprop [--ds-owner-4=#E0559C] - Colour of the fourth server.
  */
-export class DsHashRing extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts> {
+export class DsHashRing
+  extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
-  /** Number of servers. Changing it adds servers, or removes those with the highest ids. Range: 0–64. */
-  @setting(own.servers) servers!: number;
-  /** Tokens per server of weight 1. Reduced if the total would exceed 16,384. Range: 1–1,024. */
-  @setting(own.vnodes) vnodes!: number;
-  /** Number of keys. Range: 0–10,000. */
-  @setting(own.keys) keys!: number;
+  /** Number of servers. Changing it adds servers, or removes those with the highest ids. */
+  @setting(own) servers!: number;
+  /** Tokens per server of weight 1. Reduced if the total would exceed 16,384. */
+  @setting(own) vnodes!: number;
+  /** Number of keys. */
+  @setting(own) keys!: number;
   /** How keys are assigned to servers. `modulo` is hash mod N, and `bounded` is the ring with bounded loads. */
-  @setting(own.algorithm) algorithm!: string;
+  @setting(own) algorithm!: string;
   /** A second algorithm to run on the same keys, to compare how many keys each one moves. */
-  @setting(own.compare) compare!: string;
+  @setting(own) compare!: string;
   /**
    * Hash function for tokens and keys: `murmur3` (x86, 32-bit), `fnv1a` or `md5` (first four bytes, little-endian).
    * Ignored by `rendezvous` (always murmur3), `jump` (murmur3 x64 128) and `slots` (CRC16).
    */
-  @setting(own.hash) hash!: string;
-  /** Distinct servers that store each key, capped at the number of servers. Range: 1–7. */
-  @setting(own.replicas) replicas!: number;
+  @setting(own) hash!: string;
+  /** Distinct servers that store each key, capped at the number of servers. */
+  @setting(own) replicas!: number;
   /** Server weights, in order, which scale their token counts. Missing weights are 1. Ignored by `modulo`, `jump` and `slots`. */
-  @setting(own.weights) weights!: string;
+  @setting(own) weights!: string;
   /** For `bounded`, the maximum load as a multiple of a server's fair share. */
-  @setting(own.loadFactor) loadFactor!: number;
-  /** Zipf exponent for key popularity. At 0, all keys are equally popular. Range: 0–2. */
-  @setting(own.keySkew) keySkew!: number;
-  /**
-   * Approximate number of random lookups per simulated second. With 0, only the `lookup` action triggers one. Range:
-   * 0–4.
-   */
-  @setting(own.lookupRate) lookupRate!: number;
+  @setting(own) loadFactor!: number;
+  /** Zipf exponent for key popularity. At 0, all keys are equally popular. */
+  @setting(own) keySkew!: number;
+  /** Approximate number of random lookups per simulated second. With 0, only the `lookup` action triggers one. */
+  @setting(own) lookupRate!: number;
 }
 
 export type HashRingReadouts = ReadoutsOf<typeof readouts>;

@@ -3,6 +3,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './load-balancer.concept.ts';
 import { settings as own } from '../../models/load-balancer/settings.ts';
 import type { readouts } from './load-balancer.words.ts';
@@ -20,64 +21,66 @@ import type { readouts } from './load-balancer.words.ts';
  * @cssprop [--ds-follower=#38CDEB] - Colour of backends and responses.
  * @cssprop [--ds-fail=#FF5A68] - Colour of failed probes and errors.
  */
-export class DsLoadBalancer extends DsDiagram<LoadBalancerConfig, LoadBalancerState, LoadBalancerReadouts> {
+export class DsLoadBalancer
+  extends DsDiagram<LoadBalancerConfig, LoadBalancerState, LoadBalancerReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
-  /** Number of backends. Range: 0–16. */
-  @setting(own.backends) backends!: number;
+  /** Number of backends. */
+  @setting(own) backends!: number;
   /** How a backend is chosen. */
-  @setting(own.algorithm) algorithm!: string;
-  /** Integer weight of each backend; the last value repeats. A weight of 0 gets no traffic, unless all weights are 0. Range: 0–256. */
-  @setting(own.weights) weights!: string;
-  /** Concurrent requests that each backend can process; the last value repeats. Range: 1–1000. */
-  @setting(own.capacity) capacity!: string;
+  @setting(own) algorithm!: string;
+  /** Integer weight of each backend; the last value repeats. A weight of 0 gets no traffic, unless all weights are 0. */
+  @setting(own) weights!: string;
+  /** Concurrent requests that each backend can process; the last value repeats. */
+  @setting(own) capacity!: string;
   /** Mean processing time on each backend, exponentially distributed. */
-  @setting(own.serviceTime) serviceTime!: string;
-  /** Total requests per simulated second, arriving at random. Range: 0–200. */
-  @setting(own.requestRate) requestRate!: number;
-  /** Number of clients. Range: 1–24. */
-  @setting(own.clients) clients!: number;
-  /** Fraction of requests that stay open 20 times longer. Range: 0–1. */
-  @setting(own.longLived) longLived!: number;
-  /** Maximum queue length at each backend. Range: 0–100. */
-  @setting(own.queue) queue!: number;
+  @setting(own) serviceTime!: string;
+  /** Total requests per simulated second, arriving at random. */
+  @setting(own) requestRate!: number;
+  /** Number of clients. */
+  @setting(own) clients!: number;
+  /** Fraction of requests that stay open 20 times longer. */
+  @setting(own) longLived!: number;
+  /** Maximum queue length at each backend. */
+  @setting(own) queue!: number;
   /**
    * Other backends to try after a refusal or timeout. By default, nginx tries all of them and HAProxy responds with 503.
-   * Range: 0–15.
    */
-  @setting(own.retries) retries!: number;
+  @setting(own) retries!: number;
   /**
    * Layer 4 sees only addresses and ports, and ignores `routes` and `sticky` with a warning. Layer 7 also sees paths,
    * cookies and status codes.
    */
-  @setting(own.layer) layer!: string;
+  @setting(own) layer!: string;
   /** Layer 7 routes, such as `/api:b1+b2 /x:b3`. The longest matching prefix wins. */
-  @setting(own.routes) routes!: string;
+  @setting(own) routes!: string;
   /** Sets a cookie that keeps each client on the same backend. Layer 7 only. */
-  @setting(own.sticky) sticky!: boolean;
+  @setting(own) sticky!: boolean;
   /** Path requested by health checks. */
-  @setting(own.healthPath) healthPath!: string;
-  /** Time between health checks. Range: 1 ms–1 h. */
-  @setting(own.healthInterval) healthInterval!: number;
+  @setting(own) healthPath!: string;
+  /** Time between health checks. */
+  @setting(own) healthInterval!: number;
   /** Health check timeout, capped at `health-interval`. */
-  @setting(own.healthTimeout) healthTimeout!: number;
-  /** Consecutive failed health checks that take a backend out of rotation. Range: 1–10. */
-  @setting(own.unhealthyAfter) unhealthyAfter!: number;
-  /** Consecutive successful health checks that put a backend back in rotation. Range: 1–10. */
-  @setting(own.healthyAfter) healthyAfter!: number;
-  /** Consecutive failed requests that take a backend out of rotation. 0 disables this. Range: 0–100. */
-  @setting(own.passiveErrors) passiveErrors!: number;
+  @setting(own) healthTimeout!: number;
+  /** Consecutive failed health checks that take a backend out of rotation. */
+  @setting(own) unhealthyAfter!: number;
+  /** Consecutive successful health checks that put a backend back in rotation. */
+  @setting(own) healthyAfter!: number;
+  /** Consecutive failed requests that take a backend out of rotation. 0 disables this. */
+  @setting(own) passiveErrors!: number;
   /** Time for a new or recovered backend to ramp up to its full share. 0 disables this. */
-  @setting(own.slowStart) slowStart!: number;
+  @setting(own) slowStart!: number;
   /** Time limit for draining a backend. At 0, the `drain` action has no limit and `remove` closes connections immediately. */
-  @setting(own.drain) drain!: number;
-  /** Number of load balancers. Each counts only its own connections. Range: 1–3. */
-  @setting(own.balancers) balancers!: number;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) drain!: number;
+  /** Number of load balancers. Each counts only its own connections. */
+  @setting(own) balancers!: number;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
 }
 
 export type LoadBalancerReadouts = ReadoutsOf<typeof readouts>;

@@ -3,6 +3,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './message-queue.concept.ts';
 import { settings as own } from '../../models/message-queue/settings.ts';
 import type { readouts } from './message-queue.words.ts';
@@ -22,72 +23,75 @@ import type { readouts } from './message-queue.words.ts';
  * @cssprop [--ds-replica=#9A78FF] - Colour of the second group.
  * @cssprop [--ds-fail=#FF5A68] - Colour of cuts, losses and dead letters.
  */
-export class DsMessageQueue extends DsDiagram<QueueConfig, QueueState, MessageQueueReadouts> {
+export class DsMessageQueue
+  extends DsDiagram<QueueConfig, QueueState, MessageQueueReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /** A `stream` is a log that each group reads at its own offset. A `queue` deletes each message once it is acknowledged. */
-  @setting(own.mode) mode!: string;
+  @setting(own) mode!: string;
   /** Name of the topic or queue. */
-  @setting(own.topic) topic!: string;
-  /** Number of brokers. Range: 1–7. */
-  @setting(own.brokers) brokers!: number;
-  /** Number of topic partitions. Up to 12 are drawn as lanes, and more as bands. Range: 1–256. */
-  @setting(own.partitions) partitions!: number;
+  @setting(own) topic!: string;
+  /** Number of brokers. */
+  @setting(own) brokers!: number;
+  /** Number of topic partitions. Up to 12 are drawn as lanes, and more as bands. */
+  @setting(own) partitions!: number;
   /** Replicas per partition, capped at `brokers`. */
-  @setting(own.replicationFactor) replicationFactor!: number;
+  @setting(own) replicationFactor!: number;
   /** In-sync replicas required to accept a write with `acks="all"`, capped at `replication-factor`. */
-  @setting(own.minInsyncReplicas) minInsyncReplicas!: number;
+  @setting(own) minInsyncReplicas!: number;
   /**
    * Whether producers wait for `all` in-sync replicas, the leader (`1`) or nothing (`0`). At-most-once delivery uses `0`,
    * and exactly-once uses `all`. With `all`, producers are idempotent, so retries create no duplicates.
    */
-  @setting(own.acks) acks!: string;
+  @setting(own) acks!: string;
   /** The delivery guarantee. It controls how producers send, when consumers commit and whether they use transactions. */
-  @setting(own.delivery) delivery!: string;
-  /** Number of producers. Range: 0–6. */
-  @setting(own.producers) producers!: number;
+  @setting(own) delivery!: string;
+  /** Number of producers. */
+  @setting(own) producers!: number;
   /**
    * Up to 8 consumer groups of up to 16 members, each written as `name:members`. Append `@earliest` or `@latest` (the
    * default) to set where a group without committed offsets starts.
    */
-  @setting(own.groups) groups!: string;
+  @setting(own) groups!: string;
   /** How a group assigns partitions: in contiguous ranges, in rotation, or by moving as few as possible. */
-  @setting(own.assignor) assignor!: string;
+  @setting(own) assignor!: string;
   /** How a record's partition is chosen: in rotation, by the murmur2 hash of its key, or unchanged until a batch is full. */
-  @setting(own.partitioner) partitioner!: string;
-  /** Total records produced per simulated second. Range: 0–100. */
-  @setting(own.produceRate) produceRate!: number;
+  @setting(own) partitioner!: string;
+  /** Total records produced per simulated second. */
+  @setting(own) produceRate!: number;
   /** Time that a consumer takes to process one record. */
-  @setting(own.processTime) processTime!: number;
+  @setting(own) processTime!: number;
   /** Whether consumers commit `after` processing, `before` it or periodically (`auto`). The default depends on `delivery`. */
-  @setting(own.commit) commit!: string;
+  @setting(own) commit!: string;
   /** Time between commits with `commit="auto"`. */
-  @setting(own.autoCommitInterval) autoCommitInterval!: number;
-  /** How long committed records are kept. Kafka's default is 7 days. Range: 1 s–24 h. */
-  @setting(own.retention) retention!: number;
+  @setting(own) autoCommitInterval!: number;
+  /** How long committed records are kept. Kafka's default is 7 days. */
+  @setting(own) retention!: number;
   /** Keeps the newest record of each key and removes older ones. */
-  @setting(own.compaction) compaction!: boolean;
-  /** Time without a heartbeat before a group removes a member, or a queue closes a connection. Range: 1 s–1 h. */
-  @setting(own.sessionTimeout) sessionTimeout!: number;
-  /** Time without a heartbeat before the controller considers a broker dead. Range: 0.5 s–1 h. */
-  @setting(own.brokerSession) brokerSession!: number;
-  /** How long a follower can lag before it is removed from the in-sync replicas. Range: 0.5 s–1 h. */
-  @setting(own.replicaLag) replicaLag!: number;
+  @setting(own) compaction!: boolean;
+  /** Time without a heartbeat before a group removes a member, or a queue closes a connection. */
+  @setting(own) sessionTimeout!: number;
+  /** Time without a heartbeat before the controller considers a broker dead. */
+  @setting(own) brokerSession!: number;
+  /** How long a follower can lag before it is removed from the in-sync replicas. */
+  @setting(own) replicaLag!: number;
   /** Lets the controller elect an out-of-sync replica if no other is available. */
-  @setting(own.uncleanElection) uncleanElection!: boolean;
-  /** In a queue, how long a delivered message stays hidden before it can be redelivered. Range: 0.1 s–12 h. */
-  @setting(own.visibilityTimeout) visibilityTimeout!: number;
-  /** Deliveries, or processing attempts in a stream, before a message is dead-lettered. Range: 1–1000. */
-  @setting(own.maxDeliveries) maxDeliveries!: number;
-  /** In a queue, the maximum number of unacknowledged messages per consumer. Range: 1–100. */
-  @setting(own.prefetch) prefetch!: number;
+  @setting(own) uncleanElection!: boolean;
+  /** In a queue, how long a delivered message stays hidden before it can be redelivered. */
+  @setting(own) visibilityTimeout!: number;
+  /** Deliveries, or processing attempts in a stream, before a message is dead-lettered. */
+  @setting(own) maxDeliveries!: number;
+  /** In a queue, the maximum number of unacknowledged messages per consumer. */
+  @setting(own) prefetch!: number;
   /** In a queue, whether the broker pushes messages as in RabbitMQ, or consumers poll as in SQS. */
-  @setting(own.receive) receive!: string;
+  @setting(own) receive!: string;
   /** One-way latency of each message. */
-  @setting(own.latency) latency!: number;
+  @setting(own) latency!: number;
   /** Maximum random delay added to the latency, uniformly distributed. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
 }
 
 export type MessageQueueReadouts = ReadoutsOf<typeof readouts>;

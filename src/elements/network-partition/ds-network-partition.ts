@@ -4,6 +4,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './network-partition.concept.ts';
 import { settings as own } from '../../models/network-partition/settings.ts';
 import type { readouts } from './network-partition.words.ts';
@@ -24,47 +25,50 @@ import type { readouts } from './network-partition.words.ts';
  * @cssprop [--ds-leader=#F6B93B] - Colour of crowns.
  * @cssprop [--ds-fail=#FF5A68] - Colour of the partition and lost messages.
  */
-export class DsNetworkPartition extends DsDiagram<PartitionConfig, PartitionState, NetworkPartitionReadouts> {
+export class DsNetworkPartition
+  extends DsDiagram<PartitionConfig, PartitionState, NetworkPartitionReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
-  /** Number of nodes. Range: 2–9. */
-  @setting(own.nodes) nodes!: number;
+  /** Number of nodes. */
+  @setting(own) nodes!: number;
   /** Sides of the partition, by id (`n1,n2|n3,n4`) or size (`2|2`). Unlisted nodes join the last side. Defaults to two halves. */
-  @setting(own.partition) partition!: string;
+  @setting(own) partition!: string;
   /** When the partition starts. */
-  @setting(own.partitionAt) partitionAt!: number;
+  @setting(own) partitionAt!: number;
   /** When the partition heals. */
-  @setting(own.healAt) healAt!: number;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) healAt!: number;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
   /**
    * `full` blocks all messages between the sides, and `one-way` blocks only those from the first side. With `partial`,
    * one node still reaches all others. `flapping` repeatedly cuts and heals.
    */
-  @setting(own.kind) kind!: string;
+  @setting(own) kind!: string;
   /**
    * Who can accept writes: any side that has lost contact with the primary (`dual-primary`), the majority (`quorum`), the
    * side that powers off the other (`stonith`), or the lock holder (`fencing-token`).
    */
-  @setting(own.policy) policy!: string;
+  @setting(own) policy!: string;
   /**
    * How to handle concurrent versions: keep the latest timestamp (`lww`), keep both (`siblings`), merge by data type
    * (`crdt`) or merge in the application (`app`).
    */
-  @setting(own.resolve) resolve!: string;
+  @setting(own) resolve!: string;
   /** The data type of every value with `resolve="crdt"`. */
-  @setting(own.crdt) crdt!: string;
+  @setting(own) crdt!: string;
   /** Clock offset of each node, such as `0 0 -2s`; the last value repeats. */
-  @setting(own.clockSkew) clockSkew!: string;
-  /** Time without a heartbeat before a node is considered dead. Four heartbeats are sent in this time. Range: 4 ms–60 s. */
-  @setting(own.detectTimeout) detectTimeout!: number;
-  /** How long the lock is valid without renewal. Range: 3 ms–1 h. */
-  @setting(own.lease) lease!: number;
-  /** Writes per simulated second from each side's client. Range: 0–50. */
-  @setting(own.writeRate) writeRate!: number;
+  @setting(own) clockSkew!: string;
+  /** Time without a heartbeat before a node is considered dead. Four heartbeats are sent in this time. */
+  @setting(own) detectTimeout!: number;
+  /** How long the lock is valid without renewal. */
+  @setting(own) lease!: number;
+  /** Writes per simulated second from each side's client. */
+  @setting(own) writeRate!: number;
 }
 
 export type NetworkPartitionReadouts = ReadoutsOf<typeof readouts>;

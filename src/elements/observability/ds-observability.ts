@@ -3,6 +3,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './observability.concept.ts';
 import { settings as own } from '../../models/observability/settings.ts';
 import type { readouts } from './observability.words.ts';
@@ -29,32 +30,35 @@ import type { readouts } from './observability.words.ts';
  * @cssprop [--ds-owner-4=#E0559C] - Colour of spans and the highlighted trace.
  * @cssprop [--ds-fail=#FF5A68] - Colour of errors.
  */
-export class DsObservability extends DsDiagram<ObservabilityConfig, ObservabilityState, ObservabilityReadouts> {
+export class DsObservability
+  extends DsDiagram<ObservabilityConfig, ObservabilityState, ObservabilityReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /** From 2 to 12 service names. The first receives requests, and the others form a call tree below it. */
-  @setting(own.services) services!: string;
-  /** Requests per simulated second, arriving at random. Range: 0–100. */
-  @setting(own.requestRate) requestRate!: number;
-  /** Fraction of requests that fail in one of the services. Range: 0–1. */
-  @setting(own.errorRate) errorRate!: number;
-  /** Head sampling rate: the fraction of traces that the root service chooses to record. Range: 0–1. */
-  @setting(own.sampling) sampling!: number;
+  @setting(own) services!: string;
+  /** Requests per simulated second, arriving at random. */
+  @setting(own) requestRate!: number;
+  /** Fraction of requests that fail in one of the services. */
+  @setting(own) errorRate!: number;
+  /** Head sampling rate: the fraction of traces that the root service chooses to record. */
+  @setting(own) sampling!: number;
   /** Makes the collector keep traces that have errors, are slow (over 300 ms) or either, plus 5% of the rest. `none` keeps all. */
-  @setting(own.tailSampling) tailSampling!: string;
+  @setting(own) tailSampling!: string;
   /** Labels on the request counter and their cardinalities, up to 10,000 combinations. Changing them resets the counters. */
-  @setting(own.labels) labels!: string;
+  @setting(own) labels!: string;
   /** `json` log lines include the trace and span ids; `text` lines do not. */
-  @setting(own.logFormat) logFormat!: string;
+  @setting(own) logFormat!: string;
   /** Which signals to show. The property is named `signals`, because `focus()` is a built-in method. */
-  @setting(own.signals) signals!: string;
+  @setting(own) signals!: string;
   /** Omits exemplars, which link histogram buckets to traces. */
-  @setting(own.noExemplars) noExemplars!: boolean;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) noExemplars!: boolean;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
 }
 
 export type ObservabilityReadouts = ReadoutsOf<typeof readouts>;

@@ -8,6 +8,7 @@ import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import type { SelectDetail } from '../base/events.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { islandOf, islands } from './islands.ts';
 import { concept } from './overview.concept.ts';
 import { settings as own } from '../../models/overview/settings.ts';
@@ -90,34 +91,37 @@ const heroStyles = css`
  * @cssprop [--ds-leader=#F6B93B] - Colour of the leader.
  * @cssprop [--ds-fail=#FF5A68] - Colour of suspected machines and rejected requests.
  */
-export class DsOverview extends DsDiagram<OverviewConfig, OverviewState, OverviewReadouts> {
+export class DsOverview
+  extends DsDiagram<OverviewConfig, OverviewState, OverviewReadouts>
+  implements SettingProperties<typeof own>
+{
   static override styles = [...DsDiagram.styles, heroStyles];
 
   protected override readonly concept = concept;
-  /** Number of machines. Above 64, each island shows a count. Range: 4–400. */
-  @setting(own.nodes) nodes!: number;
-  /** Number of regions. Range: 1–8. */
-  @setting(own.regions) regions!: number;
-  /** Neighbours that each machine sends heartbeats to. Must be less than `nodes`. Range: 1–12. */
-  @setting(own.degree) degree!: number;
+  /** Number of machines. Above 64, each island shows a count. */
+  @setting(own) nodes!: number;
+  /** Number of regions. */
+  @setting(own) regions!: number;
+  /** Neighbours that each machine sends heartbeats to. Must be less than `nodes`. */
+  @setting(own) degree!: number;
   /** Mean time to failure of a machine. */
-  @setting(own.mttf) mttf!: number;
+  @setting(own) mttf!: number;
   /** Mean time to repair. */
-  @setting(own.mttr) mttr!: number;
-  /** Replicas of each key, capped at `nodes`. Range: 1–7. */
-  @setting(own.replicas) replicas!: number;
-  /** Requests per simulated second. Range: 0–200. */
-  @setting(own.requestRate) requestRate!: number;
-  /** Time between a machine's heartbeats. Range: 10 ms–1 h. */
-  @setting(own.heartbeat) heartbeat!: number;
-  /** Time without a heartbeat before a neighbour is suspected. Range: 0–1 h. */
-  @setting(own.suspectAfter) suspectAfter!: number;
-  /** One-way latency of each message. Range: 0–1 min. */
-  @setting(own.latency) latency!: number;
+  @setting(own) mttr!: number;
+  /** Replicas of each key, capped at `nodes`. */
+  @setting(own) replicas!: number;
+  /** Requests per simulated second. */
+  @setting(own) requestRate!: number;
+  /** Time between a machine's heartbeats. */
+  @setting(own) heartbeat!: number;
+  /** Time without a heartbeat before a neighbour is suspected. */
+  @setting(own) suspectAfter!: number;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
   /** Maximum random delay added to the latency, uniformly distributed. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
 
   constructor() {
     super();

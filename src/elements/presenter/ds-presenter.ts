@@ -6,6 +6,7 @@ import { define } from '../base/page/define.ts';
 import { diagramWithId } from '../base/page/find-diagram.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { strings, presenterMessages } from '../../story/languages/en/presenter.ts';
@@ -54,15 +55,15 @@ const advice = defineMessages(presenterMessages);
  * @csspart note - The text of the current note.
  * @csspart error - Error messages.
  */
-export class DsPresenter extends Companion {
+export class DsPresenter extends Companion implements SettingProperties<typeof own> {
   static override styles = presenterStyles;
 
   /** Ids of the diagrams to present, in order, separated by spaces. Defaults to all diagrams on the page. */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** The button's text. Defaults to “Present”. */
-  @setting(own.label) label!: string;
+  @setting(own) label!: string;
   /** `auto` follows the background of the page. */
-  @setting(own.theme) theme!: string;
+  @setting(own) theme!: string;
 
   protected readonly slug = 'presenter';
   readonly #linked = new LinkedDiagrams(

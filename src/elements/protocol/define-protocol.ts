@@ -45,7 +45,7 @@ function diagramClass(tag: string, definition: unknown): CustomElementConstructo
       super.connectedCallback();
     }
   }
-  for (const [name, spec] of Object.entries(concept.settings)) setting(spec)(ProtocolDiagram.prototype, name);
+  for (const name of Object.keys(concept.settings)) setting(concept.settings)(ProtocolDiagram.prototype, name);
   return ProtocolDiagram;
 }
 

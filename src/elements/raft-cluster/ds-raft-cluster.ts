@@ -3,6 +3,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './raft-cluster.concept.ts';
 import { settings as own } from '../../models/raft-cluster/settings.ts';
 import type { readouts } from './raft-cluster.words.ts';
@@ -20,49 +21,52 @@ import type { readouts } from './raft-cluster.words.ts';
  * @cssprop [--ds-replica=#9A78FF] - Colour of candidates and votes.
  * @cssprop [--ds-fail=#FF5A68] - Colour of cuts and lost messages.
  */
-export class DsRaftCluster extends DsDiagram<ClusterConfig, ClusterState, RaftClusterReadouts> {
+export class DsRaftCluster
+  extends DsDiagram<ClusterConfig, ClusterState, RaftClusterReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /**
    * Number of voting servers. Four tolerate no more crashes than three. Changing it during a run starts a membership
-   * change. Range: 1–9.
+   * change.
    */
-  @setting(own.nodes) nodes!: number;
+  @setting(own) nodes!: number;
   /**
    * Minimum and maximum election timeout. Each timeout is drawn at random from this range, which resolves split votes.
-   * Reversed bounds are swapped, with a warning. Range: 10 ms–60 s.
+   * Reversed bounds are swapped, with a warning.
    */
-  @setting(own.electionTimeout) electionTimeout!: string;
-  /** Time between heartbeats. If it is not below the minimum election timeout, half of that timeout is used. Range: 1 ms–60 s. */
-  @setting(own.heartbeat) heartbeat!: number;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. It can reorder messages. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
-  /** Client writes per simulated second. Range: 0–100. */
-  @setting(own.clientRate) clientRate!: number;
-  /** Maximum entries per AppendEntries message. Range: 1–64. */
-  @setting(own.batch) batch!: number;
+  @setting(own) electionTimeout!: string;
+  /** Time between heartbeats. If it is not below the minimum election timeout, half of that timeout is used. */
+  @setting(own) heartbeat!: number;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. It can reorder messages. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
+  /** Client writes per simulated second. */
+  @setting(own) clientRate!: number;
+  /** Maximum entries per AppendEntries message. */
+  @setting(own) batch!: number;
   /** Makes a server check that it could win an election before it increments its term. */
-  @setting(own.preVote) preVote!: boolean;
+  @setting(own) preVote!: boolean;
   /**
    * Makes a leader step down if it has not heard from a majority within the minimum election timeout. Servers that have
    * heard from a leader within that time reject vote requests.
    */
-  @setting(own.checkQuorum) checkQuorum!: boolean;
+  @setting(own) checkQuorum!: boolean;
   /**
    * How reads are served. `read-index` confirms leadership with a majority. `lease` responds locally while no other
    * leader can be elected, and implies `check-quorum`. `log` appends the read as an entry. `stale` lets any server
    * respond from its local state.
    */
-  @setting(own.reads) reads!: string;
-  /** Number of non-voting servers that receive the log. Range: 0–3. */
-  @setting(own.learners) learners!: number;
-  /** Applied entries after which the log is compacted into a snapshot. 0 disables snapshots. Range: 0–10,000. */
-  @setting(own.snapshotAfter) snapshotAfter!: number;
+  @setting(own) reads!: string;
+  /** Number of non-voting servers that receive the log. */
+  @setting(own) learners!: number;
+  /** Applied entries after which the log is compacted into a snapshot. 0 disables snapshots. */
+  @setting(own) snapshotAfter!: number;
   /** Partitions the network as soon as it is set, as in `n1,n2|n3,n4,n5`. Removing it heals the partition. */
-  @setting(own.partition) partition!: string;
+  @setting(own) partition!: string;
 }
 
 export type RaftClusterReadouts = ReadoutsOf<typeof readouts>;

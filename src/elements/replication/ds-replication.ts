@@ -3,6 +3,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import type { readouts as peerReadouts } from './peers.words.ts';
 import { concept } from './replication.concept.ts';
 import { settings as own } from '../../models/replication/settings.ts';
@@ -22,55 +23,58 @@ import type { readouts } from './replication.words.ts';
  * @cssprop [--ds-client=#4E8CFF] - Colour of the client.
  * @cssprop [--ds-fail=#FF5A68] - Colour of lag, of writes at risk and of cuts.
  */
-export class DsReplication extends DsDiagram<StrategyConfig, StrategyState, ReplicationReadouts> {
+export class DsReplication
+  extends DsDiagram<StrategyConfig, StrategyState, ReplicationReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /**
    * `async` confirms a write without waiting for replicas, `semi-sync` waits for one, and `sync` waits for all or for
    * `standbys`. With `multi-leader`, every server accepts and forwards writes. `leaderless` uses quorums.
    */
-  @setting(own.mode) mode!: string;
+  @setting(own) mode!: string;
   /**
    * Number of replicas, excluding the primary. At 0, `sync` and `semi-sync` block. For `multi-leader` and `leaderless`,
-   * the total number of servers, at least 1. Range: 0–8.
+   * the total number of servers, at least 1.
    */
-  @setting(own.replicas) replicas!: number;
+  @setting(own) replicas!: number;
   /**
    * Acknowledgements required for a write, overriding `standbys` and `mode`. A value above `replicas` blocks writes, with
-   * a warning. Range: 0–8.
+   * a warning.
    */
-  @setting(own.acks) acks!: number;
+  @setting(own) acks!: number;
   /** When a replica's acknowledgement counts: once the record is `received`, `flushed` to disk, or `applied` and readable. */
-  @setting(own.ackAt) ackAt!: string;
+  @setting(own) ackAt!: string;
   /** How long a write waits before the primary falls back to `async`. Defaults to 10 s for `semi-sync`, otherwise `never`. */
-  @setting(own.degradeAfter) degradeAfter!: number;
-  /** Client writes per simulated second. Range: 0–100. */
-  @setting(own.writeRate) writeRate!: number;
+  @setting(own) degradeAfter!: number;
+  /** Client writes per simulated second. */
+  @setting(own) writeRate!: number;
   /** One-way latency to each replica; the last value repeats. */
-  @setting(own.latency) latency!: string;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. They are retransmitted after a timeout. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) latency!: string;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. They are retransmitted after a timeout. */
+  @setting(own) loss!: number;
   /** The replicas that a synchronous primary waits for, such as `all`, `first 2` (by id) or `any 2`. The default depends on `mode`. */
-  @setting(own.standbys) standbys!: string;
+  @setting(own) standbys!: string;
   /** Time to flush to disk on each replica; the last value repeats. The primary uses the first. */
-  @setting(own.flushTime) flushTime!: string;
+  @setting(own) flushTime!: string;
   /** Time for a flushed record to become readable on each replica; the last value repeats. */
-  @setting(own.applyTime) applyTime!: string;
+  @setting(own) applyTime!: string;
   /** `manual` waits for the `promote` action. `auto` promotes the most up-to-date replica after `failover-after`. */
-  @setting(own.failover) failover!: string;
-  /** Time without contact before the primary is considered dead. Range: 10 ms–1 h. */
-  @setting(own.failoverAfter) failoverAfter!: number;
+  @setting(own) failover!: string;
+  /** Time without contact before the primary is considered dead. */
+  @setting(own) failoverAfter!: number;
   /** Stops the old primary during a failover, so that two primaries never accept writes at once. */
-  @setting(own.fencing) fencing!: boolean;
+  @setting(own) fencing!: boolean;
   /** Where the client reads back its own writes. */
-  @setting(own.readFrom) readFrom!: string;
-  /** For `leaderless`, the number of servers that a read queries. 0 means a majority. Range: 0–8. */
-  @setting(own.readQuorum) readQuorum!: number;
-  /** For `leaderless`, the number of servers that must store a write. 0 means a majority. Range: 0–8. */
-  @setting(own.writeQuorum) writeQuorum!: number;
+  @setting(own) readFrom!: string;
+  /** For `leaderless`, the number of servers that a read queries. 0 means a majority. */
+  @setting(own) readQuorum!: number;
+  /** For `leaderless`, the number of servers that must store a write. 0 means a majority. */
+  @setting(own) writeQuorum!: number;
   /** For `multi-leader` and `leaderless`, whether to keep the latest of two concurrent versions (`lww`) or both (`siblings`). */
-  @setting(own.resolve) resolve!: string;
+  @setting(own) resolve!: string;
 }
 
 /** Which readouts exist depends on the mode. Check `mode` to narrow the type. */

@@ -8,6 +8,7 @@ import type { Table } from '../../story/concept.ts';
 import type { Notation } from '../../story/notation.ts';
 import { define } from '../base/page/define.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { BackgroundReplay } from './background-replay.ts';
 import { keyOf, summaryOf, tableOf } from './descriptions.ts';
 import { naturalHeight, phoneWidth } from './frame.ts';
@@ -62,7 +63,7 @@ function axisOf({ frame, excerpt }: Sheet): TimeAxis {
  * @csspart table - The data table.
  * @csspart error - Messages about invalid attributes.
  */
-export class DsSequence extends TimeView {
+export class DsSequence extends TimeView implements SettingProperties<typeof own> {
   static override styles: CSSResultGroup = [
     TimeView.styles,
     pickerStyles,
@@ -80,19 +81,19 @@ export class DsSequence extends TimeView {
   ];
 
   /** The id of the diagram. Not needed inside one. */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** Start of a fixed window. Without `from` and `until`, the window follows the playhead. */
-  @setting(own.from) from!: number;
+  @setting(own) from!: number;
   /** End of a fixed window, which may contain up to 2,000 messages. */
-  @setting(own.until) until!: number;
+  @setting(own) until!: number;
   /** Names or ids of up to 24 lifelines to show, in order, separated by spaces or commas. */
-  @setting(own.nodes) nodes!: string;
+  @setting(own) nodes!: string;
   /** Which way time runs. `auto` is `right`, except on a phone when the diagram is hidden or not next to the sequence. */
-  @setting(own.direction) direction!: string;
+  @setting(own) direction!: string;
   /** Accessible name. Defaults to “Sequence diagram”. */
-  @setting(own.label) label!: string;
+  @setting(own) label!: string;
   /** `auto` follows the surrounding diagram or page. */
-  @setting(own.theme) theme!: string;
+  @setting(own) theme!: string;
 
   protected readonly slug = 'sequence';
   protected readonly mostSources = 1;

@@ -4,6 +4,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { define } from '../base/page/define.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './service-mesh.concept.ts';
 import { settings as own } from '../../models/service-mesh/settings.ts';
 import type { readouts } from './service-mesh.words.ts';
@@ -26,57 +27,60 @@ import type { readouts } from './service-mesh.words.ts';
  * @cssprop [--ds-fail=#FF5A68] - Colour of errors.
  * @cssprop [--ds-idle=#7C879C] - Colour of ejected hosts.
  */
-export class DsServiceMesh extends DsDiagram<ServiceMeshConfig, ServiceMeshState, ServiceMeshReadouts> {
+export class DsServiceMesh
+  extends DsDiagram<ServiceMeshConfig, ServiceMeshState, ServiceMeshReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /** From 2 to 10 service names. */
-  @setting(own.services) services!: string;
+  @setting(own) services!: string;
   /** `sidecar` runs a proxy next to each host. `ambient` runs a ztunnel on each machine and one waypoint. */
-  @setting(own.mode) mode!: string;
+  @setting(own) mode!: string;
   /** Whether mutual TLS is required (`strict`), optional (`permissive`) or `off`. */
-  @setting(own.mtls) mtls!: string;
-  /** Lifetime of a workload certificate, which is renewed halfway through. Istio's default is 24 h. Range: 100 ms–24 h. */
-  @setting(own.certTtl) certTtl!: number;
+  @setting(own) mtls!: string;
+  /** Lifetime of a workload certificate, which is renewed halfway through. Istio's default is 24 h. */
+  @setting(own) certTtl!: number;
   /** `envoy` uses concurrency limits and outlier detection. `classic` has closed, open and half-open states. */
-  @setting(own.breaker) breaker!: string;
-  /** Maximum retries after a 5xx response, reset or connection failure. Range: 0–10. */
-  @setting(own.retries) retries!: number;
+  @setting(own) breaker!: string;
+  /** Maximum retries after a 5xx response, reset or connection failure. */
+  @setting(own) retries!: number;
   /** Base backoff interval. Retry k waits a random time below 2^k − 1 intervals, capped at 10 intervals. */
-  @setting(own.retryBackoff) retryBackoff!: number;
+  @setting(own) retryBackoff!: number;
   /** Maximum fraction of in-flight requests that can be retries, or `none`. Three concurrent retries are always allowed. */
-  @setting(own.retryBudget) retryBudget!: string;
+  @setting(own) retryBudget!: string;
   /** Timeout for a call, including all its retries. */
-  @setting(own.timeout) timeout!: number;
-  /** Maximum in-flight requests from a proxy to a version. Others fail immediately. Envoy's default is 1,024. Range: 1–1024. */
-  @setting(own.maxRequests) maxRequests!: number;
-  /** Maximum requests waiting for a connection. Others fail immediately. Envoy's default is 1,024. Range: 1–1024. */
-  @setting(own.maxPending) maxPending!: number;
-  /** Consecutive errors that eject a host or open a classic circuit breaker. Range: 1–100. */
-  @setting(own.outlierErrors) outlierErrors!: number;
+  @setting(own) timeout!: number;
+  /** Maximum in-flight requests from a proxy to a version. Others fail immediately. Envoy's default is 1,024. */
+  @setting(own) maxRequests!: number;
+  /** Maximum requests waiting for a connection. Others fail immediately. Envoy's default is 1,024. */
+  @setting(own) maxPending!: number;
+  /** Consecutive errors that eject a host or open a classic circuit breaker. */
+  @setting(own) outlierErrors!: number;
   /** Time between the sweeps that return ejected hosts. Envoy's default is 10 s. */
-  @setting(own.outlierInterval) outlierInterval!: number;
+  @setting(own) outlierInterval!: number;
   /**
    * Base ejection time, multiplied by the host's ejection count, up to 10. For a classic breaker, the time until it
    * becomes half-open. Envoy's default is 30 s.
    */
-  @setting(own.ejectionTime) ejectionTime!: number;
+  @setting(own) ejectionTime!: number;
   /** Maximum fraction of a version's hosts that can be ejected. A single host needs 100%. Envoy's default is 10%. */
-  @setting(own.maxEjection) maxEjection!: number;
+  @setting(own) maxEjection!: number;
   /** Traffic weights for up to four versions. If all are 0, traffic is split evenly. Naming a new version deploys it. */
-  @setting(own.split) split!: string;
+  @setting(own) split!: string;
   /** Routes requests with a header to a version, written as `header=value:version`. A quarter of requests carry the header. */
-  @setting(own.match) match!: string;
+  @setting(own) match!: string;
   /** Injects a delay into a fraction of calls, such as `400ms@10%`. */
-  @setting(own.faultDelay) faultDelay!: string;
+  @setting(own) faultDelay!: string;
   /** Injects an error into a fraction of calls, such as `503@10%`. */
-  @setting(own.faultAbort) faultAbort!: string;
-  /** Requests per simulated second, arriving at random. Range: 0–200. */
-  @setting(own.requestRate) requestRate!: number;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) faultAbort!: string;
+  /** Requests per simulated second, arriving at random. */
+  @setting(own) requestRate!: number;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
 }
 
 export type ServiceMeshReadouts = ReadoutsOf<typeof readouts>;

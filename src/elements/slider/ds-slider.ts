@@ -8,6 +8,7 @@ import { define } from '../base/page/define.ts';
 import { findParameter, parseValues, settingText, unitOf } from '../../story/run/parameters.ts';
 import type { Story } from '../../story/story.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import type { Parameter, ParameterTargets } from '../../story/parameter.ts';
 import { vars } from '../base/style/vars.ts';
 import { addDefaults } from '../../story/text/strings.ts';
@@ -43,30 +44,30 @@ interface Control {
  * @csspart input - The range input, checkbox, select or group of radio buttons.
  * @csspart error - Error messages.
  */
-export class DsSlider extends Attached {
+export class DsSlider extends Attached implements SettingProperties<typeof own> {
   static override styles = sliderStyles;
 
   /**
    * Ids of up to 4 diagrams, separated by spaces. Defaults to the enclosing diagram or the enclosing challenge's
    * diagram.
    */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** The setting, by its attribute name, such as `retries`. */
-  @setting(own.name) name!: string;
+  @setting(own) name!: string;
   /** The part or link of a `<ds-system>` that has the setting, such as `clients` or `api > postgres`. */
-  @setting(own.target) target!: string;
+  @setting(own) target!: string;
   /** Lowest value, such as `0` or `50ms`. Defaults to the setting's lower limit. */
-  @setting(own.min) min!: string;
+  @setting(own) min!: string;
   /** Highest value. Defaults to the setting's upper limit; a very wide range then gets a logarithmic track. */
-  @setting(own.max) max!: string;
+  @setting(own) max!: string;
   /** The increment between values. */
-  @setting(own.step) step!: string;
+  @setting(own) step!: string;
   /** The only values to offer, at most 24. Separate them with semicolons if they contain spaces. */
-  @setting(own.values) values!: string;
+  @setting(own) values!: string;
   /** One label for each value, separated by semicolons. The values are then shown as radio buttons. */
-  @setting(own.labels) labels!: string;
+  @setting(own) labels!: string;
   /** `auto` follows the page. */
-  @setting(own.theme) theme!: string;
+  @setting(own) theme!: string;
 
   protected readonly slug = 'slider';
   protected readonly mostSources = 4;

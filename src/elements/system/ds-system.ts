@@ -8,6 +8,7 @@ import { ownSheets } from '../base/ui/controls/custom-sheet.ts';
 import { fetchWords } from '../../story/languages/index.ts';
 import type { Story } from '../../story/story.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { beginAfter, loadDependenciesFor, loadDependenciesIn } from './dependencies.ts';
 import { settings as own } from './description.ts';
 import type { ExplainOptions, Explanation } from './explain/index.ts';
@@ -29,17 +30,20 @@ import type { readouts } from './system.words.ts';
  * @cssprop [--ds-warn=#FFC95C] - Colour of full or overloaded parts.
  * @cssprop [--ds-fail=#FF5A68] - Colour of failures.
  */
-export class DsSystem extends DsDiagram<SystemConfig, SystemState, SystemReadouts> {
+export class DsSystem
+  extends DsDiagram<SystemConfig, SystemState, SystemReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
   /**
    * The call graph. `a > b` means that a calls b, and `;` starts another chain. `b, c` calls both in sequence, `b + c`
    * calls them in parallel, and `b 90% | c 10%` picks one.
    */
-  @setting(own.flow) flow!: string;
+  @setting(own) flow!: string;
   /** The `<ds-node>`, `<ds-link>` and flowchart children, serialized as JSON for saved runs. Write the children instead. */
-  @setting(own.parts) parts!: string;
+  @setting(own) parts!: string;
   /** Overrides attributes of parts and links, as in `clients.retries=0; api>postgres.timeout=1s`. `<ds-slider>` sets it. */
-  @setting(own.overrides) overrides!: string;
+  @setting(own) overrides!: string;
 
   /** True while waiting for the flowchart parser. */
   #waits = false;

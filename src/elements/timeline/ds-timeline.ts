@@ -8,6 +8,7 @@ import { Visibility } from '../base/page/visibility.ts';
 import type { ModelEventDetail } from '../base/events.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { defineMessages } from '../../story/text/message.ts';
@@ -50,17 +51,17 @@ const advice = defineMessages(timelineMessages);
  * @csspart row - An event.
  * @csspart error - Error messages.
  */
-export class DsTimeline extends Companion {
+export class DsTimeline extends Companion implements SettingProperties<typeof own> {
   static override styles = timelineStyles;
 
   /** Ids of up to 16 diagrams, separated by spaces. The diagrams can be added, removed or replaced later. */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** Initially lists only milestones. The reader can change the filter. */
-  @setting(own.milestones) milestones!: boolean;
+  @setting(own) milestones!: boolean;
   /** Title and accessible name. Defaults to “Events”. */
-  @setting(own.label) label!: string;
+  @setting(own) label!: string;
   /** `auto` follows the background of the page. */
-  @setting(own.theme) theme!: string;
+  @setting(own) theme!: string;
 
   protected readonly slug = 'timeline';
   readonly #visibility = new Visibility(this, () => this.#soon());

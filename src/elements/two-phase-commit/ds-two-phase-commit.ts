@@ -5,6 +5,7 @@ import type { ReadoutsOf } from '../../story/concept.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { define } from '../base/page/define.ts';
 import { setting } from '../../story/settings/settings.ts';
+import type { SettingProperties } from '../../story/settings/settings.ts';
 import { concept } from './two-phase-commit.concept.ts';
 import type { readouts } from './two-phase-commit.words.ts';
 
@@ -23,30 +24,33 @@ import type { readouts } from './two-phase-commit.words.ts';
  * @cssprop [--ds-ok=#3ECF8E] - Colour of votes for a transaction, and of commits.
  * @cssprop [--ds-fail=#FF5A68] - Colour of votes against a transaction, and of aborts.
  */
-export class DsTwoPhaseCommit extends DsDiagram<TwoPhaseCommitConfig, TwoPhaseCommitState, TwoPhaseCommitReadouts> {
+export class DsTwoPhaseCommit
+  extends DsDiagram<TwoPhaseCommitConfig, TwoPhaseCommitState, TwoPhaseCommitReadouts>
+  implements SettingProperties<typeof own>
+{
   protected override readonly concept = concept;
 
-  /** Number of databases in each transaction. Range: 1–8. */
-  @setting(own.participants) participants!: number;
+  /** Number of databases in each transaction. */
+  @setting(own) participants!: number;
   /**
    * With `presumed-abort`, a transaction missing from the coordinator's log counts as aborted, so aborts are not logged
    * or acknowledged. With `presumed-nothing`, aborts are logged and acknowledged like commits.
    */
-  @setting(own.protocol) protocol!: string;
-  /** Transactions per simulated second. Range: 0–50. */
-  @setting(own.transactionRate) transactionRate!: number;
-  /** Probability that a participant votes no. Range: 0–1. */
-  @setting(own.abortShare) abortShare!: number;
-  /** How long the coordinator waits for votes, and a participant for the decision. Range: 10 ms–1 h. */
-  @setting(own.timeout) timeout!: number;
-  /** One-way latency of each message. Range: 0–10 s. */
-  @setting(own.latency) latency!: number;
-  /** Maximum random delay added to the latency, uniformly distributed. Range: 0–10 s. */
-  @setting(own.jitter) jitter!: number;
-  /** Fraction of messages that are lost. Range: 0–1. */
-  @setting(own.loss) loss!: number;
+  @setting(own) protocol!: string;
+  /** Transactions per simulated second. */
+  @setting(own) transactionRate!: number;
+  /** Probability that a participant votes no. */
+  @setting(own) abortShare!: number;
+  /** How long the coordinator waits for votes, and a participant for the decision. */
+  @setting(own) timeout!: number;
+  /** One-way latency of each message. */
+  @setting(own) latency!: number;
+  /** Maximum random delay added to the latency, uniformly distributed. */
+  @setting(own) jitter!: number;
+  /** Fraction of messages that are lost. */
+  @setting(own) loss!: number;
   /** Number of coordinators that replicate the log. With 3, any two can make progress. */
-  @setting(own.coordinatorReplicas) coordinatorReplicas!: string;
+  @setting(own) coordinatorReplicas!: string;
 }
 
 export type TwoPhaseCommitReadouts = ReadoutsOf<typeof readouts>;

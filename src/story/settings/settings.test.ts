@@ -143,8 +143,8 @@ describe('settings', () => {
       }
     }
     class Child extends Base {}
-    setting({ kind: 'integer', fallback: 1, change: 'live' })(Base.prototype, 'one');
-    setting({ kind: 'integer', fallback: 2, change: 'live' })(Child.prototype, 'two');
+    setting({ one: { kind: 'integer', fallback: 1, change: 'live' } })(Base.prototype, 'one');
+    setting({ two: { kind: 'integer', fallback: 2, change: 'live' } })(Child.prototype, 'two');
     assert.deepEqual([...settingsOf(Child).keys()], ['one', 'two']);
     assert.deepEqual([...settingsOf(Base).keys()], ['one']);
   });

@@ -8,7 +8,13 @@ import type { Plain } from '../../models/kernel/model.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { Fault, Parsed } from '../../models/kernel/grammar.ts';
 import { attributeOf, coerceSetting, fallbackOf, parseSetting } from '../../models/kernel/settings.ts';
-import type { SettingSpec, SettingSpecs, SettingValue } from '../../models/kernel/settings.ts';
+import type {
+  SettingSpec,
+  SettingSpecs,
+  SettingTable,
+  SettingValue,
+  SettingsOf,
+} from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../concept.ts';
 
 /** An invalid value, and why it is invalid. */
@@ -36,15 +42,20 @@ export interface HasSettings {
   writeSetting(name: string, value: unknown): void;
 }
 
+/** An element class implements this, so that a setting without its property does not compile. */
+export type SettingProperties<Table extends SettingTable> = SettingsOf<Table>;
+
 /**
- * Makes a property a setting. Its attribute is parsed according to `spec`; the setter parses text the same way and
- * never throws. Declare it without a value: `@setting(own.servers) servers!: number;`. In the published declarations,
- * its setter accepts a `SettingInput`.
+ * Makes a property the setting of the same name in `table`. The setter parses text like the attribute, and never
+ * throws. Declare it without a value: `@setting(own) servers!: number;`. In the published declarations, its setter
+ * accepts a `SettingInput`, and its comment ends with the range from the table.
  */
-export function setting(spec: SettingSpec): (prototype: HasSettings, name: string) => void {
+export function setting<Table extends SettingTable>(
+  table: Table,
+): (prototype: HasSettings, name: keyof Table & string) => void {
   return (prototype, name) => {
     const own = registry.get(prototype.constructor) ?? new Map<string, SettingSpec>();
-    own.set(name, spec);
+    own.set(name, table[name]!);
     registry.set(prototype.constructor, own);
     Object.defineProperty(prototype, name, {
       configurable: true,

@@ -14,6 +14,7 @@ import { valueText } from '../../../story/text/value-text.ts';
 import type { Measures } from '../../../story/text/measures.ts';
 import type { Phrase } from '../../../story/text/strings.ts';
 import { setting } from '../../../story/settings/settings.ts';
+import type { SettingProperties } from '../../../story/settings/settings.ts';
 import { strings } from '../../../story/languages/en/value.ts';
 import { own } from '../../../story/settings/value.settings.ts';
 import { diagramOf } from '../../../story/markup/find-diagram.ts';
@@ -48,7 +49,7 @@ type ReadoutSource = Diagram & {
  * @csspart value - The value.
  * @csspart error - Error messages.
  */
-export class DsValue extends Companion {
+export class DsValue extends Companion implements SettingProperties<typeof own> {
   static override styles = css`
     :host {
       font-variant-numeric: tabular-nums;
@@ -68,11 +69,11 @@ export class DsValue extends Companion {
   `;
 
   /** Id of the diagram. Defaults to the enclosing diagram. */
-  @setting(own.for) for!: string;
+  @setting(own) for!: string;
   /** Name of the readout, such as `lastMove.share`. */
-  @setting(own.name) name!: string;
+  @setting(own) name!: string;
   /** Shows the value at this time in the story, even before playback reaches it. Defaults to the current time. */
-  @setting(own.time) time!: number;
+  @setting(own) time!: number;
 
   protected readonly slug = 'value';
   readonly #linked = new LinkedDiagrams(

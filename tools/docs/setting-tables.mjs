@@ -1,0 +1,31 @@
+/** Finds the setting behind a `@setting` property, for the manifest and the published declarations. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { durationText } from '../../demo/manifest.js';
+import { companionSlugs, firstPictureOf, slugs } from '../build/entries.mjs';
+import { importFile, root } from '../paths.mjs';
+
+await import('../ts-node-hook.mjs');
+
+export const classOf = (slug) => `Ds${slug.replace(/(^|-)([a-z])/g, (_all, _dash, letter) => letter.toUpperCase())}`;
+
+/** Settings tables, by the name of the class that declares their properties. */
+const tables = new Map([['DiagramSettings', (await importFile('src/story/settings/common-settings.ts')).common]]);
+for (const slug of slugs()) tables.set(classOf(slug), (await importFile(firstPictureOf(slug))).firstPicture.settings);
+for (const slug of companionSlugs()) {
+  const file = [`src/elements/${slug}`, 'src/story/settings']
+    .map((folder) => join(root, folder, `${slug}.settings.ts`))
+    .find(existsSync);
+  if (file) tables.set(classOf(slug), (await importFile(file)).own);
+}
+
+export const specOf = (className, name) => tables.get(className)?.[name];
+
+/** The sentence that ends a setting's description in editors, such as ` Range: 0–16.`. Empty without an upper limit. */
+export function rangeOf(spec) {
+  const { min = 0, max = spec.kind === 'share' ? 1 : undefined } = spec.number ?? spec.duration ?? spec;
+  if (max === undefined) return '';
+  const isTime = spec.kind === 'duration' || spec.kind === 'pair' || spec.duration;
+  const text = (value) => (isTime ? durationText(Math.abs(value)) : Math.abs(value).toLocaleString('en-US'));
+  return min < 0 ? ` Range: -${text(min)} to ${text(max)}.` : ` Range: ${text(min)}–${text(max)}.`;
+}
