@@ -1,5 +1,7 @@
 /** Converts element settings (ms) to the model's config (µs). */
 import { microseconds } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { wholeSides } from '../kernel/sides.ts';
@@ -13,7 +15,7 @@ export type Corner = 'cp' | 'ap' | 'ca';
 export type Resolve = 'lww' | 'siblings' | 'merge';
 
 /** Times are in µs, and null means never. */
-export interface CapConfig {
+export interface CapConfig extends OptionalConfig<typeof table> {
   readonly choose: Corner;
   /** 1–7. */
   readonly replicas: number;
@@ -31,8 +33,6 @@ export interface CapConfig {
   /** Client timeout. */
   readonly timeoutUs: number;
   readonly resolve: Resolve;
-  /** With `cp`, uses Dynamo-style quorums: a node replies as soon as it has a quorum, without writing back first. */
-  readonly noWriteBack?: true;
   /** One-way latency. */
   readonly latencyUs: number;
   readonly jitterUs: number;
@@ -59,10 +59,10 @@ export function capConfig(settings: CapSettings): CapConfig {
     writeRate: values.writeRate,
     timeoutUs: microseconds(values.timeout, 1000),
     resolve: values.resolve as Resolve,
-    ...(Boolean(values.noWriteBack) && { noWriteBack: true }),
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: values.loss,
+    ...optionalConfig(table, values),
   };
 }
 

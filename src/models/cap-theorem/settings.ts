@@ -15,7 +15,8 @@ export const settings = {
   writeRate: { kind: 'number', fallback: 4, min: 0, max: 50, change: 'live' },
   timeout: { kind: 'duration', fallback: 500, min: 1, max: HOUR, change: 'live' },
   resolve: { kind: 'enum', fallback: 'lww', words: ['lww', 'siblings', 'merge'], change: 'live' },
-  noWriteBack: { kind: 'boolean', change: 'live' },
+  /** With `cp`, uses Dynamo-style quorums: a node replies as soon as it has a quorum, without writing back first. */
+  noWriteBack: { kind: 'boolean', change: 'live', isOptional: true },
   latency: { kind: 'duration', fallback: 40, min: 0, max: 10_000, change: 'live' },
   jitter: { kind: 'duration', fallback: 20, min: 0, max: 10_000, change: 'live' },
   loss: { kind: 'share', fallback: 0, change: 'live' },

@@ -6,6 +6,7 @@ import { replicaIds } from './config.ts';
 import { capTheorem } from './model.ts';
 import type { CapState } from './state.ts';
 import type { CapConfig } from './config.ts';
+import { settings } from './settings.ts';
 
 function draw(random: RandomStream): CapConfig {
   const replicas = pick(random, [1, 2, 3, 3, 3, 4, 5, 5, 7]);
@@ -74,6 +75,7 @@ export function reconfigure(config: CapConfig, name: string, value: Plain | unde
 
 export const capSwarm: Swarm<CapConfig, CapState> = {
   model: capTheorem(),
+  settings,
   draw,
   disturb,
   repair,

@@ -1,12 +1,14 @@
 /** Converts element settings to the model's config. */
 import { pieces } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import type { Algorithm } from './algorithms/index.ts';
 import type { HashName } from './hashes.ts';
 import { settings as table } from './settings.ts';
 
-export interface HashRingConfig {
+export interface HashRingConfig extends OptionalConfig<typeof table> {
   /** 0–64. */
   readonly servers: number;
   /** Tokens per server of weight 1, 1–1,024. Reduced if the total would exceed 16,384. */
@@ -26,8 +28,6 @@ export interface HashRingConfig {
   readonly loadFactor: number;
   /** Exponent of Zipf's law, 0–2. */
   readonly keySkew: number;
-  /** Random lookups per second. Omitted at its default, so that runs saved without it keep their hashes. */
-  readonly lookupRate?: number;
 }
 
 /** Narrows a string to an algorithm name. */
@@ -48,6 +48,6 @@ export function hashRingConfig(settings: GivenSettings): HashRingConfig {
       .filter((weight) => weight > 0),
     loadFactor: values.loadFactor,
     keySkew: values.keySkew,
-    ...(values.lookupRate !== table.lookupRate.fallback && { lookupRate: values.lookupRate }),
+    ...optionalConfig(table, values),
   };
 }

@@ -22,5 +22,5 @@ export const settings = {
   weights: { kind: 'list', fallback: '1', items: 64, number: { min: 0.01, max: 1024, fallback: 1 }, change: 'live' },
   loadFactor: { kind: 'number', fallback: 1.25, min: 1.001, max: 4, change: 'live' },
   keySkew: { kind: 'number', fallback: 0, min: 0, max: 2, change: 'live' },
-  lookupRate: { kind: 'number', fallback: 0.5, min: 0, max: 4, change: 'restart' },
+  lookupRate: { kind: 'number', fallback: 0.5, min: 0, max: 4, change: 'restart', isOptional: true },
 } as const satisfies SettingTable;

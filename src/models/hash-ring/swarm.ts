@@ -7,6 +7,7 @@ import { hashRing } from './model.ts';
 import { serverId } from './state.ts';
 import type { HashRingState } from './state.ts';
 import type { HashRingConfig } from './config.ts';
+import { settings } from './settings.ts';
 
 const algorithms: readonly Algorithm[] = ['ring', 'ring', 'modulo', 'rendezvous', 'jump', 'maglev', 'slots', 'bounded'];
 
@@ -59,6 +60,8 @@ function reconfigure(config: HashRingConfig, name: string, value: Plain | undefi
 
 export const hashRingSwarm: Swarm<HashRingConfig, HashRingState> = {
   model: hashRing,
+  // Progress is measured in lookups, so there have to be some.
+  settings: { ...settings, lookupRate: { ...settings.lookupRate, min: 0.25 } },
   draw,
   disturb,
   repair: ({ servers }) => [

@@ -32,7 +32,10 @@ interface Common {
   readonly change: 'live' | 'restart' | 'view';
   /** The attribute name. Defaults to the property name in kebab-case. */
   readonly attribute?: string;
-  /** Omitted from the configuration unless it is set, so that runs without it keep their hashes. */
+  /**
+   * Set this on every new setting. It then reaches the model's configuration by itself, and is absent at its default,
+   * so that saved runs keep their hashes.
+   */
   readonly isOptional?: boolean;
 }
 

@@ -208,6 +208,15 @@ describe('a swarm test', () => {
     assert.match(failure?.message ?? '', /depends on a counter/);
   });
 
+  it('catches a bug behind an optional setting that only the table mentions', () => {
+    const settings = { lax: { kind: 'boolean', change: 'restart', isOptional: true } } as const;
+    const [strict, lax] = [tokenRing(rules), tokenRing({ ...rules, isOld: () => false })];
+    const handle: typeof strict.handle = (state, ...rest) =>
+      ('lax' in state.config ? lax : strict).handle(state, ...rest);
+    const failure = catches({ ...swarm, settings }, { ...strict, handle }, { schedules: 10, events: 300 });
+    assert.match(failure?.message ?? '', /each number once[^]*"lax":true/);
+  });
+
   it('is deterministic for a given seed', () => {
     const once = swarmOf(swarm)({ schedules: 1, firstSeed: 7, events: 500 });
     assert.deepEqual(swarmOf(swarm)({ schedules: 1, firstSeed: 7, events: 500 }), once);

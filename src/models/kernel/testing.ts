@@ -8,6 +8,8 @@
 import type { Counted } from './counters.ts';
 import type { Action, Command, Model, Plain, RandomStream } from './model.ts';
 import { Stream } from './random.ts';
+import { RandomSettings } from './testing/random-settings.ts';
+import type { SettingTable } from './settings.ts';
 import { Timeline } from './timeline.ts';
 
 export { drawFault, pick } from './random-faults.ts';
@@ -16,6 +18,10 @@ export type { Faulty } from './random-faults.ts';
 /** Describes how to swarm-test one model. */
 export interface Swarm<Config, State> {
   readonly model: Model<Config, State>;
+  /** The model's settings. The optional ones are drawn, changed and reset in addition to what the functions below do. */
+  readonly settings?: SettingTable;
+  /** The ids of the parts that have those settings, if they do not belong to the whole system. */
+  readonly parts?: (state: State) => readonly string[];
   /** Generates a random configuration. Cover the edge cases: one node, zero latency, no loss, heavy loss. */
   readonly draw: (random: RandomStream) => Config;
   /** Picks a random action that a reader could take now. The model may reject it. */
@@ -84,6 +90,7 @@ interface Visit {
 class Run<Config, State> {
   readonly #swarm: Swarm<Config, State>;
   readonly #random: Stream;
+  readonly #settings: RandomSettings;
   readonly #config: Config;
   readonly #seed: number;
   readonly #visits: Visit[] = [];
@@ -93,18 +100,19 @@ class Run<Config, State> {
     this.#swarm = swarm;
     this.#seed = seed;
     this.#random = Stream.named(seed, 'swarm');
-    this.#config = swarm.draw(Stream.named(seed, 'swarm size'));
+    this.#settings = new RandomSettings(swarm.settings ?? {}, seed);
+    const config = swarm.draw(Stream.named(seed, 'swarm size'));
+    this.#config = swarm.parts ? config : this.#settings.addTo(config);
     this.timeline = this.#timeline([]);
   }
 
   #timeline(commands: readonly Command[], model = this.#swarm.model): Timeline<Config, State> {
-    const { reconfigure } = this.#swarm;
     return new Timeline({
       model,
       config: this.#config,
       seed: this.#seed,
       commands,
-      ...(reconfigure ? { reconfigure } : {}),
+      reconfigure: this.#settings.reconfigure(this.#swarm.reconfigure),
     });
   }
 
@@ -117,6 +125,7 @@ class Run<Config, State> {
       const before = timeline.handled;
       timeline.advance(timeline.nowUs + 60_000_000, 1 + Math.floor(this.#random.exponential(calm)));
       timeline.act(this.#swarm.disturb(timeline.state, this.#random), 'script');
+      for (const change of this.#settings.changes(this.#swarm.parts?.(timeline.state))) timeline.act(change, 'script');
       if (timeline.handled > before) idle = 0;
       if (timeline.handled >= visitAt[0]!) {
         visitAt.shift();
@@ -134,8 +143,9 @@ class Run<Config, State> {
   }
 
   repair(): void {
-    for (const action of this.#swarm.repair(this.timeline.state)) this.timeline.act(action, 'script');
     const { timeline } = this;
+    for (const reset of this.#settings.resets(this.#swarm.parts?.(timeline.state))) timeline.act(reset, 'script');
+    for (const action of this.#swarm.repair(timeline.state)) timeline.act(action, 'script');
     const { progress, progressWithinUs } = this.#swarm;
     const before = progress(timeline.state);
     const limitUs = timeline.nowUs + progressWithinUs;
@@ -225,7 +235,7 @@ export function catches<Config, State>(
   model: Model<Config, State>,
   options: SwarmOptions,
 ): SwarmFailure | null {
-  const run = swarmOf({ ...swarm, model });
-  const { failures } = run({ ...options, once: true, noReplay: true });
-  return failures[0] ?? run({ ...options, once: true }).failures[0] ?? null;
+  // The first pass leaves out the optional settings, so that a new one cannot hide a bug that was caught before.
+  const { failures } = swarmOf({ ...swarm, model, settings: {} })({ ...options, once: true, noReplay: true });
+  return failures[0] ?? swarmOf({ ...swarm, model })({ ...options, once: true }).failures[0] ?? null;
 }

@@ -19,7 +19,8 @@ import {
   startDraining,
 } from './membership.ts';
 import { refused } from './reasons.ts';
-import { algorithms, makeView } from './state.ts';
+import { algorithms } from './settings.ts';
+import { makeView } from './state.ts';
 import type { Algorithm, Backend, Balancer, LoadBalancerConfig } from './state.ts';
 import { recordView } from './invariants.ts';
 

@@ -1,9 +1,9 @@
 /** Converts element settings (ms) to the model's config (µs). */
 import { microseconds, microsecondsIn, pieces } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
-import { settings as table } from './settings.ts';
-import { algorithms } from './state.ts';
+import { algorithms, settings as table } from './settings.ts';
 import type { LoadBalancerConfig, Route } from './state.ts';
 
 /** Keyed by element property name. Durations are in ms, and lists are canonical strings. */
@@ -48,8 +48,6 @@ export function loadBalancerConfig(settings: LoadBalancerSettings = {}): LoadBal
     clients: values.clients,
     longLived: values.longLived,
     queue: values.queue,
-    // Omitted when 0, so that runs saved without this field keep their hashes.
-    ...(values.retries > 0 && { retries: values.retries }),
     layer,
     routes: layer === 7 ? routesOf(values.routes) : [],
     sticky: layer === 7 && Boolean(values.sticky),
@@ -67,5 +65,6 @@ export function loadBalancerConfig(settings: LoadBalancerSettings = {}): LoadBal
     loss: values.loss,
     addresses: [],
     warmUpUs: 0,
+    ...optionalConfig(table, values),
   };
 }

@@ -1,6 +1,16 @@
 /** Settings of a load balancer. Probes use HAProxy's defaults: every 2 s, down after 3, up after 2. */
 import type { SettingTable } from '../kernel/settings.ts';
-import { algorithms } from './state.ts';
+
+export const algorithms = [
+  'round-robin',
+  'weighted-round-robin',
+  'least-connections',
+  'ip-hash',
+  'random',
+  'two-choices',
+  'ewma',
+  'maglev',
+] as const;
 
 export const settings = {
   backends: { kind: 'integer', fallback: 4, min: 0, max: 16, change: 'live' },
@@ -30,7 +40,8 @@ export const settings = {
   clients: { kind: 'integer', fallback: 6, min: 1, max: 24, change: 'live' },
   longLived: { kind: 'share', fallback: 0, change: 'live' },
   queue: { kind: 'integer', fallback: 16, min: 0, max: 100, change: 'live' },
-  retries: { kind: 'integer', fallback: 0, min: 0, max: 15, change: 'live' },
+  /** How many other backends to try after a connection error or timeout. */
+  retries: { kind: 'integer', fallback: 0, min: 0, max: 15, change: 'live', isOptional: true },
   layer: { kind: 'enum', fallback: '7', words: ['4', '7'], change: 'live' },
   routes: { kind: 'list', fallback: '', items: 16, change: 'live' },
   sticky: { kind: 'boolean', change: 'live' },

@@ -4,32 +4,15 @@
  */
 import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import type { Stats } from './stats.ts';
 import { copyStats, makeStats } from './stats.ts';
 import type { Invariants } from './invariants-state.ts';
 import { copyInvariants, makeInvariants } from './invariants-state.ts';
+import type { algorithms, settings } from './settings.ts';
 
 /** How a balancer picks a backend. */
-export type Algorithm =
-  | 'round-robin'
-  | 'weighted-round-robin'
-  | 'least-connections'
-  | 'ip-hash'
-  | 'random'
-  | 'two-choices'
-  | 'ewma'
-  | 'maglev';
-
-export const algorithms: readonly Algorithm[] = [
-  'round-robin',
-  'weighted-round-robin',
-  'least-connections',
-  'ip-hash',
-  'random',
-  'two-choices',
-  'ewma',
-  'maglev',
-];
+export type Algorithm = (typeof algorithms)[number];
 
 /** Requests whose path starts with `prefix` go to these backends only; the longest prefix wins. */
 export interface Route {
@@ -38,7 +21,7 @@ export interface Route {
 }
 
 /** Times are in µs. If a list has fewer items than there are backends, its last item applies to the rest. */
-export interface LoadBalancerConfig {
+export interface LoadBalancerConfig extends OptionalConfig<typeof settings> {
   /** 0–16. */
   readonly backends: number;
   readonly algorithm: Algorithm;
@@ -56,8 +39,6 @@ export interface LoadBalancerConfig {
   readonly longLived: number;
   /** Maximum queue length per backend, 0–100. */
   readonly queue: number;
-  /** How many other backends to try after a connection error or timeout. Defaults to none. */
-  readonly retries?: number;
   /** Layer 4 sees only connections, addresses and ports. Layer 7 also sees paths, cookies and status codes. */
   readonly layer: 4 | 7;
   readonly routes: readonly Route[];

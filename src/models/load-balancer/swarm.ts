@@ -3,7 +3,7 @@ import type { Action, Plain, RandomStream } from '../kernel/model.ts';
 import { drawFault, pick, swarmOf } from '../kernel/testing.ts';
 import type { Swarm } from '../kernel/testing.ts';
 import { loadBalancer } from './model.ts';
-import { algorithms } from './state.ts';
+import { algorithms, settings } from './settings.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from './state.ts';
 
 function draw(random: RandomStream): LoadBalancerConfig {
@@ -113,6 +113,7 @@ const quiet = {
 
 export const loadBalancerSwarm: Swarm<LoadBalancerConfig, LoadBalancerState> = {
   model: loadBalancer(),
+  settings,
   draw,
   disturb,
   repair: ({ balancers, backends }) => [

@@ -3,12 +3,14 @@
  * ledger.
  */
 import type { NetworkState } from '../kernel/network-state.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import type { AssignorName } from './assignors/index.ts';
 import type { Ledger } from './ledger-state.ts';
 import type { Consume, Fetch, Message, PartitionState, Payload, SyncReply, WriteMarker } from './messages.ts';
 import type { LogRecord, PartitionLog } from './partition-log.ts';
 import type { Partitioner, Placing } from './partitioner.ts';
 import type { AbortedTransaction, ProducerState } from './producer-state.ts';
+import type { settings } from './settings.ts';
 
 export interface GroupConfig {
   readonly name: string;
@@ -18,7 +20,7 @@ export interface GroupConfig {
 }
 
 /** Times in µs. */
-export interface QueueConfig {
+export interface QueueConfig extends OptionalConfig<typeof settings> {
   readonly mode: 'stream' | 'queue';
   readonly topic: string;
   readonly brokers: number;

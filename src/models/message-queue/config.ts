@@ -1,5 +1,6 @@
 /** Converts element settings (ms) to the model's config (µs). */
 import { microseconds, pieces } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import type { AssignorName } from './assignors/index.ts';
@@ -71,5 +72,6 @@ export function queueConfig(settings: QueueSettings): QueueConfig {
     brokerSessionUs: microseconds(values.brokerSession, 500_000),
     replicaLagUs: microseconds(values.replicaLag, 500_000),
     uncleanElection: values.uncleanElection === true,
+    ...optionalConfig(table, values),
   };
 }

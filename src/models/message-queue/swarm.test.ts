@@ -1,5 +1,5 @@
 import { assert } from '../../../test/assert.ts';
-import { catches } from '../kernel/testing.ts';
+import { catches, swarmOf } from '../kernel/testing.ts';
 import { messageQueue } from './model.ts';
 import type { Rules } from './rules.ts';
 import { queueRules } from './rules.ts';
@@ -52,8 +52,10 @@ describe('Queues and streams under random faults', () => {
   });
 
   it('hold every invariant on the regression seeds', () => {
+    // Optional settings would turn these seeds into other runs.
+    const runSeeds = swarmOf({ ...messageQueueSwarm, settings: {} });
     for (const firstSeed of [425, 565, 632, 926, 991])
-      assert.deepEqual(runSwarm({ schedules: 1, firstSeed, events: 10_000 }).failures, []);
+      assert.deepEqual(runSeeds({ schedules: 1, firstSeed, events: 10_000 }).failures, []);
   });
 
   for (const [bug, rule] of Object.entries(bugs)) {

@@ -5,6 +5,7 @@ import { drawFault, pick, swarmOf } from '../kernel/testing.ts';
 import type { QueueConfig, QueueState } from './cluster.ts';
 import { parseGroups, queueConfig } from './config.ts';
 import { messageQueue } from './model.ts';
+import { settings } from './settings.ts';
 
 function draw(random: RandomStream): QueueConfig {
   const brokers = pick(random, [1, 2, 3, 3, 3, 5]);
@@ -113,6 +114,7 @@ const progress = (state: QueueState): number => {
 
 export const messageQueueSwarm: Swarm<QueueConfig, QueueState> = {
   model: messageQueue(),
+  settings,
   draw,
   disturb,
   repair,

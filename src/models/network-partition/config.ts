@@ -1,5 +1,7 @@
 /** Converts element settings (ms) to the model's config (µs). */
 import { microseconds, microsecondsIn } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { wholeSides } from '../kernel/sides.ts';
@@ -15,7 +17,7 @@ import type { Kind } from './partition.ts';
  * Times are in µs, and null means never. `nodes`, `policy`, `resolve` and `crdt` are fixed for a run. The rest are
  * live.
  */
-export interface PartitionConfig {
+export interface PartitionConfig extends OptionalConfig<typeof table> {
   /** 2–9. */
   readonly nodes: number;
   /** The nodes on each side. Fewer than two sides means no partition. */
@@ -72,6 +74,7 @@ export function partitionConfig(settings: PartitionSettings): PartitionConfig {
     detectTimeoutUs: microseconds(values.detectTimeout, 4000),
     leaseUs: microseconds(values.lease, 3000),
     writeRate: values.writeRate,
+    ...optionalConfig(table, values),
   };
 }
 

@@ -10,6 +10,7 @@ import { kinds, policies, resolves } from './settings.ts';
 import { crdtTypes } from './crdt.ts';
 import { networkPartition } from './model.ts';
 import type { PartitionState } from './state.ts';
+import { settings } from './settings.ts';
 
 function draw(random: RandomStream): PartitionConfig {
   const nodes = pick(random, [2, 3, 3, 4, 4, 5, 5, 7, 9]);
@@ -97,6 +98,7 @@ export function reconfigure(config: PartitionConfig, name: string, value: Plain 
 
 export const partitionSwarm: Swarm<PartitionConfig, PartitionState> = {
   model: networkPartition(),
+  settings,
   draw,
   disturb,
   repair,

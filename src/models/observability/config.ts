@@ -1,10 +1,10 @@
 /** Converts element settings (ms) to the model's config (µs). */
 import { microseconds, distinct, parseList } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { capped, labelsOf } from './series.ts';
-import { settings as table } from './settings.ts';
-import { tailSamplings } from './state.ts';
+import { settings as table, tailSamplings } from './settings.ts';
 import type { ObservabilityConfig } from './state.ts';
 
 /** Keyed by element property name. Durations are in ms, and lists are canonical strings. */
@@ -31,5 +31,6 @@ export function observabilityConfig(settings: ObservabilitySettings = {}): Obser
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: values.loss,
+    ...optionalConfig(table, values),
   };
 }

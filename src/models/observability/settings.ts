@@ -1,6 +1,7 @@
 /** Settings of observability. */
 import type { SettingTable } from '../kernel/settings.ts';
-import { tailSamplings } from './state.ts';
+
+export const tailSamplings = ['none', 'errors', 'slow', 'errors-and-slow'] as const;
 
 export const settings = {
   services: { kind: 'list', fallback: 'gateway,cart,catalog,payment,db', items: 12, change: 'restart' },

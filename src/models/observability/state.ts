@@ -1,6 +1,7 @@
 /** The state of an observed system, as plain data: services, their telemetry, the collector and the stores. */
 import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import type { TraceContext } from './trace-context.ts';
 import type { Histogram } from './histogram.ts';
 import { emptyHistogram } from './histogram.ts';
@@ -12,14 +13,13 @@ import type { Stats } from './stats.ts';
 import { copyStats, makeStats } from './stats.ts';
 import type { Invariants } from './invariants-state.ts';
 import { copyInvariants, makeInvariants } from './invariants-state.ts';
+import type { settings, tailSamplings } from './settings.ts';
 
 /** Which traces the collector keeps, once it has seen them. */
-export type TailSampling = 'none' | 'errors' | 'slow' | 'errors-and-slow';
-
-export const tailSamplings: readonly TailSampling[] = ['none', 'errors', 'slow', 'errors-and-slow'];
+export type TailSampling = (typeof tailSamplings)[number];
 
 /** Times in µs. */
-export interface ObservabilityConfig {
+export interface ObservabilityConfig extends OptionalConfig<typeof settings> {
   /** 2–12 service names. */
   readonly services: readonly string[];
   /** Incoming requests per second, with Poisson arrivals. */

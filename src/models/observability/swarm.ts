@@ -4,8 +4,9 @@ import { drawFault, pick, swarmOf } from '../kernel/testing.ts';
 import type { Swarm } from '../kernel/testing.ts';
 import { observability } from './model.ts';
 import { labelsOf } from './series.ts';
-import { collectorId, tailSamplings } from './state.ts';
+import { collectorId } from './state.ts';
 import type { ObservabilityConfig, ObservabilityState } from './state.ts';
+import { settings, tailSamplings } from './settings.ts';
 
 const names = ['gateway', 'cart', 'catalog', 'payment', 'db', 'f', 'g', 'h', 'i', 'j', 'k', 'l'];
 const labelLists = ['route:4,status:3', '', 'status:2', 'route:4,status:3,user:800', 'user:10000'];
@@ -77,6 +78,7 @@ const quiet = {
 
 export const observabilitySwarm: Swarm<ObservabilityConfig, ObservabilityState> = {
   model: observability(),
+  settings,
   draw,
   disturb,
   repair: ({ services }) => [

@@ -1,11 +1,13 @@
 /** Converts page settings (in ms) to the model's configuration (in µs). */
 import { microseconds } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
 
 /** Times in µs. */
-export interface OverviewConfig {
+export interface OverviewConfig extends OptionalConfig<typeof table> {
   /** 4–400. */
   readonly nodes: number;
   /** 1–8. */
@@ -51,5 +53,6 @@ export function overviewConfig(settings: OverviewSettings): OverviewConfig {
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: values.loss,
+    ...optionalConfig(table, values),
   };
 }

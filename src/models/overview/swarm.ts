@@ -10,6 +10,7 @@ import { overviewConfig } from './config.ts';
 import { overview } from './model.ts';
 import type { OverviewState } from './state.ts';
 import { idOf } from './topology.ts';
+import { settings } from './settings.ts';
 
 function draw(random: RandomStream): OverviewConfig {
   return overviewConfig({
@@ -78,6 +79,7 @@ function repair({ config }: OverviewState): readonly Action[] {
 
 export const overviewSwarm: Swarm<OverviewConfig, OverviewState> = {
   model: overview(),
+  settings,
   draw,
   disturb,
   repair,

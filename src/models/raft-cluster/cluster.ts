@@ -3,6 +3,7 @@ import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
 import type { History } from '../kernel/history-state.ts';
 import { copyHistory, makeHistory } from '../kernel/history-state.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import type { Membership } from './membership-state.ts';
 import { membershipOf, noMembers, votersIn } from './membership-state.ts';
 import type { RaftMessage } from './messages.ts';
@@ -15,9 +16,10 @@ import { copyStats, makeStats } from './stats.ts';
 import type { StoredValue } from './state-machine.ts';
 import type { Invariants } from './invariants-state.ts';
 import { copyInvariants, makeInvariants } from './invariants-state.ts';
+import type { settings } from './settings.ts';
 
 /** Times in µs. */
-export interface ClusterConfig extends Omit<ProtocolSettings, 'leaseSinceUs'> {
+export interface ClusterConfig extends Omit<ProtocolSettings, 'leaseSinceUs'>, OptionalConfig<typeof settings> {
   /** Voting servers, 1–9. */
   readonly nodes: number;
   /** Initial non-voting servers, 0–3. */

@@ -1,5 +1,6 @@
 /** Converts page settings (in ms) to the model's configuration (in µs). */
 import { microseconds, parsePair } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { sidesOf } from '../kernel/sides.ts';
@@ -33,6 +34,7 @@ export function clusterConfig(settings: ClusterSettings): ClusterConfig {
     learners: values.learners,
     snapshotAfter: values.snapshotAfter,
     partition: partitionOf(values.partition, serverIds(values)),
+    ...optionalConfig(table, values),
   };
 }
 

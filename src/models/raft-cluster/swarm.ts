@@ -4,12 +4,14 @@
  */
 import type { Action, Plain, RandomStream } from '../kernel/model.ts';
 import { Stream } from '../kernel/random.ts';
+import { RandomSettings } from '../kernel/testing/random-settings.ts';
 import { Simulation } from '../kernel/simulation.ts';
 import type { ClusterConfig, ClusterState } from './cluster.ts';
 import { leaderOf } from './cluster.ts';
 import { raftCluster } from './model.ts';
 import type { Rules } from './rules.ts';
 import { raftRules } from './rules.ts';
+import { settings } from './settings.ts';
 
 export interface SwarmOptions {
   readonly schedules: number;
@@ -116,8 +118,15 @@ export function reconfigure(config: ClusterConfig, name: string, value: Plain | 
  */
 export function runSchedule(seed: number, events: number, rules: Rules = raftRules, faults = 20): SwarmReport {
   const random = Stream.named(seed, 'swarm');
-  const config = randomConfig(random);
-  const simulation = new Simulation({ model: raftCluster(rules), config, seed, reconfigure });
+  // Faulty rules run without optional settings, so that a new one cannot hide a bug that was caught before.
+  const optional = new RandomSettings(rules === raftRules ? settings : {}, seed);
+  const config = optional.addTo(randomConfig(random));
+  const simulation = new Simulation({
+    model: raftCluster(rules),
+    config,
+    seed,
+    reconfigure: optional.reconfigure(reconfigure),
+  });
   const done: string[] = [];
   const act = (action: Action): void => {
     const target = action.target ?? '';
@@ -126,10 +135,11 @@ export function runSchedule(seed: number, events: number, rules: Rules = raftRul
   };
   try {
     for (let event = 0; event < events; event += 1) {
-      if (random.chance(faults / 1000)) act(randomAction(random, simulation.state));
+      if (random.chance(faults / 1000)) [randomAction(random, simulation.state), ...optional.changes()].forEach(act);
       if (!simulation.step()) break;
       simulation.takeEvents();
     }
+    optional.resets().forEach(act);
     repair(simulation, act);
     demandProgress(simulation);
   } catch (error) {

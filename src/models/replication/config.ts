@@ -1,5 +1,7 @@
 /** Converts element settings (ms) to the model's config (µs). */
 import { microseconds, microsecondsIn, plain } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
@@ -10,7 +12,7 @@ export type Level = 'received' | 'flushed' | 'applied';
 export type ReadFrom = 'primary' | 'replica' | 'any';
 
 /** Times in µs. */
-export interface ReplicationConfig {
+export interface ReplicationConfig extends OptionalConfig<typeof table> {
   /** Sets the defaults for `acks`, `standbys` and `degradeAfterUs`. */
   readonly mode: Mode;
   /** 0–8. */
@@ -34,8 +36,6 @@ export interface ReplicationConfig {
   readonly applyTimeUs: readonly number[];
   readonly failover: 'manual' | 'auto';
   readonly failoverAfterUs: number;
-  /** Whether a failover stops the old primary first. Omitted when false. */
-  readonly fencing?: true;
   readonly readFrom: ReadFrom;
 }
 
@@ -92,7 +92,7 @@ export function replicationConfig(settings: ReplicationSettings): ReplicationCon
     applyTimeUs: durationsOf(values.applyTime, table.applyTime.fallback),
     failover: oneOf(values.failover, ['manual', 'auto']),
     failoverAfterUs: microseconds(values.failoverAfter, 10_000),
-    ...(values.fencing && { fencing: true }),
     readFrom: oneOf<ReadFrom>(values.readFrom, ['any', 'primary', 'replica']),
+    ...optionalConfig(table, values),
   };
 }

@@ -31,7 +31,8 @@ export const settings = {
   applyTime: { kind: 'list', fallback: '20ms', items: 8, duration: times, change: 'live' },
   failover: { kind: 'enum', fallback: 'manual', words: ['manual', 'auto'], change: 'live' },
   failoverAfter: { kind: 'duration', fallback: 1000, min: 10, max: 3_600_000, change: 'live' },
-  fencing: { kind: 'boolean', change: 'live' },
+  /** Whether a failover stops the old primary first. */
+  fencing: { kind: 'boolean', change: 'live', isOptional: true },
   readFrom: { kind: 'enum', fallback: 'any', words: ['primary', 'replica', 'any'], change: 'live' },
   // Only for modes without a single leader. A quorum of 0 means a majority.
   readQuorum: { kind: 'integer', fallback: 0, min: 0, max: 8, change: 'live' },

@@ -6,6 +6,7 @@ import type { ReplicationConfig } from './config.ts';
 import { replicationConfig } from './config.ts';
 import { replication } from './model.ts';
 import type { ReplicationState } from './state.ts';
+import { settings } from './settings.ts';
 
 function draw(random: RandomStream): ReplicationConfig {
   return {
@@ -112,6 +113,7 @@ function repair(state: ReplicationState): readonly Action[] {
 
 export const replicationSwarm: Swarm<ReplicationConfig, ReplicationState> = {
   model: replication(),
+  settings,
   draw,
   disturb,
   repair,

@@ -3,6 +3,7 @@ import type { Action, ActionResult } from '../kernel/model.ts';
 import { requestCertificate, expire } from './certificates.ts';
 import { publish } from './control.ts';
 import { healCut, messageActions } from '../kernel/network-actions.ts';
+import type { SettingSpec } from '../kernel/settings.ts';
 import { done } from '../kernel/refusal.ts';
 import { cut, faults } from './faults.ts';
 import { refused } from './reasons.ts';
@@ -14,6 +15,7 @@ import type { ServiceMeshConfig } from './config.ts';
 import { hostsPerVersion, machinesFor, makeHost, makeIdentity, makeProxy, proxyOf, splitService } from './state.ts';
 import type { Call, Verb } from './targets.ts';
 import { absent, hostFor, onHost, serviceOf } from './targets.ts';
+import { settings } from './settings.ts';
 
 /**
  * `request payment header=user=beta count=5`. With `plain`, an outside client without a certificate calls a host
@@ -123,7 +125,14 @@ function deploy(context: Context): void {
 }
 
 /** Settings that are not part of the policy, so they need no push. */
-const direct: ReadonlySet<string> = new Set(['requestRate', 'latency', 'jitter', 'loss', 'certTtl']);
+const direct: ReadonlySet<string> = new Set([
+  'requestRate',
+  'latency',
+  'jitter',
+  'loss',
+  'certTtl',
+  ...Object.entries<SettingSpec>(settings).flatMap(([name, { isOptional }]) => (isOptional ? name : [])),
+]);
 
 /** Applies a live setting, given its setting name or its config key. Policies reach proxies through a push. */
 export function configure(context: Context, config: ServiceMeshConfig, changed: string): void {

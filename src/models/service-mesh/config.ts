@@ -9,6 +9,8 @@ import {
   pieces,
   plain,
 } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
@@ -54,7 +56,7 @@ export interface Match {
 }
 
 /** Times in µs. */
-export interface ServiceMeshConfig {
+export interface ServiceMeshConfig extends OptionalConfig<typeof table> {
   /** 2–10 names. The first is the entry point and calls the second, which calls each of the others. */
   readonly services: readonly string[];
   readonly mode: 'sidecar' | 'ambient';
@@ -160,5 +162,6 @@ export function serviceMeshConfig(settings: ServiceMeshSettings = {}): ServiceMe
       faultDelay: faultDelayOf(values.faultDelay),
       faultAbort: faultAbortOf(values.faultAbort),
     },
+    ...optionalConfig(table, values),
   };
 }

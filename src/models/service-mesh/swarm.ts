@@ -5,6 +5,7 @@ import type { Swarm } from '../kernel/testing.ts';
 import { serviceMesh } from './model.ts';
 import type { ServiceMeshState } from './state.ts';
 import type { Policy, ServiceMeshConfig } from './config.ts';
+import { settings } from './settings.ts';
 
 const names = ['web', 'cart', 'payment', 'stock', 'mail', 'search', 'user', 'price', 'tax', 'log'];
 const splits = [
@@ -123,6 +124,7 @@ const quiet = {
 
 export const serviceMeshSwarm: Swarm<ServiceMeshConfig, ServiceMeshState> = {
   model: serviceMesh(),
+  settings,
   draw,
   disturb,
   repair: ({ hosts, proxies, config }) => {

@@ -1,11 +1,13 @@
 /** Converts page settings (in ms) to the model's configuration (in µs). */
 import { microseconds } from '../kernel/grammar.ts';
+import { optionalConfig } from '../kernel/optional-config.ts';
+import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
 
 /** Times in µs. */
-export interface TwoPhaseCommitConfig {
+export interface TwoPhaseCommitConfig extends OptionalConfig<typeof table> {
   /** 1–8. */
   readonly participants: number;
   /** With `presumed-nothing`, aborts are logged and acknowledged like commits. */
@@ -36,5 +38,6 @@ export function twoPhaseCommitConfig(settings: GivenSettings): TwoPhaseCommitCon
     jitterUs: microseconds(values.jitter),
     loss: values.loss,
     coordinatorReplicas: Number(values.coordinatorReplicas) === 3 ? 3 : 1,
+    ...optionalConfig(table, values),
   };
 }

@@ -5,6 +5,7 @@ import type { Swarm } from '../kernel/testing.ts';
 import type { TwoPhaseCommitConfig } from './config.ts';
 import { twoPhaseCommit } from './model.ts';
 import type { TwoPhaseCommitState } from './state.ts';
+import { settings } from './settings.ts';
 
 function draw(random: RandomStream): TwoPhaseCommitConfig {
   return {
@@ -72,6 +73,7 @@ export function reconfigure(
 
 export const commitSwarm: Swarm<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
   model: twoPhaseCommit(),
+  settings,
   draw,
   disturb,
   repair,

@@ -116,9 +116,13 @@ export function readSnapshot(given: unknown, tag: string, specs: SettingSpecs, b
   const settings = new Map<string, SettingValue>(Object.entries(base));
   let damaged = false;
   for (const [name, spec] of specs) {
-    if (!Object.hasOwn(config, name)) continue;
-    // A default may not be a valid input.
     const fallback = fallbackOf(spec);
+    if (!Object.hasOwn(config, name)) {
+      // The run was saved before this setting existed, so the page's value would change it. An import has no hash.
+      if (spec.isOptional && hash !== '') settings.set(name, fallback);
+      continue;
+    }
+    // A default may not be a valid input.
     const read = Object.is(config[name], fallback) ? fallback : coerceSetting(config[name], spec)?.value;
     if (read === undefined) damaged = true;
     else settings.set(name, read);

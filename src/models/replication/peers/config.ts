@@ -1,5 +1,7 @@
 /** Settings for replication without a single leader. Converts durations from ms to µs. */
 import { microseconds } from '../../kernel/grammar.ts';
+import { optionalConfig } from '../../kernel/optional-config.ts';
+import type { OptionalConfig } from '../../kernel/optional-config.ts';
 import { settingsBy } from '../../kernel/settings.ts';
 import type { ReplicationSettings } from '../config.ts';
 import { durationsOf } from '../config.ts';
@@ -11,7 +13,7 @@ export type PeerMode = 'multi-leader' | 'leaderless';
 export type Resolve = 'lww' | 'siblings';
 
 /** Times in µs. */
-export interface PeerConfig {
+export interface PeerConfig extends OptionalConfig<typeof table> {
   readonly mode: PeerMode;
   /** Total number of servers, 1–8. */
   readonly servers: number;
@@ -49,5 +51,7 @@ export function peerConfig(settings: ReplicationSettings): PeerConfig {
     latencyUs: durationsOf(values.latency, table.latency.fallback),
     jitterUs: microseconds(values.jitter),
     loss: values.loss,
+    // Peers have no primary to fence.
+    ...optionalConfig(table, { ...values, fencing: false }),
   };
 }

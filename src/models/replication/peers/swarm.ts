@@ -6,6 +6,7 @@ import type { PeerConfig } from './config.ts';
 import { peerConfig } from './config.ts';
 import { peerReplication } from './model.ts';
 import type { PeerState } from './state.ts';
+import { settings } from '../settings.ts';
 
 function draw(random: RandomStream): PeerConfig {
   return {
@@ -57,6 +58,7 @@ function repair({ peers, slowLinks }: PeerState): readonly Action[] {
 
 export const peerSwarm: Swarm<PeerConfig, PeerState> = {
   model: peerReplication(),
+  settings,
   draw,
   disturb,
   repair,

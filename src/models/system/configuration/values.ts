@@ -1,5 +1,5 @@
 /** Parses the attributes of parts and links, and converts them to configuration values. */
-import { microseconds } from '../../kernel/grammar.ts';
+import { configEntry } from '../../kernel/optional-config.ts';
 import type { SettingSpec, SettingValue } from '../../kernel/settings.ts';
 import { attributeOf, fallbackOf, parseSetting, wordsOf } from '../../kernel/settings.ts';
 import { kindsWith, linkSettings } from './settings.ts';
@@ -8,9 +8,10 @@ import type { Problem } from './problems.ts';
 export type Values = Readonly<Record<string, SettingValue>>;
 type Specs = ReadonlyMap<string, SettingSpec>;
 
-/** Converts a setting to its configuration key and value. Durations become µs. */
-export const configured = (name: string, { kind }: SettingSpec, value: SettingValue): readonly [string, SettingValue] =>
-  kind === 'duration' ? [`${name}Us`, value === Infinity ? value : microseconds(value)] : [name, value];
+/** A setting's configuration key and value. Parts and links have no lists, so the value is a single one. */
+export const configured = configEntry as (
+  ...setting: Parameters<typeof configEntry>
+) => readonly [string, SettingValue];
 
 /** Converts all settings in a table to configuration values, using defaults for those not given. */
 export const filled = (specs: Specs, values: Values): Values =>

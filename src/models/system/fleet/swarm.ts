@@ -1,5 +1,7 @@
 /** Extends the swarm in `../swarm.ts` with random fleet settings, both initial and changed during the run. */
 import type { Action } from '../../kernel/model.ts';
+import { attributeOf } from '../../kernel/settings.ts';
+import type { SettingTable } from '../../kernel/settings.ts';
 import type { Swarm } from '../../kernel/testing.ts';
 import { pick, swarmOf } from '../../kernel/testing.ts';
 import { changePart } from '../actions/changes.ts';
@@ -7,6 +9,7 @@ import type { SystemConfig } from '../config.ts';
 import { linksOf } from '../measures/demand.ts';
 import type { SystemState } from '../state.ts';
 import { systemSwarm } from '../swarm.ts';
+import { fleetSettings } from './settings.ts';
 
 /** The first value of each is the safe one, which `repair` restores. */
 const choices = Object.entries({
@@ -33,8 +36,16 @@ const choices = Object.entries({
 
 const set = (target: string, name: string, value: string): Action => ({ action: 'set', target, args: { name, value } });
 
+/** The settings without a list of values to try, which the harness draws from their ranges. */
+export const unlisted = (table: SettingTable, lists: readonly (readonly [string, unknown])[]): SettingTable =>
+  Object.fromEntries(
+    Object.entries(table).filter(([name, spec]) => !lists.some(([listed]) => listed === attributeOf(name, spec))),
+  );
+
 export const fleetSwarm: Swarm<SystemConfig, SystemState> = {
   ...systemSwarm,
+  settings: unlisted(fleetSettings, choices),
+  parts: ({ config }) => config.nodes.map(({ id }) => id),
   draw(random) {
     let config = systemSwarm.draw(random);
     for (const at of config.nodes.keys())

@@ -1,29 +1,10 @@
 /** Configuration and state for replica probes, restarts and scaling. All of it is absent unless a page uses it. */
+import type { OptionalConfig } from '../../kernel/optional-config.ts';
+import type { fleetSettings } from './settings.ts';
 
-export interface FleetConfig {
-  readonly healthIntervalUs?: number;
-  readonly healthTimeoutUs?: number;
-  readonly unhealthyAfter?: number;
-  readonly healthyAfter?: number;
-  readonly healthCheck?: 'shallow' | 'deep';
-  readonly probe?: 'liveness' | 'readiness';
-  readonly failOpen?: boolean;
-  readonly overflow?: 'reject' | 'crash';
-  readonly restartUs?: number;
-  readonly maxRestartUs?: number;
-  readonly startupUs?: number;
+export interface FleetConfig extends OptionalConfig<typeof fleetSettings> {
   /** Links on which a replica needs a successful call before it serves requests. */
   readonly needs?: readonly number[];
-  readonly renewUs?: number;
-  readonly autoscale?: 'off' | 'both' | Metric;
-  readonly minReplicas?: number;
-  readonly maxReplicas?: number;
-  readonly targetLoad?: number;
-  readonly scaleIntervalUs?: number;
-  readonly scaleDownAfterUs?: number;
-  readonly cores?: number;
-  readonly contention?: number;
-  readonly coherency?: number;
 }
 
 export type Metric = 'cpu' | 'workers';

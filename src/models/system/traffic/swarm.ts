@@ -3,8 +3,9 @@ import type { Swarm } from '../../kernel/testing.ts';
 import { pick, swarmOf } from '../../kernel/testing.ts';
 import { changeLink, changePart } from '../actions/changes.ts';
 import type { SystemConfig } from '../config.ts';
-import { fleetSwarm } from '../fleet/swarm.ts';
+import { fleetSwarm, unlisted } from '../fleet/swarm.ts';
 import type { SystemState } from '../state.ts';
+import { linkPolicySettings, partPolicySettings } from './settings.ts';
 
 const flag = ['false', 'true'];
 const ofParts = Object.entries({ order: ['fifo', 'lifo'], shed: ['none', 'codel'], effects: flag, idempotent: flag });
@@ -31,6 +32,8 @@ function withOneWayCalls({ nodes, links }: SystemConfig, at: number): SystemConf
 
 export const trafficSwarm: Swarm<SystemConfig, SystemState> = {
   ...fleetSwarm,
+  settings: { ...unlisted(partPolicySettings, ofParts), ...unlisted(linkPolicySettings, ofLinks) },
+  parts: ({ config }) => [...config.nodes, ...config.links].map(({ id }) => id),
   draw(random) {
     let config = fleetSwarm.draw(random);
     if (random.chance(0.2)) return config;

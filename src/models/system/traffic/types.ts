@@ -1,27 +1,12 @@
 /**
  * Configuration and state for call policies, admission control and effects. All of it is absent unless a page uses it.
  */
+import type { OptionalConfig } from '../../kernel/optional-config.ts';
 import type { Tokens } from '../requests/token-bucket.ts';
+import type { linkPolicySettings, partPolicySettings } from './settings.ts';
 
-export interface LinkPolicy {
-  readonly maxBackoffUs?: number;
-  readonly backoffJitter?: 'none' | 'full' | 'equal';
-  readonly hedgeUs?: number;
-  readonly deadline?: boolean;
-  readonly limit?: number;
-  readonly burst?: number;
-  readonly priority?: 'inherit' | 'low' | 'normal' | 'high';
-  readonly outbox?: boolean;
-}
-
-export interface PartPolicy {
-  readonly order?: 'fifo' | 'lifo';
-  readonly shed?: 'none' | 'codel';
-  readonly shedTargetUs?: number;
-  readonly shedIntervalUs?: number;
-  readonly effects?: boolean;
-  readonly idempotent?: boolean;
-}
+export type LinkPolicy = OptionalConfig<typeof linkPolicySettings>;
+export type PartPolicy = OptionalConfig<typeof partPolicySettings>;
 
 /** The metadata that a call propagates to downstream calls. */
 export type Headers = {
