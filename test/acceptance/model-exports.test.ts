@@ -1,5 +1,5 @@
 /** Runs the examples and the table of docs/model-exports.md against the modules that the package exports. */
-import { readFile } from 'node:fs/promises';
+import { access, readFile } from 'node:fs/promises';
 import type { Model } from '../../src/models/kernel/model.ts';
 import { Timeline } from '../../src/models/kernel/timeline.ts';
 import { assert } from '../assert.ts';
@@ -28,6 +28,20 @@ describe('docs/model-exports.md', () => {
     const examples = [...page.matchAll(/^```js\n([^]*?)^```\n\n```text\n([^]*?)\n```$/gm)];
     assert.equal(examples.length, page.match(/^```js$/gm)!.length);
     for (const [, example, output] of examples) assert.equal(await outputOf(example!), output);
+  });
+
+  it('lists exactly the kernel modules that the package exports, and each has a source file', async () => {
+    const { exports } = JSON.parse(await readFile(new URL('../../package.json', import.meta.url), 'utf8')) as {
+      readonly exports: Record<string, unknown>;
+    };
+    const lists = page.split('## Kernel modules')[1]!.match(/^\|[^|]*|^These paths.*/gm)!;
+    const names = [...lists.join().matchAll(/`([^`]+)`/g)].map(([, name]) => name!);
+    assert.deepEqual(Object.fromEntries(Object.entries(exports).filter(([path]) => path.includes('/kernel/'))), {
+      ...Object.fromEntries(names.map((name) => [`./models/kernel/${name}.js`, `./dist/models/kernel/${name}.js`])),
+      // Keeps `./models/*.js` from matching the other modules.
+      './models/kernel/*': null,
+    });
+    for (const name of names) await access(new URL(`../../src/models/kernel/${name}.ts`, import.meta.url));
   });
 
   for (const slug of slugs.filter((each) => each !== 'system'))

@@ -11,6 +11,7 @@ import spawn from 'cross-spawn';
 import { strFromU8, unzipSync } from 'fflate';
 import { root } from '../paths.mjs';
 import { checkBuiltPages } from './built-pages.mjs';
+import { modelPathProblems } from './package-exports.mjs';
 import { checkPictures } from './pictures.mjs';
 
 let failed = 0;
@@ -104,6 +105,7 @@ for (const module of ['dist/index.js', 'dist/loader/loader.js']) {
     ]),
   );
 }
+report('the models and the listed kernel modules resolve, and no other kernel module does', await modelPathProblems());
 for (const [page, folder] of [
   ['index', 'guide'],
   ['blog-post', 'blog-post'],
