@@ -14,14 +14,13 @@ export const isReplay = ({ parts }: Source): boolean => replays.has(parts.sessio
 function restart(source: Source, parameter: Parameter, value: SettingValue, write: () => void): void {
   const { story, nowMs } = source;
   const { session } = source.parts;
-  const { clock } = session;
   const { recipe } = withValue(story, parameter, value);
   const isSameStory = parameter.name !== 'scenario';
   session.varied = true;
   if (session.restored && isSameStory) session.restore(recipe, nowMs);
   else {
     // Restart first: once a run has started, a live setting only applies from the playhead on.
-    clock.restart();
+    session.restart();
     write();
     const fresh = session.run.recipe;
     // An attribute cannot disable a boolean setting that the scenario enables.
@@ -30,7 +29,7 @@ function restart(source: Source, parameter: Parameter, value: SettingValue, writ
     const { actions } = session.steps.length > 0 ? fresh : recipe;
     if (isSameStory)
       session.run.restart({ ...fresh, settings: { ...fresh.settings, ...Object.fromEntries(off) }, actions });
-    clock.enter(nowMs, nowMs);
+    session.playhead.enter(nowMs, nowMs);
   }
   if (isSameStory) replays.add(session.run);
 }

@@ -135,7 +135,7 @@ export class Scrubber {
   };
 
   readonly #onRelease = (): void => {
-    for (const { parts, nowMs } of this.#held ?? []) if (nowMs < parts.session.clock.durationMs) parts.view.play();
+    for (const { parts, nowMs } of this.#held ?? []) if (nowMs < parts.session.playhead.durationMs) parts.view.play();
     this.#held = null;
     this.#released();
   };

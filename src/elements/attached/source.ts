@@ -72,13 +72,13 @@ export class Source {
 
   /** The playhead: the current time, or the target of a pending seek. */
   get nowMs(): number {
-    return this.parts.session.clock.destinationMs;
+    return this.parts.session.playhead.destinationMs;
   }
 
   /** End of the time axis. Doubles when the run passes it, so that the axis does not move every frame. */
   get endMs(): number {
-    const { clock, run } = this.parts.session;
-    if (Number.isFinite(clock.durationMs)) return Math.max(1, clock.durationMs);
+    const { playhead, run } = this.parts.session;
+    if (Number.isFinite(playhead.durationMs)) return Math.max(1, playhead.durationMs);
     let end = this.story && this.#lengthMs;
     while (end < Math.max(this.nowMs, run.endMs)) end *= 2;
     return end;

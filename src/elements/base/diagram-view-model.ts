@@ -14,7 +14,6 @@ import type { ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
 import type { DiagramContext } from './context.ts';
 import { LastInspection } from './last-inspection.ts';
 import { ScrubberTicks } from './playback/scrubber-ticks.ts';
-import { withoutVerb } from './playback/without-button.ts';
 import { Lesson } from './playback/lesson.ts';
 import type { Expectations } from './playback/expectations.ts';
 import type { Session } from './playback/session.ts';
@@ -28,6 +27,15 @@ import { legendOf } from '../../story/picture/legend.ts';
 
 /** Minimum span of the scrubber for an endless run, in seconds of playback. */
 const scrubberSeconds = 60;
+
+const verbless = new WeakMap<ActionSpec, ActionSpec>();
+
+/** An action without its button in the transport bar. Returns the same object each time, so that lists can be compared. */
+function withoutVerb(spec: ActionSpec): ActionSpec {
+  const { verb: _verb, ...rest } = spec;
+  if (!verbless.has(spec)) verbless.set(spec, rest);
+  return verbless.get(spec)!;
+}
 
 /** Dependencies besides the session. */
 interface ViewModelParts<Config extends object, State> {
@@ -151,13 +159,13 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   // Time
 
   get currentTime(): number {
-    return this.#session.clock.nowMs;
+    return this.#session.nowMs;
   }
   get destination(): number {
-    return this.#session.clock.destinationMs;
+    return this.#session.playhead.destinationMs;
   }
   get progress() {
-    return this.#session.clock.progress;
+    return this.#session.playhead.seeking.progress;
   }
   cancelSeek(): void {
     this.#session.clock.cancelSeek();
@@ -166,10 +174,10 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#session.clock.playing;
   }
   get speed(): number {
-    return this.#session.clock.pacer.speed;
+    return this.#session.pacer.speed;
   }
   get lagging(): boolean {
-    return this.#session.clock.pacer.lagging;
+    return this.#session.pacer.lagging;
   }
   get branches(): readonly Branch[] {
     return this.#session.run.branches;
@@ -179,8 +187,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
 
   get scrubberEnd(): number {
-    const { run, clock } = this.#session;
-    const { durationMs, destinationMs, pace } = clock;
+    const { run, playhead, pace } = this.#session;
+    const { durationMs, destinationMs } = playhead;
     return Number.isFinite(durationMs) ? durationMs : Math.max(destinationMs, run.endMs, scrubberSeconds * pace);
   }
 

@@ -182,7 +182,7 @@ export abstract class DsDiagram<
   protected override updated(): void {
     const { context, session, stage, shell, view } = this.#parts;
     this.#internals.label = view.accessibleName;
-    this.#internals.state('playing', session.clock.pacer.running);
+    this.#internals.state('playing', session.pacer.running);
     this.#internals.state('reduced', context.preferences.reduced);
     this.#internals.state('fallback', stage.reason !== null);
     this.#internals.state('error', context.problems.fatal);
@@ -360,7 +360,7 @@ export abstract class DsDiagram<
 
   /** The current time in simulated ms. */
   get currentTime(): number {
-    return this.#parts.session.clock.nowMs;
+    return this.#parts.session.nowMs;
   }
 
   /** The captions in time order: the `<ds-note>` children, or the scenario's if there are none. */
@@ -370,7 +370,7 @@ export abstract class DsDiagram<
 
   /** The story's length in simulated ms. `Infinity` if it has no end, or once the reader has acted on this branch. */
   get duration(): number {
-    return this.#parts.session.clock.durationMs;
+    return this.#parts.session.playhead.durationMs;
   }
 
   /** Whether the diagram is set to play. Stays true while playback is suspended off screen. */
@@ -380,7 +380,7 @@ export abstract class DsDiagram<
 
   /** Simulated ms per second of playback at `speed="1"`. */
   get pace(): number {
-    return this.#parts.session.clock.pace;
+    return this.#parts.session.pace;
   }
 
   /** Id of the current branch; `b0` is the first. */

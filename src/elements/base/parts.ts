@@ -141,14 +141,14 @@ export class DiagramParts<Config extends object, State> {
     const { host, ticker } = this.context;
     this.visibility.assumeNear();
     this.readingSteps.goTo(step, asked);
-    await Promise.all([host.ready, this.session.clock.arrived()]);
+    await Promise.all([host.ready, this.session.playhead.seeking.arrived()]);
     await new Promise<unknown>((resolve) => ticker.request(resolve, 'draw'));
   }
 
   /** Handles a change in reader or page preferences. */
   preferred(what: 'looks' | 'motion'): void {
     const { preferences, host } = this.context;
-    const { pacer } = this.session.clock;
+    const { pacer } = this.session;
     if (what === 'motion') {
       pacer.reduced = preferences.reduced;
       if (preferences.reduced) pacer.pause();

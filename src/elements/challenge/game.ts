@@ -35,8 +35,8 @@ export class Game {
 
   /** Whether the run has reached the time at which the attempt is judged. */
   get isOver(): boolean {
-    const { clock } = this.source.parts.session;
-    return !clock.underway && clock.nowMs >= endOf(this.attempt, this.rules);
+    const { clock, nowMs } = this.source.parts.session;
+    return !clock.underway && nowMs >= endOf(this.attempt, this.rules);
   }
 
   /** Plays an attempt from `fromMs` to its end. With reduced motion, jumps straight to the end. */

@@ -218,7 +218,7 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
     const { sources } = this;
     const { nowMs: timeMs, parts } = sources[0]!;
     const readouts = sources.map(({ parts: { session } }) =>
-      Math.abs(session.clock.nowMs - timeMs) < 0.001 ? () => session.readouts : null,
+      Math.abs(session.nowMs - timeMs) < 0.001 ? () => session.readouts : null,
     );
     const hidesFuture = this.horizonMs < Infinity;
     return this.#view?.draw(size, { timeMs, hidesFuture, isMoving: parts.session.clock.running, readouts }) ?? null;

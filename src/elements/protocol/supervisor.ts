@@ -17,7 +17,7 @@ const replayEvents = 200;
 
 /** Stops the diagram at a failure, and lets it run again after a rewind. Warnings stay, because the code has not changed. */
 function showMistakes({ context: { problems }, session }: Parts): void {
-  const { clock, state } = session;
+  const { state } = session;
   for (const { topic, phrase, isFatal } of mistakes(state, session.run.recipe.seed)) {
     const key = isFatal ? 'protocol' : `protocol ${topic}`;
     if (isFatal || !problems.has(key))
@@ -26,11 +26,11 @@ function showMistakes({ context: { problems }, session }: Parts): void {
   if (state.failure) {
     session.halted = true;
     // Pausing a follower would pause the diagram that it follows.
-    if (!clock.leader) clock.pause('author');
+    if (!session.leader) session.clock.pause('author');
   } else if (problems.has('protocol')) {
     session.halted = false;
     problems.clear('protocol');
-    clock.pacer.wake();
+    session.pacer.wake();
   }
 }
 

@@ -159,7 +159,7 @@ export class DsSequence extends TimeView implements SettingProperties<typeof own
 
   #record({ story, nowMs, endMs, parts }: Source, notation: Notation | undefined): boolean {
     if (!notation) throw sendsNoMessages(story.concept.slug);
-    const endUs = endOf(this, endMs, parts.session.clock.durationMs, story.concept.pace);
+    const endUs = endOf(this, endMs, parts.session.playhead.durationMs, story.concept.pace);
     if (!this.isNear && this.#waiting.length === 0) return false;
     const replay = this.#background.request(story, notation, focusOf(this, nowMs), endUs, this.printing);
     if (!replay) return false;

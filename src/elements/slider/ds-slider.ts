@@ -127,8 +127,9 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
     this.#wanted = value;
     this.requestUpdate();
     if (isWaiting) return;
-    const clock = this.sources[0]?.parts.session.clock;
-    if (clock?.underway) await Promise.race([clock.arrived(), new Promise((resolve) => setTimeout(resolve, 250))]);
+    const session = this.sources[0]?.parts.session;
+    if (session?.clock.underway)
+      await Promise.race([session.playhead.seeking.arrived(), new Promise((resolve) => setTimeout(resolve, 250))]);
     const wanted = this.#wanted;
     this.#wanted = undefined;
     for (const [at, source] of this.sources.entries()) {

@@ -27,7 +27,7 @@ async function setUp() {
       useSteps: (all) => {
         plan = all;
       },
-      goToStep: (step) => void orders.push(plan[step]),
+      stepDriver: { goTo: (step) => void orders.push(plan[step]) },
     },
     {
       closePanels: () => {

@@ -2,13 +2,14 @@
 import type { ReactiveController } from 'lit';
 import { parseStep, pointsIn } from '../../../story/markup/parse-step.ts';
 import type { Session } from '../playback/session.ts';
+import type { StepDriver } from '../playback/step-driver.ts';
 import { idOfDiagram } from '../page/find-diagram.ts';
 import { loadPart } from '../page/load-part.ts';
 import { sceneAttribute } from '../page/scene.ts';
 import type { StepTracker } from './step-tracker.ts';
 
 /** The part of the session that the steps drive. */
-type StepTarget = Pick<Session<object, unknown>, 'useSteps' | 'goToStep'>;
+type StepTarget = Pick<Session<object, unknown>, 'useSteps'> & { readonly stepDriver: Pick<StepDriver, 'goTo'> };
 
 /** The pointing words of the steps, once their code has loaded. */
 interface Words {
@@ -112,7 +113,7 @@ export class ReadingSteps implements ReactiveController {
     if (!this.#steps.includes(step)) this.refresh();
     if (this.#hasMoved) this.#requests.closePanels();
     this.#hasMoved = true;
-    this.#session.goToStep(this.#steps.indexOf(step), asked);
+    this.#session.stepDriver.goTo(this.#steps.indexOf(step), asked);
     this.#words?.release();
   }
 }

@@ -8,10 +8,10 @@ import { fire } from '../events.ts';
 import { message, type MessageId } from '../../../story/text/message.ts';
 import type { PhraseValues } from '../../../story/text/strings.ts';
 import { allowedOf } from '../../../story/settings/allowed-values.ts';
-import type { Clock } from './clock.ts';
 import type { EventReporter } from './event-reporter.ts';
 import type { CameraLooks } from './camera-targets.ts';
-import { runViewCommand } from './view-commands.ts';
+import type { Playhead } from './playhead.ts';
+import { inTurn, runViewCommand } from './view-commands.ts';
 import type { SessionState } from './session.contract.ts';
 
 /** Maximum length of a rejection reason, in characters. */
@@ -25,7 +25,7 @@ export type AnyActions = Pick<Actions<object, unknown>, 'act' | 'tag' | 'readonl
 export class Actions<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: SessionState<Config, State>;
-  readonly #clock: Clock;
+  readonly #playhead: Playhead;
   readonly #events: EventReporter<Config, State>;
   readonly #looks: CameraLooks<Config, State>;
   leader: AnyActions | null = null;
@@ -33,14 +33,14 @@ export class Actions<Config extends object, State> {
   constructor(
     context: DiagramContext,
     session: SessionState<Config, State>,
-    clock: Clock,
+    playhead: Playhead,
     events: EventReporter<Config, State>,
     looks: CameraLooks<Config, State>,
   ) {
     this.#looks = looks;
     this.#context = context;
     this.#session = session;
-    this.#clock = clock;
+    this.#playhead = playhead;
     this.#events = events;
   }
 
@@ -55,9 +55,9 @@ export class Actions<Config extends object, State> {
 
   /** Runs a list of actions and view commands from any source. */
   obey(commands: readonly Action[], by: ActedBy, onRefused?: () => void): void {
-    this.#clock.inTurn(commands, (command) => {
+    inTurn(this.#session, commands, (command) => {
       const { action, target, args } = command;
-      const viewed = runViewCommand(this.#clock, command, by === 'user' ? 'user' : 'author');
+      const viewed = runViewCommand(this.#session, command, by === 'user' ? 'user' : 'author');
       if (!(viewed ?? this.act(action, target, args, by)).ok) onRefused?.();
     });
   }
@@ -75,11 +75,12 @@ export class Actions<Config extends object, State> {
       reason: language.text(`refused.${why}`),
     });
     if (this.#session.halted) return refused('stopped');
-    if (by === 'user' && this.#clock.underway) {
-      this.#clock.afterSeek(() => this.act(action, target, args, by));
+    if (by === 'user' && this.#session.clock.underway) {
+      this.#session.clock.afterSeek(() => this.act(action, target, args, by));
       return { ok: true };
     }
-    if (this.#clock.deferIfFar(() => this.#actLater(action, target, args, by))) return { ok: true, pending: true };
+    if (this.#session.clock.deferIfFar(() => this.#actLater(action, target, args, by)))
+      return { ok: true, pending: true };
     if (by === 'user' && this.readonly) return refused('readonly');
     if (by === 'user' && this.#actOnLeader(action, target, args)) return { ok: true };
     const asked = { action, ...(target !== undefined && { target }), ...(args && { args }) };
@@ -118,9 +119,9 @@ export class Actions<Config extends object, State> {
       !concept.actions.some((spec) => spec.action === action)
     )
       return false;
-    const { over } = this.#clock;
+    const { over } = this.#session.clock;
     const { ok } = leader.act(action, target && descriptions.idOf(target), args, 'script');
-    if (ok) this.#clock.goOn(over);
+    if (ok) this.#session.clock.goOn(over);
     return ok;
   }
 
@@ -151,7 +152,7 @@ export class Actions<Config extends object, State> {
     const { language, announcer } = this.#context;
     // Leave the branch that the reading steps describe unchanged.
     const apart = by === 'user' && this.#session.steps.length > 0;
-    const { over } = this.#clock;
+    const { over } = this.#session.clock;
     const result = this.#session.guard(() => this.#session.run.act(action, by, apart));
     if (!result) return { ok: false, id: 'refused.stopped', reason: language.text('refused.stopped') };
     if (!result.ok) {
@@ -161,8 +162,8 @@ export class Actions<Config extends object, State> {
       if (by === 'user') announcer.answer(reason);
       return { ok: false, ...(result.id !== undefined && { id: result.id }), reason };
     }
-    if (by === 'user') this.#clock.goOn(over);
-    else if (over) this.#clock.extend();
+    if (by === 'user') this.#session.clock.goOn(over);
+    else if (over) this.#playhead.isExtended = true;
     if (by === 'user') this.#looks.follow(result.events);
     if (apart) this.#session.outcome.await(action, result.events);
     this.#events.report(result.events, 'act', by === 'user');
@@ -172,8 +173,8 @@ export class Actions<Config extends object, State> {
 
   /** With reduced motion, playback would not reach the response to a request, so skip to it. */
   #skipToOutcome(): void {
-    const clock = this.#clock;
-    for (let tenths = 0; tenths < longestWaitSeconds * 10 && this.#session.outcome.isPending; tenths += 1)
-      clock.advance(clock.nowMs + clock.pace / 10, () => false);
+    const session = this.#session;
+    for (let tenths = 0; tenths < longestWaitSeconds * 10 && session.outcome.isPending; tenths += 1)
+      this.#playhead.advance(session.nowMs + session.pace / 10);
   }
 }

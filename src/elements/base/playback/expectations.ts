@@ -66,7 +66,7 @@ export class Expectations<Config extends object, State> {
       const key = `${breach.verdict} ${breach.message}`;
       if (this.#told.has(key)) continue;
       this.#told.add(key);
-      fire(host, 'ds-violation', { time: this.#session.clock.nowMs, ...breach });
+      fire(host, 'ds-violation', { time: this.#session.nowMs, ...breach });
     }
   }
 

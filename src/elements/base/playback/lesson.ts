@@ -61,7 +61,7 @@ export class Lesson<Config extends object, State> implements LessonView {
   replay(): boolean {
     const { step, clock, restored } = this.#session;
     if (!step || !clock.over || restored || this.shows('controls')) return false;
-    this.#session.replayStep();
+    this.#session.stepDriver.replay();
     return true;
   }
 

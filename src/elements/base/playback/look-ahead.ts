@@ -42,7 +42,7 @@ export class LookAhead<Config extends object, State> {
       Number(settings.get('time')),
       ...this.#session.children.notes.map(({ fromMs }) => fromMs),
     ];
-    const isShort = this.#session.clock.durationMs < Math.max(...least);
+    const isShort = this.#session.playhead.durationMs < Math.max(...least);
     if ((from === to && !isShort) || leader) problems.clear('idle');
     else void this.#reportIdle(from, to, isShort).catch(() => undefined);
   }
@@ -50,9 +50,9 @@ export class LookAhead<Config extends object, State> {
   /** The current run, and a check that it is still current after an await. */
   get #ahead() {
     const { host, settings } = this.#context;
-    const { run, clock } = this.#session;
+    const { run, playhead } = this.#session;
     return {
-      input: { concept: this.#session.concept, specs: settings.specs, recipe: run.recipe, endMs: clock.durationMs },
+      input: { concept: this.#session.concept, specs: settings.specs, recipe: run.recipe, endMs: playhead.durationMs },
       goesOn: (): boolean => this.#session.run === run && host.isConnected,
     };
   }

@@ -9,12 +9,15 @@ import type { Recipe, Run } from '../../../story/run/run.ts';
 import type { Descriptions } from '../descriptions/descriptions.ts';
 import type { Outcome } from './outcome.ts';
 import type { Selection } from './selection.ts';
+import type { ViewControls } from './view-commands.ts';
 
-export interface SessionState<Config extends object, State> extends Markup {
+export interface SessionState<Config extends object, State> extends Markup, ViewControls {
   readonly concept: Concept<Config, State>;
   readonly descriptions: Descriptions<Config, State>;
   readonly selection: Selection;
   readonly outcome: Outcome;
+  /** The diagram that this one follows. */
+  readonly leader: { readonly seed: string; readonly playhead: { readonly destinationMs: number } } | null;
   /** Built on first use. */
   readonly run: Run<Config, State>;
   /** Whether the run has been built yet. */
@@ -44,9 +47,9 @@ export interface SessionState<Config extends object, State> extends Markup {
   readonly naming: Naming;
   /** The value that a setting has at this moment, whether an attribute or an action set it. */
   inForce(name: string): SettingValue;
-  /** Replaces the run with the one that the markup describes now, at time 0. */
-  newRun(): void;
-  /** Like `newRun`, but keeps a saved run, unless a search found it. */
+  /** Replaces the run, if it has been built, with the one that the markup describes now, at time 0. */
+  restart(): void;
+  /** Like `restart`, but keeps a saved run, unless a search found it. */
   rewind(): void;
   /** Keeps errors of a model or concept from reaching the page: it halts the run and reports how to reproduce the error. */
   guard<Result>(work: () => Result): Result | undefined;

@@ -20,20 +20,28 @@ import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
 import type { Settings } from '../../../story/settings/settings.ts';
 import { Actions } from './actions.ts';
-import { Clock } from './clock.ts';
+import type { Clock } from './clock.ts';
 import { EventReporter } from './event-reporter.ts';
 import { CameraLooks } from './camera-targets.ts';
+import { FollowerClock } from './follower-clock.ts';
 import { Narration } from './narration.ts';
 import { Outcome } from './outcome.ts';
+import type { Pacer } from './pacer.ts';
+import { Player } from './player.ts';
+import { Playhead } from './playhead.ts';
 import { Selection } from './selection.ts';
 import { SettingChanges } from './setting-changes.ts';
+import { StepDriver } from './step-driver.ts';
 import type { AnyActions } from './actions.ts';
 import type { SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { readTimedChildren } from '../input/child-elements.ts';
 
 /** A model-independent view of a session, for syncing diagrams. */
-export type AnySession = Pick<Session<object, unknown>, 'clock' | 'seed' | 'follow' | 'repeat' | 'repeated'> & {
+export type AnySession = Pick<
+  Session<object, unknown>,
+  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated'
+> & {
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;
   readonly concept: Pick<Concept<object, unknown>, 'actions'>;
@@ -46,10 +54,14 @@ export class Session<Config extends object, State> implements SessionState<Confi
   readonly outcome: Outcome;
   readonly looks: CameraLooks<Config, State>;
   readonly narration: Narration<Config, State>;
-  readonly clock: Clock;
+  readonly playhead: Playhead;
+  readonly stepDriver: StepDriver;
+  readonly pacer: Pacer;
   readonly actions: Actions<Config, State>;
   readonly settingChanges: SettingChanges<Config, State>;
   readonly #context: DiagramContext;
+  readonly #player: Player;
+  #clock: Clock;
   #leader: AnySession | null = null;
   #run: Run<Config, State> | null = null;
   #restored = false;
@@ -60,7 +72,6 @@ export class Session<Config extends object, State> implements SessionState<Confi
   children: TimedChildren = noTimedChildren;
   /** The reading steps that describe this run. */
   steps: readonly StepRequest[] = [];
-  #stepIndex = 0;
   /** The leader's actions, which are repeated here. */
   repeated: readonly TimedAction[] = [];
   /** Whether the stage has the phone layout. */
@@ -75,10 +86,16 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const events = new EventReporter(context, this);
     const looks = (this.looks = new CameraLooks(context, this));
     this.narration = new Narration(context, this, looks);
-    this.clock = new Clock(context, this, events, looks);
-    this.actions = new Actions(context, this, this.clock, events, looks);
-    this.settingChanges = new SettingChanges(context, this, this.clock, this.actions);
-    this.settingChanges.leaderSeed = () => this.#leader?.seed ?? null;
+    const playhead = (this.playhead = new Playhead(context, this, events));
+    this.stepDriver = new StepDriver(context, this, playhead, looks);
+    this.#clock = this.#player = new Player(context, this, playhead, this.stepDriver);
+    this.pacer = this.#player.pacer;
+    this.actions = new Actions(context, this, playhead, events, looks);
+    this.settingChanges = new SettingChanges(context, this, playhead, this.pacer, this.actions);
+  }
+
+  get clock(): Clock {
+    return this.#clock;
   }
 
   get seed(): string {
@@ -181,18 +198,33 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return startWithIds(this.#storyOf(this.recipe));
   }
 
-  newRun(): void {
+  restart(): void {
+    if (this.hasRun) this.#startOver(() => this.#newRun());
+  }
+
+  rewind(): void {
+    this.#startOver(() => {
+      if (!this.#restored || this.violation) return this.#newRun();
+      this.#revive();
+      this.guard(() => this.#run?.restart());
+    });
+  }
+
+  #startOver(replaceRun: () => void): void {
+    this.playhead.seeking.leave();
+    replaceRun();
+    this.stepDriver.leave();
+    this.playhead.isExtended = false;
+    this.pacer.wake();
+    this.#context.changes.emit('restart');
+  }
+
+  #newRun(): void {
     this.#restored = false;
     this.#revive();
     this.guard(() => {
       this.#run = this.#build();
     });
-  }
-
-  rewind(): void {
-    if (!this.#restored || this.violation) return this.newRun();
-    this.#revive();
-    this.guard(() => this.#run?.restart());
   }
 
   #revive(): void {
@@ -255,51 +287,38 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get step(): StepRequest | null {
-    return this.steps[this.#stepIndex] ?? null;
-  }
-
-  /** Moves to a reading step. `asked` is as in `Clock.goToStep`. */
-  goToStep(index: number, asked: boolean): void {
-    this.#stepIndex = index;
-    this.outcome.clear();
-    this.clock.goToStep(index, asked);
-    this.#context.changes.emit('view');
-  }
-
-  /** Plays the reader's step again from its start. */
-  replayStep(): void {
-    this.goToStep(this.#stepIndex, true);
+    return this.steps[this.stepDriver.index] ?? null;
   }
 
   /** Rebuilds the run after its actions have changed, and keeps the playhead. */
   #rebuild(): void {
     if (!this.hasRun || this.restored) return;
-    const { destinationMs } = this.clock;
-    this.clock.restart();
+    const { destinationMs } = this.playhead;
+    this.restart();
     // Followers re-read the leader's actions on a seek to 0.
-    this.clock.emitSeek(destinationMs);
-    void this.clock.go(destinationMs);
-    this.clock.emitSeek(0);
+    this.playhead.emitSeek(destinationMs);
+    void this.playhead.go(destinationMs);
+    this.playhead.emitSeek(0);
   }
 
   // ---- Saved runs
 
   /** Replaces the current run with a saved one. */
   restore(recipe: Recipe, timeMs: number): void {
-    const from = this.hasRun ? this.clock.nowMs : 0;
+    const from = this.hasRun ? this.nowMs : 0;
     this.#run = new Run(this.concept, this.settings.specs, recipe);
     this.#restored = true;
     this.settingChanges.opened = true;
-    this.clock.enter(timeMs, from);
+    this.playhead.enter(timeMs, from);
   }
 
   /** Replaces a saved run with the one that the settings describe. */
   unrestore(): void {
     if (!this.restored) return;
-    const from = this.clock.nowMs;
-    this.clock.restart();
-    void this.clock.go(Number(this.#context.settings.get('time')));
-    this.clock.emitSeek(from);
+    const from = this.nowMs;
+    this.restart();
+    void this.playhead.go(Number(this.#context.settings.get('time')));
+    this.playhead.emitSeek(from);
   }
 
   // ---- Following another diagram
@@ -311,22 +330,22 @@ export class Session<Config extends object, State> implements SessionState<Confi
   follow(leader: AnySession | null, done: readonly TimedAction[]): void {
     if (leader === this.#leader) return;
     const { settings, preferences } = this.#context;
-    const from = this.clock.destinationMs;
+    const from = this.playhead.destinationMs;
     this.#leader = leader;
-    this.clock.leader = leader?.clock ?? null;
+    this.#clock = leader ? new FollowerClock(leader, this.playhead, this.stepDriver) : this.#player;
     this.actions.leader = leader?.actions ?? null;
-    if (leader) this.clock.pacer.pause();
-    else if (settings.get('paused') !== true && !preferences.reduced) this.clock.pacer.play();
+    if (leader) this.pacer.pause();
+    else if (settings.get('paused') !== true && !preferences.reduced) this.pacer.play();
     this.repeat(done);
-    const to = Math.min(leader?.clock.destinationMs ?? from, this.clock.durationMs);
-    void this.clock.go(to);
-    if (to !== from) this.clock.emitSeek(from);
+    const to = Math.min(leader?.playhead.destinationMs ?? from, this.playhead.durationMs);
+    void this.playhead.go(to);
+    if (to !== from) this.playhead.emitSeek(from);
   }
 
   /** Restarts the run at 0 with these actions from the leader. */
   repeat(done: readonly TimedAction[]): void {
     this.repeated = done;
     this.settingChanges.refresh();
-    this.clock.restart();
+    this.restart();
   }
 }

@@ -6,7 +6,8 @@ import type { Adjustment, SettingValues } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
 import { resolveSettings } from '../../../story/settings/resolve-settings.ts';
 import type { Actions } from './actions.ts';
-import type { Clock } from './clock.ts';
+import type { Pacer } from './pacer.ts';
+import type { Playhead } from './playhead.ts';
 import { checkNames } from './check-names.ts';
 import { openingTime } from '../../../story/times.ts';
 import type { SessionState } from './session.contract.ts';
@@ -20,11 +21,10 @@ interface Changed {
 export class SettingChanges<Config extends object, State> implements ReactiveController {
   /** The diagram has chosen its opening time and play state. */
   opened = false;
-  /** The seed of the diagram that this one follows, or null. */
-  leaderSeed: () => string | null = () => null;
   readonly #context: DiagramContext;
   readonly #session: SessionState<Config, State>;
-  readonly #clock: Clock;
+  readonly #playhead: Playhead;
+  readonly #pacer: Pacer;
   readonly #actions: Actions<Config, State>;
   /** The settings last applied to the run and the play state. */
   #applied: SettingValues;
@@ -37,12 +37,14 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   constructor(
     context: DiagramContext,
     session: SessionState<Config, State>,
-    clock: Clock,
+    playhead: Playhead,
+    pacer: Pacer,
     actions: Actions<Config, State>,
   ) {
     this.#context = context;
     this.#session = session;
-    this.#clock = clock;
+    this.#playhead = playhead;
+    this.#pacer = pacer;
     this.#actions = actions;
     this.#applied = this.#resolve();
   }
@@ -55,15 +57,15 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   /** On first connection, chooses the opening time and whether to play. */
   hostConnected(): void {
     const { settings, preferences, changes } = this.#context;
-    this.#clock.pacer.reduced = preferences.reduced;
-    this.#clock.wake();
+    this.#pacer.reduced = preferences.reduced;
+    this.#playhead.seeking.wake();
     if (this.opened) return;
     this.opened = true;
     this.#awaits('');
     const openMs = openingTime(settings, this.#session.scenario, preferences.reduced);
     changes.emit('restart');
-    if (openMs > 0) void this.#clock.go(openMs);
-    if (!preferences.reduced && settings.get('paused') !== true) this.#clock.pacer.play();
+    if (openMs > 0) void this.#playhead.go(openMs);
+    if (!preferences.reduced && settings.get('paused') !== true) this.#pacer.play();
   }
 
   hostUpdate(): void {
@@ -91,9 +93,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   /** Applies the scenario's values and lets the concept resolve conflicts. */
   #resolve(): SettingValues {
     const { settings } = this.#context;
-    this.#adjustments = resolveSettings(settings, this.#session.concept, this.leaderSeed());
+    this.#adjustments = resolveSettings(settings, this.#session.concept, this.#session.leader?.seed ?? null);
     const { values } = settings;
-    this.#clock.pacer.speed = Number(values['speed'] ?? 1);
+    this.#pacer.speed = Number(values['speed'] ?? 1);
     return values;
   }
 
@@ -134,9 +136,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     if (this.#session.hasRun) this.#applyToRun(changed);
     if (!this.opened) return true;
     for (const { name, value } of changed) {
-      if (name === 'time' && !this.#restarted) void this.#clock.seek(Number(value));
-      if (name === 'paused' && value === true) this.#clock.pause('author');
-      if (name === 'paused' && value !== true) this.#clock.play('author');
+      if (name === 'time' && !this.#restarted) void this.#session.clock.seek(Number(value));
+      if (name === 'paused' && value === true) this.#session.clock.pause('author');
+      if (name === 'paused' && value !== true) this.#session.clock.play('author');
     }
     // Play and pause emit their own change.
     if (changed.some(({ name }) => name !== 'paused')) this.#context.changes.emit('jump');
@@ -150,7 +152,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     else
       for (const { name, value } of live) {
         const apply = (): void => {
-          if (!this.#clock.deferIfFar(apply)) this.#actions.set(name, value, 'script');
+          if (!this.#session.clock.deferIfFar(apply)) this.#actions.set(name, value, 'script');
         };
         apply();
       }
@@ -161,8 +163,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #startOver(): void {
     const { begun, nowMs } = this.#session.run;
     this.#restarted = true;
-    this.#clock.restart();
-    if (this.#clock.leader) void this.#clock.go(this.#clock.leader.destinationMs);
-    if (begun) this.#clock.emitSeek(nowMs);
+    this.#session.restart();
+    const { leader } = this.#session;
+    if (leader) void this.#playhead.go(leader.playhead.destinationMs);
+    if (begun) this.#playhead.emitSeek(nowMs);
   }
 }

@@ -36,7 +36,7 @@ export class Sync implements ReactiveController {
   #seed = '';
   #done: readonly TimedAction[] = [];
   readonly #onMoved = () => {
-    if (this.#leader) this.#follower.goOn(this.#leader.#session.clock.destinationMs);
+    if (this.#leader) this.#follower.goOn(this.#leader.#session.playhead.destinationMs);
   };
   readonly #onJump = () => this.#jump();
   readonly #onAct = () => queueMicrotask(() => this.#repeat());
@@ -73,7 +73,7 @@ export class Sync implements ReactiveController {
   }
 
   #arrange(): void {
-    this.#session.clock.pacer.visible = this.#watched;
+    this.#session.pacer.visible = this.#watched;
     if (this.#leader) this.#leader.#arrange();
   }
 
@@ -185,14 +185,14 @@ export class Sync implements ReactiveController {
   #jump(): void {
     const leader = this.#leader;
     if (!leader) return;
-    const { clock, run, seed } = leader.#session;
+    const { playhead, run, seed } = leader.#session;
     let other = false;
-    if (run.branch !== this.#branch || seed !== this.#seed || clock.destinationMs === 0) {
+    if (run.branch !== this.#branch || seed !== this.#seed || playhead.destinationMs === 0) {
       const before = JSON.stringify([this.#seed, this.#done]);
       this.#remember(leader);
       other = before !== JSON.stringify([this.#seed, this.#done]);
     }
-    this.#follower.jump(clock.destinationMs, other ? this.#done : null);
+    this.#follower.jump(playhead.destinationMs, other ? this.#done : null);
   }
 
   /** Repeats the leader's accepted actions at the same simulated time. */
@@ -203,6 +203,6 @@ export class Sync implements ReactiveController {
     this.#remember(leader);
     const same = this.#done.findIndex((action, at) => JSON.stringify(action) !== JSON.stringify(before[at]));
     if (same >= 0) this.#follower.repeat(this.#done.slice(same), this.#done);
-    this.#follower.jump(leader.#session.clock.destinationMs, null);
+    this.#follower.jump(leader.#session.playhead.destinationMs, null);
   }
 }

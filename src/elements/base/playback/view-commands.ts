@@ -3,27 +3,33 @@ import type { Action, ActionResult } from '../../../models/kernel/model.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
 import { timeOf, valueOf, viewFault } from '../../../story/markup/view-commands.ts';
 import type { PlayedBy } from '../events.ts';
+import type { Clock } from './clock.ts';
 
 export interface ViewControls {
-  play(by: PlayedBy): void;
-  pause(by: PlayedBy): void;
-  reset(): void;
-  seek(ms: number, branch?: string, patient?: boolean): Promise<void>;
-  step(n: number, by: PlayedBy): number;
-  look(at: string, by: PlayedBy): void;
+  readonly clock: Clock;
+  readonly looks: { ask(at: string, by: PlayedBy): void };
 }
 
 /** Runs a view command. Returns null if the action is not one. */
-export function runViewCommand(view: ViewControls, command: Action, by: PlayedBy): ActionResult | null {
+export function runViewCommand({ clock, looks }: ViewControls, command: Action, by: PlayedBy): ActionResult | null {
   const { action } = command;
   if (!viewCommands.includes(action)) return null;
   const reason = viewFault(command);
   if (reason !== null) return { ok: false, reason };
-  if (action === 'play') view.play(by);
-  else if (action === 'pause') view.pause(by);
-  else if (action === 'reset') view.reset();
-  else if (action === 'seek') void view.seek(timeOf(valueOf(command)), undefined, by === 'user');
-  else if (action === 'step') view.step(Number(valueOf(command) ?? 1), by);
-  else if (action === 'look') view.look(command.target ?? '', by);
+  if (action === 'play') clock.play(by);
+  else if (action === 'pause') clock.pause(by);
+  else if (action === 'reset') clock.reset();
+  else if (action === 'seek') void clock.seek(timeOf(valueOf(command)), undefined, by === 'user');
+  else if (action === 'step') clock.step(Number(valueOf(command) ?? 1), by);
+  else if (action === 'look') looks.ask(command.target ?? '', by);
   return { ok: true };
+}
+
+/** Runs commands in order, each after any seek started by the previous ones. */
+export function inTurn(view: ViewControls, commands: readonly Action[], obey: (command: Action) => void): void {
+  for (const [at, command] of commands.entries()) {
+    // A leading seek or reset supersedes the pending seek.
+    if (at === 0 && (command.action === 'seek' || command.action === 'reset')) obey(command);
+    else view.clock.afterSeek(() => obey(command));
+  }
 }

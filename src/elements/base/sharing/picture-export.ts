@@ -40,7 +40,7 @@ export class PictureExport<Config extends object, State> {
 
   /** Exports the current moment as an image. Always 2D, which needs no screen. */
   async toImage(options: ImageOptions): Promise<Blob> {
-    if (this.#session.clock.underway) await this.#session.clock.arrived();
+    if (this.#session.clock.underway) await this.#session.playhead.seeking.arrived();
     const { type = 'png' } = options;
     if (type !== 'png' && type !== 'svg') throw new RangeError('toImage({type}) is "png" or "svg"');
     const { host } = this.#context;

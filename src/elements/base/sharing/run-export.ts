@@ -24,7 +24,7 @@ export class RunExport<Config extends object, State> {
       specs: this.#context.settings.specs,
       recipe: run.recipe,
       actions: run.actions,
-      timeMs: clock.nowMs,
+      timeMs: this.#session.nowMs,
       branch: run.branch,
       hash: run.timeline.hash(),
     });
@@ -58,7 +58,7 @@ export class RunExport<Config extends object, State> {
 
   async toHtml(): Promise<string> {
     const { markupOf } = await loadPart(() => import('./run-markup.ts'));
-    await this.#session.clock.arrived();
+    await this.#session.playhead.seeking.arrived();
     return markupOf(this.#context, this.#session);
   }
 }

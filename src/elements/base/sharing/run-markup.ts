@@ -182,7 +182,7 @@ export async function markupOf<Config extends object, State>(
     scenario,
     notes: children.notes,
     playing: clock.playing,
-    timeMs: clock.nowMs,
+    timeMs: run.nowMs,
     actions: run.actions,
     text: fallbackText(host, concept.children?.selector),
     ownChildren: concept.children,

@@ -106,7 +106,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   /** Resolves to true if the state matches the saved hash. Rejects with a `TypeError` for the wrong tag or format. */
   async restore(snapshot: unknown): Promise<boolean> {
     const { hash } = await this.#replay(snapshot);
-    await this.#session.clock.arrived();
+    await this.#session.playhead.seeking.arrived();
     return this.#session.run.timeline.hash() === hash;
   }
 
@@ -133,7 +133,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
   /** Reports why a replay did not reach the state that was saved. */
   async #judge(saved: SavedRun): Promise<void> {
     const { run } = this.#session;
-    await this.#session.clock.arrived();
+    await this.#session.playhead.seeking.arrived();
     // Imported traces have no hash, and anything the reader did meanwhile is not the file's fault.
     if (!saved.hash || this.#session.run !== run || run.nowMs !== saved.timeMs) return;
     if (run.timeline.hash() === saved.hash) return;

@@ -38,7 +38,7 @@ export function framed<Config extends object, State>(
   const transition = asked ? motion.revealing(String(session.moment.settings['hide']), now, asked) : 'cut';
   const cut = transition === 'cut';
   const picture = motion.reframe(target, now, cut);
-  const isPlaying = session.clock.pacer.running;
+  const isPlaying = session.pacer.running;
   const topic = { ...session.naming, focusInput: session.narration.now, isPlaying };
   const opening = is3d && (isPlaying || motion.moving) ? session.concept.opening : undefined;
   const automatic = printing ? null : motion.pose(picture, frame, topic, now, transition, opening);

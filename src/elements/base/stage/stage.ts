@@ -250,8 +250,8 @@ export class Stage<Config extends object, State> implements ReactiveController {
   #onFrame(now: number): void {
     if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#motion.moving)) return;
     // Keep the old picture until a seek ends or shows its progress. One from half-way would flicker, and be wasted.
-    const { seeking, progress } = this.#session.clock;
-    if (this.#ready && seeking && !progress) this.#request();
+    const { underway, progress } = this.#session.playhead.seeking;
+    if (this.#ready && underway && !progress) this.#request();
     else if (this.#transition !== 'on' || this.#painters.isLive) this.#paint(now);
     else if (!this.#throttle.run(() => this.#paint(now))) this.#request();
   }

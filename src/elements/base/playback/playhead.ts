@@ -1,0 +1,97 @@
+/** A diagram's position in its own run. The clock, the reading steps and a leader all move the run through it. */
+import type { DiagramContext } from '../context.ts';
+import { fire } from '../events.ts';
+import type { PlayedBy } from '../events.ts';
+import type { EventReporter } from './event-reporter.ts';
+import { Seeking } from './seeking.ts';
+import type { AnySessionState } from './session.contract.ts';
+import { runViewCommand } from './view-commands.ts';
+
+type Reports = Pick<EventReporter<object, unknown>, 'report'>;
+
+export class Playhead {
+  readonly seeking: Seeking;
+  /** Whether the run continues past the story's end: a reader acted on this branch, or a script acted at the end. */
+  isExtended = false;
+  readonly #context: DiagramContext;
+  readonly #session: AnySessionState;
+  readonly #events: Reports;
+
+  constructor(context: DiagramContext, session: AnySessionState, events: Reports) {
+    this.#context = context;
+    this.#session = session;
+    this.#events = events;
+    this.seeking = new Seeking(context, session);
+  }
+
+  get nowMs(): number {
+    return this.#session.nowMs;
+  }
+
+  /** The current time, or the target of a pending seek. */
+  get destinationMs(): number {
+    return this.seeking.toMs ?? this.nowMs;
+  }
+
+  get durationMs(): number {
+    return this.#session.clock.goesOn ? Infinity : this.#session.storyMs;
+  }
+
+  /** Advances to a time, stopping early if `deadline` returns true. Returns true if it got there. */
+  advance(toMs: number, deadline: () => boolean = () => false): boolean {
+    const session = this.#session;
+    // Playback resumes from the target once the long seek finishes.
+    if (session.clock.underway) return true;
+    const from = this.nowMs;
+    const result = session.guard(() => session.run.advance(toMs, deadline));
+    this.#events.report(result?.events ?? [], 'frame');
+    for (const cue of session.run.cues(from, this.nowMs))
+      if (!/^(?:pace|play|look)$/.test(cue.action) && !session.isScriptSuspended)
+        runViewCommand(session, cue, 'author');
+    return result?.arrived ?? true;
+  }
+
+  /** Moves by `n` events in either direction. */
+  stepBy(n: number): void {
+    const session = this.#session;
+    const from = this.nowMs;
+    const events = session.guard(() => session.run.step(n, session.pace, this.durationMs));
+    if (n < 0) this.emitSeek(from);
+    this.#events.report(events ?? [], n < 0 ? 'jump' : 'act');
+    if (this.nowMs > from && this.nowMs >= this.durationMs) this.emitEnd();
+  }
+
+  /** Postpones a step that has to wait for a seek, and returns the time to report for it. Null if it can run now. */
+  deferStep(n: number, by: PlayedBy): number | null {
+    const { clock } = this.#session;
+    const step = (): void => void this.#session.clock.step(n, by);
+    if (by !== 'user' || !clock.underway) return clock.deferIfFar(step) ? this.destinationMs : null;
+    clock.afterSeek(step);
+    return this.nowMs;
+  }
+
+  /** Seeks to a time, clamped to the end of the run, without firing `ds-seek`. */
+  go(ms: number, branch?: string, patient?: boolean): Promise<void> {
+    const arrival = this.seeking.go(Math.min(ms, this.durationMs), branch, patient);
+    this.#context.changes.emit('jump');
+    return arrival;
+  }
+
+  /** Seeks to the time of a saved run that has just replaced the previous run. */
+  enter(timeMs: number, from: number): void {
+    this.isExtended = this.#session.touched || timeMs > this.#session.storyMs;
+    void this.go(timeMs);
+    this.emitSeek(from);
+  }
+
+  /** Fires `ds-seek` when the seek has finished. */
+  emitSeek(from: number): void {
+    this.seeking.afterSeek(() =>
+      fire(this.#context.host, 'ds-seek', { from, to: this.nowMs, branch: this.#session.run.branch }),
+    );
+  }
+
+  emitEnd(): void {
+    fire(this.#context.host, 'ds-end', { time: this.nowMs });
+  }
+}

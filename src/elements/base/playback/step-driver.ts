@@ -1,0 +1,89 @@
+/** Takes a diagram to the current reading step, and says where playback holds until the reader moves on. */
+import type { DiagramContext } from '../context.ts';
+import type { CameraLooks } from './camera-targets.ts';
+import type { Playhead } from './playhead.ts';
+import type { AnySessionState } from './session.contract.ts';
+import { inTurn, runViewCommand } from './view-commands.ts';
+
+type Camera = Pick<CameraLooks<object, unknown>, 'atStep' | 'inStep' | 'clear'>;
+
+export class StepDriver {
+  /** The reader paused playback, so a step must not resume it. */
+  isPausedByReader = false;
+  readonly #context: DiagramContext;
+  readonly #session: AnySessionState;
+  readonly #playhead: Playhead;
+  readonly #looks: Camera;
+  #index = 0;
+  #holdMs = Infinity;
+
+  constructor(context: DiagramContext, session: AnySessionState, playhead: Playhead, looks: Camera) {
+    this.#context = context;
+    this.#session = session;
+    this.#playhead = playhead;
+    this.#looks = looks;
+  }
+
+  /** The step that the reader is at, even if they have since changed the run. */
+  get index(): number {
+    return this.#index;
+  }
+
+  /** Playback holds here until the reader moves to the next step. Infinity outside a step. */
+  get holdMs(): number {
+    return this.#holdMs;
+  }
+
+  /** Whether the run shows what the current step describes. */
+  get isInStep(): boolean {
+    return this.#looks.inStep;
+  }
+
+  /** @param asked - Triggered by the step's button rather than by scrolling. The step then always plays from its start. */
+  goTo(index: number, asked: boolean): void {
+    this.#index = index;
+    this.#session.outcome.clear();
+    this.#play(index, asked);
+    this.#context.changes.emit('view');
+  }
+
+  /** Plays the current step again from its start. */
+  replay(): void {
+    this.goTo(this.#index, true);
+  }
+
+  /** The run no longer shows what the current step describes. */
+  leave(): void {
+    this.#holdMs = Infinity;
+    this.#looks.clear();
+  }
+
+  /**
+   * Plays a step on the author's branch, from its start to the moment it describes. With reduced motion, or after the
+   * reader paused, it jumps straight to that moment.
+   */
+  #play(index: number, asked: boolean): void {
+    const session = this.#session;
+    const step = session.plan.steps[index];
+    if (!step) return;
+    const { run, nowMs } = session;
+    const { reduced } = this.#context.preferences;
+    const untouched = run.branches[0]?.id;
+    if (asked) this.isPausedByReader = false;
+    const plays = step.restMs > step.atMs && (asked || !(reduced || this.isPausedByReader));
+    const startMs = plays ? step.atMs : step.restMs;
+    if (!plays) session.clock.pause('author');
+    const isJustBefore = run.branch === untouched && startMs === step.atMs && nowMs < startMs && nowMs >= this.#holdMs;
+    // Advance instead of seeking, to show the events between the previous step and this one.
+    if (isJustBefore && !session.clock.underway) this.#playhead.advance(startMs);
+    else void session.clock.seek(startMs, untouched, true);
+    this.#holdMs = reduced ? step.restMs : step.untilMs;
+    this.#looks.atStep(index);
+    // If the step is not playing, `play` would run into the next step.
+    const commands = step.view.filter(({ action }) => plays || action !== 'play');
+    inTurn(session, commands, (command) => runViewCommand(session, command, 'author'));
+    session.clock.afterSeek(() => {
+      if (plays && !this.isPausedByReader) session.clock.play('author');
+    });
+  }
+}
