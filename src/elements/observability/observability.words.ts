@@ -173,7 +173,7 @@ function plain(moment: ObservingMoment): Sentence {
     ? { strong: text('observability.steady'), rest: text('observability.steady-rest') }
     : {
         strong: text('observability.calm'),
-        rest: text('observability.calm-rest', { kept: stats.kept, all: stats.traces }),
+        rest: text('observability.calm-rest', { kept: state.counters.tracesKept, all: stats.traces }),
       };
 }
 

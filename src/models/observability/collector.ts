@@ -8,6 +8,7 @@
 import type { Envelope } from '../kernel/network-state.ts';
 import { send } from '../kernel/network.ts';
 import { batchBytes } from './bytes.ts';
+import { countTrace } from './counted-traces.ts';
 import { finishRecorded } from './recorded.ts';
 import type { Context } from './context.ts';
 import { bufferWhileFrozen } from './services.ts';
@@ -183,6 +184,7 @@ function settle(context: Context, trace: PendingTrace): void {
       : [...state.ending.values()].find((each) => each.traceId === traceId);
   collector.pending.delete(traceId);
   collector.decided.set(traceId, verdict);
+  countTrace(state, traceId, verdict);
   if (collector.decided.size > decidedLimit) collector.decided.delete(collector.decided.keys().next().value!);
   if (kept) {
     // After a crash, the collector decides again on a trace whose first spans are already stored.

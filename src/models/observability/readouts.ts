@@ -33,9 +33,7 @@ export interface ObservabilityReadouts extends Readonly<ObservabilityState['coun
   /** Unanswered for more than 1.5 s. Metrics and traces do not include them yet. */
   readonly overdue: number;
   readonly tracesStarted: number;
-  readonly tracesKept: number;
   readonly sampledOutByHead: number;
-  readonly sampledOutByTail: number;
   /** Fraction of decided traces that were kept, or null before the first decision. */
   readonly tracesKeptShare: number | null;
   readonly contextsLost: number;
@@ -60,9 +58,9 @@ export function overdueRequests({ services, network }: ObservabilityState, nowUs
 }
 
 export function observabilityReadouts(state: ObservabilityState, nowUs: number): ObservabilityReadouts {
-  const { stats, config, collector } = state;
+  const { stats, config, collector, counters } = state;
   const { p50, p95, p99, errorShare } = recentMetrics(state);
-  const settled = stats.kept + stats.headOut + stats.tailOut;
+  const settled = counters.tracesKept + stats.headOut + counters.sampledOutByTail;
   return {
     services: state.services.size,
     linesPerSecond: rateOf(stats, nowUs, 'logs'),
@@ -83,16 +81,14 @@ export function observabilityReadouts(state: ObservabilityState, nowUs: number):
     refused: stats.refused,
     overdue: overdueRequests(state, nowUs),
     tracesStarted: stats.traces,
-    tracesKept: stats.kept,
     sampledOutByHead: stats.headOut,
-    sampledOutByTail: stats.tailOut,
-    tracesKeptShare: settled === 0 ? null : stats.kept / settled,
+    tracesKeptShare: settled === 0 ? null : counters.tracesKept / settled,
     contextsLost: stats.contextsLost,
     alerts: state.alerts.filter(({ firing }) => firing).map(({ name }) => name),
     queue: collector.queue.length + (collector.working === null ? 0 : 1),
     batchesRefused: stats.refusedBatches,
     dropped: stats.dropped,
-    ...state.counters,
+    ...counters,
   };
 }
 

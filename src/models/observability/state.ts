@@ -2,6 +2,8 @@
 import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
 import type { OptionalConfig } from '../kernel/optional-config.ts';
+import type { CountedTraces } from './counted-traces.ts';
+import { copyCountedTraces } from './counted-traces.ts';
 import type { TraceContext } from './trace-context.ts';
 import type { Histogram } from './histogram.ts';
 import { emptyHistogram } from './histogram.ts';
@@ -241,7 +243,7 @@ export type Message =
     };
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
-const initialCounters = {};
+const initialCounters = { tracesKept: 0, sampledOutByTail: 0 };
 
 export interface ObservabilityState {
   config: ObservabilityConfig;
@@ -267,6 +269,8 @@ export interface ObservabilityState {
   stats: Stats;
   witness: Invariants;
   readonly counters: typeof initialCounters;
+  /** Only the counters depend on it, so it is not hashed either. */
+  readonly countedTraces: CountedTraces;
 }
 
 export const collectorId = 'o1';
@@ -338,6 +342,7 @@ export function makeState(config: ObservabilityConfig): ObservabilityState {
     stats: makeStats(),
     witness: makeInvariants(),
     counters: { ...initialCounters },
+    countedTraces: [new Map()],
   };
 }
 
@@ -373,5 +378,6 @@ export function copyState(state: ObservabilityState): ObservabilityState {
     network: copyNetwork(state.network),
     stats: copyStats(state.stats),
     witness: copyInvariants(state.witness),
+    countedTraces: copyCountedTraces(state.countedTraces),
   };
 }

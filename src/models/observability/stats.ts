@@ -20,8 +20,9 @@ export interface Stats {
   refused: number;
   /** Traces started. Stripped contexts can make this exceed the number of requests. */
   traces: number;
-  kept: number;
   headOut: number;
+  /** The collector's decisions, of which a trace can have several. See `counted-traces.ts`. */
+  kept: number;
   tailOut: number;
   /** Spans and log lines lost to full buffers, crashes or exhausted retries. */
   dropped: number;
