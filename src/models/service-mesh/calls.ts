@@ -15,6 +15,7 @@ import type { Cluster } from './cluster.ts';
 import type { Message } from './messages.ts';
 import type { Policy } from './config.ts';
 import { isReady, proxyOf, splitService } from './state.ts';
+import type { Recent } from './stats.ts';
 import { count } from './stats.ts';
 import {
   recordCallEnd,
@@ -229,6 +230,12 @@ function pass({ state, world }: Context, call: Call, { proxy, cluster: { circuit
   circuit.trial = call.id;
 }
 
+/** Counts a call on its first attempt, so that there are never fewer attempts than calls. */
+function countAttempt(recent: Recent, { attempt }: Call, nowUs: number): void {
+  count(recent, 'attempts', nowUs);
+  if (attempt === 1) count(recent, 'calls', nowUs);
+}
+
 /** Sends an attempt, unless the active request limit has been reached. */
 function dispatch(context: Context, call: Call, { plain }: Connection): void {
   const { state, world, rules } = context;
@@ -243,9 +250,7 @@ function dispatch(context: Context, call: Call, { plain }: Connection): void {
   recordSend(state, call, call.host!, policy);
   cluster.active += 1;
   state.stats.attempts += 1;
-  count(state.stats, 'attempts', world.nowUs);
-  // Count a call on its first attempt, so that there are never fewer attempts than calls.
-  if (call.attempt === 1) count(state.stats, 'calls', world.nowUs);
+  countAttempt(state.stats, call, world.nowUs);
   change(context, call, { state: 'active' });
   send(context, {
     kind: 'attempt',
@@ -269,14 +274,20 @@ export function attemptReady(context: Context, ticket: Ticket, connection: Conne
   if (call === null) return;
   const moved = leave(context, call);
   const view = routingOf(context, moved)?.cluster.views.get(connection.to);
-  if (view !== undefined && context.rules.inService(view)) dispatch(context, moved, connection);
-  else retry(context, moved, 503);
+  if (view !== undefined && context.rules.inService(view)) {
+    dispatch(context, moved, connection);
+    return;
+  }
+  countAttempt(context.state.unsent, call, context.world.nowUs);
+  retry(context, moved, 503);
 }
 
 /** A failed connection counts as an error for that host. */
 export function attemptUnreachable(context: Context, ticket: Ticket): void {
   const call = waitingFor(context, ticket);
-  if (call !== null) settle(context, call, 503);
+  if (call === null) return;
+  countAttempt(context.state.unsent, call, context.world.nowUs);
+  settle(context, call, 503);
 }
 
 /** Handles a host's response, ignoring late ones from earlier attempts. */

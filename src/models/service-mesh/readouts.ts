@@ -54,6 +54,8 @@ export function overdueWaits({ requests, plane }: ServiceMeshState, nowUs: numbe
 export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): ServiceMeshReadouts {
   const { stats, plane, proxies } = state;
   const late = recentTotals(stats, nowUs);
+  const unsent = recentTotals(state.unsent, nowUs);
+  const calls = late.calls + unsent.calls;
   const overdue = overdueWaits(state, nowUs);
   const latencies = [...recentLatencies(stats, nowUs), ...overdue];
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
@@ -67,7 +69,7 @@ export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): Ser
     overdue: overdue.length,
     latencyP50: ms(quantileOf(latencies, 0.5)),
     latencyP99: ms(quantileOf(latencies, 0.99)),
-    attemptsPerRequest: late.calls === 0 ? null : late.attempts / late.calls,
+    attemptsPerRequest: calls === 0 ? null : (late.attempts + unsent.attempts) / calls,
     hosts: state.hosts.size,
     ejectedHosts: [...state.hosts.keys()].filter((id) => ejectionOf(state, id) !== null),
     openCircuits: [...proxies.values()].reduce(

@@ -5,8 +5,8 @@
 import type { Timer } from '../kernel/dispatch.ts';
 import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
-import type { Stats } from './stats.ts';
-import { copyStats, makeStats } from './stats.ts';
+import type { Recent, Stats } from './stats.ts';
+import { copyRecent, copyStats, makeStats } from './stats.ts';
 import type { Invariants } from './invariants-state.ts';
 import { copyInvariants, makeInvariants } from './invariants-state.ts';
 import type { Policy, ServiceMeshConfig } from './config.ts';
@@ -163,6 +163,8 @@ export interface ServiceMeshState {
   stats: Stats;
   witness: Invariants;
   readonly counters: typeof initialCounters;
+  /** Attempts that failed before they could be sent. Like the counters, they are not hashed. */
+  readonly unsent: Recent;
 }
 
 /** The service whose versions are split: the third, or the second if there are only two. */
@@ -267,6 +269,7 @@ export function makeState(config: ServiceMeshConfig): ServiceMeshState {
     stats: makeStats(),
     witness: makeInvariants(),
     counters: { ...initialCounters },
+    unsent: { seconds: [] },
   };
 }
 
@@ -303,5 +306,6 @@ export function copyState(state: ServiceMeshState): ServiceMeshState {
     next: { ...state.next },
     stats: copyStats(state.stats),
     witness: copyInvariants(state.witness),
+    unsent: copyRecent(state.unsent),
   };
 }

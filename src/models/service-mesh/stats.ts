@@ -9,7 +9,12 @@ export interface Second {
   attempts: number;
 }
 
-export interface Stats {
+export interface Recent {
+  /** The last 60 s, oldest first. */
+  seconds: Second[];
+}
+
+export interface Stats extends Recent {
   issued: number;
   ok: number;
   /** Answered with a status of 500 or above. */
@@ -24,8 +29,6 @@ export interface Stats {
   /** Ring buffer of the last 512 successful latencies, in µs. */
   latencies: number[];
   nextLatency: number;
-  /** The last 60 s, oldest first. */
-  seconds: Second[];
   /** Calls routed by weight since the weights last changed, by version. */
   routed: Map<string, number>;
 }
@@ -52,15 +55,19 @@ export function makeStats(): Stats {
   };
 }
 
-/** Copies the statistics and the latest second, which still changes. The other records are shared. */
+/** Copies the latest second, which still changes. The others are shared. */
+export const copyRecent = ({ seconds }: Recent): Recent => ({
+  seconds: seconds.map((each) => (each === seconds.at(-1) ? { ...each } : each)),
+});
+
 export const copyStats = (stats: Stats): Stats => ({
   ...stats,
+  ...copyRecent(stats),
   latencies: stats.latencies.slice(),
-  seconds: stats.seconds.map((each) => (each === stats.seconds.at(-1) ? { ...each } : each)),
   routed: new Map(stats.routed),
 });
 
-export function count(stats: Stats, field: 'ok' | 'failed' | 'calls' | 'attempts', nowUs: number): void {
+export function count(stats: Recent, field: 'ok' | 'failed' | 'calls' | 'attempts', nowUs: number): void {
   const second = Math.floor(nowUs / 1_000_000);
   const last = stats.seconds.at(-1);
   if (last?.second === second) last[field] += 1;
@@ -74,7 +81,7 @@ export function countLatency(stats: Stats, latencyUs: number): void {
 }
 
 /** Sums the last `window` seconds, including the current partial one. */
-export function recentTotals({ seconds }: Stats, nowUs: number, window = keptSeconds): Omit<Second, 'second'> {
+export function recentTotals({ seconds }: Recent, nowUs: number, window = keptSeconds): Omit<Second, 'second'> {
   const from = Math.floor(nowUs / 1_000_000) - window;
   const sum = { ok: 0, failed: 0, calls: 0, attempts: 0 };
   for (const each of seconds) {
