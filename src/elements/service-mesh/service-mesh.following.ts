@@ -39,7 +39,8 @@ function outsideAnswers(moment: MeshMoment): readonly Answer[] {
   const sentUs = request.timeUs - Math.round(Number(request.data['latency']) * 1000);
   const isRefused = last?.('mesh.handshake', ({ node, timeUs }) => node === outsider && timeUs >= sentUs);
   const refusal = text('follow.refused', { reason: text('service-mesh.outside') });
-  const words = status >= 400 && isRefused ? refusal : statusWords(status, moment);
+  // If the refusal is lost, the client times out with 504 and never learns the reason.
+  const words = status === 503 && isRefused ? refusal : statusWords(status, moment);
   return [{ node: outsider, text: words, outcome: status < 400 ? 'ok' : 'fail' }];
 }
 
