@@ -87,14 +87,14 @@ export function loads(state: Pick<HashRingState, 'placement' | 'config'>): {
 /**
  * Imbalance of `shares` (by default, the algorithm's): the maximum and the standard deviation, both relative to the
  * mean. `fromDue` is the standard deviation relative to each server's fair share, and differs only with unequal
- * weights. Null without servers.
+ * weights. Null if no server holds anything.
  */
 export function spread(
   state: HashRingState,
   shares = measures(state).shares,
 ): { readonly maxOverMean: number; readonly standardDeviation: number; readonly fromDue: number } | null {
   const live = liveServers(state.servers);
-  if (live.length === 0) return null;
+  if (!live.some(({ number }) => shares.has(number))) return null;
   const deviation = (each: readonly number[]): number =>
     Math.sqrt(each.reduce((sum, part) => sum + (part - 1) * (part - 1), 0) / each.length);
   const ofMean = live.map(({ number }) => (shares.get(number) ?? 0) * live.length);

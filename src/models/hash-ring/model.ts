@@ -304,6 +304,7 @@ export function hashRingOf(schemes: Schemes): Model<HashRingConfig, HashRingStat
   };
   return withCounters({
     slug: 'hash-ring',
+    revision: 2,
     create: (config, world) => startRing(config, world, schemes),
     handle: (state, event, world) => handle({ state, world: within(world) }, event),
     act: (state, action, world) => act(state, action, within(world)),

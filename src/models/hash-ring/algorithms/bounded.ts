@@ -11,7 +11,10 @@ import type { PlacementInput, Placed, Scheme } from './scheme.ts';
 /** Each server's capacity in keys. The fair share is the mean, scaled by weight. */
 export function roomOf(members: readonly Member[], keys: number, loadFactor: number): number[] {
   const weight = members.reduce((sum, member) => sum + member.weight, 0) / Math.max(1, members.length);
-  return members.map((member) => Math.ceil(loadFactor * (keys / members.length) * (member.weight / weight)));
+  // Without the margin, 1.1 × 50 would round up to 56.
+  return members.map((member) =>
+    Math.ceil(loadFactor * (keys / members.length) * (member.weight / weight) * (1 - 1e-12)),
+  );
 }
 
 interface Step {

@@ -21,8 +21,10 @@ export const moduloScheme: Scheme = {
   }),
   /** A key stays only if both remainders agree. N and N + 1 are coprime, so that is one key in N + 1. */
   predicted(before, after) {
+    if (before.members.length === after.members.length) return 0;
     const many = Math.max(before.members.length, after.members.length);
-    return before.members.length === after.members.length ? 0 : (many - 1) / many;
+    // The only server takes every key with it.
+    return many === 1 ? 1 : (many - 1) / many;
   },
   wrong: ({ members, owners }, keys) =>
     owners.every((owner, key) => owner === (members[keys.hashes[key]! % Math.max(1, members.length)]?.number ?? 0))

@@ -6,10 +6,9 @@ import type { Placed, Scheme } from './scheme.ts';
 
 /**
  * Fraction of all tokens that were added or removed. If a server has tokens both before and after, a changed token
- * moves no keys when the next token is also that server's, which happens one time in N servers.
+ * moves no keys when the next token is also that server's, which is as likely as its share of the other ring.
  */
 export function changedTokens(before: Placed, after: Placed): number {
-  const servers = Math.max(before.members.length, after.members.length, 1);
   const counts = new Map<number, [number, number]>();
   [before.ring, after.ring].forEach((ring, side) => {
     for (const owner of ring.owners) {
@@ -22,7 +21,8 @@ export function changedTokens(before: Placed, after: Placed): number {
   let moving = 0;
   for (const [had, has] of counts.values()) {
     all += Math.max(had, has);
-    moving += Math.abs(has - had) * (had > 0 && has > 0 ? 1 - 1 / servers : 1);
+    const other = has > had ? before : after;
+    moving += Math.abs(has - had) * (1 - Math.min(had, has) / Math.max(1, other.ring.owners.length));
   }
   return all === 0 ? 0 : moving / all;
 }
