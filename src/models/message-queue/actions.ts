@@ -6,7 +6,7 @@ import { done } from '../kernel/refusal.ts';
 import type { Broker, Group, Member, Producer, QueueConfig, QueueState } from './cluster.ts';
 import { controllerId, isInput } from './cluster.ts';
 import { dropEverything, fenceMember } from './joining.ts';
-import { electUnclean } from './controller.ts';
+import { electUnclean, reviewEligible } from './controller.ts';
 import { restartEffects, settleOwed } from './effects.ts';
 import { lost } from './ledger.ts';
 import { beginNumbering, crashProducer, isIdempotent, produce } from './producer.ts';
@@ -281,6 +281,7 @@ export function configure(context: Context, config: QueueConfig, changed: string
     return;
   }
   takeOver(state, { ...next, delivery, commit });
+  if (changed === 'minInsyncReplicas') reviewEligible(context);
   if (changed !== 'produceRate') return;
   for (const producer of state.producers.values()) {
     producer.tickUs = -1;

@@ -185,6 +185,16 @@ export function onAlterIsr(context: Context, { from, partition, epoch, version, 
   });
 }
 
+/** After the minimum in-sync count is lowered, partitions that now meet it commit without their eligible replicas. */
+export function reviewEligible(context: Context): void {
+  const { controller, config } = context.state;
+  const before = controller.version;
+  for (const part of controller.parts)
+    if (part.eligible !== undefined && part.isr.length >= config.minInsyncReplicas)
+      change(context, part, eligibleLeaders(context, part, part.isr, null));
+  publish(context, before);
+}
+
 /** An operator elects any live replica as leader, accepting possible data loss. */
 export function electUnclean(context: Context, partition: number): boolean {
   const part = context.state.controller.parts[partition];

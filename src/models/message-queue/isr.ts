@@ -24,6 +24,8 @@ export function advanceHighWatermark(context: Context, broker: Broker, replica: 
   const { state, world, rules } = context;
   // Below the minimum in-sync count, nothing is committed, regardless of `acks` (KIP-966).
   if (!rules.enoughInSync(replica.state.isr.length, state.config.minInsyncReplicas)) return;
+  // After the minimum is lowered, wait until the controller stops treating other replicas as complete.
+  if (replica.state.eligible !== undefined) return;
   const before = replica.highWatermark;
   const ends = inSyncSet(replica).map((id) =>
     id === broker.id ? replica.log.endOffset : (replica.followers.get(id)?.end ?? -1),

@@ -12,7 +12,12 @@ const ms = 1000;
 
 function start(settings: QueueSettings): Simulation<QueueConfig, QueueState> {
   const config = queueConfig({ groups: 'A:1', partitions: 1, latency: 20, ...settings });
-  return new Simulation({ model: messageQueue(), config, seed: 1 });
+  return new Simulation({
+    model: messageQueue(),
+    config,
+    seed: 1,
+    reconfigure: (before, name, value) => ({ ...before, [name]: value }),
+  });
 }
 const part = ({ state }: Simulation<QueueConfig, QueueState>) => state.controller.parts[0]!;
 function act(run: Simulation<QueueConfig, QueueState>, atMs: number, ...actions: readonly Action[]): void {
@@ -47,6 +52,20 @@ describe('A partition with fewer in-sync replicas than required', () => {
     act(run, 20_000, { action: 'thaw', target: 'b2' });
     run.runTo(25_000 * ms);
     assert.deepEqual([part(run).leader, run.state.ledger.losses], ['b2', 0]);
+  });
+
+  it('stops treating a replica as eligible once a lower minimum lets the leader commit without it', () => {
+    const run = start({});
+    act(run, 4000, { action: 'crash', target: 'b3' });
+    act(run, 9000, { action: 'freeze', target: 'b2' });
+    act(run, 15_000, { action: 'set', args: { name: 'minInsyncReplicas', value: 1 } });
+    const highWatermark = (): number => run.state.brokers.get('b1')!.replicas.get(0)!.highWatermark;
+    const before = highWatermark();
+    run.runTo(18_000 * ms);
+    assert.deepEqual([part(run).eligible, highWatermark() > before], [undefined, true]);
+    act(run, 18_000, { action: 'crash', target: 'b1' }, { action: 'thaw', target: 'b2' });
+    run.runTo(28_000 * ms);
+    assert.deepEqual([part(run).leader, run.state.ledger.losses], [null, 0]);
   });
 
   it('waits for the last leader after all brokers crash, because restarted brokers are not eligible', () => {
