@@ -2,7 +2,7 @@
 import type { Measures } from '../../story/text/measures.ts';
 
 export const measures = {
-  /** Fraction of the ring, slots or table that a server owns. For other algorithms, its fraction of the keys. */
+  /** Fraction of the ring, slots or table that a server owns. For bounded loads and other algorithms, its fraction of the keys. */
   'ringShare.<server>': 'share',
   /** Fraction of lookups that a server receives. */
   'keyShare.<server>': 'share',
@@ -10,7 +10,7 @@ export const measures = {
   maxOverMean: 'ratio',
   /** Standard deviation of `ringShare`, divided by its mean. */
   standardDeviation: 'ratio',
-  /** Keys moved by the last change. */
+  /** Keys moved by the last change that left the keys and their hashes as they were. */
   'lastMove.count': 'count',
   /** Fraction of keys moved by the last change. */
   'lastMove.share': 'share',

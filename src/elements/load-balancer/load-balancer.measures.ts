@@ -6,19 +6,19 @@ export const measures = {
   algorithm: 'word',
   /** Backends in the pool. */
   backends: 'count',
-  /** Backends that get new requests. */
+  /** Backends in rotation: not draining, and healthy according to the first running balancer. */
   healthy: 'count',
   /** Open requests on a backend. */
   'active.<backend>': 'count',
   /** Requests queued at a backend. */
   'queued.<backend>': 'count',
-  /** A backend's share of requests over the last 60 s. */
+  /** A backend's share of the requests forwarded over the last 60 s. */
   'share.<backend>': 'share',
-  /** A backend's expected share, based on its weight. */
+  /** A backend's expected share, based on its weight and slow start. Null with `routes`. */
   'expected.<backend>': 'share',
   /** Fraction of a backend's capacity in use. */
   'utilisation.<backend>': 'share',
-  /** Utilisation across all running backends. */
+  /** Mean `utilisation` of the running backends. */
   meanUtilisation: 'share',
   /** Health status in HAProxy's format, such as `UP 2/3`. */
   'health.<backend>': 'word',
@@ -28,7 +28,7 @@ export const measures = {
   latencyP50: 'ms',
   /** 99th percentile of the same requests. */
   latencyP99: 'ms',
-  /** Request rate over the last 10 s. */
+  /** Rate at which requests were forwarded to backends over the last 10 s, including retries. */
   requestsPerSecond: 'per-second',
   /** Answered requests. */
   responses: 'count',

@@ -2,17 +2,17 @@
 import type { Measures } from '../../story/text/measures.ts';
 
 export const measures = {
-  /** Records that producers sent. */
+  /** Records that brokers stored. A record that was stored twice counts twice. */
   produced: 'count',
-  /** Records that consumers processed. */
+  /** Records that consumers processed, once for each group and repetition. In a stream, this includes dead letters. */
   processed: 'count',
-  /** Records that were processed again. */
+  /** Records that were stored or processed again. */
   duplicates: 'count',
   /** Records lost before they were processed. */
   losses: 'count',
   /** Retries that brokers recognised and did not store again. */
   duplicatesRefused: 'count',
-  /** Commits and writes rejected because their sender had been replaced. */
+  /** Offset commits rejected because their sender had been replaced. */
   fenced: 'count',
   /** Number of group rebalances. */
   rebalances: 'count',
@@ -22,9 +22,9 @@ export const measures = {
   inFlight: 'count',
   /** Messages dead-lettered after too many deliveries. */
   deadLetters: 'count',
-  /** Median time from producing a record to processing it. */
+  /** Median time from producing a record to processing it, over the last 256. */
   latencyP50: 'ms',
-  /** 99th percentile time from producing a record to processing it. */
+  /** 99th percentile of the same times. */
   latencyP99: 'ms',
   /** The partition's number. */
   'partitions.<n>.partition': 'count',
@@ -48,10 +48,10 @@ export const measures = {
   'groups.<n>.phase': 'word',
   /** The group's committed offset in a partition. */
   'groups.<n>.committed.<partition>': 'count',
-  /** Records that the group has not consumed yet. */
+  /** Retained records between the group's committed offsets and the high watermarks. */
   'groups.<n>.lag': 'count',
   /** Number of consumers in the group. */
   'groups.<n>.members': 'count',
-  /** Consumers with no assigned partition. */
+  /** Running consumers with no assigned partition or, in a queue, no message. */
   'groups.<n>.idle': 'count',
 } as const satisfies Measures;

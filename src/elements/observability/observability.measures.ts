@@ -4,9 +4,9 @@ import type { Measures } from '../../story/text/measures.ts';
 export const measures = {
   /** Number of services. */
   services: 'count',
-  /** Rate of log lines over the last second. */
+  /** Rate at which the collector processed log lines over the last second. */
   linesPerSecond: 'per-second',
-  /** Rate of spans over the last second. */
+  /** Rate at which the collector processed spans over the last second. */
   spansPerSecond: 'per-second',
   /** Bytes of logs. */
   'bytesPerSecond.logs': 'per-second',
@@ -30,9 +30,9 @@ export const measures = {
   requests: 'count',
   /** Failed requests so far. */
   errors: 'count',
-  /** Requests refused because the first service was down. They produce no telemetry. */
+  /** Requests that the first service never answered, because it was down, crashed or had no room. They produce no telemetry there. */
   refused: 'count',
-  /** Requests unanswered for more than 1.5 s. Metrics and traces do not include them yet. */
+  /** Requests that the first service has worked on, or kept waiting while frozen, for more than 1.5 s. Metrics and traces do not include them yet. */
   overdue: 'count',
   /** Traces started. */
   tracesStarted: 'count',
@@ -48,10 +48,10 @@ export const measures = {
   contextsLost: 'count',
   /** Alerts that are firing. */
   alerts: 'word',
-  /** Batches queued at the collector. */
+  /** Batches that the collector has accepted and not yet processed. */
   queue: 'count',
   /** Batches that the collector rejected. */
   batchesRefused: 'count',
-  /** Spans and log lines that were lost. */
+  /** Spans and log lines that a service or the collector discarded. A batch that was not acknowledged may still have arrived. */
   dropped: 'count',
 } as const satisfies Measures;

@@ -12,7 +12,7 @@ export const measures = {
   latencyP50: 'ms',
   /** 99th percentile of the same requests. */
   latencyP99: 'ms',
-  /** Attempts for each call between services, over the last 60 s. */
+  /** Attempts for each call between services over the last 60 s, including those that could not connect. */
   attemptsPerRequest: 'ratio',
   /** Total number of hosts. */
   hosts: 'count',
@@ -22,7 +22,7 @@ export const measures = {
   openCircuits: 'count',
   /** Age of a workload’s certificate. */
   'certificateAge.<workload>': 'ms',
-  /** Fraction of calls that a version received. */
+  /** A version's fraction of the calls routed by weight since `split` last changed. */
   'measuredSplit.<version>': 'share',
   /** Fraction of calls that a version is configured to receive. */
   'configuredSplit.<version>': 'share',
@@ -40,8 +40,8 @@ export const measures = {
   retriesDenied: 'count',
   /** Calls that a limit or an open circuit rejected, or that found no host. */
   overflows: 'count',
-  /** TLS handshakes. */
+  /** Successful TLS handshakes. */
   handshakes: 'count',
-  /** Failed TLS handshakes. */
+  /** Failed TLS handshakes, and requests rejected for being plaintext. */
   handshakesFailed: 'count',
 } as const satisfies Measures;

@@ -39,7 +39,7 @@ export interface LoadBalancerReadouts extends Readonly<LoadBalancerState['counte
   /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
-  /** Requests per second over the last 10 s, or since the start. */
+  /** Picks per second over the last 10 s, or since the start. */
   readonly requestsPerSecond: number | null;
   readonly responses: number;
   /** Responses with a status of 500 or above. */
