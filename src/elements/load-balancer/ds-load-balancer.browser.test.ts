@@ -29,31 +29,6 @@ describe('ds-load-balancer', () => {
     assert.equal(element.readouts['healthy'], 4);
   });
 
-  it('exposes every documented readout', () => {
-    element = make({ time: '3s' });
-    element.seek(3000);
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'active',
-      'algorithm',
-      'backends',
-      'dropped',
-      'errors',
-      'expected',
-      'health',
-      'healthy',
-      'latencyP50',
-      'latencyP99',
-      'meanUtilisation',
-      'noBackend',
-      'overdue',
-      'queued',
-      'requestsPerSecond',
-      'responses',
-      'share',
-      'utilisation',
-    ]);
-  });
-
   it('ignores routes and cookies at layer 4, with a warning', () => {
     expectConsole('warn', /routes/);
     expectConsole('warn', /sticky/);

@@ -36,33 +36,8 @@ describe('ds-message-queue', () => {
   const groups = (): Groups => element!.readouts['groups'] as unknown as Groups;
   afterEach(() => element?.remove());
 
-  it('exposes every documented readout', () => {
+  it('starts with three consumer groups', () => {
     element = make({ time: '4s' });
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'deadLetters',
-      'duplicates',
-      'duplicatesRefused',
-      'fenced',
-      'groups',
-      'inFlight',
-      'latencyP50',
-      'latencyP99',
-      'losses',
-      'partitions',
-      'processed',
-      'produced',
-      'ready',
-      'rebalances',
-    ]);
-    assert.deepEqual(Object.keys(partitions()[0]!).sort(), [
-      'epoch',
-      'highWatermark',
-      'inSync',
-      'leader',
-      'logEnd',
-      'logStart',
-      'partition',
-    ]);
     assert.deepEqual(
       groups().map(({ name, members }) => `${name}:${members}`),
       ['A:3', 'B:1', 'C:1'],

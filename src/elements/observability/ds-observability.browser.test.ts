@@ -28,37 +28,6 @@ describe('ds-observability', () => {
     assert.deepEqual(element.readouts['alerts'], []);
   });
 
-  it('exposes every documented readout', () => {
-    element = make();
-    element.seek(2000);
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'activeSeries',
-      'alerts',
-      'batchesRefused',
-      'bytesPerSecond',
-      'contextsLost',
-      'dropped',
-      'errorShare',
-      'errors',
-      'labelProduct',
-      'latencyP50',
-      'latencyP95',
-      'latencyP99',
-      'linesPerSecond',
-      'overdue',
-      'queue',
-      'refused',
-      'requests',
-      'sampledOutByHead',
-      'sampledOutByTail',
-      'services',
-      'spansPerSecond',
-      'tracesKept',
-      'tracesKeptShare',
-      'tracesStarted',
-    ]);
-  });
-
   it('exports the run in each format, and suggests otlp-json for an unknown one', () => {
     element = make();
     element.seek(2000);

@@ -38,34 +38,6 @@ describe('ds-service-mesh', () => {
     assert.equal(element.readouts['successShare'], 1);
   });
 
-  it('exposes every documented readout', () => {
-    element = make();
-    element.seek(1000);
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'attemptsPerRequest',
-      'certificateAge',
-      'configVersion',
-      'configuredSplit',
-      'ejectedHosts',
-      'failed',
-      'handshakes',
-      'handshakesFailed',
-      'hosts',
-      'latencyP50',
-      'latencyP99',
-      'measuredSplit',
-      'mode',
-      'openCircuits',
-      'overdue',
-      'overflows',
-      'proxyVersions',
-      'requests',
-      'retries',
-      'retriesDenied',
-      'successShare',
-    ]);
-  });
-
   it('splits evenly if all weights are 0, caps a fault at 100%, and ignores a rule for an unknown version', () => {
     expectConsole('warn', /fault-abort/);
     expectConsole('warn', /match/);

@@ -1,8 +1,11 @@
 /** Checks claims about the ring against key ownership before and after a change, and against the current tokens. */
 import { tableSize } from '../../../src/models/kernel/maglev.ts';
 import type { HashRingState, Server } from '../../../src/models/hash-ring/state.ts';
+import { alive, arcsOf, beginMoves, checks, countsOf, noteMoves } from './hash-ring.readouts.ts';
+import type { Moves } from './hash-ring.readouts.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
+import { at, setAt } from './scripts.ts';
 
 interface Ledger {
   live: readonly number[];
@@ -20,12 +23,12 @@ interface Ledger {
   server: number;
   /** Several servers joined or left in one step, so the claims describe only the last. */
   several: boolean;
+  readonly moves: Moves;
 }
 
 type Sight = Seen<HashRingState, Ledger>;
 type Says = Claim<HashRingState, Ledger>;
 
-const alive = ({ servers }: Pick<HashRingState, 'servers'>): readonly Server[] => servers.filter(({ up }) => up);
 const server = ({ state }: Sight, id: unknown): Server | undefined =>
   state.servers.find(({ number, name }) => `s${number}` === id || name === id);
 const pairsOf = (before: readonly number[], after: readonly number[]): (readonly [number, number])[] =>
@@ -59,16 +62,8 @@ const alone =
     ledger.several ||
     (modulo === ledger.movedByModulo && ledger.moved.every(([from, to]) => (came ? to : from) === ledger.server));
 
-const held = (state: HashRingState): ReadonlyMap<number, number> => {
-  const counts = new Map<number, number>();
-  for (const owner of state.placement.owners) counts.set(owner, (counts.get(owner) ?? 0) + 1);
-  return counts;
-};
-const tabled = (state: HashRingState): ReadonlyMap<number, number> => {
-  const counts = new Map<number, number>();
-  for (const owner of state.placement.table) counts.set(owner, (counts.get(owner) ?? 0) + 1);
-  return counts;
-};
+const held = ({ placement }: HashRingState): ReadonlyMap<number, number> => countsOf(placement.owners);
+const tabled = ({ placement }: HashRingState): ReadonlyMap<number, number> => countsOf(placement.table);
 /** Checks that the named server has the largest count, and the stated share of the total. */
 const most =
   (counted: (state: HashRingState) => ReadonlyMap<number, number>): Says =>
@@ -78,15 +73,7 @@ const most =
     const own = counts.get(server(seen, largest)!.number) ?? 0;
     return own === Math.max(...counts.values()) && Math.abs((100 * own) / sum - Number(percent)) <= 0.51;
   };
-const circled = ({ placement: { ring } }: HashRingState): ReadonlyMap<number, number> => {
-  const lengths = new Map<number, number>();
-  ring.positions.forEach((position, at) => {
-    const before = ring.positions[at - 1] ?? ring.positions.at(-1)! - 2 ** 32;
-    const length = ring.positions.length === 1 ? 2 ** 32 : position - before;
-    lengths.set(ring.owners[at]!, (lengths.get(ring.owners[at]!) ?? 0) + length);
-  });
-  return lengths;
-};
+const circled = ({ placement }: HashRingState): ReadonlyMap<number, number> => arcsOf(placement.ring);
 const asked = ({ placement: { owners, keys } }: HashRingState): ReadonlyMap<number, number> => {
   const shares = new Map<number, number>();
   owners.forEach((owner, at) => shares.set(owner, (shares.get(owner) ?? 0) + keys.popularity[at]!));
@@ -226,8 +213,13 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     movedByModulo: 0,
     server: 0,
     several: false,
+    moves: beginMoves(state),
   }),
-  note(ledger, { state }) {
+  note(ledger, step) {
+    const { state } = step;
+    const isSame = ledger.moves.before.placement === state.placement;
+    noteMoves(ledger.moves, step);
+    if (isSame) return;
     const now = picture(state);
     const [other, ...others] = [
       ...now.live.filter((each) => !ledger.live.includes(each)),
@@ -246,6 +238,19 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     Object.assign(ledger, now);
   },
   claims: { ...keyed('', sentences), ...keyed('note.', captions), ...keyed('say.', events) },
+  ...checks,
+  scripts: [
+    // The ring empties and fills again.
+    {
+      settings: { algorithm: 'modulo', compare: 'jump', servers: '1', keys: '12' },
+      actions: [at(100, 'crash', 's1'), at(3000, 'recover', 's1')],
+      untilMs: 4000,
+    },
+    { settings: { weights: '1,1,2,4', servers: '4', vnodes: '8' }, actions: [setAt(100, 'vnodes', 16)], untilMs: 1000 },
+    // 1.1 × 50 is a little more than 55 in floating point.
+    { settings: { algorithm: 'bounded', loadFactor: '1.1', servers: '4', keys: '200' }, actions: [], untilMs: 1000 },
+    { settings: { keys: '0', algorithm: 'rendezvous' }, actions: [], untilMs: 1000 },
+  ],
   settings: {
     weights: ['', '1,1,2,4', '3'],
     servers: ['1', '3', '4', '8'],

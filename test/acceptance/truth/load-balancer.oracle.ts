@@ -1,31 +1,16 @@
 /** Checks load balancer claims against backend state, probe results, routing decisions and request outcomes. */
 import type { Backend, LoadBalancerState } from '../../../src/models/load-balancer/state.ts';
-import type { Claim, Oracle, Seen } from './oracle.ts';
+import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
-import { RequestLog } from './request-log.ts';
+import { begin, note, overdue, weight } from './load-balancer.ledger.ts';
+import type { Ledger, Row, Sight } from './load-balancer.ledger.ts';
+import { checks } from './load-balancer.readouts.ts';
 
-interface Row {
-  good: number;
-  failed: number;
-}
-
-interface Ledger {
-  /** Consecutive probe results, by balancer and backend. */
-  readonly probes: Map<string, Row>;
-  /** Backends out of rotation, by balancer and backend. True if a passive check took it out. */
-  readonly out: Map<string, boolean>;
-  failures: number;
-  readonly requests: RequestLog;
-}
-
-type Sight = Seen<LoadBalancerState, Ledger>;
 type Says = Claim<LoadBalancerState, Ledger>;
 
 const backend = ({ state }: Sight, id: unknown): Backend => state.backends.get(String(id))!;
 const balancers = ({ state }: Sight): readonly string[] =>
   [...state.balancers.values()].flatMap(({ id, up }) => (up ? [id] : []));
-const weight = ({ config }: LoadBalancerState, number: number): number =>
-  config.weights[Math.min(number, config.weights.length) - 1] ?? 1;
 /** Whether every running balancer sends new requests to the backend. */
 const isUsed = (seen: Sight, id: string): boolean => {
   const { backends } = seen.state;
@@ -210,38 +195,9 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
   Object.fromEntries(Object.entries(claims).map(([key, claim]) => [`load-balancer.${prefix}${key}`, claim]));
 const algorithms = Object.keys(sentences).flatMap((key) => (key.startsWith('how.') ? [key.slice(4)] : []));
 
-const overdue = ({ state, ledger, nowUs }: Sight): readonly number[] =>
-  ledger.requests.waits(
-    nowUs,
-    Math.min(5e6, 4 * (state.config.latencyUs + state.config.jitterUs) + 10 * Math.max(...state.config.serviceTimeUs)),
-  );
-const percentile = (percent: number, seen: Sight): number | null =>
-  seen.ledger.requests.percentile(percent, seen.nowUs - 5e6, overdue(seen));
-
 export const oracle: Oracle<LoadBalancerState, Ledger> = {
-  begin: () => ({ probes: new Map(), out: new Map(), failures: 0, requests: new RequestLog() }),
-  note(ledger, { state, nowUs, events: happened }) {
-    for (const { type, data, node, peer } of happened) {
-      const key = `${node} ${peer}`;
-      if (type === 'lb.probe') {
-        const { good, failed } = ledger.probes.get(key) ?? { good: 0, failed: 0 };
-        ledger.probes.set(key, data['ok'] === true ? { good: good + 1, failed: 0 } : { good: 0, failed: failed + 1 });
-      }
-      if (type === 'lb.down') ledger.out.set(key, data['by'] === 'passive');
-      if (type === 'lb.down' && data['by'] === 'passive') ledger.probes.set(key, { good: 0, failed: 0 });
-      if (type === 'lb.up') ledger.out.delete(key);
-      // A restarted balancer assumes that every backend is healthy.
-      if (type === 'fault.recover' && state.balancers.has(node!))
-        for (const map of [ledger.out, ledger.probes])
-          for (const each of map.keys()) if (each.startsWith(`${node} `)) map.delete(each);
-      if (type === 'lb.drop' || type === 'lb.queue-full' || type === 'lb.no-backend') ledger.failures += 1;
-      if (type === 'lb.response' && Number(data['status']) >= 500) ledger.failures += 1;
-      const id = String(data['id']);
-      if (type === 'lb.request') ledger.requests.start(id, nowUs, state.pending.get(id)?.long ? 20 : 1);
-      if (['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'].includes(type))
-        ledger.requests.end(id, nowUs, type === 'lb.response' && Number(data['status']) < 500);
-    }
-  },
+  begin,
+  note,
   claims: {
     ...keyed('by.', Object.fromEntries(algorithms.map((name) => [name, part]))),
     ...keyed(
@@ -256,11 +212,7 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
-  readouts: {
-    overdue: (value, seen) => value === overdue(seen).length,
-    latencyP50: (value, seen) => value === percentile(50, seen),
-    latencyP99: (value, seen) => value === percentile(99, seen),
-  },
+  ...checks,
   verdicts: { available: ({ ledger }) => ledger.failures > 0 },
   settings: {
     weights: ['1', '3 1', '1 0', '0'],

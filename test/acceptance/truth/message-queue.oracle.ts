@@ -1,18 +1,13 @@
 /** Checks stream and queue claims against the stored logs, partition assignments and the outcome of every record. */
-import type { Member, QueueState, Replica } from '../../../src/models/message-queue/cluster.ts';
+import type { QueueState, Replica } from '../../../src/models/message-queue/cluster.ts';
 import type { PartitionState } from '../../../src/models/message-queue/messages.ts';
-import type { Claim, Oracle, Seen } from './oracle.ts';
+import { begin, note } from './message-queue.ledger.ts';
+import type { Ledger, Sight } from './message-queue.ledger.ts';
+import { checks, lagAt, membersOf as of } from './message-queue.readouts.ts';
+import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
+import { sum } from './tally.ts';
 
-interface Ledger {
-  /** The reason for each loss, by record id. */
-  readonly lost: Map<string, string>;
-  readonly repeated: Set<string>;
-  dead: number;
-  crashed: number;
-}
-
-type Sight = Seen<QueueState, Ledger>;
 type Says = Claim<QueueState, Ledger>;
 
 const rule: Says = () => true;
@@ -23,21 +18,11 @@ const inSync = (seen: Sight, number: unknown): number => {
   const each = partition(seen, number);
   return leader(seen, each)?.state.isr.length ?? each.isr.length;
 };
-const of = ({ state }: Sight, group: unknown): readonly Member[] =>
-  [...state.members.values()].filter((member) => member.group === group);
 /** The number of records below the high watermark that a group has not consumed. */
 const lag = (seen: Sight, group: unknown): number =>
-  seen.state.controller.parts.slice(0, seen.state.config.partitions).reduce((sum, each) => {
-    const replica = leader(seen, each);
-    const claim = of(seen, group)
-      .find(({ claims }) => claims.has(each.partition))
-      ?.claims.get(each.partition);
-    const known = seen.state.groups.get(String(group))!;
-    const from =
-      known.committed.get(each.partition) ??
-      (claim && claim.done >= 0 ? claim.done : known.reset === 'earliest' ? 0 : (replica?.highWatermark ?? 0));
-    return sum + (replica ? Math.max(0, replica.highWatermark - Math.max(from, replica.log.startOffset)) : 0);
-  }, 0);
+  sum(seen.state.controller.parts.slice(0, seen.state.config.partitions), (each) =>
+    lagAt(seen, group, leader(seen, each)),
+  );
 const acks = ({ state: { config } }: Sight): string =>
   config.delivery === 'at-most-once' ? '0' : config.delivery === 'exactly-once' ? 'all' : config.acks;
 const isDown = ({ state }: Sight, id: unknown): boolean =>
@@ -120,7 +105,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     [...state.queue.messages.values()].some(
       ({ payload, attempts, member }) => payload.id === id && attempts === attempt && member === name,
     ),
-  'set-aside': ({ count }, { ledger }) => count === ledger.dead,
+  'set-aside': ({ count }, { ledger }) => count === ledger.events.of('mq.dead-letter'),
   'set-aside-rest': rule,
   backlog: ({ count }, { state }) =>
     [...state.queue.messages.values()].filter(({ member }) => member === null).length === count,
@@ -213,7 +198,7 @@ const captions: { readonly [key: string]: Says } = {
   gone: (_, seen) => acks(seen) !== '0',
   redelivered: (_, seen) => acks(seen) !== '0',
   poison: (_, { state }) => [...state.queue.messages.values()].some(({ payload }) => payload.value === 'poison'),
-  dead: (_, { ledger, state }) => ledger.dead > 0 && state.config.maxDeliveries === 3,
+  dead: (_, { ledger, state }) => ledger.events.of('mq.dead-letter') > 0 && state.config.maxDeliveries === 3,
 };
 
 const log = (seen: Sight, broker: unknown, number: unknown): Replica | undefined =>
@@ -245,8 +230,8 @@ const events: { readonly [key: string]: Says } = {
   'gives-up': lastLoss,
   expired: ({ upTo }, seen, event) =>
     (log(seen, event!.node, event!.data['partition'])?.log.startOffset ?? 0) >= Number(upTo),
-  'dead-letter': (_, { ledger }) => ledger.dead > 0,
-  abandoned: ({ count }, { ledger }) => Number(count) > 0 && ledger.crashed > 0,
+  'dead-letter': (_, { ledger }) => ledger.events.of('mq.dead-letter') > 0,
+  abandoned: ({ count }, { ledger }) => Number(count) > 0 && ledger.events.of('fault.crash') > 0,
   'member-added': (_, { state }, event) => state.members.has(event!.node!),
   'member-removed': (_, { state }, event) => !state.members.has(event!.node!),
 };
@@ -255,17 +240,10 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
   Object.fromEntries(Object.entries(claims).map(([key, claim]) => [`message-queue.${prefix}${key}`, claim]));
 
 export const oracle: Oracle<QueueState, Ledger> = {
-  begin: () => ({ lost: new Map(), repeated: new Set(), dead: 0, crashed: 0 }),
-  note(ledger, { events: happened }) {
-    for (const { type, data } of happened) {
-      const id = String(data['id']);
-      if (type === 'mq.lost') ledger.lost.set(id, String(data['reason']));
-      if (type === 'mq.duplicate') ledger.repeated.add(id);
-      if (type === 'mq.dead-letter') ledger.dead += 1;
-      if (type === 'fault.crash') ledger.crashed += 1;
-    }
-  },
+  begin,
+  note,
   claims: { ...keyed('', sentences), ...keyed('note.', captions), ...keyed('say.', events) },
+  ...checks,
   verdicts: {
     'no-duplicates': ({ ledger }) => ledger.repeated.size > 0,
     available: ({ state }) =>
@@ -276,6 +254,10 @@ export const oracle: Oracle<QueueState, Ledger> = {
       Number(value.replace(',', '')) ===
       [...state.queue.messages.values()].filter(({ member }) => member === null).length,
   },
+  scripts: [
+    { settings: { mode: 'queue', groups: 'A:1', produceRate: '10' }, actions: [], untilMs: 2000, everyMs: 250 },
+    { settings: { retention: '1s', partitions: '1', groups: 'A:1' }, actions: [], untilMs: 6000, everyMs: 500 },
+  ],
   settings: {
     groups: ['A:1', 'A:2,B:1', 'A:3,B:1,C:1@earliest'],
     topic: ['orders'],

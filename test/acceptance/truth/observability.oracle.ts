@@ -1,11 +1,13 @@
 /** Checks observability claims against the stored spans, logs and metrics, and the injected faults. */
-import { prometheusText } from '../../../src/models/observability/exporters/prometheus.ts';
 import type { ObservabilityState, Service, Span, StoredTrace } from '../../../src/models/observability/state.ts';
-import type { Claim, Oracle, Seen } from './oracle.ts';
+import { begin, note } from './observability.ledger.ts';
+import type { Ledger, Sight } from './observability.ledger.ts';
+import { readouts, scrapedSeries } from './observability.readouts.ts';
+import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
+import { at } from './scripts.ts';
 
-type Sight = Seen<ObservabilityState, null>;
-type Says = Claim<ObservabilityState, null>;
+type Says = Claim<ObservabilityState, Ledger>;
 
 const service = ({ state }: Sight, id: unknown): Service => state.services.get(String(id))!;
 const traces = ({ state }: Sight): readonly StoredTrace[] => [...state.stores.traces.values()];
@@ -77,11 +79,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'outdated-rest': ({ seconds }, seen) => metricsAgeUs(seen) >= Number(seconds) * 1e6,
   overloaded: (_, { state }) => state.collector.queue.length > 0,
   'overloaded-rest': ({ count }, { state }) => count === state.collector.queue.length,
-  'many-series': ({ series }, { state }) =>
-    series ===
-    prometheusText(state)
-      .split('\n')
-      .filter((line) => line !== '' && !line.startsWith('#')).length,
+  'many-series': ({ series }, { state }) => series === scrapedSeries(state),
   'many-series-rest': ({ product }, { state }) =>
     product === state.config.labels.reduce((all, { values }) => all * values, 1),
   failed: ({ percent }, seen) => Number(percent) > 0 && percent === errorPercent(seen),
@@ -173,14 +171,30 @@ const events: { readonly [key: string]: Says } = {
 const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof part }) =>
   Object.fromEntries(Object.entries(claims).map(([key, claim]) => [`observability.${prefix}${key}`, claim]));
 
-export const oracle: Oracle<ObservabilityState, null> = {
-  begin: () => null,
+export const oracle: Oracle<ObservabilityState, Ledger> = {
+  begin,
+  note,
   claims: {
     ...keyed('alert.', { HighLatency: part, HighErrorRate: part, TooManySeries: part }),
     ...keyed('', sentences),
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
+  readouts,
+  scripts: [
+    // The collector's queue fills up, and after a crash it decides again on traces that it has seen.
+    {
+      settings: { requestRate: '40', tailSampling: 'errors' },
+      actions: [
+        at(0, 'slow', 'o1', { factor: 100 }),
+        at(2000, 'crash', 'o1'),
+        at(2100, 'recover', 'o1'),
+        at(2100, 'slow', 'o1', { factor: 1 }),
+      ],
+      untilMs: 3500,
+      everyMs: 100,
+    },
+  ],
   settings: { services: ['a,b,c', 'edge,shop,stock,pay,db,mail'], labels: ['route:4', 'route:4,status:3,user:800'] },
   actions: () => [
     { action: 'request', args: { count: 10 } },

@@ -26,6 +26,8 @@ export interface Step<State, Message = unknown> {
   readonly nowUs: number;
   /** The messages that were delivered in this step. */
   readonly arrived: readonly Message[];
+  /** The messages that were sent in this step, including those that will be lost. */
+  readonly sent: readonly Message[];
   readonly events: readonly ModelEvent[];
   /** The reader's or scenario's action, if it was accepted. */
   readonly action: Action | null;

@@ -1,5 +1,5 @@
-/** Plants false sentences, one at a time, and checks that the oracles catch each. */
-import type { Moment, Sentence } from '../../../src/story/concept.ts';
+/** Plants false sentences and readouts, one at a time, and checks that the oracles catch each. */
+import type { Moment, Readouts, Sentence } from '../../../src/story/concept.ts';
 import { isPartitioned } from '../../../src/models/cap-theorem/readouts.ts';
 import { reachOf } from '../../../src/models/cap-theorem/service.ts';
 import type { CapState } from '../../../src/models/cap-theorem/state.ts';
@@ -10,12 +10,13 @@ import type { ReplicationState } from '../../../src/models/replication/state.ts'
 import type { SystemState } from '../../../src/models/system/state.ts';
 import { assert } from '../../assert.ts';
 import type { AnyConcept } from './verify.ts';
-import { firstUntruth } from './verify.ts';
+import { firstUntruth, verifyRun } from './verify.ts';
 import { loadOracle } from './oracles.ts';
+import { Sensitivity } from './readouts.ts';
 
 interface Plant {
   readonly slug: string;
-  /** The id of the false sentence. */
+  /** The id of the false sentence, or the entry of the false readout. */
   readonly of: string;
   /** The seed to start searching from, for bugs that few seeds expose. */
   readonly from?: number;
@@ -29,7 +30,28 @@ const saying =
   ): ((concept: AnyConcept) => Partial<AnyConcept>) =>
   ({ sentence }) => ({ sentence: (moment) => say(moment as Moment<State>) ?? sentence(moment) });
 
+/** Overrides some of a concept's readouts. */
+const reading =
+  (change: (all: Readouts) => Readouts): Plant['spoil'] =>
+  ({ readouts }) => ({ readouts: (moment) => ({ ...readouts(moment), ...change(readouts(moment)) }) });
+
 const plants: { readonly [fault: string]: Plant } = {
+  'a readout that no entry covers': { slug: 'load-balancer', of: 'extra', spoil: reading(() => ({ extra: [1] })) },
+  'a member of a readout that no entry covers': {
+    slug: 'observability',
+    of: 'bytesPerSecond.profiles',
+    spoil: reading((all) => ({ bytesPerSecond: { ...(all['bytesPerSecond'] as Readouts), profiles: 1 } })),
+  },
+  'open requests on every backend, though one is missing': {
+    slug: 'load-balancer',
+    of: 'active.<backend>',
+    spoil: reading((all) => ({ active: Object.fromEntries(Object.entries(all['active'] as Readouts).slice(1)) })),
+  },
+  'open requests on a backend that does not exist': {
+    slug: 'load-balancer',
+    of: 'active.<backend>',
+    spoil: reading((all) => ({ active: { ...(all['active'] as Readouts), b99: 0 } })),
+  },
   'keys that have owners elsewhere, though there is one owner each': {
     slug: 'overview',
     of: 'overview.say-region-rest',
@@ -126,4 +148,27 @@ describe('the oracles', () => {
       assert.ok(found !== null, 'it got away');
     });
   }
+
+  it('report checks that accept wrong values, or see only blank ones', async () => {
+    const { concept, oracle: own } = await loadOracle('load-balancer');
+    const readouts: typeof own.readouts = {
+      ...own.readouts,
+      backends: () => true,
+      responses: (value) => Number(value) >= 0,
+      noBackend: (value) => value === 0,
+    };
+    const oracle = { ...own, readouts };
+    const sensitivity = new Sensitivity(oracle);
+    assert.equal(
+      verifyRun({ ...concept, readouts: (moment) => ({ ...concept.readouts(moment), noBackend: 0 }) }, oracle, {
+        seed: 1,
+        sensitivity,
+      }),
+      null,
+    );
+    assert.deepEqual(
+      ['backends', 'responses', 'noBackend', 'healthy'].map((entry) => sensitivity.unproven.includes(entry)),
+      [true, true, true, false],
+    );
+  });
 });

@@ -14,12 +14,6 @@ export const unfinished: readonly string[] = [
   'raft-cluster',
   'replication',
   'two-phase-commit',
-
-  'hash-ring',
-  'load-balancer',
-  'message-queue',
-  'observability',
-  'service-mesh',
 ];
 
 /** An oracle's entries, nested like the readouts: `groups.<n>.lag` is three levels deep. */

@@ -11,6 +11,10 @@ export class RequestLog {
     this.#open.set(id, { startUs, patience });
   }
 
+  isOpen(id: string): boolean {
+    return this.#open.has(id);
+  }
+
   end(id: string, endUs: number, ok: boolean): void {
     this.ended.push({ endUs, latencyUs: endUs - (this.#open.get(id)?.startUs ?? endUs), ok });
     this.#open.delete(id);

@@ -2,21 +2,13 @@
 import type { Host, Proxy, ServiceMeshState } from '../../../src/models/service-mesh/state.ts';
 import type { HostView } from '../../../src/models/service-mesh/cluster.ts';
 import type { Policy } from '../../../src/models/service-mesh/config.ts';
-import type { Claim, Oracle, Seen } from './oracle.ts';
+import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
-import { RequestLog } from './request-log.ts';
+import { at } from './scripts.ts';
+import { begin, note, overdue } from './service-mesh.ledger.ts';
+import type { Ledger, Sight } from './service-mesh.ledger.ts';
+import { checks, successShare } from './service-mesh.readouts.ts';
 
-interface Ledger {
-  ok: number;
-  failed: number;
-  readonly requests: RequestLog;
-  /** Every ejection, oldest first. */
-  readonly ejections: { readonly host: string; readonly atUs: number; readonly untilUs: number }[];
-  /** Services that a client without a certificate has called. */
-  readonly intruded: Set<string>;
-}
-
-type Sight = Seen<ServiceMeshState, Ledger>;
 type Says = Claim<ServiceMeshState, Ledger>;
 
 const proxies = ({ state }: Sight): readonly Proxy[] => [...state.proxies.values()];
@@ -248,34 +240,9 @@ const events: { readonly [key: string]: Says } = {
 const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof part }) =>
   Object.fromEntries(Object.entries(claims).map(([key, claim]) => [`service-mesh.${prefix}${key}`, claim]));
 
-const overdue = ({ state, ledger, nowUs }: Sight): readonly number[] =>
-  ledger.requests.waits(nowUs, Math.min(5e6, state.plane.policy.timeoutUs));
-const percentile = (percent: number, seen: Sight): number | null =>
-  seen.ledger.requests.percentile(percent, (Math.floor(seen.nowUs / 1e6) - 4) * 1e6, overdue(seen));
-
-function successShare(seen: Sight): number | null {
-  const ended = seen.ledger.requests.ended.filter(({ endUs }) => endUs >= (Math.floor(seen.nowUs / 1e6) - 59) * 1e6);
-  const count = ended.length + overdue(seen).length;
-  return count === 0 ? null : ended.filter(({ ok }) => ok).length / count;
-}
-
 export const oracle: Oracle<ServiceMeshState, Ledger> = {
-  begin: () => ({ ok: 0, failed: 0, requests: new RequestLog(), ejections: [], intruded: new Set() }),
-  note(ledger, { state, nowUs, events: happened }) {
-    for (const { type, data } of happened) {
-      if (type === 'mesh.request') ledger[Number(data['status']) < 500 ? 'ok' : 'failed'] += 1;
-      if (type === 'mesh.request') ledger.requests.end(String(data['id']), nowUs, Number(data['status']) < 500);
-      if (type === 'mesh.eject')
-        ledger.ejections.push({
-          host: String(data['host']),
-          atUs: nowUs,
-          untilUs: Math.round(Number(data['until']) * 1000),
-        });
-    }
-    for (const id of state.requests.keys()) ledger.requests.start(id, nowUs);
-    for (const { message } of state.network.inFlight.values())
-      if (message.from === 'o1') ledger.intruded.add(state.services.get(state.hosts.get(message.to)!.service)!.name);
-  },
+  begin,
+  note,
   claims: {
     ...Object.fromEntries(
       ['strict', 'permissive', 'off'].map((mode): [string, Says] => [
@@ -296,12 +263,7 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
-  readouts: {
-    overdue: (value, seen) => value === overdue(seen).length,
-    latencyP50: (value, seen) => value === percentile(50, seen),
-    latencyP99: (value, seen) => value === percentile(99, seen),
-    successShare: (value, seen) => value === successShare(seen),
-  },
+  ...checks,
   verdicts: { available: ({ ledger, nowUs }) => ledger.failed > 0 || ledger.requests.waits(nowUs, 5e6).length > 0 },
   facts: {
     Success: ({ value }, seen) => {
@@ -312,6 +274,21 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
       Number(value) === [...seen.state.hosts.keys()].filter((id) => isOut(seen, id)).length &&
       note === `of ${seen.state.hosts.size} hosts`,
   },
+  scripts: [
+    // The client without a certificate never hears that it was refused.
+    {
+      settings: { requestRate: '0' },
+      actions: [at(0, 'request', 'h3', { plain: true }), at(50, 'drop', 'm2')],
+      untilMs: 2100,
+    },
+    // Connections to a crashed host fail, which opens a circuit.
+    {
+      settings: { breaker: 'classic', outlierErrors: '1', retryBudget: 'none' },
+      actions: [at(0, 'crash', 'h3')],
+      untilMs: 2000,
+      everyMs: 100,
+    },
+  ],
   settings: {
     services: ['web, cart', 'a, b, c', 'web, cart, payment, stock, mail'],
     split: ['v1:1', 'v1:50, v2:50', 'v1:1, v2:1, v3:0'],

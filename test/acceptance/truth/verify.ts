@@ -156,16 +156,18 @@ class Verifier {
     for (const event of events) this.#events.unshift(event);
     const { network } = state as Networked;
     const arrived: Message[] = [];
+    const sent: Message[] = [];
     if (network !== undefined) {
       const waiting = new Set([...network.waiting.values()].flat().map(({ id }) => id));
       const lost = new Set(network.lost.map(({ id }) => id));
       for (const [id, { message }] of this.#inFlight)
         if (!network.inFlight.has(id) && !waiting.has(id) && !lost.has(id)) arrived.push(message);
+      for (const [id, { message }] of network.inFlight) if (!this.#inFlight.has(id)) sent.push(message);
       this.#inFlight = new Map(network.inFlight);
       for (const each of [...network.waiting.values()].flat()) this.#inFlight.set(each.id, each);
     }
     this.#arrived.push(...arrived);
-    this.#oracle.note?.(this.#ledger, { state, nowUs, arrived, events, action });
+    this.#oracle.note?.(this.#ledger, { state, nowUs, arrived, sent, events, action });
     return events;
   }
 
