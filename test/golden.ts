@@ -1,11 +1,13 @@
 /** Computes golden runs and their hashes from concepts, without a DOM. */
-import type { ActionArguments } from '../src/models/kernel/model.ts';
+import type { ActionArguments, ModelEvent } from '../src/models/kernel/model.ts';
 import type { Concept, Moment } from '../src/story/concept.ts';
 import { Run } from '../src/story/run/run.ts';
 import { Settings } from '../src/story/settings/settings.ts';
 import { resolveSettings } from '../src/story/settings/resolve-settings.ts';
 import { specsOf } from '../src/story/settings/specs.ts';
 import { importers } from '../src/loader/elements.ts';
+import { differenceOf, excerptOf } from './checkpoints.ts';
+import type { Checkpoint } from './checkpoints.ts';
 import { vectors } from './vectors.ts';
 
 export const slugs: readonly string[] = [...importers.keys()];
@@ -24,6 +26,8 @@ export interface GoldenRun {
   readonly times: readonly number[];
   /** The state hash at each of `times`. */
   readonly hashes: readonly string[];
+  /** An excerpt of the events that led up to each hash. */
+  readonly events: readonly (readonly string[])[];
 }
 
 /** Imports the concept for a slug. */
@@ -79,23 +83,38 @@ export const momentOf = (concept: Concept<object, unknown>, run: Run<object, unk
   selected: null,
 });
 
-/** Plays a run from 0 without seeking, and returns its hashes. */
-export function hashesOf(
+/** Plays a run from 0 without seeking, and returns a checkpoint for each of its times. */
+export function checkpointsOf(
   concept: Concept<object, unknown>,
-  { acts, times, ...from }: Omit<GoldenRun, 'hashes'>,
-): string[] {
+  { acts, times, ...from }: Omit<GoldenRun, 'hashes' | 'events'>,
+): Checkpoint[] {
   const run = runOf(concept, from);
   const left = [...acts];
-  return times.map((timeMs) => {
+  return times.map((timeMs, index) => {
+    const events: (readonly ModelEvent[])[] = index === 0 ? [run.events(0, Infinity)] : [];
     while (left[0] && left[0].timeMs <= timeMs) {
       const { timeMs: at, ...action } = left.shift()!;
-      run.advance(at, () => false);
+      events.push(run.advance(at, () => false).events);
       const result = run.act(action, 'script');
       if (!result.ok) throw new Error(`${from.scenario} at ${at} ms: ${action.action}: ${result.reason}`);
+      events.push(result.events);
     }
-    run.advance(timeMs, () => false);
-    return run.timeline.hash();
+    events.push(run.advance(timeMs, () => false).events);
+    return { hash: run.timeline.hash(), events: excerptOf(events.flat()) };
   });
+}
+
+/** Plays a golden run, and explains how it differs from the recording. Returns null if it does not. */
+export function goldenDifference(concept: Concept<object, unknown>, run: GoldenRun): string | null {
+  const actual = checkpointsOf(concept, run);
+  const differences = actual.map((each, at) => differenceOf({ hash: run.hashes[at]!, events: run.events[at]! }, each));
+  // The state often differs before any event does, but the events say more.
+  const withEvents = actual.findIndex(({ events }, at) => events[0] !== run.events[at]![0]);
+  const at = withEvents >= 0 ? withEvents : differences.findIndex(Boolean);
+  if (at < 0) return null;
+  return `${concept.slug}, scenario ${run.scenario}, seed ${run.seed}, at ${run.times[at]} ms: ${differences[at]}
+If the change is intended, increase the model's revision if its rules changed, and record the runs again:
+  node --import ./tools/ts-node-hook.mjs tools/test/golden-runs.mjs ${concept.slug}`;
 }
 
 /** Loads an element's golden runs. */

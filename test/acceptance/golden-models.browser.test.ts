@@ -1,6 +1,6 @@
 /** Models reach their golden states, both in Node and in browsers. */
 import { assert } from '../assert.ts';
-import { conceptOf, goldenRuns, hashesOf, slugs } from '../golden.ts';
+import { checkpointsOf, conceptOf, goldenDifference, goldenRuns, slugs } from '../golden.ts';
 
 describe('the model', () => {
   for (const slug of slugs) {
@@ -12,20 +12,22 @@ describe('the model', () => {
         new Set(concept.scenarios.keys()),
         'no scenario is missing',
       );
-      for (const run of runs) assert.deepEqual(hashesOf(concept, run), run.hashes, run.scenario);
+      for (const run of runs) {
+        const difference = goldenDifference(concept, run);
+        if (difference) assert.fail(difference);
+      }
     });
 
     it(`of ${slug} reaches a different state with another seed or an extra action`, async () => {
       const concept = await conceptOf(slug);
       const runs = await goldenRuns(slug);
       const run = runs.find(({ scenario, acts }) => scenario === 'default' && acts.length === 0)!;
-      const last = run.hashes.at(-1);
-      assert.notEqual(hashesOf(concept, { ...run, seed: '4711' }).at(-1), last);
-      const acts = runs
-        .find(({ acts: done }) => done.length > 0)!
-        .acts.slice(0, 1)
-        .map((act) => ({ ...act, timeMs: Math.min(act.timeMs, run.times.at(-1)!) }));
-      assert.notEqual(hashesOf(concept, { ...run, acts }).at(-1), last);
+      // A quarter of the way through, which is after the first action.
+      const hashOf = (change: Partial<typeof run>) =>
+        checkpointsOf(concept, { ...run, times: [run.times[2]!], ...change })[0]!.hash;
+      assert.notEqual(hashOf({ seed: '4711' }), run.hashes[2]);
+      const [act] = runs.find(({ acts }) => acts.length > 0)!.acts;
+      assert.notEqual(hashOf({ acts: [{ ...act!, timeMs: Math.min(act!.timeMs, run.times[2]!) }] }), run.hashes[2]);
     });
   }
 });

@@ -40,7 +40,11 @@ describe('a run', () => {
             assert.deepEqual(figure.act(action, target, args), { ok: true }, `${slug} ${scenario}: ${action}`);
           }
           await figure.seek(time);
-          assert.equal(figure.snapshot().hash, hashes[at], `${slug} ${scenario} at ${time} ms`);
+          assert.equal(
+            figure.snapshot().hash,
+            hashes[at],
+            `${slug} ${scenario} at ${time} ms (see golden-models for what changed)`,
+          );
         }
         clear();
       }

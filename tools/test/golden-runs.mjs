@@ -1,13 +1,13 @@
 /**
- * Writes `test/vectors/golden/<slug>.json`: hashes of the full state of each scenario at several times, computed in
- * Node from the concept alone. A browser must get the same hashes through the element.
+ * Writes `test/vectors/golden/<slug>.json`: hashes of each scenario at several times, with a few readable events for
+ * each, computed in Node from the concept alone. A browser must get the same hashes through the element.
  *
  * `node --import ./tools/ts-node-hook.mjs tools/test/golden-runs.mjs [slug…]`
  *
  * Run it after an intended change to a model or scenario. An unintended change shows up as a failing test.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { conceptOf, hashesOf, runOf, slugs } from '../../test/golden.ts';
+import { checkpointsOf, conceptOf, runOf, slugs } from '../../test/golden.ts';
 
 const shares = [0, 0.1, 0.25, 0.5, 1];
 /** The maximum length of a run, in seconds of viewing time. */
@@ -36,6 +36,13 @@ function actsOf(concept, seed, endMs) {
     });
 }
 
+/** A run as JSON, with its hashes on one line and each event on a line of its own. */
+function textOf(plan, checkpoints) {
+  const head = JSON.stringify({ ...plan, hashes: checkpoints.map(({ hash }) => hash) }).slice(0, -1);
+  const excerpts = checkpoints.map(({ events }) => `[${events.map((line) => JSON.stringify(line)).join(',\n     ')}]`);
+  return `  ${head},"events":[\n    ${excerpts.join(',\n    ')}]}`;
+}
+
 mkdirSync(new URL('../../test/vectors/golden/', import.meta.url), { recursive: true });
 const asked = process.argv.slice(2);
 for (const slug of asked.length > 0 ? asked : slugs) {
@@ -54,10 +61,10 @@ for (const slug of asked.length > 0 ? asked : slugs) {
     acts: actsOf(concept, '42', end),
     times: shares.map((share) => Math.round(share * end)),
   });
-  const runs = plans.map((plan) => ({ ...plan, hashes: hashesOf(concept, plan) }));
+  const runs = plans.map((plan) => textOf(plan, checkpointsOf(concept, plan)));
   writeFileSync(
     new URL(`../../test/vectors/golden/${slug}.json`, import.meta.url),
-    `{ "runs": [\n${runs.map((run) => `  ${JSON.stringify(run)}`).join(',\n')}\n] }\n`,
+    `{ "runs": [\n${runs.join(',\n')}\n] }\n`,
   );
   console.log(`${slug}: ${runs.length} runs`);
 }

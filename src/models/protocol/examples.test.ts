@@ -1,5 +1,6 @@
 /** Runs the scripts of the tutorial's pages in Node. */
 import { assert } from '../../../test/assert.ts';
+import { differenceOf, excerptOf } from '../../../test/checkpoints.ts';
 import { Stream } from '../kernel/random.ts';
 import { drawFault, pick } from '../kernel/testing.ts';
 import { linearizable } from './history.ts';
@@ -68,7 +69,28 @@ describe('the protocol examples', () => {
       run.do('crash', 'random');
       run.wait(1000);
     }
-    assert.deepEqual([gossip.hash(), paxos.hash()], ['8825d96f9ad8e6a7', 'a7479dbe620ea7d2']);
+    const recorded = [
+      {
+        hash: '8825d96f9ad8e6a7',
+        events: [
+          '1 fault.crash, 1 protocol.action, 7 protocol.log, 12 protocol.message, 9 protocol.timer (digest b0964f10)',
+          '1200ms protocol.message n5 n8 type=rumor label=rumor',
+          '1200ms protocol.log n5 text=n5 hears the rumor.',
+        ],
+      },
+      {
+        hash: 'a7479dbe620ea7d2',
+        events: [
+          '1 fault.crash, 1 protocol.action, 5 protocol.log, 19 protocol.message, 1 protocol.timer (digest 0d9fdaa4)',
+          '1164.718ms protocol.message n1 n3 type=accepted label=accepted(4, A)',
+          '1164.718ms protocol.log n1 text=n1 learns that A is chosen.',
+        ],
+      },
+    ];
+    [gossip, paxos].forEach((run, at) => {
+      const difference = differenceOf(recorded[at]!, { hash: run.hash(), events: excerptOf(run.events(0, Infinity)) });
+      if (difference) assert.fail(difference);
+    });
   });
 
   it("include the manual's chain protocol, which violates linearizability for some seeds", async () => {
