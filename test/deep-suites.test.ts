@@ -18,8 +18,9 @@ describe('the deep tests', () => {
     assert.throws(() => oraclesIn(slugs.slice(0, -1).map((slug) => `${slug}.oracle.ts`)), /needs an oracle/);
   });
 
-  it('select the swarms in the subfolders of a model too', () => {
+  it('select the swarms in the subfolders of a model too, unless the name is exact', () => {
     assert.deepEqual(namesOf('system'), ['system', 'system/fleet', 'system/traffic']);
+    assert.equal(selectSuites(['system'], true).length, 1);
     assert.deepEqual(namesOf('replication', 'truth/system'), ['replication', 'replication/peers', 'truth/system']);
   });
 

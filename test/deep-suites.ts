@@ -83,10 +83,16 @@ export const allSuites = (): Suite[] => [
   })),
 ];
 
-/** The suites that the words name, by kind, name or folder. No words select all. @throws If a word names none. */
-export function selectSuites(words: readonly string[]): Suite[] {
+/**
+ * The suites that the words name, by kind, name or folder. No words select all.
+ *
+ * @param isExact - Selects by name only, so that `system` leaves out `system/fleet`.
+ * @throws If a word names no suite.
+ */
+export function selectSuites(words: readonly string[], isExact = false): Suite[] {
   const suites = allSuites();
-  const matches = ({ kind, name }: Suite, word: string): boolean => kind === word || `${name}/`.startsWith(`${word}/`);
+  const matches = ({ kind, name }: Suite, word: string): boolean =>
+    name === word || (!isExact && (kind === word || name.startsWith(`${word}/`)));
   const unknown = words.find((word) => !suites.some((suite) => matches(suite, word)));
   if (unknown !== undefined) {
     const known = new Set(suites.flatMap(({ kind, name }) => [kind, name]));

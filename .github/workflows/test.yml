@@ -7,6 +7,7 @@ on:
 jobs:
   test:
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
@@ -34,6 +35,7 @@ jobs:
 
   package:
     runs-on: ubuntu-latest
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
@@ -48,6 +50,7 @@ jobs:
   # Without these tools, npm test reports this check as not run. Here a missing tool fails the job.
   exports:
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     env:
       PYTHON: .cache/python/bin/python
     steps:
@@ -64,6 +67,7 @@ jobs:
   # The WordPress and Jekyll packages are Debian's, hence the container.
   hosts:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     container: node:24-bookworm
     defaults:
       run:
@@ -82,6 +86,7 @@ jobs:
   # More fault schedules than npm test has time for.
   deep:
     runs-on: ubuntu-latest
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
@@ -89,12 +94,12 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci --ignore-scripts
-      - run: >
-          npm run test:deep -- --seeds 1-40 --events 2500 cap-theorem hash-ring load-balancer message-queue network-partition observability overview replication service-mesh two-phase-commit
+      - run: npm run test:deep -- --seeds 1-40 --events 2500 swarms
 
   # Every case of the tests that take a sample in npm test.
   every-case:
     runs-on: ubuntu-latest
+    timeout-minutes: 120
     env:
       DS_DEEP: 1
     steps:

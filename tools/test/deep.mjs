@@ -7,6 +7,7 @@
  * - `whole`: whether pictures are complete, or just `whole/raft-cluster`
  * - `theory`: `<ds-system>` against queueing theory, or just `theory/m-m-c`
  * - `outages`: the stories in demo/outages.html, with ten seeds each
+ * - `--exact system`: that suite without `system/fleet` and the others below it
  * - `--list`: the names of the selected suites as JSON, without running them
  */
 import { once } from 'node:events';
@@ -31,13 +32,14 @@ function readArguments() {
     options: {
       seeds: { type: 'string', default: '1-1000' },
       events: { type: 'string', default: '10000' },
+      exact: { type: 'boolean' },
       list: { type: 'boolean' },
     },
   });
   const [from, to = from] = values.seeds.split('-').map(Number);
   if (!/^\d+(-\d+)?$/.test(values.seeds) || from > to || !/^[1-9]\d*$/.test(values.events))
     throw new Error('Use --seeds 1-1000 and --events 10000.');
-  return { words, from, to, events: Number(values.events), list: values.list };
+  return { ...values, words, from, to, events: Number(values.events) };
 }
 
 /** The seeds of one suite, which threads take one at a time because their lengths differ widely. */
@@ -85,7 +87,7 @@ class Job {
 async function main() {
   const options = readArguments();
   const url = await bundleForNode('test/deep-suites.ts');
-  const suites = (await import(url)).selectSuites(options.words);
+  const suites = (await import(url)).selectSuites(options.words, options.exact);
   if (options.list) return console.log(JSON.stringify(suites.map(({ name }) => name)));
 
   const jobs = suites.map((suite) => new Job(suite, options, url));
