@@ -1,7 +1,7 @@
 /** In every scenario, each element's pictures contain only marks that its renderers can draw. */
 import type { Moment, FirstPicture } from '../../src/story/concept.ts';
 import { addStrings, translator } from '../../src/story/text/strings.ts';
-import { allMarks } from '../../src/scene/flat/all-marks.ts';
+import { allMarks } from '../../src/scene/testing/all-marks.ts';
 import type { FlatMarks } from '../../src/scene/flat/marks.ts';
 import { PictureBuilder } from '../../src/scene/picture.ts';
 import type { Picture } from '../../src/scene/picture.ts';

@@ -82,12 +82,18 @@ for (const file of ['cdn/ds-elements.js', 'cdn/ds-elements.all.js']) {
     return originalSource.endsWith('.ts') && found.includes(marker) ? null : `${originalSource}: ${found}`;
   });
 }
+const { stdout: packed } = spawn.sync('npm', ['pack', '--dry-run', '--ignore-scripts', '--json'], {
+  cwd: root,
+  encoding: 'utf8',
+});
+check('the package has no tests or test helpers', () => {
+  const [{ files }] = Object.values(JSON.parse(packed));
+  // The package exports this one, so it stays.
+  const exported = 'dist/models/kernel/history.testing.';
+  return files.find(({ path }) => /\b(test|testing|swarm)\b/.test(path) && !path.startsWith(exported))?.path;
+});
 check('the package is under 5 MB, its cdn/ folder under 8 MB, and neither has source maps', () => {
-  const { stdout } = spawn.sync('npm', ['pack', '--dry-run', '--ignore-scripts', '--json'], {
-    cwd: root,
-    encoding: 'utf8',
-  });
-  const [{ size, files }] = Object.values(JSON.parse(stdout));
+  const [{ size, files }] = Object.values(JSON.parse(packed));
   const copied = files.filter(({ path }) => path.startsWith('cdn/')).reduce((sum, file) => sum + file.size, 0);
   const withMap = files.find(
     ({ path }) => path.endsWith('.map') || /^\/\/# sourceMappingURL/m.test(readFileSync(join(root, path), 'utf8')),

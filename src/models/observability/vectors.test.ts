@@ -1,7 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { vectors } from '../../../test/vectors.ts';
 import { formatTraceparent, isSampledAt, parseTraceparent } from './trace-context.ts';
-import { samplesOf } from './exporters/exposition.testing.ts';
+import { samplesOf } from './exporters/testing.ts';
 import {
   bucketOf,
   boundsUs,

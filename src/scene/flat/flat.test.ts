@@ -8,7 +8,7 @@ import type { Shot } from '../view.ts';
 import { hull } from './pen.ts';
 import type { Primitive } from './pen.ts';
 import { runsOf } from '../arcs.ts';
-import { allMarks } from './all-marks.ts';
+import { allMarks } from '../testing/all-marks.ts';
 import { FlatScene, primitives } from './shapes-2d.ts';
 import { svgText } from './svg-text.ts';
 

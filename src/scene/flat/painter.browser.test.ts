@@ -4,7 +4,7 @@ import { PictureBuilder } from '../picture.ts';
 import type { Picture } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Shot } from '../view.ts';
-import { allMarks } from './all-marks.ts';
+import { allMarks } from '../testing/all-marks.ts';
 import { FlatPainter } from './painter.ts';
 import { primitives } from './shapes-2d.ts';
 

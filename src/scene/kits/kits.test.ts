@@ -1,6 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { fitCamera } from '../camera.ts';
-import { allMarks } from '../flat/all-marks.ts';
+import { allMarks } from '../testing/all-marks.ts';
 import { primitives } from '../flat/shapes-2d.ts';
 import { svgText } from '../flat/svg-text.ts';
 import { hitTest } from '../hit.ts';

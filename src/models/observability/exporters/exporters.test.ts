@@ -4,7 +4,7 @@ import { batchBytes } from '../bytes.ts';
 import { readTraces } from '../reader.ts';
 import type { ObservabilityState } from '../state.ts';
 import { play, systemOf } from '../testing.ts';
-import { samplesOf } from './exposition.testing.ts';
+import { samplesOf } from './testing.ts';
 import { jaegerJson } from './jaeger.ts';
 import { isoDate, nanoseconds } from './moments.ts';
 import { ndjsonLogs } from './ndjson.ts';

@@ -1,0 +1,25 @@
+/** Every kind of mark, for tools and tests that draw arbitrary pictures. A page imports only the kinds it needs. */
+import { gaugeMarks } from '../flat/gauges.ts';
+import { haloMarks } from '../flat/halos.ts';
+import { laneMarks } from '../flat/lanes.ts';
+import { linkMarks } from '../flat/links.ts';
+import type { FlatMarks } from '../flat/marks.ts';
+import { nodeMarks } from '../flat/nodes.ts';
+import { packetMarks } from '../flat/packets.ts';
+import { paintMarks } from '../flat/paint.ts';
+import { ringMarks } from '../flat/ring.ts';
+import { solidMarks } from '../flat/solids.ts';
+import { wallMarks } from '../flat/walls.ts';
+
+export const allMarks: readonly FlatMarks[] = [
+  haloMarks,
+  nodeMarks,
+  linkMarks,
+  wallMarks,
+  ringMarks,
+  laneMarks,
+  gaugeMarks,
+  solidMarks,
+  paintMarks,
+  packetMarks,
+];
