@@ -43,9 +43,17 @@ const allowed = new Set([
   '-webkit-mask-composite',
   'user-select',
   ':-moz-range-thumb',
+  ':-moz-range-track',
+  ':-webkit-slider-runnable-track',
   ':-webkit-slider-thumb',
   'break-after: avoid',
-  // Without these, the demo pages just look plainer. Each is in a separate rule.
+]);
+
+/** Allowed only on the demo pages and the page of the `preview` command, not in the library. */
+const allowedOnPages = new Set([
+  // Older versions of Chrome abort with another kind of error.
+  'AbortSignal.timeout',
+  // Without these, the pages just look plainer. Each is in a separate rule.
   '@media (scripting)',
   '@page',
   'animation-timeline',
@@ -59,11 +67,12 @@ const allowed = new Set([
   'size',
   'text-wrap',
   ':details-content',
+  ':has',
   ':target-current',
   ':-moz-range-progress',
-  ':-moz-range-track',
-  ':-webkit-slider-runnable-track',
 ]);
+
+const isAllowed = (name, place) => allowed.has(name) || (allowedOnPages.has(name) && /^demo\/|\.css$/.test(place));
 
 const found = new Map();
 
@@ -89,7 +98,7 @@ function lacking(feature) {
 
 /** Records a feature that a supported browser lacks. */
 function judge(name, feature, place) {
-  const browsers = allowed.has(name) ? [] : lacking(feature);
+  const browsers = isAllowed(name, place) ? [] : lacking(feature);
   if (browsers.length === 0) return;
   const text = `${name} (not in ${browsers.map(({ browser, version }) => `${browser} ${version}`).join(', ')})`;
   found.set(text, (found.get(text) ?? new Set()).add(place));
@@ -109,7 +118,7 @@ const types = new Map();
 function judgeValue(text, place, property) {
   for (const [, name] of text.matchAll(/([a-z-]+)\(/g)) judge(`${name}()`, types.get(name), place);
   for (const word of property ? text.split(/[^\w-]+/) : [])
-    if (!allowed.has(property) && !word.startsWith('__'))
+    if (!isAllowed(property, place) && !word.startsWith('__'))
       judge(`${property}: ${word}`, data.css.properties[property]?.[word], place);
 }
 
@@ -203,16 +212,18 @@ if (process.argv.includes('--built')) {
   for (const name of readdirSync(join(root, 'cdn'), { recursive: true }))
     if (name.endsWith('.js')) judgeBuilt(parseAst(read(join('cdn', name))), name);
 } else {
-  for (const name of readdirSync(join(root, 'demo')))
-    if (name.endsWith('.css')) judgeStyles(read(join('demo', name)), name);
-  const sources = readdirSync(join(root, 'src'), { recursive: true })
-    .map((name) => `src/${toPosix(name)}`)
-    .filter((name) => name.endsWith('.ts') && !/\.(test|d)\.ts$|\/testing\//.test(name));
+  const paths = ['demo', 'src']
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true }).map((name) => `${folder}/${toPosix(name)}`),
+    )
+    .filter((name) => !/^demo\/docs\/|\.(test|d)\.ts$|\b(testing|swarm)\b/.test(name));
+  for (const name of paths) if (name.endsWith('.css')) judgeStyles(read(name), name);
+  const sources = paths.filter((name) => /\.[jt]s$/.test(name));
   const compiler = new API({ cwd: root });
   const { options } = compiler.parseConfigFile(join(root, 'tsconfig.json'));
   const program = compiler.createProgram(
     sources.map((name) => join(root, name)),
-    options,
+    { ...options, allowJs: true },
   );
   for (const name of sources) judgeSource(program.getSourceFile(join(root, name)), name, program.getProject().checker);
   compiler.close();
