@@ -1,6 +1,6 @@
 /**
  * The runner loads this before every test file. It checks the console after each test by wrapping the test body,
- * because a failing hook would abort the rest of the suite.
+ * because a failing hook would abort the rest of the suite. It also fails a suite that has no tests.
  */
 import { settleConsole } from './console.ts';
 
@@ -32,9 +32,29 @@ function watched(body: TestBody): TestBody {
   };
 }
 
-const plain = it;
-const watchedIt = Object.assign((title: string, body: TestBody) => plain(title, watched(body)), {
-  skip: plain.skip,
-  only: (title: string, body: TestBody) => plain.only(title, watched(body)),
+const plain = { it, describe };
+/** The number of tests and suites that have been declared. */
+let declared = 0;
+
+function declareTest(title: string, body: TestBody, register: (title: string, body: TestBody) => void = plain.it) {
+  declared += 1;
+  register(title, watched(body));
+}
+
+/** A suite that loops over an empty list would otherwise pass without testing anything. */
+function declareSuite(title: string, body: () => void): void {
+  declared += 1;
+  plain.describe(title, function (this: Mocha.Suite) {
+    const before = declared;
+    body.call(this);
+    if (declared === before) plain.it('has tests', () => Promise.reject(new Error('The suite declares no tests.')));
+  });
+}
+
+Object.assign(globalThis, {
+  describe: declareSuite,
+  it: Object.assign((title: string, body: TestBody) => declareTest(title, body), {
+    skip: (title: string, body: TestBody) => declareTest(title, body, plain.it.skip),
+    only: (title: string, body: TestBody) => declareTest(title, body, plain.it.only),
+  }),
 });
-Object.assign(globalThis, { it: watchedIt });

@@ -252,10 +252,13 @@ const sidesOf = (readouts: Read): readonly { readonly refused: number }[] =>
   readouts['sides'] as readonly { readonly refused: number }[];
 const shareMoved = (readouts: Read): number => (readouts['lastMove'] as { readonly share: number }).share;
 
-for (const page of docsPages) {
-  const html = await textOf(addressOf(`../demo/docs/${page}.html`));
-  const file = /from docs\/(\S+\.md)/.exec(html)![1]!;
+async function sourceOf(page: string): Promise<string> {
+  return /from docs\/(\S+\.md)/.exec(await textOf(addressOf(`../demo/docs/${page}.html`)))![1]!;
+}
+
+for (const file of ['../README.md', ...(await Promise.all(docsPages.map(sourceOf)))]) {
   const examples = (await examplesOf(file)).filter(needsBrowser);
+  if (examples.length === 0) continue;
 
   describe(`docs/${file}`, () => {
     let stop = (): void => {};

@@ -19,7 +19,18 @@ import { previewFigures } from './preview.mjs';
 import { readingFigures } from './reading.mjs';
 
 const words = process.argv.slice(2);
-const isWanted = (name) => words.length === 0 || words.some((word) => name.includes(word));
+const unmatched = new Set(words);
+
+function isWanted(name) {
+  const matching = words.filter((word) => name.includes(word));
+  for (const word of matching) unmatched.delete(word);
+  return words.length === 0 || matching.length > 0;
+}
+
+function fail(message) {
+  console.error(`\n${message}`);
+  process.exitCode = 1;
+}
 
 function format(value) {
   return value >= 100 ? Math.round(value).toLocaleString('en') : value.toPrecision(3);
@@ -60,6 +71,7 @@ for (const [name, figuresOf] of [
 ]) {
   if (!isWanted(name)) continue;
   if (built) for (const [title, figures] of await figuresOf()) print(title, figures);
-  else console.log(`\n${name}: there is no cdn/ yet, npm run build`);
+  else fail(`${name}: there is no cdn/ yet, npm run build`);
 }
-process.exit(0);
+for (const word of unmatched) fail(`No benchmark matches ${word}.`);
+process.exit();

@@ -86,6 +86,8 @@ const wholes = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}
 for (const [slug, whole] of wholes) {
   // The loader's own dynamic imports are the other elements.
   const live = withLater([...whole].filter((name) => !loader.has(name)));
+  if (![...live].some((name) => name.startsWith('chunks/webgl-')))
+    throw new Error(`The imports of ${slug} do not lead to the 3D renderer, so its size would be too low.`);
   parts.set(`first live 3D diagram, ${slug}`, new Set([...live, ...loader]));
 }
 for (const [slug, whole] of wholes) {
@@ -119,8 +121,11 @@ for (const [title, names] of parts) {
     `${bad ? '✗' : '✓'} ${title.padEnd(40)}${show(gzip, budgets[title] ?? 'none')}${show(sum(names, 'brotli'))}${requests}`,
   );
 }
+// Otherwise a part that is no longer found would pass by not being measured.
+const unmeasured = Object.keys(budgets).filter((title) => !parts.has(title));
+for (const title of unmeasured) console.log(`✗ ${title} has a budget, but was not found in the build`);
 console.log('\nfiles');
 for (const [name, { gzip, brotli }] of [...files].sort((a, b) => b[1].gzip - a[1].gzip))
   console.log(`  ${name.padEnd(40)}${show(gzip)}${show(brotli)}`);
 if (over > 0) console.log(`\n${over} over budget`);
-process.exit(over === 0 ? 0 : 1);
+process.exitCode = over + unmeasured.length === 0 ? 0 : 1;

@@ -35,6 +35,7 @@ const wanted = [...shots, ...unlisted.map((element) => ({ element, name: 'start'
     ),
   )
   .filter(({ file }) => words.every((word) => file.includes(word)));
+if (wanted.length === 0) throw new Error(`No screenshot matches ${words.join(' ')}.`);
 
 /** Runs in the page. Creates the element, seeks to its moment and waits until it is drawn. */
 async function mount({ element, attributes = {}, actions = [], laterMs = 0, lang, dir }) {

@@ -32,6 +32,8 @@ export async function runFiles(load, files) {
     const calls = (collected = []);
     await load(file).catch((error) => calls.push(() => nodeTest.it('loads', () => Promise.reject(error))));
     collected = null;
+    if (calls.length === 0)
+      calls.push(() => nodeTest.it('has tests', () => Promise.reject(new Error('It declares none.'))));
     nodeTest.describe(file, () => calls.forEach((call) => call()));
     // Tests run in order, so this one waits for the suite. It is not counted.
     await new Promise((resolve) => {

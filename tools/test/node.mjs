@@ -19,7 +19,8 @@ function fail(message) {
   process.exit(1);
 }
 
-if (files.length === 0) fail('No test file matches. Files named *.browser.test.ts run with npx wtr.');
+const unmatched = asked.find((part) => !files.some((file) => file.includes(part)));
+if (unmatched) fail(`No test file matches ${unmatched}. Files named *.browser.test.ts run with npx wtr.`);
 const bundled = await bundleTests(files, 'node').catch(() => fail('The tests could not be bundled.'));
 
 const folder = temporaryFolder();

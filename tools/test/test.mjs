@@ -9,16 +9,19 @@
 import { spawn } from 'node:child_process';
 import { availableParallelism, constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
+import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { root } from '../paths.mjs';
 import { testsBelow, testsForNode } from './files.mjs';
 import { countsLine, notRun } from './summary.mjs';
 
-const options = new Set(process.argv.slice(2).filter((argument) => argument.startsWith('--')));
-const asked = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
+const flag = { type: 'boolean' };
+const { values: options, positionals: asked } = parseArgs({
+  allowPositionals: true,
+  options: { built: flag, firefox: flag, webkit: flag },
+});
 /** Tests that must give the same results in every engine. */
 const inEveryEngine = ['golden-models', 'runs', 'reference-pictures'].map((name) => `test/acceptance/${name}.`);
-const engine = ['firefox', 'webkit'].find((name) => options.has(`--${name}`));
+const engine = ['firefox', 'webkit'].find((name) => options[name]);
 // Not in WebKit, whose import errors do not include the URL to retry.
 if (engine === 'firefox') inEveryEngine.push('/retry-import.');
 const parts = engine && asked.length === 0 ? inEveryEngine : asked;
@@ -45,7 +48,7 @@ const env = {
   // esbuild and the native TypeScript compiler are Go programs. This trades memory for less garbage collection.
   GOGC: '400',
   ...process.env,
-  ...(options.has('--built') && { DS_BUILT: '1' }),
+  ...(options.built && { DS_BUILT: '1' }),
   ...(engine && { DS_ENGINE: engine }),
 };
 const counts = { passed: 0, failed: 0, skipped: 0 };
