@@ -7,7 +7,7 @@ const mostLines = 400;
 const isTest = (path: string): boolean => /\.test\.ts$|\btesting\b/.test(path);
 
 /** Tests, test helpers and string tables are exempt. */
-const isAside = (path: string): boolean => isTest(path) || /\/languages\/|\.words\.ts$/.test(path);
+const isAside = (path: string): boolean => isTest(path) || /\/languages\/[^/]+\//.test(path);
 
 /** File contents, keyed by path from the repo root. */
 async function readSources(isLeftOut = isAside): Promise<ReadonlyMap<string, string>> {
@@ -82,7 +82,9 @@ describe('the sources', () => {
   });
 
   it('have no static import cycles, including type imports', async () => {
-    const imports = new Map([...(await readSources())].map(([path, text]) => [path, new Set(importsOf(path, text))]));
+    const imports = new Map(
+      [...(await readSources(isTest))].map(([path, text]) => [path, new Set(importsOf(path, text))]),
+    );
     assert.equal(circleIn(imports)?.join(' → ') ?? '', '', 'move what two files share into one below both');
   });
 

@@ -11,19 +11,8 @@ import type { Figure } from './support.ts';
 import { leave, visit } from './visit.ts';
 import type { Visit } from './visit.ts';
 
-const chapters = [
-  'cap',
-  'consensus',
-  'replication',
-  'partitions',
-  'observability',
-  'mesh',
-  'hashing',
-  'balancing',
-  'queues',
-  'commit',
-  'yours',
-];
+const guide = await (await fetch('/demo/index.html')).text();
+const chapters = [...guide.matchAll(/<section class="chapter" id="([^"]+)"/g)].map(([, id]) => id!);
 /** Viewport width and height, and the chapter tested at that size by default. */
 const sizes = [
   [320, 568, 'cap'],

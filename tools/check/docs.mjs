@@ -2,7 +2,7 @@
  * Checks every Markdown page for broken links and paths, invalid examples and outdated version numbers, and checks the reference
  * against the doc comments and the models. Writes nothing.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { transform } from 'esbuild';
 import { marked } from 'marked';
@@ -17,7 +17,9 @@ import { reference } from '../docs/reference.mjs';
 const read = (name) => readFileSync(join(root, name), 'utf8');
 const { version } = JSON.parse(read('package.json'));
 const texts = new Map([
-  ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].map((name) => [name, read(name)]),
+  ...readdirSync(root)
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => [name, read(name)]),
   ...[...documents()].map(([name, text]) => [`docs/${name}.md`, text]),
 ]);
 const anchors = new Map([...texts].map(([name, text]) => [name, targetsOf(text)]));
