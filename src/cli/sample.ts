@@ -8,6 +8,7 @@ import type { ModelEvent, Plain } from '../models/kernel/model.ts';
 import { assertReachable } from './advance.ts';
 import { suggestion } from './arguments.ts';
 import { toMs } from '../story/run/time.ts';
+import type { StringId } from '../story/languages/words.ts';
 
 export interface Samples {
   readonly units: ReadonlyMap<string, Unit>;
@@ -72,7 +73,7 @@ export function sample(
       const spec = concept.events.get(type);
       if (!spec?.milestone) continue;
       const said = spec.say?.(event, text, (id) => story.nameOf(id, sampler.run.timeline.state));
-      milestones.push({ time: toMs(timeUs), type, text: said ?? text(`event.${type}`) });
+      milestones.push({ time: toMs(timeUs), type, text: said ?? text(`event.${type}` as StringId) });
     }
     assertReachable(sampler.run, endMs);
     onProgress(sampler.run.nowMs / (endMs || 1));

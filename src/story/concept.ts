@@ -2,13 +2,17 @@
  * What a concept provides to the base element: a model, a picture of it, and the text for both. Everything else
  * (playback, controls, keys, errors, painters) is shared and belongs to `DsDiagram`.
  */
-import type { Action, ActionArguments, Model, ModelEvent, Plain } from '../models/kernel/model.ts';
+import type { Model, ModelEvent, Plain } from '../models/kernel/model.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
-import type { Cell, GaugeMark, LabelMark, Picture, PictureBuilder, Plate, Role } from '../scene/picture.ts';
+import type { GaugeMark, LabelMark, Picture, PictureBuilder, Plate, Role } from '../scene/picture.ts';
 import type { Frame, Pose } from '../scene/view.ts';
 import type { Scenario } from '../models/kernel/scenario.ts';
-import type { SettingTable } from '../models/kernel/settings.ts';
+import type { SettingTable, SettingValue, SettingsOf } from '../models/kernel/settings.ts';
+import type { ActionSpec } from './action-spec.ts';
+import type { StringId } from './languages/words.ts';
+import type { common } from './settings/common-settings.ts';
+import type { Card, Fact, Inspection, Sentence, Table } from './panel-content.ts';
 import type { Notation } from './notation.ts';
 import type { ParameterTargets } from './parameter.ts';
 import type { Viewport, ViewportHost } from './picture/viewport.ts';
@@ -17,8 +21,15 @@ import type { Measures } from './text/measures.ts';
 import type { Phrase, Translate } from './text/strings.ts';
 import type { MarkupElement } from './markup/element.ts';
 
+export type * from './panel-content.ts';
+
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */
 export type SettingValues = { readonly [name: string]: string | number | boolean };
+
+/** The values of a concept's own settings and the common ones. */
+export type ValuesOf<Table extends SettingTable> = string extends keyof Table
+  ? SettingValues
+  : SettingsOf<Table & typeof common>;
 
 /** The readouts of any diagram, by name. */
 export type Readouts = { readonly [name: string]: Plain };
@@ -26,8 +37,33 @@ export type Readouts = { readonly [name: string]: Plain };
 /** The readouts that a function computes. Any other name can still be looked up. */
 export type ReadoutsOf<Read extends (moment: never) => Readouts> = Readonly<ReturnType<Read>> & Readouts;
 
+/** The names that a concept declares, so that the compiler rejects any other. */
+interface Names extends FirstNames {
+  readonly readouts: Readouts;
+  /** The model's actions. */
+  readonly action: string;
+}
+
+interface FirstNames {
+  readonly settings: SettingTable;
+  /** The ids of the strings that it can use. */
+  readonly id: string;
+}
+
+/** The names of an unknown concept, for the code that all diagrams share. */
+interface AnyNames extends Names {
+  readonly id: StringId;
+}
+
+/** The moment of a concept with these string ids and settings. */
+export type MomentOf<State, Id extends string, Table extends SettingTable> = Moment<State, Id, SettingsIn<Table>>;
+
+type SettingsIn<Table> = string extends keyof Table
+  ? SettingValues
+  : { readonly [Name in keyof Table | keyof typeof common]?: SettingValue };
+
 /** The input to `draw` and the text functions. */
-export interface Moment<State> {
+export interface Moment<State, Id extends string = StringId, Settings = SettingValues> {
   readonly state: State;
   /** Virtual time in µs; not before the last event of `state`. */
   readonly nowUs: number;
@@ -39,163 +75,33 @@ export interface Moment<State> {
   readonly usPerViewingMs: number;
   /** Display name of an id. */
   readonly name: (id: string) => string;
-  readonly text: Translate;
+  readonly text: Translate<Id>;
   /** Selected node, message or entry. */
   readonly selected: string | null;
-  readonly settings: SettingValues;
+  readonly settings: Settings;
   /** When the current reading step began, if it has a start and an end. `follow` leaves out earlier answers. */
   readonly stepUs?: number;
   /** Returns the latest event of a type, or null, for describing the past. Absent if only the state is available. */
   readonly last?: (type: string, matches?: (event: ModelEvent) => boolean) => ModelEvent | null;
 }
 
-/** A short fact: `Leader S1`. The first two are shown as headline numbers if there is room. */
-export interface Fact {
-  readonly label: string;
-  readonly value: string;
-  /** Secondary text: `of 7 · needs 3 of 5`. */
-  readonly note?: string;
-  readonly role?: Role;
-}
-
-/** A card of the readout column (container ≥ 861 px). */
-export type Card =
-  | { readonly kind: 'facts'; readonly facts: readonly Fact[] }
-  | {
-      readonly kind: 'bars';
-      readonly title: string;
-      readonly note?: string;
-      readonly rows: readonly {
-        readonly label: string;
-        readonly role: Role;
-        readonly share: number;
-        readonly mark?: number;
-        /** Where the bar starts, 0–1. Defaults to 0. */ readonly from?: number;
-        /** De-emphasizes the row. */ readonly dim?: boolean;
-        readonly value: string;
-      }[];
-    }
-  /** A histogram with marker lines. Column heights and marker positions are fractions, 0–1. */
-  | {
-      readonly kind: 'columns';
-      readonly title: string;
-      readonly note?: string;
-      readonly role: Role;
-      readonly columns: readonly { readonly share: number; readonly dot?: Role }[];
-      readonly marks: readonly { readonly at: number; readonly label: string }[];
-      readonly axis: readonly string[];
-      readonly spoken: string;
-    }
-  /** Short lines, as in a log. */
-  | {
-      readonly kind: 'lines';
-      readonly title: string;
-      readonly rows: readonly {
-        readonly role: Role;
-        readonly time: string;
-        readonly strong: string;
-        readonly rest: string;
-      }[];
-    }
-  | {
-      readonly kind: 'lanes';
-      readonly title: string;
-      readonly rows: readonly {
-        readonly id: string;
-        readonly label: string;
-        readonly cells: readonly Cell[];
-        readonly dim: boolean;
-      }[];
-    }
-  | {
-      readonly kind: 'text';
-      readonly title: string;
-      readonly strong: string;
-      readonly role?: Role;
-      readonly rest: string;
-    };
-
-/** What is happening and why, in one or two sentences: the bold part, then the reason. Plain text. */
-export interface Sentence {
-  readonly strong: string;
-  readonly rest: string;
-  /** Stays visible under a caption that began at or before `untilMs`, although captions replace the sentence. */
-  readonly kept?: { readonly text: string; readonly untilMs: number };
-}
-
-/** The same facts as the picture, for the data table. */
-export interface Table {
-  readonly caption: string;
-  readonly columns: readonly string[];
-  readonly rows: readonly (readonly string[])[];
-}
-
-/** Content of the inspector for a node, link or message. */
-export interface Inspection {
-  readonly title: string;
-  readonly fields: readonly { readonly label: string; readonly value: string }[];
-  /** The actions to offer, by `ActionSpec.action`. */
-  readonly actions: readonly string[];
-  /** Null if the actions take no target. Defaults to the inspected item. */
-  readonly target?: null;
-}
-
-/** An action as the controls offer it. */
-export interface ActionSpec {
-  readonly action: string;
-  /** Key in the string table, e.g. `action.crash`. */
-  readonly label: string;
-  /** The input that it needs. Actions on a message are offered only in that message's inspector. */
-  readonly needs: 'nothing' | 'node' | 'link' | 'groups' | 'text' | 'message';
-  /** With `needs: 'groups'`: the ids that can be on a side. Defaults to all nodes. */
-  readonly sides?: (state: unknown) => readonly string[];
-  /**
-   * With `needs: 'text'`, or a `'node'` action that takes text: the argument that receives the text, and the string id
-   * of the field's placeholder.
-   */
-  readonly input?: {
-    readonly argument: string;
-    readonly example?: string;
-    /** Parses the text into all of the action's arguments. */
-    readonly read?: (text: string) => ActionArguments;
-    /** Suggestions for the field, for a given node. */
-    readonly proposals?: (state: unknown, node: string) => readonly string[];
-  };
-  /** The arguments that a reader's action gets if it does not give them, such as the key that the picture shows. */
-  defaults?(state: never): ActionArguments;
-  /** Adds a button to the transport bar. */
-  readonly verb?: Verb;
-}
-
-/** An action in the transport bar, with a preset target (a role keyword). */
-export interface Verb {
-  readonly label: string;
-  readonly target?: string;
-  readonly args?: Action['args'];
-  readonly icon?: 'bolt' | 'plus' | 'heal' | 'cut';
-  /** Shows the button only while this is true of the model's state. Defaults to always. */
-  readonly when?: (state: unknown) => boolean;
-  /** Makes it one choice of a switch. `of` is the string id of the switch's label. */
-  readonly choice?: { readonly of: string; readonly inForce: (state: unknown) => boolean };
-}
-
 /** How to present one type of model event. */
-export interface EventSpec {
+export interface EventSpec<State = unknown, Action extends string = string, Id extends string = StringId> {
   readonly milestone?: boolean;
   /** The actions whose result this event reports, such as `read`. */
-  readonly answers?: readonly string[];
+  readonly answers?: readonly Action[];
   /** The data that marks the answer to the request just made, from the state right after it. Null if none will come. */
-  identify?(state: never, nowUs: number): ModelEvent['data'] | null;
+  identify?(state: State, nowUs: number): ModelEvent['data'] | null;
   /** The action that has the same effect on the event's node, such as `crash`. Charts mark it like that action. */
   readonly actsAs?: string;
   /** Ongoing actions that it ends at its node, besides the usual ones. */
-  readonly ends?: readonly string[];
+  readonly ends?: readonly Action[];
   /** Coloured tick on the scrubber. */
   readonly tick?: Role;
   /** Makes charts mark the event as a violation, and returns the name of what was violated. */
   readonly violates?: (event: ModelEvent) => string;
   /** Cause and effect in one sentence, for milestones and responses to the reader. */
-  readonly say?: (event: ModelEvent, text: Translate, name: (id: string) => string) => string;
+  readonly say?: (event: ModelEvent, text: Translate<Id>, name: (id: string) => string) => string;
 }
 
 /** A violation of a guarantee that the author expected. */
@@ -210,30 +116,28 @@ export interface Breach {
  * A setting that conflicts with another, and the value used instead. `reason` is the id of a message that explains why,
  * with placeholders for `values`, such as `{replicas}`.
  */
-export interface Adjustment<Reason extends string = string> {
-  readonly name: string;
+export interface Adjustment<Reason extends string = StringId, Name = string> {
+  readonly name: Name;
   readonly used: string | number | boolean;
   readonly reason: Reason;
   readonly values?: { readonly [place: string]: string | number };
 }
 
+type OwnMoment<State, Own extends FirstNames> = MomentOf<State, Own['id'], Own['settings']>;
+
 /** The content of the panels, which load after the first render. */
-export interface Panels<State> {
-  readonly cards: (moment: Moment<State>) => readonly Card[];
-  readonly table: (moment: Moment<State>) => Table;
+export interface Panels<At, Action extends string = string, Id extends string = StringId> {
+  readonly cards: (moment: At) => readonly Card[];
+  readonly table: (moment: At) => Table;
   /** Returns null for an unknown item. */
-  readonly inspect?: (
-    moment: Moment<State>,
-    kind: 'node' | 'link' | 'message' | 'entry',
-    id: string,
-  ) => Inspection | null;
+  readonly inspect?: (moment: At, kind: 'node' | 'link' | 'message' | 'entry', id: string) => Inspection<Action> | null;
   /** Lazy-loads `inspect` and its strings, if they are not bundled with the panels. */
-  readonly inspector?: () => Promise<Pick<Panels<State>, 'inspect' | 'strings'>>;
+  readonly inspector?: () => Promise<Pick<Panels<At, Action, Id>, 'inspect' | 'strings'>>;
   /**
    * Conditions for a scenario's captions, by string id. A caption is hidden while its condition is false, and always
    * shown without one.
    */
-  readonly captions?: { readonly [text: string]: (moment: Moment<State>) => boolean };
+  readonly captions?: { readonly [Caption in Id]?: (moment: At) => boolean };
   /** English strings that the first render does not need: panels, actions, events and notes. */
   readonly strings?: { readonly [key: string]: string };
 }
@@ -250,11 +154,11 @@ export interface OwnChildren {
 }
 
 /** For concepts whose picture may need a taller stage than usual. */
-export interface Growth<State> {
+export interface Growth<At> {
   /** Loads the code that lays out this moment; null if nothing is missing. */
-  load(moment: Moment<State>): Promise<unknown> | null;
+  load(moment: At): Promise<unknown> | null;
   /** The size that the picture takes at this width, px; undefined if it scales to any stage. */
-  size(moment: Moment<State>, width: number): Size | undefined;
+  size(moment: At, width: number): Size | undefined;
   /** Where the viewport starts. */
   firstPose(picture: Picture, frame: Frame): Pose | undefined;
   viewport(host: ViewportHost): Viewport | undefined;
@@ -272,10 +176,10 @@ export interface Answer {
 }
 
 /** What `follow` adds to the picture. */
-export interface Following<State, Message = never> {
+export interface Following<At, Message = never> {
   /** A few words for a message in flight. Undefined keeps the label that the picture gave it. */
-  readonly label?: (message: Message, moment: Moment<State>) => string | undefined;
-  readonly answers?: (moment: Moment<State>) => readonly Answer[];
+  readonly label?: (message: Message, moment: At) => string | undefined;
+  readonly answers?: (moment: At) => readonly Answer[];
 }
 
 export type Opening = (home: Pose, frame: Frame, plate: Plate, ms: number) => Pose | null;
@@ -284,18 +188,18 @@ export type Opening = (home: Pose, frame: Frame, plate: Plate, ms: number) => Po
  * What a concept's first picture needs. It loads first and separately: `<slug>.first-picture.ts` imports neither lit
  * nor anything that only a live diagram uses.
  */
-export interface FirstPicture<Config extends object, State> {
+export interface FirstPictureOf<Config extends object, State, Own extends FirstNames> {
   readonly slug: string;
   /** Simulated ms per second of playback at `speed="1"`. */
   readonly pace: number;
   /** Creates the initial state. */
   readonly model: Pick<Model<Config, State>, 'create'>;
   /** The concept's own attributes, by property name. */
-  readonly settings: SettingTable;
+  readonly settings: Own['settings'];
   readonly children?: OwnChildren;
   /** Returns false if only the full element can draw these settings. Defaults to true. */
-  readonly covers?: (settings: SettingValues, tall: boolean) => boolean;
-  readonly sizing?: Pick<Growth<State>, 'size' | 'firstPose'>;
+  covers?(settings: ValuesOf<Own['settings']>, tall: boolean): boolean;
+  readonly sizing?: Pick<Growth<OwnMoment<State, Own>>, 'size' | 'firstPose'>;
   /** The heading, accessible name and description from the author's content. `label` overrides the first two. */
   readonly titles?: (settings: SettingValues) => {
     readonly [text in 'heading' | 'name' | 'description']?: string | undefined;
@@ -305,43 +209,47 @@ export interface FirstPicture<Config extends object, State> {
   /** Converts settings to the model's configuration, including ms to µs. */
   readonly configure: (settings: SettingValues) => Config;
   /** Resolves conflicting settings, such as `vnodes` above the token limit. The author is told of each adjustment. */
-  readonly reconcile?: (settings: SettingValues) => readonly Adjustment[];
+  reconcile?(
+    settings: ValuesOf<Own['settings']>,
+  ): readonly Adjustment<Own['id'], (keyof Own['settings'] & string) | keyof typeof common>[];
   /** Must include `default`. */
-  readonly scenarios: ReadonlyMap<string, Scenario>;
-  readonly draw: (moment: Moment<State>, picture: PictureBuilder) => void;
+  readonly scenarios: ReadonlyMap<string, Scenario<Own['id']>>;
+  readonly draw: (moment: OwnMoment<State, Own>, picture: PictureBuilder) => void;
   /** The parts of its picture that `hide` can name, besides nodes and the layers that every diagram has. */
   readonly layers?: readonly string[];
   /** The 2D renderers for the kinds of marks that `draw` uses. */
   readonly marks: readonly FlatMarks[];
   /** Muted text after the title, e.g. `5 servers`. */
-  readonly subtitle: (moment: Moment<State>) => string;
+  readonly subtitle: (moment: OwnMoment<State, Own>) => string;
   /** Node ids in order, whether drawn or not. */
   readonly nodes: (state: State) => readonly string[];
   /** Named groups of nodes, such as zones. A reader can apply a node action to a whole group. */
   readonly zones?: (state: State) => readonly string[];
   /** Display name of an id if the author gave none. */
-  readonly defaultName: (id: string, text: Translate, state?: State) => string;
+  readonly defaultName: (id: string, text: Translate<Own['id']>, state?: State) => string;
   /** The name that an action gave a node, e.g. `add name=Zed`, or null. Takes precedence over the author's list. */
-  readonly givenName?: (state: State, id: string, text: Translate) => string | null;
+  readonly givenName?: (state: State, id: string, text: Translate<Own['id']>) => string | null;
   /** English strings for the first render. Prefix keys with the slug to avoid collisions. */
   readonly strings: { readonly [key: string]: string };
 }
 
+type OwnPanels<State, Own extends Names> = Panels<OwnMoment<State, Own>, Own['action'] | 'set', Own['id']>;
+
 /** Everything that the base element needs from a concept. Panels are either included or lazy-loaded. */
-export interface Concept<Config extends object, State>
-  extends FirstPicture<Config, State>, Partial<Omit<Panels<State>, 'strings'>> {
+export interface ConceptOf<Config extends object, State, Own extends Names>
+  extends FirstPictureOf<Config, State, Own>, Partial<Omit<OwnPanels<State, Own>, 'strings'>> {
   /** Loads the panels once, right after the first render. Announcements wait for their strings. */
-  readonly panels?: () => Promise<Panels<State>>;
+  readonly panels?: () => Promise<OwnPanels<State, Own>>;
   readonly model: Model<Config, State>;
-  readonly actions: readonly ActionSpec[];
+  readonly actions: readonly ActionSpec<State, Own['action'] | 'set', Own['id']>[];
   /** In the order of the table in the docs. Emitting an unlisted type is a bug. */
-  readonly events: ReadonlyMap<string, EventSpec>;
+  readonly events: ReadonlyMap<string, EventSpec<State, Own['action'], Own['id']>>;
   /** The camera pose at a given time after a run first appears in 3D. Returning null ends the flight permanently. */
   readonly opening?: Opening;
-  readonly growth?: Growth<State>;
-  readonly following?: Following<State>;
+  readonly growth?: Growth<OwnMoment<State, Own>>;
+  readonly following?: Following<OwnMoment<State, Own>>;
   /** Legend entries: a role or packet shape, with the string id of its label. */
-  readonly legend: (moment: Moment<State>) => readonly {
+  readonly legend: (moment: OwnMoment<State, Own>) => readonly {
     readonly role: Role;
     readonly shape?: 'cube' | 'octahedron' | 'ball' | 'square' | 'key';
     readonly pattern?: GaugeMark['pattern'];
@@ -353,12 +261,12 @@ export interface Concept<Config extends object, State>
     /** The entry is omitted while this layer is hidden. */
     readonly layer?: string;
   }[];
-  readonly facts: (moment: Moment<State>) => readonly Fact[];
-  readonly sentence: (moment: Moment<State>) => Sentence;
+  readonly facts: (moment: OwnMoment<State, Own>) => readonly Fact[];
+  readonly sentence: (moment: OwnMoment<State, Own>) => Sentence;
   /** Plain JSON with camelCase keys, times in ms, and `null` for not yet known. The base class freezes it. */
-  readonly readouts: (moment: Moment<State>) => Readouts;
+  readonly readouts: (moment: OwnMoment<State, Own>) => Own['readouts'];
   /** Names and units of the readouts, for inline values. */
-  readonly measures?: () => Promise<Measures>;
+  readonly measures?: () => Promise<Measures<Own['readouts']>>;
   /** The settings of individual parts, for sliders and sweeps. */
   readonly targets?: () => Promise<ParameterTargets>;
   /** How `<ds-sequence>` draws it. Absent if the model has no network. */
@@ -389,9 +297,17 @@ export interface Concept<Config extends object, State>
     seed: string,
   ) => readonly { readonly topic: string; readonly phrase: Phrase; readonly isFatal: boolean }[];
   /** The violations of those guarantees up to this moment. */
-  readonly verdicts?: (moment: Moment<State>) => readonly Breach[];
+  readonly verdicts?: (moment: OwnMoment<State, Own>) => readonly Breach[];
   /** The actions of clients and operators that a search for violations mixes with its faults. */
-  readonly workload?: readonly string[];
+  readonly workload?: readonly Own['action'][];
   /** Replaces the search space that `workload` and the usual faults give. */
   readonly searchSpace?: () => Promise<SearchSpace>;
 }
+
+/**
+ * Any concept, for the code that all diagrams share. As a mapped type it is compared member by member, whereas two
+ * `ConceptOf` types would need equal names.
+ */
+export type Concept<Config extends object, State> = Readonly<ConceptOf<Config, State, AnyNames>>;
+
+export type FirstPicture<Config extends object, State> = Readonly<FirstPictureOf<Config, State, AnyNames>>;

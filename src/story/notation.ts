@@ -3,6 +3,7 @@ import type { World } from '../models/kernel/model.ts';
 import type { Addressed, NetworkState } from '../models/kernel/network-state.ts';
 import type { Role } from '../scene/picture.ts';
 import type { SequenceTerm } from './languages/en/sequence.ts';
+import type { StringId } from './languages/words.ts';
 
 /** A word or phrase from the sequence's string table, and the values for its placeholders. */
 export interface Term {
@@ -65,7 +66,7 @@ export interface Notation<State = Networked, Message = Addressed> {
   /** The lifeline for an address that no lane lists. */
   laneOf?(address: string): string;
   /** String keys for the names of lifelines that are not nodes of the diagram. */
-  readonly names?: { readonly [id: string]: string };
+  readonly names?: { readonly [id: string]: StringId };
   /** The clients' lifeline, if it should appear only when `nodes` names it. */
   readonly hiddenClients?: string;
   /** Replaces the default limit on labels in the plot. */

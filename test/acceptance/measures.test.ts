@@ -28,14 +28,15 @@ const holds: { readonly [unit in Unit]: (value: Plain) => boolean } = {
 describe('the readout table', () => {
   for (const slug of slugs) {
     it(`of ${slug} has a chart label for every number except percentiles`, async () => {
-      const unlabelled = Object.entries((await (await conceptOf(slug)).measures!()) as Measures).flatMap(
-        ([entry, unit]) => {
-          const name = entry.split('.').filter((part) => !/^<|^compared$/.test(part));
-          const hasLabel = [name.join('.'), name.at(-1)].some((each) => `chart.readout.${each}` in chartStrings);
-          // Percentiles have a generic label in every language.
-          return hasLabel || /^(?:name|word|yes-no)$/.test(unit) || /p\d\d/i.test(entry) ? [] : entry;
-        },
-      );
+      const concept = await conceptOf(slug);
+      // A diagram's own table can label its readouts, so that adding one need not touch the chart.
+      const labels = { ...chartStrings, ...concept.strings };
+      const unlabelled = Object.entries((await concept.measures!()) as Measures).flatMap(([entry, unit]) => {
+        const name = entry.split('.').filter((part) => !/^<|^compared$/.test(part));
+        const hasLabel = [name.join('.'), name.at(-1)].some((each) => `chart.readout.${each}` in labels);
+        // Percentiles have a generic label in every language.
+        return hasLabel || /^(?:name|word|yes-no)$/.test(unit) || /p\d\d/i.test(entry) ? [] : entry;
+      });
       assert.deepEqual(unlabelled, []);
     });
 

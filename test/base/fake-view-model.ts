@@ -5,10 +5,12 @@
 import type { ActionArguments, ActionResult, ModelEvent } from '../../src/models/kernel/model.ts';
 import type { Branch } from '../../src/models/kernel/timeline.contract.ts';
 import type { Cell } from '../../src/scene/picture.ts';
-import type { ActionSpec, Card, Fact, Inspection, Sentence, Table } from '../../src/story/concept.ts';
+import type { ActionSpec } from '../../src/story/action-spec.ts';
+import type { Card, Fact, Inspection, Sentence, Table } from '../../src/story/concept.ts';
 import type { ViewModel, Tick, Turn } from '../../src/elements/base/view-model.ts';
 import { addStrings, translator } from '../../src/story/text/strings.ts';
 import type { Caption } from '../../src/story/markup/timed-children.ts';
+import type { StringId } from '../../src/story/languages/words.ts';
 
 addStrings('en', {
   'fake.verb.crash': 'Crash leader',
@@ -164,18 +166,18 @@ export class FakeViewModel implements ViewModel {
       action: 'crash',
       label: 'action.crash',
       needs: 'node',
-      verb: { label: 'fake.verb.crash', target: 'leader', icon: 'bolt' },
+      verb: { label: 'fake.verb.crash' as StringId, target: 'leader', icon: 'bolt' },
     },
-    { action: 'heal', label: 'action.heal', needs: 'nothing', verb: { label: 'fake.verb.heal' } },
+    { action: 'heal', label: 'action.heal', needs: 'nothing', verb: { label: 'fake.verb.heal' as StringId } },
     { action: 'recover', label: 'action.recover', needs: 'node' },
     { action: 'freeze', label: 'action.freeze', needs: 'node' },
     { action: 'timeout', label: 'action.timeout', needs: 'node' },
     { action: 'cut', label: 'ui.cut', needs: 'groups' },
     {
       action: 'write',
-      label: 'fake.write',
+      label: 'fake.write' as StringId,
       needs: 'text',
-      input: { argument: 'command', example: 'fake.write.example' },
+      input: { argument: 'command', example: 'fake.write.example' as StringId },
     },
   ];
   chosen = '';
@@ -324,7 +326,12 @@ export function withRingWords(view: FakeViewModel): FakeViewModel {
   ];
   view.sentence = { strong: 'user:123 goes to Server A.', rest: 'It is the next token clockwise.' };
   view.actions = [
-    { action: 'add', label: 'action.add', needs: 'nothing', verb: { label: 'fake.verb.add', icon: 'plus' } },
+    {
+      action: 'add',
+      label: 'action.add',
+      needs: 'nothing',
+      verb: { label: 'fake.verb.add' as StringId, icon: 'plus' },
+    },
   ];
   view.currentTime = 7_400;
   view.scrubberEnd = 20_000;

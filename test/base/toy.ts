@@ -4,7 +4,7 @@
  */
 import type { Action, ActionResult, Model, Scheduled, World } from '../../src/models/kernel/model.ts';
 import { InvariantViolation } from '../../src/models/kernel/model.ts';
-import type { Concept, EventSpec, Moment } from '../../src/story/concept.ts';
+import type { Concept, ConceptOf, EventSpec, Moment, Readouts } from '../../src/story/concept.ts';
 import type { Scenario } from '../../src/models/kernel/scenario.ts';
 import { DsDiagram } from '../../src/elements/base/diagram.ts';
 import { setting } from '../../src/story/settings/settings.ts';
@@ -127,7 +127,11 @@ const own = {
   preBlink: { kind: 'boolean', change: 'live' },
 } as const satisfies SettingTable;
 
-export const toy: Concept<ToyConfig, ToyState> = {
+const declared: ConceptOf<
+  ToyConfig,
+  ToyState,
+  { settings: typeof own; readouts: Readouts; action: string; id: string }
+> = {
   slug: 'toy',
   pace: 1000,
   model: toyModel,
@@ -143,7 +147,7 @@ export const toy: Concept<ToyConfig, ToyState> = {
     { action: 'crash', label: 'action.crash', needs: 'node', verb: { label: 'toy.crash', target: 'n1', icon: 'bolt' } },
     { action: 'recover', label: 'action.recover', needs: 'node' },
   ],
-  events: new Map<string, EventSpec>([
+  events: new Map<string, EventSpec<ToyState, string, string>>([
     ['toy.blink', {}],
     ['toy.resize', { milestone: true, say: (event, text) => text('toy.now', { count: Number(event.data['count']) }) }],
     [
@@ -203,6 +207,9 @@ export const toy: Concept<ToyConfig, ToyState> = {
     'toy.crashed': '{name} went dark.',
   },
 };
+
+/** Its strings are not among the library's. */
+export const toy = declared as Concept<ToyConfig, ToyState>;
 
 /** The element for the toy concept. */
 export class DsToy extends DsDiagram<ToyConfig, ToyState> {

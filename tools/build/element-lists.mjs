@@ -48,6 +48,7 @@ const lists = {
       (slug) =>
         `export type ${pascalCase(slug)}Words = Translation<typeof ${camelCase(slug)}, keyof typeof ${camelCase(slug)}Reasons>;`,
     ),
+    lines((slug) => `| IdsIn<typeof ${camelCase(slug)}>`),
   ],
   ...Object.fromEntries(
     languageTags.map((tag) => [

@@ -102,9 +102,7 @@ function typeOf(spec) {
 
 /** The documented actions, with the kind of target that the controls ask for. */
 function actionsOf({ concept, actions }) {
-  const offered = concept.actions.filter(
-    ({ needs, action }) => needs !== 'message' || ['drop', 'delay'].includes(action),
-  );
+  const offered = concept.actions.filter(({ appears }) => appears !== 'bar');
   return [...actions.values()].map((action) => {
     const { needs = 'text', input } = offered.findLast((each) => each.action === action.name) ?? {};
     return { ...action, needs, ...(input && { input: input.argument }) };

@@ -5,7 +5,8 @@
 import type { ReactiveController } from 'lit';
 import type { ActionArguments, ActionResult, ModelEvent } from '../../models/kernel/model.ts';
 import type { Branch } from '../../models/kernel/timeline.contract.ts';
-import type { ActionSpec, Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
+import type { ActionSpec, ListedAction } from '../../story/action-spec.ts';
+import type { Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
 import { reportMissingControls } from '../../story/checks/report-bad-input.ts';
 import { fire } from './events.ts';
 import type { NoteDetail, SelectDetail, SelectionKind } from './events.ts';
@@ -28,10 +29,10 @@ import { legendOf } from '../../story/picture/legend.ts';
 /** Minimum span of the scrubber for an endless run, in seconds of playback. */
 const scrubberSeconds = 60;
 
-const verbless = new WeakMap<ActionSpec, ActionSpec>();
+const verbless = new WeakMap<ListedAction, ListedAction>();
 
 /** An action without its button in the transport bar. Returns the same object each time, so that lists can be compared. */
-function withoutVerb(spec: ActionSpec): ActionSpec {
+function withoutVerb(spec: ListedAction): ListedAction {
   const { verb: _verb, ...rest } = spec;
   if (!verbless.has(spec)) verbless.set(spec, rest);
   return verbless.get(spec)!;
@@ -240,7 +241,10 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     if (this.readonlyMode) return [];
     return this.#say(
       ({ state }) =>
-        this.#session.concept.actions.map((spec) => (spec.verb?.when?.(state) === false ? withoutVerb(spec) : spec)),
+        this.#session.concept.actions.flatMap((spec): ActionSpec | [] => {
+          if (spec.verb?.when?.(state) !== false) return spec;
+          return spec.appears === 'bar' ? [] : withoutVerb(spec);
+        }),
       [],
     );
   }

@@ -6,7 +6,8 @@
 import type { ActionResult, ActionArguments, ModelEvent } from '../../models/kernel/model.ts';
 import type { Branch } from '../../models/kernel/timeline.contract.ts';
 import type { GaugeMark, Role } from '../../scene/picture.ts';
-import type { ActionSpec, Card, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
+import type { ActionSpec } from '../../story/action-spec.ts';
+import type { Card, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 

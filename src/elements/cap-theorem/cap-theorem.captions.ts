@@ -2,7 +2,7 @@
 import { isPartitioned } from '../../models/cap-theorem/readouts.ts';
 import { isRunning, neededFor, reachOf } from '../../models/cap-theorem/service.ts';
 import type { CapState } from '../../models/cap-theorem/state.ts';
-import type { CapMoment } from './cap-theorem.words.ts';
+import type { CapMoment, Id } from './cap-theorem.types.ts';
 
 type Holds = (moment: CapMoment) => boolean;
 
@@ -29,7 +29,7 @@ function suspectEachOther({ replicas }: CapState): boolean {
   return all.some((one) => all.some((other) => one.suspects.has(other.id) && other.suspects.has(one.id)));
 }
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'cap-theorem.note.together': ({ state }) => isWhole(state),
   'cap-theorem.note.cut': ({ state }) => isParted(state),
   'cap-theorem.note.choice': ({ state }) => isParted(state),

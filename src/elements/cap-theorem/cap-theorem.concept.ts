@@ -7,33 +7,40 @@ import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
 import type { CapConfig, Corner } from '../../models/cap-theorem/config.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { wallMarks } from '../../scene/flat/walls.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/cap-theorem.ts';
 import { firstPicture } from './cap-theorem.first-picture.ts';
 import { facts, readouts, reasonKey, sentence, verdicts } from './cap-theorem.words.ts';
 import { following } from './cap-theorem.following.ts';
+import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
+import type { settings } from '../../models/cap-theorem/settings.ts';
+import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
 
-const asState = (state: unknown): CapState => state as CapState;
-const nodes = (state: unknown): readonly Replica[] => [...asState(state).replicas.values()];
-const cutNow = (state: unknown): boolean => isPartitioned(asState(state));
+type Own = ConceptOf<
+  CapConfig,
+  CapState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: CapTheoremAction; id: Id }
+>;
+
+const nodes = (state: CapState): readonly Replica[] => [...state.replicas.values()];
+const cutNow = (state: CapState): boolean => isPartitioned(state);
 
 /** An action that switches to a CAP trade-off. */
-const cornerVerb = (corner: Corner): ActionSpec => ({
+const cornerVerb = (corner: Corner): Own['actions'][number] => ({
   action: 'choose',
-  label: `cap-theorem.go.${corner}`,
-  needs: 'message',
+  appears: 'bar',
   verb: {
     label: `cap-theorem.go.${corner}`,
     target: corner,
-    choice: { of: 'cap-theorem.go', inForce: (state) => asState(state).corner === corner },
+    choice: { of: 'cap-theorem.go', inForce: (state) => state.corner === corner },
   },
 });
 
 const shownKey = (state: CapState) => ({ key: keyShown(state) });
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'heal',
     label: 'action.heal',
@@ -78,7 +85,7 @@ const actions: readonly ActionSpec[] = [
   ...faultActions('crash', 'freeze', 'thaw', 'slow', 'skew', 'wipe', 'drop', 'delay'),
 ];
 
-const say = eventSentences('cap-theorem', {
+const say = eventSentences<Id>('cap-theorem', {
   word: (field, value, { event: { data }, text, name }) =>
     field === 'reason'
       ? text(reasonKey({ op: data['op'], reason: value }))
@@ -89,15 +96,15 @@ const say = eventSentences('cap-theorem', {
   more: ({ event: { data } }) => (data['value'] === null ? { value: '–' } : undefined),
 });
 
-function verdictSays({ data }: ModelEvent): string {
+function verdictSays({ data }: ModelEvent): Key<'say.'> {
   if (data['consistent'] === true) return data['available'] === true ? 'verdict-both' : 'verdict-not-available';
   return data['available'] === true ? 'verdict-not-consistent' : 'verdict-neither';
 }
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<CapState, CapTheoremAction, Id>>([
   ['cap.partition', { milestone: true, tick: 'fail', say: say('partition') }],
   ['cap.heal', { milestone: true, tick: 'ok', say: say('whole') }],
-  ['cap.request', { say: say(({ data }) => `request-${String(data['op'])}`) }],
+  ['cap.request', { say: say(({ data }) => `request-${data['op'] as Key<'say.request-'>}`) }],
   [
     'cap.response',
     {
@@ -107,7 +114,11 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ],
   [
     'cap.refused',
-    { answers: ['read', 'write'], tick: 'idle', say: say(({ data }) => `refused-${String(data['op'])}`) },
+    {
+      answers: ['read', 'write'],
+      tick: 'idle',
+      say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`),
+    },
   ],
   ['cap.conflict', { milestone: true, tick: 'warn', say: say('conflict') }],
   ['cap.resolved', { say: say(({ data }) => (data['by'] === 'merge' ? 'merged' : 'resolved')) }],
@@ -115,7 +126,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say, ['crash', 'recover', 'slow']),
 ]);
 
-function legend({ text }: Moment<CapState>): ReturnType<Concept<CapConfig, CapState>['legend']> {
+function legend({ text }: CapMoment): ReturnType<Own['legend']> {
   return [
     { role: 'client', label: text('role.client') },
     { role: 'replica', label: text('cap-theorem.legend.copy') },
@@ -124,7 +135,7 @@ function legend({ text }: Moment<CapState>): ReturnType<Concept<CapConfig, CapSt
   ];
 }
 
-export const concept: Concept<CapConfig, CapState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks, wallMarks],

@@ -8,20 +8,20 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/cap-theorem/settings.ts';
 import { wholeSides } from '../../models/kernel/sides.ts';
-import type { liveWords } from '../../story/languages/en/cap-theorem.ts';
 import { firstWords } from '../../story/languages/en/cap-theorem.ts';
 import { drawStore } from './cap-theorem.picture.ts';
+import type { CapMoment, Id } from './cap-theorem.types.ts';
 
 /** Caps quorums at the replica count, and drops an invalid partition, such as one that lists a node twice. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { replicas } = capConfig(settings);
-  const text = String(settings['partition'] ?? '');
+  const text = settings.partition;
   return [
     ...(['readQuorum', 'writeQuorum'] as const)
-      .filter((name) => Number(settings[name] ?? 0) > replicas)
+      .filter((name) => settings[name] > replicas)
       .map((name) => ({
         name,
         used: replicas,
@@ -31,7 +31,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
     ...(text !== '' && text !== 'none' && wholeSides(text, replicaIds(replicas)) === null
       ? [
           {
-            name: 'partition',
+            name: 'partition' as const,
             used: 'none',
             reason: 'cap-theorem.error.invalid-partition' as const,
             values: { replicas },
@@ -42,7 +42,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
 }
 
 /** The replica count and the chosen trade-off. */
-function subtitle({ state, text }: Pick<Moment<CapState>, 'state' | 'text'>): string {
+function subtitle({ state, text }: Pick<CapMoment, 'state' | 'text'>): string {
   const values = { copies: state.replicas.size, corner: state.corner.toUpperCase() };
   if (state.replicas.size === 1) return text('cap-theorem.subtitle-one', values);
   return text(
@@ -53,7 +53,7 @@ function subtitle({ state, text }: Pick<Moment<CapState>, 'state' | 'text'>): st
   );
 }
 
-export const firstPicture: FirstPicture<CapConfig, CapState> = {
+export const firstPicture: FirstPictureOf<CapConfig, CapState, { settings: typeof own; id: Id }> = {
   slug: 'cap-theorem',
   pace: 100,
   model: { create: startStore },

@@ -1,11 +1,10 @@
 /** Labels for `follow`: the store's messages, and each client's last response. */
 import type { Message } from '../../models/cap-theorem/messages.ts';
-import type { CapState } from '../../models/cap-theorem/state.ts';
 import type { Version } from '../../models/cap-theorem/version.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
-import type { CapMoment } from './cap-theorem.picture.ts';
 import { kindOf } from './message-sentence.ts';
+import type { CapMoment } from './cap-theorem.types.ts';
 
 const entry = ({ text }: CapMoment, key: unknown, value: unknown): string =>
   value ? `${String(key)}=${String(value)}` : text('cap-theorem.follow.unset', { key: String(key) });
@@ -56,7 +55,7 @@ function answerOf(moment: CapMoment, node: string): Answer[] {
   return [{ node, text: op === 'write' ? text('cap-theorem.follow.saved', words) : words.entry, outcome: 'ok' }];
 }
 
-export const following: Following<CapState, Message> = {
+export const following: Following<CapMoment, Message> = {
   label,
   answers: (moment) => moment.state.clients.flatMap(({ id }) => answerOf(moment, id)),
 };

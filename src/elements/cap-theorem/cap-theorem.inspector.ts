@@ -4,15 +4,17 @@ import { findEnvelope, isCut } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/cap-theorem/messages.ts';
 import { copiesOf, isPartitioned, progressOf, readoutsOf } from '../../models/cap-theorem/readouts.ts';
 import { reachOf } from '../../models/cap-theorem/service.ts';
-import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
-import type { Inspection, Moment } from '../../story/concept.ts';
-import { copyWords, roleOf } from './cap-theorem.picture.ts';
+import type { Replica } from '../../models/cap-theorem/state.ts';
+import type { Inspection } from '../../story/concept.ts';
+import { copyWords } from './cap-theorem.picture.ts';
 import { reasonKey } from './cap-theorem.words.ts';
 import { kindOf } from './message-sentence.ts';
+import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
+import type { CapMoment, Key } from './cap-theorem.types.ts';
 
 type Field = Inspection['fields'][number];
 
-export function inspect(moment: Moment<CapState>, kind: string, id: string): Inspection | null {
+export function inspect(moment: CapMoment, kind: string, id: string): Inspection<CapTheoremAction> | null {
   const { state } = moment;
   if (kind === 'message') {
     const envelope = findEnvelope(state.network, id);
@@ -27,7 +29,7 @@ export function inspect(moment: Moment<CapState>, kind: string, id: string): Ins
 
 /** Formats a request, such as `c1 write x=3`. With `told`, a read includes its result. */
 export function requestWords(
-  { text, name }: Pick<Moment<CapState>, 'text' | 'name'>,
+  { text, name }: Pick<CapMoment, 'text' | 'name'>,
   request: {
     readonly client: string;
     readonly op: 'read' | 'write';
@@ -37,7 +39,7 @@ export function requestWords(
   },
 ): string {
   const { client, op, key, value } = request;
-  return text(`cap-theorem.did.${op}${op === 'read' && request.told === true ? '-told' : ''}`, {
+  return text(`cap-theorem.did.${op === 'read' && request.told === true ? 'read-told' : op}`, {
     client: name(client),
     key,
     value: value ?? '',
@@ -45,16 +47,19 @@ export function requestWords(
 }
 
 const labelled =
-  ({ text }: Pick<Moment<CapState>, 'text'>) =>
-  (key: string, value: string | number): Field => ({ label: text(`cap-theorem.field.${key}`), value: String(value) });
+  ({ text }: Pick<CapMoment, 'text'>) =>
+  (key: Key<'field.'>, value: string | number): Field => ({
+    label: text(`cap-theorem.field.${key}`),
+    value: String(value),
+  });
 
-function inspectCopy(moment: Moment<CapState>, replica: Replica): Inspection {
+function inspectCopy(moment: CapMoment, replica: Replica): Inspection<CapTheoremAction> {
   const { state, text, name } = moment;
   const field = labelled(moment);
   const { id, up, frozen } = replica;
   const owed = [...replica.hints].filter(([, versions]) => versions.size > 0);
   return {
-    title: `${name(id)} · ${up && !frozen ? text('cap-theorem.legend.copy') : text(`role.${roleOf(replica)}`)}`,
+    title: `${name(id)} · ${up && !frozen ? text('cap-theorem.legend.copy') : text(up ? 'role.frozen' : 'role.crashed')}`,
     fields: [
       ...copiesOf(state)
         .filter((copy) => copy.node === id)
@@ -91,7 +96,7 @@ function inspectCopy(moment: Moment<CapState>, replica: Replica): Inspection {
   };
 }
 
-function inspectClient(moment: Moment<CapState>, id: string): Inspection {
+function inspectClient(moment: CapMoment, id: string): Inspection<CapTheoremAction> {
   const { state, name, nowUs, text } = moment;
   const field = labelled(moment);
   const client = state.clients.find((each) => each.id === id);
@@ -115,7 +120,7 @@ function inspectClient(moment: Moment<CapState>, id: string): Inspection {
   };
 }
 
-function inspectCorner(moment: Moment<CapState>, id: string): Inspection | null {
+function inspectCorner(moment: CapMoment, id: string): Inspection<CapTheoremAction> | null {
   const { state, text } = moment;
   const field = labelled(moment);
   const { consistent, witness, asked, answered, unanswered } = readoutsOf(state);
@@ -167,7 +172,10 @@ function inspectCorner(moment: Moment<CapState>, id: string): Inspection | null 
   }
 }
 
-function inspectMessage(moment: Moment<CapState>, { message, dueUs, reason }: Envelope<Message>): Inspection {
+function inspectMessage(
+  moment: CapMoment,
+  { message, dueUs, reason }: Envelope<Message>,
+): Inspection<CapTheoremAction> {
   const { text, name, nowUs } = moment;
   const field = labelled(moment);
   const versions = 'versions' in message ? message.versions : [];
@@ -190,7 +198,7 @@ function inspectMessage(moment: Moment<CapState>, { message, dueUs, reason }: En
   };
 }
 
-function inspectLink(moment: Moment<CapState>, id: string): Inspection | null {
+function inspectLink(moment: CapMoment, id: string): Inspection<CapTheoremAction> | null {
   const { state, text, name } = moment;
   const [from = '', to = ''] = id.split(/[->]/);
   const known = (end: string): boolean => state.replicas.has(end) || state.clients.some((client) => client.id === end);
@@ -201,7 +209,7 @@ function inspectLink(moment: Moment<CapState>, id: string): Inspection | null {
   ].filter(([a = '', b = '']) => !isCut(state.network, a, b));
   return {
     title: text('cap-theorem.link', { from: name(from), to: name(to) }),
-    fields: [labelled(moment)('ways', text(`cap-theorem.ways.${open.length}`))],
+    fields: [labelled(moment)('ways', text(`cap-theorem.ways.${open.length as 0 | 1 | 2}`))],
     actions: open.length === 2 ? ['cut'] : ['heal'],
   };
 }

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './cap-theorem.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** The current trade-off: `cp`, `ap` or `ca`. */
   corner: 'word',
   /** Replicas that a read queries. */
@@ -64,4 +65,4 @@ export const measures = {
   'unanswered.<n>.value': 'word',
   /** Why the request was not answered. */
   'unanswered.<n>.reason': 'word',
-} as const satisfies Measures;
+});

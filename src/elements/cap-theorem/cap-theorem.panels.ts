@@ -1,11 +1,11 @@
 /** The store's cards and table, with the inspector re-exported. Lazy-loaded after the first render. */
 import { copiesOf, readoutsOf } from '../../models/cap-theorem/readouts.ts';
 import { reachOf } from '../../models/cap-theorem/service.ts';
-import type { Card, Moment, Table } from '../../story/concept.ts';
-import type { CapState } from '../../models/cap-theorem/state.ts';
+import type { Card, Table } from '../../story/concept.ts';
 import { requestWords } from './cap-theorem.inspector.ts';
-import { copyWords, roleOf } from './cap-theorem.picture.ts';
+import { copyWords } from './cap-theorem.picture.ts';
 import { facts } from './cap-theorem.words.ts';
+import type { CapMoment, Key } from './cap-theorem.types.ts';
 
 export { captions } from './cap-theorem.captions.ts';
 export { inspect } from './cap-theorem.inspector.ts';
@@ -14,12 +14,12 @@ export { panelWords as strings } from '../../story/languages/en/cap-theorem.ts';
 /** Maximum number of violations on a card. */
 const LISTED = 3;
 
-function breaches(moment: Moment<CapState>): readonly Card[] {
+function breaches(moment: CapMoment): readonly Card[] {
   const { state, text } = moment;
   const { witness, unanswered, asked, answered } = readoutsOf(state);
   const refusals = unanswered
     .slice(-LISTED)
-    .map((each) => `${requestWords(moment, each)} ${text(`cap-theorem.short.${each.reason}`)}`);
+    .map((each) => `${requestWords(moment, each)} ${text(`cap-theorem.short.${each.reason as Key<'short.'>}`)}`);
   const operations = witness.slice(-LISTED).map((each) =>
     requestWords(moment, {
       client: each.client,
@@ -46,7 +46,7 @@ function breaches(moment: Moment<CapState>): readonly Card[] {
   ];
 }
 
-export function cards(moment: Moment<CapState>): readonly Card[] {
+export function cards(moment: CapMoment): readonly Card[] {
   const { state, text, name } = moment;
   const { sinceCut, latencyP50, latencyP99, readQuorum, writeQuorum } = readoutsOf(state);
   const inMs = (ms: number | null): string => (ms === null ? '–' : text('cap-theorem.ms', { ms: Math.round(ms) }));
@@ -86,14 +86,14 @@ export function cards(moment: Moment<CapState>): readonly Card[] {
   ];
 }
 
-export function table(moment: Moment<CapState>): Table {
+export function table(moment: CapMoment): Table {
   const { state, text, name } = moment;
   const copies = copiesOf(state);
   const known = [...new Set(copies.map(({ key }) => key))];
   return {
     caption: text('cap-theorem.table'),
     columns: [
-      ...['node', 'state', 'reaches'].map((column) => text(`cap-theorem.column.${column}`)),
+      ...(['node', 'state', 'reaches'] as const).map((column) => text(`cap-theorem.column.${column}`)),
       ...known.map((key) => text('cap-theorem.column.key', { key })),
       text('cap-theorem.column.since'),
     ],
@@ -102,7 +102,7 @@ export function table(moment: Moment<CapState>): Table {
       const since = state.stats.sinceCut.get(id);
       return [
         name(id),
-        text(up && !replica.frozen ? 'cap-theorem.up' : `role.${roleOf(replica)}`),
+        text(up && !replica.frozen ? 'cap-theorem.up' : up ? 'role.frozen' : 'role.crashed'),
         up ? text('{count}', { count: reachOf(state, id) }) : '–',
         ...known.map((key) => {
           const copy = copies.find((each) => each.node === id && each.key === key);

@@ -7,13 +7,13 @@ import { capScenarios } from '../../models/cap-theorem/scenarios.ts';
 import type { CapState } from '../../models/cap-theorem/state.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords } from '../../story/languages/en/cap-theorem.ts';
 import { cards, inspect, table } from './cap-theorem.panels.ts';
 import { drawStore } from './cap-theorem.picture.ts';
 import { sentence } from './cap-theorem.words.ts';
 import { layoutOf } from './layout.ts';
+import type { CapMoment } from './cap-theorem.types.ts';
 
 type Run = Timeline<CapConfig, CapState>;
 const ms = 1000;
@@ -31,7 +31,7 @@ function run(settings: CapSettings, untilMs: number, name = 'default'): Run {
   return made;
 }
 
-function moment({ state, nowUs }: Run, more: Partial<Moment<CapState>> = {}): Moment<CapState> {
+function moment({ state, nowUs }: Run, more: Partial<CapMoment> = {}): CapMoment {
   return {
     state,
     nowUs,
@@ -45,7 +45,7 @@ function moment({ state, nowUs }: Run, more: Partial<Moment<CapState>> = {}): Mo
   };
 }
 
-function pictureOf(made: Run, more: Partial<Moment<CapState>> = {}): Picture {
+function pictureOf(made: Run, more: Partial<CapMoment> = {}): Picture {
   const builder = new PictureBuilder();
   drawStore(moment(made, more), builder);
   return builder.picture();

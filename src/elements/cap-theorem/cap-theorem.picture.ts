@@ -11,21 +11,19 @@ import type { CapPair } from '../../scene/kits/cap-triangle.ts';
 import { capTriangle } from '../../scene/kits/cap-triangle.ts';
 import type { LampSpec } from '../../scene/kits/lamp.ts';
 import { quorumRing } from '../../scene/kits/quorum-ring.ts';
-import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { bareLayoutOf, crossing, layoutOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
 import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
-
-export type CapMoment = Moment<CapState>;
+import type { CapMoment } from './cap-theorem.types.ts';
 
 /** How long a discarded value is shown, in ms of playback. */
 const DISCARDED_MS = 3000;
 
-export function roleOf({ up, frozen }: Replica): Role {
+export function roleOf({ up, frozen }: Replica): 'crashed' | 'frozen' | 'replica' {
   return !up ? 'crashed' : frozen ? 'frozen' : 'replica';
 }
 

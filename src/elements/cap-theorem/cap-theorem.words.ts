@@ -3,10 +3,9 @@ import { isPartitioned, readoutsOf } from '../../models/cap-theorem/readouts.ts'
 import { isLinearizable, isRunning, meetsWrites, neededFor, reachOf } from '../../models/cap-theorem/service.ts';
 import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
 import { writesBack } from '../../models/cap-theorem/state.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
-
-export type CapMoment = Pick<Moment<CapState>, 'state' | 'nowUs' | 'name' | 'text' | 'last'>;
+import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
 
 const isConsistent = ({ history }: CapState): boolean => history.first === null;
 const isAvailable = ({ stats: { live } }: CapState): boolean => live.answered === live.asked;
@@ -44,7 +43,7 @@ function listed(replicas: readonly Replica[], { text, name }: CapMoment): string
 }
 
 /** Builds a sentence from a bold part and a reason, filling in the quorum sizes. */
-function quorumSentence({ state, text }: CapMoment, strong: string, rest: string): Sentence {
+function quorumSentence({ state, text }: CapMoment, strong: Key<''>, rest: Key<''>): Sentence {
   const { readQuorum: read, writeQuorum: write, replicas } = state;
   const values = { read, write, copies: replicas.size, running: [...replicas.values()].filter(isRunning).length };
   return { strong: text(`cap-theorem.${strong}`, values), rest: text(`cap-theorem.${rest}`, values) };
@@ -169,8 +168,8 @@ export function sentence(moment: CapMoment): Sentence {
 }
 
 /** The text key for why a request failed. A read can also fail to reach a quorum for its write-back. */
-export const reasonKey = ({ op, reason }: { readonly op: unknown; readonly reason: unknown }): string =>
-  `cap-theorem.reason.${op === 'read' && reason === 'no-write-quorum' ? 'write-back' : String(reason)}`;
+export const reasonKey = ({ op, reason }: { readonly op: unknown; readonly reason: unknown }): Id =>
+  `cap-theorem.reason.${op === 'read' && reason === 'no-write-quorum' ? 'write-back' : (reason as Key<'reason.'>)}`;
 
 /**
  * `corner`, `readQuorum`, `writeQuorum`, `consistent`, `witness` (non-linearizable operations), `violations`,

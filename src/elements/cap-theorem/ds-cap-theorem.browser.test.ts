@@ -1,7 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/cap-theorem.ts';
 import { concept } from './cap-theorem.concept.ts';
 import { DsCapTheorem } from './ds-cap-theorem.ts';
 
@@ -86,13 +85,5 @@ describe('ds-cap-theorem', () => {
       'witness',
       'writeQuorum',
     ]);
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label]) assert.ok(!key.startsWith('cap-theorem.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

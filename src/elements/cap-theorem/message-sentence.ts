@@ -1,9 +1,8 @@
 /** One-line descriptions of messages. */
 import type { Message } from '../../models/cap-theorem/messages.ts';
-import type { CapState } from '../../models/cap-theorem/state.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { CapMoment } from './cap-theorem.types.ts';
 
-type Words = Pick<Moment<CapState>, 'text' | 'name'>;
+type Words = Pick<CapMoment, 'text' | 'name'>;
 
 /** `Write x=2`, `Copy of x`. */
 export function kindOf(message: Message, { text }: Words): string {

@@ -4,6 +4,7 @@ import { directions } from '../../models/kernel/network.ts';
 import type { EventSpec } from '../../story/concept.ts';
 import type { Story } from '../../story/story.ts';
 import type { Translate } from '../../story/text/strings.ts';
+import { textIfAny } from '../../story/text/strings.ts';
 
 export interface Mark {
   readonly action: Action & Partial<Pick<Command, 'by'>>;
@@ -154,10 +155,9 @@ export function markTexts({ action: { action, args = {} }, name }: Mark, story: 
   const isFaster = action === 'slow' && factor < 1;
   const key = `chart.mark.${isFaster ? 'fast' : action}${factor >= 0 && /^(slow|surge)$/.test(action) ? '-by' : ''}`;
   const times = isFaster ? Number((1 / factor).toPrecision(3)) : factor;
-  if (text(key) !== key)
-    return [name, ''].map((each) => text(key, { name: each, factor: times }).replace('  ', ' ').trim());
+  const labels = [name, ''].flatMap((each) => textIfAny(text, key, { name: each, factor: times }) ?? []);
+  if (labels.length > 0) return labels.map((label) => label.replace('  ', ' ').trim());
   // If several buttons do this action, each label describes only one use of it.
   const [spec, other] = story.concept.actions.filter((each) => each.action === action);
-  const label = spec && !other ? spec.label : action;
-  return withName(story.text(label) === label ? action.replaceAll('-', ' ') : story.text(label));
+  return withName(textIfAny(text, (other ? undefined : spec?.label) ?? action) ?? action.replaceAll('-', ' '));
 }

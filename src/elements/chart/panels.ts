@@ -6,6 +6,8 @@ import type { ChartPoint, ChartSeries, Subject } from './chart.ts';
 import { isPlaceholder, unknownReadout } from './readout-names.ts';
 import type { ReadoutName } from './readout-names.ts';
 import type { NamedColumn } from './recording.ts';
+import { textIfAny } from '../../story/text/strings.ts';
+import type { KeyIn, StringId } from '../../story/languages/words.ts';
 
 export interface Line extends ChartSeries {
   /** Index of its subject. */
@@ -63,8 +65,8 @@ function readoutLabel(entry: string, text: Translate): string {
   const name = entry.split('.').filter((part) => !isPlaceholder(part));
   if (name[0] === 'compared') return text('chart.compared', { name: readoutLabel(name.slice(1).join('.'), text) });
   if (isLatency(entry)) return `p${/\d\d/.exec(entry)![0]}`;
-  const key = [name.join('.'), name.at(-1)].map((each) => `chart.readout.${each}`).find((each) => text(each) !== each);
-  return key ? text(key) : name.join(' ').replace(/[A-Z]/g, ' $&').toLowerCase();
+  const [label] = [name.join('.'), name.at(-1)].flatMap((each) => textIfAny(text, `chart.readout.${each}`) ?? []);
+  return label ?? name.join(' ').replace(/[A-Z]/g, ' $&').toLowerCase();
 }
 
 const keyOf = (name: string): string => name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
@@ -90,7 +92,11 @@ function titleOf(unit: Unit, entries: readonly string[], text: Translate): strin
   const only = entries.length === 1 ? readoutLabel(entries[0]!, text) : '';
   if (entries.every(isLatency)) return [text('chart.latency'), only].filter(Boolean).join(text.comma);
   if (!only)
-    return text(entries.some((entry) => /^(offered|goodput)$/.test(entry)) ? 'chart.requests' : `chart.unit.${unit}`);
+    return text(
+      entries.some((entry) => /^(offered|goodput)$/.test(entry))
+        ? 'chart.requests'
+        : `chart.unit.${unit as KeyIn<StringId, 'chart.unit.'>}`,
+    );
   const title = unit === 'per-second' ? text('chart.per-second', { name: only }) : only;
   return title[0]!.toUpperCase() + title.slice(1);
 }
@@ -159,7 +165,7 @@ function panelOf(
 export function panelsOf(all: readonly Measured[], translate: Translate, title = ''): Panel[] {
   // A protocol's readout keeps its author's name, even if a built-in element has a label for that name.
   const isOwn = all.some(({ subject }) => subject.story.concept.slug === 'protocol');
-  const ownText = (key: string, values?: Parameters<Translate>[1]): string =>
+  const ownText = (...[key, values]: Parameters<Translate>): string =>
     /^chart\.readout\.(?!messages(Sent|InFlight)$)/.test(key) ? key : translate(key, values);
   const text = isOwn ? Object.assign(ownText, translate) : translate;
   const nodeHues = new Map<string, string>();

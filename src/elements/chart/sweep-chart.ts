@@ -173,7 +173,7 @@ export class SweepChart implements Chart {
         columns: [
           axisTitle,
           ...lines.flatMap(({ fullLabel: name }) =>
-            ['median', 'low', 'high'].map((key) => text(`chart.${key}`, { name })),
+            (['median', 'low', 'high'] as const).map((key) => text(`chart.${key}`, { name })),
           ),
         ],
         rows: values.map((value) => [

@@ -163,7 +163,9 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
     const highest = known.reduce((a, b) => (b.y! > a.y! ? b : a));
     const widest = known.reduce((a, b) => (b.high! > a.high! ? b : a));
     const [key, over, value] =
-      highest.y! > max ? ['chart.at', highest, highest.y!] : ['chart.up-to', widest, widest.high!];
+      highest.y! > max
+        ? (['chart.at', highest, highest.y!] as const)
+        : (['chart.up-to', widest, widest.high!] as const);
     if (value <= max || (key === 'chart.at' && over === point && (own || name))) continue;
     const after = text(key, { value: show(value), at: axis.textOf(over.x) });
     shapes.push(

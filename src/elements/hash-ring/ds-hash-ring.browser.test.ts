@@ -1,9 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/hash-ring.ts';
 import { DsHashRing } from './ds-hash-ring.ts';
-import { concept } from './hash-ring.concept.ts';
 
 describeFigure('ds-hash-ring', DsHashRing);
 
@@ -65,11 +63,5 @@ describe('ds-hash-ring', () => {
     assert.equal(element.act('crash', 's1').ok, true);
     const again = element.act('crash', 's1');
     assert.ok(!again.ok && /already down/.test(again.reason));
-  });
-
-  it('has a string for every action', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label]) assert.ok(!key.startsWith('hash-ring.') || keys.has(key), key);
   });
 });

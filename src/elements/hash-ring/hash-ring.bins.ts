@@ -4,8 +4,8 @@ import { tray } from '../../scene/kits/tray.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { loadOf, ownerRole } from './hash-ring.columns.ts';
-import type { RingMoment } from './hash-ring.columns.ts';
 import { drawMoved } from './hash-ring.moved.ts';
+import type { RingMoment } from './hash-ring.types.ts';
 
 /** In world units. */
 const size = { row: 7.4, server: 1.85, trayBack: -0.55, trayDepth: 2.5, plateDepth: 6.4 } as const;

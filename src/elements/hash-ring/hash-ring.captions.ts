@@ -3,7 +3,7 @@ import type { Algorithm } from '../../models/hash-ring/algorithms/index.ts';
 import { findKey } from '../../models/hash-ring/lookups.ts';
 import type { Change, HashRingState } from '../../models/hash-ring/state.ts';
 import { liveServers } from '../../models/hash-ring/state.ts';
-import type { RingMoment } from './hash-ring.words.ts';
+import type { Id, RingMoment } from './hash-ring.types.ts';
 
 type Holds = (moment: Pick<RingMoment, 'state'>) => boolean;
 
@@ -29,7 +29,7 @@ const isHot: Holds = ({ state }) => Math.round(hottest(state) * 10) === 4 && sta
 const weighAlike: Holds = ({ state }) =>
   liveServers(state.servers).every(({ weight }, _, [first]) => weight === first!.weight);
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'hash-ring.note.lookup': ({ state }) => live(state).length > 0,
   'hash-ring.note.join': both(after('join'), ({ state }) => (state.lastMove?.count ?? 0) > 0),
   'hash-ring.note.leave': both(after('leave', 2), ({ state }) => live(state).length > 0),

@@ -4,12 +4,7 @@ import { comparedMeasures, loads, measures } from '../../models/hash-ring/measur
 import type { HashRingState, Server } from '../../models/hash-ring/state.ts';
 import { serverId } from '../../models/hash-ring/state.ts';
 import type { Floor, GaugeMark, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
-
-export type RingMoment = Pick<
-  Moment<HashRingState>,
-  'state' | 'nowUs' | 'tall' | 'name' | 'text' | 'selected' | 'settings'
->;
+import type { RingMoment } from './hash-ring.types.ts';
 
 /**
  * Memoizes the last result per run, so up to 16,384 arcs and 64 columns are reused across frames but not retained for

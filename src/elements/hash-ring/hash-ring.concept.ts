@@ -6,7 +6,7 @@ import type { ModelEvent } from '../../models/kernel/model.ts';
 import { haloMarks } from '../../scene/flat/halos.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/hash-ring.ts';
 import { ownerPattern, ownerRole } from './hash-ring.columns.ts';
@@ -17,8 +17,17 @@ import { following } from './hash-ring.following.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
+import type { HashRingAction } from '../../models/hash-ring/model.ts';
+import type { settings } from '../../models/hash-ring/settings.ts';
+import type { Id, Key, RingMoment } from './hash-ring.types.ts';
 
-const actions: readonly ActionSpec[] = [
+type Own = ConceptOf<
+  HashRingConfig,
+  HashRingState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: HashRingAction; id: Id }
+>;
+
+const actions: Own['actions'] = [
   { action: 'add', label: 'hash-ring.add', needs: 'nothing', verb: { label: 'hash-ring.add-verb', icon: 'plus' } },
   { action: 'remove', label: 'hash-ring.remove', needs: 'node' },
   { action: 'crash', label: 'action.crash', needs: 'node' },
@@ -32,8 +41,8 @@ const nameIn = ({ node, data }: ModelEvent, name: (id: string) => string): strin
   typeof data['name'] === 'string' ? data['name'] : node ? name(node) : '';
 
 const say =
-  (key: string) =>
-  (event: ModelEvent, text: Translate, name: (id: string) => string): string =>
+  (key: Key<'say.'>) =>
+  (event: ModelEvent, text: Translate<Id>, name: (id: string) => string): string =>
     text(`hash-ring.say.${key}`, {
       name: nameIn(event, name),
       key: String(event.data['key'] ?? ''),
@@ -41,7 +50,7 @@ const say =
       tokens: Number(event.data['tokens'] ?? 0),
     });
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<HashRingState, HashRingAction, Id>>([
   [
     'ring.join',
     {
@@ -69,11 +78,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
 const mostTold = 12;
 
 /** Lists all servers or none, because an omitted server would be mistaken for a listed one of the same colour. */
-function legend({
-  state,
-  text,
-  name,
-}: Moment<HashRingState>): ReturnType<Concept<HashRingConfig, HashRingState>['legend']> {
+function legend({ state, text, name }: RingMoment): ReturnType<Own['legend']> {
   const all = state.servers.length > mostTold ? [] : state.servers;
   const servers = all.map(({ number }) => ({
     role: ownerRole(number),
@@ -85,7 +90,7 @@ function legend({
   return [...servers, { role: 'key', shape: 'key', label: text('hash-ring.key') }];
 }
 
-export const concept: Concept<HashRingConfig, HashRingState> = {
+export const concept: Own = {
   ...firstPicture,
   model: hashRing,
   draw,

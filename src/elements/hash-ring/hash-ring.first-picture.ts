@@ -6,17 +6,17 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { gaugeMarks } from '../../scene/flat/gauges.ts';
 import { ringMarks } from '../../scene/flat/ring.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/hash-ring/settings.ts';
 import { hashRingConfig } from '../../models/hash-ring/config.ts';
-import type { liveWords } from '../../story/languages/en/hash-ring.ts';
 import { firstWords } from '../../story/languages/en/hash-ring.ts';
 import { drawRing } from './hash-ring.picture.ts';
 import { hashRingScenarios } from './hash-ring.scenarios.ts';
 import { shows } from '../../story/picture/layers.ts';
+import type { RingMoment, Id } from './hash-ring.types.ts';
 
 /** Reduces `vnodes` to keep the total within 16,384 tokens. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { servers, vnodes, weights, algorithm, compare } = hashRingConfig(settings);
   if (!schemes[algorithm].tokens && !(compare !== 'none' && schemes[compare].tokens)) return [];
   const fitting = effectiveVnodes(
@@ -30,10 +30,10 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
     })),
   );
   const used = Math.max(1, Math.floor(fitting));
-  return used < vnodes ? [{ name: 'vnodes', used, reason: 'hash-ring.error.too-many-tokens' }] : [];
+  return used < vnodes ? [{ name: 'vnodes' as const, used, reason: 'hash-ring.error.too-many-tokens' }] : [];
 }
 
-function subtitle({ state, text }: Moment<HashRingState>): string {
+function subtitle({ state, text }: RingMoment): string {
   const {
     config: { algorithm, compare, loadFactor },
     servers,
@@ -56,7 +56,7 @@ function subtitle({ state, text }: Moment<HashRingState>): string {
   return parts.join(' · ');
 }
 
-export const firstPicture: FirstPicture<HashRingConfig, HashRingState> = {
+export const firstPicture: FirstPictureOf<HashRingConfig, HashRingState, { settings: typeof own; id: Id }> = {
   slug: 'hash-ring',
   pace: 1000,
   model: { create: (config, world) => startRing(config, world, schemes) },

@@ -3,6 +3,7 @@ import { findKey } from '../../models/hash-ring/lookups.ts';
 import { serverId } from '../../models/hash-ring/state.ts';
 import type { HashRingState, Lookup } from '../../models/hash-ring/state.ts';
 import type { Following } from '../../story/concept.ts';
+import type { RingMoment } from './hash-ring.types.ts';
 
 /** The last lookup, unless its key has since changed owner. */
 export function currentLookup(state: HashRingState): Lookup | null {
@@ -11,7 +12,7 @@ export function currentLookup(state: HashRingState): Lookup | null {
   return owner && serverId(owner) === lastLookup.owners[0] ? lastLookup : null;
 }
 
-export const following: Following<HashRingState> = {
+export const following: Following<RingMoment> = {
   answers({ state, text, last }) {
     const lookup = currentLookup(state);
     if (!lookup || last?.('ring.lookup') === null) return [];

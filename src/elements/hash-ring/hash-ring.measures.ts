@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './hash-ring.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Fraction of the ring, slots or table that a server owns. For bounded loads and other algorithms, its fraction of the keys. */
   'ringShare.<server>': 'share',
   /** Fraction of lookups that a server receives. */
@@ -54,4 +55,4 @@ export const measures = {
   replicasPerKey: 'count',
   /** Maximum number of keys on a server, with bounded loads. */
   'room.<server>': 'count',
-} as const satisfies Measures;
+});

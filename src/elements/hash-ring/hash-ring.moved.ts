@@ -3,10 +3,10 @@ import { keysAt } from '../../models/hash-ring/moves.ts';
 import { turnOf } from '../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { ownerRole } from './hash-ring.columns.ts';
-import type { RingMoment } from './hash-ring.columns.ts';
 import { radii } from './hash-ring.picture.ts';
 import { changeShownUs } from './hash-ring.words.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import type { RingMoment } from './hash-ring.types.ts';
 
 export function drawMoved(moment: RingMoment, picture: PictureBuilder, z = 1.65): void {
   const { state, nowUs, text } = moment;

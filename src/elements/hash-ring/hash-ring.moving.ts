@@ -9,12 +9,13 @@ import type { PictureBuilder } from '../../scene/picture.ts';
 import { gaugeHeight } from '../../scene/shapes.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { columnPlaces, loadOf, makeColumns, ownerRole } from './hash-ring.columns.ts';
-import type { Columns, RingMoment } from './hash-ring.columns.ts';
+import type { Columns } from './hash-ring.columns.ts';
 import { drawMoved } from './hash-ring.moved.ts';
 import { at, drawRing, radii } from './hash-ring.picture.ts';
 import { follows, shows } from '../../story/picture/layers.ts';
 import { drawBins } from './hash-ring.bins.ts';
 import { currentLookup } from './hash-ring.following.ts';
+import type { RingMoment } from './hash-ring.types.ts';
 
 const shareOf = (nowUs: number, startUs: number, endUs: number): number =>
   Math.min(1, Math.max(0, (nowUs - startUs) / Math.max(1, endUs - startUs)));

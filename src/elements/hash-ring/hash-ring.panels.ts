@@ -15,7 +15,8 @@ import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { ownerRole } from './hash-ring.columns.ts';
 import { changeShownUs, facts, movedBy, percentOf, position } from './hash-ring.words.ts';
-import type { RingMoment } from './hash-ring.words.ts';
+import type { HashRingAction } from '../../models/hash-ring/model.ts';
+import type { Key, RingMoment } from './hash-ring.types.ts';
 
 export { captions } from './hash-ring.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/hash-ring.ts';
@@ -92,7 +93,10 @@ function lookupRest({ state, text, name }: RingMoment, lookup: Lookup): string {
     full: lookup.full.map(name).join(text.comma),
   };
   if (lookup.full.length > 0) return text('hash-ring.lookup-rest-passed', values);
-  return text(schemeOf(state).tokens ? 'hash-ring.lookup-rest' : `hash-ring.lookup-rest-${algorithm}`, values);
+  return text(
+    schemeOf(state).tokens ? 'hash-ring.lookup-rest' : `hash-ring.lookup-rest-${algorithm as Key<'lookup-rest-'>}`,
+    values,
+  );
 }
 
 export function cards(moment: RingMoment): readonly Card[] {
@@ -127,7 +131,7 @@ export function cards(moment: RingMoment): readonly Card[] {
 }
 
 /** A table column: its name, and its value for a server. */
-type Column = readonly [name: string, value: (server: Server) => string];
+type Column = readonly [name: Key<'column.'>, value: (server: Server) => string];
 
 function columnsOf({ state, text }: RingMoment): readonly Column[] {
   const { shares, keyShares, keys, tokens } = measures(state);
@@ -155,7 +159,8 @@ function columnsOf({ state, text }: RingMoment): readonly Column[] {
 export function table(moment: RingMoment): Table {
   const { state, text, name } = moment;
   const columns = columnsOf(moment);
-  const other = text(`hash-ring.by-${state.config.compare}`);
+  const { compare } = state.config;
+  const other = compare === 'none' ? '' : text(`hash-ring.by-${compare}`);
   return {
     caption: text(schemeOf(state).tokens ? 'hash-ring.table' : 'hash-ring.table-servers', {
       by: text(`hash-ring.by-${state.config.algorithm}`),
@@ -168,7 +173,7 @@ export function table(moment: RingMoment): Table {
   };
 }
 
-export function inspect(moment: RingMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: RingMoment, kind: string, id: string): Inspection<HashRingAction> | null {
   if (kind === 'message') return inspectKey(moment, id);
   // A column in the second row is the same server under the compared algorithm.
   const server =
@@ -176,7 +181,7 @@ export function inspect(moment: RingMoment, kind: string, id: string): Inspectio
   return server ? inspectServer(moment, server, id.includes('/')) : null;
 }
 
-function inspectServer(moment: RingMoment, server: Server, again: boolean): Inspection {
+function inspectServer(moment: RingMoment, server: Server, again: boolean): Inspection<HashRingAction> {
   const {
     state: {
       servers,
@@ -227,7 +232,7 @@ function keyFields({ state, text, name }: RingMoment, key: string): Field[] {
     placement: { members },
   } = state;
   const at = positionOf(state, key);
-  const field = (label: string, value: string): Field => ({ label: text(`hash-ring.${label}`), value });
+  const field = (label: Key<''>, value: string): Field => ({ label: text(`hash-ring.${label}`), value });
   switch (algorithm) {
     case 'jump':
       return [field('hash', murmur3x64(key).toString(16).padStart(16, '0'))];
@@ -254,7 +259,7 @@ function keyFields({ state, text, name }: RingMoment, key: string): Field[] {
 }
 
 /** Inspects a key that is being looked up, or is moving between servers after a change. */
-function inspectKey(moment: RingMoment, id: string): Inspection | null {
+function inspectKey(moment: RingMoment, id: string): Inspection<HashRingAction> | null {
   const { state, text, name } = moment;
   const walk = state.walks.find((each) => each.id === id);
   const handed = handedOver(state, id);

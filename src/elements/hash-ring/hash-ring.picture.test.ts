@@ -44,6 +44,7 @@ function pictureOf(run: Run): Picture {
       name: (id) => id.replace('s', 'S'),
       text,
       tall: false,
+      usPerViewingMs: 1000,
       settings: {},
       selected: null,
     },

@@ -3,8 +3,8 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import type { ArcMark, Floor, PictureBuilder, Role, SpeckMark } from '../../scene/picture.ts';
 import { columnPlaces, columns, RunMemo, ownerPattern, ownerRole } from './hash-ring.columns.ts';
-import type { RingMoment } from './hash-ring.columns.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
+import type { RingMoment } from './hash-ring.types.ts';
 
 export const radii = { inner: 2.42, outer: 2.98, rail: 3.34, plate: 3.74, disc: 2.14, lane: 3.1, chevrons: 1.93 };
 /** An unowned ring is drawn as a thin line. */

@@ -1,5 +1,5 @@
 /** The ring's scenarios. Times are in simulated ms, and the ring plays in real time. */
-import type { Scenario } from '../../models/kernel/scenario.ts';
+import { scenarioMap } from '../../models/kernel/scenario.ts';
 
 const pins = [
   ['s1', 0.15],
@@ -8,7 +8,7 @@ const pins = [
   ['s4', 0.95],
 ] as const;
 
-export const hashRingScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const hashRingScenarios = scenarioMap([
   // A key is looked up, a server joins at 5 s and another leaves at 11 s. The run then continues unscripted.
   [
     'default',

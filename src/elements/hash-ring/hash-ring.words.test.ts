@@ -9,7 +9,7 @@ import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords } from '../../story/languages/en/hash-ring.ts';
 import { cards, inspect, table } from './hash-ring.panels.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
-import type { RingMoment } from './hash-ring.words.ts';
+import type { RingMoment } from './hash-ring.types.ts';
 
 type Run = Timeline<HashRingConfig, HashRingState>;
 

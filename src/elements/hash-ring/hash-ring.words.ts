@@ -9,11 +9,10 @@ import { findKey, positionOf } from '../../models/hash-ring/lookups.ts';
 import { comparedMeasures, largest, loads, measures, spread } from '../../models/hash-ring/measures.ts';
 import type { HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import { liveServers, serverId, turnOf } from '../../models/hash-ring/state.ts';
-import type { Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Fact, Sentence } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { ownerRole } from './hash-ring.columns.ts';
-
-export type RingMoment = Moment<HashRingState>;
+import type { RingMoment } from './hash-ring.types.ts';
 
 /** How long the status sentence describes a change. */
 export const changeShownUs = 5_500_000;

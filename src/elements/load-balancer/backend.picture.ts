@@ -8,12 +8,10 @@ import { partRing } from '../../scene/kits/quorum-ring.ts';
 import { QUEUE, queuePile, slotTray } from '../../scene/kits/queue-slots.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
-import type { Moment } from '../../story/concept.ts';
 import type { Layout } from './layout.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { shareOf } from '../../models/load-balancer/stats.ts';
-
-export type BalancingMoment = Moment<LoadBalancerState>;
+import type { BalancingMoment, Key } from './load-balancer.types.ts';
 
 /** Height of a column at full utilisation. */
 const TALLEST = 1.05;
@@ -285,7 +283,7 @@ function drawPill(moment: BalancingMoment, layout: Layout, backend: Backend, at:
         ? text('load-balancer.short.starting', { percent: Math.round(ring.done * 100) })
         : '';
   const standing = text(`load-balancer.state.${word}`);
-  const short = word === 'up' ? standing : badge === '' ? text(`load-balancer.short.${word}`) : badge;
+  const short = word === 'up' ? standing : badge === '' ? text(`load-balancer.short.${word as Key<'short.'>}`) : badge;
   // A crossed-out body cannot show its name, and a phone only has room for one pill beside it.
   const shares =
     isUnnoticed || (tall && layout.wordy && (counted || word === 'down') && ROLES[roleOf(state, backend)].crossed);

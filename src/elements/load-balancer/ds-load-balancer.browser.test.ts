@@ -1,9 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/load-balancer.ts';
 import { DsLoadBalancer } from './ds-load-balancer.ts';
-import { concept } from './load-balancer.concept.ts';
 
 describeFigure('ds-load-balancer', DsLoadBalancer, { routes: '/api:b1' });
 
@@ -56,14 +54,5 @@ describe('ds-load-balancer', () => {
     assert.deepEqual(element.act('set-algorithm', 'least-connections'), { ok: true });
     assert.equal(element.readouts['algorithm'], 'least-connections');
     assert.equal(element.act('set-algorithm', 'least-connections').ok, false);
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label])
-        assert.ok(!key.startsWith('load-balancer.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

@@ -3,8 +3,8 @@ import type { Algorithm, Backend, LoadBalancerState } from '../../models/load-ba
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
 import { isInRotation, waitingAt } from '../../models/load-balancer/views.ts';
 import { statusOf } from './load-balancer.picture.ts';
-import type { BalancingMoment } from './load-balancer.words.ts';
 import { getsRequests } from './load-balancer.words.ts';
+import type { BalancingMoment, Id } from './load-balancer.types.ts';
 
 type Holds = (moment: BalancingMoment) => boolean;
 
@@ -43,7 +43,7 @@ const isWaitingForProbes = (backend: Backend, state: LoadBalancerState): boolean
 const everyTwoSeconds: Holds = ({ state }) => state.config.healthIntervalUs === 2_000_000;
 const isPlain: Holds = ({ state }) => state.config.routes.length === 0;
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'load-balancer.note.turns': both(by('round-robin'), isPlain, ({ state }) => areAllUsed(state, state.backends.size)),
   'load-balancer.note.failing': both(
     thresholds(3, 2),

@@ -2,23 +2,31 @@
 import { loadBalancer } from '../../models/load-balancer/model.ts';
 import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/load-balancer.ts';
 import { firstPicture } from './load-balancer.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './load-balancer.words.ts';
 import { following } from './load-balancer.following.ts';
+import type { LoadBalancerAction } from '../../models/load-balancer/actions.ts';
+import type { settings } from '../../models/load-balancer/settings.ts';
+import type { BalancingMoment, Id, Key } from './load-balancer.types.ts';
 
-const asState = (state: unknown): LoadBalancerState => state as LoadBalancerState;
-const isCutNow = (state: unknown): boolean =>
-  asState(state).network.groups !== null || asState(state).network.cutLinks.size > 0;
-const hasFault = (state: unknown): boolean =>
-  [...asState(state).backends.values()].some(
+type Own = ConceptOf<
+  LoadBalancerConfig,
+  LoadBalancerState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: LoadBalancerAction; id: Id }
+>;
+
+const isCutNow = (state: LoadBalancerState): boolean =>
+  state.network.groups !== null || state.network.cutLinks.size > 0;
+const hasFault = (state: LoadBalancerState): boolean =>
+  [...state.backends.values()].some(
     ({ up, draining, failingProbes }) => !up || draining !== null || failingProbes !== 0,
-  ) || [...asState(state).balancers.values()].some(({ up }) => !up);
+  ) || [...state.balancers.values()].some(({ up }) => !up);
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'crash',
     label: 'action.crash',
@@ -27,7 +35,7 @@ const actions: readonly ActionSpec[] = [
       label: 'load-balancer.fail-backend',
       target: 'random',
       icon: 'bolt',
-      when: (state) => [...asState(state).backends.values()].some(({ up }) => up),
+      when: (state) => [...state.backends.values()].some(({ up }) => up),
     },
   },
   {
@@ -46,26 +54,24 @@ const actions: readonly ActionSpec[] = [
     action: 'add',
     label: 'load-balancer.add',
     needs: 'nothing',
-    verb: { label: 'load-balancer.add', icon: 'plus', when: (state) => asState(state).backends.size < 16 },
+    verb: { label: 'load-balancer.add', icon: 'plus', when: (state) => state.backends.size < 16 },
   },
   {
     action: 'set-algorithm',
-    label: 'load-balancer.go-least',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'load-balancer.go-least',
       target: 'least-connections',
-      when: (state) => asState(state).algorithm !== 'least-connections',
+      when: (state) => state.algorithm !== 'least-connections',
     },
   },
   {
     action: 'set-algorithm',
-    label: 'load-balancer.go-turns',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'load-balancer.go-turns',
       target: 'round-robin',
-      when: (state) => asState(state).algorithm === 'least-connections',
+      when: (state) => state.algorithm === 'least-connections',
     },
   },
   { action: 'drain', label: 'load-balancer.drain', needs: 'node' },
@@ -76,27 +82,24 @@ const actions: readonly ActionSpec[] = [
     action: 'cut',
     label: 'action.cut',
     needs: 'groups',
-    sides: (state) => [
-      ...(state as LoadBalancerState).balancers.keys(),
-      ...(state as LoadBalancerState).backends.keys(),
-    ],
+    sides: (state) => [...state.balancers.keys(), ...state.backends.keys()],
   },
   { action: 'request', label: 'load-balancer.request-one', needs: 'nothing' },
   ...faultActions('drop', 'delay'),
 ];
 
-const say = eventSentences('load-balancer', {
+const say = eventSentences<Id>('load-balancer', {
   word: (field, value, { text, name }) =>
     field === 'backend' || field === 'client' || field === 'after'
       ? name(value)
       : field === 'algorithm'
-        ? text(`load-balancer.by.${value}`)
+        ? text(`load-balancer.by.${value as Key<'by.'>}`)
         : field === 'reason'
-          ? text(`load-balancer.reason.${value}`)
+          ? text(`load-balancer.reason.${value as Key<'reason.'>}`)
           : undefined,
 });
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<LoadBalancerState, LoadBalancerAction, Id>>([
   ['lb.request', { say: say('request') }],
   ['lb.pick', { say: say('pick') }],
   ['lb.retry', { say: say('retry') }],
@@ -119,9 +122,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say, ['freeze']),
 ]);
 
-function legend({
-  text,
-}: Moment<LoadBalancerState>): ReturnType<Concept<LoadBalancerConfig, LoadBalancerState>['legend']> {
+function legend({ text }: BalancingMoment): ReturnType<Own['legend']> {
   return [
     { role: 'client', label: text('role.client'), labelled: true },
     { role: 'balancer', label: text('role.balancer'), labelled: true },
@@ -132,7 +133,7 @@ function legend({
   ];
 }
 
-export const concept: Concept<LoadBalancerConfig, LoadBalancerState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],

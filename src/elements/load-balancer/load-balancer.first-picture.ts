@@ -9,47 +9,47 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/load-balancer/settings.ts';
-import type { liveWords } from '../../story/languages/en/load-balancer.ts';
 import { firstWords } from '../../story/languages/en/load-balancer.ts';
 import { drawBalancing } from './load-balancer.picture.ts';
+import type { BalancingMoment, Id } from './load-balancer.types.ts';
 
 /** Caps the probe timeout at the interval, and drops invalid routes. Layer 4 cannot see paths or cookies. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { healthInterval, healthTimeout, layer, routes, sticky } = settings;
-  const blind = Number(layer) === 4;
-  const read = routesOf(String(routes));
+  const blind = layer === '4';
+  const read = routesOf(routes);
   return [
-    ...(Number(healthTimeout) > Number(healthInterval)
+    ...(healthTimeout > healthInterval
       ? [
           {
-            name: 'healthTimeout',
-            used: Number(healthInterval),
+            name: 'healthTimeout' as const,
+            used: healthInterval,
             reason: 'load-balancer.error.probe-timeout' as const,
           },
         ]
       : []),
-    ...(!blind && read.length < pieces(String(routes)).length
+    ...(!blind && read.length < pieces(routes).length
       ? [
           {
-            name: 'routes',
+            name: 'routes' as const,
             used: read.map(({ prefix, backends }) => `${prefix}:${backends.join('+')}`).join(' '),
             reason: 'load-balancer.error.invalid-routes' as const,
           },
         ]
       : []),
     ...(blind && routes !== ''
-      ? [{ name: 'routes', used: '', reason: 'load-balancer.error.layer-4-paths' as const }]
+      ? [{ name: 'routes' as const, used: '', reason: 'load-balancer.error.layer-4-paths' as const }]
       : []),
-    ...(blind && sticky === true
-      ? [{ name: 'sticky', used: false, reason: 'load-balancer.error.layer-4-cookies' as const }]
+    ...(blind && sticky
+      ? [{ name: 'sticky' as const, used: false, reason: 'load-balancer.error.layer-4-cookies' as const }]
       : []),
   ];
 }
 
 /** The algorithm, the number of backends and how many are out of rotation. */
-function subtitle({ state, text }: Pick<Moment<LoadBalancerState>, 'state' | 'text'>): string {
+function subtitle({ state, text }: Pick<BalancingMoment, 'state' | 'text'>): string {
   const backends = state.backends.size;
   const out = [...state.backends.values()].filter((backend) => !isInRotation(state, backend)).length;
   const algorithm = text(`load-balancer.by.${state.algorithm}`);
@@ -57,7 +57,7 @@ function subtitle({ state, text }: Pick<Moment<LoadBalancerState>, 'state' | 'te
   return out === 0 ? all : `${all} · ${text('load-balancer.subtitle-out', { out })}`;
 }
 
-export const firstPicture: FirstPicture<LoadBalancerConfig, LoadBalancerState> = {
+export const firstPicture: FirstPictureOf<LoadBalancerConfig, LoadBalancerState, { settings: typeof own; id: Id }> = {
   slug: 'load-balancer',
   pace: 250,
   model: { create: startBalancing },

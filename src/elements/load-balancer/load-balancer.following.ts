@@ -1,8 +1,8 @@
 /** Labels for `follow`: requests, probes and each client's last response. */
-import type { LoadBalancerState, Message } from '../../models/load-balancer/state.ts';
+import type { Message } from '../../models/load-balancer/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest, statusWords } from '../../story/picture/answers.ts';
-import type { BalancingMoment } from './backend.picture.ts';
+import type { BalancingMoment } from './load-balancer.types.ts';
 
 function label(message: Message, moment: BalancingMoment): string {
   if (message.kind === 'probe') return moment.text('load-balancer.follow.probe');
@@ -26,7 +26,7 @@ function answerOf(moment: BalancingMoment, node: string): Answer[] {
   ];
 }
 
-export const following: Following<LoadBalancerState, Message> = {
+export const following: Following<BalancingMoment, Message> = {
   label,
   answers: (moment) => [...moment.state.clients.keys()].flatMap((id) => answerOf(moment, id)),
 };

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './load-balancer.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** The current algorithm. */
   algorithm: 'word',
   /** Backends in the pool. */
@@ -38,4 +39,4 @@ export const measures = {
   dropped: 'count',
   /** Requests answered with 503 because no backend was in rotation. */
   noBackend: 'count',
-} as const satisfies Measures;
+});

@@ -6,7 +6,8 @@ import type { Backend, LoadBalancerState } from '../../models/load-balancer/stat
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { statusOf } from './load-balancer.picture.ts';
 import { facts, seconds } from './load-balancer.words.ts';
-import type { BalancingMoment } from './load-balancer.words.ts';
+import type { LoadBalancerAction } from '../../models/load-balancer/actions.ts';
+import type { BalancingMoment, Key } from './load-balancer.types.ts';
 
 export { captions } from './load-balancer.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/load-balancer.ts';
@@ -90,7 +91,7 @@ export function table(moment: BalancingMoment): Table {
     'utilisation',
     'share',
     'expected',
-  ];
+  ] as const;
   return {
     caption: text('load-balancer.table'),
     columns: columns.map((column) => text(`load-balancer.column.${column}`)),
@@ -123,7 +124,7 @@ export function inspect(
   moment: BalancingMoment,
   kind: 'node' | 'link' | 'message' | 'entry',
   id: string,
-): Inspection | null {
+): Inspection<LoadBalancerAction> | null {
   const { state } = moment;
   if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
@@ -140,14 +141,14 @@ export function inspect(
 
 const fieldsOf = (
   text: BalancingMoment['text'],
-  values: { readonly [column: string]: string | number },
+  values: { readonly [column in Key<'column.'>]?: string | number },
 ): readonly Field[] =>
   Object.entries(values).map(([column, value]) => ({
-    label: text(`load-balancer.column.${column}`),
+    label: text(`load-balancer.column.${column as Key<'column.'>}`),
     value: typeof value === 'number' ? text('{value}', { value }) : value,
   }));
 
-function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection {
+function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection<LoadBalancerAction> {
   const { state, nowUs, name, text } = moment;
   const { id, number, up, frozenSinceUs, draining, failingProbes, slow } = backend;
   const read = loadBalancerReadouts(state, nowUs);
@@ -175,8 +176,8 @@ function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection {
         ? ['thaw', 'crash']
         : [
             'crash',
-            ...(draining === null ? ['drain'] : []),
-            ...(well ? [] : ['recover']),
+            ...(draining === null ? (['drain'] as const) : []),
+            ...(well ? [] : (['recover'] as const)),
             'slow',
             'freeze',
             'fail-probe',
@@ -185,7 +186,7 @@ function inspectBackend(moment: BalancingMoment, backend: Backend): Inspection {
   };
 }
 
-function inspectBalancer({ state, name, text }: BalancingMoment, id: string): Inspection {
+function inspectBalancer({ state, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> {
   const { up, frozen, open } = state.balancers.get(id)!;
   return {
     title: `${name(id)} · ${text(`role.${!up ? 'crashed' : frozen ? 'frozen' : 'balancer'}`)}`,
@@ -198,7 +199,7 @@ function inspectBalancer({ state, name, text }: BalancingMoment, id: string): In
   };
 }
 
-function inspectClient({ state, nowUs, name, text }: BalancingMoment, id: string): Inspection {
+function inspectClient({ state, nowUs, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> {
   const { address, cookie } = state.clients.get(id)!;
   const home = affinityOf(state, nowUs).get(id);
   const waiting = [...state.pending.values()].filter(({ client }) => client === id).length;
@@ -214,7 +215,7 @@ function inspectClient({ state, nowUs, name, text }: BalancingMoment, id: string
   };
 }
 
-function inspectMessage({ state, name, text }: BalancingMoment, id: string): Inspection | null {
+function inspectMessage({ state, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> | null {
   const message = state.network.inFlight.get(id)?.message;
   if (message === undefined) return null;
   const { kind, from, to } = message;
@@ -233,7 +234,7 @@ function inspectMessage({ state, name, text }: BalancingMoment, id: string): Ins
   };
 }
 
-function inspectLink({ state, name, text }: BalancingMoment, id: string): Inspection | null {
+function inspectLink({ state, name, text }: BalancingMoment, id: string): Inspection<LoadBalancerAction> | null {
   const [from = '', to = ''] = id.split(/[->]/);
   const known = (node: string): boolean => isNode(state, node);
   if (!known(from) || !known(to)) return null;

@@ -8,17 +8,17 @@ import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-ba
 import { waitingAt } from '../../models/load-balancer/views.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords } from '../../story/languages/en/load-balancer.ts';
 import { layoutOf } from './layout.ts';
 import { inspect } from './load-balancer.panels.ts';
 import { drawBalancing, looksOf } from './load-balancer.picture.ts';
+import type { BalancingMoment } from './load-balancer.types.ts';
 
 const ms = 1000;
 type Run = Timeline<LoadBalancerConfig, LoadBalancerState>;
 
-function pictureOf(run: Run, more: Partial<Moment<LoadBalancerState>> = {}): Picture {
+function pictureOf(run: Run, more: Partial<BalancingMoment> = {}): Picture {
   addStrings('en', firstWords);
   const builder = new PictureBuilder();
   drawBalancing(

@@ -9,11 +9,10 @@ import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { layoutOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawBackend, placeOf } from './backend.picture.ts';
-import type { BalancingMoment } from './backend.picture.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import type { BalancingMoment } from './load-balancer.types.ts';
 
 export { roleOf, statusOf } from './backend.picture.ts';
-export type { BalancingMoment } from './backend.picture.ts';
 
 export function drawBalancing(moment: BalancingMoment, picture: PictureBuilder): void {
   const { state, tall, text } = moment;
@@ -121,7 +120,7 @@ function drawHeads(moment: BalancingMoment, layout: Layout, picture: PictureBuil
     picture.label({
       id: `head/${head}`,
       at: { x, y: 0, z },
-      text: text(`load-balancer.head.${head}`),
+      text: text(`load-balancer.head.${head as keyof typeof heads}`),
       role: 'muted',
       priority: 10,
       side: 'centre',

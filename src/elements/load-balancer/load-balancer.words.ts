@@ -10,10 +10,9 @@ import {
   waitingAt,
 } from '../../models/load-balancer/readouts.ts';
 import type { LoadBalancerReadouts } from '../../models/load-balancer/readouts.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { statusOf } from './load-balancer.picture.ts';
-
-export type BalancingMoment = Pick<Moment<LoadBalancerState>, 'state' | 'nowUs' | 'name' | 'text'>;
+import type { BalancingMoment, Key } from './load-balancer.types.ts';
 
 /** Formats ms as seconds, such as `0.15 s`, or as a dash if unknown. */
 export const seconds = (ms: number | null, { text }: Pick<BalancingMoment, 'text'>): string =>
@@ -54,10 +53,10 @@ export function getsRequests(state: LoadBalancerState, backend: Backend): boolea
 }
 
 type Say = (
-  key: string,
+  key: Key<''> & Key<'', '-rest'>,
   backend: Backend,
   values?: { readonly [name: string]: string | number },
-  rest?: string,
+  rest?: Key<'', '-rest'>,
 ) => Sentence;
 
 /** The sentence for a faulty backend that still receives requests. */

@@ -4,7 +4,7 @@ import { tray } from '../../scene/kits/tray.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import type { Layout } from './layout.ts';
 import { placeOf } from './picture-helpers.ts';
-import type { QueueMoment } from './picture-helpers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 /** Tile heights for little, some and high lag. */
 const HEIGHTS = [0.08, 0.2, 0.36] as const;

@@ -1,7 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords, inspectorWords } from '../../story/languages/en/message-queue.ts';
 import { DsMessageQueue } from './ds-message-queue.ts';
 import { concept } from './message-queue.concept.ts';
 
@@ -149,21 +148,5 @@ describe('ds-message-queue', () => {
     element = make({ mode: 'queue', partitions: '5', compaction: '', assignor: 'uniform', groups: 'A:3' });
     element.seek(6_000);
     assert.ok(Number(element.readouts['processed']) > 0);
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(
-      Object.keys({
-        ...firstWords,
-        ...liveWords,
-        ...panelWords,
-        ...inspectorWords,
-      }),
-    );
-    for (const { label, verb, input } of concept.actions)
-      for (const key of [label, verb?.label ?? label, input?.example ?? label])
-        assert.ok(!key.startsWith('message-queue.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

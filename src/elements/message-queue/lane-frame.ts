@@ -5,8 +5,8 @@ import { cornersAt, OFFSET, tray } from '../../scene/kits/tray.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import type { Layout, Row } from './layout.ts';
-import type { QueueMoment } from './picture-helpers.ts';
 import { shows } from '../../story/picture/layers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 /** The lane that a partition's consumers read from, which is the leader's. */
 export function rowOf({ rows }: Layout, { controller }: QueueState, partition: number): Row | undefined {

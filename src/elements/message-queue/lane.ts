@@ -5,11 +5,11 @@ import type { PictureBuilder, Role, SolidFinish } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { drawFrame, tileX } from './lane-frame.ts';
 import type { Layout, Row } from './layout.ts';
-import type { QueueMoment } from './picture-helpers.ts';
 import { groupRole } from './picture-helpers.ts';
 import type { Tile, ShownRecords } from './tiles.ts';
 import { replicaOf, windowOf } from './tiles.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 const LOOKS: { readonly [state in Tile['state']]: { readonly finish: SolidFinish; readonly height: number } } = {
   committed: { finish: 'solid', height: 0.18 },

@@ -4,13 +4,13 @@ import { drawBands } from './bands.ts';
 import { drawLane } from './lane.ts';
 import { MOST_LANES } from './layout.ts';
 import type { Layout } from './layout.ts';
-import type { QueueMoment } from './picture-helpers.ts';
 import type { LiveMarks } from './message-queue.picture.ts';
 import { drawSystem } from './message-queue.picture.ts';
 import { FRESH_US } from './message-queue.words.ts';
 import { drawMessages, shownMessages } from './packets.ts';
 import { drawQueue } from './queue.picture.ts';
 import { isSparse } from '../../story/picture/layers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 export function drawMessageQueue(moment: QueueMoment, picture: PictureBuilder): void {
   const { mode, partitions } = moment.state.config;

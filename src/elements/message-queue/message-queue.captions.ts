@@ -4,10 +4,10 @@ import type { Member, QueueConfig, QueueState } from '../../models/message-queue
 import { effectiveAcks } from '../../models/message-queue/cluster.ts';
 import { leadingReplica } from '../../models/message-queue/lanes.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
-import type { QueueWordsMoment } from './message-queue.words.ts';
 import { lagInAll, membersOf } from './message-queue.words.ts';
+import type { Id, QueueMoment } from './message-queue.types.ts';
 
-type Holds = (moment: QueueWordsMoment) => boolean;
+type Holds = (moment: QueueMoment) => boolean;
 
 const members = (state: QueueState): readonly Member[] => [...state.members.values()];
 /** Holds if group A has exactly `count` members, all up. */
@@ -40,7 +40,7 @@ const byKey = set(({ partitioner }) => partitioner === 'key');
 const isUnclean: Holds = ({ state }) => state.ledger.unclean[0]! > 0;
 const readsForC: Holds = ({ state }) => membersOf(state, 'C').length > 0 && state.groups.get('C')!.reset === 'earliest';
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'message-queue.note.join': both(
     set(({ partitions }) => partitions === 3),
     ({ state }) => members(state).length > 0,

@@ -2,7 +2,7 @@
 import type { QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
 import { messageQueue } from '../../models/message-queue/model.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/message-queue.ts';
@@ -11,30 +11,34 @@ import { groupRole } from './picture-helpers.ts';
 import { firstPicture } from './message-queue.first-picture.ts';
 import { facts, lossOf, readouts, sentence, verdicts } from './message-queue.words.ts';
 import { following } from './message-queue.following.ts';
+import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
+import type { settings } from '../../models/message-queue/settings.ts';
+import type { Id, Key, QueueMoment } from './message-queue.types.ts';
 
-const asState = (state: unknown): QueueState => state as QueueState;
-const isStream = (state: unknown): boolean => asState(state).config.mode === 'stream';
-const isCut = (state: unknown): boolean =>
-  asState(state).network.groups !== null || asState(state).network.cutLinks.size > 0;
-const isDown = (state: unknown): boolean =>
-  [asState(state).brokers, asState(state).members, asState(state).producers].some((nodes) =>
-    [...nodes.values()].some(({ up }) => !up),
-  );
-const isOffline = (state: unknown): boolean => isStream(state) && asState(state).controller.parts[0]?.leader === null;
+type Own = ConceptOf<
+  QueueConfig,
+  QueueState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: MessageQueueAction; id: Id }
+>;
+
+const isStream = (state: QueueState): boolean => state.config.mode === 'stream';
+const isCut = (state: QueueState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
+const isDown = (state: QueueState): boolean =>
+  [state.brokers, state.members, state.producers].some((nodes) => [...nodes.values()].some(({ up }) => !up));
+const isOffline = (state: QueueState): boolean => isStream(state) && state.controller.parts[0]?.leader === null;
 
 /** An action that switches the delivery guarantee. */
-const deliveryVerb = (value: string): ActionSpec => ({
+const deliveryVerb = (value: Key<'go.'>): Own['actions'][number] => ({
   action: 'set-delivery',
-  label: `message-queue.go.${value}`,
-  needs: 'message',
+  appears: 'bar',
   verb: {
     label: `message-queue.go.${value}`,
     args: { value },
-    choice: { of: 'message-queue.delivery', inForce: (state) => asState(state).config.delivery === value },
+    choice: { of: 'message-queue.delivery', inForce: (state) => state.config.delivery === value },
   },
 });
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'elect-unclean',
     label: 'message-queue.elect-unclean',
@@ -61,8 +65,7 @@ const actions: readonly ActionSpec[] = [
   },
   {
     action: 'crash',
-    label: 'message-queue.crash-leader',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'message-queue.crash-leader',
       target: 'leader',
@@ -94,25 +97,24 @@ const actions: readonly ActionSpec[] = [
   },
   {
     action: 'produce',
-    label: 'message-queue.poison',
-    needs: 'message',
+    appears: 'bar',
     verb: { label: 'message-queue.poison', args: { value: 'poison' } },
   },
   ...faultActions('freeze', 'thaw', 'slow', 'wipe'),
-  { action: 'cut', label: 'action.cut', needs: 'groups', sides: (state) => [...(state as QueueState).brokers.keys()] },
+  { action: 'cut', label: 'action.cut', needs: 'groups', sides: (state) => [...state.brokers.keys()] },
   ...faultActions('drop', 'delay'),
 ];
 
-const say = eventSentences('message-queue', {
+const say = eventSentences<Id>('message-queue', {
   word: (field, value, { text, name }) =>
     field === 'member' || field === 'broker'
       ? name(value)
       : field === 'reason'
-        ? text(`message-queue.loses.${value}`)
+        ? text(`message-queue.loses.${value as Key<'loses.'>}`)
         : undefined,
 });
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<QueueState, MessageQueueAction, Id>>([
   [
     'mq.produced',
     {
@@ -141,7 +143,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say),
 ]);
 
-function legend({ state, text }: Moment<QueueState>): ReturnType<Concept<QueueConfig, QueueState>['legend']> {
+function legend({ state, text }: QueueMoment): ReturnType<Own['legend']> {
   const groups = [...state.groups.values()].filter(({ name }) =>
     [...state.members.values()].some((member) => member.group === name),
   );
@@ -156,7 +158,7 @@ function legend({ state, text }: Moment<QueueState>): ReturnType<Concept<QueueCo
   ];
 }
 
-export const concept: Concept<QueueConfig, QueueState> = {
+export const concept: Own = {
   ...firstPicture,
   draw: drawMessageQueue,
   // The first picture has no messages in flight, so it omits these marks.

@@ -8,25 +8,25 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/message-queue/settings.ts';
-import type { liveWords } from '../../story/languages/en/message-queue.ts';
 import { firstWords } from '../../story/languages/en/message-queue.ts';
 import { MOST_LANES } from './layout.ts';
 import { drawSystem } from './message-queue.picture.ts';
+import type { QueueMoment, Id } from './message-queue.types.ts';
 
 /** Caps replica counts, warning only about non-default values, and drops malformed groups. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { brokers, replicationFactor, minInsyncReplicas } = queueConfig(settings);
-  const asked = { factor: Number(settings['replicationFactor']), least: Number(settings['minInsyncReplicas']) };
-  const groups = String(settings['groups']);
+  const asked = { factor: settings.replicationFactor, least: settings.minInsyncReplicas };
+  const groups = settings.groups;
   const known = parseGroups(groups);
   const isWhole = known.length === pieces(groups).length;
   return [
     ...(asked.factor > brokers && asked.factor !== own.replicationFactor.fallback
       ? [
           {
-            name: 'replicationFactor',
+            name: 'replicationFactor' as const,
             used: replicationFactor,
             reason: 'message-queue.error.too-many-replicas' as const,
             values: { brokers },
@@ -36,7 +36,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
     ...(asked.least > replicationFactor && asked.least !== own.minInsyncReplicas.fallback
       ? [
           {
-            name: 'minInsyncReplicas',
+            name: 'minInsyncReplicas' as const,
             used: minInsyncReplicas,
             reason: 'message-queue.error.replica-count' as const,
             values: { replicas: replicationFactor },
@@ -47,7 +47,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
       ? []
       : [
           {
-            name: 'groups',
+            name: 'groups' as const,
             used: known
               .map(({ name, members, reset }) => `${name}:${members}${reset === 'earliest' ? '@earliest' : ''}`)
               .join(','),
@@ -67,7 +67,7 @@ function defaultName(id: string): string {
 }
 
 /** The topic and how it is partitioned. */
-function subtitle({ state: { config }, text }: Pick<Moment<QueueState>, 'state' | 'text'>): string {
+function subtitle({ state: { config }, text }: Pick<QueueMoment, 'state' | 'text'>): string {
   const { topic, partitions, replicationFactor: replicas } = config;
   return text(
     config.mode === 'queue'
@@ -79,7 +79,7 @@ function subtitle({ state: { config }, text }: Pick<Moment<QueueState>, 'state' 
   );
 }
 
-export const firstPicture: FirstPicture<QueueConfig, QueueState> = {
+export const firstPicture: FirstPictureOf<QueueConfig, QueueState, { settings: typeof own; id: Id }> = {
   slug: 'message-queue',
   pace: 500,
   model: { create: startQueue },
@@ -88,8 +88,7 @@ export const firstPicture: FirstPicture<QueueConfig, QueueState> = {
   reconcile,
   scenarios: queueScenarios,
   // Queues, single-partition replica lanes and partition bands need the full element.
-  covers: (settings) =>
-    settings['mode'] !== 'queue' && Number(settings['partitions']) > 1 && Number(settings['partitions']) <= MOST_LANES,
+  covers: (settings) => settings['mode'] !== 'queue' && settings.partitions > 1 && settings.partitions <= MOST_LANES,
   draw: (moment, picture) => {
     drawSystem(moment, picture);
   },

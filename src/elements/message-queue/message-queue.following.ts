@@ -1,10 +1,9 @@
 /** Labels for `follow`: records in flight, and the last record that each consumer processed. */
-import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { Message } from '../../models/message-queue/messages.ts';
 import type { Answer, Following } from '../../story/concept.ts';
-import type { QueueMoment } from './picture-helpers.ts';
+import type { Key, QueueMoment } from './message-queue.types.ts';
 
-const words: { readonly [kind in Message['kind']]?: string } = {
+const words: { readonly [kind in Message['kind']]?: Key<'follow.'> } = {
   produce: 'record',
   enqueue: 'message',
   deliver: 'message',
@@ -39,4 +38,4 @@ function answers({ state, text, last }: QueueMoment): readonly Answer[] {
   });
 }
 
-export const following: Following<QueueState, Message> = { label, answers };
+export const following: Following<QueueMoment, Message> = { label, answers };

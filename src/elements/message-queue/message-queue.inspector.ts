@@ -6,14 +6,15 @@ import { leadingReplica, memberState, stateOfRecord } from '../../models/message
 import { recordAt } from '../../models/message-queue/partition-log.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { carried } from './message-sentence.ts';
-import type { QueueWordsMoment } from './message-queue.words.ts';
+import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
+import type { Key, QueueMoment } from './message-queue.types.ts';
 
 export { inspectorWords as strings } from '../../story/languages/en/message-queue.ts';
 
 type Field = Inspection['fields'][number];
-type Values = { readonly [column: string]: string | number | null };
+type Values = { readonly [column in Key<'column.'>]?: string | number | null };
 
-export function inspect(moment: QueueWordsMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: QueueMoment, kind: string, id: string): Inspection<MessageQueueAction> | null {
   const { brokers, members, producers } = moment.state;
   switch (kind) {
     case 'node': {
@@ -35,18 +36,21 @@ export function inspect(moment: QueueWordsMoment, kind: string, id: string): Ins
   }
 }
 
-const fieldsOf = ({ text }: QueueWordsMoment, values: Values): readonly Field[] =>
+const fieldsOf = ({ text }: QueueMoment, values: Values): readonly Field[] =>
   Object.entries(values).map(([column, value]) => ({
-    label: text(`message-queue.column.${column}`),
+    label: text(`message-queue.column.${column as Key<'column.'>}`),
     value: value === null || value === '' ? '–' : typeof value === 'number' ? text('{value}', { value }) : value,
   }));
 
 const partitionsOf = (partitions: Iterable<number>): string =>
   [...partitions].map((partition) => `P${partition}`).join(', ');
-const faults = (node: { readonly up: boolean; readonly frozen: boolean }, more: readonly string[]): readonly string[] =>
+const faults = (
+  node: { readonly up: boolean; readonly frozen: boolean },
+  more: readonly MessageQueueAction[],
+): readonly MessageQueueAction[] =>
   !node.up ? ['recover'] : node.frozen ? ['thaw', 'crash'] : ['crash', 'freeze', 'slow', ...more];
 
-function inspectBroker(moment: QueueWordsMoment, broker: Broker): Inspection {
+function inspectBroker(moment: QueueMoment, broker: Broker): Inspection<MessageQueueAction> {
   const { state, name, text } = moment;
   const { id, replicas } = broker;
   const parts = state.controller.parts.filter(({ partition }) => partition < state.config.partitions);
@@ -82,7 +86,7 @@ function inspectBroker(moment: QueueWordsMoment, broker: Broker): Inspection {
   };
 }
 
-function inspectMember(moment: QueueWordsMoment, member: Member): Inspection {
+function inspectMember(moment: QueueMoment, member: Member): Inspection<MessageQueueAction> {
   const { state, name, text } = moment;
   const { id, group, generation, claims, working, processed } = member;
   const isQueue = state.config.mode === 'queue';
@@ -111,7 +115,7 @@ function inspectMember(moment: QueueWordsMoment, member: Member): Inspection {
   };
 }
 
-function inspectProducer(moment: QueueWordsMoment, producer: Producer): Inspection {
+function inspectProducer(moment: QueueMoment, producer: Producer): Inspection<MessageQueueAction> {
   const { state, name, text } = moment;
   const { id, inFlight, buffered, producerId } = producer;
   let waiting = 0;
@@ -130,7 +134,7 @@ function inspectProducer(moment: QueueWordsMoment, producer: Producer): Inspecti
   };
 }
 
-function inspectMessage(moment: QueueWordsMoment, id: string): Inspection | null {
+function inspectMessage(moment: QueueMoment, id: string): Inspection<MessageQueueAction> | null {
   const { state, nowUs, name, text } = moment;
   const envelope = findEnvelope(state.network, id);
   if (!envelope) return null;
@@ -159,7 +163,7 @@ function inspectMessage(moment: QueueWordsMoment, id: string): Inspection | null
 }
 
 /** `P0:7` is record 7 of partition 0 on the leader, and `P0/b2:7` is the same offset on b2. */
-function inspectRecord(moment: QueueWordsMoment, id: string): Inspection | null {
+function inspectRecord(moment: QueueMoment, id: string): Inspection<MessageQueueAction> | null {
   const { state, name, text } = moment;
   const [, partition = '', broker, offset = ''] = /^P(\d+)(?:\/(b\d+))?:(\d+)$/.exec(id) ?? [];
   const replica =
@@ -196,7 +200,7 @@ function inspectRecord(moment: QueueWordsMoment, id: string): Inspection | null 
   };
 }
 
-function inspectQueued(moment: QueueWordsMoment, id: string): Inspection | null {
+function inspectQueued(moment: QueueMoment, id: string): Inspection<MessageQueueAction> | null {
   const { state, nowUs, name, text } = moment;
   const message = state.queue.messages.get(id);
   if (!message) return null;
@@ -213,7 +217,7 @@ function inspectQueued(moment: QueueWordsMoment, id: string): Inspection | null 
   };
 }
 
-function inspectLink(moment: QueueWordsMoment, id: string): Inspection | null {
+function inspectLink(moment: QueueMoment, id: string): Inspection<MessageQueueAction> | null {
   const { state, name, text } = moment;
   const [from = '', to = ''] = id.split(/(?<=\D\d+)[->]/);
   const known = (node: string): boolean => state.brokers.has(node) || state.producers.has(node);

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './message-queue.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Records that brokers stored. A record that was stored twice counts twice. */
   produced: 'count',
   /** Records that consumers processed, once for each group and repetition. In a stream, this includes dead letters. */
@@ -54,4 +55,4 @@ export const measures = {
   'groups.<n>.members': 'count',
   /** Running consumers with no assigned partition or, in a queue, no message. */
   'groups.<n>.idle': 'count',
-} as const satisfies Measures;
+});

@@ -3,7 +3,7 @@ import { groupReadout, lagOf, partitionReadout, readouts as readoutsOf } from '.
 import type { Card, Table } from '../../story/concept.ts';
 import { groupRole } from './picture-helpers.ts';
 import { facts, lagInAll, membersOf } from './message-queue.words.ts';
-import type { QueueWordsMoment } from './message-queue.words.ts';
+import type { Id, QueueMoment } from './message-queue.types.ts';
 
 export { captions } from './message-queue.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/message-queue.ts';
@@ -13,12 +13,12 @@ const FULL = 12;
 /** Up to this many partitions, lag is listed per partition. */
 const NAMED = 6;
 
-const count = ({ text }: QueueWordsMoment, value: number): string => text('{value}', { value });
+const count = ({ text }: QueueMoment, value: number): string => text('{value}', { value });
 /** Formats ms as seconds, such as `1.2 s`, or as a dash if unknown. */
-const seconds = ({ text }: QueueWordsMoment, ms: number | null): string =>
+const seconds = ({ text }: QueueMoment, ms: number | null): string =>
   ms === null ? '–' : text('message-queue.seconds', { seconds: Math.round(ms / 100) / 10 });
 
-export function cards(moment: QueueWordsMoment): readonly Card[] {
+export function cards(moment: QueueMoment): readonly Card[] {
   const { state, text } = moment;
   const { config } = state;
   const read = readoutsOf(state);
@@ -52,7 +52,7 @@ export function cards(moment: QueueWordsMoment): readonly Card[] {
   ];
 }
 
-function lagBars(moment: QueueWordsMoment): Card {
+function lagBars(moment: QueueMoment): Card {
   const { state, text } = moment;
   const groups = [...state.groups.values()].filter(({ name }) => membersOf(state, name).length > 0).slice(0, 5);
   const lags = groups.map(({ name }) => lagInAll(state, name));
@@ -74,12 +74,12 @@ function lagBars(moment: QueueWordsMoment): Card {
   };
 }
 
-function queueBars(moment: QueueWordsMoment): Card {
+function queueBars(moment: QueueMoment): Card {
   const { state, text } = moment;
   const { ready, inFlight, deadLetters } = readoutsOf(state);
   const full = Math.max(FULL, ready, inFlight, deadLetters);
   const row = (
-    key: string,
+    key: Id,
     value: number,
     role: 'broker' | 'consumer-a' | 'fail',
   ): { label: string; role: typeof role; share: number; value: string } => ({
@@ -102,7 +102,7 @@ function queueBars(moment: QueueWordsMoment): Card {
 /** Maximum table rows. Further partitions are omitted. */
 const ROWS = 24;
 
-export function table(moment: QueueWordsMoment): Table {
+export function table(moment: QueueMoment): Table {
   const { state, name, text } = moment;
   if (state.config.mode === 'queue') return queueTable(moment);
   const groups = [...state.groups.keys()].map((group) => groupReadout(state, group));
@@ -115,7 +115,7 @@ export function table(moment: QueueWordsMoment): Table {
       count: ROWS,
     }),
     columns: [
-      ...['partition', 'leader', 'epoch', 'in-sync', 'start', 'end', 'high-watermark'].map((column) =>
+      ...(['partition', 'leader', 'epoch', 'in-sync', 'start', 'end', 'high-watermark'] as const).map((column) =>
         text(`message-queue.column.${column}`),
       ),
       ...groups.map(({ name: group }) => text('message-queue.column.group', { group })),
@@ -140,11 +140,13 @@ export function table(moment: QueueWordsMoment): Table {
   };
 }
 
-function queueTable(moment: QueueWordsMoment): Table {
+function queueTable(moment: QueueMoment): Table {
   const { state, name, text } = moment;
   return {
     caption: text('message-queue.table-queue'),
-    columns: ['consumer', 'state', 'holds', 'deliveries'].map((column) => text(`message-queue.column.${column}`)),
+    columns: (['consumer', 'state', 'holds', 'deliveries'] as const).map((column) =>
+      text(`message-queue.column.${column}`),
+    ),
     rows: [
       ...[...state.members.values()].map(({ id, up, frozen }) => {
         const held = [...state.queue.messages.values()].filter(({ member }) => member === id);

@@ -8,7 +8,6 @@ import { messageQueue } from '../../models/message-queue/model.ts';
 import { queueScenarios } from '../../models/message-queue/scenarios.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import type { Picture } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords, inspectorWords } from '../../story/languages/en/message-queue.ts';
 import { layoutOf } from './layout.ts';
@@ -19,11 +18,12 @@ import { inspect } from './message-queue.inspector.ts';
 import { cards, table } from './message-queue.panels.ts';
 import { sentence } from './message-queue.words.ts';
 import { windowOf } from './tiles.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 type Run = Timeline<QueueConfig, QueueState>;
 const ms = 1000;
 
-function moment(run: Run, more: Partial<Moment<QueueState>> = {}): Moment<QueueState> {
+function moment(run: Run, more: Partial<QueueMoment> = {}): QueueMoment {
   return {
     state: run.state,
     nowUs: run.nowUs,
@@ -37,7 +37,7 @@ function moment(run: Run, more: Partial<Moment<QueueState>> = {}): Moment<QueueS
   };
 }
 
-function pictureOf(run: Run, more: Partial<Moment<QueueState>> = {}): Picture {
+function pictureOf(run: Run, more: Partial<QueueMoment> = {}): Picture {
   const builder = new PictureBuilder();
   drawMessageQueue(moment(run, more), builder);
   return builder.picture();

@@ -9,8 +9,8 @@ import { drawFrame, rowOf } from './lane-frame.ts';
 import { layoutOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { groupRole, isRebalancing, placeOf } from './picture-helpers.ts';
-import type { QueueMoment } from './picture-helpers.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 /** The parts that the first picture omits: messages in flight, and anything in the middle other than empty lanes. */
 export interface LiveMarks {

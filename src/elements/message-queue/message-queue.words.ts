@@ -5,10 +5,9 @@ import { effectiveAcks, isInput } from '../../models/message-queue/cluster.ts';
 import { memberState } from '../../models/message-queue/lanes.ts';
 import { lagOf, readouts as readoutsOf } from '../../models/message-queue/measures.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { isRebalancing } from './picture-helpers.ts';
-
-export type QueueWordsMoment = Pick<Moment<QueueState>, 'state' | 'nowUs' | 'name' | 'text'>;
+import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
 
 /** How long a loss or duplicate counts as recent, in µs. */
 export const FRESH_US = 1_500_000;
@@ -27,7 +26,7 @@ export function lagInAll(state: QueueState, name: string): number {
 const readingGroups = (state: QueueState): readonly string[] =>
   [...state.groups.keys()].filter((name) => membersOf(state, name).length > 0);
 
-export function facts({ state, text }: QueueWordsMoment): readonly Fact[] {
+export function facts({ state, text }: QueueMoment): readonly Fact[] {
   const { ledger, queue, config } = state;
   const { duplicates, losses, produced } = ledger;
   const trouble: Fact[] = [
@@ -60,8 +59,8 @@ export function facts({ state, text }: QueueWordsMoment): readonly Fact[] {
 }
 
 const say = (
-  { text }: QueueWordsMoment,
-  key: string,
+  { text }: QueueMoment,
+  key: SentenceKey,
   values: { readonly [name: string]: string | number } = {},
 ): Sentence => ({ strong: text(`message-queue.${key}`, values), rest: text(`message-queue.${key}-rest`, values) });
 const seconds = (us: number): number => Math.max(0, Math.round(us / 100_000) / 10);
@@ -74,7 +73,7 @@ export const lossOf = (reason: string): 'lost' | 'misses' | 'gives-up' =>
   reason === 'gave-up' ? 'gives-up' : missing.has(reason) ? 'misses' : 'lost';
 
 /** The sentence for a recent loss or duplicate. */
-function justNow(moment: QueueWordsMoment): Sentence | null {
+function justNow(moment: QueueMoment): Sentence | null {
   const {
     state: { ledger, config },
     nowUs,
@@ -84,7 +83,10 @@ function justNow(moment: QueueWordsMoment): Sentence | null {
   if (latestLoss && nowUs - latestLoss.timeUs < FRESH_US) {
     const { id, reason } = latestLoss;
     const loss = config.mode === 'queue' && missing.has(reason) ? 'lost' : lossOf(reason);
-    return { strong: text(`message-queue.${loss}-now`, { id }), rest: text(`message-queue.loses.${reason}`) };
+    return {
+      strong: text(`message-queue.${loss}-now`, { id }),
+      rest: text(`message-queue.loses.${reason as Key<'loses.'>}`),
+    };
   }
   if (latestDuplicate && nowUs - latestDuplicate.timeUs < FRESH_US)
     return say(moment, 'repeats', { id: latestDuplicate.id });
@@ -96,7 +98,7 @@ const inSyncAt = (state: QueueState, { leader, partition, isr }: PartitionState)
   state.brokers.get(leader ?? '')?.replicas.get(partition)?.state.isr ?? isr;
 
 /** The sentence for a leaderless or under-replicated partition. */
-function brokerTrouble(moment: QueueWordsMoment): Sentence | null {
+function brokerTrouble(moment: QueueMoment): Sentence | null {
   const { state, name } = moment;
   const parts = state.controller.parts.filter(({ partition }) => isInput(state.config, partition));
   const offline = parts.find(({ leader }) => leader === null);
@@ -123,7 +125,7 @@ function brokerTrouble(moment: QueueWordsMoment): Sentence | null {
   return say(moment, effectiveAcks(state.config) === 'all' ? 'too-few' : 'stalled', values);
 }
 
-function groupTrouble(moment: QueueWordsMoment): Sentence | null {
+function groupTrouble(moment: QueueMoment): Sentence | null {
   const { state, name, text } = moment;
   for (const group of state.groups.values()) {
     const members = membersOf(state, group.name);
@@ -155,7 +157,7 @@ function groupTrouble(moment: QueueWordsMoment): Sentence | null {
   return null;
 }
 
-function queueSentence(moment: QueueWordsMoment): Sentence {
+function queueSentence(moment: QueueMoment): Sentence {
   const { state, name, nowUs, text } = moment;
   const { queue, config, ledger } = state;
   const held = [...queue.messages.values()].filter(({ member }) => member !== null);
@@ -186,13 +188,13 @@ function queueSentence(moment: QueueWordsMoment): Sentence {
 }
 
 /** The text key for when offsets are committed and the resulting guarantee. */
-function guaranteeKey({ delivery, commit }: QueueConfig): string {
+function guaranteeKey({ delivery, commit }: QueueConfig): Key<'how.'> {
   if (delivery === 'exactly-once') return delivery;
   return commit === 'before' && delivery === 'at-most-once' ? delivery : commit === 'after' ? 'at-least-once' : commit;
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: QueueWordsMoment): Sentence {
+export function sentence(moment: QueueMoment): Sentence {
   const { state, text } = moment;
   const now = justNow(moment);
   if (now) return now;
@@ -226,7 +228,7 @@ export function sentence(moment: QueueWordsMoment): Sentence {
  * `generation`, `phase`, `committed` by partition, `lag`, `members`, `idle`), `produced`, `processed`, `duplicates`, `losses`,
  * `duplicatesRefused`, `fenced`, `rebalances`, `ready`, `inFlight`, `deadLetters`, `latencyP50`, `latencyP99` (ms).
  */
-export function readouts({ state }: QueueWordsMoment) {
+export function readouts({ state }: QueueMoment) {
   const { partitions, groups, ...rest } = readoutsOf(state);
   return {
     ...rest,
@@ -236,7 +238,7 @@ export function readouts({ state }: QueueWordsMoment) {
 }
 
 /** The violations that an author can name in `expect`. */
-export function verdicts({ state, text }: QueueWordsMoment): readonly Breach[] {
+export function verdicts({ state, text }: QueueMoment): readonly Breach[] {
   const { losses, duplicates } = state.ledger;
   const offline =
     state.config.mode === 'stream'

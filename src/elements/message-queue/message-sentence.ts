@@ -1,9 +1,8 @@
 /** One-line descriptions of messages. */
-import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { Message } from '../../models/message-queue/messages.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
-type Words = Pick<Moment<QueueState>, 'text' | 'name'>;
+type Words = Pick<QueueMoment, 'text' | 'name'>;
 
 /** The message's contents, sender and recipient. */
 export function messageSentence(message: Message, { text, name }: Words): string {

@@ -8,9 +8,9 @@ import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
 import { rowOf } from './lane-frame.ts';
 import { groupRole } from './picture-helpers.ts';
-import type { QueueMoment } from './picture-helpers.ts';
 import { messageSentence } from './message-sentence.ts';
 import { shows } from '../../story/picture/layers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 const roleOf = (state: QueueState, id: string): Role => {
   const member = state.members.get(id);

@@ -1,10 +1,7 @@
 /** Helpers shared by the picture's parts: group styles and positions. */
 import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { Floor, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import type { Layout } from './layout.ts';
-
-export type QueueMoment = Moment<QueueState>;
 
 const GROUP_ROLES = ['consumer-a', 'consumer-b', 'consumer-c'] as const;
 /** Groups are distinguished by shape, and by the letter in their members' names. */

@@ -6,8 +6,8 @@ import type { PictureBuilder } from '../../scene/picture.ts';
 import { tileX } from './lane-frame.ts';
 import type { Layout } from './layout.ts';
 import { placeOf } from './picture-helpers.ts';
-import type { QueueMoment } from './picture-helpers.ts';
 import { shows } from '../../story/picture/layers.ts';
+import type { QueueMoment } from './message-queue.types.ts';
 
 const numberOf = (id: string): string => id.slice(1);
 /** Maximum number of dead letters drawn. */

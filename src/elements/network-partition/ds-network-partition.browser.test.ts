@@ -1,7 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/network-partition.ts';
 import { DsNetworkPartition } from './ds-network-partition.ts';
 import { concept } from './network-partition.concept.ts';
 
@@ -76,14 +75,5 @@ describe('ds-network-partition', () => {
       'primaries',
       'sides',
     ]);
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label])
-        assert.ok(!key.startsWith('network-partition.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

@@ -1,9 +1,8 @@
 /** One-line descriptions of messages. */
 import type { Message } from '../../models/network-partition/messages.ts';
-import type { PartitionState } from '../../models/network-partition/state.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { PartitionMoment } from './network-partition.types.ts';
 
-type Words = Pick<Moment<PartitionState>, 'text' | 'name'>;
+type Words = Pick<PartitionMoment, 'text' | 'name'>;
 
 export function kindOf(message: Message, { text }: Words): string {
   return text(`network-partition.message.${message.kind}`);

@@ -4,9 +4,9 @@ import { storedValues } from '../../models/network-partition/stored.ts';
 import { canAccept } from '../../models/network-partition/readouts.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { tilesOf } from '../../models/network-partition/views.ts';
-import type { PartitionWords } from './network-partition.words.ts';
+import type { Key, PartitionMoment } from './network-partition.types.ts';
 
-type Holds = (moment: PartitionWords) => boolean;
+type Holds = (moment: PartitionMoment) => boolean;
 
 const all = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];
 const isRunning = ({ up, frozen }: PartitionNode): boolean => up && !frozen;
@@ -42,7 +42,7 @@ const written = (state: PartitionState, value: string): number =>
     ),
   );
 
-const conditions: { readonly [note: string]: Holds } = {
+const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   agree: ({ state }) => isCalm(state) && one(state) && /^1?$/.test(heldAnywhere(state)),
   wall: ({ state: { wall } }) => wall?.kind === 'full',
   'split-brain': ({ state }) =>

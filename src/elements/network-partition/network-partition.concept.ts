@@ -5,7 +5,7 @@ import type { PartitionNode, PartitionState } from '../../models/network-partiti
 import { primariesOf } from '../../models/network-partition/state.ts';
 import type { Kind } from '../../models/network-partition/partition.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/network-partition.ts';
@@ -14,25 +14,32 @@ import { firstPicture } from './network-partition.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './network-partition.words.ts';
 import { following } from './network-partition.following.ts';
 import { keyShown } from './tiles.ts';
+import type { NetworkPartitionAction } from '../../models/network-partition/actions.ts';
+import type { settings } from '../../models/network-partition/settings.ts';
+import type { PartitionMoment, Id } from './network-partition.types.ts';
 
-const asState = (state: unknown): PartitionState => state as PartitionState;
-const nodes = (state: unknown): readonly PartitionNode[] => [...asState(state).nodes.values()];
-const parted = (state: unknown): boolean => isParted(asState(state));
+type Own = ConceptOf<
+  PartitionConfig,
+  PartitionState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: NetworkPartitionAction; id: Id }
+>;
+
+const nodes = (state: PartitionState): readonly PartitionNode[] => [...state.nodes.values()];
+const parted = (state: PartitionState): boolean => isParted(state);
 
 /** An action that starts a partition of this kind between the configured sides. */
-const cutVerb = (kind: Kind): ActionSpec => ({
+const cutVerb = (kind: Kind): Own['actions'][number] => ({
   action: 'cut',
-  label: `network-partition.cut.${kind}`,
-  needs: 'message',
+  appears: 'bar',
   verb: {
     label: `network-partition.cut.${kind}`,
     args: { kind },
     icon: 'cut',
-    when: (state) => !parted(state) && asState(state).config.partition.length > 1,
+    when: (state) => !parted(state) && state.config.partition.length > 1,
   },
 });
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'heal',
     label: 'action.heal',
@@ -47,7 +54,7 @@ const actions: readonly ActionSpec[] = [
       label: 'network-partition.fence-primary',
       target: 'primary',
       icon: 'bolt',
-      when: (state) => parted(state) && primariesOf(asState(state)).length > 1,
+      when: (state) => parted(state) && primariesOf(state).length > 1,
     },
   },
   {
@@ -90,13 +97,13 @@ const actions: readonly ActionSpec[] = [
   ...faultActions('wipe', 'drop', 'delay'),
 ];
 
-const say = eventSentences('network-partition', {
+const say = eventSentences<Id>('network-partition', {
   word: (field, value, { event, text, name }) =>
     field === 'reason' || (field === 'kind' && event.type === 'partition.cut')
       ? text(
           event.type === 'partition.step-down' && value === 'no-quorum'
             ? 'network-partition.reason.minority'
-            : `network-partition.${field}.${value}`,
+            : (`network-partition.${field}.${value}` as Id),
         )
       : /^(by|target|from|to)$/.test(field)
         ? name(value)
@@ -109,7 +116,7 @@ function latestWrite({ network }: PartitionState): { readonly key: string; reado
   return sent?.kind === 'client-request' ? { key: sent.write.key, value: sent.write.value } : null;
 }
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<PartitionState, NetworkPartitionAction, Id>>([
   ['partition.cut', { milestone: true, tick: 'fail', say: say('parted') }],
   [
     'partition.heal',
@@ -147,7 +154,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say, ['crash', 'freeze', 'slow']),
 ]);
 
-function legend({ text }: Moment<PartitionState>): ReturnType<Concept<PartitionConfig, PartitionState>['legend']> {
+function legend({ text }: PartitionMoment): ReturnType<Own['legend']> {
   return [
     { role: 'acting-primary', label: text('role.primary'), labelled: true },
     { role: 'replica', label: text('role.replica'), labelled: true },
@@ -157,7 +164,7 @@ function legend({ text }: Moment<PartitionState>): ReturnType<Concept<PartitionC
   ];
 }
 
-export const concept: Concept<PartitionConfig, PartitionState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],

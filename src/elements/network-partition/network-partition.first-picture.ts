@@ -9,21 +9,21 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/network-partition/settings.ts';
-import type { liveWords } from '../../story/languages/en/network-partition.ts';
 import { firstWords } from '../../story/languages/en/network-partition.ts';
 import { drawPartition } from './network-partition.picture.ts';
+import type { Id, Key, PartitionMoment } from './network-partition.types.ts';
 
 /** A partition needs two non-empty sides, and `crdt` needs `resolve="crdt"`. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { nodes, resolve, crdt } = partitionConfig(settings);
-  const text = String(settings['partition'] ?? '');
+  const text = settings.partition;
   return [
     ...(text !== '' && text !== 'none' && sidesFrom(text, nodes) === null
       ? [
           {
-            name: 'partition',
+            name: 'partition' as const,
             used: 'none',
             reason: 'network-partition.error.invalid-partition' as const,
             values: { nodes },
@@ -31,13 +31,13 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
         ]
       : []),
     ...(crdt !== own.crdt.fallback && resolve !== 'crdt'
-      ? [{ name: 'crdt', used: own.crdt.fallback, reason: 'network-partition.error.crdt-only' as const }]
+      ? [{ name: 'crdt' as const, used: own.crdt.fallback, reason: 'network-partition.error.crdt-only' as const }]
       : []),
   ];
 }
 
 /** The node count, and any split brain, missing primary or partition. */
-function subtitle({ state, text }: Pick<Moment<PartitionState>, 'state' | 'text'>): string {
+function subtitle({ state, text }: Pick<PartitionMoment, 'state' | 'text'>): string {
   const primaries = primariesOf(state).length;
   const values = { nodes: state.nodes.size, primaries };
   if (primaries > 1) return text('network-partition.subtitle-split', values);
@@ -48,13 +48,13 @@ function subtitle({ state, text }: Pick<Moment<PartitionState>, 'state' | 'text'
   );
 }
 
-const services = new Map([
+const services = new Map<string, Key<''>>([
   ['f1', 'fencer'],
   ['l1', 'lock'],
   ['s1', 'storage'],
 ]);
 
-export const firstPicture: FirstPicture<PartitionConfig, PartitionState> = {
+export const firstPicture: FirstPictureOf<PartitionConfig, PartitionState, { settings: typeof own; id: Id }> = {
   slug: 'network-partition',
   pace: 400,
   model: { create: startPartition },
@@ -67,6 +67,6 @@ export const firstPicture: FirstPicture<PartitionConfig, PartitionState> = {
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.nodes.keys()],
-  defaultName: (id, text) => (services.has(id) ? text(`network-partition.${services.get(id)}`) : id),
+  defaultName: (id, text) => (services.has(id) ? text(`network-partition.${services.get(id)!}`) : id),
   strings: firstWords,
 };

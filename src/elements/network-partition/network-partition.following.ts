@@ -1,10 +1,10 @@
 /** Labels for `follow`: messages, each client's last write, and each node's discarded writes or suspicions. */
 import type { Message } from '../../models/network-partition/messages.ts';
-import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
+import type { PartitionNode } from '../../models/network-partition/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { shows } from '../../story/picture/layers.ts';
-import type { PartitionMoment } from './network-partition.picture.ts';
+import type { PartitionMoment } from './network-partition.types.ts';
 
 function label(message: Message, { text }: PartitionMoment): string | undefined {
   if (message.kind === 'client-request')
@@ -44,7 +44,7 @@ function nodeAnswer(moment: PartitionMoment, { id: node, up, volatile }: Partiti
   return [{ node, text: text('network-partition.follow.silent', { names }), outcome: 'warn' }];
 }
 
-export const following: Following<PartitionState, Message> = {
+export const following: Following<PartitionMoment, Message> = {
   label,
   answers: (moment) => [
     ...[...moment.state.clients.keys()].flatMap((id) => clientAnswer(moment, id)),

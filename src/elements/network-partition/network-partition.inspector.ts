@@ -2,16 +2,16 @@
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import { findEnvelope, isCut } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/network-partition/messages.ts';
-import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
+import type { PartitionNode } from '../../models/network-partition/state.ts';
 import { lockView, nodeView, tilesOf } from '../../models/network-partition/views.ts';
-import type { Inspection, Moment } from '../../story/concept.ts';
+import type { Inspection } from '../../story/concept.ts';
 import { kindOf } from './message-sentence.ts';
-import { roleOf, sideName } from './network-partition.picture.ts';
+import { roleIdOf, roleOf, sideName } from './network-partition.picture.ts';
+import type { NetworkPartitionAction } from '../../models/network-partition/actions.ts';
+import type { Key, PartitionMoment } from './network-partition.types.ts';
 
 type Field = Inspection['fields'][number];
-type PartitionMoment = Moment<PartitionState>;
-
-export function inspect(moment: PartitionMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: PartitionMoment, kind: string, id: string): Inspection<NetworkPartitionAction> | null {
   const { state } = moment;
   switch (kind) {
     case 'message': {
@@ -32,18 +32,18 @@ export function inspect(moment: PartitionMoment, kind: string, id: string): Insp
 
 const labelled =
   ({ text }: Pick<PartitionMoment, 'text'>) =>
-  (key: string, value: string | number): Field => ({
+  (key: Key<'column.'>, value: string | number): Field => ({
     label: text(`network-partition.column.${key}`),
     value: String(value),
   });
 
-function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection {
+function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection<NetworkPartitionAction> {
   const { state, text, name, nowUs } = moment;
   const view = nodeView(state, node, nowUs);
   const field = labelled(moment);
   const role = roleOf(node);
   return {
-    title: `${name(node.id)} · ${view.fencedBy !== null ? text('network-partition.fenced') : text(role === 'acting-primary' ? 'role.primary' : `role.${role}`)}`,
+    title: `${name(node.id)} · ${view.fencedBy !== null ? text('network-partition.fenced') : text(roleIdOf(role))}`,
     fields: [
       field('side', view.side < 0 ? '–' : sideName(view.side)),
       ...(view.epoch === 0
@@ -74,7 +74,7 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection {
             'write',
             ...(node.volatile.role === 'primary'
               ? []
-              : [state.config.policy === 'fencing-token' ? 'acquire' : 'promote']),
+              : ([state.config.policy === 'fencing-token' ? 'acquire' : 'promote'] as const)),
             'fence',
             'freeze',
             'crash',
@@ -85,7 +85,7 @@ function inspectNode(moment: PartitionMoment, node: PartitionNode): Inspection {
   };
 }
 
-function inspectClient(moment: PartitionMoment, id: string): Inspection {
+function inspectClient(moment: PartitionMoment, id: string): Inspection<NetworkPartitionAction> {
   const { state, text, name } = moment;
   const { home, target, outstanding } = state.clients.get(id)!;
   const { accepted, refused, unanswered, withoutServiceUs } = state.stats.sides.get(id)!;
@@ -105,12 +105,12 @@ function inspectClient(moment: PartitionMoment, id: string): Inspection {
   };
 }
 
-function inspectService(moment: PartitionMoment, id: string): Inspection | null {
+function inspectService(moment: PartitionMoment, id: string): Inspection<NetworkPartitionAction> | null {
   const { state, text, name, nowUs } = moment;
   const field = labelled(moment);
   const lock = lockView(state, nowUs);
   const up = (is: boolean): Field => field('state', text(is ? 'network-partition.up' : 'role.crashed'));
-  const verbs = (is: boolean): readonly string[] => (is ? ['crash'] : ['recover']);
+  const verbs = (is: boolean): readonly NetworkPartitionAction[] => (is ? ['crash'] : ['recover']);
   if (id === 'f1')
     return { title: text('network-partition.fencer'), fields: [up(state.fencer.up)], actions: verbs(state.fencer.up) };
   if (lock === null) return null;
@@ -134,7 +134,10 @@ function inspectService(moment: PartitionMoment, id: string): Inspection | null 
     : null;
 }
 
-function inspectMessage(moment: PartitionMoment, { message, dueUs, reason }: Envelope<Message>): Inspection {
+function inspectMessage(
+  moment: PartitionMoment,
+  { message, dueUs, reason }: Envelope<Message>,
+): Inspection<NetworkPartitionAction> {
   const { text, name, nowUs } = moment;
   const field = labelled(moment);
   const write = 'write' in message ? message.write : null;
@@ -160,7 +163,7 @@ function inspectMessage(moment: PartitionMoment, { message, dueUs, reason }: Env
 }
 
 /** An id such as `n1:n3:2` identifies version `n3:2` on node `n1`. */
-function inspectVersion(moment: PartitionMoment, id: string): Inspection | null {
+function inspectVersion(moment: PartitionMoment, id: string): Inspection<NetworkPartitionAction> | null {
   const { state, text, name } = moment;
   const at = id.indexOf(':');
   const node = state.nodes.get(id.slice(0, at));
@@ -187,7 +190,7 @@ function inspectVersion(moment: PartitionMoment, id: string): Inspection | null 
   };
 }
 
-function inspectLink(moment: PartitionMoment, id: string): Inspection | null {
+function inspectLink(moment: PartitionMoment, id: string): Inspection<NetworkPartitionAction> | null {
   const { state, text, name } = moment;
   const [from = '', to = ''] = id.split(/[->]/);
   const known = (end: string): boolean => state.nodes.has(end) || state.clients.has(end);

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './network-partition.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Nodes that act as primary now. */
   primaries: 'name',
   /** The client on this side of the partition. */
@@ -24,4 +25,4 @@ export const measures = {
   lostUpdates: 'count',
   /** Highest fencing token that storage has seen. */
   highestToken: 'count',
-} as const satisfies Measures;
+});

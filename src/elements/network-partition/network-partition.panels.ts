@@ -4,11 +4,12 @@ import { readouts } from '../../models/network-partition/readouts.ts';
 import type { PartitionState } from '../../models/network-partition/state.ts';
 import type { VersionTile } from '../../models/network-partition/views.ts';
 import { nodeView, tilesOf } from '../../models/network-partition/views.ts';
-import type { Card, Moment, Table } from '../../story/concept.ts';
+import type { Card, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
-import { roleOf, sideName } from './network-partition.picture.ts';
+import { roleIdOf, roleOf, sideName } from './network-partition.picture.ts';
 import { facts } from './network-partition.words.ts';
 import { keyShown } from './tiles.ts';
+import type { PartitionMoment } from './network-partition.types.ts';
 
 export { captions } from './network-partition.captions.ts';
 export { inspect } from './network-partition.inspector.ts';
@@ -23,7 +24,7 @@ function versionsAnywhere(state: PartitionState, key: string): readonly VersionT
 }
 
 /** Compares the vector clocks of two versions. */
-function clockCard({ state, text }: Moment<PartitionState>): readonly Card[] {
+function clockCard({ state, text }: PartitionMoment): readonly Card[] {
   const key = state.config.policy === 'fencing-token' ? null : keyShown(state);
   const [a, b] = key === null ? [] : versionsAnywhere(state, key).slice(-2);
   if (a === undefined || b === undefined) return [];
@@ -38,7 +39,7 @@ function clockCard({ state, text }: Moment<PartitionState>): readonly Card[] {
   ];
 }
 
-export function cards(moment: Moment<PartitionState>): readonly Card[] {
+export function cards(moment: PartitionMoment): readonly Card[] {
   const { state, text } = moment;
   const { sides } = readouts(state);
   const clocks = clockCard(moment);
@@ -78,11 +79,11 @@ export function cards(moment: Moment<PartitionState>): readonly Card[] {
   ];
 }
 
-export function table(moment: Moment<PartitionState>): Table {
+export function table(moment: PartitionMoment): Table {
   const { state, text, name, nowUs } = moment;
   return {
     caption: text('network-partition.table'),
-    columns: ['node', 'side', 'state', 'epoch', 'suspects', 'holds', 'clock'].map((column) =>
+    columns: (['node', 'side', 'state', 'epoch', 'suspects', 'holds', 'clock'] as const).map((column) =>
       text(`network-partition.column.${column}`),
     ),
     rows: [...state.nodes.values()].map((node) => {
@@ -90,9 +91,7 @@ export function table(moment: Moment<PartitionState>): Table {
       return [
         name(node.id),
         view.side < 0 ? '–' : sideName(view.side),
-        view.fencedBy !== null
-          ? text('network-partition.fenced')
-          : text(roleOf(node) === 'acting-primary' ? 'role.primary' : `role.${roleOf(node)}`),
+        view.fencedBy !== null ? text('network-partition.fenced') : text(roleIdOf(roleOf(node))),
         view.epoch === 0 ? '–' : text('{epoch}', { epoch: view.epoch }),
         view.suspects.map(name).join(text.comma) || '–',
         view.tiles.map(({ key, value }) => `${key}=${value}`).join(text.comma) || '–',

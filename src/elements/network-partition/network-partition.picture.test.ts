@@ -7,7 +7,6 @@ import { partitionScenarios } from '../../models/network-partition/scenarios.ts'
 import type { PartitionState } from '../../models/network-partition/state.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords } from '../../story/languages/en/network-partition.ts';
 import { layoutOf } from './layout.ts';
@@ -15,6 +14,7 @@ import { cards, inspect, table } from './network-partition.panels.ts';
 import { drawPartition } from './network-partition.picture.ts';
 import { sentence } from './network-partition.words.ts';
 import { stripOf } from './tiles.ts';
+import type { PartitionMoment } from './network-partition.types.ts';
 
 type Run = Timeline<PartitionConfig, PartitionState>;
 const ms = 1000;
@@ -32,7 +32,7 @@ function run(untilMs: number, name = 'default', settings: PartitionSettings = {}
   return made;
 }
 
-function moment(made: Run, more: Partial<Moment<PartitionState>> = {}): Moment<PartitionState> {
+function moment(made: Run, more: Partial<PartitionMoment> = {}): PartitionMoment {
   const { state, nowUs } = made;
   return {
     state,
@@ -48,7 +48,7 @@ function moment(made: Run, more: Partial<Moment<PartitionState>> = {}): Moment<P
   };
 }
 
-function pictureOf(made: Run, more: Partial<Moment<PartitionState>> = {}): Picture {
+function pictureOf(made: Run, more: Partial<PartitionMoment> = {}): Picture {
   const builder = new PictureBuilder();
   drawPartition(moment(made, more), builder);
   return builder.picture();

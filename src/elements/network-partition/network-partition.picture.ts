@@ -6,7 +6,6 @@ import { nodeView } from '../../models/network-partition/views.ts';
 import { splitPlate } from '../../scene/kits/split-plate.ts';
 import { versionTiles } from '../../scene/kits/version-tiles.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { closeLayoutOf, crossing, layoutOf, sidesNow } from './layout.ts';
@@ -17,10 +16,12 @@ import { keyShown, stripOf } from './tiles.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
 import type { Version } from '../../scene/kits/version-tiles.ts';
 import { withNames } from '../../story/text/node-names.ts';
+import type { Id, PartitionMoment } from './network-partition.types.ts';
 
-export type PartitionMoment = Moment<PartitionState>;
+export const roleIdOf = (role: ReturnType<typeof roleOf>): Id =>
+  role === 'acting-primary' ? 'role.primary' : `role.${role}`;
 
-export function roleOf({ up, frozen, volatile }: PartitionNode): Role {
+export function roleOf({ up, frozen, volatile }: PartitionNode): 'crashed' | 'frozen' | 'acting-primary' | 'replica' {
   if (!up) return 'crashed';
   if (frozen) return 'frozen';
   return volatile.role === 'primary' ? 'acting-primary' : 'replica';
@@ -143,7 +144,7 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
       ? text('network-partition.fenced')
       : volatile.role === 'candidate' && role === 'replica'
         ? text('role.candidate')
-        : text(role === 'acting-primary' ? 'role.primary' : `role.${role}`);
+        : text(roleIdOf(roleOf(node)));
   const epoch = text(state.config.policy === 'fencing-token' ? 'network-partition.token' : 'network-partition.epoch', {
     epoch: volatile.epoch,
   });

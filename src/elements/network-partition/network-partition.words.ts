@@ -6,15 +6,14 @@ import { canAccept, readouts as readoutsOf } from '../../models/network-partitio
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { primariesOf } from '../../models/network-partition/state.ts';
 import { tilesOf } from '../../models/network-partition/views.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { keyShown } from './tiles.ts';
-
-export type PartitionWords = Pick<Moment<PartitionState>, 'state' | 'nowUs' | 'name' | 'text' | 'last'>;
+import type { Key, PartitionMoment } from './network-partition.types.ts';
 
 const nodesOf = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];
 
-export function facts({ state, text }: PartitionWords): readonly Fact[] {
+export function facts({ state, text }: PartitionMoment): readonly Fact[] {
   const { conflicts, lostUpdates, tokensRefused } = state.stats;
   const primaries = primariesOf(state).length;
   return [
@@ -40,7 +39,7 @@ export function facts({ state, text }: PartitionWords): readonly Fact[] {
 }
 
 /** The sentence for `fencing-token`: which node holds the lock, and which wrongly believes it does. */
-function tokenSentence({ state, text, name, nowUs }: PartitionWords): Sentence {
+function tokenSentence({ state, text, name, nowUs }: PartitionMoment): Sentence {
   const { lock, storage } = state;
   const stale = nodesOf(state).find(
     ({ up, volatile }) => up && volatile.role === 'primary' && volatile.epoch < lock.token,
@@ -67,7 +66,7 @@ function tokenSentence({ state, text, name, nowUs }: PartitionWords): Sentence {
 }
 
 /** The sentence for a split brain: several nodes accept writes because the old primary never stepped down. */
-function splitSentence({ state, text, name }: PartitionWords, able: readonly PartitionNode[]): Sentence {
+function splitSentence({ state, text, name }: PartitionMoment, able: readonly PartitionNode[]): Sentence {
   const [old, young] = [...able].sort((a, b) => a.volatile.epoch - b.volatile.epoch);
   const isSilence =
     young!.volatile.suspects.has(old!.id) &&
@@ -90,9 +89,13 @@ function canReach({ nodes, network }: PartitionState, from: string, to: string):
 }
 
 /** The sentence for a single primary that not every node follows. */
-function partedSentence(moment: PartitionWords, running: readonly PartitionNode[], one: PartitionNode): Sentence {
+function partedSentence(
+  moment: PartitionMoment,
+  running: readonly PartitionNode[],
+  one: PartitionNode,
+  policy: Key<'one-side-rest.'>,
+): Sentence {
   const { state, text, name } = moment;
-  const { policy } = state.config;
   const away = running.filter(({ id }) => isCut(state.network, one.id, id) || isCut(state.network, id, one.id));
   const isRule =
     away.length === 0 || (policy === 'dual-primary' && away.some(({ volatile }) => volatile.primary !== one.id));
@@ -115,7 +118,7 @@ function countGone(state: PartitionState): number {
 }
 
 /** The sentence for lost writes, with the cause of the latest loss. */
-function lostSentence({ text, last }: PartitionWords, count: number): Sentence {
+function lostSentence({ text, last }: PartitionMoment, count: number): Sentence {
   const wiped = last?.('fault.wipe');
   const merged = last?.('partition.merge');
   const isWiped = Number(wiped?.data['lost'] ?? 0) > 0 && (wiped?.seq ?? 0) > (merged?.seq ?? -1);
@@ -128,7 +131,7 @@ function lostSentence({ text, last }: PartitionWords, count: number): Sentence {
 }
 
 /** The sentence for a healed network, describing what the partition left behind. Null if nothing. */
-function healedSentence(moment: PartitionWords, running: readonly PartitionNode[]): Sentence | null {
+function healedSentence(moment: PartitionMoment, running: readonly PartitionNode[]): Sentence | null {
   const { state, text, last } = moment;
   const key = keyShown(state);
   const isAllThere = state.stats.lostUpdates === 0 && state.witness.wiped === 0;
@@ -150,7 +153,7 @@ function healedSentence(moment: PartitionWords, running: readonly PartitionNode[
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: PartitionWords): Sentence {
+export function sentence(moment: PartitionMoment): Sentence {
   const { state, text, name } = moment;
   const { policy, detectTimeoutUs } = state.config;
   const nodes = nodesOf(state);
@@ -184,7 +187,9 @@ export function sentence(moment: PartitionWords): Sentence {
   if (one === undefined)
     return {
       strong: text('network-partition.nobody'),
-      rest: text(`network-partition.${policy === 'quorum' ? 'nobody-rest' : 'whole-rest'}.${policy}`),
+      rest: text(
+        policy === 'quorum' ? 'network-partition.nobody-rest.quorum' : `network-partition.whole-rest.${policy}`,
+      ),
     };
   const healed = isCutNow ? null : healedSentence(moment, running);
   if (healed !== null) return healed;
@@ -194,20 +199,20 @@ export function sentence(moment: PartitionWords): Sentence {
         strong: text('network-partition.whole', { name: name(one.id) }),
         rest: text(`network-partition.whole-rest.${policy}`),
       }
-    : partedSentence(moment, running, one);
+    : partedSentence(moment, running, one, policy);
 }
 
 /**
  * `primaries` (ids that currently act as primary), `sides` (per client: `client`, `home`, `accepted`, `refused`,
  * `unanswered`, `withoutService` in ms, `served`), `conflicts`, `lostUpdates`, `highestToken`; null = none.
  */
-export function readouts({ state }: PartitionWords) {
+export function readouts({ state }: PartitionMoment) {
   const { primaries, sides, ...rest } = readoutsOf(state);
   return { ...rest, primaries: [...primaries], sides: sides.map((side) => ({ ...side })) };
 }
 
 /** The violations that an author can name in `expect`. */
-export function verdicts({ state, text }: PartitionWords): readonly Breach[] {
+export function verdicts({ state, text }: PartitionMoment): readonly Breach[] {
   const { conflicts, lostUpdates } = state.stats;
   const able = nodesOf(state)
     .filter((node) => canAccept(state, node))

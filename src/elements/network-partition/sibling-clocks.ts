@@ -1,13 +1,12 @@
-import type { PartitionState } from '../../models/network-partition/state.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import type { Layout } from './layout.ts';
 import { stripOf } from './tiles.ts';
 import { withNames } from '../../story/text/node-names.ts';
+import type { PartitionMoment } from './network-partition.types.ts';
 
 /** The vector clocks of concurrent versions, side by side at the front of the plate so that they can be compared. */
 export function drawSiblingClocks(
-  { state, tall, name }: Moment<PartitionState>,
+  { state, tall, name }: PartitionMoment,
   { plate }: Layout,
   key: string,
   picture: PictureBuilder,

@@ -2,9 +2,7 @@ import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { until } from '../../../test/until.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/observability.ts';
 import { DsObservability } from './ds-observability.ts';
-import { concept } from './observability.concept.ts';
 
 describeFigure('ds-observability', DsObservability, { labels: 'route:4' });
 
@@ -122,14 +120,5 @@ describe('ds-observability', () => {
     assert.match(await read('{"resourceSpans":[]}'), /the file contains no spans; using the attributes instead$/);
     element!.seek(1200);
     assert.deepEqual(element!.readouts['alerts'], ['HighLatency']);
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label])
-        assert.ok(!key.startsWith('observability.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

@@ -6,13 +6,11 @@ import { nestedSpans, rootCauseOf } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
 import { tray } from '../../scene/kits/tray.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { roleOfLog } from './lanes.ts';
 import type { Layout } from './layout.ts';
 import { shortId } from './short-id.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
-
-type ObservingMoment = Moment<ObservabilityState>;
+import type { ObservingMoment } from './observability.types.ts';
 
 /** The histogram buckets that are shown: nearly all requests take between 25 ms and 2.5 s. */
 export const BUCKETS = { first: 3, last: 11 } as const;

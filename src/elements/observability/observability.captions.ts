@@ -5,7 +5,7 @@ import { productOf } from '../../models/observability/series.ts';
 import type { AlertName, ObservabilityState, Service } from '../../models/observability/state.ts';
 import { rootCauseOf } from '../../models/observability/views.ts';
 import { followedIn } from './lanes.ts';
-import type { ObservingMoment } from './observability.words.ts';
+import type { Id, ObservingMoment } from './observability.types.ts';
 
 type Holds = (moment: ObservingMoment) => boolean;
 
@@ -37,7 +37,7 @@ const leadsToLog =
     return culprit?.error === error && followed!.logs.some(({ spanId }) => spanId === culprit.spanId);
   };
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'observability.note.three-signals': ({ state }) =>
     collects(state) && state.config.sampling === 1 && state.config.tailSampling === 'none',
   'observability.note.tail': (moment) => {

@@ -3,7 +3,7 @@ import { observabilityExports } from '../../models/observability/exporters/expor
 import { observability } from '../../models/observability/model.ts';
 import type { ObservabilityConfig, ObservabilityState } from '../../models/observability/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/observability.ts';
@@ -11,12 +11,20 @@ import { firstPicture } from './observability.first-picture.ts';
 import { facts, readouts, sentence } from './observability.words.ts';
 import { shortId } from './short-id.ts';
 import { following } from './observability.following.ts';
+import type { ObservabilityAction } from '../../models/observability/actions.ts';
+import type { settings } from '../../models/observability/settings.ts';
+import type { Id, Key, ObservingMoment } from './observability.types.ts';
 
-const asState = (state: unknown): ObservabilityState => state as ObservabilityState;
-const isCutNow = (state: unknown): boolean =>
-  asState(state).network.groups !== null || asState(state).network.cutLinks.size > 0;
-const isUnwell = (state: unknown): boolean => {
-  const { services, collector } = asState(state);
+type Own = ConceptOf<
+  ObservabilityConfig,
+  ObservabilityState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: ObservabilityAction; id: Id }
+>;
+
+const isCutNow = (state: ObservabilityState): boolean =>
+  state.network.groups !== null || state.network.cutLinks.size > 0;
+const isUnwell = (state: ObservabilityState): boolean => {
+  const { services, collector } = state;
   return (
     !collector.up ||
     collector.slow !== 1 ||
@@ -26,7 +34,7 @@ const isUnwell = (state: unknown): boolean => {
   );
 };
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'slow',
     label: 'action.slow',
@@ -53,22 +61,20 @@ const actions: readonly ActionSpec[] = [
   },
   {
     action: 'set',
-    label: 'observability.sample-less',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'observability.sample-less',
       args: { name: 'sampling', value: 0.1 },
-      when: (state) => asState(state).config.sampling === 1,
+      when: (state) => state.config.sampling === 1,
     },
   },
   {
     action: 'set',
-    label: 'observability.sample-all',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'observability.sample-all',
       args: { name: 'sampling', value: 1 },
-      when: (state) => asState(state).config.sampling < 1,
+      when: (state) => state.config.sampling < 1,
     },
   },
   { action: 'fail', label: 'observability.fail', needs: 'node' },
@@ -86,9 +92,11 @@ const short = (field: string, value: string): string =>
 const percent = (share: unknown): { readonly share?: number } =>
   typeof share === 'number' ? { share: Math.round(share * 100) } : {};
 
-const say = eventSentences('observability', {
+const say = eventSentences<Id>('observability', {
   word: (field, value, { event, text }) =>
-    event.type === 'obs.alert' && field === 'name' ? text(`observability.alert.${value}`) : short(field, value),
+    event.type === 'obs.alert' && field === 'name'
+      ? text(`observability.alert.${value as Key<'alert.'>}`)
+      : short(field, value),
   more: ({
     event: {
       data: { share, start, end },
@@ -107,7 +115,7 @@ const latest =
     return handling ? { [id]: handling.context[id] } : null;
   };
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<ObservabilityState, ObservabilityAction, Id>>([
   [
     'obs.span',
     {
@@ -135,9 +143,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say, ['crash'], ['slow']),
 ]);
 
-function legend({
-  text,
-}: Moment<ObservabilityState>): ReturnType<Concept<ObservabilityConfig, ObservabilityState>['legend']> {
+function legend({ text }: ObservingMoment): ReturnType<Own['legend']> {
   return (['service', 'collector', 'log', 'metric', 'span'] as const).map((role) => ({
     role,
     labelled: role !== 'service',
@@ -145,7 +151,7 @@ function legend({
   }));
 }
 
-export const concept: Concept<ObservabilityConfig, ObservabilityState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],

@@ -11,25 +11,25 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/observability/settings.ts';
-import type { liveWords } from '../../story/languages/en/observability.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
 import { followedIn } from './lanes.ts';
 import { drawObserving } from './observability.picture.ts';
+import type { ObservingMoment, Id } from './observability.types.ts';
 
 const usual = serviceNames(own.services.fallback);
 
 /** Validates services and labels. Each combination of label values is a separate series, so their number is capped. */
-function reconcile({ labels, services }: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile({ labels, services }: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const wanted = labelsOf(String(labels));
   const names = serviceNames(String(services));
-  const found: Adjustment<keyof typeof liveWords>[] = [];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
   if ((parseList(String(services)).value?.length ?? 0) < names.length)
-    found.push({ name: 'services', used: names.join(','), reason: 'observability.error.too-few-services' });
+    found.push({ name: 'services' as const, used: names.join(','), reason: 'observability.error.too-few-services' });
   if (wanted.length < pieces(String(labels)).length)
     found.push({
-      name: 'labels',
+      name: 'labels' as const,
       used: capped(wanted)
         .map(({ name, values }) => `${name}:${values}`)
         .join(','),
@@ -37,7 +37,7 @@ function reconcile({ labels, services }: SettingValues): readonly Adjustment<key
     });
   else if (productOf(wanted) > productLimit)
     found.push({
-      name: 'labels',
+      name: 'labels' as const,
       used: capped(wanted)
         .map(({ name, values }) => `${name}:${values}`)
         .join(','),
@@ -47,7 +47,7 @@ function reconcile({ labels, services }: SettingValues): readonly Adjustment<key
 }
 
 /** The service count, and whether the followed trace was slow or failed. */
-export function subtitle({ state, text }: Pick<Moment<ObservabilityState>, 'state' | 'text'>): string {
+export function subtitle({ state, text }: Pick<ObservingMoment, 'state' | 'text'>): string {
   const followed = followedIn(state, null);
   const diagnosis = followed?.trace && diagnose(followed.trace.spans);
   return text(
@@ -61,7 +61,7 @@ export function subtitle({ state, text }: Pick<Moment<ObservabilityState>, 'stat
   );
 }
 
-export const firstPicture: FirstPicture<ObservabilityConfig, ObservabilityState> = {
+export const firstPicture: FirstPictureOf<ObservabilityConfig, ObservabilityState, { settings: typeof own; id: Id }> = {
   slug: 'observability',
   pace: 50,
   model: { create: startObserving },

@@ -1,8 +1,8 @@
 /** Labels for `follow`: calls and the last request's outcome. Per-service timings are left to the signals. */
-import type { Message, ObservabilityState } from '../../models/observability/state.ts';
+import type { Message } from '../../models/observability/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest, statusWords } from '../../story/picture/answers.ts';
-import type { ObservingMoment } from './observability.picture.ts';
+import type { ObservingMoment } from './observability.types.ts';
 
 const entry = 's1';
 
@@ -21,4 +21,4 @@ function answers(moment: ObservingMoment): readonly Answer[] {
     : [{ node: entry, text: moment.text('follow.error'), outcome: 'fail' }];
 }
 
-export const following: Following<ObservabilityState, Message> = { label, answers };
+export const following: Following<ObservingMoment, Message> = { label, answers };

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './observability.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Number of services. */
   services: 'count',
   /** Rate at which the collector processed log lines over the last second. */
@@ -54,4 +55,4 @@ export const measures = {
   batchesRefused: 'count',
   /** Spans and log lines that a service or the collector discarded. A batch that was not acknowledged may still have arrived. */
   dropped: 'count',
-} as const satisfies Measures;
+});

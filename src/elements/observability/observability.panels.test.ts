@@ -1,12 +1,12 @@
 import { assert } from '../../../test/assert.ts';
-import type { ObservabilityState } from '../../models/observability/state.ts';
 import { play, scenarioSystem } from '../../models/observability/testing.ts';
-import type { Card, Moment } from '../../story/concept.ts';
+import type { Card } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords } from '../../story/languages/en/observability.ts';
 import { cards, inspect, strings, table } from './observability.panels.ts';
+import type { ObservingMoment } from './observability.types.ts';
 
-function momentOf(scenario: string, ms: number): Moment<ObservabilityState> {
+function momentOf(scenario: string, ms: number): ObservingMoment {
   for (const each of [firstWords, liveWords, strings]) addStrings('en', each);
   const run = scenarioSystem(scenario);
   const state = play(run, ms);

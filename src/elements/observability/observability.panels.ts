@@ -20,8 +20,9 @@ import { BUCKETS, exemplarBucket, waterfallOf } from './findings.ts';
 import { followedIn } from './lanes.ts';
 import { roleOf } from './observability.picture.ts';
 import { inMs, percent } from './observability.words.ts';
-import type { ObservingMoment } from './observability.words.ts';
 import { shortId } from './short-id.ts';
+import type { ObservabilityAction } from '../../models/observability/actions.ts';
+import type { Key, ObservingMoment } from './observability.types.ts';
 
 export { captions } from './observability.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/observability.ts';
@@ -163,7 +164,7 @@ function stateOf({ text }: ObservingMoment, service: Service): string {
 
 export function table(moment: ObservingMoment): Table {
   const { state, name, text } = moment;
-  const columns = ['service', 'state', 'active', 'answered', 'errors', 'mean', 'series'];
+  const columns = ['service', 'state', 'active', 'answered', 'errors', 'mean', 'series'] as const;
   return {
     caption: text('observability.table'),
     columns: columns.map((column) => text(`observability.column.${column}`)),
@@ -190,10 +191,10 @@ export function table(moment: ObservingMoment): Table {
 
 const fieldsOf = (
   text: ObservingMoment['text'],
-  values: { readonly [column: string]: string | number },
+  values: { readonly [column in Key<'column.'>]?: string | number },
 ): readonly Field[] =>
   Object.entries(values).map(([column, value]) => ({
-    label: text(`observability.column.${column}`),
+    label: text(`observability.column.${column as Key<'column.'>}`),
     value: typeof value === 'number' ? text('{value}', { value }) : value,
   }));
 
@@ -201,7 +202,7 @@ export function inspect(
   moment: ObservingMoment,
   kind: 'node' | 'link' | 'message' | 'entry',
   id: string,
-): Inspection | null {
+): Inspection<ObservabilityAction> | null {
   const { state } = moment;
   if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
@@ -213,7 +214,7 @@ export function inspect(
 }
 
 /** Lists a trace's spans with their total and self time. */
-function inspectTrace({ state, name, text }: ObservingMoment, id: string): Inspection | null {
+function inspectTrace({ state, name, text }: ObservingMoment, id: string): Inspection<ObservabilityAction> | null {
   const trace = state.stores.traces.get(id.replace(/^trace:/, ''));
   if (trace === undefined) return null;
   const { spans } = trace;
@@ -233,7 +234,7 @@ function inspectTrace({ state, name, text }: ObservingMoment, id: string): Inspe
   };
 }
 
-function inspectService(moment: ObservingMoment, service: Service): Inspection {
+function inspectService(moment: ObservingMoment, service: Service): Inspection<ObservabilityAction> {
   const { name, text } = moment;
   const { id, number, up, frozen, sdk, strips, failShare, slow } = service;
   const mean = sdk.histogram.count === 0 ? null : sdk.histogram.sumUs / sdk.histogram.count / 1000;
@@ -258,14 +259,14 @@ function inspectService(moment: ObservingMoment, service: Service): Inspection {
             'crash',
             'fail',
             'slow',
-            ...(number === 1 || strips ? [] : ['strip-context']),
+            ...(number === 1 || strips ? [] : (['strip-context'] as const)),
             'freeze',
-            ...(ails ? ['recover'] : []),
+            ...(ails ? (['recover'] as const) : []),
           ],
   };
 }
 
-function inspectCollector(moment: ObservingMoment): Inspection {
+function inspectCollector(moment: ObservingMoment): Inspection<ObservabilityAction> {
   const { state, nowUs, name, text } = moment;
   const { up, frozen, pending } = state.collector;
   const read = observabilityReadouts(state, nowUs);
@@ -286,11 +287,14 @@ function inspectCollector(moment: ObservingMoment): Inspection {
       ? ['recover']
       : frozen
         ? ['thaw', 'crash']
-        : ['crash', 'slow', 'freeze', ...(state.collector.slow === 1 ? [] : ['recover'])],
+        : ['crash', 'slow', 'freeze', ...(state.collector.slow === 1 ? [] : (['recover'] as const))],
   };
 }
 
-function fieldsOfMessage({ text }: ObservingMoment, message: Message): { readonly [column: string]: string | number } {
+function fieldsOfMessage(
+  { text }: ObservingMoment,
+  message: Message,
+): { readonly [column in Key<'column.'>]?: string | number } {
   switch (message.kind) {
     case 'call':
       return { request: message.request, traceparent: message.traceparent ?? text('observability.none') };
@@ -311,7 +315,7 @@ function fieldsOfMessage({ text }: ObservingMoment, message: Message): { readonl
   }
 }
 
-function inspectMessage(moment: ObservingMoment, id: string): Inspection | null {
+function inspectMessage(moment: ObservingMoment, id: string): Inspection<ObservabilityAction> | null {
   const { state, name, text } = moment;
   const envelope = state.network.inFlight.get(id.split('/')[0]!) ?? state.network.lost.find((lost) => lost.id === id);
   if (envelope === undefined) return null;
@@ -324,7 +328,7 @@ function inspectMessage(moment: ObservingMoment, id: string): Inspection | null 
   };
 }
 
-function inspectLink({ state, name, text }: ObservingMoment, id: string): Inspection | null {
+function inspectLink({ state, name, text }: ObservingMoment, id: string): Inspection<ObservabilityAction> | null {
   const [from = '', to = ''] = id.split(/[->]/);
   if (!state.services.has(from) || !state.services.has(to)) return null;
   return {

@@ -1,20 +1,19 @@
 import { assert } from '../../../test/assert.ts';
-import type { ObservabilityState } from '../../models/observability/state.ts';
 import { play, scenarioSystem, systemOf } from '../../models/observability/testing.ts';
 import type { Observed } from '../../models/observability/testing.ts';
 import { callersOf } from '../../models/observability/topology.ts';
 import { rootCauseOf } from '../../models/observability/views.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
 import { subtitle } from './observability.first-picture.ts';
 import { followedIn, placedIn } from './lanes.ts';
 import { layoutOf } from './layout.ts';
 import { drawObserving } from './observability.picture.ts';
+import type { ObservingMoment } from './observability.types.ts';
 
-function pictureOf(run: Observed, more: Partial<Moment<ObservabilityState>> = {}): Picture {
+function pictureOf(run: Observed, more: Partial<ObservingMoment> = {}): Picture {
   addStrings('en', firstWords);
   const builder = new PictureBuilder();
   drawObserving(

@@ -2,11 +2,10 @@
 import { isCut } from '../../models/kernel/network-state.ts';
 import { progressOf } from '../../models/kernel/progress.ts';
 import { collectorId } from '../../models/observability/state.ts';
-import type { Batch, Message, ObservabilityState, Service, Span } from '../../models/observability/state.ts';
+import type { Batch, Message, Service, Span } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
 import { activeAt, activeSeries, rootCauseOf } from '../../models/observability/views.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
 import { drawLatency, drawLogLine, drawWaterfall } from './findings.ts';
@@ -16,8 +15,7 @@ import { layoutOf, stackedLayoutOf } from './layout.ts';
 import type { LaneForm, Layout } from './layout.ts';
 import { shortId } from './short-id.ts';
 import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
-
-export type ObservingMoment = Moment<ObservabilityState>;
+import type { ObservingMoment } from './observability.types.ts';
 
 export function drawObserving(moment: ObservingMoment, picture: PictureBuilder): void {
   const { state, tall, text } = moment;
@@ -56,7 +54,7 @@ export function drawObserving(moment: ObservingMoment, picture: PictureBuilder):
 
 const placeOf = (layout: Layout, id: string): Floor => layout.places.get(id) ?? layout.collector;
 
-export const roleOf = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>): Role =>
+export const roleOf = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>): 'crashed' | 'frozen' | 'service' =>
   !up ? 'crashed' : frozen ? 'frozen' : 'service';
 
 /** A short description of a service's fault, or null if there is none. */

@@ -3,14 +3,13 @@ import { observabilityReadouts, overdueRequests, plainReadouts } from '../../mod
 import { windowUs } from '../../models/observability/alerts.ts';
 import { diagnose } from '../../models/observability/diagnosis.ts';
 import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
-import type { ObservabilityState, Span } from '../../models/observability/state.ts';
+import type { Span } from '../../models/observability/state.ts';
 import type { Column } from '../../models/observability/views.ts';
 import { foldedServiceOf, requestsIn } from '../../models/observability/span-tree.ts';
-import type { Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Fact, Sentence } from '../../story/concept.ts';
 import { followedIn } from './lanes.ts';
 import { shortId } from './short-id.ts';
-
-export type ObservingMoment = Pick<Moment<ObservabilityState>, 'state' | 'nowUs' | 'name' | 'text' | 'selected'>;
+import type { ObservingMoment, SentenceKey } from './observability.types.ts';
 
 /** Formats ms, such as `62 ms`, or a dash if unknown. */
 export const inMs = (ms: number | null, { text }: Pick<ObservingMoment, 'text'>): string =>
@@ -41,7 +40,7 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
 /** The sentence for a fault in the services or the collector. */
 function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence | null {
   const { collector, stats, services } = state;
-  const say = (key: string, values: { readonly [name: string]: string | number } = {}): Sentence => ({
+  const say = (key: SentenceKey, values: { readonly [name: string]: string | number } = {}): Sentence => ({
     strong: text(`observability.${key}`, values),
     rest: text(`observability.${key}-rest`, values),
   });
@@ -61,7 +60,7 @@ function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence 
 function signalSentence(moment: ObservingMoment): Sentence | null {
   const { state, nowUs, text } = moment;
   const read = observabilityReadouts(state, nowUs);
-  const say = (key: string, values: { readonly [name: string]: string | number }): Sentence => ({
+  const say = (key: SentenceKey, values: { readonly [name: string]: string | number }): Sentence => ({
     strong: text(`observability.${key}`, values),
     rest: text(`observability.${key}-rest`, values),
   });

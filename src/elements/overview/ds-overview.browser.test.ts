@@ -1,9 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { until } from '../../../test/until.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/overview.ts';
 import { DsOverview } from './ds-overview.ts';
-import { concept } from './overview.concept.ts';
 
 describeFigure('ds-overview', DsOverview);
 
@@ -60,13 +58,5 @@ describe('ds-overview', () => {
       return Math.abs(ends[0] + ends[1] - 2 * left - width) < 60 && nodes.every((box) => box.bottom < top + height);
     };
     await until(inTheMiddle, 'as far from the left as from the right');
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label]) assert.ok(!key.startsWith('overview.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

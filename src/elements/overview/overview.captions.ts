@@ -2,9 +2,9 @@
 import type { OverviewState } from '../../models/overview/state.ts';
 import { regionOf } from '../../models/overview/topology.ts';
 import { readoutsOf } from '../../models/overview/readouts.ts';
-import type { OverviewMoment } from './overview.words.ts';
 import { isCut } from './overview.picture.ts';
 import { shareWithoutOwner } from './overview.words.ts';
+import type { Id, OverviewMoment } from './overview.types.ts';
 
 type Holds = (moment: OverviewMoment) => boolean;
 
@@ -28,7 +28,7 @@ function fallenTogether(state: OverviewState): number {
 const isServing = (state: OverviewState): boolean =>
   state.upCount > 0 && state.stats.failed === 0 && !isCut(state) && shareWithoutOwner(state) === 0;
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'overview.note.connected': ({ state }) => isServing(state),
   'overview.note.failing': ({ state, nowUs }) => state.stats.crashes > 0 && readoutsOf(state, nowUs).allUp < 0.2,
   'overview.note.served': ({ state }) => isServing(state) && state.config.replicas > 1,

@@ -5,22 +5,30 @@ import type { OverviewConfig } from '../../models/overview/config.ts';
 import { overview } from '../../models/overview/model.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
 import { isCut } from './overview.picture.ts';
 import { opening } from './opening.ts';
 import { firstPicture } from './overview.first-picture.ts';
 import { facts, readouts, sentence } from './overview.words.ts';
+import type { OverviewAction } from '../../models/overview/actions.ts';
+import type { settings } from '../../models/overview/settings.ts';
+import type { Id, Key, OverviewMoment } from './overview.types.ts';
+import type { EventSentence } from '../../story/text/event-sentence.ts';
 
-const asState = (state: unknown): OverviewState => state as OverviewState;
+type Own = ConceptOf<
+  OverviewConfig,
+  OverviewState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: OverviewAction; id: Id }
+>;
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'crash',
     label: 'action.crash',
     needs: 'node',
-    verb: { label: 'overview.crash-one', target: 'random', icon: 'bolt', when: (state) => asState(state).upCount > 0 },
+    verb: { label: 'overview.crash-one', target: 'random', icon: 'bolt', when: (state) => state.upCount > 0 },
   },
   {
     action: 'fail-region',
@@ -30,7 +38,7 @@ const actions: readonly ActionSpec[] = [
       label: 'overview.fail-region',
       args: { region: 1 },
       icon: 'bolt',
-      when: (state) => asState(state).upCount > 0,
+      when: (state) => state.upCount > 0,
     },
   },
   {
@@ -40,14 +48,14 @@ const actions: readonly ActionSpec[] = [
     verb: {
       label: 'overview.recover-all',
       icon: 'heal',
-      when: (state) => asState(state).upCount < asState(state).config.nodes,
+      when: (state) => state.upCount < state.config.nodes,
     },
   },
   {
     action: 'heal',
     label: 'action.heal',
     needs: 'nothing',
-    verb: { label: 'overview.heal', icon: 'heal', when: (state) => isCut(asState(state)) },
+    verb: { label: 'overview.heal', icon: 'heal', when: (state) => isCut(state) },
   },
   { action: 'cut', label: 'action.cut', needs: 'groups' },
   { action: 'request', label: 'overview.request', needs: 'nothing' },
@@ -55,10 +63,8 @@ const actions: readonly ActionSpec[] = [
   ...faultActions('freeze', 'thaw', 'slow', 'drop', 'delay'),
 ];
 
-type Say = NonNullable<EventSpec['say']>;
-
-function say(key: string | ((event: ModelEvent) => string)): Say {
-  return (event: ModelEvent, text: Translate, name: (id: string) => string) => {
+function say(key: Key<'say.'> | ((event: ModelEvent) => Key<'say.'>)): EventSentence<Id> {
+  return (event: ModelEvent, text: Translate<Id>, name: (id: string) => string) => {
     const { by, factor, id, message } = event.data;
     const values = {
       node: event.node ? name(event.node) : '',
@@ -71,7 +77,7 @@ function say(key: string | ((event: ModelEvent) => string)): Say {
   };
 }
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<OverviewState, OverviewAction, Id>>([
   ['overview.crash', { milestone: true, tick: 'fail', say: say('crash') }],
   ['overview.recover', { say: say('recover') }],
   ['overview.suspect', { say: say(({ data }) => (data['wrong'] === true ? 'suspect-wrong' : 'suspect')) }],
@@ -80,7 +86,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say, ['crash', 'recover']),
 ]);
 
-function legend({ text }: Moment<OverviewState>): ReturnType<Concept<OverviewConfig, OverviewState>['legend']> {
+function legend({ text }: OverviewMoment): ReturnType<Own['legend']> {
   return [
     { role: 'server', label: text('overview.legend.up') },
     { role: 'crashed', label: text('overview.legend.down') },
@@ -89,7 +95,7 @@ function legend({ text }: Moment<OverviewState>): ReturnType<Concept<OverviewCon
   ];
 }
 
-export const concept: Concept<OverviewConfig, OverviewState> = {
+export const concept: Own = {
   ...firstPicture,
 
   // The first picture has no messages in flight, so it omits these marks.

@@ -9,38 +9,38 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/overview/settings.ts';
-import type { liveWords } from '../../story/languages/en/overview.ts';
 import { firstWords } from '../../story/languages/en/overview.ts';
 import { drawOverview } from './overview.picture.ts';
+import type { OverviewMoment, Id } from './overview.types.ts';
 
 /** Caps `degree` at the number of other nodes, and `replicas` at the node count. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { nodes, degree, replicas } = overviewConfig(settings);
   return [
-    ...(degree < Number(settings['degree'])
+    ...(degree < settings.degree
       ? [
           {
-            name: 'degree',
+            name: 'degree' as const,
             used: degree,
             reason: 'overview.error.too-many-neighbours' as const,
             values: { nodes, most: nodes - 1 },
           },
         ]
       : []),
-    ...(replicas < Number(settings['replicas'])
-      ? [{ name: 'replicas', used: replicas, reason: 'overview.error.node-count' as const, values: { nodes } }]
+    ...(replicas < settings.replicas
+      ? [{ name: 'replicas' as const, used: replicas, reason: 'overview.error.node-count' as const, values: { nodes } }]
       : []),
   ];
 }
 
-function subtitle({ state, text }: Pick<Moment<OverviewState>, 'state' | 'text'>): string {
+function subtitle({ state, text }: Pick<OverviewMoment, 'state' | 'text'>): string {
   const { nodes, regions } = state.config;
   return text(regions === 1 ? 'overview.subtitle-one' : 'overview.subtitle', { nodes, regions });
 }
 
-export const firstPicture: FirstPicture<OverviewConfig, OverviewState> = {
+export const firstPicture: FirstPictureOf<OverviewConfig, OverviewState, { settings: typeof own; id: Id }> = {
   slug: 'overview',
   pace: 1000,
   model: { create: (config, world) => startOverview(config, world) },

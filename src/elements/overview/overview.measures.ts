@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './overview.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Machines that are running. */
   nodesUp: 'count',
   /** Measured fraction of time that machines were up. */
@@ -26,4 +27,4 @@ export const measures = {
   suspicions: 'count',
   /** Number of times that a running machine was suspected. */
   wrongSuspicions: 'count',
-} as const satisfies Measures;
+});

@@ -1,12 +1,12 @@
 /** The overview's cards, table and inspector. Lazy-loaded after the first render. */
 import { readoutsOf, regionsOf } from '../../models/overview/readouts.ts';
-import type { OverviewState } from '../../models/overview/state.ts';
 import { idOf, numberOf, regionOf } from '../../models/overview/topology.ts';
-import type { Card, Inspection, Moment, Table } from '../../story/concept.ts';
+import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { islandOf, islands, nodesOf } from './islands.ts';
 import { statusOf } from './overview.picture.ts';
 import { facts, percent } from './overview.words.ts';
-import type { OverviewMoment } from './overview.words.ts';
+import type { OverviewAction } from '../../models/overview/actions.ts';
+import type { Key, OverviewMoment } from './overview.types.ts';
 
 export { captions } from './overview.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/overview.ts';
@@ -38,7 +38,9 @@ export function table({ state, text, name }: OverviewMoment): Table {
   const { nodes, regions } = state.config;
   return {
     caption: text('overview.table'),
-    columns: ['machine', 'state', 'region', 'island', 'suspected'].map((column) => text(`overview.column.${column}`)),
+    columns: (['machine', 'state', 'region', 'island', 'suspected'] as const).map((column) =>
+      text(`overview.column.${column}`),
+    ),
     rows: Array.from({ length: nodes }, (_, node) => [
       name(idOf(node)),
       text(`overview.standing.${statusOf(state, node)}`),
@@ -50,10 +52,10 @@ export function table({ state, text, name }: OverviewMoment): Table {
 }
 
 /** Returns null if the toolbars are hidden, because a click then navigates to the chapter. */
-export function inspect(moment: Moment<OverviewState>, kind: string, id: string): Inspection | null {
+export function inspect(moment: OverviewMoment, kind: string, id: string): Inspection<OverviewAction> | null {
   const { state, text, name, settings } = moment;
   if (settings['noControls'] === true) return null;
-  const field = (key: string, value: string | number): Inspection['fields'][number] => ({
+  const field = (key: Key<'column.'>, value: string | number): Inspection['fields'][number] => ({
     label: text(`overview.column.${key}`),
     value: String(value),
   });
@@ -62,7 +64,7 @@ export function inspect(moment: Moment<OverviewState>, kind: string, id: string)
     const mine = nodesOf(at, state.config.nodes);
     const up = mine.filter((node) => state.up[node] === 1).length;
     return {
-      title: text(`overview.island.${id}`),
+      title: text(`overview.island.${islands[at]!.slug}`),
       fields: [field('up', text('overview.region-value', { up, nodes: mine.length }))],
       actions: [],
     };

@@ -7,12 +7,12 @@ import { cable, island } from '../../scene/kits/island.ts';
 import type { Floor, NodeMark, PictureBuilder } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { TOKEN } from '../../scene/shapes.ts';
-import type { Moment } from '../../story/concept.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Layout } from './islands.ts';
 import { islandOf, islands, layoutOf, MOST_DRAWN, nodesOf } from './islands.ts';
 import type { Machine } from './miniatures.ts';
 import { drawMiniature } from './miniatures.ts';
+import type { OverviewMoment } from './overview.types.ts';
 
 /** How long a heartbeat's pulse lasts, in µs. */
 const PULSE_US = 420_000;
@@ -22,10 +22,10 @@ export const isEachDrawn = (state: OverviewState): boolean => state.config.nodes
 
 export const isCut = ({ network }: OverviewState): boolean => network.groups !== null || network.cutLinks.size > 0;
 
-export const layoutFor = ({ tall, settings }: Moment<OverviewState>): Layout =>
+export const layoutFor = ({ tall, settings }: OverviewMoment): Layout =>
   layoutOf(tall, settings['noControls'] !== true);
 
-export function drawOverview(moment: Moment<OverviewState>, picture: PictureBuilder): void {
+export function drawOverview(moment: OverviewMoment, picture: PictureBuilder): void {
   const layout = layoutFor(moment);
   picture.plate({ shape: 'rectangle', width: layout.width, depth: layout.depth, radius: 1, dots: false, hidden: true });
   drawCables(moment, picture, layout);
@@ -35,11 +35,7 @@ export function drawOverview(moment: Moment<OverviewState>, picture: PictureBuil
 }
 
 /** A cable shows a light while a request travels along it. */
-function drawCables(
-  { state, nowUs }: Moment<OverviewState>,
-  picture: PictureBuilder,
-  { cables, places }: Layout,
-): void {
+function drawCables({ state, nowUs }: OverviewMoment, picture: PictureBuilder, { cables, places }: Layout): void {
   const hops = [...state.network.inFlight.values()]
     .filter(({ lostUs }) => lostUs === null)
     .map((envelope) => ({
@@ -63,7 +59,7 @@ function drawCables(
 
 /** Draws requests as small balls. If machines are only shown as a count, the cable lights are enough. */
 function drawRequests(
-  moment: Moment<OverviewState>,
+  moment: OverviewMoment,
   picture: PictureBuilder,
   { places }: Layout,
   spots: ReadonlyMap<number, Floor>,
@@ -91,7 +87,7 @@ function drawRequests(
 }
 
 function drawIsland(
-  moment: Moment<OverviewState>,
+  moment: OverviewMoment,
   picture: PictureBuilder,
   at: number,
   { places, small }: Layout,
@@ -168,7 +164,7 @@ function drawNode(picture: PictureBuilder, machine: Machine, spoken: string, mor
  * Draws a selectable machine. A ring expands from it on each heartbeat, and a dashed ring means that it is suspected.
  */
 function drawMachine(
-  { state, nowUs, name, text, selected }: Moment<OverviewState>,
+  { state, nowUs, name, text, selected }: OverviewMoment,
   picture: PictureBuilder,
   node: number,
   machine: Machine,

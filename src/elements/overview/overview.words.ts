@@ -3,10 +3,9 @@ import { readoutsOf, regionsOf } from '../../models/overview/readouts.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { isRunning } from '../../models/overview/state.ts';
 import { ownersOf } from '../../models/overview/topology.ts';
-import type { Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Fact, Sentence } from '../../story/concept.ts';
 import { isCut } from './overview.picture.ts';
-
-export type OverviewMoment = Pick<Moment<OverviewState>, 'state' | 'nowUs' | 'name' | 'text'>;
+import type { OverviewMoment } from './overview.types.ts';
 
 /** Formats a fraction, such as `98.4%`, or a dash if unknown. */
 export const percent = ({ text }: Pick<OverviewMoment, 'text'>, share: number | null): string =>

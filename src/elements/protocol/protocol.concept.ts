@@ -9,7 +9,8 @@ import { canRun } from '../../models/protocol/own-actions.ts';
 import { configOf, maxNodes } from '../../models/protocol/settings.ts';
 import { isRunning, presentIn } from '../../models/protocol/state.ts';
 import type { ProtocolConfig, ProtocolState } from '../../models/protocol/state.ts';
-import type { ActionSpec, Card, Concept, Fact } from '../../story/concept.ts';
+import type { ListedAction } from '../../story/action-spec.ts';
+import type { Card, Concept, Fact } from '../../story/concept.ts';
 import { viewCommands } from '../../story/markup/commands.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import type { SearchSpace } from '../../story/search/space.ts';
@@ -23,12 +24,12 @@ import { inspect, table } from './protocol.panels.ts';
 import { draw, layers, marks } from './protocol.picture.ts';
 import { notationOf } from './protocol.sequence.ts';
 import { events, factsOf, measuresOf, mistakes, readoutsOf, sentence, verdicts } from './protocol.words.ts';
+import type { StringId } from '../../story/languages/words.ts';
 
-const membersOf = (state: unknown) => presentIn(state as ProtocolState);
-const isAnyRunning = (state: unknown): boolean => membersOf(state).some(isRunning);
-const isAnyDown = (state: unknown): boolean => membersOf(state).some(({ up }) => !up);
+const isAnyRunning = (state: ProtocolState): boolean => presentIn(state).some(isRunning);
+const isAnyDown = (state: ProtocolState): boolean => presentIn(state).some(({ up }) => !up);
 
-const faults: readonly ActionSpec[] = [
+const faults: readonly ListedAction<ProtocolState>[] = [
   {
     action: 'recover',
     label: 'action.recover',
@@ -46,21 +47,22 @@ const faults: readonly ActionSpec[] = [
   ...faultActions('freeze', 'thaw', 'slow', 'drop', 'delay'),
 ];
 
-function actionsOf(protocol: Protocol): ActionSpec[] {
-  const own = [...protocol.commands].map((action): ActionSpec => {
-    const label = titleOf(action);
-    const when = (state: unknown): boolean => membersOf(state).some((member) => canRun(protocol, member, action));
+function actionsOf(protocol: Protocol): ListedAction<ProtocolState>[] {
+  const own = [...protocol.commands].map((action): ListedAction<ProtocolState> => {
+    // A label that is no id is shown as it is.
+    const label = titleOf(action) as StringId;
+    const when = (state: ProtocolState): boolean => presentIn(state).some((member) => canRun(protocol, member, action));
     return { action, label, needs: 'node', verb: { label, icon: 'plus', when } };
   });
   const handles = (name: 'onJoin' | 'onLeave'): boolean =>
     [...protocol.roles.values()].some(({ behavior }) => behavior[name]);
-  const hasRoom = (state: unknown): boolean => membersOf(state).length < maxNodes;
-  const join: ActionSpec = { action: 'join', label: 'protocol.join', needs: 'nothing' };
-  const optional: ActionSpec[] = [
+  const hasRoom = (state: ProtocolState): boolean => presentIn(state).length < maxNodes;
+  const join: ListedAction<ProtocolState> = { action: 'join', label: 'protocol.join', needs: 'nothing' };
+  const optional: ListedAction<ProtocolState>[] = [
     ...(handles('onJoin') ? [{ ...join, verb: { label: join.label, icon: 'plus', when: hasRoom } } as const] : []),
     ...(handles('onLeave') ? [{ action: 'leave', label: 'protocol.leave', needs: 'node' } as const] : []),
   ];
-  const rare: ActionSpec[] = [
+  const rare: ListedAction<ProtocolState>[] = [
     ...faultActions('skew'),
     { action: 'duplicate', label: 'protocol.duplicate', needs: 'message' },
   ];

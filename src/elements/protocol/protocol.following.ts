@@ -1,10 +1,11 @@
 /** What `follow` adds to a protocol's picture: the label of each message, and each node's latest operation. */
 import { describeOperation } from '../../models/protocol/history.ts';
-import type { Packet, ProtocolState } from '../../models/protocol/state.ts';
+import type { Packet } from '../../models/protocol/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { withNames } from '../../story/text/node-names.ts';
+import type { ProtocolMoment } from './appearance.ts';
 
-export const following: Following<ProtocolState, Packet> = {
+export const following: Following<ProtocolMoment, Packet> = {
   label: ({ label, background }, { name }) => (background ? undefined : withNames(label, name)),
   answers: ({ state: { history = [], members }, name }) =>
     [...new Map(history.map((operation) => [operation.node, operation])).values()]

@@ -9,6 +9,7 @@ import { formatTime } from '../../story/text/format.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import { describePacket, statusOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
+import type { KeyIn, StringId } from '../../story/languages/words.ts';
 
 type Field = Inspection['fields'][number];
 
@@ -40,7 +41,7 @@ function shownData({ definition }: Protocol, { label, arrows = [], id }: Member,
     const meaning = color && definition.legend?.[color];
     return withNames(meaning && meaning.toLowerCase() !== own.toLowerCase() ? `${own} (${meaning})`.trim() : own, name);
   };
-  const list = (key: string, items: readonly string[] = []): Field[] =>
+  const list = (key: KeyIn<StringId, 'protocol.'>, items: readonly string[] = []): Field[] =>
     items.length > 0 ? [{ label: text(`protocol.${key}`), value: items.join(text.comma) }] : [];
   const linked = arrows.map((arrow) =>
     `${arrow.from === id ? `→ ${name(arrow.to)}` : `← ${name(arrow.from)}`} ${said(arrow)}`.trim(),

@@ -16,6 +16,8 @@ import type { Measures, Unit } from '../../story/text/measures.ts';
 import { titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 import { withNames } from '../../story/text/node-names.ts';
+import type { IdsOf } from '../../story/languages/words.ts';
+import type * as english from '../../story/languages/en/protocol.ts';
 
 const unitOf: Readonly<Record<Readout['unit'], Unit>> = {
   count: 'count',
@@ -108,7 +110,7 @@ export const verdicts = ({ state, text, name }: ProtocolMoment): Breach[] =>
     message: withNames(violation.text, name).replace(/[.。]$/, '') || text('protocol.violated'),
   }));
 
-const say = eventSentences('protocol', {
+const say = eventSentences<IdsOf<typeof english>>('protocol', {
   word: (field, value, { name }) => (/^(action|invariant)$/.test(field) ? titleOf(value) : withNames(value, name)),
 });
 

@@ -6,7 +6,7 @@ import { shows } from '../../story/picture/layers.ts';
 import { lanesOf } from './lanes.ts';
 import type { Layout } from './layout.ts';
 import { placeOf } from './raft-cluster.picture.ts';
-import type { RaftMoment } from './raft-cluster.picture.ts';
+import type { RaftMoment } from './raft-cluster.types.ts';
 
 /** In world units. The empty entry that starts a term is a thin divider, so that it is not mistaken for a write. */
 const size = { log: 3.9, divider: 0.12, letter: 0.25, gap: 0.06, depth: 0.56 } as const;

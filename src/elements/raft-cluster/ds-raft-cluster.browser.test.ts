@@ -1,7 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, panelWords } from '../../story/languages/en/raft-cluster.ts';
 import { DsRaftCluster } from './ds-raft-cluster.ts';
 import { concept } from './raft-cluster.concept.ts';
 
@@ -68,17 +67,8 @@ describe('ds-raft-cluster', () => {
     assert.equal(element.act('heal').ok, false);
   });
 
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label])
-        assert.ok(!key.startsWith('raft-cluster.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
-  });
-
   it('declares its fault actions, and can delay or drop a message in flight', () => {
-    const known = new Set(concept.actions.map(({ action }) => action));
+    const known = new Set<string>(concept.actions.map(({ action }) => action));
     element = make({ time: '396ms' });
     element.seek(396);
     for (const name of [

@@ -6,12 +6,12 @@ import { cracksBetween, crossing } from '../../scene/cracks.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
-import type { RaftMoment } from './raft-cluster.picture.ts';
 import { drawLanes, drawSystem, placeOf, showsClient } from './raft-cluster.picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import { follows, shows } from '../../story/picture/layers.ts';
 import { drawCommands } from './commands.picture.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
+import type { RaftMoment } from './raft-cluster.types.ts';
 
 export function drawCluster(moment: RaftMoment, picture: PictureBuilder): void {
   const { groups } = moment.state.network;

@@ -1,17 +1,22 @@
 /** Message details for the inspector. */
-import type { ClusterState, Message } from '../../models/raft-cluster/cluster.ts';
+import type { Message } from '../../models/raft-cluster/cluster.ts';
 import type { Envelope } from '../../models/kernel/network-state.ts';
-import type { Inspection, Moment } from '../../story/concept.ts';
+import type { Inspection } from '../../story/concept.ts';
 import { kindOf } from './message-sentence.ts';
+import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
+import type { Key, RaftMoment } from './raft-cluster.types.ts';
 
-type Words = Pick<Moment<ClusterState>, 'text' | 'name' | 'nowUs'>;
+type Words = Pick<RaftMoment, 'text' | 'name' | 'nowUs'>;
 type Fields = { readonly label: string; readonly value: string }[];
 
 /** Lists a message's fields, and whether it will arrive or be lost. */
-export function inspectMessage(envelope: Envelope<Message>, words: Words): Inspection {
+export function inspectMessage(envelope: Envelope<Message>, words: Words): Inspection<RaftClusterAction> {
   const { message, dueUs, reason } = envelope;
   const { text, name, nowUs } = words;
-  const field = (key: string, value: string): Fields[number] => ({ label: text(`raft-cluster.field.${key}`), value });
+  const field = (key: Key<'field.'>, value: string): Fields[number] => ({
+    label: text(`raft-cluster.field.${key}`),
+    value,
+  });
   const ms = Math.max(0, Math.round((dueUs - nowUs) / 100) / 10);
   return {
     title: text(`raft-cluster.message.${kindOf(message)}`),
@@ -31,11 +36,14 @@ export function inspectMessage(envelope: Envelope<Message>, words: Words): Inspe
 }
 
 function contentOf(message: Message, { text }: Words): Fields {
-  const field = (key: string, value: string): Fields[number] => ({ label: text(`raft-cluster.field.${key}`), value });
+  const field = (key: Key<'field.'>, value: string): Fields[number] => ({
+    label: text(`raft-cluster.field.${key}`),
+    value,
+  });
   const entry = (index: number, term: number): string =>
     index === 0 ? text('raft-cluster.value.none') : text('raft-cluster.value.entry', { index, term });
   const yesNo = (is: boolean): string => text(is ? 'raft-cluster.value.yes' : 'raft-cluster.value.no');
-  const why = (reason: string | null): Fields =>
+  const why = (reason: Key<'reason.'> | null): Fields =>
     reason === null ? [] : [field('reason', text(`raft-cluster.reason.${reason}`))];
   switch (message.kind) {
     case 'request-vote':

@@ -3,11 +3,11 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { leaderOf, membershipNow, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
-import type { Moment } from '../../story/concept.ts';
 import { isDeposed } from './raft-cluster.picture.ts';
 import { canCommit, members, reachedBy } from './raft-cluster.words.ts';
+import type { Id, RaftMoment } from './raft-cluster.types.ts';
 
-type Sight = Pick<Moment<ClusterState>, 'state' | 'last'>;
+type Sight = Pick<RaftMoment, 'state' | 'last'>;
 type Holds = (moment: Sight) => boolean;
 
 const server = ({ members: all }: ClusterState, id: string): Member | undefined => all.get(id);
@@ -53,7 +53,7 @@ const isBack: Holds = ({ state, last }) => {
   return hasRole(state, id, 'follower') && leaderOf(state) !== null;
 };
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.waiting': ({ state }) =>
     leaderOf(state) === null && members(state).every(({ up, electionDeadlineUs }) => !up || electionDeadlineUs >= 0),
   'raft-cluster.note.election': ({ state }) => isFive(state),

@@ -6,7 +6,7 @@ import { raftCluster } from '../../models/raft-cluster/model.ts';
 import { haloMarks } from '../../scene/flat/halos.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { wallMarks } from '../../scene/flat/walls.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/raft-cluster.ts';
@@ -16,12 +16,19 @@ import { facts, readouts, sentence, verdicts } from './raft-cluster.words.ts';
 import { following } from './raft-cluster.following.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
+import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
+import type { settings } from '../../models/raft-cluster/settings.ts';
+import type { Id, Key, RaftMoment } from './raft-cluster.types.ts';
 
-const asCluster = (state: unknown): ClusterState => state as ClusterState;
-const isCut = (state: unknown): boolean =>
-  asCluster(state).network.groups !== null || asCluster(state).network.cutLinks.size > 0;
+type Own = ConceptOf<
+  ClusterConfig,
+  ClusterState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: RaftClusterAction; id: Id }
+>;
 
-const actions: readonly ActionSpec[] = [
+const isCut = (state: ClusterState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
+
+const actions: Own['actions'] = [
   {
     action: 'crash',
     label: 'action.crash',
@@ -30,7 +37,7 @@ const actions: readonly ActionSpec[] = [
       label: 'raft-cluster.crash-leader',
       target: 'leader',
       icon: 'bolt',
-      when: (state) => leaderOf(asCluster(state)) !== null,
+      when: (state) => leaderOf(state) !== null,
     },
   },
   {
@@ -39,7 +46,7 @@ const actions: readonly ActionSpec[] = [
     needs: 'node',
     verb: {
       label: 'raft-cluster.recover',
-      when: (state) => [...asCluster(state).members.values()].some(({ up }) => !up),
+      when: (state) => [...state.members.values()].some(({ up }) => !up),
     },
   },
   { action: 'heal', label: 'action.heal', needs: 'nothing', verb: { label: 'raft-cluster.heal', when: isCut } },
@@ -47,7 +54,7 @@ const actions: readonly ActionSpec[] = [
     action: 'cut',
     label: 'action.cut',
     needs: 'groups',
-    verb: { label: 'raft-cluster.cut', when: (state) => !isCut(state) && asCluster(state).members.size > 1 },
+    verb: { label: 'raft-cluster.cut', when: (state) => !isCut(state) && state.members.size > 1 },
   },
   { action: 'timeout', label: 'action.timeout', needs: 'node' },
   { action: 'transfer', label: 'raft-cluster.transfer', needs: 'node' },
@@ -66,8 +73,9 @@ const actions: readonly ActionSpec[] = [
   },
 ];
 
-const say = eventSentences('raft-cluster', {
-  word: (field, value, { text }) => (field === 'reason' ? text(`raft-cluster.reason.${value}`) : undefined),
+const say = eventSentences<Id>('raft-cluster', {
+  word: (field, value, { text }) =>
+    field === 'reason' ? text(`raft-cluster.reason.${value as Key<'reason.'>}`) : undefined,
   more: ({ event: { data }, name, text }) => ({
     names: String(data['voters'] ?? '')
       .split(',')
@@ -78,14 +86,14 @@ const say = eventSentences('raft-cluster', {
   }),
 });
 
-function clientSays({ data }: ModelEvent): string {
+function clientSays({ data }: ModelEvent): Key<'say.'> {
   const kind = data['op'] === 'read' ? 'read' : 'write';
   if (data['stale'] === true) return 'read-stale';
   const failure = data['failure'] ?? 'not-taken';
-  return `${kind}-${failure === 'not-taken' ? String(data['outcome']) : String(failure)}`;
+  return `${kind}-${failure === 'not-taken' ? String(data['outcome']) : String(failure)}` as Key<'say.'>;
 }
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<ClusterState, RaftClusterAction, Id>>([
   ['raft.timeout', { say: say('timeout') }],
   ['raft.pre-vote', { say: say('pre-vote') }],
   ['raft.candidate', { tick: 'candidate', say: say('candidate') }],
@@ -107,14 +115,14 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ['raft.commit', { milestone: true, say: say('commit') }],
   ['raft.apply', { say: say('apply') }],
   ['raft.transfer', { say: say('transfer') }],
-  ['raft.config', { tick: 'ok', say: say(({ data }) => `config-${String(data['phase'])}`) }],
+  ['raft.config', { tick: 'ok', say: say(({ data }) => `config-${data['phase'] as Key<'say.config-'>}`) }],
   ['raft.client', { answers: ['read', 'write'], say: say(clientSays) }],
   ['raft.snapshot', { say: say('snapshot') }],
   ...faultEvents(say, ['crash', 'recover', 'wipe', 'slow']),
   ['fault.skew', { say: say(({ data }) => (Number(data['by']) < 0 ? 'skew-back' : 'skew-ahead')) }],
 ]);
 
-function legend({ text }: Moment<ClusterState>): ReturnType<Concept<ClusterConfig, ClusterState>['legend']> {
+function legend({ text }: RaftMoment): ReturnType<Own['legend']> {
   return [
     { role: 'leader', label: text('role.leader'), labelled: true },
     { role: 'follower', label: text('role.follower'), labelled: true },
@@ -124,7 +132,7 @@ function legend({ text }: Moment<ClusterState>): ReturnType<Concept<ClusterConfi
   ];
 }
 
-export const concept: Concept<ClusterConfig, ClusterState> = {
+export const concept: Own = {
   ...firstPicture,
   draw: drawCluster,
   // The first picture has no messages in flight, so it omits these marks.

@@ -9,35 +9,35 @@ import { raftScenarios } from '../../models/raft-cluster/scenarios.ts';
 import { laneMarks } from '../../scene/flat/lanes.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/raft-cluster/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
-import type { liveWords } from '../../story/languages/en/raft-cluster.ts';
 import { firstWords } from '../../story/languages/en/raft-cluster.ts';
 import { drawSystem } from './raft-cluster.picture.ts';
+import type { RaftMoment, Id } from './raft-cluster.types.ts';
 
 /**
  * A heartbeat interval must be below the minimum election timeout, or half that timeout is used. Also validates
  * `partition`.
  */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const {
     heartbeatUs,
     electionTimeoutUs: [lowUs],
     partition,
   } = clusterConfig(settings);
-  const text = String(settings['partition'] ?? '');
+  const text = settings.partition;
   const ids = serverIds(settings);
-  const found: Adjustment<keyof typeof liveWords>[] = [];
+  const found: Adjustment<Id, keyof typeof own>[] = [];
   if (heartbeatUs >= lowUs)
     found.push({
-      name: 'heartbeat',
+      name: 'heartbeat' as const,
       used: lowUs / 2000,
       reason: 'raft-cluster.error.slow-heartbeat',
     });
   if (text !== '' && wholeSides(text, ids) === null)
     found.push({
-      name: 'partition',
+      name: 'partition' as const,
       used: groupsText(partition),
       reason: 'raft-cluster.error.invalid-partition',
       values: { servers: ids.length },
@@ -46,7 +46,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
 }
 
 /** The server count, and any learners, partition or crashes. */
-function subtitle({ state, text }: Pick<Moment<ClusterState>, 'state' | 'text'>): string {
+function subtitle({ state, text }: Pick<RaftMoment, 'state' | 'text'>): string {
   const servers = quorumNow(state).voters.length;
   const learners = state.members.size - servers;
   const even = servers % 2 === 0;
@@ -69,7 +69,7 @@ function subtitle({ state, text }: Pick<Moment<ClusterState>, 'state' | 'text'>)
     : size;
 }
 
-export const firstPicture: FirstPicture<ClusterConfig, ClusterState> = {
+export const firstPicture: FirstPictureOf<ClusterConfig, ClusterState, { settings: typeof own; id: Id }> = {
   slug: 'raft-cluster',
   pace: 25,
   model: { create: startCluster },

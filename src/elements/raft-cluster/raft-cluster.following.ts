@@ -1,16 +1,16 @@
 /** Labels for `follow`: the cluster's messages, votes and the client's last request. */
 import { clientId, quorumNow } from '../../models/raft-cluster/cluster.ts';
-import type { ClusterState, Member, Message } from '../../models/raft-cluster/cluster.ts';
+import type { Member, Message } from '../../models/raft-cluster/cluster.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
-import type { RaftMoment } from './raft-cluster.picture.ts';
+import type { Key, RaftMoment } from './raft-cluster.types.ts';
 
 const reasons: readonly unknown[] = ['older-term', 'already-voted', 'log-behind'];
 
 const refusal = ({ text }: RaftMoment, reason: unknown): string =>
   reasons.includes(reason)
-    ? text('follow.refused', { reason: text(`raft-cluster.follow.${String(reason)}`) })
+    ? text('follow.refused', { reason: text(`raft-cluster.follow.${reason as Key<'follow.'>}`) })
     : text('follow.refused-short');
 
 function label(message: Message, moment: RaftMoment): string | undefined {
@@ -91,4 +91,4 @@ function answers(moment: RaftMoment): readonly Answer[] {
   return client ? [{ ...client, node: clientId, side: 'above' }, ...servers] : servers;
 }
 
-export const following: Following<ClusterState, Message> = { label, answers };
+export const following: Following<RaftMoment, Message> = { label, answers };

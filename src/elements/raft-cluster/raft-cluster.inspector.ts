@@ -1,18 +1,19 @@
 /** Inspector details for a server, message, entry or link. */
 import { findEnvelope, inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
-import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
+import type { Member } from '../../models/raft-cluster/cluster.ts';
 import { quorumNow } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
 import type { RaftNode } from '../../models/raft-cluster/node.ts';
-import type { Inspection, Moment } from '../../story/concept.ts';
+import type { Inspection } from '../../story/concept.ts';
 import { lanesOf } from './lanes.ts';
 import { inspectMessage } from './messages.words.ts';
 import { isDeposed, roleOf } from './raft-cluster.picture.ts';
+import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
+import type { Key, RaftMoment } from './raft-cluster.types.ts';
 
-type RaftMoment = Pick<Moment<ClusterState>, 'state' | 'nowUs' | 'name' | 'text'>;
 type Field = Inspection['fields'][number];
 
-export function inspect(moment: RaftMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: RaftMoment, kind: string, id: string): Inspection<RaftClusterAction> | null {
   const { state } = moment;
   if (kind === 'node') {
     const member = state.members.get(id);
@@ -25,13 +26,13 @@ export function inspect(moment: RaftMoment, kind: string, id: string): Inspectio
   return kind === 'entry' ? inspectEntry(moment, id) : inspectLink(moment, id);
 }
 
-function inspectServer(moment: RaftMoment, member: Member): Inspection {
+function inspectServer(moment: RaftMoment, member: Member): Inspection<RaftClusterAction> {
   const { state, text, name } = moment;
   const { node, up, frozen } = member;
   const { id, durable, volatile } = node;
   const number = (value: number): string => text('{value}', { value });
-  const field = (key: string, value: string): Field => ({ label: text(`raft-cluster.field.${key}`), value });
-  const column = (key: string, value: string): Field => ({ label: text(`raft-cluster.column.${key}`), value });
+  const field = (key: Key<'field.'>, value: string): Field => ({ label: text(`raft-cluster.field.${key}`), value });
+  const column = (key: Key<'column.'>, value: string): Field => ({ label: text(`raft-cluster.column.${key}`), value });
   return {
     title: `${name(id)} · ${text(isDeposed(state, member) ? 'raft-cluster.deposed' : `role.${roleOf(member)}`)}`,
     fields: [
@@ -107,7 +108,7 @@ function waitingFields(
 }
 
 /** `n1:7` is entry 7 on server n1. */
-function inspectEntry({ state, text, name }: RaftMoment, id: string): Inspection | null {
+function inspectEntry({ state, text, name }: RaftMoment, id: string): Inspection<RaftClusterAction> | null {
   const [server = '', at = ''] = id.split(':');
   const member = state.members.get(server);
   const entry = member && entryAt(member.node.durable.log, Number(at));
@@ -144,7 +145,7 @@ function inspectEntry({ state, text, name }: RaftMoment, id: string): Inspection
   };
 }
 
-function inspectLink({ state, text, name }: RaftMoment, id: string): Inspection | null {
+function inspectLink({ state, text, name }: RaftMoment, id: string): Inspection<RaftClusterAction> | null {
   const [from = '', to = ''] = id.split(/[->]/);
   if (!state.members.has(from) || !state.members.has(to)) return null;
   const there = !isCut(state.network, from, to);

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './raft-cluster.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Current term. */
   term: 'count',
   /** Current leader. */
@@ -30,4 +31,4 @@ export const measures = {
   readsStale: 'count',
   /** Messages between servers for each committed entry. */
   messagesPerEntry: 'ratio',
-} as const satisfies Measures;
+});

@@ -6,7 +6,7 @@ import { lanesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
 import { isDeposed, roleOf } from './raft-cluster.picture.ts';
 import { facts, inMs, members, progress } from './raft-cluster.words.ts';
-import type { RaftMoment } from './raft-cluster.words.ts';
+import type { RaftMoment } from './raft-cluster.types.ts';
 
 export { captions } from './raft-cluster.captions.ts';
 export { inspect } from './raft-cluster.inspector.ts';
@@ -61,8 +61,8 @@ export function table({ state, text, name, nowUs }: RaftMoment): Table {
   const lanes = new Map(lanesOf(state, 7).map((lane) => [lane.member.node.id, lane]));
   return {
     caption: text('raft-cluster.table'),
-    columns: ['server', 'state', 'term', 'vote', 'entries', 'last-term', 'committed', 'timeout', 'log'].map((column) =>
-      text(`raft-cluster.column.${column}`),
+    columns: (['server', 'state', 'term', 'vote', 'entries', 'last-term', 'committed', 'timeout', 'log'] as const).map(
+      (column) => text(`raft-cluster.column.${column}`),
     ),
     rows: members(state).map((member) => {
       const {

@@ -7,19 +7,16 @@ import { raftCluster } from '../../models/raft-cluster/model.ts';
 import { raftScenarios } from '../../models/raft-cluster/scenarios.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { translator } from '../../story/text/strings.ts';
 import { firstShown } from './lanes.ts';
 import { layoutOf } from './layout.ts';
 import { cracksBetween, crossing } from '../../scene/cracks.ts';
 import { drawCluster } from './live.picture.ts';
+import type { RaftMoment } from './raft-cluster.types.ts';
 
 const ms = 1000;
 
-function moment(
-  run: Timeline<ClusterConfig, ClusterState>,
-  more: Partial<Moment<ClusterState>> = {},
-): Moment<ClusterState> {
+function moment(run: Timeline<ClusterConfig, ClusterState>, more: Partial<RaftMoment> = {}): RaftMoment {
   return {
     state: run.state,
     nowUs: run.nowUs,
@@ -33,7 +30,7 @@ function moment(
   };
 }
 
-function pictureOf(run: Timeline<ClusterConfig, ClusterState>, more: Partial<Moment<ClusterState>> = {}): Picture {
+function pictureOf(run: Timeline<ClusterConfig, ClusterState>, more: Partial<RaftMoment> = {}): Picture {
   const builder = new PictureBuilder();
   drawCluster(moment(run, more), builder);
   return builder.picture();

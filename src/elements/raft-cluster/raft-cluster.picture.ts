@@ -3,17 +3,19 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { clientId, leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
-import type { Floor, LinkMark, NodeMark, PictureBuilder, Role, Timer } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { Floor, LinkMark, NodeMark, PictureBuilder, Timer } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import { lanesOf } from './lanes.ts';
 import type { Layout } from './layout.ts';
 import { layoutOf } from './layout.ts';
 import { follows, isSparse, shows, showsNode } from '../../story/picture/layers.ts';
+import type { RaftMoment } from './raft-cluster.types.ts';
 
-export type RaftMoment = Moment<ClusterState>;
-
-export function roleOf({ node, up, frozen }: Member): Role {
+export function roleOf({
+  node,
+  up,
+  frozen,
+}: Member): 'crashed' | 'frozen' | 'learner' | 'follower' | 'candidate' | 'leader' {
   if (!up) return 'crashed';
   if (frozen) return 'frozen';
   const { voters, outgoing } = node.membership;

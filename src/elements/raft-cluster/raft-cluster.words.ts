@@ -6,11 +6,10 @@ import { termAt } from '../../models/raft-cluster/log.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import { jointVote } from '../../models/raft-cluster/quorum.ts';
 import { latencyQuantile } from '../../models/raft-cluster/stats.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { isDeposed, nextToTimeOut } from './raft-cluster.picture.ts';
-
-export type RaftMoment = Pick<Moment<ClusterState>, 'state' | 'nowUs' | 'name' | 'text'>;
+import type { RaftMoment } from './raft-cluster.types.ts';
 
 export const members = (state: ClusterState): readonly Member[] => [...state.members.values()];
 export const inMs = (us: number): number => Math.max(0, Math.round(us / 1000));

@@ -1,10 +1,8 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords } from '../../story/languages/en/replication.ts';
 import { DsReplication } from './ds-replication.ts';
 import { concept } from './replication.concept.ts';
-import { strings } from './panels.ts';
 
 describeFigure('ds-replication', DsReplication, { standbys: 'any 1' });
 
@@ -84,13 +82,5 @@ describe('ds-replication', () => {
     element = make();
     const refused = element.act('promote', 'p1');
     assert.ok(!refused.ok && /is the primary/.test(refused.reason));
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...strings }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label]) assert.ok(!key.startsWith('replication.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

@@ -1,13 +1,9 @@
 /** One-line descriptions of messages. */
 import type { Message } from '../../models/replication/messages.ts';
-import type { ReplicationState } from '../../models/replication/state.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { ReplicationMoment } from './replication.types.ts';
 
 /** The message's contents, sender and recipient. */
-export function messageSentence(
-  message: Message,
-  { text, name }: Pick<Moment<ReplicationState>, 'text' | 'name'>,
-): string {
+export function messageSentence(message: Message, { text, name }: Pick<ReplicationMoment, 'text' | 'name'>): string {
   return text('replication.message-spoken', {
     what: carried(message, text),
     from: name(message.from),
@@ -16,7 +12,7 @@ export function messageSentence(
 }
 
 /** `records 51–52`, `acknowledgement: flushed up to 50`. */
-export function carried(message: Message, text: Moment<ReplicationState>['text']): string {
+export function carried(message: Message, text: ReplicationMoment['text']): string {
   switch (message.kind) {
     case 'ship':
       return text(message.records.length === 1 ? 'replication.message.ship-one' : 'replication.message.ship', {

@@ -1,17 +1,14 @@
 /** Draws messages between servers as packets. */
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/replication/messages.ts';
-import type { ReplicationState } from '../../models/replication/state.ts';
 import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { crossing } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
 import { shows } from '../../story/picture/layers.ts';
-
-export type ReplicationMoment = Moment<ReplicationState>;
+import type { ReplicationMoment } from './replication.types.ts';
 
 /** Maximum full-size packets on a link. With more, they shrink and lose their trails so that each stays visible. */
 const ROOM = 6;

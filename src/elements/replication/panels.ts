@@ -1,12 +1,11 @@
 /** The panels for all modes. Lazy-loaded after the first render. */
 import { isPeers } from '../../models/replication/peers/state.ts';
-import type { PeerState } from '../../models/replication/peers/state.ts';
-import type { ReplicationState } from '../../models/replication/state.ts';
 import type { StrategyState } from '../../models/replication/strategies.ts';
 import type { Moment } from '../../story/concept.ts';
 import { byKind } from './kinds.ts';
 import * as peers from './peers.panels.ts';
 import * as log from './replication.panels.ts';
+import type { ReplicationMoment, PeersMoment } from './replication.types.ts';
 
 export { panelWords as strings } from '../../story/languages/en/replication.ts';
 
@@ -20,10 +19,10 @@ export const inspect = byKind(log.inspect, peers.inspect);
 export const captions: { readonly [text: string]: Holds<StrategyState> } = Object.fromEntries([
   ...Object.entries(log.captions).map(([text, holds]): [string, Holds<StrategyState>] => [
     text,
-    (moment) => !isPeers(moment.state) && holds(moment as Moment<ReplicationState>),
+    (moment) => !isPeers(moment.state) && holds(moment as ReplicationMoment),
   ]),
   ...Object.entries(peers.captions).map(([text, holds]): [string, Holds<StrategyState>] => [
     text,
-    (moment) => isPeers(moment.state) && holds(moment as Moment<PeerState>),
+    (moment) => isPeers(moment.state) && holds(moment as PeersMoment),
   ]),
 ]);

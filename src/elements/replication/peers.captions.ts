@@ -2,7 +2,7 @@
 import { behindOf, hintsOf } from '../../models/replication/peers/readouts.ts';
 import type { PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf } from '../../models/replication/peers/state.ts';
-import type { PeersMoment } from './peers.words.ts';
+import type { Id, PeersMoment } from './replication.types.ts';
 
 type Holds = (moment: Pick<PeersMoment, 'state' | 'last' | 'nowUs'>) => boolean;
 
@@ -15,7 +15,7 @@ const leads = ({ config }: PeerState): boolean => config.mode === 'multi-leader'
 const versions = (state: PeerState, id: string): number =>
   state.peers.has(id) ? copyOf(state.peers.get(id)!, 'x').length : 0;
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'replication.note.each-leads': ({ state }) => leads(state),
   'replication.note.both-write': ({ state }) => {
     const [one, other] = ['l1', 'l3'].map((id) => state.peers.get(id)?.store.get('x')?.[0]);

@@ -7,7 +7,8 @@ import { copyOf, keys } from '../../models/replication/peers/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { copyWords, messageOf, roleOfPeer } from './peers.picture.ts';
 import { facts } from './peers.words.ts';
-import type { PeersMoment } from './peers.words.ts';
+import type { ReplicationAction } from '../../models/replication/actions.ts';
+import type { PeersMoment } from './replication.types.ts';
 
 export { captions } from './peers.captions.ts';
 
@@ -55,7 +56,7 @@ export function table(moment: PeersMoment): Table {
   };
 }
 
-export function inspect(moment: PeersMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: PeersMoment, kind: string, id: string): Inspection<ReplicationAction> | null {
   const { state, name } = moment;
   // An id such as `r1:2` is a tile on that server.
   const peer = state.peers.get(kind === 'entry' ? (id.split(':')[0] ?? '') : id);
@@ -79,7 +80,7 @@ export function inspect(moment: PeersMoment, kind: string, id: string): Inspecti
 const isLinkCut = ({ network }: PeerState, from: string, to: string): boolean =>
   isCut(network, from, to) || isCut(network, to, from);
 
-function inspectPeer(moment: PeersMoment, peer: Peer): Inspection {
+function inspectPeer(moment: PeersMoment, peer: Peer): Inspection<ReplicationAction> {
   const { state, text, name } = moment;
   const versions = keys.flatMap((key) => copyOf(peer, key).map((version) => ({ key, version })));
   return {

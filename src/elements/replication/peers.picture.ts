@@ -4,15 +4,14 @@ import { behindOf, hintsOf } from '../../models/replication/peers/readouts.ts';
 import type { Peer, PeerMessage, PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf, keys } from '../../models/replication/peers/state.ts';
 import { offsetLane } from '../../scene/kits/offset-lane.ts';
-import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
+import type { PeersMoment } from './replication.types.ts';
 
-type PeersMoment = Moment<PeerState>;
 type Sight = Pick<PeersMoment, 'text' | 'name'>;
 
-export const roleOfPeer = ({ config }: PeerState, { up, frozen }: Peer): Role =>
+export const roleOfPeer = ({ config }: PeerState, { up, frozen }: Peer): 'crashed' | 'frozen' | 'primary' | 'replica' =>
   !up ? 'crashed' : frozen ? 'frozen' : config.mode === 'multi-leader' ? 'primary' : 'replica';
 
 /** `x=3`, or `x=3|4` for concurrent versions. */

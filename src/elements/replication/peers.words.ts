@@ -8,10 +8,9 @@ import {
 } from '../../models/replication/peers/readouts.ts';
 import type { Peer, PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf, runs } from '../../models/replication/peers/state.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
-
-export type PeersMoment = Pick<Moment<PeerState>, 'state' | 'nowUs' | 'name' | 'text' | 'last'>;
+import type { Key, PeersMoment } from './replication.types.ts';
 
 /** How long a lost write is reported, in simulated µs. */
 const LOSS_SHOWN_US = 1_000_000;
@@ -31,7 +30,7 @@ export function subtitle({ state, text }: Pick<PeersMoment, 'state' | 'text'>): 
 
 export function facts({ state, text }: PeersMoment): readonly Fact[] {
   const { conflicts, lostInAll, staleReads, reads, writeLatencyP50 } = peerReadouts(state);
-  const count = (key: string, value: number): Fact => ({
+  const count = (key: Key<''>, value: number): Fact => ({
     label: text(`replication.${key}`),
     value: text('{count}', { count: value }),
     ...(value > 0 ? { role: 'fail' as const } : {}),

@@ -4,8 +4,8 @@ import { degradesAtUs, ruleFor } from '../../models/replication/mode.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
 import { isSevered, standbysOf } from '../../models/replication/state.ts';
 import { divergent, isDeposed, lagNow, statusOf } from './lanes.ts';
-import type { ReplicationMoment } from './replication.words.ts';
 import { primaryOf } from './replication.words.ts';
+import type { Key, ReplicationMoment } from './replication.types.ts';
 
 type Holds = (moment: ReplicationMoment) => boolean;
 
@@ -33,7 +33,7 @@ const isUp = (state: ReplicationState, id: string): boolean => {
   return server !== undefined && isRunning(server);
 };
 
-const conditions: { readonly [note: string]: Holds } = {
+const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   async: ({ state }) => leads(state) && rule(state) === 'none',
   lagging: (moment) => isBehind(moment, 'r3'),
   crash: ({ state }) => !primaryOf(state).up && atRisk(state) > 0,

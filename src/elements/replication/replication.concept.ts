@@ -1,5 +1,5 @@
 /** Extends the replication first picture with the full model, its actions and its narration. */
-import type { Peer, PeerState } from '../../models/replication/peers/state.ts';
+import type { Peer } from '../../models/replication/peers/state.ts';
 import { isPeers } from '../../models/replication/peers/state.ts';
 import { nextPrimary } from '../../models/replication/readouts.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
@@ -8,7 +8,7 @@ import type { StrategyConfig, StrategyState } from '../../models/replication/str
 import { strategies, strategyConfig } from '../../models/replication/strategies.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { wallMarks } from '../../scene/flat/walls.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/replication.ts';
@@ -19,19 +19,31 @@ import * as peers from './peers.words.ts';
 import { firstPicture, subtitle } from './replication.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './replication.words.ts';
 import { following } from './replication.following.ts';
+import type { ReplicationAction } from '../../models/replication/actions.ts';
+import type { settings } from '../../models/replication/settings.ts';
+import type { Id, Key, PeersMoment, ReplicationMoment } from './replication.types.ts';
 
-const asState = (state: unknown): StrategyState => state as StrategyState;
-const isCut = (state: unknown): boolean =>
-  asState(state).network.groups !== null || asState(state).network.cutLinks.size > 0;
-const all = (state: unknown): readonly (Server | Peer)[] => {
-  const system = asState(state);
+type Own = ConceptOf<
+  StrategyConfig,
+  StrategyState,
+  {
+    settings: typeof settings;
+    readouts: ReturnType<typeof readouts | typeof peers.readouts>;
+    action: ReplicationAction;
+    id: Id;
+  }
+>;
+
+const isCut = (state: StrategyState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
+const all = (state: StrategyState): readonly (Server | Peer)[] => {
+  const system = state;
   return [...(isPeers(system) ? system.peers : system.servers).values()];
 };
 /** Wraps a predicate so that it is false unless the system is in a single-primary mode. */
 const singlePrimaryOnly =
   (holds: (state: ReplicationState) => boolean) =>
-  (state: unknown): boolean => {
-    const system = asState(state);
+  (state: StrategyState): boolean => {
+    const system = state;
     return !isPeers(system) && holds(system);
   };
 const hasPrimary = singlePrimaryOnly((state) => currentPrimary(state) !== null);
@@ -41,18 +53,17 @@ const mustRejoin = singlePrimaryOnly((state) =>
 const canPromote = singlePrimaryOnly((state) => currentPrimary(state) === null && nextPrimary(state) !== null);
 
 /** An action that switches the mode. */
-const modeVerb = (mode: string): ActionSpec => ({
+const modeVerb = (mode: Key<'go.'>): Own['actions'][number] => ({
   action: 'set',
-  label: `replication.go.${mode}`,
-  needs: 'message',
+  appears: 'bar',
   verb: {
     label: `replication.go.${mode}`,
     args: { name: 'mode', value: mode },
-    choice: { of: 'replication.go', inForce: (state) => asState(state).config.mode === mode },
+    choice: { of: 'replication.go', inForce: (state) => state.config.mode === mode },
   },
 });
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'crash',
     label: 'action.crash',
@@ -61,13 +72,12 @@ const actions: readonly ActionSpec[] = [
   },
   {
     action: 'crash',
-    label: 'action.crash',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'replication.crash-one',
       target: 'random',
       icon: 'bolt',
-      when: (state) => isPeers(asState(state)) && all(state).every(({ up }) => up),
+      when: (state) => isPeers(state) && all(state).every(({ up }) => up),
     },
   },
   {
@@ -106,18 +116,17 @@ const actions: readonly ActionSpec[] = [
     verb: {
       label: 'replication.cut',
       icon: 'cut',
-      when: (state) => !isPeers(asState(state)) && !isCut(state) && all(state).length > 1,
+      when: (state) => !isPeers(state) && !isCut(state) && all(state).length > 1,
     },
   },
   {
     action: 'cut',
-    label: 'action.cut',
-    needs: 'message',
+    appears: 'bar',
     verb: {
       label: 'action.cut',
       target: 'random',
       icon: 'cut',
-      when: (state) => isPeers(asState(state)) && !isCut(state) && all(state).length > 1,
+      when: (state) => isPeers(state) && !isCut(state) && all(state).length > 1,
     },
   },
   { action: 'write', label: 'replication.write-one', needs: 'nothing' },
@@ -126,13 +135,14 @@ const actions: readonly ActionSpec[] = [
   ...faultActions('freeze', 'thaw', 'slow', 'skew', 'wipe', 'drop', 'delay'),
 ];
 
-const say = eventSentences('replication', {
-  word: (field, value, { text }) => (field === 'level' ? text(`replication.level.${value}`) : undefined),
+const say = eventSentences<Id>('replication', {
+  word: (field, value, { text }) =>
+    field === 'level' ? text(`replication.level.${value as Key<'level.'>}`) : undefined,
   // A key that was never written has no value.
   more: ({ event: { data } }) => (data['value'] === null ? { value: '–' } : undefined),
 });
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<StrategyState, ReplicationAction, Id>>([
   ['replication.write', { say: say('write') }],
   ['replication.ship', { say: say('ship') }],
   ['replication.ack', { say: say('ack') }],
@@ -170,7 +180,10 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ['replication.taken', { say: say('taken') }],
   ['replication.agreed', { say: say(({ data }) => (data['acks'] === 1 ? 'agreed-alone' : 'agreed')) }],
   ['replication.answer', { say: say(({ data }) => (data['stale'] === true ? 'answer-stale' : 'answer')) }],
-  ['replication.refused', { milestone: true, tick: 'warn', say: say(({ data }) => `refused-${String(data['op'])}`) }],
+  [
+    'replication.refused',
+    { milestone: true, tick: 'warn', say: say(({ data }) => `refused-${data['op'] as Key<'say.refused-'>}`) },
+  ],
   ['replication.conflict', { milestone: true, tick: 'warn', say: say('conflict') }],
   ['replication.discarded', { say: say('discarded') }],
   ['replication.repair', { milestone: true, tick: 'ok', say: say('repair') }],
@@ -179,9 +192,9 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ['fault.slow', { say: say(({ data }) => (data['link'] === undefined ? 'slow' : 'slow-link')) }],
 ]);
 
-type Legend = ReturnType<Concept<StrategyConfig, StrategyState>['legend']>;
+type Legend = ReturnType<Own['legend']>;
 
-function legendOfPeers({ text, state }: Moment<PeerState>): Legend {
+function legendOfPeers({ text, state }: PeersMoment): Legend {
   return [
     state.config.mode === 'multi-leader'
       ? { role: 'primary', label: text('replication.leader') }
@@ -194,7 +207,7 @@ function legendOfPeers({ text, state }: Moment<PeerState>): Legend {
   ];
 }
 
-function legend({ text }: Moment<ReplicationState>): Legend {
+function legend({ text }: ReplicationMoment): Legend {
   return [
     { role: 'primary', label: text('role.primary'), labelled: true },
     { role: 'replica', label: text('role.replica') },
@@ -204,7 +217,7 @@ function legend({ text }: Moment<ReplicationState>): Legend {
   ];
 }
 
-export const concept: Concept<StrategyConfig, StrategyState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks, wallMarks],

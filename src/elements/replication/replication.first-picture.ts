@@ -10,25 +10,25 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/replication/settings.ts';
-import type { liveWords } from '../../story/languages/en/replication.ts';
 import { firstWords } from '../../story/languages/en/replication.ts';
 import { drawReplication } from './replication.picture.ts';
+import type { ReplicationMoment, Id } from './replication.types.ts';
 
 /** Drops invalid `standbys`. An unsatisfiable `acks` is kept with a warning, so writes block. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
   const { acks, replicas } = replicationConfig(settings);
-  const standbys = String(settings['standbys'] ?? '');
-  const unread: readonly Adjustment<keyof typeof liveWords>[] =
+  const standbys = settings.standbys;
+  const unread: readonly Adjustment<Id, keyof typeof own>[] =
     standbys.trim() !== '' && standbysOf(standbys) === null
-      ? [{ name: 'standbys', used: '', reason: 'replication.error.invalid-standbys' }]
+      ? [{ name: 'standbys' as const, used: '', reason: 'replication.error.invalid-standbys' }]
       : [];
   if (isPeerMode(settings['mode']) || acks === null || acks <= replicas) return unread;
   return [
     ...unread,
     {
-      name: 'acks',
+      name: 'acks' as const,
       used: acks,
       reason: 'replication.error.too-many-acks',
       values: { acks: String(acks), replicas: String(replicas) },
@@ -37,7 +37,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
 }
 
 /** The replica count and the effective mode. */
-export function subtitle({ state, text }: Pick<Moment<ReplicationState>, 'state' | 'text'>): string {
+export function subtitle({ state, text }: Pick<ReplicationMoment, 'state' | 'text'>): string {
   const replicas = state.servers.size - 1;
   const degraded = state.servers.get(state.primary)?.degraded === true;
   const mode = text(`replication.mode-long.${degraded ? 'degraded' : modeInForce(state)}`);
@@ -63,4 +63,4 @@ export const firstPicture = {
   nodes: (state) => [...state.servers.keys()],
   defaultName: (id, text) => (id === 'c1' ? text('replication.app') : id === 'p1' ? 'P' : id.toUpperCase()),
   strings: firstWords,
-} satisfies FirstPicture<ReplicationConfig, ReplicationState>;
+} satisfies FirstPictureOf<ReplicationConfig, ReplicationState, { settings: typeof own; id: Id }>;

@@ -1,13 +1,12 @@
 /** Labels for `follow`: shipped records, and the app's last write or read. */
 import type { Message } from '../../models/replication/messages.ts';
-import type { PeerMessage, PeerState } from '../../models/replication/peers/state.ts';
+import type { PeerMessage } from '../../models/replication/peers/state.ts';
 import { clientId } from '../../models/replication/state.ts';
 import type { ReplicationState } from '../../models/replication/state.ts';
-import type { Answer, Following, Moment } from '../../story/concept.ts';
+import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { copyWords } from './peers.picture.ts';
-
-type AnyMoment = Moment<ReplicationState | PeerState>;
+import type { AnyMoment } from './replication.types.ts';
 
 function label(message: Message | PeerMessage, { text }: AnyMoment): string {
   switch (message.kind) {
@@ -55,4 +54,4 @@ function answers(moment: AnyMoment): readonly Answer[] {
   return answer ? [{ ...answer, node: clientId, side: 'above' }] : [];
 }
 
-export const following: Following<ReplicationState | PeerState, Message | PeerMessage> = { label, answers };
+export const following: Following<AnyMoment, Message | PeerMessage> = { label, answers };

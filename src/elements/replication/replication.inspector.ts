@@ -10,11 +10,12 @@ import type { Inspection } from '../../story/concept.ts';
 import { divergent, isDeposed, ownUpTo, statusOf } from './lanes.ts';
 import { carried } from './message-sentence.ts';
 import { inMs, ruleWords } from './replication.words.ts';
-import type { ReplicationMoment } from './replication.words.ts';
+import type { ReplicationAction } from '../../models/replication/actions.ts';
+import type { Key, ReplicationMoment } from './replication.types.ts';
 
 type Field = Inspection['fields'][number];
 
-export function inspect(moment: ReplicationMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: ReplicationMoment, kind: string, id: string): Inspection<ReplicationAction> | null {
   const { state } = moment;
   switch (kind) {
     case 'node': {
@@ -35,9 +36,12 @@ export function inspect(moment: ReplicationMoment, kind: string, id: string): In
 
 const fieldOf =
   ({ text }: ReplicationMoment) =>
-  (key: string, value: string | number): Field => ({ label: text(`replication.column.${key}`), value: String(value) });
+  (key: Key<'column.'>, value: string | number): Field => ({
+    label: text(`replication.column.${key}`),
+    value: String(value),
+  });
 
-function inspectServer(moment: ReplicationMoment, server: Server): Inspection {
+function inspectServer(moment: ReplicationMoment, server: Server): Inspection<ReplicationAction> {
   const { state, text, name, nowUs } = moment;
   const field = fieldOf(moment);
   const isPrimary = server.role === 'primary';
@@ -72,11 +76,11 @@ function inspectServer(moment: ReplicationMoment, server: Server): Inspection {
   };
 }
 
-function actionsOn({ up, frozen }: Server, isPrimary: boolean, parted: boolean): readonly string[] {
+function actionsOn({ up, frozen }: Server, isPrimary: boolean, parted: boolean): readonly ReplicationAction[] {
   if (!up) return ['recover', 'wipe'];
   if (frozen) return ['thaw', 'crash'];
   return [
-    ...(parted ? ['rejoin'] : isPrimary ? [] : ['promote', 'follow']),
+    ...(parted ? (['rejoin'] as const) : isPrimary ? [] : (['promote', 'follow'] as const)),
     'read',
     'crash',
     'freeze',
@@ -86,7 +90,7 @@ function actionsOn({ up, frozen }: Server, isPrimary: boolean, parted: boolean):
   ];
 }
 
-function inspectClient(moment: ReplicationMoment): Inspection {
+function inspectClient(moment: ReplicationMoment): Inspection<ReplicationAction> {
   const { state, text, name } = moment;
   const field = fieldOf(moment);
   const last = state.client.reads.at(-1);
@@ -113,7 +117,10 @@ function inspectClient(moment: ReplicationMoment): Inspection {
   };
 }
 
-function inspectMessage(moment: ReplicationMoment, { message, dueUs, reason }: Envelope<Message>): Inspection {
+function inspectMessage(
+  moment: ReplicationMoment,
+  { message, dueUs, reason }: Envelope<Message>,
+): Inspection<ReplicationAction> {
   const { text, name, nowUs } = moment;
   const field = fieldOf(moment);
   return {
@@ -129,7 +136,7 @@ function inspectMessage(moment: ReplicationMoment, { message, dueUs, reason }: E
 }
 
 /** `r1:7` is record 7 on r1. */
-function inspectRecord(moment: ReplicationMoment, id: string): Inspection | null {
+function inspectRecord(moment: ReplicationMoment, id: string): Inspection<ReplicationAction> | null {
   const { state, text, name } = moment;
   const [at = '', position = ''] = id.split(':');
   const server = state.servers.get(at);
@@ -169,7 +176,7 @@ function inspectRecord(moment: ReplicationMoment, id: string): Inspection | null
   };
 }
 
-function inspectLink(moment: ReplicationMoment, id: string): Inspection | null {
+function inspectLink(moment: ReplicationMoment, id: string): Inspection<ReplicationAction> | null {
   const { state, text, name } = moment;
   const [from = '', to = ''] = id.split(/[->]/);
   if (!state.servers.has(from) || !state.servers.has(to)) return null;

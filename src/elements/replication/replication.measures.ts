@@ -1,7 +1,9 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts as peerReadouts } from './peers.words.ts';
+import type { readouts } from './replication.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts | typeof peerReadouts>()({
   /** The current primary. */
   primary: 'name',
   /** The log's timeline number, which increases with each failover. */
@@ -58,4 +60,4 @@ export const measures = {
   repairs: 'count',
   /** Hints delivered. */
   handoffs: 'count',
-} as const satisfies Measures;
+});

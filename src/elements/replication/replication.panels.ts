@@ -4,7 +4,7 @@ import { endOf } from '../../models/replication/log.ts';
 import type { Card, Table } from '../../story/concept.ts';
 import { cellsOf, divergent, firstShown, isOver, statusOf } from './lanes.ts';
 import { facts, ruleWords } from './replication.words.ts';
-import type { ReplicationMoment } from './replication.words.ts';
+import type { Key, ReplicationMoment } from './replication.types.ts';
 
 export { captions } from './replication.captions.ts';
 export { inspect } from './replication.inspector.ts';
@@ -45,11 +45,17 @@ function logWords(moment: ReplicationMoment, id: string): string {
   const server = state.servers.get(id)!;
   const first = firstShown(state, 11);
   const runs: string[] = [];
-  let [from, kind] = [first, ''];
+  let from = first;
+  let kind: Key<'run.'> | '' = '';
   const cells = cellsOf(state, server, first, 11);
   for (let at = 0; at <= cells.length; at += 1) {
     const cell = cells[at];
-    const now = cell === undefined || cell.state === 'missing' ? '' : cell.role === 'fail' ? 'diverged' : cell.state;
+    const now =
+      cell === undefined || cell.state === 'missing'
+        ? ''
+        : cell.role === 'fail'
+          ? 'diverged'
+          : (cell.state as Key<'run.'>);
     if (now === kind) continue;
     if (kind !== '')
       runs.push(
@@ -64,8 +70,8 @@ export function table(moment: ReplicationMoment): Table {
   const { state, text, name, nowUs } = moment;
   return {
     caption: text('replication.table'),
-    columns: ['server', 'state', 'follows', 'received', 'flushed', 'applied', 'lag', 'ms', 'log'].map((column) =>
-      text(`replication.column.${column}`),
+    columns: (['server', 'state', 'follows', 'received', 'flushed', 'applied', 'lag', 'ms', 'log'] as const).map(
+      (column) => text(`replication.column.${column}`),
     ),
     rows: [...state.servers.values()].map((server) => {
       const number = (value: number): string => text('{value}', { value });

@@ -9,7 +9,6 @@ import { replicationScenarios } from '../../models/replication/scenarios.ts';
 import type { ReplicationState } from '../../models/replication/state.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords } from '../../story/languages/en/replication.ts';
 import { firstShown } from './lanes.ts';
@@ -18,11 +17,12 @@ import { inspect } from './replication.inspector.ts';
 import { cards, table } from './replication.panels.ts';
 import { drawReplication } from './replication.picture.ts';
 import { sentence } from './replication.words.ts';
+import type { ReplicationMoment } from './replication.types.ts';
 
 type Run = Timeline<ReplicationConfig, ReplicationState>;
 const ms = 1000;
 
-function moment(run: Run, more: Partial<Moment<ReplicationState>> = {}): Moment<ReplicationState> {
+function moment(run: Run, more: Partial<ReplicationMoment> = {}): ReplicationMoment {
   return {
     state: run.state,
     nowUs: run.nowUs,
@@ -37,7 +37,7 @@ function moment(run: Run, more: Partial<Moment<ReplicationState>> = {}): Moment<
   };
 }
 
-function pictureOf(run: Run, more: Partial<Moment<ReplicationState>> = {}): Picture {
+function pictureOf(run: Run, more: Partial<ReplicationMoment> = {}): Picture {
   const builder = new PictureBuilder();
   drawReplication(moment(run, more), builder);
   return builder.picture();

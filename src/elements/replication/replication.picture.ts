@@ -18,11 +18,10 @@ import { drawRowLabels } from './row-labels.ts';
 import { cracksOf, layoutOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawMessages } from './messages.picture.ts';
-import type { ReplicationMoment } from './messages.picture.ts';
 import { follows, isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import type { ReplicationMoment } from './replication.types.ts';
 
 export { looksOf } from './messages.picture.ts';
-export type { ReplicationMoment } from './messages.picture.ts';
 
 /** How long a stale read is shown, in ms of playback. */
 const READ_MS = 1400;

@@ -6,11 +6,10 @@ import { endOf } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
 import { confirmedAfter, sharedUpTo, standbysOf } from '../../models/replication/state.ts';
 import { latencyQuantile } from '../../models/replication/stats.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { atRiskRange, isDeposed, isOver } from './lanes.ts';
-
-export type ReplicationMoment = Pick<Moment<ReplicationState>, 'state' | 'nowUs' | 'name' | 'text' | 'last'>;
+import type { ReplicationMoment } from './replication.types.ts';
 
 /** How long the status sentence describes a fenced primary. */
 const fencedShownUs = 600_000;
@@ -82,7 +81,7 @@ export function facts(moment: ReplicationMoment): readonly Fact[] {
 }
 
 /** The key of a sentence about all confirmed writes, or of a weaker variant once the primary's log is missing some. */
-function qualified({ stats, servers }: ReplicationState, key: string): string {
+function qualified<Base extends string>({ stats, servers }: ReplicationState, key: Base): Base | `${Base}-remaining` {
   const isComplete = stats.lost === 0 && [...servers.values()].every(({ deposedAcks }) => deposedAcks === 0);
   return isComplete ? key : `${key}-remaining`;
 }

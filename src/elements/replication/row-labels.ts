@@ -6,8 +6,8 @@ import type { OffsetLaneSpec } from '../../scene/kits/offset-lane.ts';
 import type { PictureBuilder, Role } from '../../scene/picture.ts';
 import { divergent, isOver, lagNow, lostOn, statusOf } from './lanes.ts';
 import type { Layout } from './layout.ts';
-import type { ReplicationMoment } from './messages.picture.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import type { ReplicationMoment } from './replication.types.ts';
 
 interface Note {
   readonly kind: string;

@@ -1,10 +1,7 @@
 import { assert } from '../../../test/assert.ts';
 import { expectConsole } from '../../../test/console.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { commonWords } from '../../story/languages/en/base.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/service-mesh.ts';
 import { DsServiceMesh } from './ds-service-mesh.ts';
-import { concept } from './service-mesh.concept.ts';
 
 describeFigure('ds-service-mesh', DsServiceMesh, {
   services: 'one, two, three',
@@ -65,14 +62,5 @@ describe('ds-service-mesh', () => {
       new Set(Object.values(element.readouts['proxyVersions'] as { readonly [proxy: string]: number })),
       new Set([2]),
     );
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...commonWords, ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label])
-        assert.ok(!key.startsWith('service-mesh.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

@@ -10,9 +10,9 @@ import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
-import type { MeshMoment } from './service-mesh.picture.ts';
 import { drawSystem } from './service-mesh.picture.ts';
 import { follows, isTerse, shows } from '../../story/picture/layers.ts';
+import type { MeshMoment } from './service-mesh.types.ts';
 
 export function drawMesh(moment: MeshMoment, picture: PictureBuilder): void {
   const moving = [...moment.state.network.inFlight.values()];

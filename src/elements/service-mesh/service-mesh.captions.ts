@@ -3,10 +3,10 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { Policy } from '../../models/service-mesh/config.ts';
 import { isReady } from '../../models/service-mesh/state.ts';
-import type { MeshWords } from './service-mesh.words.ts';
 import { othersOf, policiesOf } from './service-mesh.words.ts';
+import type { Id, MeshMoment } from './service-mesh.types.ts';
 
-type Holds = (moment: MeshWords) => boolean;
+type Holds = (moment: MeshMoment) => boolean;
 
 const hostsOf = ({ services, hosts }: ServiceMeshState, name: string): readonly Host[] =>
   [...services.values()].find((service) => service.name === name)?.hosts.map((id) => hosts.get(id)!) ?? [];
@@ -31,7 +31,7 @@ const isEncrypted = (state: ServiceMeshState): boolean =>
 const isStrict = (state: ServiceMeshState): boolean => all(state, ({ mtls }) => mtls === 'strict');
 const hasFault = ({ faultAbort, faultDelay }: Policy): boolean => faultAbort !== null || faultDelay !== null;
 
-export const captions: { readonly [text: string]: Holds } = {
+export const captions: { readonly [id in Id]?: Holds } = {
   'service-mesh.note.through-proxies': ({ state }) => state.config.mode === 'sidecar' && isEncrypted(state),
   'service-mesh.note.retries': ({ state }) => {
     const [host, ...more] = failing(state);

@@ -4,7 +4,7 @@ import { serviceMesh } from '../../models/service-mesh/model.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { ServiceMeshConfig } from '../../models/service-mesh/config.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/service-mesh.ts';
@@ -12,16 +12,23 @@ import { drawMesh } from './live.picture.ts';
 import { firstPicture } from './service-mesh.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './service-mesh.words.ts';
 import { following } from './service-mesh.following.ts';
+import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
+import type { settings } from '../../models/service-mesh/settings.ts';
+import type { Id, Key, MeshMoment } from './service-mesh.types.ts';
 
-const asState = (state: unknown): ServiceMeshState => state as ServiceMeshState;
-const isCutNow = (state: unknown): boolean =>
-  asState(state).network.groups !== null || asState(state).network.cutLinks.size > 0;
-const hasFault = (state: unknown): boolean =>
-  !asState(state).plane.up ||
-  [...asState(state).hosts.values()].some(({ up, failing }) => !up || failing !== null) ||
-  [...asState(state).proxies.values()].some(({ up }) => !up);
+type Own = ConceptOf<
+  ServiceMeshConfig,
+  ServiceMeshState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: ServiceMeshAction; id: Id }
+>;
 
-const actions: readonly ActionSpec[] = [
+const isCutNow = (state: ServiceMeshState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
+const hasFault = (state: ServiceMeshState): boolean =>
+  !state.plane.up ||
+  [...state.hosts.values()].some(({ up, failing }) => !up || failing !== null) ||
+  [...state.proxies.values()].some(({ up }) => !up);
+
+const actions: Own['actions'] = [
   {
     action: 'fail',
     label: 'service-mesh.fail',
@@ -31,8 +38,8 @@ const actions: readonly ActionSpec[] = [
       target: 'random',
       icon: 'bolt',
       when: (state) =>
-        [...asState(state).hosts.values()].some(
-          ({ id, version, up, failing }) => version !== '' && up && failing === null && !isEjected(asState(state), id),
+        [...state.hosts.values()].some(
+          ({ id, version, up, failing }) => version !== '' && up && failing === null && !isEjected(state, id),
         ),
     },
   },
@@ -57,12 +64,12 @@ const actions: readonly ActionSpec[] = [
   ...faultActions('drop', 'delay'),
 ];
 
-const say = eventSentences('service-mesh', {
+const say = eventSentences<Id>('service-mesh', {
   word: (field, value, { text, name }) =>
     field === 'host'
       ? name(value)
       : field === 'limit' || field === 'reason'
-        ? text(`service-mesh.${field}.${value}`)
+        ? text(`service-mesh.${field}.${value}` as Id)
         : undefined,
   more: ({
     event: {
@@ -75,7 +82,7 @@ const say = eventSentences('service-mesh', {
   }),
 });
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<ServiceMeshState, ServiceMeshAction, Id>>([
   ['mesh.request', { answers: ['request'], say: say('request') }],
   ['mesh.handshake', { say: say(({ data }) => (data['ok'] === true ? 'handshake' : 'handshake-failed')) }],
   ['mesh.retry', { say: say('retry') }],
@@ -83,18 +90,19 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ['mesh.overflow', { say: say('overflow') }],
   ['mesh.eject', { milestone: true, tick: 'fail', say: say('eject') }],
   ['mesh.return', { tick: 'ok', say: say('return') }],
-  ['mesh.circuit', { milestone: true, tick: 'warn', say: say(({ data }) => `circuit-${String(data['state'])}`) }],
+  [
+    'mesh.circuit',
+    { milestone: true, tick: 'warn', say: say(({ data }) => `circuit-${data['state'] as Key<'say.circuit-'>}`) },
+  ],
   ['mesh.cert', { milestone: true, tick: 'sidecar', say: say('cert') }],
   ['mesh.cert-expired', { tick: 'fail', say: say('cert-expired') }],
-  ['mesh.config', { say: say(({ data }) => `config-${String(data['result'])}`) }],
-  ['mesh.fault', { say: say(({ data }) => `fault-${String(data['kind'])}`) }],
+  ['mesh.config', { say: say(({ data }) => `config-${data['result'] as Key<'say.config-'>}`) }],
+  ['mesh.fault', { say: say(({ data }) => `fault-${data['kind'] as Key<'say.fault-'>}`) }],
   ['mesh.fail', { tick: 'fail', say: say('fail') }],
   ...faultEvents(say),
 ]);
 
-function legend({
-  text,
-}: Moment<ServiceMeshState>): ReturnType<Concept<ServiceMeshConfig, ServiceMeshState>['legend']> {
+function legend({ text }: MeshMoment): ReturnType<Own['legend']> {
   return [
     { role: 'service', label: text('role.service') },
     { role: 'sidecar', label: text('role.sidecar') },
@@ -103,7 +111,7 @@ function legend({
   ];
 }
 
-export const concept: Concept<ServiceMeshConfig, ServiceMeshState> = {
+export const concept: Own = {
   ...firstPicture,
   draw: drawMesh,
   // The first picture has no messages in flight, so it omits these marks.

@@ -18,11 +18,11 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/service-mesh/settings.ts';
-import type { liveWords } from '../../story/languages/en/service-mesh.ts';
 import { firstWords } from '../../story/languages/en/service-mesh.ts';
 import { drawSystem } from './service-mesh.picture.ts';
+import type { MeshMoment, Id } from './service-mesh.types.ts';
 
 /** Matches the share at the end of a fault, such as `@10%`. */
 const faultShare = /@([\d.]+)(%?)\s*$/;
@@ -33,11 +33,11 @@ const isOver = (text: string): boolean => {
 const capped = (text: string): string => text.replace(faultShare, '@100%');
 
 /** Replaces invalid values, and caps shares at 100%. */
-function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof liveWords>[] {
-  const text = (name: string): string => String(settings[name]);
+function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
+  const text = (name: keyof typeof own): string => String(settings[name]);
   const split = splitOf(text('split'));
-  const found: Adjustment<keyof typeof liveWords>[] = [];
-  const use = (name: string, used: string, reason: keyof typeof liveWords, values?: Adjustment['values']): void => {
+  const found: Adjustment<Id, keyof typeof own>[] = [];
+  const use = (name: keyof typeof own, used: string, reason: Id, values?: Adjustment['values']): void => {
     found.push({ name, used, reason, ...(values && { values }) });
   };
   if ((parseList(text('services')).value?.length ?? 0) < 2)
@@ -64,7 +64,7 @@ function reconcile(settings: SettingValues): readonly Adjustment<keyof typeof li
 }
 
 /** How connections are secured, and how traffic is split. */
-export function subtitle({ state, text }: Pick<Moment<ServiceMeshState>, 'state' | 'text'>): string {
+export function subtitle({ state, text }: Pick<MeshMoment, 'state' | 'text'>): string {
   // Prefer a proxy's policy, because the control plane's may not have been delivered yet.
   const { mtls, split } =
     [...state.proxies.values()].find(({ policy }) => policy !== null)?.policy ?? state.plane.policy;
@@ -77,7 +77,7 @@ export function subtitle({ state, text }: Pick<Moment<ServiceMeshState>, 'state'
   return state.config.mode === 'ambient' ? `${text('service-mesh.ambient')} · ${all}` : all;
 }
 
-export const firstPicture: FirstPicture<ServiceMeshConfig, ServiceMeshState> = {
+export const firstPicture: FirstPictureOf<ServiceMeshConfig, ServiceMeshState, { settings: typeof own; id: Id }> = {
   slug: 'service-mesh',
   pace: 100,
   model: { create: startMesh },

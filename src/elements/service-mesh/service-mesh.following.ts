@@ -1,9 +1,8 @@
 /** Labels for `follow`: calls and the last request's outcome. */
 import type { Message } from '../../models/service-mesh/messages.ts';
-import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { statusWords } from '../../story/picture/answers.ts';
-import type { MeshMoment } from './service-mesh.picture.ts';
+import type { MeshMoment } from './service-mesh.types.ts';
 
 const outsider = 'o1';
 
@@ -44,7 +43,7 @@ function outsideAnswers(moment: MeshMoment): readonly Answer[] {
   return [{ node: outsider, text: words, outcome: status < 400 ? 'ok' : 'fail' }];
 }
 
-export const following: Following<ServiceMeshState, Message> = {
+export const following: Following<MeshMoment, Message> = {
   label,
   answers: (moment) => [
     ...insideAnswers(moment).map((answer): Answer => ({ side: 'above', ...answer })),

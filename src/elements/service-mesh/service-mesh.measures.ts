@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './service-mesh.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** `sidecar` or `ambient`. */
   mode: 'word',
   /** Fraction of requests in the last 60 s with a status below 500. Overdue requests count as failures. */
@@ -44,4 +45,4 @@ export const measures = {
   handshakes: 'count',
   /** Failed TLS handshakes, and requests rejected for being plaintext. */
   handshakesFailed: 'count',
-} as const satisfies Measures;
+});

@@ -15,19 +15,20 @@ import { identityOf, splitService } from '../../models/service-mesh/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { statusOf } from './service-mesh.picture.ts';
 import { facts, percentOf } from './service-mesh.words.ts';
-import type { MeshWords } from './service-mesh.words.ts';
+import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
+import type { Key, MeshMoment } from './service-mesh.types.ts';
 
 export { captions } from './service-mesh.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/service-mesh.ts';
 
 type Field = Inspection['fields'][number];
 
-const seconds = (us: number, { text }: MeshWords): string =>
+const seconds = (us: number, { text }: MeshMoment): string =>
   text('service-mesh.seconds', {
     seconds: us >= 9_950_000 ? Math.round(us / 1_000_000) : Math.max(0, Math.round(us / 100_000) / 10),
   });
 
-export function cards(moment: MeshWords): readonly Card[] {
+export function cards(moment: MeshMoment): readonly Card[] {
   const { state, nowUs, text } = moment;
   const read = serviceMeshReadouts(state, nowUs);
   const ages = Object.values(read.certificateAge).filter((age) => age !== null);
@@ -85,18 +86,18 @@ export function cards(moment: MeshWords): readonly Card[] {
   ];
 }
 
-const stateOf = (moment: MeshWords, host: Host): string =>
+const stateOf = (moment: MeshMoment, host: Host): string =>
   moment.text(`service-mesh.state.${statusOf(moment.state, host, moment.nowUs)}`);
-const proxyIdOf = ({ state }: MeshWords, { id, tunnel }: Host): string =>
+const proxyIdOf = ({ state }: MeshMoment, { id, tunnel }: Host): string =>
   state.config.mode === 'ambient' ? tunnel : id;
 
 /** The fraction of its service's calls that a host currently receives from its first caller. */
-function shareTo({ state }: MeshWords, { id }: Host): number | null {
+function shareTo({ state }: MeshMoment, { id }: Host): number | null {
   const ways = waysOf(state).filter(({ to }) => to === id);
   return ways.length === 0 ? null : shareOfCalls(state, ways[0]!);
 }
 
-const errorsAt = ({ state }: MeshWords, { id }: Host): number =>
+const errorsAt = ({ state }: MeshMoment, { id }: Host): number =>
   Math.max(
     0,
     ...[...state.proxies.values()].flatMap(({ clusters }) =>
@@ -104,9 +105,9 @@ const errorsAt = ({ state }: MeshWords, { id }: Host): number =>
     ),
   );
 
-export function table(moment: MeshWords): Table {
+export function table(moment: MeshMoment): Table {
   const { state, nowUs, name, text } = moment;
-  const columns = ['host', 'state', 'config', 'busy', 'share', 'errors', 'certificate', 'left'];
+  const columns = ['host', 'state', 'config', 'busy', 'share', 'errors', 'certificate', 'left'] as const;
   return {
     caption: text('service-mesh.table'),
     columns: columns.map((column) => text(`service-mesh.column.${column}`)),
@@ -126,7 +127,11 @@ export function table(moment: MeshWords): Table {
   };
 }
 
-export function inspect(moment: MeshWords, kind: 'node' | 'link' | 'message' | 'entry', id: string): Inspection | null {
+export function inspect(
+  moment: MeshMoment,
+  kind: 'node' | 'link' | 'message' | 'entry',
+  id: string,
+): Inspection<ServiceMeshAction> | null {
   const { state } = moment;
   if (kind === 'message') return inspectMessage(moment, id);
   if (kind === 'link') return inspectLink(moment, id);
@@ -141,9 +146,12 @@ export function inspect(moment: MeshWords, kind: 'node' | 'link' | 'message' | '
         : null;
 }
 
-const fieldsOf = (text: MeshWords['text'], values: { readonly [column: string]: string | number }): readonly Field[] =>
+const fieldsOf = (
+  text: MeshMoment['text'],
+  values: { readonly [column in Key<'column.'>]?: string | number },
+): readonly Field[] =>
   Object.entries(values).map(([column, value]) => ({
-    label: text(`service-mesh.column.${column}`),
+    label: text(`service-mesh.column.${column as Key<'column.'>}`),
     value: typeof value === 'number' ? text('{value}', { value }) : value,
   }));
 
@@ -151,7 +159,7 @@ const fieldsOf = (text: MeshWords['text'], values: { readonly [column: string]: 
 const sumOf = (clusters: readonly Cluster[], field: 'active' | 'pending' | 'retries'): number =>
   clusters.reduce((sum, cluster) => sum + cluster[field], 0);
 
-function inspectHost(moment: MeshWords, host: Host): Inspection {
+function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshAction> {
   const { state, nowUs, name, text } = moment;
   const { id, service, version, up, failing, slow, tunnel } = host;
   const certificate = certificateOf(state, id, nowUs);
@@ -202,7 +210,7 @@ function inspectHost(moment: MeshWords, host: Host): Inspection {
   };
 }
 
-function inspectPlane({ state, name, text }: MeshWords): Inspection {
+function inspectPlane({ state, name, text }: MeshMoment): Inspection<ServiceMeshAction> {
   const { up, version, answers } = state.plane;
   const all = [...state.proxies.keys()];
   const by = (ok: boolean): string =>
@@ -221,7 +229,7 @@ function inspectPlane({ state, name, text }: MeshWords): Inspection {
   };
 }
 
-function inspectProxy({ state, name, text }: MeshWords, id: string): Inspection {
+function inspectProxy({ state, name, text }: MeshMoment, id: string): Inspection<ServiceMeshAction> {
   const { up, version, clusters } = state.proxies.get(id)!;
   const all = [...clusters.values()];
   return {
@@ -236,7 +244,7 @@ function inspectProxy({ state, name, text }: MeshWords, id: string): Inspection 
   };
 }
 
-function inspectMessage({ state, name, text }: MeshWords, id: string): Inspection | null {
+function inspectMessage({ state, name, text }: MeshMoment, id: string): Inspection<ServiceMeshAction> | null {
   const message = state.network.inFlight.get(id)?.message;
   if (message === undefined) return null;
   const { kind, from, to } = message;
@@ -256,7 +264,7 @@ function inspectMessage({ state, name, text }: MeshWords, id: string): Inspectio
   };
 }
 
-function inspectLink({ state, name, text }: MeshWords, id: string): Inspection | null {
+function inspectLink({ state, name, text }: MeshMoment, id: string): Inspection<ServiceMeshAction> | null {
   const [from = '', to = ''] = id.split(/[->]/);
   const host = state.hosts.get(to);
   if (!state.hosts.has(from) || host === undefined) return null;

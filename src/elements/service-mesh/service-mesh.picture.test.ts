@@ -4,9 +4,7 @@ import type { Mesh } from '../../models/service-mesh/testing.ts';
 import { ejectionOf } from '../../models/service-mesh/views.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
-import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import { firstWords } from '../../story/languages/en/service-mesh.ts';
 import { withIds } from '../../story/text/node-ids.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
@@ -14,8 +12,9 @@ import { firstPicture, subtitle } from './service-mesh.first-picture.ts';
 import { layoutOf } from './layout.ts';
 import { statusOf } from './service-mesh.picture.ts';
 import { drawMesh, looksOf } from './live.picture.ts';
+import type { MeshMoment } from './service-mesh.types.ts';
 
-function momentOf(mesh: Mesh, more: Partial<Moment<ServiceMeshState>> = {}): Moment<ServiceMeshState> {
+function momentOf(mesh: Mesh, more: Partial<MeshMoment> = {}): MeshMoment {
   addStrings('en', firstWords);
   return {
     state: mesh.state,
@@ -30,7 +29,7 @@ function momentOf(mesh: Mesh, more: Partial<Moment<ServiceMeshState>> = {}): Mom
   };
 }
 
-function pictureOf(mesh: Mesh, more: Partial<Moment<ServiceMeshState>> = {}): Picture {
+function pictureOf(mesh: Mesh, more: Partial<MeshMoment> = {}): Picture {
   const builder = new PictureBuilder();
   drawMesh(momentOf(mesh, more), builder);
   return builder.picture();

@@ -21,13 +21,11 @@ import { meshLink } from '../../scene/kits/mesh-link.ts';
 import { sidecar, SIDECAR } from '../../scene/kits/sidecar.ts';
 import { serviceTray } from '../../scene/kits/tray.ts';
 import type { PictureBuilder, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
 import { layoutOf } from './layout.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
-
-export type MeshMoment = Moment<ServiceMeshState>;
+import type { MeshMoment } from './service-mesh.types.ts';
 
 /** Enlarged to fit the control plane's label. */
 const PLANE_SCALE = 1.25;

@@ -5,21 +5,21 @@ import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts'
 import type { Policy } from '../../models/service-mesh/config.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import { recentTotals } from '../../models/service-mesh/stats.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { statusOf } from './service-mesh.picture.ts';
+import type { Key, MeshMoment } from './service-mesh.types.ts';
+import type { PhraseValues } from '../../story/text/strings.ts';
 
-export type MeshWords = Pick<Moment<ServiceMeshState>, 'state' | 'nowUs' | 'name' | 'text'>;
-
-export const percentOf = (share: number | null | undefined, { text }: Pick<MeshWords, 'text'>, digits = 0): string => {
+export const percentOf = (share: number | null | undefined, { text }: Pick<MeshMoment, 'text'>, digits = 0): string => {
   if (share === null || share === undefined) return '–';
   const factor = digits === 0 ? 1 : 10;
   return text('service-mesh.percent', { percent: Math.round(share * 100 * factor) / factor });
 };
 
-export const decimal = (value: number | null, text: MeshWords['text']): string =>
+export const decimal = (value: number | null, text: MeshMoment['text']): string =>
   value === null ? '–' : text('{value}', { value: Math.round(value * 100) / 100 });
 
-export function facts(moment: MeshWords): readonly Fact[] {
+export function facts(moment: MeshMoment): readonly Fact[] {
   const { state, nowUs, text } = moment;
   const { successShare, attemptsPerRequest, ejectedHosts, hosts } = serviceMeshReadouts(state, nowUs);
   return [
@@ -42,7 +42,11 @@ export function facts(moment: MeshWords): readonly Fact[] {
 const secondsLeft = (untilUs: number, nowUs: number): number =>
   Math.max(0, Math.ceil((untilUs - nowUs) / 100_000) / 10);
 
-type Say = (key: string, values?: { readonly [name: string]: string | number }, rest?: string) => Sentence;
+/** Builds a sentence and its reason. The reason has the sentence's key with `-rest`, unless `rest` names another. */
+interface Say {
+  (key: Key<''> & Key<'', '-rest'>, values?: PhraseValues, rest?: Key<'', '-rest'>): Sentence;
+  (key: Key<''>, values: PhraseValues, rest: Key<'', '-rest'>): Sentence;
+}
 
 /** The policies that the proxies are using. */
 export const policiesOf = ({ proxies }: ServiceMeshState): readonly Policy[] =>
@@ -56,7 +60,7 @@ export const othersOf = (state: ServiceMeshState, { id, service, version }: Host
     .filter((host) => host.id !== id && host.version === version && host.up && ejectionOf(state, host.id) === null);
 
 /** The sentence for a failure in the mesh's own infrastructure. */
-function broken({ state, name }: MeshWords, say: Say): Sentence | null {
+function broken({ state, name }: MeshMoment, say: Say): Sentence | null {
   if (!state.plane.up) return say('plane-down');
   if (state.config.mode !== 'ambient') return null;
   const gone = [...state.proxies.values()].find(({ up }) => !up);
@@ -68,7 +72,7 @@ function broken({ state, name }: MeshWords, say: Say): Sentence | null {
 }
 
 /** The sentence for a classic circuit breaker that is open or half-open. */
-function circuitTrouble({ state, nowUs, name }: MeshWords, say: Say): Sentence | null {
+function circuitTrouble({ state, nowUs, name }: MeshMoment, say: Say): Sentence | null {
   const open = [...state.proxies.values()]
     .flatMap(({ id, clusters }) => [...clusters].map(([key, { circuit }]) => ({ id, key, circuit })))
     .filter(({ circuit }) => circuit.state !== 'closed')
@@ -79,10 +83,14 @@ function circuitTrouble({ state, nowUs, name }: MeshWords, say: Say): Sentence |
   const seconds = secondsLeft(circuit.untilUs, nowUs);
   const values = { from: name(open.id), to: `${state.services.get(service)!.name} ${version}`.trim(), seconds };
   const isTrialNext = circuit.state === 'open' ? seconds === 0 : circuit.trial === null;
-  return say(`circuit-${circuit.state}`, values, isTrialNext ? 'circuit-due' : undefined);
+  return say(
+    circuit.state === 'open' ? 'circuit-open' : 'circuit-half-open',
+    values,
+    isTrialNext ? 'circuit-due' : undefined,
+  );
 }
 
-function ejected({ state, nowUs, name }: MeshWords, say: Say): Sentence | null {
+function ejected({ state, nowUs, name }: MeshMoment, say: Say): Sentence | null {
   const host = [...state.hosts.values()].find(({ id }) => ejectionOf(state, id) !== null);
   if (host === undefined) return null;
   const seconds = secondsLeft(ejectionOf(state, host.id)!.untilUs, nowUs);
@@ -94,7 +102,7 @@ function ejected({ state, nowUs, name }: MeshWords, say: Say): Sentence | null {
 }
 
 /** The sentence for a host whose last response was an error, and its consequences. */
-function failing({ state, name }: MeshWords, say: Say): Sentence | null {
+function failing({ state, name }: MeshMoment, say: Say): Sentence | null {
   const all = [...state.hosts.values()].filter(({ id }) => failingAt(state, id));
   const [host] = all;
   if (host === undefined || all.length > 1) return null;
@@ -118,7 +126,7 @@ function failing({ state, name }: MeshWords, say: Say): Sentence | null {
 }
 
 /** The sentence for a fault in a service. */
-function serviceFaultSentence(moment: MeshWords, say: Say): Sentence | null {
+function serviceFaultSentence(moment: MeshMoment, say: Say): Sentence | null {
   const { state, nowUs, name } = moment;
   const first = (wanted: string): Host | undefined =>
     [...state.hosts.values()].find((host) => statusOf(state, host, nowUs) === wanted);
@@ -139,7 +147,7 @@ function serviceFaultSentence(moment: MeshWords, say: Say): Sentence | null {
   );
 }
 
-function storm({ state, nowUs, text }: MeshWords, say: Say): Sentence | null {
+function storm({ state, nowUs, text }: MeshMoment, say: Say): Sentence | null {
   const { attemptsPerRequest } = serviceMeshReadouts(state, nowUs);
   const busy = [...state.calls.values()].filter(({ retrying }) => retrying).length;
   return policiesOf(state).every(({ budget }) => budget === null) &&
@@ -151,7 +159,7 @@ function storm({ state, nowUs, text }: MeshWords, say: Say): Sentence | null {
 }
 
 /** The sentence for a proxy that has exhausted its retry budget. */
-function denied({ state, text }: MeshWords, say: Say): Sentence | null {
+function denied({ state, text }: MeshMoment, say: Say): Sentence | null {
   const full = [...state.proxies.values()].find(
     ({ policy, clusters }) =>
       policy !== null &&
@@ -163,7 +171,7 @@ function denied({ state, text }: MeshWords, say: Say): Sentence | null {
   return full ? say('denied', { budget: percentOf(full.policy!.budget, { text }) }) : null;
 }
 
-function overdue({ state, nowUs }: MeshWords, say: Say): Sentence | null {
+function overdue({ state, nowUs }: MeshMoment, say: Say): Sentence | null {
   const waitsUs = overdueWaits(state, nowUs);
   const [longestUs] = waitsUs;
   return longestUs === undefined
@@ -172,14 +180,14 @@ function overdue({ state, nowUs }: MeshWords, say: Say): Sentence | null {
 }
 
 /** The success rate covers the last minute, so it falls only slowly even when every request fails. */
-function outage({ state, nowUs }: MeshWords, say: Say): Sentence | null {
+function outage({ state, nowUs }: MeshMoment, say: Say): Sentence | null {
   const seconds = 2;
   const { ok, failed } = recentTotals(state.stats, nowUs, seconds + 1);
   return ok === 0 && failed > 1 ? say('outage', { seconds }) : null;
 }
 
 /** The sentence for proxies with a stale configuration. */
-function stale({ state, name }: MeshWords, say: Say): Sentence | null {
+function stale({ state, name }: MeshMoment, say: Say): Sentence | null {
   const { version } = state.plane;
   const behind = [...state.proxies.values()].filter((proxy) => proxy.version !== null && proxy.version < version);
   const rejecting = behind.find(({ rejected }) => rejected === version);
@@ -188,7 +196,7 @@ function stale({ state, name }: MeshWords, say: Say): Sentence | null {
 }
 
 /** The sentence for the configured policy, once every proxy uses it. */
-function policySentence({ state, text }: MeshWords, say: Say): Sentence | null {
+function policySentence({ state, text }: MeshMoment, say: Say): Sentence | null {
   const policies = policiesOf(state);
   const [policy] = policies;
   if (policy === undefined) return null;
@@ -205,9 +213,9 @@ function policySentence({ state, text }: MeshWords, say: Say): Sentence | null {
 }
 
 /** Describes the current state and its cause. */
-export function sentence(moment: MeshWords): Sentence {
+export function sentence(moment: MeshMoment): Sentence {
   const { state, text } = moment;
-  const say: Say = (key, values = {}, rest = key) => ({
+  const say: Say = (key: Key<''>, values: PhraseValues = {}, rest: Key<'', '-rest'> = key as Key<'', '-rest'>) => ({
     strong: text(`service-mesh.${key}`, values),
     rest: text(`service-mesh.${rest}-rest`, values),
   });
@@ -233,7 +241,7 @@ export function sentence(moment: MeshWords): Sentence {
 }
 
 /** All readouts. See `ServiceMeshReadouts`. */
-export function readouts({ state, nowUs }: MeshWords) {
+export function readouts({ state, nowUs }: MeshMoment) {
   return { ...serviceMeshReadouts(state, nowUs) };
 }
 
@@ -241,7 +249,7 @@ export function readouts({ state, nowUs }: MeshWords) {
 const hungUs = 5_000_000;
 
 /** The violations that an author can name in `expect`. */
-export function verdicts({ state, nowUs, text }: MeshWords): readonly Breach[] {
+export function verdicts({ state, nowUs, text }: MeshMoment): readonly Breach[] {
   const { failed } = state.stats;
   if (failed > 0) return [{ verdict: 'available', message: text('service-mesh.verdict.failed', { count: failed }) }];
   const waitsUs = overdueWaits(state, nowUs);

@@ -1,6 +1,4 @@
 import { describeFigure } from '../../../test/base/suite.ts';
-import { firstWords, liveWords, panelWords } from '../../story/languages/en/system.ts';
-import { concept } from './system.concept.ts';
 import { DsSystem } from './ds-system.ts';
 import { assert } from '../../../test/assert.ts';
 import { violations } from '../../../test/axe.ts';
@@ -88,13 +86,5 @@ describe('ds-system', () => {
     );
     element = make('', { flow: 'users > a > b > c > a' });
     assert.ok((await told).includes('c > a'));
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...firstWords, ...liveWords, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label]) assert.ok(!key.startsWith('system.') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

@@ -1,9 +1,10 @@
 /** Helpers shared by the fault and replica pictures. */
 import type { PictureBuilder, Point } from '../../scene/picture.ts';
+import type { Key } from './system.types.ts';
 
 /** Its label is the string `system.mark.<key>`. */
 export interface Fault {
-  readonly key: string;
+  readonly key: Key<'mark.'>;
   readonly role: 'fail' | 'warn' | 'muted';
   readonly values?: Readonly<Record<string, number>>;
 }

@@ -12,15 +12,19 @@ import type { Fault } from './fault-marks.ts';
 import { drawCross } from './fault-marks.ts';
 import { absenceFault, drawFleet, loadFault } from './fleet.picture.ts';
 import type { Layout } from './layout.ts';
-import type { SystemMoment } from './moment.ts';
 import { faultAt } from './roads.picture.ts';
 import { drawLinkTraffic, drawPartTraffic, drawStragglers } from './traffic.picture.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
+import type { Key, SystemMoment } from './system.types.ts';
 
 /** The most serious fault of a part. */
 function partFault(recent: TimeWindow, at: number): Fault | undefined {
   const replicas = replicasOf(recent.state, at);
-  const affecting = (key: string, role: Fault['role'], { length: count }: readonly Replica[]): Fault | undefined =>
+  const affecting = (
+    key: Key<'mark.'> & Key<'mark.', '-part'>,
+    role: Fault['role'],
+    { length: count }: readonly Replica[],
+  ): Fault | undefined =>
     count === 0
       ? undefined
       : { key: count === replicas.length ? key : `${key}-part`, role, values: { count, replicas: replicas.length } };

@@ -1,12 +1,12 @@
 /** Loads the graph layout for the first system that needs it. */
-import type { SystemState } from '../../models/system/state.ts';
 import type { Growth } from '../../story/concept.ts';
 import { hasGraphLayout, needsGraphLayout, sizing } from './layout.ts';
 import { lazyImport } from './lazy-import.ts';
+import type { SystemMoment } from './system.types.ts';
 
 export const loadGraphLayout = (): Promise<unknown> => lazyImport(() => import('./graph/index.ts'));
 
-export const growth: Growth<SystemState> = {
+export const growth: Growth<SystemMoment> = {
   ...sizing,
   load: (moment) => (!hasGraphLayout() && needsGraphLayout(moment) ? loadGraphLayout() : null),
 };

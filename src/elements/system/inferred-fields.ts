@@ -3,22 +3,27 @@
  */
 import { assumedNumbers } from '../../models/system/configuration/assumed.ts';
 import { poolOf } from '../../models/system/requests/failover.ts';
-import { ROLES } from '../../scene/roles.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { systemOf } from './description.ts';
 import { linkGuesses, partGuesses } from './explain/guesses.ts';
 import type { Guess } from './explain/guesses.ts';
 import { kindOf } from './links.picture.ts';
-import type { SystemMoment } from './moment.ts';
 import { roles } from './panel-helpers.ts';
 import { durationOf, rateOf } from './system.words.ts';
+import type { Key, SystemMoment } from './system.types.ts';
+import { roleWord } from '../../story/text/role-words.ts';
 
 type Fields = Inspection['fields'];
 
 const oneLine = (text: string): string => text.trim().replace(/\n/g, ' · ');
 
-const fieldsOf = ({ text }: SystemMoment, values: Readonly<Record<string, string | false | undefined>>): Fields =>
-  Object.entries(values).flatMap(([key, value]) => (value ? { label: text(`system.meaning.${key}`), value } : []));
+const fieldsOf = (
+  { text }: SystemMoment,
+  values: { readonly [key in Key<'meaning.'>]?: string | false | undefined },
+): Fields =>
+  Object.entries(values).flatMap(([key, value]) =>
+    value ? { label: text(`system.meaning.${key as Key<'meaning.'>}`), value } : [],
+  );
 
 /** The markup for the first alternative to a guess, and the other possible values. */
 function overrideFields(moment: SystemMoment, guess: Guess | undefined): Fields {
@@ -56,7 +61,7 @@ export function partMeaning(moment: SystemMoment, at: number): Fields {
   return [
     ...fieldsOf(moment, {
       label: inferred?.detail && oneLine(`${inferred.heading}\n${inferred.detail}`),
-      kind: about('part') && text('system.guess.default', { kind: text(ROLES[roles[kind]].word) }),
+      kind: about('part') && text('system.guess.default', { kind: text(roleWord(roles[kind])) }),
     }),
     ...overrideFields(moment, about('part') ?? about('traffic')),
     ...fieldsOf(moment, { routing: about('routing')?.value }),

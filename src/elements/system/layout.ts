@@ -1,17 +1,16 @@
 /** Positions of parts, zones and roads. Small systems use a built-in layout; others load dagre and grow the stage. */
 import type { SystemConfig } from '../../models/system/config.ts';
-import type { SystemState } from '../../models/system/state.ts';
 import { chartSize } from '../../scene/chart-view.ts';
 import type { Size } from '../../scene/chart-view.ts';
 import type { Growth } from '../../story/concept.ts';
 import { systemOf } from './description.ts';
 import type { Cards, Layout, Place } from './layout.contract.ts';
-import type { SystemMoment } from './moment.ts';
 import { isSimple, smallLayout } from './small-layout.ts';
+import type { SystemMoment } from './system.types.ts';
 
 export type { Cards, Layout, Place };
 
-interface GraphLayout extends Pick<Growth<SystemState>, 'firstPose' | 'viewport'> {
+interface GraphLayout extends Pick<Growth<SystemMoment>, 'firstPose' | 'viewport'> {
   layOut(moment: SystemMoment, room: Size): Layout;
 }
 
@@ -49,7 +48,7 @@ export function layoutOf(moment: SystemMoment): Layout {
 }
 
 /** Determines the stage's height, and which part of the picture to show. */
-export const sizing: Omit<Growth<SystemState>, 'load'> = {
+export const sizing: Omit<Growth<SystemMoment>, 'load'> = {
   size(moment, width) {
     const { plate } = layoutOf({ ...moment, room: { width, height: Infinity } });
     return plate.scale === undefined ? undefined : chartSize(plate);

@@ -6,7 +6,7 @@ import { along, beside } from '../../scene/kits/road.ts';
 import type { PictureBuilder, Role } from '../../scene/picture.ts';
 import { systemOf } from './description.ts';
 import type { Layout } from './layout.ts';
-import type { SystemMoment } from './moment.ts';
+import type { SystemMoment } from './system.types.ts';
 
 interface LinkLook {
   /** Also the colour token of the line. */

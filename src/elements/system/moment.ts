@@ -2,10 +2,7 @@
 import type { NodeConfig } from '../../models/system/config.ts';
 import type { PartLoad } from '../../models/system/measures/rates.ts';
 import type { SystemState } from '../../models/system/state.ts';
-import type { Moment } from '../../story/concept.ts';
 import type { Place } from './layout.contract.ts';
-
-export type SystemMoment = Moment<SystemState>;
 
 export interface Part {
   readonly at: number;

@@ -6,7 +6,7 @@ import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/measures/traces.ts';
 import type { Role } from '../../scene/picture.ts';
 import { absenceFault } from './fleet.picture.ts';
-import type { SpokenMoment } from './system.words.ts';
+import type { SystemMoment } from './system.types.ts';
 
 export const roles: Readonly<Record<SystemState['config']['nodes'][number]['kind'], Role>> = {
   clients: 'client',
@@ -24,7 +24,7 @@ export const mostSpans = 9;
 export const followed = (state: SystemState, id: string | null): Trace | undefined =>
   id?.startsWith('r') ? tracesOf(state).find((trace) => `r${trace.id}` === id) : undefined;
 
-export function stateOf({ state, nowUs, text }: SpokenMoment, at: number): string {
+export function stateOf({ state, nowUs, text }: SystemMoment, at: number): string {
   const absence = absenceFault({ state }, at);
   if (absence) return text(`system.mark.${absence.key}`, absence.values);
   const replicas = replicasOf(state, at);

@@ -9,8 +9,9 @@ import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.
 import { TOKEN } from '../../scene/shapes.ts';
 import { columnsOf, isPile, ORB, panelDepth } from './footprints.ts';
 import type { Layout } from './layout.ts';
-import type { Part, SystemMoment } from './moment.ts';
+import type { Part } from './moment.ts';
 import { shows } from '../../story/picture/layers.ts';
+import type { SystemMoment } from './system.types.ts';
 
 /** Busy workers as displayed. An individually drawn request appears to stay longer than it really did. */
 const busyAt = ({ node, held }: Part, replica: number): number =>

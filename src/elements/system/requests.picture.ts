@@ -10,9 +10,9 @@ import type { Floor, PacketMark, PictureBuilder } from '../../scene/picture.ts';
 import { whereabouts } from './request-positions.ts';
 import type { Hop, Whereabouts } from './request-positions.ts';
 import type { Layout } from './layout.ts';
-import type { SystemMoment } from './moment.ts';
 import { faultAt, isSeenSingly } from './roads.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
+import type { SystemMoment } from './system.types.ts';
 
 /** Maximum requests per second at which each gets its own packet. Short links have room for fewer. */
 const singly = { usual: 30, crowded: 3 };

@@ -9,8 +9,8 @@ import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { columnsOf, hasHeap, isPile } from './footprints.ts';
 import type { Layout } from './layout.ts';
 import { drawLink, isHiddenStandbyLink } from './links.picture.ts';
-import type { SystemMoment } from './moment.ts';
 import { shows } from '../../story/picture/layers.ts';
+import type { SystemMoment } from './system.types.ts';
 
 /** Playback time to cross a road, in ms: a base time, plus a time per unit of length. */
 const crossing = { least: 500, unit: 420 } as const;

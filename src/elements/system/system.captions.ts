@@ -7,9 +7,9 @@ import { linkReadouts, partFor, partReadouts, systemReadouts } from '../../model
 import type { PartReadouts } from '../../models/system/measures/readouts.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
-import type { SpokenMoment } from './system.words.ts';
+import type { Key, SystemMoment } from './system.types.ts';
 
-type Holds = (moment: SpokenMoment) => boolean;
+type Holds = (moment: SystemMoment) => boolean;
 
 interface Part {
   readonly config: NodeConfig;
@@ -77,7 +77,7 @@ const canServe =
   ({ state, nowUs }) =>
     (capacityOf(new TimeWindow(state, nowUs)).capacity ?? 0) > rate;
 
-const notes: { readonly [name: string]: Holds } = {
+const notes: { readonly [name in Key<'note.'>]?: Holds } = {
   morning: all(
     asks('shoppers', 90),
     part('redis', ({ read }) => isBetween(read.hitShare, 0.6, 1)),
@@ -193,7 +193,7 @@ const plannedFaults: { readonly [name: string]: string } = {
 };
 
 /** A caption assumes that nothing else is broken. If something is, the status sentence takes its place. */
-function isAsPlanned({ state, nowUs }: SpokenMoment, planned: string | undefined): boolean {
+function isAsPlanned({ state, nowUs }: SystemMoment, planned: string | undefined): boolean {
   const { nodes, links } = state.config;
   const arePartsWell = nodes.every(
     ({ id, errors }, at) =>

@@ -9,7 +9,7 @@ import { verdicts as expectations } from '../../models/system/state.ts';
 import { system } from '../../models/system/model.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec, Moment, SettingValues } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec, SettingValues } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import type { Phrase } from '../../story/text/strings.ts';
@@ -26,19 +26,26 @@ import { firstPicture } from './system.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './system.words.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { following } from './system.following.ts';
+import type { SystemAction } from '../../models/system/actions/actions.ts';
+import type { settings } from './description.ts';
+import type { Id, Key, SystemMoment } from './system.types.ts';
 
-const asState = (state: unknown): SystemState => state as SystemState;
-const has = (state: unknown, kind: string): boolean => asState(state).config.nodes.some((node) => node.kind === kind);
-const surges = (state: unknown): boolean => asState(state).nodes.some(({ surge }) => surge > 1);
-const isUnwell = (state: unknown): boolean =>
-  asState(state).nodes.some(({ replicas }) =>
+type Own = ConceptOf<
+  SystemConfig,
+  SystemState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: SystemAction; id: Id }
+>;
+
+const has = (state: SystemState, kind: string): boolean => state.config.nodes.some((node) => node.kind === kind);
+const surges = (state: SystemState): boolean => state.nodes.some(({ surge }) => surge > 1);
+const isUnwell = (state: SystemState): boolean =>
+  state.nodes.some(({ replicas }) =>
     replicas.some(
       ({ up, slow, frozenSinceUs, life, isLeaving }) =>
         (!up && !(life && isLeaving)) || slow > 1 || frozenSinceUs !== null,
     ),
   );
-const isCut = (state: unknown): boolean =>
-  asState(state).network.groups !== null || asState(state).network.cutLinks.size > 0;
+const isCut = (state: SystemState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
 
 /** Parses `workers 8`, `workers=8` or `workers="8"`. */
 function changeIn(text: string): ActionArguments {
@@ -46,7 +53,7 @@ function changeIn(text: string): ActionArguments {
   return { name, value: value.replace(/["'“”]/g, '') };
 }
 
-const actions: readonly ActionSpec[] = [
+const actions: Own['actions'] = [
   {
     action: 'flush',
     label: 'system.flush',
@@ -61,8 +68,7 @@ const actions: readonly ActionSpec[] = [
   },
   {
     action: 'surge',
-    label: 'system.calm',
-    needs: 'message',
+    appears: 'bar',
     verb: { label: 'system.calm', args: { factor: 1 }, icon: 'heal', when: surges },
   },
   {
@@ -95,10 +101,7 @@ const actions: readonly ActionSpec[] = [
     action: 'cut',
     label: 'action.cut',
     needs: 'groups',
-    sides: (state) =>
-      asState(state)
-        .config.nodes.filter(({ kind }) => kind !== 'clients')
-        .map(({ id }) => id),
+    sides: (state) => state.config.nodes.filter(({ kind }) => kind !== 'clients').map(({ id }) => id),
   },
   { action: 'cut', label: 'system.cut-off', needs: 'node' },
   {
@@ -109,13 +112,13 @@ const actions: readonly ActionSpec[] = [
       argument: 'value',
       example: 'workers 8',
       read: changeIn,
-      proposals: (state, node) => changeable(asState(state).config, node),
+      proposals: (state, node) => changeable(state.config, node),
     },
   },
 ];
 
 /** Shows a factor as the author wrote it, without rounding. */
-const say = eventSentences('system', {
+const say = eventSentences<Id>('system', {
   more: ({ event: { data } }) => {
     const { factor } = data;
     return typeof factor === 'number' ? { factor } : undefined;
@@ -128,7 +131,7 @@ function latestRequest(state: SystemState, nowUs: number): { readonly request: n
   return ids.length > 0 ? { request: Math.max(...ids) } : null;
 }
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<SystemState, SystemAction, Id>>([
   ['system.overload', { milestone: true, tick: 'warn', say: say('overload') }],
   ['system.relief', { milestone: true, tick: 'ok', say: say('relief') }],
   ['system.flush', { milestone: true, tick: 'fail', say: say('flush') }],
@@ -153,7 +156,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ['system.open', { milestone: true, tick: 'fail', say: say('open') }],
   ['system.closed', { milestone: true, tick: 'ok', say: say('closed') }],
   ['system.remove', { actsAs: 'remove', say: say('remove') }],
-  ['system.kill', { tick: 'fail', actsAs: 'crash', say: say(({ data }) => String(data['cause'])) }],
+  ['system.kill', { tick: 'fail', actsAs: 'crash', say: say(({ data }) => data['cause'] as Key<'say.'>) }],
   ['system.restart', { say: say('restart') }],
   ['system.ready', { say: say('ready') }],
   ['system.unready', { tick: 'warn', say: say('unready') }],
@@ -161,7 +164,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say),
 ]);
 
-function legend(moment: Moment<SystemState>): ReturnType<Concept<SystemConfig, SystemState>['legend']> {
+function legend(moment: SystemMoment): ReturnType<Own['legend']> {
   const { state, text } = moment;
   const lines = state.config.links.flatMap((link) =>
     linesOf(moment, link)
@@ -207,7 +210,7 @@ function validate(values: SettingValues, textOf?: (name: string) => string | nul
     : import('./validation.ts').then(({ phrasesOf }) => phrasesOf(all, problems));
 }
 
-export const concept: Concept<SystemConfig, SystemState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture draws no individual requests, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],

@@ -7,23 +7,23 @@ import type { SystemState } from '../../models/system/state.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, Moment, FirstPicture, SettingValues } from '../../story/concept.ts';
-import type { liveWords } from '../../story/languages/en/system.ts';
+import type { Adjustment, FirstPictureOf, SettingValues } from '../../story/concept.ts';
 import { firstWords } from '../../story/languages/en/system.ts';
 import { children } from './children.ts';
 import { isDrawn, settings, systemOf } from './description.ts';
 import { sizing } from './layout.ts';
 import { drawSystem } from './system.picture.ts';
+import type { SystemMoment, Id } from './system.types.ts';
 
 /** A scenario does not apply to the author's own system, although the author can adjust a scenario's parts. */
-const reconcile = (values: SettingValues): readonly Adjustment<keyof typeof liveWords>[] =>
+const reconcile = (values: SettingValues): readonly Adjustment<Id, 'scenario'>[] =>
   values['scenario'] !== 'none' &&
   (values['flow'] !== '' || isDrawn(values) || (values['parts'] !== '' && values['scenario'] === 'default'))
     ? [{ name: 'scenario', used: 'none', reason: 'system.error.default-system-only' }]
     : [];
 
 /** The number of parts, and the offered load. */
-function subtitle({ state, text, settings }: Pick<Moment<SystemState>, 'state' | 'text' | 'settings'>): string {
+function subtitle({ state, text, settings }: Pick<SystemMoment, 'state' | 'text' | 'settings'>): string {
   const { nodes } = state.config;
   const sum = (of: 'rate' | 'users'): number =>
     nodes.reduce(
@@ -41,7 +41,7 @@ function subtitle({ state, text, settings }: Pick<Moment<SystemState>, 'state' |
       });
 }
 
-export const firstPicture: FirstPicture<SystemConfig, SystemState> = {
+export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings: typeof settings; id: Id }> = {
   slug: 'system',
   pace: 1000,
   model: { create: start },

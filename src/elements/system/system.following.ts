@@ -1,11 +1,10 @@
 /** Labels for `follow`: the last response that each client group received. */
 import { tracesOf } from '../../models/system/measures/rates.ts';
-import type { SystemState } from '../../models/system/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { statusWords } from '../../story/picture/answers.ts';
-import type { SystemMoment } from './moment.ts';
 import { whereabouts } from './request-positions.ts';
 import { hopMs } from './requests.picture.ts';
+import type { SystemMoment } from './system.types.ts';
 
 function answers(moment: SystemMoment): readonly Answer[] {
   const { state, nowUs, usPerViewingMs, text, stepUs = 0 } = moment;
@@ -28,4 +27,4 @@ function answers(moment: SystemMoment): readonly Answer[] {
   );
 }
 
-export const following: Following<SystemState> = { answers };
+export const following: Following<SystemMoment> = { answers };

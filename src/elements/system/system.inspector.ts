@@ -12,17 +12,20 @@ import { hasEffects } from '../../models/system/traffic/effects.ts';
 import { outboxSize } from '../../models/system/traffic/findings.ts';
 import { expectedWait } from '../../models/system/measures/waits.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
-import { ROLES } from '../../scene/roles.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { linkMeaning, partMeaning } from './inferred-fields.ts';
-import type { SystemMoment } from './moment.ts';
 import { durationOf, percentOf, rateOf } from './system.words.ts';
-import type { SpokenMoment } from './system.words.ts';
 import { followed, mostSpans, roles, stateOf } from './panel-helpers.ts';
+import type { SystemAction } from '../../models/system/actions/actions.ts';
+import type { Key, SystemMoment } from './system.types.ts';
+import { roleWord } from '../../story/text/role-words.ts';
 
 type Field = Inspection['fields'][number];
 
-const withFields = (inspection: Inspection, more: readonly Field[]): Inspection => ({
+const withFields = (
+  inspection: Inspection<SystemAction | 'set'>,
+  more: readonly Field[],
+): Inspection<SystemAction | 'set'> => ({
   ...inspection,
   fields: [...inspection.fields, ...more],
 });
@@ -31,7 +34,7 @@ export function inspect(
   moment: SystemMoment,
   kind: 'node' | 'link' | 'message' | 'entry',
   id: string,
-): Inspection | null {
+): Inspection<SystemAction | 'set'> | null {
   const at = kind === 'node' ? moment.state.config.nodes.findIndex((node) => node.id === id) : -1;
   if (at >= 0) return withFields(inspectPart(moment, at), partMeaning(moment, at));
   const trace = kind === 'message' ? followed(moment.state, id) : undefined;
@@ -41,7 +44,7 @@ export function inspect(
 }
 
 const fieldsOf = (
-  { text }: SpokenMoment,
+  { text }: SystemMoment,
   values: Readonly<Record<string, string | number | undefined>>,
 ): readonly Field[] =>
   Object.entries(values).flatMap(([column, value]) =>
@@ -49,14 +52,14 @@ const fieldsOf = (
       ? []
       : [
           {
-            label: text(`system.column.${column}`),
+            label: text(`system.column.${column as Key<'column.'>}`),
             value: typeof value === 'number' ? text('{value}', { value }) : value,
           },
         ],
   );
 
 /** Includes only the mechanisms that a part uses. */
-function fleetValues(moment: SpokenMoment, at: number): Parameters<typeof fieldsOf>[1] {
+function fleetValues(moment: SystemMoment, at: number): Parameters<typeof fieldsOf>[1] {
   const { state, nowUs, text } = moment;
   const { replicas, autoscaler } = state.nodes[at]!;
   const { restartUs, minReplicas, maxReplicas } = policyOf(state.config.nodes[at]!);
@@ -73,11 +76,11 @@ function fleetValues(moment: SpokenMoment, at: number): Parameters<typeof fields
   };
 }
 
-function inspectPart(moment: SpokenMoment, at: number): Inspection {
+function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction | 'set'> {
   const { state, nowUs, name, text } = moment;
   const node = state.config.nodes[at]!;
   const read = partReadouts(state, at, nowUs);
-  const title = `${name(node.id)} · ${text(ROLES[roles[node.kind]].word)}`;
+  const title = `${name(node.id)} · ${text(roleWord(roles[node.kind]))}`;
   if (node.kind === 'clients')
     return {
       title,
@@ -119,11 +122,11 @@ function inspectPart(moment: SpokenMoment, at: number): Inspection {
     }),
     actions: [
       ...(isDown
-        ? ['recover']
+        ? (['recover'] as const)
         : isFrozen
-          ? ['thaw', 'crash']
-          : ['crash', ...(isWell ? [] : ['recover']), 'slow', 'freeze']),
-      ...(node.kind === 'cache' ? ['flush'] : []),
+          ? (['thaw', 'crash'] as const)
+          : (['crash', ...(isWell ? [] : (['recover'] as const)), 'slow', 'freeze'] as const)),
+      ...(node.kind === 'cache' ? (['flush'] as const) : []),
       'scale',
       'set',
     ],
@@ -131,7 +134,10 @@ function inspectPart(moment: SpokenMoment, at: number): Inspection {
 }
 
 /** Breaks down a request's time by call. */
-function inspectRequest(moment: SpokenMoment, { id, askedUs, endedUs, status, spans }: Trace): Inspection {
+function inspectRequest(
+  moment: SystemMoment,
+  { id, askedUs, endedUs, status, spans }: Trace,
+): Inspection<SystemAction | 'set'> {
   const { state, nowUs, name, text } = moment;
   const calls = [...spans.values()]
     .slice(0, mostSpans)
@@ -165,7 +171,7 @@ function inspectRequest(moment: SpokenMoment, { id, askedUs, endedUs, status, sp
   };
 }
 
-function inspectLink(moment: SpokenMoment, at: number): Inspection {
+function inspectLink(moment: SystemMoment, at: number): Inspection<SystemAction | 'set'> {
   const { state, nowUs, name, text } = moment;
   const { from, to, limit, outbox } = state.config.links[at]!;
   const read = linkReadouts(state, at, nowUs);

@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './system.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Client requests over the last 2 s, or the last 10 s if few have finished. */
   requestsPerSecond: 'per-second',
   /** Client requests plus their retries and hedges, over the same period. */
@@ -91,4 +92,4 @@ export const measures = {
   lostWrites: 'count',
   /** Messages waiting in outboxes. */
   outbox: 'count',
-} as const satisfies Measures;
+});

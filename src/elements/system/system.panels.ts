@@ -2,15 +2,14 @@
 import { awaitedParts, demandOf } from '../../models/system/measures/demand.ts';
 import { cutShare } from '../../models/system/requests/reach.ts';
 import { partReadouts, systemReadouts } from '../../models/system/measures/readouts.ts';
-import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/measures/traces.ts';
 import { meanWait } from '../../models/system/measures/waits.ts';
 import { share, sumOf, TimeWindow } from '../../models/system/measures/window.ts';
-import type { Card, Moment, Table } from '../../story/concept.ts';
-import { ROLES } from '../../scene/roles.ts';
+import type { Card, Table } from '../../story/concept.ts';
 import { durationOf, facts, percentOf, rateOf } from './system.words.ts';
-import type { SpokenMoment } from './system.words.ts';
 import { followed, mostSpans, roles, stateOf } from './panel-helpers.ts';
+import type { SystemMoment } from './system.types.ts';
+import { roleWord } from '../../story/text/role-words.ts';
 
 export { panelWords as strings } from '../../story/languages/en/system.ts';
 export { captions } from './system.captions.ts';
@@ -27,7 +26,7 @@ interface Spent {
  * Mean wait and service time of a call to each part, weighted by the fraction of requests that need the part. Measured
  * at the parts, because a trace ends when its client times out and would miss the longest waits.
  */
-function timeSpent({ state, nowUs }: SpokenMoment): readonly Spent[] {
+function timeSpent({ state, nowUs }: SystemMoment): readonly Spent[] {
   const window = new TimeWindow(state, nowUs).long;
   const { parts, total } = demandOf(window);
   const cut = state.config.links.map(({ to }, link) => (cutShare(state, link) === 1 ? to : -1));
@@ -52,7 +51,7 @@ function timeSpent({ state, nowUs }: SpokenMoment): readonly Spent[] {
 
 const mostRows = 6;
 
-function timeCard(moment: SpokenMoment): readonly Card[] {
+function timeCard(moment: SystemMoment): readonly Card[] {
   const { state, name, text } = moment;
   const spent = timeSpent(moment);
   if (spent.length === 0) return [];
@@ -86,7 +85,7 @@ function timeCard(moment: SpokenMoment): readonly Card[] {
 }
 
 /** A waterfall of one request's calls. */
-function waterfallCard(moment: SpokenMoment, { id, askedUs, endedUs, spans }: Trace): Card {
+function waterfallCard(moment: SystemMoment, { id, askedUs, endedUs, spans }: Trace): Card {
   const { state, nowUs, name, text } = moment;
   const whole = Math.max(1, (endedUs ?? nowUs) - askedUs);
   return {
@@ -107,7 +106,7 @@ function waterfallCard(moment: SpokenMoment, { id, askedUs, endedUs, spans }: Tr
   };
 }
 
-export function cards(moment: SpokenMoment & Pick<Moment<SystemState>, 'selected'>): readonly Card[] {
+export function cards(moment: SystemMoment & Pick<SystemMoment, 'selected'>): readonly Card[] {
   const { state, nowUs, text } = moment;
   const trace = followed(state, moment.selected);
   const read = systemReadouts(state, nowUs);
@@ -126,9 +125,21 @@ export function cards(moment: SpokenMoment & Pick<Moment<SystemState>, 'selected
   ];
 }
 
-export function table(moment: SpokenMoment): Table {
+export function table(moment: SystemMoment): Table {
   const { state, nowUs, name, text } = moment;
-  const columns = ['part', 'kind', 'state', 'replicas', 'workers', 'busy', 'waiting', 'arrived', 'p50', 'p99', 'hits'];
+  const columns = [
+    'part',
+    'kind',
+    'state',
+    'replicas',
+    'workers',
+    'busy',
+    'waiting',
+    'arrived',
+    'p50',
+    'p99',
+    'hits',
+  ] as const;
   return {
     caption: text('system.table'),
     columns: columns.map((column) => text(`system.column.${column}`)),
@@ -138,7 +149,7 @@ export function table(moment: SpokenMoment): Table {
       const isClients = node.kind === 'clients';
       return [
         name(node.id),
-        text(ROLES[roles[node.kind]].word),
+        text(roleWord(roles[node.kind])),
         stateOf(moment, at),
         isClients ? '–' : count(node.replicas),
         isClients ? '–' : count(read.workers),

@@ -2,10 +2,11 @@
 import { partLoad } from '../../models/system/measures/rates.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { layoutOf } from './layout.ts';
-import type { Part, SystemMoment } from './moment.ts';
+import type { Part } from './moment.ts';
 import { drawPart } from './parts.picture.ts';
 import type { Requests } from './requests.picture.ts';
 import { drawRoads } from './roads.picture.ts';
+import type { SystemMoment } from './system.types.ts';
 
 export function drawSystem(moment: SystemMoment, picture: PictureBuilder, requests?: Requests): void {
   const { state, nowUs } = moment;

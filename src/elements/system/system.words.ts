@@ -9,15 +9,14 @@ import { fleetReadouts } from '../../models/system/fleet/readouts.ts';
 import { clientReadouts, clientsOf } from '../../models/system/measures/headline.ts';
 import { linkReadouts, partReadouts, systemReadouts } from '../../models/system/measures/readouts.ts';
 import type { PartReadouts } from '../../models/system/measures/readouts.ts';
-import type { SystemState } from '../../models/system/state.ts';
 import { trafficReadouts } from '../../models/system/traffic/findings.ts';
 import { violationsOf } from '../../models/system/diagnosis/violations.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { systemOf } from './description.ts';
+import type { SystemMoment } from './system.types.ts';
 
-export type SpokenMoment = Pick<Moment<SystemState>, 'state' | 'nowUs' | 'name' | 'text'>;
-type Text = Pick<SpokenMoment, 'text'>;
+type Text = Pick<SystemMoment, 'text'>;
 
 /** Formats a duration, or a dash if unknown. */
 export const durationOf = (ms: number | null, { text }: Text): string =>
@@ -34,7 +33,7 @@ export const rateOf = (rate: number | null, { text }: Text): string =>
   rate === null ? '–' : text('system.per-second', { rate: rounded(rate) });
 
 /** Every client request can succeed while messages are still lost. */
-function messageFacts({ state, nowUs, text }: SpokenMoment): readonly Fact[] {
+function messageFacts({ state, nowUs, text }: SystemMoment): readonly Fact[] {
   const recent = new TimeWindow(state, nowUs);
   const lost = undelivered(recent)?.values?.['count'];
   if (lost) return [{ label: text('system.fact.undelivered'), value: text('{value}', { value: lost }), role: 'fail' }];
@@ -45,7 +44,7 @@ function messageFacts({ state, nowUs, text }: SpokenMoment): readonly Fact[] {
   ];
 }
 
-export function facts(moment: SpokenMoment): readonly Fact[] {
+export function facts(moment: SystemMoment): readonly Fact[] {
   const { state, nowUs, text } = moment;
   const { success, p99, attempts } = systemReadouts(state, nowUs);
   return [
@@ -71,7 +70,7 @@ export function sentence({
   name,
   text,
   settings,
-}: SpokenMoment & Pick<Moment<SystemState>, 'settings'>): Sentence {
+}: SystemMoment & Pick<SystemMoment, 'settings'>): Sentence {
   const findings = diagnose(state, nowUs).filter(
     ({ key }) => key !== 'steady-busy' || hasTimesOrRates(systemOf(settings)),
   );
@@ -83,7 +82,7 @@ export function sentence({
 }
 
 /** All readouts. See `system.measures.ts`. */
-export function readouts({ state, nowUs }: Pick<SpokenMoment, 'state' | 'nowUs'>) {
+export function readouts({ state, nowUs }: Pick<SystemMoment, 'state' | 'nowUs'>) {
   const recent = new TimeWindow(state, nowUs);
   const parts = state.nodes.map((_, at) => partReadouts(state, at, nowUs, recent));
   const byPart = (of: (read: PartReadouts) => number | null) =>
@@ -126,7 +125,7 @@ export function readouts({ state, nowUs }: Pick<SpokenMoment, 'state' | 'nowUs'>
   };
 }
 
-export function verdicts({ state, name, text }: SpokenMoment): readonly Breach[] {
+export function verdicts({ state, name, text }: SystemMoment): readonly Breach[] {
   return violationsOf(state).map(({ verdict, atUs, node, count, isStalled }) => ({
     verdict,
     message: text(`system.verdict.${isStalled ? 'stalled' : verdict}`, {

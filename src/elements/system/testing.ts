@@ -1,11 +1,10 @@
 /** For tests: runs a system as a page describes it, and reads what the page would show. */
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
-import type { SystemState } from '../../models/system/state.ts';
-import type { Moment } from '../../story/concept.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { panelWords } from '../../story/languages/en/system.ts';
 import { concept } from './system.concept.ts';
+import type { SystemMoment } from './system.types.ts';
 
 export interface Setup {
   readonly flow?: string;
@@ -38,7 +37,7 @@ export function settingsOf({
 }
 
 /** Throws if one of the actions is rejected. */
-export function momentAt(seconds: number, setup: Setup): Moment<SystemState> {
+export function momentAt(seconds: number, setup: Setup): SystemMoment {
   const settings = settingsOf(setup);
   const timeline = new Timeline({
     model: concept.model,

@@ -1,5 +1,4 @@
 /** Draws token buckets, priorities, hedges, outboxes, dropped work, stragglers, and duplicated or lost writes. */
-import type { Finding } from '../../models/system/diagnosis/causes.ts';
 import { stragglers } from '../../models/system/diagnosis/causes.ts';
 import { bucketSize, tokensLeft } from '../../models/system/traffic/admission.ts';
 import { linkFindings, outboxSize, partFindings } from '../../models/system/traffic/findings.ts';
@@ -9,6 +8,7 @@ import type { Floor, PictureBuilder, SolidMark } from '../../scene/picture.ts';
 import type { Fault } from './fault-marks.ts';
 import { drawCross } from './fault-marks.ts';
 import type { Layout } from './layout.ts';
+import type { Finding, TrafficKey } from '../../models/system/diagnosis/finding.ts';
 
 /** Each additional tile represents four times the count. */
 function drawStack(
@@ -24,7 +24,7 @@ function drawStack(
 
 const labelOf = (finding: Finding | undefined): Fault | undefined =>
   finding && {
-    key: finding.key.replace('traffic.', ''),
+    key: finding.key.replace('traffic.', '') as TrafficKey,
     role: /lost|duplicates/.test(finding.key) ? 'fail' : 'muted',
     values: finding.values!,
   };

@@ -1,8 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { describeFigure } from '../../../test/base/suite.ts';
-import { panelWords } from '../../story/languages/en/two-phase-commit.ts';
 import { DsTwoPhaseCommit } from './ds-two-phase-commit.ts';
-import { concept } from './two-phase-commit.concept.ts';
 
 describeFigure('ds-two-phase-commit', DsTwoPhaseCommit);
 
@@ -41,13 +39,5 @@ describe('ds-two-phase-commit', () => {
     assert.equal(element.act('resolve', 'in-doubt').ok, true);
     element.seek(2000);
     assert.equal(element.readouts['atomic'], false);
-  });
-
-  it('has a string for every action and note', () => {
-    const keys = new Set(Object.keys({ ...concept.strings, ...panelWords }));
-    for (const { label, verb } of concept.actions)
-      for (const key of [label, verb?.label ?? label]) assert.ok(!key.startsWith('two-phase') || keys.has(key), key);
-    for (const { notes = [] } of concept.scenarios.values())
-      for (const { text } of notes) assert.ok(keys.has(text), text);
   });
 });

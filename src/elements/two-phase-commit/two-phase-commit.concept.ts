@@ -4,22 +4,30 @@ import { twoPhaseCommit } from '../../models/two-phase-commit/model.ts';
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ActionSpec, Concept, EventSpec } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/two-phase-commit.ts';
 import { firstPicture } from './two-phase-commit.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './two-phase-commit.words.ts';
 import { following } from './two-phase-commit.following.ts';
+import type { TwoPhaseCommitAction } from '../../models/two-phase-commit/actions.ts';
+import type { settings } from '../../models/two-phase-commit/settings.ts';
+import type { Id, Key } from './two-phase-commit.types.ts';
 
-const asState = (state: unknown): TwoPhaseCommitState => state as TwoPhaseCommitState;
-const isLed = (state: unknown): boolean => leaderOf(asState(state)) !== undefined;
-const isAnyDown = (state: unknown): boolean =>
-  [...asState(state).coordinators.values(), ...asState(state).participants.values()].some(({ up }) => !up);
-const isAnyInDoubt = (state: unknown): boolean =>
-  [...asState(state).participants.values()].some(({ inDoubt, frozen }) => inDoubt.size > 0 && !frozen);
+type Own = ConceptOf<
+  TwoPhaseCommitConfig,
+  TwoPhaseCommitState,
+  { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: TwoPhaseCommitAction; id: Id }
+>;
 
-const actions: readonly ActionSpec[] = [
+const isLed = (state: TwoPhaseCommitState): boolean => leaderOf(state) !== undefined;
+const isAnyDown = (state: TwoPhaseCommitState): boolean =>
+  [...state.coordinators.values(), ...state.participants.values()].some(({ up }) => !up);
+const isAnyInDoubt = (state: TwoPhaseCommitState): boolean =>
+  [...state.participants.values()].some(({ inDoubt, frozen }) => inDoubt.size > 0 && !frozen);
+
+const actions: Own['actions'] = [
   {
     action: 'begin',
     label: 'two-phase-commit.begin',
@@ -50,20 +58,23 @@ const actions: readonly ActionSpec[] = [
   ...faultActions('freeze', 'thaw', 'slow', 'drop', 'delay'),
 ];
 
-const say = eventSentences('two-phase-commit', {
-  word: (field, value, { text }) => (field === 'decision' ? text(`two-phase-commit.word.${value}`) : undefined),
+const say = eventSentences<Id>('two-phase-commit', {
+  word: (field, value, { text }) =>
+    field === 'decision' ? text(`two-phase-commit.word.${value as Key<'word.'>}`) : undefined,
 });
 
-const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
+const events: Own['events'] = new Map<string, EventSpec<TwoPhaseCommitState, TwoPhaseCommitAction, Id>>([
   ['tpc.begin', { say: say('begin') }],
   ['tpc.prepare', { say: say('prepare') }],
-  ['tpc.vote', { say: say(({ data }) => String(data['vote'])) }],
+  ['tpc.vote', { say: say(({ data }) => data['vote'] as 'yes' | 'no') }],
   [
     'tpc.decide',
     {
       answers: ['begin'],
       milestone: true,
-      say: say(({ data }) => (data['decision'] === 'commit' ? 'commit' : `abort-${String(data['reason'])}`)),
+      say: say(({ data }) =>
+        data['decision'] === 'commit' ? 'commit' : `abort-${data['reason'] as Key<'say.abort-'>}`,
+      ),
     },
   ],
   ['tpc.done', { say: say('done') }],
@@ -76,7 +87,7 @@ const events: ReadonlyMap<string, EventSpec> = new Map<string, EventSpec>([
   ...faultEvents(say),
 ]);
 
-export const concept: Concept<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
+export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],

@@ -9,11 +9,16 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { FirstPicture } from '../../story/concept.ts';
+import type { FirstPictureOf } from '../../story/concept.ts';
 import { firstWords } from '../../story/languages/en/two-phase-commit.ts';
 import { drawCommit } from './two-phase-commit.picture.ts';
+import type { Id } from './two-phase-commit.types.ts';
 
-export const firstPicture: FirstPicture<TwoPhaseCommitConfig, TwoPhaseCommitState> = {
+export const firstPicture: FirstPictureOf<
+  TwoPhaseCommitConfig,
+  TwoPhaseCommitState,
+  { settings: typeof settings; id: Id }
+> = {
   slug: 'two-phase-commit',
   pace: 100,
   model: { create: startTwoPhaseCommit },

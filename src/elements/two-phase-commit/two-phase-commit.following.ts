@@ -1,12 +1,12 @@
 /** Labels for `follow`: protocol messages, the last decision, and the participants that hold locks. */
-import type { Message, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
+import type { Message } from '../../models/two-phase-commit/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { kindOf } from './two-phase-commit.picture.ts';
-import type { CommitMoment } from './two-phase-commit.picture.ts';
+import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 function label(message: Message, moment: CommitMoment): string {
-  const say = (key: string): string => moment.text(`two-phase-commit.follow.${key}`);
+  const say = (key: Key<'follow.'>): string => moment.text(`two-phase-commit.follow.${key}`);
   if (message.kind === 'vote') return say(message.yes ? 'yes' : 'no');
   if (message.kind === 'decision') return say(message.decision);
   if (message.kind === 'ack') return moment.text('follow.ok');
@@ -22,7 +22,7 @@ function answers(moment: CommitMoment): readonly Answer[] {
       ? [
           {
             node: event.node,
-            text: text(`two-phase-commit.follow.decided-${decision}`),
+            text: text(`two-phase-commit.follow.decided-${decision as Key<'follow.decided-'>}`),
             outcome: decision === 'commit' ? 'ok' : 'fail',
           },
         ]
@@ -36,4 +36,4 @@ function answers(moment: CommitMoment): readonly Answer[] {
   return [...decided, ...participants];
 }
 
-export const following: Following<TwoPhaseCommitState, Message> = { label, answers };
+export const following: Following<CommitMoment, Message> = { label, answers };

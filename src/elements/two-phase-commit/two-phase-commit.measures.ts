@@ -1,7 +1,8 @@
 /** The readouts and their units. The reference is generated from these comments. */
-import type { Measures } from '../../story/text/measures.ts';
+import { unitsOf } from '../../story/text/measures.ts';
+import type { readouts } from './two-phase-commit.words.ts';
 
-export const measures = {
+export const measures = unitsOf<typeof readouts>()({
   /** Transactions that committed. */
   committed: 'count',
   /** Transactions that aborted. */
@@ -18,4 +19,4 @@ export const measures = {
   atomic: 'yes-no',
   /** Whether no participant was ever in doubt. */
   unblocked: 'yes-no',
-} as const satisfies Measures;
+});

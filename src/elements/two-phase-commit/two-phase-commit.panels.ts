@@ -3,9 +3,10 @@ import { resultOf, totalsOf } from '../../models/two-phase-commit/outcomes.ts';
 import type { Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Card, Inspection, Panels, Table } from '../../story/concept.ts';
-import type { CommitMoment } from './two-phase-commit.picture.ts';
 import { kindOf, statusOf } from './two-phase-commit.picture.ts';
 import { facts } from './two-phase-commit.words.ts';
+import type { TwoPhaseCommitAction } from '../../models/two-phase-commit/actions.ts';
+import type { CommitMoment, Id, Key } from './two-phase-commit.types.ts';
 
 export { panelWords as strings } from '../../story/languages/en/two-phase-commit.ts';
 
@@ -51,7 +52,9 @@ export function table(moment: CommitMoment): Table {
   const { state, text, name } = moment;
   return {
     caption: text('two-phase-commit.table'),
-    columns: ['node', 'state', 'locks', 'waiting'].map((column) => text(`two-phase-commit.column.${column}`)),
+    columns: (['node', 'state', 'locks', 'waiting'] as const).map((column) =>
+      text(`two-phase-commit.column.${column}`),
+    ),
     rows: [...state.participants.values()].map((participant) => [
       name(participant.id),
       stateText(moment, participant),
@@ -61,13 +64,13 @@ export function table(moment: CommitMoment): Table {
   };
 }
 
-export function inspect(moment: CommitMoment, kind: string, id: string): Inspection | null {
+export function inspect(moment: CommitMoment, kind: string, id: string): Inspection<TwoPhaseCommitAction> | null {
   const { state, nowUs, text, name } = moment;
-  const field = (key: string, value: string): Inspection['fields'][number] => ({
+  const field = (key: Key<''>, value: string): Inspection['fields'][number] => ({
     label: text(`two-phase-commit.${key}`),
     value,
   });
-  const faults = (up: boolean, frozen: boolean): readonly string[] =>
+  const faults = (up: boolean, frozen: boolean): readonly TwoPhaseCommitAction[] =>
     !up ? ['recover'] : frozen ? ['thaw', 'crash'] : ['crash', 'freeze', 'slow'];
   const list = (items: Iterable<string>): string => [...items].join(text.comma) || '–';
   if (kind === 'message') {
@@ -93,13 +96,16 @@ export function inspect(moment: CommitMoment, kind: string, id: string): Inspect
         field('column.locks', list(locks.keys())),
         field('column.waiting', list(waiting.map(({ transaction }) => transaction))),
       ],
-      actions: [...(up && !frozen ? (inDoubt.size > 0 ? ['resolve'] : ['vote-no']) : []), ...faults(up, frozen)],
+      actions: [
+        ...(up && !frozen ? (inDoubt.size > 0 ? (['resolve'] as const) : (['vote-no'] as const)) : []),
+        ...faults(up, frozen),
+      ],
     };
   }
   const coordinator = state.coordinators.get(id);
   if (coordinator === undefined) return null;
   const { up, frozen, role, voting, log } = coordinator;
-  const word = !up
+  const word: Id = !up
     ? 'role.crashed'
     : frozen
       ? 'role.frozen'
@@ -107,7 +113,7 @@ export function inspect(moment: CommitMoment, kind: string, id: string): Inspect
   return {
     title: `${name(id)} · ${text(word)}`,
     fields: [field('field.voting', list(voting.keys())), field('field.unacknowledged', list(log.decisions.keys()))],
-    actions: [...(up && role === 'leader' ? ['begin'] : []), ...faults(up, frozen)],
+    actions: [...(up && role === 'leader' ? (['begin'] as const) : []), ...faults(up, frozen)],
   };
 }
 
@@ -126,7 +132,7 @@ const decidedFor =
     outcome(state, transaction) === decision;
 
 /** The condition under which each caption is true. The reader may have changed the planned run. */
-export const captions: NonNullable<Panels<TwoPhaseCommitState>['captions']> = {
+export const captions: NonNullable<Panels<CommitMoment, TwoPhaseCommitAction, Id>['captions']> = {
   'two-phase-commit.note.prepare': ({ state }) => !isAway(state) && state.transactions.has('t1'),
   'two-phase-commit.note.committed': decidedFor('t1', 'commit'),
   'two-phase-commit.note.crashed': ({ state }) => isAway(state) && outcome(state, 't2') === null,

@@ -5,12 +5,10 @@ import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import { padlock } from '../../scene/kits/mesh-link.ts';
 import type { Floor, PictureBuilder, Plate, Role } from '../../scene/picture.ts';
-import type { Moment } from '../../story/concept.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { isSparse, isTerse } from '../../story/picture/layers.ts';
-
-export type CommitMoment = Moment<TwoPhaseCommitState>;
+import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 interface Layout {
   readonly plate: Plate;
@@ -103,7 +101,7 @@ function drawCoordinator(
   picture: PictureBuilder,
 ): void {
   const { id, up, frozen, role, voting } = coordinator;
-  const standing: Role = !up ? 'crashed' : frozen ? 'frozen' : role === 'leader' ? 'acting-primary' : 'primary';
+  const standing = !up ? 'crashed' : frozen ? 'frozen' : role === 'leader' ? 'acting-primary' : 'primary';
   picture.node({
     id,
     role: standing,
@@ -113,7 +111,7 @@ function drawCoordinator(
     caption:
       up && !frozen
         ? text(`two-phase-commit.${role === 'leader' ? 'coordinator' : 'standby'}`)
-        : text(`role.${standing}`),
+        : text(up ? 'role.frozen' : 'role.crashed'),
     spoken: text('two-phase-commit.spoken-coordinator', { count: voting.size }),
     ...(leaderOf(state) === coordinator ? { pool: true } : {}),
     ...(selected === id ? { selected: true } : {}),
@@ -132,7 +130,6 @@ function drawParticipant(
   const { status, transaction } = statusOf(state, participant);
   const role: Role = !up ? 'crashed' : frozen ? 'frozen' : status === 'in-doubt' ? 'warn' : 'replica';
   const isRunning = up && !frozen;
-  const isBrief = isSparse(moment) && status !== 'ready';
   picture.node({
     id,
     role,
@@ -141,8 +138,11 @@ function drawParticipant(
     body: up ? 'stack' : 'token',
     scale: layout.scale,
     caption: isRunning
-      ? text(`two-phase-commit.${isBrief ? 'short.' : ''}${status}`, { transaction })
-      : text(`role.${role}`),
+      ? text(
+          isSparse(moment) && status !== 'ready' ? `two-phase-commit.short.${status}` : `two-phase-commit.${status}`,
+          { transaction },
+        )
+      : text(up ? 'role.frozen' : 'role.crashed'),
     ...(isTerse(moment) && isRunning && status !== 'ready' ? { badge: text(`two-phase-commit.short.${status}`) } : {}),
     spoken: text('two-phase-commit.spoken-participant', { locks: locks.size }),
     ...(selected === id ? { selected: true } : {}),
@@ -170,7 +170,7 @@ function looksOf(message: Message): PacketLook {
 
 /** Describes a message, such as `Commit t1`. */
 export function kindOf(message: Message, { text }: Pick<CommitMoment, 'text'>): string {
-  const key =
+  const key: Key<'kind.'> =
     message.kind === 'vote'
       ? `vote-${message.yes ? 'yes' : 'no'}`
       : message.kind === 'decision'

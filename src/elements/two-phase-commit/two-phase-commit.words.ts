@@ -1,14 +1,12 @@
 /** The main text for two-phase commit: facts, status sentence, readouts and verdicts. */
 import { resultOf, totalsOf } from '../../models/two-phase-commit/outcomes.ts';
 import { readoutsOf } from '../../models/two-phase-commit/readouts.ts';
-import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
-import type { Breach, Fact, Moment, Sentence } from '../../story/concept.ts';
+import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
+import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
-export type CommitWordsMoment = Pick<Moment<TwoPhaseCommitState>, 'state' | 'nowUs' | 'name' | 'text'>;
-
-export function facts({ state, nowUs, text }: CommitWordsMoment): readonly Fact[] {
+export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
   const { committed, aborted, inDoubt, longestLock, messages, forcedWrites } = readoutsOf(state, nowUs);
   const count = (value: number): string => text('{count}', { count: value });
   return [
@@ -36,8 +34,8 @@ export function facts({ state, nowUs, text }: CommitWordsMoment): readonly Fact[
 }
 
 /** Describes the current state: any participants in doubt, otherwise what the coordinator is doing. */
-export function sentence({ state, text, name }: CommitWordsMoment): Sentence {
-  const say = (strong: string, rest: string, values: PhraseValues = {}): Sentence => ({
+export function sentence({ state, text, name }: CommitMoment): Sentence {
+  const say = (strong: Key<''>, rest: Key<''>, values: PhraseValues = {}): Sentence => ({
     strong: text(`two-phase-commit.${strong}`, values),
     rest: text(`two-phase-commit.${rest}`, values),
   });
@@ -63,7 +61,8 @@ export function sentence({ state, text, name }: CommitWordsMoment): Sentence {
   const latest = telling?.[0] ?? `t${state.nextTransaction - 1}`;
   const decided = state.transactions.get(latest)?.outcome;
   const result = resultOf(state, latest);
-  if (decided && result !== decided) return say('overruled', `overruled-${result}`, { transaction: latest });
+  if (decided && (result === 'commit' || result === 'abort') && result !== decided)
+    return say('overruled', `overruled-${result}`, { transaction: latest });
   for (const { id, locks } of state.participants.values()) {
     const [lock] = locks.values();
     if (lock) return say('locked', 'locked-rest', { name: name(id), transaction: lock.transaction });
@@ -75,13 +74,13 @@ export function sentence({ state, text, name }: CommitWordsMoment): Sentence {
  * `committed`, `aborted`, `inDoubt` (participants now), `longestLock` (ms), `messages` and `forcedWrites` (of the latest
  * transactions), `atomic`, `unblocked`; null = not known yet.
  */
-export const readouts = ({ state, nowUs }: CommitWordsMoment) => ({
+export const readouts = ({ state, nowUs }: CommitMoment) => ({
   ...readoutsOf(state, nowUs),
 });
 
 /** The violations that an author can name in `expect`. */
-export function verdicts({ state, text }: CommitWordsMoment): readonly Breach[] {
-  const breach = (verdict: string, count: number): readonly Breach[] =>
+export function verdicts({ state, text }: CommitMoment): readonly Breach[] {
+  const breach = (verdict: Key<'verdict.'>, count: number): readonly Breach[] =>
     count === 0 ? [] : [{ verdict, message: text(`two-phase-commit.verdict.${verdict}`, { count }) }];
   return [...breach('atomic', totalsOf(state).mixed), ...breach('no-blocking', state.stats.doubts)];
 }

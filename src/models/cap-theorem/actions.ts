@@ -209,7 +209,7 @@ function quorum({ state, args, world }: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Call>({
     each: (fault) => onNode(faults[fault]),
     ids: ({ state }) => [...state.replicas.keys()],
@@ -227,7 +227,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['write', ask('write')],
   ['choose', choose],
   ['quorum', quorum],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type CapTheoremAction = (typeof actions)[number][0];
 
 export function act(state: CapState, action: Action, world: World, rules: Rules): ActionResult {
   const verb = verbs.get(action.action);

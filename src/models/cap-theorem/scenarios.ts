@@ -2,8 +2,8 @@
  * Named setups with timed actions. Times are in simulated ms, played at 100 ms per second. The comment above each
  * scenario describes what it shows.
  */
-import { notesOf } from '../kernel/scenario.ts';
-import type { Scenario, TimedAction } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap } from '../kernel/scenario.ts';
+import type { TimedAction } from '../kernel/scenario.ts';
 
 const note = notesOf('cap-theorem');
 
@@ -21,7 +21,7 @@ const write = (timeMs: number, node: string, key: string, value: string): TimedA
   args: { node, key, value },
 });
 
-export const capScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const capScenarios = scenarioMap([
   // During the partition, n1 rejects requests while n2 and n3 keep serving. After it heals, n1 catches up.
   [
     'default',

@@ -207,6 +207,10 @@ function findServer(
   );
 }
 
+const onServer = ['remove', 'crash', 'recover', 'pin'] as const;
+
+export type HashRingAction = 'add' | 'lookup' | 'add-key' | (typeof onServer)[number];
+
 function act(state: HashRingState, { action, target, args = {} }: Action, world: RingWorld): ActionResult {
   const text = (name: string): string | undefined =>
     typeof args[name] === 'string' || typeof args[name] === 'number' ? String(args[name]).slice(0, 64) : undefined;
@@ -226,7 +230,7 @@ function act(state: HashRingState, { action, target, args = {} }: Action, world:
       return ok;
     }
   }
-  if (!['remove', 'crash', 'recover', 'pin'].includes(action))
+  if (!onServer.some((name) => name === action))
     return refused('hash-ring.error.unknown-action', { action: action.slice(0, 40) });
   if (target === undefined) return refused('refusal.server-required');
   const server = findServer(state, target, action !== 'recover', world);

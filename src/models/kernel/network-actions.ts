@@ -70,7 +70,7 @@ export function delayBy(usualMs: number) {
 export function messageActions<Call extends NetworkCall<Addressed>>(
   usualMs: number | ((call: Call) => number),
   isEnd: (id: string, call: Call) => boolean,
-): readonly (readonly [string, (call: Call) => ActionResult])[] {
+): readonly (readonly ['drop' | 'delay', (call: Call) => ActionResult])[] {
   const checked = (verb: (call: Call) => ActionResult) => (call: Call) => {
     const ends = linksOf(call).flatMap((way) => way.split('>'));
     return ends.every((id) => isEnd(id, call) || call.state.network.outside.includes(id))

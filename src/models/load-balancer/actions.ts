@@ -214,7 +214,7 @@ function warmUp({ state, args }: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ['request', request],
   ['add', add],
   ['remove', (call) => onBackend(remove)({ ...call, target: call.target ?? 'newest' })],
@@ -231,7 +231,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['cut', cut],
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => nodesOf(state).includes(id)),
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type LoadBalancerAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args }: Action): ActionResult {
   const verb = verbs.get(action);

@@ -2,8 +2,8 @@
  * Named setups with timed actions. Times are in simulated ms, played at 250 ms per second. The comment above each
  * scenario describes what it shows. Some probe more often than HAProxy's 2 s default, to make the probes visible.
  */
-import { notesOf, setAt } from '../kernel/scenario.ts';
-import type { Scenario, TimedAction } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
+import type { TimedAction } from '../kernel/scenario.ts';
 
 const note = notesOf('load-balancer');
 
@@ -22,7 +22,7 @@ const deploy = ['b1', 'b2', 'b3', 'b4'].flatMap((target, at) => [
   { timeMs: 4000 + at * 5000, action: 'recover', target },
 ]);
 
-export const loadBalancerScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const loadBalancerScenarios = scenarioMap([
   // Round robin. b3 crashes and fails three probes while the others carry on. It returns after two successful probes.
   [
     'default',

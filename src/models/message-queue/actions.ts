@@ -249,7 +249,7 @@ const electUncleanly: Verb = (call) => {
   return electUnclean(call, partition) ? done : refused('message-queue.error.no-election', { partition });
 };
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Call>({
     each: (fault) => onNode(faults[fault]),
     ids: ({ state }) => nodesOf(state).map(({ id }) => id),
@@ -265,7 +265,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['seek-offset', seekOffset],
   ['set-delivery', setDelivery],
   ['elect-unclean', electUncleanly],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type MessageQueueAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
   return verbs.get(action)?.({ ...context, target, args }) ?? refused('message-queue.error.unknown-action', { action });

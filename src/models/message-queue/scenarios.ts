@@ -2,14 +2,13 @@
  * Named setups with timed actions. Times are in simulated ms, played at 500 ms per second. Losses and duplicates are
  * never scripted. They emerge from the model.
  */
-import { notesOf } from '../kernel/scenario.ts';
-import type { Scenario } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap } from '../kernel/scenario.ts';
 
 const note = notesOf('message-queue');
 /** One group that keeps up with the producers, with a short session timeout. */
 const one = { groups: 'A:3', sessionTimeout: 3000 } as const;
 
-export const queueScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const queueScenarios = scenarioMap([
   // Nine records go round robin to three partitions, read by three workers, an analytics group and a late group. Then a
   // worker fails.
   [

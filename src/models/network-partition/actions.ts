@@ -271,7 +271,7 @@ function acquire(node: PartitionNode, call: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Call>({
     each: onFault,
     ids: ({ state }) => [...serviceIds, ...state.nodes.keys()],
@@ -286,7 +286,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['promote', onNode(promoteNode)],
   ['fence', onNode(fenceNode)],
   ['acquire', onNode(acquire)],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type NetworkPartitionAction = (typeof actions)[number][0];
 
 export function act(context: Context, action: Action): ActionResult {
   const verb = verbs.get(action.action);

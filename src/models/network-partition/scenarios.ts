@@ -2,8 +2,8 @@
  * Named setups with timed actions. Times are in simulated ms, played at 400 ms per second. The comment above each
  * scenario describes what it shows.
  */
-import { notesOf } from '../kernel/scenario.ts';
-import type { Scenario, TimedAction } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap } from '../kernel/scenario.ts';
+import type { TimedAction } from '../kernel/scenario.ts';
 
 const note = notesOf('network-partition');
 
@@ -20,7 +20,7 @@ const noBackgroundWrites = { writeRate: 0 } as const;
 /** Writes x=1, then during the partition x=2 on the first side and, once the second has its own primary, x=3 there. */
 const story = [write(200, 'side-1', '1'), write(2400, 'side-1', '2'), write(4000, 'side-2', '3')];
 
-export const partitionScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const partitionScenarios = scenarioMap([
   // A and B agree on x=1. During the partition, A accepts x=2 and B accepts x=3. After healing, both versions remain.
   [
     'default',

@@ -144,7 +144,7 @@ function ask(call: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ['replay', (call) => replay(call, call.args)],
   ['request', ask],
   ['fail', onService(fail)],
@@ -157,7 +157,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['cut', cut],
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => id === collectorId || state.services.has(id)),
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type ObservabilityAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args }: Action): ActionResult {
   const verb = verbs.get(action);

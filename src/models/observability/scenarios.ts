@@ -2,15 +2,14 @@
  * Named setups with timed actions. Times are in simulated ms, played at 50 ms per second. The comment above each
  * scenario describes what it shows.
  */
-import { notesOf, setAt } from '../kernel/scenario.ts';
-import type { Scenario } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 
 const note = notesOf('observability');
 
 /** Nearly one query in five takes twelve times as long. */
 const tail = { action: 'slow', target: 's5', args: { factor: 12, share: 0.18 } } as const;
 
-export const observabilityScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const observabilityScenarios = scenarioMap([
   // A few slow queries raise the p95 but barely move the median. One trace shows where the time goes.
   [
     'default',

@@ -117,7 +117,7 @@ function request(call: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Call>({
     each: (fault) => onNode(faults[fault]),
     ids: ({ state }) => nodesOf(state),
@@ -129,7 +129,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ...messageActions<Call>(1000, (id, { state }) => nodesOf(state).includes(id)),
   ['capacity', setCapacity],
   ['request', request],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type OverviewAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
   if (action === 'wipe' || action === 'skew')

@@ -1,10 +1,9 @@
 /** Named presets with timed actions. Times are in simulated ms, and playback at 1,000 ms per second is real time. */
-import { notesOf } from '../kernel/scenario.ts';
-import type { Scenario } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap } from '../kernel/scenario.ts';
 
 const note = notesOf('overview');
 
-export const overviewScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const overviewScenarios = scenarioMap([
   // Machines fail and recover constantly, but requests are still served.
   [
     'default',

@@ -189,7 +189,7 @@ function setDeadlines(spread: boolean): Verb {
   };
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Call>({
     each: (fault) => onServer(faults[fault]),
     ids: ({ state }) => [...state.members.keys()],
@@ -214,7 +214,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['align-timers', setDeadlines(false)],
   ['spread-timers', setDeadlines(true)],
   ['arrange', ({ state, args, world }) => arrange(state, args, world)],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type RaftClusterAction = (typeof actions)[number][0];
 
 export function act(state: ClusterState, action: Action, world: World, rules: Rules): ActionResult {
   const verb = verbs.get(action.action);

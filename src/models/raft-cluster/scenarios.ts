@@ -2,15 +2,14 @@
  * Named cluster presets with timed actions. Times are in simulated ms: at 25 ms per second, each takes 40 ms to play.
  * Each seed was chosen for what its first seconds show, as described above the scenario.
  */
-import { notesOf, setAt } from '../kernel/scenario.ts';
-import type { Scenario } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 
 const note = notesOf('raft-cluster');
 
 /** No spontaneous election timeouts, background writes or jitter. */
 const staged = { electionTimeout: '20000ms 20000ms', clientRate: 0, jitter: 0, heartbeat: 100 } as const;
 
-export const raftScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const raftScenarios = scenarioMap([
   // n1 wins unopposed, takes writes and crashes. n2 takes over, then n1 recovers as a follower and catches up.
   [
     'default',

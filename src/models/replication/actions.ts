@@ -201,7 +201,7 @@ function followServer(call: Call): ActionResult {
   })(call);
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ['write', write],
   ['read', readFrom],
   ['promote', promoteServer],
@@ -217,7 +217,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => state.servers.has(id)),
   ['skew', onServer(skew)],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type ReplicationAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
   const verb = verbs.get(action);

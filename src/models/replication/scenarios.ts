@@ -2,11 +2,10 @@
  * Named setups with timed actions. Times are in simulated ms, played at 100 ms per second. Each seed was picked to show
  * the behaviour described in the comment above its scenario.
  */
-import { notesOf, setAt } from '../kernel/scenario.ts';
-import type { Scenario } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 
 const note = notesOf('replication');
-export const replicationScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const replicationScenarios = scenarioMap([
   // Async confirms immediately. The primary dies with an unreplicated write, and r1 takes over without it. The old
   // primary returns, discards its tail and follows.
   [

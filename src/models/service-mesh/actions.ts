@@ -84,7 +84,7 @@ function expireCert(identity: Identity, call: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ['request', request],
   ['fail', onHost(fail)],
   ['push-config', pushConfig],
@@ -94,7 +94,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['cut', cut],
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => state.hosts.has(id) || state.proxies.has(id) || id === 'p1'),
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type ServiceMeshAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args }: Action): ActionResult {
   const verb = verbs.get(action);

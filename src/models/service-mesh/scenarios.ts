@@ -3,12 +3,11 @@
  * scenario describes what it shows. Sweeps, ejections and certificate lifetimes are shorter than Envoy's 10 s and 30 s
  * and Istio's 24 h, to make them visible.
  */
-import { notesOf, setAt } from '../kernel/scenario.ts';
-import type { Scenario } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 
 const note = notesOf('service-mesh');
 
-export const serviceMeshScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const serviceMeshScenarios = scenarioMap([
   // One payment host fails every request, so retries go to the other. Five consecutive errors eject it until its time
   // is up.
   [

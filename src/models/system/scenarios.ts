@@ -4,13 +4,13 @@
  */
 import type { Plain } from '../kernel/model.ts';
 import { notesOf } from '../kernel/scenario.ts';
-import type { ScenarioNote, TimedAction } from '../kernel/scenario.ts';
+import type { NoteIdOf, ScenarioNote, TimedAction } from '../kernel/scenario.ts';
 import type { SystemDescription } from './configuration/description.ts';
 import { readFlow } from './reading/flow.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 
-export interface SystemScenario {
+export interface SystemScenario<Id extends string = string> {
   /** In the syntax of the `flow` attribute. */
   readonly flow: string;
   /** Attributes keyed by part name, and for links by `api > postgres`. */
@@ -19,7 +19,7 @@ export interface SystemScenario {
   readonly actions: readonly TimedAction[];
   /** The time of the still frame. */
   readonly stillMs: number;
-  readonly notes?: readonly ScenarioNote[];
+  readonly notes?: readonly ScenarioNote<Id>[];
 }
 
 const note = notesOf('system');
@@ -38,7 +38,7 @@ const surge = (timeMs: number, factor: number, target?: string): TimedAction => 
   args: { factor },
 });
 
-export const systemScenarios: ReadonlyMap<string, SystemScenario> = new Map<string, SystemScenario>([
+const scenarios = [
   // Traffic triples at lunchtime. Workers fill up and some requests wait, but none is rejected. Then it calms down.
   [
     'default',
@@ -240,7 +240,12 @@ export const systemScenarios: ReadonlyMap<string, SystemScenario> = new Map<stri
   ],
   // No scripted actions: just clients, a service and its database.
   ['none', { flow: 'clients > service > database', parts: {}, actions: [], stillMs: 3000 }],
-]);
+] as const satisfies readonly (readonly [string, SystemScenario])[];
+
+export const systemScenarios: ReadonlyMap<string, SystemScenario<NoteIdOf<(typeof scenarios)[number][1]>>> = new Map<
+  string,
+  (typeof scenarios)[number][1]
+>(scenarios);
 
 /** Converts a scenario to a system description. */
 export function described({ flow, parts, links = {} }: SystemScenario): SystemDescription {

@@ -119,7 +119,7 @@ function decideByOperator(participant: Participant, call: Call): ActionResult {
   return done;
 }
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Call>({
     each: (fault) => onNode(faults[fault]),
     ids: ({ state }) => nodesOf(state).map(({ id }) => id),
@@ -131,7 +131,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['begin', beginOne],
   ['vote-no', onParticipant(voteNo)],
   ['resolve', (call) => onParticipant(decideByOperator)({ ...call, target: call.target ?? 'in-doubt' })],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type TwoPhaseCommitAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args = {} }: Action): ActionResult {
   return (

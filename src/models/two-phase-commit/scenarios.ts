@@ -2,8 +2,8 @@
  * Named two-phase commit presets with timed actions. Times are in simulated ms: at 100 ms per second, each takes 10 ms
  * to play. The comment above a scenario describes what it shows.
  */
-import { notesOf } from '../kernel/scenario.ts';
-import type { Scenario, TimedAction } from '../kernel/scenario.ts';
+import { notesOf, scenarioMap } from '../kernel/scenario.ts';
+import type { TimedAction } from '../kernel/scenario.ts';
 
 const note = notesOf('two-phase-commit');
 
@@ -16,7 +16,7 @@ const begin = (timeMs: number, item: string): TimedAction => ({
   args: { item },
 });
 
-export const twoPhaseCommitScenarios: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
+export const twoPhaseCommitScenarios = scenarioMap([
   // One transaction commits. The coordinator crashes during the next vote, so all participants hold their locks in
   // doubt until it recovers.
   [

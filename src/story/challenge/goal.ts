@@ -7,6 +7,7 @@ import { challengeMessages, strings } from '../languages/en/challenge.ts';
 import { defineMessages } from '../text/message.ts';
 import { addDefaults } from '../text/strings.ts';
 import type { Phrase } from '../text/strings.ts';
+import type { StringId } from '../languages/words.ts';
 
 addDefaults('en', strings);
 
@@ -28,7 +29,7 @@ export interface Standing {
   readonly holds: boolean;
 }
 
-const operatorWords: Readonly<Record<string, string>> = {
+const operatorWords: Readonly<Record<string, StringId>> = {
   '<': 'challenge.under',
   '<=': 'challenge.at-most',
   '>': 'challenge.over',

@@ -7,9 +7,10 @@ export interface Language {
   readonly concepts: { readonly [slug: string]: Fetch };
 }
 
-type KeysOf<Parts> = { readonly [Part in keyof Parts]: keyof Parts[Part] }[keyof Parts];
+/** The ids in all the tables that an English file exports. */
+export type IdsIn<Parts> = { readonly [Part in keyof Parts]: keyof Parts[Part] & string }[keyof Parts];
 
 /** A table in another language: the ids of the English file and of the model. A missing id falls back to English. */
 export type Translation<English, ModelIds extends string = never> = {
-  readonly [Key in KeysOf<English> | ModelIds]?: string;
+  readonly [Key in IdsIn<English> | ModelIds]?: string;
 };

@@ -8,6 +8,7 @@ import { storyEnd } from '../times.ts';
 import { planReading } from './reading-plan.ts';
 import type { ReadingPlan, StepRequest } from './reading-plan.ts';
 import type { TimedChildren } from './timed-children.ts';
+import type { StringId } from '../languages/words.ts';
 
 /** The parsed markup of one diagram. */
 export interface Markup {
@@ -18,7 +19,10 @@ export interface Markup {
   readonly steps: readonly StepRequest[];
 }
 
-export const scenarioOf = ({ concept, settings }: Pick<Markup, 'concept' | 'settings'>): Scenario | undefined =>
+export const scenarioOf = ({
+  concept,
+  settings,
+}: Pick<Markup, 'concept' | 'settings'>): Scenario<StringId> | undefined =>
   concept.scenarios.get(String(settings.get('scenario')));
 
 const timedActions = (markup: Markup): readonly TimedAction[] => [

@@ -1,5 +1,6 @@
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { Moment } from '../concept.ts';
+import type { SharedId } from '../languages/words.ts';
 
 /** The most recent event of any of these types that matches. */
 export function latest(
@@ -11,7 +12,7 @@ export function latest(
 }
 
 /** An HTTP response in a word or two. Status 0 is a connection that was refused or reset. */
-export function statusWords(status: number, { text }: Pick<Moment<unknown>, 'text'>): string {
+export function statusWords(status: number, { text }: Pick<Moment<unknown, SharedId>, 'text'>): string {
   if (status > 0 && status < 400) return text('follow.ok');
   return status === 0 ? text('follow.error') : text('follow.error-status', { status });
 }

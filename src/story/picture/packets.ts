@@ -36,7 +36,11 @@ interface PacketOptions<Message extends Addressed> {
 }
 
 export function drawPackets<Message extends Addressed>(
-  { state: { network }, nowUs, usPerViewingMs }: Moment<{ readonly network: NetworkState<Message> }>,
+  {
+    state: { network },
+    nowUs,
+    usPerViewingMs,
+  }: Pick<Moment<{ readonly network: NetworkState<Message> }>, 'state' | 'nowUs' | 'usPerViewingMs'>,
   picture: PictureBuilder,
   { packetOf, wallAt, lostLabel, maxLost }: PacketOptions<Message>,
 ): void {

@@ -3,6 +3,7 @@ import type { Picture, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { parseList } from '../../models/kernel/grammar.ts';
 import type { Naming, Topic } from './camera-focus.ts';
+import { roleWord } from '../text/role-words.ts';
 
 /** The names by which a text can refer to a node. */
 export interface Named {
@@ -71,7 +72,7 @@ function meantBy(name: string, picture: Picture, shown: ReadonlySet<string>, nam
   if (found !== undefined) return [found];
   const word = name.toLowerCase();
   const isCalled = (role: string): boolean =>
-    role.replace('acting-', '') === word || naming.text(ROLES[role as Role].word).toLowerCase() === word;
+    role.replace('acting-', '') === word || naming.text(roleWord(role as Role)).toLowerCase() === word;
   const roles = Object.keys(ROLES).filter(isCalled);
   return roles.length > 0 ? picture.nodes.filter(({ role }) => roles.includes(role)).map((node) => node.id) : null;
 }
@@ -111,5 +112,5 @@ const nodesOf = ({ nodes, gauges }: Picture, naming: Naming): readonly Named[] =
 const namedAs = (id: string, role: Role, naming: Naming): Named => ({
   id,
   name: naming.nameOf(id),
-  role: naming.text(ROLES[role].word),
+  role: naming.text(roleWord(role)),
 });

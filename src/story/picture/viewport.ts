@@ -2,12 +2,13 @@
 import type { Extent } from '../../scene/focus.ts';
 import type { Picture } from '../../scene/picture.ts';
 import type { Frame, Pose } from '../../scene/view.ts';
+import type { StringId } from '../languages/words.ts';
 
 /** `Box` is `HTMLElement` on a page. This layer only passes it on. */
 export interface ViewportHost<Box = unknown> {
   readonly element: Box;
   readonly stage: Box;
-  text(key: string): string;
+  text(key: StringId): string;
   repaint(): void;
   toggleFullScreen(): void;
 }

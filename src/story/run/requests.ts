@@ -24,7 +24,7 @@ export function requestOf(
 ): ReaderRequest | null {
   const answering = [...specs].filter(([, { answers }]) => answers?.includes(action.action));
   const identities = new Map(
-    answering.flatMap(([type, spec]) => (spec.identify ? [[type, spec.identify(state as never, nowUs)] as const] : [])),
+    answering.flatMap(([type, spec]) => (spec.identify ? [[type, spec.identify(state, nowUs)] as const] : [])),
   );
   return answering.length > 0 ? { ...action, timeUs: nowUs, events, identities } : null;
 }

@@ -22,6 +22,7 @@ import { sidesByIds } from '../text/node-names.ts';
 import { coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { toMs, toUs } from './time.ts';
+import type { StringId } from '../languages/words.ts';
 
 /** Everything a run is made from; what `snapshot()` saves. */
 export interface Recipe {
@@ -127,7 +128,7 @@ export class Run<Config extends object, State> {
     return this.#recipe;
   }
 
-  get scenario(): Scenario | undefined {
+  get scenario(): Scenario<StringId> | undefined {
     return this.#concept.scenarios.get(this.#recipe.scenario);
   }
 

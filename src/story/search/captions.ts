@@ -10,6 +10,8 @@ import { startRun } from '../story.ts';
 import type { Story, StoryRun } from '../story.ts';
 import { formatTime } from '../text/format.ts';
 import { addDefaults } from '../text/strings.ts';
+import { listedActions } from '../action-spec.ts';
+import type { StringId } from '../languages/words.ts';
 
 addDefaults('en', strings);
 
@@ -38,9 +40,9 @@ function sentenceOf(
   const link = { from: name(from ?? ''), to: name(to ?? '') };
   const isLink = way !== undefined && !concept.nodes(state).includes(target);
   const [node, time] = [target && !isLink ? name(target) : '', formatTime(Math.abs(Number(by)), text.tag)];
-  const spec = concept.actions.find((each) => each.action === action);
+  const spec = listedActions(concept.actions).find((each) => each.action === action);
   if (isLink && /^(?:drop|delay|duplicate)$/.test(action))
-    return text(`search.${action}${type === undefined ? '' : '-type'}`, {
+    return text(`search.${action}${type === undefined ? '' : '-type'}` as StringId, {
       ...link,
       type: String(type),
       count: Number(count),
@@ -56,7 +58,7 @@ function sentenceOf(
     return text(`search.${isLink ? (way === '>' ? 'cut-one-way' : 'cut-link') : 'isolate'}`, { ...link, node });
   if (action === 'slow' && factor === 1) return text('search.normal-speed', { node });
   if (/^(?:crash|recover|freeze|thaw|slow|wipe|heal)$/.test(action) && (node || action === 'heal'))
-    return text(`fault.say.${action}`, { node, factor: Number(factor ?? 4) });
+    return text(`fault.say.${action}` as StringId, { node, factor: Number(factor ?? 4) });
   const translated = spec && text(spec.label);
   const label = translated && !/^[\w-]+\.[\w.-]+$/.test(translated) ? translated : action;
   if (action === 'skew' && spec?.label === 'action.skew') return text('fault.say.skew', { node, by: Number(by) });

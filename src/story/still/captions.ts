@@ -8,6 +8,7 @@ import { addDefaults } from '../text/strings.ts';
 import { withBand } from './still.ts';
 import type { StillLook } from './still.ts';
 import type { Caption } from '../markup/timed-children.ts';
+import type { StringId } from '../languages/words.ts';
 
 /** The caption of a moment, or an empty string. */
 export type CaptionAt<State> = (moment: Moment<State>) => string;
@@ -19,7 +20,7 @@ export type CaptionAt<State> = (moment: Moment<State>) => string;
  */
 export async function loadCaptions<Config extends object, State>(
   concept: Concept<Config, State>,
-  scenario: Scenario | undefined,
+  scenario: Scenario<StringId> | undefined,
   notes: readonly Caption[],
   textOf: (note: Caption, moment: Moment<State>) => string = (note) => note.text,
 ): Promise<CaptionAt<State>> {

@@ -17,7 +17,7 @@ export const stillRoom = ({ laid }: StillSize): Size => ({ width: laid.width, he
 
 /** Like `stillSize`, but as tall as a growing picture needs. Loads its layout code. */
 export async function grownStillSize<State>(
-  growth: Growth<State> | undefined,
+  growth: Growth<Moment<State>> | undefined,
   moment: Moment<State>,
   width: number,
   height?: number,

@@ -1,29 +1,35 @@
 /** Describes an event with the string `<slug>.say.<key>`, filled with node names and the event's data. */
 import type { ModelEvent, Plain } from '../../models/kernel/model.ts';
 import type { EventSpec } from '../concept.ts';
+import type { KeyIn, SharedId } from '../languages/words.ts';
 import type { Translate } from './strings.ts';
 
-export type EventSentence = NonNullable<EventSpec['say']>;
+export type EventSentence<Id extends string> = NonNullable<EventSpec<unknown, string, Id>['say']>;
+
+type SlugIn<Id> = Id extends `${infer Slug}.say.${string}` ? Slug : never;
+
+/** The keys of a concept's own `<slug>.say.<key>` strings. */
+type SayKey<Id> = KeyIn<Id, `${SlugIn<Exclude<Id, SharedId>>}.say.`>;
 
 /** The event to describe, and the functions for naming things in it. */
-export interface SentenceContext {
+export interface SentenceContext<Id extends string> {
   readonly event: ModelEvent;
-  readonly text: Translate;
+  readonly text: Translate<Id>;
   readonly name: (id: string) => string;
 }
 
 type Values = { readonly [field: string]: string | number };
 
 /** Concept-specific additions to the shared formatting. */
-export interface SentenceOptions {
+export interface SentenceOptions<Id extends string> {
   /** Translates a string in the event's data. Return undefined to keep it unchanged. */
-  readonly word?: (field: string, value: string, telling: SentenceContext) => string | undefined;
+  readonly word?: (field: string, value: string, telling: SentenceContext<Id>) => string | undefined;
   /** Values that add to or override the event's. */
-  readonly more?: (telling: SentenceContext) => Values | undefined;
+  readonly more?: (telling: SentenceContext<Id>) => Values | undefined;
 }
 
 /** Replaces ids with names in `n1,n2|n3`, `n1>n2` or `n1-n2`. */
-function sidesOf(ends: string, name: SentenceContext['name'], comma: string): string {
+function sidesOf(ends: string, name: (id: string) => string, comma: string): string {
   const link = (id: string): string =>
     id
       .split(/([->])/)
@@ -36,7 +42,7 @@ function sidesOf(ends: string, name: SentenceContext['name'], comma: string): st
 }
 
 /** Formats a list, with ids as names. A dash if it is empty. */
-function listOf(items: readonly Plain[], name: SentenceContext['name'], comma: string): string {
+function listOf(items: readonly Plain[], name: (id: string) => string, comma: string): string {
   const item = (each: Plain): string =>
     typeof each === 'string'
       ? name(each)
@@ -47,12 +53,12 @@ function listOf(items: readonly Plain[], name: SentenceContext['name'], comma: s
 }
 
 /** Creates a concept's `say` factory, which takes a string key or a function that picks one. */
-export function eventSentences(
-  slug: string,
-  { word, more }: SentenceOptions = {},
-): (key: string | ((event: ModelEvent) => string)) => EventSentence {
+export function eventSentences<Id extends string, Key extends string = SayKey<Id>>(
+  slug: SlugIn<Id>,
+  { word, more }: SentenceOptions<Id> = {},
+): (key: Key | ((event: ModelEvent) => Key)) => EventSentence<Id> {
   return (key) => (event, text, name) => {
-    const telling: SentenceContext = { event, text, name };
+    const telling: SentenceContext<Id> = { event, text, name };
     const { node, peer, data } = event;
     const values: { [field: string]: string | number } = {
       node: node === undefined ? '' : name(node),
@@ -65,6 +71,6 @@ export function eventSentences(
       else if (typeof value === 'string') values[field] = word?.(field, value, telling) ?? value;
       else if (Array.isArray(value)) values[field] = listOf(value as readonly Plain[], name, text.comma);
     }
-    return text(`${slug}.say.${typeof key === 'string' ? key : key(event)}`, { ...values, ...more?.(telling) });
+    return text(`${slug}.say.${typeof key === 'string' ? key : key(event)}` as Id, { ...values, ...more?.(telling) });
   };
 }

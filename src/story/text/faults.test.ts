@@ -5,7 +5,7 @@ import { eventSentences } from './event-sentence.ts';
 import { addStrings, translator } from './strings.ts';
 
 addStrings('en', { ...commonWords, 'tale.say.crash': '{node} falls over.' });
-const events = new Map(faultEvents(eventSentences('tale'), ['crash']));
+const events = new Map(faultEvents(eventSentences<'tale.say.crash'>('tale'), ['crash']));
 const said = (type: string, data: { readonly [field: string]: string | number } = {}): string | undefined =>
   events.get(type)?.say?.({ timeUs: 0, seq: 0, type, node: 'n1', data }, translator('en'), (id) => id.toUpperCase());
 

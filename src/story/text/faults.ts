@@ -1,5 +1,7 @@
 /** Faults that every system can have, as reader actions and as events with shared descriptions. */
-import type { ActionSpec, EventSpec } from '../concept.ts';
+import type { ListedAction } from '../action-spec.ts';
+import type { EventSpec } from '../concept.ts';
+import type { SharedId } from '../languages/words.ts';
 import { eventSentences } from './event-sentence.ts';
 import type { EventSentence } from './event-sentence.ts';
 
@@ -20,7 +22,9 @@ const ticks: { readonly [fault in Fault]?: EventSpec['tick'] } = {
 };
 
 /** Action specs for faults that target one node or message and need no arguments, in the given order. */
-export function faultActions(...faults: readonly (OnNode | OnMessage)[]): readonly ActionSpec[] {
+export function faultActions<Name extends OnNode | OnMessage>(
+  ...faults: readonly Name[]
+): readonly ListedAction<unknown, Name, SharedId>[] {
   return faults.map((action) => ({
     action,
     label: `action.${action}`,
@@ -28,7 +32,7 @@ export function faultActions(...faults: readonly (OnNode | OnMessage)[]): readon
   }));
 }
 
-const sharedSay = eventSentences('fault');
+const sharedSay = eventSentences<SharedId, Fault | 'heal-link'>('fault');
 /** Distinguishes healing everything from healing one link, which a partition may still block. */
 const healed = sharedSay(({ data }) => (data['link'] === undefined ? 'heal' : 'heal-link'));
 
@@ -38,11 +42,11 @@ const healed = sharedSay(({ data }) => (data['link'] === undefined ? 'heal' : 'h
  * @param say - Describes the faults in `own` with the concept's string `<slug>.say.<fault>`.
  * @param endedByRecovery - Other faults that `recover` ends in this model.
  */
-export function faultEvents(
-  say: (key: string) => EventSentence,
-  own: readonly Fault[] = [],
-  endedByRecovery: readonly string[] = [],
-): readonly (readonly [string, EventSpec])[] {
+export function faultEvents<Id extends string, Own extends Fault = never, Action extends string = never>(
+  say: (key: NoInfer<Own>) => EventSentence<Id>,
+  own: readonly Own[] = [],
+  endedByRecovery: readonly Action[] = [],
+): readonly (readonly [string, EventSpec<unknown, Action, Id | SharedId>])[] {
   const faults: readonly Fault[] = [
     'crash',
     'recover',
@@ -58,14 +62,14 @@ export function faultEvents(
   ];
   return faults.map((fault) => {
     const tick = ticks[fault];
-    const isOwn = own.includes(fault);
+    const ownFault = own.find((each) => each === fault);
     const shared = fault === 'heal' ? healed : sharedSay(fault);
     return [
       `fault.${fault}`,
       {
         ...(tick && { tick }),
         ...(fault === 'recover' && { ends: endedByRecovery }),
-        say: isOwn ? say(fault) : shared,
+        say: ownFault ? say(ownFault) : shared,
       },
     ];
   });

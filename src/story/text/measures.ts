@@ -21,7 +21,43 @@ export type Unit =
  * Units by readout name, such as `lastMove.share`. A part in angle brackets matches any id or index:
  * `ringShare.<server>`.
  */
-export type Measures = { readonly [name: string]: Unit };
+export type Measures<Readouts = unknown> = { readonly [name: string]: Unit } & {
+  readonly [Name in Exclude<NamesIn<Readouts>, `${string}<>${string}`>]: Unit;
+};
+
+/** The names of the values in a readouts object, with `<>` for any id or index, as in `lag.<>.ms`. */
+type NamesIn<Value> = Value extends readonly (infer Item)[]
+  ? Within<'<>', Item>
+  : Value extends object
+    ? string extends keyof Value
+      ? Plain extends Value[string & keyof Value]
+        ? never
+        : Within<'<>', Value[string & keyof Value]>
+      : { [Key in keyof Value & string]: Within<Key, Value[Key]> }[keyof Value & string]
+    : never;
+
+type Within<Key extends string, Value> =
+  NonNullable<Value> extends object ? `${Key}.${NamesIn<NonNullable<Value>>}` : Key;
+
+/** A name without the words in its placeholders. A list of plain values may have one entry, so a last one is dropped. */
+type Shape<Name> = Name extends `${infer Head}.<${string}>${infer Rest}`
+  ? Rest extends ''
+    ? Head
+    : `${Head}.<>${Shape<Rest>}`
+  : Name;
+
+/**
+ * Declares the units of the readouts that a function computes. A readout without a unit, or a unit without its readout,
+ * does not compile. The second call lets the compiler infer the table.
+ */
+export const unitsOf =
+  <Read extends (moment: never) => unknown>() =>
+  <const Table extends Measures>(
+    table: Table & { readonly [Missing in Exclude<Shape<NamesIn<ReturnType<Read>>>, Shape<keyof Table>>]: Unit } & {
+      readonly [Name in keyof Table as Shape<Name> extends Shape<NamesIn<ReturnType<Read>>> ? never : Name]: never;
+    },
+  ): Table =>
+    table;
 
 const letters = (part: string | undefined): string | undefined => part?.toLowerCase().replace(/[^a-z0-9]/g, '');
 

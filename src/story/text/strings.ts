@@ -2,6 +2,7 @@
  * The string table for all reader-facing text. English is bundled, and other languages are lazy-loaded
  * (`languages/index.ts`).
  */
+import type { StringId } from '../languages/words.ts';
 import { formatDecimal, isPlainEnglish } from './decimal.ts';
 
 /** The strings of one language, by key. */
@@ -18,18 +19,26 @@ export interface Phrase {
 
 export type PhraseValues = { readonly [name: string]: string | number | Phrase };
 
+/** Text that is the same in every language, such as `{count}`. No mistyped id has one of these forms. */
+export type Literal = `${number}` | `${string} ${string}` | `${string}{${string}}${string}`;
+
 /**
- * Looks up a key and fills its `{name}` and `{count|one|others}` placeholders. An unknown key is returned as is, so
- * that gaps are visible.
+ * Looks up a key and fills its `{name}` and `{count|one|others}` placeholders. An unknown key is used as the
+ * template.
  */
-export interface Translate {
-  (key: string, values?: PhraseValues): string;
+export interface Translate<Id extends string = StringId> {
+  (key: Id | Literal, values?: PhraseValues): string;
   /** BCP 47 tag for `Intl`. */
   readonly tag: string;
   /** The language of the strings: the tag's own, or English if it has no translation. */
   readonly words: string;
   /** The separator between list items. */
   readonly comma: string;
+}
+
+/** Looks up a key that is only known at run time. Undefined if no string has that key. */
+export function textIfAny(text: Translate, key: string, values?: PhraseValues): string | undefined {
+  return text(key as StringId) === key ? undefined : text(key as StringId, values);
 }
 
 const tables = new Map<string, Map<string, string>>();
@@ -117,7 +126,7 @@ export function fill(
  * Returns the lookup function for a language, falling back from `de-AT` to `de` to `en`. Numbers are formatted for the
  * language.
  */
-export function translator(language: string): Translate {
+export function translator(language: string): Translate<string> {
   const tags = tagsFor(language);
   const [tag = 'en'] = tags;
   const known = [...tags, 'en'].filter((each) => tables.has(each.toLowerCase()));

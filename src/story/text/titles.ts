@@ -1,5 +1,6 @@
 import type { FirstPicture, SettingValues } from '../concept.ts';
 import type { Translate } from './strings.ts';
+import type { StringId } from '../languages/words.ts';
 
 /** A diagram's heading, accessible name and description. `label` wins over titles in the author's content. */
 export function titlesOf(
@@ -9,6 +10,6 @@ export function titlesOf(
 ): { readonly heading: string; readonly name: string; readonly description: string } {
   const label = String(settings['label']);
   const own = concept.titles?.(settings);
-  const heading = label || own?.heading || text(`${concept.slug}.title`);
+  const heading = label || own?.heading || text(`${concept.slug}.title` as StringId);
   return { heading, name: label || own?.name || heading, description: own?.description ?? '' };
 }

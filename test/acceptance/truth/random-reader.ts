@@ -1,5 +1,6 @@
 /** Simulates an unpredictable reader: random settings, then random actions from all those on offer. */
-import type { ActionSpec, Concept } from '../../../src/story/concept.ts';
+import type { ActionSpec } from '../../../src/story/action-spec.ts';
+import type { Concept } from '../../../src/story/concept.ts';
 import { attributeOf, wordsOf } from '../../../src/models/kernel/settings.ts';
 import type { SettingSpec } from '../../../src/models/kernel/settings.ts';
 import type { Settings } from '../../../src/story/settings/settings.ts';

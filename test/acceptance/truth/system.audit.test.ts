@@ -21,6 +21,7 @@ import { second } from './system.evidence.ts';
 import { eventClaims, verdictClaims } from './system.milestones.ts';
 import { notes } from './system.notes.ts';
 import { drawSystem, schema } from './system.schema.ts';
+import type { Readouts } from '../../../src/story/concept.ts';
 
 /** A healthy system: services that call each other and a few backends. */
 function randomSystem(random: Stream): Setup {
@@ -227,10 +228,12 @@ describe('the system audit', () => {
   const changing = (name: string, change: (value: never) => unknown): Partial<Subject> => ({
     readouts: (moment) => ({
       ...concept.readouts(moment),
-      [name]: change(concept.readouts(moment)[name] as never) as never,
+      [name]: change((concept.readouts(moment) as Readouts)[name] as never) as never,
     }),
   });
-  const saying = (key: string): Partial<Subject> => ({ sentence: ({ text }) => ({ strong: text(key), rest: '' }) });
+  const saying = (key: string): Partial<Subject> => ({
+    sentence: ({ text }) => ({ strong: text(key as never), rest: '' }),
+  });
   const bugs: Record<string, readonly [Partial<Subject>, RegExp]> = {
     'a success share that ignores the outage': [changing('success', () => 1), /^success/],
     'a p99 that ignores long waits': [changing('p99', (ms: number) => Math.min(500, ms)), /^p99/],

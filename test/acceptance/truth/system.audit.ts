@@ -8,7 +8,7 @@ import { pick } from '../../../src/models/kernel/testing.ts';
 import { run } from '../../../src/models/system/testing/systems.ts';
 import type { SystemState } from '../../../src/models/system/state.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
-import type { Moment, SettingValues } from '../../../src/story/concept.ts';
+import type { Moment, Readouts, SettingValues } from '../../../src/story/concept.ts';
 import type { PhraseValues, Translate } from '../../../src/story/text/strings.ts';
 import type { Claim } from './system.claims.ts';
 import { claimsInTurn, sentenceClaims } from './system.claims.ts';
@@ -113,7 +113,7 @@ export class Audit {
         this.#verify(key, values, eventClaims[key.replace('say.', '')], this.#evidence());
   }
 
-  #checkReadouts(all: ReturnType<Subject['readouts']>, evidence: Evidence): void {
+  #checkReadouts(all: Readouts, evidence: Evidence): void {
     if (evidence.nowUs === 0) return;
     const wrongSince = (fromUs: number): string[] =>
       Object.entries(readoutTruths).flatMap(([entry, truthOf]) => {

@@ -6,6 +6,7 @@ import { at, momentAt, settingsOf } from '../../../src/elements/system/testing.t
 import type { Setup } from '../../../src/elements/system/testing.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
+import type { Readouts } from '../../../src/story/concept.ts';
 
 function look(seconds: number, flow: string, parts: Setup['parts'] = {}, ...actions: ReturnType<typeof at>[]) {
   const settings = settingsOf({ flow, parts });
@@ -20,7 +21,7 @@ function look(seconds: number, flow: string, parts: Setup['parts'] = {}, ...acti
   while (timeline.nowUs < seconds * 1_000_000) events.push(...timeline.advance(seconds * 1_000_000));
   const { state, nowUs } = timeline;
   const moment = { ...momentAt(0, { flow, parts }), state, nowUs };
-  const readouts = concept.readouts(moment);
+  const readouts: Readouts = concept.readouts(moment);
   const { strong, rest } = concept.sentence(moment);
   return {
     moment,

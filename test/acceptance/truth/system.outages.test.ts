@@ -5,10 +5,11 @@ import { captions, cards } from '../../../src/elements/system/system.panels.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
 import { at, momentAt, settingsOf } from '../../../src/elements/system/testing.ts';
 import type { Setup } from '../../../src/elements/system/testing.ts';
+import type { Readouts } from '../../../src/story/concept.ts';
 
 function look(seconds: number, setup: Setup) {
   const moment = momentAt(seconds, setup);
-  const readouts = concept.readouts(moment);
+  const readouts: Readouts = concept.readouts(moment);
   const { strong, rest } = concept.sentence(moment);
   const read = (name: string, part?: string): unknown =>
     part === undefined ? readouts[name] : (readouts[name] as Record<string, unknown>)[part];

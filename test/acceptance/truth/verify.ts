@@ -81,7 +81,7 @@ class Verifier {
   /** Newest first. */
   readonly #events: ModelEvent[] = [];
   readonly #arrived: Message[] = [];
-  #english: Translate = translator('en');
+  #english: Translate<string> = translator('en');
 
   /** `alone` is a scenario to play unmodified, without a reader. */
   constructor(

@@ -1,6 +1,6 @@
 /** Text about a run: node names, event descriptions and rejection reasons. */
 import type { Action, ActionResult, ModelEvent } from '../../../models/kernel/model.ts';
-import type { Concept, Panels } from '../../../story/concept.ts';
+import type { Concept, Moment, Panels } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
 import type { EventWords, ModelEventDetail } from '../events.ts';
 import { withIds } from '../../../story/text/node-ids.ts';
@@ -9,6 +9,7 @@ import { LatePanels } from './lazy-panels.ts';
 import type { Phrase, Translate } from '../../../story/text/strings.ts';
 import { toUs } from '../../../story/run/time.ts';
 import type { NameOf } from '../../../story/text/node-names.ts';
+import type { StringId } from '../../../story/languages/words.ts';
 
 type Refusal = Exclude<ActionResult, { readonly ok: true }>;
 
@@ -40,7 +41,7 @@ export class Descriptions<Config extends object, State> {
   }
 
   /** The panel content. Empty until loaded. */
-  get panels(): Partial<Panels<State>> {
+  get panels(): Partial<Panels<Moment<State>>> {
     return this.#panels.content ?? {};
   }
 
@@ -109,7 +110,7 @@ export class Descriptions<Config extends object, State> {
 
   /** Describes a model event in one sentence. Falls back to the `event.<type>` string. */
   describe(event: ModelEvent): string {
-    return this.#run.guard(() => this.#sentence(event)) ?? this.#text(`event.${event.type}`);
+    return this.#run.guard(() => this.#sentence(event)) ?? this.#text(`event.${event.type}` as StringId);
   }
 
   /**

@@ -1,10 +1,10 @@
 /** Panel content, either bundled with the concept or lazy-loaded after the first render. */
-import type { Panels } from '../../../story/concept.ts';
+import type { Moment, Panels } from '../../../story/concept.ts';
 import { loadPart } from '../page/load-part.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 
-interface WithPanels<State> extends Partial<Omit<Panels<State>, 'strings'>> {
-  readonly panels?: () => Promise<Panels<State>>;
+interface WithPanels<State> extends Partial<Omit<Panels<Moment<State>>, 'strings'>> {
+  readonly panels?: () => Promise<Panels<Moment<State>>>;
 }
 
 export class LatePanels<State> {
@@ -12,7 +12,7 @@ export class LatePanels<State> {
   readonly #loaded: () => void;
   #loading: Promise<void> | null = null;
   /** Null until loaded. */
-  content: Partial<Panels<State>> | null;
+  content: Partial<Panels<Moment<State>>> | null;
 
   constructor(concept: WithPanels<State>, loaded: () => void) {
     this.#concept = concept;

@@ -13,6 +13,7 @@ import type { CameraLooks } from './camera-targets.ts';
 import type { Playhead } from './playhead.ts';
 import { inTurn, runViewCommand } from './view-commands.ts';
 import type { SessionState } from './session.contract.ts';
+import type { KeyIn, StringId } from '../../../story/languages/words.ts';
 
 /** Maximum length of a rejection reason, in characters. */
 const longestReason = 300;
@@ -69,7 +70,7 @@ export class Actions<Config extends object, State> {
   act(action: string, target: string | undefined, args: ActionArguments | undefined, by: ActedBy): ActionResult {
     const { host, language } = this.#context;
     this.#context.problems.clear('deferred action');
-    const refused = (why: string): ActionResult => ({
+    const refused = (why: KeyIn<StringId, 'refused.'>): ActionResult => ({
       ok: false,
       id: `refused.${why}`,
       reason: language.text(`refused.${why}`),
@@ -88,7 +89,7 @@ export class Actions<Config extends object, State> {
     const { concept, descriptions } = this.#session;
     if (isSetting(concept.model, asked)) return this.#setByAction(args, by);
     const spec = by === 'user' ? concept.actions.find((each) => each.action === action) : undefined;
-    const defaults = spec?.defaults?.(this.#session.run.timeline.state as never);
+    const defaults = spec?.defaults?.(this.#session.run.timeline.state);
     return this.#apply(descriptions.withIds(defaults ? { ...asked, args: { ...defaults, ...args } } : asked), by);
   }
 

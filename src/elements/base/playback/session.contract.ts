@@ -10,6 +10,7 @@ import type { Descriptions } from '../descriptions/descriptions.ts';
 import type { Outcome } from './outcome.ts';
 import type { Selection } from './selection.ts';
 import type { ViewControls } from './view-commands.ts';
+import type { StringId } from '../../../story/languages/words.ts';
 
 export interface SessionState<Config extends object, State> extends Markup, ViewControls {
   readonly concept: Concept<Config, State>;
@@ -38,7 +39,7 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly pace: number;
   readonly moment: Moment<State>;
   readonly readouts: Readouts;
-  readonly scenario: Scenario | undefined;
+  readonly scenario: Scenario<StringId> | undefined;
   /** The end of the author's story; Infinity if it has none. */
   readonly storyMs: number;
   readonly plan: ReadingPlan;

@@ -36,6 +36,7 @@ import type { AnyActions } from './actions.ts';
 import type { SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { readTimedChildren } from '../input/child-elements.ts';
+import type { StringId } from '../../../story/languages/words.ts';
 
 /** A model-independent view of a session, for syncing diagrams. */
 export type AnySession = Pick<
@@ -134,7 +135,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return this.run.pace;
   }
 
-  get scenario(): Scenario | undefined {
+  get scenario(): Scenario<StringId> | undefined {
     return this.concept.scenarios.get(this.#run?.recipe.scenario ?? String(this.#context.settings.get('scenario')));
   }
 

@@ -28,7 +28,7 @@ export class GrowingStage {
   }
 
   /** Sets the stage height for the given moment. Returns false while the layout code is loading. */
-  prepare<State>(growth: Growth<State>, moment: Moment<State>, shell: Shell | null): boolean {
+  prepare<State>(growth: Growth<Moment<State>>, moment: Moment<State>, shell: Shell | null): boolean {
     if (this.#loading === 'no') this.#waitFor(growth.load(moment));
     const stage = shell?.stage;
     if (this.#loading === 'yes' || !stage) return false;

@@ -4,7 +4,6 @@ import type { Camera } from '../../../scene/camera.ts';
 import type * as Hits from '../../../scene/hit.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { nodeHeight, nodeRadius } from '../../../scene/node-body.ts';
-import { ROLES } from '../../../scene/roles.ts';
 import { gaugeHeight } from '../../../scene/shapes.ts';
 import type { Shot } from '../../../scene/view.ts';
 import type { SelectDetail, SelectionKind } from '../events.ts';
@@ -14,6 +13,7 @@ import { TextPlacement } from './text-placement.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { NodeLayer } from '../ui/node-layer.ts';
 import type { TextLayer } from '../ui/text-layer.ts';
+import { roleWord } from '../../../story/text/role-words.ts';
 
 interface Words {
   readonly text: Translate;
@@ -121,12 +121,11 @@ function placesOf(picture: Picture, camera: Camera, host: Words): NodePlace[] {
   const { text } = host;
   const nameOf = (id: string): string => host.nameOf(id);
   const places = picture.nodes.map((node): NodePlace => {
-    const look = ROLES[node.role];
     const at = camera.project({ x: node.x, y: nodeHeight(node) / 2, z: node.z });
     const side = nodeRadius(node) * 2 * at.scale;
     const words = [
       nameOf(node.id),
-      node.caption || node.word || text(look.word, { name: nameOf(node.id) }),
+      node.caption || node.word || text(roleWord(node.role), { name: nameOf(node.id) }),
       node.badge === node.caption ? '' : (node.badge ?? ''),
       node.spoken,
     ].filter((word) => word !== '');

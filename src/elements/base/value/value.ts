@@ -204,7 +204,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
 
   #format(readouts: Readouts): string | null {
     const diagram = this.#diagram;
-    const measures = this.#measures ?? {};
+    const measures: Measures = this.#measures ?? {};
     const name = this.name.trim();
     const entry = entryOf(name, measures);
     const unit = entry && measures[entry];

@@ -7,6 +7,8 @@ import { crashMs, runCrashes } from './crashes.ts';
 import type { ClientEffect, Effects } from './crashes.ts';
 import type { Subject } from './subject.ts';
 import type { TrialOptions } from './trial.ts';
+import type { KeyIn } from '../../../story/languages/words.ts';
+import type { Id } from '../system.types.ts';
 
 addDefaults('en', strings);
 
@@ -40,7 +42,7 @@ const noEffects: Effects = {
   isRare: false,
 };
 
-export function listOf(names: readonly string[], text: Translate): string {
+export function listOf(names: readonly string[], text: Translate<Id>): string {
   const cut = names.length > mostNames + 1;
   const shown = cut
     ? [...names.slice(0, mostNames), text('what-if.others', { count: names.length - mostNames })]
@@ -54,7 +56,7 @@ const percentOf = (share: number): number =>
 
 function sentencesOf(effects: Effects, { config, text, nameOf }: Subject): readonly string[] {
   const { clients, backlogs, undelivered, starved, overloaded, substitutes } = effects;
-  const say = (key: string, ids: readonly string[]): readonly string[] =>
+  const say = (key: KeyIn<Id, 'what-if.'>, ids: readonly string[]): readonly string[] =>
     ids.length === 0 ? [] : [text(`what-if.${key}`, { names: listOf(ids.map(nameOf), text), count: ids.length })];
   const groups = (matches: (each: ClientEffect) => boolean): readonly string[] =>
     clients.filter(matches).map(({ id }) => id);

@@ -8,6 +8,10 @@ import { routable, routed, routings } from '../../../models/system/configuration
 import { guessKind } from '../../../models/system/reading/kinds.ts';
 import { keyOf } from '../../../models/system/reading/names.ts';
 import type { Translate } from '../../../story/text/strings.ts';
+import type { KeyIn } from '../../../story/languages/words.ts';
+import type { Id } from '../system.types.ts';
+
+type CacheKey = KeyIn<Id, 'explain.cache.'>;
 
 export interface Correction {
   readonly value: string;
@@ -28,7 +32,7 @@ export interface Guess {
 
 export interface Named extends Configured {
   /** Only `explain` loads the strings for reasons and descriptions. The inspector shows just the markup. */
-  readonly text: Translate;
+  readonly text: Translate<Id>;
   readonly nameOf: (id: string) => string;
 }
 
@@ -150,7 +154,7 @@ function routingGuess(
       const names = options
         .map(({ name, isStandby }) => (isStandby ? text('explain.plan.standby', { name }) : name))
         .join(text.comma);
-      return form ? text(`explain.plan.${form}`, { names }) : names;
+      return form ? text(`explain.plan.${form as KeyIn<Id, 'explain.plan.'>}`, { names }) : names;
     })
     .reduce((first, next) => text(`explain.plan.${plan === 'request' ? 'then' : 'and'}`, { first, next }));
   return [
@@ -203,8 +207,8 @@ function cacheGuess(system: Named, link: LinkConfig, at: number): readonly Guess
   const { inferred, attributes = {} } = system.source.links.get(link.id) ?? {};
   const { steps } = system.config.nodes[link.from]!;
   const when = steps.find(({ choices }) => choices.flat().some((option) => option.link === at))?.when;
-  const guess = (value: string, reason: string, other: string, stated: Attributes): readonly Guess[] => {
-    const say = (key: string): string => system.text(`explain.cache.${key}`);
+  const guess = (value: CacheKey, reason: CacheKey, other: CacheKey, stated: Attributes): readonly Guess[] => {
+    const say = (key: CacheKey): string => system.text(`explain.cache.${key}`);
     const corrections = [onLink(system, link, say(other), stated)];
     return [{ about: 'cache', ...aboutLink(system, link), value: say(value), reason: say(reason), corrections }];
   };

@@ -2,11 +2,12 @@ import type { Configured } from '../../../models/system/configuration/index.ts';
 import type { Story } from '../../../story/story.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { systemOf } from '../description.ts';
+import type { Id } from '../system.types.ts';
 
 /** A story's system, with the translator and names used to describe it. */
 export interface Subject extends Configured {
   readonly seed: string;
-  readonly text: Translate;
+  readonly text: Translate<Id>;
   readonly nameOf: (id: string) => string;
 }
 

@@ -6,6 +6,8 @@ import type { Effects } from './crashes.ts';
 import type { Subject } from './subject.ts';
 import { advance, reachableParts, startTrial } from './trial.ts';
 import type { TrialOptions } from './trial.ts';
+import type { Id } from '../system.types.ts';
+import type { KeyIn } from '../../../story/languages/words.ts';
 
 export interface Doubt {
   readonly about: 'idle' | 'database' | 'overload';
@@ -22,7 +24,7 @@ function doubt(
   about: Doubt['about'],
   parts: readonly string[],
   { nameOf, text }: Subject,
-  key: string = about,
+  key: KeyIn<Id, 'explain.doubt.'> = about,
   seconds = 0,
 ) {
   const values = { names: listOf(parts.map(nameOf), text), count: parts.length, seconds };

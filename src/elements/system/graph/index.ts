@@ -5,12 +5,12 @@ import type { Size } from '../../../scene/chart-view.ts';
 import { systemOf } from '../description.ts';
 import { useGraphLayout } from '../layout.ts';
 import type { Layout } from '../layout.ts';
-import type { SystemMoment } from '../moment.ts';
 import { contentOf } from './content.ts';
 import { graphLayout } from './graph-layout.ts';
 import { PanZoom } from './pan-zoom.ts';
 import { firstPose } from './views.ts';
 import type { ViewportHost } from '../../../story/picture/viewport.ts';
+import type { SystemMoment } from '../system.types.ts';
 
 /** Sizes are rounded down to this many px, so that resizing a window does not trigger a layout on every frame. */
 const STEP = 10;

@@ -107,7 +107,7 @@ const slow = slowNodeOrLink<Call>(
   (call) => onPeer(faults.slow)(call),
 );
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ['write', ask((peer, call, key) => takeWrite(call, peer, key, nextValue(call.state)))],
   ['read', ask((peer, call, key) => takeRead(call, peer, key))],
   ['promote', noLeader],
@@ -130,7 +130,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['heal', healCut],
   ...messageActions<Call>(200, (id, { state }) => state.peers.has(id)),
   ['skew', onPeer(skew)],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type PeerAction = (typeof actions)[number][0];
 
 export function actOnPeers(context: PeerContext, { action, target, args = {} }: Action): ActionResult {
   const verb = verbs.get(action);

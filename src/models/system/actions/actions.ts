@@ -161,7 +161,7 @@ const withLinks = (asked: Asked) => ({
   links: replicaPairsOf(asked.state, asked.target?.slice(0, 200) ?? ''),
 });
 
-const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
+const actions = [
   ...faultActions<Asked>({
     each,
     ids: ({ state }) => state.nodes.flatMap(({ replicas }) => replicas.map(({ id }) => id)),
@@ -176,7 +176,10 @@ const verbs: ReadonlyMap<string, Verb> = new Map<string, Verb>([
   ['heal', heal],
   ['drop', (asked) => drop(withLinks(asked))],
   ['delay', (asked) => delayBy(200)(withLinks(asked))],
-]);
+] as const satisfies readonly (readonly [string, Verb])[];
+const verbs = new Map<string, Verb>(actions);
+
+export type SystemAction = (typeof actions)[number][0];
 
 export function act(context: Context, { action, target, args }: Action): ActionResult {
   const verb = verbs.get(action);

@@ -8,22 +8,17 @@ import { hotReplica, partLoad } from '../measures/rates.ts';
 import { cutShare, isFrozen, isReady, isStarting, replicasOf } from '../requests/reach.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { highest, sumOf } from '../measures/window.ts';
-
-/** One true statement about a system. Its text is the string `system.<key>`. */
-export interface Finding {
-  readonly key: string;
-  /** The parts that it mentions, by placeholder name. */
-  readonly parts?: Readonly<Record<string, number>>;
-  readonly values?: Readonly<Record<string, number>>;
-}
+import type { DetailedKey, Finding } from './finding.ts';
 
 /** A cause of failures, with the number of recent calls that it affected. */
 export interface Failure {
   readonly count: number;
   /** The part that made or failed the calls. */
   readonly at: number;
-  readonly finding: Finding;
+  readonly finding: Finding<DetailedKey> | Finding<'errors'>;
 }
+
+type Outage = Finding<DetailedKey> | Finding<'unready'>;
 
 /** Rounds to a whole number, or to one decimal below 10. Never rounds a positive value to 0. */
 export const rounded = (value: number): number =>
@@ -39,14 +34,14 @@ export function percent(share: number): number {
 }
 
 /** Why no call on a link can succeed. */
-export function outageOn(window: TimeWindow, link: number): Finding | undefined {
+export function outageOn(window: TimeWindow, link: number): Outage | undefined {
   const { from, to } = window.state.config.links[link]!;
   const isOpen = window.state.links[link]!.circuit.openUntilUs !== null;
   return isOpen ? { key: 'open', parts: { from, name: to } } : calleeOutage(window, link);
 }
 
 /** Like `outageOn`, but ignores the caller's circuit breaker. */
-export function calleeOutage({ state }: TimeWindow, link: number): Finding | undefined {
+export function calleeOutage({ state }: TimeWindow, link: number): Outage | undefined {
   const { from, to } = state.config.links[link]!;
   const parts = { from, name: to };
   const up = replicasOf(state, to).filter((replica) => replica.up);
@@ -88,24 +83,25 @@ export function delayOn(window: TimeWindow, link: number): Finding | undefined {
 /** Lists rejections and errors at their origin. Parts that only propagate them are omitted. */
 export function failuresIn(window: TimeWindow): readonly Failure[] {
   const { nodes, links } = window.state.config;
-  const throttled = links.map(({ from, to, limit = 0 }, link) => {
+  const throttled = links.map(({ from, to, limit = 0 }, link): Failure => {
     const count = limit > 0 ? window.link(link, 'throttled') : 0;
     const values = { percent: percent(count / window.traffic(link, 'calls')), limit };
     return { count, at: to, finding: { key: 'throttled', parts: { from, name: to }, values } };
   });
-  const atParts = nodes.flatMap(({ limit }, at) =>
-    Object.entries({
-      limited:
-        limit > 0 ? window.part(at, 'limited') - sumOf(throttled, (each) => (each.at === at ? each.count : 0)) : 0,
-      shed: window.part(at, 'shed') + window.part(at, 'displaced'),
-      rejects: window.meter(at, 'full'),
-      errors: window.part(at, 'errors'),
-    }).map(([key, count]) => {
-      const calls = window.part(at, 'responses');
-      return { count, at, finding: { key, parts: { name: at }, values: { percent: percent(count / calls), limit } } };
-    }),
-  );
-  const onLinks = links.map(({ from, to, inFlight }, link) => {
+  const atParts = nodes.flatMap(({ limit }, at) => {
+    const failure = (key: Failure['finding']['key'], count: number): Failure => {
+      const values = { percent: percent(count / window.part(at, 'responses')), limit };
+      return { count, at, finding: { key, parts: { name: at }, values } };
+    };
+    const byLinks = sumOf(throttled, (each) => (each.at === at ? each.count : 0));
+    return [
+      failure('limited', limit > 0 ? window.part(at, 'limited') - byLinks : 0),
+      failure('shed', window.part(at, 'shed') + window.part(at, 'displaced')),
+      failure('rejects', window.meter(at, 'full')),
+      failure('errors', window.part(at, 'errors')),
+    ];
+  });
+  const onLinks = links.map(({ from, to, inFlight }, link): Failure => {
     const count = inFlight > 0 ? window.link(link, 'capped') : 0;
     const values = {
       percent: percent(count / (window.traffic(link, 'calls') + window.traffic(link, 'held'))),

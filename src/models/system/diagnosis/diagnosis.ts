@@ -1,6 +1,5 @@
 /** What is happening to a system and why, as a list of findings: the headline first, then its explanation. */
 import { blockingChain, blockingLink } from './blocking.ts';
-import type { Finding } from './causes.ts';
 import {
   calleeOutage,
   delayOn,
@@ -28,15 +27,16 @@ import { isReady, replicasOf } from '../requests/reach.ts';
 import type { Replica, SystemState } from '../state.ts';
 import { withTrafficCauses } from '../traffic/findings.ts';
 import { highest, sumOf, TimeWindow } from '../measures/window.ts';
+import type { DetailedKey, Finding, FindingKey } from './finding.ts';
 
 type Diagnosis = readonly Finding[];
 type Check = (recent: TimeWindow) => Diagnosis | undefined;
 
-const withDetail = (finding: Finding): Diagnosis => [finding, { ...finding, key: `${finding.key}-rest` }];
+const withDetail = (finding: Finding<DetailedKey>): Diagnosis => [finding, { ...finding, key: `${finding.key}-rest` }];
 const present = (...findings: readonly (Finding | undefined)[]): Diagnosis =>
   findings.filter((finding) => finding !== undefined);
 
-const limitKeys: Readonly<Record<Limit, string>> = {
+const limitKeys: Readonly<Record<Limit, FindingKey>> = {
   fanOutLimit: 'limit-fan-out',
   messageLimit: 'limit-messages',
   requestLimit: 'limit-requests',
@@ -99,7 +99,7 @@ const overload: Check = (recent) => {
   const pile = rootPile(recent);
   if (pile === undefined) return undefined;
   const { at, chain } = pile;
-  const headline = { key: 'over', parts: { name: at } };
+  const headline: Finding = { key: 'over', parts: { name: at } };
   const own = overloadCause(recent, at);
   if (chain.length === 0) return [headline, own ?? plainOverload(recent, at)];
   const { callee, fault } = endOf(recent, chain);
@@ -188,7 +188,7 @@ const overdue: Check = (recent) => {
   if (worst === undefined) return undefined;
   const { overdue: count } = clientReadouts(recent, groups);
   if (failedFast(recent) > 4 * count) return undefined;
-  const headline = { key: 'overdue', values: { count } };
+  const headline: Finding = { key: 'overdue', values: { count } };
   // The oldest request shows where they are stuck, even if most of the traffic goes elsewhere.
   let id = [...state.monitor.open].find((each) => state.jobs.get(each)!.node === worst);
   const chain: number[] = [];
@@ -219,7 +219,7 @@ function failureCause(window: TimeWindow): Diagnosis {
   if (link === undefined) return [failure?.finding ?? { key: 'failing-rest' }];
   const { from, to } = config.links[link]!;
   const { callee, fault } = endOf(window, blockingChain(window, link));
-  const held = callee === to ? undefined : { key: 'waits-for', parts: { name: to, callee } };
+  const held: Finding | undefined = callee === to ? undefined : { key: 'waits-for', parts: { name: to, callee } };
   return present({ key: 'timeouts', parts: { from, name: to } }, fault ?? held);
 }
 

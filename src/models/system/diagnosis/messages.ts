@@ -3,8 +3,8 @@ import { backlogOf, laggingConsumer, oldestOf, queuesOf } from '../measures/back
 import { linksOf } from '../measures/demand.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { highest } from '../measures/window.ts';
-import type { Finding } from './causes.ts';
 import { rounded } from './causes.ts';
+import type { Finding } from './finding.ts';
 
 /** The lagging queue with the largest backlog, and the link to the consumer that it is waiting for. */
 export function worstBacklog({ state }: TimeWindow): { readonly at: number; readonly link: number } | undefined {

@@ -1,5 +1,4 @@
 /** Extends a diagnosis with findings about restarts, health checks, autoscaling, contention and shards. */
-import type { Finding } from '../diagnosis/causes.ts';
 import { delayOn, percent, rounded } from '../diagnosis/causes.ts';
 import { linksOf } from '../measures/demand.ts';
 import { lengthOf } from '../requests/fifo.ts';
@@ -11,17 +10,18 @@ import { highest } from '../measures/window.ts';
 import { policyOf } from './policy.ts';
 import { cpuOf, slowdownOf } from './readouts.ts';
 import { isSharded, ownsData, shardShares } from './shards.ts';
+import type { Finding, FleetKey } from '../diagnosis/finding.ts';
 
 type Explanation = (window: TimeWindow, at: number) => Finding | undefined;
 
-const about = (name: number, key: string, values: Finding['values'] = {}): Finding => ({
+const about = (name: number, key: FleetKey, values: Finding['values'] = {}): Finding => ({
   key: `fleet.${key}`,
   parts: { name },
   values,
 });
 
 /** Why a replica gets no requests, unless a plain crash explains it. */
-function absenceOf(replica: Replica): string | undefined {
+function absenceOf(replica: Replica): FleetKey | undefined {
   const { life } = replica;
   if (life === undefined || isReady(replica)) return undefined;
   if (life.unmet.size > 0) return 'needs';

@@ -1,9 +1,9 @@
 /** Diagnosis findings and readouts for call policies, admission control and effects. */
-import type { Finding } from '../diagnosis/causes.ts';
 import { failuresIn, percent, rounded } from '../diagnosis/causes.ts';
 import type { SystemState } from '../state.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { sumOf } from '../measures/window.ts';
+import type { Finding, TrafficKey } from '../diagnosis/finding.ts';
 
 export const outboxSize = ({ traffic }: SystemState, link: number): number =>
   traffic?.outboxes.get(link)?.rows.size ?? 0;
@@ -14,9 +14,9 @@ const order = ['lost', 'duplicates', 'outbox', 'displaced', 'expired', 'lifo', '
 const isTotal = ({ key }: Finding): boolean => /\.(?:lost|duplicates|deduplicated)$/.test(key);
 
 /** Each has the key `traffic.<name>`, and a positive `count`. */
-const findingsOf = (parts: Record<string, number>, counts: Record<string, number>): Finding[] =>
+const findingsOf = (parts: Record<string, number>, counts: Partial<Record<TrafficKey, number>>): Finding[] =>
   Object.entries(counts).flatMap(([name, count]) =>
-    count > 0 ? { key: `traffic.${name}`, parts, values: { count } } : [],
+    count > 0 ? { key: `traffic.${name as TrafficKey}` as const, parts, values: { count } } : [],
   );
 
 export function partFindings(window: TimeWindow, at: number): readonly Finding[] {

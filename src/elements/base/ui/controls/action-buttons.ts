@@ -1,17 +1,18 @@
 /** The concept's verbs and switches: in the transport bar if there is room, or else in the ⋯ sheet. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { ActionSpec, Verb } from '../../../../story/concept.ts';
+import type { ActionSpec, Verb } from '../../../../story/action-spec.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { icon } from '../icons.ts';
 import { ICONS } from './icons.ts';
+import type { StringId } from '../../../../story/languages/words.ts';
 
 type WithVerb = ActionSpec & { readonly verb: Verb };
 
 /** A set of choices, one of which is active. */
 interface Switch {
   /** String id of the switch's label. */
-  readonly of: string;
+  readonly of: StringId;
   readonly choices: readonly WithVerb[];
   /** Whether its labels take the space of several verbs. */
   readonly long: boolean;

@@ -6,6 +6,7 @@ import { withRingWords, FakeViewModel } from '../../../../../test/base/fake-view
 import { mountDiagram, withControls } from '../../../../../test/base/mount.ts';
 import type { MountedDiagram } from '../../../../../test/base/mount.ts';
 import { spacedTicks } from './transport.ts';
+import type { ActionSpec } from '../../../../story/action-spec.ts';
 
 describe('the controls', () => {
   const figures: MountedDiagram[] = [];
@@ -114,10 +115,9 @@ describe('the controls', () => {
     const choice = (label: string) =>
       ({
         action: 'choose',
-        label,
-        needs: 'message',
-        verb: { label, target: label.toLowerCase(), choice: { of: 'Kept', inForce: () => false } },
-      }) as const;
+        appears: 'bar',
+        verb: { label, target: label.toLowerCase(), choice: { of: 'Kept' as string, inForce: () => false } },
+      }) as ActionSpec;
     view.actions = [...view.actions, choice('CP'), choice('AP'), choice('CA')];
     view.chosen = 'AP';
     const figure = await mount(view, 800);
@@ -142,10 +142,9 @@ describe('the controls', () => {
     const choice = (label: string) =>
       ({
         action: 'choose',
-        label,
-        needs: 'message',
-        verb: { label, choice: { of: 'Kept', inForce: () => false } },
-      }) as const;
+        appears: 'bar',
+        verb: { label, choice: { of: 'Kept' as string, inForce: () => false } },
+      }) as ActionSpec;
     view.actions = [...view.actions, choice('CP'), choice('AP')];
     const shows = (figure: MountedDiagram, text: string) => {
       try {
@@ -314,10 +313,9 @@ describe('the controls', () => {
     const choice = (label: string) =>
       ({
         action: 'choose',
-        label,
-        needs: 'message',
-        verb: { label, choice: { of: 'Kept', inForce: () => false } },
-      }) as const;
+        appears: 'bar',
+        verb: { label, choice: { of: 'Kept' as string, inForce: () => false } },
+      }) as ActionSpec;
     view.actions = [...view.actions, choice('asynchronous'), choice('synchronous')];
     const figure = await mount(view, 300);
     const offered = ['asynchronous', 'synchronous', 'Crash leader', 'Heal'];

@@ -12,6 +12,8 @@ import { sheetHead } from './keys.ts';
 import { isItemKind } from './item-navigator.ts';
 import type { ItemKind } from './item-navigator.ts';
 import { textAction } from './more-menu.ts';
+import { listedActions } from '../../../../story/action-spec.ts';
+import type { StringId } from '../../../../story/languages/words.ts';
 
 /** Gaps in px between a node and its inspector, and between the inspector and the edge. */
 const GAP = 18;
@@ -116,7 +118,7 @@ export class Inspector {
 
   #onward(kind: string): TemplateResult | typeof nothing {
     if (!isItemKind(kind) || this.#view.drawn(kind).length < 2) return nothing;
-    const button = (by: 1 | -1, label: string, path: string): TemplateResult =>
+    const button = (by: 1 | -1, label: StringId, path: string): TemplateResult =>
       html`<button
         type="button"
         class="button close"
@@ -138,7 +140,7 @@ export class Inspector {
     const view = this.#view;
     const on = target === null ? undefined : id;
     const specs = names
-      .map((name) => view.actions.find((spec) => spec.action === name))
+      .map((name) => listedActions(view.actions).find((spec) => spec.action === name))
       .filter((spec) => spec !== undefined);
     if (view.readonlyMode || specs.length === 0) return nothing;
     return html`<div class="wrap">

@@ -3,9 +3,13 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import type { Translate } from '../../../../story/text/strings.ts';
 import { CLOSE, icon } from '../icons.ts';
+import type { StringId } from '../../../../story/languages/words.ts';
 
 /** Key labels (literal, or ids in the string table), with what they do. */
-const KEYS: readonly (readonly [readonly string[], string])[] = [
+const KEYS: readonly (readonly [
+  readonly (StringId | 'k' | ',' | '.' | 'r' | 'm' | 'e' | 'l' | 'f' | '?')[],
+  StringId,
+])[] = [
   [['k'], 'keys.play'],
   [[',', '.'], 'keys.step'],
   [['r'], 'keys.reset'],
@@ -47,7 +51,7 @@ export function keysSheet(text: Translate, close: () => void, strokes: boolean):
       ${[...KEYS, ...(strokes ? STROKE : [])].map(
         ([keys, does]) =>
           html`<div>
-            <dt>${keys.map((key) => html`<kbd>${text(key)}</kbd> `)}</dt>
+            <dt>${keys.map((key) => html`<kbd>${text(key as StringId)}</kbd> `)}</dt>
             <dd>${text(does)}</dd>
           </div>`,
       )}

@@ -1,7 +1,7 @@
 /** The ⋯ sheet: controls that do not fit in the bar, every action, and the run's branches. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { ActionSpec } from '../../../../story/concept.ts';
+import type { ListedAction } from '../../../../story/action-spec.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { loadPart } from '../../page/load-part.ts';
 import { formatTime } from '../../../../story/text/format.ts';
@@ -13,6 +13,8 @@ import { sheetHead } from './keys.ts';
 import { SaveButtons } from './save-buttons.ts';
 import { speedSelect } from './transport.ts';
 import { offerOf, verbsOf } from './action-buttons.ts';
+import { listedActions } from '../../../../story/action-spec.ts';
+import type { StringId } from '../../../../story/languages/words.ts';
 
 /** Whether the camera moves, for all diagrams of the page. */
 interface CameraChoice {
@@ -34,7 +36,7 @@ export interface MoreRequests {
   /** Null if full screen is unavailable. */
   readonly fullScreen: { readonly on: boolean; toggle(): void } | null;
   /** The sheets that only some diagrams have. */
-  own(): readonly { readonly label: string; open(): void }[];
+  own(): readonly { readonly label: StringId; open(): void }[];
   close(): void;
   openReadouts(): void;
   openTable(): void;
@@ -44,7 +46,7 @@ export interface MoreRequests {
 const chosen = (event: Event): string => (event.target instanceof HTMLSelectElement ? event.target.value : '');
 
 /** A field and submit button, for actions that take text such as a key. */
-export function textAction(view: ViewModel, spec: ActionSpec, target?: string): TemplateResult {
+export function textAction(view: ViewModel, spec: ListedAction, target?: string): TemplateResult {
   const { action, input, label } = spec;
   const send = (event: Event): void => {
     event.preventDefault();
@@ -160,8 +162,8 @@ export class MoreSheet {
     </button>`;
   }
 
-  #needing(needs: ActionSpec['needs']): readonly ActionSpec[] {
-    return this.#view.actions.filter((spec) => spec.needs === needs);
+  #needing(needs: ListedAction['needs']): readonly ListedAction[] {
+    return listedActions(this.#view.actions).filter((spec) => spec.needs === needs);
   }
 
   #faults(): TemplateResult | typeof nothing {
@@ -179,11 +181,11 @@ export class MoreSheet {
     </div>`;
   }
 
-  #button(spec: ActionSpec, act: () => void): TemplateResult {
+  #button(spec: ListedAction, act: () => void): TemplateResult {
     return html`<button type="button" class="button" @click=${act}>${this.#view.text(spec.label)}</button>`;
   }
 
-  #select(label: string, value: string, take: (id: string) => void, zones: readonly string[] = []): TemplateResult {
+  #select(label: StringId, value: string, take: (id: string) => void, zones: readonly string[] = []): TemplateResult {
     const view = this.#view;
     const change = (event: Event): void => {
       take(chosen(event));

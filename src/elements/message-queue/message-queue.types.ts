@@ -1,0 +1,16 @@
+/** The types that this diagram's picture and text are checked against. */
+import type { QueueState } from '../../models/message-queue/cluster.ts';
+import type { settings } from '../../models/message-queue/settings.ts';
+import type { MomentOf } from '../../story/concept.ts';
+import type * as english from '../../story/languages/en/message-queue.ts';
+import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+
+export type Id = IdsOf<typeof english>;
+
+/** What completes an id: `Key<'column.'>` in `message-queue.column.${key}`. */
+export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `message-queue.${Prefix}`, Suffix>;
+
+export type QueueMoment = MomentOf<QueueState, Id, typeof settings>;
+
+/** A status sentence, whose reason has the same key with `-rest`. */
+export type SentenceKey = Key<''> & Key<'', '-rest'>;

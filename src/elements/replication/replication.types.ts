@@ -1,0 +1,16 @@
+/** The types that this diagram's picture and text are checked against. */
+import type { ReplicationState } from '../../models/replication/state.ts';
+import type { PeerState } from '../../models/replication/peers/state.ts';
+import type { settings } from '../../models/replication/settings.ts';
+import type { MomentOf } from '../../story/concept.ts';
+import type * as english from '../../story/languages/en/replication.ts';
+import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+
+export type Id = IdsOf<typeof english>;
+
+/** What completes an id: `Key<'column.'>` in `replication.column.${key}`. */
+export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `replication.${Prefix}`, Suffix>;
+
+export type ReplicationMoment = MomentOf<ReplicationState, Id, typeof settings>;
+export type PeersMoment = MomentOf<PeerState, Id, typeof settings>;
+export type AnyMoment = MomentOf<ReplicationState | PeerState, Id, typeof settings>;

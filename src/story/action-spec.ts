@@ -1,0 +1,60 @@
+/** How the controls offer a concept's actions. */
+import type { ActionArguments } from '../models/kernel/model.ts';
+import type { StringId } from './languages/words.ts';
+import type { Literal } from './text/strings.ts';
+
+/** An action as the controls offer it. `Name` is the model's actions, and `Id` the concept's strings. */
+export type ActionSpec<State = unknown, Name extends string = string, Id extends string = StringId> =
+  | ListedAction<State, Name, Id>
+  | BarAction<State, Name, Id>;
+
+/** An action that menus and inspectors offer. With a `verb`, it also has a button in the transport bar. */
+export interface ListedAction<State = unknown, Name extends string = string, Id extends string = StringId> {
+  readonly action: Name;
+  readonly label: Id;
+  readonly appears?: undefined;
+  /** The input that it needs. Actions on a message are offered only in that message's inspector. */
+  readonly needs: 'nothing' | 'node' | 'link' | 'groups' | 'text' | 'message';
+  /** With `needs: 'groups'`: the ids that can be on a side. Defaults to all nodes. */
+  sides?(state: State): readonly string[];
+  /** With `needs: 'text'`, or a `'node'` action that takes text. */
+  readonly input?: {
+    /** The argument that receives the text. */
+    readonly argument: string;
+    /** The field's placeholder. */
+    readonly example?: Id | Literal;
+    /** Parses the text into all of the action's arguments. */
+    readonly read?: (text: string) => ActionArguments;
+    /** Suggestions for the field, for a given node. */
+    proposals?(state: State, node: string): readonly string[];
+  };
+  /** The arguments that a reader's action gets if it does not give them, such as the key that the picture shows. */
+  defaults?(state: State): ActionArguments;
+  readonly verb?: Verb<State, Id>;
+}
+
+/** An action that is only a button in the transport bar, with its target and arguments preset. */
+export interface BarAction<State = unknown, Name extends string = string, Id extends string = StringId> extends Partial<
+  Record<'label' | 'needs' | 'sides' | 'input' | 'defaults', never>
+> {
+  readonly action: Name;
+  readonly appears: 'bar';
+  readonly verb: Verb<State, Id>;
+}
+
+/** A button in the transport bar. */
+export interface Verb<State = unknown, Id extends string = StringId> {
+  readonly label: Id;
+  /** A role keyword, such as `leader`. */
+  readonly target?: string;
+  readonly args?: ActionArguments;
+  readonly icon?: 'bolt' | 'plus' | 'heal' | 'cut';
+  /** Shows the button only while this is true of the model's state. Defaults to always. */
+  when?(state: State): boolean;
+  /** Makes it one choice of a switch, whose label is `of`. */
+  readonly choice?: { readonly of: Id; inForce(state: State): boolean };
+}
+
+/** The actions that menus and inspectors offer. */
+export const listedActions = (actions: readonly ActionSpec[]): readonly ListedAction[] =>
+  actions.filter((spec) => spec.appears !== 'bar');
