@@ -4,7 +4,7 @@
 const encoded = (text) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
 /** JSX rejects a bare `>`, and WordPress treats one inside an attribute as the end of the tag. */
 export const escaped = (text) => encoded(text).replace(/>/g, '&gt;');
-export const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
+const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
 const written = (attributes, prefix = '') =>
   attributes
     .map(([name, value]) =>
