@@ -1,7 +1,21 @@
 // The elements in guide order, with their display names and their fallback text for readers without JavaScript.
+
+/**
+ * @typedef {object} Entry
+ * @property {string} tag
+ * @property {string} name
+ * @property {string} chapter - The id of its chapter in the guide.
+ * @property {{ href: string, text: string }} [page] - A link to its own editor.
+ * @property {string} hue
+ * @property {string[]} paths - Its icon.
+ * @property {string} lede
+ * @property {string} text
+ */
+
 const hexagon = 'M8 0l7 4v8l-7 4-7-4V4z';
 const stack = 'M1 2h14v3.4H1zM1 6.3h14v3.4H1zM1 10.6h14V14H1z';
 
+/** @type {Entry[]} */
 export const catalogue = [
   {
     tag: 'ds-overview',
@@ -114,7 +128,12 @@ export const catalogue = [
   },
 ];
 
-/** Returns an element's catalogue entry. An unlisted element uses its tag as its name. */
+/**
+ * Returns an element's catalogue entry. An unlisted element uses its tag as its name.
+ *
+ * @param {string} tag
+ * @returns {Entry}
+ */
 export function entryOf(tag) {
   return (
     catalogue.find((entry) => entry.tag === tag) ?? {

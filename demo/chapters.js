@@ -1,11 +1,15 @@
 // Marks the current chapter in the chapter bar, and closes the bar's list when the reader is done with it.
-const bar = document.querySelector('.bar');
-const shown = bar.querySelector('summary span');
+const bar = /** @type {HTMLDetailsElement} */ (document.querySelector('.bar'));
+const summary = /** @type {HTMLElement} */ (bar.querySelector('summary'));
+const shown = /** @type {HTMLElement} */ (summary.querySelector('span'));
 const title = shown.textContent;
-const [inBar, byNumber] = ['.bar li a', '.numbers a'].map(
-  (links) => new Map([...document.querySelectorAll(links)].map((link) => [link.hash.slice(1), link])),
-);
+/** @param {string} within */
+const linksById = (within) =>
+  new Map([...document.links].filter((link) => link.closest(within)).map((link) => [link.hash.slice(1), link]));
+const inBar = linksById('.bar li');
+const byNumber = linksById('.numbers');
 
+/** @param {string} id */
 function mark(id) {
   for (const [each, link] of [...inBar, ...byNumber]) {
     if (each === id) link.setAttribute('aria-current', 'location');
@@ -13,7 +17,7 @@ function mark(id) {
   }
   // Above the first chapter the guide's own title is shown.
   if (id === 'overview') shown.textContent = title;
-  else shown.replaceChildren(...inBar.get(id).cloneNode(true).childNodes);
+  else shown.replaceChildren(...(inBar.get(id)?.cloneNode(true).childNodes ?? []));
 }
 
 // The current section is the one that crosses a line a third of the way down the viewport.
@@ -23,15 +27,15 @@ const line = new IntersectionObserver(
   },
   { rootMargin: '-33% 0px -67% 0px' },
 );
-for (const id of inBar.keys()) line.observe(document.getElementById(id));
+for (const id of inBar.keys()) line.observe(/** @type {HTMLElement} */ (document.getElementById(id)));
 
 document.addEventListener('click', ({ target }) => {
-  if (target.closest('a') || !bar.contains(target)) bar.open = false;
+  if (target instanceof Element && (target.closest('a') || !bar.contains(target))) bar.open = false;
 });
 bar.addEventListener('keydown', ({ key }) => {
   if (key !== 'Escape' || !bar.open) return;
   bar.open = false;
-  bar.querySelector('summary').focus();
+  summary.focus();
 });
 
 // A smooth scroll keeps its destination in pixels, which is out of date once the steps have grown.
@@ -53,19 +57,24 @@ function layOutAll() {
 function layOutForTarget() {
   if (pending.length === 0 || !location.hash) return;
   layOutAll();
-  if (performance.getEntriesByType('navigation')[0]?.type === 'navigate')
+  const [navigation] = performance.getEntriesByType('navigation');
+  if (navigation instanceof PerformanceNavigationTiming && navigation.type === 'navigate')
     document.querySelector(':target')?.scrollIntoView({ behavior: 'instant' });
 }
 
 addEventListener('scroll', layOutNext, { once: true });
-addEventListener('click', ({ target }) => target.closest('a[href^="#"]') && layOutAll(), true);
+addEventListener(
+  'click',
+  ({ target }) => target instanceof Element && target.closest('a[href^="#"]') && layOutAll(),
+  true,
+);
 addEventListener('hashchange', layOutForTarget);
 layOutForTarget();
 
 // Not every browser opens a closed `<details>` when a link points into it.
 function unfoldTarget() {
   const folded = document.getElementById(location.hash.slice(1))?.closest('details:not([open])');
-  if (!folded) return;
+  if (!(folded instanceof HTMLDetailsElement)) return;
   folded.open = true;
   folded.scrollIntoView();
 }

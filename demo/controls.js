@@ -1,11 +1,28 @@
 // Builds one control per attribute from its grammar in the manifest. Input is passed to the element unchanged, and the
 // element validates it.
-import { make, prose } from './dom.js';
+import { make, markInvalid, prose } from './dom.js';
 import { durationText } from './manifest.js';
+
+/** @import { Attribute, Grammar } from './manifest.js' */
+/** @typedef {(text: string | null) => void} Write */
+/**
+ * Builds the inputs for one kind of attribute. `head` goes beside the label.
+ *
+ * @typedef {(attribute: Attribute, id: string, write: Write) => {
+ *   head: HTMLElement[],
+ *   below: HTMLElement[],
+ *   input: HTMLInputElement | HTMLSelectElement,
+ *   show: (text: string) => void,
+ * }} Inputs
+ */
 
 const counted = new Intl.NumberFormat('en');
 
-/** Round slider steps from `min` to `max`: evenly spaced up to a span of 100, otherwise growing with the value. */
+/**
+ * Round slider steps from `min` to `max`: evenly spaced up to a span of 100, otherwise growing with the value.
+ *
+ * @param {Grammar} grammar
+ */
 export function ladder({ kind, min = 0, max = 1 }) {
   const whole = kind === 'integer';
   const span = max - min;
@@ -22,25 +39,30 @@ export function ladder({ kind, min = 0, max = 1 }) {
   return [...steps, max];
 }
 
-/** Returns the index of the step nearest to a value. */
+/**
+ * Returns the index of the step nearest to a value.
+ *
+ * @param {number[]} steps
+ * @param {number} value
+ */
 export function nearest(steps, value) {
-  let best = 0;
-  steps.forEach((step, index) => {
-    if (Math.abs(step - value) < Math.abs(steps[best] - value)) best = index;
-  });
-  return best;
+  const distances = steps.map((step) => Math.abs(step - value));
+  return distances.indexOf(Math.min(...distances));
 }
 
 const numeric = new Set(['integer', 'number', 'share']);
 
-/** A one-line hint on the value's format. Empty if the control or the description already covers it. */
+/**
+ * A one-line hint on the value's format. Empty if the control or the description already covers it.
+ *
+ * @param {Attribute} attribute
+ */
 export function hintOf({ description, grammar }) {
   const { kind, min, max, never, words, items, item, length } = grammar;
   const between = min !== undefined && max !== undefined;
-  if (kind !== 'share' && numeric.has(kind) && description.includes(counted.format(max))) return '';
+  if (kind !== 'share' && numeric.has(kind) && between && description.includes(counted.format(max))) return '';
   switch (kind) {
     case 'integer':
-      return `${counted.format(min)}–${counted.format(max)}`;
     case 'number':
       return between ? `${counted.format(min)}–${counted.format(max)}` : '';
     case 'share':
@@ -69,7 +91,12 @@ export function hintOf({ description, grammar }) {
 /** Debounces typing, so that `150m` on the way to `150ms` is not reported as an error. */
 const pauseMs = 250;
 
-/** Calls `write` with the field's value when the user stops typing or leaves the field. */
+/**
+ * Calls `write` with the field's value when the user stops typing or leaves the field.
+ *
+ * @param {HTMLInputElement} field
+ * @param {Write} write
+ */
 function onSettledInput(field, write) {
   let timer = 0;
   const send = () => {
@@ -84,7 +111,11 @@ function onSettledInput(field, write) {
   field.addEventListener('change', () => timer !== 0 && send());
 }
 
-/** A slider with round steps, next to a free-text field. */
+/**
+ * A slider with round steps, next to a free-text field.
+ *
+ * @type {Inputs}
+ */
 function numberInputs({ name, grammar }, id, write) {
   const steps = ladder(grammar);
   const field = make('input', {
@@ -103,9 +134,10 @@ function numberInputs({ name, grammar }, id, write) {
     step: 1,
     'aria-label': `${name}, slider`,
   });
+  /** @param {string} value */
   const slide = (value) => {
     const number = value.trim().endsWith('%') ? Number.parseFloat(value) / 100 : Number.parseFloat(value);
-    slider.value = String(nearest(steps, Number.isFinite(number) ? number : steps[0]));
+    slider.value = String(Number.isFinite(number) ? nearest(steps, number) : 0);
     slider.setAttribute('aria-valuetext', value);
     slider.style.setProperty('--filled', String(Number(slider.value) / (steps.length - 1)));
   };
@@ -128,9 +160,11 @@ function numberInputs({ name, grammar }, id, write) {
   };
 }
 
-function choice({ name, grammar }, id, write) {
-  const select = make('select', { id, name }, ...grammar.words.map((word) => make('option', { value: word }, word)));
+/** @type {Inputs} */
+function choice({ name, grammar: { words = [] } }, id, write) {
+  const select = make('select', { id, name }, ...words.map((word) => make('option', { value: word }, word)));
   select.addEventListener('change', () => write(select.value));
+  /** @param {string} text */
   const show = (text) => {
     // Keep an unknown value from the URL visible.
     if (![...select.options].some(({ value }) => value === text)) select.append(make('option', { value: text }, text));
@@ -139,6 +173,7 @@ function choice({ name, grammar }, id, write) {
   return { head: [], below: [make('span', { class: 'select' }, select)], input: select, show };
 }
 
+/** @type {Inputs} */
 function toggle({ name }, id, write) {
   const box = make('input', { type: 'checkbox', role: 'switch', id, name });
   box.addEventListener('change', () => write(box.checked ? '' : null));
@@ -152,6 +187,7 @@ function toggle({ name }, id, write) {
   };
 }
 
+/** @type {Inputs} */
 function line({ name, grammar }, id, write) {
   const field = make('input', {
     type: 'text',
@@ -172,6 +208,7 @@ function line({ name, grammar }, id, write) {
   };
 }
 
+/** @param {Attribute} attribute */
 function inputsFor(attribute) {
   const { kind, words, min, max } = attribute.grammar;
   if (kind === 'boolean') return toggle;
@@ -183,6 +220,9 @@ function inputsFor(attribute) {
  * Builds an attribute's control. `write(text)` is called on input, with `null` for removal. `show(given, effective)`
  * takes the attribute's text (or null) and the value in effect without it. `say(message)` shows the element's error
  * below.
+ *
+ * @param {Attribute} attribute
+ * @param {Write} write
  */
 export function controlOf(attribute, write) {
   const id = `attribute-${attribute.name}`;
@@ -229,16 +269,20 @@ export function controlOf(attribute, write) {
   return {
     field,
     input: inputs.input,
+    /**
+     * @param {string | null} given
+     * @param {string} effective
+     */
     show(given, effective) {
       was.hidden = given === null;
       // Do not overwrite a field while the user is typing in it.
       if (inputs.input.type === 'text' && document.activeElement === inputs.input) return;
       inputs.show(given === null ? effective : grammar.kind === 'boolean' ? 'true' : given);
     },
+    /** @param {string} message */
     say(message) {
       problem.textContent = message;
-      if (message) inputs.input.setAttribute('aria-invalid', 'true');
-      else inputs.input.removeAttribute('aria-invalid');
+      markInvalid(inputs.input, message !== '');
     },
   };
 }

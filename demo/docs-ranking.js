@@ -1,12 +1,29 @@
 // Configures MiniSearch for API names. It has no DOM access, so tests can run it in Node.
 
-/** Splits `electionTimeout`, `election-timeout` and `election timeout` into the same words. */
+/** @typedef {{ id: string, title: string, path: string, text: string }} Section */
+/** @typedef {Section & { name: string, terms: string[] }} Result */
+
+/**
+ * Splits `electionTimeout`, `election-timeout` and `election timeout` into the same words.
+ *
+ * @param {string} text
+ */
 const tokenize = (text) => text.replace(/([a-z])([A-Z])/g, '$1 $2').match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Ignores case, punctuation and parameters, so that `toimage` equals `toImage(options?)`. */
+/**
+ * Ignores case, punctuation and parameters, so that `toimage` equals `toImage(options?)`.
+ *
+ * @param {string} text
+ */
 const nameOf = (text) => tokenize(text.replace(/\(.*/, '')).join('').toLowerCase();
 
-/** Indexes the records and returns a search function. */
+/**
+ * Indexes the records and returns a search function.
+ *
+ * @param {typeof import('minisearch').default} MiniSearch
+ * @param {Section[]} records
+ * @returns {Promise<(query: string) => Result[]>}
+ */
 export async function createSearch(MiniSearch, records) {
   const index = new MiniSearch({
     fields: ['title', 'name', 'path', 'text'],
@@ -22,8 +39,13 @@ export async function createSearch(MiniSearch, records) {
   return (query) => {
     const found = index.search(query);
     const name = nameOf(query);
-    const exactness = (result) => (result.name === name) + (result.title.replace(/[<>]/g, '') === query.trim());
+    /** @param {Result} result */
+    const exactness = (result) =>
+      Number(result.name === name) + Number(result.title.replace(/[<>]/g, '') === query.trim());
     const results = found.length > 0 ? found : index.search(query, { fuzzy: 0.25 });
-    return results.sort((a, b) => exactness(b) - exactness(a));
+    // The library does not know the types of the stored fields.
+    return /** @type {(import('minisearch').SearchResult & Result)[]} */ (results).sort(
+      (a, b) => exactness(b) - exactness(a),
+    );
   };
 }

@@ -1,6 +1,6 @@
 // The search dialog of the docs. The library and the index load when it first opens.
 import { createSearch } from './docs-ranking.js';
-import { make } from './dom.js';
+import { closest, make, one } from './dom.js';
 
 const maxResults = 30;
 const excerptLength = 150;
@@ -19,16 +19,21 @@ const close = make('button', { type: 'button', onclick: () => dialog.close() }, 
 const dialog = make('dialog', { class: 'search', 'aria-label': 'Search' }, make('div', {}, input, close), status, list);
 document.body.append(dialog);
 
+/** @type {ReturnType<typeof load> | null} */
 let loading = null;
 
 async function load() {
-  const [library, response] = await Promise.all([import('./docs/minisearch.js'), fetch('search.json')]);
+  /** @type {Promise<typeof import('minisearch')>} */
+  const coming = import(new URL('docs/minisearch.js', import.meta.url).href);
+  const [library, response] = await Promise.all([coming, fetch('search.json')]);
   return createSearch(library.default, await response.json());
 }
 
+/** @param {import('./docs-ranking.js').Result} result */
 function resultItem({ id, title, path, text, terms }) {
   // Terms contain only word characters, so they need no escaping.
   const pattern = new RegExp(`(${terms.sort((a, b) => b.length - a.length).join('|')})`, 'i');
+  /** @param {string} words */
   const marked = (words) => words.split(pattern).map((part, at) => (at % 2 ? make('mark', {}, part) : part));
   const start = text.length > excerptLength ? text.lastIndexOf(' ', text.search(pattern) - 40) + 1 : 0;
   const end = start + excerptLength;
@@ -41,6 +46,10 @@ function resultItem({ id, title, path, text, terms }) {
   return make('li', {}, make('a', { href: id }, ...content));
 }
 
+/**
+ * @param {string} query
+ * @param {number} count
+ */
 function summary(query, count) {
   if (query === '') return 'Try “election-timeout”, “raft.leader” or “WordPress”.';
   if (count === 0) return `No results for “${query}”.`;
@@ -70,23 +79,24 @@ function open() {
 }
 
 input.addEventListener('input', update);
-dialog.addEventListener('click', ({ target }) => {
-  if (target === dialog || target.closest('a')) dialog.close();
+dialog.addEventListener('click', (event) => {
+  if (event.target === dialog || closest(event, 'a')) dialog.close();
 });
 dialog.addEventListener('keydown', (event) => {
   if (event.isComposing) return;
   const stops = [input, ...list.querySelectorAll('a')];
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (step) stops.at((stops.indexOf(event.target) + step) % stops.length)?.focus();
+  if (step) stops.at((stops.findIndex((stop) => stop === event.target) + step) % stops.length)?.focus();
   else if (event.key === 'Enter' && event.target === input) update().then(() => list.querySelector('a')?.click());
   // In a search field, the first Escape would only clear the text.
   else if (event.key === 'Escape') dialog.close();
   else return;
   event.preventDefault();
 });
-document.querySelector('.open-search').addEventListener('click', open);
+one('.open-search', HTMLElement).addEventListener('click', open);
 document.addEventListener('keydown', (event) => {
-  const isTyping = event.composedPath()[0].matches?.('input, textarea, select');
+  const [target] = event.composedPath();
+  const isTyping = target instanceof Element && target.matches('input, textarea, select');
   const isShortcut = event.ctrlKey || event.metaKey ? event.key === 'k' : event.key === '/' && !isTyping;
   if (!isShortcut) return;
   event.preventDefault();

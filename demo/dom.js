@@ -1,45 +1,110 @@
-// Helpers for the demo pages: creating elements without HTML strings, tabs, and time formatting.
+// Helpers for the demo pages: finding elements, creating them without HTML strings, tabs, and time formatting.
 
 /**
- * Creates an element. `true` sets a boolean attribute; `false`, `null` and `undefined` omit it; `on…` keys add
- * listeners.
+ * A child of a diagram, as plain data.
+ *
+ * @typedef {{ localName: string, attributes: { name: string, value: string }[], textContent: string }} Child
+ */
+
+/**
+ * The first element that matches. Throws if the page has none, or if it is of another class.
+ *
+ * @template {Element} Found
+ * @param {string} selector
+ * @param {new () => Found} type
+ * @param {ParentNode} root
+ */
+export function one(selector, type, root = document) {
+  const found = root.querySelector(selector);
+  if (found instanceof type) return found;
+  throw new Error(`The page has no ${type.name} that matches ${selector}.`);
+}
+
+/** @param {string} id */
+export const part = (id) => one(`#${id}`, HTMLElement);
+
+/**
+ * The event's target or its nearest ancestor that matches.
+ *
+ * @param {Event} event
+ * @param {string} selector
+ */
+export const closest = ({ target }, selector) => (target instanceof Element ? target.closest(selector) : null);
+
+/** @param {unknown} error */
+export const messageOf = (error) => (error instanceof Error ? error.message : String(error));
+
+/**
+ * An empty `aria-invalid` means valid, so `toggleAttribute()` does not work here.
+ *
+ * @param {Element} input
+ * @param {boolean} isInvalid
+ */
+export function markInvalid(input, isInvalid) {
+  if (isInvalid) input.setAttribute('aria-invalid', 'true');
+  else input.removeAttribute('aria-invalid');
+}
+
+/**
+ * Creates an element. `true` sets a boolean attribute; `false`, `null` and `undefined` omit it; functions under
+ * `on…` keys add listeners.
+ *
+ * @template {string} Name
+ * @param {Name} name
+ * @param {Record<string, string | number | boolean | EventListener | null | undefined>} attributes
+ * @param {(Node | string | null | undefined)[]} children
  */
 export function make(name, attributes = {}, ...children) {
   const made = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
-    if (key.startsWith('on')) made.addEventListener(key.slice(2), value);
+    if (typeof value === 'function') made.addEventListener(key.slice(2), value);
     else if (value === true) made.setAttribute(key, '');
-    else if (value !== false && value !== null && value !== undefined) made.setAttribute(key, value);
+    else if (value !== false && value !== null && value !== undefined) made.setAttribute(key, String(value));
   }
   made.append(...children.filter((child) => child !== null && child !== undefined));
-  return made;
+  return /** @type {Name extends keyof HTMLElementTagNameMap ? HTMLElementTagNameMap[Name] : HTMLElement} */ (made);
 }
 
 const timed = /<(ds-at|ds-note)\b((?:[^>"']|"[^"]*"|'[^']*')*)>([^<]*)<\/\1>/g;
 const attribute = /([a-z-]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s"']+)))?/g;
 
+/** @type {Record<string, string>} */
 const characters = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", '#39': "'", nbsp: '\u00a0' };
-const decoded = (text) => text.replace(/&(amp|lt|gt|quot|apos|#39|nbsp);/g, (_, name) => characters[name]);
+/** @param {string} text */
+const decoded = (text) => text.replace(/&(amp|lt|gt|quot|apos|#39|nbsp);/g, (all, name) => characters[name] ?? all);
 
-/** Parses `<ds-at>` and `<ds-note>` tags without creating DOM nodes. Returns null if the text has anything else. */
+/**
+ * Parses `<ds-at>` and `<ds-note>` tags without creating DOM nodes. Returns null if the text has anything else.
+ *
+ * @param {string} text
+ * @returns {Child[] | null}
+ */
 export function timedChildren(text) {
   if (text.replace(timed, '').trim() !== '') return null;
-  return [...text.matchAll(timed)].map(([, localName, attributes, textContent]) => ({
+  return [...text.matchAll(timed)].map(([, localName = '', attributes = '', textContent = '']) => ({
     localName,
     attributes: [...attributes.matchAll(attribute)]
-      .map(([, name, ...values]) => ({ name, value: decoded(values.find((value) => value !== undefined) ?? '') }))
+      .map(([, name = '', ...values]) => ({ name, value: decoded(values.find((value) => value !== undefined) ?? '') }))
       // The text may come from a shared link.
       .filter(({ name }) => !name.startsWith('on') && !['style', 'id'].includes(name)),
     textContent: decoded(textContent),
   }));
 }
 
-/** Turns backtick spans into `<code>` elements. */
+/**
+ * Turns backtick spans into `<code>` elements.
+ *
+ * @param {string} text
+ */
 export function prose(text) {
   return text.split(/`([^`]+)`/).map((piece, at) => (at % 2 === 1 ? make('code', {}, piece) : piece));
 }
 
-/** A 16 px icon, coloured by CSS. */
+/**
+ * A 16 px icon, coloured by CSS.
+ *
+ * @param {{ paths: string[] }} icon
+ */
 export function glyph({ paths }) {
   const space = 'http://www.w3.org/2000/svg';
   const drawing = document.createElementNS(space, 'svg');
@@ -54,28 +119,35 @@ export function glyph({ paths }) {
   return drawing;
 }
 
-/** Adds mouse, touch and arrow-key support to a `tablist` of buttons. Calls `chosen(name)` on each selection. */
+/**
+ * Adds mouse, touch and arrow-key support to a `tablist` of buttons. Calls `chosen(name)` on each selection.
+ *
+ * @param {HTMLElement} list
+ * @param {(name: string) => void} chosen
+ */
 export function tabs(list, chosen) {
-  const buttons = [...list.querySelectorAll('[role="tab"]')];
+  const buttons = [...list.querySelectorAll('button')].filter((each) => each.matches('[role="tab"]'));
+  /**
+   * @param {HTMLButtonElement | undefined} button
+   * @param {boolean} focus
+   */
   const choose = (button, focus) => {
+    if (!button) return;
     for (const each of buttons) {
       const on = each === button;
       each.setAttribute('aria-selected', String(on));
       each.tabIndex = on ? 0 : -1;
-      const panel = document.getElementById(each.getAttribute('aria-controls'));
+      const panel = document.getElementById(each.getAttribute('aria-controls') ?? '');
       // Several tabs may share one panel.
       if (panel && (on || panel.id !== button.getAttribute('aria-controls'))) panel.hidden = !on;
       if (on) panel?.setAttribute('aria-labelledby', each.id);
     }
     if (focus) button.focus();
-    chosen(button.dataset.tab);
+    chosen(button.dataset.tab ?? '');
   };
-  list.addEventListener('click', ({ target }) => {
-    const button = target.closest('[role="tab"]');
-    if (button) choose(button, false);
-  });
+  for (const button of buttons) button.addEventListener('click', () => choose(button, false));
   list.addEventListener('keydown', (event) => {
-    const at = buttons.indexOf(document.activeElement);
+    const at = buttons.findIndex((button) => button === document.activeElement);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: buttons.length - 1 }[event.key];
     if (at < 0 || to === undefined) return;
     event.preventDefault();
@@ -83,7 +155,11 @@ export function tabs(list, chosen) {
   });
 }
 
-/** Formats simulated ms as `0:07.412`. */
+/**
+ * Formats simulated ms as `0:07.412`.
+ *
+ * @param {number} ms
+ */
 export function clock(ms) {
   const whole = Math.max(0, Math.round(ms));
   return `${Math.floor(whole / 60_000)}:${String(Math.floor(whole / 1000) % 60).padStart(2, '0')}.${String(whole % 1000).padStart(3, '0')}`;

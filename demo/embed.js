@@ -1,29 +1,34 @@
 // `embed.html?element=ds-hash-ring&servers=6`: a single diagram for sites that allow only iframes. Each parameter
 // becomes an attribute, which the element validates. Unknown parameters are ignored and listed below the diagram.
 import { catalogue, entryOf } from './catalogue.js';
-import { make } from './dom.js';
-import { readBy } from './manifest.js';
+import { make, one, part } from './dom.js';
+import { classOf, readBy } from './manifest.js';
+
+/** @import { Diagram } from '/cdn/story-lines.js' */
 
 const root = document.documentElement;
-const place = document.getElementById('place');
+const place = part('place');
 const query = new URLSearchParams(location.search);
 /** Parameters that configure the page, not the element. */
 const pageParameters = new Set(['element', 'lang', 'dir']);
 const maxParameters = 64;
 
+/**
+ * @param {string} text
+ * @param {string[]} lines
+ */
 function note(text, lines = []) {
-  document
-    .getElementById('notes')
-    .append(
-      make(
-        'div',
-        { class: 'note' },
-        text,
-        ...(lines.length > 0 ? [make('ul', {}, ...lines.map((line) => make('li', {}, line)))] : []),
-      ),
-    );
+  part('notes').append(
+    make(
+      'div',
+      { class: 'note' },
+      text,
+      ...(lines.length > 0 ? [make('ul', {}, ...lines.map((line) => make('li', {}, line)))] : []),
+    ),
+  );
 }
 
+/** @param {string} text */
 const short = (text) => (text.length > 60 ? `${text.slice(0, 60)}…` : text);
 
 /** Returns the requested tag. If there is no such element, shows a note and returns null. */
@@ -40,6 +45,7 @@ function wanted() {
   return null;
 }
 
+/** @param {string} text */
 function languageOf(text) {
   try {
     return Intl.getCanonicalLocales(text)[0] ?? null;
@@ -48,25 +54,35 @@ function languageOf(text) {
   }
 }
 
-/** Sets the page's language and direction, if they are valid. */
+/**
+ * Sets the page's language and direction, if they are valid.
+ *
+ * @param {string[]} refused
+ */
 function applyLanguage(refused) {
   const lang = query.get('lang');
   const dir = query.get('dir');
   const language = lang === null ? null : languageOf(lang);
   if (language) root.lang = language;
   else if (lang !== null) refused.push(`lang=${short(lang)} is not a valid language tag`);
-  if (['ltr', 'rtl', 'auto'].includes(dir)) root.dir = dir;
+  if (dir === 'ltr' || dir === 'rtl' || dir === 'auto') root.dir = dir;
   else if (dir !== null) refused.push(`dir=${short(dir)} is neither ltr nor rtl`);
 }
 
-/** The URL parameters that are attributes of the element. */
+/**
+ * The URL parameters that are attributes of the element.
+ *
+ * @param {import('./manifest.js').DiagramClass} type
+ * @param {string[]} refused
+ */
 function attributesFor(type, refused) {
   const names = new Set(readBy(type));
+  /** @type {Map<string, string>} */
   const taken = new Map();
   const entries = [...query].filter(([name]) => !pageParameters.has(name));
   for (const [name, value] of entries.slice(0, maxParameters)) {
     if (!names.has(name)) refused.push(`${short(name)} is not an attribute of this element`);
-    else if (taken.has(name)) refused.push(`${name} is given twice; using ${short(taken.get(name))}`);
+    else if (taken.has(name)) refused.push(`${name} is given twice; using ${short(taken.get(name) ?? '')}`);
     else taken.set(name, value);
   }
   for (const name of pageParameters)
@@ -77,6 +93,8 @@ function attributesFor(type, refused) {
 
 /**
  * Posts the diagram's preferred height at this width to the parent: `{type: 'ds-height', element, height}` in CSS px.
+ *
+ * @param {string} tag
  */
 function reportHeight(tag) {
   let told = 0;
@@ -85,7 +103,7 @@ function reportHeight(tag) {
     if (innerWidth === width) return;
     width = innerWidth;
     root.classList.add('natural');
-    const height = Math.ceil(document.getElementById('foot').getBoundingClientRect().bottom + window.scrollY);
+    const height = Math.ceil(part('foot').getBoundingClientRect().bottom + window.scrollY);
     root.classList.remove('natural');
     if (height !== told && parent !== window) parent.postMessage({ type: 'ds-height', element: tag, height }, '*');
     told = height;
@@ -98,15 +116,20 @@ function reportHeight(tag) {
   };
 }
 
+/**
+ * @param {import('./catalogue.js').Entry} entry
+ * @param {Map<string, string>} attributes
+ */
 function links({ tag, chapter, name }, attributes) {
-  const guide = document.getElementById('guide');
+  const guide = one('#guide', HTMLAnchorElement);
   guide.href = `index.html#${chapter}`;
-  document.getElementById('playground').href =
+  one('#playground', HTMLAnchorElement).href =
     `playground.html#${new URLSearchParams([['element', tag], ...attributes])}`;
   document.title = `${name} · ds-elements`;
-  document.getElementById('title').textContent = name;
+  part('title').textContent = name;
 }
 
+/** @param {string} tag */
 async function show(tag) {
   const entry = entryOf(tag);
   const module = new URL(`../cdn/elements/${tag.slice(3)}.js`, import.meta.url).href;
@@ -116,13 +139,15 @@ async function show(tag) {
     note(`The library could not be loaded from ${module}.`);
     return;
   }
+  /** @type {string[]} */
   const refused = [];
   applyLanguage(refused);
-  const attributes = attributesFor(customElements.get(tag), refused);
+  const attributes = attributesFor(classOf(tag), refused);
   links(entry, attributes);
-  if (['light', 'dark'].includes(attributes.get('theme'))) root.dataset.theme = attributes.get('theme');
+  const theme = attributes.get('theme');
+  if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
   // The id lets a run in the URL fragment (`#ds-figure=…`) target this diagram.
-  const figure = make(tag, { id: 'figure' }, entry.text);
+  const figure = /** @type {Diagram} */ (make(tag, { id: 'figure' }, entry.text));
   for (const [name, value] of attributes) figure.setAttribute(name, value);
   place.replaceChildren(figure);
   if (refused.length > 0) note('These URL parameters were ignored:', refused);

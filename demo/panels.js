@@ -1,9 +1,29 @@
 // The four panels next to the diagram. Each is built for one element; those that change return update functions.
 import { controlOf } from './controls.js';
-import { clock, make, prose } from './dom.js';
+import { clock, make, markInvalid, one, prose } from './dom.js';
 import { textOf } from './manifest.js';
 
-/** Lists the element's own attributes, then the shared ones. Calls `write(attribute, text)` on every change. */
+/** @import { Diagram } from '/cdn/story-lines.js' */
+/** @import { ActionArguments } from '../src/models/kernel/model.ts' */
+/** @import { Attribute, Description } from './manifest.js' */
+/**
+ * @typedef {(action: string, target: string | undefined, args: ActionArguments) =>
+ *   { ok: true, timeMs: number } | { ok: false, reason: string }} Act
+ */
+/**
+ * The detail of any event of a diagram.
+ *
+ * @typedef {Partial<import('../src/elements/base/events.ts').ModelEventDetail> &
+ *   { action?: string, name?: string, code?: string }} Detail
+ */
+
+/**
+ * Lists the element's own attributes, then the shared ones. Calls `write(attribute, text)` on every change.
+ *
+ * @param {HTMLElement} form
+ * @param {Description} description
+ * @param {{ write: (attribute: Attribute, text: string | null) => void, reset: () => void }} handlers
+ */
 export function attributesPanel(form, description, { write, reset }) {
   const controls = new Map(
     description.attributes.map((attribute) => [
@@ -11,10 +31,9 @@ export function attributesPanel(form, description, { write, reset }) {
       { attribute, ...controlOf(attribute, (text) => write(attribute, text)) },
     ]),
   );
+  /** @param {boolean} common */
   const fields = (common) =>
-    description.attributes
-      .filter((attribute) => attribute.common === common)
-      .map(({ name }) => controls.get(name).field);
+    [...controls.values()].filter(({ attribute }) => attribute.common === common).map(({ field }) => field);
   const count = make('span', { class: 'count', role: 'status' });
   const all = make('button', { type: 'button', class: 'plain', onclick: reset }, 'Reset all');
   const shared = fields(true);
@@ -27,29 +46,47 @@ export function attributesPanel(form, description, { write, reset }) {
   );
   return {
     controls,
-    /** Shows the attributes that are set, and the diagram's current values for the rest. */
+    /**
+     * Shows the attributes that are set, and the diagram's current values for the rest.
+     *
+     * @param {Map<string, string>} given
+     * @param {Diagram} figure
+     */
     show(given, figure) {
       const said = `${given.size} changed`;
       if (count.textContent !== said) count.textContent = said;
       all.hidden = given.size === 0;
       for (const [name, { attribute, show }] of controls) {
-        const holds = figure[attribute.property];
+        /** @type {unknown} */
+        const holds = Reflect.get(figure, attribute.property);
         show(given.get(name) ?? null, holds === undefined ? attribute.fallback : textOf(holds, attribute.grammar.kind));
       }
-      if (shared.some((field) => given.has(field.dataset.attribute))) form.querySelector('.more').open = true;
+      if (shared.some((field) => given.has(field.dataset.attribute ?? '')))
+        one('.more', HTMLDetailsElement, form).open = true;
     },
   };
 }
 
+/** @type {Record<string, string>} */
 const needed = { node: 'a node', groups: 'n1 n2 | n3', message: 'a message' };
 
-/** Parses an action argument as a number or boolean if possible, otherwise as text. */
+/**
+ * Parses an action argument as a number or boolean if possible, otherwise as text.
+ *
+ * @param {string} text
+ */
 function argument(text) {
   if (/^[+-]?\d+(\.\d+)?$/.test(text)) return Number(text);
   return text === 'true' ? true : text === 'false' ? false : text;
 }
 
-/** One row per action, with its target and arguments. `act(action, target, args)` returns the element's result. */
+/**
+ * One row per action, with its target and arguments. `act(action, target, args)` returns the element's result.
+ *
+ * @param {HTMLElement} form
+ * @param {Description} description
+ * @param {{ act: Act }} handlers
+ */
 export function actionsPanel(form, { actions, targets }, { act }) {
   if (actions.length === 0) {
     form.replaceChildren(
@@ -78,12 +115,12 @@ export function actionsPanel(form, { actions, targets }, { act }) {
     );
     const run = () => {
       const given = inputs
-        .map((input) => [input.dataset.field, input.value.trim()])
-        .filter(([, value]) => value !== '');
+        .map((input) => ({ field: input.dataset.field, value: input.value.trim() }))
+        .filter(({ value }) => value !== '');
       const args = Object.fromEntries(
-        given.filter(([field]) => field !== 'target').map(([field, value]) => [field, argument(value)]),
+        given.filter(({ field }) => field !== 'target').map(({ field, value }) => [field, argument(value)]),
       );
-      const result = act(name, given.find(([field]) => field === 'target')?.[1], args);
+      const result = act(name, given.find(({ field }) => field === 'target')?.value, args);
       answer.textContent = result.ok ? `Done at ${clock(result.timeMs)}` : result.reason;
       answer.classList.toggle('refused', !result.ok);
     };
@@ -129,13 +166,19 @@ export function actionsPanel(form, { actions, targets }, { act }) {
 const most = 200;
 const everyMs = 250;
 
-/** Formats a value from an event's `detail` compactly. */
+/**
+ * Formats a value from an event's `detail` compactly.
+ *
+ * @param {unknown} value
+ * @returns {string}
+ */
 function brief(value) {
   if (typeof value === 'number') return String(Number.isInteger(value) ? value : Number(value.toPrecision(4)));
   if (Array.isArray(value)) return value.map(brief).join(', ') || 'none';
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
 }
 
+/** @param {object} detail */
 const line = (detail) =>
   Object.entries(detail)
     .filter(([, value]) => value !== undefined && JSON.stringify(value) !== '{}')
@@ -143,7 +186,13 @@ const line = (detail) =>
     .join(' · ')
     .slice(0, 400);
 
-/** Returns an event row's label and body. A model event is labelled by its type and node. */
+/**
+ * Returns an event row's label and body. A model event is labelled by its type and node.
+ *
+ * @param {string} name
+ * @param {Detail | null} detail
+ * @returns {[what: string, body: string]}
+ */
 function wordsOf(name, detail) {
   if (!detail) return ['', ''];
   const { type, node, peer, data } = detail;
@@ -155,7 +204,12 @@ function wordsOf(name, detail) {
   return [`${what}${node ? ` ${node}` : ''}${peer ? ` → ${peer}` : ''}`, body ? line(body) : ''];
 }
 
-/** A live event log, newest first. Omits `ds-step`, which fires on every frame. */
+/**
+ * A live event log, newest first. Omits `ds-step`, which fires on every frame.
+ *
+ * @param {HTMLElement} box
+ * @param {Pick<Description, 'events'>} description
+ */
 export function eventsPanel(box, { events }) {
   const names = [...new Set(events.map(({ name }) => name))].filter((name) => name !== 'ds-step');
   const filter = make(
@@ -167,7 +221,9 @@ export function eventsPanel(box, { events }) {
   const hold = make('button', { type: 'button', class: 'plain', 'aria-pressed': 'false' }, 'Hold');
   const list = make('ol', { class: 'log', 'aria-label': 'Events, newest first', tabindex: '0' });
   const empty = make('p', { class: 'about' }, 'Nothing has happened yet.');
+  /** @type {{ name: string, timeMs: number, what: string, body: string }[]} */
   let heard = [];
+  /** @type {(typeof heard)[number] | null | undefined} */
   let drawn = null;
   let timer = 0;
   const draw = () => {
@@ -241,6 +297,11 @@ export function eventsPanel(box, { events }) {
   return {
     names,
     draw,
+    /**
+     * @param {string} name
+     * @param {Detail | null} detail
+     * @param {number} nowMs
+     */
     hear(name, detail, nowMs) {
       const [what, body] = wordsOf(name, detail);
       heard = [
@@ -252,7 +313,13 @@ export function eventsPanel(box, { events }) {
   };
 }
 
-/** The element's colour properties, CSS parts and states. `paint(name, null)` resets a colour. */
+/**
+ * The element's colour properties, CSS parts and states. `paint(name, null)` resets a colour.
+ *
+ * @param {HTMLElement} form
+ * @param {Description} description
+ * @param {{ given: Map<string, string>, paint: (name: string, value: string | null) => void }} colouring
+ */
 export function stylePanel(form, { tag, colours, parts, states }, { given, paint }) {
   const fields = colours.map(({ name, fallback, description }) => {
     const id = `colour${name}`;
@@ -271,15 +338,17 @@ export function stylePanel(form, { tag, colours, parts, states }, { given, paint
       'reset',
     );
     const problem = make('p', { class: 'problem', id: `${id}-problem`, role: 'status' });
+    /** @param {string | null} value */
     const show = (value) => {
       text.value = value ?? '';
       was.hidden = value === null;
       well.value = /^#[0-9a-f]{6}$/i.test(value ?? fallback) ? (value ?? fallback) : well.value;
     };
+    /** @param {string | null} value */
     const write = (value) => {
       const usable = value === null || CSS.supports('color', value);
       problem.textContent = usable ? '' : `“${value.slice(0, 40)}” is not a valid colour.`;
-      text.toggleAttribute('aria-invalid', !usable);
+      markInvalid(text, !usable);
       if (!usable) return;
       show(value);
       paint(name, value);
@@ -300,6 +369,11 @@ export function stylePanel(form, { tag, colours, parts, states }, { given, paint
       problem,
     );
   });
+  /**
+   * @param {string} title
+   * @param {Description['parts']} entries
+   * @param {(name: string) => string} selector
+   */
   const terms = (title, entries, selector) =>
     entries.length === 0
       ? null
@@ -321,6 +395,6 @@ export function stylePanel(form, { tag, colours, parts, states }, { given, paint
     ...[
       terms('Parts', parts, (name) => `${tag}::part(${name})`),
       terms('States', states, (name) => `${tag}:state(${name})`),
-    ].filter(Boolean),
+    ].filter((each) => each !== null),
   );
 }

@@ -1,24 +1,51 @@
 // The playground: one diagram, with controls generated from the manifest. It uses only the public API: elements,
 // attributes, events and methods. Settings are stored in the URL fragment so that they can be shared.
 import { catalogue, entryOf } from './catalogue.js';
-import { glyph, make, tabs, timedChildren } from './dom.js';
-import { readManifest, reconciled } from './manifest.js';
+import { glyph, make, messageOf, one, part, tabs, timedChildren } from './dom.js';
+import { classOf, readManifest, reconciled } from './manifest.js';
 import { actionsPanel, attributesPanel, eventsPanel, stylePanel } from './panels.js';
 import { seedPanel } from './seeds.js';
 import { pieces, snippets } from './snippets.js';
 import { captionForm, recordActions, unwrittenLines, withLines } from './story.js';
 
+/** @import { Diagram } from '/cdn/story-lines.js' */
+/** @import { Entry } from './catalogue.js' */
+/** @import { Attribute, Description } from './manifest.js' */
+/**
+ * @typedef {object} Shown
+ * @property {string} tag
+ * @property {Entry} entry
+ * @property {Diagram} figure - Has no methods or properties until its code has loaded.
+ * @property {Map<string, string>} attributes
+ * @property {Map<string, string>} colours
+ * @property {string} strip
+ * @property {string} story - The text of the story, which may be an invalid draft.
+ * @property {import('./dom.js').Child[]} children - The last valid story.
+ * @property {Map<string, import('../src/elements/base/events.ts').ErrorDetail>} problems
+ * @property {ReturnType<typeof attributesPanel> | null} panel
+ * @property {ReturnType<typeof eventsPanel>} events
+ * @property {boolean} acted
+ * @property {boolean} restored - Whether the run came from the URL.
+ * @property {() => void} [endSearch]
+ */
+
 const usual = 'ds-hash-ring';
 /** The diagram's id. A run in the URL refers to it. */
 const figureId = 'figure';
-const part = (id) => document.getElementById(id);
 const stage = part('stage');
+const elementMenu = one('#element', HTMLSelectElement);
+const stripMenu = one('#strip', HTMLSelectElement);
+const storyField = one('#story', HTMLTextAreaElement);
 const places = {
-  cdn: new URL('./', document.querySelector('script[src$="/ds-elements.js"]').src).href,
+  cdn: new URL('./', one('script[src$="/ds-elements.js"]', HTMLScriptElement).src).href,
   embed: new URL('embed.html', import.meta.url).href,
 };
 
-/** Parses the URL fragment into a tag, named attributes and colours, and a run in the library's own encoding. */
+/**
+ * Parses the URL fragment into a tag, named attributes and colours, and a run in the library's own encoding.
+ *
+ * @param {{ hash: string }} address
+ */
 function fromAddress({ hash } = location) {
   const parts = hash
     .slice(1)
@@ -30,6 +57,7 @@ function fromAddress({ hash } = location) {
   return { tag, run, given: new Map(entries.filter(([name]) => name !== 'element').slice(0, 64)) };
 }
 
+/** @param {Shown} of */
 function toAddress({ tag, attributes, colours, strip, story }, run = '') {
   const query = new URLSearchParams([
     ['element', tag],
@@ -40,13 +68,23 @@ function toAddress({ tag, attributes, colours, strip, story }, run = '') {
   return `#${[query, run, story && new URLSearchParams({ story })].filter(Boolean).join('&')}`;
 }
 
+/** @type {{ version: string, elements: Map<string, Description>, problem?: string }} */
 let manifest = { version: '', elements: new Map() };
-/** The state of the current diagram. */
-let shown = null;
+/**
+ * The state of the current diagram. It is set before the page's controls get their listeners.
+ *
+ * @type {Shown}
+ */
+let shown;
 let ownHash = '';
 let writing = 0;
 let typing = 0;
 
+/**
+ * @param {string} key
+ * @param {string} text
+ * @param {string[]} lines
+ */
 function notice(key, text, lines = []) {
   part('notices').querySelector(`[data-key="${key}"]`)?.remove();
   if (!text) return;
@@ -77,11 +115,12 @@ function snippetInput() {
   };
 }
 
+/** @type {keyof typeof snippets | 'run'} */
 let form = 'html';
 
 async function snippetText() {
   if (form === 'run') return (await shown.figure.toHtml?.())?.trimEnd() ?? '';
-  return snippets[form](snippetInput(), { ...places, version: shown.figure.constructor.version ?? manifest.version });
+  return snippets[form](snippetInput(), { ...places, version: classOf(shown.tag)?.version ?? manifest.version });
 }
 
 async function showSnippet() {
@@ -89,11 +128,9 @@ async function showSnippet() {
   const asked = form;
   const text = await snippetText();
   if (of !== shown || asked !== form) return;
-  part('snippet')
-    .querySelector('code')
-    .replaceChildren(
-      ...pieces(text).map(({ kind, text: each }) => (kind ? make('span', { class: kind }, each) : each)),
-    );
+  one('#snippet code', HTMLElement).replaceChildren(
+    ...pieces(text).map(({ kind, text: each }) => (kind ? make('span', { class: kind }, each) : each)),
+  );
 }
 
 /** Debounced, because browsers rate-limit `history.replaceState()`. */
@@ -109,10 +146,11 @@ function saveAddress() {
 
 function refresh() {
   const { attributes, figure, panel, problems } = shown;
+  if (!panel) return;
   panel.show(attributes, figure);
   for (const [name, { used }] of problems) {
     const control = panel.controls.get(name);
-    if (!control || Object.is(figure[control.attribute.property], used)) continue;
+    if (!control || Object.is(Reflect.get(figure, control.attribute.property), used)) continue;
     // The value has changed, so the error no longer applies.
     problems.delete(name);
     control.say('');
@@ -123,16 +161,20 @@ function refresh() {
 /** Elements apply changes in their next update, so refresh the controls after it. */
 function refreshSoon() {
   const of = shown;
-  Promise.resolve(of.figure.updateComplete).then(() => of === shown && of.panel && refresh());
+  Promise.resolve(of.figure.updateComplete).then(() => of === shown && refresh());
 }
 
+/**
+ * @param {Attribute} attribute
+ * @param {string | null} text
+ */
 function write(attribute, text) {
   const { attributes, figure, panel, problems } = shown;
   const { name, fallback, grammar } = attribute;
   const bare = grammar.kind === 'boolean';
   const away = text === null || (!bare && (text.trim() === '' || (text === fallback && !attributes.has('scenario'))));
   problems.delete(name);
-  panel.controls.get(name)?.say('');
+  panel?.controls.get(name)?.say('');
   if (away) {
     attributes.delete(name);
     figure.removeAttribute(name);
@@ -145,10 +187,23 @@ function write(attribute, text) {
   refreshSoon();
 }
 
-function reset() {
-  for (const name of [...shown.attributes.keys()]) write(shown.panel.controls.get(name).attribute, null);
+/**
+ * @param {string} name
+ * @param {string | null} text
+ */
+function writeByName(name, text) {
+  const control = shown.panel?.controls.get(name);
+  if (control) write(control.attribute, text);
 }
 
+function reset() {
+  for (const name of [...shown.attributes.keys()]) writeByName(name, null);
+}
+
+/**
+ * @param {string} name
+ * @param {string | null} value
+ */
 function paint(name, value) {
   const { figure, colours } = shown;
   if (value === null) colours.delete(name);
@@ -159,14 +214,20 @@ function paint(name, value) {
   showSnippet();
 }
 
-/** Puts a chart or a sequence diagram under the picture, or neither. */
+/**
+ * Puts a chart or a sequence diagram under the picture, or neither.
+ *
+ * @param {Shown} of
+ * @param {string} strip
+ */
 function showStrip(of, strip) {
-  of.strip = part('strip').value = strip;
+  of.strip = stripMenu.value = strip;
   of.figure.querySelector('ds-chart, ds-sequence')?.remove();
   of.figure.classList.toggle('with-strip', Boolean(strip));
   if (strip) of.figure.append(make(`ds-${strip}`));
 }
 
+/** @type {import('./panels.js').Act} */
 function act(action, target, args) {
   const { figure } = shown;
   if (!figure.act) return { ok: false, reason: 'The diagram has not loaded yet.' };
@@ -175,11 +236,16 @@ function act(action, target, args) {
   return result.ok ? { ok: true, timeMs } : result;
 }
 
-/** Applies a story to the diagram. Invalid text is kept as a draft and leaves the diagram unchanged. */
+/**
+ * Applies a story to the diagram. Invalid text is kept as a draft and leaves the diagram unchanged.
+ *
+ * @param {Shown} of
+ * @param {string} text
+ */
 function showStory(of, text) {
-  of.story = part('story').value = text;
+  of.story = storyField.value = text;
   const children = timedChildren(text);
-  part('story').setAttribute('aria-invalid', String(!children));
+  storyField.setAttribute('aria-invalid', String(!children));
   part('story-problem').textContent = children
     ? ''
     : 'Only <ds-at …></ds-at> and <ds-note …></ds-note> belong here. Check the quotes and closing tags, and write < as &lt; in captions.';
@@ -194,6 +260,7 @@ function showStory(of, text) {
   showSnippet();
 }
 
+/** @param {string} text */
 async function editStory(text) {
   if (text === shown.story) return;
   showStory(shown, text);
@@ -206,18 +273,26 @@ async function editStory(text) {
   shown.figure.seek(currentTime);
 }
 
+/**
+ * @param {readonly string[]} lines
+ * @param {string | null} until
+ */
 function addLines(lines, until) {
-  if (until) write(shown.panel.controls.get('until').attribute, until);
-  editStory(withLines(part('story').value, lines));
+  if (until) writeByName('until', until);
+  editStory(withLines(storyField.value, lines));
 }
 
-/** Adds listeners before the diagram is connected, because its first update already fires events. */
+/**
+ * Adds listeners before the diagram is connected, because its first update already fires events.
+ *
+ * @param {Shown} of
+ */
 function listen(of) {
   const { figure, events, problems } = of;
   for (const name of events.names) {
-    figure.addEventListener(name, ({ detail }) => {
-      if (of !== shown) return;
-      events.hear(name, detail, figure.currentTime ?? 0);
+    figure.addEventListener(name, (event) => {
+      if (of !== shown || !(event instanceof CustomEvent)) return;
+      events.hear(name, event.detail, figure.currentTime ?? 0);
       if (form === 'run' && ['ds-pause', 'ds-seek', 'ds-act'].includes(name)) queueMicrotask(showSnippet);
     });
   }
@@ -245,10 +320,14 @@ function listen(of) {
   figure.addEventListener('ds-ready', () => {
     if (of !== shown) return;
     if (of.restored && !of.story) showStory(of, withLines('', unwrittenLines(figure)));
-    if (of.panel) refresh();
+    refresh();
   });
 }
 
+/**
+ * @param {Shown} of
+ * @param {Description} described
+ */
 function describe(of, described) {
   const { problems } = of;
   of.panel = attributesPanel(part('attributes'), described, { write, reset });
@@ -260,7 +339,7 @@ function describe(of, described) {
     attributes: () => [...of.attributes],
     children: () => of.children,
     pace: () => of.figure.pace ?? 1000,
-    use: (seed) => write(of.panel.controls.get('seed').attribute, seed),
+    use: (seed) => writeByName('seed', seed),
     go: (ms) => {
       of.figure.pause();
       of.figure.seek(ms);
@@ -270,7 +349,13 @@ function describe(of, described) {
   refresh();
 }
 
-/** Applies the URL parameters that this element supports, and reports the rest. */
+/**
+ * Applies the URL parameters that this element supports, and reports the rest.
+ *
+ * @param {Shown} of
+ * @param {Map<string, string>} given
+ * @param {Description} described
+ */
 function applyParameters(of, given, described) {
   const names = new Set(described.attributes.map(({ name }) => name));
   const colours = new Set(described.colours.map(({ name }) => name));
@@ -291,6 +376,10 @@ function applyParameters(of, given, described) {
   );
 }
 
+/**
+ * @param {Entry} entry
+ * @param {string} summary
+ */
 function heading({ name, lede, tag, page }, summary) {
   part('title').textContent = name;
   part('lede').replaceChildren(lede || summary, ...(page ? [' ', make('a', { href: page.href }, page.text)] : []));
@@ -299,19 +388,27 @@ function heading({ name, lede, tag, page }, summary) {
     if (link.dataset.tag === tag) link.setAttribute('aria-current', 'true');
     else link.removeAttribute('aria-current');
   }
-  part('element').value = tag;
+  elementMenu.value = tag;
 }
 
-/** Shows an element with the given parameters. */
+/**
+ * Shows an element with the given parameters.
+ *
+ * @param {string} tag
+ * @param {Map<string, string>} given
+ */
 async function open(tag, given) {
   const known = manifest.elements.get(tag);
   const entry = entryOf(tag);
-  const figure = make(tag, { id: figureId }, entry.text);
+  const figure = /** @type {Diagram} */ (make(tag, { id: figureId }, entry.text));
+  /** @type {Shown} */
   const of = {
     tag,
     entry,
     figure,
     attributes: new Map(),
+    strip: '',
+    story: '',
     children: [],
     colours: new Map(),
     problems: new Map(),
@@ -343,7 +440,7 @@ async function open(tag, given) {
   clearTimeout(slow);
   if (of !== shown) return;
   notice('slow', '');
-  const type = customElements.get(tag);
+  const type = classOf(tag);
   const { description, differences } = reconciled(known, type, { manifest: manifest.version, library: type.version });
   notice(
     'manifest',
@@ -385,9 +482,13 @@ function listElements() {
       );
     }),
   );
-  part('element').replaceChildren(...tags.map((tag) => make('option', { value: tag }, entryOf(tag).name)));
+  elementMenu.replaceChildren(...tags.map((tag) => make('option', { value: tag }, entryOf(tag).name)));
 }
 
+/**
+ * @param {string} text
+ * @param {string} done
+ */
 async function toClipboard(text, done) {
   const told = part('told');
   told.textContent = '';
@@ -396,7 +497,7 @@ async function toClipboard(text, done) {
     told.textContent = done;
   } catch {
     // No clipboard permission: select the text so that the user can copy it.
-    document.getSelection().selectAllChildren(part('snippet'));
+    document.getSelection()?.selectAllChildren(part('snippet'));
     told.textContent = 'Selected: press Ctrl or ⌘ and C';
   }
 }
@@ -409,42 +510,50 @@ function shared() {
   return location.href;
 }
 
-part('attributes').addEventListener('focusout', () => shown?.panel && refreshSoon());
-part('element').addEventListener('change', ({ target }) => {
-  location.hash = `#element=${target.value}`;
-});
-part('strip').addEventListener('change', ({ target }) => {
-  showStrip(shown, target.value);
-  saveAddress();
-  showSnippet();
-});
-part('writing').prepend(captionForm(() => shown.figure, addLines));
-part('story').addEventListener('change', ({ target }) => editStory(target.value));
-part('story').addEventListener('input', ({ target }) => {
-  clearTimeout(typing);
-  typing = setTimeout(() => editStory(target.value), 300);
-});
-part('copy').addEventListener('click', async () => {
-  await showSnippet();
-  await toClipboard(await snippetText(), 'Copied');
-});
-part('link').addEventListener('click', () => toClipboard(shared(), 'Address copied'));
-tabs(part('forms'), (name) => {
-  form = name;
-  if (shown) showSnippet();
-});
-tabs(part('sides'), () => shown?.events.draw());
-addEventListener('hashchange', () => {
-  // An in-page anchor link does not change the diagram.
-  if (location.hash !== '' && !location.hash.includes('=')) history.replaceState(null, '', ownHash || toAddress(shown));
-  else if (location.hash !== ownHash) openAddress();
-});
+function listenToControls() {
+  part('attributes').addEventListener('focusout', refreshSoon);
+  elementMenu.addEventListener('change', () => {
+    location.hash = `#element=${elementMenu.value}`;
+  });
+  stripMenu.addEventListener('change', () => {
+    showStrip(shown, stripMenu.value);
+    saveAddress();
+    showSnippet();
+  });
+  storyField.addEventListener('change', () => editStory(storyField.value));
+  storyField.addEventListener('input', () => {
+    clearTimeout(typing);
+    typing = setTimeout(() => editStory(storyField.value), 300);
+  });
+  part('copy').addEventListener('click', async () => {
+    await showSnippet();
+    await toClipboard(await snippetText(), 'Copied');
+  });
+  part('link').addEventListener('click', () => toClipboard(shared(), 'Address copied'));
+  tabs(part('forms'), (name) => {
+    form = /** @type {typeof form} */ (name);
+    showSnippet();
+  });
+  tabs(part('sides'), () => shown.events.draw());
+  addEventListener('hashchange', () => {
+    // An in-page anchor link does not change the diagram.
+    if (location.hash !== '' && !location.hash.includes('='))
+      history.replaceState(null, '', ownHash || toAddress(shown));
+    else if (location.hash !== ownHash) openAddress();
+  });
+}
 
+part('writing').prepend(captionForm(() => shown.figure, addLines));
+// There is no diagram to write about until the manifest has loaded.
+part('writing').inert = true;
 listElements();
 try {
   manifest = await readManifest(new URL('../custom-elements.json', import.meta.url));
 } catch (error) {
-  manifest.problem = error.message;
+  manifest.problem = messageOf(error);
 }
 listElements();
-await openAddress();
+const opened = openAddress();
+listenToControls();
+part('writing').inert = false;
+await opened;

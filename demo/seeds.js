@@ -1,20 +1,39 @@
 // The seed search panel: a condition on the model's events or readouts, a worker that tries seeds in turn, and the
 // result.
-import { clock, make, prose } from './dom.js';
+import { clock, make, markInvalid, messageOf, prose } from './dom.js';
 import { durationText } from './manifest.js';
+
+/** @import { Wish } from '../src/seeds/search.ts' */
+/** @import { Order, Report, serve } from '../src/seeds/worker.ts' */
+/**
+ * @typedef {object} Listeners
+ * @property {(report: Report) => void} report
+ * @property {(message?: string) => void} fail - Has no message if the code could not be loaded.
+ */
 
 /** How many seeds to try. */
 const maxSeeds = 10_000;
+/** @type {Record<string, number>} */
 const sizes = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 };
+/** @param {number} value */
 const number = (value) => value.toLocaleString('en');
 
-/** Parses a duration into simulated ms, or NaN if invalid. A bare number is in ms, as in attributes. */
+/**
+ * Parses a duration into simulated ms, or NaN if invalid. A bare number is in ms, as in attributes.
+ *
+ * @param {string} text
+ */
 function msOf(text) {
   const [, amount, unit = 'ms'] = /^\s*(\d+(?:\.\d+)?)\s*(ms|s|min|h)?\s*$/i.exec(text) ?? [];
-  return Number(amount ?? NaN) * sizes[unit.toLowerCase()];
+  return Number(amount ?? NaN) * (sizes[unit.toLowerCase()] ?? NaN);
 }
 
-/** Converts input to the model's units: `17%` is 0.17, `2s` is 2000, and names stay text. */
+/**
+ * Converts input to the model's units: `17%` is 0.17, `2s` is 2000, and names stay text.
+ *
+ * @param {string} text
+ * @param {string} unit
+ */
 function valueOf(text, unit) {
   const written = text.trim();
   if (['name', 'word'].includes(unit)) return written;
@@ -27,41 +46,53 @@ function valueOf(text, unit) {
 /** How long the main-thread search runs before yielding, in ms. */
 const slice = 12;
 
-/** A main-thread stand-in for a `Worker`, for pages whose Trusted Types policy blocks workers. */
-function mainThreadWorker(address) {
+/**
+ * Runs the search without a worker, for pages whose Trusted Types policy blocks workers.
+ *
+ * @type {typeof search}
+ */
+function searchOnMainThread(address, order, listeners) {
   let ended = false;
-  const search = {
-    terminate: () => {
-      ended = true;
-    },
-    async postMessage(order) {
-      try {
-        const reports = (await import(address)).search(order);
-        while (!ended) {
-          const start = performance.now();
-          let report;
-          do report = reports.next().value;
-          while (report.found === undefined && performance.now() - start < slice);
-          search.onmessage({ data: report });
-          if (report.found !== undefined) return;
-          await new Promise((resolve) => setTimeout(resolve));
-        }
-      } catch (error) {
-        if (!ended) search.onerror({ message: error.message, preventDefault: () => undefined });
-      }
-    },
+  const run = async () => {
+    /** @type {{ search: ReturnType<typeof serve> }} */
+    const module = await import(address.href);
+    let start = performance.now();
+    for (const report of module.search(order)) {
+      if (ended) return;
+      if (report.found === undefined && performance.now() - start < slice) continue;
+      listeners.report(report);
+      await new Promise((resolve) => setTimeout(resolve));
+      start = performance.now();
+    }
   };
-  return search;
+  run().catch((error) => ended || listeners.fail(messageOf(error)));
+  return () => (ended = true);
 }
 
-function workerAt(address) {
+/**
+ * Starts a search, and returns a function that ends it.
+ *
+ * @param {URL} address
+ * @param {Order} order
+ * @param {Listeners} listeners
+ * @returns {() => void}
+ */
+function search(address, order, listeners) {
   try {
-    return new globalThis.Worker(address, { type: 'module' });
+    const worker = new globalThis.Worker(address, { type: 'module' });
+    worker.onmessage = ({ data }) => listeners.report(data);
+    worker.onerror = (event) => {
+      event.preventDefault();
+      listeners.fail(event.message);
+    };
+    worker.postMessage(order);
+    return () => worker.terminate();
   } catch {
-    return mainThreadWorker(address.href);
+    return searchOnMainThread(address, order, listeners);
   }
 }
 
+/** @type {Record<string, string>} */
 const inputHints = {
   share: 'A share, such as 17% or 0.17',
   ms: 'A duration, such as 150ms or 2s',
@@ -70,6 +101,11 @@ const inputHints = {
   'yes-no': 'yes or no',
 };
 
+/**
+ * @param {string} label
+ * @param {HTMLElement} input
+ * @param {HTMLElement[]} below
+ */
 function field(label, input, ...below) {
   return make(
     'div',
@@ -81,23 +117,43 @@ function field(label, input, ...below) {
 }
 
 /**
- * Builds the panel for one element. `attributes()` and `children()` return its markup, and `pace()` its simulated ms
- * per second. `use(seed)` sets the seed and `go(ms)` seeks. Returns a function that cancels the search.
+ * Builds the panel for one element. Returns a function that cancels the search.
+ *
+ * @param {HTMLElement} box
+ * @param {import('./manifest.js').Description} description
+ * @param {object} diagram
+ * @param {string} diagram.workers - The URL of the library's folder.
+ * @param {() => Order['attributes']} diagram.attributes
+ * @param {() => Order['children']} diagram.children
+ * @param {() => number} diagram.pace - Simulated ms per second.
+ * @param {(seed: string) => void} diagram.use - Sets the seed.
+ * @param {(ms: number) => void} diagram.go - Seeks.
+ * @returns {() => void}
  */
 export function seedPanel(box, { tag, milestones, readouts }, { workers, attributes, children, pace, use, go }) {
   const options = [
     ...milestones.map((name) => ({
-      of: 'event',
+      of: /** @type {const} */ ('event'),
       name,
       unit: 'count',
       about: `How often \`${name}\` happens. The reference says what it means.`,
     })),
-    ...readouts.map(({ name, unit, description }) => ({ of: 'readout', name, unit, about: description })),
+    ...readouts.map(({ name, unit, description }) => ({
+      of: /** @type {const} */ ('readout'),
+      name,
+      unit,
+      about: description,
+    })),
   ].filter(({ name }) => !name.includes('<'));
-  if (options.length === 0) {
+  const [first] = options;
+  if (!first) {
     box.replaceChildren(make('p', { class: 'about' }, 'The manifest lists no events or readouts to search for.'));
     return () => undefined;
   }
+  /**
+   * @param {string} label
+   * @param {Wish['of']} of
+   */
   const group = (label, of) =>
     make(
       'optgroup',
@@ -124,10 +180,11 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
   const count = make('span', { class: 'about', 'aria-hidden': 'true' });
   const result = make('p', { class: 'outcome', role: 'status' });
   const show = make('button', { type: 'button', class: 'act', hidden: true });
-  let worker = null;
+  /** @type {(() => void) | null} */
+  let endSearch = null;
   let from = 1;
 
-  const chosen = () => options[Number(what.value)];
+  const chosen = () => options[Number(what.value)] ?? first;
   const choose = () => {
     const { unit, about: said } = chosen();
     about.replaceChildren(...prose(said));
@@ -137,10 +194,11 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
     is.disabled = isWord;
   };
 
+  /** @param {HTMLElement} [focus] */
   const stop = (focus) => {
-    worker?.terminate();
-    const was = worker !== null;
-    worker = null;
+    endSearch?.();
+    const was = endSearch !== null;
+    endSearch = null;
     bar.hidden = true;
     count.textContent = '';
     cancel.hidden = true;
@@ -149,6 +207,10 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
     if (was && focus) focus.focus();
   };
 
+  /**
+   * @param {number} seed
+   * @param {number} timeMs
+   */
   const found = (seed, timeMs) => {
     use(String(seed));
     result.textContent = `Seed ${number(seed)} matches at ${clock(timeMs)} and is now applied.`;
@@ -159,21 +221,24 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
     show.onclick = () => go(timeMs);
   };
 
+  /** @returns {Wish | null} */
   const wish = () => {
     const { of, name, unit } = chosen();
     const byMs = by.value.trim() === '' ? msOf(by.placeholder) : msOf(by.value);
     const wanted = valueOf(value.value, unit);
+    /** @type {[input: HTMLInputElement, message: string] | null} */
     const wrong = !(byMs > 0)
       ? [by, `“${by.value.slice(0, 40)}” is not a time such as 800ms or 2s.`]
       : Number.isNaN(wanted) || wanted === ''
         ? [value, `“${value.value.slice(0, 40)}” is not valid. Expected: ${inputHints[unit] ?? 'A number'}.`]
         : null;
-    for (const input of [value, by]) input.toggleAttribute('aria-invalid', input === wrong?.[0]);
+    for (const input of [value, by]) markInvalid(input, input === wrong?.[0]);
     problem.textContent = wrong?.[1] ?? '';
     wrong?.[0].focus();
-    return wrong ? null : { of, name, is: is.value, value: wanted, byMs };
+    return wrong ? null : { of, name, is: /** @type {Wish['is']} */ (is.value), value: wanted, byMs };
   };
 
+  /** @param {number} at */
   const start = (at) => {
     const wished = wish();
     if (!wished) return;
@@ -184,21 +249,21 @@ export function seedPanel(box, { tag, milestones, readouts }, { workers, attribu
     bar.value = at - 1;
     find.disabled = true;
     cancel.focus();
-    worker = workerAt(new URL(`seeds/${tag.slice(3)}.js`, workers));
-    worker.onmessage = ({ data }) => {
-      bar.value = data.tried;
-      count.textContent = `${number(data.tried)} of ${number(maxSeeds)}`;
-      if (data.found === undefined) return;
-      stop(find);
-      if (data.found) found(data.found.seed, data.found.timeMs);
-      else result.textContent = `None of the first ${number(maxSeeds)} seeds matches.`;
-    };
-    worker.onerror = (event) => {
-      event.preventDefault();
-      stop(find);
-      result.textContent = `The search failed${event.message ? `: ${event.message}` : '; its code could not be loaded.'}`;
-    };
-    worker.postMessage({ attributes: attributes(), children: children(), wish: wished, from: at, to: maxSeeds });
+    const order = { attributes: attributes(), children: children(), wish: wished, from: at, to: maxSeeds };
+    endSearch = search(new URL(`seeds/${tag.slice(3)}.js`, workers), order, {
+      report({ tried, found: match }) {
+        bar.value = tried;
+        count.textContent = `${number(tried)} of ${number(maxSeeds)}`;
+        if (match === undefined) return;
+        stop(find);
+        if (match) found(match.seed, match.timeMs);
+        else result.textContent = `None of the first ${number(maxSeeds)} seeds matches.`;
+      },
+      fail(message) {
+        stop(find);
+        result.textContent = `The search failed${message ? `: ${message}` : '; its code could not be loaded.'}`;
+      },
+    });
   };
 
   cancel.addEventListener('click', () => {

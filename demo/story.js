@@ -1,12 +1,23 @@
 // Records an author's actions on a diagram, and the captions they type, as <ds-at> and <ds-note> lines.
-import { recordCaptions } from '../cdn/story-lines.js';
+import { recordCaptions } from '/cdn/story-lines.js';
 import { clock, make } from './dom.js';
 
-export { recordActions, unwrittenLines } from '../cdn/story-lines.js';
+/** @import { AddLines, Recordable } from '/cdn/story-lines.js' */
 
+export { recordActions, unwrittenLines } from '/cdn/story-lines.js';
+
+/**
+ * @param {string} text
+ * @param {readonly string[]} lines
+ */
 export const withLines = (text, lines) => [text.trimEnd(), ...lines].filter(Boolean).join('\n');
 
-/** A form that adds a caption at the current time of `figureOf()`, by calling `add(lines, until)`. */
+/**
+ * A form that adds a caption at the current time of `figureOf()`, by calling `add(lines, until)`.
+ *
+ * @param {() => Recordable} figureOf
+ * @param {AddLines} add
+ */
 export function captionForm(figureOf, add) {
   const input = make('input', {
     type: 'text',

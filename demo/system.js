@@ -1,38 +1,52 @@
 // The system editor: runs the text as the user types. The text is stored in the URL fragment so that it can be shared.
 import { systemIn } from './parse-description.js';
-import { make, tabs } from './dom.js';
+import { make, one, part, tabs } from './dom.js';
 import { examples } from './system-examples.js';
 import { reviewer } from './system-review.js';
 import { pieces, snippets } from './snippets.js';
 import { captionForm, recordActions, withLines } from './story.js';
 
+/** @import { Child } from './dom.js' */
+
 /** Debounces typing, so that half-typed names do not become parts. */
 const pauseMs = 300;
-const part = (id) => document.getElementById(id);
-const field = part('text');
-const figure = part('system');
-const cdn = new URL('./', document.querySelector('script[src$="/ds-elements.js"]').src).href;
+const field = one('#text', HTMLTextAreaElement);
+const exampleMenu = one('#examples', HTMLSelectElement);
+const figure = /** @type {import('../src/elements/system/ds-system.ts').DsSystem} */ (part('system'));
+const cdn = new URL('./', one('script[src$="/ds-elements.js"]', HTMLScriptElement).src).href;
+/** @type {'html' | 'markdown'} */
 let form = 'html';
 let timer = 0;
 let shown = '';
-/** True while previewing a crash from the review panel, which is not recorded in the story. */
+/** True while playing a crash from the review panel, which is not recorded in the story. */
 let isTrial = false;
 
+/** @param {Child} child */
 const elementOf = ({ localName, attributes, textContent }) =>
   make(localName, Object.fromEntries(attributes.map(({ name, value }) => [name, value])), textContent);
 
+/** @param {Child} child */
 const isStrip = ({ localName }) => localName === 'ds-chart' || localName === 'ds-sequence';
+/** @param {Child} child */
 const isTimed = ({ localName, attributes }) =>
   /^(?:ds-)?(?:at|note)$/.test(attributes.find(({ name }) => name === 'data-ds')?.value ?? localName);
 
-/** Parses the text, and adds this page's chart unless it already has a chart or sequence diagram. */
+/**
+ * Parses the text, and adds this page's chart unless it already has a chart or sequence diagram.
+ *
+ * @param {string} text
+ */
 function diagramIn(text) {
   const { children, ...rest } = systemIn(text);
   const chart = { localName: 'ds-chart', attributes: [], textContent: '' };
   return { ...rest, children: children.some(isStrip) ? children : [...children, chart] };
 }
 
-/** Updates the existing element in place, so that it keeps its drawing surface. */
+/**
+ * Updates the existing element in place, so that it keeps its drawing surface.
+ *
+ * @param {string} text
+ */
 function draw(text, { withStory = true } = {}) {
   const wasTrial = isTrial;
   [shown, isTrial] = [text, !withStory];
@@ -54,7 +68,11 @@ function draw(text, { withStory = true } = {}) {
   showSnippet();
 }
 
-/** Plays a crash as it was measured, without the story's own events. */
+/**
+ * Plays a crash as it was measured, without the story's own events.
+ *
+ * @param {import('../src/elements/system/explain/index.ts').Crash} crash
+ */
 async function play({ part: id, name, time }) {
   draw(shown, { withStory: false });
   part('trial-text').textContent = `${name} crashes. This is not added to the text.`;
@@ -66,20 +84,23 @@ async function play({ part: id, name, time }) {
   figure.scrollIntoView({ block: 'nearest' });
 }
 
-/** In HTML, a correction is an ordinary child. */
+/**
+ * In HTML, a correction is an ordinary child.
+ *
+ * @param {string} line
+ */
 const correct = (line) => addLines([/<ds-system/i.test(field.value) ? line.replace(/^%% /, '') : line]);
 
 const review = reviewer(figure, { correct, play });
 
 function showSnippet() {
   const { attributes, children, words } = diagramIn(shown);
+  /** @type {import('./snippets.js').Pairs} */
   const pairs = attributes.map(({ name, value }) => [name, value]);
   const snippet = snippets[form]({ tag: 'ds-system', attributes: pairs, children, text: words, colours: [] }, { cdn });
-  part('snippet')
-    .querySelector('code')
-    .replaceChildren(
-      ...pieces(snippet).map(({ kind, text: each }) => (kind ? make('span', { class: kind }, each) : each)),
-    );
+  one('#snippet code', HTMLElement).replaceChildren(
+    ...pieces(snippet).map(({ kind, text: each }) => (kind ? make('span', { class: kind }, each) : each)),
+  );
 }
 
 const address = () => `#${new URLSearchParams([['text', field.value]])}`;
@@ -91,7 +112,12 @@ function follow() {
   history.replaceState(null, '', address());
 }
 
-/** Adds lines at the end of the text, or inside `<ds-system>` if the text is HTML. */
+/**
+ * Adds lines at the end of the text, or inside `<ds-system>` if the text is HTML.
+ *
+ * @param {readonly string[]} lines
+ * @param {string | null} [until]
+ */
 function addLines(lines, until) {
   const text = field.value.replace(/<ds-system((?:[^>"']|"[^"]*"|'[^']*')*)>/i, (tag, attributes) =>
     until ? `<ds-system${attributes.replace(/\suntil\s*=\s*("[^"]*"|'[^']*'|\S+)/i, '')} until="${until}">` : tag,
@@ -108,6 +134,10 @@ function openAddress() {
   review();
 }
 
+/**
+ * @param {string} text
+ * @param {string} done
+ */
 async function toClipboard(text, done) {
   const told = part('told');
   told.textContent = '';
@@ -115,7 +145,7 @@ async function toClipboard(text, done) {
     await navigator.clipboard.writeText(text);
     told.textContent = done;
   } catch {
-    document.getSelection().selectAllChildren(part('snippet'));
+    document.getSelection()?.selectAllChildren(part('snippet'));
     told.textContent = 'Selected: press Ctrl or ⌘ and C';
   }
 }
@@ -129,7 +159,7 @@ part('back').addEventListener('click', () => {
 });
 part('writing').prepend(captionForm(() => figure, addLines));
 tabs(part('forms'), (name) => {
-  form = name;
+  form = name === 'markdown' ? name : 'html';
   showSnippet();
 });
 field.addEventListener('change', follow);
@@ -137,9 +167,9 @@ field.addEventListener('input', () => {
   clearTimeout(timer);
   timer = setTimeout(follow, pauseMs);
 });
-part('examples').append(...examples.map(({ name }) => make('option', {}, name)));
-part('examples').addEventListener('change', ({ target }) => {
-  const example = examples.find(({ name }) => name === target.value);
+exampleMenu.append(...examples.map(({ name }) => make('option', {}, name)));
+exampleMenu.addEventListener('change', () => {
+  const example = examples.find(({ name }) => name === exampleMenu.value);
   if (!example) return;
   field.value = example.text;
   follow();

@@ -7,6 +7,10 @@ import { actionLine, duration, noteLine } from '../story/markup/write-markup.ts'
 
 export type Diagram = DsDiagram<object, unknown>;
 
+/** What the recorder uses. Unlike `Diagram`, every element's class is assignable to it. */
+export type Recordable = HTMLElement &
+  Pick<Diagram, 'currentTime' | 'duration' | 'pace' | 'pause' | 'playing' | 'snapshot'>;
+
 /** @param until - A later value for `until` if the story would end too soon after the lines, otherwise null. */
 export type AddLines = (lines: readonly string[], until: string | null) => void;
 
@@ -16,13 +20,13 @@ const aftermathSeconds = 5;
 /** Model time is in whole microseconds. */
 const rounded = (ms: number): number => Number(ms.toFixed(3));
 
-function laterEnd({ currentTime, pace, duration: endMs }: Diagram): string | null {
+function laterEnd({ currentTime, pace, duration: endMs }: Recordable): string | null {
   const neededMs = currentTime + aftermathSeconds * pace;
   return neededMs > endMs ? duration(Math.ceil(neededMs / 100) * 100) : null;
 }
 
 /** Lines for the actions of a run that are not in its markup. */
-export const unwrittenLines = (diagram: Diagram): string[] =>
+export const unwrittenLines = (diagram: Recordable): string[] =>
   diagram
     .snapshot()
     .actions.filter(({ by }) => by !== 'scenario')
@@ -30,7 +34,7 @@ export const unwrittenLines = (diagram: Diagram): string[] =>
     .map((action) => actionLine({ ...action, timeMs: rounded(action.time) }, () => true));
 
 /** Calls `add` after each action that the diagram accepts. */
-export function recordActions(diagram: Diagram, add: AddLines): void {
+export function recordActions(diagram: Recordable, add: AddLines): void {
   let isActing = false;
   diagram.addEventListener('ds-act', () => {
     if (isActing) return;
@@ -54,7 +58,7 @@ export function recordActions(diagram: Diagram, add: AddLines): void {
  *
  * @param diagramOf - May return an element that is not defined yet.
  */
-export function recordCaptions(input: HTMLInputElement, diagramOf: () => Diagram, add: AddLines): void {
+export function recordCaptions(input: HTMLInputElement, diagramOf: () => Recordable, add: AddLines): void {
   // Pause so that time does not advance while the author types.
   input.addEventListener('input', () => diagramOf().pause?.());
   input.form!.addEventListener('submit', (event) => {

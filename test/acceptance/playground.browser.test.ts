@@ -292,6 +292,10 @@ describe('the playground', () => {
     one('[data-colour="--ds-owner-1"] .was').click();
     await until(() => picture() !== red, 'the picture without it');
     assert.equal(figure().style.getPropertyValue('--ds-owner-1'), '');
+    const field = one<HTMLInputElement>('[data-colour="--ds-owner-1"] [type="text"]');
+    field.value = 'reddish';
+    field.dispatchEvent(new Event('change'));
+    assert.equal(field.getAttribute('aria-invalid'), 'true');
   });
 
   it('keeps its settings after the skip link, and after switching elements and going back', async () => {
@@ -341,6 +345,19 @@ describe('the playground', () => {
     });
   }
 
+  it('ignores its controls while the manifest is loading', async () => {
+    const listener = `heard = []; addEventListener('error', ({ message }) => heard.push(message));`;
+    const { one, all, view } = await visitAfter(
+      '/demo/playground.html',
+      listener + withManifest('return new Promise(() => {});'),
+    );
+    await until(() => all('#elements li').length > 0, 'the list of elements');
+    one('#link').click();
+    one('#strip').dispatchEvent(new Event('change'));
+    assert.equal((view as Window & { heard?: string[] }).heard?.join('\n'), '');
+    assert.equal(one('#writing').inert, true);
+  });
+
   it('works under a strict Content Security Policy', async () => {
     const source = await (await fetch('/demo/playground.html')).text();
     for (const unsafe of [/<script(?![^>]*\ssrc=)[^>]*>/i, /\son[a-z]+=/i, /\sstyle=/i, /<style/i])
@@ -351,6 +368,11 @@ describe('the playground', () => {
     turn(bench.one('[data-attribute="servers"]'));
     await frames(5);
     assert.equal((bench.view as Window & { heard?: string[] }).heard?.join('\n'), '');
+    // The policy blocks workers, so this search runs on the main thread.
+    bench.one('#side-seeds').click();
+    bench.one<HTMLInputElement>('#wish-value').value = '0';
+    bench.one('.doing [type="submit"]').click();
+    await until(() => /^Seed 1 matches/.test(bench.one('.outcome').textContent), 'a seed');
   });
 
   it('switches tabs with the arrow keys, and shows one panel at a time', async () => {
@@ -443,6 +465,7 @@ describe('the playground', () => {
     one<HTMLInputElement>('#wish-by').value = '800ms';
     ask('splitVotes', 'many');
     assert.equal(one('#wish-problem').textContent, '“many” is not valid. Expected: A number.');
+    assert.equal(one('#wish-value').getAttribute('aria-invalid'), 'true');
     ask('splitVotes', '1');
     await until(() => /^Seed \d+ matches at 0:00/.test(one('.outcome').textContent), 'a seed');
     assert.equal(one('.outcome').textContent.includes(`Seed ${figure().seed} `), true);

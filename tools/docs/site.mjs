@@ -19,6 +19,8 @@ for (const name of readdirSync(join(site, 'demo'), { recursive: true }).filter((
   const html = readFileSync(file, 'utf8').replaceAll('src="/cdn/', `src="${up}cdn/`);
   writeFileSync(file, name.startsWith('protocols') ? html.replaceAll("from '/cdn/", `from '${up}cdn/`) : html);
 }
+const story = join(site, 'demo/story.js');
+writeFileSync(story, readFileSync(story, 'utf8').replaceAll("from '/cdn/", "from '../cdn/"));
 const title = 'A visual guide to Distributed Systems';
 writeFileSync(
   join(site, 'index.html'),

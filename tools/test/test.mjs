@@ -40,6 +40,7 @@ const staticChecks = [
   ['types', types('test/tsconfig.json')],
   ['types of the models, without the DOM', types('src/models/tsconfig.json')],
   ['types of the story, without the DOM', types('src/story/tsconfig.json')],
+  ['types of the demo', types('demo/tsconfig.json')],
   ['element lists', ['tools/build/element-lists.mjs', '--check']],
   ['telemetry exports', ['--import', './tools/ts-node-hook.mjs', 'tools/test/exports.mjs']],
 ];
