@@ -10,7 +10,7 @@ import { firstPicture } from './load-balancer.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './load-balancer.words.ts';
 import { following } from './load-balancer.following.ts';
 import type { LoadBalancerAction } from '../../models/load-balancer/actions.ts';
-import type { settings } from '../../models/load-balancer/settings.ts';
+import { settings } from '../../models/load-balancer/settings.ts';
 import type { BalancingMoment, Id, Key } from './load-balancer.types.ts';
 
 type Own = ConceptOf<
@@ -54,7 +54,7 @@ const actions: Own['actions'] = [
     action: 'add',
     label: 'load-balancer.add',
     needs: 'nothing',
-    verb: { label: 'load-balancer.add', icon: 'plus', when: (state) => state.backends.size < 16 },
+    verb: { label: 'load-balancer.add', icon: 'plus', when: (state) => state.backends.size < settings.backends.max },
   },
   {
     action: 'set-algorithm',

@@ -7,6 +7,7 @@ import type { GivenSettings } from '../kernel/settings.ts';
 import { wholeSides } from '../kernel/sides.ts';
 import type { Sides } from '../kernel/sides.ts';
 import { settings as table } from './settings.ts';
+import { microsecondsFrom, wholeWithin } from '../kernel/ranges.ts';
 
 /** Which two of the three CAP properties are kept. */
 export type Corner = 'cp' | 'ap' | 'ca';
@@ -17,7 +18,6 @@ export type Resolve = 'lww' | 'siblings' | 'merge';
 /** Times are in µs, and null means never. */
 export interface CapConfig extends OptionalConfig<typeof table> {
   readonly choose: Corner;
-  /** 1–7. */
   readonly replicas: number;
   /** Replies that a read waits for. 0 uses the corner's default. */
   readonly readQuorum: number;
@@ -44,7 +44,7 @@ export type CapSettings = GivenSettings;
 
 export function capConfig(settings: CapSettings): CapConfig {
   const values = settingsBy(table, settings);
-  const replicas = Math.max(1, Math.min(7, Math.trunc(values.replicas)));
+  const replicas = wholeWithin(values.replicas, table.replicas);
   const moment = (ms: number | string): number | null => (Number.isFinite(Number(ms)) ? microseconds(ms) : null);
   const quorum = (count: number | string): number => Math.max(0, Math.min(replicas, Math.trunc(Number(count))));
   return {
@@ -57,7 +57,7 @@ export function capConfig(settings: CapSettings): CapConfig {
     healAtUs: moment(values.healAt),
     readRate: values.readRate,
     writeRate: values.writeRate,
-    timeoutUs: microseconds(values.timeout, 1000),
+    timeoutUs: microsecondsFrom(values.timeout, table.timeout),
     resolve: values.resolve as Resolve,
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),

@@ -9,24 +9,22 @@ import type { HashName } from './hashes.ts';
 import { settings as table } from './settings.ts';
 
 export interface HashRingConfig extends OptionalConfig<typeof table> {
-  /** 0–64. */
   readonly servers: number;
-  /** Tokens per server of weight 1, 1–1,024. Reduced if the total would exceed 16,384. */
+  /** Tokens per server of weight 1. Reduced if the total would exceed 16,384. */
   readonly vnodes: number;
-  /** 0–10,000. */
   readonly keys: number;
   readonly algorithm: Algorithm;
   /** A second algorithm to show side by side, with the same keys and servers. */
   readonly compare: Algorithm | 'none';
   /** Hashes keys and tokens. Rendezvous, jump and slots use their own key hash, and Maglev its own server hash. */
   readonly hash: HashName;
-  /** Distinct servers that hold each key, 1–7. */
+  /** Distinct servers that hold each key. */
   readonly replicas: number;
   /** Server weights in order, > 0. Unlisted servers have weight 1. */
   readonly weights: readonly number[];
   /** Bounded loads: maximum load as a multiple of the fair share, in (1, 4]. */
   readonly loadFactor: number;
-  /** Exponent of Zipf's law, 0–2. */
+  /** Exponent of Zipf's law. */
   readonly keySkew: number;
 }
 

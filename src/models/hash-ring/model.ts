@@ -22,6 +22,7 @@ import { newServer, startRing } from './start.ts';
 import { place, serverId, tokensOf, usualName } from './state.ts';
 import type { Change, HandOver, HashRingState, Server } from './state.ts';
 import type { HashRingConfig } from './config.ts';
+import { settings } from './settings.ts';
 
 export { hashRingConfig } from './config.ts';
 
@@ -31,7 +32,7 @@ const handOverUs = 900_000;
 const handOverSpreadUs = 1_400_000;
 /** Maximum number of animated handovers. The move report counts them all. */
 const shownHandOvers = 36;
-export const serverLimit = 64;
+export const serverLimit: number = settings.servers.max;
 
 const ok: ActionResult = { ok: true };
 
@@ -217,7 +218,8 @@ function act(state: HashRingState, { action, target, args = {} }: Action, world:
   switch (action) {
     case 'add': {
       const weight = args['weight'] === undefined ? undefined : Number(args['weight']);
-      if (weight !== undefined && !(weight > 0 && weight <= 1024)) return refused('hash-ring.error.invalid-weight');
+      if (weight !== undefined && !(weight > 0 && weight <= settings.weights.number.max))
+        return refused('hash-ring.error.invalid-weight');
       return add(state, target?.slice(0, 64) ?? text('name') ?? null, weight, world);
     }
     case 'lookup':
@@ -241,7 +243,7 @@ function act(state: HashRingState, { action, target, args = {} }: Action, world:
 }
 
 function addKey(state: HashRingState, key: string, at: unknown, world: RingWorld): ActionResult {
-  if (state.placement.keys.names.length >= 10_000) return refused('hash-ring.error.too-many-keys');
+  if (state.placement.keys.names.length >= settings.keys.max) return refused('hash-ring.error.too-many-keys');
   const pinned = typeof at === 'number' && at >= 0 && at < 1;
   const known = rankOf(state.placement.keys, key) >= 0;
   if (known && !pinned) return refused('hash-ring.error.duplicate-key', { key });

@@ -5,17 +5,18 @@ import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { algorithms, settings as table } from './settings.ts';
 import type { LoadBalancerConfig, Route } from './state.ts';
+import { microsecondsFrom, within } from '../kernel/ranges.ts';
 
 /** Keyed by element property name. Durations are in ms, and lists are canonical strings. */
 export type LoadBalancerSettings = GivenSettings;
 
-/** Parses a list of numbers, rounded and clamped to [`least`, `most`]. An empty list becomes `[otherwise]`. */
-function parseIntegerList(value: unknown, least: number, most: number, otherwise: number): readonly number[] {
+/** Parses a list of numbers, rounded and clamped. An empty list gets the default. */
+function parseIntegerList(value: unknown, range: { min: number; max: number; fallback: number }): readonly number[] {
   const numbers = pieces(String(value))
     .map(Number)
     .filter((number) => Number.isFinite(number))
-    .map((number) => Math.max(least, Math.min(most, Math.round(number))));
-  return numbers.length > 0 ? numbers : [otherwise];
+    .map((number) => within(Math.round(number), range));
+  return numbers.length > 0 ? numbers : [range.fallback];
 }
 
 /**
@@ -37,12 +38,12 @@ export function routesOf(text: string): readonly Route[] {
 export function loadBalancerConfig(settings: LoadBalancerSettings = {}): LoadBalancerConfig {
   const values = settingsBy(table, settings);
   const layer = Number(values.layer) === 4 ? 4 : 7;
-  const healthIntervalUs = microseconds(values.healthInterval, 1000);
+  const healthIntervalUs = microsecondsFrom(values.healthInterval, table.healthInterval);
   return {
     backends: values.backends,
     algorithm: algorithms.find((each) => each === values.algorithm) ?? 'round-robin',
-    weights: parseIntegerList(values.weights, 0, 256, 1),
-    capacity: parseIntegerList(values.capacity, 1, 1000, 8),
+    weights: parseIntegerList(values.weights, table.weights.number),
+    capacity: parseIntegerList(values.capacity, table.capacity.number),
     serviceTimeUs: microsecondsIn(values.serviceTime),
     requestRate: values.requestRate,
     clients: values.clients,

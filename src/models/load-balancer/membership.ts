@@ -5,8 +5,9 @@ import { startAllProbing, startProbing } from './health.ts';
 import { makeBackend, makeBalancer, makeClient, makeView } from './state.ts';
 import type { Backend, LoadBalancerState } from './state.ts';
 import { recordReset, recordView } from './invariants.ts';
+import { settings } from './settings.ts';
 
-export const backendLimit = 16;
+export const backendLimit = settings.backends.max;
 
 /** Resets all round-robin state, as an nginx config reload does. */
 export function resetRoundRobin(state: LoadBalancerState): void {

@@ -22,10 +22,9 @@ export interface Route {
 
 /** Times are in µs. If a list has fewer items than there are backends, its last item applies to the rest. */
 export interface LoadBalancerConfig extends OptionalConfig<typeof settings> {
-  /** 0–16. */
   readonly backends: number;
   readonly algorithm: Algorithm;
-  /** Integers, 0–256. */
+  /** Integers. */
   readonly weights: readonly number[];
   /** Maximum concurrent requests per backend. */
   readonly capacity: readonly number[];
@@ -33,11 +32,10 @@ export interface LoadBalancerConfig extends OptionalConfig<typeof settings> {
   readonly serviceTimeUs: readonly number[];
   /** Requests per second across all clients, with Poisson arrivals. */
   readonly requestRate: number;
-  /** 1–24. */
   readonly clients: number;
   /** Share of requests that are held open 20 times longer, 0–1. */
   readonly longLived: number;
-  /** Maximum queue length per backend, 0–100. */
+  /** Maximum queue length per backend. */
   readonly queue: number;
   /** Layer 4 sees only connections, addresses and ports. Layer 7 also sees paths, cookies and status codes. */
   readonly layer: 4 | 7;
@@ -56,7 +54,6 @@ export interface LoadBalancerConfig extends OptionalConfig<typeof settings> {
   readonly slowStartUs: number;
   /** Drain timeout. With 0, draining has no limit, and removing a backend closes it immediately. */
   readonly drainUs: number;
-  /** 1–3. */
   readonly balancers: number;
   readonly latencyUs: number;
   readonly jitterUs: number;

@@ -7,12 +7,11 @@ import type { AssignorName } from './assignors/index.ts';
 import type { GroupConfig, QueueConfig } from './cluster.ts';
 import type { Partitioner } from './partitioner.ts';
 import { settings as table } from './settings.ts';
+import { microsecondsFrom, wholeWithin, within } from '../kernel/ranges.ts';
 
 /** Keyed by element property name. */
 export type QueueSettings = GivenSettings;
 
-const within = (value: unknown, low: number, high: number): number =>
-  Math.min(high, Math.max(low, Math.trunc(Number(value))));
 const oneOf = <T extends string>(value: unknown, choices: readonly T[]): T =>
   choices.find((choice) => choice === value) ?? choices[0]!;
 
@@ -36,41 +35,41 @@ export function parseGroups(text: string): readonly GroupConfig[] {
 
 export function queueConfig(settings: QueueSettings): QueueConfig {
   const values = settingsBy(table, settings);
-  const brokers = within(values.brokers, 1, 7);
-  const replicationFactor = within(values.replicationFactor, 1, brokers);
+  const brokers = wholeWithin(values.brokers, table.brokers);
+  const replicationFactor = wholeWithin(values.replicationFactor, table.replicationFactor, brokers);
   const delivery = oneOf<QueueConfig['delivery']>(values.delivery, ['at-least-once', 'at-most-once', 'exactly-once']);
   return {
     mode: oneOf<QueueConfig['mode']>(values.mode, ['stream', 'queue']),
     topic: values.topic.trim() || table.topic.fallback,
     brokers,
-    partitions: within(values.partitions, 1, 256),
+    partitions: wholeWithin(values.partitions, table.partitions),
     replicationFactor,
-    minInsyncReplicas: within(values.minInsyncReplicas, 1, replicationFactor),
+    minInsyncReplicas: wholeWithin(values.minInsyncReplicas, table.minInsyncReplicas, replicationFactor),
     acks: oneOf<QueueConfig['acks']>(values.acks, ['all', '1', '0']),
     delivery,
-    producers: within(values.producers, 0, 6),
+    producers: wholeWithin(values.producers, table.producers),
     groups: parseGroups(values.groups),
     assignor: oneOf<AssignorName>(values.assignor, ['range', 'round-robin', 'cooperative-sticky', 'uniform']),
     partitioner: oneOf<Partitioner>(values.partitioner, ['round-robin', 'key', 'sticky']),
-    produceRate: Math.min(100, Math.max(0, values.produceRate)),
+    produceRate: within(values.produceRate, table.produceRate),
     processTimeUs: microseconds(values.processTime),
     commit: oneOf<QueueConfig['commit']>(
       values.commit === '' ? (delivery === 'at-most-once' ? 'before' : 'after') : values.commit,
       ['after', 'before', 'auto'],
     ),
-    autoCommitUs: microseconds(values.autoCommitInterval, 1000),
-    retentionUs: microseconds(values.retention, 1_000_000),
+    autoCommitUs: microsecondsFrom(values.autoCommitInterval, table.autoCommitInterval),
+    retentionUs: microsecondsFrom(values.retention, table.retention),
     compaction: values.compaction === true,
-    sessionTimeoutUs: microseconds(values.sessionTimeout, 1_000_000),
-    visibilityTimeoutUs: microseconds(values.visibilityTimeout, 100_000),
-    maxDeliveries: within(values.maxDeliveries, 1, 1000),
-    prefetch: within(values.prefetch, 1, 100),
+    sessionTimeoutUs: microsecondsFrom(values.sessionTimeout, table.sessionTimeout),
+    visibilityTimeoutUs: microsecondsFrom(values.visibilityTimeout, table.visibilityTimeout),
+    maxDeliveries: wholeWithin(values.maxDeliveries, table.maxDeliveries),
+    prefetch: wholeWithin(values.prefetch, table.prefetch),
     receive: oneOf<QueueConfig['receive']>(values.receive, ['push', 'poll']),
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: Math.min(1, Math.max(0, values.loss)),
-    brokerSessionUs: microseconds(values.brokerSession, 500_000),
-    replicaLagUs: microseconds(values.replicaLag, 500_000),
+    brokerSessionUs: microsecondsFrom(values.brokerSession, table.brokerSession),
+    replicaLagUs: microsecondsFrom(values.replicaLag, table.replicaLag),
     uncleanElection: values.uncleanElection === true,
     ...optionalConfig(table, values),
   };

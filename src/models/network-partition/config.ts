@@ -12,13 +12,13 @@ import type { Resolve } from './stored.ts';
 import { kinds, policies, resolves, settings as table } from './settings.ts';
 import type { Policy } from './settings.ts';
 import type { Kind } from './partition.ts';
+import { microsecondsFrom } from '../kernel/ranges.ts';
 
 /**
  * Times are in µs, and null means never. `nodes`, `policy`, `resolve` and `crdt` are fixed for a run. The rest are
  * live.
  */
 export interface PartitionConfig extends OptionalConfig<typeof table> {
-  /** 2–9. */
   readonly nodes: number;
   /** The nodes on each side. Fewer than two sides means no partition. */
   readonly partition: readonly (readonly string[])[];
@@ -71,8 +71,8 @@ export function partitionConfig(settings: PartitionSettings): PartitionConfig {
     resolve: oneOf(resolves, values.resolve, 'siblings'),
     crdt: oneOf(crdtTypes, values.crdt, 'or-set'),
     clockSkewUs: microsecondsIn(values.clockSkew),
-    detectTimeoutUs: microseconds(values.detectTimeout, 4000),
-    leaseUs: microseconds(values.lease, 3000),
+    detectTimeoutUs: microsecondsFrom(values.detectTimeout, table.detectTimeout),
+    leaseUs: microsecondsFrom(values.lease, table.lease),
     writeRate: values.writeRate,
     ...optionalConfig(table, values),
   };

@@ -20,9 +20,9 @@ import type { settings } from './settings.ts';
 
 /** Times in µs. */
 export interface ClusterConfig extends Omit<ProtocolSettings, 'leaseSinceUs'>, OptionalConfig<typeof settings> {
-  /** Voting servers, 1–9. */
+  /** Voting servers. */
   readonly nodes: number;
-  /** Initial non-voting servers, 0–3. */
+  /** Initial non-voting servers. */
   readonly learners: number;
   /** Compact a log after this many applied entries. 0 disables compaction. */
   readonly snapshotAfter: number;

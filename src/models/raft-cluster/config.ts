@@ -8,6 +8,7 @@ import type { Sides } from '../kernel/sides.ts';
 import type { ClusterConfig } from './cluster.ts';
 import type { ReadMode } from './outbox.ts';
 import { settings as table } from './settings.ts';
+import { microsecondsFrom } from '../kernel/ranges.ts';
 
 /** Values keyed by the element's property names. Durations are in ms, and pairs and groups are canonical text. */
 export type ClusterSettings = GivenSettings;
@@ -21,7 +22,7 @@ export function clusterConfig(settings: ClusterSettings): ClusterConfig {
   return {
     nodes: values.nodes,
     electionTimeoutUs: [microseconds(low), microseconds(high)],
-    heartbeatUs: microseconds(values.heartbeat, 1000),
+    heartbeatUs: microsecondsFrom(values.heartbeat, table.heartbeat),
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: values.loss,

@@ -11,8 +11,9 @@ import { refused } from './reasons.ts';
 import type { Rules } from './rules.ts';
 import { Server } from './server.ts';
 import { resetElectionTimer } from './timers.ts';
+import { settings } from './settings.ts';
 
-export const MOST_VOTERS = 9;
+export const MOST_VOTERS = settings.nodes.max;
 
 /** The voters once all requested changes are done. Omits servers that are gone but still listed in an old log. */
 export function votersToBe(state: ClusterState): readonly string[] {

@@ -5,6 +5,7 @@ import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
+import { microsecondsFrom, wholeWithin } from '../kernel/ranges.ts';
 
 export type Mode = 'async' | 'sync' | 'semi-sync';
 /** What a standby's acknowledgement means: in memory (`remote_write`), on disk (`on`) or visible (`remote_apply`). */
@@ -15,7 +16,6 @@ export type ReadFrom = 'primary' | 'replica' | 'any';
 export interface ReplicationConfig extends OptionalConfig<typeof table> {
   /** Sets the defaults for `acks`, `standbys` and `degradeAfterUs`. */
   readonly mode: Mode;
-  /** 0–8. */
   readonly replicas: number;
   /** Required standby acknowledgements, overriding the mode. Null defers to `standbys`, then the mode. Not clamped. */
   readonly acks: number | null;
@@ -72,7 +72,7 @@ export function replicationConfig(settings: ReplicationSettings): ReplicationCon
     String(values.degradeAfter) === '' ? -1 : String(values.degradeAfter) === 'never' ? Infinity : values.degradeAfter;
   return {
     mode,
-    replicas: Math.max(0, Math.min(8, Math.trunc(values.replicas))),
+    replicas: wholeWithin(values.replicas, table.replicas),
     acks: acks >= 0 ? Math.trunc(acks) : null,
     ackAt: oneOf<Level>(values.ackAt, ['flushed', 'received', 'applied']),
     degradeAfterUs:
@@ -91,7 +91,7 @@ export function replicationConfig(settings: ReplicationSettings): ReplicationCon
     flushTimeUs: durationsOf(values.flushTime, table.flushTime.fallback),
     applyTimeUs: durationsOf(values.applyTime, table.applyTime.fallback),
     failover: oneOf(values.failover, ['manual', 'auto']),
-    failoverAfterUs: microseconds(values.failoverAfter, 10_000),
+    failoverAfterUs: microsecondsFrom(values.failoverAfter, table.failoverAfter),
     readFrom: oneOf<ReadFrom>(values.readFrom, ['any', 'primary', 'replica']),
     ...optionalConfig(table, values),
   };

@@ -14,13 +14,14 @@ import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
+import { microsecondsFrom } from '../kernel/ranges.ts';
 
 /** The config that the control plane pushes to every proxy. Times are in µs. Immutable. */
 export interface Policy {
   readonly mtls: 'strict' | 'permissive' | 'off';
   /** `envoy`: limits and outlier detection. `classic`: closed, open, half-open. */
   readonly breaker: 'envoy' | 'classic';
-  /** Attempts after the first one, 0–10. */
+  /** Attempts after the first one. */
   readonly retries: number;
   /** Base backoff interval. The backoff is capped at 10 times this. */
   readonly backoffUs: number;
@@ -150,7 +151,7 @@ export function serviceMeshConfig(settings: ServiceMeshSettings = {}): ServiceMe
       retries: values.retries,
       backoffUs: microseconds(values.retryBackoff, 1),
       budget: values.retryBudget === 'none' ? null : (shareOf(values.retryBudget) ?? 0.2),
-      timeoutUs: microseconds(values.timeout, 1000),
+      timeoutUs: microsecondsFrom(values.timeout, table.timeout),
       maxRequests: values.maxRequests,
       maxPending: values.maxPending,
       outlierErrors: values.outlierErrors,

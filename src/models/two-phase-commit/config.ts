@@ -5,10 +5,10 @@ import type { OptionalConfig } from '../kernel/optional-config.ts';
 import { settingsBy } from '../kernel/settings.ts';
 import type { GivenSettings } from '../kernel/settings.ts';
 import { settings as table } from './settings.ts';
+import { microsecondsFrom, wholeWithin } from '../kernel/ranges.ts';
 
 /** Times in µs. */
 export interface TwoPhaseCommitConfig extends OptionalConfig<typeof table> {
-  /** 1–8. */
   readonly participants: number;
   /** With `presumed-nothing`, aborts are logged and acknowledged like commits. */
   readonly protocol: 'presumed-abort' | 'presumed-nothing';
@@ -29,11 +29,11 @@ export interface TwoPhaseCommitConfig extends OptionalConfig<typeof table> {
 export function twoPhaseCommitConfig(settings: GivenSettings): TwoPhaseCommitConfig {
   const values = settingsBy(table, settings);
   return {
-    participants: Math.max(1, Math.min(8, Math.trunc(values.participants))),
+    participants: wholeWithin(values.participants, table.participants),
     protocol: values.protocol === 'presumed-nothing' ? 'presumed-nothing' : 'presumed-abort',
     transactionRate: values.transactionRate,
     abortShare: values.abortShare,
-    timeoutUs: microseconds(values.timeout, 10_000),
+    timeoutUs: microsecondsFrom(values.timeout, table.timeout),
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: values.loss,

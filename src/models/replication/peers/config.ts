@@ -6,6 +6,7 @@ import { settingsBy } from '../../kernel/settings.ts';
 import type { ReplicationSettings } from '../config.ts';
 import { durationsOf } from '../config.ts';
 import { settings as table } from '../settings.ts';
+import { wholeWithin } from '../../kernel/ranges.ts';
 
 /** In `multi-leader`, each server accepts writes and forwards them. In `leaderless`, requests need a quorum. */
 export type PeerMode = 'multi-leader' | 'leaderless';
@@ -36,7 +37,7 @@ export const isPeerMode = (mode: unknown): mode is PeerMode => modes.includes(St
 
 export function peerConfig(settings: ReplicationSettings): PeerConfig {
   const values = settingsBy(table, settings);
-  const servers = Math.max(1, Math.min(8, Math.trunc(values.replicas)));
+  const servers = Math.max(1, wholeWithin(values.replicas, table.replicas));
   const mode: PeerMode = values.mode === 'multi-leader' ? 'multi-leader' : 'leaderless';
   // A leader replies without waiting for other servers.
   const quorum = (wanted: number): number =>
