@@ -169,9 +169,6 @@ export function defaults(scheme: Scheme): Colours {
 /** Names of all tokens, in a fixed order. */
 export const TOKENS: readonly string[] = Object.keys(DARK);
 
-/** Ring owner colours, in the order they are assigned to servers. Further servers repeat a hue with a pattern. */
-export const OWNERS = ['owner-1', 'owner-2', 'owner-3', 'owner-4'] as const;
-
 /** Looks up a colour token. Returns magenta for an unknown token, so that the mistake is obvious. */
 export function colour(colours: Colours, token: string): string {
   return colours[token] ?? '#FF00FF';

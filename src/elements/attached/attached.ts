@@ -1,6 +1,5 @@
 /** An element that operates on the diagrams named in `for`, or on its enclosing diagram. */
 import { excerpt } from '../../models/kernel/grammar.ts';
-import type { SettingTable } from '../../models/kernel/settings.ts';
 import { attachedWords } from '../../story/languages/en/attached.ts';
 import type { Change } from '../base/changes.ts';
 import { reportMissingControls, reportModelError } from '../../story/checks/report-bad-input.ts';
@@ -14,12 +13,6 @@ import { Source } from './source.ts';
 import { attachedFault, attachedIds } from '../../story/checks/attached-for.ts';
 
 addDefaults('en', attachedWords);
-
-export const attachedSettings = {
-  for: { kind: 'string', fallback: '', length: 2048, change: 'view' },
-  label: { kind: 'string', fallback: '', length: 256, change: 'view' },
-  theme: { kind: 'enum', fallback: 'auto', words: ['auto', 'light', 'dark'], change: 'view' },
-} as const satisfies SettingTable;
 
 export abstract class Attached extends Companion {
   /** How many diagrams `for` may name. */

@@ -11,7 +11,7 @@ import type { Store } from './stored.ts';
 import { emptyStore } from './stored.ts';
 import type { Stats } from './stats.ts';
 import { copyStats, makeStats } from './stats.ts';
-import type { Kind, Partition } from './partition.ts';
+import type { Partition } from './partition.ts';
 import { sideIn } from './partition.ts';
 import type { Invariants } from './invariants-state.ts';
 import { copyInvariants, makeInvariants } from './invariants-state.ts';
@@ -287,6 +287,3 @@ export function sideOf(state: PartitionState, id: string): number {
 export function primariesOf(state: PartitionState): readonly PartitionNode[] {
   return [...state.nodes.values()].filter(({ up, volatile }) => up && volatile.role === 'primary');
 }
-
-/** Whether this kind of partition is continuous. */
-export const steady = (kind: Kind): boolean => kind !== 'flapping';

@@ -91,6 +91,3 @@ export function dropJobs(context: Context, host: Host): void {
   host.queue = [];
   for (const job of jobs) answer(context, host, job, job.call === null ? 503 : 0);
 }
-
-/** Number of requests in progress or queued. */
-export const busyAt = ({ serving, queue }: Host): number => serving.size + queue.length;
