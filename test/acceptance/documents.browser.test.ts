@@ -283,11 +283,11 @@ for (const file of ['../README.md', ...(await Promise.all(docsPages.map(sourceOf
         });
         await frames();
         // One example demonstrates a violation.
-        const violating = heading === 'Comparing two runs' ? 'fast' : undefined;
+        const violating = heading === '7. Compare two diagrams' ? 'async' : undefined;
         assertSound(box, violating);
         for (const list of box.querySelectorAll<DsTimeline>('ds-timeline'))
           await until(() => list.shadowRoot?.querySelector('[part~="row"]') instanceof Element, 'rows of the list');
-        if (violating) assert.ok(breaches[0]?.startsWith('no-lost-write'));
+        if (violating) assert.ok(breaches[0]?.startsWith('no-loss'));
         else assert.deepEqual(breaches, []);
         const figures = figuresIn(box);
         assert.ok(figures.length > 0 || markup.startsWith('<style>'), 'a diagram');

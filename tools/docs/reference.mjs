@@ -29,7 +29,7 @@ const guides = {
   'ds-challenge': 'challenges.md',
   'ds-sequence': 'sequence-diagrams.md',
   'ds-presenter': 'presenting.md',
-  'ds-timeline': 'presenting.md',
+  'ds-timeline': 'authors-guide.md#event-lists',
 };
 
 const stepAttributes = [
