@@ -112,7 +112,7 @@ export function sweep(
       effects.owed.add(record.offset);
     else if (!isCompacted(state, partition, record)) {
       lost(state.ledger, record.id, reason === 'committed' ? 'committed-before-processing' : reason, world);
-      if (reason !== 'committed') effects.missed.add(record.offset);
+      if (reason !== 'committed' || !state.ledger.pure) effects.missed.add(record.offset);
     }
   }
   effects.floor = Math.max(next, limit);
@@ -135,7 +135,9 @@ export function settleOwed(state: QueueState, groupName: string, world: World): 
       if (isHeld(state, groupName, partition, offset)) continue;
       effects.owed.delete(offset);
       const record: LogRecord | undefined = read(state.ledger.history[partition]!, offset, offset + 1, 1)[0];
-      if (record) lost(state.ledger, record.id, 'committed-before-processing', world);
+      if (!record) continue;
+      lost(state.ledger, record.id, 'committed-before-processing', world);
+      if (!state.ledger.pure) effects.missed.add(offset);
     }
   });
 }

@@ -19,7 +19,7 @@ export interface Effects {
   owed: Set<number>;
   /**
    * Below the floor and reported as lost. Another leader may still have them, because brokers apply retention
-   * independently.
+   * independently. After a switch from exactly-once, a committed transaction may still make their effects visible.
    */
   missed: Set<number>;
 }

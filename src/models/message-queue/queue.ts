@@ -10,10 +10,12 @@ import type { Broker, Member, Queued, QueueState, WorkQueue } from './cluster.ts
 import { effectiveAcks } from './cluster.ts';
 import { reportViolation, duplicated, lost, recordLatency } from './ledger.ts';
 import type { Close, Enqueue, Payload, Receive, Settle } from './messages.ts';
+import { POISON } from './queue-rules.ts';
 import type { Context } from './transport.ts';
 import { post } from './transport.ts';
 
 const DEAD = 64;
+const UNPROCESSED = 1024;
 const MOST_READY = 4096;
 
 /** The broker that currently hosts the queue. */
@@ -111,7 +113,7 @@ function deliver(context: Context, broker: Broker, message: Queued, member: stri
   const attempt = message.attempts + 1;
   queue.credit.set(member, (queue.credit.get(member) ?? 1) - 1);
   // Without acknowledgements, a message is deleted as soon as it is sent.
-  if (effectiveAcks(state.config) === '0') queue.messages.delete(message.id);
+  if (effectiveAcks(state.config) === '0') deleteUnsettled(queue, message);
   else
     queue.messages.set(message.id, {
       ...message,
@@ -122,9 +124,15 @@ function deliver(context: Context, broker: Broker, message: Queued, member: stri
   post(context, broker.id, { kind: 'deliver', to: member, message: message.id, attempt, payload: message.payload });
 }
 
+function deleteUnsettled(queue: WorkQueue, { id, payload, isProcessed }: Queued): void {
+  queue.messages.delete(id);
+  if (!isProcessed && payload.value !== POISON)
+    queue.unprocessed = [...(queue.unprocessed ?? []), id].slice(-UNPROCESSED);
+}
+
 function deadLetter({ state, world }: Context, broker: Broker, message: Queued): void {
   const { queue } = state;
-  queue.messages.delete(message.id);
+  deleteUnsettled(queue, message);
   queue.dead.push(message.payload);
   if (queue.dead.length > DEAD) queue.dead.shift();
   state.ledger.deadLetters += 1;
@@ -194,9 +202,9 @@ export function sawProcessed(state: QueueState, member: Member, id: string, payl
   const message = queue.messages.get(id);
   ledger.processed += 1;
   recordLatency(ledger, world.nowUs - payload.createdUs);
-  const settlesByItself = effectiveAcks(state.config) === '0';
-  if (message?.isProcessed || (!message && !settlesByItself)) duplicated(ledger, payload.id, world);
-  else if (message) queue.messages.set(id, { ...message, isProcessed: true });
+  if (message?.isProcessed === false) queue.messages.set(id, { ...message, isProcessed: true });
+  else if (queue.unprocessed?.includes(id)) queue.unprocessed = queue.unprocessed.filter((each) => each !== id);
+  else duplicated(ledger, payload.id, world);
   world.emit('mq.processed', { node: member.id, effect: payload.id, group: member.group });
 }
 

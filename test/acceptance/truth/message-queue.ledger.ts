@@ -72,7 +72,7 @@ const placeOf = ({ data }: ModelEvent): string => `${String(data['partition'])}:
 
 function noteProcessed(ledger: Ledger, group: GroupRecord, id: string, place: string, nowUs: number): void {
   ledger.latenciesUs.push(nowUs - ledger.createdUs.get(id)!);
-  if (/skipped|expired/.test(ledger.lost.get(id) ?? '')) ledger.counts.add('found');
+  if (ledger.lost.has(id)) ledger.counts.add('found');
   if (group.lately.has(`${id} ${place}`)) ledger.counts.add('repeats');
   else if (group.ever.has(id)) ledger.counts.add('possibleRepeats');
   group.ever.add(id);
@@ -122,9 +122,11 @@ function noteGroups(ledger: Ledger, { state, events, arrived, sent, action }: St
     if (members === '' && (group.members !== '' || action?.action === 'seek-offset')) group.emptied += 1;
     group.members = members;
   }
-  for (const message of arrived as readonly Message[])
-    if (message.kind === 'join-group' && state.groups.get(message.group)!.coordinator === message.to)
+  for (const message of arrived as readonly Message[]) {
+    if (message.kind !== 'join-group' || !state.brokers.get(message.to)!.up) continue;
+    if (state.groups.get(message.group)!.coordinator === message.to)
       groupOf(ledger, message.group).phase = 'PreparingRebalance';
+  }
   for (const message of sent as readonly Message[]) {
     if (message.kind === 'commit-reply' && /unknown-member|illegal-generation/.test(message.error ?? ''))
       ledger.counts.add('fenced');

@@ -6,6 +6,7 @@ import type { Ledger, Sight } from './message-queue.ledger.ts';
 import { checks, lagAt, membersOf as of } from './message-queue.readouts.ts';
 import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
+import { at } from './scripts.ts';
 import { sum } from './tally.ts';
 
 type Says = Claim<QueueState, Ledger>;
@@ -255,6 +256,26 @@ export const oracle: Oracle<QueueState, Ledger> = {
       [...state.queue.messages.values()].filter(({ member }) => member === null).length,
   },
   scripts: [
+    // Slow consumers process messages for the first time after they were dead-lettered.
+    {
+      settings: { mode: 'queue', groups: 'A:1', visibilityTimeout: '100ms', processTime: '1s', maxDeliveries: '1' },
+      actions: [],
+      untilMs: 4000,
+      everyMs: 250,
+    },
+    // The delivery guarantee changes while consumers hold messages, or transactions are committing.
+    {
+      settings: { mode: 'queue', delivery: 'at-most-once' },
+      actions: [at(3000, 'set-delivery', 'at-least-once')],
+      untilMs: 4500,
+      everyMs: 250,
+    },
+    {
+      settings: { delivery: 'exactly-once', groups: 'A:3' },
+      actions: [at(4250, 'set-delivery', 'at-most-once')],
+      untilMs: 6250,
+      everyMs: 250,
+    },
     { settings: { mode: 'queue', groups: 'A:1', produceRate: '10' }, actions: [], untilMs: 2000, everyMs: 250 },
     { settings: { retention: '1s', partitions: '1', groups: 'A:1' }, actions: [], untilMs: 6000, everyMs: 500 },
   ],
