@@ -5,7 +5,7 @@ import { place } from '../../../src/models/hash-ring/state.ts';
 import type { HashRingState, Server } from '../../../src/models/hash-ring/state.ts';
 import { isClose } from './oracle.ts';
 import type { Oracle, ReadoutCheck, Seen, Step } from './oracle.ts';
-import { Tally, isWithin, ratio, sum } from './tally.ts';
+import { Tally, cached, isWithin, ratio, sum } from './tally.ts';
 
 /** What a change did under one algorithm. */
 interface Move {
@@ -30,12 +30,6 @@ type Check = ReadoutCheck<HashRingState, Sight['ledger']>;
 export const alive = ({ servers }: Pick<HashRingState, 'servers'>): readonly Server[] => servers.filter(({ up }) => up);
 const numberOf = (id: string): number => Number(id.slice(1));
 const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
-
-/** Remembers a result for each immutable record, because a table has up to 65,537 entries. */
-function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
-  const known = new WeakMap<Key, Value>();
-  return (key) => known.get(key) ?? known.set(key, compute(key)).get(key)!;
-}
 
 /** How many keys, tokens or table entries each server has. */
 export const countsOf = cached((owners: Uint16Array) => {

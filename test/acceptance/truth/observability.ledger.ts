@@ -106,6 +106,7 @@ function noteExports(ledger: Ledger, { state, events, arrived, sent }: Step<Obse
 function noteCollector(ledger: Ledger, { state, nowUs, arrived, sent }: Step<ObservabilityState>): void {
   const { up, working, pending, decided } = state.collector;
   const { counts } = ledger;
+  const mayHaveDecided = ledger.working !== (working?.item ?? null) || pending.size !== ledger.pending.size;
   if (!up) for (const batch of ledger.accepted.splice(0)) counts.add('droppedByCollector', itemsOf(batch));
   else if (ledger.working !== null && ledger.working !== working?.item) {
     const batch = ledger.accepted.shift()!;
@@ -122,6 +123,7 @@ function noteCollector(ledger: Ledger, { state, nowUs, arrived, sent }: Step<Obs
   for (const [id, { spans }] of ledger.pending)
     if (!pending.has(id) && !decided.has(id)) counts.add('droppedByCollector', spans.length);
   ledger.pending = new Map(pending);
+  if (!mayHaveDecided) return;
   // A trace counts as kept if any of its spans were stored.
   for (const [id, verdict] of decided)
     if (ledger.traces.get(id) !== 'kept') ledger.traces.set(id, verdict === 'kept' ? 'kept' : 'tail');

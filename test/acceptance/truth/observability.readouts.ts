@@ -1,12 +1,12 @@
 /** Checks the observability readouts against the ledger, and the series against what Prometheus would scrape. */
 import { batchBytes } from '../../../src/models/observability/bytes.ts';
 import { prometheusText } from '../../../src/models/observability/exporters/prometheus.ts';
-import type { Batch, ObservabilityState } from '../../../src/models/observability/state.ts';
+import type { Batch, ObservabilityState, Point } from '../../../src/models/observability/state.ts';
 import { itemsOf, openAges } from './observability.ledger.ts';
 import type { Answered, Ledger, Sight } from './observability.ledger.ts';
 import { isClose } from './oracle.ts';
 import type { Oracle, ReadoutCheck } from './oracle.ts';
-import { hasItems, ratio, sum } from './tally.ts';
+import { cached, hasItems, ratio, sum } from './tally.ts';
 
 type Check = ReadoutCheck<ObservabilityState, Ledger>;
 
@@ -29,10 +29,11 @@ const rate =
 const boundsMs = [0, 5, 10, 25, 50, 75, 100, 250, 500, 750, 1000, 2500, 5000, 7500, 10_000, Infinity];
 
 /** The errors, then the requests in each bucket. */
-const countersOf = ({ durationsUs, errors }: Answered): number[] => [
-  errors,
-  ...boundsMs.slice(1).map((ms, at) => durationsUs.filter((us) => us > boundsMs[at]! * 1000 && us <= ms * 1000).length),
-];
+const countersOf = cached(({ durationsUs, errors }: Answered): readonly number[] => {
+  const counters = boundsMs.map((_, at) => (at === 0 ? errors : 0));
+  for (const us of durationsUs) counters[boundsMs.findIndex((ms) => ms > 0 && us <= ms * 1000)]! += 1;
+  return counters;
+});
 
 /** The increase of the first service's counters over the last second. As in Prometheus, a decrease means a restart. */
 function increase({ ledger: { evaluations } }: Sight): { errors: number; buckets: number[]; count: number } {
@@ -57,10 +58,17 @@ const quantile =
     return isClose(rank, share * count) || (value === 10_000 && rank < share * count);
   };
 
+/** The samples that Prometheus would scrape from each service's latest export, which is immutable. */
+const samples = new WeakMap<Point, number>();
+
 export const scrapedSeries = (state: ObservabilityState): number =>
-  prometheusText(state)
-    .split('\n')
-    .filter((line) => line !== '' && !line.startsWith('#')).length;
+  sum(state.stores.points, ([id, point]) => {
+    if (!samples.has(point)) {
+      const text = prometheusText({ ...state, stores: { ...state.stores, points: new Map([[id, point]]) } });
+      samples.set(point, text.match(/^[^#\n]/gm)!.length);
+    }
+    return samples.get(point)!;
+  });
 
 const traces = ({ ledger }: Sight, ...fates: readonly string[]): number =>
   [...ledger.traces.values()].filter((fate) => fates.includes(fate)).length;

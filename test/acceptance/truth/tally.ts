@@ -1,7 +1,10 @@
 /** Small helpers for the ledgers of oracles. */
 
-export const sum = <Item>(items: Iterable<Item>, of: (item: Item) => number): number =>
-  [...items].reduce((total, item) => total + of(item), 0);
+export function sum<Item>(items: Iterable<Item>, of: (item: Item) => number): number {
+  let total = 0;
+  for (const item of items) total += of(item);
+  return total;
+}
 
 /** `part / whole`, or null if there is nothing to divide. */
 export const ratio = (part: number, whole: number): number | null => (whole === 0 ? null : part / whole);
@@ -26,4 +29,10 @@ export class Tally<Name = string> extends Map<Name, number> {
   get total(): number {
     return sum(this.values(), (count) => count);
   }
+}
+
+/** Remembers a result for each immutable record. */
+export function cached<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const known = new WeakMap<Key, Value>();
+  return (key) => known.get(key) ?? known.set(key, compute(key)).get(key)!;
 }
