@@ -3,29 +3,29 @@ import { unitsOf } from '../../story/text/measures.ts';
 import type { readouts } from './raft-cluster.words.ts';
 
 export const measures = unitsOf<typeof readouts>()({
-  /** Current term. */
+  /** The leader’s term or, without a leader, the highest. */
   term: 'count',
-  /** Current leader. */
+  /** The leader with the highest term. */
   leader: 'name',
-  /** Index of the latest committed entry. */
+  /** The leader’s commit index or, without a leader, the highest. A server forgets its own in a crash. */
   commitIndex: 'count',
-  /** Servers that have the leader’s newest entry. */
+  /** Voters that have the leader’s newest entry. */
   newestAcks: 'count',
   /** Size of a majority. */
   quorum: 'count',
-  /** Elections so far. */
+  /** Elections so far. A candidate joins one of the last 32 if it has the same term. */
   elections: 'count',
-  /** Elections without a winner. */
+  /** Elections that nobody won, and in which one of several candidates timed out. */
   splitVotes: 'count',
-  /** Median time to commit a write. */
+  /** Median time from a write’s request to its confirmation, over the last 256. */
   commitLatencyP50: 'ms',
-  /** 99th percentile time to commit a write. */
+  /** 99th percentile of the same times. */
   commitLatencyP99: 'ms',
   /** Writes that were confirmed to clients. */
   writesAcknowledged: 'count',
-  /** Writes that were rejected. */
+  /** Writes that were rejected, or that a later leader overwrote. */
   writesFailed: 'count',
-  /** Writes whose client never got an answer. */
+  /** Writes whose client timed out. */
   writesUnknown: 'count',
   /** Reads that returned an overwritten value. */
   readsStale: 'count',

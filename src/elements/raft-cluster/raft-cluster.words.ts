@@ -14,7 +14,7 @@ import type { RaftMoment } from './raft-cluster.types.ts';
 export const members = (state: ClusterState): readonly Member[] => [...state.members.values()];
 export const inMs = (us: number): number => Math.max(0, Math.round(us / 1000));
 
-/** The leader's term, commit index and last index or, without a leader, the highest among live servers. */
+/** The leader's term, commit index and last index or, without a leader, the highest on any server. */
 export function progress(state: ClusterState): {
   readonly term: number;
   readonly commit: number;
@@ -103,7 +103,7 @@ function electionSentence(moment: RaftMoment): Sentence {
       rest: text('raft-cluster.asks-rest', { quorum }),
     };
   const next = nextToTimeOut(state);
-  const hadLeader = [...state.stats.ballots.values()].some(({ won }) => won);
+  const hadLeader = state.witness.terms.size > 0;
   const strong = text(!hadLeader ? 'raft-cluster.no-leader' : 'raft-cluster.no-leader-now');
   return {
     strong,
@@ -213,6 +213,7 @@ export function readouts({ state }: RaftMoment) {
   const { stats } = state;
   const leader = leaderOf(state);
   const { term, commit } = progress(state);
+  const committed = state.witness.committed.lastIndex;
   const latency = (quantile: number): number | null => {
     const us = latencyQuantile(stats, quantile);
     return us === null ? null : us / 1000;
@@ -224,14 +225,13 @@ export function readouts({ state }: RaftMoment) {
     newestAcks: leader && newestAcks(state, leader),
     quorum: quorumNow(state).quorum,
     elections: stats.elections,
-    splitVotes: stats.splitVotes,
     commitLatencyP50: latency(0.5),
     commitLatencyP99: latency(0.99),
     writesAcknowledged: stats.writesAcknowledged,
     writesFailed: stats.writesFailed,
     writesUnknown: stats.writesUnknown,
     readsStale: stats.reads === 0 ? null : stats.readsStale,
-    messagesPerEntry: stats.committed === 0 ? null : stats.messages / stats.committed,
+    messagesPerEntry: committed === 0 ? null : stats.messages / committed,
     ...state.counters,
   };
 }
@@ -264,7 +264,18 @@ export function verdicts({ state, text }: RaftMoment): readonly Breach[] {
 function newestAcks(state: ClusterState, leader: Member): number {
   const { lastIndex, lastTerm } = leader.node.durable.log;
   const { voters } = quorumNow(state);
+  // A snapshot includes the entry only if it is the one that was committed, which a deposed leader's may not be.
+  const isCommitted =
+    leader.node.volatile.commitIndex === lastIndex || termAt(state.witness.committed, lastIndex) === lastTerm;
   return members(state).filter(
-    ({ node }) => node.durable.voter && voters.includes(node.id) && termAt(node.durable.log, lastIndex) === lastTerm,
+    ({
+      node: {
+        id,
+        durable: { voter, log },
+      },
+    }) =>
+      voter &&
+      voters.includes(id) &&
+      (log.snapshotIndex > lastIndex ? isCommitted : termAt(log, lastIndex) === lastTerm),
   ).length;
 }

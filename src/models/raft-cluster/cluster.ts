@@ -111,7 +111,10 @@ export interface Client {
 }
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
-const initialCounters = {};
+const initialCounters = {
+  /** Unlike `stats.splitVotes`, it leaves out a term that is won after all. */
+  splitVotes: 0,
+};
 
 export interface ClusterState {
   config: ClusterConfig;

@@ -49,12 +49,13 @@ export class Server implements Outbox {
     peer: string | null,
     data: { readonly [key: string]: string | number | boolean | null },
   ): void {
-    const { stats, witness } = this.#state;
+    const { stats, counters, witness } = this.#state;
     const term = node.durable.currentTerm;
     if (what === 'candidate') countCandidate(stats, term);
-    else if (what === 'timeout' && data['role'] === 'candidate') countFailedBallot(stats, term);
-    else if (what === 'leader') {
-      countLeader(stats, term);
+    else if (what === 'timeout' && data['role'] === 'candidate') {
+      if (countFailedBallot(stats, term)) counters.splitVotes += 1;
+    } else if (what === 'leader') {
+      if (countLeader(stats, term)) counters.splitVotes -= 1;
       recordLeader(witness, node);
     }
     this.#world.emit(eventType(what), peer === null ? { node: node.id } : { node: node.id, peer }, data);

@@ -9,7 +9,7 @@ interface Ballot {
 export interface Stats {
   /** Terms with at least one candidate. */
   elections: number;
-  /** Terms with several candidates and no winner. */
+  /** Terms in which one of several candidates timed out before any had won. */
   splitVotes: number;
   /** Recent terms, oldest first. */
   ballots: Map<number, Ballot>;
@@ -24,7 +24,7 @@ export interface Stats {
   readsStale: number;
   /** Messages between servers. */
   messages: number;
-  /** Entries committed. */
+  /** Advances of the leaders' commit indexes, which repeat after a restart. Only the hashes of saved runs need it. */
   committed: number;
 }
 
@@ -69,17 +69,20 @@ export function countCandidate(stats: Stats, term: number): void {
   if (oldest.done !== true) stats.ballots.delete(oldest.value);
 }
 
-export function countLeader(stats: Stats, term: number): void {
+/** Returns true if the term had been counted as split. */
+export function countLeader(stats: Stats, term: number): boolean {
   const ballot = stats.ballots.get(term);
   if (ballot !== undefined) ballot.won = true;
+  return ballot?.split === true;
 }
 
-/** Records that a candidate timed out without winning its term. */
-export function countFailedBallot(stats: Stats, term: number): void {
+/** Records that a candidate timed out without winning its term. Returns true if that makes it a split vote. */
+export function countFailedBallot(stats: Stats, term: number): boolean {
   const ballot = stats.ballots.get(term);
-  if (ballot === undefined || ballot.won || ballot.split || ballot.candidates < 2) return;
+  if (ballot === undefined || ballot.won || ballot.split || ballot.candidates < 2) return false;
   ballot.split = true;
   stats.splitVotes += 1;
+  return true;
 }
 
 export function countLatency(stats: Stats, latencyUs: number): void {
