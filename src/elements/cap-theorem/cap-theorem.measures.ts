@@ -3,7 +3,7 @@ import { unitsOf } from '../../story/text/measures.ts';
 import type { readouts } from './cap-theorem.words.ts';
 
 export const measures = unitsOf<typeof readouts>()({
-  /** The current trade-off: `cp`, `ap` or `ca`. */
+  /** The current trade-off: `cp`, `ap` or `ca`. Changing it or the quorums restarts the readouts about requests. */
   corner: 'word',
   /** Replicas that a read queries. */
   readQuorum: 'count',
@@ -21,17 +21,17 @@ export const measures = unitsOf<typeof readouts>()({
   answered: 'count',
   /** Whether the network is partitioned now. */
   partitionActive: 'yes-no',
-  /** Median response time. */
+  /** Median response time, over the last 256 requests that were answered. */
   latencyP50: 'ms',
-  /** 99th percentile response time. */
+  /** 99th percentile of the same times. */
   latencyP99: 'ms',
   /** Reads that returned an overwritten value. */
   staleReads: 'count',
-  /** Conflicts detected between concurrent versions. */
+  /** Pairs of concurrent writes that met on a node. `cp` orders them, so it has none. */
   conflicts: 'count',
-  /** Confirmed writes that were lost. */
+  /** Confirmed writes that a node dropped in favour of a concurrent one, or whose last copy was wiped. */
   lostWrites: 'count',
-  /** Versions held for other nodes that have not acknowledged them yet. */
+  /** Hints held for other nodes: one for each holder, receiver and key with unacknowledged versions. */
   hints: 'count',
   /** Requests to a node since the last partition began. */
   'sinceCut.<node>.asked': 'count',
@@ -51,7 +51,7 @@ export const measures = unitsOf<typeof readouts>()({
   'witness.<n>.invoked': 'ms',
   /** When the operation finished. */
   'witness.<n>.answered': 'ms',
-  /** Number of a request that a live node did not answer. */
+  /** Number of one of the last 8 requests that a live node did not answer. */
   'unanswered.<n>.request': 'count',
   /** The request's client. */
   'unanswered.<n>.client': 'name',

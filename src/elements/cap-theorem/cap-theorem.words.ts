@@ -205,7 +205,7 @@ export function verdicts({ state, text }: CapMoment): readonly Breach[] {
       : [
           {
             verdict: 'linearizable',
-            message: text('cap-theorem.verdict.linearizable', { count: history.violations }),
+            message: text('cap-theorem.verdict.linearizable', { count: state.counters.violations }),
             witness,
           },
         ]),

@@ -171,6 +171,7 @@ function resetVerdicts(state: CapState, world: World): void {
   const { stats } = state;
   state.steady = false;
   state.history = restartVerdict(state.history, world.nowUs);
+  state.counters.violations = 0;
   stats.live = noTally;
   stats.unanswered = [];
   stats.latenciesUs = [];

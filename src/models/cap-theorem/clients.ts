@@ -112,14 +112,14 @@ export function onReply(state: CapState, reply: ClientReply, world: World): void
   }
   const { call, node, sentUs } = outstanding;
   const latencyUs = world.nowUs - sentUs;
-  let stale = false;
   const value = call.op === 'write' ? call.value : valueOf(reply.versions);
   const operation = operationOf(outstanding, value, world.nowUs);
-  if (call.op === 'read') ({ stale } = endRead(state.history, operation, sourceOf(reply.versions)));
-  else {
-    endWrite(state.history, operation);
-    countAcknowledged(state.stats, call.request);
-  }
+  const { stale, violation } =
+    call.op === 'read'
+      ? endRead(state.history, operation, sourceOf(reply.versions))
+      : { stale: false, violation: endWrite(state.history, operation) };
+  if (violation !== null || (stale && state.history.first !== null)) state.counters.violations += 1;
+  if (call.op === 'write') countAcknowledged(state.stats, call.request);
   state.stats.answered += 1;
   countLatency(state.stats, latencyUs);
   end(state, outstanding, true);

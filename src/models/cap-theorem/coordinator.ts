@@ -208,6 +208,9 @@ function settled(context: Context, versions: readonly Version[]): readonly Versi
     : mergeVersions([], versions, conflictRuleOf(context.state), context.rules).versions;
 }
 
+/** Whether a write has no version yet. If the corner has changed, it can be in a phase that the new one does not have. */
+const isUnwritten = ({ call, phase }: Task): boolean => call.op === 'write' && phase !== 'write';
+
 /** Handles a phase timeout. */
 export function onPhaseTimeout(context: Context, request: number): void {
   const { state, replica, world, rules } = context;
@@ -216,7 +219,7 @@ export function onPhaseTimeout(context: Context, request: number): void {
   if (state.corner === 'ca') {
     giveUpUnresponsive(context, task);
   } else if (rules.answersAlone(state.corner)) {
-    if (task.phase === 'read') conclude(context, task);
+    if (task.phase === 'read' || isUnwritten(task)) conclude(context, task);
     else answer(context, task, task.call.op === 'write' ? task.versions : copyOf(replica, task.call.key));
   } else {
     refuse(context, task, task.phase === 'read' ? 'no-read-quorum' : 'no-write-quorum');
@@ -256,8 +259,8 @@ function giveUpUnresponsive(context: Context, task: Task): void {
   for (const id of task.asked) if (!answered.has(id)) replica.suspects.add(id);
   armHandoff(context);
   replica.tasks.delete(task.call.request);
-  if (task.phase === 'forward') {
-    takeInOrder(context, task.call, null);
+  if (task.phase === 'forward' || isUnwritten(task)) {
+    takeInOrder(context, task.call, task.forwardedBy);
     return;
   }
   commit(context, task);

@@ -36,7 +36,7 @@ export { capConfig } from './config.ts';
 export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> {
   return withCounters({
     slug: 'cap-theorem',
-    revision: 2,
+    revision: 3,
     create: startStore,
     handle(state, event, world) {
       handle({ state, world, rules }, event);

@@ -19,8 +19,6 @@ export interface CapReadouts extends Readonly<CapState['counters']> {
   readonly consistent: boolean;
   /** Operations that cannot be linearized. Empty while consistent. */
   readonly witness: readonly Operation[];
-  /** Number of responses that violated linearizability. */
-  readonly violations: number;
   /** Fraction of requests to live nodes that succeeded. */
   readonly available: number | null;
   readonly asked: number;
@@ -54,7 +52,6 @@ export function readoutsOf(state: CapState): CapReadouts {
     writeQuorum: state.writeQuorum,
     consistent: history.first === null,
     witness: history.first?.witness ?? [],
-    violations: history.violations,
     available: live.asked === 0 ? null : live.answered / live.asked,
     asked: live.asked,
     answered: live.answered,

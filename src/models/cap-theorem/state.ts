@@ -71,7 +71,10 @@ export interface Outstanding {
 }
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
-const initialCounters = {};
+const initialCounters = {
+  /** Responses that violated linearizability. `history.violations` leaves out stale reads that add no new conflict. */
+  violations: 0,
+};
 
 export interface CapState {
   config: CapConfig;

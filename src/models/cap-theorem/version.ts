@@ -68,6 +68,13 @@ export function mergeVersions(
   return { versions, conflicts, dropped };
 }
 
+/**
+ * Whether `later` knows the write that made `version`. Their clocks can still be concurrent, because a version's clock
+ * also covers the rivals that it has beaten.
+ */
+const hasSeen = (later: Version, { clock, node }: Version): boolean =>
+  (later.clock.get(node) ?? 0) >= (clock.get(node) ?? 0);
+
 function add(
   held: readonly Version[],
   incoming: Version,
@@ -82,12 +89,13 @@ function add(
   let added = incoming;
   for (const [at, version] of held.entries()) {
     if (relations[at] === 'before') continue;
-    conflicts.push([version, incoming]);
+    const isConflict = !hasSeen(version, incoming) && !hasSeen(incoming, version);
+    if (isConflict) conflicts.push([version, incoming]);
     if (rule === 'siblings' || rule === 'merge') kept.push(version);
     else {
       const wins = rule === 'lww' ? rules.winsLast(version, added) : rules.isNewer(version, added);
       const [winner, loser] = wins ? [version, added] : [added, version];
-      dropped.push(loser);
+      if (isConflict) dropped.push(loser);
       // The winner's clock must cover both versions.
       added = { ...winner, clock: rules.merge(winner.clock, loser.clock) };
     }
