@@ -18,8 +18,13 @@ function label(message: Message, { text }: PartitionMoment): string | undefined 
 function clientAnswer({ state, text, last }: PartitionMoment, node: string): Answer[] {
   const event = last?.('partition.write', ({ peer }) => peer === node);
   if (!event || state.clients.get(node)!.outstanding.size > 0) return [];
+  // The client may have timed out while the reply is still on its way.
+  if ([...state.network.inFlight.values()].some(({ message }) => message.to === node)) return [];
   const at = { node, side: 'above' } as const;
-  const isLost = state.network.lost.some(({ message, sentUs }) => message.to === node && sentUs >= event.timeUs);
+  // A partition soon pushes the reply out of the network's short list of lost messages.
+  const isLost =
+    state.network.lost.some(({ message, sentUs }) => message.to === node && sentUs >= event.timeUs) ||
+    (last?.('partition.vanished', ({ peer }) => peer === node)?.seq ?? -1) > event.seq;
   if (isLost) return [{ ...at, text: text('follow.no-answer'), outcome: 'fail' }];
   const { key, value, accepted, reason } = event.data;
   const entry = `${String(key)}=${String(value)}`;

@@ -19,9 +19,9 @@ export const measures = unitsOf<typeof readouts>()({
   'sides.<n>.withoutService': 'ms',
   /** Whether a primary can accept the client's writes now. */
   'sides.<n>.served': 'yes-no',
-  /** Conflicts detected between concurrent versions. */
+  /** Conflicts detected between concurrent versions. CRDTs have none. */
   conflicts: 'count',
-  /** Accepted writes that were lost, not counting deliberate overwrites. */
+  /** Accepted writes that a node dropped in favour of a concurrent or older one, or whose last copy was wiped. */
   lostUpdates: 'count',
   /** Highest fencing token that storage has seen. */
   highestToken: 'count',

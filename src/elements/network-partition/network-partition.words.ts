@@ -206,8 +206,8 @@ export function sentence(moment: PartitionMoment): Sentence {
  * `primaries` (ids that currently act as primary), `sides` (per client: `client`, `home`, `accepted`, `refused`,
  * `unanswered`, `withoutService` in ms, `served`), `conflicts`, `lostUpdates`, `highestToken`; null = none.
  */
-export function readouts({ state }: PartitionMoment) {
-  const { primaries, sides, ...rest } = readoutsOf(state);
+export function readouts({ state, nowUs }: PartitionMoment) {
+  const { primaries, sides, ...rest } = readoutsOf(state, nowUs);
   return { ...rest, primaries: [...primaries], sides: sides.map((side) => ({ ...side })) };
 }
 

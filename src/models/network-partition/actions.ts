@@ -15,8 +15,13 @@ import { campaign, promote } from './primary.ts';
 import { refused } from './reasons.ts';
 import { askForLock, halt, switchOff } from './services.ts';
 import { armTick, planCuts, scheduleWrite, startTicking } from './start.ts';
+import type { VectorClock } from './clock.ts';
+import { counterOf } from './clock.ts';
+import type { Stamp } from './crdt.ts';
+import { countService, updateAvailability } from './readouts.ts';
 import type { PartitionNode, PartitionState } from './state.ts';
 import { freshVolatile, localClockUs, primariesOf, sideOf, skewOf } from './state.ts';
+import type { Store } from './stored.ts';
 import { emptyStore, versionsOf } from './stored.ts';
 import { kindOf } from './partition.ts';
 
@@ -111,6 +116,22 @@ function onFault(fault: Fault): Verb {
   };
 }
 
+/** Whether a clock covers a write, given as `n1:3`. */
+function covers(clock: VectorClock, id: string): boolean {
+  const [actor = '', counter] = id.split(':');
+  return counterOf(clock, actor) >= Number(counter);
+}
+
+/** The accepted writes that a store's values consist of. A register keeps only its latest. */
+function acceptedIn({ config, stats }: PartitionState, { context, keys }: Store): readonly string[] {
+  if (config.resolve === 'crdt' && config.crdt !== 'lww-register')
+    return [...stats.accepted].filter((id) => covers(context, id));
+  return [...keys.values()]
+    .flatMap<Stamp>((held) => (held.item.type === 'lww-register' ? [held.item.stamp] : versionsOf(held)))
+    .map(({ actor, counter }) => `${actor}:${counter}`)
+    .filter((id) => stats.accepted.has(id));
+}
+
 function wipe(node: PartitionNode, { state, world, rules }: Call): ActionResult {
   const nodes = [...state.nodes.values()];
   if (
@@ -126,14 +147,9 @@ function wipe(node: PartitionNode, { state, world, rules }: Call): ActionResult 
   const underWay = [...state.network.inFlight.values()].flatMap(({ message, lostUs }) =>
     'store' in message && lostUs === null ? [message.store.context] : [],
   );
-  for (const held of durable.store.keys.values())
-    for (const { id, clock, actor, counter } of versionsOf(held)) {
-      const elsewhere = [...others, ...underWay].some((context) =>
-        context.some(([other, seen]) => other === actor && seen >= counter),
-      );
-      if (!elsewhere && actor !== 's1' && clock.length > 0 && state.stats.accepted.has(id))
-        state.stats.lostUpdates += 1;
-    }
+  for (const id of acceptedIn(state, durable.store))
+    if (!id.startsWith('s1:') && ![...others, ...underWay].some((context) => covers(context, id)))
+      state.stats.lostUpdates += 1;
   node.durable = {
     promised: durable.promised,
     store: emptyStore,
@@ -309,8 +325,10 @@ export function configure(context: Context, changed: string, before: PartitionSt
     case 'partition':
     case 'kind':
       if (state.wall === null && state.flapping === null) break;
+      countService(state, world.nowUs);
       if (config.partition.length > 1) cutSides(context, config.partition, config.kind);
       else heal(context);
+      updateAvailability(state);
       break;
     case 'clockSkew':
       [...state.nodes.values()].forEach((node, at) => {

@@ -367,6 +367,13 @@ describe('A partitioned network', () => {
       assert.equal(sidesFrom(text, 4), null, text);
   });
 
+  it('counts the time without service between events too', () => {
+    const run = simulate({ writeRate: 0, partitionAt: Infinity, healAt: Infinity });
+    for (const target of run.state.nodes.keys()) run.act({ action: 'crash', target });
+    run.runTo(60_000 * ms);
+    assert.equal(readouts(run.state, run.nowUs).sides[0]!.withoutService, 60_000);
+  });
+
   const bugs: readonly (readonly [string, string, Partial<Rules>])[] = [
     ['storage that accepts a lower token', 'gc-pause-token', { takesToken: () => true }],
     ['a fencing device that obeys a node it has switched off', 'stonith-race', { obeys: () => true }],

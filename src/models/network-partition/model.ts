@@ -38,7 +38,7 @@ export { partitionConfig } from './config.ts';
 export function networkPartition(rules: Rules = partitionRules): Model<PartitionConfig, PartitionState> {
   return withCounters({
     slug: 'network-partition',
-    revision: 2,
+    revision: 3,
     create: startPartition,
     handle(state, event, world) {
       countService(state, world.nowUs);

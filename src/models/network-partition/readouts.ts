@@ -29,13 +29,15 @@ export interface PartitionReadouts extends Readonly<PartitionState['counters']> 
   readonly highestToken: number | null;
 }
 
-export function readouts(state: PartitionState): PartitionReadouts {
+/** `nowUs` defaults to the time of the latest event. */
+export function readouts(state: PartitionState, nowUs = state.stats.countedUs): PartitionReadouts {
   const { stats } = state;
   return {
     primaries: primariesOf(state).map(({ id }) => id),
     sides: [...state.clients.values()].map(({ id, home }) => {
       const { accepted, refused, unanswered, withoutServiceUs, served } = stats.sides.get(id)!;
-      return { client: id, home, accepted, refused, unanswered, withoutService: withoutServiceUs / 1000, served };
+      const withoutService = (withoutServiceUs + (served ? 0 : nowUs - stats.countedUs)) / 1000;
+      return { client: id, home, accepted, refused, unanswered, withoutService, served };
     }),
     conflicts: stats.conflicts,
     lostUpdates: stats.lostUpdates,
