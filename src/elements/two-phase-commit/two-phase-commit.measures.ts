@@ -7,13 +7,13 @@ export const measures = unitsOf<typeof readouts>()({
   committed: 'count',
   /** Transactions that aborted. */
   aborted: 'count',
-  /** Participants that are in doubt now. */
+  /** Participants that are up, have voted yes, and have waited too long for the decision. */
   inDoubt: 'count',
   /** Longest time that a lock was held. */
   longestLock: 'ms',
-  /** Mean messages per transaction, over the last 16. */
+  /** Mean messages per transaction, over the last 16 that finished, without those between coordinators. */
   messages: 'ratio',
-  /** Mean forced writes per transaction, over the last 16. */
+  /** Mean forced writes for the same transactions, without those of standby coordinators. */
   forcedWrites: 'ratio',
   /** Whether every transaction ended the same way at every participant. */
   atomic: 'yes-no',

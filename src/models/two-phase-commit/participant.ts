@@ -193,6 +193,10 @@ export function stopParticipant(context: Context, participant: Participant): voi
   participant.inDoubt.clear();
   participant.inquiries.clear();
   const since = new Map([...participant.locks.values()].map((lock) => [lock.transaction, lock.sinceUs]));
+  // A lock whose vote was not on disk yet ends here.
+  const { counters } = context.state;
+  for (const sinceUs of since.values())
+    counters.longestLock = Math.max(counters.longestLock, (context.world.nowUs - sinceUs) / 1000);
   participant.locks.clear();
   for (const [transaction, { item, byOperator }] of participant.log)
     if (!byOperator)

@@ -152,7 +152,10 @@ export interface Stats {
 }
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
-const initialCounters = {};
+const initialCounters = {
+  /** The longest time that a lock had been held when its participant crashed, in ms. */
+  longestLock: 0,
+};
 
 export interface TwoPhaseCommitState {
   config: TwoPhaseCommitConfig;
