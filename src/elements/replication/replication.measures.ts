@@ -16,25 +16,25 @@ export const measures = unitsOf<typeof readouts | typeof peerReadouts>()({
   'required.count': 'count',
   /** Number of writes by which a replica lags. */
   'lag.<replica>.entries': 'count',
-  /** Age of the oldest write that a replica is missing. */
+  /** Age of the oldest write that a replica is missing, by its own clock. */
   'lag.<replica>.ms': 'ms',
   /** Confirmed writes that would be lost if the primary crashed now. */
   atRisk: 'count',
-  /** Writes waiting for replicas. */
+  /** Writes that lack enough connected replicas, or have waited for a second. */
   blockedWrites: 'count',
-  /** Median time to confirm a write. */
+  /** Median time to confirm a write, over the last 256, or the last 64 with `multi-leader` and `leaderless`. */
   writeLatencyP50: 'ms',
-  /** 99th percentile time to confirm a write. */
+  /** 99th percentile of the same times. */
   writeLatencyP99: 'ms',
   /** Writes that were confirmed. */
   writesConfirmed: 'count',
-  /** Writes that were rejected. */
+  /** Writes that no server could take, or that found no quorum. */
   writesRefused: 'count',
   /** Writes whose client never got an answer. */
   writesUnknown: 'count',
-  /** Reads so far. */
+  /** Reads that were answered. */
   reads: 'count',
-  /** Reads that returned an overwritten value. */
+  /** Reads that returned an overwritten value, or missed a confirmed sibling. */
   staleReads: 'count',
   /** Number of promotions. */
   failovers: 'count',
@@ -50,13 +50,13 @@ export const measures = unitsOf<typeof readouts | typeof peerReadouts>()({
   'behind.<server>': 'count',
   /** Keys with concurrent versions. */
   siblings: 'count',
-  /** Hints held for servers that missed a write. */
+  /** Hints held for servers that missed a write: one for each holder, receiver and key. */
   hints: 'count',
   /** Reads without a quorum. */
   readsRefused: 'count',
-  /** Pairs of concurrent writes. */
+  /** Pairs of concurrent writes that met on a server. */
   conflicts: 'count',
-  /** Stale replicas updated by read repair. */
+  /** Read repairs sent to stale replicas. */
   repairs: 'count',
   /** Hints delivered. */
   handoffs: 'count',

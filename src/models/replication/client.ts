@@ -15,7 +15,7 @@ const SHOWN_READS = 8;
 export function onClientTick(context: Context): void {
   const { state, world } = context;
   if (state.client.tickUs !== world.nowUs) return;
-  takeWrite(context, state.servers.get(state.primary)!, true);
+  if (!takeWrite(context, state.servers.get(state.primary)!, true).ok) state.stats.writesRefused += 1;
   scheduleWrite(context);
 }
 

@@ -38,10 +38,7 @@ export function takeWrite(context: Context, server: Server, byClient: boolean): 
         : server.waiting.length >= CONNECTIONS
           ? refused('replication.error.too-many-writes', { most: CONNECTIONS })
           : null;
-  if (refusal !== null) {
-    state.stats.writesRefused += 1;
-    return refusal;
-  }
+  if (refusal !== null) return refusal;
   const lsn = endOf(server.log) + 1;
   const record = {
     lsn,
