@@ -3,7 +3,7 @@ import { unitsOf } from '../../story/text/measures.ts';
 import type { readouts } from './overview.words.ts';
 
 export const measures = unitsOf<typeof readouts>()({
-  /** Machines that are running. */
+  /** Machines that are up, including frozen ones. */
   nodesUp: 'count',
   /** Measured fraction of time that machines were up. */
   measuredAvailability: 'share',
@@ -21,10 +21,10 @@ export const measures = unitsOf<typeof readouts>()({
   crashes: 'count',
   /** Machines currently suspected of having failed. */
   suspected: 'count',
-  /** Suspected machines that are actually running. */
+  /** Suspected machines that are actually up. */
   wronglySuspected: 'count',
-  /** Number of times that a machine was suspected. */
+  /** Number of times that a machine began to suspect a neighbour. */
   suspicions: 'count',
-  /** Number of times that a running machine was suspected. */
+  /** Suspicions of a neighbour that was up. */
   wrongSuspicions: 'count',
 });
