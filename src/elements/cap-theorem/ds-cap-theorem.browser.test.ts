@@ -62,28 +62,4 @@ describe('ds-cap-theorem', () => {
     element.seek(900);
     assert.equal(element.readouts['partitionActive'], false);
   });
-
-  it('exposes every documented readout', () => {
-    element = make({ time: '1s' });
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'answered',
-      'asked',
-      'available',
-      'conflicts',
-      'consistent',
-      'corner',
-      'hints',
-      'latencyP50',
-      'latencyP99',
-      'lostWrites',
-      'partitionActive',
-      'readQuorum',
-      'sinceCut',
-      'staleReads',
-      'unanswered',
-      'violations',
-      'witness',
-      'writeQuorum',
-    ]);
-  });
 });

@@ -65,15 +65,4 @@ describe('ds-network-partition', () => {
     element.seek(100);
     assert.equal(element.crdt, 'or-set');
   });
-
-  it('exposes every documented readout', () => {
-    element = make({ time: '1s' });
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'conflicts',
-      'highestToken',
-      'lostUpdates',
-      'primaries',
-      'sides',
-    ]);
-  });
 });

@@ -30,28 +30,6 @@ describe('ds-raft-cluster', () => {
     assert.ok(Number(element.readouts['term']) > 1);
   });
 
-  it('exposes every documented readout', () => {
-    element = make({ time: '1s' });
-    element.seek(1_000);
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'commitIndex',
-      'commitLatencyP50',
-      'commitLatencyP99',
-      'elections',
-      'leader',
-      'messagesPerEntry',
-      'newestAcks',
-      'quorum',
-      'readsStale',
-      'splitVotes',
-      'term',
-      'writesAcknowledged',
-      'writesFailed',
-      'writesUnknown',
-    ]);
-    assert.equal(element.readouts['quorum'], 3);
-  });
-
   it('lowers a heartbeat interval that exceeds the election timeout, with a warning', () => {
     expectConsole('warn', /heartbeat/);
     element = make({ heartbeat: '200ms' });

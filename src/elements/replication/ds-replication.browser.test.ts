@@ -28,29 +28,6 @@ describe('ds-replication', () => {
     assert.ok(Number(element.readouts['lostAfterFailover']) > 0);
   });
 
-  it('exposes every documented readout', () => {
-    element = make({ time: '1s' });
-    assert.deepEqual(Object.keys(element.readouts).sort(), [
-      'atRisk',
-      'blockedWrites',
-      'failovers',
-      'lag',
-      'lostAfterFailover',
-      'lostInAll',
-      'mode',
-      'primary',
-      'reads',
-      'required',
-      'staleReads',
-      'timeline',
-      'writeLatencyP50',
-      'writeLatencyP99',
-      'writesConfirmed',
-      'writesRefused',
-      'writesUnknown',
-    ]);
-  });
-
   it('warns and blocks writes if `acks` exceeds the replica count', () => {
     expectConsole('warn', /acks/);
     element = make({ acks: '5', scenario: 'lagging-replica' });

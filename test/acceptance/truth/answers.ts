@@ -75,7 +75,9 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
       arrived.some(({ kind, write, request }) => kind === 'client-request' && write.key === key && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
     [/^Refused(: no primary)?$/, ({ got }, why) => got('client-reply', ({ accepted, reason }) => !accepted && (!why || /no-/.test(reason)))],
     [/^(.*?)=(.*) is lost$/, (evidence, key, values) => told(evidence, 'partition.merge', (data) => data.key === key && data.lost.join(', ') === values)],
-    [/^No answer$/, ({ state, node }) => state.network.lost.some(({ message }: Loose) => message.kind === 'client-reply' && message.to === node)],
+    [/^No answer$/, ({ state, node, events }) =>
+      state.network.lost.some(({ message }: Loose) => message.kind === 'client-reply' && message.to === node) ||
+      events.some(({ type, peer }) => type === 'partition.vanished' && peer === node)],
     [/^Hears nothing from (.*)$/, ({ state, node }, names) => names.split(', ').every((id) => state.nodes.get(node).volatile.suspects.has(id))],
   ],
   observability: [

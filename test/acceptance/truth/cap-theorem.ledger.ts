@@ -1,8 +1,12 @@
 /** Records the requests and outcomes of the replicated register's clients, and the writes that replicas discarded. */
-import type { ClientReply, Message } from '../../../src/models/cap-theorem/messages.ts';
+import type { CapConfig } from '../../../src/models/cap-theorem/config.ts';
+import type { Message } from '../../../src/models/cap-theorem/messages.ts';
 import type { CapState } from '../../../src/models/cap-theorem/state.ts';
 import type { Version } from '../../../src/models/cap-theorem/version.ts';
+import type { ModelEvent } from '../../../src/models/kernel/model.ts';
+import { ReplicaLog } from './cap-theorem.replicas.ts';
 import type { Step } from './oracle.ts';
+import { StaleReads } from './stale-reads.ts';
 
 /** A request and its outcome as seen by the client. */
 export interface Asked {
@@ -11,10 +15,13 @@ export interface Asked {
   readonly node: string;
   readonly op: 'read' | 'write';
   readonly key: string;
-  readonly value: string | null;
+  /** The value written or read. */
+  value: string | null;
   readonly sentUs: number;
   endedUs: number | null;
   outcome: 'ok' | 'never' | 'unknown' | null;
+  /** Why it failed. */
+  reason: string | null;
   /** For a read, the writes that produced its result. */
   writes: readonly number[];
   /** Whether the node was running throughout the request, so the client could expect a response. */
@@ -30,6 +37,22 @@ export interface Ledger {
   readonly causes: Set<'lww' | 'order' | 'wiped'>;
   readonly before: Map<string, readonly Version[]>;
   wasCut: boolean;
+  config: CapConfig;
+  choice: { readonly corner: string; readonly read: number; readonly write: number };
+  /** The requests that have ended since the corner or the quorums last changed, in order. */
+  ended: Asked[];
+  /** How many of them had ended when the last partition began. Null before the first. */
+  endedBeforeCut: number | null;
+  /** The directions that are cut, and `sides` during a partition. */
+  readonly cuts: Set<string>;
+  /** Whether two writes had the same key and value. */
+  hasRepeats: boolean;
+  /** Caches the verdict until the next request ends. */
+  isConsistent: boolean | null;
+  /** When the diagram last announced a first violation. */
+  violatedUs: number;
+  readonly staleReads: StaleReads;
+  readonly replicas: ReplicaLog;
 }
 
 /** Records the versions that a replica held or received and then dropped without a causal successor. */
@@ -58,16 +81,66 @@ function noteGivenUp(ledger: Ledger, state: CapState, arrived: readonly Message[
     }
 }
 
-export const begin = ({ replicas }: CapState): Ledger => ({
+/** The quorums of a corner: the configured ones, or else the documented defaults. */
+function choiceOf(corner: string, { replicas, readQuorum, writeQuorum }: CapConfig): Ledger['choice'] {
+  const majority = Math.ceil((replicas + 1) / 2);
+  const [read, write] = corner === 'cp' ? [majority, majority] : [1, corner === 'ca' ? replicas : 1];
+  return { corner, read: readQuorum || read, write: writeQuorum || write };
+}
+
+/** The new corner and quorums, or null if the step does not restart the verdicts. */
+function chosenBy({ choice, config }: Ledger, { state, action }: Step<CapState>): Ledger['choice'] | null {
+  const args = action?.args ?? {};
+  if (action?.action === 'choose') return choiceOf(String(args['corner'] ?? action.target), config);
+  if (action?.action === 'quorum')
+    return { ...choice, read: Number(args['read'] ?? choice.read), write: Number(args['write'] ?? choice.write) };
+  if (state.config === config) return null;
+  if (args['name'] === 'choose' && args['value'] !== choice.corner)
+    return choiceOf(String(args['value']), state.config);
+  return /Quorum$|^noWriteBack$/.test(String(args['name'])) ? choiceOf(choice.corner, state.config) : null;
+}
+
+function noteChoice(ledger: Ledger, step: Step<CapState>): void {
+  const choice = chosenBy(ledger, step);
+  ledger.config = step.state.config;
+  if (choice === null) return;
+  Object.assign(ledger, { choice, ended: [], isConsistent: null, violatedUs: Infinity });
+  ledger.endedBeforeCut &&= 0;
+  ledger.staleReads.restart();
+}
+
+function noteCut(ledger: Ledger, { type, data }: ModelEvent): void {
+  const link = String(data['link'] ?? 'sides');
+  const [from, to] = link.split('-');
+  const ways = to === undefined ? [link] : [`${from}>${to}`, `${to}>${from}`];
+  if (type === 'fault.cut' && link === 'sides') ledger.endedBeforeCut = ledger.ended.length;
+  if (type === 'fault.heal' && link === 'sides') ledger.cuts.clear();
+  for (const way of ways) ledger.cuts[type === 'fault.cut' ? 'add' : 'delete'](way);
+}
+
+export const begin = ({ replicas, config }: CapState): Ledger => ({
   asked: new Map(),
   runsSinceUs: new Map([...replicas.keys()].map((id) => [id, 0])),
   givenUp: new Set(),
   causes: new Set(),
   before: new Map(),
   wasCut: false,
+  config,
+  choice: choiceOf(config.choose, config),
+  ended: [],
+  endedBeforeCut: null,
+  cuts: new Set(),
+  hasRepeats: false,
+  isConsistent: null,
+  violatedUs: Infinity,
+  staleReads: new StaleReads(),
+  replicas: new ReplicaLog(),
 });
 
-export function note(ledger: Ledger, { state, nowUs, arrived, events, action }: Step<CapState>): void {
+export function note(ledger: Ledger, step: Step<CapState>): void {
+  const { state, nowUs, sent, arrived, events, action } = step;
+  noteChoice(ledger, step);
+  ledger.replicas.note(step, ledger.choice.corner === 'cp');
   for (const { id, up, frozen } of state.replicas.values()) {
     if (!up || frozen) ledger.runsSinceUs.set(id, Infinity);
     else if (ledger.runsSinceUs.get(id) === Infinity) ledger.runsSinceUs.set(id, nowUs);
@@ -75,36 +148,46 @@ export function note(ledger: Ledger, { state, nowUs, arrived, events, action }: 
   ledger.wasCut ||= state.network.groups !== null || state.network.cutLinks.size > 0;
   const end = (asked: Asked, how: Partial<Asked>): void => {
     Object.assign(asked, { endedUs: nowUs, counts: ledger.runsSinceUs.get(asked.node)! <= asked.sentUs, ...how });
+    ledger.ended.push(asked);
+    ledger.isConsistent = null;
   };
-  for (const { type, node = '', data } of events) {
-    const id = Number(data['request']);
-    if (type === 'cap.request')
-      ledger.asked.set(id, {
-        id,
-        node,
-        client: String(data['client']),
-        op: data['op'] as Asked['op'],
-        key: String(data['key']),
-        value: data['value'] === undefined ? null : String(data['value']),
-        sentUs: nowUs,
-        endedUs: null,
-        outcome: null,
-        writes: [],
-        counts: false,
-      });
-    const asked = ledger.asked.get(id);
-    if (type === 'cap.refused' && asked?.endedUs === null) {
-      const isCertain = data['reason'] === 'down' || data['reason'] === 'no-read-quorum';
-      end(asked, { outcome: isCertain ? 'never' : 'unknown' });
+  for (const message of sent as readonly Message[]) {
+    if (message.kind !== 'client-request') continue;
+    const { request: id, client, op, key, value } = message.call;
+    if (op === 'write') {
+      ledger.hasRepeats ||= [...ledger.asked.values()].some(
+        (other) => other.op === op && other.key === key && other.value === value,
+      );
+      ledger.staleReads.begin(id, key, value, nowUs);
     }
-    if (type === 'cap.resolved' && data['lost'] !== '') ledger.causes.add(data['by'] === 'lww' ? 'lww' : 'order');
-    if (type === 'fault.wipe') ledger.causes.add('wiped');
+    const open = { endedUs: null, outcome: null, reason: null, writes: [], counts: false };
+    ledger.asked.set(id, { id, node: message.to, client, op, key, value, sentUs: nowUs, ...open });
   }
   for (const message of arrived as readonly Message[]) {
-    if (message.kind !== 'client-reply' || !message.ok) continue;
-    const { call, versions }: ClientReply = message;
+    if (message.kind !== 'client-reply') continue;
+    const { call, ok, reason, versions } = message;
     const asked = ledger.asked.get(call.request);
-    if (asked?.endedUs === null) end(asked, { outcome: 'ok', writes: versions.flatMap(({ writes }) => writes) });
+    if (asked?.endedUs !== null) continue;
+    const writes = versions.flatMap((version) => version.writes);
+    if (!ok) end(asked, { outcome: reason === 'no-write-quorum' ? 'unknown' : 'never', reason });
+    else if (call.op === 'write') {
+      end(asked, { outcome: 'ok' });
+      ledger.staleReads.confirm(asked.id, nowUs);
+      ledger.replicas.writes.confirm(String(asked.id));
+      if (versions.length === 0) ledger.replicas.unwritten += 1;
+    } else {
+      end(asked, { outcome: 'ok', writes, value: versions.map(({ value }) => value).join(' | ') || null });
+      if (writes.length <= 1) ledger.staleReads.read(call.key, writes[0] ?? null, asked.sentUs, nowUs);
+    }
+  }
+  for (const event of events) {
+    const { type, data } = event;
+    const asked = ledger.asked.get(Number(data['request']));
+    if (type === 'cap.refused' && asked?.endedUs === null) end(asked, { outcome: 'unknown', reason: 'timed-out' });
+    if (type === 'cap.resolved' && data['lost'] !== '') ledger.causes.add(data['by'] === 'lww' ? 'lww' : 'order');
+    if (type === 'cap.verdict' && data['consistent'] === false) ledger.violatedUs = Math.min(ledger.violatedUs, nowUs);
+    if (type === 'fault.wipe') ledger.causes.add('wiped');
+    if (type === 'fault.cut' || type === 'fault.heal') noteCut(ledger, event);
   }
   if (action?.action === 'wipe') ledger.before.clear();
   noteGivenUp(ledger, state, arrived as readonly Message[]);

@@ -2,13 +2,12 @@
 
 import type { CapState } from '../../../src/models/cap-theorem/state.ts';
 
-import type { Operation } from '../../../src/models/kernel/operation.ts';
-import { judgeKeys } from '../../../src/models/kernel/history.ts';
 import type { Action, ModelEvent } from '../../../src/models/kernel/model.ts';
 import { isCut } from '../../../src/models/kernel/network-state.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import { begin, note } from './cap-theorem.ledger.ts';
 import type { Asked, Ledger } from './cap-theorem.ledger.ts';
+import { counted, indexes, isConsistent, readouts } from './cap-theorem.readouts.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
 
@@ -65,33 +64,7 @@ const allAnswer = (seen: Sight, ids: readonly string[], ops: readonly ('read' | 
 const allRefuse = (seen: Sight, ids: readonly string[], ops: readonly ('read' | 'write')[]): boolean =>
   ids.length > 0 && ids.every((id) => ops.every((op) => answers(seen, id, op) !== true));
 
-/** Requests that have ended since the verdicts were last reset. */
-const ended = ({ ledger, state }: Sight): readonly Asked[] =>
-  [...ledger.asked.values()].filter(({ endedUs }) => endedUs !== null && endedUs > (state.history.sinceUs ?? -1));
-
-/** Returns null if undecidable, such as when a value was written twice and a read's source is ambiguous. */
-function isConsistent(seen: Sight): boolean | null {
-  const sinceUs = seen.state.history.sinceUs ?? 0;
-  const all = [...seen.ledger.asked.values()];
-  // A request that ended in the same microsecond as the reset could be on either side of it.
-  if (sinceUs > 0 && all.some(({ endedUs }) => endedUs === sinceUs)) return null;
-  const operations: Operation[] = [];
-  const written = new Map<string, number>();
-  for (const { id, client, key, op, value, sentUs, endedUs, outcome } of all) {
-    if (op !== 'write') continue;
-    written.set(`${key}=${value}`, (written.get(`${key}=${value}`) ?? 0) + 1);
-    if (outcome === 'never') continue;
-    const answeredUs = outcome === 'ok' ? endedUs : null;
-    operations.push({ id, client, key, kind: 'write', value: `w${id}`, invokedUs: sentUs, answeredUs });
-  }
-  if ([...written.values()].some((count) => count > 1)) return null;
-  for (const { id, client, key, op, sentUs, endedUs, outcome, writes } of all) {
-    if (op !== 'read' || outcome !== 'ok' || endedUs === null || endedUs < sinceUs) continue;
-    const value = writes.length === 0 ? null : writes.map((write) => `w${write}`).join('+');
-    operations.push({ id, client, key, kind: 'read', value, invokedUs: sentUs, answeredUs: endedUs });
-  }
-  return [...judgeKeys(operations).values()].every(({ verdict }) => verdict !== 'violated');
-}
+const ended = ({ ledger }: Sight): readonly Asked[] => ledger.ended;
 
 const wasTold: Checked = (_, { ledger }, event) => {
   const asked = ledger.asked.get(Number(event?.data['request']));
@@ -210,10 +183,8 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.ap-parted-rest': (_, seen) => isConsistent(seen) !== true,
     'cap-theorem.ap-waits': both(corner('ap'), quorums),
     'cap-theorem.ap-waits-rest': everybodyAnswers,
-    'cap-theorem.ap-unanswered': ({ count, asked }, seen) => {
-      const counted = ended(seen).filter(({ counts }) => counts);
-      return counted.length === asked && counted.filter(({ outcome }) => outcome !== 'ok').length === count;
-    },
+    'cap-theorem.ap-unanswered': ({ count, asked }, seen) =>
+      counted(seen).length === asked && counted(seen).filter(({ outcome }) => outcome !== 'ok').length === count,
     'cap-theorem.ap-unanswered-rest': part,
     'cap-theorem.ca-silent': both(corner('ca'), cut),
     'cap-theorem.ca-silent-rest': both(corner('ca'), cut, (_, seen) => !suspects(seen)),
@@ -291,11 +262,14 @@ export const oracle: Oracle<CapState, Ledger> = {
   verdicts: {
     available: (seen) => ended(seen).some(({ outcome, counts }) => outcome !== 'ok' && counts),
   },
+  readouts,
+  ids: indexes,
   facts: {
     Consistent: ({ value }, seen) => {
       const consistent = isConsistent(seen);
       return consistent === null || value === (consistent ? 'yes' : 'no');
     },
+    Available: ({ value }, seen) => value === (counted(seen).every(({ outcome }) => outcome === 'ok') ? 'yes' : 'no'),
   },
   settings: { partition: ['n1|n2,n3', 'n1,n2|n3'] },
   actions: (state, random) => [

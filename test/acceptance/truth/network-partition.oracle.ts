@@ -5,8 +5,11 @@
 import type { PartitionNode, PartitionState } from '../../../src/models/network-partition/state.ts';
 import { localClockUs } from '../../../src/models/network-partition/state.ts';
 import { isCut } from '../../../src/models/kernel/network-state.ts';
+import { beginTotals, noteTotals, readouts } from './network-partition.readouts.ts';
+import type { Totals } from './network-partition.readouts.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
+import { is } from './tally.ts';
 
 interface Ledger {
   /** Writes that a primary confirmed, such as `n1:3`. */
@@ -18,9 +21,10 @@ interface Ledger {
   wasCut: boolean;
   /** The highest fencing token that storage has accepted. */
   token: number;
+  readonly totals: Totals;
 }
 
-type Sight = Seen<PartitionState, Ledger>;
+type Sight = Pick<Seen<PartitionState, Ledger>, 'state' | 'ledger'>;
 type Checked = Claim<PartitionState, Ledger>;
 
 const nodes = ({ state }: Sight): readonly PartitionNode[] => [...state.nodes.values()];
@@ -121,8 +125,16 @@ const believes: Checked = ({ name, token }, { state }) => {
 };
 
 export const oracle: Oracle<PartitionState, Ledger> = {
-  begin: () => ({ done: new Set(), gone: new Set(), before: new Map(), wasCut: false, token: 1 }),
-  note(ledger, { state, events }) {
+  begin: (state) => ({
+    done: new Set(),
+    gone: new Set(),
+    before: new Map(),
+    wasCut: false,
+    token: 1,
+    totals: beginTotals(state),
+  }),
+  note(ledger, step) {
+    const { state, events } = step;
     ledger.wasCut ||= state.network.cutLinks.size > 0;
     for (const { type, node: id = '', data } of events) {
       if (data['accepted'] !== true) continue;
@@ -137,6 +149,9 @@ export const oracle: Oracle<PartitionState, Ledger> = {
       if (dot !== undefined) ledger.done.add(dot);
     }
     noteGone(ledger, state);
+    const seen = { state, ledger };
+    const able = takers(seen);
+    noteTotals(ledger.totals, step, (client) => able.some((id) => !apart(seen, client, id)));
   },
   claims: {
     'network-partition.all-down': (_, seen) => nodes(seen).every(({ up }) => !up),
@@ -284,7 +299,9 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.note.majority': policy('quorum'),
     'network-partition.note.minority-stops': both(firstSideFollows, cutAs('full')),
     'network-partition.note.majority-goes-on': (_, seen) =>
-      takers(seen).length === 1 && ['n3', 'n4', 'n5'].includes(takers(seen)[0]!),
+      takers(seen).length === 1 &&
+      nodes(seen).length === 5 &&
+      nodes(seen).filter(({ id }) => !apart(seen, id, takers(seen)[0]!)).length <= 3,
     'network-partition.note.minority-learns': both(calm, policy('quorum')),
     'network-partition.note.race': both(policy('stonith'), (_, seen) => !isWhole(seen) && nodes(seen).length === 4),
     'network-partition.note.one-side': both(one, (_, seen) => running(seen).length < nodes(seen).length),
@@ -328,6 +345,12 @@ export const oracle: Oracle<PartitionState, Ledger> = {
   verdicts: {
     'one-primary': (seen) => takers(seen).length > 1,
   },
+  readouts: {
+    ...readouts,
+    highestToken: is(({ state, ledger }) => (state.config.policy === 'fencing-token' ? ledger.token : null)),
+  },
+  ids: { '<n>': ({ ledger }) => ledger.totals.sides.map((_, at) => at) },
+  facts: { 'Tokens rejected': ({ value }, { ledger }) => Number(value) === ledger.totals.tokensRefused },
   settings: { partition: ['1|3', '2|2', '2|3', 'n1,n3|n2,n4'], clockSkew: ['0', '0 0 -2s -2s', '0 500ms'] },
   actions: (state) => {
     const ids = [...state.nodes.keys()];

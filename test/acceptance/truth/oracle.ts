@@ -99,6 +99,8 @@ export interface Oracle<State, Ledger> {
   readonly ids?: {
     readonly [placeholder: string]: (seen: Seen<State, Ledger>, ...ids: string[]) => readonly (string | number)[];
   };
+  /** The readouts that must not exist at this moment, by the first part of their entries. */
+  readonly absent?: (seen: Seen<State, Ledger>) => readonly string[];
   /** Runs that `npm test` adds to the random ones, for readouts that those leave blank. */
   readonly scripts?: readonly Script[];
   /** The entries that `audit` checks, in place of `readouts`. */

@@ -1,8 +1,10 @@
 /** Checks the overview against machine state, key ownership and request outcomes. */
+import type { ModelEvent } from '../../../src/models/kernel/model.ts';
 import type { OverviewState } from '../../../src/models/overview/state.ts';
 import { numberOf, ownersOf, regionOf } from '../../../src/models/overview/topology.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
+import { is } from './tally.ts';
 
 interface Ledger {
   served: number;
@@ -10,6 +12,13 @@ interface Ledger {
   crashes: number;
   /** The nodes that crashed at each time, in µs. */
   readonly together: Map<number, number[]>;
+  /** When each machine that is down crashed, and the total length of the outages that have ended. */
+  readonly downSinceUs: Map<string, number>;
+  downtimeUs: number;
+  /** The machines that each machine suspects. */
+  readonly suspects: Map<string, Set<string>>;
+  suspicions: number;
+  wrongSuspicions: number;
 }
 
 type Sight = Seen<OverviewState, Ledger>;
@@ -35,15 +44,51 @@ const isUp =
   (_, { state }, event) =>
     state.up[numberOf(event?.node ?? '')] === up;
 
+const suspected = ({ ledger }: Sight): readonly string[] => [
+  ...new Set([...ledger.suspects.values()].flatMap((nodes) => [...nodes])),
+];
+
+function availability({ state, nowUs, ledger }: Sight): number | null {
+  const downtimeUs = [...ledger.downSinceUs.values()].reduce((sum, atUs) => sum + nowUs - atUs, ledger.downtimeUs);
+  return nowUs === 0 ? null : 1 - downtimeUs / (nowUs * state.config.nodes);
+}
+
+/** The probability that a machine is down. */
+const unavailability = ({ state: { config } }: Sight): number => 1 / (1 + config.mttfUs / config.mttrUs);
+
+function note(ledger: Ledger, { type, node = '', data, timeUs }: ModelEvent): void {
+  const { downSinceUs, suspects } = ledger;
+  const by = String(data['by']);
+  if (type === 'overview.request') ledger[data['ok'] === true ? 'served' : 'failed'] += 1;
+  else if (type === 'overview.crash') {
+    ledger.crashes += 1;
+    ledger.together.set(timeUs, [...(ledger.together.get(timeUs) ?? []), numberOf(node)]);
+    downSinceUs.set(node, timeUs);
+    suspects.delete(node);
+  } else if (type === 'overview.recover') {
+    ledger.downtimeUs += timeUs - downSinceUs.get(node)!;
+    downSinceUs.delete(node);
+  } else if (type === 'overview.suspect') {
+    ledger.suspicions += 1;
+    if (!downSinceUs.has(node)) ledger.wrongSuspicions += 1;
+    suspects.set(by, (suspects.get(by) ?? new Set<string>()).add(node));
+  } else if (type === 'overview.clear') suspects.get(by)!.delete(node);
+}
+
 export const oracle: Oracle<OverviewState, Ledger> = {
-  begin: () => ({ served: 0, failed: 0, crashes: 0, together: new Map() }),
-  note(ledger, { events, nowUs }) {
-    for (const { type, data, node } of events) {
-      if (type === 'overview.request') ledger[data['ok'] === true ? 'served' : 'failed'] += 1;
-      if (type !== 'overview.crash') continue;
-      ledger.crashes += 1;
-      ledger.together.set(nowUs, [...(ledger.together.get(nowUs) ?? []), numberOf(node ?? '')]);
-    }
+  begin: () => ({
+    served: 0,
+    failed: 0,
+    crashes: 0,
+    together: new Map(),
+    downSinceUs: new Map(),
+    downtimeUs: 0,
+    suspects: new Map(),
+    suspicions: 0,
+    wrongSuspicions: 0,
+  }),
+  note(ledger, { events }) {
+    for (const event of events) note(ledger, event);
   },
   claims: {
     'overview.percent': part,
@@ -95,6 +140,23 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'overview.say.clear': (_, { state }, event) => state.up[numberOf(String(event?.data['by']))] === 1,
     'overview.say.served': part,
     'overview.say.failed': part,
+  },
+  readouts: {
+    nodesUp: is(({ state, ledger }) => state.config.nodes - ledger.downSinceUs.size),
+    measuredAvailability: is(availability),
+    predictedAvailability: is((seen) => 1 - unavailability(seen)),
+    allUp: is((seen) => (1 - unavailability(seen)) ** seen.state.config.nodes),
+    someOwnerUp: is((seen) => {
+      const { nodes, regions, replicas } = seen.state.config;
+      return 1 - unavailability(seen) ** new Set(ownersOf(0, nodes, regions, replicas)).size;
+    }),
+    requestsServed: is(({ ledger }) => ledger.served),
+    requestsFailed: is(({ ledger }) => ledger.failed),
+    crashes: is(({ ledger }) => ledger.crashes),
+    suspected: is((seen) => suspected(seen).length),
+    wronglySuspected: is((seen) => suspected(seen).filter((node) => !seen.ledger.downSinceUs.has(node)).length),
+    suspicions: is(({ ledger }) => ledger.suspicions),
+    wrongSuspicions: is(({ ledger }) => ledger.wrongSuspicions),
   },
   facts: {
     'Machines up': ({ value }, seen) => Number(value) === seen.state.config.nodes - down(seen).length,

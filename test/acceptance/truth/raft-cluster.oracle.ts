@@ -4,6 +4,8 @@ import type { ClusterState, Member } from '../../../src/models/raft-cluster/clus
 import type { LogEntry } from '../../../src/models/raft-cluster/log.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
+import { beginTotals, noteTotals, readouts } from './raft-cluster.readouts.ts';
+import type { Totals } from './raft-cluster.readouts.ts';
 
 interface Ledger {
   /** Commands that have ever been in a server's log. */
@@ -22,6 +24,7 @@ interface Ledger {
   /** A disk was wiped or logs were rearranged, so committed entries may be gone. */
   disturbed: boolean;
   lastCrashed: string;
+  readonly totals: Totals;
 }
 
 type Sight = Seen<ClusterState, Ledger>;
@@ -99,15 +102,18 @@ const known = (seen: Sight, value: unknown): boolean | null =>
   seen.ledger.repeated.has(String(value)) ? null : seen.ledger.stored.has(String(value));
 
 export const oracle: Oracle<ClusterState, Ledger> = {
-  begin: () => ({
+  begin: (state) => ({
     stored: new Set(),
     repeated: new Set(),
     leaders: new Map(),
     confirmed: [],
     disturbed: false,
     lastCrashed: '',
+    totals: beginTotals(state),
   }),
-  note(ledger, { state, nowUs, events, action }) {
+  note(ledger, step) {
+    const { state, nowUs, events, action } = step;
+    noteTotals(ledger.totals, step);
     if (action?.action === 'write') ledger.repeated.add(String(action.args?.['command']));
     if (action?.action === 'wipe' || action?.action === 'arrange') ledger.disturbed = true;
     for (const { type, node = '', data } of events) {
@@ -331,6 +337,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
   verdicts: {
     'one-leader': (seen) => all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length > 1,
   },
+  readouts,
   settings: { electionTimeout: ['150ms 300ms', '50ms 60ms', '500ms 900ms'] },
   actions: ({ members }) => [
     { action: 'crash', target: 'leader' },

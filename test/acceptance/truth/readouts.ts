@@ -6,16 +6,6 @@ import type { Oracle, ReadoutCheck, Seen } from './oracle.ts';
 type AnyOracle = Oracle<unknown, unknown>;
 type AnyCheck = ReadoutCheck<unknown, unknown>;
 
-/** Diagrams whose oracles do not cover every readout yet. */
-export const unfinished: readonly string[] = [
-  'cap-theorem',
-  'network-partition',
-  'overview',
-  'raft-cluster',
-  'replication',
-  'two-phase-commit',
-];
-
 /** An oracle's entries, nested like the readouts: `groups.<n>.lag` is three levels deep. */
 interface Branch {
   /** The entry up to here, such as `groups.<n>`. */
@@ -81,7 +71,7 @@ export class Sensitivity {
 }
 
 /** Returns a function that finds the first readout that is false, missing, or unknown to the oracle. */
-export function readoutChecker(slug: string, oracle: AnyOracle, sensitivity?: Sensitivity) {
+export function readoutChecker(oracle: AnyOracle, sensitivity?: Sensitivity) {
   const root = treeOf(oracle);
 
   function checkValue(entry: string, check: AnyCheck, value: Plain, seen: Seen<unknown, unknown>, ids: string[]) {
@@ -101,7 +91,12 @@ export function readoutChecker(slug: string, oracle: AnyOracle, sensitivity?: Se
     if (check !== undefined) return typeof check === 'function' ? checkValue(entry, check, value, seen, ids) : null;
     const shown = value as { readonly [key: string]: Plain } | null;
     const keys = Object.keys(shown ?? {});
+    const absent = entry === '' ? oracle.absent?.(seen) : undefined;
     for (const [part, member] of members) {
+      if (absent?.includes(part)) {
+        if (keys.includes(part)) return { entry: part, said: JSON.stringify(shown![part]), why: 'it does not apply' };
+        continue;
+      }
       if (!part.startsWith('<')) {
         const found = visit(member, shown === null ? null : shown[part], seen, ids);
         if (found) return found;
@@ -119,7 +114,7 @@ export function readoutChecker(slug: string, oracle: AnyOracle, sensitivity?: Se
       return null;
     }
     const unknown = keys.find((key) => !members.has(key));
-    if (unknown === undefined || unfinished.includes(slug)) return null;
+    if (unknown === undefined) return null;
     return {
       entry: entry === '' ? unknown : `${entry}.${unknown}`,
       said: JSON.stringify(shown![unknown]),

@@ -4,10 +4,13 @@ import type { LogRecord } from '../../../src/models/replication/log.ts';
 import type { ReplicationState, Server } from '../../../src/models/replication/state.ts';
 import type { PeerState } from '../../../src/models/replication/peers/state.ts';
 import { isPeers } from '../../../src/models/replication/peers/state.ts';
-import type { ReadoutCheck, Claim, Oracle, Seen } from './oracle.ts';
+import type { Claim, Oracle, ReadoutCheck, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
 import { peersOracle } from './replication.peers.ts';
 import type { PeersLedger } from './replication.peers.ts';
+import { beginTotals, has, noteTotals, readouts, replicas } from './replication.readouts.ts';
+import type { Totals } from './replication.readouts.ts';
+import { is, isWithin } from './tally.ts';
 
 interface Ledger {
   /** Records that the current primary confirmed, by write number. */
@@ -21,6 +24,7 @@ interface Ledger {
   spared: ReadonlyMap<string, number>;
   heir: string | null;
   rewound: boolean;
+  readonly totals: Totals;
 }
 
 type Sight = Seen<ReplicationState, Ledger>;
@@ -31,12 +35,6 @@ const runs = ({ up, frozen }: Server): boolean => up && !frozen;
 const chief = ({ state }: Sight): Server => state.servers.get(state.primary)!;
 const leads = (seen: Sight): boolean => runs(chief(seen)) && chief(seen).role === 'primary';
 
-/** Whether a server holds the record, in its log or in a base backup taken after it. */
-function has({ log, history }: Server, { lsn, timeline, write }: LogRecord): boolean {
-  if (lsn > log.base) return log.records[lsn - log.base - 1]?.write === write;
-  const fork = [...history].reverse().find(({ after }) => after < lsn);
-  return fork?.timeline === timeline;
-}
 const lacks = ({ ledger }: Sight, server: Server): number =>
   [...ledger.done.values()].filter((record) => !has(server, record)).length;
 const couldLead = (seen: Sight): readonly Server[] =>
@@ -78,7 +76,7 @@ const allSafe: Checked = (_, seen) =>
   seen.ledger.confirmed.every((record) => couldLead(seen).some((server) => has(server, record)));
 
 /** A write that a deposed primary confirmed need not be counted while a log still has it. */
-function isLossCount(count: unknown, seen: Sight): true | string {
+function isLossCount(count: unknown, seen: Sight): boolean {
   const { dropped, done } = seen.ledger;
   const { inFlight, waiting } = seen.state.network;
   const isGone = (record: Parameters<typeof has>[1]): boolean => !servers(seen).some((server) => has(server, record));
@@ -88,12 +86,11 @@ function isLossCount(count: unknown, seen: Sight): true | string {
     [...inFlight.values(), ...[...waiting.values()].flat()].some(({ message }) => /ship|backup/.test(message.kind)) ||
     servers(seen).some(({ early }) => early.size > 0);
   const least = [...dropped].filter(isGone).length + (mayArrive ? 0 : orphans);
-  const most = dropped.size + orphans;
-  return (least <= Number(count) && Number(count) <= most) || `the log has ${least} to ${most} lost writes`;
+  return isWithin(count, least, dropped.size + orphans);
 }
 
 const logOracle: Oracle<ReplicationState, Ledger> = {
-  begin: () => ({
+  begin: (state) => ({
     done: new Map(),
     confirmed: [],
     dropped: new Set(),
@@ -101,8 +98,11 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     spared: new Map(),
     heir: null,
     rewound: false,
+    totals: beginTotals(state),
   }),
-  note(ledger, { state, events }) {
+  note(ledger, step) {
+    const { state, events } = step;
+    noteTotals(ledger, step);
     for (const { type, node = '', data } of events) {
       const server = state.servers.get(node);
       if (server === undefined) continue;
@@ -199,7 +199,7 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
       servers(seen).every((server) => !runs(server) || server.applied >= endOf(chief(seen)) || server === chief(seen)),
     'replication.alone': (_, seen) => servers(seen).length === 1,
     'replication.alone-rest': (_, seen) => servers(seen).length === 1,
-    'replication.subtitle': ({ replicas }, seen) => servers(seen).length - 1 === replicas,
+    'replication.subtitle': ({ replicas: count }, seen) => servers(seen).length - 1 === count,
     'replication.subtitle-one': (_, seen) => servers(seen).length === 2,
     'replication.subtitle-none': (_, seen) => servers(seen).length === 1,
     'replication.mode-long.async': part,
@@ -272,7 +272,13 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
   verdicts: {
     'one-primary': (seen) => servers(seen).filter(({ up, role }) => up && role === 'primary').length > 1,
   },
-  readouts: { lostInAll: isLossCount, writesConfirmed: (count, { ledger }) => count === ledger.confirmed.length },
+  readouts: {
+    ...readouts,
+    atRisk: is(risk),
+    writesConfirmed: is(({ ledger }) => ledger.confirmed.length),
+    lostAfterFailover: is(({ ledger }) => (ledger.heir === null ? null : ledger.lost)),
+    lostInAll: isLossCount,
+  },
   settings: {
     standbys: ['all', 'any 1', 'any 2', 'first 1'],
     latency: ['40ms 60ms 400ms', '5ms', '200ms'],
@@ -305,17 +311,32 @@ const begin = (state: Any, nowUs: number): Ledgers =>
     ? { kind: kindOf(state), log: null, peers: peersOracle.begin(state, nowUs) }
     : { kind: kindOf(state), log: logOracle.begin(state, nowUs), peers: null };
 
+type Either = Seen<Any, Ledgers>;
+
+/** Narrows a moment for the oracle of its mode. */
+const asLog = (seen: Either): Sight => ({ ...seen, state: seen.state as ReplicationState, ledger: seen.ledger.log! });
+const asPeers = (seen: Either): Seen<PeerState, PeersLedger> => ({
+  ...seen,
+  state: seen.state as PeerState,
+  ledger: seen.ledger.peers!,
+});
+
+const logChecks = logOracle.readouts as { readonly [entry: string]: ReadoutCheck<ReplicationState, Ledger> };
+const peerChecks = peersOracle.readouts as { readonly [entry: string]: ReadoutCheck<PeerState, PeersLedger> };
+const onlyIn = (checks: object, others: object): readonly string[] =>
+  Object.keys(checks).flatMap((entry) => (entry in others ? [] : entry.split('.', 1)));
+const [logOnly, peersOnly] = [onlyIn(logChecks, peerChecks), onlyIn(peerChecks, logChecks)];
+
 function claimsOf(): Oracle<Any, Ledgers>['claims'] {
   const known = new Set([...Object.keys(logOracle.claims), ...Object.keys(peersOracle.claims)]);
   return Object.fromEntries(
     [...known].map((key) => {
       const [log, peers] = [logOracle.claims[key], peersOracle.claims[key]];
       if (log === part || peers === part) return [key, part];
-      const claim: Claim<Any, Ledgers> = (values, seen, event) => {
-        if (isPeers(seen.state))
-          return peers?.(values, { ...seen, state: seen.state, ledger: seen.ledger.peers! }, event) ?? 'said of peers';
-        return log?.(values, { ...seen, state: seen.state, ledger: seen.ledger.log! }, event) ?? 'said of a log';
-      };
+      const claim: Claim<Any, Ledgers> = (values, seen, event) =>
+        isPeers(seen.state)
+          ? (peers?.(values, asPeers(seen), event) ?? 'said of peers')
+          : (log?.(values, asLog(seen), event) ?? 'said of a log');
       return [key, claim];
     }),
   );
@@ -331,23 +352,29 @@ export const oracle: Oracle<Any, Ledgers> = {
   },
   claims: claimsOf(),
   verdicts: {
-    'one-primary': (seen) =>
-      !isPeers(seen.state) &&
-      logOracle.verdicts!['one-primary']!({ ...seen, state: seen.state, ledger: seen.ledger.log! }),
+    'one-primary': (seen) => !isPeers(seen.state) && logOracle.verdicts!['one-primary']!(asLog(seen)),
   },
   readouts: Object.fromEntries(
-    Object.entries(logOracle.readouts!).map(([name, check]) => [
-      name,
-      (value, { state, ledger, ...rest }) =>
-        isPeers(state)
-          ? (peersOracle.readouts![name] as ReadoutCheck<typeof state, unknown>)(value, {
-              ...rest,
-              state,
-              ledger: ledger.peers!,
-            })
-          : (check as ReadoutCheck<typeof state, unknown>)(value, { ...rest, state, ledger: ledger.log! }),
+    Object.keys({ ...logChecks, ...peerChecks }).map((entry) => [
+      entry,
+      (value, seen, ...ids) =>
+        isPeers(seen.state)
+          ? peerChecks[entry]!(value, asPeers(seen), ...ids)
+          : logChecks[entry]!(value, asLog(seen), ...ids),
     ]),
   ),
+  absent: ({ state }) => (isPeers(state) ? logOnly : peersOnly),
+  ids: { '<replica>': (seen) => replicas(asLog(seen)), '<server>': (seen) => [...asPeers(seen).state.peers.keys()] },
+  scripts: [
+    {
+      settings: { mode: 'leaderless', writeRate: '0' },
+      actions: [
+        { timeMs: 100, action: 'cut', target: 'r1' },
+        { timeMs: 200, action: 'read', target: 'r1' },
+      ],
+      untilMs: 1500,
+    },
+  ],
   settings: logOracle.settings!,
   actions: (state, random) =>
     isPeers(state) ? peersOracle.actions!(state, random) : logOracle.actions!(state, random),

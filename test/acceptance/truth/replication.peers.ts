@@ -5,7 +5,10 @@ import { isCut } from '../../../src/models/kernel/network-state.ts';
 import type { Peer, PeerMessage, PeerState } from '../../../src/models/replication/peers/state.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
+import { beginTotals, noteTotals, readouts } from './replication.peers.readouts.ts';
+import type { Totals } from './replication.peers.readouts.ts';
 import { WriteLog } from './replication.writes.ts';
+import { is, isWithin } from './tally.ts';
 
 export interface PeersLedger {
   readonly log: WriteLog;
@@ -16,6 +19,7 @@ export interface PeersLedger {
   /** The writes that have reached each server, such as `x=3`. */
   readonly had: Map<string, Set<string>>;
   wiped: boolean;
+  readonly totals: Totals;
 }
 
 type Sight = Seen<PeerState, PeersLedger>;
@@ -57,10 +61,10 @@ const isUp =
 const concurrent: Checked = ({ value, kept }, { ledger }) => ledger.log.areConcurrent(Number(value), Number(kept));
 
 /** Exact without wipes. A write that a wipe erased may be counted even if it was also overwritten. */
-function isLossCount(count: unknown, { state, ledger: { log, erased } }: Sight): true | string {
+function isLossCount(count: unknown, { state, ledger: { log, erased } }: Sight): boolean {
   const least = new Set([...log.discarded, ...log.vanished(state)]).size;
   const most = new Set([...log.discarded, ...erased]).size;
-  return (least <= Number(count) && Number(count) <= most) || `the log has ${least} to ${most} lost writes`;
+  return isWithin(count, least, most);
 }
 
 /** Whether every confirmed write that this disk is missing, but another has, lost a conflict or would lose it here. */
@@ -85,10 +89,12 @@ export const peersOracle: Oracle<PeerState, PeersLedger> = {
     confirmed: new Set(),
     had: new Map([...state.peers.keys()].map((id) => [id, new Set()])),
     wiped: false,
+    totals: beginTotals(state),
   }),
   note(ledger, step) {
     const { state, events, arrived } = step;
     ledger.log.note(step);
+    noteTotals(ledger, step);
     for (const message of arrived as readonly PeerMessage[])
       if (message.kind === 'store' || message.kind === 'copy')
         for (const { value } of message.versions) ledger.had.get(message.to)?.add(`${message.key}=${value}`);
@@ -176,7 +182,7 @@ export const peersOracle: Oracle<PeerState, PeersLedger> = {
     'replication.note.hint': (_, seen) => !runs(of(seen, 'r3')),
     'replication.note.handed-over': isUp('r3', true),
   },
-  readouts: { lostInAll: isLossCount, writesConfirmed: (count, { ledger }) => count === ledger.confirmed.size },
+  readouts: { ...readouts, lostInAll: isLossCount, writesConfirmed: is(({ ledger }) => ledger.confirmed.size) },
   actions: ({ peers }) => [
     ...[...peers.keys()].flatMap((target) => [
       { action: 'write', target },

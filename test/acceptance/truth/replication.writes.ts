@@ -2,13 +2,16 @@
  * A raw log of writes for multi-leader and leaderless replication. Causality is kept as explicit sets of writes, so that a
  * mistake in the model's version vectors cannot hide here. Each write has a unique value, which identifies it.
  */
-import type { PeerState } from '../../../src/models/replication/peers/state.ts';
+import type { PeerMessage, PeerState } from '../../../src/models/replication/peers/state.ts';
+import { keys } from '../../../src/models/replication/peers/state.ts';
 import type { Step } from './oracle.ts';
 
 interface Write {
   readonly key: string;
   /** The writes that its server held, or its client had seen, when it was made. */
   readonly overwrites: ReadonlySet<number>;
+  /** The timestamp that last write wins compares. */
+  readonly stampUs: number;
   confirmed: boolean;
   discarded: boolean;
 }
@@ -17,8 +20,10 @@ export class WriteLog {
   readonly #writes = new Map<number, Write>();
   /** Values by server, after the previous step. */
   #held = new Map<string, readonly number[]>();
+  #wasLww = false;
 
-  note({ state, events }: Step<PeerState>): void {
+  note({ state, sent, events }: Step<PeerState>): void {
+    this.#wasLww ||= state.config.resolve === 'lww';
     for (const { type, node = '', data } of events) {
       const value = Number(data['value']);
       if (type === 'replication.agreed') this.#writes.get(value)!.confirmed = true;
@@ -27,7 +32,9 @@ export class WriteLog {
       const key = String(data['key']);
       const known = [...(this.#held.get(node) ?? []), ...(state.config.mode === 'leaderless' ? this.confirmed : [])];
       const overwrites = this.#withAncestors(known.filter((each) => this.#writes.get(each)!.key === key));
-      this.#writes.set(value, { key, overwrites, confirmed: false, discarded: false });
+      const carried = (sent as readonly PeerMessage[]).flatMap((each) => ('versions' in each ? each.versions : []));
+      const { stampUs } = [...carried, ...state.peers.get(node)!.store.get(key)!].find((each) => each.value === value)!;
+      this.#writes.set(value, { key, overwrites, stampUs, confirmed: false, discarded: false });
     }
     this.#held = new Map(
       [...state.peers].map(([id, { store }]) => [id, [...store.values()].flat().map(({ value }) => value)]),
@@ -71,6 +78,44 @@ export class WriteLog {
   lacks(id: string, key: string): boolean {
     const stored = this.#withAncestors(this.#held.get(id) ?? []);
     return this.confirmed.some((value) => this.#writes.get(value)!.key === key && !stored.has(value));
+  }
+
+  /**
+   * The writes of a key that a copy neither includes, overwrites nor beats. That is uncertain for equal timestamps, and
+   * for an older write once `resolve` has changed to `siblings`.
+   */
+  missedBy(copy: readonly number[], key: string, values: readonly number[], resolve: string) {
+    const held = copy.map((value) => this.#writes.get(value)!).filter((write) => write.key === key);
+    const stampUs = Math.max(...held.map((write) => write.stampUs));
+    const possibly = values.filter((value) => {
+      const write = this.#writes.get(value)!;
+      if (write.key !== key || (resolve === 'lww' && write.stampUs < stampUs)) return false;
+      return !copy.includes(value) && !held.some(({ overwrites }) => overwrites.has(value));
+    });
+    return {
+      possibly,
+      surely: possibly.filter((value) => this.#writes.get(value)!.stampUs > stampUs || !this.#wasLww),
+    };
+  }
+
+  /** Bounds the number of keys for which a server is missing a confirmed write that it can still get. */
+  keysBehind(id: string, resolve: string): { readonly surely: number; readonly possibly: number } {
+    const { confirmed } = this;
+    const onDisks = [...this.#held.values()].flat();
+    const missed = keys.map((key) => this.missedBy(this.#held.get(id) ?? [], key, confirmed, resolve));
+    return {
+      surely: missed.filter(({ surely }) => surely.some((value) => onDisks.includes(value))).length,
+      possibly: missed.filter(({ possibly }) => possibly.length > 0).length,
+    };
+  }
+
+  /** The number of keys for which some server holds two concurrent writes. */
+  get keysWithSiblings(): number {
+    const keyOf = (value: number): string => this.#writes.get(value)!.key;
+    const siblings = [...this.#held.values()].flatMap((held) =>
+      held.filter((one) => held.some((other) => keyOf(one) === keyOf(other) && this.areConcurrent(one, other))),
+    );
+    return new Set(siblings.map(keyOf)).size;
   }
 
   areConcurrent(a: number, b: number): boolean {

@@ -1,4 +1,7 @@
 /** Small helpers for the ledgers of oracles. */
+import type { Plain } from '../../../src/models/kernel/model.ts';
+import type { ReadoutCheck, Seen } from './oracle.ts';
+import { isClose } from './oracle.ts';
 
 export function sum<Item>(items: Iterable<Item>, of: (item: Item) => number): number {
   let total = 0;
@@ -15,6 +18,23 @@ export const isWithin = (value: unknown, low: number, high: number): boolean =>
 /** Whether a list has exactly these items, in any order. */
 export const hasItems = (value: unknown, items: Iterable<string>): boolean =>
   Array.isArray(value) && [...value].sort().join() === [...items].sort().join();
+
+/** Checks that a readout has the computed value. */
+export const is =
+  <State, Ledger>(compute: (seen: Seen<State, Ledger>, ...ids: string[]) => Plain): ReadoutCheck<State, Ledger> =>
+  (value, seen, ...ids) => {
+    const expected = compute(seen, ...ids);
+    const isSame =
+      typeof expected === 'number' ? isClose(value, expected) : JSON.stringify(value) === JSON.stringify(expected);
+    return isSame || `the ledger has ${JSON.stringify(expected)}`;
+  };
+
+/** The lowest of the last `count` latencies that `percent` of them do not exceed, in ms. */
+export function percentileMs(latenciesUs: readonly number[], percent: number, count: number): number | null {
+  const sorted = Float64Array.from(latenciesUs.slice(-count)).sort();
+  const found = sorted.find((_, at) => 100 * (at + 1) >= percent * sorted.length);
+  return found === undefined ? null : found / 1000;
+}
 
 /** Counts by name, starting at zero. */
 export class Tally<Name = string> extends Map<Name, number> {

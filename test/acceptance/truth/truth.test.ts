@@ -6,7 +6,7 @@ import { assert } from '../../assert.ts';
 import { slugs } from '../../golden.ts';
 import { playScript, verifyRun } from './verify.ts';
 import { loadOracle } from './oracles.ts';
-import { Sensitivity, unfinished } from './readouts.ts';
+import { Sensitivity } from './readouts.ts';
 
 describe('every statement', () => {
   for (const slug of slugs) {
@@ -22,7 +22,7 @@ describe('every statement', () => {
 });
 
 describe('every readout', () => {
-  for (const slug of slugs.filter((each) => !unfinished.includes(each))) {
+  for (const slug of slugs) {
     it(`of ${slug} has a check or an exemption, and every check has a readout`, async () => {
       const { concept, oracle } = await loadOracle(slug);
       const entries = Object.keys(await concept.measures!());

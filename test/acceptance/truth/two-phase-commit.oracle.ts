@@ -3,6 +3,8 @@ import type { ModelEvent } from '../../../src/models/kernel/model.ts';
 import type { Message, Participant, TwoPhaseCommitState } from '../../../src/models/two-phase-commit/state.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
+import { beginTotals, inDoubt, noteTotals, readouts } from './two-phase-commit.readouts.ts';
+import type { Totals } from './two-phase-commit.readouts.ts';
 
 /** The history of one transaction. */
 interface Transaction {
@@ -26,6 +28,7 @@ interface Ledger {
   doubts: number;
   /** Each participant's log after the previous step. */
   readonly logs: Map<string, Participant['log']>;
+  readonly totals: Totals;
 }
 
 type Sight = Seen<TwoPhaseCommitState, Ledger>;
@@ -117,8 +120,10 @@ function note({ transactions }: Ledger, { type, node = '', data, timeUs }: Model
 }
 
 export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
-  begin: () => ({ transactions: new Map(), doubts: 0, logs: new Map() }),
-  note(ledger, { state, nowUs, events, arrived }) {
+  begin: (state) => ({ transactions: new Map(), doubts: 0, logs: new Map(), totals: beginTotals(state) }),
+  note(ledger, step) {
+    const { state, nowUs, events, arrived } = step;
+    noteTotals(ledger.totals, step);
     for (const message of arrived as readonly Message[]) {
       if (message.kind !== 'vote' || state.coordinators.get(message.to)?.frozen !== false) continue;
       const transaction = ledger.transactions.get(message.transaction);
@@ -220,6 +225,8 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     'no-blocking': ({ ledger }) => ledger.doubts > 0,
   },
   readouts: {
+    ...readouts,
+    unblocked: (value, { ledger }) => value === (ledger.doubts === 0),
     atomic: (value, seen) => value === !differ(seen),
     committed: (value, seen) => value === ended(seen, 'commit'),
     aborted: (value, seen) => value === ended(seen, 'abort'),
@@ -227,7 +234,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
   facts: {
     Committed: ({ value, note: aborted }, seen) =>
       Number(value.replace(',', '')) === ended(seen, 'commit') && aborted === `${ended(seen, 'abort')} aborted`,
-    'In doubt': ({ value }, seen) => Number(value) <= waits(seen).length,
+    'In doubt': ({ value }, seen) => Number(value) === inDoubt(seen) && Number(value) <= waits(seen).length,
   },
   actions: (_, random) => [
     { action: 'resolve', args: { decision: random.chance(0.5) ? 'commit' : 'abort' } },

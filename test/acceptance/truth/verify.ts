@@ -93,7 +93,7 @@ class Verifier {
     this.#concept = concept;
     this.#oracle = oracle;
     this.#seed = seed;
-    this.#untrueReadout = readoutChecker(concept.slug, oracle, sensitivity);
+    this.#untrueReadout = readoutChecker(oracle, sensitivity);
     this.#random = Stream.named(seed, 'reader');
     this.#specs = specsOf(concept);
     const settings = new Settings(this.#specs);

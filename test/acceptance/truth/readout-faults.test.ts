@@ -1,0 +1,91 @@
+/** Readouts in situations that random runs rarely reach. The oracles check every moment of these runs too. */
+import type { CapState } from '../../../src/models/cap-theorem/state.ts';
+import { assert } from '../../assert.ts';
+import { at, play, setAt } from './scripts.ts';
+
+describe('a Raft cluster', () => {
+  it('does not count a split vote that one candidate wins after all', async () => {
+    const { readouts } = await play('raft-cluster', {
+      settings: {},
+      actions: [at(1, 'cut', 'n1'), at(2, 'timeout', 'n1'), at(2, 'timeout', 'n2'), at(5, 'timeout', 'n1')],
+      untilMs: 100,
+    });
+    assert.deepEqual([readouts['leader'], readouts['term'], readouts['splitVotes']], ['n2', 1, 0]);
+  });
+
+  it('remembers that it had a leader after dozens of failed elections', async () => {
+    const crashes = ['n1', 'n2', 'n3'].map((node) => at(1000, 'crash', node));
+    const { sentence, readouts } = await play('raft-cluster', {
+      settings: { nodes: '3', clientRate: '0' },
+      actions: [...crashes, at(1000, 'recover', 'n1'), at(11_000, 'crash', 'n1'), at(11_001, 'recover')],
+      untilMs: 11_001,
+      everyMs: 1000,
+    });
+    assert.ok(Number(readouts['elections']) > 33);
+    assert.ok(!sentence.includes('yet'), sentence);
+  });
+});
+
+describe('two-phase commit', () => {
+  it('remembers a long lock that a crash released', async () => {
+    const { readouts } = await play('two-phase-commit', {
+      settings: { transactionRate: '0', latency: '20', jitter: '0' },
+      actions: [at(100, 'begin'), at(122, 'freeze', 'p1'), at(3120, 'crash', 'p1')],
+      untilMs: 3120,
+    });
+    assert.equal(readouts['longestLock'], 3000);
+  });
+});
+
+describe('a replicated register', () => {
+  const quiet = { readRate: '0', writeRate: '0', partitionAt: 'never', healAt: 'never', jitter: '0' };
+
+  it('does not lose the winner of a conflict when its node overwrites it', async () => {
+    const write = (timeMs: number, node: string) => at(timeMs, 'write', node);
+    const { readouts } = await play('cap-theorem', {
+      settings: { ...quiet, choose: 'ap' },
+      actions: [at(1, 'cut', 'n2>n1'), write(100, 'n2'), write(110, 'n1'), write(500, 'n1'), write(900, 'n1')],
+      untilMs: 1200,
+    });
+    assert.deepEqual([readouts['conflicts'], readouts['lostWrites']], [1, 1]);
+  });
+
+  for (const [from, to] of [
+    ['cp', 'ca'],
+    ['ca', 'ap'],
+  ] as const)
+    it(`stores a write that began under ${from} before ${to} confirms it`, async () => {
+      const { state, readouts } = await play<CapState>('cap-theorem', {
+        settings: { ...quiet, choose: from, timeout: '2s' },
+        actions: [at(1, 'cut', 'n3'), at(100, 'write', 'n3', { value: 'a' }), at(150, 'choose', to)],
+        untilMs: 1000,
+      });
+      assert.deepEqual([readouts['answered'], state.replicas.get('n3')!.copies.get('x')?.[0]?.value], [1, 'a']);
+    });
+});
+
+describe('a partitioned network', () => {
+  const settings = { writeRate: '0', partitionAt: 'never', healAt: 'never' };
+
+  it('stops serving a side as soon as `kind` closes the bridge', async () => {
+    const { readouts } = await play('network-partition', {
+      settings: { ...settings, partition: 'n1,n2|n3,n4', kind: 'partial', policy: 'quorum' },
+      actions: [at(100, 'cut'), setAt(110, 'kind', 'full')],
+      untilMs: 110,
+    });
+    assert.deepEqual(
+      (readouts['sides'] as readonly { readonly served: boolean }[]).map(({ served }) => served),
+      [false, false],
+    );
+  });
+
+  for (const crdt of ['lww-register', 'g-counter', 'pn-counter', 'or-set'])
+    it(`counts a write to a ${crdt} as lost when its only copy is wiped`, async () => {
+      const { readouts } = await play('network-partition', {
+        settings: { ...settings, resolve: 'crdt', crdt },
+        actions: [at(1, 'cut', undefined, { groups: 'n1|n2,n3,n4' }), at(100, 'write', 'n1'), at(900, 'wipe', 'n1')],
+        untilMs: 900,
+      });
+      assert.equal(readouts['lostUpdates'], 1);
+    });
+});
