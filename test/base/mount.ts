@@ -4,7 +4,7 @@ import { until } from '../until.ts';
 import type { NodePlace } from '../../src/elements/base/view-model.ts';
 import { Shell } from '../../src/elements/base/ui/shell.ts';
 import { shellStyles } from '../../src/elements/base/ui/styles.ts';
-import type { PlacedText } from '../../src/elements/base/ui/text-layer.ts';
+import type { PlacedText } from '../../src/elements/base/stage/stage-shell.ts';
 import type { FakeViewModel } from './fake-view-model.ts';
 
 export interface MountedDiagram {

@@ -94,7 +94,9 @@ export abstract class DiagramSettings<Config extends object, State>
   abstract writeSetting(name: string, value: unknown): void;
 
   /** @internal */
-  abstract readonly engine: { readonly stage: { readonly size: { measureHost(): void }; print(isOn: boolean): void } };
+  abstract readonly engine: {
+    readonly stage: { readonly size: { measureHost(): void }; readonly printing: { start(): void } };
+  };
 
   /** A page can have dozens of scenes, so they wait even without the loader. */
   protected override get canWait(): boolean {
@@ -106,7 +108,7 @@ export abstract class DiagramSettings<Config extends object, State>
     // During capture, so that the listener that starting adds still receives the command.
     this.addEventListener('command', () => this.wake(), { capture: true, signal });
     // Scenes print their stills.
-    if (!isScene(this)) addEventListener('beforeprint', () => this.engine.stage.print(true), { signal });
+    if (!isScene(this)) addEventListener('beforeprint', () => this.engine.stage.printing.start(), { signal });
   }
 
   protected override beforeConnected(wasDormant: boolean): void {

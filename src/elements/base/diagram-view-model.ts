@@ -103,7 +103,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#context.preferences.rightToLeft;
   }
   get printing(): boolean {
-    return this.#parts.stage.printing;
+    return this.#parts.stage.printing.isOn;
   }
   get width(): number {
     return this.#parts.stage.size.hostWidth;
@@ -121,7 +121,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#parts.savedRuns.loading || this.progress !== null;
   }
   get flatBecause(): string | null {
-    return this.#context.settings.get('view') === '2d' ? null : this.#parts.stage.reason;
+    return this.#context.settings.get('view') === '2d' ? null : this.#parts.stage.loading.fallbackReason;
   }
   get badge(): string | null {
     return this.busy && !this.progress

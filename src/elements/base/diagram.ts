@@ -161,7 +161,7 @@ export abstract class DsDiagram<
 
   /** Keeps an existing first picture visible until the diagram has drawn its first frame. */
   protected override createRenderRoot(): HTMLElement | DocumentFragment {
-    this.#parts.stage.firstPicture = this.shadowRoot?.querySelector<SVGElement>('.first-picture') ?? null;
+    this.#parts.stage.loading.firstPicture = this.shadowRoot?.querySelector<SVGElement>('.first-picture') ?? null;
     const root = super.createRenderRoot();
     this.#pageTranslation.start(root);
     return root;
@@ -184,7 +184,7 @@ export abstract class DsDiagram<
     this.#internals.label = view.accessibleName;
     this.#internals.state('playing', session.pacer.running);
     this.#internals.state('reduced', context.preferences.reduced);
-    this.#internals.state('fallback', stage.reason !== null);
+    this.#internals.state('fallback', stage.loading.fallbackReason !== null);
     this.#internals.state('error', context.problems.fatal);
     stage.rendered(shell);
   }

@@ -121,7 +121,7 @@ export class PointingWords<Config extends object, State> {
   }
 
   #idsOf(element: HTMLElement | null): readonly string[] {
-    const picture = element && this.#stage.picture();
+    const picture = element && this.#stage.shots.picture();
     return picture ? idsNamed(targetOf(element), picture, this.#session.naming).ids : [];
   }
 

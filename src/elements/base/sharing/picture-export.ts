@@ -46,7 +46,7 @@ export class PictureExport<Config extends object, State> {
     const { host } = this.#context;
     const usual = this.#lookFor('toImage', options);
     const look = this.#session.concept.growth ? await this.#grown(usual, options) : usual;
-    const picture = this.#stage.picture(look.size.tall, stillRoom(look.size));
+    const picture = this.#stage.shots.picture(look.size.tall, stillRoom(look.size));
     if (!picture) throw new Error('the model has stopped, so there is nothing to export');
     // Capture the moment first, since the diagram may advance while the code loads.
     const source = this.#sourceFor(look);

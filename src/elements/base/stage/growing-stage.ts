@@ -4,7 +4,7 @@ import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth, Moment } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
 import { errorMessage, message } from '../../../story/text/message.ts';
-import type { Shell } from '../ui/shell.ts';
+import type { StageShell } from './stage-shell.ts';
 import type { StageSize } from './stage-size.ts';
 import type { Viewport } from '../../../story/picture/viewport.ts';
 
@@ -28,7 +28,7 @@ export class GrowingStage {
   }
 
   /** Sets the stage height for the given moment. Returns false while the layout code is loading. */
-  prepare<State>(growth: Growth<Moment<State>>, moment: Moment<State>, shell: Shell | null): boolean {
+  prepare<State>(growth: Growth<Moment<State>>, moment: Moment<State>, shell: StageShell | null): boolean {
     if (this.#loading === 'no') this.#waitFor(growth.load(moment));
     const stage = shell?.stage;
     if (this.#loading === 'yes' || !stage) return false;

@@ -11,9 +11,8 @@ import type { NodePlace } from '../view-model.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { TextPlacement } from './text-placement.ts';
 import { loadPart } from '../page/load-part.ts';
-import type { NodeLayer } from '../ui/node-layer.ts';
-import type { TextLayer } from '../ui/text-layer.ts';
 import { roleWord } from '../../../story/text/role-words.ts';
+import type { Labels, NodeButtons } from './stage-shell.ts';
 
 interface Words {
   readonly text: Translate;
@@ -28,8 +27,8 @@ interface Look {
 }
 
 export class Overlay {
-  readonly #type: TextLayer;
-  readonly #nodes: NodeLayer;
+  readonly #type: Labels;
+  readonly #nodes: NodeButtons;
   readonly #texts = new TextPlacement();
   #camera: Camera | null = null;
   #fitted = '';
@@ -39,7 +38,7 @@ export class Overlay {
   #find: Pick<typeof Hits, 'hitTest' | 'spotOf'> | null = null;
   #asked = false;
 
-  constructor(type: TextLayer, nodes: NodeLayer) {
+  constructor(type: Labels, nodes: NodeButtons) {
     this.#type = type;
     this.#nodes = nodes;
     this.ask();

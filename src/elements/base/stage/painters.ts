@@ -1,23 +1,10 @@
 /** Entry points to the painters. The 2D one is bundled with the element, and the 3D one is lazy-loaded. */
 import type { FlatMarks } from '../../../scene/flat/marks.ts';
 import { FlatPainter } from '../../../scene/flat/painter.ts';
-import type { spotlighted } from '../../../scene/emphasis.ts';
-import type { extentOf } from '../../../scene/focus.ts';
-import type { Picture } from '../../../scene/picture.ts';
-import type { TweenMode, Tweener } from '../../../scene/tweener.ts';
-import type { Frame, Pose, Shot } from '../../../scene/view.ts';
-import type { Opening } from '../../../story/concept.ts';
-import type { Naming, CameraFocusInput } from '../../../story/picture/camera-focus.ts';
-import type { staysHome } from './camera-choice.ts';
-import type { Focus, focusOf } from '../../../story/picture/topic.ts';
-import type { Viewport, ViewRequest } from '../../../story/picture/viewport.ts';
-import type { CameraMoves } from './camera-moves.ts';
 import { loadPart } from '../page/load-part.ts';
 import { Page } from '../page/page.ts';
-import type { Turn } from '../view-model.ts';
 import { withoutGpu } from './webgl-support.ts';
 import type { Painter, Renderer } from '../../../scene/painter.ts';
-import type { CropMotion } from '../../../scene/crop-motion.ts';
 
 const pages = new WeakMap<Document, Page>();
 
@@ -42,135 +29,4 @@ async function loadRenderer(document: Document): Promise<Renderer> {
 
 export function flatPainter(document: Document, marks: readonly FlatMarks[]): Painter {
   return new FlatPainter(document, marks);
-}
-
-/**
- * How a picture follows the previous one: continuously (`on`), animated to a new state (`to`), or instantly (`cut`).
- */
-export type Transition = 'on' | 'to' | 'cut';
-
-const revealMs = 600;
-const refocusMs = 200;
-
-/** The camera's focus input, and the functions that resolve its names. */
-interface NamedTopic extends Naming {
-  readonly focusInput: CameraFocusInput;
-  readonly isPlaying?: boolean;
-}
-
-/** Animates pictures and the camera: in full during playback, faster for a step, and not at all for a jump. */
-export class Motion {
-  #tweener: Tweener | null = null;
-  #camera: CameraMoves | null = null;
-  #crop: CropMotion | null = null;
-  #hidden: { readonly names: string; readonly sinceMs: number } | null = null;
-  #find: {
-    readonly extentOf: typeof extentOf;
-    readonly focusOf: typeof focusOf;
-    readonly staysHome: typeof staysHome;
-    readonly spotlighted: typeof spotlighted;
-  } | null = null;
-  #focus: { readonly focus: Focus; readonly atMs: number } | null = null;
-  #pointed: readonly string[] = [];
-  #mode: TweenMode = 'cut';
-  /** What the reader selected or the author's `look` names. */
-  #wanted: Pick<ViewRequest, 'subject' | 'look'> = {};
-  /** The viewport that produced the latest pose. */
-  #viewport: Viewport | undefined;
-
-  /** The next picture will differ even if nothing else changes. */
-  get moving(): boolean {
-    return this.#tweener?.busy === true || [this.#camera, this.#viewport, this.#crop].some((part) => part?.moving);
-  }
-
-  /** A close-up may have pushed part of the system out of the frame. */
-  get crops(): boolean {
-    return (this.#viewport ?? this.#camera)?.crops === true;
-  }
-
-  /** Loads the animation code. Until then, pictures change without transitions. */
-  async load(): Promise<void> {
-    if (this.#tweener) return;
-    const { CameraMoves, CropMotion, extentOf, staysHome, focusOf, spotlighted, Tweener } = await loadPart(
-      () => import('./motion.ts'),
-    );
-    this.#tweener ??= new Tweener();
-    this.#camera ??= new CameraMoves();
-    this.#crop ??= new CropMotion();
-    this.#find = { extentOf, staysHome, spotlighted, focusOf };
-  }
-
-  /** A reading step seeks and changes `hide` together. The seek must not cut, or newly revealed parts would pop in. */
-  revealing(names: string, now: number, transition: Transition): Transition {
-    if (names !== this.#hidden?.names) this.#hidden = { names, sinceMs: this.#hidden ? now : -Infinity };
-    return transition === 'cut' && now - this.#hidden.sinceMs < revealMs ? 'to' : transition;
-  }
-
-  /** Returns the picture with its plate animated towards its new size. */
-  reframe(picture: Picture, now: number, cut: boolean): Picture {
-    return this.#crop?.next(picture, now, cut) ?? picture;
-  }
-
-  /** The camera pose for a picture, aimed at the current subject. Null at home. */
-  pose(
-    picture: Picture,
-    frame: Frame,
-    spoken: NamedTopic,
-    now: number,
-    transition: Transition,
-    opening?: Opening,
-  ): Pose | null {
-    const cut = transition === 'cut';
-    this.#viewport = undefined;
-    this.#pointed = spoken.focusInput.looks.pointed ?? [];
-    if (!this.#find || !this.#camera) return null;
-    const { extentOf, staysHome } = this.#find;
-    const still = spoken.focusInput.still || staysHome();
-    const arriving = this.#camera.open(still || cut ? undefined : opening, picture, frame, now);
-    if (arriving) return arriving;
-    const focus = still ? { subjects: [], asked: true, crops: false } : this.#focusOf(spoken, picture, now, transition);
-    const extent = focus.crops && extentOf(picture, new Set(focus.subjects));
-    this.#wanted = {
-      subject: focus.asked || focus.crops ? focus.subjects[0] : undefined,
-      look: extent ? { key: focus.subjects.join(), extent } : undefined,
-    };
-    // A picture with its own viewport uses only the emphasis from these moves, which assume the default lens.
-    const { scale, ...plate } = picture.plate;
-    return this.#camera.next(scale ? { ...picture, plate } : picture, frame, focus, now, cut);
-  }
-
-  /** Finding the subject searches captions and events, so playback does it a few times a second. */
-  #focusOf(spoken: NamedTopic, picture: Picture, now: number, transition: Transition): Focus {
-    const last = this.#focus;
-    if (last && transition === 'on' && spoken.isPlaying && now >= last.atMs && now - last.atMs < refocusMs)
-      return last.focus;
-    this.#focus = { focus: this.#find!.focusOf(spoken.focusInput, picture, spoken), atMs: now };
-    return this.#focus.focus;
-  }
-
-  /** Replaces the result of `pose()` for a picture that has a viewport. */
-  poseIn(viewport: Viewport, picture: Picture, frame: Frame, request: ViewRequest): Pose {
-    this.#viewport = viewport;
-    const pose = viewport.pose(picture, frame, { ...request, ...this.#wanted });
-    return this.#camera?.turned(pose, request.now) ?? pose;
-  }
-
-  /** Applies the reader's manual turn. Null releases it. */
-  turn(by: Turn | null): void {
-    this.#camera?.turn(by);
-  }
-
-  /** Returns the shot with its subjects in full colour and the rest faded. */
-  emphasise(shot: Shot): Shot {
-    if (this.#pointed.length > 0 && this.#find) return this.#find.spotlighted(shot, this.#pointed);
-    return (shot.pose && this.#camera?.emphasise(shot)) ?? shot;
-  }
-
-  /** The tweened picture to show at wall time `now`. */
-  next(picture: Picture, now: number, turn: Transition, running: boolean): Picture {
-    if (turn !== 'on') this.#mode = turn === 'to' ? 'step' : 'cut';
-    else if (running) this.#mode = 'play';
-    else if (this.#mode === 'cut') this.#mode = 'step';
-    return this.#tweener?.next(picture, now, this.#mode) ?? picture;
-  }
 }

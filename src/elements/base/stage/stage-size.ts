@@ -7,7 +7,7 @@ import type { Frame } from '../../../scene/view.ts';
 import { avoidHeightQuirk } from '../page/styled-element.ts';
 import { HEADER, insetsAt, layoutAt } from '../../../story/picture/breakpoints.ts';
 import { sizeType } from '../style/type-size.ts';
-import type { Shell } from '../ui/shell.ts';
+import type { StageShell } from './stage-shell.ts';
 import { isCompact, isUnboxed } from '../style/layout-variants.ts';
 
 /** The 8:5 size that is assumed until the stage is measured. */
@@ -21,7 +21,7 @@ const mostUnit = 1.5;
 
 export class StageSize {
   readonly #element: HTMLElement;
-  #shell: Shell | null = null;
+  #shell: StageShell | null = null;
   readonly #changed: () => void;
   #observer: ResizeObserver | null = null;
   #known = false;
@@ -133,7 +133,7 @@ export class StageSize {
   }
 
   /** Observes the stage, title and header once they are rendered. */
-  observe(shell: Shell): void {
+  observe(shell: StageShell): void {
     const { stage, title, header } = shell;
     this.#shell = shell;
     if (this.#observer || !stage) return;

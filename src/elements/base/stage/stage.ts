@@ -1,67 +1,62 @@
 /**
- * Renders a diagram: gets a picture from the concept, animates between pictures, and passes shots to a painter. Starts
- * in 2D and switches to 3D once that has loaded. Draws only after a change, and only while visible.
+ * The area of a diagram that shows the picture. This class decides when to paint: only after a change, and only while
+ * visible. `Shots` decides what to paint, `Printing` takes over on paper, and `Loading` handles the start.
  */
 import type { ReactiveController } from 'lit';
 import type { Scheme } from '../../../scene/palette.ts';
-import { pictureOf } from '../../../story/picture/picture-of.ts';
-import type { Picture } from '../../../scene/picture.ts';
-import type { Colours, Shot } from '../../../scene/view.ts';
-import { reportMissingControls, reportMissingView } from '../../../story/checks/report-bad-input.ts';
+import type { Change } from '../changes.ts';
 import type { DiagramContext } from '../context.ts';
-import { fire } from '../events.ts';
-import type { ReadyDetail, SelectDetail, SelectionKind, View } from '../events.ts';
+import type { ReadyDetail, SelectDetail, SelectionKind } from '../events.ts';
 import type { Page } from '../page/page.ts';
 import type { VisibilityState } from '../page/visibility.ts';
 import type { Session } from '../playback/session.ts';
-import { textOver } from '../../../scene/flat/svg-elements.ts';
-import { readColours } from '../style/tokens.ts';
-import type { Shell } from '../ui/shell.ts';
 import type { NodePlace, Turn } from '../view-model.ts';
-import { framed, transitions } from './framing.ts';
-import { GrowingStage } from './growing-stage.ts';
+import { Animator } from './animator.ts';
+import type { Transition } from './animator.ts';
 import { LoadThrottle } from './load-throttle.ts';
+import { Loading } from './loading.ts';
 import { Overlay } from './overlay.ts';
 import { PainterSwitch } from './painter-switch.ts';
 import type { PainterChange } from './painter-switch.ts';
-import { flatPainter, Motion } from './painters.ts';
-import type { Transition } from './painters.ts';
+import { flatPainter } from './painters.ts';
+import { Printing } from './printing.ts';
+import { Shots } from './shots.ts';
+import type { Medium } from './shots.ts';
+import type { StageShell } from './stage-shell.ts';
 import { StageSize } from './stage-size.ts';
 import { WarmUp } from './warm-up.ts';
-import type { Painter } from '../../../scene/painter.ts';
+
+/** The transition to use for each kind of change. */
+const transitions: { readonly [change in Change]: Transition } = {
+  frame: 'on',
+  events: 'on',
+  words: 'on',
+  view: 'to',
+  act: 'to',
+  jump: 'cut',
+  restart: 'cut',
+};
 
 export class Stage<Config extends object, State> implements ReactiveController {
   readonly size: StageSize;
+  readonly shots: Shots<Config, State>;
+  readonly printing: Printing;
+  readonly loading: Loading;
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
-  readonly #page: Page;
-  readonly #resolveReady: (detail: ReadyDetail) => void;
-  readonly #motion = new Motion();
+  readonly #animator = new Animator();
   readonly #painters: PainterSwitch;
-  readonly #growing: GrowingStage;
+  readonly #screen: Medium;
   readonly #warmUp: WarmUp;
   readonly #throttle: LoadThrottle;
   readonly #frame = (now: number) => this.#onFrame(now);
   readonly #layOut = () => this.#shell?.tick();
+  readonly #cameraChosen = () => this.#changed('on');
   /** The shell to draw into. Null before the first render. */
-  #shell: Shell | null = null;
+  #shell: StageShell | null = null;
   #overlay: Overlay | null = null;
-  /** The picture drawn before this code loaded, kept until the first paint. */
-  firstPicture: SVGElement | null = null;
   #sight: VisibilityState = { near: false, visible: false };
   #dirty = true;
-  #transition: Transition = 'cut';
-  #ready = false;
-  #colours: Colours | null = null;
-  #printing = false;
-  /** The labels, which are drawn into the picture for printing. */
-  #printed: SVGElement | null = null;
-  #controlsAsked = false;
-  /** Whether the author explicitly requested 3D. */
-  #insisted = false;
-  readonly #beforePrint = () => this.print(true);
-  readonly #afterPrint = () => this.print(false);
-  readonly #cameraChosen = () => this.#changed('on');
 
   /** @param resolveReady - Called after the first paint. */
   constructor(
@@ -70,41 +65,49 @@ export class Stage<Config extends object, State> implements ReactiveController {
     page: Page,
     resolveReady: (detail: ReadyDetail) => void,
   ) {
-    const { host, changes } = context;
+    const { host, changes, ticker, preferences, settings } = context;
     this.#context = context;
     this.#session = session;
-    this.#page = page;
-    this.#resolveReady = resolveReady;
     this.size = new StageSize(host, () => this.#request());
-    this.#growing = new GrowingStage(context, this.size, () => this.#changed('cut'));
-    this.#painters = new PainterSwitch(
+    this.shots = new Shots(context, session, this.size, this.#animator, () => this.#changed('cut'));
+    const painters = (this.#painters = new PainterSwitch(
       () => flatPainter(host.ownerDocument, session.concept.marks),
       (change) => this.#paintersChanged(change),
-    );
+    ));
+    this.#screen = {
+      isInteractive: true,
+      get scheme() {
+        return preferences.scheme(String(settings.get('theme')));
+      },
+      get is3d() {
+        return painters.isLive;
+      },
+      paint: (canvas, shot) =>
+        painters.paint(canvas, this.#animator.emphasise(shot), {
+          printing: false,
+          fades: !preferences.reduced && this.#sight.visible,
+        }),
+    };
+    this.printing = new Printing(this.size, painters, () => this.#mediumChanged());
+    this.loading = new Loading(context, page, painters, {
+      loadControls: () =>
+        Promise.all([this.#shell!.loadControls(session.descriptions.loadPanels()), this.#animator.load()]),
+      resolveReady,
+    });
     this.#throttle = new LoadThrottle(context);
     this.#warmUp = new WarmUp({
       layOut: this.#layOut,
-      shoot: () => this.#shoot(context.ticker.now()),
-      prepare: (shot, hasTime) => !host.isConnected || this.#painters.warmUp(this.#shell!.canvas!, shot, hasTime),
-      paint: () => this.#onFrame(context.ticker.now()),
+      shoot: () => this.shots.take(this.#shell, this.#medium, ticker.now()),
+      prepare: (shot, hasTime) => !host.isConnected || painters.warmUp(this.#shell!.canvas!, shot, hasTime),
+      paint: () => this.#onFrame(ticker.now()),
     });
     changes.listen((change) => this.#changed(transitions[change]));
   }
 
   // ---- Interface for other parts
 
-  /** Why the diagram fell back to 2D, or null if it did not. */
-  get reason(): string | null {
-    return this.#painters.reason;
-  }
-
-  get printing(): boolean {
-    return this.#printing;
-  }
-
   get scheme(): Scheme {
-    const { preferences, settings } = this.#context;
-    return this.#printing ? 'light' : preferences.scheme(String(settings.get('theme')));
+    return this.#medium.scheme;
   }
 
   /** Whether the diagram is visible or near the viewport. */
@@ -113,21 +116,21 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#sight = sight;
     // Page colours may have changed unobserved in the meantime.
     if (appeared) this.looksChanged();
-    if (sight.near) this.#askForLive();
-    if (this.#ready) this.#askForControls();
+    if (sight.near) this.loading.askFor3d();
+    this.loading.askForControls();
     this.#overlay?.ask();
     this.#request();
   }
 
   looksChanged(): void {
-    this.#colours = null;
+    this.shots.forgetColours();
     this.#dirty = true;
     this.size.forget();
   }
 
   /** Applies the reader's manual turn. Null releases it. */
   turn(by: Turn | null): void {
-    this.#motion.turn(by);
+    this.#animator.turn(by);
     this.#changed('on');
   }
 
@@ -151,10 +154,10 @@ export class Stage<Config extends object, State> implements ReactiveController {
     return this.#overlay?.places ?? [];
   }
 
-  /** The current picture, or null if the concept throws. */
-  picture(tall = this.size.tall, room = this.#growing.room): Picture | null {
-    const session = this.#session;
-    return session.guard(() => pictureOf(session.concept, { ...session.moment, tall, room })) ?? null;
+  /** Renders the shell synchronously with the page's current styles. */
+  renderNow(): void {
+    this.#context.preferences.forget();
+    this.#context.updates.now();
   }
 
   // ---- Lifecycle
@@ -163,8 +166,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.size.connect();
     this.#session.tall = this.size.tall;
     const { defaultView } = this.#context.host.ownerDocument;
-    defaultView?.addEventListener('beforeprint', this.#beforePrint);
-    defaultView?.addEventListener('afterprint', this.#afterPrint);
+    this.printing.connect(defaultView);
     defaultView?.addEventListener('ds-camera', this.#cameraChosen);
     this.#dirty = true;
   }
@@ -173,8 +175,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   hostDisconnected(): void {
     const { host, ticker } = this.#context;
     const { defaultView } = host.ownerDocument;
-    defaultView?.removeEventListener('beforeprint', this.#beforePrint);
-    defaultView?.removeEventListener('afterprint', this.#afterPrint);
+    this.printing.disconnect(defaultView);
     defaultView?.removeEventListener('ds-camera', this.#cameraChosen);
     this.size.disconnect();
     ticker.cancel(this.#frame);
@@ -183,47 +184,37 @@ export class Stage<Config extends object, State> implements ReactiveController {
     setTimeout(() => {
       if (host.isConnected) return;
       this.#painters.clear();
-      this.#growing.dispose();
+      this.shots.dispose();
       this.#overlay?.dispose();
       this.#overlay = null;
     });
   }
 
   /** Called after each render of the shell, when the containers for surfaces and layers exist. */
-  rendered(shell: Shell): void {
+  rendered(shell: StageShell): void {
     const { host, ticker } = this.#context;
+    const { loading } = this;
     if (!shell.stage || !host.isConnected) return;
     this.#shell = shell;
     this.size.observe(shell);
-    this.#showFirstPicture(shell);
+    loading.showFirstPicture(shell.canvas, () => this.#session.concept.growth && this.shots.fitStage(shell));
     this.#dirty = true;
-    this.#painters.wanted = !this.#wants2d;
-    if (this.#wants2d) this.#painters.dropLive();
-    this.#askForLive();
-    // Start on the first picture during the first render, not a frame later.
-    if (!this.#ready && this.#mayPaint) this.#paint(ticker.now());
+    loading.applyView();
+    if (this.#isNear) loading.askFor3d();
+    // Start painting during the first render, not a frame later.
+    if (!loading.isReady && this.#mayPaint) this.#paint(ticker.now());
     else {
       // A scrollable list must be a tab stop even while off screen. The first layout is slow, so it waits for a frame.
-      if (this.#ready || !ticker.isReal) shell.tick();
+      if (loading.isReady || !ticker.isReal) shell.tick();
       else ticker.request(this.#layOut, 'draw');
       this.#request();
     }
   }
 
-  /** Shows the first picture until the first paint. */
-  #showFirstPicture({ canvas }: Shell): void {
-    const { firstPicture } = this;
-    if (!firstPicture || !canvas || firstPicture.parentElement === canvas) return;
-    if (this.#session.concept.growth) this.#fitStage();
-    firstPicture.querySelector('.panel')?.remove();
-    firstPicture.setAttribute('height', '100%');
-    firstPicture.setAttribute('preserveAspectRatio', 'xMinYMin slice');
-    firstPicture.setAttribute('aria-hidden', 'true');
-    canvas.append(firstPicture);
-  }
+  // ---- Painting
 
-  get #wants2d(): boolean {
-    return this.#context.settings.get('view') === '2d';
+  get #medium(): Medium {
+    return this.printing.isOn ? this.printing : this.#screen;
   }
 
   get #isNear(): boolean {
@@ -231,16 +222,32 @@ export class Stage<Config extends object, State> implements ReactiveController {
   }
 
   get #mayPaint(): boolean {
-    return this.#context.host.isConnected && (this.#sight.visible || (!this.#ready && this.#isNear));
+    return this.#context.host.isConnected && (this.#sight.visible || (!this.loading.isReady && this.#isNear));
   }
-
-  // ---- Frames
 
   #changed(transition: Transition): void {
     this.#dirty = true;
-    if (transition === 'cut' || this.#transition === 'cut') this.#transition = 'cut';
-    else if (transition === 'to') this.#transition = 'to';
+    this.shots.changed(transition);
     this.#request();
+  }
+
+  #paintersChanged(change: PainterChange): void {
+    if (change === 'repaint') return this.#changed('cut');
+    this.#dirty = true;
+    this.loading.paintersChanged(change);
+    if (change === 'flat') this.#request();
+    // The first 3D frame fades in over the 2D picture.
+    else if (this.#mayPaint) this.#paint(this.#context.ticker.now());
+  }
+
+  /** A browser prints without waiting for a frame, and prints diagrams that are off screen too. */
+  #mediumChanged(): void {
+    this.#session.tall = this.size.tall;
+    this.shots.forgetColours();
+    this.#dirty = true;
+    this.renderNow();
+    if (this.printing.isOn && this.#shell?.canvas) this.#paint(this.#context.ticker.now());
+    else this.#request();
   }
 
   #request(): void {
@@ -248,151 +255,28 @@ export class Stage<Config extends object, State> implements ReactiveController {
   }
 
   #onFrame(now: number): void {
-    if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#motion.moving)) return;
+    if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#animator.moving)) return;
     // Keep the old picture until a seek ends or shows its progress. One from half-way would flicker, and be wasted.
     const { underway, progress } = this.#session.playhead.seeking;
-    if (this.#ready && underway && !progress) this.#request();
-    else if (this.#transition !== 'on' || this.#painters.isLive) this.#paint(now);
+    if (this.loading.isReady && underway && !progress) this.#request();
+    else if (!this.shots.isContinuous || this.#painters.isLive) this.#paint(now);
     else if (!this.#throttle.run(() => this.#paint(now))) this.#request();
   }
 
-  #measure(): void {
-    const { resized, relaid } = this.size.measure();
-    this.#session.tall = this.size.tall;
-    if (resized) this.#transition = 'cut';
-    if (relaid) this.#context.host.requestUpdate();
-  }
-
-  /** Gives the stage the height of its picture. Returns false while that cannot be laid out. */
-  #fitStage(): boolean {
-    const { growth } = this.#session.concept;
-    if (!this.size.known) this.#measure();
-    if (growth && !this.#session.guard(() => this.#growing.prepare(growth, this.#session.moment, this.#shell)))
-      return false;
-    if (!this.size.known) this.#measure();
-    return true;
-  }
-
-  /** What to paint now. Undefined while the stage or the concept is not ready for it. */
-  #shoot(now: number): Shot | undefined {
-    if (!this.#fitStage()) return undefined;
-    const { preferences } = this.#context;
-    const printing = this.#printing;
-    // A printout cannot be panned, so scale the picture down instead of dropping its labels.
-    const target = this.picture(this.size.tall, { ...this.#growing.room, ...(printing && { height: Infinity }) });
-    const { root, stage } = this.#shell ?? {};
-    if (!target || !root) return undefined;
-    const viewport = printing ? undefined : this.#growing.viewport;
-    const view = framed(target, this.#session, this.#motion, {
-      now,
-      viewport,
-      printing,
-      frame: this.size.frame(preferences.rightToLeft),
-      unit: this.size.unit,
-      transition: preferences.reduced || printing ? null : this.#transition,
-      is3d: this.#painters.isLive,
-    });
-    stage?.classList.toggle('away', viewport?.crops ?? view.pose !== undefined);
-    stage?.classList.toggle('cropped', view.pose !== undefined && this.#motion.crops);
-    const { scheme } = this;
-    return { ...view, colours: (this.#colours ??= readColours(root, scheme)), scheme };
-  }
-
   #paint(now: number): void {
-    const { preferences, ticker } = this.#context;
-    if (!this.#ready && !this.#printing && ticker.isReal && this.#warmUp.defer()) return;
-    const shot = this.#shoot(now);
+    const { ticker } = this.#context;
+    const medium = this.#medium;
+    if (!this.loading.isReady && medium.isInteractive && ticker.isReal && this.#warmUp.defer()) return;
+    const shot = this.shots.take(this.#shell, medium, now);
     const { canvas, type, nodes } = this.#shell ?? {};
     if (!shot || !canvas) return;
     this.#dirty = false;
-    this.#transition = 'on';
-    const painter = this.#painters.paint(canvas, this.#printing ? shot : this.#motion.emphasise(shot), {
-      printing: this.#printing,
-      fades: !preferences.reduced && this.#sight.visible,
-    });
-    if (this.#printing) painter.surface.append((this.#printed = textOver(shot, false)));
+    this.shots.painted();
+    const painter = medium.paint(canvas, shot);
     if (type && nodes) this.#overlay ??= new Overlay(type, nodes);
     this.#overlay?.show(shot, this.#session.naming, this.size, now);
     this.#shell?.tick();
-    if (!this.#ready) this.#first(painter);
-    if (this.#motion.moving) ticker.request(this.#frame, 'draw');
-  }
-
-  #first(painter: Painter): void {
-    this.#ready = true;
-    this.#tellReady(painter.view);
-    this.#askForControls();
-  }
-
-  #tellReady(view: View): void {
-    const { host, problems, updates } = this.#context;
-    this.firstPicture?.remove();
-    this.firstPicture = null;
-    const detail: ReadyDetail = { view, ...(this.reason !== null && { reason: this.reason }) };
-    this.#resolveReady(detail);
-    fire(host, 'ds-ready', detail);
-    reportMissingView(problems, detail, host.getAttribute('view'));
-    updates.ask();
-  }
-
-  /** Loads the controls, unless they are loaded or loading. */
-  #askForControls(): void {
-    if (this.#controlsAsked || !this.#shell) return;
-    this.#controlsAsked = true;
-    const { problems } = this.#context;
-    const words = this.#session.descriptions.loadPanels();
-    Promise.all([this.#shell.loadControls(words), this.#motion.load()]).then(
-      () => reportMissingControls(problems, 'controls', null),
-      (error: unknown) => {
-        this.#controlsAsked = false;
-        reportMissingControls(problems, 'controls', error);
-      },
-    );
-  }
-
-  // ---- 3D
-
-  #askForLive(): void {
-    const { settings, host } = this.#context;
-    if (!this.#isNear || !host.isConnected || this.#wants2d) return;
-    const insists = settings.textOf('view') !== null;
-    // A newly explicit request for 3D overrides an earlier fallback.
-    if (insists && !this.#insisted) this.#painters.reconsider();
-    this.#insisted = insists;
-    this.#painters.ask(() => this.#page.renderer(insists), host.ownerDocument);
-  }
-
-  #paintersChanged(change: PainterChange): void {
-    if (change === 'repaint') return this.#changed('cut');
-    this.#dirty = true;
-    if (change === 'flat') {
-      this.#context.host.requestUpdate();
-      if (this.#ready) this.#tellReady('2d');
-      this.#request();
-    } else {
-      // The first 3D frame fades in over the 2D picture.
-      if (change === 'live-again') this.#tellReady('3d');
-      if (this.#mayPaint) this.#paint(this.#context.ticker.now());
-    }
-  }
-
-  /** Prints the current moment in 2D on a light background. */
-  print(on: boolean): void {
-    if (this.#printing === on) return;
-    this.#printing = on;
-    this.#printed?.remove();
-    this.size.onPaper = on;
-    this.#session.tall = this.size.tall;
-    this.#colours = null;
-    this.#dirty = true;
-    this.renderNow();
-    if (on && this.#shell?.canvas) this.#paint(this.#context.ticker.now());
-    else this.#request();
-  }
-
-  /** Renders the shell synchronously with the page's current styles. */
-  renderNow(): void {
-    this.#context.preferences.forget();
-    this.#context.updates.now();
+    this.loading.painted(painter.view);
+    if (this.#animator.moving) ticker.request(this.#frame, 'draw');
   }
 }

@@ -6,7 +6,7 @@ import { labelledPackets, layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
 import { packetPoint } from '../../../scene/packet-path.ts';
 import type { LabelMark, Picture } from '../../../scene/picture.ts';
-import type { PlacedText } from '../ui/text-layer.ts';
+import type { PlacedText } from './stage-shell.ts';
 
 /** Layout interval in ms while no text moves. A count may have changed, or a label may be waiting to switch sides. */
 const relayoutMs = 150;

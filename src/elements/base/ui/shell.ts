@@ -6,6 +6,7 @@ import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { roleWords, shellWords } from '../../../story/languages/en/base.ts';
 import type { Table } from '../../../story/concept.ts';
+import type { StageShell } from '../stage/stage-shell.ts';
 import type { ViewModel } from '../view-model.ts';
 import { loadPart } from '../page/load-part.ts';
 import { formatTime } from '../../../story/text/format.ts';
@@ -44,7 +45,7 @@ const TYPED = 'input[type="text"], select, textarea';
 /** Minimum interval between updates of an open table during playback, in ms. */
 const TABLE_EVERY = 1_000;
 
-export class Shell {
+export class Shell implements StageShell {
   readonly #view: ViewModel;
   readonly #root: () => ParentNode;
   #controls: ControlsPart | null = null;

@@ -1,6 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
 import { TextLayer } from './text-layer.ts';
-import type { PlacedText } from './text-layer.ts';
+import type { PlacedText } from '../stage/stage-shell.ts';
 
 describe('the text layer', () => {
   const text = (key: string, more: Partial<PlacedText> = {}): PlacedText => ({

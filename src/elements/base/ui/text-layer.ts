@@ -3,13 +3,7 @@
  * `transform` only when they move. The layer ignores the pointer and is hidden from screen readers, since the buttons
  * and table duplicate it.
  */
-import type { LaidText } from '../../../scene/layout/labels.ts';
-
-/** A label and its position on the stage, as returned by `layoutLabels`. */
-export type PlacedText = Pick<
-  LaidText,
-  'key' | 'kind' | 'x' | 'y' | 'text' | 'badge' | 'role' | 'size' | 'weight' | 'tone' | 'rimmed' | 'ground' | 'leader'
->;
+import type { Labels, PlacedText } from '../stage/stage-shell.ts';
 
 interface LabelElement {
   readonly element: HTMLElement;
@@ -21,7 +15,7 @@ interface LabelElement {
   ruled: string;
 }
 
-export class TextLayer {
+export class TextLayer implements Labels {
   readonly #container: HTMLElement;
   readonly #kept = new Map<string, LabelElement>();
   #unit = 1;

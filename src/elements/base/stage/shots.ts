@@ -1,0 +1,150 @@
+/** Decides what to paint: gets the picture from the concept, fits the stage to it, and adds the camera and colours. */
+import type { Painter } from '../../../scene/painter.ts';
+import type { Scheme } from '../../../scene/palette.ts';
+import type { Picture } from '../../../scene/picture.ts';
+import type { Colours, Shot } from '../../../scene/view.ts';
+import { pictureOf } from '../../../story/picture/picture-of.ts';
+import type { Viewport } from '../../../story/picture/viewport.ts';
+import type { DiagramContext } from '../context.ts';
+import type { Session } from '../playback/session.ts';
+import { readColours } from '../style/tokens.ts';
+import type { Animator, Transition } from './animator.ts';
+import { GrowingStage } from './growing-stage.ts';
+import type { StageShell } from './stage-shell.ts';
+import type { StageSize } from './stage-size.ts';
+
+/** What a shot is for: the screen or paper. */
+export interface Medium {
+  readonly scheme: Scheme;
+  /** Whether pictures can move, and readers can pan them. */
+  readonly isInteractive: boolean;
+  readonly is3d: boolean;
+  /** Returns the painter that it used. */
+  paint(canvas: HTMLElement, shot: Shot): Painter;
+}
+
+export class Shots<Config extends object, State> {
+  readonly #context: DiagramContext;
+  readonly #session: Session<Config, State>;
+  readonly #size: StageSize;
+  readonly #animator: Animator;
+  readonly #growing: GrowingStage;
+  /** How the next shot follows the one that was painted last. */
+  #transition: Transition = 'cut';
+  #colours: Colours | null = null;
+
+  /** @param repaint - Called when the picture's layout code has loaded, or the reader pans it. */
+  constructor(
+    context: DiagramContext,
+    session: Session<Config, State>,
+    size: StageSize,
+    animator: Animator,
+    repaint: () => void,
+  ) {
+    this.#context = context;
+    this.#session = session;
+    this.#size = size;
+    this.#animator = animator;
+    this.#growing = new GrowingStage(context, size, repaint);
+  }
+
+  /** Whether only time has passed since the last paint. */
+  get isContinuous(): boolean {
+    return this.#transition === 'on';
+  }
+
+  /** Of the changes between two paints, the most abrupt one decides the transition. */
+  changed(transition: Transition): void {
+    if (transition !== 'on' && this.#transition !== 'cut') this.#transition = transition;
+  }
+
+  painted(): void {
+    this.#transition = 'on';
+  }
+
+  forgetColours(): void {
+    this.#colours = null;
+  }
+
+  dispose(): void {
+    this.#growing.dispose();
+  }
+
+  /** The current picture, or null if the concept throws. */
+  picture(tall = this.#size.tall, room = this.#growing.room): Picture | null {
+    const session = this.#session;
+    return session.guard(() => pictureOf(session.concept, { ...session.moment, tall, room })) ?? null;
+  }
+
+  /** Gives the stage the height of its picture. Returns false while that cannot be laid out. */
+  fitStage(shell: StageShell | null): boolean {
+    const { growth } = this.#session.concept;
+    this.#measure();
+    if (growth && !this.#session.guard(() => this.#growing.prepare(growth, this.#session.moment, shell))) return false;
+    this.#measure();
+    return true;
+  }
+
+  #measure(): void {
+    if (this.#size.known) return;
+    const { resized, relaid } = this.#size.measure();
+    this.#session.tall = this.#size.tall;
+    if (resized) this.changed('cut');
+    if (relaid) this.#context.host.requestUpdate();
+  }
+
+  /** What to paint now. Undefined while the stage or the concept is not ready for it. */
+  take(shell: StageShell | null, medium: Medium, now: number): Shot | undefined {
+    if (!this.fitStage(shell)) return undefined;
+    const { room } = this.#growing;
+    // A picture that cannot be panned is scaled down instead of losing its labels.
+    const target = this.picture(this.#size.tall, medium.isInteractive ? room : { ...room, height: Infinity });
+    const { root, stage } = shell ?? {};
+    if (!target || !root) return undefined;
+    const viewport = medium.isInteractive ? this.#growing.viewport : undefined;
+    const view = this.#framed(target, medium, viewport, now);
+    stage?.classList.toggle('away', viewport?.crops ?? view.pose !== undefined);
+    stage?.classList.toggle('cropped', view.pose !== undefined && this.#animator.crops);
+    const { scheme } = medium;
+    return { ...view, colours: (this.#colours ??= readColours(root, scheme)), scheme };
+  }
+
+  /** The picture as far as its transition has got, and the camera pose. */
+  #framed(
+    target: Picture,
+    { isInteractive, is3d }: Medium,
+    viewport: Viewport | undefined,
+    now: number,
+  ): Pick<Shot, 'picture' | 'frame' | 'pose' | 'isMoving'> {
+    const { preferences } = this.#context;
+    const session = this.#session;
+    const animator = this.#animator;
+    const frame = this.#size.frame(preferences.rightToLeft);
+    const transition =
+      isInteractive && !preferences.reduced
+        ? animator.revealing(String(session.moment.settings['hide']), now, this.#transition)
+        : 'cut';
+    const cut = transition === 'cut';
+    const picture = animator.reframe(target, now, cut);
+    const isPlaying = session.pacer.running;
+    const topic = { ...session.naming, focusInput: session.narration.now, isPlaying };
+    const opening = is3d && (isPlaying || animator.moving) ? session.concept.opening : undefined;
+    const automatic = isInteractive ? animator.pose(picture, frame, topic, now, transition, opening) : null;
+    const pose = viewport ? animator.poseIn(viewport, picture, frame, { unit: this.#size.unit, now, cut }) : automatic;
+    const tweened = animator.next(picture, now, transition, isPlaying);
+    const isMoving = !cut && (isPlaying || animator.moving);
+    return { picture: isMoving ? withSteppedTimers(tweened) : tweened, frame, isMoving, ...(pose && { pose }) };
+  }
+}
+
+/** One step of a timer's ring is about a pixel at the home pose, so finer ones would only cause repaints. */
+const timerSteps = 256;
+
+const withSteppedTimers = (picture: Picture): Picture => ({
+  ...picture,
+  nodes: picture.nodes.map((node) =>
+    node.timer
+      ? { ...node, timer: { ...node.timer, share: Math.ceil(node.timer.share * timerSteps) / timerSteps } }
+      : node,
+  ),
+});

@@ -1,0 +1,34 @@
+/** What the stage needs from the shell around it. The shell implements this, so the stage never imports `ui`. */
+import type { LaidText } from '../../../scene/layout/labels.ts';
+import type { NodePlace } from '../view-model.ts';
+
+/** A label and its position on the stage, as returned by `layoutLabels`. */
+export type PlacedText = Pick<
+  LaidText,
+  'key' | 'kind' | 'x' | 'y' | 'text' | 'badge' | 'role' | 'size' | 'weight' | 'tone' | 'rimmed' | 'ground' | 'leader'
+>;
+
+/** The layer of text over the picture. */
+export interface Labels {
+  update(texts: readonly PlacedText[], unit?: number): void;
+}
+
+/** The layer of node buttons. */
+export interface NodeButtons {
+  update(places: readonly NodePlace[]): void;
+}
+
+/** The elements and layers are null before the first render. */
+export interface StageShell {
+  readonly root: HTMLElement | null;
+  readonly stage: HTMLElement | null;
+  readonly header: HTMLElement | null;
+  readonly title: HTMLElement | null;
+  readonly canvas: HTMLElement | null;
+  readonly type: Labels | null;
+  readonly nodes: NodeButtons | null;
+  readonly hasCards: boolean;
+  loadControls(words: Promise<void>): Promise<void>;
+  tick(): void;
+  toggleFullScreen(): void;
+}
