@@ -71,6 +71,19 @@ function circleIn(imports: ReadonlyMap<string, ReadonlySet<string>>): readonly s
   return null;
 }
 
+/** The imports of every kind between the folders of `base`. A file outside any folder counts as one of its own. */
+function importsInBase(sources: ReadonlyMap<string, string>): Map<string, Set<string>> {
+  const folderOf = (path: string): string | undefined => /^src\/elements\/base\/([^/]+)/.exec(path)?.[1];
+  const imports = new Map<string, Set<string>>();
+  for (const [path, text] of sources) {
+    const from = folderOf(path);
+    if (!from) continue;
+    const folders = [...importsOf(path, text), ...loadedBy(path, text)].flatMap((to) => folderOf(to) ?? []);
+    imports.set(from, new Set([...(imports.get(from) ?? []), ...folders.filter((to) => to !== from)]));
+  }
+  return imports;
+}
+
 describe('the sources', () => {
   it(`have at most ${mostLines} lines per file, except tests and string tables`, async () => {
     const lines = [...(await readSources())].map(([path, text]) => [path, text.split('\n').length - 1] as const);
@@ -86,6 +99,12 @@ describe('the sources', () => {
       [...(await readSources(isTest))].map(([path, text]) => [path, new Set(importsOf(path, text))]),
     );
     assert.equal(circleIn(imports)?.join(' → ') ?? '', '', 'move what two files share into one below both');
+  });
+
+  it('have no import cycles between the folders of base, including type and dynamic imports', async () => {
+    const imports = importsInBase(await readSources());
+    assert.ok(imports.get('ui')?.has('stage'));
+    assert.equal(circleIn(imports)?.join(' → ') ?? '', '', 'declare an interface in the lower folder, and pass it in');
   });
 
   it('load no page code from a concept or a command, even indirectly', async () => {

@@ -24,7 +24,7 @@ import type { Measures } from '../../story/text/measures.ts';
 import { styleProbeStyles } from './ui/style-probe.ts';
 import { shellStyles } from './ui/styles.ts';
 import { version } from '../../story/version.ts';
-import { defineChildTags } from './input/child-elements.ts';
+import { defineChildTags } from './children/child-elements.ts';
 
 defineChildTags();
 addDefaults('en', commonWords);

@@ -7,7 +7,7 @@ import type { DiagramContext } from '../context.ts';
 import { checkAttributes } from '../checks/unknown-attributes.ts';
 import { loadPart } from '../page/load-part.ts';
 import { elementWithId, idOfDiagram, writtenAs } from '../../../story/markup/find-diagram.ts';
-import { checkPlace } from './child-elements.ts';
+import { checkPlace } from '../children/child-elements.ts';
 
 export class PageChecks implements ReactiveController {
   readonly #context: DiagramContext;

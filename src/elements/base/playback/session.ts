@@ -35,7 +35,7 @@ import { StepDriver } from './step-driver.ts';
 import type { AnyActions } from './actions.ts';
 import type { SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
-import { readTimedChildren } from '../input/child-elements.ts';
+import { readTimedChildren } from '../children/child-elements.ts';
 import type { StringId } from '../../../story/languages/words.ts';
 
 /** A model-independent view of a session, for syncing diagrams. */

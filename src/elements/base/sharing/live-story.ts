@@ -1,7 +1,7 @@
 /** The parts of a live diagram's story that exports need. */
 import { loadCaptions } from '../../../story/still/captions.ts';
 import type { CaptionAt } from '../../../story/still/captions.ts';
-import { readTimedChildren } from '../input/child-elements.ts';
+import { readTimedChildren } from '../children/child-elements.ts';
 import type { Session } from '../playback/session.ts';
 
 /** A `<ds-value>` in a note shows the value of each frame, not the one that is on screen. */

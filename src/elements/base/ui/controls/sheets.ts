@@ -16,7 +16,7 @@ import type { ItemKind } from './item-navigator.ts';
 import { keysSheet } from './keys.ts';
 import { LookAround } from './orbit-input.ts';
 import { MoreSheet } from './more-menu.ts';
-import { searchSheet } from '../../search/menu-item.ts';
+import { searchSheet } from './search-item.ts';
 import { ownSheets } from './custom-sheet.ts';
 import type { OwnSheet, OwnSheetContent } from './custom-sheet.ts';
 import { PanelPlacement } from './panel-placement.ts';

@@ -1,16 +1,16 @@
 /** The "Find a violation" sheet: a choice of guarantee, the search's progress, and the steps of what it found. */
 import { css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { Snapshot } from '../../../story/run/snapshot.ts';
-import { defaultRuns, guaranteesOf } from '../../../story/search/plan.ts';
-import type { SearchProgress } from '../../../story/search/types.ts';
-import { formatTime } from '../../../story/text/format.ts';
-import type { Session } from '../playback/session.ts';
-import { adopt } from '../ui/controls/adopt-styles.ts';
-import type { OwnSheetContent } from '../ui/controls/custom-sheet.ts';
-import { sheetHead } from '../ui/controls/keys.ts';
-import type { ViewModel } from '../view-model.ts';
-import { search } from './search.ts';
+import type { Snapshot } from '../../../../story/run/snapshot.ts';
+import { defaultRuns, guaranteesOf } from '../../../../story/search/plan.ts';
+import type { SearchProgress } from '../../../../story/search/types.ts';
+import { formatTime } from '../../../../story/text/format.ts';
+import type { Session } from '../../playback/session.ts';
+import { adopt } from './adopt-styles.ts';
+import type { OwnSheetContent } from './custom-sheet.ts';
+import { sheetHead } from './keys.ts';
+import type { ViewModel } from '../../view-model.ts';
+import { search } from '../../search/search.ts';
 
 export interface Searchable extends HTMLElement {
   readonly engine: {

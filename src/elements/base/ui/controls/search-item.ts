@@ -1,7 +1,7 @@
 /** The "Find a violation" item of the ⋯ menu. */
-import { fetchWords } from '../../../story/languages/index.ts';
-import { loadPart } from '../page/load-part.ts';
-import type { OwnSheet } from '../ui/controls/custom-sheet.ts';
+import { fetchWords } from '../../../../story/languages/index.ts';
+import { loadPart } from '../../page/load-part.ts';
+import type { OwnSheet } from './custom-sheet.ts';
 import type { Searchable } from './search-sheet.ts';
 
 export const searchSheet = (host: Element): OwnSheet => ({
