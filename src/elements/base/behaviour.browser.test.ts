@@ -348,6 +348,19 @@ describe('printing', () => {
     assert.equal(words(), 0);
     figure.parentElement?.remove();
   });
+
+  it('keeps one set of labels when it repaints for the printer, and leaves none behind', async () => {
+    const figure = await show('<ds-driven view="2d"></ds-driven>');
+    const words = () => figure.shadowRoot?.querySelectorAll('.canvas text').length;
+    dispatchEvent(new Event('beforeprint'));
+    const printed = words();
+    frames.pass(3);
+    const repainted = words();
+    dispatchEvent(new Event('afterprint'));
+    assert.ok(printed);
+    assert.deepEqual([repainted, words()], [printed, 0]);
+    figure.parentElement?.remove();
+  });
 });
 
 describe('the colour scheme of a diagram', () => {

@@ -50,6 +50,7 @@ export class Printing implements Medium {
 
   paint(canvas: HTMLElement, shot: Shot): Painter {
     const painter = this.#painters.paint(canvas, shot, { printing: true, fades: false });
+    this.#labels?.remove();
     painter.surface.append((this.#labels = textOver(shot, false)));
     return painter;
   }
