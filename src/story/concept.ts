@@ -51,7 +51,7 @@ interface FirstNames {
 }
 
 /** The names of an unknown concept, for the code that all diagrams share. */
-interface AnyNames extends Names {
+export interface AnyNames extends Names {
   readonly id: StringId;
 }
 
