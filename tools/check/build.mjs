@@ -55,16 +55,17 @@ function sums() {
 let first = new Map();
 check('builds', () => {
   const problem = command('npm', ['run', 'build']);
-  first = sums();
+  if (!problem) first = sums();
   return problem;
 });
 check('builds again to the same bytes', () => {
   const problem = command('npm', ['run', 'build']);
+  if (problem) return problem;
   const second = sums();
   const differing = [...new Set([...first.keys(), ...second.keys()])].filter(
     (file) => first.get(file) !== second.get(file),
   );
-  return problem ?? (differing.length > 0 ? `differ: ${differing.join(', ')}` : null);
+  return differing.length > 0 ? `differ: ${differing.join(', ')}` : null;
 });
 check('asks supported browsers for nothing that they lack', () =>
   command(process.execPath, ['tools/check/browsers.mjs', '--built']),
