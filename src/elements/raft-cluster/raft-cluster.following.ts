@@ -63,9 +63,17 @@ function serverAnswer(moment: RaftMoment, { node }: Member): Omit<Answer, 'node'
   const { id, volatile, durable } = node;
   const servers = quorumNow(state).voters.length;
   if (volatile.role === 'candidate') {
+    // A voter can refuse twice, and its second reply may not have arrived.
+    const pending = [...state.network.inFlight.values(), ...state.network.lost].filter(
+      ({ message }) => message.to === id,
+    );
     const refused = last?.(
       'raft.vote',
-      ({ node: voter = '', peer, data }) => peer === id && !data['granted'] && volatile.votes.get(voter) === false,
+      ({ node: voter = '', peer, data, timeUs }) =>
+        peer === id &&
+        !data['granted'] &&
+        volatile.votes.get(voter) === false &&
+        !pending.some(({ message, sentUs }) => message.from === voter && sentUs === timeUs),
     );
     if (refused) return { text: refusal(moment, refused.data['reason']), outcome: 'fail' };
     const votes = [...volatile.votes.values()].filter(Boolean).length;

@@ -152,6 +152,8 @@ export const oracle: Oracle<ClusterState, Ledger> = {
         (member) =>
           !member.up ||
           member.node.membership.voters.length === 0 ||
+          member.node.membership.learners.includes(member.node.id) ||
+          !member.node.durable.voter ||
           !decides(
             member,
             all(seen)
