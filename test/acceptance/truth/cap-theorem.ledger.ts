@@ -49,8 +49,6 @@ export interface Ledger {
   hasRepeats: boolean;
   /** Caches the verdict until the next request ends. */
   isConsistent: boolean | null;
-  /** When the diagram last announced a first violation. */
-  violatedUs: number;
   readonly staleReads: StaleReads;
   readonly replicas: ReplicaLog;
 }
@@ -104,7 +102,7 @@ function noteChoice(ledger: Ledger, step: Step<CapState>): void {
   const choice = chosenBy(ledger, step);
   ledger.config = step.state.config;
   if (choice === null) return;
-  Object.assign(ledger, { choice, ended: [], isConsistent: null, violatedUs: Infinity });
+  Object.assign(ledger, { choice, ended: [], isConsistent: null });
   ledger.endedBeforeCut &&= 0;
   ledger.staleReads.restart();
 }
@@ -132,7 +130,6 @@ export const begin = ({ replicas, config }: CapState): Ledger => ({
   cuts: new Set(),
   hasRepeats: false,
   isConsistent: null,
-  violatedUs: Infinity,
   staleReads: new StaleReads(),
   replicas: new ReplicaLog(),
 });
@@ -185,7 +182,6 @@ export function note(ledger: Ledger, step: Step<CapState>): void {
     const asked = ledger.asked.get(Number(data['request']));
     if (type === 'cap.refused' && asked?.endedUs === null) end(asked, { outcome: 'unknown', reason: 'timed-out' });
     if (type === 'cap.resolved' && data['lost'] !== '') ledger.causes.add(data['by'] === 'lww' ? 'lww' : 'order');
-    if (type === 'cap.verdict' && data['consistent'] === false) ledger.violatedUs = Math.min(ledger.violatedUs, nowUs);
     if (type === 'fault.wipe') ledger.causes.add('wiped');
     if (type === 'fault.cut' || type === 'fault.heal') noteCut(ledger, event);
   }

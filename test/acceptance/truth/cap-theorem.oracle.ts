@@ -33,10 +33,10 @@ const reach = (seen: Sight, id: string): number =>
   ).length;
 
 /**
- * Whether a node answers a probe, with random loss, background traffic and scheduled faults off. Null if no client
- * reaches it.
+ * Whether each node answers a probe, with random loss, background traffic and scheduled faults off. Leaves out the nodes
+ * that no client reaches.
  */
-function answers(seen: Sight, node: string, op: 'read' | 'write'): boolean | null {
+function answers(seen: Sight, ids: readonly string[], op: 'read' | 'write'): readonly boolean[] {
   // Claims about reads refer to key x, or to the only key in use.
   const asked = new Set([...seen.ledger.asked.values()].map((each) => each.key));
   const key = asked.size === 0 || asked.has('x') ? 'x' : [...asked][0]!;
@@ -49,20 +49,20 @@ function answers(seen: Sight, node: string, op: 'read' | 'write'): boolean | nul
       set('timeout', '20s'),
       set('partitionAt', 'never'),
       set('healAt', 'never'),
-      { action: op, args: { node, key } },
+      ...ids.map((node) => ({ action: op, args: { node, key } })),
     ],
     4000,
   );
-  const request = events.find(({ type }) => type === 'cap.request')?.data['request'];
-  if (request === undefined) return null;
-  return events.some(({ type, data }) => type === 'cap.response' && data['request'] === request);
+  const requests = (wanted: string) => events.flatMap(({ type, data }) => (type === wanted ? [data['request']] : []));
+  const answered = requests('cap.response');
+  return requests('cap.request').map((request) => answered.includes(request));
 }
 
 /** Whether every node would answer every operation. Skipped if a node is slowed, since probes may time out. */
 const allAnswer = (seen: Sight, ids: readonly string[], ops: readonly ('read' | 'write')[]): boolean =>
-  seen.state.network.slow.size > 0 || ids.every((id) => ops.every((op) => answers(seen, id, op) !== false));
+  seen.state.network.slow.size > 0 || ops.every((op) => !answers(seen, ids, op).includes(false));
 const allRefuse = (seen: Sight, ids: readonly string[], ops: readonly ('read' | 'write')[]): boolean =>
-  ids.length > 0 && ids.every((id) => ops.every((op) => answers(seen, id, op) !== true));
+  ids.length > 0 && ops.every((op) => !answers(seen, ids, op).includes(true));
 
 const ended = ({ ledger }: Sight): readonly Asked[] => ledger.ended;
 

@@ -48,16 +48,19 @@ const latency = (percent: number) =>
     ),
   );
 
+/** When the diagram found its witness, whose operations are described as they were then. */
+const violatedUs = ({ state }: Sight): number => state.history.first?.timeUs ?? Infinity;
+
 /**
  * Every stale read is a violation, and so is every read of several writes. Whether another response is one depends on
  * which of the responses that contradict each other is blamed.
  */
 function isViolationCount(value: Plain, seen: Sight): boolean {
-  const { ended, staleReads, violatedUs } = seen.ledger;
+  const { ended, staleReads } = seen.ledger;
   const consistent = isConsistent(seen);
   const merged = ended.filter(({ op, writes }) => op === 'read' && writes.length > 1).length;
   const least = consistent === null ? merged : Math.max(consistent ? 0 : 1, staleReads.count + merged);
-  const suspects = answered(ended).filter(({ op, endedUs }) => op === 'read' && endedUs! >= violatedUs);
+  const suspects = answered(ended).filter(({ op, endedUs }) => op === 'read' && endedUs! >= violatedUs(seen));
   return isWithin(value, least, consistent ? 0 : suspects.length);
 }
 
@@ -114,7 +117,7 @@ export const readouts: NonNullable<Oracle<CapState, Ledger>['readouts']> = {
   'witness.<n>.invoked': ofWitness(({ sentUs }) => sentUs / 1000),
   'witness.<n>.answered': is((seen, at) => {
     const { outcome, endedUs } = witness(seen)[Number(at)]!;
-    return outcome === 'ok' && endedUs! <= seen.ledger.violatedUs ? endedUs! / 1000 : null;
+    return outcome === 'ok' && endedUs! <= violatedUs(seen) ? endedUs! / 1000 : null;
   }),
   'unanswered.<n>.request': ofUnanswered(({ id }) => id),
   'unanswered.<n>.client': ofUnanswered(({ client }) => client),
