@@ -13,7 +13,6 @@
 import type { Scheduled, World } from './model.ts';
 import type { Addressed, Envelope, NetworkState } from './network-state.ts';
 import { arrive, hold, lose, loseOnArrival } from './network.ts';
-import { byName } from './prefixed.ts';
 
 /** A `World` that schedules only these timers. `Timers` maps each kind to the type of its data. */
 export interface TypedWorld<Timers> extends Omit<World, 'schedule'> {
@@ -45,13 +44,9 @@ export function dispatcher<Context, Timers>(
   isDue?: (context: Context, timer: Timer<Timers>) => boolean,
 ): (context: Context, event: Scheduled) => void {
   // The queue forgets the types that `TypedWorld` checked, so they are asserted again here.
-  const table = Object.assign(byName<(context: Context, data: unknown) => void>(), handlers as object);
-  const deliver = table['network.deliver'];
+  const table = new Map(Object.entries(handlers)) as Map<string, (context: Context, data: unknown) => void>;
   return (context, { kind, data }) => {
-    if (isDue !== undefined && !isDue(context, { kind, data } as Timer<Timers>)) return;
-    // Most events are deliveries, and a call of their own can be inlined.
-    if (kind === 'network.deliver') deliver?.(context, data);
-    else table[kind]?.(context, data);
+    if (isDue === undefined || isDue(context, { kind, data } as Timer<Timers>)) table.get(kind)?.(context, data);
   };
 }
 

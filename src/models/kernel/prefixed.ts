@@ -1,12 +1,10 @@
-/** An empty table. V8 interns property names, so a lookup is faster than in a Map. */
+/** The models do not use this module. It remains because the package exports its path. */
+
+/** An empty table without inherited properties. */
 export const byName = <Value>(): { [name: string]: Value | undefined } =>
   Object.create(null) as { [name: string]: Value };
 
-/**
- * Returns a function that prefixes a name, such as a node id. Results are cached, because a newly built string must be
- * hashed again for each Map lookup.
- */
+/** Returns a function that prefixes a name, such as a node id. */
 export function prefixed(prefix: string): (name: string) => string {
-  const known = byName<string>();
-  return (name) => (known[name] ??= [prefix, name].join(''));
+  return (name) => prefix + name;
 }

@@ -34,16 +34,10 @@ export function parseTraceparent(headers: readonly string[]): TraceContext | nul
 export const formatTraceparent = ({ traceId, spanId, sampled }: TraceContext): string =>
   `00-${traceId}-${spanId}-${sampled ? '01' : '00'}`;
 
-/** The digits of each byte, because `toString(16)` is slow for large numbers. */
-const hex = /* @__PURE__ */ Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
-
 /** A random id of `digits` hex digits (a multiple of 8), never all zeros. */
 export function newId(random: RandomStream, digits: number): string {
   let id = '';
-  while (id.length < digits) {
-    const bits = random.integer(0, 4_294_967_295);
-    id += hex[bits >>> 24]! + hex[(bits >>> 16) & 255]! + hex[(bits >>> 8) & 255]! + hex[bits & 255]!;
-  }
+  while (id.length < digits) id += random.integer(0, 4_294_967_295).toString(16).padStart(8, '0');
   return /[1-9a-f]/.test(id) ? id : `${id.slice(1)}1`;
 }
 

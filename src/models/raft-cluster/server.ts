@@ -1,7 +1,6 @@
 /** Wraps a Raft node with timers, client responses and event reporting. */
 import type { World } from '../kernel/model.ts';
 import { send } from '../kernel/network.ts';
-import { prefixed } from '../kernel/prefixed.ts';
 import type { ClientReply, ClusterState, Member, Operation } from './cluster.ts';
 import { continueLeading, changeMembership, read, transferTo } from './leadership.ts';
 import type { LogEntry } from './log.ts';
@@ -17,8 +16,6 @@ import { recordAppend, recordCommit, recordLeader, recordTruncate, recordVote } 
 
 /** The maximum number of applied entries kept after compaction. A follower that lags further gets a snapshot. */
 const COMPACT_TO = 32;
-
-const eventType = prefixed('raft.');
 
 /** Routes one node's output to the network, the invariant checker and the stats. An instance lasts for one event. */
 export class Server implements Outbox {
@@ -58,7 +55,7 @@ export class Server implements Outbox {
       if (countLeader(stats, term)) counters.splitVotes -= 1;
       recordLeader(witness, node);
     }
-    this.#world.emit(eventType(what), peer === null ? { node: node.id } : { node: node.id, peer }, data);
+    this.#world.emit(`raft.${what}`, peer === null ? { node: node.id } : { node: node.id, peer }, data);
   }
 
   restartElectionTimer(): void {
@@ -88,7 +85,7 @@ export class Server implements Outbox {
   applied(node: RaftNode, entry: LogEntry): void {
     this.#world.emit('raft.apply', { node: node.id }, { index: entry.index });
     const { pending } = this.#member;
-    const waiting = pending.size > 0 ? pending.get(entry.index) : undefined;
+    const waiting = pending.get(entry.index);
     if (waiting === undefined) return;
     pending.delete(entry.index);
     if (waiting.term !== entry.term) this.#answer(waiting.request, { reason: 'overwritten' });

@@ -23,7 +23,7 @@ export function apply(data: Data, entries: readonly LogEntry[]): Data {
   let changed: Map<string, StoredValue> | undefined;
   for (const { command, request = 0 } of entries) {
     const set = assignment(command);
-    if (set !== null) (changed ??= copyOf(data)).set(set.key, { value: set.value, request });
+    if (set !== null) (changed ??= new Map(data)).set(set.key, { value: set.value, request });
   }
   return changed ?? data;
 }
@@ -39,13 +39,6 @@ export function applyOne(data: Data, entry: LogEntry): Data {
   const after = apply(data, [entry]);
   applied[slot] = { before: data, entry, after };
   return after;
-}
-
-/** Several times faster than `new Map(data)` for the few keys that a run has. */
-function copyOf(data: Data): Map<string, StoredValue> {
-  const copy = new Map<string, StoredValue>();
-  data.forEach((held, key) => copy.set(key, held));
-  return copy;
 }
 
 /** A running FNV-1a hash of the applied entries, used to compare state machines. */

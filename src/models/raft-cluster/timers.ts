@@ -1,9 +1,6 @@
 /** Schedules the timers of the servers and the client. */
-import { prefixed } from '../kernel/prefixed.ts';
 import type { ClusterConfig, ClusterState, Member } from './cluster.ts';
 import type { World } from './world.ts';
-
-const electionStream = prefixed('election ');
 
 /** Restarts the election timer with a new random timeout. */
 export function resetElectionTimer(
@@ -11,7 +8,7 @@ export function resetElectionTimer(
   member: Member,
   world: World,
 ): void {
-  member.electionWaitUs = world.random(electionStream(member.node.id)).integer(low, high);
+  member.electionWaitUs = world.random(`election ${member.node.id}`).integer(low, high);
   member.electionDeadlineUs = world.nowUs + member.electionWaitUs;
   armElectionTimer(member, world);
 }

@@ -41,8 +41,10 @@ export function callLimit(state: SystemState, job: Job, links: readonly number[]
   if (count > links.length && count * fanOutAbove(state, job) > limits.fanOutLimit) return 'fanOutLimit';
   const most = limits.requestLimit;
   // Retries in backoff and packets of abandoned calls take memory without being open calls.
-  let isFull = state.calls.size + count > most || state.network.inFlight.size > 2 * most;
-  for (const link of links) isFull ||= state.links[link]!.retrying > most;
+  const isFull =
+    state.calls.size + count > most ||
+    state.network.inFlight.size > 2 * most ||
+    links.some((link) => state.links[link]!.retrying > most);
   return isFull ? 'requestLimit' : null;
 }
 

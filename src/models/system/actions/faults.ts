@@ -21,7 +21,6 @@ import { answer, takeWaiting } from '../requests/serving.ts';
 import type { Job, Replica, SystemState } from '../state.ts';
 import { partFor } from './targets.ts';
 import { countRetry } from '../traffic/effects.ts';
-import { jobWith } from '../requests/requests.ts';
 
 export interface Asked extends Context {
   readonly target: string | undefined;
@@ -75,7 +74,7 @@ function thaw(replica: Replica, context: Context): void {
   Object.assign(replica, { frozenSinceUs: null, held: [] });
   for (const job of jobsAt(context, replica)) {
     if (job.phase !== 'working' || replica.usage?.runQueue.has(job.id)) continue;
-    state.jobs.set(job.id, jobWith(job, { endsUs: job.endsUs + stoodUs }));
+    state.jobs.set(job.id, { ...job, endsUs: job.endsUs + stoodUs });
     world.schedule(job.endsUs + stoodUs - world.nowUs, 'done', job.id);
   }
   for (const { kind, data } of held) world.schedule(0, kind, data);

@@ -3,7 +3,6 @@
  * cache-aside, the service queries its database and stores the result.
  */
 import { has, remove, store, touch } from './cache.ts';
-import { jobWith } from '../requests/requests.ts';
 import type { Context } from '../context.ts';
 import type { Job, Status } from '../state.ts';
 import { report } from '../invariants.ts';
@@ -19,7 +18,7 @@ export function lookUp(context: Context, job: Job): void {
   if (cache === null) return;
   const key = keyOf(job.rank, keys, skew);
   const isKnown = has(cache, key);
-  const under = cache.fetches.size > 0 ? cache.fetches.get(key) : undefined;
+  const under = cache.fetches.get(key);
   const isFetched = under !== undefined && world.nowUs - under.sinceUs < leaseUs;
   if (isKnown) touch(cache, key);
   const isFresh = isKnown && rules.isFresh(world.nowUs - cache.fetchedUs[key]!, ttlUs);
@@ -32,14 +31,13 @@ export function lookUp(context: Context, job: Job): void {
   }
   // Stale-while-revalidate: respond with the stale entry and refresh it in the background.
   const isOld = isKnown && stale && steps.length > 0;
-  if (isOld) meter.hits += 1;
-  else meter.misses += 1;
+  meter[isOld ? 'hits' : 'misses'] += 1;
   if (coalesce && isFetched) {
     cache.fetches.set(key, { ...under, waiting: [...under.waiting, job.id] });
-    state.jobs.set(job.id, jobWith(job, { phase: 'parked' }));
+    state.jobs.set(job.id, { ...job, phase: 'parked' });
     return;
   }
-  fetch(context, isOld ? context.stages.answerEarly(context, jobWith(job, { hit: true }), 200) : job, key);
+  fetch(context, isOld ? context.stages.answerEarly(context, { ...job, hit: true }, 200) : job, key);
 }
 
 /**
@@ -89,7 +87,7 @@ export function fill(context: Context, node: number, rank: number): void {
 
 function release(context: Context, node: number, key: number, status: Status): void {
   const { cache } = context.state.nodes[node]!;
-  if (cache === null || cache.fetches.size === 0) return;
+  if (cache === null) return;
   const waiting = cache.fetches.get(key)?.waiting ?? [];
   cache.fetches.delete(key);
   for (const id of waiting) {

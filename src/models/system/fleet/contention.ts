@@ -5,7 +5,6 @@
  * @see Gunther's law as implemented by https://docs.rs/usl
  */
 import type { NodeConfig } from '../config.ts';
-import { jobWith } from '../requests/requests.ts';
 import type { Context } from '../context.ts';
 import type { Replica } from '../state.ts';
 import { sumOf } from '../measures/window.ts';
@@ -37,7 +36,7 @@ export function runJobs(context: Context, replica: Replica): void {
     counters.contendedUs += needsUs;
     // `aloneUs` was counted when the job got its worker.
     counters.workUs += world.nowUs - job.startedUs + needsUs - aloneUs;
-    state.jobs.set(id, jobWith(job, { endsUs: world.nowUs + needsUs }));
+    state.jobs.set(id, { ...job, endsUs: world.nowUs + needsUs });
     world.schedule(needsUs, 'done', id);
   }
 }

@@ -189,7 +189,7 @@ function conclude(context: Context, call: Call, status: Status, hit: boolean): v
   const link = state.links[owner]!;
   if (call.attempt > 1) link.retrying -= 1;
   if (status === 200 || status === dropped || !mayRetry(context, call)) {
-    if (link.deliveries.size > 0) link.deliveries.delete(call.by);
+    link.deliveries.delete(call.by);
     countAttempts(state, call);
     if (status !== 200 && status !== dropped && (call.by < 0 || state.config.nodes[from]!.kind === 'queue'))
       state.monitor.links[call.link]!.undelivered += 1;

@@ -15,8 +15,5 @@ export function pick({ state, world }: Context, node: number, options: readonly 
 }
 
 /** Picks a link for each choice. */
-export function pickAll(context: Context, node: number, choices: Step['choices']): readonly number[] {
-  // A literal is sized exactly, and most steps have one choice.
-  if (choices.length === 1) return [pick(context, node, choices[0]!)];
-  return choices.map((options) => pick(context, node, options));
-}
+export const pickAll = (context: Context, node: number, choices: Step['choices']): readonly number[] =>
+  choices.map((options) => pick(context, node, options));

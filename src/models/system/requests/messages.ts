@@ -4,7 +4,6 @@
  * processed.
  */
 import { poolOf } from './failover.ts';
-import { jobWith } from './requests.ts';
 import { lengthOf, take } from './fifo.ts';
 import type { Context } from '../context.ts';
 import { isReady } from './reach.ts';
@@ -14,7 +13,7 @@ import { enqueue, takeNewest } from '../traffic/admission.ts';
 /** Acknowledges a message and stores it for delivery. */
 export function storeMessage(context: Context, job: Job, links: readonly number[]): void {
   const { state } = context;
-  const kept = context.stages.answerEarly(context, jobWith(job, { phase: 'parked', pending: links.length }), 200);
+  const kept = context.stages.answerEarly(context, { ...job, phase: 'parked', pending: links.length }, 200);
   if (links.length === 0) {
     context.stages.finish(context, kept, 200);
     return;

@@ -32,7 +32,7 @@ export function chooseReplica(
   }
   // The first available replica is the primary.
   if (writes) return next(replicas, -1, isOpen);
-  const other = avoid < 0 ? -1 : balance(context, link, except(avoid, isOpen));
+  const other = avoid < 0 ? -1 : balance(context, link, (replica) => replica.at !== avoid && isOpen(replica));
   return other < 0 ? balance(context, link, isOpen) : other;
 }
 
@@ -44,11 +44,6 @@ export function ownerOf(state: SystemState, at: number, key: number): Replica {
 }
 
 type IsOpen = (replica: Replica) => boolean;
-
-const except =
-  (at: number, isOpen: IsOpen): IsOpen =>
-  (replica) =>
-    replica.at !== at && isOpen(replica);
 
 /** A filter for callable replicas. If all are cut off, the caller tries anyway and gets no response. */
 function callableFilter({ state }: Context, link: number, by: number): IsOpen {

@@ -17,7 +17,7 @@ import { count, replicaId } from '../context.ts';
 import { admissionLimit, dropped, limits } from '../limits.ts';
 import type { Call, Job, Message, Node, Replica, Status } from '../state.ts';
 import type { NewJob } from './requests.ts';
-import { copyJob, jobWith, reported } from './requests.ts';
+import { copyJob, reported } from './requests.ts';
 import { takeToken } from './token-bucket.ts';
 import { left } from '../measures/traces.ts';
 import { report } from '../invariants.ts';
@@ -247,7 +247,7 @@ function recordLatency({ state, world }: Context, { node, arrivedUs }: Job, stat
 export function answerEarly(context: Context, job: Job, status: Status): Job {
   recordLatency(context, job, status);
   answer(context, job.call!, status, job.hit);
-  return jobWith(job, { early: true });
+  return { ...job, early: true };
 }
 
 /** Removes a request from its part, and responds to the caller. */
@@ -288,7 +288,7 @@ function abort(context: Context, job: Job, status: Status): void {
     removeFrom(node.replicas[job.replica]!.waiting, job.id);
   } else if (job.phase === 'calling') settleCaches(context, job, { ...job, status });
   else if (job.phase === 'working' && !holdsWorker(state.config.nodes[job.node]!.kind)) release(context, job);
-  finish(context, jobWith(job, { endsUs: Math.min(job.endsUs, world.nowUs) }), status);
+  finish(context, { ...job, endsUs: Math.min(job.endsUs, world.nowUs) }, status);
 }
 
 /** The deadline of a job has passed, or its hedged twin has won. */
