@@ -13,10 +13,11 @@ import { finishRecorded } from './recorded.ts';
 import type { Context } from './context.ts';
 import { bufferWhileFrozen } from './services.ts';
 import { collectorId } from './state.ts';
-import type { Batch, Finished, LogRecord, Message, PendingTrace, Point, Span, Verdict } from './state.ts';
+import type { Batch, Finished, LogRecord, Message, PendingTrace, Point, Span } from './state.ts';
 import { countReceived } from './stats.ts';
 import { onExportAnswer } from './telemetry.ts';
 import { queueLimit, recordPoint, recordVerdict } from './invariants.ts';
+import type { Verdict } from './counted-traces.ts';
 
 /** Processing time per span, log line or set of metrics. */
 export const itemUs = 250;

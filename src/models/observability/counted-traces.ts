@@ -2,7 +2,8 @@
  * Counts each trace once as kept or dropped. The collector cannot: when it is overloaded or has crashed, it forgets
  * decisions, and decides again on the late spans of a trace.
  */
-import type { ObservabilityState, Verdict } from './state.ts';
+
+export type Verdict = 'kept' | 'out';
 
 /** How recent traces were counted, in generations, oldest first. Only the last one changes, so copies share the others. */
 export type CountedTraces = Map<string, Verdict>[];
@@ -16,8 +17,13 @@ export const copyCountedTraces = (counted: CountedTraces): CountedTraces => [
   new Map(counted.at(-1)),
 ];
 
+interface Counting {
+  readonly countedTraces: CountedTraces;
+  readonly counters: { tracesKept: number; sampledOutByTail: number };
+}
+
 /** A trace counts as kept if any of its spans were. */
-export function countTrace({ countedTraces, counters }: ObservabilityState, traceId: string, verdict: Verdict): void {
+export function countTrace({ countedTraces, counters }: Counting, traceId: string, verdict: Verdict): void {
   let before: Verdict | undefined;
   for (const generation of countedTraces) before = generation.get(traceId) ?? before;
   if (before === 'kept' || before === verdict) return;

@@ -2,7 +2,7 @@
 import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
 import type { OptionalConfig } from '../kernel/optional-config.ts';
-import type { CountedTraces } from './counted-traces.ts';
+import type { CountedTraces, Verdict } from './counted-traces.ts';
 import { copyCountedTraces } from './counted-traces.ts';
 import type { TraceContext } from './trace-context.ts';
 import type { Histogram } from './histogram.ts';
@@ -152,8 +152,6 @@ export interface Queued {
   readonly from: string;
   readonly batch: Batch;
 }
-
-export type Verdict = 'kept' | 'out';
 
 /** A trace awaiting its sampling decision. Immutable. */
 export interface PendingTrace {

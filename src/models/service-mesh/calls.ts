@@ -15,8 +15,7 @@ import type { Cluster } from './cluster.ts';
 import type { Message } from './messages.ts';
 import type { Policy } from './config.ts';
 import { isReady, proxyOf, splitService } from './state.ts';
-import type { Recent } from './stats.ts';
-import { count } from './stats.ts';
+import { countAttempt } from './stats.ts';
 import {
   recordCallEnd,
   recordPass,
@@ -228,12 +227,6 @@ function pass({ state, world }: Context, call: Call, { proxy, cluster: { circuit
     world.emit('mesh.circuit', { node: proxy.id, service: call.service, version: call.version, state: 'half-open' });
   circuit.state = 'half-open';
   circuit.trial = call.id;
-}
-
-/** Counts a call on its first attempt, so that there are never fewer attempts than calls. */
-function countAttempt(recent: Recent, { attempt }: Call, nowUs: number): void {
-  count(recent, 'attempts', nowUs);
-  if (attempt === 1) count(recent, 'calls', nowUs);
 }
 
 /** Sends an attempt, unless the active request limit has been reached. */

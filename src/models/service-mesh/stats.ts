@@ -97,3 +97,9 @@ export function recentTotals({ seconds }: Recent, nowUs: number, window = keptSe
 /** Recent successful latencies, in µs. Empty after 5 s without a success, because they would be stale. */
 export const recentLatencies = (stats: Stats, nowUs: number): readonly number[] =>
   recentTotals(stats, nowUs, 5).ok > 0 ? stats.latencies : [];
+
+/** Counts a call on its first attempt, so that there are never fewer attempts than calls. */
+export function countAttempt(recent: Recent, { attempt }: { readonly attempt: number }, nowUs: number): void {
+  count(recent, 'attempts', nowUs);
+  if (attempt === 1) count(recent, 'calls', nowUs);
+}
