@@ -293,8 +293,8 @@ export interface WorkQueue {
   ready: string[];
   messages: Map<string, Queued>;
   dead: Payload[];
-  /** Ids of messages that were deleted while a consumer may still process them for the first time, if any. */
-  unprocessed?: readonly string[] | undefined;
+  /** Ids of messages that were deleted while a consumer may still process them for the first time. Not hashed. */
+  unprocessed: Set<string>;
   /** How many more messages each member can take. */
   credit: Map<string, number>;
   /** When each member last contacted the broker. */

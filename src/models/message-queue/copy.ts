@@ -79,6 +79,7 @@ export function copyState(state: QueueState): QueueState {
       ready: queue.ready.slice(),
       messages: new Map(queue.messages),
       dead: queue.dead.slice(),
+      unprocessed: new Set(queue.unprocessed),
       credit: new Map(queue.credit),
       heardUs: new Map(queue.heardUs),
     },

@@ -47,6 +47,7 @@ export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, Queu
     act: (state, action, world) => act({ state, world, rules }, action),
     configure: (state, config, changed, world) => configure({ state, world, rules }, config, changed),
     copy: copyState,
+    hashed: (state) => ({ ...state, queue: { ...state.queue, unprocessed: undefined } }),
     check(state, scope) {
       throwViolation(state.ledger);
       if (scope === 'full') checkEverything(state);

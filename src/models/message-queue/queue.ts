@@ -10,12 +10,12 @@ import type { Broker, Member, Queued, QueueState, WorkQueue } from './cluster.ts
 import { effectiveAcks } from './cluster.ts';
 import { reportViolation, duplicated, lost, recordLatency } from './ledger.ts';
 import type { Close, Enqueue, Payload, Receive, Settle } from './messages.ts';
-import { POISON } from './queue-rules.ts';
 import type { Context } from './transport.ts';
 import { post } from './transport.ts';
 
 const DEAD = 64;
-const UNPROCESSED = 1024;
+/** At this size, `unprocessed` drops the ids that no consumer can process any more. */
+const UNPROCESSED = 4096;
 const MOST_READY = 4096;
 
 /** The broker that currently hosts the queue. */
@@ -113,7 +113,7 @@ function deliver(context: Context, broker: Broker, message: Queued, member: stri
   const attempt = message.attempts + 1;
   queue.credit.set(member, (queue.credit.get(member) ?? 1) - 1);
   // Without acknowledgements, a message is deleted as soon as it is sent.
-  if (effectiveAcks(state.config) === '0') deleteUnsettled(queue, message);
+  if (effectiveAcks(state.config) === '0') deleteUnsettled(state, message);
   else
     queue.messages.set(message.id, {
       ...message,
@@ -124,15 +124,26 @@ function deliver(context: Context, broker: Broker, message: Queued, member: stri
   post(context, broker.id, { kind: 'deliver', to: member, message: message.id, attempt, payload: message.payload });
 }
 
-function deleteUnsettled(queue: WorkQueue, { id, payload, isProcessed }: Queued): void {
+/** The ids of the messages that consumers hold or are about to receive. */
+function deliveredIds({ members, network }: QueueState): readonly string[] {
+  const coming = [...network.inFlight.values(), ...[...network.waiting.values()].flat()];
+  return [
+    ...[...members.values()].flatMap(({ hand }) => hand.map(({ message }) => message)),
+    ...coming.flatMap(({ message }) => (message.kind === 'deliver' ? message.message : [])),
+  ];
+}
+
+function deleteUnsettled(state: QueueState, { id, isProcessed }: Queued): void {
+  const { queue } = state;
   queue.messages.delete(id);
-  if (!isProcessed && payload.value !== POISON)
-    queue.unprocessed = [...(queue.unprocessed ?? []), id].slice(-UNPROCESSED);
+  if (queue.unprocessed.size >= UNPROCESSED)
+    queue.unprocessed = new Set(deliveredIds(state).filter((each) => queue.unprocessed.has(each)));
+  if (!isProcessed) queue.unprocessed.add(id);
 }
 
 function deadLetter({ state, world }: Context, broker: Broker, message: Queued): void {
   const { queue } = state;
-  deleteUnsettled(queue, message);
+  deleteUnsettled(state, message);
   queue.dead.push(message.payload);
   if (queue.dead.length > DEAD) queue.dead.shift();
   state.ledger.deadLetters += 1;
@@ -203,8 +214,7 @@ export function sawProcessed(state: QueueState, member: Member, id: string, payl
   ledger.processed += 1;
   recordLatency(ledger, world.nowUs - payload.createdUs);
   if (message?.isProcessed === false) queue.messages.set(id, { ...message, isProcessed: true });
-  else if (queue.unprocessed?.includes(id)) queue.unprocessed = queue.unprocessed.filter((each) => each !== id);
-  else duplicated(ledger, payload.id, world);
+  else if (!queue.unprocessed.delete(id)) duplicated(ledger, payload.id, world);
   world.emit('mq.processed', { node: member.id, effect: payload.id, group: member.group });
 }
 

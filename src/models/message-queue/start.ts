@@ -77,6 +77,7 @@ export const makeQueue = (): WorkQueue => ({
   ready: [],
   messages: new Map(),
   dead: [],
+  unprocessed: new Set(),
   credit: new Map(),
   heardUs: new Map(),
   turn: 0,

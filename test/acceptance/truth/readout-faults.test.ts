@@ -2,6 +2,8 @@
 import type { CapState } from '../../../src/models/cap-theorem/state.ts';
 import { assert } from '../../assert.ts';
 import { at, play, setAt } from './scripts.ts';
+import { Simulation } from '../../../src/models/kernel/simulation.ts';
+import { messageQueue, queueConfig } from '../../../src/models/message-queue/model.ts';
 
 describe('a Raft cluster', () => {
   it('does not count a split vote that one candidate wins after all', async () => {
@@ -88,4 +90,16 @@ describe('a partitioned network', () => {
       });
       assert.equal(readouts['lostUpdates'], 1);
     });
+});
+
+describe('a queue without acknowledgements', () => {
+  it('counts no duplicate while consumers hold over a thousand messages', () => {
+    const settings = { mode: 'queue', delivery: 'at-most-once', groups: 'A:12', prefetch: 100, produceRate: 100 };
+    const config = queueConfig({ ...settings, processTime: 1000 });
+    const simulation = new Simulation({ model: messageQueue(), config, seed: 1 });
+    simulation.runTo(25_000_000);
+    const { ledger, queue } = simulation.state;
+    assert.ok(queue.unprocessed.size > 1100 && ledger.processed > 200);
+    assert.equal(ledger.duplicates, 0);
+  });
 });
