@@ -7,6 +7,8 @@ import { PictureBuilder } from '../../src/scene/picture.ts';
 import type { Picture } from '../../src/scene/picture.ts';
 import { assert } from '../assert.ts';
 import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../golden.ts';
+import type { PhraseValues, Strings, Translate } from '../../src/story/text/strings.ts';
+import { commonWords } from '../../src/story/languages/en/base.ts';
 
 const kindsOf = (marks: readonly FlatMarks[]): ReadonlySet<string> => new Set(marks.flatMap(({ kinds }) => kinds));
 
@@ -29,6 +31,15 @@ function check(picture: Picture, drawn: ReadonlySet<string>, where: string): voi
   }
 }
 
+/** A translator that fails for an id outside these strings, which a reader would see until its table loads. */
+function limitedTo(strings: Strings, where: string): Translate {
+  const english = translator('en');
+  return Object.assign((key: string, values?: PhraseValues): string => {
+    assert.ok(key in strings || !/^[\w-]+\.[\w.-]+$/.test(key), `${key} has not loaded for ${where}`);
+    return english(key, values);
+  }, english);
+}
+
 describe('the pictures', () => {
   it('have a renderer for every kind of mark', () => {
     const lists = Object.entries(new PictureBuilder().picture()).filter(
@@ -49,13 +60,14 @@ describe('the pictures', () => {
         assert.ok(!Object.hasOwn(concept.strings, key) || concept.strings[key] === words, key);
     });
 
-    it(`of ${slug} contain only drawable marks with unique ids in every scenario, on wide screens and phones`, async function () {
+    it(`of ${slug} contain only loaded strings and drawable marks with unique ids in every scenario, on wide screens and phones`, async function () {
       const concept = await conceptOf(slug);
       const { firstPicture } = (await import(`../../src/elements/${slug}/${slug}.first-picture.ts`)) as {
         readonly firstPicture: FirstPicture<object, unknown>;
       };
       addStrings('en', concept.strings);
-      const text = translator('en');
+      const text = limitedTo({ ...commonWords, ...concept.strings }, 'the picture and its sentence');
+      const first = limitedTo(firstPicture.strings, 'the first picture');
       for (const { scenario, seed, times } of await goldenRuns(slug)) {
         const run = sharedRunOf(concept, { scenario, seed });
         for (const time of times) {
@@ -72,10 +84,15 @@ describe('the pictures', () => {
               settings: run.settings,
             };
             check(drawn(concept, moment), kindsOf(concept.marks), `${scenario} at ${time} ms`);
+            for (const say of [concept.subtitle, concept.sentence, concept.facts, concept.legend]) say(moment);
             // The first picture does not handle actions at time 0.
             const acted = concept.scenarios.get(scenario)?.actions.some(({ timeMs }) => timeMs === 0);
             if (time === 0 && !acted && (firstPicture.covers?.(run.settings, false) ?? true))
-              check(drawn(firstPicture, moment), kindsOf(firstPicture.marks), `the first picture of ${scenario}`);
+              check(
+                drawn(firstPicture, { ...moment, text: first, name: (id) => firstPicture.defaultName(id, first) }),
+                kindsOf(firstPicture.marks),
+                `the first picture of ${scenario}`,
+              );
           }
         }
       }

@@ -15,7 +15,6 @@ import { viewCommands } from '../../story/markup/commands.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import type { SearchSpace } from '../../story/search/space.ts';
 import { faultActions } from '../../story/text/faults.ts';
-import { roleWords } from '../../story/languages/en/base.ts';
 import { strings } from '../../story/languages/en/protocol.ts';
 import { legendOf, titleOf } from './appearance.ts';
 import { sizeOf } from './layout.ts';
@@ -143,6 +142,6 @@ export function protocolConcept(
     verdicts,
     mistakes,
     searchSpace: async () => (await import('./protocol.search.ts')).searchSpaceOf(protocol) as SearchSpace,
-    strings: { ...roleWords, ...strings },
+    strings,
   };
 }

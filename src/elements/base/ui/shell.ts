@@ -4,7 +4,7 @@
  */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { roleWords, shellWords } from '../../../story/languages/en/base.ts';
+import { shellWords } from '../../../story/languages/en/base.ts';
 import type { Table } from '../../../story/concept.ts';
 import type { StageShell } from '../stage/stage-shell.ts';
 import type { ViewModel } from '../view-model.ts';
@@ -19,7 +19,7 @@ import { SteadyHeight } from './steady-height.ts';
 import { TextLayer } from './text-layer.ts';
 import { factLine, footnote, header } from './legend-and-facts.ts';
 
-addDefaults('en', { ...roleWords, ...shellWords });
+addDefaults('en', shellWords);
 
 /** What the controls chunk provides to the shell. */
 export interface ControlsPart {

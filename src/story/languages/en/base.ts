@@ -1,5 +1,26 @@
 /** English strings for the base element, shell and controls. */
 
+/** Roles shared by concepts. First pictures that use them include them in their own strings. */
+export const roleWords = {
+  'role.leader': 'Leader',
+  'role.follower': 'Follower',
+  'role.candidate': 'Candidate',
+  'role.learner': 'Learner',
+  'role.crashed': 'Crashed',
+  'role.frozen': 'Frozen',
+  'role.client': 'Client',
+  'role.server': 'Server',
+  'role.idle': 'Idle',
+  'role.fail': 'Fault',
+  'role.ok': 'Healthy',
+  'role.warn': 'Warning',
+  'role.key': 'Key',
+  'role.text': 'Text',
+  'role.muted': 'Inactive',
+  'role.link': 'Link',
+  'role.owner': 'Server {name}',
+};
+
 /** Strings that are needed even without controls. */
 export const commonWords = {
   'refused.readonly': 'This diagram is read-only.',
@@ -30,27 +51,7 @@ export const commonWords = {
   'follow.error': 'Error',
   'follow.error-status': 'Error {status}',
   'follow.request': 'Request',
-};
-
-/** Roles shared by concepts. First pictures that use them include them in their own strings. */
-export const roleWords = {
-  'role.leader': 'Leader',
-  'role.follower': 'Follower',
-  'role.candidate': 'Candidate',
-  'role.learner': 'Learner',
-  'role.crashed': 'Crashed',
-  'role.frozen': 'Frozen',
-  'role.client': 'Client',
-  'role.server': 'Server',
-  'role.idle': 'Idle',
-  'role.fail': 'Fault',
-  'role.ok': 'Healthy',
-  'role.warn': 'Warning',
-  'role.key': 'Key',
-  'role.text': 'Text',
-  'role.muted': 'Inactive',
-  'role.link': 'Link',
-  'role.owner': 'Server {name}',
+  ...roleWords,
 };
 
 /** The shell of a diagram. */
