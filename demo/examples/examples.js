@@ -1,6 +1,7 @@
 // Plays the run that a button names in `data-example`: beside the question in a quiz, in a dialog anywhere else.
-import { make } from '../dom.js';
+import { closest, make, one } from '../dom.js';
 
+/** @type {Document | undefined} */
 let runs;
 
 const prefersStills = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -11,7 +12,11 @@ async function fetchRuns() {
   return new DOMParser().parseFromString(await response.text(), 'text/html');
 }
 
-/** A new figure that plays the run, or a message if it cannot be loaded. */
+/**
+ * A new figure that plays the run, or a message if it cannot be loaded.
+ *
+ * @param {string} name
+ */
 async function createExample(name) {
   try {
     runs ??= await fetchRuns();
@@ -22,35 +27,41 @@ async function createExample(name) {
       'The example could not be loaded. Check your connection and try again.',
     );
   }
-  const figure = runs.querySelector(`[data-example="${name}"]`).cloneNode(true);
+  const figure = /** @type {Element} */ (one(`[data-example="${name}"]`, Element, runs).cloneNode(true));
   figure.className = 'example';
-  const diagram = figure.lastElementChild;
+  const diagram = one(':scope > :last-child', Element, figure);
   diagram.setAttribute('camera', 'still');
   // The closing note is only true of the unmodified run.
   diagram.toggleAttribute('readonly', true);
-  if (prefersStills()) diagram.setAttribute('time', diagram.getAttribute('until'));
+  if (prefersStills()) diagram.setAttribute('time', diagram.getAttribute('until') ?? '');
   return figure;
 }
 
+/** @param {Element} quiz */
 function markAnswer(quiz) {
   const chosen = quiz.querySelector('input:checked');
-  const correct = quiz.querySelector('input[data-correct]');
-  const answer = `The answer is: ${correct.labels[0].textContent.trim()}.`;
+  const correct = one('input[data-correct]', HTMLInputElement, quiz);
+  const answer = `The answer is: ${correct.labels?.[0]?.textContent.trim()}.`;
   quiz.classList.add('answered');
-  quiz.querySelector('output').value = chosen === correct ? 'Correct.' : chosen ? `Incorrect. ${answer}` : answer;
+  one('output', HTMLOutputElement, quiz).value =
+    chosen === correct ? 'Correct.' : chosen ? `Incorrect. ${answer}` : answer;
 }
 
+/**
+ * @param {Element} quiz
+ * @param {string} name
+ */
 async function runQuiz(quiz, name) {
   const example = await createExample(name);
   quiz.querySelector('.example')?.remove();
-  quiz.querySelector('output').after(example);
+  one('output', HTMLOutputElement, quiz).after(example);
   const conclude = () => {
     markAnswer(quiz);
-    quiz.querySelector('details').open = true;
+    one('details', HTMLDetailsElement, quiz).open = true;
   };
   quiz.classList.add('ran');
   quiz.classList.remove('answered');
-  quiz.querySelector('output').value = '';
+  one('output', HTMLOutputElement, quiz).value = '';
   // Reveal the answer when the run ends, unless there is nothing to watch.
   if (example.matches('figure') && !prefersStills()) example.addEventListener('ds-end', conclude, { once: true });
   else conclude();
@@ -60,6 +71,7 @@ async function runQuiz(quiz, name) {
   example.addEventListener('ds-ready', reveal, { once: true });
 }
 
+/** @param {string} name */
 async function showInDialog(name) {
   const dialog = make('dialog', {
     class: 'show-me',
@@ -83,14 +95,14 @@ async function showInDialog(name) {
   await play();
 }
 
-document.addEventListener('click', ({ target }) => {
-  const name = target.closest('button[data-example]')?.dataset.example;
+document.addEventListener('click', (event) => {
+  const name = closest(event, 'button[data-example]')?.getAttribute('data-example');
   if (!name) return;
-  const quiz = target.closest('.quiz');
+  const quiz = closest(event, '.quiz');
   void (quiz ? runQuiz(quiz, name) : showInDialog(name));
 });
 
-document.addEventListener('change', ({ target }) => {
-  const quiz = target.closest('.quiz.answered');
+document.addEventListener('change', (event) => {
+  const quiz = closest(event, '.quiz.answered');
   if (quiz) markAnswer(quiz);
 });
