@@ -264,3 +264,28 @@ describe('Placement algorithms', () => {
     }
   });
 });
+
+describe('the predicted move on a ring', () => {
+  for (const [change, from, to] of [
+    ['a heavy server joins', [1, 2], [1, 2, 5]],
+    ['a heavy server leaves', [1, 2, 5], [1, 2]],
+    ['one server gets heavier', [1, 2, 1], [1, 2, 4]],
+    ['two servers swap weights', [1, 3, 2], [3, 1, 2]],
+  ] as const)
+    it(`is the mean of the measured moves when ${change}`, () => {
+      const moves = Array.from({ length: 12 }, (_, ring) => {
+        const [before, after] = [from, to].map((weights) =>
+          place(
+            'ring',
+            members(
+              weights.map((_weight, at) => 3 * ring + at + 1),
+              weights,
+            ),
+          ),
+        ) as [Placed, Placed];
+        const count = after.owners.filter((owner, key) => before.owners[key] !== owner).length;
+        return count / many - ways.ring.predicted(before, after)!;
+      });
+      assert.ok(Math.abs(moves.reduce((sum, error) => sum + error) / moves.length) < 0.015, moves.join());
+    });
+});
