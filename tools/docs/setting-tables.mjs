@@ -24,7 +24,7 @@ export const specOf = (className, name) => tables.get(className)?.[name];
 /** The sentence that ends a setting's description in editors, such as ` Range: 0–16.`. Empty without an upper limit. */
 export function rangeOf(spec) {
   const { min = 0, max = spec.kind === 'share' ? 1 : undefined } = spec.number ?? spec.duration ?? spec;
-  if (max === undefined) return '';
+  if (max === undefined) return spec.items && !spec.words ? ` Range: up to ${spec.items} items.` : '';
   const isTime = spec.kind === 'duration' || spec.kind === 'pair' || spec.duration;
   const text = (value) => (isTime ? durationText(Math.abs(value)) : Math.abs(value).toLocaleString('en-US'));
   return min < 0 ? ` Range: -${text(min)} to ${text(max)}.` : ` Range: ${text(min)}–${text(max)}.`;

@@ -5,7 +5,7 @@ import type { readouts } from './message-queue.words.ts';
 export const measures = unitsOf<typeof readouts>()({
   /** Records that brokers stored. A record that was stored twice counts twice. */
   produced: 'count',
-  /** Records that consumers processed, once for each group and repetition. In a stream, this includes dead letters. */
+  /** Records that consumers processed. Each group and each repeat counts separately. In a stream, so does moving a record to the dead letters. */
   processed: 'count',
   /** Records that were stored or processed again. */
   duplicates: 'count',

@@ -26,7 +26,7 @@ function clientAnswer({ state, text, last }: PartitionMoment, node: string): Ans
     state.network.lost.some(({ message, sentUs }) => message.to === node && sentUs >= event.timeUs) ||
     (last?.('partition.vanished', ({ peer }) => peer === node)?.seq ?? -1) > event.seq;
   if (isLost) return [{ ...at, text: text('follow.no-answer'), outcome: 'fail' }];
-  // If that list may be too new to tell, only a client that never timed out is sure to have its reply.
+  // If the list no longer reaches back to the write, only a client that never timed out is sure to have its reply.
   if ((state.network.lost[0]?.lostUs ?? 0) > event.timeUs && state.stats.sides.get(node)!.unanswered > 0) return [];
   const { key, value, accepted, reason } = event.data;
   const entry = `${String(key)}=${String(value)}`;

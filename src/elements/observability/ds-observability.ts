@@ -35,7 +35,7 @@ export class DsObservability
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
-  /** From 2 to 12 service names. The first receives requests, and the others form a call tree below it. */
+  /** At least two service names. The first receives requests, and the others form a call tree below it. */
   @setting(own) services!: string;
   /** Requests per simulated second, arriving at random. */
   @setting(own) requestRate!: number;

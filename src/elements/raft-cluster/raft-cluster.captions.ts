@@ -68,7 +68,7 @@ export const captions: { readonly [id in Id]?: Holds } = {
     new Set(members(state).map(({ electionDeadlineUs }) => electionDeadlineUs)).size === 1,
   'raft-cluster.note.split': ({ state }) =>
     isFive(state) && members(state).every(({ node }) => hasRole(state, node.id, 'candidate')),
-  'raft-cluster.note.again': ({ state }) => state.stats.splitVotes > 0,
+  'raft-cluster.note.again': ({ state }) => state.counters.splitVotes > 0,
   'raft-cluster.note.majority': ({ state }) =>
     isFive(state) && hasQuorum(state) && members(state).filter(({ up }) => !up).length === 1,
   'raft-cluster.note.figure-7': ({ state }) =>

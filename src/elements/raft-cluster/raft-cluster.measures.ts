@@ -13,7 +13,7 @@ export const measures = unitsOf<typeof readouts>()({
   newestAcks: 'count',
   /** Size of a majority. */
   quorum: 'count',
-  /** Elections so far. A candidate joins one of the last 32 if it has the same term. */
+  /** Terms in which a server stood for election. A term counts again if a server reaches it over 32 elections late. */
   elections: 'count',
   /** Elections that nobody won, and in which one of several candidates timed out. */
   splitVotes: 'count',

@@ -35,17 +35,14 @@ type Own = ConceptOf<
 >;
 
 const isCut = (state: StrategyState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
-const all = (state: StrategyState): readonly (Server | Peer)[] => {
-  const system = state;
-  return [...(isPeers(system) ? system.peers : system.servers).values()];
-};
+const all = (state: StrategyState): readonly (Server | Peer)[] => [
+  ...(isPeers(state) ? state.peers : state.servers).values(),
+];
 /** Wraps a predicate so that it is false unless the system is in a single-primary mode. */
 const singlePrimaryOnly =
   (holds: (state: ReplicationState) => boolean) =>
-  (state: StrategyState): boolean => {
-    const system = state;
-    return !isPeers(system) && holds(system);
-  };
+  (state: StrategyState): boolean =>
+    !isPeers(state) && holds(state);
 const hasPrimary = singlePrimaryOnly((state) => currentPrimary(state) !== null);
 const mustRejoin = singlePrimaryOnly((state) =>
   [...state.servers.values()].some((server) => server.up && (server.diverged || isDeposed(state, server))),

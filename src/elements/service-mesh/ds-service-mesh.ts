@@ -32,7 +32,7 @@ export class DsServiceMesh
   implements SettingProperties<typeof own>
 {
   protected override readonly concept = concept;
-  /** From 2 to 10 service names. */
+  /** At least two service names. */
   @setting(own) services!: string;
   /** `sidecar` runs a proxy next to each host. `ambient` runs a ztunnel on each machine and one waypoint. */
   @setting(own) mode!: string;

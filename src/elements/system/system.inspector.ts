@@ -45,7 +45,7 @@ export function inspect(
 
 const fieldsOf = (
   { text }: SystemMoment,
-  values: Readonly<Record<string, string | number | undefined>>,
+  values: { readonly [column in Key<'column.'>]?: string | number | undefined },
 ): readonly Field[] =>
   Object.entries(values).flatMap(([column, value]) =>
     value === undefined

@@ -10,9 +10,9 @@ import type { ObservabilityConfig } from './state.ts';
 /** Keyed by element property name. Durations are in ms, and lists are canonical strings. */
 export type ObservabilitySettings = GivenSettings;
 
-/** Parses a list of 2–12 service names, split at commas if there are any. Pads a short list with numbered names. */
+/** Parses a list of service names, split at commas if there are any. Pads a short list with numbered names. */
 export function serviceNames(text: string): readonly string[] {
-  const names = distinct((parseList(text).value ?? []).map((name) => name.slice(0, 64))).slice(0, 12);
+  const names = distinct((parseList(text).value ?? []).map((name) => name.slice(0, 64))).slice(0, table.services.items);
   while (names.length < 2) names.push(`service ${names.length + 1}`);
   return names;
 }

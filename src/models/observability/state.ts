@@ -22,7 +22,7 @@ export type TailSampling = (typeof tailSamplings)[number];
 
 /** Times in µs. */
 export interface ObservabilityConfig extends OptionalConfig<typeof settings> {
-  /** 2–12 service names. */
+  /** At least two service names. */
   readonly services: readonly string[];
   /** Incoming requests per second, with Poisson arrivals. */
   readonly requestRate: number;

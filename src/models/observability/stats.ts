@@ -21,7 +21,7 @@ export interface Stats {
   /** Traces started. Stripped contexts can make this exceed the number of requests. */
   traces: number;
   headOut: number;
-  /** The collector's decisions, of which a trace can have several. See `counted-traces.ts`. */
+  /** The collector's decisions, of which a trace can have several. Readouts use `counted-traces.ts` instead. */
   kept: number;
   tailOut: number;
   /** Spans and log lines lost to full buffers, crashes or exhausted retries. */

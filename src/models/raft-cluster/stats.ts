@@ -9,7 +9,7 @@ interface Ballot {
 export interface Stats {
   /** Terms with at least one candidate. */
   elections: number;
-  /** Terms in which one of several candidates timed out before any had won. */
+  /** Terms in which one of several candidates timed out before any had won. Only the hashes of saved runs need it. */
   splitVotes: number;
   /** Recent terms, oldest first. */
   ballots: Map<number, Ballot>;

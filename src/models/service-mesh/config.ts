@@ -58,7 +58,7 @@ export interface Match {
 
 /** Times in µs. */
 export interface ServiceMeshConfig extends OptionalConfig<typeof table> {
-  /** 2–10 names. The first is the entry point and calls the second, which calls each of the others. */
+  /** The first is the entry point and calls the second, which calls each of the others. */
   readonly services: readonly string[];
   readonly mode: 'sidecar' | 'ambient';
   readonly certTtlUs: number;
@@ -128,9 +128,9 @@ export function faultAbortOf(text: string): Policy['faultAbort'] {
 const oneOf = <Word extends string>(words: readonly Word[], value: unknown): Word =>
   words.find((word) => word === value) ?? words[0]!;
 
-/** Parses 2–10 service names, falling back to the default list. */
+/** Parses at least two service names, falling back to the default list. */
 export function servicesOf(text: string): readonly string[] {
-  const names = distinct((parseList(text).value ?? []).map((name) => name.slice(0, 64))).slice(0, 10);
+  const names = distinct((parseList(text).value ?? []).map((name) => name.slice(0, 64))).slice(0, table.services.items);
   return names.length < 2 ? table.services.fallback.split(',') : names;
 }
 

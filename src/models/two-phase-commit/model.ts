@@ -44,6 +44,7 @@ export function twoPhaseCommit(rules: Rules = commitRules): Model<TwoPhaseCommit
     act: (state, action, world) => act({ state, world, rules }, action),
     configure: (state, config, _, world) => configure({ state, world, rules }, config),
     copy: copyState,
+    hashed: (state) => ({ ...state, longestCrashedLockUs: undefined }),
     check,
   });
 }

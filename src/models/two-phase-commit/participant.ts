@@ -194,9 +194,9 @@ export function stopParticipant(context: Context, participant: Participant): voi
   participant.inquiries.clear();
   const since = new Map([...participant.locks.values()].map((lock) => [lock.transaction, lock.sinceUs]));
   // A lock whose vote was not on disk yet ends here.
-  const { counters } = context.state;
+  const { state, world } = context;
   for (const sinceUs of since.values())
-    counters.longestLock = Math.max(counters.longestLock, (context.world.nowUs - sinceUs) / 1000);
+    state.longestCrashedLockUs = Math.max(state.longestCrashedLockUs, world.nowUs - sinceUs);
   participant.locks.clear();
   for (const [transaction, { item, byOperator }] of participant.log)
     if (!byOperator)

@@ -33,11 +33,11 @@ export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseC
     committed: stats.committed,
     aborted: stats.aborted,
     inDoubt: all.filter(({ inDoubt }) => inDoubt.size > 0).length,
+    longestLock: Math.max(stats.longestLockUs, state.longestCrashedLockUs, ...held) / 1000,
     messages: mean('messages'),
     forcedWrites: mean('forcedWrites'),
     atomic: stats.mixed === 0,
     unblocked: stats.doubts === 0,
     ...state.counters,
-    longestLock: Math.max(state.counters.longestLock, Math.max(stats.longestLockUs, ...held) / 1000),
   };
 }

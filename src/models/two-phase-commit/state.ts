@@ -152,10 +152,7 @@ export interface Stats {
 }
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
-const initialCounters = {
-  /** The longest time that a lock had been held when its participant crashed, in ms. */
-  longestLock: 0,
-};
+const initialCounters = {};
 
 export interface TwoPhaseCommitState {
   config: TwoPhaseCommitConfig;
@@ -169,6 +166,8 @@ export interface TwoPhaseCommitState {
   arrivals: number;
   stats: Stats;
   broken: { readonly rule: string; readonly detail: string } | null;
+  /** The longest time that a lock had been held when its participant crashed. Not hashed. */
+  longestCrashedLockUs: number;
   readonly counters: typeof initialCounters;
 }
 
@@ -224,6 +223,7 @@ export function makeState(config: TwoPhaseCommitConfig): TwoPhaseCommitState {
     arrivals: 0,
     stats: { committed: 0, aborted: 0, doubts: 0, mixed: 0, longestLockUs: 0 },
     broken: null,
+    longestCrashedLockUs: 0,
     counters: { ...initialCounters },
   };
 }

@@ -65,9 +65,11 @@ export class Playhead {
   deferStep(n: number, by: PlayedBy): number | null {
     const { clock } = this.#session;
     const step = (): void => void this.#session.clock.step(n, by);
-    if (by !== 'user' || !clock.underway) return clock.deferIfFar(step) ? this.destinationMs : null;
-    clock.afterSeek(step);
-    return this.nowMs;
+    if (by === 'user' && clock.underway) {
+      clock.afterSeek(step);
+      return this.nowMs;
+    }
+    return clock.deferIfFar(step) ? this.destinationMs : null;
   }
 
   /** Seeks to a time, clamped to the end of the run, without firing `ds-seek`. */
