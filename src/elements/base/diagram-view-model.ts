@@ -14,7 +14,7 @@ import { parseList } from '../../models/kernel/grammar.ts';
 import type { ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
 import type { DiagramContext } from './context.ts';
 import { LastInspection } from './last-inspection.ts';
-import { ScrubberTicks } from './playback/scrubber-ticks.ts';
+import { scrubberEnd, ScrubberTicks } from './playback/scrubber.ts';
 import { Lesson } from './playback/lesson.ts';
 import type { Expectations } from './playback/expectations.ts';
 import type { Session } from './playback/session.ts';
@@ -25,9 +25,6 @@ import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { legendOf } from '../../story/picture/legend.ts';
-
-/** Minimum span of the scrubber for an endless run, in seconds of playback. */
-const scrubberSeconds = 60;
 
 const verbless = new WeakMap<ListedAction, ListedAction>();
 
@@ -188,9 +185,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
 
   get scrubberEnd(): number {
-    const { run, playhead, pace } = this.#session;
-    const { durationMs, destinationMs } = playhead;
-    return Number.isFinite(durationMs) ? durationMs : Math.max(destinationMs, run.endMs, scrubberSeconds * pace);
+    return scrubberEnd(this.#session);
   }
 
   get hasTimeAxis(): boolean {

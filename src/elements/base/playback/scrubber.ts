@@ -1,10 +1,20 @@
-/** The events that get a tick on the scrubber. Updated incrementally. */
+/** What the scrubber shows: its span and its ticks. */
 import type { Tick } from '../view-model.ts';
 import { toMs } from '../../../story/run/time.ts';
-import type { SessionState } from './session.contract.ts';
+import type { Playhead } from './playhead.ts';
+import type { AnySessionState, SessionState } from './session.contract.ts';
 
 const most = 500;
+/** Minimum span of the scrubber for an endless run, in seconds of playback. */
+const leastSeconds = 60;
 
+/** The time at the end of the scrubber, in ms. */
+export function scrubberEnd({ run, pace, playhead }: AnySessionState & { readonly playhead: Playhead }): number {
+  const { durationMs, destinationMs } = playhead;
+  return Number.isFinite(durationMs) ? durationMs : Math.max(destinationMs, run.endMs, leastSeconds * pace);
+}
+
+/** The events that get a tick on the scrubber. Updated incrementally. */
 export class ScrubberTicks<Config extends object, State> {
   readonly #session: SessionState<Config, State>;
   #timeline: unknown;

@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { ScrubberTicks } from './scrubber-ticks.ts';
+import { ScrubberTicks } from './scrubber.ts';
 
 const runWithEventAt = (timeUs: number) => ({
   branch: 'b0',
