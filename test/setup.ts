@@ -36,9 +36,10 @@ const plain = { it, describe };
 /** The number of tests and suites that have been declared. */
 let declared = 0;
 
-function declareTest(title: string, body: TestBody, register: (title: string, body: TestBody) => void = plain.it) {
+/** Mocha's `it.only` and `it.skip` call the global `it`. The first needs its result, and the second passes no body. */
+function declareTest(title: string, body?: TestBody): Mocha.Test {
   declared += 1;
-  register(title, watched(body));
+  return plain.it(title, body && watched(body));
 }
 
 /** A suite that loops over an empty list would otherwise pass without testing anything. */
@@ -52,9 +53,9 @@ function declareSuite(title: string, body: () => void): void {
 }
 
 Object.assign(globalThis, {
-  describe: declareSuite,
-  it: Object.assign((title: string, body: TestBody) => declareTest(title, body), {
-    skip: (title: string, body: TestBody) => declareTest(title, body, plain.it.skip),
-    only: (title: string, body: TestBody) => declareTest(title, body, plain.it.only),
+  describe: Object.assign(declareSuite, { only: describe.only, skip: describe.skip }),
+  it: Object.assign(declareTest, {
+    only: (title: string, body: TestBody) => plain.it.only(title, watched(body)),
+    skip: it.skip,
   }),
 });
