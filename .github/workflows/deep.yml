@@ -29,7 +29,8 @@ jobs:
 
   suite:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    # The longest suite, truth/system, needs about three hours of CPU time.
+    timeout-minutes: 240
     needs: list
     strategy:
       fail-fast: false
