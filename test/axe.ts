@@ -49,5 +49,5 @@ export function violations(element: Element, scope: 'all' | 'colors' | 'markup' 
   });
 }
 
-/** The violations of all rules on a whole page. */
-export const pageViolations = (page: Document): Promise<string[]> => audit(page, page, {});
+/** The violations of all rules on a whole page, or in the part that changed since the last audit. */
+export const pageViolations = (page: Document, part?: Element): Promise<string[]> => audit(page, part ?? page, {});

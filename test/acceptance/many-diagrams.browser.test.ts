@@ -105,7 +105,7 @@ describe('many diagrams', () => {
 
   it('share one context, and are idle while off screen or paused', async function () {
     const one = (at: number) =>
-      `<${elements[at % elements.length]!.tag} view="3d" loading="eager" seed="${at}" style="display:block;width:320px"></${elements[at % elements.length]!.tag}>`;
+      `<${elements[at % elements.length]!.tag} view="3d" loading="eager" paused seed="${at}" style="display:block;width:320px"></${elements[at % elements.length]!.tag}>`;
     const box = put(
       `<div style="display:grid;grid-template-columns:repeat(3,320px);gap:8px">${Array.from({ length: many }, (_, at) => one(at)).join('')}</div><div style="height:20000px"></div>`,
       1000,
@@ -119,6 +119,9 @@ describe('many diagrams', () => {
     assert.equal(contexts.length, 1, 'contexts');
     assert.equal(lost, 0);
     assert.equal((await painters())().painters, many);
+    // They play only from here, because software rendering would slow the start of the others.
+    await untilIdle('before playing', 2);
+    for (const figure of figures) figure.play();
     asked = draws = 0;
     for (let left = 600; left > 0 && draws === 0; left--) await quietFrames(1);
     assert.ok(asked > 0 && draws > 0, 'what is in view plays');

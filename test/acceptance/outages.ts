@@ -117,7 +117,9 @@ export async function problemsOf(id: string, seed?: number): Promise<readonly st
   const offered = values ? parseValues(parameter, values) : [false, true];
   const problems = offered.includes(cure) ? [] : [`the control lacks ${lesson.cure}`];
   // Captions do not change with the control, so they must hold for every value that it offers.
-  for (const value of offered)
+  // The page as written passes `ds-elements check` in a test of its own.
+  const written = seed === undefined ? parameter.read(story.recipe.settings) : undefined;
+  for (const value of offered.filter((each) => each !== written))
     for (const { text } of await checkStory({ ...diagram, story: withValue(story, parameter, value) }))
       problems.push(`${name}=${value}: ${text}`);
   return [

@@ -409,7 +409,8 @@ describe('the playground', () => {
         await frames(3);
         const { scrollWidth, clientWidth } = bench.page.documentElement;
         assert.ok(scrollWidth <= clientWidth, `${tab}: ${scrollWidth} px in ${clientWidth}`);
-        if (isAudited) assert.equal((await pageViolations(bench.page)).join('\n'), '', tab);
+        const changed = tab === 'attributes' ? undefined : bench.one('aside.panel');
+        if (isAudited) assert.equal((await pageViolations(bench.page, changed)).join('\n'), '', tab);
       }
     });
   }

@@ -236,10 +236,12 @@ async function sources() {
     .map((name) => `src/elements/${name.replaceAll('\\', '/')}`)
     .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\/|\/ui\//.test(name))
     .sort();
-  return Promise.all(
-    kept.map(async (name) =>
-      ts.createSourceFile(name, await readFile(join(root, name), 'utf8'), ts.ScriptTarget.ES2020, true),
-    ),
+  const texts = await Promise.all(kept.map((name) => readFile(join(root, name), 'utf8')));
+  // The analyzer is slow, and only subclasses can be elements or their bases.
+  return kept.flatMap((name, at) =>
+    /\bclass\s[^{]*\bextends\b/.test(texts[at])
+      ? ts.createSourceFile(name, texts[at], ts.ScriptTarget.ES2020, true)
+      : [],
   );
 }
 
