@@ -11,6 +11,7 @@ import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/overview/settings.ts';
+import { roleWords } from '../../story/languages/en/base.ts';
 import { firstWords } from '../../story/languages/en/overview.ts';
 import { drawOverview } from './overview.picture.ts';
 import type { OverviewMoment, Id } from './overview.types.ts';
@@ -54,5 +55,5 @@ export const firstPicture: FirstPictureOf<OverviewConfig, OverviewState, { setti
   subtitle,
   nodes: (state) => Array.from({ length: state.config.nodes }, (_, node) => idOf(node)),
   defaultName: (id) => id.toUpperCase(),
-  strings: firstWords,
+  strings: { ...roleWords, ...firstWords },
 };
