@@ -4,6 +4,7 @@
  */
 import type { ModelEvent } from '../../../src/models/kernel/model.ts';
 import type { Answer, Concept, Moment } from '../../../src/story/concept.ts';
+import { ungrouped } from './tally.ts';
 
 /** Untyped, because the rows cover many models and read only a field or two of each. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
@@ -63,9 +64,9 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
   ],
   replication: [
     [/^Write (\d+) (?:waits|is blocked)$/, ({ state }, lsn) => state.servers.get(state.primary).waiting.some((each: Loose) => each.lsn === Number(lsn))],
-    [/^Write (\d+) confirmed in ([\d,]+) ms$/, ({ events }, lsn, ms) =>
+    [/^Write (\d+) confirmed in (\d+) ms$/, ({ events }, lsn, ms) =>
       events.some(({ type, data, timeUs }) => type === 'replication.confirm' && data['lsn'] === Number(lsn) &&
-        events.some((write) => write.type === 'replication.write' && write.data['lsn'] === Number(lsn) && Math.abs((timeUs - write.timeUs) / 1000 - Number(ms.replaceAll(',', ''))) <= 0.5))],
+        events.some((write) => write.type === 'replication.write' && write.data['lsn'] === Number(lsn) && Math.abs((timeUs - write.timeUs) / 1000 - Number(ms)) <= 0.5))],
     [/^Stale read: (\w+) lacks write (\d+)$/, ({ events }, server, lsn) =>
       events.some(({ type, node, data }) => type === 'replication.stale-read' && node === server && Number(data['seen']) < Number(lsn))],
     [/^No answer$/, ({ events }) => events.filter(({ type }) => /^replication\.(write|confirm)$/.test(type))[0]?.type === 'replication.write'],
@@ -81,11 +82,11 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^Hears nothing from (.*)$/, ({ state, node }, names) => names.split(', ').every((id) => state.nodes.get(node).volatile.suspects.has(id))],
   ],
   observability: [
-    [/^OK in ([\d,]+) ms$/, (evidence, ms) => told(evidence, 'obs.span', ({ start, end, status }) => status === 'ok' && Math.abs(end - start - Number(ms.replaceAll(',', ''))) <= 0.5)],
+    [/^OK in (\d+) ms$/, (evidence, ms) => told(evidence, 'obs.span', ({ start, end, status }) => status === 'ok' && Math.abs(end - start - Number(ms)) <= 0.5)],
     [/^Error$/, (evidence) => told(evidence, 'obs.span', ({ status }) => status !== 'ok')],
   ],
   'service-mesh': [
-    [/^OK in [\d,]+ ms$/, (evidence) => told(evidence, 'mesh.request', ({ status }) => status === 200)],
+    [/^OK in \d+ ms$/, (evidence) => told(evidence, 'mesh.request', ({ status }) => status === 200)],
     [/^OK after a retry$/, ({ state }) => state.stats.retries > 0 && state.stats.ok > 0],
     [/^OK$/, ({ got }) => got('answer', ({ status }) => status === 200)],
     [/^Refused: no certificate$/, ({ got }) => got('answer', ({ status }) => status === 0 || status >= 500)],
@@ -107,8 +108,8 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^Voted no$/, (evidence) => told(evidence, 'tpc.vote', ({ vote }) => vote === 'no')],
   ],
   system: [
-    [/^OK in ([\d,]+) ms$/, ({ state, node }, ms) =>
-      state.traces.done.some((trace: Loose) => state.config.nodes[trace.node].id === node && trace.status === 200 && Math.abs((trace.endedUs - trace.askedUs) / 1000 - Number(ms.replaceAll(',', ''))) <= 0.5)],
+    [/^OK in (\d+) ms$/, ({ state, node }, ms) =>
+      state.traces.done.some((trace: Loose) => state.config.nodes[trace.node].id === node && trace.status === 200 && Math.abs((trace.endedUs - trace.askedUs) / 1000 - Number(ms)) <= 0.5)],
     [/^Error ?(\d*)$/, ({ state, node }, status) => state.traces.done.some((trace: Loose) => state.config.nodes[trace.node].id === node && (trace.status ?? 0) === Number(status))],
   ],
 };
@@ -119,7 +120,8 @@ export function untrueAnswer(
   arrived: readonly Loose[],
   events: readonly ModelEvent[],
 ): Answer | undefined {
-  return following?.answers?.(moment).find(({ node, text }) => {
+  return following?.answers?.(moment).find(({ node, text: shown }) => {
+    const text = ungrouped(shown);
     const got: Evidence['got'] = (kind, matches) =>
       arrived.some((message) => message.kind === kind && message.to === node && matches(message));
     const [pattern, isTrue] = rows[slug]?.find(([each]) => each.test(text)) ?? [];

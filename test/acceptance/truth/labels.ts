@@ -4,6 +4,7 @@
  */
 import type { Concept, Moment } from '../../../src/story/concept.ts';
 import type { Loose } from './answers.ts';
+import { ungrouped } from './tally.ts';
 
 type Row = readonly [pattern: RegExp, kinds: string, isTrue?: (message: Loose, ...groups: string[]) => boolean];
 
@@ -48,7 +49,7 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
   ],
   replication: [
     [/^Write (\d+)(?:–(\d+))?$/, 'ship', ({ after, records }, from, to = from) => Number(from) === after + 1 && Number(to) === after + records.length],
-    [/^Has up to ([\d,]+)$/, 'status', ({ positions }, lsn) => positions.received === Number(lsn.replaceAll(',', ''))],
+    [/^Has up to (\d+)$/, 'status', ({ positions }, lsn) => positions.received === Number(lsn)],
     [/^Keepalive$/, 'keepalive'],
     [/^Request for records$/, 'hello'],
     [/^Base backup$/, 'base-backup'],
@@ -122,7 +123,7 @@ export function untrueLabel({ slug, following }: Concept<object, unknown>, momen
   for (const { message } of following?.label ? moment.state.network.inFlight.values() : []) {
     const label = following!.label!(message as never, moment);
     const fits = ([pattern, kinds, isTrue]: Row): boolean => {
-      const found = kinds.split(' ').includes(message.kind) && pattern.exec(label!);
+      const found = kinds.split(' ').includes(message.kind) && pattern.exec(ungrouped(label!));
       return Boolean(found) && (isTrue?.(message, ...(found as string[]).slice(1)) ?? true);
     };
     if (label !== undefined && !rows[slug]?.some(fits)) return `${label} (${message.kind})`;

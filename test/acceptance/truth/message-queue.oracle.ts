@@ -252,8 +252,7 @@ export const oracle: Oracle<QueueState, Ledger> = {
   },
   facts: {
     Ready: ({ value }, { state }) =>
-      Number(value.replace(',', '')) ===
-      [...state.queue.messages.values()].filter(({ member }) => member === null).length,
+      Number(value) === [...state.queue.messages.values()].filter(({ member }) => member === null).length,
   },
   scripts: [
     // Slow consumers process messages for the first time after they were dead-lettered.

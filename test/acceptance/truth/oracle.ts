@@ -85,7 +85,10 @@ export interface Oracle<State, Ledger> {
   readonly claims: { readonly [key: string]: Claim<State, Ledger> | typeof part };
   /** Whether each `expect` verdict is violated. The diagram must report it exactly when it is. */
   readonly verdicts?: { readonly [verdict: string]: (seen: Seen<State, Ledger>) => boolean };
-  /** Checks for the facts next to the picture, by English label. They are optional, since facts restate readouts. */
+  /**
+   * Checks for the facts next to the picture, by English label, without thousands separators. They are optional, since
+   * facts restate readouts.
+   */
   readonly facts?: { readonly [label: string]: (fact: Fact, seen: Seen<State, Ledger>) => boolean | string };
   /**
    * A check or an exemption for each entry of the diagram's `*.measures.ts`, spelled as there: `active.<backend>`. In

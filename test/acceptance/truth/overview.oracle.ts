@@ -161,7 +161,7 @@ export const oracle: Oracle<OverviewState, Ledger> = {
   facts: {
     'Machines up': ({ value }, seen) => Number(value) === seen.state.config.nodes - down(seen).length,
     'Requests served': ({ value, note }, { ledger }) =>
-      Number(value.replace(',', '')) === ledger.served && note === `${ledger.failed} failed`,
+      Number(value) === ledger.served && note === `${ledger.failed} failed`,
   },
   actions: ({ config }, random) => [
     { action: 'fail-region', target: String(random.integer(1, config.regions)) },

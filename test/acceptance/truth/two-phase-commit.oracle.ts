@@ -233,7 +233,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
   },
   facts: {
     Committed: ({ value, note: aborted }, seen) =>
-      Number(value.replace(',', '')) === ended(seen, 'commit') && aborted === `${ended(seen, 'abort')} aborted`,
+      Number(value) === ended(seen, 'commit') && aborted === `${ended(seen, 'abort')} aborted`,
     'In doubt': ({ value }, seen) => Number(value) === inDoubt(seen) && Number(value) <= waits(seen).length,
   },
   actions: (_, random) => [

@@ -24,6 +24,7 @@ import { untrueAnswer } from './answers.ts';
 import { untrueLabel } from './labels.ts';
 import { readoutChecker } from './readouts.ts';
 import type { Sensitivity } from './readouts.ts';
+import { ungrouped } from './tally.ts';
 
 export type AnyConcept = Concept<object, unknown>;
 export type AnyOracle = Oracle<unknown, unknown>;
@@ -300,7 +301,8 @@ class Verifier {
       this.#oracle.readouts && this.#untrueReadout(this.#concept.readouts(this.#moment(this.#english)), seen);
     if (readout) this.#fail(readout.entry, readout.said, readout.why);
     for (const fact of this.#concept.facts(this.#moment(this.#english))) {
-      const verdict = this.#oracle.facts?.[fact.label]?.(fact, seen) ?? true;
+      const plain = { ...fact, value: ungrouped(fact.value), ...(fact.note && { note: ungrouped(fact.note) }) };
+      const verdict = this.#oracle.facts?.[fact.label]?.(plain, seen) ?? true;
       if (verdict !== true) this.#fail(fact.label, `${fact.value} ${fact.note ?? ''}`, verdict);
     }
   }
