@@ -1,4 +1,5 @@
 /** The network's main text: facts, status sentence, readouts and verdicts. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import { clockText } from '../../models/network-partition/clock.ts';
 import { versionsOf } from '../../models/network-partition/stored.ts';
@@ -7,6 +8,7 @@ import type { PartitionNode, PartitionState } from '../../models/network-partiti
 import { primariesOf } from '../../models/network-partition/state.ts';
 import { tilesOf } from '../../models/network-partition/views.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
+import { latest } from '../../story/picture/answers.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { keyShown } from './tiles.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
@@ -117,16 +119,18 @@ function countGone(state: PartitionState): number {
   return state.stats.lostUpdates - new Set(held.filter((id) => state.stats.lost.has(id))).size;
 }
 
-/** The sentence for lost writes, with the cause of the latest loss. */
-function lostSentence({ text, last }: PartitionMoment, count: number): Sentence {
-  const wiped = last?.('fault.wipe');
-  const merged = last?.('partition.merge');
-  const isWiped = Number(wiped?.data['lost'] ?? 0) > 0 && (wiped?.seq ?? 0) > (merged?.seq ?? -1);
+/** The number of writes that a wipe or a merge lost. */
+const lostIn = ({ data: { lost } }: ModelEvent): number => (Array.isArray(lost) ? lost.length : Number(lost));
+
+/** The sentence for lost writes, with the cause of the latest loss if the run still remembers it. */
+function lostSentence(moment: PartitionMoment, count: number): Sentence {
+  const { text } = moment;
+  const loss = latest(moment, ['fault.wipe', 'partition.merge'], (event) => lostIn(event) > 0);
   return {
     strong: text(`network-partition.lost-${count === 1 ? 'one' : 'several'}`, { count }),
-    rest: text(`network-partition.lost-rest.${isWiped ? 'wiped' : 'lww'}`, {
-      count: Number(wiped?.data['lost'] ?? 0),
-    }),
+    rest: loss
+      ? text(`network-partition.lost-rest.${loss.type === 'fault.wipe' ? 'wiped' : 'lww'}`, { count: lostIn(loss) })
+      : '',
   };
 }
 

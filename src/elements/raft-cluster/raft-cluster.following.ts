@@ -1,4 +1,5 @@
 /** Labels for `follow`: the cluster's messages, votes and the client's last request. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { clientId, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import type { Member, Message } from '../../models/raft-cluster/cluster.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
@@ -63,19 +64,18 @@ function serverAnswer(moment: RaftMoment, { node }: Member): Omit<Answer, 'node'
   const { id, volatile, durable } = node;
   const servers = quorumNow(state).voters.length;
   if (volatile.role === 'candidate') {
-    // A voter can refuse twice, and its second reply may not have arrived.
-    const pending = [...state.network.inFlight.values(), ...state.network.lost].filter(
-      ({ message }) => message.to === id,
-    );
-    const refused = last?.(
-      'raft.vote',
-      ({ node: voter = '', peer, data, timeUs }) =>
-        peer === id &&
-        !data['granted'] &&
-        volatile.votes.get(voter) === false &&
-        !pending.some(({ message, sentUs }) => message.from === voter && sentUs === timeUs),
-    );
-    if (refused) return { text: refusal(moment, refused.data['reason']), outcome: 'fail' };
+    const refusalThat = (matches: (event: ModelEvent) => boolean) =>
+      last?.('raft.vote', (event) => {
+        const { term, granted, pre } = event.data;
+        return event.peer === id && term === durable.currentTerm && !granted && !pre && matches(event);
+      });
+    const refused = refusalThat(({ node: voter = '' }) => volatile.votes.get(voter) === false);
+    if (refused) {
+      const { reason } = refused.data;
+      // A voter can refuse twice in one term, and the candidate does not record which of the replies has arrived.
+      const other = refusalThat(({ node: voter, data }) => voter === refused.node && data['reason'] !== reason);
+      return { text: refusal(moment, other ? null : reason), outcome: 'fail' };
+    }
     const votes = [...volatile.votes.values()].filter(Boolean).length;
     return { text: text('raft-cluster.follow.votes', { votes, servers }), outcome: 'text' };
   }

@@ -26,6 +26,24 @@ describe('a Raft cluster', () => {
     assert.ok(Number(readouts['elections']) > 33);
     assert.ok(!sentence.includes('yet'), sentence);
   });
+
+  it('shows a candidate the refusal of its own term, not an earlier one', async () => {
+    const { answers } = await play('raft-cluster', {
+      settings: { nodes: '3', clientRate: '0', latency: '15', jitter: '0' },
+      actions: [
+        at(0, 'arrange', undefined, { logs: '1|1 1|1' }),
+        at(1, 'crash', 'n3'),
+        at(2, 'timeout', 'n1'),
+        at(2, 'timeout', 'n2'),
+        at(40, 'timeout', 'n1'),
+        // n2 refuses at 55 ms, and sends a request of its own that is still in flight at the end.
+        at(55, 'slow', 'n2'),
+        at(55, 'timeout', 'n2'),
+      ],
+      untilMs: 70,
+    });
+    assert.equal(answers.find(({ node }) => node === 'n1')?.text, 'Refused: log behind');
+  });
 });
 
 describe('two-phase commit', () => {
@@ -79,6 +97,22 @@ describe('a partitioned network', () => {
       (readouts['sides'] as readonly { readonly served: boolean }[]).map(({ served }) => served),
       [false, false],
     );
+  });
+
+  it('blames the wipe that lost a write, after a wipe that lost nothing', async () => {
+    const { sentence } = await play('network-partition', {
+      settings,
+      actions: [
+        at(1, 'cut', undefined, { groups: 'n1|n2,n3,n4' }),
+        at(100, 'write', 'n1'),
+        at(500, 'wipe', 'n1'),
+        at(600, 'wipe', 'n4'),
+        at(700, 'heal'),
+        at(700, 'recover'),
+      ],
+      untilMs: 6000,
+    });
+    assert.equal(sentence, 'One accepted write is lost. The disk that held it is lost.');
   });
 
   for (const crdt of ['lww-register', 'g-counter', 'pn-counter', 'or-set'])

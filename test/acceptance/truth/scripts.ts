@@ -22,7 +22,12 @@ export async function play<State>(slug: string, script: Script, seed = 1) {
   const { concept, oracle } = await loadOracle(slug);
   const moment = playScript(concept, oracle, script, seed);
   const { strong, rest } = concept.sentence(moment);
-  return { state: moment.state as State, sentence: `${strong} ${rest}`, readouts: concept.readouts(moment) };
+  return {
+    state: moment.state as State,
+    sentence: `${strong} ${rest}`,
+    readouts: concept.readouts(moment),
+    answers: concept.following?.answers?.(moment) ?? [],
+  };
 }
 
 /** Forty random faults and model-specific actions, in bursts so that they race, followed by a full repair. */
