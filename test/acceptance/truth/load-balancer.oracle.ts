@@ -8,6 +8,7 @@ import type {
 import type { Claim, Oracle, Seen, Step } from './oracle.ts';
 import { isClose, part } from './oracle.ts';
 import { RequestLog } from './request-log.ts';
+import { at as timed, setAt } from './scripts.ts';
 import { isWithin, ratio, sum, Tally } from './tally.ts';
 
 /** Consecutive probe results. */
@@ -28,6 +29,10 @@ interface Ledger {
   backends: readonly string[];
   failures: number;
   readonly requests: RequestLog;
+  /** Who sent each request, and when it stops waiting. A request outlives a client that `clients` removes. */
+  readonly senders: Map<string, { readonly client: string; readonly deadlineUs: number }>;
+  /** Requests whose connection was refused or reset. */
+  readonly refused: Set<string>;
   /** How requests ended. `errors` are among the `responses`. */
   readonly outcomes: Tally<'responses' | 'errors' | 'dropped' | 'noBackend'>;
   /** Every request that a balancer forwarded. */
@@ -45,6 +50,8 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   backends: [...backends.keys()],
   failures: 0,
   requests: new RequestLog(),
+  senders: new Map(),
+  refused: new Set(),
   outcomes: new Tally(),
   forwarded: [],
 });
@@ -91,13 +98,18 @@ function noteRequests(ledger: Ledger, { state, nowUs, events, arrived, sent }: S
   for (const message of sent as readonly Message[])
     if (message.kind === 'forward') ledger.forwarded.push({ backend: message.to, second: Math.floor(nowUs / 1e6) });
   for (const message of arrived as readonly Message[]) {
+    if (message.kind === 'reply' && message.status === 0) ledger.refused.add(message.id);
     if (message.kind !== 'reply' || message.status === 0 || !requests.isOpen(message.id)) continue;
     outcomes.add('responses');
     if (message.status >= 500) outcomes.add('errors');
   }
   for (const { type, data } of events) {
     const id = String(data['id']);
-    if (type === 'lb.request') requests.start(id, nowUs, state.pending.get(id)?.long ? 20 : 1);
+    if (type === 'lb.request') {
+      const patience = state.pending.get(id)?.long ? 20 : 1;
+      requests.start(id, nowUs, patience);
+      ledger.senders.set(id, { client: String(data['client']), deadlineUs: nowUs + patience * 10e6 });
+    }
     if (!['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'].includes(type) || !requests.isOpen(id)) continue;
     const isOk = type === 'lb.response' && Number(data['status']) < 500;
     if (type !== 'lb.response') outcomes.add(type === 'lb.no-backend' ? 'noBackend' : 'dropped');
@@ -272,15 +284,19 @@ const captions: { readonly [key: string]: Says } = {
   'cold-flooded': (_, { state }) => state.config.slowStartUs === 0,
 };
 
-const told: Says = (_, seen, event) => seen.state.clients.has(event!.node!);
 const events: { readonly [key: string]: Says } = {
-  request: told,
+  request: (_, { state }, event) => state.clients.has(event!.node!),
   pick: (_, { state }, event) => state.balancers.has(event!.node!),
   retry: (_, { state }, event) => event!.data['after'] !== event!.data['backend'] && (state.config.retries ?? 0) > 0,
   response: ({ latency }, { ledger, nowUs }, event) =>
     Math.abs(Number(latency) - (nowUs - (ledger.requests.startedUs.get(String(event!.data['id'])) ?? nowUs)) / 1000) <
     1,
-  drop: told,
+  drop(_, { ledger, nowUs }, event) {
+    const id = String(event!.data['id']);
+    const sender = ledger.senders.get(id);
+    if (sender === undefined || sender.client !== event!.node) return false;
+    return event!.data['reason'] === 'timeout' ? nowUs === sender.deadlineUs : ledger.refused.has(id);
+  },
   'queue-full': ({ backend: id }, seen) => backend(seen, id).queue.length >= seen.state.config.queue,
   'no-backend': (_, seen, event) =>
     [...seen.state.backends.values()].every(
@@ -405,6 +421,15 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
     noBackend: (value, { ledger }) => value === ledger.outcomes.of('noBackend'),
   },
   verdicts: { available: ({ ledger }) => ledger.failures > 0 },
+  scripts: [
+    // A request times out after its client has been removed.
+    {
+      settings: { requestRate: '0' },
+      actions: [timed(0, 'freeze', 'm1'), timed(1, 'request', 'c4'), setAt(2, 'clients', 1)],
+      untilMs: 10_001,
+      everyMs: 1000,
+    },
+  ],
   settings: {
     weights: ['1', '3 1', '1 0', '0'],
     capacity: ['1', '8', '20 4'],

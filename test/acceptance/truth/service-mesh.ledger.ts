@@ -34,6 +34,8 @@ export interface Ledger {
   readonly signedUs: Map<number, number>;
   /** The serial number of each workload's certificate. */
   readonly serials: Map<string, number>;
+  /** The workload that received a newer certificate in the last step. */
+  renewed: string | null;
 }
 
 export type Sight = Seen<ServiceMeshState, Ledger>;
@@ -56,6 +58,7 @@ export function begin({ config, proxies, identities }: ServiceMeshState): Ledger
     proxies: new Map([...proxies.keys()].map((id) => [id, configured(1)])),
     signedUs: new Map(all.map(({ certificate }) => [certificate!.serial, certificate!.notBeforeUs])),
     serials: new Map(all.map(({ id, certificate }) => [id, certificate!.serial])),
+    renewed: null,
   };
 }
 
@@ -97,12 +100,19 @@ function noteCalls(ledger: Ledger, { state, nowUs, events, sent, action }: Step<
 
 function noteProxies(ledger: Ledger, { state, nowUs, events, arrived, sent }: Step<ServiceMeshState>): void {
   const { proxies, serials } = ledger;
+  ledger.renewed = null;
   for (const message of sent as readonly Message[])
     if (message.kind === 'cert') ledger.signedUs.set(message.certificate.serial, nowUs);
   for (const message of arrived as readonly Message[]) {
     const { to } = message;
-    if (message.kind === 'cert' && state.hosts.get(to)?.up !== false)
-      serials.set(to, Math.max(serials.get(to) ?? 0, message.certificate.serial));
+    if (
+      message.kind === 'cert' &&
+      state.hosts.get(to)?.up !== false &&
+      message.certificate.serial > (serials.get(to) ?? 0)
+    ) {
+      serials.set(to, message.certificate.serial);
+      ledger.renewed = to;
+    }
     if (message.kind !== 'push' || !message.valid || message.version < (proxies.get(to)?.version ?? 0)) continue;
     proxies.set(to, { ...(proxies.get(to) ?? configured(0)), version: message.version });
     if (message.policy.breaker !== 'classic') proxies.get(to)!.open.clear();

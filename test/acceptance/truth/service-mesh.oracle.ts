@@ -228,7 +228,10 @@ const events: { readonly [key: string]: Says } = {
   'circuit-closed': isEvent(({ state }, node) =>
     [...state.proxies.get(node)!.clusters.values()].some(({ circuit }) => circuit.state === 'closed'),
   ),
-  cert: isEvent(isCertified),
+  // A short-lived certificate can expire on its way, and is still new.
+  cert: isEvent(
+    (seen, node) => seen.ledger.renewed === node && certificate(seen, node)?.serial === seen.ledger.serials.get(node),
+  ),
   'cert-expired': isEvent((seen, node) => !isCertified(seen, node) && seen.state.identities.get(node)!.stuck),
   'config-ack': isEvent(({ state }, node, { version }) => state.proxies.get(node)!.version === version),
   'config-nack': isEvent(({ state }, node, { version }) => state.proxies.get(node)!.version !== version),
@@ -281,6 +284,8 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
       actions: [at(0, 'request', 'h3', { plain: true }), at(50, 'drop', 'm2')],
       untilMs: 2100,
     },
+    // Certificates expire before they arrive.
+    { settings: { certTtl: '100', latency: '160', requestRate: '0' }, actions: [], untilMs: 500 },
     // Connections to a crashed host fail, which opens a circuit.
     {
       settings: { breaker: 'classic', outlierErrors: '1', retryBudget: 'none' },
