@@ -133,9 +133,10 @@ export function settleOwed(state: QueueState, groupName: string, world: World): 
   state.ledger.effects[index]?.forEach((effects, partition) => {
     for (const offset of effects.owed) {
       if (isHeld(state, groupName, partition, offset)) continue;
-      effects.owed.delete(offset);
       const record: LogRecord | undefined = read(state.ledger.history[partition]!, offset, offset + 1, 1)[0];
+      // An expired record stays owed, because a transaction or a reply in flight may still give it its first effect.
       if (!record) continue;
+      effects.owed.delete(offset);
       lost(state.ledger, record.id, 'committed-before-processing', world);
       if (!state.ledger.pure) effects.missed.add(offset);
     }

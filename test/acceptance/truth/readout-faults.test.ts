@@ -126,6 +126,20 @@ describe('a partitioned network', () => {
     });
 });
 
+describe('a stream that leaves exactly-once', () => {
+  it('counts no duplicate when a transaction shows the first effects of expired records', async () => {
+    const slow = { groups: 'A:1', partitions: '1', retention: '1000', processTime: '1000', produceRate: '4' };
+    const { readouts } = await play('message-queue', {
+      settings: { ...slow, delivery: 'exactly-once', latency: '250', jitter: '0' },
+      actions: [at(8500, 'set-delivery', 'at-least-once')],
+      untilMs: 10_500,
+      everyMs: 1000,
+    });
+    assert.ok(Number(readouts['processed']) >= 4);
+    assert.equal(readouts['duplicates'], 0);
+  });
+});
+
 describe('a queue without acknowledgements', () => {
   it('counts no duplicate while consumers hold over a thousand messages', () => {
     const settings = { mode: 'queue', delivery: 'at-most-once', groups: 'A:12', prefetch: 100, produceRate: 100 };
