@@ -79,6 +79,8 @@ class Verifier {
   /** The settings that each config was built from. */
   readonly #origin = new WeakMap<object, Settings['values']>();
   #inFlight = new Map<string, Envelope<Message>>();
+  /** The ids of those that a node has buffered. */
+  #waiting = new Set<string>();
   /** Newest first. */
   readonly #events: ModelEvent[] = [];
   readonly #arrived: Message[] = [];
@@ -161,8 +163,11 @@ class Verifier {
     if (network !== undefined) {
       const waiting = new Set([...network.waiting.values()].flat().map(({ id }) => id));
       const lost = new Set(network.lost.map(({ id }) => id));
+      // A buffered message is in flight again before it arrives. A crash can discard more than `lost` keeps.
       for (const [id, { message }] of this.#inFlight)
-        if (!network.inFlight.has(id) && !waiting.has(id) && !lost.has(id)) arrived.push(message);
+        if (!network.inFlight.has(id) && !waiting.has(id) && !lost.has(id) && !this.#waiting.has(id))
+          arrived.push(message);
+      this.#waiting = waiting;
       for (const [id, { message }] of network.inFlight) if (!this.#inFlight.has(id)) sent.push(message);
       this.#inFlight = new Map(network.inFlight);
       for (const each of [...network.waiting.values()].flat()) this.#inFlight.set(each.id, each);
