@@ -70,7 +70,9 @@ function refusalSentence(moment: CapMoment, short: readonly Replica[]): Sentence
   if (!refusesAll) return { strong, rest: text('cap-theorem.cp-rest-some', values) };
   const why = text('cap-theorem.cp-rest', values);
   if (reach >= state.readQuorum) return { strong, rest: `${why} ${text('cap-theorem.cp-write-back')}` };
-  return { strong, rest: isLinearizable(state) ? `${why} ${text('cap-theorem.cp-correct')}` : why };
+  // A wipe or an earlier corner can break consistency even if the quorums overlap.
+  const isCorrect = isLinearizable(state) && isConsistent(state);
+  return { strong, rest: isCorrect ? `${why} ${text('cap-theorem.cp-correct')}` : why };
 }
 
 function cpSentence(moment: CapMoment, running: readonly Replica[]): Sentence {

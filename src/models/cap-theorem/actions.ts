@@ -16,7 +16,7 @@ import { keys, quorumOf } from './state.ts';
 import { plan, scheduleTick } from './start.ts';
 import { countDropped, noTally } from './stats.ts';
 import type { Version } from './version.ts';
-import { descends } from '../kernel/vector-clock.ts';
+import { hasSeen } from './version.ts';
 import type { World } from './world.ts';
 
 interface Call {
@@ -96,7 +96,7 @@ function wipe(replica: Replica, call: Call): ActionResult {
   let lost = 0;
   for (const [key, versions] of replica.copies) {
     const left = versionsElsewhere(state, replica, key);
-    const gone = versions.filter(({ clock }) => !left.some((version) => descends(version.clock, clock)));
+    const gone = versions.filter((version) => !left.some((other) => hasSeen(other, version)));
     lost += gone.length;
     for (const { writes } of gone) for (const write of writes) countDropped(state.stats, write);
   }

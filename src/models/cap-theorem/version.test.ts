@@ -11,7 +11,7 @@ const version = (
   clock: [string, number][],
   counter: number,
   timestampUs = counter,
-): Version => ({ value, writes: [counter], counter, node, clock: clockOf(clock), timestampUs });
+): Version => ({ value, writes: [value.charCodeAt(0)], counter, node, clock: clockOf(clock), timestampUs });
 
 const text = (versions: readonly Version[]): string =>
   versions.map(({ value, clock }) => `${value} ${clockText(clock)}`).join(' | ');

@@ -72,8 +72,11 @@ export function mergeVersions(
  * Whether `later` knows the write that made `version`. Their clocks can still be concurrent, because a version's clock
  * also covers the rivals that it has beaten.
  */
-const hasSeen = (later: Version, { clock, node }: Version): boolean =>
+export const hasSeen = (later: Version, { clock, node }: Version): boolean =>
   (later.clock.get(node) ?? 0) >= (clock.get(node) ?? 0);
+
+/** `ca` retries a request on another node, so one write can have several concurrent versions. */
+const isSameWrite = (a: Version, b: Version): boolean => a.writes.join() === b.writes.join();
 
 function add(
   held: readonly Version[],
@@ -89,7 +92,7 @@ function add(
   let added = incoming;
   for (const [at, version] of held.entries()) {
     if (relations[at] === 'before') continue;
-    const isConflict = !hasSeen(version, incoming) && !hasSeen(incoming, version);
+    const isConflict = !hasSeen(version, incoming) && !hasSeen(incoming, version) && !isSameWrite(version, incoming);
     if (isConflict) conflicts.push([version, incoming]);
     if (rule === 'siblings' || rule === 'merge') kept.push(version);
     else {

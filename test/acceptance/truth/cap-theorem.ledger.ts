@@ -8,6 +8,9 @@ import { ReplicaLog } from './cap-theorem.replicas.ts';
 import type { Step } from './oracle.ts';
 import { StaleReads } from './stale-reads.ts';
 
+/** The diagram remembers 48 writes to a key. This many unconfirmed ones leave too little room for the others. */
+const CROWD = 40;
+
 /** A request and its outcome as seen by the client. */
 export interface Asked {
   readonly id: number;
@@ -26,6 +29,8 @@ export interface Asked {
   writes: readonly number[];
   /** Whether the node was running throughout the request, so the client could expect a response. */
   counts: boolean;
+  /** Whether it ended while its key was in `crowded`. */
+  mayBeMissed: boolean;
 }
 
 export interface Ledger {
@@ -47,9 +52,13 @@ export interface Ledger {
   readonly cuts: Set<string>;
   /** Whether two writes had the same key and value. */
   hasRepeats: boolean;
+  /** The keys that have had so many unconfirmed writes that the diagram may miss stale reads, as its reference says. */
+  readonly crowded: Set<string>;
   /** Caches the verdict until the next request ends. */
-  isConsistent: boolean | null;
+  consistency: 'kept' | 'violated' | 'either' | null;
   readonly staleReads: StaleReads;
+  /** How many of the stale reads the diagram may have missed. */
+  missable: number;
   readonly replicas: ReplicaLog;
 }
 
@@ -102,7 +111,7 @@ function noteChoice(ledger: Ledger, step: Step<CapState>): void {
   const choice = chosenBy(ledger, step);
   ledger.config = step.state.config;
   if (choice === null) return;
-  Object.assign(ledger, { choice, ended: [], isConsistent: null });
+  Object.assign(ledger, { choice, ended: [], consistency: null, missable: 0 });
   ledger.endedBeforeCut &&= 0;
   ledger.staleReads.restart();
 }
@@ -129,8 +138,10 @@ export const begin = ({ replicas, config }: CapState): Ledger => ({
   endedBeforeCut: null,
   cuts: new Set(),
   hasRepeats: false,
-  isConsistent: null,
+  crowded: new Set(),
+  consistency: null,
   staleReads: new StaleReads(),
+  missable: 0,
   replicas: new ReplicaLog(),
 });
 
@@ -145,19 +156,21 @@ export function note(ledger: Ledger, step: Step<CapState>): void {
   ledger.wasCut ||= state.network.groups !== null || state.network.cutLinks.size > 0;
   const end = (asked: Asked, how: Partial<Asked>): void => {
     Object.assign(asked, { endedUs: nowUs, counts: ledger.runsSinceUs.get(asked.node)! <= asked.sentUs, ...how });
+    asked.mayBeMissed = ledger.crowded.has(asked.key);
     ledger.ended.push(asked);
-    ledger.isConsistent = null;
+    ledger.consistency = null;
   };
   for (const message of sent as readonly Message[]) {
     if (message.kind !== 'client-request') continue;
     const { request: id, client, op, key, value } = message.call;
     if (op === 'write') {
-      ledger.hasRepeats ||= [...ledger.asked.values()].some(
-        (other) => other.op === op && other.key === key && other.value === value,
-      );
+      const earlier = [...ledger.asked.values()].filter((other) => other.op === op && other.key === key);
+      ledger.hasRepeats ||= earlier.some((other) => other.value === value);
+      if (earlier.filter(({ outcome }) => outcome === null || outcome === 'unknown').length >= CROWD)
+        ledger.crowded.add(key);
       ledger.staleReads.begin(id, key, value, nowUs);
     }
-    const open = { endedUs: null, outcome: null, reason: null, writes: [], counts: false };
+    const open = { endedUs: null, outcome: null, reason: null, writes: [], counts: false, mayBeMissed: false };
     ledger.asked.set(id, { id, node: message.to, client, op, key, value, sentUs: nowUs, ...open });
   }
   for (const message of arrived as readonly Message[]) {
@@ -174,7 +187,8 @@ export function note(ledger: Ledger, step: Step<CapState>): void {
       if (versions.length === 0) ledger.replicas.unwritten += 1;
     } else {
       end(asked, { outcome: 'ok', writes, value: versions.map(({ value }) => value).join(' | ') || null });
-      if (writes.length <= 1) ledger.staleReads.read(call.key, writes[0] ?? null, asked.sentUs, nowUs);
+      const isStale = writes.length <= 1 && ledger.staleReads.read(call.key, writes[0] ?? null, asked.sentUs, nowUs);
+      if (isStale && asked.mayBeMissed) ledger.missable += 1;
     }
   }
   for (const event of events) {

@@ -24,7 +24,7 @@ export class ReplicaLog {
    * several versions stays until one acknowledgement covers them all.
    */
   readonly owed = new Map<string, { readonly all: Clock[]; open: Clock[] }>();
-  /** The pairs of writes that were reported as conflicts. */
+  /** The pairs of requests whose writes were reported as conflicts. A retried request has several versions. */
   readonly reported = new Set<string>();
   /** Writes that were confirmed without a version, so that no replica can have them. */
   unwritten = 0;
@@ -82,8 +82,16 @@ export class ReplicaLog {
 
   #noteReport(key: string, versions: readonly Reported[]): void {
     const ids = versions.map(({ node, clock }) => idOf(key, { node, clock: new Map(Object.entries(clock)) }));
+    const requests = this.#requestsOf(ids[0]!, ids[1]!);
+    if (requests === null) this.falseConflict ??= `${pairOf(ids)} are the same write`;
+    else this.reported.add(requests);
     if (!this.writes.areConcurrent(ids[0]!, ids[1]!)) this.falseConflict ??= `${pairOf(ids)} are not concurrent`;
-    this.reported.add(pairOf(ids));
+  }
+
+  /** The pair of requests that made two versions, or null if one request made both. */
+  #requestsOf(one: string, other: string): string | null {
+    const requests = [one, other].map((id) => this.writes.requestOf(id));
+    return requests[0] === requests[1] ? null : pairOf(requests);
   }
 
   /** A conflict must be reported when an update meets a version that has not seen it, and that it has not seen. */
@@ -92,8 +100,9 @@ export class ReplicaLog {
     const hasSeen = (one: Version, { node, clock }: Version) => (one.clock.get(node) ?? 0) >= clock.get(node)!;
     if (incoming === undefined || held.some((version) => hasSeen(version, incoming))) return;
     for (const version of held) {
-      const pair = pairOf([idOf(key, version), idOf(key, incoming)]);
-      if (!hasSeen(incoming, version) && !this.reported.has(pair)) this.falseConflict ??= `${pair} met on ${to}`;
+      const pair = this.#requestsOf(idOf(key, version), idOf(key, incoming));
+      if (pair !== null && !hasSeen(incoming, version) && !this.reported.has(pair))
+        this.falseConflict ??= `writes ${pair} met on ${to}`;
     }
   }
 

@@ -58,6 +58,10 @@ export class LostWrites {
         write.lost = this.#isGone(write, underWay) ? 'yes' : 'maybe';
   }
 
+  requestOf(id: string): string {
+    return this.#writes.get(id)!.request;
+  }
+
   /** Whether neither write knew of the other when it was made. */
   areConcurrent(one: string, other: string): boolean {
     const [a, b] = [this.#writes.get(one)!, this.#writes.get(other)!];

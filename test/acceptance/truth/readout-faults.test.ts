@@ -70,6 +70,44 @@ describe('a replicated register', () => {
     assert.deepEqual([readouts['conflicts'], readouts['lostWrites']], [1, 1]);
   });
 
+  it('does not lose an overwritten write when a node on which it won a conflict is wiped', async () => {
+    const cuts = ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2'].map((link) => at(1, 'cut', link));
+    const { readouts } = await play('cap-theorem', {
+      settings: { ...quiet, choose: 'ap' },
+      actions: [
+        ...cuts,
+        at(100, 'write', 'n3'),
+        at(110, 'write', 'n2'),
+        at(400, 'cut', 'n2>n3'),
+        at(500, 'write', 'n2'),
+        at(900, 'wipe', 'n3'),
+      ],
+      untilMs: 900,
+    });
+    assert.deepEqual([readouts['conflicts'], readouts['lostWrites']], [1, 1]);
+  });
+
+  it('does not let a write that was retried on another node conflict with itself', async () => {
+    const { state, readouts } = await play<CapState>('cap-theorem', {
+      settings: { ...quiet, choose: 'ca', timeout: '2s' },
+      actions: [at(1, 'cut', 'n1>n2'), at(1, 'cut', 'n1>n3'), at(100, 'write', 'n2'), at(1000, 'heal')],
+      untilMs: 2000,
+    });
+    assert.deepEqual([...state.replicas.get('n3')!.copies.get('x')![0]!.clock.keys()].sort(), ['n1', 'n2']);
+    assert.deepEqual([readouts['answered'], readouts['conflicts'], readouts['lostWrites']], [1, 0, 0]);
+  });
+
+  it('does not say that errors keep reads correct after a stale read', async () => {
+    const wipes = ['n1', 'n2', 'n3'].map((node) => at(500, 'wipe', node));
+    const { sentence, readouts } = await play('cap-theorem', {
+      settings: quiet,
+      actions: [at(1, 'write', 'n1'), ...wipes, at(501, 'recover'), at(600, 'read', 'n1'), at(1000, 'cut', 'n1')],
+      untilMs: 1000,
+    });
+    assert.equal(readouts['staleReads'], 1);
+    assert.ok(!sentence.includes('correct'), sentence);
+  });
+
   for (const [from, to] of [
     ['cp', 'ca'],
     ['ca', 'ap'],
