@@ -15,8 +15,8 @@ export const ratio = (part: number, whole: number): number | null => (whole === 
 export const isWithin = (value: unknown, low: number, high: number): boolean =>
   typeof value === 'number' && value >= low - 1e-9 && value <= high + 1e-9;
 
-/** A text without thousands separators, so that `1,001 failed` compares with a count. */
-export const ungrouped = (text: string): string => text.replaceAll(/(?<=\d),(?=\d{3}(?!\d))/g, '');
+/** A text without thousands separators, so that `1,001 failed` compares with a count. `x=195,196` is a merged value. */
+export const ungrouped = (text: string): string => text.replaceAll(/(?<=\d)(?<!=\S*),(?=\d{3}(?!\d))/g, '');
 
 /** Whether a list has exactly these items, in any order. */
 export const hasItems = (value: unknown, items: Iterable<string>): boolean =>
