@@ -164,10 +164,10 @@ function queueSentence(moment: QueueMoment): Sentence {
   const orphan = held.find(({ member }) => state.members.get(member!)?.up === false);
   if (orphan) {
     const values = { name: name(orphan.member!), id: orphan.payload.id, seconds: seconds(orphan.untilUs - nowUs) };
-    return {
-      strong: text('message-queue.orphan', values),
-      rest: text(`message-queue.orphan-${config.receive}-rest`, values),
-    };
+    // A broker checks timeouts only periodically, and not at all while it is frozen or down.
+    const wait = config.receive === 'poll' && orphan.untilUs <= nowUs ? 'due' : config.receive;
+    const fate = orphan.attempts >= config.maxDeliveries ? 'last' : wait;
+    return { strong: text('message-queue.orphan', values), rest: text(`message-queue.orphan-${fate}-rest`, values) };
   }
   const again = held.find(({ attempts }) => attempts > 1 && attempts <= config.maxDeliveries);
   if (again)

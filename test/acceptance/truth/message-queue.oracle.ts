@@ -26,6 +26,10 @@ const lag = (seen: Sight, group: unknown): number =>
   );
 const acks = ({ state: { config } }: Sight): string =>
   config.delivery === 'at-most-once' ? '0' : config.delivery === 'exactly-once' ? 'all' : config.acks;
+const orphan = ({ name, id }: Parameters<Says>[0], { state }: Sight) =>
+  [...state.queue.messages.values()].find(({ member, payload }) => member === name && payload.id === id)!;
+const isLastDelivery = (values: Parameters<Says>[0], seen: Sight): boolean =>
+  orphan(values, seen).attempts >= seen.state.config.maxDeliveries;
 const isDown = ({ state }: Sight, id: unknown): boolean =>
   (state.members.get(String(id)) ?? state.brokers.get(String(id)))?.up === false;
 const lastLoss: Says = ({ id }, { ledger }) => ledger.lost.has(String(id));
@@ -93,12 +97,12 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   orphan: ({ name, id }, seen) =>
     isDown(seen, name) &&
     [...seen.state.queue.messages.values()].some(({ member, payload }) => member === name && payload.id === id),
-  'orphan-push-rest': (_, { state }) => state.config.receive === 'push',
-  'orphan-poll-rest': ({ name, id, seconds }, { state, nowUs }) =>
-    [...state.queue.messages.values()].some(
-      ({ member, payload, untilUs }) =>
-        member === name && payload.id === id && Math.abs((untilUs - nowUs) / 1e6 - Number(seconds)) < 0.11,
-    ),
+  'orphan-push-rest': (values, seen) => seen.state.config.receive === 'push' && !isLastDelivery(values, seen),
+  'orphan-poll-rest': (values, seen) =>
+    !isLastDelivery(values, seen) &&
+    Math.abs((orphan(values, seen).untilUs - seen.nowUs) / 1e6 - Number(values['seconds'])) < 0.11,
+  'orphan-due-rest': (values, seen) => !isLastDelivery(values, seen) && orphan(values, seen).untilUs <= seen.nowUs,
+  'orphan-last-rest': isLastDelivery,
   again: ({ id }, { state }) =>
     [...state.queue.messages.values()].some(({ payload, attempts }) => payload.id === id && attempts > 1),
   'again-rest': ({ id, name, attempt, most }, { state }) =>

@@ -178,6 +178,26 @@ describe('a stream that leaves exactly-once', () => {
   });
 });
 
+describe('a queue whose consumer is down', () => {
+  const settings = { mode: 'queue', groups: 'A:1', receive: 'poll', processTime: '5000', visibilityTimeout: '4000' };
+  const crash = at(3000, 'crash', 'g1-1');
+
+  it('says that the visibility timeout has ended while the broker is frozen', async () => {
+    const actions = [crash, at(4000, 'freeze', 'b1')];
+    const { sentence } = await play('message-queue', { settings, actions, untilMs: 6500 });
+    assert.ok(sentence.includes('timeout has ended'), sentence);
+  });
+
+  it('does not promise another delivery after the last one', async () => {
+    const { sentence } = await play('message-queue', {
+      settings: { ...settings, maxDeliveries: '1' },
+      actions: [crash],
+      untilMs: 3500,
+    });
+    assert.ok(sentence.includes('will be dead-lettered'), sentence);
+  });
+});
+
 describe('a queue without acknowledgements', () => {
   it('counts no duplicate while consumers hold over a thousand messages', () => {
     const settings = { mode: 'queue', delivery: 'at-most-once', groups: 'A:12', prefetch: 100, produceRate: 100 };

@@ -142,6 +142,9 @@ export const strings: MessageQueueWords = {
     'Sobald der Broker merkt, dass die Verbindung geschlossen ist, ist die Nachricht wieder bereit.',
   'message-queue.orphan-poll-rest':
     'In {seconds}\u00a0s endet ihr Visibility Timeout, und die Nachricht ist wieder bereit.',
+  'message-queue.orphan-due-rest':
+    'Ihr Visibility Timeout ist abgelaufen. Sobald der Broker das merkt, ist die Nachricht wieder bereit.',
+  'message-queue.orphan-last-rest': 'Das war ihre letzte erlaubte Zustellung, also wird die Nachricht beiseitegelegt.',
   'message-queue.again': 'Nachricht {id} wird noch einmal zugestellt.',
   'message-queue.again-rest': 'Zustellung {attempt} von höchstens {most}, jetzt an {name}.',
   'message-queue.set-aside': 'Beiseitegelegte Nachrichten: {count}.',

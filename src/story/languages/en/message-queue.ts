@@ -134,6 +134,9 @@ export const liveWords = {
   'message-queue.orphan-push-rest':
     'As soon as the broker notices that the connection is closed, the message is ready again.',
   'message-queue.orphan-poll-rest': 'In {seconds} s its visibility timeout ends, and the message is ready again.',
+  'message-queue.orphan-due-rest':
+    'Its visibility timeout has ended. As soon as the broker notices, the message is ready again.',
+  'message-queue.orphan-last-rest': 'That was its last allowed delivery, so the message will be dead-lettered.',
   'message-queue.again': 'Message {id} is delivered again.',
   'message-queue.again-rest': 'Delivery {attempt} of at most {most}, now to {name}.',
   'message-queue.set-aside': 'Dead-lettered messages: {count}.',

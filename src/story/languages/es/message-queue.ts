@@ -139,6 +139,9 @@ export const strings: MessageQueueWords = {
     'En cuanto el broker nota que la conexión está cerrada, el mensaje vuelve a estar listo.',
   'message-queue.orphan-poll-rest':
     'En {seconds}\u00a0s termina su tiempo de invisibilidad, y el mensaje vuelve a estar listo.',
+  'message-queue.orphan-due-rest':
+    'Su tiempo de invisibilidad ha terminado. En cuanto el broker lo nota, el mensaje vuelve a estar listo.',
+  'message-queue.orphan-last-rest': 'Era su última entrega permitida, así que el mensaje se apartará.',
   'message-queue.again': 'El mensaje {id} se entrega otra vez.',
   'message-queue.again-rest': 'Entrega {attempt} de {most} como máximo, ahora a {name}.',
   'message-queue.set-aside': 'Mensajes apartados: {count}.',

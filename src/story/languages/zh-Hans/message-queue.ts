@@ -119,6 +119,8 @@ export const strings: MessageQueueWords = {
   'message-queue.orphan': '{name} 已宕机，没有确认消息 {id}。',
   'message-queue.orphan-push-rest': 'broker 一发现连接关闭，消息就再次就绪。',
   'message-queue.orphan-poll-rest': '{seconds}\u00a0s 后可见性超时结束，消息再次就绪。',
+  'message-queue.orphan-due-rest': '可见性超时已结束。broker 一发现，消息就再次就绪。',
+  'message-queue.orphan-last-rest': '这是允许的最后一次投递，消息将被搁置。',
   'message-queue.again': '消息 {id} 再次投递。',
   'message-queue.again-rest': '第 {attempt} 次投递，最多 {most} 次，现在给 {name}。',
   'message-queue.set-aside': '搁置的消息：{count} 条。',
