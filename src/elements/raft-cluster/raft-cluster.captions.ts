@@ -44,8 +44,15 @@ const isDeposedSinceHeal: Holds = (moment) =>
   isSince(moment, 'raft.step-down', 'fault.heal') &&
   moment.last?.('raft.step-down')?.data['reason'] === 'newer-term';
 
-const isSuccession: Holds = (moment) =>
-  leaderOf(moment.state) !== null && isSince(moment, 'raft.leader', 'fault.crash', 'raft.step-down');
+/** Holds if the leader is not the first, and was elected since the latest crash or step-down. */
+const isSuccession: Holds = (moment) => {
+  const elected = moment.last?.('raft.leader')?.seq ?? -1;
+  return (
+    leaderOf(moment.state) !== null &&
+    isSince(moment, 'raft.leader', 'fault.crash', 'raft.step-down') &&
+    Boolean(moment.last?.('raft.leader', ({ seq }) => seq < elected))
+  );
+};
 
 /** Holds if the last server to recover is a follower and there is a leader. */
 const isBack: Holds = ({ state, last }) => {

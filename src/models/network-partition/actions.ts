@@ -21,6 +21,7 @@ import type { Stamp } from './crdt.ts';
 import { countService, updateAvailability } from './readouts.ts';
 import type { PartitionNode, PartitionState } from './state.ts';
 import { freshVolatile, localClockUs, primariesOf, sideOf, skewOf } from './state.ts';
+import { rememberIn } from './stats.ts';
 import type { Store } from './stored.ts';
 import { emptyStore, versionsOf } from './stored.ts';
 import { kindOf } from './partition.ts';
@@ -147,8 +148,13 @@ function wipe(node: PartitionNode, { state, world, rules }: Call): ActionResult 
   const underWay = [...state.network.inFlight.values()].flatMap(({ message, lostUs }) =>
     'store' in message && lostUs === null ? [message.store.context] : [],
   );
+  // A write that counted as lost can still arrive, for example after a heal, and be wiped again.
   for (const id of acceptedIn(state, durable.store))
-    if (!id.startsWith('s1:') && ![...others, ...underWay].some((context) => covers(context, id)))
+    if (
+      !id.startsWith('s1:') &&
+      ![...others, ...underWay].some((context) => covers(context, id)) &&
+      rememberIn(state.stats.lost, id)
+    )
       state.stats.lostUpdates += 1;
   node.durable = {
     promised: durable.promised,

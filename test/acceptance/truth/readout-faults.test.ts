@@ -1,6 +1,9 @@
 /** Readouts in situations that random runs rarely reach. The oracles check every moment of these runs too. */
 import type { CapState } from '../../../src/models/cap-theorem/state.ts';
 import { assert } from '../../assert.ts';
+import type { Script } from './oracle.ts';
+import { loadOracle } from './oracles.ts';
+import { playScript } from './verify.ts';
 import { at, play, setAt } from './scripts.ts';
 import { Simulation } from '../../../src/models/kernel/simulation.ts';
 import { messageQueue, queueConfig } from '../../../src/models/message-queue/model.ts';
@@ -25,6 +28,15 @@ describe('a Raft cluster', () => {
     });
     assert.ok(Number(readouts['elections']) > 33);
     assert.ok(!sentence.includes('yet'), sentence);
+  });
+
+  it('does not call its first leader a successor', async () => {
+    const { concept, oracle } = await loadOracle('raft-cluster');
+    const isSuccession = (...actions: Script['actions']) =>
+      concept.captions!['raft-cluster.note.successor']!(
+        playScript(concept, oracle, { settings: {}, actions, untilMs: 1000, everyMs: 500 }),
+      );
+    assert.deepEqual([isSuccession(at(1, 'crash', 'n3')), isSuccession(at(450, 'crash', 'leader'))], [false, true]);
   });
 
   it('shows a candidate the refusal of its own term, not an earlier one', async () => {
@@ -135,6 +147,23 @@ describe('a partitioned network', () => {
       (readouts['sides'] as readonly { readonly served: boolean }[]).map(({ served }) => served),
       [false, false],
     );
+  });
+
+  it('counts a write once if it outlives one wipe and is lost in another', async () => {
+    const { readouts } = await play('network-partition', {
+      settings: { ...settings, resolve: 'crdt' },
+      actions: [
+        at(1, 'cut', undefined, { groups: 'n1|n2,n3,n4' }),
+        at(100, 'write', 'n1'),
+        // The copies have not reached the wall yet, so they arrive after all.
+        at(350, 'wipe', 'n1'),
+        at(351, 'heal'),
+        ...['n2', 'n3', 'n4'].map((node) => at(900, 'crash', node)),
+        ...['n1', 'n2', 'n3', 'n4'].map((node) => at(2000, 'wipe', node)),
+      ],
+      untilMs: 2100,
+    });
+    assert.equal(readouts['lostUpdates'], 1);
   });
 
   it('blames the wipe that lost a write, after a wipe that lost nothing', async () => {
