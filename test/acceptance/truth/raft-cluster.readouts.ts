@@ -3,7 +3,7 @@ import type { ClusterState, Member, Message } from '../../../src/models/raft-clu
 import type { Membership } from '../../../src/models/raft-cluster/membership-state.ts';
 import type { Oracle, Seen, Step } from './oracle.ts';
 import { StaleReads } from './stale-reads.ts';
-import { is, percentileMs } from './tally.ts';
+import { is, isWithin, percentileMs, Tally } from './tally.ts';
 
 interface Request {
   readonly op: string;
@@ -39,8 +39,27 @@ export interface Totals {
   history: StaleReads;
   /** Requests sent before this time are not in `history`. */
   historySinceUs: number;
+  /** By key, the writes in `history`, and those of them that may still take effect. */
+  written: Tally;
+  unsettled: Tally;
+  /** The keys of which the diagram may have forgotten a write without knowing that it was overwritten. */
+  crowded: Set<string>;
   staleReads: number;
+  /** The stale reads that the diagram's bounded check may miss. */
+  missable: number;
 }
+
+/** The number of writes to a key from which the check, which remembers 48, may forget one. */
+const CROWD = 40;
+
+const beginHistory = (readMode: string, historySinceUs: number) => ({
+  readMode,
+  history: new StaleReads(),
+  historySinceUs,
+  written: new Tally(),
+  unsettled: new Tally(),
+  crowded: new Set<string>(),
+});
 
 type Sight = Seen<ClusterState, { readonly totals: Totals }>;
 
@@ -56,10 +75,9 @@ export const beginTotals = ({ config }: ClusterState): Totals => ({
   open: new Map(),
   writes: { failed: 0, unknown: 0, latenciesUs: [] },
   reads: 0,
-  readMode: config.reads,
-  history: new StaleReads(),
-  historySinceUs: 0,
+  ...beginHistory(config.reads, 0),
   staleReads: 0,
+  missable: 0,
 });
 
 function noteServers(totals: Totals, { state, events, action }: Step<ClusterState>): void {
@@ -101,15 +119,18 @@ function noteServers(totals: Totals, { state, events, action }: Step<ClusterStat
 /** An event says only that a request has ended. The reply that arrived with it, if any, says how. */
 function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Step<ClusterState>): void {
   const { open, writes } = totals;
-  if (state.config.reads !== totals.readMode)
-    Object.assign(totals, { readMode: state.config.reads, history: new StaleReads(), historySinceUs: nowUs });
+  if (state.config.reads !== totals.readMode) Object.assign(totals, beginHistory(state.config.reads, nowUs));
   for (const message of sent as readonly Message[]) {
     if (message.from !== 'c1' && message.to !== 'c1') totals.messages += 1;
     if (message.kind !== 'client-request' || open.has(message.request)) continue;
     const { request, op, command } = message;
     open.set(request, { op, command, sentUs: nowUs });
     const [key = '', value] = command.split('=');
-    if (op === 'write' && value !== undefined) totals.history.begin(request, key, value, nowUs);
+    if (op !== 'write' || value === undefined) continue;
+    totals.history.begin(request, key, value, nowUs);
+    totals.written.add(key);
+    totals.unsettled.add(key);
+    if ((totals.historySinceUs > 0 ? totals.written : totals.unsettled).of(key) >= CROWD) totals.crowded.add(key);
   }
   const ended = events.find(({ type }) => type === 'raft.client');
   if (ended === undefined) return;
@@ -117,6 +138,8 @@ function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Ste
   const id = reply?.request ?? [...open.keys()].find((request) => !state.client.outstanding.has(request));
   const request = open.get(id ?? -1);
   open.delete(id ?? -1);
+  if (reply && request?.op === 'write' && request.command.includes('='))
+    totals.unsettled.add(request.command.split('=')[0]!, -1);
   if (request === undefined) writes.failed += Number(ended.data['op'] === 'write');
   else if (reply?.ok !== true) writes[reply ? 'failed' : 'unknown'] += Number(request.op === 'write');
   else if (request.op === 'write') {
@@ -124,10 +147,11 @@ function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Ste
     totals.history.confirm(reply.request, nowUs);
   } else {
     totals.reads += 1;
-    if (request.sentUs >= totals.historySinceUs)
-      totals.staleReads += Number(
-        totals.history.read(request.command, reply.held?.request || null, request.sentUs, nowUs),
-      );
+    const { command: key, sentUs } = request;
+    const source = reply.held?.request || null;
+    if (sentUs < totals.historySinceUs || !totals.history.read(key, source, sentUs, nowUs)) return;
+    totals.staleReads += 1;
+    if (totals.crowded.has(key) || (source === null && totals.historySinceUs > 0)) totals.missable += 1;
   }
 }
 
@@ -199,7 +223,14 @@ export const readouts: NonNullable<Oracle<ClusterState, { readonly totals: Total
   writesAcknowledged: is(({ ledger }) => ledger.totals.writes.latenciesUs.length),
   writesFailed: is(({ ledger }) => ledger.totals.writes.failed),
   writesUnknown: is(({ ledger }) => ledger.totals.writes.unknown),
-  readsStale: is(({ ledger: { totals } }) => (totals.reads === 0 ? null : totals.staleReads)),
+  readsStale: (
+    value,
+    {
+      ledger: {
+        totals: { reads, staleReads, missable },
+      },
+    },
+  ) => (reads === 0 ? value === null : isWithin(value, staleReads - missable, staleReads)),
   messagesPerEntry: is(({ ledger: { totals } }) =>
     totals.committed === 0 ? null : totals.messages / totals.committed,
   ),
