@@ -27,6 +27,15 @@ interface Ledger {
 
 type Sight = Seen<ReplicationState, Ledger>;
 
+const timelineAt = ({ history }: Server, lsn: number) => history.filter(({ after }) => after < lsn).at(-1)?.timeline;
+
+/** Whether a read on the server sees the records up to `lsn` that the primary has compacted. */
+function showsCompacted(server: Server, primary: Server, lsn: number): boolean {
+  const last = Math.min(lsn, primary.log.base);
+  const shown = server.role === 'primary' ? server.log.base + server.log.records.length : server.applied;
+  return last <= shown && timelineAt(server, last) === timelineAt(primary, last);
+}
+
 /** Whether a server holds the record, in its log or in a base backup taken after it. */
 export function has({ log, history }: Server, { lsn, timeline, write }: LogRecord): boolean {
   if (lsn > log.base) return log.records[lsn - log.base - 1]?.write === write;
@@ -72,8 +81,10 @@ export function noteTotals({ totals, done }: Ledger, { state, nowUs, events, act
         has(server, record) && (server.role === 'primary' || record.lsn <= server.applied);
       totals.reads += 1;
       // A new primary also shows the unconfirmed writes that it had received.
-      const written = [...done.values(), ...state.servers.get(totals.primary)!.log.records];
-      if (written.some((record) => record.lsn <= lsn && !isVisible(record))) totals.staleReads += 1;
+      const primary = state.servers.get(totals.primary)!;
+      const written = [...done.values(), ...primary.log.records];
+      const missesRecord = written.some((record) => record.lsn <= lsn && !isVisible(record));
+      if (missesRecord || !showsCompacted(server, primary, lsn)) totals.staleReads += 1;
     }
   }
 }
@@ -92,7 +103,6 @@ function requiredCount({ state: { config, servers }, ledger }: Sight): number {
 /** The primary's records that a read on the replica would not see, and how many more it has compacted. */
 function missingOn({ state, ledger }: Sight, id: string) {
   const [primary, replica] = [state.servers.get(ledger.totals.primary)!, state.servers.get(id)!];
-  const timelineAt = ({ history }: Server, lsn: number) => history.filter(({ after }) => after < lsn).at(-1)?.timeline;
   let shared = Math.min(replica.applied, primary.log.base);
   while (shared > 0 && timelineAt(primary, shared) !== timelineAt(replica, shared)) shared -= 1;
   const records = primary.log.records.filter((record) => record.lsn > replica.applied || !has(replica, record));
