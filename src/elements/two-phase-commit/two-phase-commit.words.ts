@@ -47,7 +47,8 @@ export function sentence({ state, text, name }: CommitMoment): Sentence {
   const leader = leaderOf(state);
   const { committed, aborted, mixed } = totalsOf(state);
   if (leader === undefined) return mixed > 0 ? say('mixed', 'mixed-rest') : say('away', 'away-rest');
-  const [voting] = leader.voting;
+  // A deposed leader may not know yet that its successor has decided.
+  const voting = [...leader.voting].find(([transaction]) => state.transactions.get(transaction)?.outcome === null);
   if (voting) {
     const [transaction, { yes, participants }] = voting;
     return say('voting', 'voting-rest', { transaction, yes: yes.length, participants: participants.length });

@@ -21,8 +21,6 @@ import type { Context } from './context.ts';
 import { currentPrimary, isPromotable, isSevered } from './state.ts';
 import { recordPromotion, recordRewind } from './invariants.ts';
 
-const KEPT_SKIPPED = 256;
-
 /** The servers that can be promoted now, in priority order. */
 export function candidatesOf(state: ReplicationState): readonly Candidate[] {
   return [...state.servers.values()]
@@ -109,9 +107,9 @@ function keptByOthers(
 function accountForLosses({ state }: Context, { history }: Server, common: number, received: number): void {
   const { ledger, client } = state;
   ledger.confirmed = Math.min(ledger.confirmed, common);
-  ledger.skipped = ledger.skipped.filter((lsn) => lsn <= ledger.confirmed);
-  for (let lsn = ledger.confirmed + 1; lsn <= received; lsn += 1) ledger.skipped.push(lsn);
-  ledger.skipped = ledger.skipped.slice(-KEPT_SKIPPED);
+  const skipped = ledger.skipped.filter((lsn) => lsn <= ledger.confirmed);
+  for (let lsn = ledger.confirmed + 1; lsn <= received; lsn += 1) skipped.push(lsn);
+  ledger.skipped = skipped;
   ledger.history = history;
   client.lastConfirmed = Math.min(client.lastConfirmed, ledger.confirmed);
 }

@@ -90,8 +90,8 @@ export interface Server {
 export interface Ledger {
   history: History;
   confirmed: number;
-  /** The last 256 positions that were never confirmed to their clients. */
-  skipped: number[];
+  /** Positions that were never confirmed, or have already counted as lost. Snapshots share it, as it can be long. */
+  skipped: readonly number[];
 }
 
 export interface Read {
@@ -235,7 +235,7 @@ export function copyState(state: ReplicationState): ReplicationState {
     ),
     network: copyNetwork(state.network),
     slowLinks: new Map(state.slowLinks),
-    ledger: { ...state.ledger, skipped: state.ledger.skipped.slice() },
+    ledger: { ...state.ledger },
     client: { ...state.client, reads: state.client.reads.slice() },
     stats: copyStats(state.stats),
     witness: copyInvariants(state.witness),

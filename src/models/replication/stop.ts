@@ -35,7 +35,7 @@ export function stop(server: Server, context: Context): void {
 /** These writes will never be confirmed. Flushed ones stay in the log, so the ledger marks them as skipped. */
 function forgetWaiting(server: Server, { state }: Context): void {
   state.stats.writesUnknown += server.waiting.length;
-  if (server.id === state.primary)
-    for (const { lsn } of server.waiting) if (lsn <= endOf(server.log)) state.ledger.skipped.push(lsn);
+  const flushed = server.waiting.map(({ lsn }) => lsn).filter((lsn) => lsn <= endOf(server.log));
+  if (server.id === state.primary) state.ledger.skipped = [...state.ledger.skipped, ...flushed];
   server.waiting = [];
 }

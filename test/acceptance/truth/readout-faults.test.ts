@@ -67,6 +67,36 @@ describe('two-phase commit', () => {
     });
     assert.equal(readouts['longestLock'], 3000);
   });
+
+  it('does not say that a deposed leader collects votes for a transaction that its successor aborted', async () => {
+    const { sentence, readouts } = await play('two-phase-commit', {
+      settings: { transactionRate: '0', latency: '20', jitter: '0', coordinatorReplicas: '3' },
+      actions: [at(100, 'begin'), at(110, 'freeze', 'c1'), at(5000, 'crash', 'c2'), at(5000, 'crash', 'c3')],
+      untilMs: 5001,
+    });
+    assert.equal(readouts['aborted'], 1);
+    assert.ok(sentence.startsWith('No transaction is in progress.'), sentence);
+  });
+});
+
+describe('a primary with replicas', () => {
+  it('does not put hundreds of lost writes at risk when a replica that has them is promoted', async () => {
+    const { readouts } = await play('replication', {
+      settings: { mode: 'async', replicas: '3', writeRate: '32', failover: 'manual' },
+      actions: [
+        at(1000, 'cut', 'r3'),
+        at(12_000, 'crash', 'p1'),
+        at(12_000, 'crash', 'r2'),
+        at(12_000, 'promote', 'r3'),
+        at(12_000, 'promote', 'r1'),
+      ],
+      untilMs: 12_200,
+      everyMs: 1000,
+    });
+    const [lost, atRisk] = [Number(readouts['lostInAll']), Number(readouts['atRisk'])];
+    assert.ok(lost > 300, `${lost} lost`);
+    assert.equal(lost + atRisk, readouts['writesConfirmed']);
+  });
 });
 
 describe('a replicated register', () => {
