@@ -2,8 +2,8 @@
 import { attributeOf } from '../models/kernel/settings.ts';
 import { actionLine, decimal, duration, quoted } from '../story/markup/write-markup.ts';
 import type { Recipe } from '../story/run/run.ts';
+import type { FoundRun } from '../story/search/find.ts';
 import { storyOf } from '../story/search/story-of.ts';
-import type { SearchResult } from '../story/search/types.ts';
 import { importedConcepts } from './imports.ts';
 import type { Diagram } from './source/diagram.ts';
 
@@ -12,7 +12,8 @@ export const tagOf = ({ figure: { slug } }: Diagram): string => (importedConcept
 export function markupOf(
   diagram: Diagram,
   recipe: Recipe,
-  { guarantee, time, actions, snapshot }: SearchResult,
+  { seed, timeMs, actions }: FoundRun,
+  guarantees: readonly string[],
 ): string {
   const { concept, figure, story } = diagram;
   const attributes = new Map(figure.attributes);
@@ -23,7 +24,7 @@ export function markupOf(
   const implied = storyOf(concept, attributes).recipe.settings;
   const own = concept.children;
   for (const [name, spec] of story.specs) {
-    const value = name === 'seed' ? snapshot!.seed : recipe.settings[name]!;
+    const value = name === 'seed' ? seed : recipe.settings[name]!;
     if (spec.change === 'view' || /^(?:scenario|src|sync)$/.test(name) || name === own?.setting) continue;
     if (String(value) === String(implied[name])) continue;
     const text =
@@ -31,14 +32,12 @@ export function markupOf(
     if (value === false) attributes.delete(attributeOf(name, spec));
     else attributes.set(attributeOf(name, spec), value === true ? '' : text);
   }
-  if (time! > 0) attributes.set('until', duration(time!));
-  attributes.set('expect', guarantee!);
+  if (timeMs > 0) attributes.set('until', duration(timeMs));
+  attributes.set('expect', guarantees.join(' '));
 
   const tag = tagOf(diagram);
   const start = [tag, ...[...attributes].map(([name, value]) => (value === '' ? name : `${name}=${quoted(value)}`))];
   const parts = own && !attributes.has(own.setting) ? own.markup(String(recipe.settings[own.setting] ?? '')) : [];
-  const lines = actions.map(({ time: timeMs, ...action }) =>
-    actionLine({ ...action, timeMs }, (name) => name !== 'groups'),
-  );
+  const lines = actions.map((action) => actionLine(action, (name) => name !== 'groups'));
   return [`<${start.join(' ')}>`, ...[...parts, ...lines].map((line) => `  ${line}`), `</${tag}>`].join('\n');
 }

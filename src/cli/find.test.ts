@@ -1,4 +1,6 @@
 import { assert } from '../../test/assert.ts';
+import { concept } from '../elements/two-phase-commit/two-phase-commit.concept.ts';
+import { InvariantViolation } from '../models/kernel/model.ts';
 import type { Host } from './host.ts';
 import { runCommand, searchBatch } from './main.ts';
 import { FakeMachine } from './testing.ts';
@@ -22,6 +24,26 @@ describe('ds-elements find', () => {
       assert.match(output, /<ds-at time=/);
       const checked = await run(output, 'check');
       assert.match(checked.errors, new RegExp(`^page.html:1: .*Expected ${guarantee}: [^\\n]*$`));
+    });
+
+  for (const error of [new InvariantViolation('no message is lost', 'oops'), new TypeError('oops')])
+    it(`prints an element that reproduces an internal ${error.name}`, async () => {
+      const { check } = concept.model;
+      const failing: typeof check = ({ network }) => {
+        if (network.lost.length > 0) throw error;
+      };
+      Object.assign(concept.model, { check: failing });
+      try {
+        const page = '<ds-two-phase-commit latency="70ms">Text</ds-two-phase-commit>';
+        const { code, errors } = await run(page, 'find', '--guarantee=atomic', '--faults=drop', '--threads=1');
+        assert.equal(code, 2);
+        const [message = '', markup = ''] = errors.split('This element reproduces it:\n');
+        assert.match(message, /stopped at an error.*oops/);
+        assert.match(markup, /^<ds-two-phase-commit latency="70ms".* until="[\d.]+m?s" expect="atomic">\n/);
+        assert.match((await run(markup, 'check')).errors, /oops/);
+      } finally {
+        Object.assign(concept.model, { check });
+      }
     });
 
   it('reports the number of runs if it finds nothing', async () => {

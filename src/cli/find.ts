@@ -1,7 +1,7 @@
 /** `ds-elements find` */
 import { batchCount, batchRuns, runBatch } from '../story/search/batch.ts';
 import type { BatchResult } from '../story/search/batch.ts';
-import { finishInSlices, prepareSearch, resultOf } from '../story/search/find.ts';
+import { finishInSlices, prepareSearch, resultOf, SearchError } from '../story/search/find.ts';
 import { maxRuns } from '../story/search/plan.ts';
 import type { Plan } from '../story/search/plan.ts';
 import type { FaultKind } from '../story/search/space.ts';
@@ -150,6 +150,10 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
     const batch = await searchOnCores(plan, job, threads, machine);
     const result = await resultOf(story, tagOf(diagram), plan, batch, {
       onProgress: () => machine.progress('Shrinking'),
+    }).catch((error: unknown) => {
+      if (!(error instanceof SearchError)) throw error;
+      const markup = markupOf(diagram, plan.recipe, error.run, plan.guarantees);
+      throw new Error(`${error.summary}\nThis element reproduces it:\n${markup}`);
     });
     const runs = result.runs.toLocaleString('en');
     machine.progress('');
@@ -162,7 +166,9 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
     }
     const time = formatTime(result.time!, 'en');
     machine.complain(oneLine(`${heading} run ${runs} violates ${result.guarantee} at ${time}: ${result.message}`));
-    if (format === 'html') machine.print(markupOf(diagram, plan.recipe, result));
+    const actions = result.actions.map(({ time: timeMs, ...action }) => ({ ...action, timeMs }));
+    const run = { seed: result.snapshot!.seed, timeMs: result.time!, actions };
+    if (format === 'html') machine.print(markupOf(diagram, plan.recipe, run, [result.guarantee]));
     return false;
   });
 }

@@ -1,4 +1,5 @@
 /** Searches for a run that violates a guarantee, and returns it as a short story. */
+import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { actionLine } from '../markup/write-markup.ts';
 import type { Recipe } from '../run/run.ts';
 import { runInSlices } from '../run/slices.ts';
@@ -13,6 +14,28 @@ import type { Plan } from './plan.ts';
 import { shrink } from './shrink.ts';
 import type { FindViolationOptions, SearchResult } from './types.ts';
 import { searchSpaceOf } from './workload.ts';
+
+/** A run that the search found, up to its violation or error. */
+export interface FoundRun {
+  readonly seed: string;
+  readonly timeMs: number;
+  readonly actions: readonly TimedAction[];
+}
+
+/** The search stopped at an error instead of a violation. */
+export class SearchError extends Error {
+  /** The message without the actions. */
+  readonly summary: string;
+  readonly run: FoundRun;
+
+  constructor(reason: string, run: FoundRun) {
+    const summary = `the search stopped at an error, ${run.timeMs} ms into a run with seed ${run.seed}: ${reason}`;
+    const lines = run.actions.map((action) => `\n${actionLine(action, () => true)}`).join('');
+    super(`${summary}${lines && `\nThese actions lead to it:${lines}`}`);
+    this.summary = summary;
+    this.run = run;
+  }
+}
 
 /** Runs a generator without blocking the page. `onPause` gets the last value that it yielded in each slice. */
 export async function finishInSlices<Value, Result>(
@@ -37,7 +60,7 @@ export async function prepareSearch(story: Story, options: FindViolationOptions)
   return finishInSlices(planSearch(story, await searchSpaceOf(story.concept), options), options.signal);
 }
 
-/** Shrinks a hit and confirms it on an ordinary run. Rejects if the hit is an error rather than a violation. */
+/** Shrinks a hit and confirms it on an ordinary run. Rejects with a `SearchError` if the hit is an error. */
 export async function resultOf(
   story: Story,
   tag: string,
@@ -54,12 +77,7 @@ export async function resultOf(
     by: 'scenario' as const,
   }));
   const timeMs = toMs(timeUs);
-  if ('error' in outcome) {
-    const lines = actions.map((action) => `\n${actionLine(action, () => true)}`).join('');
-    throw new Error(
-      `the search stopped at an error, ${timeMs} ms into a run with seed ${seed}: ${outcome.error}${lines && `\nThese actions lead to it:${lines}`}`,
-    );
-  }
+  if ('error' in outcome) throw new SearchError(outcome.error, { seed, timeMs, actions });
   const { guarantee } = outcome;
   const recipe: Recipe = {
     ...plan.recipe,

@@ -118,8 +118,7 @@ export class Trial {
     try {
       work();
     } catch (error) {
-      if (!(error instanceof InvariantViolation)) throw error;
-      this.outcome = { error: `${error.rule}: ${error.detail}` };
+      this.outcome = { error: error instanceof InvariantViolation ? `${error.rule}: ${error.detail}` : String(error) };
       return;
     }
     const events = simulation.takeEvents();
