@@ -208,11 +208,10 @@ export function onWriteMarker(context: Context, broker: Broker, message: WriteMa
   const { partition, producerId, producerEpoch, transaction } = message;
   const replica = broker.replicas.get(partition);
   if (replica === undefined || !isLeader(broker, replica)) return;
-  const known = replica.producers.get(producerId);
-  // Do not write the same marker twice.
-  if (known === undefined || known.openFrom >= 0 || known.epoch < producerEpoch) {
-    if (context.rules.marks(message.commit ? 'commit' : 'abort')) writeMarker(context, replica, message);
-  }
+  const verdict = context.rules.marker(replica.producers.get(producerId), producerEpoch);
+  // The coordinator has finished that transaction, so it is not waiting for a response.
+  if (verdict === 'stale-epoch') return;
+  if (verdict === 'append') writeMarker(context, replica, message);
   // Acknowledge only committed markers. If a new leader lacked the marker, the transaction would stay open forever.
   const end = replica.log.endOffset;
   if (end <= replica.highWatermark)

@@ -2,7 +2,7 @@
  * The model of `<ds-message-queue>`: replicated topic partitions, idempotent and transactional producers, consumer
  * groups, and queues with visibility timeouts and dead letters.
  *
- * Sources: Apache Kafka (KIP-98, 101, 207, 279, 429, 447, 497, 595, 890), and RabbitMQ and SQS for queues.
+ * Sources: Apache Kafka (KIP-98, 101, 207, 279, 429, 447, 497, 595, 890, 1228), and RabbitMQ and SQS for queues.
  * Simplifications are listed in docs/models.md.
  *
  * Checked after every event: committed records are never rewritten; every in-sync replica has reached the high watermark;
@@ -41,7 +41,7 @@ export { queueConfig } from './config.ts';
 export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, QueueState> {
   return withCounters({
     slug: 'message-queue',
-    revision: 4,
+    revision: 5,
     create: startQueue,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act({ state, world, rules }, action),

@@ -10,7 +10,7 @@ import type { EpochStart, PartitionLog } from './partition-log.ts';
 import { endOffsetFor, lastEpoch } from './log-writes.ts';
 import type { AbortedTransaction, ProducerState } from './producer-state.ts';
 import { isAborted, lastStableOffset } from './producer-state.ts';
-import { checkSequence } from './sequences.ts';
+import { checkMarker, checkSequence } from './sequences.ts';
 import { copiesOf } from './queue-rules.ts';
 
 export interface Rules {
@@ -52,8 +52,8 @@ export interface Rules {
   readonly acceptsCommit: (isMember: boolean, generation: number, current: number) => boolean;
   /** The assignment that is sent to members. */
   readonly assigned: (assignment: Assignment) => Assignment;
-  /** Whether a transaction's marker is written, once it is decided. */
-  readonly marks: (decision: 'commit' | 'abort') => boolean;
+  /** Whether a broker appends a transaction's marker. */
+  readonly marker: typeof checkMarker;
   /** The offset up to which retention may delete. */
   readonly deletableEnd: (log: PartitionLog, highWatermark: number) => number;
   /** Queue mode: the messages to requeue when a visibility timeout expires. */
@@ -78,7 +78,7 @@ export const queueRules: Rules = {
   electLeader: (replicas, complete, live) => replicas.find((id) => complete.includes(id) && live(id)) ?? null,
   acceptsCommit: (isMember, generation, current) => isMember && generation === current,
   assigned: (assignment) => assignment,
-  marks: () => true,
+  marker: checkMarker,
   deletableEnd: (_log, highWatermark) => highWatermark,
   requeued: copiesOf,
 };

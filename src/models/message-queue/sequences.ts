@@ -1,4 +1,4 @@
-/** Sequence checks for idempotent producers, and the producer state derived from a log. */
+/** Sequence and epoch checks for idempotent producers, and the producer state derived from a log. */
 import type { LogRecord, PartitionLog } from './partition-log.ts';
 import { read } from './partition-log.ts';
 import type { AbortedTransaction, ProducerState } from './producer-state.ts';
@@ -27,6 +27,17 @@ export function checkSequence(
   if (state.batches.some((batch) => batch.first === first && batch.last === last)) return 'duplicate';
   const newest = state.batches.at(-1);
   return newest === undefined || sequenceAfter(newest.last) === first ? 'append' : 'out-of-order';
+}
+
+/**
+ * Decides whether to append a transaction marker. A marker carries the epoch after its transaction's, which is also the
+ * epoch of the next transaction. So a late marker with the current epoch would end a transaction that is still open.
+ *
+ * @see KIP-890 and KIP-1228; Apache Kafka 4.2, ProducerAppendInfo.checkProducerEpoch.
+ */
+export function checkMarker(state: ProducerState | undefined, epoch: number): Exclude<SequenceVerdict, 'out-of-order'> {
+  if (state === undefined || epoch > state.epoch) return 'append';
+  return epoch === state.epoch && state.openFrom < 0 ? 'duplicate' : 'stale-epoch';
 }
 
 /** Updates the producer state for an appended record. */
