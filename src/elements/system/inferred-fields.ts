@@ -2,6 +2,7 @@
  * Inspector fields for what the author wrote about a part or link, what was inferred, and the markup to override it.
  */
 import { assumedNumbers } from '../../models/system/configuration/assumed.ts';
+import type { Evidence } from '../../models/system/configuration/description.ts';
 import { poolOf } from '../../models/system/requests/failover.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { systemOf } from './description.ts';
@@ -77,6 +78,13 @@ export function partMeaning(moment: SystemMoment, at: number): Fields {
   ];
 }
 
+/** The inspector only says where a guess came from. `explain` gives the reason. */
+function sourceOf(evidence: Evidence): Key<'guess.'> {
+  if (evidence === 'message') return 'style';
+  if (evidence === 'cycle') return 'response';
+  return (['default', 'style', 'label', 'subgraph', 'response'] as const).find((each) => each === evidence) ?? 'ends';
+}
+
 export function linkMeaning(moment: SystemMoment, at: number): Fields {
   const { state, settings, text, name } = moment;
   const { nodes, links } = state.config;
@@ -89,7 +97,7 @@ export function linkMeaning(moment: SystemMoment, at: number): Fields {
   return [
     ...fieldsOf(moment, {
       label: oneLine(label),
-      kind: evidence ? text(`system.guess.${evidence}`, { kind: word }) : word,
+      kind: evidence ? text(`system.guess.${sourceOf(evidence)}`, { kind: word }) : word,
       pool: peers.map((link) => name(nodes[links[link]!.to]!.id)).join(text.comma),
     }),
     ...(inferred ? linkGuesses(system, at) : []).flatMap((guess) => overrideFields(moment, guess)),

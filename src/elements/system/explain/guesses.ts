@@ -96,8 +96,9 @@ function trafficGuess(system: Named, node: NodeConfig, at: number): Guess {
 function kindGuess(system: Named, node: NodeConfig, at: number, part: NodeDescription): Guess {
   const { links, nodes } = system.config;
   const called = links.some(({ from, to }) => to === at && !system.source.nodes.get(nodes[from]!.id)!.isAdded);
-  const evidence =
-    part.inferred?.evidence ?? guessKind(part, { called, calling: links.some(({ from }) => from === at) })[1];
+  const standing = { called: called && node.kind !== 'clients', calling: links.some(({ from }) => from === at) };
+  // A caller outside the flowchart overrules the guess that a node is a group of clients.
+  const evidence = part.inferred?.kind === node.kind ? part.inferred.evidence : guessKind(part, standing)[1];
   // A flowchart turns arrows to clients into responses. Anywhere else they are mistakes.
   const valid = [...kinds.slice(1), ...(part.inferred || !called ? ['clients'] : [])];
   const others = valid.filter((kind) => kind !== node.kind);
@@ -147,16 +148,21 @@ function routingGuess(
     (routing) =>
       routing !== value && JSON.stringify(stepsIn(routed(calls, routing, targets))) !== JSON.stringify(steps),
   );
-  const plan =
-    node.kind === 'queue' ? 'message' : node.steps.some(({ when }) => when === 'miss') ? 'cached' : 'request';
+  const plan = node.kind === 'queue' ? 'message' : 'request';
+  const afterMiss = node.steps
+    .flatMap(({ when, choices: saved }) => (when === 'miss' ? saved.flat() : []))
+    .map(({ link }) => nameOf(config.nodes[config.links[link]!.to]!.id));
   const described = steps
     .map(({ form, options }) => {
       const names = options
         .map(({ name, isStandby }) => (isStandby ? text('explain.plan.standby', { name }) : name))
         .join(text.comma);
-      return form ? text(`explain.plan.${form as KeyIn<Id, 'explain.plan.'>}`, { names }) : names;
+      const name = form ? text(`explain.plan.${form as KeyIn<Id, 'explain.plan.'>}`, { names }) : names;
+      return afterMiss.includes(options[0]!.name) ? text('explain.plan.miss', { name }) : name;
     })
-    .reduce((first, next) => text(`explain.plan.${plan === 'request' ? 'then' : 'and'}`, { first, next }));
+    .reduce((first, next) =>
+      text(`explain.plan.${plan === 'request' && afterMiss.length === 0 ? 'then' : 'and'}`, { first, next }),
+    );
   return [
     {
       about: 'routing',
@@ -231,13 +237,14 @@ export function linkGuesses(system: Named, at: number): readonly Guess[] {
     // Clients receive nothing, and a part does not call itself.
     const isFixed = system.config.nodes[link.to]!.kind === 'clients' || link.from === link.to;
     const others = isFixed ? [] : linkKinds.filter((kind) => kind !== inferred.kind && kind !== 'startup');
+    const [from, to] = [link.from, link.to].map((end) => system.nameOf(system.config.nodes[end]!.id));
     const reverse =
       inferred.isReversed || isDirected ? [] : [onLink(system, link, 'reverse', { direction: 'reverse' })];
     guesses.push({
       about: 'link',
       ...aboutLink(system, link),
       value: inferred.kind,
-      reason: system.text(`explain.link.${inferred.evidence}`),
+      reason: system.text(`explain.link.${inferred.evidence}`, { from: from!, to: to! }),
       corrections: [...others.map((kind) => onLink(system, link, kind, { kind })), ...reverse],
     });
   }

@@ -25,11 +25,23 @@ export type NodeEvidence =
   | 'shape'
   | 'subgraph'
   | 'jobs'
+  | 'job-source'
   | 'replication'
   | 'uncalled'
   | 'loop'
+  | 'pushed'
+  | 'peer'
   | 'reads'
+  | 'called'
+  | 'inner'
+  | 'silent'
   | 'aside'
+  | 'setup'
+  | 'host'
+  | 'operations'
+  | 'operated'
+  | 'scheduled'
+  | 'worker'
   | 'default';
 
 /** Why a part calls all of its targets, or one of them. */
@@ -40,7 +52,13 @@ export type RoutingEvidence =
   | 'routes'
   | 'shares'
   | 'subgraphs'
+  | 'checks'
+  | 'one-route'
+  | 'providers'
+  | 'alike'
   | 'queue'
+  | 'topic'
+  | 'unlike'
   | 'default';
 
 /** What a flowchart implies about a node. Attributes override it. */
@@ -78,8 +96,41 @@ export interface ArrowStyle {
   readonly toZone: string | undefined;
 }
 
-/** What the kind of a link was inferred from. */
-export type Evidence = 'default' | 'style' | 'label' | 'ends' | 'subgraph' | 'response';
+/** The rule that decided the kind of a link. `from` and `to` are its sender and receiver, however it was drawn. */
+export type Evidence =
+  | 'default'
+  | 'style'
+  | 'message'
+  | 'label'
+  | 'subgraph'
+  | 'response'
+  | 'cycle'
+  | 'to-clients'
+  | 'self'
+  | 'peers'
+  | 'entry'
+  | 'only-way'
+  | 'from-tooling'
+  | 'to-tooling'
+  | 'from-monitor'
+  | 'to-monitor'
+  | 'only-operations'
+  | 'setup'
+  | 'dead-letters'
+  | 'delivery'
+  | 'consumer'
+  | 'job-source'
+  | 'feed'
+  | 'read'
+  | 'data-flow'
+  | 'copy'
+  | 'stores'
+  | 'disk'
+  | 'standby'
+  | 'standby-route'
+  | 'device'
+  | 'notifier'
+  | 'opposite';
 
 export interface InferredLink extends ArrowStyle {
   readonly kind: LinkKind;

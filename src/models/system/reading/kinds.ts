@@ -36,6 +36,9 @@ export interface Connectivity {
   readonly calling: boolean;
 }
 
+/** External services that deliver mail, text messages or notifications. */
+const messengers = 'apns cloud-messaging fcm mailchimp mailgun postmark sendgrid ses slack smtp twilio';
+
 /** Lowercase names, with hyphens for spaces. The last match in a name wins: `redis exporter` is a service. */
 const known: Readonly<Record<Kind, string>> = {
   clients: `android-app browser browsers client clientes clients customer customers desktop-app ios-app iphone-app
@@ -54,11 +57,10 @@ const known: Readonly<Record<Kind, string>> = {
   queue: `activemq amqp beanstalkd celery cloud-tasks cola confluent event-bus event-hub eventbridge kafka kinesis
     message-broker message-bus mosquitto mq mqtt msk nats nsq outbox pub/sub pubsub pulsar queue rabbit rabbitmq
     redis-streams redpanda resque service-bus sidekiq sns sqs topic warteschlange 队列`,
-  external: `adyen algolia anthropic apns apple-pay auth0 blob-storage braintree cloud-messaging cloud-storage cloudinary
-    cognito contentful datadog dhl external facebook fcm fedex gcs github google-maps google-pay hubspot
-    intercom klarna launchdarkly mailchimp mailgun mapbox new-relic okta openai pagerduty partner paypal
-    plaid postmark provider s3 salesforce sendgrid sentry ses shopify slack smtp stripe telegram third-party
-    twilio whatsapp zendesk 第三方`,
+  external: `adyen algolia anthropic apple-pay auth0 blob-storage braintree cloud-storage cloudinary cognito contentful
+    datadog dhl external facebook fedex gcs github google-maps google-pay hubspot intercom klarna launchdarkly mapbox
+    new-relic okta openai pagerduty partner paypal plaid provider s3 salesforce sentry shopify stripe telegram
+    third-party whatsapp zendesk 第三方 ${messengers}`,
 };
 
 /** Flowchart shapes that imply a kind. */
@@ -107,6 +109,20 @@ function findIn(text: string, [word, kind]: readonly [string, Kind]): Found | un
   return isChinese || (isApart && /^s?(?!\p{L})/u.test(text.slice(end))) ? { word, kind, end } : undefined;
 }
 
+export const isMessenger = (name: string): boolean =>
+  messengers.split(' ').some((word) => findIn(name.toLowerCase(), [word.replace('-', ' '), 'external']));
+
+/** In `Price Oracle Service`, the name of a database is an ordinary word that says what the service is for. */
+function isModifier(text: string, { word, kind, end }: Found): boolean {
+  const before = text.slice(0, end - word.length).replace(/\b(?:cloud|hosted|managed)\b/g, '');
+  return (
+    kind === 'database' &&
+    !/^data|^db$|sql/.test(word) &&
+    /\p{L} $/u.test(before) &&
+    /^ services?$/.test(text.slice(end))
+  );
+}
+
 /** The kind that a name implies, if any. */
 export function kindIn(name: string, { called }: Connectivity): Kind | undefined {
   const spaced = name.slice(0, 128).replace(/[\s_.:-]+/g, ' ');
@@ -121,6 +137,7 @@ export function kindIn(name: string, { called }: Connectivity): Kind | undefined
       .filter(({ kind }) => !called || kind !== 'clients')
       .sort((a, b) => b.end - a.end || b.word.length - a.word.length);
     const telling = found.filter(({ word, kind }) => !plainWords.has(word) && kind !== 'clients');
+    if (telling.length === 1 && isModifier(text, telling[0]!)) return 'service';
     const [last] = found;
     // `Stripe API` is external.
     const isTheirs = last?.word === 'api' && found.some(({ kind }) => kind === 'external');
@@ -146,10 +163,12 @@ export function guessKind(
   standing: Connectivity,
 ): readonly [Kind, NodeEvidence] {
   const named = kindIn(label, standing) ?? kindIn(name, standing);
+  const isClientName = kindIn(label || name, { ...standing, called: false }) === 'clients';
   const shaped = kindOfShape(shape);
   const isRoot = standing.calling && !standing.called;
+  if (isClientName && standing.called && (named ?? shaped ?? 'service') === 'service') return ['service', 'called'];
   // An external service that has no callers sends webhooks.
-  if (named && !(named === 'external' && isRoot)) return [named, 'name'];
+  if (named && !(named === 'external' && isRoot)) return [named, label && !kindIn(label, standing) ? 'label' : 'name'];
   if (shaped && !named) return [shaped, 'shape'];
   return isRoot ? ['clients', 'uncalled'] : ['service', 'default'];
 }

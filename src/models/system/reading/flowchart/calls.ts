@@ -1,11 +1,11 @@
 /** Decides whether a node uses all of its arrows for each request or picks one, and which targets replace each other. */
 import type { Calls, Choice, RoutingEvidence } from '../../configuration/description.ts';
 import type { Box } from './graph.ts';
-import { isRouter, isStandbyNode } from './link-kinds.ts';
 import type { Link } from './link-kinds.ts';
-import { isStore, stemOf, subjectOf } from './node-kinds.ts';
+import { isStore } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
-import { arrowSays, nodeIs } from './vocabulary.ts';
+import { isCheck, isRouter, isStandbyNode, isStorage, stemOf, subjectOf } from './roles.ts';
+import { arrowSays, nodeIs, wordsIn } from './vocabulary.ts';
 
 /** Links whose targets do the same job. */
 type Pool = readonly Link[];
@@ -27,13 +27,22 @@ function groupBy(links: readonly Link[], keyOf: (link: Link) => string): readonl
 /** Labels that differ by more than a number, such as `/api` and `/admin`, are different routes. */
 const routeOf = (link: Link): string => (shareIn(link) === undefined ? link.label.replace(/\d+/g, '') : '');
 
-/** A topic sends a message to every subscriber. On a work queue, consumers compete for it. */
+const isTopic = ({ label, zone = '' }: Box): boolean =>
+  nodeIs.topic(label) || (nodeIs.topic(zone) && !nodeIs.queue(label));
+
+/** What a consumer does: the same for `w1` and `w2` or `Worker East` and `Worker West`, but not `Mail Worker`. */
+function jobOf({ to, label }: Link): string {
+  const words = wordsIn(subjectOf(to)).filter((word, at) => at === 0 || !/^(?:\d+|[a-z])$/.test(word));
+  if (/compet|round.?robin|balanc/i.test(label) || nodeIs.worker(words[0]!)) return '';
+  return stemOf(to).startsWith('#') ? (words.join(' ').length > 1 ? words.join(' ') : '') : stemOf(to);
+}
+
+/** A topic sends a message to every subscriber. On a work queue, consumers that do the same job compete for it. */
 function consumerPools(queue: Box, own: readonly Link[], kinds: Kinds): readonly Pool[] {
-  const isTopic = nodeIs.topic(queue.label) || (nodeIs.topic(queue.zone ?? '') && !nodeIs.queue(queue.label));
-  const isWorkQueue = !isTopic && !nodeIs.log(queue.label) && nodeIs.workQueue(queue.label);
+  const isWorkQueue = !isTopic(queue) && !nodeIs.log(queue.label) && nodeIs.workQueue(queue.label);
   return groupBy(own, (link) => {
-    if (isTopic || nodeIs.topic(link.label) || isStore(kinds.get(link.to))) return `#${link.to.name}`;
-    if (isWorkQueue) return routeOf(link);
+    if (isTopic(queue) || nodeIs.topic(link.label) || isStore(kinds.get(link.to))) return `#${link.to.name}`;
+    if (isWorkQueue) return `${jobOf(link)} ${routeOf(link)}`;
     // Kafka delivers to every consumer group, so consumers compete only where the chart names their group.
     if (nodeIs.log(queue.label) && /group/i.test(link.label || (link.to.zone ?? '')))
       return link.label || link.to.zone!;
@@ -99,6 +108,24 @@ const isPath = (label: string): boolean => /(?:^|\s)\/[\w*{:]|^\/$/.test(label);
 const domainOf = (label: string): string | undefined =>
   /^(?:https?:\/\/)?[\w*-]+\.((?:[\w-]+\.)+(?:com|org|net|dev|app|[a-z]{2}))\/?$/.exec(label)?.[1];
 
+/** A gateway calls its checks for every request, and also a part that all of its other targets need. */
+function isDependency(link: Link, own: readonly Link[], links: readonly Link[], kinds: Kinds): boolean {
+  if (link.kind !== 'call' || kinds.get(link.to) !== 'service' || isPath(link.label)) return false;
+  if (isCheck(link)) return true;
+  const others = own.filter(
+    (each) => each !== link && each.kind === 'call' && kinds.get(each.to) === 'service' && !isCheck(each),
+  );
+  const needs = ({ to }: Link): boolean =>
+    links.some((each) => each.from === to && each.to === link.to && each.kind === 'call');
+  return (
+    others.length > 1 && others.every(needs) && !links.some(({ from, kind }) => from === link.to && kind === 'call')
+  );
+}
+
+/** Numbered arrows are steps of one request, and storage is not an alternative to anything. */
+const isProvider = ({ to, label }: Link, kinds: Kinds): boolean =>
+  kinds.get(to) === 'external' && !isStorage(to) && !/^\W*\d/.test(label);
+
 /** Why this arrow is one of several alternatives for a request, or undefined if every request takes it. */
 function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): RoutingEvidence | undefined {
   const [caller, target] = [kinds.get(link.from), kinds.get(link.to)];
@@ -107,13 +134,21 @@ function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): Routing
   if (link.kind !== 'call') return undefined;
   if (caller === 'clients') return 'clients';
   if (caller === 'cache') return 'origins';
-  if (isRouter(link.from) && (target === 'service' || isPath(link.label))) return 'router';
+  if (isRouter(link.from) && (target === 'service' || isPath(link.label) || isStorage(link.to))) return 'router';
+  if (caller === 'service' && !isRouter(link.from) && isProvider(link, kinds)) return 'providers';
   if (target !== 'service') return undefined;
   if (link.fromZone !== undefined && link.toZone !== undefined) return 'subgraphs';
   const services = calls.filter(({ to }) => kinds.get(to) === 'service');
   const domain = domainOf(link.label);
   const isRoute = ({ label }: Link): boolean => isPath(label) || (domain !== undefined && domainOf(label) === domain);
   return services.length > 1 && services.every(isRoute) ? 'routes' : undefined;
+}
+
+/** Why a part that chooses among no routes uses its targets as it does. */
+function reasonForAll(caller: Box, pools: readonly Pool[], kinds: Kinds): RoutingEvidence {
+  const hasPool = pools.some(({ length }) => length > 1);
+  if (kinds.get(caller) !== 'queue') return hasPool ? 'alike' : isRouter(caller) ? 'one-route' : 'default';
+  return hasPool ? 'queue' : isTopic(caller) || nodeIs.log(caller.label) ? 'topic' : 'unlike';
 }
 
 export interface Routing {
@@ -126,7 +161,15 @@ export function callsOf(caller: Box, links: readonly Link[], kinds: Kinds): Rout
   const kind = kinds.get(caller);
   const own = links.filter(({ from }) => from === caller);
   const regular = own.filter((link) => link.kind === (kind === 'queue' ? 'async' : 'call') && !isStandby(link));
-  const found = kind === 'queue' ? consumerPools(caller, regular, kinds) : calleePools(caller, regular, links, kinds);
+  const isGateway = kind === 'service' && isRouter(caller);
+  const checks = regular.filter(
+    (link) => isGateway && shareIn(link) === undefined && isDependency(link, own, links, kinds),
+  );
+  const rest = regular.filter((link) => !checks.includes(link));
+  const found =
+    kind === 'queue'
+      ? consumerPools(caller, regular, kinds)
+      : [...groupBy(checks, ({ to }) => stemOf(to)), ...calleePools(caller, rest, links, kinds)];
   const pools = found.map((pool) => [...pool]);
   for (const link of own.filter((each) => !regular.includes(each))) {
     const peers = pools.filter(([first]) => first!.kind === 'call' && kinds.get(first!.to) === kinds.get(link.to));
@@ -136,11 +179,17 @@ export function callsOf(caller: Box, links: readonly Link[], kinds: Kinds): Rout
     else pools.push([link]);
   }
   pools.sort((a, b) => own.indexOf(a[0]!) - own.indexOf(b[0]!));
-  const chosen = pools.filter((pool) => pool.some((link) => reasonToChoose(link, own, kinds)));
-  const steps = [...pools.filter((pool) => !chosen.includes(pool)).map((pool) => [pool]), chosen];
-  const [reason] = chosen.length > 1 ? chosen.flat().flatMap((link) => reasonToChoose(link, own, kinds) ?? []) : [];
+  const reasonFor = (pool: Pool) =>
+    checks.includes(pool[0]!) ? [] : pool.flatMap((link) => reasonToChoose(link, own, kinds) ?? []);
+  const isProviders = (pool: Pool): boolean => reasonFor(pool)[0] === 'providers';
+  const providers = pools.filter(isProviders).length > 1 ? pools.filter(isProviders) : [];
+  const routes = pools.filter((pool) => reasonFor(pool).length > 0 && !isProviders(pool));
+  const steps = pools.filter((pool) => !routes.includes(pool) && !providers.includes(pool)).map((pool) => [pool]);
+  const [reason] = routes.length > 1 ? routes.flatMap(reasonFor) : providers.flatMap(reasonFor);
   return {
-    calls: steps.filter(({ length }) => length > 0).map((step) => [choiceOf(step, links, kinds)]),
-    evidence: reason ?? (kind === 'queue' ? 'queue' : 'default'),
+    calls: [...steps, providers, routes]
+      .filter(({ length }) => length > 0)
+      .map((step) => [choiceOf(step, links, kinds)]),
+    evidence: checks.length > 0 ? 'checks' : (reason ?? reasonForAll(caller, pools, kinds)),
   };
 }

@@ -1,8 +1,8 @@
 /** Finds arrows that follow the data instead of the calls, as in `db --> api --> user`. */
 import { distancesFrom } from './graph.ts';
 import type { Arrow, Box } from './graph.ts';
-import { isMonitor, isTooling, subjectOf } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
+import { isMonitor, isTooling, subjectOf } from './roles.ts';
 import { arrowSays, nodeIs } from './vocabulary.ts';
 
 export interface DataFlow {

@@ -2,6 +2,7 @@
 import type { ArrowStyle, Line, Zone } from '../../configuration/description.ts';
 import { keyOf } from '../names.ts';
 import type { Chart, ChartLink } from './chart.ts';
+import { holdsData } from './node-kinds.ts';
 
 export interface Box {
   /** Unique case-insensitively, unlike Mermaid's ids. */
@@ -50,8 +51,7 @@ function insideOf(chart: Chart, id: string, seen = new Set<string>()): readonly 
 /**
  * An arrow to a subgraph connects to its first nodes. An arrow from it starts at its last nodes, except data stores.
  */
-function endsOf(chart: Chart, id: string, side: 'from' | 'to'): readonly string[] {
-  const stores = new Set(chart.nodes.filter(({ shape }) => shape === 'cylinder').map((node) => node.id));
+function endsOf(chart: Chart, id: string, side: 'from' | 'to', stores: ReadonlySet<string>): readonly string[] {
   const all = insideOf(chart, id);
   const inside = new Set(side === 'from' ? all.filter((each) => !stores.has(each)) : all);
   // In `Node 1 <--> Node 2`, neither comes first.
@@ -146,8 +146,9 @@ export function graphOf(parsed: Chart): Graph {
   const chart = withoutEmptyZones(parsed);
   const zones = zonesOf(chart);
   const boxes = boxesOf(chart, zones);
+  const stores = new Set([...boxes].flatMap(([id, box]) => (holdsData(box) ? id : [])));
   const resolver = (side: 'from' | 'to') => {
-    const ends = new Map([...zones.keys()].map((id) => [id, endsOf(chart, id, side)]));
+    const ends = new Map([...zones.keys()].map((id) => [id, endsOf(chart, id, side, stores)]));
     return (id: string) => (ends.get(id) ?? [id]).flatMap((each) => boxes.get(each) ?? []);
   };
   const [sources, targets] = [resolver('from'), resolver('to')];

@@ -3,45 +3,14 @@ import type { NodeEvidence } from '../../configuration/description.ts';
 import { kindIn, kindOfShape } from '../kinds.ts';
 import type { Kind } from '../kinds.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
-import { arrowSays, nodeIs, wordsIn } from './vocabulary.ts';
+import { isMonitor, isRouter, isStandbyNode, isStorage, isWorker, stemOf, subjectOf } from './roles.ts';
+import { arrowSays, nodeIs } from './vocabulary.ts';
 
 export type Kinds = ReadonlyMap<Box, Kind>;
 
 export type KindGuess = readonly [kind: Kind, evidence: NodeEvidence];
 
 export const isStore = (kind: Kind | undefined): boolean => kind === 'database' || kind === 'cache' || kind === 'queue';
-
-/** The heading without remarks: `Billing (Go + MySQL)` and `Billing: /pay, /metrics` are about billing. */
-export const subjectOf = ({ heading }: Box): string =>
-  heading.replace(/(?<=\S)(?:\s*[([]| [-–—|·] |:? \/\w|: (?=[^]*,))[^]*/, '');
-
-/** A "Metrics API" or a "Logs DB" is part of the product, unless its subgraph says otherwise. */
-export const isMonitor = (box: Box): boolean =>
-  (nodeIs.monitor(subjectOf(box)) && !/\b(?:api|db|database|middleware)$/i.test(subjectOf(box))) ||
-  /^\P{L}*(?:monitoring|observability|telemetry|监控)/iu.test(box.zone ?? '');
-
-/** Builds, deploys or provisions other nodes. */
-export const isTooling = (box: Box): boolean =>
-  nodeIs.delivery(subjectOf(box)) || /\b(?:circle)?ci\b|\bcicd\b|github actions/i.test(box.zone ?? '');
-
-/**
- * Whether an arrow shows where a node runs, as in `Kubernetes -.->|runs| api`. From a caller, "runs a query" is a
- * request.
- */
-export const isHosting = ({ from, label, isDotted }: Arrow, arrows: readonly Arrow[]): boolean =>
-  (isDotted || /kubernetes|k8s|docker|nomad/i.test(from.heading)) &&
-  arrowSays.hosting(label) &&
-  !nodeIs.person(subjectOf(from)) &&
-  !arrows.some(({ to }) => to === from);
-
-/** Instances of one thing share a stem: `Worker 1` and `Worker 2`, but not `Service A` and `Service B`. */
-export function stemOf(box: Box): string {
-  const words = wordsIn(subjectOf(box).split('\n')[0]!);
-  const stem = words
-    .filter((word) => !/^(?:\d+|[a-dn]|blue|green|east|west|active|passive|primary|standby)$/.test(word))
-    .join(' ');
-  return /^(?:(?:micro)?service|svc|step|stage|[a-z]?)$/.test(stem) ? `#${box.name}` : stem;
-}
 
 export function kindNamed(text: string): Kind | undefined {
   // `Save to Redis` is a step that uses a product.
@@ -58,11 +27,30 @@ export function kindNamed(text: string): Kind | undefined {
   return nodeIs.database(text) || nodeIs.store(text) ? 'database' : undefined;
 }
 
+/** Whether a node looks like a database, a cache or storage by itself. A CDN passes requests on instead. */
+export function holdsData(box: Box): boolean {
+  const kind = kindNamed(subjectOf(box));
+  return box.shape === 'cylinder' || ((kind === 'database' || kind === 'cache' || isStorage(box)) && !isRouter(box));
+}
+
+/** An `Oracle Service` or a `Partner Service` with a data store of its own is an ordinary service. */
+function isServiceWithStore(box: Box, arrows: readonly Arrow[]): boolean {
+  const targets = arrows.filter(({ from, label }) => from === box && !arrowSays.replication(label)).map(({ to }) => to);
+  const isUncalled = kindNamed(subjectOf(box)) === 'database' && !arrows.some(({ to }) => to === box);
+  return (
+    /services?$/i.test(subjectOf(box)) &&
+    kindOfShape(box.shape ?? '') === undefined &&
+    !isStorage(box) &&
+    targets.some((to) => isUncalled || (holdsData(to) && !nodeIs.replica(to.label) && !nodeIs.disk(to.label)))
+  );
+}
+
 /**
  * Infers the kind from the node's own text and shape. Later lines often list what a service uses, so they count only
  * for leaves.
  */
-function describedKind(box: Box, isLeaf: boolean): KindGuess | undefined {
+function describedKind(box: Box, arrows: readonly Arrow[]): KindGuess | undefined {
+  const isLeaf = !arrows.some(({ from, label }) => from === box && !arrowSays.response(label));
   const subject = subjectOf(box);
   const shaped = kindOfShape(box.shape ?? '');
   const named = kindNamed(subject);
@@ -75,9 +63,11 @@ function describedKind(box: Box, isLeaf: boolean): KindGuess | undefined {
     const store = [named, ...remarks, byId].find(isStore);
     return store && store !== shaped ? [store, store === named ? 'name' : 'label'] : [shaped!, 'shape'];
   }
-  if (isMonitor(box) || nodeIs.delivery(subject)) return [nodeIs.codeHost(subject) ? 'external' : 'service', 'name'];
+  if (isMonitor(box) || nodeIs.delivery(subject))
+    return nodeIs.codeHost(subject) ? ['external', 'name'] : ['service', 'operations'];
   if (!isStore(named) && isLeaf && nodeIs.external(box.zone ?? '')) return ['external', 'subgraph'];
-  if (named !== undefined) return [named, 'name'];
+  if (named !== undefined) return [isServiceWithStore(box, arrows) ? 'service' : named, 'name'];
+  if (isLeaf && nodeIs.signIn(subject)) return ['external', 'name'];
   if (nodeIs.disk(subject) && (isLeaf || !/^claims? /i.test(subject))) return ['database', 'name'];
   const [remark] = remarks;
   const isList = box.label.replace(subject, '').includes('+');
@@ -101,11 +91,12 @@ function kindOfZone(box: Box, arrows: readonly Arrow[]): KindGuess | undefined {
 /** An uncalled node that points at a queue that others fill is its consumer. */
 export function isConsumer(arrow: Arrow, arrows: readonly Arrow[]): boolean {
   const { from, to, label } = arrow;
-  if (arrowSays.consume(label) !== arrowSays.produce(label)) return arrowSays.consume(label);
+  const takes = arrowSays.consume(label) || arrowSays.take(label);
+  if (takes !== arrowSays.produce(label)) return takes;
   const isCalled = (box: Box): boolean => arrows.some((each) => each.to === box && !each.isDotted);
   const producers = arrows.filter((each) => each.to === to && each.from !== from);
   if (isCalled(from) || producers.length === 0 || nodeIs.scheduled(from.heading)) return false;
-  if (nodeIs.worker(from.heading)) return true;
+  if (isWorker(from)) return true;
   return label === '' && !arrows.some((each) => each.from === to) && producers.some((each) => isCalled(each.from));
 }
 
@@ -120,15 +111,48 @@ function isUsedAsQueue(box: Box, arrows: readonly Arrow[]): boolean {
   );
 }
 
+/**
+ * The arrow by which a worker fetches its jobs, if no arrow delivers them and it points at no queue. It leads to a
+ * store that another part fills: the one that it is said to poll, or else a cache product, or else a database.
+ */
+export function jobSourceOf(
+  box: Box,
+  arrows: readonly Arrow[],
+  kindOf: (box: Box) => Kind | undefined,
+): Arrow | undefined {
+  const own = arrows.filter(({ from, to }) => from === box && to !== box);
+  // A dotted arrow from a node that nothing leads to shows a host or a setting.
+  const isAside = ({ from, isDotted }: Arrow): boolean =>
+    isMonitor(from) || (isDotted && !isStore(kindOf(from)) && !arrows.some(({ to }) => to === from));
+  const isFed = arrows.some((each) => each.to === box && !isAside(each));
+  if (isFed || (kindOf(box) ?? 'service') !== 'service' || nodeIs.scheduled(box.label)) return undefined;
+  if (own.some((arrow) => kindOf(arrow.to) === 'queue' && isConsumer(arrow, arrows))) return undefined;
+  const shared = own.filter(
+    ({ to }) =>
+      (kindOf(to) === 'cache' || kindOf(to) === 'database') &&
+      !isStorage(to) &&
+      arrows.some((each) => each.to === to && !isWorker(each.from) && each.from !== box && !isMonitor(each.from)),
+  );
+  const taken = shared.find(({ label }) => arrowSays.take(label));
+  if (!isWorker(box)) return nodeIs.client(box.label) || nodeIs.person(box.heading) ? undefined : taken;
+  const open = shared.filter(
+    ({ to, label }) =>
+      arrowSays.consume(label) ||
+      (!arrowSays.write(label) && !arrowSays.produce(label) && !isOnlyCache(`${label} ${to.label}`)),
+  );
+  return taken ?? open.find(({ to }) => kindOf(to) === 'cache') ?? open[0];
+}
+
+const isOnlyCache = (text: string): boolean => /\bcach|缓存/i.test(text) && !nodeIs.workQueue(text);
+
 /** @param stated - The kind that a `<ds-node>` sets, which overrides any guess. */
 export function describeKinds({ boxes, arrows }: Graph, stated: (box: Box) => Kind | undefined): Map<Box, KindGuess> {
   const guesses = new Map<Box, KindGuess>();
   for (const box of boxes) {
-    const isLeaf = !arrows.some(({ from, label }) => from === box && !arrowSays.response(label));
     const kind = stated(box);
     const guess: KindGuess | undefined = kind
       ? [kind, 'default']
-      : (describedKind(box, isLeaf) ?? kindOfZone(box, arrows));
+      : (describedKind(box, arrows) ?? kindOfZone(box, arrows));
     if (!kind && guess?.[0] !== 'service' && isUsedAsQueue(box, arrows)) guesses.set(box, ['queue', 'jobs']);
     else if (guess) guesses.set(box, guess);
   }
@@ -137,8 +161,11 @@ export function describeKinds({ boxes, arrows }: Graph, stated: (box: Box) => Ki
     const [source] = guesses.get(from) ?? [];
     // A node that relays a database's log to a queue is not a replica.
     const isRelay = arrows.some((each) => each.from === to && guesses.get(each.to)?.[0] === 'queue');
-    const isCopy = (arrowSays.replication(label) && !isRelay) || nodeIs.replica(to.label);
+    const isCopy = (arrowSays.replication(label) && !isRelay) || nodeIs.replica(to.label) || isStandbyNode(to);
     if (isCopy && isStore(source) && !guesses.has(to)) guesses.set(to, [source!, 'replication']);
   }
+  const kindOf = (box: Box): Kind | undefined => guesses.get(box)?.[0];
+  for (const { to } of boxes.flatMap((box) => jobSourceOf(box, arrows, kindOf) ?? []))
+    if (kindOf(to) === 'cache' && !stated(to) && !isOnlyCache(to.label)) guesses.set(to, ['queue', 'job-source']);
   return guesses;
 }

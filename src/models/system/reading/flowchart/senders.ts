@@ -3,28 +3,26 @@ import type { NodeEvidence } from '../../configuration/description.ts';
 import type { Kind } from '../kinds.ts';
 import { distancesFrom } from './graph.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
+import { describeKinds, isConsumer, isStore, jobSourceOf, kindNamed } from './node-kinds.ts';
+import type { KindGuess } from './node-kinds.ts';
 import {
-  describeKinds,
-  isConsumer,
+  isBackend,
   isHosting,
   isMonitor,
-  isStore,
+  isRouter,
+  isSetup,
+  isStorage,
   isTooling,
-  kindNamed,
   stemOf,
   subjectOf,
-} from './node-kinds.ts';
-import type { KindGuess } from './node-kinds.ts';
+} from './roles.ts';
 import { arrowSays, nodeIs } from './vocabulary.ts';
 
 type Described = (box: Box) => Kind | undefined;
 
 const isPerson = (box: Box): boolean => box.shape === 'person' || nodeIs.person(subjectOf(box));
 
-const isBackend = (box: Box): boolean =>
-  /\b(?:service|api|server|gateway|backend)\b/i.test(subjectOf(box)) || nodeIs.balancer(subjectOf(box));
-
-function isNamedClient(box: Box): boolean {
+export function isNamedClient(box: Box): boolean {
   const subject = subjectOf(box);
   return (
     isPerson(box) ||
@@ -38,6 +36,26 @@ const isInClientZone = (box: Box, kind: Kind | undefined): boolean =>
   !isBackend(box) &&
   !isStore(kind) &&
   !nodeIs.router(subjectOf(box));
+
+/**
+ * Whether the arrows into a node can all be responses or pushes: they are labelled as such, or come from parts that its
+ * own requests reach. A caller would be written first, unless the node is a device.
+ */
+function onlyHearsBack(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[], kindOf: Described): boolean {
+  const downstream = distancesFrom([box], arrows);
+  const sendsFirst = arrows.find(({ from, to }) => from === box || to === box)!.from === box;
+  const isDevice = nodeIs.device(subjectOf(box));
+  return (
+    downstream.size > 1 &&
+    incoming.every(({ from, label }) => {
+      if (arrowSays.response(label)) return true;
+      if (isNamedClient(from) && !downstream.has(from)) return false;
+      const isPush = arrowSays.push(label) || nodeIs.notifier(from.heading) || kindOf(from) === 'queue';
+      if (isPush && (isDevice || (sendsFirst && !isRouter(from)))) return true;
+      return downstream.has(from) && (sendsFirst || (isDevice && !isRouter(from)));
+    })
+  );
+}
 
 /** Classifies a node with incoming arrows. It is a client if they only carry its responses. */
 function asCalled(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[], kindOf: Described) {
@@ -54,7 +72,7 @@ function asCalled(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[]
     if (isNamed && own.length === 2 && incoming[0]!.from === own[0].to) return 'loop';
     if (own[0] === first && isClosed && (isNamed || isInClientZone(box, kind))) return 'loop';
   }
-  if (isNamed && outgoing.length > 0 && incoming.every(({ label }) => arrowSays.response(label))) return 'loop';
+  if ((isNamed || isInClientZone(box, kind)) && onlyHearsBack(box, incoming, arrows, kindOf)) return 'pushed';
   const isRouted = outgoing.length > 0 && incoming.some(({ from }) => nodeIs.router(from.heading));
   const isRecipient = /^\P{L}*(?:end )?(?:user|reader|customer|visitor)(?:$| (?:sees|gets|receives) )/iu.test(
     subjectOf(box),
@@ -64,39 +82,83 @@ function asCalled(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[]
     : undefined;
 }
 
-/** Why a node is a group of clients, or undefined if it is not. */
-function asClients(box: Box, arrows: readonly Arrow[], kindOf: Described): NodeEvidence | undefined {
-  const kind = kindOf(box);
+const incomingOf = (box: Box, arrows: readonly Arrow[]): readonly Arrow[] =>
+  arrows.filter(({ from, to }) => to === box && from !== box && !isTooling(from) && !isMonitor(from));
+
+/** Why a node that has only outgoing arrows is still part of the system, or undefined if it may be clients. */
+function asInternal(box: Box, arrows: readonly Arrow[], kindOf: Described): NodeEvidence | undefined {
+  const outgoing = arrows.filter(({ from, to }) => from === box && to !== box);
   const zone = box.zone ?? '';
-  const own = arrows.filter(({ from, to }) => (from === box) !== (to === box));
-  const outgoing = own.filter(({ from }) => from === box);
-  const incoming = own.filter(({ from, to }) => to === box && !isTooling(from) && !isMonitor(from));
-  if (incoming.length > 0) return asCalled(box, incoming, arrows, kindOf);
-  if (isMonitor(box) || (isTooling(box) && !isPerson(box))) return undefined;
-  if (outgoing.length === 0 && kind !== undefined) return undefined;
-  if (isNamedClient(box)) return 'name';
-  if (outgoing.length === 0) return /caller|client|user/i.test(zone) ? 'subgraph' : undefined;
-  if (outgoing.every((arrow) => isHosting(arrow, arrows))) return undefined;
-  if (isInClientZone(box, kind)) return 'subgraph';
-  if (own.length > outgoing.length || nodeIs.scheduled(box.label) || nodeIs.router(subjectOf(box))) return undefined;
-  if (outgoing.every(({ to }) => isTooling(to) || isMonitor(to))) return undefined;
-  if (outgoing.some((arrow) => kindOf(arrow.to) === 'queue' && isConsumer(arrow, arrows))) return undefined;
-  if (kind === undefined && /endpoint|back.?end|server|services/i.test(zone) && !nodeIs.external(zone))
-    return undefined;
-  // An external service that no node calls sends webhooks.
-  return kind === undefined || kind === 'external' ? 'uncalled' : undefined;
+  if (arrows.some(({ from, to }) => to === box && from !== box)) return 'operated';
+  if (nodeIs.scheduled(box.label)) return 'scheduled';
+  if (nodeIs.router(subjectOf(box))) return 'name';
+  if (outgoing.every(({ to }) => isTooling(to) || isMonitor(to))) return 'operated';
+  if (outgoing.some((arrow) => kindOf(arrow.to) === 'queue' && isConsumer(arrow, arrows))) return 'worker';
+  if (jobSourceOf(box, arrows, kindOf)) return 'worker';
+  const isServerSide = /endpoint|back.?end|server|services/i.test(zone) && !nodeIs.external(zone);
+  return kindOf(box) === undefined && isServerSide ? 'subgraph' : undefined;
+}
+
+const clients = (evidence: NodeEvidence | undefined): KindGuess | undefined => evidence && ['clients', evidence];
+
+/** Decides between clients and a service. Undefined if the node's place in the chart decides nothing. */
+function placedKind(box: Box, arrows: readonly Arrow[], kindOf: Described): KindGuess | undefined {
+  const kind = kindOf(box);
+  const outgoing = arrows.filter(({ from, to }) => from === box && to !== box);
+  const incoming = incomingOf(box, arrows);
+  const service = (evidence: NodeEvidence): KindGuess | undefined => (kind ? undefined : ['service', evidence]);
+  if (incoming.length > 0) {
+    const isDemoted = isNamedClient(box) && (kind ?? 'service') === 'service' && !nodeIs.code(subjectOf(box));
+    return clients(asCalled(box, incoming, arrows, kindOf)) ?? (isDemoted ? ['service', 'inner'] : undefined);
+  }
+  if (isMonitor(box) || (isTooling(box) && !isPerson(box))) return service('operations');
+  if (outgoing.length === 0 && kind !== undefined)
+    return kind === 'service' && isNamedClient(box) ? ['service', 'silent'] : undefined;
+  if (isNamedClient(box)) return clients(box.shape === 'person' ? 'shape' : 'name');
+  if (outgoing.length === 0) return /caller|client|user/i.test(box.zone ?? '') ? clients('subgraph') : undefined;
+  if (outgoing.every((arrow) => isHosting(arrow, arrows))) return service('host');
+  if (isInClientZone(box, kind)) return clients('subgraph');
+  const internal = asInternal(box, arrows, kindOf);
+  if (internal) return service(internal);
+  // An external service that no node calls sends webhooks, unless it only stores files.
+  return kind === undefined || (kind === 'external' && !isStorage(box)) ? clients('uncalled') : undefined;
+}
+
+/** A node that is not named as a client is one if it sends to the same nodes as clients do, and only hears back. */
+function isLikeClients(box: Box, arrows: readonly Arrow[], known: readonly Box[], kindOf: Described): boolean {
+  const targetsOf = (each: Box): readonly Box[] => arrows.flatMap(({ from, to }) => (from === each ? to : []));
+  const [targets, incoming] = [targetsOf(box), incomingOf(box, arrows)];
+  return (
+    (kindOf(box) === undefined || /app$/i.test(subjectOf(box))) &&
+    incoming.length > 0 &&
+    incoming.every(
+      ({ from, label }) => !targets.includes(from) || arrowSays.push(label) || arrowSays.response(label),
+    ) &&
+    known.some((each) => each.zone === box.zone && targets.every((to) => targetsOf(each).includes(to))) &&
+    onlyHearsBack(box, incoming, arrows, kindOf)
+  );
+}
+
+/** Whether a node that nothing points at only supplies others with configuration, credentials or schemas. */
+function onlySupplies(box: Box, arrows: readonly Arrow[], [kind, evidence]: KindGuess): boolean {
+  const own = arrows.filter(({ from }) => from === box);
+  if (own.length === 0 || isPerson(box) || incomingOf(box, arrows).length > 0) return false;
+  const isQuery = ({ label }: Arrow): boolean => arrowSays.read(label) || arrowSays.write(label);
+  if (own.some((arrow) => isQuery(arrow) && !arrowSays.supply(arrow.label))) return false;
+  if (kind === 'clients')
+    return isSetup(box) || (evidence === 'uncalled' && own.every(({ label }) => arrowSays.supply(label)));
+  return kind === 'service' && isSetup(box);
 }
 
 /**
- * Configuration, hosts and consoles have no callers either. Unlike clients, they bypass the entry point: their arrows
- * are dotted, or point at one instance of a pool that the real clients reach through a balancer.
+ * Hosts and consoles have no callers either. Unlike clients, they bypass the entry point: their arrows
+ * are dotted or have no head, or point at one instance of a pool that the real clients reach through a balancer.
  */
 function isAside(box: Box, arrows: readonly Arrow[], guesses: ReadonlyMap<Box, KindGuess>, kindOf: Described): boolean {
   const own = arrows.filter(({ from }) => from === box);
   const isClients = (each: Box): boolean => guesses.get(each)![0] === 'clients';
   const isQuery = ({ label }: Arrow): boolean => arrowSays.read(label) || arrowSays.write(label);
   if (own.length === 0 || isPerson(box) || kindOf(box) === 'external' || own.some(isQuery)) return false;
-  if (nodeIs.configuration(subjectOf(box))) return true;
   const named = [...guesses].flatMap(([each, [kind, why]]) => (kind === 'clients' && why !== 'uncalled' ? each : []));
   const depths = distancesFrom(
     named.filter((each) => each !== box),
@@ -109,7 +171,7 @@ function isAside(box: Box, arrows: readonly Arrow[], guesses: ReadonlyMap<Box, K
     guesses.get(to)![0] === 'service' && [...guesses.keys()].some((each) => each !== to && stemOf(each) === stemOf(to));
   if (named.includes(box)) return own.every((arrow) => arrow.isDotted && isInner(arrow) && !depths.has(arrow.to));
   return own.every((arrow) =>
-    arrow.isDotted
+    arrow.isDotted || (arrow.heads === 'none' && arrows.some(({ heads }) => heads !== 'none'))
       ? isInner(arrow) || (depths.size > 0 && depths.get(arrow.to) !== 1)
       : (depths.get(arrow.to) ?? 0) > 1 && isInstance(arrow.to),
   );
@@ -122,13 +184,16 @@ export function inferKinds(graph: Graph, stated: (box: Box) => Kind | undefined)
   const kindOf: Described = (box) => described.get(box)?.[0];
   const guesses = new Map(
     boxes.map((box): [Box, KindGuess] => {
-      const evidence = stated(box) ? undefined : asClients(box, arrows, kindOf);
-      return [box, evidence ? ['clients', evidence] : (described.get(box) ?? ['service', 'default'])];
+      const placed = stated(box) ? undefined : placedKind(box, arrows, kindOf);
+      return [box, placed ?? described.get(box) ?? ['service', 'default']];
     }),
   );
-  const aside = boxes.filter(
-    (box) => guesses.get(box)![0] === 'clients' && !stated(box) && isAside(box, arrows, guesses, kindOf),
-  );
+  const open = boxes.filter((box) => !stated(box));
+  for (const box of open) if (onlySupplies(box, arrows, guesses.get(box)!)) guesses.set(box, ['service', 'setup']);
+  const known = boxes.filter((box) => guesses.get(box)![0] === 'clients');
+  for (const box of open)
+    if (!known.includes(box) && isLikeClients(box, arrows, known, kindOf)) guesses.set(box, ['clients', 'peer']);
+  const aside = open.filter((box) => guesses.get(box)![0] === 'clients' && isAside(box, arrows, guesses, kindOf));
   for (const box of aside) guesses.set(box, ['service', 'aside']);
   return guesses;
 }

@@ -15,10 +15,10 @@ import { readCorrections } from './corrections.ts';
 import { dataFlowOf } from './data-flow.ts';
 import { distancesFrom, graphOf } from './graph.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
-import { inferLinks, isAwaited, isRouter, leadsToStandby } from './link-kinds.ts';
+import { inferLinks, isAwaited, leadsToStandby } from './link-kinds.ts';
 import type { Link, StatedLink } from './link-kinds.ts';
-import { stemOf, subjectOf } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
+import { isRouter, isStorage, stemOf, subjectOf } from './roles.ts';
 import { inferKinds } from './senders.ts';
 import { arrowSays, nodeIs } from './vocabulary.ts';
 
@@ -46,15 +46,13 @@ function entriesOf(
   const roots = boxes.filter((box) => used.some(({ from }) => from === box) && !used.some(({ to }) => to === box));
   const clients = roots.filter((box) => kinds.get(box) === 'clients');
   const others = roots.filter((box) => !clients.includes(box) && !aside.includes(box));
-  const services = others.filter(
-    (box) => kinds.get(box) !== 'database' && !nodeIs.scheduled(box.label) && !nodeIs.worker(box.heading),
-  );
-  // A database that only streams its changes is written by clients that the chart leaves out.
-  const sources = others.filter(
-    (box) =>
-      kinds.get(box) === 'database' &&
-      used.some(({ from, to, kind }) => from === box && kind === 'replication' && kinds.get(to) !== 'database'),
-  );
+  const isData = (box: Box): boolean =>
+    kinds.get(box) === 'database' || (kinds.get(box) === 'external' && isStorage(box));
+  const services = others.filter((box) => !isData(box) && !nodeIs.scheduled(box.label) && !nodeIs.worker(box.heading));
+  // A data store that only streams its changes is written by clients that the chart leaves out.
+  const isChange = ({ to, kind, label }: Link): boolean =>
+    kind === 'replication' ? kinds.get(to) !== 'database' : kind === 'async' && arrowSays.event(label);
+  const sources = others.filter((box) => isData(box) && used.some((link) => link.from === box && isChange(link)));
   if (clients.length === 0)
     return services.length > 0
       ? [...services, ...sources]
@@ -66,7 +64,10 @@ function entriesOf(
   const served = distancesFrom(clients, used);
   const isLarger = (box: Box): boolean =>
     [...distancesFrom([box], used).keys()].filter((each) => !served.has(each)).length > served.size;
-  return [...services.filter(isLarger), ...sources];
+  // Without its only producer, a queue and its consumers would be idle.
+  const isProducer = (box: Box): boolean =>
+    used.some(({ from, to }) => from === box && kinds.get(to) === 'queue' && !served.has(to));
+  return [...services.filter((box) => isLarger(box) || isProducer(box)), ...sources];
 }
 
 /** Attributes that the chart implies. */
@@ -156,7 +157,7 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
   const awaited = arrows.filter((arrow) => ['call', 'optional'].includes(statedLink(arrow).kind ?? 'call'));
   const { readers, reads } = dataFlowOf(awaited, kinds, (box) => nodeKind(box) !== undefined);
   for (const box of readers) kinds.set(box, 'clients');
-  const aside = boxes.filter((box) => guesses.get(box)![1] === 'aside');
+  const aside = boxes.filter((box) => ['aside', 'setup'].includes(guesses.get(box)![1]));
   const links = inferLinks(arrows, kinds, statedLink, reads);
   const routings = boxes.map((box) => callsOf(box, links, kinds));
   const pooled = new Set(routings.flatMap(({ calls }) => calls.flat(2)).flatMap(({ fallbacks = [] }) => fallbacks));
@@ -168,6 +169,8 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
     const isInstance = pooled.has(name) || hasTwin || /(?:[ #_-]|\p{Ll}{2})0?\d$/u.test(subjectOf(box));
     const [guessed, evidence] = guesses.get(box)!;
     const kind = kinds.get(box)!;
+    // A node is set aside before it is known which arrows are reversed and where clients are added.
+    const isUsed = entries.includes(box) || links.some((link) => link.to === box && link.kind !== 'drawn');
     return {
       name,
       ...(labelOf(box) !== name && { label: labelOf(box) }),
@@ -177,7 +180,7 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
       attributes: {},
       inferred: {
         kind,
-        evidence: kind === guessed ? evidence : 'reads',
+        evidence: kind !== guessed ? 'reads' : evidence === 'aside' && isUsed ? 'called' : evidence,
         routing: routings[at]!.evidence,
         standbyFor: arrows.find((each) => each.to === box && leadsToStandby(each, arrows, kinds))?.from.name,
         defaults: defaultsOf(box, links, kinds, isInstance),
