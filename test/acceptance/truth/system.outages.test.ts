@@ -37,6 +37,12 @@ describe('the readouts of a system', () => {
       between(look(seconds, { flow: short, actions: [at(3, 'freeze', 'api-1')] }).read('success'), 0.42, 0.58);
   });
 
+  it('do not report a lower median because requests are still waiting', () => {
+    // Each request times out after 4 s, and is overdue for the last three of them.
+    const { read } = look(12, { flow: short, parts: { users: 'timeout=4s' }, actions: [at(3, 'freeze', 'api')] });
+    between(read('p50'), 3900, 4200);
+  });
+
   it('do not keep stale values after traffic stops', () => {
     const { read } = look(8, { actions: [at(5, 'surge', 'users', { factor: 0 })] });
     assert.deepEqual([read('success'), read('p99'), read('attempts')], [null, null, null]);

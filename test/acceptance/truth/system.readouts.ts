@@ -91,9 +91,11 @@ function success(
 }
 
 /** Quantiles come from histogram buckets that are 6.25% wide. */
-function quantile(value: Value, share: number, timesUs: readonly number[]): boolean {
-  const exact = Float64Array.from(timesUs).sort()[Math.ceil(share * timesUs.length - 1e-9) - 1];
-  return exact === undefined ? value === null : holds(value, [exact / 1063, Math.max(17, exact * 1.063) / 1000]);
+function quantile(value: Value, share: number, timesUs: readonly number[], agesUs: readonly number[] = []): boolean {
+  const of = (all: readonly number[]) => Float64Array.from(all).sort()[Math.ceil(share * all.length - 1e-9) - 1] ?? -1;
+  // The age of an unfinished request is a lower bound, so it never lowers the quantile.
+  const exact = Math.max(of(timesUs), of([...timesUs, ...agesUs]));
+  return exact < 0 ? value === null : holds(value, [exact / 1063, Math.max(17, exact * 1.063) / 1000]);
 }
 
 const timesOf = (fromUs: number, e: Evidence, groups = e.clients): number[] =>
@@ -106,7 +108,7 @@ const latency =
     const overdue = Number(all['overdue']);
     // With two groups, each has its own threshold, so the overdue requests need not be the oldest.
     if (overdue > 0 && overdue < late.length && e.clients.length > 1) return value !== null;
-    return quantile(value, share, [...timesOf(fromUs, e), ...late.slice(0, overdue)]);
+    return quantile(value, share, timesOf(fromUs, e), late.slice(0, overdue));
   };
 
 const partLatency =

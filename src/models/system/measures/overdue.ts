@@ -96,7 +96,10 @@ export function sampleWindow(recent: TimeWindow, parts: readonly number[], overd
   return isSwitchedOff || isStarved ? recent : recent.long;
 }
 
-/** A quantile of the response times in a window and the ages of overdue requests, ms; null if there are neither. */
+/**
+ * A quantile of the response times in a window and the ages of overdue requests, ms; null if there are neither. An age
+ * is only the least that a request will take, so overdue requests can raise the result but not lower it.
+ */
 export function latencyOf(
   window: TimeWindow,
   parts: readonly number[],
@@ -105,6 +108,8 @@ export function latencyOf(
 ): number | null {
   const waiting: Histogram = new Map();
   for (const age of ages) record(waiting, age);
-  const us = quantileOf(quantile, [...parts.flatMap((at) => window.latencies(at)), waiting]);
-  return us === null ? null : us / 1000;
+  const finished = parts.flatMap((at) => window.latencies(at));
+  const us = quantileOf(quantile, [...finished, waiting]);
+  if (us === null) return null;
+  return (ages.length === 0 ? us : Math.max(us, quantileOf(quantile, finished) ?? 0)) / 1000;
 }
