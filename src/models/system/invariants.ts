@@ -76,6 +76,9 @@ function checkPart(state: SystemState, node: Node, at: number, inside: number, w
   if (able !== node.able)
     report(state, 'the count of available workers is correct', `${id}: ${able}, not ${node.able}`);
   for (const replica of node.replicas)
+    if (node.cache?.sizes[replica.at] && (!replica.up || replica.isLeaving))
+      report(state, 'only a running cache holds entries', replica.id);
+  for (const replica of node.replicas)
     if (replica.up && replica.busy < workers && replica.frozenSinceUs === null && lengthOf(replica.waiting) > 0)
       report(state, 'no request waits while a worker is free', id);
 }

@@ -52,7 +52,7 @@ const stages: Stages = { callOthers, sendOneWay, attempt, settle, answerEarly, f
 export function system(rules: Rules = systemRules): Model<SystemConfig, SystemState> {
   return withCounters({
     slug: 'system',
-    revision: 3,
+    revision: 4,
     hasParts: true,
     create(config, world) {
       const state = start(config, world);

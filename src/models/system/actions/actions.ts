@@ -4,7 +4,8 @@ import type { Fault } from '../../kernel/faults.ts';
 import type { Action, ActionResult } from '../../kernel/model.ts';
 import { delayBy, drop } from '../../kernel/network-actions.ts';
 import { done } from '../../kernel/refusal.ts';
-import { clear } from '../caches/cache.ts';
+import { evict } from '../caches/cache.ts';
+import { refitCache } from '../caches/placement.ts';
 import { changeLink, changePart } from './changes.ts';
 import { startArrivals } from '../requests/arrivals.ts';
 import { resetBreaker } from '../requests/attempts.ts';
@@ -12,7 +13,7 @@ import { ask } from '../requests/clients.ts';
 import type { SystemConfig } from '../config.ts';
 import { cut, heal, replicaPairsOf } from './cuts.ts';
 import type { Asked } from './faults.ts';
-import { applyFault, removeKeys } from './faults.ts';
+import { applyFault } from './faults.ts';
 import { supervise } from '../fleet/supervisor.ts';
 import { accrueAll } from '../fleet/usage.ts';
 import { handOutTo } from '../requests/messages.ts';
@@ -58,7 +59,7 @@ function flushReplicas({ state, world, target = '' }: Asked): ActionResult {
     ({ node }) => state.nodes[node]!.cache !== null,
   );
   for (const replica of replicas) {
-    removeKeys(state, replica);
+    evict(state.nodes[replica.node]!.cache!, replica.at, 0);
     world.emit('system.flush', { node: replica.id });
   }
   return replicas.length > 0 ? done : refused('system.error.cache-required');
@@ -70,7 +71,8 @@ function flush(asked: Asked): ActionResult {
   const caches = only(asked, 'cache');
   if (caches.length === 0) return flushReplicas(asked);
   for (const at of caches) {
-    clear(state.nodes[at]!.cache!);
+    const { cache, replicas } = state.nodes[at]!;
+    for (const replica of replicas) evict(cache!, replica.at, 0);
     world.emit('system.flush', { node: state.config.nodes[at]!.id });
   }
   return done;
@@ -139,6 +141,7 @@ export function takeOver(context: Context, config: SystemConfig): void {
       return;
     }
     supervise(context, at, old, old.replicas === node.replicas ? [] : resize(context, at));
+    refitCache(state, at, old);
     countWorkers(context, at);
     for (const replica of state.nodes[at]!.replicas) takeWaiting(context, at, replica.at);
     handOutTo(context, at);

@@ -4,7 +4,8 @@ import type { Fault } from '../../kernel/faults.ts';
 import type { ActionArguments, ActionResult } from '../../kernel/model.ts';
 import { forget } from '../../kernel/network.ts';
 import { done } from '../../kernel/refusal.ts';
-import { remove } from '../caches/cache.ts';
+import { wipe } from '../caches/cache.ts';
+import { readUpdates } from '../caches/caching.ts';
 import { makeFifo } from '../requests/fifo.ts';
 import { runJobs } from '../fleet/contention.ts';
 import { afterCrash, boot, enter } from '../fleet/lifecycle.ts';
@@ -12,13 +13,12 @@ import type { CrashCause } from '../fleet/types.ts';
 import { accrue, makeUsage } from '../fleet/usage.ts';
 import { closeCallsOf } from '../requests/attempts.ts';
 import { forgetLost, handOutTo } from '../requests/messages.ts';
-import { ownerOf } from '../requests/replicas.ts';
 import type { Context } from '../context.ts';
 import { count, countWorkers } from '../context.ts';
 import { isStarting } from '../requests/reach.ts';
 import { keyOf } from '../reading/names.ts';
 import { answer, takeWaiting } from '../requests/serving.ts';
-import type { Job, Replica, SystemState } from '../state.ts';
+import type { Job, Replica } from '../state.ts';
 import { partFor } from './targets.ts';
 import { countRetry } from '../traffic/effects.ts';
 
@@ -56,14 +56,7 @@ function crash(replica: Replica, context: Context): void {
     if (message.answer === undefined && state.calls.has(message.call.id)) answer(context, message.call, 502, false);
   closeCallsOf(context, replica);
   forgetLost(context, replica.node);
-  removeKeys(state, replica);
-}
-
-/** Empties one replica of a cache. */
-export function removeKeys(state: SystemState, replica: Replica): void {
-  const { cache } = state.nodes[replica.node]!;
-  if (cache === null) return;
-  for (let key = 0; key < cache.keys; key += 1) if (ownerOf(state, replica.node, key) === replica) remove(cache, key);
+  if (node.cache) wipe(node.cache, replica.at);
 }
 
 /** Resumes work where it stopped, and fires the timers that became due while frozen. */
@@ -79,6 +72,7 @@ function thaw(replica: Replica, context: Context): void {
   }
   for (const { kind, data } of held) world.schedule(0, kind, data);
   if (replica.usage) runJobs(context, replica);
+  readUpdates(context, replica);
   takeWaiting(context, replica.node, replica.at);
 }
 

@@ -1,11 +1,14 @@
 /**
- * Handles requests at a cache. On a miss, a read-through cache (one with callees) fetches the value itself. With
- * cache-aside, the service queries its database and stores the result.
+ * Handles requests at a replica of a cache. On a miss, a read-through cache (one with callees) fetches the value itself.
+ * With cache-aside, the service queries its database and stores the result.
  */
-import { has, remove, store, touch } from './cache.ts';
+import type { Update } from './cache.ts';
+import { fetchId, remove, slotOf, store, touch } from './cache.ts';
 import type { Context } from '../context.ts';
-import type { Job, Status } from '../state.ts';
+import { isRunning } from '../context.ts';
+import type { Job, Replica, Status } from '../state.ts';
 import { report } from '../invariants.ts';
+import { entriesPerReplica } from './placement.ts';
 import { keyOf } from './zipf.ts';
 
 /** A fetch that has not completed after this long is considered abandoned, and another request can start one. */
@@ -17,14 +20,15 @@ export function lookUp(context: Context, job: Job): void {
   const { cache, meter } = state.nodes[job.node]!;
   if (cache === null) return;
   const key = keyOf(job.rank, keys, skew);
-  const isKnown = has(cache, key);
-  const under = cache.fetches.get(key);
+  const slot = slotOf(cache, job.replica, key);
+  const isKnown = slot >= 0;
+  const under = cache.fetches.get(fetchId(job.replica, key));
   const isFetched = under !== undefined && world.nowUs - under.sinceUs < leaseUs;
-  if (isKnown) touch(cache, key);
-  const isFresh = isKnown && rules.isFresh(world.nowUs - cache.fetchedUs[key]!, ttlUs);
+  if (isKnown) touch(cache, slot);
+  const isFresh = isKnown && rules.isFresh(world.nowUs - cache.fetchedUs[slot]!, ttlUs);
   if (isFresh || (isKnown && stale && isFetched)) {
     meter.hits += 1;
-    if (!stale && world.nowUs - cache.fetchedUs[key]! >= ttlUs)
+    if (!stale && world.nowUs - cache.fetchedUs[slot]! >= ttlUs)
       report(state, 'no expired entry is served', `key ${key}`);
     context.stages.finish(context, job, 200, true);
     return;
@@ -33,7 +37,7 @@ export function lookUp(context: Context, job: Job): void {
   const isOld = isKnown && stale && steps.length > 0;
   meter[isOld ? 'hits' : 'misses'] += 1;
   if (coalesce && isFetched) {
-    cache.fetches.set(key, { ...under, waiting: [...under.waiting, job.id] });
+    cache.fetches.set(fetchId(job.replica, key), { ...under, waiting: [...under.waiting, job.id] });
     state.jobs.set(job.id, { ...job, phase: 'parked' });
     return;
   }
@@ -45,78 +49,87 @@ export function lookUp(context: Context, job: Job): void {
  * instantly.
  */
 function fetch(context: Context, job: Job, key: number): void {
-  const { config, nodes, monitor } = context.state;
-  const { steps, entries } = config.nodes[job.node]!;
+  const { config, monitor } = context.state;
   monitor.parts[job.node]!.fetches += 1;
-  if (steps.length > 0) {
+  if (config.nodes[job.node]!.steps.length > 0) {
     begin(context, job, key);
     context.stages.callOthers(context, job);
     return;
   }
   if (job.call !== null && config.links[job.call.link]!.isBeside) begin(context, job, key);
-  else store(nodes[job.node]!.cache!, key, context.world.nowUs, entries);
+  else keep(context, job.node, job.replica, key);
   context.stages.finish(context, job, 200);
 }
 
 /** Records a fetch in progress. Only `stale` and `coalesce` need this. */
-function begin({ state, world }: Context, { node }: Job, key: number): void {
+function begin({ state, world }: Context, { node, replica, call }: Job, key: number): void {
   const { stale, coalesce } = state.config.nodes[node]!;
-  const { cache } = state.nodes[node]!;
-  if (cache === null || (!stale && !coalesce)) return;
-  cache.fetches.set(key, { sinceUs: world.nowUs, waiting: cache.fetches.get(key)?.waiting ?? [] });
+  if (!stale && !coalesce) return;
+  const { fetches } = state.nodes[node]!.cache!;
+  const id = fetchId(replica, key);
+  fetches.set(id, { sinceUs: world.nowUs, by: call?.by, waiting: fetches.get(id)?.waiting ?? [] });
 }
 
 /** Completes a read-through fetch. Coalesced requests get the same status. */
-export function fetched(context: Context, job: Job, status: Status): void {
-  const { state } = context;
-  const { keys, skew } = state.config.nodes[job.node]!;
-  if (status === 200) fill(context, job.node, job.rank);
-  else release(context, job.node, keyOf(job.rank, keys, skew), status);
-}
-
-/** Stores the key for a rank, and responds to the requests that are waiting for it. */
-export function fill(context: Context, node: number, rank: number): void {
-  const { state, world } = context;
-  const { keys, skew, entries } = state.config.nodes[node]!;
-  const { cache } = state.nodes[node]!;
-  if (cache === null) return;
+export function fetched(context: Context, { node, replica, rank }: Job, status: Status): void {
+  const { keys, skew } = context.state.config.nodes[node]!;
   const key = keyOf(rank, keys, skew);
-  store(cache, key, world.nowUs, entries);
-  release(context, node, key, 200);
+  if (status === 200) keep(context, node, replica, key);
+  release(context, node, fetchId(replica, key), status);
 }
 
-function release(context: Context, node: number, key: number, status: Status): void {
-  const { cache } = context.state.nodes[node]!;
-  if (cache === null) return;
-  const waiting = cache.fetches.get(key)?.waiting ?? [];
-  cache.fetches.delete(key);
-  for (const id of waiting) {
-    const job = context.state.jobs.get(id);
+/** Stores a key, unless the replica is down, starting or being removed. */
+function keep({ state, world }: Context, node: number, replica: number, key: number): void {
+  const { cache, replicas } = state.nodes[node]!;
+  if (isRunning(replicas[replica]!))
+    store(cache!, replica, key, world.nowUs, entriesPerReplica(state.config.nodes[node]!));
+}
+
+/** Ends a fetch, and responds to the requests that are waiting for it. */
+function release(context: Context, node: number, id: number, status: Status): void {
+  const { fetches } = context.state.nodes[node]!.cache!;
+  const waiting = fetches.get(id)?.waiting ?? [];
+  fetches.delete(id);
+  for (const each of waiting) {
+    const job = context.state.jobs.get(each);
     if (job !== undefined) context.stages.finish(context, job, status, true);
   }
 }
 
 /** A cache-aside caller failed to fetch the key, so the next waiting request takes over the fetch. */
-export function abandon(context: Context, node: number, rank: number): void {
-  const { keys, skew } = context.state.config.nodes[node]!;
-  const { cache } = context.state.nodes[node]!;
-  const key = keyOf(rank, keys, skew);
-  const fetch = cache?.fetches.get(key);
-  if (cache === null || fetch === undefined) return;
-  const next = fetch.waiting.find((id) => context.state.jobs.has(id));
-  if (next === undefined) cache.fetches.delete(key);
+function abandon(context: Context, node: number, id: number): void {
+  const { state, world } = context;
+  const { fetches } = state.nodes[node]!.cache!;
+  const [next, ...waiting] = fetches.get(id)?.waiting.filter((each) => state.jobs.has(each)) ?? [];
+  if (next === undefined) return void fetches.delete(id);
+  const job = state.jobs.get(next)!;
+  fetches.set(id, { sinceUs: world.nowUs, by: job.call?.by, waiting });
+  context.stages.finish(context, job, 200);
+}
+
+/** Handles an update that has reached its replica. A frozen replica reads it when it resumes. */
+export function onUpdate(context: Context, node: number, update: Update): void {
+  const { kind, replica, key } = update;
+  const { cache, replicas } = context.state.nodes[node]!;
+  if (replicas[replica]!.frozenSinceUs !== null) {
+    // Only the last of equal updates matters, which bounds the backlog.
+    const id = `${kind} ${replica} ${key}`;
+    cache!.unread.delete(id);
+    cache!.unread.set(id, update);
+  } else if (kind === 'invalidate') remove(cache!, replica, key);
+  else if (kind === 'abandon') abandon(context, node, fetchId(replica, key));
   else {
-    cache.fetches.set(key, {
-      sinceUs: context.world.nowUs,
-      waiting: fetch.waiting.slice(fetch.waiting.indexOf(next) + 1),
-    });
-    context.stages.finish(context, context.state.jobs.get(next)!, 200);
+    keep(context, node, replica, key);
+    release(context, node, fetchId(replica, key), 200);
   }
 }
 
-/** Invalidates a key after a write. */
-export function forget({ state }: Context, node: number, rank: number): void {
-  const { keys, skew } = state.config.nodes[node]!;
-  const { cache } = state.nodes[node]!;
-  if (cache !== null) remove(cache, keyOf(rank, keys, skew));
+/** Applies the updates that arrived while a replica was frozen. */
+export function readUpdates(context: Context, { node, at }: Replica): void {
+  const { cache } = context.state.nodes[node]!;
+  for (const [id, update] of cache?.unread ?? []) {
+    if (update.replica !== at) continue;
+    cache!.unread.delete(id);
+    onUpdate(context, node, update);
+  }
 }

@@ -55,3 +55,28 @@ export function popularityOf(key: number, keys: number, skew: number): number {
   const { upTo } = tableOf(keys, skew);
   return upTo[key]! - (upTo[key - 1] ?? 0);
 }
+
+/** `popularityOf` for every key. */
+export function popularities(keys: number, skew: number): Float64Array {
+  const { upTo } = tableOf(keys, skew);
+  const shares = upTo.slice();
+  for (let key = 1; key < keys; key += 1) shares[key]! -= upTo[key - 1]!;
+  return shares;
+}
+
+type Keys = Pick<Table, 'keys' | 'skew'>;
+
+/** Converts request rates by the keys of one part to rates by the keys of another. */
+export function regrouped(rates: Float64Array, from: Keys, to: Keys): Float64Array {
+  const [sources, targets] = [tableOf(from.keys, from.skew).upTo, tableOf(to.keys, to.skew).upTo];
+  const result = new Float64Array(to.keys);
+  for (let source = 0, target = 0, rank = 0; rank < 1;) {
+    const next = Math.min(sources[source]!, targets[target]!);
+    if (next > rank)
+      result[target]! += (rates[source]! * (next - rank)) / (sources[source]! - (sources[source - 1] ?? 0));
+    rank = next;
+    if (sources[source] === next) source += 1;
+    if (targets[target] === next) target += 1;
+  }
+  return result;
+}

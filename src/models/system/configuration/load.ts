@@ -3,7 +3,7 @@ import type { NodeConfig, SystemConfig } from '../config.ts';
 import { holdsWorker } from '../config.ts';
 
 /** Mean response time in µs, assuming no queueing and that every cache misses. */
-function responseUs({ nodes, links }: SystemConfig, at: number, known: (number | undefined)[]): number {
+export function responseUs({ nodes, links }: SystemConfig, at: number, known: (number | undefined)[]): number {
   const before = known[at];
   if (before !== undefined) return before;
   const { steps, kind } = nodes[at]!;

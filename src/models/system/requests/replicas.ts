@@ -4,9 +4,10 @@ import { isCut } from '../../kernel/network-state.ts';
 import type { Balance } from '../config.ts';
 import type { Context } from '../context.ts';
 import { replicaId } from '../context.ts';
-import { isSharded, ownsData, shardOf } from '../fleet/shards.ts';
-import { isReady, replicasOf } from './reach.ts';
+import { isSharded, ownsData } from '../fleet/shards.ts';
+import { isReady } from './reach.ts';
 import type { Replica, SystemState } from '../state.ts';
+import { ownerOf } from '../caches/placement.ts';
 import { keyOf } from '../caches/zipf.ts';
 
 /** Returns the index of the replica to call, or −1 if none is available. */
@@ -34,13 +35,6 @@ export function chooseReplica(
   if (writes) return next(replicas, -1, isOpen);
   const other = avoid < 0 ? -1 : balance(context, link, (replica) => replica.at !== avoid && isOpen(replica));
   return other < 0 ? balance(context, link, isOpen) : other;
-}
-
-/** The replica that a key belongs to. */
-export function ownerOf(state: SystemState, at: number, key: number): Replica {
-  const part = state.config.nodes[at]!;
-  const replicas = replicasOf(state, at);
-  return replicas[isSharded(part) ? shardOf(part, key) : key % replicas.length]!;
 }
 
 type IsOpen = (replica: Replica) => boolean;
