@@ -87,18 +87,23 @@ function begin(
   return request;
 }
 
+/** Replies to the client once a request has its quorum. Returns the updated request. */
+function replyIfEnough(context: PeerContext, peer: Peer, request: Request): Request {
+  const { readQuorum, writeQuorum } = context.state.config;
+  const needed = request.op === 'read' ? readQuorum : writeQuorum;
+  if (request.told || !context.rules.isEnough(request.answers.length, needed)) return request;
+  const told = { ...request, told: true };
+  if (request.op === 'read') emitRead(context, peer, told);
+  else confirm(context, peer, told);
+  return told;
+}
+
 /** Records one server's reply to a request. */
 function answered(context: PeerContext, peer: Peer, id: number, node: string, versions: readonly Version[]): void {
-  const { state, rules } = context;
+  const { state } = context;
   const before = peer.requests.get(id);
   if (before === undefined || before.answers.some((answer) => answer.node === node)) return;
-  let request: Request = { ...before, answers: [...before.answers, { node, versions }] };
-  const { readQuorum, writeQuorum } = state.config;
-  if (!request.told && rules.isEnough(request.answers.length, request.op === 'read' ? readQuorum : writeQuorum)) {
-    request = { ...request, told: true };
-    if (request.op === 'read') emitRead(context, peer, request);
-    else confirm(context, peer, request);
-  }
+  const request = replyIfEnough(context, peer, { ...before, answers: [...before.answers, { node, versions }] });
   peer.requests.set(id, request);
   if (request.told && request.op === 'read') repair(context, peer, request);
   if (request.answers.length === state.peers.size) peer.requests.delete(id);
@@ -301,11 +306,13 @@ export function receive(context: PeerContext, peer: Peer, message: PeerMessage):
 }
 
 /** Times out a request. A write may already be on some servers, and will still propagate. */
-export function onRequestTimeout({ state, world }: PeerContext, peer: Peer, id: number): void {
+export function onRequestTimeout(context: PeerContext, peer: Peer, id: number): void {
+  const { state, world } = context;
   const request = peer.requests.get(id);
   if (request === undefined || request.sinceUs + QUORUM_TIMEOUT_US !== world.nowUs) return;
   peer.requests.delete(id);
-  if (request.told) return;
+  // The quorum may have been lowered since the last reply.
+  if (replyIfEnough(context, peer, request).told) return;
   const { op, key, version, answers } = request;
   if (op === 'read') state.stats.readsRefused += 1;
   else state.stats.writesRefused += 1;
