@@ -67,6 +67,8 @@ export class DsReplication
   @setting(own) failoverAfter!: number;
   /** Stops the old primary during a failover, so that two primaries never accept writes at once. */
   @setting(own) fencing!: boolean;
+  /** Minimum time between a replica's attempts to reconnect. PostgreSQL's `wal_retrieve_retry_interval` defaults to 5 s. */
+  @setting(own) reconnectInterval!: number;
   /** Where the client reads back its own writes. */
   @setting(own) readFrom!: string;
   /** For `leaderless`, the number of servers that a read queries. 0 means a majority. */

@@ -1,10 +1,10 @@
 /** Converts logs to cells for the picture and the table. */
 import { commonPoint } from '../../models/replication/history.ts';
-import { LAG_US, lagOf } from '../../models/replication/lag.ts';
+import { bestCopy, LAG_US, lagOf } from '../../models/replication/lag.ts';
 import type { Lag } from '../../models/replication/lag.ts';
 import { endOf } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
-import { isPromotable, isSevered, sharedUpTo } from '../../models/replication/state.ts';
+import { isSevered } from '../../models/replication/state.ts';
 import type { OffsetCell, OffsetState } from '../../scene/kits/offset-lane.ts';
 
 /**
@@ -75,16 +75,11 @@ export const isOver = ({ entries, ms }: Lag): boolean => entries > 0 && ms * 100
 
 export const lagNow = (state: ReplicationState, server: Server, nowUs: number): Lag => lagOf(state, server, nowUs);
 
-/** The confirmed positions that no promotable server has, and the most up-to-date candidate. Null if there are none. */
+/** The confirmed positions that are at risk, and the replica that lacks the fewest. Null if there are none. */
 export function atRiskRange(
   state: ReplicationState,
 ): { readonly from: number; readonly to: number; readonly best: string | null } | null {
-  let [held, best]: [number, string | null] = [0, null];
-  for (const server of state.servers.values()) {
-    if (!isPromotable(state, server)) continue;
-    const shared = sharedUpTo(state, server, endOf(server.log));
-    if (best === null || shared > held) [held, best] = [shared, server.id];
-  }
+  const { id, lsn } = bestCopy(state);
   const { confirmed } = state.ledger;
-  return confirmed > held ? { from: held + 1, to: confirmed, best } : null;
+  return confirmed > lsn ? { from: lsn + 1, to: confirmed, best: id } : null;
 }

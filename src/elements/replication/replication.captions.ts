@@ -1,8 +1,9 @@
 /** The condition under which each scenario caption is true, by key. The reader may have changed the planned run. */
 import { atRisk } from '../../models/replication/lag.ts';
+import { endOf } from '../../models/replication/log.ts';
 import { degradesAtUs, ruleFor } from '../../models/replication/mode.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
-import { isSevered, standbysOf } from '../../models/replication/state.ts';
+import { confirmedAfter, isSevered, sharedUpTo, standbysOf } from '../../models/replication/state.ts';
 import { divergent, isDeposed, lagNow, statusOf } from './lanes.ts';
 import { primaryOf } from './replication.words.ts';
 import type { Key, ReplicationMoment } from './replication.types.ts';
@@ -36,7 +37,13 @@ const isUp = (state: ReplicationState, id: string): boolean => {
 const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   async: ({ state }) => leads(state) && rule(state) === 'none',
   lagging: (moment) => isBehind(moment, 'r3'),
-  crash: ({ state }) => !primaryOf(state).up && atRisk(state) > 0,
+  crash: ({ state }) =>
+    !primaryOf(state).up &&
+    all(state).every(
+      (server) =>
+        server.role === 'primary' || confirmedAfter(state.ledger, sharedUpTo(state, server, endOf(server.log))) > 0,
+    ) &&
+    atRisk(state) > 0,
   lost: ({ last }) => {
     const data = last?.('replication.failover')?.data;
     return data !== undefined && Number(data['lost']) > 0 && data['held'] === 0;

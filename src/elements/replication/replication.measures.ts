@@ -18,7 +18,7 @@ export const measures = unitsOf<typeof readouts | typeof peerReadouts>()({
   'lag.<replica>.entries': 'count',
   /** Age of the oldest write that a replica is missing, by its own clock. */
   'lag.<replica>.ms': 'ms',
-  /** Confirmed writes that would be lost if the primary crashed now. */
+  /** Confirmed writes that a failover would lose now, including those in flight. While no replica can take over, those that no replica has. */
   atRisk: 'count',
   /** Writes that lack enough connected replicas, or have waited for a second. */
   blockedWrites: 'count',

@@ -150,7 +150,7 @@ describe('The replication picture', () => {
     }
     assert.ok(bracketed > 10);
     assert.equal(labelOf(pictureOf(run), 'p1/row'), `${atRisk(run.state)} at risk`);
-    assert.ok(/^Confirmed before being replicated/.test(said(run)));
+    assert.ok(/^\d+ confirmed writes? (is|are) at risk/.test(said(run)));
   });
 
   it('puts the current primary at the back, and a cascading replica directly in front of its upstream', () => {

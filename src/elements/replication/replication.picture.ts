@@ -318,7 +318,7 @@ function flowOf({ network }: ReplicationState, a: string, b: string, usPerViewin
   return Math.round(rate);
 }
 
-/** Draws a bracket under the confirmed writes that only the primary has. */
+/** Draws a bracket under the confirmed writes that a failover would lose. */
 function drawRisk({ state }: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   const range = atRiskRange(state);
   const at = layout.places.get(state.primary)!;

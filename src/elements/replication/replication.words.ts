@@ -90,6 +90,12 @@ function range(from: number, to: number): string {
   return from === to ? `${from}` : `${from}–${to}`;
 }
 
+/** Whether records or keepalives from the primary are on their way to a replica. */
+const isStillHeard = ({ network, primary }: ReplicationState): boolean =>
+  [...network.inFlight.values()].some(
+    ({ message: { from, kind }, lostUs }) => from === primary && kind !== 'reset' && lostUs === null,
+  );
+
 /** The sentence for an unavailable primary: which replica could take over, and when. */
 function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence {
   const primary = primaryOf(state);
@@ -101,8 +107,11 @@ function downSentence({ state, text, name, nowUs }: ReplicationMoment): Sentence
   const heir = state.servers.get(next)!;
   const missing = confirmedAfter(state.ledger, sharedUpTo(state, heir, endOf(heir.log)));
   const due = failsOverAtUs(state);
-  const who =
-    due === null
+  // Each message that still arrives restarts the countdown, and can change which replica is ahead.
+  const isOpen = (due !== null || missing > 0) && isStillHeard(state);
+  const who = isOpen
+    ? text('replication.down-arriving', { name: name(next) })
+    : due === null
       ? text('replication.down-manual', { name: name(next) })
       : text('replication.down-auto', { name: name(next), ms: inMs(due - nowUs) });
   const what = missing === 0 ? qualified(state, 'safe') : missing === 1 ? 'risk-one' : 'risk';
@@ -163,6 +172,18 @@ function waitingSentence(moment: ReplicationMoment, primary: Server): Sentence {
   };
 }
 
+/** Names the replica that lags most, or else the servers that are not running. */
+function replicasSentence(moment: ReplicationMoment): string {
+  const { state, text, name } = moment;
+  const lag = furthestBehind(moment, true);
+  if (lag && lag.entries > 0)
+    return text('replication.safe-lag', { name: name(lag.id), count: lag.entries, ms: Math.round(lag.ms) });
+  const stopped = [...state.servers.values()].filter(({ up, frozen }) => !up || frozen).map(({ id }) => name(id));
+  return stopped.length > 0
+    ? text('replication.safe-stopped', { names: allOf(stopped, text), count: stopped.length })
+    : text('replication.safe-level');
+}
+
 /** Describes the current state and its cause. */
 export function sentence(moment: ReplicationMoment): Sentence {
   const { state, text, name } = moment;
@@ -175,23 +196,19 @@ export function sentence(moment: ReplicationMoment): Sentence {
       strong: text('replication.degraded-strong', { name: name(primary.id) }),
       rest: text('replication.degraded-rest'),
     };
-  if (state.servers.size === 1 && primary.waiting.every(({ blocked }) => !blocked))
-    return { strong: text('replication.alone'), rest: text('replication.alone-rest') };
+  if (primary.waiting.some(({ blocked }) => blocked)) return waitingSentence(moment, primary);
+  if (state.servers.size === 1) return { strong: text('replication.alone'), rest: text('replication.alone-rest') };
   const risk = atRiskRange(state);
   if (risk !== null && atRisk(state) > 0)
     return {
-      strong: text('replication.risk'),
+      strong: text('replication.risk', { count: atRisk(state) }),
       rest: text('replication.risk-rest', { writes: range(risk.from, risk.to) }),
     };
   if (primary.waiting.length > 0 && ruleFor(state, primary).count > 0) return waitingSentence(moment, primary);
-  const lag = furthestBehind(moment, true);
   const lost = lostInAll(state);
   return {
     strong: lost > 0 ? text('replication.lost-so-far', { count: lost }) : text(qualified(state, 'replication.safe')),
-    rest:
-      lag && lag.entries > 0
-        ? text('replication.safe-lag', { name: name(lag.id), count: lag.entries, ms: Math.round(lag.ms) })
-        : text('replication.safe-level'),
+    rest: replicasSentence(moment),
   };
 }
 

@@ -102,7 +102,13 @@ export function recordConfirm(
   }
   if (primary.id !== state.primary) return;
   const timeline = recordAt(primary.log, lsn)?.timeline ?? 0;
-  witness.confirmed.push({ lsn, timeline, atUs: nowUs, holders });
+  // An acknowledgement can outlive its sender's crash, and with it an unflushed record or a wiped disk.
+  const keepers = holders.filter((id) => {
+    const { connection, history, log } = state.servers.get(id)!;
+    const hasRecord = lsn <= endOf(log) && timelineAt(history, lsn) === timeline;
+    return hasRecord || connection === primary.links.get(id)!.connection;
+  });
+  witness.confirmed.push({ lsn, timeline, atUs: nowUs, holders: keepers });
   if (witness.confirmed.length <= KEPT) return;
   witness.confirmed.shift();
   witness.hasForgotten = true;

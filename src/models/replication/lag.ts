@@ -43,15 +43,21 @@ export function reportLag({ state, world }: Context, server: Server): void {
 }
 
 /**
- * Confirmed writes that no promotable replica has. They would be lost if the primary died now and the most advanced
- * replica was promoted, no matter how much later.
+ * The replica that would keep the most writes in a failover now, and the last position that it has. While none can be
+ * promoted, a failover has to wait for one to return, so the disks of stopped replicas count.
  */
-export function atRisk(state: ReplicationState): number {
-  return confirmedAfter(
-    state.ledger,
-    Math.max(0, ...promotable(state).map((server) => sharedUpTo(state, server, endOf(server.log)))),
-  );
+export function bestCopy(state: ReplicationState): { readonly id: string | null; readonly lsn: number } {
+  const candidates = promotable(state);
+  let best: ReturnType<typeof bestCopy> = { id: null, lsn: 0 };
+  for (const server of candidates.length > 0 ? candidates : state.servers.values()) {
+    const lsn = sharedUpTo(state, server, endOf(server.log));
+    if (server.role === 'standby' && (best.id === null || lsn > best.lsn)) best = { id: server.id, lsn };
+  }
+  return best;
 }
+
+/** Confirmed writes that a failover would lose now. Those in flight are safe only once they arrive. */
+export const atRisk = (state: ReplicationState): number => confirmedAfter(state.ledger, bestCopy(state).lsn);
 
 /**
  * Confirmed writes that exist on no disk and in no message. No failover has counted them yet, and one may never happen.

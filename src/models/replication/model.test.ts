@@ -121,25 +121,56 @@ describe('Replication', () => {
     assert.equal(atRisk(run.state), 0);
   });
 
-  it('reports as at risk exactly the writes that a failover then loses', () => {
+  it('reports as at risk exactly the writes that an immediate failover loses', () => {
     let most = 0;
     for (let seed = 1; seed <= 40; seed += 1) {
-      for (const waitMs of [0, 700]) {
-        const run = simulate({ writeRate: 30, latency: '90ms 120ms 400ms' }, seed);
-        run.runTo((1000 + 7 * seed) * ms);
-        const risk = atRisk(run.state);
-        const heir = nextPrimary(run.state);
-        run.takeEvents();
-        run.act({ action: 'crash', target: 'primary' });
-        run.runTo(run.nowUs + waitMs * ms);
-        assert.equal(reason(run, 'promote'), 'done');
-        const { data } = ofType(run.takeEvents(), 'failover')[0] ?? assert.fail('no failover');
-        assert.deepEqual([data['from'], data['to'], data['lost']], ['p1', waitMs === 0 ? heir : data['to'], risk]);
-        assert.equal(readoutsOf(run.state, run.nowUs).lostAfterFailover, risk);
-        most = Math.max(most, risk);
-      }
+      const run = simulate({ writeRate: 30, latency: '90ms 120ms 400ms' }, seed);
+      run.runTo((1000 + 7 * seed) * ms);
+      const risk = atRisk(run.state);
+      const heir = nextPrimary(run.state);
+      run.takeEvents();
+      run.act({ action: 'crash', target: 'primary' });
+      assert.equal(reason(run, 'promote'), 'done');
+      const { data } = ofType(run.takeEvents(), 'failover')[0] ?? assert.fail('no failover');
+      assert.deepEqual([data['from'], data['to'], data['lost']], ['p1', heir, risk]);
+      assert.equal(readoutsOf(run.state, run.nowUs).lostAfterFailover, risk);
+      most = Math.max(most, risk);
     }
     assert.ok(most >= 3, 'something was at risk');
+  });
+
+  it('delivers the records that a crashed primary had sent, even if its reset overtakes them', () => {
+    for (let seed = 1; seed <= 20; seed += 1) {
+      const run = simulate({ replicas: 1, writeRate: 30, latency: '400ms', jitter: seed % 2 ? 300 : 0 }, seed);
+      run.runTo(2000 * ms);
+      assert.ok(atRisk(run.state) > 5);
+      run.act({ action: 'crash', target: 'primary' });
+      run.runTo(3000 * ms);
+      assert.equal(reason(run, 'promote'), 'done');
+      assert.equal(run.state.stats.lastLost, 0, `seed ${seed}`);
+    }
+  });
+
+  it('counts a stopped replica’s disk against the writes at risk only while no other can take over', () => {
+    const run = simulate({ mode: 'semi-sync', replicas: 2, latency: '10ms 400ms', writeRate: 20 });
+    run.runTo(1000 * ms);
+    run.act({ action: 'crash', target: 'r1' });
+    const risk = atRisk(run.state);
+    assert.ok(risk > 0);
+    run.act({ action: 'freeze', target: 'r2' });
+    assert.equal(atRisk(run.state), 0);
+    run.act({ action: 'thaw', target: 'r2' });
+    assert.equal(reason(run, 'promote'), 'done');
+    assert.equal(run.state.stats.lastLost, risk);
+  });
+
+  it('tries to reconnect at once, and then once in each `reconnect-interval`', () => {
+    const run = simulate({ replicas: 1, latency: '10ms', reconnectInterval: 5000 });
+    run.runTo(1010 * ms);
+    run.act({ action: 'crash', target: 'p1' });
+    const attempts = new Set<number>();
+    while (run.nowUs < 15_000 * ms && run.step()) attempts.add(server(run, 'r1').helloUs / ms);
+    assert.deepEqual([...attempts], [0, 1250, 6250, 11_250]);
   });
 
   it('loses no confirmed write in a semi-sync failover', () => {
@@ -156,6 +187,8 @@ describe('Replication', () => {
 
   it('fails over automatically after the timeout, to the most advanced replica on a new timeline', () => {
     const run = simulate({ failover: 'auto', failoverAfter: 600, latency: '400ms 40ms 60ms' });
+    run.runTo(1600 * ms);
+    run.act({ action: 'cut', target: 'p1>r1' });
     run.runTo(2000 * ms);
     run.act({ action: 'crash', target: 'primary' });
     assert.ok((failsOverAtUs(run.state) ?? 0) > run.nowUs);

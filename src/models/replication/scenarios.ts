@@ -6,22 +6,25 @@ import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 
 const note = notesOf('replication');
 export const replicationScenarios = scenarioMap([
-  // Async confirms immediately. The primary dies with an unreplicated write, and r1 takes over without it. The old
-  // primary returns, discards its tail and follows.
+  // Async confirms immediately. The primary is cut off, confirms a write that it cannot send, and dies. r1 takes over
+  // without it. The old primary returns, discards its tail and follows.
   [
     'default',
     {
       actions: [
+        { timeMs: 540, action: 'cut', target: 'primary' },
         { timeMs: 640, action: 'crash', target: 'primary' },
         { timeMs: 780, action: 'promote' },
+        { timeMs: 1600, action: 'heal' },
         { timeMs: 1600, action: 'recover', target: 'p1' },
         { timeMs: 1900, action: 'rejoin', target: 'p1' },
       ],
       seed: 27,
-      stillMs: 600,
+      stillMs: 500,
       notes: [
         note(0, 400, 'async', ''),
-        note(400, 640, 'lagging'),
+        note(400, 540, 'lagging'),
+        note(540, 640, 'cut'),
         note(640, 780, 'crash'),
         note(780, 1200, 'lost', 'primary,crashed'),
         note(1600, 1900, 'deposed'),
@@ -48,20 +51,23 @@ export const replicationScenarios = scenarioMap([
       ],
     },
   ],
-  // Automatic failover: after a second of silence, the most advanced replica takes over, and some confirmed writes are
-  // lost.
+  // Automatic failover: after a second of silence, the most advanced replica takes over. The writes that the primary
+  // confirmed between losing its network and crashing are lost.
   [
     'primary-crash',
     {
       settings: { failover: 'auto', latency: '150ms 250ms 400ms' },
       actions: [
+        { timeMs: 700, action: 'cut', target: 'primary' },
         { timeMs: 900, action: 'crash', target: 'primary' },
+        { timeMs: 3200, action: 'heal' },
         { timeMs: 3200, action: 'recover', target: 'p1' },
       ],
       seed: 19,
       stillMs: 880,
       notes: [
-        note(0, 900, 'at-risk'),
+        note(0, 700, 'at-risk'),
+        note(700, 900, 'cut'),
         note(900, 2000, 'silence'),
         note(2000, 2900, 'lost', 'primary,crashed'),
         note(3200, 4200, 'rewound', 'p1'),

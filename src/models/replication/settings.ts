@@ -33,6 +33,7 @@ export const settings = {
   failoverAfter: { kind: 'duration', fallback: 1000, min: 10, max: 3_600_000, change: 'live' },
   /** Whether a failover stops the old primary first. */
   fencing: { kind: 'boolean', change: 'live', isOptional: true },
+  reconnectInterval: { kind: 'duration', fallback: 500, min: 500, max: 3_600_000, change: 'live', isOptional: true },
   readFrom: { kind: 'enum', fallback: 'any', words: ['primary', 'replica', 'any'], change: 'live' },
   // Only for modes without a single leader. A quorum of 0 means a majority.
   readQuorum: { kind: 'integer', fallback: 0, min: 0, max: 8, change: 'live' },

@@ -1,5 +1,5 @@
-/** Stops a server. Flushed records survive, and everything in memory is lost. */
-import { dropMessage, forget } from '../kernel/network.ts';
+/** Stops a server. Flushed records survive, everything in memory is lost, and messages in flight still arrive. */
+import { forget } from '../kernel/network.ts';
 import { disconnect } from './connect.ts';
 import { endOf, truncate } from './log.ts';
 import type { Server } from './state.ts';
@@ -26,9 +26,6 @@ export function stop(server: Server, context: Context): void {
   server.links.clear();
   disconnect(server);
   forget(state.network, server.id, world);
-  // Drop its messages in flight too, because the latency also models its send queue.
-  for (const { id, message } of [...state.network.inFlight.values()])
-    if (message.from === server.id) dropMessage(state.network, id, world);
   recordCrash(state, server, world.nowUs);
 }
 

@@ -21,7 +21,7 @@ import { recordAcknowledgement, recordAppend, recordCopy } from './invariants.ts
 
 /** Base interval between connection attempts, in µs. */
 const RETRY_US = 500_000;
-/** The interval doubles with each attempt, up to this multiple. */
+/** The interval doubles with each unanswered attempt, up to this multiple. */
 const LONGEST_RETRY = 64;
 const EARLY = 256;
 
@@ -56,7 +56,9 @@ function connectIfLost(context: Context, server: Server): void {
   const { state, world } = context;
   if (server.connected && world.nowUs - server.heardUs > silenceUs(state)) disconnect(server);
   if (server.connected || server.upstream === null || server.diverged) return;
-  if (world.nowUs - server.helloUs < RETRY_US * server.helloTries) return;
+  // As in PostgreSQL, the first attempt since the server started does not wait for `reconnect-interval`.
+  const intervalUs = server.helloUs === 0 || server.helloTries === 0 ? 0 : (state.config.reconnectIntervalUs ?? 0);
+  if (world.nowUs - server.helloUs < Math.max(intervalUs, RETRY_US * server.helloTries)) return;
   server.helloTries = Math.min(LONGEST_RETRY, Math.max(1, 2 * server.helloTries));
   hello(context, server);
 }
@@ -65,7 +67,7 @@ function connectIfLost(context: Context, server: Server): void {
 export function receive(context: Context, server: Server, message: Message): void {
   if (message.kind === 'hello') onHello(context, server, message);
   else if (message.kind === 'status') onStatus(context, server, message);
-  else if (message.kind === 'reset') onReset(server, message.from, message.connection);
+  else if (message.kind === 'reset') onReset(context, server, message);
   else if (server.role !== 'standby' || message.from !== server.upstream || message.connection !== server.connection)
     reset(context, message);
   else {
@@ -100,7 +102,11 @@ export function reset(context: Context, { from, to, connection }: Message): void
   post(context, { kind: 'reset', from: to, to: from, connection });
 }
 
-function onReset(server: Server, from: string, connection: number): void {
+function onReset({ state }: Context, server: Server, { from, connection }: Message): void {
+  // TCP ignores a reset that is out of sequence. Otherwise, jitter would discard records that were already sent.
+  for (const { message, lostUs } of state.network.inFlight.values())
+    if (message.kind === 'ship' && message.from === from && message.connection === connection && lostUs === null)
+      return;
   if (server.links.get(from)?.connection === connection) server.links.delete(from);
   if (server.upstream !== from || server.connection !== connection) return;
   disconnect(server);

@@ -128,6 +128,18 @@ const plants: { readonly [fault: string]: Plant } = {
         : null,
     ),
   },
+  'writes at risk that are on the disk of a stopped replica': {
+    slug: 'replication',
+    of: 'replication.risk',
+    spoil: saying<ReplicationState>(({ state: { servers, ledger, config }, text }) =>
+      config.mode === 'sync' &&
+      ledger.confirmed > 0 &&
+      servers.size > 1 &&
+      [...servers.values()].every(({ role, up }) => up === (role === 'primary'))
+        ? { strong: text('replication.risk', { count: ledger.confirmed }), rest: '' }
+        : null,
+    ),
+  },
   'that every request is answered, though some were not': {
     slug: 'system',
     of: 'system.steady',

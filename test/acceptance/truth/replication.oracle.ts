@@ -68,12 +68,25 @@ const most: Checked = ({ name }, seen) => {
       timeline(other) < timeline(heir) || endOf(other) <= endOf(heir) || lacks(seen, other) >= lacks(seen, heir),
   );
 };
-/** The fewest confirmed writes that any failover candidate is missing. */
+const standbys = (seen: Sight): readonly Server[] => servers(seen).filter(({ role }) => role === 'standby');
+/** The failover candidates. Without one, a failover waits for a standby that is stopped now. */
+function heirs(seen: Sight): readonly Server[] {
+  const ready = couldLead(seen).filter((server) => endOf(server) > 0);
+  return ready.length > 0 ? ready : standbys(seen);
+}
+/** The fewest confirmed writes that any of them is missing. */
 const risk = (seen: Sight): number =>
-  Math.min(seen.ledger.done.size, ...couldLead(seen).map((server) => lacks(seen, server)));
+  Math.min(seen.ledger.done.size, ...heirs(seen).map((server) => lacks(seen, server)));
 
 const allSafe: Checked = (_, seen) =>
-  seen.ledger.confirmed.every((record) => couldLead(seen).some((server) => has(server, record)));
+  seen.ledger.confirmed.every((record) => heirs(seen).some((server) => has(server, record)));
+/** A sentence about the replicas' copies must not hide that clients are stuck. */
+const unblocked: Checked = (_, { ledger: { totals } }) =>
+  [...totals.open.get(totals.primary)!.values()].every(({ isBlocked }) => !isBlocked);
+const isStillHeard = ({ state }: Sight): boolean =>
+  [...state.network.inFlight.values()].some(
+    ({ message, lostUs }) => message.from === state.primary && message.kind !== 'reset' && lostUs === null,
+  );
 
 /** A write that a deposed primary confirmed need not be counted while a log still has it. */
 function isLossCount(count: unknown, seen: Sight): boolean {
@@ -139,7 +152,8 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.down-nobody': (_, seen) =>
       couldLead(seen).every((server) => endOf(server) === 0) || couldLead(seen).length === 0,
     'replication.down-manual': most,
-    'replication.down-auto': both(most, (_, { state }) => state.config.failover === 'auto'),
+    'replication.down-auto': both(most, (_, seen) => seen.state.config.failover === 'auto' && !isStillHeard(seen)),
+    'replication.down-arriving': both(most, (_, seen) => isStillHeard(seen)),
     'replication.down-safe': allSafe,
     'replication.down-safe-remaining': (_, seen) => risk(seen) === 0,
     'replication.down-risk-one': (_, seen) => risk(seen) === 1,
@@ -184,10 +198,10 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
       followers(seen).length === members && Number(count) > Number(members),
     'replication.degraded-strong': (_, seen) => chief(seen).degraded,
     'replication.degraded-rest': (_, seen) => chief(seen).degraded,
-    'replication.risk': (_, seen) => risk(seen) > 0,
+    'replication.risk': both(unblocked, ({ count }, seen) => risk(seen) > 0 && risk(seen) === count),
     'replication.risk-rest': (_, seen) => risk(seen) > 0,
-    'replication.safe': allSafe,
-    'replication.safe-remaining': (_, seen) => risk(seen) === 0,
+    'replication.safe': both(unblocked, allSafe),
+    'replication.safe-remaining': both(unblocked, (_, seen) => risk(seen) === 0),
     'replication.lost-so-far': ({ count }, seen) => isLossCount(count, seen),
     'replication.safe-lag': ({ name }, seen) => {
       const server = seen.state.servers.get(String(name))!;
@@ -196,7 +210,10 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
       );
     },
     'replication.safe-level': (_, seen) =>
-      servers(seen).every((server) => !runs(server) || server.applied >= endOf(chief(seen)) || server === chief(seen)),
+      servers(seen).every((server) => server === chief(seen) || (runs(server) && server.applied >= endOf(chief(seen)))),
+    'replication.safe-stopped': ({ names, count }, seen) =>
+      servers(seen).filter((server) => !runs(server)).length === count &&
+      servers(seen).every((server) => runs(server) !== String(names).includes(server.id)),
     'replication.alone': (_, seen) => servers(seen).length === 1,
     'replication.alone-rest': (_, seen) => servers(seen).length === 1,
     'replication.subtitle': ({ replicas: count }, seen) => servers(seen).length - 1 === count,
@@ -234,7 +251,8 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.say.slow-link': part,
     'replication.note.async': alone,
     'replication.note.lagging': (_, seen) => seen.state.servers.get('r3')!.applied < endOf(chief(seen)),
-    'replication.note.crash': (_, seen) => !chief(seen).up && risk(seen) > 0,
+    'replication.note.crash': (_, seen) =>
+      !chief(seen).up && risk(seen) > 0 && standbys(seen).every((server) => lacks(seen, server) > 0),
     'replication.note.lost': (_, { ledger }) =>
       ledger.lost > 0 && [...ledger.spared.values()].every((count) => count === 0),
     'replication.note.deposed': (_, seen) => servers(seen).some((server) => server.up && isOld(seen, server)),
@@ -373,6 +391,11 @@ export const oracle: Oracle<Any, Ledgers> = {
         { timeMs: 200, action: 'read', target: 'r1' },
       ],
       untilMs: 1500,
+    },
+    {
+      settings: { mode: 'sync', replicas: '1', writeRate: '2' },
+      actions: [{ timeMs: 1200, action: 'crash', target: 'r1' }],
+      untilMs: 3500,
     },
   ],
   settings: logOracle.settings!,

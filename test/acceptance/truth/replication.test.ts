@@ -77,6 +77,12 @@ describe('replication after faults', () => {
     assert.match(lost.sentence, /^1 confirmed write has been lost/);
   });
 
+  it('does not reject a write that has enough replies for a quorum that was lowered meanwhile', async () => {
+    const actions = [at(0, 'cut', 'r1'), at(100, 'write', 'r1'), setAt(200, 'writeQuorum', 1)];
+    const { readouts } = await playPeers({ mode: 'leaderless' }, actions);
+    assert.deepEqual([readouts['writesConfirmed'], readouts['writesRefused']], [1, 0]);
+  });
+
   it('keeps reporting a write that lost a conflict', async () => {
     const { sentence } = await playPeers({}, [at(100, 'write', 'l1'), at(110, 'write', 'l3'), at(5000, 'read', 'l1')]);
     assert.match(sentence, /^1 confirmed write has been lost/);
@@ -86,6 +92,16 @@ describe('replication after faults', () => {
     const actions = [at(2000, 'cut', 'p1'), at(5000, 'heal'), setAt(7000, 'writeRate', 0)];
     const { sentence } = await play('replication', { settings: { failover: 'auto' }, actions, untilMs: 9000 });
     assert.match(sentence, /^11 confirmed writes have been lost/);
+  });
+
+  it('reports blocked writes, and none at risk, while the only synchronous replica is down', async () => {
+    const settings = { mode: 'sync', replicas: '1', writeRate: '0' };
+    const actions = [at(100, 'write'), at(500, 'crash', 'r1'), at(2000, 'write')];
+    const idle = await play('replication', { settings, actions: actions.slice(0, 2), untilMs: 1500 });
+    assert.match(idle.sentence, /^Every confirmed write is on a replica. r1 is not running/i);
+    const { sentence, readouts } = await play('replication', { settings, actions, untilMs: 3500 });
+    assert.match(sentence, /^One write is blocked/);
+    assert.deepEqual([readouts['atRisk'], readouts['blockedWrites']], [0, 1]);
   });
 
   it('converges on one primary and one log after random faults', async function () {

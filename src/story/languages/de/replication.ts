@@ -81,6 +81,7 @@ export const strings: ReplicationWords = {
   'replication.down-nobody': 'Jetzt kann kein Replikat übernehmen.',
   'replication.down-manual': 'Ein Replikat muss befördert werden; {name} hat am meisten.',
   'replication.down-auto': 'Hält das Schweigen an, übernimmt in {ms} ms {name}, das am meisten hat.',
+  'replication.down-arriving': 'Seine letzten Nachrichten sind noch unterwegs. Bisher hat {name} am meisten.',
   'replication.down-safe': 'Es hat jeden bestätigten Schreibvorgang.',
   'replication.down-safe-remaining': 'Es hat die bestätigten Schreibvorgänge des aktuellen Logs.',
   'replication.down-risk-one': 'Ein bestätigter Schreibvorgang fehlt ihm.',
@@ -112,7 +113,7 @@ export const strings: ReplicationWords = {
   'replication.degraded-strong': '{name} wartet nicht mehr.',
   'replication.degraded-rest':
     'Zu wenige Replikate haben rechtzeitig geantwortet. Bis sie aufgeholt haben, bestätigt der Primary allein.',
-  'replication.risk': 'Bestätigt, bevor es kopiert ist.',
+  'replication.risk': '{count} {count|bestätigter Schreibvorgang ist|bestätigte Schreibvorgänge sind} gefährdet.',
   'replication.risk-rest':
     'Der Client hat sein Ok für {writes}, aber kein Replikat, das übernehmen könnte, hat das schon.',
   'replication.safe': 'Jeder bestätigte Schreibvorgang liegt auf einem Replikat.',
@@ -121,6 +122,7 @@ export const strings: ReplicationWords = {
     '{count} {count|bestätigter Schreibvorgang ist|bestätigte Schreibvorgänge sind} verloren gegangen.',
   'replication.safe-lag': '{name} liegt um {count} zurück ({ms}\u00a0ms): Lesen kann dort veraltet sein.',
   'replication.safe-level': 'Alle Replikate zeigen dasselbe.',
+  'replication.safe-stopped': '{names} {count|läuft|laufen} nicht.',
   'replication.alone': 'Es gibt kein Replikat.',
   'replication.alone-rest': 'Jeder Schreibvorgang liegt nur auf einer Platte.',
   'replication.verdict.lost':
@@ -300,8 +302,7 @@ export const strings: ReplicationWords = {
   'replication.note.stale':
     'Wer auf einem Replikat im Rückstand liest, sieht nicht, was er eben selbst geschrieben hat.',
   'replication.note.caught-up': 'Die Verbindung ist wieder schnell; R3 arbeitet ab, was sich gestaut hat.',
-  'replication.note.at-risk':
-    'Die Klammer zeigt bestätigte Schreibvorgänge, die auf keinem Replikat sind: verloren, fiele der Primary jetzt aus.',
+  'replication.note.at-risk': 'Die Klammer zeigt bestätigte Schreibvorgänge, die ein Failover jetzt verlieren würde.',
   'replication.note.silence': 'Der Primary schweigt. Replikate warten eine Sekunde, bevor sie ihn für tot halten.',
   'replication.note.sync':
     'Bestätigt wird, wenn alle drei Replikate es auf Platte haben. Das langsamste gibt den Takt vor.',

@@ -80,6 +80,7 @@ export const liveWords = {
   'replication.down-nobody': 'No replica can take over now.',
   'replication.down-manual': 'A replica must be promoted; {name} is the most up to date.',
   'replication.down-auto': 'If it stays silent, {name}, the most up to date, takes over in {ms} ms.',
+  'replication.down-arriving': 'Its last messages are still on their way. So far, {name} is the most up to date.',
   'replication.down-safe': 'It has every confirmed write.',
   'replication.down-safe-remaining': 'It has the confirmed writes in the current log.',
   'replication.down-risk-one': 'It is missing one confirmed write.',
@@ -108,7 +109,7 @@ export const liveWords = {
   'replication.degraded-strong': '{name} has stopped waiting.',
   'replication.degraded-rest':
     'Too few replicas answered in time. Until they have caught up, writes are confirmed by the primary alone.',
-  'replication.risk': 'Confirmed before being replicated.',
+  'replication.risk': '{count} confirmed {count|write is|writes are} at risk.',
   'replication.risk-rest':
     'The client got its confirmation for {writes}, but no replica that could take over has that yet.',
   'replication.safe': 'Every confirmed write is on a replica.',
@@ -116,6 +117,7 @@ export const liveWords = {
   'replication.lost-so-far': '{count} confirmed {count|write has|writes have} been lost.',
   'replication.safe-lag': '{name} lags by {count} ({ms} ms): a read there may be stale.',
   'replication.safe-level': 'All replicas have the same data.',
+  'replication.safe-stopped': '{names} {count|is|are} not running.',
   'replication.alone': 'There is no replica.',
   'replication.alone-rest': 'Every write is on one disk only.',
   'replication.verdict.lost': '{count} confirmed {count|write was|writes were} lost',
@@ -290,8 +292,7 @@ export const panelWords = {
   'replication.note.slower': 'The link to R3 is three times slower. Nothing is lost, but its lag grows.',
   'replication.note.stale': 'Reads on a lagging replica miss what the same client has just written.',
   'replication.note.caught-up': 'The link is fast again, and R3 works through its backlog.',
-  'replication.note.at-risk':
-    'The bracket marks confirmed writes that are on no replica: lost if the primary died now.',
+  'replication.note.at-risk': 'The bracket marks confirmed writes that a failover would lose now.',
   'replication.note.silence': 'The primary is silent. Replicas wait a second before they assume that it is dead.',
   'replication.note.sync': 'A write is confirmed once all three replicas have it on disk. The slowest sets the pace.',
   'replication.note.blocked':

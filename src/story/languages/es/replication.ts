@@ -82,6 +82,7 @@ export const strings: ReplicationWords = {
   'replication.down-nobody': 'Ahora ninguna réplica puede relevarlo.',
   'replication.down-manual': 'Hay que promover una réplica; {name} es la que más tiene.',
   'replication.down-auto': 'Si sigue el silencio, en {ms} ms toma el relevo {name}, que es la que más tiene.',
+  'replication.down-arriving': 'Sus últimos mensajes siguen en camino. Por ahora, {name} es la que más tiene.',
   'replication.down-safe': 'Tiene todas las escrituras confirmadas.',
   'replication.down-safe-remaining': 'Tiene las escrituras confirmadas del registro actual.',
   'replication.down-risk-one': 'Le falta una escritura confirmada.',
@@ -113,7 +114,7 @@ export const strings: ReplicationWords = {
   'replication.degraded-strong': '{name} ya no espera.',
   'replication.degraded-rest':
     'Muy pocas réplicas respondieron a tiempo. Hasta que se pongan al día, el primario confirma solo.',
-  'replication.risk': 'Confirmado antes de copiarse.',
+  'replication.risk': '{count} {count|escritura confirmada está|escrituras confirmadas están} en riesgo.',
   'replication.risk-rest':
     'El cliente tiene su ok de {writes}, pero ninguna réplica que pudiera tomar el relevo lo tiene aún.',
   'replication.safe': 'Todas las escrituras confirmadas están en una réplica.',
@@ -121,6 +122,7 @@ export const strings: ReplicationWords = {
   'replication.lost-so-far': 'Se {count|ha|han} perdido {count} {count|escritura confirmada|escrituras confirmadas}.',
   'replication.safe-lag': '{name} lleva {count} de retraso ({ms}\u00a0ms): leer allí puede dar datos obsoletos.',
   'replication.safe-level': 'Todas las réplicas muestran lo mismo.',
+  'replication.safe-stopped': '{names} no {count|está|están} en marcha.',
   'replication.alone': 'No hay ninguna réplica.',
   'replication.alone-rest': 'Cada escritura está en un solo disco.',
   'replication.verdict.lost': '{count} {count|escritura confirmada se perdió|escrituras confirmadas se perdieron}',
@@ -299,7 +301,7 @@ export const strings: ReplicationWords = {
   'replication.note.stale': 'Quien lee en una réplica retrasada no ve lo que acaba de escribir.',
   'replication.note.caught-up': 'El enlace vuelve a ser rápido; R3 despacha lo acumulado.',
   'replication.note.at-risk':
-    'El corchete muestra escrituras confirmadas que no están en ninguna réplica: perdidas si el primario cayera ahora.',
+    'El corchete muestra escrituras confirmadas que se perderían si una réplica tomara el relevo ahora.',
   'replication.note.silence': 'El primario calla. Las réplicas esperan un segundo antes de darlo por muerto.',
   'replication.note.sync': 'Se confirma cuando las tres réplicas lo tienen en disco. La más lenta marca el ritmo.',
   'replication.note.blocked':
