@@ -70,9 +70,19 @@ describe('the search for violations', () => {
   });
 
   it('finds a lost write, split brain and blocking', async () => {
-    await assertFinds(await builtIn('replication'), { guarantee: 'no-lost-write', faults: ['crash'] });
+    await assertFinds(await builtIn('replication', { failover: 'auto' }), {
+      guarantee: 'no-lost-write',
+      faults: ['cut'],
+    });
     await assertFinds(await builtIn('network-partition'), { guarantee: 'one-primary' });
     await assertFinds(await builtIn('two-phase-commit'), { guarantee: 'no-blocking' });
+  });
+
+  it('promotes a replica only after a crash, though an early promotion alone would lose a write', async () => {
+    const story = await builtIn('replication');
+    const found = await find(story, { guarantee: 'no-lost-write', faults: ['crash'] });
+    assert.match(found.actions.map(({ action }) => action).join(' '), /^(?:crash promote ?)+$/);
+    assert.ok(replay(story, recipeOf(story, found), found).isViolated);
   });
 
   it('finds no violation in 20 runs of each protocol without its planted bugs', async () => {
