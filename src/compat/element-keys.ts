@@ -45,7 +45,6 @@ export const elementKeys = {
   'load-balancer.error.no-such-client': 'there is no client {name}',
   'load-balancer.error.already-draining': '{id} is draining already',
   'load-balancer.error.already-leaving': '{id} is leaving already',
-  'load-balancer.error.probe-timeout': 'a probe is waited for until the next one at most',
   'load-balancer.error.layer-4-paths': 'layer 4 sees addresses and ports, not paths',
   'load-balancer.error.layer-4-cookies': 'layer 4 sees addresses and ports, not cookies',
   'load-balancer.error.invalid-routes': 'path prefixes with backends, such as /api:b1+b2',

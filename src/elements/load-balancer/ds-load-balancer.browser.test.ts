@@ -35,10 +35,9 @@ describe('ds-load-balancer', () => {
     assert.equal(element.sticky, false);
   });
 
-  it('caps the health check timeout at the interval', () => {
-    expectConsole('warn', /health-timeout/);
+  it('allows a health check timeout that is longer than the interval', () => {
     element = make({ 'health-interval': '1s', 'health-timeout': '3s' });
-    assert.equal(element.healthTimeout, 1000);
+    assert.equal(element.healthTimeout, 3000);
   });
 
   it('counts requests that find no backend when all are down', () => {

@@ -59,9 +59,9 @@ export class DsLoadBalancer
   @setting(own) sticky!: boolean;
   /** Path requested by health checks. */
   @setting(own) healthPath!: string;
-  /** Time between health checks. */
+  /** Time from the end of one health check to the start of the next, like HAProxy's `inter`. */
   @setting(own) healthInterval!: number;
-  /** Health check timeout, capped at `health-interval`. */
+  /** How long a health check may take. For HAProxy without `timeout check`, use the value of `health-interval`. */
   @setting(own) healthTimeout!: number;
   /** Consecutive failed health checks that take a backend out of rotation. */
   @setting(own) unhealthyAfter!: number;

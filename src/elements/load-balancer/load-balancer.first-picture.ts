@@ -15,21 +15,12 @@ import { firstWords } from '../../story/languages/en/load-balancer.ts';
 import { drawBalancing } from './load-balancer.picture.ts';
 import type { BalancingMoment, Id } from './load-balancer.types.ts';
 
-/** Caps the probe timeout at the interval, and drops invalid routes. Layer 4 cannot see paths or cookies. */
+/** Drops invalid routes. Layer 4 cannot see paths or cookies. */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
-  const { healthInterval, healthTimeout, layer, routes, sticky } = settings;
+  const { layer, routes, sticky } = settings;
   const blind = layer === '4';
   const read = routesOf(routes);
   return [
-    ...(healthTimeout > healthInterval
-      ? [
-          {
-            name: 'healthTimeout' as const,
-            used: healthInterval,
-            reason: 'load-balancer.error.probe-timeout' as const,
-          },
-        ]
-      : []),
     ...(!blind && read.length < pieces(routes).length
       ? [
           {

@@ -38,7 +38,6 @@ export function routesOf(text: string): readonly Route[] {
 export function loadBalancerConfig(settings: LoadBalancerSettings = {}): LoadBalancerConfig {
   const values = settingsBy(table, settings);
   const layer = Number(values.layer) === 4 ? 4 : 7;
-  const healthIntervalUs = microsecondsFrom(values.healthInterval, table.healthInterval);
   return {
     backends: values.backends,
     algorithm: algorithms.find((each) => each === values.algorithm) ?? 'round-robin',
@@ -53,8 +52,8 @@ export function loadBalancerConfig(settings: LoadBalancerSettings = {}): LoadBal
     routes: layer === 7 ? routesOf(values.routes) : [],
     sticky: layer === 7 && Boolean(values.sticky),
     healthPath: values.healthPath.trim() || table.healthPath.fallback,
-    healthIntervalUs,
-    healthTimeoutUs: Math.max(1, Math.min(healthIntervalUs, microseconds(values.healthTimeout))),
+    healthIntervalUs: microsecondsFrom(values.healthInterval, table.healthInterval),
+    healthTimeoutUs: microsecondsFrom(values.healthTimeout, table.healthTimeout),
     unhealthyAfter: values.unhealthyAfter,
     healthyAfter: values.healthyAfter,
     passiveErrors: values.passiveErrors,

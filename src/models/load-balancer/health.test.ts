@@ -1,6 +1,8 @@
 import { assert } from '../../../test/assert.ts';
 import { vectors } from '../../../test/vectors.ts';
 import { afterProbe, bestHealth, healthLabel, isHealthy, strikes } from './health.ts';
+import { play, siteOf } from './testing.ts';
+import type { Site } from './testing.ts';
 
 interface HAProxy {
   defaults: { inter_ms: number; rise: number; fall: number };
@@ -48,5 +50,46 @@ describe('Active health checks', () => {
     assert.deepEqual(strikes(2, usual), { up: true, count: 2, of: 3 });
     assert.deepEqual(strikes(1, usual), { up: false, count: 1, of: 2 });
     assert.ok(isHealthy(2, usual) && !isHealthy(1, usual));
+  });
+});
+
+describe('The probe schedule', () => {
+  const idle = { backends: 1, requestRate: 0, latency: 50 } as const;
+  const timesOf = (site: Site, type: string): readonly number[] =>
+    site.events(0, site.nowUs + 1).flatMap((event) => (event.type === type ? event.timeUs / 1000 : []));
+
+  it('waits one interval after each response', () => {
+    const site = siteOf(idle);
+    play(site, 5000);
+    assert.deepEqual(timesOf(site, 'lb.probe'), [100, 2200, 4300]);
+  });
+
+  it('waits one interval after each timeout, even one that is longer than the interval', () => {
+    for (const [healthTimeout, ends] of [
+      [1000, [1000, 4000, 7000]],
+      [2000, [2000, 6000, 10_000]],
+      [3000, [3000, 8000, 13_000]],
+    ] as const) {
+      const site = siteOf({ ...idle, healthTimeout }, 1, [{ timeMs: 0, action: 'freeze', target: 'b1' }]);
+      play(site, ends[2] + 1);
+      assert.deepEqual(timesOf(site, 'lb.probe'), ends);
+      assert.deepEqual(timesOf(site, 'lb.down'), [ends[2]]);
+    }
+  });
+
+  it('does not count the late response to a probe that timed out', () => {
+    const site = siteOf({ ...idle, latency: 600 });
+    play(site, 7500);
+    assert.deepEqual(timesOf(site, 'lb.probe'), [1000, 4000, 7000]);
+  });
+
+  it('resumes after a balancer was frozen while its probe timed out', () => {
+    const site = siteOf(idle, 1, [
+      { timeMs: 10, action: 'freeze', target: 'b1' },
+      { timeMs: 10, action: 'freeze', target: 'm1' },
+      { timeMs: 4000, action: 'thaw', target: 'm1' },
+    ]);
+    play(site, 9500);
+    assert.deepEqual(timesOf(site, 'lb.probe'), [6000, 9000]);
   });
 });

@@ -1,50 +1,53 @@
 /**
  * Health checks decide which backends are in rotation. Active checks follow HAProxy: a counter runs from 0 to `rise +
  * fall − 1`, and the server is up from `rise`. It takes `fall` consecutive failures to go down and `rise` consecutive
- * successes to come up. Passive checks mark a server down after consecutive failed requests (HAProxy's `observe` and
- * `on-error mark-down`), and probes bring it back. nginx instead removes a server for `fail_timeout` and then retries
- * it.
+ * successes to come up. Each probe starts one interval after the previous one ends (`process_chk_conn` in `check.c`), so
+ * probes that time out are further apart. Passive checks mark a server down after consecutive failed requests (HAProxy's
+ * `observe` and `on-error mark-down`), and probes bring it back. nginx instead removes a server for `fail_timeout` and
+ * then retries it.
  */
 import { send } from '../kernel/network.ts';
-import type { Balancer, LoadBalancerConfig, Message, View } from './state.ts';
+import type { Balancer, Message, View } from './state.ts';
 import { isHealthy } from './counter.ts';
 import { recordPassive, recordProbe } from './invariants.ts';
+import { startProbing } from './start.ts';
 import { historyLength } from './state.ts';
 import type { Context } from './context.ts';
 
 export * from './counter.ts';
 export { startAllProbing, startProbing } from './start.ts';
 
-/** The probe timeout is capped at the probe interval. */
-export const probeTimeoutUs = ({ healthIntervalUs, healthTimeoutUs }: LoadBalancerConfig): number =>
-  Math.min(healthIntervalUs, healthTimeoutUs);
-
-export function onProbeTimer(
-  { state, world }: Context,
-  [balancerId, backend, timer]: readonly [string, string, number],
-): void {
+export function onProbeTimer(context: Context, [balancerId, backend, timer]: readonly [string, string, number]): void {
+  const { state, world } = context;
   const balancer = state.balancers.get(balancerId);
   const view = balancer?.views.get(backend);
   if (!balancer?.up || view?.timer !== timer) return;
-  if (!balancer.frozen) {
-    const id = `p${state.nextProbe}`;
-    state.nextProbe += 1;
-    view.probe = { id, sentUs: world.nowUs };
-    send<Message>(
-      state.network,
-      state.config,
-      { kind: 'probe', from: balancerId, to: backend, id, path: state.config.healthPath },
-      world,
-    );
-    world.schedule(probeTimeoutUs(state.config), 'probe-timeout', [balancerId, backend, id]);
+  if (balancer.frozen) {
+    scheduleNextProbe(context, balancer, backend);
+    return;
   }
-  // Scheduled after the timeout, so that a probe that times out exactly at the end of the interval still counts.
-  world.schedule(state.config.healthIntervalUs, 'probe', [balancerId, backend, timer]);
+  const id = `p${state.nextProbe}`;
+  state.nextProbe += 1;
+  view.probe = { id, sentUs: world.nowUs };
+  send<Message>(
+    state.network,
+    state.config,
+    { kind: 'probe', from: balancerId, to: backend, id, path: state.config.healthPath },
+    world,
+  );
+  world.schedule(state.config.healthTimeoutUs, 'probe-timeout', [balancerId, backend, id]);
+}
+
+function scheduleNextProbe(context: Context, balancer: Balancer, backend: string): void {
+  startProbing(context, balancer, backend, context.state.config.healthIntervalUs);
 }
 
 export function onProbeTimeout(context: Context, [balancerId, backend, id]: readonly [string, string, string]): void {
   const balancer = context.state.balancers.get(balancerId);
-  if (balancer?.up && !balancer.frozen) onProbeResult(context, balancer, backend, id, false);
+  if (!balancer?.up || balancer.views.get(backend)?.probe?.id !== id) return;
+  // A frozen balancer records no result. Without a timer, it would never probe again if the response was lost.
+  if (balancer.frozen) scheduleNextProbe(context, balancer, backend);
+  else onProbeResult(context, balancer, backend, id, false);
 }
 
 /** Applies a probe's result, unless that probe is no longer outstanding. */
@@ -54,6 +57,7 @@ export function onProbeResult(context: Context, balancer: Balancer, backend: str
   if (view?.probe?.id !== id) return;
   const latencyUs = world.nowUs - view.probe.sentUs;
   view.probe = null;
+  scheduleNextProbe(context, balancer, backend);
   view.history = [...view.history, { atUs: world.nowUs, ok, latencyUs }].slice(-historyLength);
   const wasUp = isHealthy(view.health, state.config);
   view.health = rules.afterProbe(view.health, ok, state.config);

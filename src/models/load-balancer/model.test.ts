@@ -148,19 +148,6 @@ describe('A load balancer', () => {
     assert.equal(eventsOf(crashed, 'lb.down').length, 1);
   });
 
-  it('caps the probe timeout at the probe interval', () => {
-    const site = siteOf({ healthInterval: 400, healthTimeout: 9000, latency: 5 });
-    site.act({ action: 'freeze', target: 'b1' }, 'user');
-    play(site, 3000);
-    assert.equal(loadBalancerConfig({ healthInterval: 400, healthTimeout: 9000 }).healthTimeoutUs, 400_000);
-    assert.ok(
-      eventsOf(site, 'lb.probe')
-        .filter(({ data, peer }) => peer === 'b1' && data['ok'] === false)
-        .every(({ data }) => data['latency'] === 400),
-    );
-    assert.equal(eventsOf(site, 'lb.down')[0]?.peer, 'b1');
-  });
-
   it('routes paths by longest prefix', () => {
     assert.deepEqual(routesOf('/api:b1+b2, /api/v2:b3 nonsense /x: b4'), [
       { prefix: '/api', backends: ['b1', 'b2'] },

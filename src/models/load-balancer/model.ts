@@ -29,6 +29,7 @@ export { loadBalancerConfig } from './config.ts';
 export function loadBalancer(rules: Rules = balancingRules): Model<LoadBalancerConfig, LoadBalancerState> {
   return withCounters({
     slug: 'load-balancer',
+    revision: 2,
     create: startBalancing,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act({ state, world, rules }, action),

@@ -80,13 +80,13 @@ describe('Load balancer scenarios', () => {
     assert.ok(p99(site, 4000, 7000) > 2 * p99(site, 10_500, 12_000) || p99(site, 4000, 7000) > 2000);
   });
 
-  it("backend-fails: active checks mark b2 down within three intervals and up within two, plus the probe's latency", () => {
+  it('backend-fails: the third failed probe marks b2 down, and the second good one marks it up', () => {
     const site = scenarioSite('backend-fails');
     play(site, 16_000);
     const down = ms(site, 'lb.down', 'b2')!;
     const up = ms(site, 'lb.up', 'b2')!;
-    assert.ok(down > 1000 + 4000 && down <= 1000 + 6000 + 200, String(down));
-    assert.ok(up > 11_000 + 2000 && up <= 11_000 + 4000 + 200, String(up));
+    // The first probe of b2 ends at 700 ms. Each later one takes the interval plus a round trip of 200 ms.
+    assert.deepEqual([down, up], [700 + 3 * 2200, 700 + 6 * 2200]);
     assert.equal(eventsOf(site).find(({ type }) => type === 'lb.down')?.data['by'], 'active');
   });
 

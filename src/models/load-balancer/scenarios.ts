@@ -13,7 +13,8 @@ const choose = (timeMs: number, target: string): TimedAction => ({
   target,
 });
 
-const quickProbes = { healthInterval: 400, healthTimeout: 300 } as const;
+/** With the default round trip of 200 ms, a probe starts every 400 ms. */
+const quickProbes = { healthInterval: 200, healthTimeout: 300 } as const;
 
 /** Drains, stops and restarts each backend in turn. */
 const deploy = ['b1', 'b2', 'b3', 'b4'].flatMap((target, at) => [
@@ -59,7 +60,7 @@ export const loadBalancerScenarios = scenarioMap([
         { timeMs: 11_000, action: 'recover', target: 'b2' },
       ],
       stillMs: 4500,
-      notes: [note(1000, 6500, 'three-probes'), note(6500, 11_000, 'out'), note(11_000, 16_000, 'two-probes')],
+      notes: [note(1000, 7300, 'three-probes'), note(7300, 11_000, 'out'), note(11_000, 16_000, 'two-probes')],
     },
   ],
   // b2 repeatedly fails three probes with 500, then passes two.

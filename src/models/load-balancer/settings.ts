@@ -1,4 +1,4 @@
-/** Settings of a load balancer. Probes use HAProxy's defaults: every 2 s, down after 3, up after 2. */
+/** Settings of a load balancer. Probes use HAProxy's defaults: 2 s apart, down after 3, up after 2. */
 import type { SettingTable } from '../kernel/settings.ts';
 
 export const algorithms = [

@@ -35,7 +35,7 @@ function draw(random: RandomStream): LoadBalancerConfig {
     sticky: layer === 7 && random.chance(0.3),
     healthPath: '/health',
     healthIntervalUs,
-    healthTimeoutUs: Math.floor(healthIntervalUs / pick(random, [1, 2])),
+    healthTimeoutUs: Math.floor(healthIntervalUs / pick(random, [0.5, 1, 2])),
     unhealthyAfter: pick(random, [1, 2, 3, 5]),
     healthyAfter: pick(random, [1, 2, 3]),
     passiveErrors: pick(random, [0, 1, 5]),

@@ -111,7 +111,6 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.maglev': 'Eine Hash-Tabelle entscheidet; ändert sich der Pool, ziehen wenige Clients um.',
   'load-balancer.how.cookie': 'Ein Cookie hält jeden Client bei dem Backend, das ihm zuerst geantwortet hat.',
   'load-balancer.error.invalid-routes': 'Pfadpräfixe mit Backends, etwa /api:b1+b2',
-  'load-balancer.error.probe-timeout': 'auf einen Health-Check wird höchstens bis zum nächsten gewartet',
   'load-balancer.error.layer-4-paths': 'Schicht 4 sieht Adressen und Ports, keine Pfade',
   'load-balancer.error.layer-4-cookies': 'Schicht 4 sieht Adressen und Ports, keine Cookies',
 
@@ -204,9 +203,9 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.least-connections':
     'Wenigste Verbindungen: Beim langsamen B2 sind mehr offen, also bekommt es weniger neue Anfragen.',
   'load-balancer.note.three-probes':
-    'B2 ist abgestürzt. Ein Health-Check alle zwei Sekunden, drei müssen scheitern: Bis dahin gehen Anfragen dorthin und werden abgewiesen.',
+    'B2 ist abgestürzt. Drei Health-Checks müssen scheitern, mit je zwei Sekunden Pause: Bis dahin gehen Anfragen dorthin und werden abgewiesen.',
   'load-balancer.note.two-probes':
-    'Es ist zurück. Zwei gute Health-Checks, höchstens vier Sekunden, und es bekommt wieder Anfragen.',
+    'Es ist zurück. Nach zwei guten Health-Checks mit zwei Sekunden Pause bekommt es wieder Anfragen.',
   'load-balancer.note.flap': 'B2 beantwortet Proben mit 500. Der dritte Fehlschlag in Folge nimmt es heraus.',
   'load-balancer.note.flap-again':
     'Drei Fehlschläge in Folge nehmen B2 heraus, zwei gute Proben bringen es zurück: Eine einzelne schlechte Probe verschiebt keinen Verkehr.',

@@ -110,7 +110,6 @@ export const liveWords = {
   'load-balancer.how.maglev': 'A hash table decides; few clients move when the pool changes.',
   'load-balancer.how.cookie': 'A cookie keeps each client on the backend that answered it first.',
   'load-balancer.error.invalid-routes': 'expected path prefixes with backends, such as /api:b1+b2',
-  'load-balancer.error.probe-timeout': 'the probe timeout cannot be longer than the probe interval',
   'load-balancer.error.layer-4-paths': 'layer 4 sees addresses and ports, not paths',
   'load-balancer.error.layer-4-cookies': 'layer 4 sees addresses and ports, not cookies',
   'load-balancer.follow.probe': 'Healthy?',
@@ -204,8 +203,9 @@ export const panelWords = {
   'load-balancer.note.least-connections':
     'Least connections: slow B2 has more open requests, so it gets fewer new ones.',
   'load-balancer.note.three-probes':
-    'B2 has crashed. Probes run every two seconds, and three must fail. Until then, requests still go there and fail.',
-  'load-balancer.note.two-probes': 'It is back. After two good probes, four seconds at most, it gets requests again.',
+    'B2 has crashed. Three probes must fail, with two seconds between them. Until then, requests still go there and fail.',
+  'load-balancer.note.two-probes':
+    'It is back. After two good probes, with two seconds between them, it gets requests again.',
   'load-balancer.note.flap': 'B2 answers probes with 500. The third failure in a row takes it out.',
   'load-balancer.note.flap-again':
     'Three failures in a row take B2 out, two good probes bring it back: a single bad probe moves no traffic.',

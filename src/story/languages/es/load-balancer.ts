@@ -108,7 +108,6 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.maglev': 'Decide una tabla hash; si cambia el grupo, se mudan pocos clientes.',
   'load-balancer.how.cookie': 'Una cookie mantiene a cada cliente en el backend que le respondió primero.',
   'load-balancer.error.invalid-routes': 'prefijos de ruta con backends, como /api:b1+b2',
-  'load-balancer.error.probe-timeout': 'una sonda se espera como máximo hasta la siguiente',
   'load-balancer.error.layer-4-paths': 'la capa 4 ve direcciones y puertos, no rutas',
   'load-balancer.error.layer-4-cookies': 'la capa 4 ve direcciones y puertos, no cookies',
 
@@ -200,9 +199,9 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.least-connections':
     'Menos conexiones: el lento B2 tiene más abiertas, así que recibe menos peticiones nuevas.',
   'load-balancer.note.three-probes':
-    'B2 ha caído. Una sonda cada dos segundos, tres deben fallar: hasta entonces van allí peticiones y son rechazadas.',
+    'B2 ha caído. Deben fallar tres sondas, con dos segundos entre ellas: hasta entonces van allí peticiones y son rechazadas.',
   'load-balancer.note.two-probes':
-    'Ha vuelto. Dos sondas buenas, cuatro segundos como máximo, y recibe peticiones de nuevo.',
+    'Ha vuelto. Tras dos sondas buenas, con dos segundos entre ellas, recibe peticiones de nuevo.',
   'load-balancer.note.flap': 'B2 responde a las sondas con 500. El tercer fallo seguido lo saca.',
   'load-balancer.note.flap-again':
     'Tres fallos seguidos sacan a B2, dos sondas buenas lo traen de vuelta: una sola sonda mala no mueve tráfico.',

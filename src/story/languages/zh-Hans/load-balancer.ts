@@ -105,7 +105,6 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.maglev': '由哈希表决定；后端池变动时，只有少数客户端换后端。',
   'load-balancer.how.cookie': 'Cookie 让每个客户端留在最先应答它的后端。',
   'load-balancer.error.invalid-routes': '路径前缀加后端，如 /api:b1+b2',
-  'load-balancer.error.probe-timeout': '健康检查最多等到下一次为止',
   'load-balancer.error.layer-4-paths': '第 4 层看到地址和端口，看不到路径',
   'load-balancer.error.layer-4-cookies': '第 4 层看到地址和端口，看不到 Cookie',
 
@@ -193,8 +192,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.back': '它又在运行，但须连续通过两次健康检查才能收到请求。',
   'load-balancer.note.slow': 'B2 慢了十倍，仍然收到四分之一的请求，于是请求在那里排队。',
   'load-balancer.note.least-connections': '最少连接：较慢的 B2 有更多未完成的请求，所以收到的新请求较少。',
-  'load-balancer.note.three-probes': 'B2 崩溃。每两秒一次健康检查，须失败三次：在那之前，请求仍发过去并被拒绝。',
-  'load-balancer.note.two-probes': '它回来了。通过两次健康检查，最多四秒，它又收到请求。',
+  'load-balancer.note.three-probes': 'B2 崩溃。健康检查须失败三次，每次间隔两秒：在那之前，请求仍发过去并被拒绝。',
+  'load-balancer.note.two-probes': '它回来了。通过两次间隔两秒的健康检查后，它又收到请求。',
   'load-balancer.note.flap': 'B2 以 500 应答探测。连续第三次失败会把它移出。',
   'load-balancer.note.flap-again': '连续三次失败会移出 B2，两次成功的探测让它回来：单次失败的探测不会转移流量。',
   'load-balancer.note.by-weight': '权重 5、1、1：顺序为 B1 B1 B2 B1 B3 B1 B1，尽可能均匀地交错。',
