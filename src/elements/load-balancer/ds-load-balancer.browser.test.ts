@@ -40,6 +40,11 @@ describe('ds-load-balancer', () => {
     assert.equal(element.healthTimeout, 3000);
   });
 
+  it('keeps a backoff that is written before `retry-backend`', () => {
+    element = make({ backoff: '200ms', 'retry-backend': 'same' });
+    assert.equal(element.backoff, 200);
+  });
+
   it('counts requests that find no backend when all are down', () => {
     element = make({ scenario: 'all-down' });
     element.seek(5000);

@@ -40,14 +40,23 @@ export class DsLoadBalancer
   @setting(own) requestRate!: number;
   /** Number of clients. */
   @setting(own) clients!: number;
-  /** Fraction of requests that stay open 20 times longer. */
+  /** Fraction of requests that stay open 20 times longer. Their `timeout` and `client-timeout` are also 20 times longer. */
   @setting(own) longLived!: number;
   /** Maximum queue length at each backend. */
   @setting(own) queue!: number;
-  /**
-   * Other backends to try after a refusal or timeout. By default, nginx tries all of them and HAProxy responds with 503.
-   */
+  /** How long the balancer waits for the response to each attempt, before it retries or responds with 504. */
+  @setting(own) timeout!: number;
+  /** How long a client waits for its response, including the balancer's retries. */
+  @setting(own) clientTimeout!: number;
+  /** Maximum number of retries. By default, nginx tries every other backend, and HAProxy retries three times. */
   @setting(own) retries!: number;
+  /**
+   * Where `retries` go. `next` tries another backend at once after a refusal, reset or timeout, as nginx does. `same`
+   * retries only a refused connection, on the same backend, as HAProxy does without `option redispatch`.
+   */
+  @setting(own) retryBackend!: string;
+  /** Fixed delay before each retry with `retry-backend="same"`. Meanwhile, the request counts as open on its backend. */
+  @setting(own) backoff!: number;
   /**
    * Layer 4 sees only addresses and ports, and ignores `routes` and `sticky` with a warning. Layer 7 also sees paths,
    * cookies and status codes.

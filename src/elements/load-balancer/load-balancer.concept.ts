@@ -102,7 +102,7 @@ const say = eventSentences<Id>('load-balancer', {
 const events: Own['events'] = new Map<string, EventSpec<LoadBalancerState, LoadBalancerAction, Id>>([
   ['lb.request', { say: say('request') }],
   ['lb.pick', { say: say('pick') }],
-  ['lb.retry', { say: say('retry') }],
+  ['lb.retry', { say: say(({ data }) => (data['after'] === data['backend'] ? 'retry-same' : 'retry')) }],
   ['lb.response', { answers: ['request'], say: say('response') }],
   ['lb.drop', { say: say('drop') }],
   ['lb.queue-full', { say: say('queue-full') }],

@@ -15,12 +15,21 @@ import { firstWords } from '../../story/languages/en/load-balancer.ts';
 import { drawBalancing } from './load-balancer.picture.ts';
 import type { BalancingMoment, Id } from './load-balancer.types.ts';
 
-/** Drops invalid routes. Layer 4 cannot see paths or cookies. */
+/** Drops invalid routes, and a backoff that would have no effect. Layer 4 cannot see paths or cookies. */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
-  const { layer, routes, sticky } = settings;
+  const { layer, routes, sticky, retryBackend, backoff } = settings;
   const blind = layer === '4';
   const read = routesOf(routes);
   return [
+    ...(retryBackend === 'next' && backoff !== own.backoff.fallback
+      ? [
+          {
+            name: 'backoff' as const,
+            used: own.backoff.fallback,
+            reason: 'load-balancer.error.unused-backoff' as const,
+          },
+        ]
+      : []),
     ...(!blind && read.length < pieces(routes).length
       ? [
           {

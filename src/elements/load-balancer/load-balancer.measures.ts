@@ -13,7 +13,7 @@ export const measures = unitsOf<typeof readouts>()({
   'active.<backend>': 'count',
   /** Requests queued at a backend. */
   'queued.<backend>': 'count',
-  /** A backend's share of the requests forwarded over the last 60 s. */
+  /** A backend's share of the requests forwarded over the last 60 s. Retries on the same backend do not count. */
   'share.<backend>': 'share',
   /** A backend's expected share, based on its weight and slow start. Null with `routes`. */
   'expected.<backend>': 'share',
@@ -23,13 +23,13 @@ export const measures = unitsOf<typeof readouts>()({
   meanUtilisation: 'share',
   /** Health status in HAProxy's format, such as `UP 2/3`. */
   'health.<backend>': 'word',
-  /** Open requests that have waited longer than the round trip plus ten times `service-time`, or 5 s. */
+  /** Open requests that have waited longer than the round trip plus ten times `service-time`, or half of `client-timeout`. */
   overdue: 'count',
   /** Median latency of recent successful and overdue requests. After 5 s without a success, only overdue requests count. */
   latencyP50: 'ms',
   /** 99th percentile of the same requests. */
   latencyP99: 'ms',
-  /** Rate at which requests were forwarded to backends over the last 10 s, including retries. */
+  /** Requests that clients sent over the last 10 s. The balancer's retries do not count. */
   requestsPerSecond: 'per-second',
   /** Answered requests. */
   responses: 'count',

@@ -71,13 +71,10 @@ function faultyBackendSentence({ state, nowUs }: BalancingMoment, all: readonly 
   const crashed =
     used.find(({ up }) => !up) ?? all.find((each) => !each.up && each.draining === null && isTrusted(state, each));
   if (crashed !== undefined) {
-    const isRetried = (state.config.retries ?? 0) > 0 && used.length > 1;
-    return say(
-      'unseen',
-      crashed,
-      {},
-      !used.includes(crashed) ? 'unseen-idle' : isRetried ? 'unseen-retried' : undefined,
-    );
+    const { retries = 0, retryBackend } = state.config;
+    if (!used.includes(crashed)) return say('unseen', crashed, {}, 'unseen-idle');
+    if (retries > 0 && retryBackend === 'same') return say('unseen', crashed, { retries }, 'unseen-same');
+    return say('unseen', crashed, {}, retries > 0 && used.length > 1 ? 'unseen-retried' : undefined);
   }
   const frozen = all.find(({ frozenSinceUs }) => frozenSinceUs !== null);
   return frozen === undefined ? null : say('still', frozen);
@@ -134,9 +131,11 @@ function troubled(moment: BalancingMoment): Sentence | null {
 function overdue({ state, nowUs, text }: BalancingMoment): Sentence | null {
   const waitsUs = overdueWaits(state, nowUs);
   if (waitsUs.length === 0) return null;
+  // With long timeouts, there can be more waits than `Math.max` takes as arguments.
+  const longestUs = waitsUs.reduce((a, b) => Math.max(a, b));
   return {
     strong: text('load-balancer.overdue', { count: waitsUs.length }),
-    rest: text('load-balancer.overdue-rest', { seconds: Math.floor(Math.max(...waitsUs) / 100_000) / 10 }),
+    rest: text('load-balancer.overdue-rest', { seconds: Math.floor(longestUs / 100_000) / 10 }),
   };
 }
 

@@ -31,6 +31,10 @@ function answer(
   send<Message>(state.network, state.config, { kind: 'answer', from, to, id, status }, world);
 }
 
+function refuse({ state, world }: Context, from: string, { from: to, id }: Pick<Ticket, 'from' | 'id'>): void {
+  send<Message>(state.network, state.config, { kind: 'answer', from, to, id, status: 0, isRefused: true }, world);
+}
+
 function answerProbe(
   { state, world }: Context,
   backend: Backend,
@@ -50,7 +54,7 @@ export function onBackendMessage(context: Context, envelope: Envelope<Message>):
   }
   if (message.kind === 'forward') {
     // The process is down but its host is up, so the connection is refused immediately.
-    if (!backend.up) answer(context, backend.id, message, 0);
+    if (!backend.up) refuse(context, backend.id, message);
     else if (backend.frozenSinceUs !== null) buffer(context, envelope);
     else
       admit(context, backend, {

@@ -6,6 +6,7 @@ import { send } from '../kernel/network.ts';
 import type { Candidate } from './algorithms.ts';
 import { eligible, decayed, ewmaCost, ipHash, loadOf, maglev, observed, weightedRandom } from './algorithms.ts';
 import { end, longFactor } from './clients.ts';
+import { durationUs } from './config.ts';
 import type { Context } from './context.ts';
 import { observeTraffic, onProbeResult } from './health.ts';
 import { itemFor } from './state.ts';
@@ -14,9 +15,6 @@ import { countPick } from './stats.ts';
 import { rampOf } from './views.ts';
 import { recordPick, recordReset } from './invariants.ts';
 import type { World } from './world.ts';
-
-/** Backend timeout, after which the balancer returns 504. Long-lived requests get 20 times as long. */
-export const balancerTimeoutUs = 5_000_000;
 
 /** This balancer's view of the backends that can serve a path, in join order. */
 export function candidatesFor(
@@ -107,28 +105,38 @@ function forward(
   const { chosen, reason } = choose(context, balancer, message, candidates, turns);
   if (chosen === null) return false;
   const backend = chosen.id;
-  const deadlineUs = world.nowUs + balancerTimeoutUs * (long ? longFactor : 1);
   balancer.views.get(backend)!.active += 1;
+  countPick(state.stats, backend, world.nowUs);
+  world.emit('lb.pick', { node: balancer.id, peer: backend, id, backend, reason });
+  recordPick(state, { balancer: balancer.id, backend, route, path, address, cookie, reason, candidates, fresh, turns });
+  attempt(context, balancer, id, { client: message.from, backend, path, long, tried });
+  return true;
+}
+
+/** Sends a request to its backend, and starts the timeout. */
+function attempt(
+  { state, world }: Context,
+  balancer: Balancer,
+  id: string,
+  { client, backend, path, long, tried = [] }: Omit<Open, 'sentUs' | 'deadlineUs'>,
+): void {
+  const timeoutUs = durationUs(state.config, 'timeout') * (long ? longFactor : 1);
   balancer.open.set(id, {
-    client: message.from,
+    client,
     backend,
     path,
     long,
     sentUs: world.nowUs,
-    deadlineUs,
+    deadlineUs: world.nowUs + timeoutUs,
     ...(tried.length > 0 && { tried }),
   });
-  countPick(state.stats, backend, world.nowUs);
-  world.emit('lb.pick', { node: balancer.id, peer: backend, id, backend, reason });
-  recordPick(state, { balancer: balancer.id, backend, route, path, address, cookie, reason, candidates, fresh, turns });
   send<Message>(
     state.network,
     state.config,
     { kind: 'forward', from: balancer.id, to: backend, id, path, long },
     world,
   );
-  world.schedule(deadlineUs - world.nowUs, 'give-up', [balancer.id, id]);
-  return true;
+  world.schedule(timeoutUs, 'deadline', [balancer.id, id]);
 }
 
 function onRequest(context: Context, balancer: Balancer, message: Message & { readonly kind: 'request' }): void {
@@ -137,19 +145,35 @@ function onRequest(context: Context, balancer: Balancer, message: Message & { re
   reply(context, balancer, { client: message.from, id: message.id, status: 503, backend: null, final: true });
 }
 
+const mayRetry = ({ state: { config } }: Context, { tried = [] }: Open, on: 'next' | 'same'): boolean =>
+  (config.retryBackend ?? 'next') === on && tried.length < (config.retries ?? 0);
+
+const triedAfter = ({ tried = [], backend }: Open): readonly string[] => [...tried, backend];
+
+/**
+ * Waits to retry a refused connection, like HAProxy without `option redispatch` (`back_handle_st_cer` in `backend.c`).
+ * The request keeps its backend, even one that leaves the rotation. It stays counted there, so a dead backend does not
+ * look idle to least connections.
+ */
+function backOff(context: Context, balancer: Balancer, id: string, open: Open): void {
+  const { state, world } = context;
+  const backoffUs = durationUs(state.config, 'backoff');
+  balancer.open.set(id, { ...open, deadlineUs: world.nowUs + backoffUs, isBackingOff: true, tried: triedAfter(open) });
+  world.schedule(backoffUs, 'deadline', [balancer.id, id]);
+  observeTraffic(context, balancer, open.backend, 0);
+}
+
 /**
  * Retries a request on another backend after a connection error or timeout, like nginx's default `proxy_next_upstream
  * error timeout`. Returns false if no retry is allowed or no backend is left.
  */
 function tryNext(context: Context, balancer: Balancer, id: string, open: Open, status: number): boolean {
   const { state, world } = context;
-  const tried = [...(open.tried ?? []), open.backend];
   const client = state.clients.get(open.client);
-  if ((status !== 0 && status !== 504) || tried.length > (state.config.retries ?? 0) || client === undefined)
-    return false;
+  if ((status !== 0 && status !== 504) || !mayRetry(context, open, 'next') || client === undefined) return false;
   const { path, long } = open;
   const again = { kind: 'request', from: client.id, to: balancer.id, id, path, long, address: client.address } as const;
-  if (!forward(context, balancer, { ...again, cookie: null }, tried)) return false;
+  if (!forward(context, balancer, { ...again, cookie: null }, triedAfter(open))) return false;
   const { backend } = balancer.open.get(id)!;
   world.emit('lb.retry', { node: balancer.id, peer: backend, id, backend, after: open.backend });
   return true;
@@ -234,22 +258,34 @@ export function onBalancerMessage(context: Context, envelope: Envelope<Message>)
   else if (message.kind === 'answer') {
     const open = balancer.open.get(message.id);
     // Ignore late responses from a backend that timed out, because the request may have been retried elsewhere.
-    if (open?.backend === message.from) close(context, balancer, message.id, open, message.status);
+    if (open?.backend !== message.from) return;
+    if (message.isRefused && mayRetry(context, open, 'same')) backOff(context, balancer, message.id, open);
+    else close(context, balancer, message.id, open, message.status);
   } else if (message.kind === 'probe-answer') onProbeResult(context, balancer, message.from, message.id, message.ok);
 }
 
-/** Handles a backend timeout. */
-export function onGiveUp(context: Context, [balancerId, id]: readonly [string, string]): void {
+/** Times out an attempt, or makes the next one if the backoff has ended. */
+function expire(context: Context, balancer: Balancer, id: string, open: Open): void {
+  if (!open.isBackingOff) {
+    close(context, balancer, id, open, 504);
+    return;
+  }
+  const { backend } = open;
+  attempt(context, balancer, id, open);
+  context.world.emit('lb.retry', { node: balancer.id, peer: backend, id, backend, after: backend });
+}
+
+export function onDeadline(context: Context, [balancerId, id]: readonly [string, string]): void {
   const balancer = context.state.balancers.get(balancerId);
   const open = balancer?.open.get(id);
   if (balancer?.up && !balancer.frozen && open && open.deadlineUs <= context.world.nowUs)
-    close(context, balancer, id, open, 504);
+    expire(context, balancer, id, open);
 }
 
-/** Times out all requests whose deadline passed while the balancer was frozen. */
+/** Handles the deadlines that passed while the balancer was frozen. */
 export function expireOverdueRequests(context: Context, balancer: Balancer): void {
   for (const [id, open] of [...balancer.open])
-    if (open.deadlineUs <= context.world.nowUs) close(context, balancer, id, open, 504);
+    if (open.deadlineUs <= context.world.nowUs) expire(context, balancer, id, open);
 }
 
 /** Kills the process. Its state is lost, and its clients' connections are reset. */

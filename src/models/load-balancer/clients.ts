@@ -1,17 +1,16 @@
 /** Clients generate requests and record their outcomes. */
 import { send } from '../kernel/network.ts';
+import { durationUs } from './config.ts';
 import type { Context } from './context.ts';
 import { nextArrivalUs } from './start.ts';
 import type { Client, Message } from './state.ts';
-import { countAnswer } from './stats.ts';
+import { countAnswer, countRequest } from './stats.ts';
 import { reportViolation } from './invariants.ts';
 
 export { startArrivals } from './start.ts';
 
-/** How many times longer a long-lived request stays open. */
+/** How many times longer a long-lived request stays open. Its timeouts are longer by the same factor. */
 export const longFactor = 20;
-/** Client timeout. Long-lived requests get 20 times as long. */
-export const clientTimeoutUs = 10_000_000;
 
 /** The paths that clients request: the root and each route's prefix. */
 const pathsOf = ({ state: { config } }: Context): readonly string[] => [
@@ -43,7 +42,7 @@ export function issue(context: Context, client: Client, path: string | null): st
   const to = balancerOf(context, client);
   const asked = path ?? drawn;
   state.pending.set(id, { client: client.id, path: asked, balancer: to, long, startUs: world.nowUs });
-  state.stats.issued += 1;
+  countRequest(state.stats, world.nowUs);
   world.emit('lb.request', { node: client.id, peer: to, id, client: client.id, path: asked });
   send<Message>(
     state.network,
@@ -51,7 +50,7 @@ export function issue(context: Context, client: Client, path: string | null): st
     { kind: 'request', from: client.id, to, id, path: asked, long, address: client.address, cookie: client.cookie },
     world,
   );
-  world.schedule(clientTimeoutUs * (long ? longFactor : 1), 'client-timeout', id);
+  world.schedule(durationUs(state.config, 'clientTimeout') * (long ? longFactor : 1), 'client-timeout', id);
   return id;
 }
 

@@ -35,6 +35,10 @@ export function routesOf(text: string): readonly Route[] {
   });
 }
 
+/** An optional duration in µs. The configuration omits it at its default. */
+export const durationUs = (config: LoadBalancerConfig, name: 'timeout' | 'clientTimeout' | 'backoff'): number =>
+  config[`${name}Us`] ?? microseconds(table[name].fallback);
+
 export function loadBalancerConfig(settings: LoadBalancerSettings = {}): LoadBalancerConfig {
   const values = settingsBy(table, settings);
   const layer = Number(values.layer) === 4 ? 4 : 7;

@@ -10,7 +10,7 @@ import type { Model } from '../kernel/model.ts';
 import type { Envelope } from '../kernel/network-state.ts';
 import { act, configure } from './actions.ts';
 import { onBackendMessage, onDone } from './backends.ts';
-import { onBalancerMessage, onGiveUp } from './balancing.ts';
+import { onBalancerMessage, onDeadline } from './balancing.ts';
 import { end, onArrival, onReply } from './clients.ts';
 import type { Context } from './context.ts';
 import { onProbeTimeout, onProbeTimer } from './health.ts';
@@ -45,7 +45,7 @@ const handle = dispatcher<Context, Timers>({
   done: onDone,
   probe: onProbeTimer,
   'probe-timeout': onProbeTimeout,
-  'give-up': onGiveUp,
+  deadline: onDeadline,
   'client-timeout': giveUp,
   'drain-end': onDrainEnd,
   drained: onDrained,

@@ -2,7 +2,8 @@
 import { quantileOf } from '../kernel/quantile.ts';
 import { eligible, hashedOctets, ipHash, maglev } from './algorithms.ts';
 import { candidatesFor } from './balancing.ts';
-import { clientTimeoutUs, longFactor } from './clients.ts';
+import { longFactor } from './clients.ts';
+import { durationUs } from './config.ts';
 import { balancingRules } from './rules.ts';
 import type { Algorithm, Backend, LoadBalancerState } from './state.ts';
 import { capacityOf, itemFor } from './state.ts';
@@ -39,7 +40,7 @@ export interface LoadBalancerReadouts extends Readonly<LoadBalancerState['counte
   /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
-  /** Picks per second over the last 10 s, or since the start. */
+  /** Client requests per second over the last 10 s, or since the start. */
   readonly requestsPerSecond: number | null;
   readonly responses: number;
   /** Responses with a status of 500 or above. */
@@ -88,16 +89,15 @@ export function affinityOf(state: LoadBalancerState, nowUs: number): ReadonlyMap
 function requestsPerSecond({ stats }: LoadBalancerState, nowUs: number): number | null {
   const second = Math.floor(nowUs / 1_000_000);
   if (second === 0) return null;
-  let picks = 0;
-  for (const each of stats.seconds)
-    if (each.second < second && each.second >= second - 10) for (const count of each.picks.values()) picks += count;
-  return picks / Math.min(10, second);
+  let requests = 0;
+  for (const each of stats.seconds) if (each.second < second && each.second >= second - 10) requests += each.requests;
+  return requests / Math.min(10, second);
 }
 
 /** How long each overdue request has waited, in µs: more than the round trip plus ten service times, or half its timeout. */
 export function overdueWaits({ config, pending }: LoadBalancerState, nowUs: number): readonly number[] {
   const usualUs = 4 * (config.latencyUs + config.jitterUs) + 10 * Math.max(0, ...config.serviceTimeUs);
-  const limitUs = Math.min(usualUs, clientTimeoutUs / 2);
+  const limitUs = Math.min(usualUs, durationUs(config, 'clientTimeout') / 2);
   return [...pending.values()].flatMap(({ startUs, long }) =>
     nowUs - startUs > limitUs * (long ? longFactor : 1) ? nowUs - startUs : [],
   );

@@ -40,8 +40,12 @@ export const settings = {
   clients: { kind: 'integer', fallback: 6, min: 1, max: 24, change: 'live' },
   longLived: { kind: 'share', fallback: 0, change: 'live' },
   queue: { kind: 'integer', fallback: 16, min: 0, max: 100, change: 'live' },
-  /** How many other backends to try after a connection error or timeout. */
+  timeout: { kind: 'duration', fallback: 5000, min: 1, max: 300_000, change: 'live', isOptional: true },
+  clientTimeout: { kind: 'duration', fallback: 10_000, min: 1, max: 300_000, change: 'live', isOptional: true },
   retries: { kind: 'integer', fallback: 0, min: 0, max: 15, change: 'live', isOptional: true },
+  retryBackend: { kind: 'enum', fallback: 'next', words: ['next', 'same'], change: 'live', isOptional: true },
+  /** HAProxy's turn-around timer, which is the shorter of 1 s and `timeout connect`. */
+  backoff: { kind: 'duration', fallback: 1000, min: 0, max: 60_000, change: 'live', isOptional: true },
   layer: { kind: 'enum', fallback: '7', words: ['4', '7'], change: 'live' },
   routes: { kind: 'list', fallback: '', items: 16, change: 'live' },
   sticky: { kind: 'boolean', change: 'live' },

@@ -142,8 +142,11 @@ export interface Open {
   readonly path: string;
   readonly long: boolean;
   readonly sentUs: number;
+  /** When the attempt times out, or the backoff ends. */
   readonly deadlineUs: number;
-  /** Backends that already failed or timed out for this request, if any. */
+  /** Whether the request is waiting to try `backend` again. It still counts as open there. */
+  readonly isBackingOff?: true;
+  /** The backend of each failed attempt, if any. */
   readonly tried?: readonly string[];
 }
 
@@ -201,6 +204,8 @@ export type Message =
       readonly to: string;
       readonly id: string;
       readonly status: number;
+      /** Whether the connection was refused, so that the backend never saw the request. */
+      readonly isRefused?: true;
     }
   | {
       readonly kind: 'reply';

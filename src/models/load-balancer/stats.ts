@@ -7,9 +7,10 @@ export interface Answered {
   readonly atUs: number;
 }
 
-/** Picks within one simulated second. Only the latest one changes. */
+/** Client requests and picks within one simulated second. Only the latest one changes. */
 export interface Second {
   readonly second: number;
+  requests: number;
   readonly picks: Map<string, number>;
 }
 
@@ -26,7 +27,7 @@ export interface Stats {
   /** Ring buffer of the last 512 successful responses. */
   answered: Answered[];
   nextAnswered: number;
-  /** Picks per second for the last 60 s, oldest first. */
+  /** The last 60 s, oldest first. */
   seconds: Second[];
 }
 
@@ -52,15 +53,23 @@ export function countAnswer(stats: Stats, answered: Answered): void {
   stats.nextAnswered = (stats.nextAnswered + 1) % windowSize;
 }
 
-export function countPick(stats: Stats, backend: string, nowUs: number): void {
+function currentSecond({ seconds }: Stats, nowUs: number): Second {
   const second = Math.floor(nowUs / 1_000_000);
-  const last = stats.seconds.at(-1);
-  if (last?.second === second) {
-    last.picks.set(backend, (last.picks.get(backend) ?? 0) + 1);
-    return;
+  if (seconds.at(-1)?.second !== second) {
+    seconds.push({ second, requests: 0, picks: new Map() });
+    while (seconds[0]!.second <= second - shareWindow) seconds.shift();
   }
-  stats.seconds.push({ second, picks: new Map([[backend, 1]]) });
-  while (stats.seconds[0]!.second <= second - shareWindow) stats.seconds.shift();
+  return seconds.at(-1)!;
+}
+
+export function countRequest(stats: Stats, nowUs: number): void {
+  stats.issued += 1;
+  currentSecond(stats, nowUs).requests += 1;
+}
+
+export function countPick(stats: Stats, backend: string, nowUs: number): void {
+  const { picks } = currentSecond(stats, nowUs);
+  picks.set(backend, (picks.get(backend) ?? 0) + 1);
 }
 
 /** Picks by backend over the last 60 s. */

@@ -18,7 +18,7 @@ function draw(random: RandomStream): LoadBalancerConfig {
     requestRate: pick(random, [2, 10, 50, 200]),
     clients: pick(random, [1, 6, 24]),
     longLived: pick(random, [0, 0, 0.2]),
-    ...pick(random, [{}, {}, { retries: 1 }, { retries: 15 }]),
+    ...pick(random, [{}, {}, { retries: 1 }, { retries: 15 }, { retries: 3, retryBackend: 'same' } as const]),
     queue: pick(random, [0, 1, 16]),
     layer,
     routes:
@@ -65,6 +65,7 @@ const live: readonly (readonly [name: string, values: readonly Plain[]])[] = [
   ['healthIntervalUs', [100_000, 1_000_000]],
   ['slowStartUs', [0, 2_000_000]],
   ['drainUs', [0, 1_000_000]],
+  ['retryBackend', ['next', 'same']],
   ['longLived', [0, 0.5]],
   ['loss', [0, 0.1]],
 ];
@@ -107,6 +108,8 @@ const quiet = {
   capacity: [8],
   serviceTimeUs: [50_000],
   routes: [],
+  timeoutUs: 5_000_000,
+  clientTimeoutUs: 10_000_000,
   healthIntervalUs: 500_000,
   healthTimeoutUs: 400_000,
 } as const;

@@ -6,7 +6,7 @@ export interface Timers extends NetworkTimers {
   readonly done: readonly [backend: string, job: string];
   readonly probe: readonly [balancer: string, backend: string, timer: number];
   readonly 'probe-timeout': readonly [balancer: string, backend: string, probe: string];
-  readonly 'give-up': readonly [balancer: string, request: string];
+  readonly deadline: readonly [balancer: string, request: string];
   readonly 'client-timeout': string;
   readonly 'drain-end': string;
   readonly drained: string;

@@ -35,7 +35,11 @@ interface Ledger {
   readonly refused: Set<string>;
   /** How requests ended. `errors` are among the `responses`. */
   readonly outcomes: Tally<'responses' | 'errors' | 'dropped' | 'noBackend'>;
-  /** Every request that a balancer forwarded. */
+  /** The backend that each request was last sent to, and whether it refused the connection. */
+  readonly attempts: Map<string, { readonly backend: string; isRefused: boolean }>;
+  /** Requests that were sent to the same backend again after it refused them, and how often. */
+  readonly repeats: Map<string, number>;
+  /** Every request that a balancer forwarded, except for those repeats. */
   readonly forwarded: { readonly backend: string; readonly second: number }[];
 }
 
@@ -53,6 +57,8 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   senders: new Map(),
   refused: new Set(),
   outcomes: new Tally(),
+  attempts: new Map(),
+  repeats: new Map(),
   forwarded: [],
 });
 
@@ -93,10 +99,21 @@ function noteHealth(ledger: Ledger, { state, nowUs, events, action }: Step<LoadB
   ledger.backends = [...state.backends.keys()];
 }
 
-function noteRequests(ledger: Ledger, { state, nowUs, events, arrived, sent }: Step<LoadBalancerState>): void {
+function noteAttempts({ attempts, repeats, forwarded }: Ledger, { state, nowUs, sent }: Step<LoadBalancerState>): void {
+  for (const { kind, id, from, to } of sent as readonly Message[]) {
+    const last = attempts.get(id);
+    if (kind === 'answer' && last?.backend === from) last.isRefused = state.backends.get(from)?.up === false;
+    if (kind !== 'forward') continue;
+    if (last?.backend === to && last.isRefused) repeats.set(id, (repeats.get(id) ?? 0) + 1);
+    else forwarded.push({ backend: to, second: Math.floor(nowUs / 1e6) });
+    attempts.set(id, { backend: to, isRefused: false });
+  }
+}
+
+const clientTimeoutUs = ({ config }: LoadBalancerState): number => config.clientTimeoutUs ?? 10e6;
+
+function noteRequests(ledger: Ledger, { state, nowUs, events, arrived }: Step<LoadBalancerState>): void {
   const { requests, outcomes } = ledger;
-  for (const message of sent as readonly Message[])
-    if (message.kind === 'forward') ledger.forwarded.push({ backend: message.to, second: Math.floor(nowUs / 1e6) });
   for (const message of arrived as readonly Message[]) {
     if (message.kind === 'reply' && message.status === 0) ledger.refused.add(message.id);
     if (message.kind !== 'reply' || message.status === 0 || !requests.isOpen(message.id)) continue;
@@ -108,7 +125,7 @@ function noteRequests(ledger: Ledger, { state, nowUs, events, arrived, sent }: S
     if (type === 'lb.request') {
       const patience = state.pending.get(id)?.long ? 20 : 1;
       requests.start(id, nowUs, patience);
-      ledger.senders.set(id, { client: String(data['client']), deadlineUs: nowUs + patience * 10e6 });
+      ledger.senders.set(id, { client: String(data['client']), deadlineUs: nowUs + patience * clientTimeoutUs(state) });
     }
     if (!['lb.response', 'lb.drop', 'lb.queue-full', 'lb.no-backend'].includes(type) || !requests.isOpen(id)) continue;
     const isOk = type === 'lb.response' && Number(data['status']) < 500;
@@ -121,6 +138,7 @@ function noteRequests(ledger: Ledger, { state, nowUs, events, arrived, sent }: S
 function note(ledger: Ledger, step: Step<LoadBalancerState>): void {
   noteSettings(ledger, step);
   noteHealth(ledger, step);
+  noteAttempts(ledger, step);
   noteRequests(ledger, step);
 }
 
@@ -130,7 +148,10 @@ const weight = ({ config }: LoadBalancerState, number: number): number =>
 const overdue = ({ state, ledger, nowUs }: Sight): readonly number[] =>
   ledger.requests.waits(
     nowUs,
-    Math.min(5e6, 4 * (state.config.latencyUs + state.config.jitterUs) + 10 * Math.max(...state.config.serviceTimeUs)),
+    Math.min(
+      clientTimeoutUs(state) / 2,
+      4 * (state.config.latencyUs + state.config.jitterUs) + 10 * Math.max(...state.config.serviceTimeUs),
+    ),
   );
 
 type Says = Claim<LoadBalancerState, Ledger>;
@@ -185,7 +206,12 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'unseen-rest': ({ name }, seen) => isUsed(seen, String(name)),
   'unseen-idle-rest': ({ name }, seen) => !isUsed(seen, String(name)),
   'unseen-retried-rest': ({ name }, seen) =>
-    isUsed(seen, String(name)) && used(seen).length > 1 && (seen.state.config.retries ?? 0) > 0,
+    isUsed(seen, String(name)) &&
+    used(seen).length > 1 &&
+    (seen.state.config.retries ?? 0) > 0 &&
+    seen.state.config.retryBackend !== 'same',
+  'unseen-same-rest': ({ name, retries }, seen) =>
+    isUsed(seen, String(name)) && retries === seen.state.config.retries && seen.state.config.retryBackend === 'same',
   still: ({ name }, seen) => backend(seen, name).frozenSinceUs !== null,
   'still-rest': ({ name }, seen) => backend(seen, name).up,
   drains: ({ name }, seen) => backend(seen, name).draining !== null,
@@ -288,6 +314,7 @@ const events: { readonly [key: string]: Says } = {
   request: (_, { state }, event) => state.clients.has(event!.node!),
   pick: (_, { state }, event) => state.balancers.has(event!.node!),
   retry: (_, { state }, event) => event!.data['after'] !== event!.data['backend'] && (state.config.retries ?? 0) > 0,
+  'retry-same': (_, { ledger }, event) => ledger.repeats.has(String(event!.data['id'])),
   response: ({ latency }, { ledger, nowUs }, event) =>
     Math.abs(Number(latency) - (nowUs - (ledger.requests.startedUs.get(String(event!.data['id'])) ?? nowUs)) / 1000) <
     1,
@@ -360,9 +387,6 @@ function isExpected(value: unknown, seen: Sight, id: string): boolean {
 
 const utilisation = ({ state: { config } }: Sight, { serving, number }: Backend): number =>
   serving.length / (config.capacity[number - 1] ?? config.capacity.at(-1)!);
-/** The requests forwarded from the start of second `from` to the end of second `to`, counted from the current one. */
-const forwarded = ({ ledger, nowUs }: Sight, from: number, to: number) =>
-  ledger.forwarded.filter(({ second }) => isWithin(second - Math.floor(nowUs / 1e6), from, to));
 const percentile = (percent: number, seen: Sight): number | null =>
   seen.ledger.requests.percentile(percent, seen.nowUs - 5e6, overdue(seen));
 
@@ -393,8 +417,8 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
       sum(state.balancers.values(), ({ open }) => sum(open.values(), ({ backend }) => Number(backend === id))),
     'queued.<backend>': (value, { state, ledger }, id) =>
       value === state.backends.get(id)!.queue.filter((ticket) => ledger.requests.startedUs.has(ticket.id)).length,
-    'share.<backend>'(value, seen, id) {
-      const recent = forwarded(seen, -59, 0);
+    'share.<backend>'(value, { ledger, nowUs }, id) {
+      const recent = ledger.forwarded.filter(({ second }) => second > Math.floor(nowUs / 1e6) - 60);
       return value === ratio(recent.filter(({ backend }) => backend === id).length, recent.length);
     },
     'expected.<backend>': isExpected,
@@ -413,8 +437,11 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
     overdue: (value, seen) => value === overdue(seen).length,
     latencyP50: (value, seen) => value === percentile(50, seen),
     latencyP99: (value, seen) => value === percentile(99, seen),
-    requestsPerSecond: (value, seen) =>
-      value === ratio(forwarded(seen, -10, -1).length, Math.min(10, Math.floor(seen.nowUs / 1e6))),
+    requestsPerSecond(value, { ledger, nowUs }) {
+      const second = Math.floor(nowUs / 1e6);
+      const isRecent = (startUs: number): boolean => isWithin(Math.floor(startUs / 1e6), second - 10, second - 1);
+      return value === ratio([...ledger.requests.startedUs.values()].filter(isRecent).length, Math.min(10, second));
+    },
     responses: (value, { ledger }) => value === ledger.outcomes.of('responses'),
     errors: (value, { ledger }) => value === ledger.outcomes.of('errors'),
     dropped: (value, { ledger }) => value === ledger.outcomes.of('dropped'),
@@ -422,6 +449,13 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
   },
   verdicts: { available: ({ ledger }) => ledger.failures > 0 },
   scripts: [
+    // Retries on the same backend, while short timeouts expire on another.
+    {
+      settings: { retries: '3', retryBackend: 'same', backoff: '300ms', timeout: '2s', clientTimeout: '1500ms' },
+      actions: [timed(100, 'crash', 'b1'), timed(1500, 'freeze', 'b2'), timed(3000, 'recover', 'b1')],
+      untilMs: 6000,
+      everyMs: 250,
+    },
     // A request times out after its client has been removed.
     {
       settings: { requestRate: '0' },

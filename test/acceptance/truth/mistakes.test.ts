@@ -83,6 +83,7 @@ const mistakes: readonly (readonly [string, RegExp])[] = [
     one('load-balancer', 'routes="everything"'),
     /routes="everything": expected path prefixes with backends, such as \/api:b1\+b2/,
   ],
+  [one('load-balancer', 'retries="3" backoff="200ms"'), /backoff="200ms": only retries with retry-backend="same" wait/],
   [one('replication', 'standbys="two"'), /standbys="two": expected all, or first or any with a number/],
   [one('observability', 'labels="route,status"'), /labels="route,status": expected label names with value counts/],
   [one('observability', 'services="gateway"'), /services="gateway": at least two services are required/],

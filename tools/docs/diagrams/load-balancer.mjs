@@ -39,7 +39,8 @@ export const events = {
   'lb.request': '`client` (also in `node`) sent request `id` for `path` to balancer `peer`.',
   'lb.pick':
     "Balancer `node` chose `backend` (also in `peer`) for request `id`. `reason` is the algorithm, `'cookie'` or `'fallback'`.",
-  'lb.retry': 'Balancer `node` retried request `id` on `backend` (also in `peer`). `after` is the backend that failed.',
+  'lb.retry':
+    'Balancer `node` retried request `id` on `backend` (also in `peer`). `after` is the backend that failed, which can be the same one.',
   'lb.response': 'Client `node` received HTTP `status` for request `id` from balancer `peer`, after `latency` ms.',
   'lb.queue-full': '`backend` (also in `node`) rejected request `id` from balancer `peer` because its queue was full.',
   'lb.no-backend': 'Balancer `node` had no backend in rotation for request `id` from client `peer`.',

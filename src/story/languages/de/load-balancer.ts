@@ -75,6 +75,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.unseen-idle-rest': 'Es bekommt keine Anfragen, also scheitern dort keine.',
   'load-balancer.unseen-retried-rest':
     'Es bekommt weiter seinen Anteil der Anfragen. Was es abweist, geht an ein anderes Backend.',
+  'load-balancer.unseen-same-rest':
+    'Es bekommt weiter Anfragen. Was es abweist, wartet und versucht es dort erneut, bis zu {retries}-mal.',
   'load-balancer.still': '{name} ist eingefroren.',
   'load-balancer.still-rest': 'Es antwortet nicht, bis es weiterläuft; Anfragen dort warten oder laufen ab.',
   'load-balancer.drains': '{name} wird geleert.',
@@ -111,6 +113,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.maglev': 'Eine Hash-Tabelle entscheidet; ändert sich der Pool, ziehen wenige Clients um.',
   'load-balancer.how.cookie': 'Ein Cookie hält jeden Client bei dem Backend, das ihm zuerst geantwortet hat.',
   'load-balancer.error.invalid-routes': 'Pfadpräfixe mit Backends, etwa /api:b1+b2',
+  'load-balancer.error.unused-backoff': 'nur Wiederholungen mit retry-backend="same" warten',
   'load-balancer.error.layer-4-paths': 'Schicht 4 sieht Adressen und Ports, keine Pfade',
   'load-balancer.error.layer-4-cookies': 'Schicht 4 sieht Adressen und Ports, keine Cookies',
 
@@ -178,6 +181,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.say.request': '{client} fragt nach {path}.',
   'load-balancer.say.pick': '{node} wählt {backend}: {reason}.',
   'load-balancer.say.retry': '{after} hat eine Anfrage nicht beantwortet; {node} versucht es bei {backend}.',
+  'load-balancer.say.retry-same': '{backend} hat eine Verbindung abgewiesen; {node} versucht es dort erneut.',
   'load-balancer.say.response': '{node} hat seine Antwort, {status}, nach {latency}\u00a0ms.',
   'load-balancer.say.drop': 'Eine Anfrage von {node} scheitert: {reason}.',
   'load-balancer.say.queue-full': 'Die Warteschlange von {backend} ist voll; eine Anfrage wird abgewiesen.',

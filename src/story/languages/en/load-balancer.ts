@@ -77,6 +77,8 @@ export const liveWords = {
   'load-balancer.unseen-idle-rest': 'It gets no requests, so none of them fail there.',
   'load-balancer.unseen-retried-rest':
     'It still gets its share of the requests. Those that cannot connect go to another backend.',
+  'load-balancer.unseen-same-rest':
+    'It still gets requests. Those that cannot connect wait and try it again, up to {retries} {retries|time|times}.',
   'load-balancer.still': '{name} is frozen.',
   'load-balancer.still-rest': 'It does not respond until it resumes; its requests wait or time out.',
   'load-balancer.drains': '{name} is draining.',
@@ -110,6 +112,7 @@ export const liveWords = {
   'load-balancer.how.maglev': 'A hash table decides; few clients move when the pool changes.',
   'load-balancer.how.cookie': 'A cookie keeps each client on the backend that answered it first.',
   'load-balancer.error.invalid-routes': 'expected path prefixes with backends, such as /api:b1+b2',
+  'load-balancer.error.unused-backoff': 'only retries with retry-backend="same" wait',
   'load-balancer.error.layer-4-paths': 'layer 4 sees addresses and ports, not paths',
   'load-balancer.error.layer-4-cookies': 'layer 4 sees addresses and ports, not cookies',
   'load-balancer.follow.probe': 'Healthy?',
@@ -181,6 +184,7 @@ export const panelWords = {
   'load-balancer.say.request': '{client} requests {path}.',
   'load-balancer.say.pick': '{node} chooses {backend}: {reason}.',
   'load-balancer.say.retry': '{after} did not answer a request; {node} tries {backend}.',
+  'load-balancer.say.retry-same': '{backend} refused a connection; {node} tries it again.',
   'load-balancer.say.response': '{node} receives {status} after {latency} ms.',
   'load-balancer.say.drop': 'A request from {node} fails: {reason}.',
   'load-balancer.say.queue-full': '{backend}’s queue is full, so it rejects a request.',

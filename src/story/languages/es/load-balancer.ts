@@ -75,6 +75,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.unseen-idle-rest': 'No recibe peticiones, así que ninguna falla allí.',
   'load-balancer.unseen-retried-rest':
     'Sigue recibiendo su parte de las peticiones. Las que rechaza van a otro backend.',
+  'load-balancer.unseen-same-rest':
+    'Sigue recibiendo peticiones. Las que rechaza esperan y lo intentan de nuevo, hasta {retries} {retries|vez|veces}.',
   'load-balancer.still': '{name} está congelado.',
   'load-balancer.still-rest': 'No responde nada hasta que continúe; las peticiones allí esperan o vencen.',
   'load-balancer.drains': '{name} se está drenando.',
@@ -108,6 +110,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.maglev': 'Decide una tabla hash; si cambia el grupo, se mudan pocos clientes.',
   'load-balancer.how.cookie': 'Una cookie mantiene a cada cliente en el backend que le respondió primero.',
   'load-balancer.error.invalid-routes': 'prefijos de ruta con backends, como /api:b1+b2',
+  'load-balancer.error.unused-backoff': 'solo esperan los reintentos con retry-backend="same"',
   'load-balancer.error.layer-4-paths': 'la capa 4 ve direcciones y puertos, no rutas',
   'load-balancer.error.layer-4-cookies': 'la capa 4 ve direcciones y puertos, no cookies',
 
@@ -175,6 +178,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.say.request': '{client} pide {path}.',
   'load-balancer.say.pick': '{node} elige {backend}: {reason}.',
   'load-balancer.say.retry': '{after} no respondió a una petición; {node} prueba con {backend}.',
+  'load-balancer.say.retry-same': '{backend} rechazó una conexión; {node} lo intenta de nuevo.',
   'load-balancer.say.response': '{node} tiene su respuesta, {status}, tras {latency}\u00a0ms.',
   'load-balancer.say.drop': 'Una petición de {node} falla: {reason}.',
   'load-balancer.say.queue-full': 'La cola de {backend} está llena; se rechaza una petición.',

@@ -73,6 +73,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.unseen-rest': '它仍然收到自己那份请求，而这些请求会失败。',
   'load-balancer.unseen-idle-rest': '它收不到请求，所以没有请求在那里失败。',
   'load-balancer.unseen-retried-rest': '它仍然收到自己那份请求。被它拒绝的会转到另一个后端。',
+  'load-balancer.unseen-same-rest': '它仍然收到请求。被它拒绝的会等待后再向它重试，最多 {retries} 次。',
   'load-balancer.still': '{name} 已冻结。',
   'load-balancer.still-rest': '在恢复之前它不作任何应答；那里的请求会等待或超时。',
   'load-balancer.drains': '{name} 正在排空。',
@@ -105,6 +106,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.how.maglev': '由哈希表决定；后端池变动时，只有少数客户端换后端。',
   'load-balancer.how.cookie': 'Cookie 让每个客户端留在最先应答它的后端。',
   'load-balancer.error.invalid-routes': '路径前缀加后端，如 /api:b1+b2',
+  'load-balancer.error.unused-backoff': '只有 retry-backend="same" 的重试才会等待',
   'load-balancer.error.layer-4-paths': '第 4 层看到地址和端口，看不到路径',
   'load-balancer.error.layer-4-cookies': '第 4 层看到地址和端口，看不到 Cookie',
 
@@ -172,6 +174,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.say.request': '{client} 请求 {path}。',
   'load-balancer.say.pick': '{node} 选择 {backend}：{reason}。',
   'load-balancer.say.retry': '{after} 没有应答一个请求；{node} 改试 {backend}。',
+  'load-balancer.say.retry-same': '{backend} 拒绝了一个连接；{node} 再次向它重试。',
   'load-balancer.say.response': '{node} 在 {latency} ms 后得到应答 {status}。',
   'load-balancer.say.drop': '{node} 的一个请求失败：{reason}。',
   'load-balancer.say.queue-full': '{backend} 的队列已满；一个请求被拒绝。',
