@@ -78,7 +78,10 @@ export class DsMessageQueue
   @setting(own) replicaLag!: number;
   /** Lets the controller elect an out-of-sync replica if no other is available. */
   @setting(own) uncleanElection!: boolean;
-  /** In a queue, how long a delivered message stays hidden before it can be redelivered. */
+  /**
+   * In a queue, how long a delivered message stays hidden before it can be redelivered. Defaults to RabbitMQ's 30 minutes
+   * with `receive="push"`, and to the 30 seconds of SQS with `receive="poll"`.
+   */
   @setting(own) visibilityTimeout!: number;
   /** Deliveries, or processing attempts in a stream, before a message is dead-lettered. */
   @setting(own) maxDeliveries!: number;

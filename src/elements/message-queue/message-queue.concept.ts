@@ -106,10 +106,10 @@ const actions: Own['actions'] = [
 ];
 
 const say = eventSentences<Id>('message-queue', {
-  word: (field, value, { text, name }) =>
+  word: (field, value, { event, text, name }) =>
     field === 'member' || field === 'broker'
       ? name(value)
-      : field === 'reason'
+      : field === 'reason' && event.type === 'mq.lost'
         ? text(`message-queue.loses.${value as Key<'loses.'>}`)
         : undefined,
 });

@@ -89,7 +89,10 @@ function justNow(moment: QueueMoment): Sentence | null {
     };
   }
   if (latestDuplicate && nowUs - latestDuplicate.timeUs < FRESH_US)
-    return say(moment, 'repeats', { id: latestDuplicate.id });
+    return {
+      strong: text('message-queue.repeats', { id: latestDuplicate.id }),
+      rest: text(`message-queue.repeated.${latestDuplicate.reason}`),
+    };
   return null;
 }
 
@@ -125,6 +128,38 @@ function brokerTrouble(moment: QueueMoment): Sentence | null {
   return say(moment, effectiveAcks(state.config) === 'all' ? 'too-few' : 'stalled', values);
 }
 
+const downMembers = (state: QueueState): readonly Member[] => [...state.members.values()].filter(({ up }) => !up);
+
+/** Names the consumer that is down, or counts several. */
+function whoIsDown({ state, name, text }: QueueMoment): string {
+  const down = downMembers(state);
+  return down.length === 1
+    ? text('message-queue.gone', { name: name(down[0]!.id) })
+    : text('message-queue.several-down', { count: down.length });
+}
+
+/** The sentence for consumers that stay down after their work has gone to the others. */
+function shortHanded(moment: QueueMoment): Sentence | null {
+  const { state, text } = moment;
+  const groups = downMembers(state).map(({ group }) => ({ group, lag: lagInAll(state, group) }));
+  const [worst] = groups.sort((a, b) => b.lag - a.lag);
+  if (!worst) return null;
+  const isQueue = state.config.mode === 'queue';
+  const members = isQueue ? [...state.members.values()] : membersOf(state, worst.group);
+  const values = { up: members.filter(({ up }) => up).length, of: members.length };
+  return {
+    strong: whoIsDown(moment),
+    rest: isQueue
+      ? text('message-queue.down-queue-rest', { ...values, count: state.queue.ready.length })
+      : text('message-queue.down-group-rest', { ...values, ...worst }),
+  };
+}
+
+/** Adds the consumers that are down to a sentence about something else. `named` is how many it mentions already. */
+function withDown(moment: QueueMoment, { strong, rest }: Sentence, named = 0): Sentence {
+  return { strong, rest: downMembers(moment.state).length > named ? `${rest} ${whoIsDown(moment)}` : rest };
+}
+
 function groupTrouble(moment: QueueMoment): Sentence | null {
   const { state, name, text } = moment;
   for (const group of state.groups.values()) {
@@ -136,23 +171,27 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
         assigned.length > 4
           ? text('message-queue.owned', { count: assigned.length })
           : assigned.map((partition) => `P${partition}`).join(text.comma);
-      return say(moment, 'gone', { name: name(gone.id), owned, seconds: seconds(state.config.sessionTimeoutUs) });
+      const values = { name: name(gone.id), owned, seconds: seconds(state.config.sessionTimeoutUs) };
+      return withDown(moment, say(moment, 'gone', values), 1);
     }
     if (isRebalancing(state, group.name) && group.generation > 0) {
-      return {
+      return withDown(moment, {
         strong: text('message-queue.rebalances', { group: group.name }),
         rest: text(
           isCooperative(state.config.assignor) ? 'message-queue.rebalances-sticky' : 'message-queue.rebalances-rest',
         ),
-      };
+      });
     }
     const idle = members.find((member) => memberState(state, member) === 'idle');
     if (idle && group.state === 'Stable' && members.length > state.config.partitions)
-      return say(moment, 'idles', {
-        name: name(idle.id),
-        members: members.length,
-        partitions: state.config.partitions,
-      });
+      return (
+        shortHanded(moment) ??
+        say(moment, 'idles', {
+          name: name(idle.id),
+          members: members.length,
+          partitions: state.config.partitions,
+        })
+      );
   }
   return null;
 }
@@ -167,16 +206,17 @@ function queueSentence(moment: QueueMoment): Sentence {
     // A broker checks timeouts only periodically, and not at all while it is frozen or down.
     const wait = config.receive === 'poll' && orphan.untilUs <= nowUs ? 'due' : config.receive;
     const fate = orphan.attempts >= config.maxDeliveries ? 'last' : wait;
-    return { strong: text('message-queue.orphan', values), rest: text(`message-queue.orphan-${fate}-rest`, values) };
+    const rest = text(`message-queue.orphan-${fate}-rest`, values);
+    return withDown(moment, { strong: text('message-queue.orphan', values), rest }, 1);
   }
   const again = held.find(({ attempts }) => attempts > 1 && attempts <= config.maxDeliveries);
-  if (again)
-    return say(moment, 'again', {
-      name: name(again.member!),
-      id: again.payload.id,
-      attempt: again.attempts,
-      most: config.maxDeliveries,
-    });
+  if (again) {
+    const { member, payload, attempts: attempt } = again;
+    const values = { name: name(member!), id: payload.id, attempt, most: config.maxDeliveries };
+    return withDown(moment, say(moment, 'again', values));
+  }
+  const down = shortHanded(moment);
+  if (down) return down;
   if (ledger.deadLetters > 0) return say(moment, 'set-aside', { count: ledger.deadLetters });
   if (queue.ready.length > 3) return say(moment, 'backlog', { count: queue.ready.length });
   return {
@@ -197,9 +237,11 @@ function guaranteeKey({ delivery, commit }: QueueConfig): Key<'how.'> {
 export function sentence(moment: QueueMoment): Sentence {
   const { state, text } = moment;
   const now = justNow(moment);
-  if (now) return now;
+  if (now) return withDown(moment, now);
   if (state.config.mode === 'queue') return queueSentence(moment);
-  const trouble = brokerTrouble(moment) ?? groupTrouble(moment);
+  const brokers = brokerTrouble(moment);
+  if (brokers) return withDown(moment, brokers);
+  const trouble = groupTrouble(moment) ?? shortHanded(moment);
   if (trouble) return trouble;
   const groups = readingGroups(state);
   if (groups.length === 0) return say(moment, 'unread');

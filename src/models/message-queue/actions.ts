@@ -7,14 +7,15 @@ import type { Broker, Group, Member, Producer, QueueConfig, QueueState } from '.
 import { controllerId, isInput } from './cluster.ts';
 import { dropEverything, fenceMember } from './joining.ts';
 import { electUnclean, reviewEligible } from './controller.ts';
-import { restartEffects, settleOwed } from './effects.ts';
-import { lost } from './ledger.ts';
+import { COMMITTED, restartEffects, settleOwed } from './effects.ts';
 import { beginNumbering, crashProducer, isIdempotent, produce } from './producer.ts';
 import { refused } from './reasons.ts';
-import { queueHost } from './queue.ts';
+import { limitDeliveries, queueHost } from './queue.ts';
+import { abandon } from './queue-ledger.ts';
 import { makeMember, makeReplica, scheduleProduce } from './start.ts';
 import type { Context } from './transport.ts';
 import { post } from './transport.ts';
+import { countUnretriedLoss } from './unretried.ts';
 
 type Node = Broker | Member | Producer;
 
@@ -74,6 +75,7 @@ const faults = faultsOf<Node, Call>({
     if ('replicas' in node) stopBroker(node);
     else if ('claims' in node) stopMember(node, call);
     else crashProducer(call, node);
+    for (const envelope of call.state.network.waiting.get(node.id) ?? []) countUnretriedLoss(call, envelope);
   },
   recover(node) {
     if ('replicas' in node) node.incarnation += 1;
@@ -90,11 +92,11 @@ const faults = faultsOf<Node, Call>({
 
 function stopMember(member: Member, context: Context): void {
   const { state, world } = context;
-  const abandoned = state.config.mode === 'queue' && state.config.delivery === 'at-most-once' ? member.hand : [];
+  const { hand } = member;
   dropEverything(member);
   member.phase = 'stopped';
   member.generation = -1;
-  for (const { payload } of abandoned) lost(state.ledger, payload.id, 'committed-before-processing', world);
+  for (const delivery of hand) abandon(state, delivery, COMMITTED, world);
   settleOwed(state, member.group, world);
   // Only a push consumer holds an open connection, which closes when it dies.
   if (state.config.mode === 'queue' && state.config.receive === 'push')
@@ -205,6 +207,8 @@ const seekOffset: Verb = (call) => {
   // Empty the group and bump its generation, so that late commits from former members are rejected.
   Object.assign(group, { members: new Map(), state: 'Empty', generation: group.generation + 1 });
   state.ledger.pure = false;
+  for (const [partition, effects] of state.ledger.effects[group.index]!.entries())
+    effects.resetBelow = state.ledger.history[partition]!.endOffset;
   for (const partition of partitions) {
     group.committed.set(partition, offset);
     restartEffects(state.ledger.effects[group.index]![partition]!, offset);
@@ -283,7 +287,9 @@ export function configure(context: Context, config: QueueConfig, changed: string
     changeDelivery(context, next);
     return;
   }
+  const hadConsumerTimeout = state.config.hasConsumerTimeout;
   takeOver(state, { ...next, delivery, commit });
+  if (hadConsumerTimeout) limitDeliveries(context);
   if (changed === 'minInsyncReplicas') reviewEligible(context);
   if (changed !== 'produceRate') return;
   for (const producer of state.producers.values()) {

@@ -1,11 +1,11 @@
 /** A partition leader's write path: produce requests and transaction markers. */
 import type { World } from '../kernel/model.ts';
 import type { Broker, Replica } from './cluster.ts';
-import { isInput } from './cluster.ts';
+import { isInput, requestTimeoutUs } from './cluster.ts';
 import { answerFollowers } from './fetch.ts';
 import { advanceHighWatermark } from './isr.ts';
 import { isLeader } from './reading.ts';
-import { reportViolation, duplicated, lost, recordAcknowledged, recordAppend } from './ledger.ts';
+import { reportViolation, duplicated, loseUnstored, recordAcknowledged, recordAppend } from './ledger.ts';
 import type { Produce, Refusal, WriteMarker } from './messages.ts';
 import type { LogRecord } from './partition-log.ts';
 import { read } from './partition-log.ts';
@@ -69,6 +69,9 @@ export function onProduce(context: Context, broker: Broker, message: Produce): v
       offset,
       error: null,
     });
+  } else {
+    const { ledger } = context.state;
+    recordAcknowledged(ledger, message.partition, offset, end, replica.state.epoch, context.world, 'not-leader');
   }
   advanceHighWatermark(context, broker, replica);
   answerFollowers(context, broker);
@@ -92,7 +95,7 @@ function rejectProduce(
 ): void {
   if (acks !== '0')
     post(context, broker.id, { kind: 'produce-reply', to: from, partition, batch, attempt, offset: -1, error });
-  else for (const { id } of records) lost(context.state.ledger, id, error, context.world);
+  else for (const { id } of records) loseUnstored(context.state.ledger, id, error, context.world);
 }
 
 function repeatAnswer(context: Context, broker: Broker, replica: Replica, message: Produce): void {
@@ -150,8 +153,9 @@ function checkGap(
 function takeBatch(context: Context, broker: Broker, replica: Replica, message: Produce): void {
   const { state, world } = context;
   const { log, partition } = replica;
-  const repeated =
-    message.attempt > 1 ? new Set(read(log, log.endOffset - 256, log.endOffset).map(({ id }) => id)) : null;
+  // A first attempt can arrive after its own retry.
+  const mayRepeat = message.attempt > 1 || world.nowUs - message.records[0]!.createdUs > requestTimeoutUs(state.config);
+  const repeated = mayRepeat ? new Set(read(log, log.endOffset - 256, log.endOffset).map(({ id }) => id)) : null;
   const idempotent = message.producerId >= 0;
   const batch = {
     offset: log.endOffset,
@@ -166,7 +170,7 @@ function takeBatch(context: Context, broker: Broker, replica: Replica, message: 
           'an idempotent producer writes no duplicates',
           `${payload.id} in partition ${partition}`,
         );
-      duplicated(state.ledger, payload.id, world);
+      duplicated(state.ledger, payload.id, 'resent', world);
     }
     const offset = log.endOffset;
     appendRecord(

@@ -5,7 +5,7 @@
 import type { NetworkState } from '../kernel/network-state.ts';
 import type { OptionalConfig } from '../kernel/optional-config.ts';
 import type { AssignorName } from './assignors/index.ts';
-import type { Ledger } from './ledger-state.ts';
+import type { Ledger, RequeueReason } from './ledger-state.ts';
 import type { Consume, Fetch, Message, PartitionState, Payload, SyncReply, WriteMarker } from './messages.ts';
 import type { LogRecord, PartitionLog } from './partition-log.ts';
 import type { Partitioner, Placing } from './partitioner.ts';
@@ -42,6 +42,8 @@ export interface QueueConfig extends OptionalConfig<typeof settings> {
   readonly compaction: boolean;
   readonly sessionTimeoutUs: number;
   readonly visibilityTimeoutUs: number;
+  /** Set if that is RabbitMQ's `consumer_timeout`, because the author of a push queue gave no value. */
+  readonly hasConsumerTimeout?: true;
   readonly maxDeliveries: number;
   readonly prefetch: number;
   /** In queue mode, whether the broker pushes (like RabbitMQ) or is polled (like SQS). */
@@ -288,13 +290,23 @@ export interface Queued {
   readonly isProcessed: boolean;
 }
 
+/** Queue mode: the history of a message that was taken back from a consumer. */
+export interface Requeues {
+  /** By delivery attempt. */
+  readonly reasons: { readonly [attempt: number]: RequeueReason };
+  /** The attempt that was processed first, if any. */
+  readonly processedIn: number | null;
+}
+
 export interface WorkQueue {
   /** Ids of the ready messages, in delivery order. */
   ready: string[];
   messages: Map<string, Queued>;
   dead: Payload[];
-  /** Ids of messages that were deleted while a consumer may still process them for the first time. Not hashed. */
-  unprocessed: Set<string>;
+  /** What became of the messages that were deleted before any consumer processed them, by id. Not hashed. */
+  unprocessed: Map<string, 'sent' | 'dead' | 'lost'>;
+  /** By message id. Not hashed. */
+  requeues: Map<string, Requeues>;
   /** How many more messages each member can take. */
   credit: Map<string, number>;
   /** When each member last contacted the broker. */

@@ -33,13 +33,28 @@ export function parseGroups(text: string): readonly GroupConfig[] {
   return groups.slice(0, 8);
 }
 
+/** RabbitMQ's `consumer_timeout`. */
+const CONSUMER_TIMEOUT_US = 1_800_000_000;
+/** Amazon SQS's default. */
+const VISIBILITY_TIMEOUT_US = 30_000_000;
+
+function redelivery(ms: number, isPushed: boolean): Pick<QueueConfig, 'visibilityTimeoutUs' | 'hasConsumerTimeout'> {
+  if (ms !== table.visibilityTimeout.fallback)
+    return { visibilityTimeoutUs: microsecondsFrom(ms, table.visibilityTimeout) };
+  return isPushed
+    ? { visibilityTimeoutUs: CONSUMER_TIMEOUT_US, hasConsumerTimeout: true }
+    : { visibilityTimeoutUs: VISIBILITY_TIMEOUT_US };
+}
+
 export function queueConfig(settings: QueueSettings): QueueConfig {
   const values = settingsBy(table, settings);
   const brokers = wholeWithin(values.brokers, table.brokers);
   const replicationFactor = wholeWithin(values.replicationFactor, table.replicationFactor, brokers);
   const delivery = oneOf<QueueConfig['delivery']>(values.delivery, ['at-least-once', 'at-most-once', 'exactly-once']);
+  const mode = oneOf<QueueConfig['mode']>(values.mode, ['stream', 'queue']);
+  const receive = oneOf<QueueConfig['receive']>(values.receive, ['push', 'poll']);
   return {
-    mode: oneOf<QueueConfig['mode']>(values.mode, ['stream', 'queue']),
+    mode,
     topic: values.topic.trim() || table.topic.fallback,
     brokers,
     partitions: wholeWithin(values.partitions, table.partitions),
@@ -61,10 +76,10 @@ export function queueConfig(settings: QueueSettings): QueueConfig {
     retentionUs: microsecondsFrom(values.retention, table.retention),
     compaction: values.compaction === true,
     sessionTimeoutUs: microsecondsFrom(values.sessionTimeout, table.sessionTimeout),
-    visibilityTimeoutUs: microsecondsFrom(values.visibilityTimeout, table.visibilityTimeout),
+    ...redelivery(values.visibilityTimeout, mode === 'queue' && receive === 'push'),
     maxDeliveries: wholeWithin(values.maxDeliveries, table.maxDeliveries),
     prefetch: wholeWithin(values.prefetch, table.prefetch),
-    receive: oneOf<QueueConfig['receive']>(values.receive, ['push', 'poll']),
+    receive,
     latencyUs: microseconds(values.latency),
     jitterUs: microseconds(values.jitter),
     loss: Math.min(1, Math.max(0, values.loss)),

@@ -1,12 +1,16 @@
 /** Tracks which records each group has processed, to count consumer-side duplicates and losses. */
 import type { World } from '../kernel/model.ts';
-import type { Effects } from './ledger-state.ts';
+import type { Debt, Effects } from './ledger-state.ts';
 import type { QueueState } from './cluster.ts';
-import { reportViolation, duplicated, lost, recordLatency } from './ledger.ts';
+import { outputPartition } from './cluster.ts';
+import { reportViolation, duplicated, found, lost, recordLatency } from './ledger.ts';
 import type { LogRecord } from './partition-log.ts';
 import { read, recordAt } from './partition-log.ts';
+import { undelivered } from './transport.ts';
 
 const OWED = 1024;
+/** The reason for a loss when the group commits an offset past an unprocessed record. */
+export const COMMITTED = 'committed-before-processing';
 
 /** Whether a live member has fetched the record but not yet finished with it. */
 function isHeld(state: QueueState, group: string, partition: number, offset: number): boolean {
@@ -20,17 +24,35 @@ function isHeld(state: QueueState, group: string, partition: number, offset: num
 }
 
 /** Whether the record is in flight to a member. */
-function isInFlightToGroup(state: QueueState, group: string, partition: number, offset: number): boolean {
-  for (const { message } of state.network.inFlight.values()) {
-    if (
+const isInFlightToGroup = (state: QueueState, group: string, partition: number, offset: number): boolean =>
+  undelivered(state).some(
+    (message) =>
       message.kind === 'consume-reply' &&
       message.partition === partition &&
       state.members.get(message.to)?.group === group &&
-      message.records.some((record) => record.offset === offset)
-    )
-      return true;
-  }
-  return false;
+      message.records.some((record) => record.offset === offset),
+  );
+
+/** Whether a transaction has written the record's result, and readers have not reached it yet. */
+function isInOutput({ config, ledger }: QueueState, group: number, partition: number, offset: number): boolean {
+  const output = outputPartition(config, group);
+  const unread = read(ledger.history[output]!, ledger.shown[output]!, Infinity);
+  return unread.some(({ value }) => value === `${partition}:${offset}`);
+}
+
+/** Whether a record that the group will not fetch again can still have an effect. */
+function isUnderWay(state: QueueState, group: number, partition: number, offset: number, reason: string): boolean {
+  const { name } = state.config.groups[group]!;
+  return (
+    isHeld(state, name, partition, offset) ||
+    isInOutput(state, group, partition, offset) ||
+    (reason !== COMMITTED && isInFlightToGroup(state, name, partition, offset))
+  );
+}
+
+function miss({ ledger }: QueueState, effects: Effects, offset: number, { id, reason }: Debt, world: World): void {
+  lost(ledger, id, reason, world);
+  if (reason !== COMMITTED || !ledger.pure) effects.missed.add(offset);
 }
 
 /** Whether compaction removed the record in favour of a newer one with the same key. */
@@ -57,15 +79,12 @@ export function sawEffect(
   const { ledger, config } = state;
   const effects = ledger.effects[group]![partition]!;
   const isFound = effects.missed.delete(offset);
-  if (isFound) {
-    ledger.losses -= 1;
-    if (ledger.latestLoss?.id === id) ledger.latestLoss = null;
-  }
+  if (isFound) found(ledger, id);
   const isNew = isFound || (offset < effects.floor ? effects.owed.delete(offset) : !effects.beyond.has(offset));
   ledger.processed += 1;
   recordLatency(ledger, world.nowUs - createdUs);
   if (!isNew) {
-    duplicated(ledger, id, world);
+    duplicated(ledger, id, offset < effects.resetBelow ? 'reread' : 'uncommitted', world);
     if (ledger.pure && config.delivery === 'exactly-once')
       reportViolation(
         ledger,
@@ -98,27 +117,20 @@ export function sweep(
 ): void {
   const effects = state.ledger.effects[group]?.[partition];
   if (!effects || limit <= effects.floor) return;
-  const { name } = state.config.groups[group]!;
-  const transactional = state.config.delivery === 'exactly-once';
+  const isTransactional = state.config.delivery === 'exactly-once' && reason === COMMITTED;
   let next = effects.floor;
   for (const record of read(state.ledger.history[partition]!, effects.floor, limit)) {
-    next = record.offset + 1;
-    if (effects.beyond.has(record.offset) || record.control !== null) continue;
-    if (
-      (transactional && reason === 'committed') ||
-      isHeld(state, name, partition, record.offset) ||
-      (reason !== 'committed' && isInFlightToGroup(state, name, partition, record.offset))
-    )
-      effects.owed.add(record.offset);
-    else if (!isCompacted(state, partition, record)) {
-      lost(state.ledger, record.id, reason === 'committed' ? 'committed-before-processing' : reason, world);
-      if (reason !== 'committed' || !state.ledger.pure) effects.missed.add(record.offset);
-    }
+    const { id, offset } = record;
+    next = offset + 1;
+    if (effects.beyond.has(offset) || record.control !== null) continue;
+    if (isTransactional) effects.owed.set(offset, null);
+    else if (isUnderWay(state, group, partition, offset, reason)) effects.owed.set(offset, { id, reason });
+    else if (!isCompacted(state, partition, record)) miss(state, effects, offset, { id, reason }, world);
   }
   effects.floor = Math.max(next, limit);
   // Records compacted before they were read stay owed forever, so evict the oldest entries.
   for (const set of [effects.owed, effects.missed])
-    for (const offset of set) {
+    for (const offset of set.keys()) {
       if (set.size <= OWED) break;
       set.delete(offset);
     }
@@ -126,19 +138,14 @@ export function sweep(
   while (effects.beyond.delete(effects.floor)) effects.floor += 1;
 }
 
-/** After a member dies or drops its records, counts owed records that no member holds as lost. */
+/** Counts the owed records that can no longer have an effect as lost, such as after their member has died. */
 export function settleOwed(state: QueueState, groupName: string, world: World): void {
-  if (state.config.delivery === 'exactly-once') return;
-  const index = state.config.groups.findIndex(({ name }) => name === groupName);
-  state.ledger.effects[index]?.forEach((effects, partition) => {
-    for (const offset of effects.owed) {
-      if (isHeld(state, groupName, partition, offset)) continue;
-      const record: LogRecord | undefined = read(state.ledger.history[partition]!, offset, offset + 1, 1)[0];
-      // An expired record stays owed, because a transaction or a reply in flight may still give it its first effect.
-      if (!record) continue;
+  const group = state.config.groups.findIndex(({ name }) => name === groupName);
+  state.ledger.effects[group]?.forEach((effects, partition) => {
+    for (const [offset, debt] of effects.owed) {
+      if (debt === null || isUnderWay(state, group, partition, offset, debt.reason)) continue;
       effects.owed.delete(offset);
-      lost(state.ledger, record.id, 'committed-before-processing', world);
-      if (!state.ledger.pure) effects.missed.add(offset);
+      miss(state, effects, offset, debt, world);
     }
   });
 }

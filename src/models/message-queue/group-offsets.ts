@@ -1,6 +1,6 @@
 /** Offsets that a group has committed. */
 import type { Group } from './cluster.ts';
-import { sweep } from './effects.ts';
+import { COMMITTED, sweep } from './effects.ts';
 import type { Context } from './transport.ts';
 
 /** Commits offsets and accounts for the records below them. */
@@ -13,6 +13,6 @@ export function applyCommit(
   for (const [partition, offset] of offsets) {
     group.committed.set(partition, offset);
     world.emit('mq.committed', { node: group.coordinator, group: group.name, partition, offset });
-    sweep(state, group.index, partition, offset, 'committed', world);
+    sweep(state, group.index, partition, offset, COMMITTED, world);
   }
 }

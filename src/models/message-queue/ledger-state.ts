@@ -10,18 +10,31 @@ export interface Uncommitted {
   settled: boolean;
 }
 
+/** Why a queue took a message back from a consumer that had not acknowledged it. */
+export type RequeueReason = 'ack-lost' | 'timeout' | 'disconnected';
+
+export type DuplicateReason = RequeueReason | 'resent' | 'uncommitted' | 'reread';
+
+/** The loss to report if no member processes a record after all. */
+export interface Debt {
+  readonly id: string;
+  readonly reason: string;
+}
+
 /** A group's progress on a partition. Every offset below `floor` is accounted for. */
 export interface Effects {
   floor: number;
   /** Processed at or above the floor. */
   beyond: Set<number>;
-  /** Below the floor, but held by a member that has yet to process them. */
-  owed: Set<number>;
+  /** Below the floor, but still to be processed. Null if a transaction has committed the record. */
+  owed: Map<number, Debt | null>;
   /**
    * Below the floor and reported as lost. Another leader may still have them, because brokers apply retention
    * independently. After a switch from exactly-once, a committed transaction may still make their effects visible.
    */
   missed: Set<number>;
+  /** Offsets below this may be read again because of an offset reset, even if they were committed. */
+  resetBelow: number;
 }
 
 export interface Ledger {
@@ -39,6 +52,10 @@ export interface Ledger {
   decided: Set<string>;
   /** By group index, then partition. */
   effects: Effects[][];
+  /** Ids of the records that were sent, and that no broker has committed or queued yet. */
+  unstored: Set<string>;
+  /** Ids of the last 1,024 records that were reported as lost before that. Another copy may still be stored. */
+  missing: Set<string>;
   /** True until the delivery or commit mode changes, offsets are reset or an election is unclean. */
   pure: boolean;
   produced: number;
@@ -53,10 +70,10 @@ export interface Ledger {
   latencies: number[];
   latencyAt: number;
   latestLoss: { readonly id: string; readonly reason: string; readonly timeUs: number } | null;
-  latestDuplicate: { readonly id: string; readonly timeUs: number } | null;
+  latestDuplicate: { readonly id: string; readonly reason: DuplicateReason; readonly timeUs: number } | null;
 }
 
-const makeEffects = (): Effects => ({ floor: 0, beyond: new Set(), owed: new Set(), missed: new Set() });
+const makeEffects = (): Effects => ({ floor: 0, beyond: new Set(), owed: new Map(), missed: new Set(), resetBelow: 0 });
 
 export function makeLedger(partitions: number, outputs: number, groups: number): Ledger {
   const all = partitions + outputs;
@@ -69,6 +86,8 @@ export function makeLedger(partitions: number, outputs: number, groups: number):
     shown: Array.from({ length: all }, () => 0),
     decided: new Set(),
     effects: Array.from({ length: groups }, () => Array.from({ length: partitions }, makeEffects)),
+    unstored: new Set(),
+    missing: new Set(),
     pure: true,
     produced: 0,
     processed: 0,

@@ -4,7 +4,7 @@
  */
 import type { World } from '../kernel/model.ts';
 import { InvariantViolation } from '../kernel/model.ts';
-import type { Ledger } from './ledger-state.ts';
+import type { DuplicateReason, Ledger } from './ledger-state.ts';
 import type { LogRecord, PartitionLog } from './partition-log.ts';
 import { copyLog, makeLog, recordAt } from './partition-log.ts';
 import { advanceStart, append, truncateTo } from './log-writes.ts';
@@ -12,6 +12,7 @@ import { advanceStart, append, truncateTo } from './log-writes.ts';
 const LATENCIES = 256;
 /** Maximum committed records kept per partition for comparison. */
 const HISTORY = 2048;
+const MISSING = 1024;
 
 export const copyLedger = (ledger: Ledger): Ledger => ({
   ...ledger,
@@ -21,15 +22,29 @@ export const copyLedger = (ledger: Ledger): Ledger => ({
   unclean: ledger.unclean.slice(),
   shown: ledger.shown.slice(),
   decided: new Set(ledger.decided),
+  unstored: new Set(ledger.unstored),
+  missing: new Set(ledger.missing),
   effects: ledger.effects.map((group) =>
-    group.map(({ floor, beyond, owed, missed }) => ({
+    group.map(({ floor, beyond, owed, missed, resetBelow }) => ({
       floor,
+      resetBelow,
       beyond: new Set(beyond),
-      owed: new Set(owed),
+      owed: new Map(owed),
       missed: new Set(missed),
     })),
   ),
   latencies: ledger.latencies.slice(),
+});
+
+/** Leaves out what only explains the counts, so that saved runs keep their hashes. */
+export const hashedLedger = (ledger: Ledger): object => ({
+  ...ledger,
+  unstored: undefined,
+  missing: undefined,
+  effects: ledger.effects.map((group) =>
+    group.map((effects) => ({ ...effects, owed: new Set(effects.owed.keys()), resetBelow: undefined })),
+  ),
+  latestDuplicate: ledger.latestDuplicate && { ...ledger.latestDuplicate, reason: undefined },
 });
 
 /** Keeps the first violation, which the post-event check throws. */
@@ -47,10 +62,31 @@ export function lost(ledger: Ledger, id: string, reason: string, world: World): 
   world.emit('mq.lost', { id, reason });
 }
 
-export function duplicated(ledger: Ledger, id: string, world: World): void {
+/** Takes back the loss of a record that has turned up. */
+export function found(ledger: Ledger, id: string): void {
+  ledger.losses -= 1;
+  if (ledger.latestLoss?.id === id) ledger.latestLoss = null;
+}
+
+/** Reports a loss between the producer and the log, unless another copy is stored or was already reported. */
+export function loseUnstored(ledger: Ledger, id: string, reason: string, world: World): void {
+  if (!ledger.unstored.delete(id)) return;
+  ledger.missing.add(id);
+  if (ledger.missing.size > MISSING) ledger.missing.delete(ledger.missing.values().next().value!);
+  lost(ledger, id, reason, world);
+}
+
+/** Records that a record was committed or queued. Returns false if another copy already was. */
+export function recordStored(ledger: Ledger, id: string): boolean {
+  if (!ledger.missing.delete(id)) return ledger.unstored.delete(id);
+  found(ledger, id);
+  return true;
+}
+
+export function duplicated(ledger: Ledger, id: string, reason: DuplicateReason, world: World): void {
   ledger.duplicates += 1;
-  ledger.latestDuplicate = { id, timeUs: world.nowUs };
-  world.emit('mq.duplicate', { id });
+  ledger.latestDuplicate = { id, reason, timeUs: world.nowUs };
+  world.emit('mq.duplicate', { id, reason });
 }
 
 /** Records a leader's append. */
@@ -59,7 +95,7 @@ export function recordAppend(ledger: Ledger, partition: number, record: LogRecor
     ledger.uncommitted[partition]!.push({ offset: record.offset, epoch: record.epoch, id: record.id, settled });
 }
 
-/** Records an acknowledgement. Writes acknowledged by a deposed leader count as lost immediately. */
+/** Records that a producer will not resend these writes. If the leader is deposed, they are lost for `reason`. */
 export function recordAcknowledged(
   ledger: Ledger,
   partition: number,
@@ -67,6 +103,7 @@ export function recordAcknowledged(
   end: number,
   epoch: number,
   world: World,
+  reason = 'deposed-leader',
 ): void {
   const list = ledger.uncommitted[partition]!;
   const deposed = epoch < ledger.epochs[partition]!;
@@ -76,7 +113,7 @@ export function recordAcknowledged(
       each.settled = true;
       return true;
     }
-    lost(ledger, each.id, 'deposed-leader', world);
+    loseUnstored(ledger, each.id, reason, world);
     return false;
   });
 }
@@ -94,6 +131,7 @@ export function recordCommitted(
     if (record.offset >= history.endOffset) {
       if (record.offset < history.startOffset) continue;
       append(history, record);
+      recordStored(ledger, record.id);
       continue;
     }
     const before = recordAt(history, record.offset);
@@ -136,7 +174,7 @@ export function recordLeader(ledger: Ledger, partition: number, log: PartitionLo
   }
   ledger.uncommitted[partition] = ledger.uncommitted[partition]!.filter((each) => {
     if (each.epoch >= epoch || each.offset < log.endOffset) return true;
-    if (each.settled) lost(ledger, each.id, 'not-replicated', world);
+    if (each.settled) loseUnstored(ledger, each.id, 'not-replicated', world);
     return false;
   });
 }
@@ -161,7 +199,7 @@ function rewind(ledger: Ledger, partition: number, to: number, world: World): vo
     if (!effects) continue;
     effects.floor = Math.min(effects.floor, to);
     for (const set of [effects.beyond, effects.owed, effects.missed])
-      for (const offset of set) if (offset >= to) set.delete(offset);
+      for (const offset of set.keys()) if (offset >= to) set.delete(offset);
   }
 }
 

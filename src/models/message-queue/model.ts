@@ -20,11 +20,12 @@ import { loseOnArrival } from '../kernel/network.ts';
 import { act, configure } from './actions.ts';
 import { checkEverything } from './invariants.ts';
 import type { QueueConfig, QueueState } from './cluster.ts';
-import { controllerId, effectiveAcks } from './cluster.ts';
+import { controllerId } from './cluster.ts';
 import { onControllerTick } from './controller.ts';
 import { copyState } from './copy.ts';
 import { dispatchMessage } from './dispatch.ts';
-import { lost, throwViolation } from './ledger.ts';
+import { settleOwed } from './effects.ts';
+import { hashedLedger, throwViolation } from './ledger.ts';
 import type { Message } from './messages.ts';
 import { onProduceTimer } from './producer.ts';
 import type { Rules } from './rules.ts';
@@ -33,6 +34,7 @@ import { startQueue, TICK_US } from './start.ts';
 import { tickBroker, tickClient } from './ticks.ts';
 import { onWork } from './replies.ts';
 import type { Context } from './transport.ts';
+import { countUnretriedLoss } from './unretried.ts';
 import type { Timers } from './world.ts';
 
 export { queueConfig } from './config.ts';
@@ -47,7 +49,11 @@ export function messageQueue(rules: Rules = queueRules): Model<QueueConfig, Queu
     act: (state, action, world) => act({ state, world, rules }, action),
     configure: (state, config, changed, world) => configure({ state, world, rules }, config, changed),
     copy: copyState,
-    hashed: (state) => ({ ...state, queue: { ...state.queue, unprocessed: undefined } }),
+    hashed: (state) => ({
+      ...state,
+      queue: { ...state.queue, unprocessed: undefined, requeues: undefined },
+      ledger: hashedLedger(state.ledger),
+    }),
     check(state, scope) {
       throwViolation(state.ledger);
       if (scope === 'full') checkEverything(state);
@@ -61,6 +67,8 @@ const handle = dispatcher<Context, Timers>({
   client: tickClient,
   controller(context) {
     onControllerTick(context);
+    // An owed record can also go with a lost response or an aborted transaction.
+    for (const name of context.state.groups.keys()) settleOwed(context.state, name, context.world);
     context.world.schedule(TICK_US, 'controller', controllerId);
   },
   produce(context, id) {
@@ -83,12 +91,4 @@ function deliver(context: Context, envelope: Envelope<Message>): void {
     countUnretriedLoss(context, envelope);
   } else if (node?.frozen !== true) dispatchMessage(context, envelope.message);
   else if (!buffer(context, envelope)) countUnretriedLoss(context, envelope);
-}
-
-/** Counts the records in a lost message as lost if they will never be resent. */
-function countUnretriedLoss({ state, world }: Context, { message }: Envelope<Message>): void {
-  if ((message.kind === 'produce' || message.kind === 'enqueue') && message.acks === '0') {
-    for (const { id } of message.records) lost(state.ledger, id, 'send-and-forget', world);
-  } else if (message.kind === 'deliver' && effectiveAcks(state.config) === '0')
-    lost(state.ledger, message.payload.id, 'send-and-forget', world);
 }

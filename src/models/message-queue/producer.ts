@@ -6,7 +6,7 @@
  */
 import type { Batch, Producer, QueueState } from './cluster.ts';
 import { effectiveAcks, requestTimeoutUs } from './cluster.ts';
-import { lost } from './ledger.ts';
+import { loseUnstored, lost } from './ledger.ts';
 import type { Payload, ProduceReply } from './messages.ts';
 import { choosePartition } from './partitioner.ts';
 import { sequenceAfter } from './sequences.ts';
@@ -78,6 +78,7 @@ function flush(context: Context, producer: Producer, partition: number): void {
     const under = [...producer.inFlight.values()].filter((batch) => batch.partition === partition).length;
     if (under >= (isIdempotent(state) && !producer.acknowledged.has(partition) ? 1 : IN_FLIGHT)) return;
     const records = waiting.splice(0, BATCH);
+    for (const { id } of records) state.ledger.unstored.add(id);
     const sequence = producer.sequences.get(partition) ?? 0;
     if (isIdempotent(state)) producer.sequences.set(partition, sequenceAfter(sequence, records.length));
     const batch: Batch = {
@@ -126,7 +127,7 @@ function transmit(context: Context, producer: Producer, batch: Batch): void {
     const leader = producer.leaders[batch.partition] ?? null;
     if (leader === null) {
       batch.waiting = true;
-      if (acks === '0') for (const { id } of batch.records) lost(state.ledger, id, 'no-leader', world);
+      if (acks === '0') for (const { id } of batch.records) loseUnstored(state.ledger, id, 'no-leader', world);
       return;
     }
   }
@@ -211,7 +212,7 @@ function giveUp({ state, world }: Context, producer: Producer, partition: number
   for (const batch of producer.inFlight.values()) {
     if (batch.partition !== partition) continue;
     producer.inFlight.delete(batch.batch);
-    if (!batch.acknowledged) for (const { id } of batch.records) lost(state.ledger, id, 'gave-up', world);
+    if (!batch.acknowledged) for (const { id } of batch.records) loseUnstored(state.ledger, id, 'gave-up', world);
   }
   if (isIdempotent(state)) renumber(producer, partition);
 }

@@ -2,7 +2,8 @@
 import type { Member } from './cluster.ts';
 import { effectiveAcks } from './cluster.ts';
 import type { Deliver } from './messages.ts';
-import { queueHost, sawProcessed } from './queue.ts';
+import { queueHost } from './queue.ts';
+import { sawProcessed } from './queue-ledger.ts';
 import { POISON } from './queue-rules.ts';
 import type { Context } from './transport.ts';
 import { post } from './transport.ts';
@@ -74,7 +75,7 @@ export function onQueueWork(context: Context, member: Member): void {
   member.working = null;
   if (done) {
     const ok = done.payload.value !== POISON;
-    if (ok) sawProcessed(state, member, done.message, done.payload, world);
+    if (ok) sawProcessed(state, member, done, world);
     member.askedUs = world.nowUs;
     const settles = effectiveAcks(state.config) !== '0';
     if (settles)

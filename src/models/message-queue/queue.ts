@@ -2,20 +2,19 @@
  * Queue mode delivers each message to one consumer and deletes it on acknowledgement. A message is ready, then in
  * flight until it is settled or its visibility timeout expires. After too many deliveries, it is dead-lettered.
  *
- * @see RabbitMQ: consumer prefetch, acknowledgements, delivery limit of quorum queues; Amazon SQS: visibility timeout,
+ * @see RabbitMQ: consumer prefetch, acknowledgements and their timeout, delivery limit of quorum queues; Amazon SQS: visibility timeout,
  * redrive policy. The queue models a replicated one: it lives on the first live broker and loses nothing.
  */
-import type { World } from '../kernel/model.ts';
-import type { Broker, Member, Queued, QueueState, WorkQueue } from './cluster.ts';
+import type { Broker, Queued, QueueState, WorkQueue } from './cluster.ts';
 import { effectiveAcks } from './cluster.ts';
-import { reportViolation, duplicated, lost, recordLatency } from './ledger.ts';
-import type { Close, Enqueue, Payload, Receive, Settle } from './messages.ts';
+import { reportViolation, duplicated, loseUnstored, recordStored } from './ledger.ts';
+import type { Close, Enqueue, Receive, Settle } from './messages.ts';
+import { deleteUnsettled, openDeliveries, recordRequeue } from './queue-ledger.ts';
 import type { Context } from './transport.ts';
 import { post } from './transport.ts';
+import { countUnretriedLoss } from './unretried.ts';
 
 const DEAD = 64;
-/** At this size, `unprocessed` drops the ids that no consumer can process any more. */
-const UNPROCESSED = 4096;
 const MOST_READY = 4096;
 
 /** The broker that currently hosts the queue. */
@@ -24,17 +23,20 @@ export const queueHost = (state: QueueState): string => {
   return 'b1';
 };
 
-export function onEnqueue(context: Context, broker: Broker, { from, batch, attempt, acks, records }: Enqueue): void {
+export function onEnqueue(context: Context, broker: Broker, message: Enqueue): void {
   const { state, world } = context;
-  if (broker.id !== queueHost(state)) return;
+  const { from, batch, attempt, acks, records } = message;
+  if (broker.id !== queueHost(state)) {
+    countUnretriedLoss(context, { message });
+    return;
+  }
   const { queue } = state;
   for (const payload of records) {
     if (queue.ready.length >= MOST_READY) {
-      lost(state.ledger, payload.id, 'queue-full', world);
+      loseUnstored(state.ledger, payload.id, 'queue-full', world);
       continue;
     }
-    if (attempt > 1 && [...queue.messages.values()].some((message) => message.payload.id === payload.id))
-      duplicated(state.ledger, payload.id, world);
+    if (!recordStored(state.ledger, payload.id)) duplicated(state.ledger, payload.id, 'resent', world);
     const id = `q${queue.nextId}`;
     queue.nextId += 1;
     queue.enqueued += 1;
@@ -113,7 +115,7 @@ function deliver(context: Context, broker: Broker, message: Queued, member: stri
   const attempt = message.attempts + 1;
   queue.credit.set(member, (queue.credit.get(member) ?? 1) - 1);
   // Without acknowledgements, a message is deleted as soon as it is sent.
-  if (effectiveAcks(state.config) === '0') deleteUnsettled(state, message);
+  if (effectiveAcks(state.config) === '0') deleteUnsettled(state, message, 'sent');
   else
     queue.messages.set(message.id, {
       ...message,
@@ -124,26 +126,9 @@ function deliver(context: Context, broker: Broker, message: Queued, member: stri
   post(context, broker.id, { kind: 'deliver', to: member, message: message.id, attempt, payload: message.payload });
 }
 
-/** The ids of the messages that consumers hold or are about to receive. */
-function deliveredIds({ members, network }: QueueState): readonly string[] {
-  const coming = [...network.inFlight.values(), ...[...network.waiting.values()].flat()];
-  return [
-    ...[...members.values()].flatMap(({ hand }) => hand.map(({ message }) => message)),
-    ...coming.flatMap(({ message }) => (message.kind === 'deliver' ? message.message : [])),
-  ];
-}
-
-function deleteUnsettled(state: QueueState, { id, isProcessed }: Queued): void {
-  const { queue } = state;
-  queue.messages.delete(id);
-  if (queue.unprocessed.size >= UNPROCESSED)
-    queue.unprocessed = new Set(deliveredIds(state).filter((each) => queue.unprocessed.has(each)));
-  if (!isProcessed) queue.unprocessed.add(id);
-}
-
 function deadLetter({ state, world }: Context, broker: Broker, message: Queued): void {
   const { queue } = state;
-  deleteUnsettled(state, message);
+  deleteUnsettled(state, message, 'dead');
   queue.dead.push(message.payload);
   if (queue.dead.length > DEAD) queue.dead.shift();
   state.ledger.deadLetters += 1;
@@ -197,25 +182,29 @@ export function tickQueue(context: Context, broker: Broker): void {
     queue.credit.delete(id);
     queue.heardUs.delete(id);
   }
+  const open = new Set(openDeliveries(state).map(({ message, attempt }) => `${message} ${attempt}`));
   for (const message of [...queue.messages.values()]) {
     if (message.member === null) continue;
+    const isOpen = open.has(`${message.id} ${message.attempts}`);
     const isGone = state.config.receive === 'push' && !queue.heardUs.has(message.member);
-    if (message.untilUs > world.nowUs && !isGone) continue;
-    queue.expired += 1;
-    requeue(context, broker, message);
+    if (message.untilUs <= world.nowUs || isGone) {
+      queue.expired += 1;
+      recordRequeue(state, message, !isOpen ? 'ack-lost' : isGone ? 'disconnected' : 'timeout');
+      requeue(context, broker, message);
+    } else if (!isOpen && state.config.hasConsumerTimeout) {
+      // TCP loses a delivery or acknowledgement only with its connection, and RabbitMQ notices that by its heartbeats.
+      const untilUs = Math.min(message.untilUs, world.nowUs + state.config.sessionTimeoutUs);
+      queue.messages.set(message.id, { ...message, untilUs });
+    }
   }
   dispatch(context, broker);
 }
 
-/** Records that a consumer processed a message. */
-export function sawProcessed(state: QueueState, member: Member, id: string, payload: Payload, world: World): void {
-  const { queue, ledger } = state;
-  const message = queue.messages.get(id);
-  ledger.processed += 1;
-  recordLatency(ledger, world.nowUs - payload.createdUs);
-  if (message?.isProcessed === false) queue.messages.set(id, { ...message, isProcessed: true });
-  else if (!queue.unprocessed.delete(id)) duplicated(ledger, payload.id, world);
-  world.emit('mq.processed', { node: member.id, effect: payload.id, group: member.group });
+/** After a change of settings, ends the 30-minute wait of current deliveries no later than that of a new one. */
+export function limitDeliveries({ state: { queue, config }, world }: Context): void {
+  const untilUs = world.nowUs + config.visibilityTimeoutUs;
+  for (const message of queue.messages.values())
+    if (message.untilUs > untilUs) queue.messages.set(message.id, { ...message, untilUs });
 }
 
 /** Checks that no message appears twice in the ready list. */

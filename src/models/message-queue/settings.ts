@@ -1,4 +1,4 @@
-/** Settings for event streaming. An empty `commit` is derived from `delivery`. */
+/** Settings for event streaming. An empty `commit` is derived from `delivery`, and a `visibilityTimeout` of −1 from `receive`. */
 import type { SettingTable } from '../kernel/settings.ts';
 
 const HOUR = 3_600_000;
@@ -43,7 +43,7 @@ export const settings = {
   uncleanElection: { kind: 'boolean', change: 'live' },
   visibilityTimeout: {
     kind: 'duration',
-    fallback: 30_000,
+    fallback: -1,
     min: 100,
     max: 12 * HOUR,
     change: 'live',

@@ -11,6 +11,10 @@ export interface Context {
   readonly rules: Rules;
 }
 
+/** The messages that are in flight, or wait for a frozen node. */
+export const undelivered = ({ network }: QueueState): readonly Message[] =>
+  [...network.inFlight.values(), ...[...network.waiting.values()].flat()].map(({ message }) => message);
+
 /** Sends a message from a node. Pass a new object: the sender is added to it, because a copy makes runs 18% slower. */
 export function post({ state, world }: Context, from: string, message: Unsent): void {
   send(state.network, state.config, Object.assign(message, { from }) as Message, world);

@@ -84,6 +84,9 @@ export function onConsumeReply(context: Context, member: Member, reply: ConsumeR
     // `auto.offset.reset` applies only to expired offsets. After a truncation, resetting to earliest would reread
     // everything.
     const isExpired = claim.position < reply.startOffset;
+    // Another leader may resolve the reset, with a log that starts or ends earlier.
+    const effects = context.state.ledger.effects[groupIndex(context, member)]![claim.partition]!;
+    effects.resetBelow = Math.max(effects.resetBelow, claim.position);
     claim.position = isExpired && context.state.groups.get(member.group)?.reset === 'earliest' ? EARLIEST : LATEST;
     claim.buffer = [];
   } else if (claim.position < 0) begin(context, member, claim, reply.next);

@@ -2,6 +2,8 @@
 import type { QueueState } from '../../../src/models/message-queue/cluster.ts';
 import type { Message } from '../../../src/models/message-queue/messages.ts';
 import type { ModelEvent } from '../../../src/models/kernel/model.ts';
+import { noCauses, noteCauses } from './message-queue.causes.ts';
+import type { Causes } from './message-queue.causes.ts';
 import type { Seen, Step } from './oracle.ts';
 import { Tally } from './tally.ts';
 
@@ -27,6 +29,9 @@ export interface Ledger {
   /** The reason for each loss, by record id. */
   readonly lost: Map<string, string>;
   readonly repeated: Set<string>;
+  readonly causes: Causes;
+  /** The records that were reported as lost before any copy was committed or queued. */
+  readonly missing: Set<string>;
   /** Events by type. */
   readonly events: Tally;
   /** `repeats` are certainly duplicates, and `possibleRepeats` may be. `found` may have been reported as lost before. */
@@ -45,6 +50,8 @@ export type Sight = Seen<QueueState, Ledger>;
 export const begin = ({ config, controller }: QueueState): Ledger => ({
   lost: new Map(),
   repeated: new Set(),
+  causes: noCauses(),
+  missing: new Set(),
   events: new Tally(),
   counts: new Tally(),
   createdUs: new Map(),
@@ -80,14 +87,16 @@ function noteProcessed(ledger: Ledger, group: GroupRecord, id: string, place: st
 }
 
 function noteRecords(ledger: Ledger, { state, nowUs, events, action }: Step<QueueState>): void {
-  const { createdUs, stored, counts } = ledger;
+  const { createdUs, stored, counts, causes, missing } = ledger;
   const { mode, delivery } = state.config;
   while (createdUs.size < state.nextRecord) createdUs.set(`r${createdUs.size}`, nowUs);
+  for (const id of missing) if (causes.records.get(id)!.isSafe && missing.delete(id)) counts.add('found');
   if (action?.action === 'seek-offset') for (const group of ledger.groups) group.lately.clear();
   for (const event of events) {
     const { type, data, node = '' } = event;
     const id = String(data['id']);
     if (type === 'mq.lost') ledger.lost.set(id, String(data['reason']));
+    if (type === 'mq.lost' && causes.records.get(id)?.isSafe === false) missing.add(id);
     if (type === 'mq.duplicate') ledger.repeated.add(id);
     if (type === 'mq.produced' && stored.has(id)) counts.add('possibleRepeats');
     if (type === 'mq.produced') stored.add(id);
@@ -148,6 +157,7 @@ function noteGroups(ledger: Ledger, { state, events, arrived, sent, action }: St
 
 export function note(ledger: Ledger, step: Step<QueueState>): void {
   for (const { type } of step.events) ledger.events.add(type);
+  noteCauses(ledger.causes, step);
   noteRecords(ledger, step);
   notePartitions(ledger, step);
   noteGroups(ledger, step);

@@ -1,5 +1,5 @@
 /** Checks stream and queue claims against the stored logs, partition assignments and the outcome of every record. */
-import type { QueueState, Replica } from '../../../src/models/message-queue/cluster.ts';
+import type { Member, QueueState, Replica } from '../../../src/models/message-queue/cluster.ts';
 import type { PartitionState } from '../../../src/models/message-queue/messages.ts';
 import { begin, note } from './message-queue.ledger.ts';
 import type { Ledger, Sight } from './message-queue.ledger.ts';
@@ -37,6 +37,17 @@ const because =
   (reason: string): Says =>
   (_, { ledger }) =>
     [...ledger.lost.values()].includes(reason);
+/** Whether the loss or duplicate that is being described can have had this cause. */
+const causedBy =
+  (type: string, reason: string): Says =>
+  (_, { ledger }, event) => {
+    const possible = ledger.causes.possible.get(event ? `${type} ${String(event.data['id'])}` : type) ?? [];
+    return possible.includes(reason) || `the possible causes are: ${possible.join(', ')}`;
+  };
+const upOf = (members: readonly Member[], { up, of: all }: Parameters<Says>[0]): boolean =>
+  members.length === all && members.filter((each) => each.up).length === up && Number(up) < Number(all);
+/** For sentences that suggest that nothing has failed. */
+const allUp: Says = (_, { state }) => [...state.members.values()].every(({ up }) => up) || 'a consumer is down';
 const commits =
   (...ways: readonly string[]): Says =>
   (_, { state }) =>
@@ -53,7 +64,12 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'misses-now': lastLoss,
   'gives-up-now': lastLoss,
   repeats: ({ id }, { ledger }) => ledger.repeated.has(String(id)),
-  'repeats-rest': rule,
+  ...Object.fromEntries(
+    ['resent', 'ack-lost', 'timeout', 'disconnected', 'uncommitted', 'reread'].map((reason) => [
+      `repeated.${reason}`,
+      causedBy('mq.duplicate', reason),
+    ]),
+  ),
   owned: part,
   'offline-now': ({ partition: number }, seen) => partition(seen, number).leader === null,
   'offline-now-rest': ({ partition: number }, seen) => {
@@ -71,6 +87,12 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'thin-rest': ({ partition: number, leader: name }, seen) => partition(seen, number).leader === name,
   gone: ({ name }, seen) => isDown(seen, name),
   'gone-rest': ({ seconds }, { state }) => Number(seconds) * 1e6 === state.config.sessionTimeoutUs,
+  'several-down': ({ count }, { state }) => [...state.members.values()].filter(({ up }) => !up).length === count,
+  'down-queue-rest': (values, { state }) =>
+    upOf([...state.members.values()], values) &&
+    [...state.queue.messages.values()].filter(({ member }) => member === null).length === values['count'],
+  'down-group-rest': (values, seen) =>
+    upOf(of(seen, values['group']), values) && lag(seen, values['group']) === values['lag'],
   rebalances: ({ group }, { state }) => state.groups.get(String(group))!.state !== 'Stable',
   'rebalances-rest': (_, { state }) => ['range', 'round-robin'].includes(state.config.assignor),
   'rebalances-sticky': (_, { state }) => ['cooperative-sticky', 'uniform'].includes(state.config.assignor),
@@ -85,10 +107,11 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'behind-most': ({ best, worst, lag: said }, seen) => lag(seen, worst) === said && lag(seen, best) <= 3,
   'behind-most-rest': (_, { state }) => state.groups.size > 1,
   lags: ({ group, lag: said }, seen) => lag(seen, group) === said && Number(said) > 12,
-  'lags-rest': rule,
-  steady: (_, seen) =>
+  'lags-rest': allUp,
+  steady: (values, seen) =>
+    allUp(values, seen, null) === true &&
     [...seen.state.groups.keys()].every((name) => of(seen, name).length === 0 || lag(seen, name) <= 12),
-  'steady-one': ({ group }, seen) => lag(seen, group) <= 12,
+  'steady-one': (values, seen) => lag(seen, values['group']) <= 12 && allUp(values, seen, null),
   'how.at-least-once': commits('after'),
   'how.at-most-once': (values, seen, event) => commits('before')(values, seen, event) === true && acks(seen) === '0',
   'how.before': commits('before'),
@@ -111,11 +134,11 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
       ({ payload, attempts, member }) => payload.id === id && attempts === attempt && member === name,
     ),
   'set-aside': ({ count }, { ledger }) => count === ledger.events.of('mq.dead-letter'),
-  'set-aside-rest': rule,
+  'set-aside-rest': allUp,
   backlog: ({ count }, { state }) =>
     [...state.queue.messages.values()].filter(({ member }) => member === null).length === count,
-  'backlog-rest': rule,
-  takes: (_, { state }) => state.config.mode === 'queue',
+  'backlog-rest': allUp,
+  takes: (values, seen) => seen.state.config.mode === 'queue' && allUp(values, seen, null),
   'takes-rest': (_, seen) => acks(seen) !== '0',
   'takes-once-rest': (_, seen) => acks(seen) === '0',
   ...Object.fromEntries(
@@ -132,7 +155,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
       'buffer-full',
       'queue-full',
       'gave-up',
-    ].map((reason) => [`loses.${reason}`, because(reason)]),
+    ].map((reason) => [`loses.${reason}`, causedBy('mq.lost', reason)]),
   ),
 };
 

@@ -51,7 +51,8 @@ export const events = {
   'mq.rebalance':
     'Coordinator `node` assigned partitions for a new `generation` of `group`. `revoked` lists partition numbers, and `assigned` lists new `member:partition` pairs.',
   'mq.fenced': 'Broker `node` rejected a request that `member` (also in `peer`) made in an outdated `generation`.',
-  'mq.duplicate': 'Record `id` was processed again.',
+  'mq.duplicate':
+    "Record `id` was stored or processed again. `reason` is `'resent'` for a producer’s retry, `'uncommitted'` or `'reread'` in a stream, and `'ack-lost'`, `'timeout'` or `'disconnected'` in a queue.",
   'mq.lost':
     "Record `id` was lost. `reason` is `'committed-before-processing'`, `'skipped'`, `'expired'`, `'send-and-forget'`, `'not-replicated'`, `'deposed-leader'`, `'unclean-election'`, `'buffer-full'`, `'queue-full'`, `'no-leader'`, `'gave-up'`, or a broker error such as `'not-leader'`.",
   'mq.expired': 'Broker `node` deleted the records of `partition` before offset `upTo`.',

@@ -75,19 +75,28 @@ export const strings: MessageQueueWords = {
   'message-queue.loses.not-leader':
     'Er traf auf einen Broker, der nicht Leader der Partition ist, und sein Producer wartet auf keine Antwort.',
   'message-queue.loses.not-replicated':
-    'Der Leader hat ihn allein bestätigt und ist ausgefallen; sein Nachfolger hatte ihn nie.',
+    'Sein Producer hat nicht auf die Replikation gewartet, und der neue Leader hatte ihn nie.',
   'message-queue.loses.deposed-leader': 'Bestätigt hat ihn ein Broker, der als Leader schon abgelöst war.',
   'message-queue.loses.unclean-election':
     'Der neue Leader war nicht in Sync: Was ihm fehlt, ist weg, obwohl es committet war.',
   'message-queue.loses.skipped':
     'Die Gruppe hat ihn übersprungen: Ihr Offset wurde nie committet oder ist nicht mehr im Log.',
-  'message-queue.loses.expired': 'Die Retention hat ihn gelöscht, bevor die Gruppe ihn gelesen hatte.',
+  'message-queue.loses.expired': 'Die Retention hat ihn gelöscht, bevor die Gruppe ihn verarbeitet hatte.',
   'message-queue.loses.no-leader': 'Seine Partition hatte keinen Leader, und sein Producer versucht es nicht erneut.',
   'message-queue.loses.buffer-full': 'Der Puffer seines Producers ist voll.',
   'message-queue.loses.queue-full': 'Die Queue ist voll.',
   'message-queue.loses.gave-up': 'Zwei Minuten sind ohne Bestätigung vergangen. Im Log kann er trotzdem stehen.',
   'message-queue.repeats': 'Record {id} wird noch einmal geschrieben oder verarbeitet.',
-  'message-queue.repeats-rest': 'Was das erste Mal bestätigt hätte, ging verloren oder wurde nie gesendet.',
+  'message-queue.repeated.resent': 'Sein Producer hatte noch keine Bestätigung und hat ihn erneut gesendet.',
+  'message-queue.repeated.ack-lost':
+    'Die Bestätigung seines Consumers hat die Queue nie erreicht, also wurde er erneut zugestellt.',
+  'message-queue.repeated.timeout':
+    'Sein Visibility Timeout lief ab, bevor eine Bestätigung ankam, also wurde er erneut zugestellt.',
+  'message-queue.repeated.disconnected':
+    'Der Broker gab die Verbindung seines Consumers auf, bevor eine Bestätigung ankam, also wurde er erneut zugestellt.',
+  'message-queue.repeated.uncommitted':
+    'Seine Partition wurde neu zugewiesen, bevor sein Offset committet war, also wurde er erneut gelesen.',
+  'message-queue.repeated.reread': 'Die Gruppe ist zu einem früheren Offset zurückgegangen und hat ihn erneut gelesen.',
   'message-queue.offline-now': 'P{partition} hat keinen Leader.',
   'message-queue.offline-now-rest':
     'Von keinem laufenden Replikat ist bekannt, dass es alle committeten Records hat. Nichts wird geschrieben oder gelesen, bis eines zurück ist oder jemand ein anderes wählt.',
@@ -106,6 +115,11 @@ export const strings: MessageQueueWords = {
   'message-queue.gone': '{name} ist ausgefallen.',
   'message-queue.gone-rest':
     'Es besitzt {owned}. Nach {seconds}\u00a0s ohne Heartbeat teilt seine Gruppe die Partitionen neu auf.',
+  'message-queue.several-down': '{count} Consumer sind ausgefallen.',
+  'message-queue.down-queue-rest':
+    '{up} von {of} {of|Consumer|Consumern} {up|läuft|laufen}, und {count} {count|Nachricht wartet|Nachrichten warten}.',
+  'message-queue.down-group-rest':
+    'In Gruppe {group} {up|läuft|laufen} {up} von {of} {of|Consumer|Consumern}, und sie liegt {lag} {lag|Record|Records} zurück.',
   'message-queue.rebalances': 'Gruppe {group} verteilt neu (Rebalancing).',
   'message-queue.rebalances-rest':
     'Mitglieder geben ihre Partitionen ab und treten neu bei; dann bekommt jedes seinen Teil.',

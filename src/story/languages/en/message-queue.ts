@@ -74,18 +74,27 @@ export const liveWords = {
   'message-queue.loses.not-leader':
     'It reached a broker that does not lead the partition, and its producer does not wait for a response.',
   'message-queue.loses.not-replicated':
-    'The leader acknowledged it before replicating it, then failed. The new leader never had it.',
+    'Its producer did not wait for it to be replicated, and the new leader never had it.',
   'message-queue.loses.deposed-leader': 'The broker that acknowledged it had already been replaced as leader.',
   'message-queue.loses.unclean-election':
     'The new leader was not in sync, so the records it lacks are lost, even though they were committed.',
   'message-queue.loses.skipped': 'The group skipped it: its offset was never committed or is no longer in the log.',
-  'message-queue.loses.expired': 'Retention deleted it before the group had read it.',
+  'message-queue.loses.expired': 'Retention deleted it before the group had processed it.',
   'message-queue.loses.no-leader': 'Its partition had no leader, and its producer does not retry.',
   'message-queue.loses.buffer-full': 'Its producer’s buffer is full.',
   'message-queue.loses.queue-full': 'The queue is full.',
   'message-queue.loses.gave-up': 'Two minutes have passed without an acknowledgement. It may still be in the log.',
   'message-queue.repeats': 'Record {id} is written or processed again.',
-  'message-queue.repeats-rest': 'The first acknowledgement was lost or never sent.',
+  'message-queue.repeated.resent': 'Its producer had no acknowledgement yet, so it sent the record again.',
+  'message-queue.repeated.ack-lost':
+    'Its consumer’s acknowledgement never reached the queue, so it was delivered again.',
+  'message-queue.repeated.timeout':
+    'Its visibility timeout ended before an acknowledgement arrived, so it was delivered again.',
+  'message-queue.repeated.disconnected':
+    'The broker gave up its consumer’s connection before an acknowledgement arrived, so it was delivered again.',
+  'message-queue.repeated.uncommitted':
+    'Its partition was reassigned before its offset was committed, so it was read again.',
+  'message-queue.repeated.reread': 'The group went back to an earlier offset and read it again.',
   'message-queue.offline-now': 'P{partition} has no leader.',
   'message-queue.offline-now-rest':
     'No live replica is known to have every committed record. Reads and writes stop until one recovers or an operator elects another.',
@@ -104,6 +113,11 @@ export const liveWords = {
   'message-queue.gone': '{name} is down.',
   'message-queue.gone-rest':
     'It owns {owned}. After {seconds} s without a heartbeat, its group reassigns the partitions.',
+  'message-queue.several-down': '{count} consumers are down.',
+  'message-queue.down-queue-rest':
+    '{up} of {of} {of|consumer|consumers} {up|is|are} up, and {count} {count|message is|messages are} waiting.',
+  'message-queue.down-group-rest':
+    'Group {group} has {up} of {of} {of|consumer|consumers} up, and is {lag} {lag|record|records} behind.',
   'message-queue.rebalances': 'Group {group} is rebalancing.',
   'message-queue.rebalances-rest': 'Members release their partitions and rejoin, then each gets a new assignment.',
   'message-queue.rebalances-sticky':

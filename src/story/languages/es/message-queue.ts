@@ -73,18 +73,27 @@ export const strings: MessageQueueWords = {
     'Contaba como hecho antes de procesarse, y su consumidor ya no lo tiene.',
   'message-queue.loses.not-leader':
     'Llegó a un broker que no es líder de la partición, y su productor no espera respuesta.',
-  'message-queue.loses.not-replicated': 'El líder lo confirmó solo y cayó; su sucesor nunca lo tuvo.',
+  'message-queue.loses.not-replicated': 'Su productor no esperó a que se replicara, y el nuevo líder nunca lo tuvo.',
   'message-queue.loses.deposed-leader': 'Lo confirmó un broker que ya había sido depuesto como líder.',
   'message-queue.loses.unclean-election':
     'El nuevo líder no estaba en sincronía: lo que le falta se ha perdido, aunque estaba confirmado.',
   'message-queue.loses.skipped': 'El grupo lo saltó: su offset nunca se confirmó o ya no está en el log.',
-  'message-queue.loses.expired': 'La retención lo borró antes de que el grupo lo leyera.',
+  'message-queue.loses.expired': 'La retención lo borró antes de que el grupo lo procesara.',
   'message-queue.loses.no-leader': 'Su partición no tenía líder, y su productor no reintenta.',
   'message-queue.loses.buffer-full': 'El búfer de su productor está lleno.',
   'message-queue.loses.queue-full': 'La cola está llena.',
   'message-queue.loses.gave-up': 'Han pasado dos minutos sin confirmación. Aun así puede estar en el log.',
   'message-queue.repeats': 'El registro {id} se escribe o procesa otra vez.',
-  'message-queue.repeats-rest': 'Lo que habría confirmado la primera vez se perdió, o nunca se envió.',
+  'message-queue.repeated.resent': 'Su productor aún no tenía confirmación, así que lo envió otra vez.',
+  'message-queue.repeated.ack-lost':
+    'La confirmación de su consumidor nunca llegó a la cola, así que se entregó otra vez.',
+  'message-queue.repeated.timeout':
+    'Su tiempo de invisibilidad terminó antes de que llegara una confirmación, así que se entregó otra vez.',
+  'message-queue.repeated.disconnected':
+    'El broker dio por perdida la conexión de su consumidor antes de que llegara una confirmación, así que se entregó otra vez.',
+  'message-queue.repeated.uncommitted':
+    'Su partición se reasignó antes de que se confirmara su offset, así que se leyó otra vez.',
+  'message-queue.repeated.reread': 'El grupo volvió a un offset anterior y lo leyó otra vez.',
   'message-queue.offline-now': 'P{partition} no tiene líder.',
   'message-queue.offline-now-rest':
     'De ninguna réplica activa se sabe que tenga todos los registros confirmados. No se escribe ni se lee hasta que vuelva una, o alguien elija otra.',
@@ -104,6 +113,11 @@ export const strings: MessageQueueWords = {
   'message-queue.gone': '{name} está caído.',
   'message-queue.gone-rest':
     'Posee {owned}. Tras {seconds}\u00a0s sin latido, su grupo reparte de nuevo las particiones.',
+  'message-queue.several-down': '{count} consumidores están caídos.',
+  'message-queue.down-queue-rest':
+    '{up|Funciona|Funcionan} {up} de {of} {of|consumidor|consumidores}, y {count} {count|mensaje espera|mensajes esperan}.',
+  'message-queue.down-group-rest':
+    'En el grupo {group} {up|funciona|funcionan} {up} de {of} {of|consumidor|consumidores}, y lleva {lag} {lag|registro|registros} de retraso.',
   'message-queue.rebalances': 'El grupo {group} se reparte de nuevo (rebalanceo).',
   'message-queue.rebalances-rest':
     'Los miembros ceden sus particiones y se incorporan de nuevo; luego cada uno recibe su parte.',
