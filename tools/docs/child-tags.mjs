@@ -41,7 +41,8 @@ const ofNode = {
   'shed-interval': 'How long every wait must exceed the target to count as overload.',
   effects: 'Treats calls to this part as writes, and counts duplicated and lost ones.',
   idempotent: 'Like `effects`, but a repeated call gets the first result and writes nothing.',
-  'health-interval': 'Time between health probes, which wait in the same queue as requests.',
+  'health-interval':
+    'Time between health probes, which wait in the same queue as requests. Callers use a crashed replica until they notice.',
   'health-timeout': 'How long a probe may take.',
   'unhealthy-after': 'Consecutive failed probes that make a replica unhealthy.',
   'healthy-after': 'Consecutive successful probes that make it healthy again.',

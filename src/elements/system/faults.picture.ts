@@ -171,8 +171,9 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
           ({ at: { x: x + form.width / 2, y: 0, z: top.z + 0.3 }, side: 'right' } as const)
         : { at: top };
     if (hasTags) picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, ...place });
+    const isDown = fault.key === 'down' || (fault.key === 'unnoticed' && state.nodes[at]!.able === 0);
     // Databases and external services have their own crashed appearance.
-    if (fault.key === 'down' && kind !== 'database' && kind !== 'external')
+    if (isDown && kind !== 'database' && kind !== 'external')
       drawCross(
         `${id}/fault`,
         { x, y: kind === 'queue' ? 0.1 : 0.62, z },

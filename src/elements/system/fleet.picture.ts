@@ -3,7 +3,7 @@ import { rounded } from '../../models/system/diagnosis/causes.ts';
 import { contention, hotShard } from '../../models/system/fleet/findings.ts';
 import { cpuOf, slowdownOf } from '../../models/system/fleet/readouts.ts';
 import { isSharded, shardShares } from '../../models/system/fleet/shards.ts';
-import { isFrozen, isStarting, replicasOf } from '../../models/system/requests/reach.ts';
+import { isFrozen, isStarting, isUnnoticed, replicasOf } from '../../models/system/requests/reach.ts';
 import type { Replica } from '../../models/system/state.ts';
 import type { TimeWindow } from '../../models/system/measures/window.ts';
 import { sumOf } from '../../models/system/measures/window.ts';
@@ -40,7 +40,10 @@ function drawBar(
   picture.paint({ form: 'area', id, tone, over: true, points });
 }
 
-/** A dot if serving, a ring if impaired or out of rotation, a growing arc while starting, or a cross if down. */
+/**
+ * A dot if serving, a ring if impaired or out of rotation, a growing arc while starting, or a cross if down. The cross
+ * has a ring while the replica still gets calls.
+ */
 function drawLamp(
   id: string,
   replica: Replica,
@@ -51,7 +54,10 @@ function drawLamp(
 ): void {
   const { life, up, slow } = replica;
   const ring = { form: 'ring', at, radius: 0.78 * radius, width: 0.44 * radius, over: true } as const;
-  if (life && isStarting(replica)) {
+  if (isUnnoticed(replica)) {
+    picture.paint({ ...ring, id: `${id}/unnoticed`, tone: 'fail', radius: 1.05 * radius, width: 0.25 * radius });
+    drawCross(id, at, 0.6 * radius, 'fail', picture);
+  } else if (life && isStarting(replica)) {
     const progress = life.phase === 'booting' ? (nowUs - life.sinceUs) / (life.untilUs - life.sinceUs) : 1;
     picture.paint({ ...ring, id: `${id}/starting`, tone: 'client', to: 0.2 + 0.55 * progress });
   } else if (!up) drawCross(id, at, 0.8 * radius, 'fail', picture);
@@ -148,9 +154,11 @@ export function drawFleet(recent: TimeWindow, at: number, layout: Layout, pictur
   return { x, y, z: back - (layout.isDown ? 1.5 * layout.spot.z : 0) };
 }
 
-/** The label for replicas that are restarting or out of rotation. */
+/** The label for replicas that are restarting, out of rotation, or down but still in it. */
 export function absenceFault({ state }: Pick<TimeWindow, 'state'>, at: number): Fault | undefined {
   const replicas = replicasOf(state, at);
+  const unnoticed = replicas.filter(isUnnoticed).length;
+  if (unnoticed > 0) return { key: 'unnoticed', role: 'fail', values: { count: unnoticed } };
   const absent = replicas.filter(({ up, life }) => !up || life?.isEjected);
   const isReturning = (replica: Replica): boolean => isStarting(replica) || replica.life?.phase === 'backoff';
   if (!absent.some((replica) => replica.up || isReturning(replica))) return undefined;

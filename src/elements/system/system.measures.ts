@@ -64,7 +64,7 @@ export const measures = unitsOf<typeof readouts>()({
   'expectedWait.<part>': 'ms',
   /** Replicas of a part, whether up or down. */
   'replicas.<part>': 'count',
-  /** Replicas that serve requests. */
+  /** Replicas that serve requests. With health checks, a crashed or frozen one counts until they notice. */
   'ready.<part>': 'count',
   /** Replicas that are booting or waiting for a part that they need. */
   'starting.<part>': 'count',

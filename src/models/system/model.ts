@@ -8,8 +8,8 @@
  * Nygard's "Release It!". For why an overload can outlive its cause, see N. Bronson et al., "Metastable Failures in
  * Distributed Systems", 2021. Means are tested against `theory.ts` and test/vectors/queueing.json.
  *
- * Simplifications: a part does its own work before calling others; callers learn of crashes instantly, but not of other
- * faults; cache writes take no time; limits, breakers and bulkheads apply per link; database failover is instant. Runs
+ * Simplifications: a part does its own work before calling others; without probes, callers learn of crashes instantly,
+ * but not of other faults; cache writes take no time; limits, breakers and bulkheads apply per link; database failover is instant. Runs
  * start with warm caches. See `invariants.ts` for the invariants.
  */
 import { withCounters } from '../kernel/counters.ts';

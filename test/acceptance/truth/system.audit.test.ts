@@ -140,7 +140,7 @@ const rare: readonly (Setup & { readonly hide?: string })[] = [
   {
     flow: short,
     parts: { users: 'rate=20', api: `${probed} restart=1s` },
-    actions: [at(0, 'freeze', 'api-1'), at(2.5, 'crash', 'api')],
+    actions: [at(0, 'freeze', 'api-1'), at(3, 'crash', 'api')],
   },
   { flow: short, parts: { users: 'rate=20', api: `${probed} probe=readiness` }, actions: [at(0, 'freeze', 'api')] },
   { flow: short, parts: { ...crowded, api: 'replicas=1 workers=1 queue=9 overflow=crash restart=1s' } },

@@ -35,6 +35,7 @@ const counts =
 const restarting = (cause: string): Claim =>
   counts(({ id, up }, e) => !up && (e.last('system.kill fault.crash', id)?.data['cause'] ?? 'crash') === cause, true);
 
+const isUnnoticed: Claim = ({ name, count }, e) => Number(count) > 0 && e.unnoticed(name).length === count;
 const isDown: Claim = ({ name }, e) => e.replicas(name).every(({ up }) => !up);
 const isUnready: Claim = ({ name }, e) => !e.replicas(name).some(isInRotation);
 const isAllFrozen: Claim = ({ name }, e) =>
@@ -228,7 +229,9 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
           .some(
             ({ link, fallbacks = [] }) =>
               e.state.config.links[link] === e.link(from, name) &&
-              fallbacks.some((other) => e.state.nodes[e.state.config.links[other]!.to]!.replicas.some(isInRotation)),
+              fallbacks
+                .map((other) => e.state.config.nodes[e.state.config.links[other]!.to]!.id)
+                .some((id) => e.replicas(id).some(isInRotation) || e.unnoticed(id).length > 0),
           ),
       ),
   'not-awaited': ({ from, name }, e) => /async|replication|telemetry/.test(e.link(from, name).kind ?? ''),
@@ -383,6 +386,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'mark.starting': counts((replica) => !isInRotation(replica)),
   'mark.restarting': counts((replica) => !isInRotation(replica)),
   'mark.unready': counts((replica) => !isInRotation(replica)),
+  'mark.unnoticed': isUnnoticed,
   'mark.hot-shard': isHotShard,
   'mark.contention': isContended,
   'mark.lost': isLost,

@@ -126,6 +126,21 @@ export class Evidence {
       .find((event) => types.split(' ').includes(event.type) && event.node === node && event.peer === peer);
   }
 
+  /** The crashed replicas of a part with probes that no event has taken out of rotation since they were last in it. */
+  unnoticed(name: unknown): readonly Replica[] {
+    if (!this.hasProbes(name)) return [];
+    return this.replicas(name).filter(({ id, up, life }) => {
+      const event = this.last('system.ready system.unready system.kill', id);
+      const isOut = event?.type === 'system.unready' || event?.data['cause'] === 'probe';
+      // A replica can be out without an event: it is new, or it crashed before the probes were turned on.
+      return !up && !isOut && !life!.isEjected;
+    });
+  }
+
+  hasProbes(name: unknown): boolean {
+    return (this.part(name).healthIntervalUs ?? Infinity) < Infinity;
+  }
+
   /** A part's mean worker or CPU utilization since a mark, or null if it had no capacity. */
   mean(name: unknown, of: 'busy' | 'cpu', fromUs: number): number | null {
     const at = this.at(name);

@@ -34,13 +34,18 @@ it("draws each replica's status, the hot shard and contention", () => {
   const builder = new PictureBuilder();
   const parts = {
     users: 'rate=200',
-    api: 'replicas=4 workers=99 restart=1s startup=9s health-interval=200ms health-timeout=100ms probe=readiness',
+    api: 'replicas=5 workers=99 restart=1s startup=9s health-interval=200ms health-timeout=100ms probe=readiness',
     postgres: 'replicas=4 workers=2 queue=20 balance=range contention=100%',
   };
-  const actions = [at(1, 'crash', 'api-1'), at(1, 'freeze', 'api-2'), at(3.5, 'crash', 'api-3')];
+  const actions = [
+    at(1, 'crash', 'api-1'),
+    at(1, 'freeze', 'api-2'),
+    at(3.1, 'crash', 'api-3'),
+    at(3.9, 'crash', 'api-5'),
+  ];
   concept.draw(momentAt(4, { parts, actions }), builder);
   const tones = new Map(builder.picture().paints.map(({ id, tone }) => [id, tone]));
-  for (const lamp of ['0/starting', '1/impaired', '2/cross1', '3/ready'])
+  for (const lamp of ['0/starting', '1/impaired', '2/cross1', '3/ready', '4/unnoticed'])
     assert.ok(tones.has(`api/fleet/replica-${lamp}`), lamp);
   assert.deepEqual(
     ['shard-0', 'shard-1', 'contention'].map((mark) => tones.get(`postgres/fleet/${mark}`)),

@@ -70,6 +70,39 @@ describe('a killed process', () => {
   });
 });
 
+describe('a crash that probes have not noticed yet', () => {
+  const probes = 'health-interval=2s unhealthy-after=3';
+  /** The probes notice it between 5 and 7 s. */
+  const around = (flow: string, parts: Setup['parts'], target: string) =>
+    [4.9, 9.5].map((seconds) => look(seconds, flow, parts, at(1, 'crash', target)));
+
+  const failovers = {
+    'a replica': [short, { api: `replicas=3 ${probes}` }, 'api-1'],
+    'a replica with liveness probes': [short, { api: `replicas=3 restart=1min ${probes}` }, 'api-1'],
+    'a shard of a service': [short, { api: `replicas=3 balance=hash skew=0 ${probes}` }, 'api-1'],
+    'a primary': ['users > db', { db: `replicas=2 writes=100% ${probes}` }, 'db-1'],
+    'a backend in a pool': ['users > lb > app1 | app2', { lb: 'routing=pool', app1: probes }, 'app1'],
+    'a part with a standby': ['users > db', { db: probes, spare: 'kind=database standby-for=db' }, 'db'],
+  } as const;
+  for (const [name, [flow, parts, target]] of Object.entries(failovers))
+    it(`fails the calls to ${name}`, () => {
+      const [before, after] = around(flow, parts, target);
+      between(before!.read('success'), 0, 0.8);
+      assert.equal(after!.read('success'), 1);
+    });
+
+  it('costs no messages, because a dead consumer asks for none', () => {
+    const parts = { sqs: 'max-deliveries=1', worker: `replicas=2 time=5ms ${probes}` };
+    const { read } = look(4, 'users > sqs > worker', parts, at(0, 'crash', 'worker-1'));
+    assert.deepEqual([read('ready.worker'), read('undelivered.sqs>worker')], [2, 0]);
+  });
+
+  it('leaves no estimate of the capacity or the wait', () => {
+    const { read } = around(short, { api: `replicas=3 ${probes}` }, 'api-1')[0]!;
+    assert.deepEqual([read('capacity'), read('expectedWait.api')], [null, null]);
+  });
+});
+
 describe('a circuit breaker', () => {
   const parts = { 'api > db': 'breaker=5' };
 
@@ -116,9 +149,9 @@ describe('scaling', () => {
   });
 
   it('waits for `healthy-after` probes before a restarted replica is ready', () => {
-    const parts = { api: 'health-interval=1s healthy-after=3 probe=readiness restart=1s' };
+    const parts = { api: 'health-interval=1s healthy-after=3 probe=readiness restart=4s' };
     const ready = (seconds: number): number => look(seconds, short, parts, at(1, 'crash', 'api-1')).read('ready.api');
-    assert.deepEqual([ready(3.5), ready(4.5)], [1, 2]);
+    assert.deepEqual([ready(6.9), ready(8.1)], [1, 2]);
   });
 });
 

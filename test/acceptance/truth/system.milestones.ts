@@ -17,6 +17,12 @@ const surges: Claim = ({ node, factor }, e) => e.state.nodes[e.at(node)]!.surge 
 const isFinal = (node: unknown, type: string, e: Evidence): boolean =>
   e.last('system.ready system.unready system.kill fault.crash', node)!.type === type;
 
+/** Whether a replica came back from a crash before its probes took it out of rotation. */
+function isMissed(id: unknown, e: Evidence): boolean {
+  const own = e.log.events.filter(({ node, type }) => node === id && /ready|crash|kill|remove/.test(type));
+  return /crash|kill/.test(own.at(-2)?.type ?? '');
+}
+
 const hasProbed = (id: unknown, e: Evidence): boolean => {
   const { node, at, life } = e.replica(id);
   return [...e.log.jobs.values()].some(
@@ -73,6 +79,7 @@ export const eventClaims: Readonly<Record<string, Claim>> = {
     // A replica that was ready before probes were enabled has not been probed.
     const isGated =
       needsProbe &&
+      !isMissed(node, e) &&
       e.log.configs.every(({ nodes }) => nodes[e.at(node)]!.healthIntervalUs === healthIntervalUs) &&
       e.replica(node).life!.sinceUs > 0 &&
       e.log.configs.every(

@@ -244,10 +244,12 @@ export const readoutTruths: { readonly [name in keyof typeof measures]: (shown: 
   'expectedWait.<part>'({ value, id }, e) {
     const replicas = e.replicas(id).filter(isInRotation);
     const isEven = replicas.length === 1 || /round-robin|random/.test(e.part(id).balance);
-    return value === null || (value >= 0 && isEven && !replicas.some(isFrozen));
+    return value === null || (value >= 0 && isEven && !replicas.some(isFrozen) && e.unnoticed(id).length === 0);
   },
   'replicas.<part>': ({ id }, e) => (e.part(id).replicas === e.replicas(id).length ? e.part(id).replicas : false),
-  'ready.<part>': ({ id }, e) => e.replicas(id).filter((replica) => isInRotation(replica) && !isFrozen(replica)).length,
+  'ready.<part>': ({ id }, e) =>
+    e.replicas(id).filter((replica) => isInRotation(replica) && (e.hasProbes(id) || !isFrozen(replica))).length +
+    e.unnoticed(id).length,
   'starting.<part>': ({ id }, e) => [0, e.replicas(id).filter((replica) => !isInRotation(replica)).length],
   'restarts.<part>': ({ id }, e) =>
     e.log.events.filter(({ type, node }) => type === 'system.restart' && e.at(node) === e.at(id)).length,

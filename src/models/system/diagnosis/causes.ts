@@ -5,7 +5,7 @@ import { lengthOf } from '../requests/fifo.ts';
 import { isSharded } from '../fleet/shards.ts';
 import { attemptsOn } from '../measures/headline.ts';
 import { hotReplica, partLoad } from '../measures/rates.ts';
-import { cutShare, isFrozen, isReady, isStarting, replicasOf } from '../requests/reach.ts';
+import { cutShare, isFrozen, isInRotation, isReady, isStarting, replicasOf } from '../requests/reach.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { highest, sumOf } from '../measures/window.ts';
 import type { DetailedKey, Finding } from './finding.ts';
@@ -133,7 +133,9 @@ const unevenLoad: OverloadCause = ({ state, nowUs }, at) => {
   if (hot === undefined || up.every(({ waiting }) => lengthOf(waiting) >= workers)) return undefined;
   return {
     key:
-      writes > 0 && hot === up.find(isReady) && !isSharded(state.config.nodes[at]!) ? 'over-primary' : 'over-replica',
+      writes > 0 && hot === replicasOf(state, at).find(isInRotation) && !isSharded(state.config.nodes[at]!)
+        ? 'over-primary'
+        : 'over-replica',
     values: { count: lengthOf(hot.waiting), replica: hot.at + 1 },
   };
 };

@@ -25,7 +25,7 @@ function absenceOf(replica: Replica): FleetKey | undefined {
   const { life } = replica;
   if (life === undefined || isReady(replica)) return undefined;
   if (life.unmet.size > 0) return 'needs';
-  if (life.isEjected && !isStarting(replica)) return 'unhealthy';
+  if (replica.up && !isStarting(replica)) return 'unhealthy';
   if (life.phase === 'backoff') return `restart-${life.cause ?? 'crash'}`;
   if (isStarting(replica)) return life.cause === null ? 'starting' : `restart-${life.cause}`;
   return life.cause === 'overflow' ? 'overflowed' : undefined;

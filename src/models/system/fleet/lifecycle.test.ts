@@ -69,11 +69,47 @@ describe('start-up', () => {
 });
 
 describe('health checks', () => {
-  it('eject after three timeouts and readmit after one success', () => {
-    const fleet = new Fleet(0, probed).do('freeze');
-    const seconds = fleet.secondsUntil(() => fleet.replicas[0]!.life!.isEjected);
-    assert.ok(seconds > 21 && seconds <= 31, String(seconds));
-    assert.equal(Math.round(fleet.do('thaw').secondsUntil(() => fleet.read.ready === 1)), 9);
+  const untilReady = (fleet: Fleet, ready: number): number =>
+    Math.round(fleet.secondsUntil(() => fleet.read.ready === ready));
+  /** A fleet whose first probe has just ended. */
+  function justProbed(api: Record<string, string> = {}): Fleet {
+    const fleet = new Fleet(0, { ...probed, ...api });
+    for (const busy of [1, 0]) fleet.secondsUntil(() => fleet.replicas[0]!.busy === busy);
+    return fleet.wait(0.001);
+  }
+
+  it('eject after three timeouts, each an interval after the last, and readmit after one success', () => {
+    const fleet = justProbed();
+    assert.deepEqual([untilReady(fleet.do('freeze'), 0), untilReady(fleet.do('thaw'), 1)], [3 * (10 + 1), 10]);
+  });
+
+  it('keep a fixed schedule if they kill, and do not delay the next process', () => {
+    const fleet = justProbed({ restart: '2s' }).do('freeze');
+    assert.deepEqual([untilReady(fleet, 0), untilReady(fleet, 1)], [3 * 10 + 1, 2]);
+  });
+
+  for (const probe of ['readiness', 'liveness'])
+    it(`for ${probe} decide when a crashed replica leaves the rotation and when it returns`, () => {
+      const fleet = justProbed({ probe, restart: '45s', 'healthy-after': '2' }).do('crash');
+      assert.deepEqual([untilReady(fleet, 0), untilReady(fleet, 1), fleet.read.restarts], [30, 30, 1]);
+    });
+
+  it('miss a crash that ends before the third failure', () => {
+    const fleet = justProbed({ probe: 'readiness', restart: '25s' }).set('rate', '10', 'users').do('crash');
+    assert.deepEqual([fleet.successOver(24), fleet.wait(2).successOver(20)], [0, 1]);
+  });
+
+  it('keep no crashed replica in rotation once they are turned off, and return none when turned on', () => {
+    const fleet = justProbed().do('crash');
+    assert.deepEqual(
+      ['5s', 'never', '5s'].map((interval) => fleet.set('health-interval', interval).read.ready),
+      [1, 0, 0],
+    );
+    assert.equal(untilReady(fleet.do('recover'), 1), 0);
+  });
+
+  it('do not put an added replica in rotation while it boots', () => {
+    assert.equal(justProbed({ startup: '5s' }).set('replicas', '3').read.ready, 1);
   });
 
   it('restart a replica only if they are liveness probes', () => {

@@ -4,12 +4,13 @@
  * @see Kubernetes, "Pod Lifecycle": restart delays double up to a cap, and are reset after ten minutes without a crash.
  */
 import type { Context } from '../context.ts';
-import { countWorkers, isRunning } from '../context.ts';
+import { countWorkers } from '../context.ts';
 import { handOutTo } from '../requests/messages.ts';
+import { replicasOf } from '../requests/reach.ts';
 import type { Replica } from '../state.ts';
 import type { Policy } from './policy.ts';
 import { gatesTraffic, policyOf } from './policy.ts';
-import { setTimer, stagger } from './timers.ts';
+import { internalJob, isPending, isProbed, probeTimersOf, reportResult, setTimer, stagger } from './timers.ts';
 import type { CrashCause, Lifecycle } from './types.ts';
 import { makeUsage } from './usage.ts';
 
@@ -24,34 +25,41 @@ export const makeLifecycle = (phase: Lifecycle['phase'], nowUs: number): Lifecyc
   crashes: 0,
   cause: null,
   pending: {},
-  isHealthy: true,
+  isHealthy: phase === 'running',
   isUnprobed: false,
   streak: 0,
   unmet: new Map(),
-  isEjected: false,
+  isEjected: phase !== 'running',
 });
 
-/** Changes the phase and cancels all pending timers and jobs. */
+/** Changes the phase and cancels pending timers and jobs. Probes cannot see the phase, so they carry on. */
 export function enter(context: Context, replica: Replica, phase: Lifecycle['phase'], forUs = 0): void {
   const { nowUs } = context.world;
-  const { crashes, cause } = replica.life!;
+  const { crashes, cause, isHealthy, isEjected, streak } = replica.life!;
   replica.up = phase === 'running';
-  replica.life = { ...makeLifecycle(phase, nowUs), untilUs: nowUs + forUs, crashes, cause: replica.up ? null : cause };
-  if (replica.up && gatesTraffic(policyFor(context, replica)))
-    Object.assign(replica.life, { isHealthy: false, isUnprobed: true, isEjected: true });
+  const life = { ...makeLifecycle(phase, nowUs), untilUs: nowUs + forUs, crashes, cause: replica.up ? null : cause };
+  if (isProbed(replica) && !replica.isLeaving) {
+    life.pending = probeTimersOf(replica);
+    life.isEjected = isEjected;
+    life.isHealthy = isHealthy && !isEjected;
+    life.streak = life.isHealthy ? streak : 0;
+  } else if (gatesTraffic(policyFor(context, replica))) [life.isHealthy, life.isEjected] = [false, true];
+  life.isUnprobed = replica.up && !life.isHealthy;
+  replica.life = life;
   replica.usage &&= makeUsage(nowUs);
   countWorkers(context, replica.node);
   updateRotation(context, replica.node);
 }
 
-/** Decides which of the running replicas get requests. */
+/** Decides which replicas get requests. */
 export function updateRotation(context: Context, at: number): void {
   const { state, world } = context;
-  const running = state.nodes[at]!.replicas.filter(isRunning);
-  const isFit = (life: Lifecycle): boolean => life.isHealthy && life.unmet.size === 0;
-  const failsOpen = state.config.nodes[at]!.failOpen && running.every(({ life }) => !isFit(life!));
-  for (const { id, life } of running) {
-    const isEjected = !isFit(life!) && !failsOpen;
+  const replicas = replicasOf(state, at);
+  const isFit = ({ up, life }: Replica): boolean => life!.isHealthy && (!up || life!.unmet.size === 0);
+  const failsOpen = state.config.nodes[at]!.failOpen && !replicas.some(isFit);
+  for (const replica of replicas) {
+    const { id, up, life } = replica;
+    const isEjected = !isFit(replica) && !(failsOpen && up);
     if (isEjected === life!.isEjected) continue;
     life!.isEjected = isEjected;
     world.emit(isEjected ? 'system.unready' : 'system.ready', { node: id });
@@ -64,6 +72,8 @@ export function afterCrash(context: Context, replica: Replica, cause: CrashCause
   const wasStable = life.phase === 'running' && context.world.nowUs - life.sinceUs >= resetAfterUs;
   life.crashes = wasStable ? 1 : life.crashes + 1;
   life.cause = cause;
+  // The connection of a probe closes with the others.
+  if (isPending(replica, 'probe-result')) reportResult(context, internalJob(context, replica, 'probe'), 502);
   scheduleRestart(context, replica);
 }
 
@@ -104,8 +114,10 @@ export function becomeReady(context: Context, replica: Replica): void {
   if (replica.life!.cause !== null) context.world.emit('fault.recover', { node: replica.id });
   enter(context, replica, 'running');
   stagger(context, replica, 'renew', policy.renewUs);
-  // It gets no requests until it passes a probe. `updateRotation` emits the event then.
-  if (gatesTraffic(policy)) return setTimer(context, replica, 'probe', 0);
-  stagger(context, replica, 'probe', policy.healthIntervalUs);
-  context.world.emit('system.ready', { node: replica.id });
+  const { isHealthy } = replica.life!;
+  // Otherwise it gets no requests until it passes its probes, and `updateRotation` emits the event then.
+  if (isHealthy) context.world.emit('system.ready', { node: replica.id });
+  if (isProbed(replica)) return;
+  if (isHealthy) stagger(context, replica, 'probe', policy.healthIntervalUs);
+  else setTimer(context, replica, 'probe', 0);
 }

@@ -17,6 +17,8 @@ export function policyOf(node: NodeConfig): Policy {
   return policies.get(node)!;
 }
 
+export const hasProbes = ({ healthIntervalUs = Infinity }: NodeConfig): boolean => healthIntervalUs < Infinity;
+
 export const hasLifecycle = (policy: Policy): boolean =>
   Math.min(policy.healthIntervalUs, policy.restartUs) < Infinity ||
   policy.startupUs > 0 ||

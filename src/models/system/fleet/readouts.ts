@@ -1,7 +1,8 @@
 /** Metrics of a part's replicas. Shares are 0–1, and null means that there is no data. */
-import { isFrozen, isReady, isStarting, replicasOf } from '../requests/reach.ts';
+import { isInRotation, isServing, isStarting, replicasOf } from '../requests/reach.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { share } from '../measures/window.ts';
+import { hasProbes } from './policy.ts';
 import { isSharded, shardShares } from './shards.ts';
 import { busyCores, coresOf } from './usage.ts';
 
@@ -34,7 +35,7 @@ export function fleetReadouts(window: TimeWindow, at: number) {
   const replicas = replicasOf(state, at);
   return {
     replicas: replicas.length,
-    ready: replicas.filter((replica) => isReady(replica) && !isFrozen(replica)).length,
+    ready: replicas.filter(hasProbes(part) ? isInRotation : isServing).length,
     starting: replicas.filter(isStarting).length,
     restarts: state.monitor.parts[at]!.restarts,
     cpu: cpuOf(window, at),

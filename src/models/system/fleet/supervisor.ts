@@ -11,7 +11,7 @@ import { boot, connect, enter, makeLifecycle, restart, scheduleRestart, updateRo
 import type { Policy } from './policy.ts';
 import { hasLifecycle, policyOf, tracksUsage } from './policy.ts';
 import { onProbeResult, sendProbe } from './probes.ts';
-import { cancel, claim, stagger } from './timers.ts';
+import { cancel, claim, isProbed, stagger } from './timers.ts';
 import { makeUsage } from './usage.ts';
 
 const handlers: Readonly<Record<Topic, (context: Context, replica: Replica, status: Status, link: number) => void>> = {
@@ -42,16 +42,16 @@ function trackUsage({ state, world }: Context, replica: Replica): void {
 }
 
 function retime(context: Context, replica: Replica, policy: Policy, old: Policy | undefined): void {
-  const life = replica.life!;
+  const { phase } = replica.life!;
   const hasChanged = (name: keyof Policy): boolean => policy[name] !== old?.[name];
-  const awaitsRestart = life.phase === 'stopped' || life.phase === 'backoff';
+  const awaitsRestart = phase === 'stopped' || phase === 'backoff';
   if (awaitsRestart && (hasChanged('restartUs') || hasChanged('maxRestartUs'))) scheduleRestart(context, replica);
-  if (!replica.up) return;
-  if (hasChanged('renewUs')) stagger(context, replica, 'renew', policy.renewUs);
+  if (!replica.up && !isProbed(replica)) return;
+  if (replica.up && hasChanged('renewUs')) stagger(context, replica, 'renew', policy.renewUs);
   if (hasChanged('healthIntervalUs')) stagger(context, replica, 'probe', policy.healthIntervalUs);
   if (policy.healthIntervalUs < Infinity) return;
   cancel(replica, 'probe-result');
-  [life.isHealthy, life.isUnprobed, life.streak] = [true, false, 0];
+  Object.assign(replica.life!, { isHealthy: replica.up, isUnprobed: false, streak: 0 });
 }
 
 /** Call at the start of a run, and with the previous configuration after each change. */
@@ -71,7 +71,7 @@ export function supervise(context: Context, at: number, before?: NodeConfig, add
     (each) => isAdded(each) && !each.isLeaving && each.up && each.busy === 0 && each.frozenSinceUs === null,
   );
   // Mark them all down first, or a queue would deliver messages to those that have not started booting yet.
-  for (const replica of fresh) replica.up = false;
+  for (const replica of fresh) [replica.up, replica.life] = [false, makeLifecycle('stopped', world.nowUs)];
   for (const replica of replicas) {
     if (fresh.includes(replica)) boot(context, replica);
     else if (!replica.isLeaving) retime(context, replica, policy, isAdded(replica) ? undefined : old);

@@ -4,10 +4,18 @@
 import type { Context } from '../context.ts';
 import type { Job, Replica, Status } from '../state.ts';
 import type { ReplicaEvent, Topic } from '../world.ts';
+import type { Lifecycle } from './types.ts';
 
 const nameOf = (topic: Topic, link: number): string => `${topic} ${link}`;
 
 export const isPending = ({ life }: Replica, topic: Topic, link = -1): boolean => nameOf(topic, link) in life!.pending;
+
+/** The pending timer and result of its probes. There is always one while it is being probed. */
+export const probeTimersOf = ({ life }: Replica): Lifecycle['pending'] =>
+  Object.fromEntries(Object.entries(life!.pending).filter(([name]) => name.startsWith('probe')));
+
+export const isProbed = (replica: Replica): boolean =>
+  isPending(replica, 'probe') || isPending(replica, 'probe-result');
 
 function register({ state }: Context, { life }: Replica, topic: Topic, link: number): number {
   life!.pending = { ...life!.pending, [nameOf(topic, link)]: state.nextId };

@@ -21,6 +21,7 @@ export interface Lifecycle {
   cause: CrashCause | null;
   /** The id of each pending timer or job. Events with any other id are stale. */
   pending: Readonly<Record<string, number>>;
+  /** The verdict of the probes, which lags behind a crash. Without probes, whether it is running. */
   isHealthy: boolean;
   /** It has just started, and has neither failed a probe nor passed enough of them. */
   isUnprobed: boolean;
@@ -28,7 +29,7 @@ export interface Lifecycle {
   streak: number;
   /** Needed links without a successful call, each with its consecutive failures. */
   unmet: ReadonlyMap<number, number>;
-  /** Running, but out of rotation. */
+  /** Out of rotation. */
   isEjected: boolean;
 }
 

@@ -7,7 +7,7 @@ import { holdsWorker } from '../config.ts';
 import { workOf } from '../configuration/load.ts';
 import { isPastPeak, saturatedRate, saturatedSlowdown } from '../fleet/contention.ts';
 import { isSharded, ownsData, shardShares } from '../fleet/shards.ts';
-import { cutShare, isFrozen, isReady, isServing, replicasOf } from '../requests/reach.ts';
+import { cutShare, isInRotation, isServing, replicasOf } from '../requests/reach.ts';
 import type { Replica, SystemState } from '../state.ts';
 import type { Demand } from './demand.ts';
 import { awaitedParts, callOrder, demandOf, linksOf, propagate } from './demand.ts';
@@ -74,10 +74,10 @@ function partRange(window: TimeWindow, { callsUs }: Demand, stretch: number, at:
   const { state } = window;
   const part = state.config.nodes[at]!;
   const node = state.nodes[at]!;
-  const ready = node.replicas.filter(isReady);
+  const ready = node.replicas.filter(isInRotation);
   const high = partCapacity(window, callsUs[at]!, at);
-  // Callers keep sending to a frozen replica, and a full queue admits messages only as fast as they are consumed.
-  if (ready.some(isFrozen) || (part.kind === 'queue' && node.inside > 0.9 * part.entries)) return [0, high];
+  // Callers keep sending to a frozen or dead replica, and a full queue admits messages only as fast as they are consumed.
+  if (!ready.every(isServing) || (part.kind === 'queue' && node.inside > 0.9 * part.entries)) return [0, high];
   // Keys of different popularity load the replicas of a cache unevenly, and two choices cannot always avoid a slow replica.
   const isUneven =
     (part.kind === 'cache' && !isSharded(part)) ||

@@ -1,7 +1,7 @@
 /** How long requests wait for a worker: as measured, and as queueing theory predicts. Times in ms. */
 import { holdsWorker } from '../config.ts';
 import { demandOf, holdUs } from './demand.ts';
-import { cutShare, isFrozen, isReady } from '../requests/reach.ts';
+import { cutShare, isFrozen, isInRotation, isReady, isServing } from '../requests/reach.ts';
 import { roundRobinWait, variationOf } from './theory.ts';
 import { share, TimeWindow } from './window.ts';
 
@@ -39,7 +39,7 @@ function hasFormula({ state }: TimeWindow, at: number): boolean {
   const { kind, writes, balance, cores, contention, coherency } = nodes[at]!;
   if (nodes[at]!.shed === 'codel' || links.some(({ deadline }) => deadline) || cores || contention || coherency)
     return false;
-  const replicas = state.nodes[at]!.replicas.filter(isReady);
+  const replicas = state.nodes[at]!.replicas.filter(isInRotation);
   const incoming = links.filter(({ to, closesCycle }) => to === at && !closesCycle);
   const isIndependent = incoming.every(
     (link) =>
@@ -54,7 +54,7 @@ function hasFormula({ state }: TimeWindow, at: number): boolean {
       nodes[link.from]!.users === 0 &&
       cutShare(state, links.indexOf(link)) === 0,
   );
-  if (!isIndependent || replicas.some((replica) => isFrozen(replica) || replica.slow !== replicas[0]!.slow))
+  if (!isIndependent || replicas.some((replica) => !isServing(replica) || replica.slow !== replicas[0]!.slow))
     return false;
   if (replicas.length < 2) return replicas.length === 1;
   return (

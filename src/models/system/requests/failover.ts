@@ -1,23 +1,24 @@
 /** Failover between interchangeable callees: a balancer's backends, or a queue's competing consumers. */
 import type { Option, SystemConfig } from '../config.ts';
-import { cutShare } from './reach.ts';
-import type { SystemState } from '../state.ts';
+import { hasProbes } from '../fleet/policy.ts';
+import { cutShare, isInRotation } from './reach.ts';
+import type { Replica, SystemState } from '../state.ts';
 
 /**
- * A crash or a cut is detected immediately, as with replicas. A frozen backend must miss its health checks first, as
- * must a crashed primary before its standby is promoted.
+ * For a part without probes, a crash is detected immediately, as with replicas. A frozen backend is given this long, as
+ * is a crashed primary before its standby is promoted.
  */
 const healthCheckUs = 2_000_000;
 
 function isHealthy(state: SystemState, link: number, nowUs: number): boolean {
-  const { replicas } = state.nodes[state.config.links[link]!.to]!;
-  return (
-    replicas.some(({ up, life, isLeaving, frozenSinceUs, crashedUs = -Infinity }) =>
-      up
-        ? !isLeaving && !life?.isEjected && nowUs - (frozenSinceUs ?? nowUs) < healthCheckUs
-        : nowUs - crashedUs < healthCheckUs,
-    ) && cutShare(state, link) < 1
-  );
+  const { nodes, links } = state.config;
+  const { from, to } = links[link]!;
+  const seemsUp = ({ up, life, isLeaving, frozenSinceUs, crashedUs = -Infinity }: Replica): boolean =>
+    up
+      ? !isLeaving && !life?.isEjected && nowUs - (frozenSinceUs ?? nowUs) < healthCheckUs
+      : nowUs - crashedUs < healthCheckUs;
+  const followsProbes = hasProbes(nodes[to]!) && nodes[from]!.kind !== 'queue';
+  return state.nodes[to]!.replicas.some(followsProbes ? isInRotation : seemsUp) && cutShare(state, link) < 1;
 }
 
 /** Splits each unhealthy callee's share among its healthy fallbacks. A link can appear several times in the result. */

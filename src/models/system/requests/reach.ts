@@ -12,7 +12,10 @@ export const isFrozen = ({ frozenSinceUs }: Replica): boolean => frozenSinceUs !
 export const isStarting = ({ life }: Replica): boolean =>
   life?.phase === 'booting' || life?.phase === 'connecting' || (life?.isUnprobed === true && life.isEjected);
 /** Whether callers send it requests. */
-export const isReady = ({ up, isLeaving, life }: Replica): boolean => up && !isLeaving && life?.isEjected !== true;
+export const isInRotation = ({ up, isLeaving, life }: Replica): boolean => !isLeaving && (life ? !life.isEjected : up);
+export const isReady = (replica: Replica): boolean => replica.up && isInRotation(replica);
+/** Whether it has crashed, and its probes have not taken it out of rotation yet. */
+export const isUnnoticed = (replica: Replica): boolean => !replica.up && isInRotation(replica);
 export const isServing = (replica: Replica): boolean => isReady(replica) && !isFrozen(replica);
 
 /** The network ids of a part. A group of clients has one. */

@@ -1,9 +1,9 @@
 /** Replication lag: a read from a replica just after a write returns stale data. */
 import type { Context } from '../context.ts';
-import { isRunning } from '../context.ts';
 import { isSharded } from '../fleet/shards.ts';
 import type { Job } from '../state.ts';
 import { keyOf } from '../caches/zipf.ts';
+import { isInRotation } from './reach.ts';
 
 /** Records a database query and counts stale reads. Keys follow the same Zipf distribution as in caches. */
 export function recordQuery({ state, world }: Context, { node: at, replica, rank, writes }: Job): void {
@@ -19,5 +19,5 @@ export function recordQuery({ state, world }: Context, { node: at, replica, rank
     // Reinsert at the end, so that the oldest write stays first.
     written.delete(key);
     written.set(key, world.nowUs);
-  } else if (replica !== replicas.findIndex(isRunning) && written.has(key)) meter.outdated += 1;
+  } else if (replica !== replicas.findIndex(isInRotation) && written.has(key)) meter.outdated += 1;
 }

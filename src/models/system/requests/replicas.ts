@@ -1,11 +1,14 @@
-/** Chooses the replica for a call. Callers know immediately which replicas are down, but not which are frozen. */
+/**
+ * Chooses the replica for a call. Callers learn of a crashed or frozen replica from its probes. Without probes, they
+ * know immediately which replicas are down, but never which are frozen.
+ */
 import { betterOfTwo } from '../../kernel/choosing.ts';
 import { isCut } from '../../kernel/network-state.ts';
 import type { Balance } from '../config.ts';
 import type { Context } from '../context.ts';
 import { replicaId } from '../context.ts';
 import { isSharded, ownsData } from '../fleet/shards.ts';
-import { isReady } from './reach.ts';
+import { isInRotation, isReady } from './reach.ts';
 import type { Replica, SystemState } from '../state.ts';
 import { ownerOf } from '../caches/placement.ts';
 import { keyOf } from '../caches/zipf.ts';
@@ -22,14 +25,15 @@ export function chooseReplica(
   const { config, nodes } = context.state;
   const { to } = config.links[link]!;
   const { replicas } = nodes[to]!;
-  if (replicas.length === 1) return isReady(replicas[0]!) ? 0 : -1;
-  const isOpen = callableFilter(context, link, by);
+  const isListed = rotationFilter(context.state, link);
+  if (replicas.length === 1) return isListed(replicas[0]!) ? 0 : -1;
+  const isOpen = callableFilter(context.state, link, by);
   const part = config.nodes[to]!;
   const { kind, keys, skew } = part;
   if (isSharded(part) || kind === 'cache') {
     const owner = ownerOf(context.state, to, keyOf(rank, keys, skew));
     if (!ownsData(part)) return next(replicas, owner.at - 1, isOpen);
-    return isReady(owner) ? owner.at : -1;
+    return isListed(owner) ? owner.at : -1;
   }
   // The first available replica is the primary.
   if (writes) return next(replicas, -1, isOpen);
@@ -39,14 +43,19 @@ export function chooseReplica(
 
 type IsOpen = (replica: Replica) => boolean;
 
+/** A queue's consumers pull their messages, so one that has crashed gets none, whatever its probes say. */
+const rotationFilter = ({ config }: SystemState, link: number): IsOpen =>
+  config.nodes[config.links[link]!.from]!.kind === 'queue' ? isReady : isInRotation;
+
 /** A filter for callable replicas. If all are cut off, the caller tries anyway and gets no response. */
-function callableFilter({ state }: Context, link: number, by: number): IsOpen {
+function callableFilter(state: SystemState, link: number, by: number): IsOpen {
   const { groups, cutLinks } = state.network;
-  if (groups === null && cutLinks.size === 0) return isReady;
+  const isListed = rotationFilter(state, link);
+  if (groups === null && cutLinks.size === 0) return isListed;
   const { from, to } = state.config.links[link]!;
   const source = replicaId(state, from, by);
-  const isReached: IsOpen = (replica) => isReady(replica) && !isCut(state.network, source, replica.id);
-  return state.nodes[to]!.replicas.some(isReached) ? isReached : isReady;
+  const isReached: IsOpen = (replica) => isListed(replica) && !isCut(state.network, source, replica.id);
+  return state.nodes[to]!.replicas.some(isReached) ? isReached : isListed;
 }
 
 /** The index of the next callable replica after `after`, wrapping around, or −1. */

@@ -125,6 +125,7 @@ export const strings: SystemWords = {
   'system.mark.starting': '{count} von {replicas} im Start',
   'system.mark.restarting': '{count} von {replicas} im Neustart',
   'system.mark.unready': '{count} von {replicas} nicht bereit',
+  'system.mark.unnoticed': '{count} ausgefallen, noch in Rotation',
   'system.mark.hot-shard': 'Heißer Shard',
   'system.mark.contention': 'Konkurrenz ×{factor}',
   'system.unready': 'Kein Replikat von {name} ist bereit.',

@@ -124,6 +124,7 @@ export const liveWords = {
   'system.mark.starting': '{count} of {replicas} starting',
   'system.mark.restarting': '{count} of {replicas} restarting',
   'system.mark.unready': '{count} of {replicas} not ready',
+  'system.mark.unnoticed': '{count} down, still in rotation',
   'system.mark.hot-shard': 'Hot shard',
   'system.mark.contention': 'Contention ×{factor}',
   'system.unready': 'No replica of {name} is ready.',

@@ -124,6 +124,7 @@ export const strings: SystemWords = {
   'system.mark.starting': '{count} de {replicas} arrancando',
   'system.mark.restarting': '{count} de {replicas} en reinicio',
   'system.mark.unready': '{count} de {replicas} sin servicio',
+  'system.mark.unnoticed': '{count} {count|caída|caídas}, aún en rotación',
   'system.mark.hot-shard': 'Shard saturado',
   'system.mark.contention': 'Contención ×{factor}',
   'system.unready': 'Ninguna réplica de {name} está lista.',

@@ -123,6 +123,7 @@ export const strings: SystemWords = {
   'system.mark.starting': '{count}/{replicas} 启动中',
   'system.mark.restarting': '{count}/{replicas} 重启中',
   'system.mark.unready': '{count}/{replicas} 未就绪',
+  'system.mark.unnoticed': '{count} 个宕机，尚未摘除',
   'system.mark.hot-shard': '热点分片',
   'system.mark.contention': '争用 ×{factor}',
   'system.unready': '{name} 没有就绪的副本。',
