@@ -1,5 +1,6 @@
 /** Interactions between mechanisms, which must have the same results as in real systems. */
 import { Timeline } from '../../../src/models/kernel/timeline.ts';
+import { balances } from '../../../src/models/system/config.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
 import { targets } from '../../../src/elements/system/system.targets.ts';
 import { at, momentAt, settingsOf } from '../../../src/elements/system/testing.ts';
@@ -158,6 +159,28 @@ describe('scaling', () => {
 describe('hedges', () => {
   const hedging = (budget: string) =>
     look(3, short, { users: 'rate=400', api: 'workers=100 time=100ms', 'users > api': `hedge=1ms budget=${budget}` });
+
+  const withFrozen = (api: string, link: string) =>
+    look(
+      4,
+      short,
+      { users: 'timeout=1s', api: `replicas=4 time=2ms skew=0 ${api}`, 'users > api': link },
+      at(0, 'freeze', 'api-1'),
+    );
+
+  for (const balance of balances)
+    it(`go to another replica of a service with ${balance}`, () =>
+      assert.equal(withFrozen(`balance=${balance}`, 'hedge=100ms').read('success'), 1));
+
+  for (const api of ['kind=database balance=hash', 'kind=database writes=25%', 'kind=cache'])
+    it(`stay with the only replica that can serve the call, with ${api}`, () => {
+      const { read } = withFrozen(api, 'hedge=100ms');
+      between(read('success'), 0.6, 0.85);
+      between(read('hedged.users>api'), 10, 100);
+    });
+
+  it('differ from retries, which follow the key to the same replica', () =>
+    between(withFrozen('balance=hash', 'timeout=100ms retries=2').read('success'), 0.6, 0.85));
 
   it('stay within the retry budget', () => between(hedging('10%').read('hedged.users>api'), 10, 80));
 

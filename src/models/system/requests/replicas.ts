@@ -13,7 +13,11 @@ import type { Replica, SystemState } from '../state.ts';
 import { ownerOf } from '../caches/placement.ts';
 import { keyOf } from '../caches/zipf.ts';
 
-/** Returns the index of the replica to call, or −1 if none is available. */
+/**
+ * Returns the index of the replica to call, or −1 if none is available.
+ *
+ * @param avoid - A replica to use only if no other can serve the call. A write needs the primary, and data its owner.
+ */
 export function chooseReplica(
   context: Context,
   link: number,
@@ -32,8 +36,9 @@ export function chooseReplica(
   const { kind, keys, skew } = part;
   if (isSharded(part) || kind === 'cache') {
     const owner = ownerOf(context.state, to, keyOf(rank, keys, skew));
-    if (!ownsData(part)) return next(replicas, owner.at - 1, isOpen);
-    return isListed(owner) ? owner.at : -1;
+    if (ownsData(part)) return isListed(owner) ? owner.at : -1;
+    const first = next(replicas, owner.at - 1, isOpen);
+    return first === avoid && kind !== 'cache' ? next(replicas, first, isOpen) : first;
   }
   // The first available replica is the primary.
   if (writes) return next(replicas, -1, isOpen);

@@ -1,5 +1,5 @@
 /**
- * Hedging: a slow call is sent again, to another replica if possible. The first success cancels the other.
+ * Hedging: a slow call is sent again, to another replica if one can serve it. The first success cancels the other.
  *
  * @see gRPC proposal A6, "Hedging Policy", with `maxAttempts` 2. As in gRPC, hedges and retries share a budget.
  */
