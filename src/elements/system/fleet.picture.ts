@@ -2,7 +2,8 @@
 import { rounded } from '../../models/system/diagnosis/causes.ts';
 import { contention, hotShard } from '../../models/system/fleet/findings.ts';
 import { cpuOf, slowdownOf } from '../../models/system/fleet/readouts.ts';
-import { isSharded, shardShares } from '../../models/system/fleet/shards.ts';
+import { isSharded } from '../../models/system/fleet/shards.ts';
+import { shardLoads } from '../../models/system/measures/shard-load.ts';
 import { isFrozen, isStarting, isUnnoticed, replicasOf } from '../../models/system/requests/reach.ts';
 import type { Replica } from '../../models/system/state.ts';
 import type { TimeWindow } from '../../models/system/measures/window.ts';
@@ -88,7 +89,7 @@ function shardBars(shares: readonly number[], width: number, isHot: boolean): Ro
     depth,
     draw(id, { x, y, z }, picture) {
       shares.forEach((share, shard) => {
-        const height = Math.max(0.03, (depth * share) / Math.max(most, 2 / shares.length));
+        const height = share && Math.max(0.03, (depth * share) / Math.max(most, 2 / shares.length));
         const corner = { x: x + (shard + 0.15) * pitch, y, z: z + depth - height };
         drawBar(
           `${id}/shard-${shard}`,
@@ -134,7 +135,7 @@ export function drawFleet(recent: TimeWindow, at: number, layout: Layout, pictur
   const width = Math.min(Math.max(1, form.width - 2 * padding), Math.max(1, replicas.length * lampPitch));
   const lines = Math.ceil(Math.sqrt((replicas.length * 0.19) / width));
   const rows = [
-    isSharded(part) ? shardBars(shardShares(part), width, hotShard(recent, at) !== undefined) : [],
+    isSharded(part) ? shardBars(shardLoads(recent, at), width, hotShard(recent, at) !== undefined) : [],
     life || replicas.length > 1 ? lamps(replicas, width, Math.ceil(replicas.length / lines), recent.nowUs) : [],
     usage ? cpuGauge(cpuOf(recent, at) ?? 0, slowdownOf(recent, at) ?? 1, width) : [],
   ].flat();

@@ -74,7 +74,7 @@ export const measures = unitsOf<typeof readouts>()({
   'cpu.<part>': 'share',
   /** Factor by which contention slows down work. */
   'slowdown.<part>': 'ratio',
-  /** Expected share of requests for the most popular shard. */
+  /** Expected share of requests for the most popular shard, including keys that it has taken over from others. */
   'hotShard.<part>': 'share',
   /** Calls on a link such as `api>postgres`, over the last 2 s. */
   'calls.<link>': 'per-second',

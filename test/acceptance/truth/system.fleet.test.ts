@@ -3,6 +3,7 @@ import { runSwarm } from '../../../src/models/system/fleet/swarm.ts';
 import { fleetProblems } from '../../../src/models/system/fleet/validation.ts';
 import { systemOf } from '../../../src/elements/system/description.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
+import { readouts } from '../../../src/elements/system/system.words.ts';
 import { at, momentAt, settingsOf } from '../../../src/elements/system/testing.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
@@ -12,6 +13,44 @@ describe('a random fleet under random faults', () => {
     assert.deepEqual(
       runSwarm({ schedules: 15, events: 1200 }).failures.map(({ message }) => message),
       [],
+    );
+  });
+});
+
+describe('the keys of a lost shard', () => {
+  const after = (api: string, ...actions: ReturnType<typeof at>[]) =>
+    momentAt(3, {
+      flow: 'users > api',
+      parts: { api: `replicas=4 workers=1 time=25ms balance=range skew=0 ${api}`, users: 'rate=120' },
+      actions,
+    });
+  const percent = (...setup: Parameters<typeof after>): number | null => {
+    const share = readouts(after(...setup)).hotShard['api'];
+    return typeof share === 'number' ? Math.round(100 * share) : null;
+  };
+  const crash = at(0, 'crash', 'api-4');
+
+  it('count towards the replica that takes them over', () => {
+    const faults = [[], [crash], [at(0, 'cut', 'api-2')], [crash, at(0, 'crash', 'api-1')], [at(0, 'crash', 'api')]];
+    assert.deepEqual(
+      faults.map((actions) => percent('', ...actions)),
+      [25, 50, 50, 75, null],
+    );
+  });
+
+  it('stay where they are if the shard owns data, or probes have not noticed', () => {
+    assert.deepEqual([percent('kind=database', crash), percent('health-interval=10s', crash)], [25, 25]);
+  });
+
+  it('can make that replica the hot shard, in the sentence and the picture', () => {
+    const moment = after('', crash);
+    assert.match(concept.sentence(moment).rest, /Shard 1 of api owns the keys for 50%/);
+    const builder = new PictureBuilder();
+    concept.draw(moment, builder);
+    const bars = builder.picture().paints.filter(({ id }) => id.startsWith('api/fleet/shard-'));
+    assert.deepEqual(
+      bars.map(({ tone }) => tone),
+      ['warn-body', 'client', 'client'],
     );
   });
 });

@@ -258,7 +258,7 @@ export const readoutTruths: { readonly [name in keyof typeof measures]: (shown: 
       ? e.mean(id, 'cpu', e.recentUs)
       : holds(value ?? 0, [0, 1]),
   'slowdown.<part>': ({ value, id }, e) => (e.part(id).contention || e.part(id).coherency ? (value ?? 1) >= 1 : 1),
-  'hotShard.<part>'({ id }, e) {
+  'hotShard.<part>'({ value, id }, e) {
     const replicas = e.replicas(id);
     if (!/hash|range/.test(e.part(id).balance)) return null;
     const calls = e
@@ -267,17 +267,20 @@ export const readoutTruths: { readonly [name in keyof typeof measures]: (shown: 
         ({ sentUs, attempt, isHedge, policy }) =>
           sentUs > e.log.changedUs && attempt === 1 && !isHedge && !policy.outbox,
       );
-    // A cache in front absorbs the popular keys.
+    const movesKeys = /service|cache/.test(e.part(id).kind);
+    if (movesKeys && !replicas.some(isInRotation)) return e.unnoticed(id).length === 0 ? value === null : [0, 1];
+    // A cache in front absorbs the popular keys, and calls for a lost shard are never sent.
     const isPlain =
       e.state.config.nodes.every(({ kind, id: other }) => kind !== 'cache' || other === id) &&
-      replicas.every(isInRotation) &&
+      (movesKeys || replicas.every(isInRotation)) &&
       e.state.network.groups === null &&
       e.state.network.cutLinks.size === 0;
     const keys = new Map(calls.map(({ rank, replica }) => [rank, replica]));
-    if (!isPlain || keys.size < 100) return [1 / replicas.length, 1];
+    const takers = movesKeys ? replicas.filter(isInRotation).length + e.unnoticed(id).length : replicas.length;
+    if (!isPlain || keys.size < 100) return [1 / takers, 1];
     const most =
       Math.max(...replicas.map(({ at }) => [...keys.values()].filter((replica) => replica === at).length)) / keys.size;
-    return [most - 0.25, most + 0.25];
+    return [Math.max(1 / takers, most - 0.25), most + 0.25];
   },
   'calls.<link>': ({ id }, e) =>
     perSecond(onLink(id, e).filter(({ sent }) => isSince(sent, e.recentUs)).length, e.recentUs, e),

@@ -3,7 +3,8 @@ import { delayOn, percent, rounded } from '../diagnosis/causes.ts';
 import { linksOf } from '../measures/demand.ts';
 import { lengthOf } from '../requests/fifo.ts';
 import { isOverloaded } from '../measures/rates.ts';
-import { isReady, isStarting, replicasOf } from '../requests/reach.ts';
+import { shardLoads } from '../measures/shard-load.ts';
+import { isInRotation, isReady, isStarting, replicasOf } from '../requests/reach.ts';
 import type { Replica } from '../state.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { highest } from '../measures/window.ts';
@@ -75,11 +76,13 @@ export const contention: Explanation = (window, at) => {
 };
 
 /** Finds a shard that gets far more than its share of the requests and has no free worker. */
-export const hotShard: Explanation = ({ state }, at) => {
+export const hotShard: Explanation = (window, at) => {
+  const { state } = window;
   const part = state.config.nodes[at]!;
   if (!isSharded(part)) return undefined;
-  const shares = shardShares(part);
-  const hot = highest(shares.keys(), (shard) => shares[shard]! - 1.25 / shares.length);
+  const shares = shardLoads(window, at);
+  const shards = ownsData(part) ? shares.length : replicasOf(state, at).filter(isInRotation).length;
+  const hot = highest(shares.keys(), (shard) => shares[shard]! - 1.25 / shards);
   if (hot === undefined) return undefined;
   const { waiting, busy } = replicasOf(state, at)[hot]!;
   return busy >= part.workers && lengthOf(waiting) >= Math.min(part.workers, part.queue / 2)

@@ -1,9 +1,10 @@
 /** Metrics of a part's replicas. Shares are 0–1, and null means that there is no data. */
 import { isInRotation, isServing, isStarting, replicasOf } from '../requests/reach.ts';
+import { shardLoads } from '../measures/shard-load.ts';
 import type { TimeWindow } from '../measures/window.ts';
 import { share } from '../measures/window.ts';
 import { hasProbes } from './policy.ts';
-import { isSharded, shardShares } from './shards.ts';
+import { isSharded } from './shards.ts';
 import { busyCores, coresOf } from './usage.ts';
 
 /** CPU utilization. If usage is not tracked, assumes one core per worker and counts work when it starts. */
@@ -40,6 +41,6 @@ export function fleetReadouts(window: TimeWindow, at: number) {
     restarts: state.monitor.parts[at]!.restarts,
     cpu: cpuOf(window, at),
     slowdown: slowdownOf(window, at),
-    hotShard: isSharded(part) ? Math.max(...shardShares(part)) : null,
+    hotShard: isSharded(part) ? Math.max(...shardLoads(window, at)) || null : null,
   };
 }

@@ -6,30 +6,23 @@ import { ln } from '../../kernel/exact-math.ts';
 import { holdsWorker } from '../config.ts';
 import { workOf } from '../configuration/load.ts';
 import { isPastPeak, saturatedRate, saturatedSlowdown } from '../fleet/contention.ts';
-import { isSharded, ownsData, shardShares } from '../fleet/shards.ts';
+import { isSharded, ownsData } from '../fleet/shards.ts';
 import { cutShare, isInRotation, isServing, replicasOf } from '../requests/reach.ts';
 import type { Replica, SystemState } from '../state.ts';
 import type { Demand } from './demand.ts';
 import { awaitedParts, callOrder, demandOf, linksOf, propagate } from './demand.ts';
+import { shardLoads } from './shard-load.ts';
 import type { TimeWindow } from './window.ts';
 import { sumOf } from './window.ts';
 
 type Range = readonly [low: number, high: number];
 
 /** Each serving replica's share of the part's requests, or null if they are balanced by load. */
-function sharesOf(state: SystemState, at: number, serving: readonly Replica[]): readonly number[] | null {
-  const part = state.config.nodes[at]!;
+function sharesOf(window: TimeWindow, at: number, serving: readonly Replica[]): readonly number[] | null {
+  const part = window.state.config.nodes[at]!;
   if (isSharded(part)) {
-    const shares = serving.map(() => 0);
-    const owners = replicasOf(state, at);
-    for (const [shard, owned] of shardShares(part).entries())
-      shares[
-        Math.max(
-          0,
-          serving.findIndex((each) => each.at >= owners[shard]!.at),
-        )
-      ]! += owned;
-    return shares;
+    const replicas = replicasOf(window.state, at);
+    return shardLoads(window, at).filter((_, shard) => serving.includes(replicas[shard]!));
   }
   if (part.balance === 'least' || part.balance === 'two-choices') return null;
   // The primary takes every write, and its share of the reads.
@@ -37,13 +30,14 @@ function sharesOf(state: SystemState, at: number, serving: readonly Replica[]): 
 }
 
 /** A part's throughput per second at saturation, if each request waits `callsUs` for its callees. */
-export function partCapacity({ state }: TimeWindow, callsUs: number, at: number): number {
+export function partCapacity(window: TimeWindow, callsUs: number, at: number): number {
+  const { state } = window;
   const part = state.config.nodes[at]!;
   const serving = replicasOf(state, at).filter(isServing);
   if (serving.length === 0 || (ownsData(part) && serving.length < part.replicas)) return 0;
   const waitUs = holdsWorker(part.kind) ? callsUs : 0;
   const rates = serving.map(({ slow }) => saturatedRate(part, serving.length, workOf(part) * slow, waitUs));
-  const shares = sharesOf(state, at, serving);
+  const shares = sharesOf(window, at, serving);
   return Math.min(
     ...(shares
       ? rates.map((rate, index) => rate / shares[index]!)

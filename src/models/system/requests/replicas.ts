@@ -53,7 +53,7 @@ const rotationFilter = ({ config }: SystemState, link: number): IsOpen =>
   config.nodes[config.links[link]!.from]!.kind === 'queue' ? isReady : isInRotation;
 
 /** A filter for callable replicas. If all are cut off, the caller tries anyway and gets no response. */
-function callableFilter(state: SystemState, link: number, by: number): IsOpen {
+export function callableFilter(state: SystemState, link: number, by: number): IsOpen {
   const { groups, cutLinks } = state.network;
   const isListed = rotationFilter(state, link);
   if (groups === null && cutLinks.size === 0) return isListed;
@@ -64,7 +64,7 @@ function callableFilter(state: SystemState, link: number, by: number): IsOpen {
 }
 
 /** The index of the next callable replica after `after`, wrapping around, or −1. */
-function next(replicas: readonly Replica[], after: number, isOpen: IsOpen): number {
+export function next(replicas: readonly Replica[], after: number, isOpen: IsOpen): number {
   for (let step = 1; step <= replicas.length; step += 1) {
     const at = (after + step) % replicas.length;
     if (isOpen(replicas[at]!)) return at;
