@@ -165,6 +165,11 @@ const rare: readonly (Setup & { readonly hide?: string })[] = [
     parts: { users: 'rate=60', api: 'workers=99', redis: 'entries=1', db: 'workers=1 time=30ms' },
   },
   { parts: { users: 'rate=20', 'api > postgres': 'kind=optional' }, actions: [at(0, 'crash', 'postgres')] },
+  {
+    flow: 'users > web > api > db',
+    parts: { users: 'rate=20', web: 'zone=a,b', api: 'zone=a,b', db: 'replicas=2 zone=a,b' },
+    actions: [at(0, 'crash', 'db-1'), at(1, 'crash', 'a')],
+  },
   { flow: 'users > sqs > worker > db', parts: { users: 'rate=20' }, actions: [at(1, 'crash', 'worker')] },
   {
     flow: 'flowchart LR\n users --> lb[Load balancer] --> app1 & app2',

@@ -88,6 +88,7 @@ export class Audit {
         this.#verify(key, values, verdictClaims[key.replace('verdict.', '')], evidence);
     this.#checkLabels(moment, evidence);
     this.#checkConsumers(moment, said, evidence);
+    this.#checkFaults(said, evidence);
     return { said, readouts, evidence };
   }
 
@@ -151,6 +152,19 @@ export class Audit {
       for (const [key, values] of read(label.text))
         this.#verify(key, { ...values, name, ...(from && { from }) }, sentenceClaims[key], evidence);
     }
+  }
+
+  /** The status line must name every part with a fault, or count those that it has no room for. */
+  #checkFaults(said: readonly Said[], evidence: Evidence): void {
+    if (said[0]![0] === 'limit') return;
+    const telling = /^(?:down|unready|frozen|cut|over-down|fleet\.(?:restart|overflowed|unnoticed))/;
+    const named = said.flatMap(([key, { name = said[0]![1]['name'] }]) => (telling.test(key) ? [name] : []));
+    // Replicas that were added and are still starting are down without a fault.
+    const isGrowing = (id: string): boolean =>
+      evidence.replicas(id).some(({ life }) => /booting|connecting/.test(life?.phase ?? '') && life!.cause === null);
+    const omitted = evidence.faultyParts().filter((id) => !named.includes(id) && !isGrowing(id));
+    const counted = Number(said.find(([key]) => key === 'more-faults')?.[1]['count'] ?? 0);
+    if (omitted.length > counted) this.#fail(`the status omits a fault of ${omitted.join()}`);
   }
 
   /** Omissions mislead too: a backlog for a dead consumer must appear in the status line and the facts. */

@@ -209,6 +209,14 @@ const isSending = ({ state }: Evidence): boolean =>
 export const sentenceClaims: Readonly<Record<string, Claim>> = {
   down: isDown,
   'down-rest': isDown,
+  'down-part': counts(({ up }) => !up),
+  'down-part-rest': ({ name, count }, e) =>
+    e.replicas(name).filter(isInRotation).length === count &&
+    e
+      .callsTo(name)
+      .every(({ sentUs, to, replica }) => sentUs <= e.log.changedUs || e.state.nodes[to]!.replicas[replica]!.up) &&
+    (/service|cache/.test(e.part(name).kind) || !/hash|range/.test(e.part(name).balance)),
+  'more-faults': ({ count }, e) => Number(count) > 1 && e.faultyParts().length > Number(count),
   unready: isUnready,
   frozen: isAllFrozen,
   'frozen-rest': isAllFrozen,
@@ -340,6 +348,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'fleet.unhealthy': (values, e) =>
     (e.part(values['name']).healthIntervalUs ?? Infinity) < Infinity &&
     counts((replica) => replica.up && !isInRotation(replica), true)(values, e),
+  'fleet.unnoticed': isUnnoticed,
   'fleet.needs': (values, e) =>
     e.part(values['name']).needs!.includes(e.state.config.links.indexOf(e.link(values['name'], values['callee']))) &&
     counts((replica) => !isInRotation(replica), true)(values, e),

@@ -137,6 +137,17 @@ export class Evidence {
     });
   }
 
+  /** The parts with a replica that is down, frozen or cut off from a caller. */
+  faultyParts(): readonly string[] {
+    const { nodes, links } = this.state.config;
+    return nodes.flatMap(({ id }, at) => {
+      const isCutOff = links.some(
+        ({ from, to, closesCycle }) => to === at && !closesCycle && this.cuts(nodes[from]!.id, id).includes(true),
+      );
+      return isCutOff || this.replicas(id).some((replica) => !replica.up || isFrozen(replica)) ? id : [];
+    });
+  }
+
   hasProbes(name: unknown): boolean {
     return (this.part(name).healthIntervalUs ?? Infinity) < Infinity;
   }

@@ -5,6 +5,7 @@ import { systemOf } from '../../../src/elements/system/description.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
 import { readouts } from '../../../src/elements/system/system.words.ts';
 import { at, momentAt, settingsOf } from '../../../src/elements/system/testing.ts';
+import type { Setup } from '../../../src/elements/system/testing.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
 
@@ -53,6 +54,46 @@ describe('the keys of a lost shard', () => {
       ['warn-body', 'client', 'client'],
     );
   });
+});
+
+describe('the status sentence', () => {
+  const crash = (target: string) => at(0, 'crash', target);
+  const consumers = {
+    flow: 'users > sqs > worker',
+    parts: { users: 'rate=4', worker: 'replicas=2 workers=1 time=400ms spread=fixed' },
+  };
+  const cases: Record<string, readonly [Setup, RegExp]> = {
+    'a dead replica': [
+      { actions: [crash('api-1')] },
+      /^Every request is answered\. api has 1 of 2 replicas down\. The remaining replica gets all its calls\.$/,
+    ],
+    'a dead replica that is still in rotation': [
+      { parts: { api: 'health-interval=10s' }, actions: [crash('api-1')] },
+      /^\d+% of the requests fail\. api keeps 1 dead replica in rotation until health checks notice\.$/,
+    ],
+    'a dead consumer and its backlog': [
+      { ...consumers, actions: [crash('worker-1')] },
+      /^sqs has a backlog of 1?\d messages; [^.]*(?:\.\d)? s old\. worker has 1 of 2 replicas down\.$/,
+    ],
+    'a replica that is cut off': [{ actions: [at(0, 'cut', 'api-1')] }, /Some connections from users to api are cut/],
+    'a frozen replica beside a worse fault': [
+      { parts: { api: 'balance=least' }, actions: [at(0, 'freeze', 'api-1'), crash('postgres')] },
+      /^postgres is down\..* api has stopped responding on 1 of 2 replicas\.$/,
+    ],
+    'one part of a lost zone, and counts the others': [
+      {
+        flow: 'users > web > api > auth',
+        parts: { users: 'rate=20', web: 'zone=a,b', api: 'zone=a,b', auth: 'zone=a,b' },
+        actions: [crash('a')],
+      },
+      /^Every request is answered\. web has 1 of 2 replicas down\. 2 other parts have faults too\.$/,
+    ],
+  };
+  for (const [name, [setup, expected]] of Object.entries(cases))
+    it(`names ${name}`, () => {
+      const { strong, rest } = concept.sentence(momentAt(8, setup));
+      assert.match(`${strong} ${rest}`, expected);
+    });
 });
 
 it('reports fleet attributes that have no effect', () => {

@@ -27,6 +27,7 @@ import { isReady, replicasOf } from '../requests/reach.ts';
 import type { Replica, SystemState } from '../state.ts';
 import { withTrafficCauses } from '../traffic/findings.ts';
 import { highest, sumOf, TimeWindow } from '../measures/window.ts';
+import { withFaults } from './faults.ts';
 import type { DetailedKey, Finding, FindingKey } from './finding.ts';
 
 type Diagnosis = readonly Finding[];
@@ -323,8 +324,6 @@ const checks = [
 export function diagnose(state: SystemState, nowUs: number): Diagnosis {
   const recent = new TimeWindow(state, nowUs);
   const found = checks.reduce<Diagnosis | undefined>((first, check) => first ?? check(recent), undefined);
-  return present(
-    ...withMessages(recent, withTrafficCauses(recent, withFleetCauses(recent, found ?? steady(recent)))),
-    reached(recent, 'paceLimit'),
-  );
+  const explained = withFaults(recent, withFleetCauses(recent, found ?? steady(recent)));
+  return present(...withMessages(recent, withTrafficCauses(recent, explained)), reached(recent, 'paceLimit'));
 }

@@ -111,7 +111,7 @@ describe('routing by key', () => {
     const crashed = (kind: string): Fleet =>
       new Fleet(200, { ...shards, kind, workers: '4', balance: 'hash', skew: '0' }).do('crash', 'api-2');
     assertNear(crashed('database').successOver(10), 0.75, 0.06);
-    assert.deepEqual(crashed('database').wait(3).diagnosis, ['failing', 'fleet.lost-shards']);
+    assert.deepEqual(crashed('database').wait(3).diagnosis, ['failing', 'fleet.lost-shards', 'down-part']);
     assert.equal(crashed('service').successOver(5), 1);
   });
 });

@@ -77,6 +77,9 @@ export const strings: SystemWords = {
   'system.over-backlog': 'Ein Rückstau ist noch abzuarbeiten.',
   'system.down': '{name} ist ausgefallen.',
   'system.down-rest': 'Jeder Aufruf schlägt fehl.',
+  'system.down-part': 'Bei {name} {count|ist|sind} {count} von {replicas} Replikaten ausgefallen.',
+  'system.down-part-rest': '{count|Das verbleibende Replikat erhält|Die übrigen Replikate erhalten} alle Aufrufe.',
+  'system.more-faults': '{count} weitere Teile sind ebenfalls gestört.',
   'system.frozen': '{name} antwortet nicht mehr.',
   'system.frozen-rest': 'Die Aufrufer warten, bis es weitergeht oder ihr Timeout abläuft.',
   'system.open': '{from} ruft {name} nicht mehr auf.',
@@ -139,6 +142,8 @@ export const strings: SystemWords = {
     '{name} hat {count} von {replicas} Replikaten durch einen Überlauf der Warteschlange verloren.',
   'system.fleet.unhealthy':
     'Fehlgeschlagene Health-Checks halten {count} von {replicas} Replikaten von {name} aus der Rotation.',
+  'system.fleet.unnoticed':
+    '{name} behält {count} {count|ausgefallenes Replikat|ausgefallene Replikate} in der Rotation, bis Health-Checks es bemerken.',
   'system.fleet.needs':
     '{name} kann {count} von {replicas} Replikaten erst nutzen, wenn ein Aufruf von {callee} gelingt.',
   'system.fleet.scaled-cpu': 'Bei {percent}\u00a0% CPU hat der Autoscaler {name} von {before} auf {replicas} skaliert.',

@@ -77,6 +77,9 @@ export const liveWords = {
   'system.over-backlog': 'It still has a backlog to process.',
   'system.down': '{name} is down.',
   'system.down-rest': 'Every call to it fails.',
+  'system.down-part': '{name} has {count} of {replicas} replicas down.',
+  'system.down-part-rest': 'The remaining {count|replica gets|replicas get} all its calls.',
+  'system.more-faults': '{count} other parts have faults too.',
   'system.frozen': '{name} has stopped responding.',
   'system.frozen-rest': 'Its callers wait until it resumes or they time out.',
   'system.open': '{from} has stopped calling {name}.',
@@ -134,6 +137,8 @@ export const liveWords = {
   'system.fleet.restart-overflow': '{name} is restarting {count} of {replicas} replicas after a queue overflow.',
   'system.fleet.overflowed': '{name} lost {count} of {replicas} replicas to a queue overflow.',
   'system.fleet.unhealthy': 'Failed health checks keep {count} of {replicas} replicas of {name} out of rotation.',
+  'system.fleet.unnoticed':
+    '{name} keeps {count} dead {count|replica|replicas} in rotation until health checks notice.',
   'system.fleet.needs': '{count} of {replicas} replicas of {name} cannot serve until a call to {callee} succeeds.',
   'system.fleet.scaled-cpu': 'At {percent}% CPU, the autoscaler resized {name} from {before} to {replicas}.',
   'system.fleet.scaled-workers':

@@ -77,6 +77,9 @@ export const strings: SystemWords = {
   'system.over-backlog': 'Aún tiene solicitudes acumuladas por procesar.',
   'system.down': '{name} está caído.',
   'system.down-rest': 'Todas las llamadas fallan.',
+  'system.down-part': '{name} tiene {count} de {replicas} réplicas caídas.',
+  'system.down-part-rest': '{count|La réplica restante recibe|Las réplicas restantes reciben} todas sus llamadas.',
+  'system.more-faults': 'Otras {count} partes también tienen fallos.',
   'system.frozen': '{name} ha dejado de responder.',
   'system.frozen-rest': 'Quienes lo llaman esperan a que continúe o a que se agote su tiempo.',
   'system.open': '{from} ha dejado de llamar a {name}.',
@@ -136,6 +139,8 @@ export const strings: SystemWords = {
   'system.fleet.overflowed': '{name} perdió {count} de {replicas} réplicas al desbordarse la cola.',
   'system.fleet.unhealthy':
     'Las comprobaciones de estado fallidas dejan fuera de rotación {count} de {replicas} réplicas de {name}.',
+  'system.fleet.unnoticed':
+    '{name} mantiene {count} {count|réplica caída|réplicas caídas} en rotación hasta que las comprobaciones de estado lo detecten.',
   'system.fleet.needs':
     '{name} no puede usar {count} de {replicas} réplicas hasta que una llamada a {callee} tenga éxito.',
   'system.fleet.scaled-cpu': 'Con la CPU al {percent}\u00a0%, el autoescalador pasó {name} de {before} a {replicas}.',

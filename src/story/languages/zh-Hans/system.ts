@@ -77,6 +77,9 @@ export const strings: SystemWords = {
   'system.over-backlog': '它仍有积压需要处理。',
   'system.down': '{name} 已宕机。',
   'system.down-rest': '对它的每次调用都会失败。',
+  'system.down-part': '{name} 的 {replicas} 个副本中有 {count} 个宕机。',
+  'system.down-part-rest': '其余副本接收全部调用。',
+  'system.more-faults': '另有 {count} 个组件也有故障。',
   'system.frozen': '{name} 已停止响应。',
   'system.frozen-rest': '调用方一直等待，直到它恢复或调用超时。',
   'system.open': '{from} 已停止调用 {name}。',
@@ -133,6 +136,7 @@ export const strings: SystemWords = {
   'system.fleet.restart-overflow': '{name} 的 {replicas} 个副本中有 {count} 个因队列溢出正在重启。',
   'system.fleet.overflowed': '{name} 的 {replicas} 个副本中有 {count} 个因队列溢出而崩溃。',
   'system.fleet.unhealthy': '{name} 的 {replicas} 个副本中有 {count} 个因健康检查失败被摘除。',
+  'system.fleet.unnoticed': '在健康检查发现之前，{name} 的 {count} 个宕机副本不会被摘除。',
   'system.fleet.needs': '{name} 的 {replicas} 个副本中有 {count} 个要成功调用 {callee} 后才能提供服务。',
   'system.fleet.scaled-cpu': 'CPU 使用率为 {percent}% 时，自动扩缩器将 {name} 从 {before} 个副本调整为 {replicas} 个。',
   'system.fleet.scaled-workers':

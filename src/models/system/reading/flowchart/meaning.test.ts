@@ -25,7 +25,7 @@ describe('a system inferred from a flowchart', () => {
     ['api --> p[(Leader)] & s[(Standby)]; s --> x[Disk]', 1, 'down-rest'],
     ['gateway --> x[Service A] & b[Service B]', 0.5, 'down-rest'],
     ['lb -->|/shop| x[app1]; lb -->|/blog| app2', 0.5, 'down-rest'],
-    ['api; GitHub --> x[Jenkins] --> api', 1, 'steady-busy'],
+    ['api; GitHub --> x[Jenkins] --> api', 1, 'down'],
   ] as const;
   for (const [chart, expected, explanation] of crashes)
     it(`has ${expected * 100}% success after x crashes in: ${chart}`, () => {
