@@ -172,12 +172,23 @@ describe('hedges', () => {
     it(`go to another replica of a service with ${balance}`, () =>
       assert.equal(withFrozen(`balance=${balance}`, 'hedge=100ms').read('success'), 1));
 
-  for (const api of ['kind=database balance=hash', 'kind=database writes=25%', 'kind=cache'])
+  for (const api of ['kind=database balance=hash', 'kind=database writes=25%'])
     it(`stay with the only replica that can serve the call, with ${api}`, () => {
       const { read } = withFrozen(api, 'hedge=100ms');
       between(read('success'), 0.6, 0.85);
       between(read('hedged.users>api'), 10, 100);
     });
+
+  it('go to another replica of a cache only if it can fetch the value', () => {
+    const isHelped = (flow: string, link: string): boolean => {
+      const parts = { users: 'rate=20 timeout=1s', api: 'workers=99', redis: 'replicas=2', [link]: 'hedge=100ms' };
+      return look(4, flow, parts, at(0, 'freeze', 'redis-1')).read('success') === 1;
+    };
+    assert.deepEqual(
+      [isHelped('users > redis > api', 'users > redis'), isHelped('users > api > redis, db', 'api > redis')],
+      [true, false],
+    );
+  });
 
   it('differ from retries, which follow the key to the same replica', () =>
     between(withFrozen('balance=hash', 'timeout=100ms retries=2').read('success'), 0.6, 0.85));

@@ -38,7 +38,8 @@ export function chooseReplica(
     const owner = ownerOf(context.state, to, keyOf(rank, keys, skew));
     if (ownsData(part)) return isListed(owner) ? owner.at : -1;
     const first = next(replicas, owner.at - 1, isOpen);
-    return first === avoid && kind !== 'cache' ? next(replicas, first, isOpen) : first;
+    // A cache-aside lookup at any other replica could only miss.
+    return first === avoid && !config.links[link]!.isBeside ? next(replicas, first, isOpen) : first;
   }
   // The first available replica is the primary.
   if (writes) return next(replicas, -1, isOpen);
