@@ -158,6 +158,7 @@ function agreement(nodes) {
 
 export const definition = {
   title: 'PBFT',
+  revision: 2,
   settings: { liar: ['primary', 'backup', 'none'], timeout: { default: '2s', min: '50ms' }, trustPrimary: false },
   tolerates: { faults: ['crash', 'cut', 'freeze', 'slow', 'drop', 'delay', 'duplicate', 'skew'] },
   roles: { client, replica },
@@ -169,7 +170,7 @@ export const definition = {
   }),
   readouts: {
     accepted: (nodes) => nodes.reduce((total, { role, state }) => total + (role === 'client' ? state.accepted : 0), 0),
-    committed: { perNode: ({ role, state }) => (role === 'replica' ? state.executed : null) },
+    committed: { perNode: ({ state }) => state.slots?.filter(({ phase }) => phase === 'committed').length ?? null },
   },
   invariants: { agreement },
 };

@@ -4,6 +4,7 @@ import { Stream } from '../models/kernel/random.ts';
 import { drawFault, pick } from '../models/kernel/random-faults.ts';
 import type { GivenSettings } from '../models/kernel/settings.ts';
 import { availableActions } from '../models/protocol/actions.ts';
+import { protocolModel } from '../models/protocol/model.ts';
 import { parse, simulate } from '../models/protocol/testing.ts';
 import { toleranceOf } from '../models/protocol/tolerance.ts';
 import { collection, definitionOf } from './testing.ts';
@@ -131,6 +132,7 @@ const assertProgress: Readonly<Record<ProtocolTag, (run: Run) => void>> = {
     run.do('propose');
     run.wait(30_000);
     assert.ok(/^[xyz]$/.test(String(run.state.readouts['chosen'])));
+    assert.equal(run.state.readouts['learned'], run.state.readouts['chosen']);
   },
   // Without view changes, PBFT can stall forever. Each result that a client accepted must be committed on an honest
   // replica.
@@ -202,6 +204,53 @@ describe('the protocol collection', () => {
         assert.deepEqual([failure, network.inFlight.size], [null, 0]);
         assert.equal(lastLog?.text, `n1 cannot send to ${to}. Choose another node.`);
       }
+  });
+
+  it('gives saved runs the revision of each protocol', async () => {
+    const revisionOf = async (tag: ProtocolTag) => protocolModel(parse(await definitionOf(tag))).revision;
+    assert.deepEqual([await revisionOf('abd-register'), await revisionOf('single-paxos')], [1, 2]);
+  });
+
+  it('single-paxos counts a value as chosen before any node learns it, and after its acceptors move on', async () => {
+    for (const ignoreAccepted of [false, true]) {
+      const run = simulate(await definitionOf('single-paxos'), { ignoreAccepted, timeout: 10_000 });
+      run.do('propose', 'n1', { value: 'x' });
+      run.wait(350);
+      for (const link of ['n3>n1', 'n3>n2']) assert.ok(run.do('drop', link).ok);
+      run.wait(650);
+      assert.deepEqual(run.state.readouts, { chosen: 'x', learned: null });
+      run.do('propose', 'n2', { value: 'y' });
+      run.wait(1000);
+      const readouts = ignoreAccepted ? { chosen: 'x and y', learned: 'y' } : { chosen: 'x', learned: 'x' };
+      assert.deepEqual([run.state.readouts, run.state.violations.has('agreement')], [readouts, ignoreAccepted]);
+    }
+  });
+
+  it('single-paxos does not count a value that a majority accepted under different numbers', async () => {
+    const run = simulate(await definitionOf('single-paxos'), { timeout: 10_000 });
+    for (const [proposer, missed] of [
+      ['n1', 'n4'],
+      ['n2', 'n3'],
+    ]) {
+      run.do('propose', proposer, { value: 'x' });
+      run.wait(250);
+      assert.ok(run.do('drop', `${proposer}>${missed}`).ok);
+      run.wait(750);
+    }
+    assert.deepEqual(fieldOf(run, 'accepted', 'acceptor'), [{ n: 1, value: 'x' }, { n: 2, value: 'x' }, null]);
+    assert.equal(run.state.readouts['chosen'], null);
+  });
+
+  it('pbft-cluster counts a committed request that waits for an earlier one to execute', async () => {
+    const run = simulate(await definitionOf('pbft-cluster'), { liar: 'none' });
+    run.do('append');
+    run.wait(150);
+    assert.ok(run.do('drop', 'n2>n5').ok);
+    run.wait(850);
+    run.do('append');
+    run.wait(1000);
+    assert.deepEqual(fieldOf(run, 'executed', 'replica'), [2, 2, 2, 0]);
+    assert.deepEqual(run.state.readouts['committed'], { n1: null, n2: 2, n3: 2, n4: 2, n5: 1 });
   });
 
   it('pbft-cluster serves three requests in order with one replica lying or down', async () => {

@@ -6,9 +6,17 @@
 import { defineProtocol } from '../protocol.js';
 
 const majority = (node) => Math.floor(node.ids('acceptor').length / 2) + 1;
-const learnedBy = (nodes) => [
-  ...new Set(nodes.flatMap(({ role, state }) => (role === 'proposer' ? state.learned : []))),
-];
+const statesOf = (nodes, role) => nodes.filter((node) => node.role === role).map(({ state }) => state);
+const learned = (nodes) => [...new Set(statesOf(nodes, 'proposer').flatMap((state) => state.learned))];
+
+// A value is chosen once a majority has accepted the same proposal, whether or not any node knows it. It stays chosen
+// when those acceptors move on to later proposals.
+function chosen(nodes) {
+  const histories = statesOf(nodes, 'acceptor').map((state) => state.everAccepted);
+  const isChosen = ([n]) => histories.filter((history) => n in history).length >= majority(nodes[0]);
+  const proposals = Object.entries(Object.assign({}, ...histories));
+  return [...new Set(proposals.filter(isChosen).map(([, value]) => value))];
+}
 
 // Phase 1a. Each proposer has its own proposal numbers, and never uses one twice.
 function prepare(node) {
@@ -47,11 +55,12 @@ const handlers = {
   accept(node, { n, value }) {
     if (n < node.state.promised) return;
     Object.assign(node.state, { promised: n, accepted: { n, value } });
+    node.state.everAccepted[n] = value;
     node.mark('', { color: 'yellow' });
     node.send(node.ids('proposer'), { type: 'accepted', n, value });
   },
 
-  // A value is chosen when a majority has accepted the same proposal.
+  // A proposer learns that a value is chosen when a majority tells it that they accepted the same proposal.
   accepted(node, { n, value }, from) {
     const { state } = node;
     if ((state.votes[n] ??= new Set()).add(from).size < majority(node)) return;
@@ -86,8 +95,9 @@ const proposer = {
 
 const acceptor = {
   count: { default: 3, max: 7 },
-  init: () => ({ promised: 0, accepted: null }),
-  durable: ['promised', 'accepted'],
+  // Only `chosen()` reads `everAccepted`. The protocol needs no more than the last proposal.
+  init: () => ({ promised: 0, accepted: null, everAccepted: {} }),
+  durable: ['promised', 'accepted', 'everAccepted'],
   label: ({ state: { promised, accepted } }) => ({
     text: promised ? `Promised ${promised}` : 'Idle',
     cells: [accepted && { text: accepted.value, color: 'yellow' }],
@@ -96,18 +106,22 @@ const acceptor = {
 
 export const definition = {
   title: 'Paxos',
+  revision: 2,
   settings: { timeout: { default: '600ms', min: '50ms' }, ignoreAccepted: false },
   tolerates: { faults: ['crash', 'cut', 'freeze', 'slow', 'drop', 'delay', 'duplicate', 'skew'] },
   roles: { proposer, acceptor },
   onMessage: (node, message, from) => handlers[message.type](node, message, from),
   legend: { purple: 'Prepare, promise', yellow: 'Accept', green: 'Learn' },
-  messageLabel: ({ type, n, accepted, value = accepted?.value }) => ({
+  messageLabel: ({ type, n, accepted, value = accepted && `(${accepted.n}, ${accepted.value})` }) => ({
     text: `${type}(${value ? `${n}, ${value}` : n})`,
     color: { accept: 'yellow', accepted: 'green' }[type] ?? 'purple',
   }),
-  readouts: { chosen: { unit: 'text', value: (nodes) => learnedBy(nodes).join(' and ') || null } },
+  readouts: {
+    chosen: { unit: 'text', value: (nodes) => chosen(nodes).join(' and ') || null },
+    learned: { unit: 'text', value: (nodes) => learned(nodes).join(' and ') || null },
+  },
   invariants: {
-    agreement: (nodes) => learnedBy(nodes).length <= 1 || `Both ${learnedBy(nodes).join(' and ')} were chosen.`,
+    agreement: (nodes) => chosen(nodes).length <= 1 || `Both ${chosen(nodes).join(' and ')} were chosen.`,
   },
 };
 

@@ -119,11 +119,17 @@ const claims: Readonly<Record<ProtocolTag, Claims>> = {
     captions: [
       ['asks them to accept x', '300 P1 has a majority of promises and proposes x'],
       ['Their messages to P2 are lost', '500 A1>P1 accepted.1, x', '500 A2>P1 accepted.1, x', '!\\d{3} A.>P2'],
-      ['A2 reports x', '1000 fault.crash A1', '1200 P2 wants y', '1400 A2>P2 promise.2, x', '1400 A3>P2 promise.2\\)'],
+      [
+        'A2 reports x from proposal 1',
+        '1000 fault.crash A1',
+        '1200 P2 wants y',
+        '1400 A2>P2 promise.2, .1, x',
+        '1400 A3>P2 promise.2\\)',
+      ],
       ['accepted too', '1600 A2>P2 accepted.2', '1600 A3>P2 accepted.2'],
     ],
     fallback: ['proposes that instead', '1400 P2 .* proposes x'],
-    without: ['both x and y are chosen', '1600 VIOLATION Both x and y'],
+    without: ['both x and y are chosen', '1500 VIOLATION Both x and y'],
   },
   'pbft-cluster': {
     captions: [

@@ -35,7 +35,7 @@ export interface Protocol {
 
 const options = [
   ...['title', 'settings', 'roles', ...behaviorOptions, 'layout', 'legend', 'messageLabel'],
-  ...['fifo', 'duplicates', 'tolerates', 'readouts', 'invariants'],
+  ...['fifo', 'duplicates', 'tolerates', 'readouts', 'invariants', 'revision'],
 ];
 const isBuiltInReadout = (name: string): boolean => name === 'messagesSent' || name === 'messagesInFlight';
 
@@ -50,7 +50,8 @@ function readoutOf(name: string, given: ProtocolReadout<never>): Readout {
   return { ...readout, unit } as Readout;
 }
 
-function checkOptions({ title = '', layout = 'ring', legend = {}, messageLabel, fifo = false }: Definition): void {
+function checkOptions(definition: Definition): void {
+  const { title = '', layout = 'ring', legend = {}, messageLabel, fifo = false, revision = 1 } = definition;
   mustBe(typeof title === 'string', 'title', 'a string', title);
   if (typeof layout !== 'function') checkChoice('layout', layout, layouts);
   mustBe(isRecord(legend), 'legend', 'an object, such as { green: "Committed" }', legend);
@@ -59,6 +60,7 @@ function checkOptions({ title = '', layout = 'ring', legend = {}, messageLabel, 
     mustBe(typeof text === 'string', `legend.${color}`, 'a string', text);
   if (messageLabel !== undefined) checkFunction('messageLabel', messageLabel);
   mustBe(typeof fifo === 'boolean' || typeof fifo === 'function', 'fifo', 'true, false or a function', fifo);
+  mustBe(Number.isInteger(revision) && revision >= 1, 'revision', 'a whole number from 1', revision);
 }
 
 /** Calls the options that are functions of the settings, so that their errors surface before the first run. */

@@ -96,6 +96,7 @@ describe('roles', () => {
       [/settings.nodes does not apply/, { settings: { nodes: 3 } }],
       [/name cannot be "A", which another role has/, { roles: { a: {}, b: { name: 'A' } } }],
       [/layout "rings"/, { layout: 'rings' }],
+      [/revision must be a whole number from 1/, { revision: 0 }],
       [/color in legend "orange"/, { legend: { orange: 'Late' } }],
       [/role in tolerates "servers". Did you mean "server"/, { tolerates: { roles: ['servers'] } }],
     ] as const)

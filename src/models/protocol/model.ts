@@ -72,6 +72,7 @@ export const protocolModel = (
   detail: Detail = 'everything',
 ): Model<ProtocolConfig, ProtocolState> => ({
   slug: 'protocol',
+  revision: protocol.definition.revision ?? 1,
   create(config, world) {
     const context = { protocol, detail, state: emptyState(config), world };
     populate(context);

@@ -280,6 +280,8 @@ type OrFromSettings<Value, Settings> = Value | ((settings: ProtocolSettingValues
 interface SharedOptions<State, Message, Settings, Readouts extends string, Invariants extends string> {
   /** The heading and accessible name. Defaults to the tag. */
   readonly title?: string;
+  /** Raise it when you change the rules or the state, so that older saved runs say why they differ. Defaults to 1. */
+  readonly revision?: number;
   /**
    * A function returns `[x, y]` in any unit, a fraction of a turn on a ring, or nothing to place the node beside the
    * others.
