@@ -28,6 +28,14 @@ describe('ds-elements run', () => {
     assert.ok(desk.progressed.includes('Run 2 of 2: 100%'));
   });
 
+  it('takes more values in one --vary than a chart does, up to the limit on combinations', async () => {
+    const page = '<ds-raft-cluster nodes="1" scenario="none"></ds-raft-cluster>';
+    const options = (count: number): string =>
+      `--until 1ms --show term --format json --vary seed=${Array.from({ length: count }, (_, at) => at + 1).join()}`;
+    assert.equal((JSON.parse((await run(page, options(256))).said.join()) as Result[]).length, 256);
+    assert.match((await run(page, options(257), 1)).complaints.join(), /257 items\. The limit is 256/);
+  });
+
   it('prints milestones between the samples, including those caused by reading steps', async () => {
     const page =
       '<ds-raft-cluster id="r" scenario="none"></ds-raft-cluster><p data-ds-for="r" data-ds-time="1.1s" data-ds-do="crash leader"></p>';

@@ -44,7 +44,7 @@ async function vary(variants: readonly Variant[], written: string): Promise<Vari
     target: key.slice(0, Math.max(0, dot)),
   });
   if (parameter.name === 'scenario') throw new Error('a scenario is a different story. Write one diagram for each');
-  const values = /[,;]|^$/.test(list) ? parseValues(parameter, list) : [parseValue(parameter, 'value', list)];
+  const values = /[,;]|^$/.test(list) ? parseValues(parameter, list, maxRuns) : [parseValue(parameter, 'value', list)];
   if (variants.length * values.length > maxRuns) throw new Error(`too many combinations. The limit is ${maxRuns}`);
   return variants.flatMap(({ story, settings, heading }) =>
     values.map((value) => {

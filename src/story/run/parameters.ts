@@ -12,6 +12,7 @@ import type { Story } from '../story.ts';
 import { parameterMessages } from '../languages/en/parameter.ts';
 import { defineMessages } from '../text/message.ts';
 
+/** As many as a chart or a slider can show. */
 const mostValues = 24;
 
 const advice = defineMessages(parameterMessages);
@@ -127,13 +128,12 @@ function split(text: string, isNumeric: boolean): readonly string[] {
  *
  * @throws `BadAttribute`
  */
-export function parseValues(parameter: Parameter, written: string): readonly SettingValue[] {
+export function parseValues(parameter: Parameter, written: string, most = mostValues): readonly SettingValue[] {
   const { spec, name } = parameter;
   const items = split(written.trim(), unitOf(parameter) !== null).filter((item) => item.trim() !== '');
   if (items.length === 0 && spec.kind === 'enum') return wordsOf(spec);
   if (items.length === 0 && spec.kind === 'boolean') return [false, true];
-  if (items.length > mostValues)
-    throw mistake('values', 'parameter.error.too-many-values', { count: items.length, most: mostValues });
+  if (items.length > most) throw mistake('values', 'parameter.error.too-many-values', { count: items.length, most });
   const values = [...new Set(items.map((item) => parseValue(parameter, 'values', item)))];
   if (values.length > 1) return values;
   throw mistake('values', 'parameter.error.missing-values', {
