@@ -19,6 +19,7 @@ import type { Envelope } from '../kernel/network-state.ts';
 import { hold } from '../kernel/network.ts';
 import { renewed } from '../kernel/renewed.ts';
 import { act, takeOver } from './actions/actions.ts';
+import { expireLeases } from './caches/caching.ts';
 import { attempt, end, onAnswer, onHedge, onRelay, onRetry } from './requests/attempts.ts';
 import { callOthers, sendOneWay, settle } from './requests/calling.ts';
 import { onArrival, onThought } from './requests/clients.ts';
@@ -91,6 +92,7 @@ const handle = dispatcher<Context, Timers>({
   mark(context) {
     accrueAll(context);
     closeOperations(context);
+    expireLeases(context);
     onMark(context.state, context.world);
     findViolations(context.state, context.world.nowUs);
     if (context.world.nowUs % renewEveryUs === 0) renewRequests(context.state);

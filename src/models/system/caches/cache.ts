@@ -44,6 +44,7 @@ export interface Cache {
 const mostReplicas = 64;
 
 export const fetchId = (replica: number, key: number): number => key * mostReplicas + replica;
+export const replicaIn = (id: number): number => id % mostReplicas;
 
 export function makeCache(keys: number): Cache {
   const slots = mostReplicas + keys;
@@ -160,6 +161,6 @@ export function store(cache: Cache, replica: number, key: number, nowUs: number,
 /** Drops everything that a replica had in memory. */
 export function wipe(cache: Cache, replica: number): void {
   evict(cache, replica, 0);
-  for (const id of cache.fetches.keys()) if (id % mostReplicas === replica) cache.fetches.delete(id);
+  for (const id of cache.fetches.keys()) if (replicaIn(id) === replica) cache.fetches.delete(id);
   for (const [id, update] of cache.unread) if (update.replica === replica) cache.unread.delete(id);
 }

@@ -136,6 +136,18 @@ describe('A cache', () => {
     assert.equal(redis.inside, 0);
   });
 
+  it('lets a waiting request take over a fetch whose fill was lost', () => {
+    const slow = { time: '500ms', spread: 'fixed' };
+    const { act, redis } = systemWith({ keys: '1', coalesce: '' }, slow, { 'api > redis': { timeout: 'never' } });
+    act('flush', 'redis', 300);
+    act('surge', undefined, 100, { factor: 0 });
+    act('cut', 'redis', 1000);
+    act('heal', undefined, 8000);
+    assert.ok(redis.inside > 1);
+    act('surge', undefined, 3000, { factor: 0 });
+    assert.deepEqual([redis.inside, redis.cache!.size], [0, 1]);
+  });
+
   it('violates an invariant if a replica that is down holds an entry', () => {
     const { act, redis, running } = systemWith();
     act('crash', 'redis');

@@ -3,7 +3,7 @@
  * With cache-aside, the service queries its database and stores the result.
  */
 import type { Update } from './cache.ts';
-import { fetchId, remove, slotOf, store, touch } from './cache.ts';
+import { fetchId, remove, replicaIn, slotOf, store, touch } from './cache.ts';
 import type { Context } from '../context.ts';
 import { isRunning } from '../context.ts';
 import type { Job, Replica, Status } from '../state.ts';
@@ -105,6 +105,17 @@ function abandon(context: Context, node: number, id: number): void {
   const job = state.jobs.get(next)!;
   fetches.set(id, { sinceUs: world.nowUs, by: job.call?.by, waiting });
   context.stages.finish(context, job, 200);
+}
+
+/** Passes on the cache-aside fetches whose caller never reported back, or their waiting requests could wait forever. */
+export function expireLeases(context: Context): void {
+  const { state, world } = context;
+  state.nodes.forEach(({ cache, replicas }, node) => {
+    if (cache === null || state.config.nodes[node]!.steps.length > 0) return;
+    for (const [id, { sinceUs }] of cache.fetches)
+      if (world.nowUs - sinceUs >= leaseUs && replicas[replicaIn(id)]!.frozenSinceUs === null)
+        abandon(context, node, id);
+  });
 }
 
 /** Handles an update that has reached its replica. A frozen replica reads it when it resumes. */
