@@ -112,15 +112,13 @@ function findIn(text: string, [word, kind]: readonly [string, Kind]): Found | un
 export const isMessenger = (name: string): boolean =>
   messengers.split(' ').some((word) => findIn(name.toLowerCase(), [word.replace('-', ' '), 'external']));
 
-/** In `Price Oracle Service`, the name of a database is an ordinary word that says what the service is for. */
+/** In `Price Oracle Service` and `Redis Sync Service`, the name of a store only says what the service is about. */
 function isModifier(text: string, { word, kind, end }: Found): boolean {
+  const [, between] = /^s? (.*?)services?$/.exec(text.slice(end)) ?? [];
+  if (between === undefined || kind === 'service' || kind === 'external') return false;
+  if (between !== '') return !/broker|cach|cluster|data|messag|search|stor|stream/.test(between);
   const before = text.slice(0, end - word.length).replace(/\b(?:cloud|hosted|managed)\b/g, '');
-  return (
-    kind === 'database' &&
-    !/^data|^db$|sql/.test(word) &&
-    /\p{L} $/u.test(before) &&
-    /^ services?$/.test(text.slice(end))
-  );
+  return kind === 'database' && !/^data|^db$|sql/.test(word) && /\p{L} $/u.test(before);
 }
 
 /** The kind that a name implies, if any. */

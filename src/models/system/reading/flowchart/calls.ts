@@ -130,7 +130,7 @@ const isProvider = ({ to, label }: Link, kinds: Kinds): boolean =>
 function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): RoutingEvidence | undefined {
   const [caller, target] = [kinds.get(link.from), kinds.get(link.to)];
   const calls = own.filter(({ kind }) => kind === 'call');
-  if (shareIn(link) !== undefined) return 'shares';
+  if (shareIn(link) !== undefined && link.from !== link.to) return 'shares';
   if (link.kind !== 'call') return undefined;
   if (caller === 'clients') return 'clients';
   if (caller === 'cache') return 'origins';

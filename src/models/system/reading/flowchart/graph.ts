@@ -181,6 +181,10 @@ export function graphOf(parsed: Chart): Graph {
   return { boxes: [...boxes.values()], arrows: [...arrows.values()].slice(0, maxArrows), zones: [...zones.values()] };
 }
 
+/** An arrow from a node to itself is drawn, but says nothing about the node's place in the system. */
+export const withoutLoops = <Item extends Arrow>(arrows: readonly Item[]): readonly Item[] =>
+  arrows.filter(({ from, to }) => from !== to);
+
 /** The number of arrows on the shortest path to each box that can be reached. */
 export function distancesFrom(starts: readonly Box[], arrows: readonly Arrow[]): ReadonlyMap<Box, number> {
   const distances = new Map(starts.map((box) => [box, 0]));

@@ -2,7 +2,7 @@
 import type { LinkKind } from '../../config.ts';
 import type { Evidence, Heads } from '../../configuration/description.ts';
 import { isPushed } from './data-flow.ts';
-import { distancesFrom, maxLines, mergeLabels } from './graph.ts';
+import { distancesFrom, maxLines, mergeLabels, withoutLoops } from './graph.ts';
 import type { Arrow, Box } from './graph.ts';
 import { isConsumer, isStore, jobSourceOf } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
@@ -92,7 +92,8 @@ function guessFromStore(arrow: Arrow, arrows: readonly Arrow[], kinds: Kinds): G
 /** Targets that a request can do without, although a plain arrow leads to them. */
 function guessDispensable(arrow: Arrow, arrows: readonly Arrow[], kinds: Kinds): Guess | undefined {
   const { from, to, label } = arrow;
-  if (kinds.get(from) !== 'service' || arrows.some((each) => each.from === to && each.to !== from)) return undefined;
+  const isLeaf = arrows.every((each) => each.from !== to || each.to === from || kinds.get(each.to) === 'clients');
+  if (kinds.get(from) !== 'service' || !isLeaf) return undefined;
   const others = arrows.filter((each) => each.from === from && each.to !== to && !isMonitor(each.to));
   if (kinds.get(to) === 'service' && nodeIs.directory(to.label) && others.length > 0 && !label.includes('/'))
     return ['optional', 'setup'];
@@ -241,18 +242,19 @@ export function inferLinks(
   stated: (arrow: Arrow) => StatedLink,
   reads: ReadonlySet<Arrow>,
 ): readonly Link[] {
+  const others = withoutLoops(arrows);
   const infer = (hasOperations: boolean): readonly Link[] =>
     arrows.map((arrow) => {
       const { kind, isReversed } = stated(arrow);
       const [guessed, evidence, isBackwards = false]: Guess = reads.has(arrow)
         ? [kind ?? 'call', 'data-flow', true]
-        : guess(arrow, arrows, kinds, hasOperations);
+        : guess(arrow, others, kinds, hasOperations);
       const link = { ...arrow, kind: kind ?? guessed, evidence: kind ? undefined : evidence };
       if (isReversed === undefined) return isBackwards && link.kind === guessed ? reversed(link) : link;
       const directed = isReversed ? reversed(link) : link;
       if (kind || isReversed === isBackwards) return directed;
       // The guess was made for the other direction.
-      const [own, why, isOpposite] = guess(directed, arrows, kinds, hasOperations);
+      const [own, why, isOpposite] = guess(directed, others, kinds, hasOperations);
       return { ...directed, kind: own, evidence: isOpposite ? 'opposite' : why };
     });
   const links = infer(true);

@@ -3,7 +3,7 @@ import type { NodeEvidence } from '../../configuration/description.ts';
 import { kindIn, kindOfShape } from '../kinds.ts';
 import type { Kind } from '../kinds.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
-import { isMonitor, isRouter, isStandbyNode, isStorage, isWorker, stemOf, subjectOf } from './roles.ts';
+import { isMonitor, isRouter, isStandbyNode, isStorage, isTooling, isWorker, stemOf, subjectOf } from './roles.ts';
 import { arrowSays, nodeIs } from './vocabulary.ts';
 
 export type Kinds = ReadonlyMap<Box, Kind>;
@@ -17,6 +17,7 @@ export function kindNamed(text: string): Kind | undefined {
   if (nodeIs.code(text) || /^(?:check|invalidate|persist|save|validate|verify) \S+ \S/i.test(text)) return 'service';
   if (/\bcache (?:database|db|store|storage)$/i.test(text)) return 'cache';
   const known = kindIn(text, { called: true, calling: true });
+  if (isStore(known) && nodeIs.helper(text)) return 'service';
   if (known === 'external' && /table$/i.test(text)) return 'database';
   if (nodeIs.external(text) && !isStore(known) && !nodeIs.balancer(text)) return 'external';
   if (nodeIs.vendor(text) || nodeIs.codeHost(text)) return 'external';
@@ -66,6 +67,15 @@ function describedKind(box: Box, arrows: readonly Arrow[]): KindGuess | undefine
   if (isMonitor(box) || nodeIs.delivery(subject))
     return nodeIs.codeHost(subject) ? ['external', 'name'] : ['service', 'operations'];
   if (!isStore(named) && isLeaf && nodeIs.external(box.zone ?? '')) return ['external', 'subgraph'];
+  // A job framework names both its queue and its workers. A queue would have a producer.
+  if (
+    named === 'queue' &&
+    !isLeaf &&
+    nodeIs.worker(subject) &&
+    !nodeIs.queue(subject) &&
+    !arrows.some(({ to }) => to === box)
+  )
+    return ['service', 'name'];
   if (named !== undefined) return [isServiceWithStore(box, arrows) ? 'service' : named, 'name'];
   if (isLeaf && nodeIs.signIn(subject)) return ['external', 'name'];
   if (nodeIs.disk(subject) && (isLeaf || !/^claims? /i.test(subject))) return ['database', 'name'];
@@ -120,10 +130,10 @@ export function jobSourceOf(
   arrows: readonly Arrow[],
   kindOf: (box: Box) => Kind | undefined,
 ): Arrow | undefined {
-  const own = arrows.filter(({ from, to }) => from === box && to !== box);
+  const own = arrows.filter(({ from }) => from === box);
   // A dotted arrow from a node that nothing leads to shows a host or a setting.
   const isAside = ({ from, isDotted }: Arrow): boolean =>
-    isMonitor(from) || (isDotted && !isStore(kindOf(from)) && !arrows.some(({ to }) => to === from));
+    isMonitor(from) || isTooling(from) || (isDotted && !isStore(kindOf(from)) && !arrows.some(({ to }) => to === from));
   const isFed = arrows.some((each) => each.to === box && !isAside(each));
   if (isFed || (kindOf(box) ?? 'service') !== 'service' || nodeIs.scheduled(box.label)) return undefined;
   if (own.some((arrow) => kindOf(arrow.to) === 'queue' && isConsumer(arrow, arrows))) return undefined;

@@ -21,6 +21,7 @@ describe('the roles of nodes in a flowchart', () => {
     ['n[Push Relay] --> p[Mobile]; Browser --> api; p --> api --> n', 'p Browser'],
     ['Browser --> api --> mqtt; Sensor --> mqtt -->|commands| Sensor; mqtt --> Archiver', 'Browser Sensor'],
     ['Browser --> gateway; c[Courier App] --> gateway --> Dispatch --> c', 'Browser c'],
+    ['Hub -->|live| c[Customer App] --> api --> Hub', 'c'],
     ['users --> p[Mobile App] --> api -->|push| p', 'users'],
     ['users --> Planner --> a[Research Agent] --> Planner', 'users'],
     ['users --> nginx --> f[Frontend] --> nginx --> api', 'users'],
@@ -35,6 +36,10 @@ describe('the roles of nodes in a flowchart', () => {
 
   for (const [chart, expected] of [
     ['api --> x[Weather Oracle Service]', 'service'],
+    ['api --> x[Redis Cleanup Service]', 'service'],
+    ['api --> x[Redis Caching Service]', 'cache'],
+    ['api --> x[Queue Watcher]', 'service'],
+    ['users --> api --> x[Redis]; Celery --> x', 'queue'],
     ['api --> x[Managed Postgres Service]', 'database'],
     ['api --> x[Azure Database Service]', 'database'],
     ['api --> x[Partner Service] --> p[(Partners)]', 'service'],
@@ -56,6 +61,7 @@ describe('the roles of nodes in a flowchart', () => {
     ['users --> api -->|failed| x["SQS<br>DLQ"] --> Replayer', 'api>x drawn'],
     ['users --> api --> x["Orders DLQ + alarm"] --> Replayer', 'api>x drawn'],
     ['users --> api --> db[(Scans)]; x[Scan Worker] --> db', 'db>x async'],
+    ['users --> api --> db[(Scans)]; x[Scan Worker] --> db; Jenkins --> x', 'db>x async, jenkins>x drawn'],
     ['users --> api --> db[(Scans)]; x[Thumbnailer] -->|polls| db', 'db>x async'],
     ['users --> api --> db[(Scans)]; api -.-> x[Scan Worker] --> db', 'api>x optional'],
     ['users --> api --> b[Blob Storage] --> x[Virus Scan]', 'b>x async'],

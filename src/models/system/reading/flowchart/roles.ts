@@ -45,6 +45,7 @@ export const isBackend = (box: Box): boolean =>
 export function isStandbyNode(box: Box): boolean {
   const label = box.label.replace(/(?:primary|active)[^]*/i, '');
   if (/\b(?:standby|passive|(?:hot|warm|cold) spare)\b/i.test(label)) return true;
+  if (nodeIs.replica(label) && nodeIs.failover(box.name)) return true;
   const name =
     nodeIs.replica(label) || /\(fail-?over\)/i.test(label) ? label : subjectOf({ heading: label.split('\n')[0]! });
   return (
@@ -64,7 +65,7 @@ export const isSetup = (box: Box): boolean => nodeIs.setup(subjectOf(box)) || no
 
 /** A broker that only lists a dead-letter queue among its contents, as in `3 topics + DLQ`, is not one. */
 export function isDeadLetters(box: Box, arrows: readonly Arrow[]): boolean {
-  const firstItem = (text: string): string => text.split(/[+&,·•]|\s\/\s|\b(?:with|and|incl)\b/i)[0]!;
+  const firstItem = (text: string): string => text.split(/[+&,·•]|\sw?\/\s|\b(?:with|and|incl)\b/i)[0]!;
   if (nodeIs.deadLetters(firstItem(subjectOf(box)))) return true;
   if (!nodeIs.deadLetters(firstItem(box.label))) return false;
   const incoming = arrows.filter(({ to }) => to === box);

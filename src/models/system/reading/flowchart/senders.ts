@@ -26,6 +26,7 @@ export function isNamedClient(box: Box): boolean {
   const subject = subjectOf(box);
   return (
     isPerson(box) ||
+    nodeIs.person(subject.replace(/ app$/i, '')) ||
     /(?:api|http|rest) (?:client|consumer)s?$/i.test(subject) ||
     (!isBackend(box) && !isStore(kindNamed(subject)) && nodeIs.client(subject))
   );
@@ -44,7 +45,7 @@ const isInClientZone = (box: Box, kind: Kind | undefined): boolean =>
 function onlyHearsBack(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[], kindOf: Described): boolean {
   const downstream = distancesFrom([box], arrows);
   const sendsFirst = arrows.find(({ from, to }) => from === box || to === box)!.from === box;
-  const isDevice = nodeIs.device(subjectOf(box));
+  const isDevice = nodeIs.device(subjectOf(box)) || (isNamedClient(box) && / app$/i.test(subjectOf(box)));
   return (
     downstream.size > 1 &&
     incoming.every(({ from, label }) => {
@@ -83,13 +84,13 @@ function asCalled(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[]
 }
 
 const incomingOf = (box: Box, arrows: readonly Arrow[]): readonly Arrow[] =>
-  arrows.filter(({ from, to }) => to === box && from !== box && !isTooling(from) && !isMonitor(from));
+  arrows.filter(({ from, to }) => to === box && !isTooling(from) && !isMonitor(from));
 
 /** Why a node that has only outgoing arrows is still part of the system, or undefined if it may be clients. */
 function asInternal(box: Box, arrows: readonly Arrow[], kindOf: Described): NodeEvidence | undefined {
-  const outgoing = arrows.filter(({ from, to }) => from === box && to !== box);
+  const outgoing = arrows.filter(({ from }) => from === box);
   const zone = box.zone ?? '';
-  if (arrows.some(({ from, to }) => to === box && from !== box)) return 'operated';
+  if (arrows.some(({ to }) => to === box)) return 'operated';
   if (nodeIs.scheduled(box.label)) return 'scheduled';
   if (nodeIs.router(subjectOf(box))) return 'name';
   if (outgoing.every(({ to }) => isTooling(to) || isMonitor(to))) return 'operated';
@@ -104,7 +105,7 @@ const clients = (evidence: NodeEvidence | undefined): KindGuess | undefined => e
 /** Decides between clients and a service. Undefined if the node's place in the chart decides nothing. */
 function placedKind(box: Box, arrows: readonly Arrow[], kindOf: Described): KindGuess | undefined {
   const kind = kindOf(box);
-  const outgoing = arrows.filter(({ from, to }) => from === box && to !== box);
+  const outgoing = arrows.filter(({ from }) => from === box);
   const incoming = incomingOf(box, arrows);
   const service = (evidence: NodeEvidence): KindGuess | undefined => (kind ? undefined : ['service', evidence]);
   if (incoming.length > 0) {
@@ -151,8 +152,8 @@ function onlySupplies(box: Box, arrows: readonly Arrow[], [kind, evidence]: Kind
 }
 
 /**
- * Hosts and consoles have no callers either. Unlike clients, they bypass the entry point: their arrows
- * are dotted or have no head, or point at one instance of a pool that the real clients reach through a balancer.
+ * Hosts and consoles have no callers either. Unlike clients, they bypass the entry point: their arrows are dotted or
+ * have no head, or point at one instance of a pool that the real clients reach through a balancer.
  */
 function isAside(box: Box, arrows: readonly Arrow[], guesses: ReadonlyMap<Box, KindGuess>, kindOf: Described): boolean {
   const own = arrows.filter(({ from }) => from === box);

@@ -13,7 +13,7 @@ import { callsOf } from './calls.ts';
 import { readChart } from './chart.ts';
 import { readCorrections } from './corrections.ts';
 import { dataFlowOf } from './data-flow.ts';
-import { distancesFrom, graphOf } from './graph.ts';
+import { distancesFrom, graphOf, withoutLoops } from './graph.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
 import { inferLinks, isAwaited, leadsToStandby } from './link-kinds.ts';
 import type { Link, StatedLink } from './link-kinds.ts';
@@ -152,10 +152,10 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
   const directed = arrows.map((each) =>
     statedLink(each).isReversed ? { ...each, from: each.to, to: each.from } : each,
   );
-  const guesses = inferKinds({ ...graph, arrows: directed }, nodeKind);
+  const guesses = inferKinds({ ...graph, arrows: withoutLoops(directed) }, nodeKind);
   const kinds = new Map([...guesses].map(([box, [kind]]) => [box, kind]));
   const awaited = arrows.filter((arrow) => ['call', 'optional'].includes(statedLink(arrow).kind ?? 'call'));
-  const { readers, reads } = dataFlowOf(awaited, kinds, (box) => nodeKind(box) !== undefined);
+  const { readers, reads } = dataFlowOf(withoutLoops(awaited), kinds, (box) => nodeKind(box) !== undefined);
   for (const box of readers) kinds.set(box, 'clients');
   const aside = boxes.filter((box) => ['aside', 'setup'].includes(guesses.get(box)![1]));
   const links = inferLinks(arrows, kinds, statedLink, reads);

@@ -25,17 +25,19 @@ const contains = (list: string) => matcher(list, '(?![a-z])');
 const endsWith = (list: string) => matcher(list, '(?: \\d+| [a-z])?$');
 
 export const nodeIs = {
-  person: endsWith(`actor admin administrator analyst buyer customer developer employee engineer guest member operator
-    owner people person player reader shopper staff student user usuario utilisateur benutzer visitor 用户`),
+  person:
+    endsWith(`actor admin administrator analyst buyer customer developer driver-app employee engineer guest member operator
+    owner people person player reader rider shopper staff student user usuario utilisateur benutzer visitor 用户`),
   client: contains(`agent android browser cli client dashboard desktop device front-end internet ios kiosk laptop mobile
     phone portal pwa sensor smartphone spa synthetic load-generator locust tablet tv ui wearable web-app 前端 客户端 小程序`),
   device: endsWith(
     '(?:android|desktop|device|ios|mobile|phone|smartphone|tablet|tv|watch|wearable)(?:-app)? recipient 手机',
   ),
-  code: endsWith(`adapter auth bot builder client connector consumer controller dao debezium dispatcher dns exporter
+  code: endsWith(`adapter bot builder client connector consumer controller dao debezium dispatcher dns exporter
     front-end function generator handler importer indexer listener loader logic manager middleware module orchestrator
     orm pages parser processor producer publisher relay repository router routes runner scheduler sdk sink subscriber
     tunnel ui validator worker`),
+  helper: endsWith('agent auth feed feeder migrator monitor poller updater warmer watcher'),
   database: contains(`bucket cosmos dynamo faiss chroma file-system object-store object-storage postgis vector-store
     file-storage event-store lakehouse`),
   store: endsWith('storage store table backup snapshot 存储'),
@@ -53,17 +55,19 @@ export const nodeIs = {
     sentry splunk stats-d telegraf tempo thanos tracing zabbix zipkin 监控 日志`),
   delivery: contains(`acme-sh ansible argo-cd cert-manager certbot ci ci-cd circle-ci code-build code-pipeline
     container-registry docker-hub docker-registry ecr flux-cd ghcr git-hub-actions harbor helm hpa jenkins terraform travis`),
-  setup: endsWith(`certificate config config-map configuration credential env environment-variable iam identity key
+  setup:
+    endsWith(`cert certificate config config-map configuration credential env env-file environment-variable flag iam
+    identity key
     manifest permission policies policy registry role schema secret secrets-manager service-account setting vault`),
   directory: contains('config-server config-service discovery schema-registry service-registry 注册中心 配置中心'),
   signIn: endsWith('idp oauth sso'),
-  check: endsWith(`auth authentication authorisation authorization check filter limit policy validation validator
-    verification 鉴权 认证`),
+  check: endsWith(`allow-list auth authentication authenticator authorisation authorization check checker filter
+    limit limiter policy sanitiz* validation validator verification verifier 鉴权 认证`),
   guard: contains('authorizer cors guard jwt middleware quota rate-limit* throttl* token-valid* waf 限流'),
   notifier: contains('alert e-mail* mail* notif* push sms smtp 短信 邮件 通知'),
   failover: contains('fail-over'),
   scheduled: contains('airflow beat cron cron-job migration monitor quartz scheduler timer 定时'),
-  worker: contains('celery consumer job-runner listener processor sidekiq subscriber worker 消费者'),
+  worker: contains('background-job celery consumer job-runner listener processor sidekiq subscriber worker 消费者'),
   replica: contains('backup follower replica secondary slave snapshot standby 从库 备份'),
   shard: contains('partition shard'),
   balancer: contains('alb balancer elb glb haproxy lb load-balanc* nlb traffic-manager 负载均衡'),
@@ -79,14 +83,15 @@ export const arrowSays = {
   telemetry: contains(
     'logs logging log-line metrics monitor* otlp scrap* spans telemetry traces tracing 监控 日志 指标',
   ),
-  async: contains('async asynchronous* background cdc fire-and-forget fire-forget non-blocking 异步'),
-  event: contains('emit event notif* object-created publish* trigger* webhook'),
-  push: contains('alert broadcast* notif* push* realtime real-time sse web-socket ws 推送'),
+  async: contains(`async asynchronous* background cdc fire-and-forget fire-forget non-blocking object-created on-upload
+    upload-event 异步`),
+  event: contains('emit event notif* publish* trigger* webhook'),
+  push: contains('alert broadcast* live notif* push* realtime real-time sse web-socket ws 推送'),
   upload: contains('sync upload*'),
   failure: contains('dead-letter dlq dlt error exhausted fail* poison reject* retries retry 失败'),
   check: contains('authenticat* authoris* authoriz* check introspect* rate-limit* validate validation verif*'),
   supply: contains(
-    'authorises authorizes config configuration credential grant* inject* permission provides schema secret',
+    'authorises authorizes config configuration credential grant* inject* permission provides rbac schema secret',
   ),
   take: contains('blpop brpop claim* consum* dequeu* poll* pop 消费'),
   optional: contains('best-effort degrad* if-enabled optional* 可选'),
