@@ -27,7 +27,7 @@ function draw(random: RandomStream): QueueConfig {
       retention: pick(random, [4_000, 20_000, 60_000]),
       compaction: random.chance(0.15),
       sessionTimeout: pick(random, [2_000, 6_000]),
-      visibilityTimeout: pick(random, [2_000, 10_000]),
+      visibilityTimeout: pick(random, [2_000, 10_000, settings.visibilityTimeout.fallback]),
       prefetch: pick(random, [1, 3, 10]),
       receive: pick(random, ['push', 'poll']),
       brokerSession: pick(random, [1_500, 3_000]),

@@ -2,8 +2,10 @@
 import type { QueueState } from '../../../src/models/message-queue/cluster.ts';
 import { assert } from '../../assert.ts';
 import type { Script } from './oracle.ts';
+import { loadOracle } from './oracles.ts';
 import type { Timed } from './scripts.ts';
 import { at, play } from './scripts.ts';
+import { playScript } from './verify.ts';
 
 const run = (settings: Script['settings'], actions: readonly Timed[], untilMs: number) =>
   play<QueueState>('message-queue', { settings, actions, untilMs, everyMs: 250 });
@@ -72,6 +74,19 @@ describe('a duplicate in a message queue', () => {
       assert.equal(readouts['duplicates'], 1);
       assert.match(sentence, expected);
     });
+
+  it('cannot be blamed on anything else when the acknowledgement was late', async () => {
+    const { concept, oracle } = await loadOracle('message-queue');
+    const [, settings, actions, untilMs] = cases[0]!;
+    for (const reason of ['ack-lost', 'disconnected', 'resent', 'uncommitted', 'reread']) {
+      const sentence: typeof concept.sentence = ({ state, text }) => ({
+        strong: '',
+        rest: (state as QueueState).ledger.duplicates > 0 ? text(`message-queue.repeated.${reason}` as never) : '',
+      });
+      const script = { settings, actions, untilMs, everyMs: 2000 };
+      assert.throws(() => playScript({ ...concept, sentence }, oracle, script), /possible causes are: timeout\n/);
+    }
+  });
 });
 
 describe('the losses of a message queue', () => {
