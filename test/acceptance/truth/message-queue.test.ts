@@ -126,6 +126,15 @@ describe('the losses of a message queue', () => {
     assert.match(sentence, /r0 is lost\. Its producer did not wait/);
   });
 
+  it('leave out an unreplicated record whose producer missed the acknowledgement and will retry', async () => {
+    const settings = { ...single, acks: '1', brokerSession: '1500ms' };
+    const failure = [produce, drop(3000, 'b1>b2', 'fetch-reply'), at(3300, 'crash', 'b1')];
+    assert.equal((await run(settings, failure, 6500)).readouts['losses'], 1);
+    const unheard = [...failure, drop(3000, 'b1>p1', 'produce-reply')];
+    assert.equal((await run(settings, unheard, 6500)).readouts['losses'], 0);
+    assert.equal((await run(settings, unheard, 20_000)).readouts['processed'], 1);
+  });
+
   it('leave out a delivery that the queue still has when acknowledgements are turned off', async () => {
     const actions = [produce, at(3300, 'set-delivery', 'at-most-once'), drop(3300, 'b1>g1-1', 'deliver')];
     const { readouts } = await run(queue, actions, 20_000);
