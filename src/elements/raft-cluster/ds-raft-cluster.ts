@@ -57,8 +57,8 @@ export class DsRaftCluster
   @setting(own) checkQuorum!: boolean;
   /**
    * How reads are served. `read-index` confirms leadership with a majority. `lease` responds locally while no other
-   * leader can be elected, and implies `check-quorum`. `log` appends the read as an entry. `stale` lets any server
-   * respond from its local state.
+   * leader can be elected, implies `check-quorum`, and keeps a restarted server from voting for one election timeout.
+   * `log` appends the read as an entry. `stale` lets any server respond from its local state.
    */
   @setting(own) reads!: string;
   /** Number of non-voting servers that receive the log. */

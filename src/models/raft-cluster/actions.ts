@@ -76,8 +76,9 @@ const faults = faultsOf<Member, Call>({
     const { node } = member;
     node.durable = rules.afterRestart(node.durable);
     loseVolatileState(node);
-    // The node may have been honouring a leader's lease before the crash, so assume that it was.
-    node.volatile.heardUs = world.nowUs + member.skewUs;
+    // The node may have granted a lease before the crash, so assume that it did. Without leases it can vote at once, as
+    // in etcd.
+    if (state.config.reads === 'lease') node.volatile.heardUs = world.nowUs + member.skewUs;
     recordStart(state.witness, node);
     resetElectionTimer(state.config, member, world);
   },

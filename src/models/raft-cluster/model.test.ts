@@ -122,6 +122,24 @@ describe('A simulated Raft cluster', () => {
     assert.match(reason('timeout', leaderOf(run.state)?.node.id), /is the leader and has no election timer/);
   });
 
+  it('lets a restarted server vote at once, unless it may have granted a lease', () => {
+    for (const [settings, isGranted] of [
+      [{ checkQuorum: true }, true],
+      [{ preVote: true }, true],
+      [{ reads: 'lease' }, false],
+    ] as const) {
+      const run = simulate({ nodes: 3, clientRate: 0, ...settings });
+      for (const target of ['n2', 'n3']) run.act({ action: 'crash', target });
+      run.runTo(1000 * ms);
+      run.takeEvents();
+      run.act({ action: 'recover', target: 'n2' });
+      run.act({ action: 'timeout', target: 'n1' });
+      run.runTo(1100 * ms);
+      const vote = run.takeEvents().find(({ type, node }) => type === 'raft.vote' && node === 'n2');
+      assert.equal(vote?.data['granted'], isGranted, JSON.stringify(settings));
+    }
+  });
+
   it('applies live settings without restarting', () => {
     const run = simulate();
     run.runTo(1000 * ms);

@@ -30,7 +30,7 @@ export { clusterConfig } from './config.ts';
 export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, ClusterState> {
   return withCounters({
     slug: 'raft-cluster',
-    revision: 2,
+    revision: 3,
     create: startCluster,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act(state, action, world, rules),

@@ -65,7 +65,7 @@ export interface VolatileState {
   role: RaftRole;
   /** The leader of `currentTerm`, if known. */
   leader: string | null;
-  /** When the node last heard from a leader or restarted, in µs on its own clock, or -1. */
+  /** When the node last heard from a leader, in µs on its own clock, or -1. With leases, a restart counts too. */
   heardUs: number;
   commitIndex: number;
   lastApplied: number;

@@ -167,7 +167,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.reason.not-a-voter': 'die Platte ging verloren, deshalb kein Stimmrecht',
   'raft-cluster.reason.missing-entry': 'der Eintrag davor fehlt',
   'raft-cluster.reason.conflicting-entry': 'der Eintrag davor stammt aus einem anderen Term',
-  'raft-cluster.reason.leader-alive': 'ein Leader ist zu hören',
+  'raft-cluster.reason.leader-alive': 'ein Leader könnte noch aktiv sein',
   'raft-cluster.reason.no-quorum': 'keine Mehrheit hat geantwortet',
   'raft-cluster.reason.removed': 'kein Mitglied mehr',
   'raft-cluster.reason.newer-term': 'es gibt einen neueren Term',

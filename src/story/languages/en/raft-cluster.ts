@@ -181,7 +181,7 @@ export const panelWords = {
   'raft-cluster.reason.not-a-voter': 'it lost its disk and cannot vote',
   'raft-cluster.reason.missing-entry': 'the previous entry is missing',
   'raft-cluster.reason.conflicting-entry': 'the previous entry is from another term',
-  'raft-cluster.reason.leader-alive': 'it still hears from a leader',
+  'raft-cluster.reason.leader-alive': 'a leader may still be alive',
   'raft-cluster.reason.no-quorum': 'it did not hear from a majority',
   'raft-cluster.reason.removed': 'it is no longer a member',
   'raft-cluster.reason.newer-term': 'it saw a newer term',

@@ -169,7 +169,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.reason.not-a-voter': 'perdió el disco y no puede votar',
   'raft-cluster.reason.missing-entry': 'falta la entrada anterior',
   'raft-cluster.reason.conflicting-entry': 'la entrada anterior es de otro mandato',
-  'raft-cluster.reason.leader-alive': 'oye a un líder',
+  'raft-cluster.reason.leader-alive': 'puede que un líder siga activo',
   'raft-cluster.reason.no-quorum': 'ninguna mayoría ha respondido',
   'raft-cluster.reason.removed': 'ya no es miembro',
   'raft-cluster.reason.newer-term': 'hay un mandato más reciente',

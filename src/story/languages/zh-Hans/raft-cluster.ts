@@ -160,7 +160,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.reason.not-a-voter': '丢失过磁盘，不能投票',
   'raft-cluster.reason.missing-entry': '缺少前一条目',
   'raft-cluster.reason.conflicting-entry': '前一条目属于另一任期',
-  'raft-cluster.reason.leader-alive': '能收到领导者的消息',
+  'raft-cluster.reason.leader-alive': '领导者可能仍然存活',
   'raft-cluster.reason.no-quorum': '没有得到多数派应答',
   'raft-cluster.reason.removed': '已不是成员',
   'raft-cluster.reason.newer-term': '见到了更新的任期',
