@@ -135,7 +135,7 @@ function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): Routing
   if (caller === 'clients') return 'clients';
   if (caller === 'cache') return 'origins';
   if (isRouter(link.from) && (target === 'service' || isPath(link.label) || isStorage(link.to))) return 'router';
-  if (caller === 'service' && !isRouter(link.from) && isProvider(link, kinds)) return 'providers';
+  if ((caller === 'service' || caller === 'external') && isProvider(link, kinds)) return 'providers';
   if (target !== 'service') return undefined;
   if (link.fromZone !== undefined && link.toZone !== undefined) return 'subgraphs';
   const services = calls.filter(({ to }) => kinds.get(to) === 'service');

@@ -54,7 +54,8 @@ export function isStandbyNode(box: Box): boolean {
 }
 
 /** Holds files. Hosted storage is an external service, but its arrows are those of a data store. */
-export const isStorage = (box: Box): boolean => nodeIs.files(subjectOf(box)) && !nodeIs.code(subjectOf(box));
+export const isStorage = (box: Box): boolean =>
+  nodeIs.files(subjectOf(box)) && !nodeIs.code(subjectOf(box)) && !isBackend(box);
 
 export const isWorker = (box: Box): boolean =>
   nodeIs.worker(box.heading) ||
@@ -75,14 +76,15 @@ export function isDeadLetters(box: Box, arrows: readonly Arrow[]): boolean {
   );
 }
 
-/** Whether a gateway consults the target before it routes a request. An `Auth Service` is usually a route. */
+/** Whether a gateway consults the target before it routes a request. `Auth` or `Auth Service` is usually a route. */
 export function isCheck({ from, to, label }: Arrow): boolean {
   // The labels on a decision's arrows are its outcomes.
   if (from.shape === 'diamond' && label !== '' && !arrowSays.check(label)) return false;
   const subject = subjectOf(to);
+  const isNamed = nodeIs.check(subject) && wordsIn(subject).join(' ') !== 'auth';
   return (
     !/health/i.test(`${label} ${subject}`) &&
-    (arrowSays.check(label) || nodeIs.check(subject) || nodeIs.guard(subject) || /middleware/i.test(to.zone ?? ''))
+    (arrowSays.check(label) || isNamed || nodeIs.guard(subject) || /middleware/i.test(to.zone ?? ''))
   );
 }
 

@@ -62,11 +62,11 @@ export const nodeIs = {
   directory: contains('config-server config-service discovery schema-registry service-registry 注册中心 配置中心'),
   signIn: endsWith('idp oauth sso'),
   check: endsWith(`allow-list auth authentication authenticator authorisation authorization check checker filter
-    limit limiter policy sanitiz* validation validator verification verifier 鉴权 认证`),
+    limit limiter sanitiz* validation validator verification verifier 鉴权 认证`),
   guard: contains('authorizer cors guard jwt middleware quota rate-limit* throttl* token-valid* waf 限流'),
   notifier: contains('alert e-mail* mail* notif* push sms smtp 短信 邮件 通知'),
   failover: contains('fail-over'),
-  scheduled: contains('airflow beat cron cron-job migration monitor quartz scheduler timer 定时'),
+  scheduled: contains('airflow beat cron cron-job migration monitor quartz scheduled scheduler timer 定时'),
   worker: contains('background-job celery consumer job-runner listener processor sidekiq subscriber worker 消费者'),
   replica: contains('backup follower replica secondary slave snapshot standby 从库 备份'),
   shard: contains('partition shard'),
@@ -89,7 +89,8 @@ export const arrowSays = {
   push: contains('alert broadcast* live notif* push* realtime real-time sse web-socket ws 推送'),
   upload: contains('sync upload*'),
   failure: contains('dead-letter dlq dlt error exhausted fail* poison reject* retries retry 失败'),
-  check: contains('authenticat* authoris* authoriz* check introspect* rate-limit* validate validation verif*'),
+  check: contains(`authenticate authorise authorize introspect* rate-limit
+    (?:check|validate|verify|verifie)-(?:api-key|auth|jwt|session|token) (?:auth|jwt|token)-(?:check|validation|verification)`),
   supply: contains(
     'authorises authorizes config configuration credential grant* inject* permission provides rbac schema secret',
   ),
