@@ -105,9 +105,10 @@ async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRe
     concept.actions.map(({ action }) => action),
     names,
   );
-  return idle.map(({ at, refusal }, index) => ({
+  return idle.map(({ at, refusal, reconnected }, index) => ({
     ...remarkOn({ line: lines[at - from]! }, messages[index]!),
     isRejected: refusal !== undefined,
+    ...(reconnected && { isNote: true as const }),
   }));
 }
 

@@ -56,7 +56,11 @@ export async function checkPage(page: Page, machine: Machine): Promise<{ problem
     ...remark,
     text: `story not checked: ${remark.text}`,
   }));
-  return { problems: distinct(problems), notes: [...skipped, ...doubts, ...(page.caveats ?? [])] };
+  const found = distinct(problems);
+  return {
+    problems: found.filter(({ isNote }) => !isNote),
+    notes: [...skipped, ...found.filter(({ isNote }) => isNote), ...doubts, ...(page.caveats ?? [])],
+  };
 }
 
 export async function execute(args: Arguments, machine: Machine): Promise<boolean> {

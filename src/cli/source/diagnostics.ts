@@ -10,6 +10,8 @@ export interface Remark {
   readonly text: string;
   /** The `messageIds` that a browser reports for the same mistake. Absent for mistakes that only the CLI can detect. */
   readonly ids?: readonly string[];
+  /** It may be intentional, so it does not make `check` fail. */
+  readonly isNote?: true;
 }
 
 /** @param label - The element. It prefixes the message unless the message already names it. */

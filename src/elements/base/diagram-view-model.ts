@@ -8,6 +8,7 @@ import type { Branch } from '../../models/kernel/timeline.contract.ts';
 import type { ActionSpec, ListedAction } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
 import { reportMissingControls } from '../../story/checks/report-bad-input.ts';
+import { cutArguments } from './cut-arguments.ts';
 import { fire } from './events.ts';
 import type { NoteDetail, SelectDetail, SelectionKind } from './events.ts';
 import { parseList } from '../../models/kernel/grammar.ts';
@@ -268,7 +269,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
 
   act(action: string, target?: string, args?: ActionArguments): ActionResult {
-    return this.#session.actions.act(action, target, args, 'user');
+    const { actions, state } = this.#session;
+    return actions.act(action, target, action === 'cut' ? cutArguments(state, args) : args, 'user');
   }
 
   // Text

@@ -98,15 +98,16 @@ export class MarkLog {
     return target.replace(/[^,|]+/g, (id) => this.#nameOf(id.trim()));
   }
 
-  #end({ action, target }: Action, effects: readonly ModelEvent[], timeMs: number): boolean {
+  #end({ action, target, args: given }: Action, effects: readonly ModelEvent[], timeMs: number): boolean {
     const nodes = effects.flatMap(({ node }) => node ?? []);
     const alsoEnded = effects.flatMap(({ type }) => this.#specs.get(type)?.ends ?? []);
     const isPartition = effects.some(({ data }) => data['groups'] !== undefined);
+    // A new partition replaces the current one, unless it is added.
+    const isReplacing = action === 'cut' && isPartition && String(given?.['add'] ?? false) === 'false';
     let hasEnded = false;
     for (const [mark, affected] of [...this.#open]) {
       const { action: fault, target: own, args = {} } = mark.action;
-      // A network has one partition at a time.
-      const isReplaced = fault === 'cut' && action === 'cut' && isPartition && args['groups'] !== undefined;
+      const isReplaced = fault === 'cut' && isReplacing && args['groups'] !== undefined;
       if (!isReplaced && !endings.get(fault)!.includes(action) && !alsoEnded.includes(fault)) continue;
       const isByNode = affected.size > 0 && nodes.length > 0;
       const rest = [...affected].filter((node) => !nodes.includes(node));

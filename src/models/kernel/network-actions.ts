@@ -3,7 +3,7 @@ import type { ActionArguments, ActionResult, World } from './model.ts';
 import type { Addressed, NetworkState } from './network-state.ts';
 import { addRule, cutGroups, cutLink, delayMessage, directions, dropMessage, heal } from './network.ts';
 import { done, refused } from './refusal.ts';
-import { wholeSides } from './sides.ts';
+import { combined, wholeSides } from './sides.ts';
 import type { Sides } from './sides.ts';
 
 /** @deprecated Import it from `sides.ts`. */
@@ -86,6 +86,21 @@ export function messageActions<Call extends NetworkCall<Addressed>>(
 /** The sides that isolate one node. */
 export const alone = (id: string, nodes: readonly string[]): Sides => [[id], nodes.filter((other) => other !== id)];
 
+/**
+ * Reads the `add` argument of `cut`, and passes it to the action: whether a new partition keeps the current one. An
+ * attribute without a value means true.
+ */
+export function withAdd<Call extends { readonly args: ActionArguments }>(
+  cut: (call: Call, isAdded: boolean) => ActionResult,
+): (call: Call) => ActionResult {
+  return (call) => {
+    const value = String(call.args['add'] ?? false);
+    return /^(?:true|false|)$/.test(value)
+      ? cut(call, value !== 'false')
+      : refused('refusal.invalid-add', { value: value.slice(0, 40) });
+  };
+}
+
 /** The model-specific parts of the `cut` action. */
 export interface Cutting<Call> {
   /** Ids of the nodes that can be partitioned. */
@@ -108,7 +123,7 @@ export function cutInto<Message extends Addressed>({ state, world }: NetworkCall
 
 /**
  * Creates the `cut` action, which accepts groups (`n1,n2|n3`), a link (`n1-n2`, or `n1>n2` for one direction) or a node
- * to isolate. Emits `fault.cut {link}` or `{groups}`.
+ * to isolate. A partition replaces the current one, unless `add` is set. Emits `fault.cut {link}` or `{groups}`.
  */
 export function cutter<Call extends NetworkCall<Addressed>>({
   nodes,
@@ -117,7 +132,7 @@ export function cutter<Call extends NetworkCall<Addressed>>({
   usual,
   between = cutInto,
 }: Cutting<Call>): (call: Call) => ActionResult {
-  return (call) => {
+  return withAdd((call, isAdded) => {
     const { state, target, args, world } = call;
     const all = nodes(call);
     const ways = target === undefined ? [] : directions(target);
@@ -141,9 +156,10 @@ export function cutter<Call extends NetworkCall<Addressed>>({
           : usual!(call);
     if (sides === null || sides.length < 2 || sides.some((side) => side.length === 0))
       return refused('refusal.invalid-groups');
-    between(call, sides);
+    const { groups } = state.network;
+    between(call, isAdded && groups !== null ? combined(groups, sides) : sides);
     return done;
-  };
+  });
 }
 
 /** The `heal` action, for one link or the whole network. Emits `fault.heal {link?}`. */

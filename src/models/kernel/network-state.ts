@@ -88,13 +88,17 @@ export function copyNetwork<Message extends Addressed>(network: NetworkState<Mes
   };
 }
 
-function sideOf(groups: readonly (readonly string[])[], node: string): number {
+/** The index of a node's side. */
+export function sideOf(groups: readonly (readonly string[])[], node: string): number {
   const side = groups.findIndex((group) => group.includes(node));
   return side === -1 ? groups.length - 1 : side;
 }
 
+/** The part of the network's state that decides who can reach whom. */
+export type Cuts = Pick<NetworkState<Addressed>, 'groups' | 'outside' | 'cutLinks'>;
+
 /** Whether messages in this direction are currently dropped. */
-export function isCut<Message extends Addressed>(network: NetworkState<Message>, from: string, to: string): boolean {
+export function isCut(network: Cuts, from: string, to: string): boolean {
   if (network.cutLinks.size > 0 && network.cutLinks.has(`${from}>${to}`)) return true;
   if (network.groups === null || network.outside.includes(from) || network.outside.includes(to)) return false;
   return sideOf(network.groups, from) !== sideOf(network.groups, to);

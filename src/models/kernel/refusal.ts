@@ -6,6 +6,7 @@ export const reasons = {
   'refusal.invalid-groups': 'a partition needs at least two non-empty groups, with each node listed once',
   'refusal.invalid-delay': 'the delay must be greater than 0',
   'refusal.invalid-nth': 'nth and count must be whole numbers, 1 or more',
+  'refusal.invalid-add': 'add must be true or false, not "{value}"',
   'refusal.too-many-rules': '{most} drops and delays are already waiting for a message',
   'refusal.too-few-messages': 'nth is too high: the number of such messages on {target} from then on is {seen}',
   'refusal.no-message': 'no message travels on {target} from then on',

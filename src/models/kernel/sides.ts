@@ -1,5 +1,6 @@
 /** Parses the sides of a partition as authors and readers write them. */
 import { parseGroups } from './grammar.ts';
+import { sideOf } from './network-state.ts';
 
 /** The node ids on each side. */
 export type Sides = readonly (readonly string[])[];
@@ -57,6 +58,13 @@ export function sidesOf(
 export function completed(sides: Sides, nodes: readonly string[]): Sides {
   const named = new Set(sides.flat());
   return sides.map((side, at) => (at < sides.length - 1 ? side : [...side, ...nodes.filter((id) => !named.has(id))]));
+}
+
+/** Combines two partitions of the nodes in `added`. Two nodes share a side only if they do in both. */
+export function combined(earlier: Sides, added: Sides): Sides {
+  return earlier
+    .flatMap((_, at) => added.map((side) => side.filter((id) => sideOf(earlier, id) === at)))
+    .filter((side) => side.length > 0);
 }
 
 /** Parses a complete partition. Returns null for unknown or duplicate names, an empty side or fewer than two sides. */

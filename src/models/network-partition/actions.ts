@@ -2,7 +2,7 @@
 import type { Fault } from '../kernel/faults.ts';
 import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { Action, ActionArguments, ActionResult } from '../kernel/model.ts';
-import { messageActions } from '../kernel/network-actions.ts';
+import { messageActions, withAdd } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { directions } from '../kernel/network.ts';
 import { nextValue, write } from './client.ts';
@@ -184,7 +184,7 @@ function skew(node: PartitionNode, { args, world }: Call): ActionResult {
 const isEnd = ({ nodes, clients }: PartitionState, id: string): boolean =>
   nodes.has(id) || clients.has(id) || serviceIds.includes(id);
 
-const cut: Verb = (call) => {
+const cut: Verb = withAdd((call, isAdded) => {
   const { state, target, args, world } = call;
   const text = args['groups'] ?? (target?.includes('|') === true ? target : undefined);
   if (text === undefined && target !== undefined) {
@@ -197,10 +197,10 @@ const cut: Verb = (call) => {
   }
   const sides = text === undefined ? state.config.partition : sidesFrom(String(text), state.config.nodes);
   if (sides === null || sides.length < 2) return refused('network-partition.error.invalid-groups');
-  return cutSides(call, sides, kindOf(args['kind']) ?? state.config.kind)
+  return cutSides(call, sides, kindOf(args['kind']) ?? state.config.kind, isAdded)
     ? done
     : refused('network-partition.error.invalid-bridge');
-};
+});
 
 const healCut: Verb = (call) => {
   const { state, target, world } = call;

@@ -1,5 +1,6 @@
-/** Partitions and healing. A new partition replaces the previous one, while single link cuts add to it. */
+/** Partitions and healing. A new partition replaces the previous one unless it is added, and link cuts always add. */
 import { cutLink, heal as healNetwork } from '../kernel/network.ts';
+import { combined } from '../kernel/sides.ts';
 import type { Context } from './context.ts';
 import type { PartitionState } from './state.ts';
 import { withClients } from './state.ts';
@@ -43,11 +44,15 @@ function lift(context: Context): void {
 }
 
 /** Partitions the network. Returns false if a bridge would leave nothing cut. */
-export function cutSides(context: Context, sides: Partition['sides'], kind: Kind): boolean {
+export function cutSides(context: Context, sides: Partition['sides'], kind: Kind, isAdded = false): boolean {
   const { state, world } = context;
   if (context.rules.directions(makePartition(sides, kind)).length === 0) return false;
+  const earlier = isAdded ? state.wall : null;
+  const canCombine = earlier?.kind === 'full' && kind === 'full';
+  // Sides cannot describe two partitions of other kinds, so the earlier one stays as cut links.
+  if (earlier && !canCombine) state.links = new Set([...state.links, ...context.rules.directions(earlier)]);
   state.flapping = null;
-  raise(context, sides, kind);
+  raise(context, canCombine ? combined(earlier.sides, sides) : sides, kind);
   if (kind === 'flapping') {
     state.flapping = { sides, changesUs: world.nowUs + flapUs(state) };
     world.schedule(flapUs(state), 'flap', null);

@@ -55,6 +55,7 @@ function disturb(state: PartitionState, random: RandomStream): Action {
     { action: 'wipe', target: pick(random, nodes) },
     { action: 'skew', target, args: { by: pick(random, [-500, 30, 2000]), drift: pick(random, [0, 200, -5000]) } },
     { action: 'cut', args: { kind: pick(random, kinds) } },
+    { action: 'cut', args: { kind: pick(random, kinds), groups: `${pick(random, nodes)}|rest`, add: true } },
     { action: 'crash', target: pick(random, ['f1', 'l1', 's1']) },
     { action: 'recover' },
     { action: 'recover' },

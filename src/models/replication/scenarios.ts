@@ -12,7 +12,7 @@ export const replicationScenarios = scenarioMap([
     'default',
     {
       actions: [
-        { timeMs: 540, action: 'cut', target: 'primary' },
+        { timeMs: 540, action: 'cut', target: 'primary', args: { add: true } },
         { timeMs: 640, action: 'crash', target: 'primary' },
         { timeMs: 780, action: 'promote' },
         { timeMs: 1600, action: 'heal' },
@@ -58,7 +58,7 @@ export const replicationScenarios = scenarioMap([
     {
       settings: { failover: 'auto', latency: '150ms 250ms 400ms' },
       actions: [
-        { timeMs: 700, action: 'cut', target: 'primary' },
+        { timeMs: 700, action: 'cut', target: 'primary', args: { add: true } },
         { timeMs: 900, action: 'crash', target: 'primary' },
         { timeMs: 3200, action: 'heal' },
         { timeMs: 3200, action: 'recover', target: 'p1' },

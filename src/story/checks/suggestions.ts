@@ -6,13 +6,14 @@ import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { allowedOf } from '../settings/allowed-values.ts';
 import type { Settings } from '../settings/settings.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
+import type { Pair } from '../run/reconnection.ts';
 import type { Phrase, PhraseValues } from '../text/strings.ts';
 import { message } from '../text/message.ts';
 import { attribute, withMeant } from './did-you-mean.ts';
 import { bare, nearest } from './nearest.ts';
 import { checkMessage } from './check-message.ts';
 
-/** An action that has no effect, or has unused arguments. */
+/** An action that has no effect, has unused arguments, or undoes an earlier cut. */
 export interface IdleAction {
   /** Its index in the recipe. */
   readonly at: number;
@@ -20,6 +21,8 @@ export interface IdleAction {
   readonly refusal?: Exclude<ActionResult, { readonly ok: true }>;
   /** Arguments that the model never read. */
   readonly unread?: readonly string[];
+  /** Two nodes that this cut reconnects. The story still works, so this is a note rather than a problem. */
+  readonly reconnected?: Pair;
 }
 
 type Refused = NonNullable<IdleAction['refusal']>;
@@ -130,14 +133,19 @@ export function idleActionMessages(
   verbs: readonly string[],
   nodes: readonly string[],
 ): readonly Phrase[] {
-  return idle.map(({ at, refusal, unread }) => {
+  return idle.map(({ at, refusal, unread, reconnected }) => {
     const done = authored[at]!;
     const child = written(done);
+    if (reconnected) {
+      const [from, to] = reconnected.map((id) => (nodes.includes(id) && nodes[nodes.indexOf(id) + 1]) || id);
+      return checkMessage('markup.cut-replaces', { child, from: from!, to: to! });
+    }
     if (unread) {
       const names = unread.map(kebab);
       const other = nearest(names[0]!, [
         'target',
         'groups',
+        'add',
         'factor',
         'by',
         'key',

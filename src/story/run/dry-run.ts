@@ -1,6 +1,6 @@
 /**
- * Tries an author's timed actions on a hidden run, to find rejected actions, unused arguments and actions after the
- * end, which would otherwise fail silently. Loaded only if there are timed actions.
+ * Tries an author's timed actions on a hidden run, to find rejected actions, unused arguments, cuts that undo others
+ * and actions after the end, which would otherwise go unnoticed. Loaded only if there are timed actions.
  */
 import { excerpt } from '../../models/kernel/grammar.ts';
 import type { Action, ActionResult } from '../../models/kernel/model.ts';
@@ -11,6 +11,7 @@ import { storyLength } from '../story.ts';
 import type { IdleAction } from '../checks/suggestions.ts';
 import { viewCommands } from '../markup/commands.ts';
 import type { Concept } from '../concept.ts';
+import { watchingCuts } from './reconnection.ts';
 import { Run } from './run.ts';
 import type { Recipe } from './run.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
@@ -71,7 +72,12 @@ export async function dryRun<Config extends object, State>(
     return { ...action, args };
   });
   const lastMs = Math.max(0, ...actions.slice(from, to).map(({ timeMs }) => Math.min(timeMs, endMs)));
-  const run = new Run(concept, specs, { ...recipe, actions }, ({ args }, refusal) => {
+  const model = watchingCuts(concept.model, ({ args }, reconnected) => {
+    const at = watched.get(args)?.at;
+    // `add="false"` says that this is intended.
+    if (at !== undefined && recipe.actions[at]!.args?.['add'] === undefined) found.set(at, { at, reconnected });
+  });
+  const run = new Run({ ...concept, model }, specs, { ...recipe, actions }, ({ args }, refusal) => {
     const at = watched.get(args)?.at;
     if (at !== undefined && !refusal.ok) found.set(at, { at, refusal });
   });
@@ -87,7 +93,9 @@ export async function dryRun<Config extends object, State>(
     if (refusal && !refusal.ok) found.set(at, { at, refusal });
     const { action, args = {}, timeMs } = actions[at]!;
     const unread = Object.keys(args).filter((name) => !names.has(name));
-    if (unread.length > 0 && !found.has(at) && timeMs <= run.nowMs && !viewCommands.includes(action))
+    // A misspelled `add` explains a reconnection, so it takes precedence.
+    const isFaulty = found.has(at) && !found.get(at)!.reconnected;
+    if (unread.length > 0 && !isFaulty && timeMs <= run.nowMs && !viewCommands.includes(action))
       found.set(at, { at, unread });
   }
   return [...found.values()].sort((a, b) => a.at - b.at);

@@ -81,7 +81,10 @@ export async function withCaptions(story: Story): Promise<Recipe> {
   const actions = recipe.actions.filter(({ action }) => !viewCommands.includes(action));
   const sentences = new Map<number, string[]>();
   const say = (ms: number, sentence: string): unknown => sentences.set(ms, [...(sentences.get(ms) ?? []), sentence]);
-  for (const action of actions) say(action.timeMs, sentenceOf(story, replayed.run.timeline.state, action));
+  for (const action of actions) {
+    if (action.action === 'cut' && action.args?.['add'] === false) say(action.timeMs, text('search.replace-cut'));
+    say(action.timeMs, sentenceOf(story, replayed.run.timeline.state, action));
+  }
   say(timeMs, text('search.violated', { guarantee, time: formatTime(timeMs, text.tag), message: replayed.message }));
   const moments = [...sentences].sort(([a], [b]) => a - b);
   const notes = moments.map(([fromMs, said], at): Caption => ({

@@ -1,4 +1,6 @@
 /** Reduces a violating run to a story that can be read, and from which no action can be removed. */
+import type { Action } from '../../models/kernel/model.ts';
+import { watchingCuts } from '../run/reconnection.ts';
 import { maxEventsPerRun } from './adversary.ts';
 import { runsOf } from './batch.ts';
 import type { Plan } from './plan.ts';
@@ -170,6 +172,14 @@ class Shrinker {
   }
 }
 
+/** Marks each cut that undoes an earlier one, so that the story and its captions say so. */
+export function* withExplicitCuts(plan: Plan, hit: Hit): Work<Hit> {
+  const replacing = new Set<Action>();
+  const model = watchingCuts(plan.parameters.model, (action) => replacing.add(action));
+  yield* new Trial({ ...plan, parameters: { ...plan.parameters, model } }, hit.seed).play(hit.steps, hit.timeUs);
+  return { ...hit, steps: hit.steps.map((step) => (replacing.has(step) ? withArguments(step, { add: false }) : step)) };
+}
+
 export function* shrink(plan: Plan, hit: Hit): Work<Hit> {
   let best = yield* new Shrinker(plan, hit).reduce();
   let [runs, rivals] = [0, 0];
@@ -184,5 +194,5 @@ export function* shrink(plan: Plan, hit: Hit): Work<Hit> {
     const reduced = yield* new Shrinker(plan, rival).reduce();
     if (costOf(reduced) < costOf(best)) best = reduced;
   }
-  return yield* new Shrinker(plan, best).tidy();
+  return yield* withExplicitCuts(plan, yield* new Shrinker(plan, best).tidy());
 }

@@ -1,4 +1,4 @@
-import { networkActions } from './shared.mjs';
+import { addedCuts, networkActions } from './shared.mjs';
 
 export const actions = {
   'write(node, key, value)':
@@ -10,8 +10,7 @@ export const actions = {
   'skew(by, drift)':
     'Moves the target’s clock. `by` is in ms, up to a day, and `drift` is in parts per million, up to 500,000. Both can be negative.',
   ...networkActions({ delayMs: 500 }),
-  'cut(groups, kind)':
-    'Partitions the network into `groups`, or cuts the target link. `groups` and `kind` default to the `partition` and `kind` attributes.',
+  'cut(groups, kind, add)': `Partitions the network into \`groups\`, or cuts the target link. \`groups\` and \`kind\` default to the \`partition\` and \`kind\` attributes. ${addedCuts}`,
 };
 
 export const layers = {

@@ -8,6 +8,9 @@
  * - `events` describes each event type and mentions every field in backticks. Quote values, as in `'commit'`.
  */
 
+export const addedCuts =
+  'A new partition replaces the current one, [unless `add` is true](../authors-guide.md#several-cuts).';
+
 /** The actions of every model that has a network. `cut` describes what happens without a target. */
 export const networkActions = ({
   delayMs,
@@ -20,7 +23,7 @@ export const networkActions = ({
   freeze: 'Suspends the target, as in a long garbage collection pause. It keeps its state, and messages wait for it.',
   thaw: 'Resumes a frozen target.',
   'slow(factor)': `${slow} A factor of 1 restores normal speed.`,
-  'cut(groups)': `Partitions the network into \`groups\`, cuts the target link, or isolates the target node. ${cut}`,
+  'cut(groups, add)': `Partitions the network into \`groups\`, cuts the target link, or isolates the target node. ${addedCuts} ${cut}`,
   heal: 'Restores the target link, or the whole network if there is no target.',
   'drop(type, nth, count)':
     'Drops the message whose id is the target, or [messages on the target link](../authors-guide.md#dropping-and-delaying-messages).',

@@ -43,7 +43,7 @@ export class LookAhead<Config extends object, State> {
       ...this.#session.children.notes.map(({ fromMs }) => fromMs),
     ];
     const isShort = this.#session.playhead.durationMs < Math.max(...least);
-    if ((from === to && !isShort) || leader) problems.clear('idle');
+    if ((from === to && !isShort) || leader) for (const key of ['idle', 'reconnected']) problems.clear(key);
     else void this.#reportIdle(from, to, isShort).catch(() => undefined);
   }
 
@@ -81,11 +81,12 @@ export class LookAhead<Config extends object, State> {
     const words =
       idle.length > 0 || isShort ? await loadPart(() => import('../../../story/checks/suggestions.ts')) : null;
     const verbs = concept.actions.map(({ action }) => action);
-    const found = words && [
-      ...words.shortStoryMessages(settings, children.notes, own.endMs, pace),
-      ...words.idleActionMessages(idle, authored.actions, own, verbs, names),
-    ];
-    if (goesOn()) reportBadChildren(problems, found ?? [], 'idle');
+    if (!goesOn()) return;
+    const short = words?.shortStoryMessages(settings, children.notes, own.endMs, pace) ?? [];
+    const found = words?.idleActionMessages(idle, authored.actions, own, verbs, names) ?? [];
+    const notes = found.filter((_, at) => idle[at]!.reconnected);
+    reportBadChildren(problems, [...short, ...found.filter((phrase) => !notes.includes(phrase))], 'idle');
+    reportBadChildren(problems, notes, 'reconnected', true);
   }
 
   async #reportNames(isNewRun: boolean): Promise<void> {

@@ -1,9 +1,10 @@
 /** Cuts between parts, replicas and zones. A cut severs a link, isolates a target or partitions the network. */
 import { parseGroups } from '../../kernel/grammar.ts';
 import type { ActionResult } from '../../kernel/model.ts';
-import { healCut } from '../../kernel/network-actions.ts';
+import { healCut, withAdd } from '../../kernel/network-actions.ts';
 import { cutGroups, cutLink, heal as lift } from '../../kernel/network.ts';
 import { done } from '../../kernel/refusal.ts';
+import { combined, completed } from '../../kernel/sides.ts';
 import type { SystemConfig } from '../config.ts';
 import type { Asked } from './faults.ts';
 import { clientsOf } from '../measures/headline.ts';
@@ -39,12 +40,14 @@ export function replicaPairsOf(state: SystemState, link: string): readonly strin
 
 /**
  * Partitions the network. Clients can reach every side, as when zones lose contact with each other, unless `isPlaced`
- * puts them on one. If that would cut no link, all clients are placed, on the last side by default.
+ * puts them on one. If that would cut no link, all clients are placed, on the last side by default. When two
+ * partitions are combined, a client that either one places is placed in both.
  */
 function partition(
   { state, world }: Pick<Asked, 'state' | 'world'>,
   sides: readonly (readonly string[])[],
   isPlaced: (id: string) => boolean,
+  isAdded: boolean,
 ): void {
   const { network, config } = state;
   const cutLinksWith = (outside: readonly string[]): SystemConfig['links'] => {
@@ -54,20 +57,23 @@ function partition(
   const clients = clientsOf(state).map((at) => config.nodes[at]!.id);
   const separated = cutLinksWith([]).map(({ from }) => config.nodes[from]!.id);
   const outside = clients.filter((id) => !(separated.includes(id) && isPlaced(id)));
-  network.outside = cutLinksWith(outside).length > 0 ? outside : clients.filter((id) => !separated.includes(id));
-  cutGroups(network, sides, world);
+  const unplaced = cutLinksWith(outside).length > 0 ? outside : clients.filter((id) => !separated.includes(id));
+  const earlier = isAdded ? network.groups : null;
+  network.outside = earlier ? unplaced.filter((id) => network.outside.includes(id)) : unplaced;
+  const all = [...allReplicaIds(state), ...clients];
+  cutGroups(network, earlier ? combined(earlier, completed(sides, all)) : sides, world);
 }
 
-export function cut({ state, world, target, args }: Asked): ActionResult {
+export const cut = withAdd<Asked>(({ state, world, target, args }, isAdded) => {
   const text = args['groups'] ?? (target?.includes('|') === true ? target : undefined);
-  if (text !== undefined) return cutSides({ state, world }, String(text));
+  if (text !== undefined) return cutSides({ state, world }, String(text), isAdded);
   if (target === undefined) return refused('refusal.link-required');
   const one = idsFor(state, target);
   if (one.length > 0) {
     const others = allReplicaIds(state).filter((id) => !one.includes(id));
     const isZone =
       partFor(state, target) < 0 && state.config.nodes.some(({ zones }) => zones.map(keyOf).includes(keyOf(target)));
-    partition({ state, world }, [one, others], () => !isZone);
+    partition({ state, world }, [one, others], () => !isZone, isAdded);
     world.emit('fault.cut', { groups: target });
     return done;
   }
@@ -78,17 +84,17 @@ export function cut({ state, world, target, args }: Asked): ActionResult {
   cutLink(state.network, ways.at(-1)!, world);
   world.emit('fault.cut', { link: target });
   return done;
-}
+});
 
 const allReplicaIds = ({ nodes }: SystemState): readonly string[] =>
   nodes.flatMap(({ replicas }) => replicas.map(({ id }) => id));
 
-function cutSides({ state, world }: Pick<Asked, 'state' | 'world'>, text: string): ActionResult {
+function cutSides({ state, world }: Pick<Asked, 'state' | 'world'>, text: string, isAdded: boolean): ActionResult {
   const sides = (parseGroups(text).value ?? []).map((names) => names.map((name) => idsFor(state, name)));
   const ids = sides.map((side) => side.flat());
   const isWhole = sides.flat().every((each) => each.length > 0) && new Set(ids.flat()).size === ids.flat().length;
   if (ids.length < 2 || !isWhole || ids.some(({ length }) => length === 0)) return refused('refusal.invalid-groups');
-  partition({ state, world }, ids, (id) => ids.flat().includes(id));
+  partition({ state, world }, ids, (id) => ids.flat().includes(id), isAdded);
   world.emit('fault.cut', { groups: text.slice(0, 200) });
   return done;
 }

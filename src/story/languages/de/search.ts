@@ -24,6 +24,7 @@ export const strings: SearchWords = {
   'search.cut-link': 'Die Verbindung zwischen {from} und {to} wird getrennt.',
   'search.cut-one-way': 'Nachrichten von {from} erreichen {to} nicht mehr.',
   'search.isolate': '{node} wird abgeschnitten.',
+  'search.replace-cut': 'Die frühere Trennung endet.',
   'search.normal-speed': '{node} ist wieder normal schnell.',
   'search.operation': 'Aktion: {action}.',
   'search.operation-on': '{node}: {action}.',

@@ -110,6 +110,8 @@ export const checkMessages = {
     '{child} has no effect outside a diagram. A blank line may have closed the diagram early; if so, remove it',
   'markup.brief-note':
     '{child} is replaced before it can be read. Leave more time between notes, or slow the story down',
+  'markup.cut-replaces':
+    '{child} replaces the earlier partition, so {from} can reach {to} again. Set add="true" to keep both cuts, or add="false" if this is intended',
   'markup.indented-child':
     '{child} became a code block, because it is indented after a blank line. Remove the blank lines or the indentation',
   'markup.outside-system': '{child} has no effect here. It must be inside <ds-system>',

@@ -22,6 +22,7 @@ export const strings = {
   'search.cut-link': 'The link between {from} and {to} is cut.',
   'search.cut-one-way': 'Messages from {from} no longer reach {to}.',
   'search.isolate': '{node} is cut off.',
+  'search.replace-cut': 'The earlier partition ends.',
   'search.normal-speed': '{node} is back to normal speed.',
   'search.operation': 'Action: {action}.',
   'search.operation-on': '{node}: {action}.',

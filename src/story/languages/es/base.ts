@@ -175,6 +175,7 @@ export const strings: BaseWords = {
   'refusal.invalid-groups': 'Un corte necesita dos lados con nodos en cada uno, y cada nodo una sola vez',
   'refusal.invalid-delay': 'Un retraso es mayor que 0',
   'refusal.invalid-nth': '«nth» y «count» deben ser números enteros a partir de 1',
+  'refusal.invalid-add': '«add» debe ser true o false, no «{value}»',
   'refusal.too-many-rules': 'Ya hay {most} acciones esperando un mensaje',
   'refusal.too-few-messages':
     '«nth» es demasiado alto: a partir de entonces, el número de esos mensajes en {target} es {seen}',
@@ -317,6 +318,8 @@ export const strings: BaseWords = {
     '{child} está fuera de un diagrama y no hace nada. Quizá una línea vacía dentro del diagrama lo cerró: no deje ninguna ahí',
   'markup.brief-note':
     '{child} desaparece antes de que se pueda leer. Deja más tiempo entre las notas o ralentiza la historia',
+  'markup.cut-replaces':
+    '{child} sustituye la partición anterior, así que {from} vuelve a alcanzar a {to}. Usa add="true" para conservar ambos cortes, o add="false" si es intencionado',
   'markup.indented-child':
     '{child} se convirtió en un bloque de código porque tiene sangría tras una línea en blanco. Quita las líneas en blanco o la sangría',
   'markup.outside-system': '{child} no hace nada aquí. Va en <ds-system>',

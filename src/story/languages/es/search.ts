@@ -25,6 +25,7 @@ export const strings: SearchWords = {
   'search.cut-link': 'Se corta el enlace entre {from} y {to}.',
   'search.cut-one-way': 'Los mensajes de {from} ya no llegan a {to}.',
   'search.isolate': '{node} queda aislado.',
+  'search.replace-cut': 'La partición anterior termina.',
   'search.normal-speed': '{node} recupera su velocidad normal.',
   'search.operation': 'Acción: {action}.',
   'search.operation-on': '{node}: {action}.',

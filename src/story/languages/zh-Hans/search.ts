@@ -23,6 +23,7 @@ export const strings: SearchWords = {
   'search.cut-link': '{from} 与 {to} 之间的链路被切断。',
   'search.cut-one-way': '{from} 的消息无法再到达 {to}。',
   'search.isolate': '{node} 被隔离。',
+  'search.replace-cut': '之前的分区结束。',
   'search.normal-speed': '{node} 恢复正常速度。',
   'search.operation': '操作：{action}。',
   'search.operation-on': '{node}：{action}。',

@@ -208,7 +208,7 @@ describe('the controls', () => {
     assert.deepEqual(view.asked, [
       'act crash n4',
       'act write {"command":"y=2"}',
-      'act cut {"groups":"n1,n2,n3|n4,n5"}',
+      'act cut {"groups":"n1,n2,n3|n4,n5","add":false}',
     ]);
   });
 

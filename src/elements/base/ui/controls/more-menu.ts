@@ -256,7 +256,7 @@ export class MoreSheet {
       <legend>${view.text('ui.sides')}</legend>
       <div class="wrap">
         ${view.sides.map((id) => html`<label class="button check"><input type="checkbox" .checked=${this.#otherSide.has(id)} @change=${(event: Event) => toggle(id, event)} />${view.nameOf(id)}</label>`)}
-        ${specs.map((spec) => html`<button type="button" class="button" ?disabled=${idle} @click=${() => view.act(spec.action, undefined, { groups: `${here.join(',')}|${there.join(',')}` })}>${view.text(spec.label)}</button>`)}${this.#drawCut()}
+        ${specs.map((spec) => html`<button type="button" class="button" ?disabled=${idle} @click=${() => view.act(spec.action, undefined, { groups: `${here.join(',')}|${there.join(',')}`, add: false })}>${view.text(spec.label)}</button>`)}${this.#drawCut()}
       </div>
     </fieldset>`;
   }
