@@ -42,7 +42,7 @@ describe('two diagrams side by side', () => {
     await until(() => figure('async').currentTime === 3000, 'the same moment');
     assert.deepEqual(
       [figure('sync').readouts['lostAfterFailover'], figure('async').readouts['lostAfterFailover']],
-      [0, 3],
+      [0, 4],
     );
     assert.deepEqual(typesOf(figure('sync'), 'fault.crash'), typesOf(figure('async'), 'fault.crash'));
     await until(
