@@ -44,6 +44,10 @@ const nodes: Readonly<Record<string, readonly [text: string, ...traits: string[]
   x: ['[Cron]', 'scheduled'],
   y: ['[Data Volume]', 'database', 'disk'],
   z: ['[Ledger<br>MySQL]', 'remark'],
+  ab: ['[Web UI]', 'clients'],
+  ac: ['[Grafana Dashboard]', 'monitor'],
+  ad: ['[Redis Broker]', 'queue'],
+  ae: ['[Cart Oracle Service]', 'service'],
   aa: ['[Picker]', 'subgraph'],
 };
 
@@ -118,7 +122,7 @@ function claimsAbout(arrows: readonly Written[], { config }: Named) {
     shape: (id, kind) => has(id, 'cylinder') && kind === 'database',
     subgraph: (id) => has(id, 'subgraph'),
     jobs: (id) => into(id).some(({ label }) => label === 'enqueue'),
-    'job-source': (id) => has(id, 'cache') && into(id).length > 1,
+    'job-source': (id) => has(id, 'cache', 'copy') && into(id).length > 1,
     replication: (id) =>
       has(id, 'copy') || arrows.some(({ from, to, label }) => [from, to].includes(id) && label === 'replication'),
     uncalled: (id) => outOf(id).length > 0 && !isCalled(id),
@@ -226,7 +230,7 @@ describe('the reasons for guesses', () => {
       const { config, source, text } = system;
       const claims = claimsAbout(arrows, system);
       const check = (subject: string, reason: string, expected: string, isTrue: boolean): void => {
-        seen.add(expected.replace(/\b[a-z]\b/g, ''));
+        seen.add(expected.replace(/\b(?:[a-z]|a[a-e])\b/g, ''));
         assert.ok(reason.endsWith(expected) && isTrue, `${subject}: ${reason}\n${textOf(arrows)}`);
       };
       config.nodes.forEach(({ id, kind }, at) => {

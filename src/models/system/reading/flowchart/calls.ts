@@ -2,7 +2,7 @@
 import type { Calls, Choice, RoutingEvidence } from '../../configuration/description.ts';
 import type { Box } from './graph.ts';
 import type { Link } from './link-kinds.ts';
-import { isStore } from './node-kinds.ts';
+import { isStore, kindNamed } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
 import { isCheck, isRouter, isStandbyNode, isStorage, stemOf, subjectOf } from './roles.ts';
 import { arrowSays, nodeIs, wordsIn } from './vocabulary.ts';
@@ -122,9 +122,16 @@ function isDependency(link: Link, own: readonly Link[], links: readonly Link[], 
   );
 }
 
-/** Numbered arrows are steps of one request, and storage is not an alternative to anything. */
-const isProvider = ({ to, label }: Link, kinds: Kinds): boolean =>
-  kinds.get(to) === 'external' && !isStorage(to) && !/^\W*\d/.test(label);
+/**
+ * Whether only some requests are likely to need this outside target. Numbered arrows are steps of one request, and
+ * storage or a `Customer Service` of another team is no provider.
+ */
+const isProvider = ({ to, label, isStatedCall }: Link, kinds: Kinds): boolean =>
+  kinds.get(to) === 'external' &&
+  !isStatedCall &&
+  !isStorage(to) &&
+  !/^\W*\d/.test(label) &&
+  (!/service$/i.test(subjectOf(to)) || kindNamed(subjectOf(to)) === 'external');
 
 /** Why this arrow is one of several alternatives for a request, or undefined if every request takes it. */
 function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): RoutingEvidence | undefined {

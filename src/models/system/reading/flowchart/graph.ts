@@ -26,6 +26,8 @@ export interface Arrow extends ArrowStyle {
   readonly isDotted: boolean;
   /** Written `--x`. */
   readonly isCrossed: boolean;
+  /** A `<ds-link>` says that calls follow it as drawn, so it is neither a push nor a fetch of jobs. */
+  readonly isStatedCall?: boolean;
 }
 
 export interface Graph {

@@ -58,7 +58,7 @@ function describedKind(box: Box, arrows: readonly Arrow[]): KindGuess | undefine
   const remarks = box.label.replace(subject, '').trim().split('\n').map(kindNamed);
   const byId = kindNamed(box.name);
   if (named === 'cache' && (nodeIs.queue(box.label) || nodeIs.broker(box.label)) && !/cach|session/i.test(box.label))
-    return ['queue', 'label'];
+    return ['queue', nodeIs.queue(subject) || nodeIs.broker(subject) ? 'name' : 'label'];
   if (box.shape === 'diamond' && box.label.includes('?')) return ['service', 'shape'];
   if (isStore(shaped)) {
     const store = [named, ...remarks, byId].find(isStore);
@@ -138,7 +138,8 @@ export function jobSourceOf(
   if (isFed || (kindOf(box) ?? 'service') !== 'service' || nodeIs.scheduled(box.label)) return undefined;
   if (own.some((arrow) => kindOf(arrow.to) === 'queue' && isConsumer(arrow, arrows))) return undefined;
   const shared = own.filter(
-    ({ to }) =>
+    ({ to, isStatedCall }) =>
+      !isStatedCall &&
       (kindOf(to) === 'cache' || kindOf(to) === 'database') &&
       !isStorage(to) &&
       arrows.some((each) => each.to === to && !isWorker(each.from) && each.from !== box && !isMonitor(each.from)),

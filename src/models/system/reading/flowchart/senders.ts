@@ -48,7 +48,9 @@ function onlyHearsBack(box: Box, incoming: readonly Arrow[], arrows: readonly Ar
   const isDevice = nodeIs.device(subjectOf(box)) || (isNamedClient(box) && / app$/i.test(subjectOf(box)));
   return (
     downstream.size > 1 &&
-    incoming.every(({ from, label }) => {
+    !isMonitor(box) &&
+    incoming.every(({ from, label, isStatedCall }) => {
+      if (isStatedCall) return false;
       if (arrowSays.response(label)) return true;
       if (isNamedClient(from) && !downstream.has(from)) return false;
       const isPush = arrowSays.push(label) || nodeIs.notifier(from.heading) || kindOf(from) === 'queue';
@@ -109,7 +111,7 @@ function placedKind(box: Box, arrows: readonly Arrow[], kindOf: Described): Kind
   const incoming = incomingOf(box, arrows);
   const service = (evidence: NodeEvidence): KindGuess | undefined => (kind ? undefined : ['service', evidence]);
   if (incoming.length > 0) {
-    const isDemoted = isNamedClient(box) && (kind ?? 'service') === 'service' && !nodeIs.code(subjectOf(box));
+    const isDemoted = isNamedClient(box) && (kind ?? 'service') === 'service' && !isMonitor(box) && !isTooling(box);
     return clients(asCalled(box, incoming, arrows, kindOf)) ?? (isDemoted ? ['service', 'inner'] : undefined);
   }
   if (isMonitor(box) || (isTooling(box) && !isPerson(box))) return service('operations');

@@ -146,8 +146,12 @@ function statementsIn(children: readonly Attributes[], boxes: readonly Box[]) {
 }
 
 function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<SystemDescription, 'nodes' | 'links'> {
-  const { boxes, arrows } = graph;
+  const { boxes } = graph;
   const { nodeKind, statedLink } = statementsIn(children, boxes);
+  const arrows = graph.arrows.map((arrow): Arrow => {
+    const { kind, isReversed } = statedLink(arrow);
+    return { ...arrow, isStatedCall: isReversed === undefined ? kind === 'call' || kind === 'optional' : !isReversed };
+  });
   // Kinds follow from who calls whom, so they are inferred from the corrected directions.
   const directed = arrows.map((each) =>
     statedLink(each).isReversed ? { ...each, from: each.to, to: each.from } : each,

@@ -11,13 +11,23 @@ function normalise(text: string, split: boolean): string {
 
 export const wordsIn = (text: string): readonly string[] => normalise(text, true).split(' ');
 
+/** The rules test each label dozens of times. The limit keeps an editor from collecting every label ever typed. */
+const forms = new Map<string, readonly string[]>();
+const mostForms = 2048;
+
+function formsOf(text: string): readonly string[] {
+  if (forms.size > mostForms) forms.clear();
+  if (!forms.has(text)) forms.set(text, [...new Set([normalise(text, false), normalise(text, true)])]);
+  return forms.get(text)!;
+}
+
 /**
  * In a list, a hyphen matches an optional space and `*` matches any ending. Plurals match, and Chinese needs no spaces.
  */
 function matcher(list: string, suffix: string): (text: string) => boolean {
   const words = list.split(/\s+/).map((word) => word.replace(/-/g, ' ?').replace('*', '[a-z]*'));
   const pattern = new RegExp(`(?<![a-z])(?:${words.join('|')})s?${suffix}`);
-  return (text) => pattern.test(normalise(text, false)) || pattern.test(normalise(text, true));
+  return (text) => formsOf(text).some((form) => pattern.test(form));
 }
 
 const contains = (list: string) => matcher(list, '(?![a-z])');
