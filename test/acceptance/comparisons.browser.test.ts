@@ -56,7 +56,7 @@ describe('two diagrams side by side', () => {
       [...list.shadowRoot!.querySelectorAll('tbody tr')].map((row) => row.textContent.replace(/\s+/g, ' '));
     await until(
       () =>
-        rows().some((row) => row.includes('3 confirmed writes are lost')) &&
+        rows().some((row) => row.includes('4 confirmed writes are lost')) &&
         rows().some((row) => row.includes('No confirmed write is lost')),
       'both outcomes in one list',
     );
