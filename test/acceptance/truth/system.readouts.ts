@@ -268,7 +268,8 @@ export const readoutTruths: { readonly [name in keyof typeof measures]: (shown: 
           sentUs > e.log.changedUs && attempt === 1 && !isHedge && !policy.outbox,
       );
     const movesKeys = /service|cache/.test(e.part(id).kind);
-    if (movesKeys && !replicas.some(isInRotation)) return e.unnoticed(id).length === 0 ? value === null : [0, 1];
+    if (movesKeys && !replicas.some(isInRotation))
+      return value === null || (e.unnoticed(id).length > 0 && holds(value, [0, 1]));
     // A cache in front absorbs the popular keys, and calls for a lost shard are never sent.
     const isPlain =
       e.state.config.nodes.every(({ kind, id: other }) => kind !== 'cache' || other === id) &&
