@@ -114,7 +114,8 @@ function drawLost(
       ...tile,
       id: `${lane.id}/${lsn}/hole`,
       z: lane.z,
-      y: 0.006,
+      // Above the outline of the empty slot.
+      y: 0.02,
       height: 0,
       finish: 'outline',
       contour: 2,
