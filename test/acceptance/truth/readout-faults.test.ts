@@ -86,7 +86,7 @@ describe('a primary with replicas', () => {
       actions: [
         at(1000, 'cut', 'r3'),
         at(12_000, 'crash', 'p1'),
-        at(12_000, 'crash', 'r2'),
+        at(12_000, 'wipe', 'r2'),
         at(12_000, 'promote', 'r3'),
         at(12_000, 'promote', 'r1'),
       ],
