@@ -74,6 +74,16 @@ async function checkDescription(prepared: Prepared): Promise<Remark[]> {
   return sentences.map((sentence) => remarkOn({ ...figure, line: lineOfProblem(prepared, sentence) }, sentence));
 }
 
+/** Whether the errors in the description of a system leave some of it out. */
+async function isPartlyRead({ figure, settings }: Prepared): Promise<boolean> {
+  if (figure.slug !== 'system') return false;
+  // An empty `flow` falls back to the default system.
+  if (settings.textOf('flow') === '' && settings.values['parts'] === '') return true;
+  const { systemOf } = await import('../elements/system/description.ts');
+  const { isFullyRead } = await import('../elements/system/explain/unread.ts');
+  return !isFullyRead(systemOf(settings.values));
+}
+
 /** Errors that can be found without running the story. */
 export async function checkMarkup(prepared: Prepared): Promise<Remark[]> {
   const steps = stepsOf(prepared.figure).flatMap(({ line, faults }) => onLine(line, faults));
@@ -252,7 +262,8 @@ export async function preflight(page: Page, figures: readonly FoundFigure[], mac
     const { figure } = prepared;
     const diagram = page.diagrams.get(figure);
     faults.push(...prepared.faults);
-    notes.push(...(await checkDescription(prepared)));
+    const mistakes = await checkDescription(prepared);
+    (mistakes.length > 0 && (await isPartlyRead(prepared)) ? faults : notes).push(...mistakes);
     try {
       for (const remark of diagram ? await checkActions(diagram) : [])
         (remark.isRejected ? faults : notes).push(remark);

@@ -13,6 +13,9 @@ async function command(path: string, text: string, line: string): Promise<FakeMa
 const explain = async (text: string, path = 's.mmd'): Promise<Explanation> =>
   (JSON.parse((await command(path, text, 'explain --format json')).said.join()) as Explanation[])[0]!;
 
+const report = async (text: string, flags = ''): Promise<string> =>
+  (await command('s.mmd', `flowchart LR\n${text}`, `explain${flags}`)).said.join();
+
 const chart = `flowchart LR
   %% ds overrides="users.rate=20"
   users --> gateway --> maps & trips
@@ -38,15 +41,110 @@ describe('ds-elements explain', () => {
       assert.deepEqual([clients[0]!.failed, clients[0]!.requests], [failed, failed + gain('answered')], part);
       if (gain('answered') === 0) assert.match(said, /^All requests/);
       else if (failed === 0) assert.match(said, part === 'main' ? /fail briefly.*Standby takes over/ : /still succeed/);
-      else assert.match(said, new RegExp(`^About ${Math.round((100 * failed) / clients[0]!.requests)}% `));
+      else assert.ok(Math.abs(Number(/^About (\d+)% /.exec(said)![1]) - (100 * failed) / clients[0]!.requests) <= 5);
       assert.equal(said.includes('backlog grows'), gain('backlog.kafka') > 20, part);
     }
   });
 
   it('draws no conclusion from a handful of requests', async () => {
-    const { crashes } = await explain('flowchart LR\n  %% ds overrides="users.rate=0.1"\n  users --> api');
-    assert.match(crashes[0]!.sentences[0]!, /^Failed requests from users: (\d) of only \1 measured/);
-    assert.equal(crashes[0]!.isSinglePoint, false);
+    const { crashes } = await explain(
+      'flowchart LR\n  %% ds overrides="users.rate=0.1"\n  users --> gateway --> maps & trips',
+    );
+    assert.match(crashes[1]!.sentences[0]!, /^Failed requests from users: \d of only \d measured/);
+    assert.deepEqual(
+      crashes.map(({ isSinglePoint }) => isSinglePoint),
+      [true, false, false],
+    );
+  });
+
+  it('does not say "none" if no request could show a single point of failure', async () => {
+    for (const [attributes, verdict] of [
+      ['users.rate=0', /No verdict/],
+      ['users.rate=0.001', /Likely single points of failure.*: api/],
+      ['users.rate=20; api.errors=100%', /Likely single points of failure.*: api/],
+    ] as const)
+      assert.match((await report(`users --> api\n%% ds overrides="${attributes}"`)).split('\n')[1]!, verdict);
+  });
+
+  for (const [restart, summary] of [
+    ['0.5s', /^all fail; lasts about 0.5 s$/],
+    ['3s', /^all fail; lasts about 3 s$/],
+    ['8s', /^all fail; lasts about 8 s$/],
+    ['60s', /^all fail; down for at least 60 s$/],
+  ] as const)
+    it(`calls a lone server that restarts in ${restart} a single point of failure, and times the outage`, async () => {
+      const node = `<ds-node name="api" replicas="1" restart="${restart}"></ds-node>`;
+      const [crash] = (await explain(`<ds-system flow="users > api">${node}</ds-system>`, 's.html')).crashes;
+      assert.equal(crash!.isSinglePoint, true);
+      assert.match(crash!.summary, summary);
+    });
+
+  it('says when failures outlast a restart', async () => {
+    const overrides = 'users.rate=100; redis.restart=2s; redis.keys=1000; db.workers=1; db.time=50ms; db.queue=5';
+    const { crashes } = await explain(`flowchart LR\n%% ds overrides="${overrides}"\nusers --> api --> redis & db`);
+    assert.match(
+      crashes[1]!.sentences.join(' '),
+      /% of requests from users fail.*back after about 2 s, but requests still fail/,
+    );
+  });
+
+  it('states the hit rate that hides a database, and flags that database', async () => {
+    const said = await report(
+      'users --> api --> redis & db[(Payroll)]\n%% <ds-node name="api" replicas="3"></ds-node>',
+    );
+    assert.match(said.split('\n')[1]!, /^Single points of failure once a cache is empty: Payroll$/);
+    const [, failed, hits] = /Payroll.*: about (\d+)% fail; redis answers about (\d+)%/.exec(said)!;
+    assert.equal(Number(failed) + Number(hits), 100);
+    assert.match(said, /skipped on a cache hit[^]*?<ds-link from="api" to="db" always>/);
+  });
+
+  it('says which calls a cache saves', async () => {
+    const { guesses } = await explain(
+      'flowchart LR\nusers --> api --> redis & db & ranking\n%% ds overrides="users.rate=5"',
+    );
+    assert.match(
+      guesses.find(({ about }) => about === 'routing')!.reason,
+      /^Each request goes to db \(after a cache miss\) and ranking\./,
+    );
+  });
+
+  it('tells parts with the same label apart by zone, or else by id', async () => {
+    const zone = (name: string): string =>
+      `subgraph ${name}\nsubgraph ${name}_data[Data]\n${name}_db[(Orders)]\nend\nend`;
+    const text = `flowchart LR\n%% ds overrides="users.rate=5"\nusers --> a[Shop] --> North_db & b[Shop]\nb --> South_db`;
+    const { crashes } = await explain(`${text}\n${zone('North')}\n${zone('South')}`);
+    assert.deepEqual(crashes.map(({ name }) => name).sort(), [
+      'Orders (North)',
+      'Orders (South)',
+      'Shop (a)',
+      'Shop (b)',
+    ]);
+  });
+
+  it('gives equal groups of clients one share', async () => {
+    const { crashes } = await explain(
+      'flowchart LR\nusers & visitors & admins --> gateway --> maps & trips\n%% ds overrides="users.rate=10; visitors.rate=10; admins.rate=10"',
+    );
+    assert.match(crashes[1]!.sentences.join(' '), /^About [456]0% of requests from users, visitors and admins fail\.$/);
+  });
+
+  it('doubts a weak guess, but not a strong one', async () => {
+    const { doubtfulGuesses } = await explain(
+      'flowchart LR\n%% ds overrides="users.rate=10"\nusers --> api --> Postgres\napi --> Stripe',
+    );
+    assert.deepEqual(
+      doubtfulGuesses.map(({ about, parts }) => [about, parts]),
+      [['provider', ['stripe']]],
+    );
+  });
+
+  it('prints every guess only with --all', async () => {
+    const text = 'users --> api --> db\n%% ds overrides="users.rate=5"';
+    assert.ok(!(await report(text)).includes('Kinds of parts'));
+    assert.match(
+      await report(text, ' --all'),
+      /^.*\nSingle points of failure: api, db\n[^]*Kinds of parts[^]*Assumed numbers/,
+    );
   });
 
   it('reports too few requests for a rarely used part', async () => {
@@ -72,6 +170,33 @@ describe('ds-elements explain', () => {
       const after = await (about === 'link' ? explain(`\`\`\`ds\n${corrected}\n\`\`\``, 's.md') : explain(corrected));
       assert.ok(!after.guesses.some((each) => each.about === about && each.id === id), corrected);
     }
+  });
+});
+
+describe('a system that was not fully read', () => {
+  const many = Array.from({ length: 50 }, (_, at) => `p${at}`).join(' --> ');
+  for (const [what, path, text] of [
+    ['another diagram type', 's.mmd', 'sequenceDiagram\n  Guest->>Desk: book'],
+    ['a line that cannot be parsed', 's.mmd', 'flowchart LR\nusers --> api\napi --> ) db ('],
+    [
+      'a correction for an unknown node',
+      's.mmd',
+      'flowchart LR\nusers --> api\n%% <ds-node name="apo" replicas="3"></ds-node>',
+    ],
+    ['too many parts', 's.mmd', `flowchart LR\n${many}`],
+    ['a flow without a callee', 's.html', '<ds-system flow="users > api >"></ds-system>'],
+  ] as const)
+    it(`gets no result from any command, for ${what}`, async () => {
+      for (const line of ['explain', 'explain --format json', 'run', 'image --out s.svg', 'find']) {
+        const desk = new FakeMachine({ [path]: text });
+        assert.ok((await runCommand([...line.split(' '), path], desk)) > 0, line);
+        assert.deepEqual([desk.said, desk.written], [[], []], line);
+        assert.match(desk.complaints.join(), /^s\.\w+:\d+: <ds-system/, line);
+      }
+    });
+
+  it('differs from one whose mistake was repaired', async () => {
+    assert.match(await report('users -> api\n%% ds overrides="users.rate=5"'), /Single points of failure: api/);
   });
 });
 

@@ -1,10 +1,15 @@
 /** Describes the effect of each part's crash in the reader's language. */
+import type { Kind } from '../../../models/system/config.ts';
 import { assumedNumbers } from '../../../models/system/configuration/assumed.ts';
 import { strings } from '../../../story/languages/en/what-if.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { crashMs, runCrashes } from './crashes.ts';
-import type { ClientEffect, Effects } from './crashes.ts';
+import type { CrashRuns, Measurement } from './crashes.ts';
+import { dependenceOn, sendersOf } from './dependence.ts';
+import type { Pool } from './effects.ts';
+import type { Period } from './observation.ts';
+import { percentageOf, shareOf } from './shares.ts';
 import type { Subject } from './subject.ts';
 import type { TrialOptions } from './trial.ts';
 import type { KeyIn } from '../../../story/languages/words.ts';
@@ -12,127 +17,169 @@ import type { Id } from '../system.types.ts';
 
 addDefaults('en', strings);
 
-export interface Crash extends Effects {
+export interface Crash extends Measurement {
   /** The id of the part that crashes, with all its replicas. */
   readonly part: string;
   readonly name: string;
+  readonly kind: Kind;
   /** When it crashes, in simulated ms. */
   readonly time: number;
   /** Every request of some group of clients fails, and the author gave the part no second replica. */
   readonly isSinglePoint: boolean;
+  /** It would be a single point of failure if the `caches` had no hits. */
+  readonly isHiddenByCache: boolean;
+  /** Its links make it a single point of failure, but the run had too few requests that would otherwise succeed. */
+  readonly isUndecided: boolean;
   readonly sentences: readonly string[];
 }
 
 export interface CrashTable {
   /** How the crashes were measured. */
   readonly method: string;
-  /** The period that the counts cover, in simulated ms. */
-  readonly period: { readonly from: number; readonly until: number };
+  /** The period that the counts cover, in simulated ms, unless a part restarts before it ends. */
+  readonly period: Period;
   readonly crashes: readonly Crash[];
 }
 
-const mostNames = 4;
-const noEffects: Effects = {
+const noEffects: Omit<Measurement, 'period'> = {
   clients: [],
+  pools: [],
+  caches: [],
   backlogs: [],
   undelivered: [],
   starved: [],
   overloaded: [],
   substitutes: [],
   isRare: false,
+  restart: null,
 };
 
-export function listOf(names: readonly string[], text: Translate<Id>): string {
-  const cut = names.length > mostNames + 1;
-  const shown = cut
-    ? [...names.slice(0, mostNames), text('what-if.others', { count: names.length - mostNames })]
-    : names;
+export function listOf(names: readonly string[], text: Translate<Id>, most = 4): string {
+  const cut = names.length > most + 1;
+  const shown = cut ? [...names.slice(0, most), text('what-if.others', { count: names.length - most })] : names;
   return new Intl.ListFormat(text.words === 'en' ? 'en-GB' : text.tag).format(shown);
 }
 
-/** Never rounds to 0% or 100%. */
-const percentOf = (share: number): number =>
-  share >= 0.01 && share <= 0.99 ? Math.round(100 * share) : Math.min(999, Math.max(1, Math.round(1000 * share))) / 10;
+/** For example, "about 30%". */
+export function shareText(count: number, total: number, text: Translate<Id>): string {
+  const { bound, percent } = percentageOf(count, total);
+  return text(`what-if.share.${bound}`, { percent });
+}
 
-function sentencesOf(effects: Effects, { config, text, nameOf }: Subject): readonly string[] {
-  const { clients, backlogs, undelivered, starved, overloaded, substitutes } = effects;
+/** A pool's outcome, with the ways of being unaffected told apart. */
+export function stateOf({ outcome, failed, requests, usual }: Pool) {
+  if (outcome !== 'unaffected') return outcome;
+  if (requests === 0) return 'unknown';
+  return failed === 0 ? 'succeed' : failed === requests && shareOf(usual) === 1 ? 'anyway' : 'as-usual';
+}
+
+export const isFailing = ({ outcome, failed }: Pool): boolean =>
+  failed > 0 && outcome !== 'unaffected' && outcome !== 'interrupted';
+
+/** Whether enough of its requests fail without the crash to distort its share. */
+export const failsAnyway = ({ outcome, usual }: Pool): boolean => outcome === 'some-fail' && shareOf(usual) >= 0.01;
+
+export const receiversOf = ({ undelivered }: Measurement, { config }: Subject): readonly string[] => [
+  ...new Set(config.links.flatMap(({ id, to }) => (undelivered.includes(id) ? config.nodes[to]!.id : []))),
+];
+
+const someFail = { about: 'what-if.some-fail', under: 'what-if.hardly-any-fail', over: 'what-if.most-fail' } as const;
+
+function shareSentences(pool: Pool, { text, nameOf }: Subject): readonly string[] {
+  const { outcome, failed, requests, usual } = pool;
+  const name = listOf(pool.clients.map(nameOf), text);
+  if (outcome === 'few') return [text('what-if.few', { name, failed, requests })];
+  if (outcome !== 'some-fail') return [];
+  const { bound, percent } = percentageOf(failed, requests);
+  return [
+    text(someFail[bound], { name, percent }),
+    ...(failsAnyway(pool) ? [text('what-if.usual', { share: shareText(usual.failed, usual.requests, text) })] : []),
+  ];
+}
+
+function restartSentences({ restart, pools }: Measurement, text: Translate<Id>): readonly string[] {
+  if (!restart) return [];
+  const seconds = restart.after / 1000;
+  if (restart.recovers === false) return [text('what-if.restart.no-recovery', { seconds })];
+  if (!pools.some(isFailing)) return restart.recovers ? [text('what-if.restart.unnoticed', { seconds })] : [];
+  return [text(restart.recovers ? 'what-if.restart.outage' : 'what-if.restart.late', { seconds })];
+}
+
+function sentencesOf(effects: Measurement, subject: Subject): readonly string[] {
+  const { config, text, nameOf } = subject;
+  const { pools, caches, backlogs, starved, overloaded, substitutes, isRare } = effects;
   const say = (key: KeyIn<Id, 'what-if.'>, ids: readonly string[]): readonly string[] =>
     ids.length === 0 ? [] : [text(`what-if.${key}`, { names: listOf(ids.map(nameOf), text), count: ids.length })];
-  const groups = (matches: (each: ClientEffect) => boolean): readonly string[] =>
-    clients.filter(matches).map(({ id }) => id);
-  const unaffected = groups(
-    ({ outcome, failed, requests }) => outcome === 'unaffected' && failed === 0 && requests > 0,
-  );
-  const isTotal = clients.every(({ outcome }) => outcome === 'all-fail');
-  const receivers = config.links.flatMap(({ id, to }) => (undelivered.includes(id) ? config.nodes[to]!.id : []));
+  const about = (state: Exclude<ReturnType<typeof stateOf>, 'few' | 'some-fail'>): readonly string[] =>
+    say(
+      state,
+      pools.flatMap((pool) => (stateOf(pool) === state ? pool.clients : [])),
+    );
+  const isQueue = (id: string): boolean => config.nodes.some((each) => each.id === id && each.kind === 'queue');
   return [
-    ...say(
-      'all-fail',
-      groups(({ outcome }) => outcome === 'all-fail'),
+    ...about('all-fail'),
+    ...pools.flatMap((pool) => shareSentences(pool, subject)),
+    ...about('interrupted'),
+    ...(pools.every((pool) => stateOf(pool) === 'succeed') ? [text('what-if.all-succeed')] : about('succeed')),
+    ...about('as-usual'),
+    ...about('anyway'),
+    ...about('unknown'),
+    ...caches.map(({ id, hits, lookups }) =>
+      text('what-if.hit-rate', { name: nameOf(id), share: shareText(hits, lookups, text) }),
     ),
-    ...clients
-      .filter(({ outcome }) => outcome === 'some-fail')
-      .map(({ id, failed, requests }) =>
-        text('what-if.some-fail', { name: nameOf(id), percent: percentOf(failed / requests) }),
-      ),
-    ...clients
-      .filter(({ outcome }) => outcome === 'few')
-      .map(({ id, failed, requests }) => text('what-if.few', { name: nameOf(id), failed, requests })),
-    ...say(
-      'interrupted',
-      groups(({ outcome }) => outcome === 'interrupted'),
-    ),
-    ...(unaffected.length === clients.length ? [text('what-if.all-succeed')] : say('succeed', unaffected)),
-    ...say(
-      'as-usual',
-      groups(({ outcome, failed, requests }) => outcome === 'unaffected' && failed > 0 && failed < requests),
-    ),
-    ...say(
-      'anyway',
-      groups(({ outcome, failed, requests }) => outcome === 'unaffected' && failed > 0 && failed === requests),
-    ),
-    ...say(
-      'unknown',
-      groups(({ requests }) => requests === 0),
-    ),
+    ...restartSentences(effects, text),
     ...say('substitutes', substitutes),
     ...say('overloaded', overloaded),
     ...say(
       'backlog',
       backlogs.map(({ id }) => id),
     ),
-    ...say('undelivered', [...new Set(receivers)]),
+    ...say('undelivered', receiversOf(effects, subject)),
     // After a total outage, starvation is obvious, so only mention it for queues.
-    ...say(
-      'starved',
-      isTotal ? starved.filter((id) => config.nodes.some((each) => each.id === id && each.kind === 'queue')) : starved,
-    ),
+    ...say('starved', pools.every(({ outcome }) => outcome === 'all-fail') ? starved.filter(isQueue) : starved),
+    ...(isRare && pools.some(({ outcome }) => outcome === 'unaffected') ? [text('what-if.rare')] : []),
   ];
 }
 
+/** The row of the table for one part. */
+export function crashOf(subject: Subject, at: number, { effects, period }: CrashRuns): Crash {
+  const { config, text, nameOf } = subject;
+  const node = config.nodes[at]!;
+  const found = effects.get(at);
+  const measured = found ?? { ...noEffects, period };
+  const isRedundant = node.replicas > 1 && !assumedNumbers(subject, node).includes('replicas');
+  const isOutage = measured.pools.some(({ outcome }) => outcome === 'all-fail');
+  const { ofPart } = dependenceOn(config, at, () => 0);
+  const dependents = sendersOf(config).flatMap((each) => (ofPart(each) === 1 ? config.nodes[each]!.id : []));
+  const spared =
+    isOutage || isRedundant ? [] : measured.pools.filter(({ clients }) => dependents.includes(clients[0]!));
+  const isHiddenByCache = spared.length > 0 && measured.caches.length > 0;
+  return {
+    part: node.id,
+    name: nameOf(node.id),
+    kind: node.kind,
+    time: crashMs,
+    isSinglePoint: isOutage && !isRedundant,
+    isHiddenByCache,
+    // Retries can outlast a restart, and then no request fails.
+    isUndecided: !isHiddenByCache && spared.some((pool) => stateOf(pool) !== 'succeed' || !measured.restart),
+    sentences: [
+      ...(found ? sentencesOf(found, subject) : [text('what-if.unused')]),
+      ...(isOutage && isRedundant ? [text('what-if.replicas', { count: node.replicas })] : []),
+    ],
+    ...measured,
+  };
+}
+
 export async function crashTable(subject: Subject, options: TrialOptions): Promise<CrashTable> {
-  const { config, seed, text, nameOf } = subject;
+  const { config, seed, text } = subject;
   const parts = config.nodes.flatMap(({ kind }, at) => (kind === 'clients' ? [] : at));
-  const { fromMs, untilMs, effects } = await runCrashes(config, seed, parts, options);
-  const crashes = [...effects].map(([at, found]): Crash => {
-    const node = config.nodes[at]!;
-    const isRedundant = node.replicas > 1 && !assumedNumbers(subject, node).includes('replicas');
-    const isOutage = found?.clients.some(({ outcome }) => outcome === 'all-fail') === true;
-    return {
-      part: node.id,
-      name: nameOf(node.id),
-      time: crashMs,
-      isSinglePoint: isOutage && !isRedundant,
-      sentences: [
-        ...(found ? sentencesOf(found, subject) : [text('what-if.unused')]),
-        ...(found?.isRare && found.clients.every(({ outcome }) => outcome === 'unaffected')
-          ? [text('what-if.rare')]
-          : []),
-        ...(isOutage && isRedundant ? [text('what-if.replicas', { count: node.replicas })] : []),
-      ],
-      ...(found ?? noEffects),
-    };
-  });
-  const [from, until] = [(fromMs - crashMs) / 1000, (untilMs - crashMs) / 1000];
-  return { method: text('what-if.method', { from, until }), period: { from: fromMs, until: untilMs }, crashes };
+  const runs = await runCrashes(config, seed, parts, options);
+  const { period } = runs;
+  const [from, until] = [(period.from - crashMs) / 1000, (period.until - crashMs) / 1000];
+  return {
+    method: text('what-if.method', { from, until }),
+    period,
+    crashes: parts.map((at) => crashOf(subject, at, runs)),
+  };
 }

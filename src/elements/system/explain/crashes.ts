@@ -1,9 +1,11 @@
 /** Crashes one part at a time, and compares each run with one in which nothing crashes. */
 import type { SystemConfig } from '../../../models/system/config.ts';
-import { backlogOf, queuesOf } from '../../../models/system/measures/backlog.ts';
-import { clientsOf } from '../../../models/system/measures/headline.ts';
-import { overdueAges } from '../../../models/system/measures/overdue.ts';
-import { sumOf, TimeWindow } from '../../../models/system/measures/window.ts';
+import { policyOf } from '../../../models/system/fleet/policy.ts';
+import { sumOf } from '../../../models/system/measures/window.ts';
+import { effectsOf } from './effects.ts';
+import type { Effects } from './effects.ts';
+import { observe, servingAt } from './observation.ts';
+import type { Observation, Period } from './observation.ts';
 import { advance, reachableParts, startTrial } from './trial.ts';
 import type { TrialOptions, Trial } from './trial.ts';
 
@@ -14,119 +16,30 @@ const eventBudget = 1_000_000;
 const watchMs = { least: 1000, withStandby: 6000, usual: 10_000, most: 120_000 };
 /** Target sample size per client group, in requests. */
 const sample = 100;
-/** Minimum sample size for a meaningful failure rate. */
-const leastSample = 10;
+/** How precisely a restart is timed, and when the run is checked for a recovery after it. */
+const restartMs = { step: 100, from: 1000, until: 3000 };
 
-export interface ClientEffect {
-  readonly id: string;
-  /** Requests that ended or are overdue, and how many of them failed. */
-  readonly requests: number;
-  readonly failed: number;
-  /** The failure rate without the crash. */
-  readonly usual: number;
-  /** `interrupted`: requests failed until a standby took over. `few`: some failed, but the sample is too small. */
-  readonly outcome: 'few' | 'all-fail' | 'some-fail' | 'interrupted' | 'unaffected';
+export interface Restart {
+  /** The time from the crash until the part serves again, in ms. */
+  readonly after: number;
+  /** Whether requests succeed again soon after that. Null if the restart comes too late to be simulated. */
+  readonly recovers: boolean | null;
 }
 
-/** Differences from the run without a crash, by id. */
-export interface Effects {
-  readonly clients: readonly ClientEffect[];
-  /** Queues whose backlog grows, with its final size. */
-  readonly backlogs: readonly { readonly id: string; readonly messages: number }[];
-  /** Links that give up on their messages. */
-  readonly undelivered: readonly string[];
-  /** Parts that no longer get any requests. */
-  readonly starved: readonly string[];
-  readonly overloaded: readonly string[];
-  /** Parts that receive requests instead of the crashed one. */
-  readonly substitutes: readonly string[];
-  /** The part is in use, but got so few requests that an effect may have been missed. */
-  readonly isRare: boolean;
+export interface Measurement extends Effects {
+  /** The period that the counts cover. For a part that restarts, it ends before the part is back. */
+  readonly period: Period;
+  /** Null if the part stays down. */
+  readonly restart: Restart | null;
 }
 
 export interface CrashRuns {
-  /** The effects are measured in the second half of the time after the crash, once the system has reacted. */
-  readonly fromMs: number;
-  readonly untilMs: number;
+  /** The second half of the time after the crash, when the system has reacted. */
+  readonly period: Period;
   /** Keyed by part index. Null if no request can reach the part. */
-  readonly effects: ReadonlyMap<number, Effects | null>;
-}
-
-function countersOf({ state }: Trial) {
-  const queues = queuesOf(state);
-  return {
-    arrived: state.nodes.map(({ meter }) => meter.arrived),
-    answered: state.nodes.map(({ meter }) => meter.answered),
-    failed: state.nodes.map(({ meter }) => meter.failed + meter.refused),
-    backlog: state.nodes.map((_, at) => (queues.includes(at) ? backlogOf(state, at) : 0)),
-    calls: state.links.map(({ traffic }) => traffic.calls),
-    undelivered: state.monitor.links.map(({ undelivered }) => undelivered),
-  };
-}
-
-type Counter = keyof ReturnType<typeof countersOf>;
-
-/** Runs from the time of the crash to the end. */
-async function observe(trial: Trial, fromMs: number, untilMs: number, signal: AbortSignal | undefined) {
-  const start = countersOf(trial);
-  await advance(trial, fromMs, signal);
-  const half = countersOf(trial);
-  await advance(trial, untilMs, signal);
-  const end = countersOf(trial);
-  const { state, nowUs } = trial;
-  const recent = new TimeWindow(state, nowUs);
-  return {
-    early: (counter: Counter, at: number): number => half[counter][at]! - start[counter][at]!,
-    late: (counter: Counter, at: number): number => end[counter][at]! - half[counter][at]!,
-    backlog: end.backlog,
-    overdue: new Map(clientsOf(state).map((at) => [at, overdueAges(recent, at).length])),
-    isOver: state.nodes.map(({ isOver }) => isOver),
-  };
-}
-
-type Observed = Awaited<ReturnType<typeof observe>>;
-
-/** Whether a count exceeds the no-crash baseline by more than chance would explain. */
-const exceeds = (count: number, usual: number): boolean => count > usual + 4 * Math.sqrt(usual);
-
-function clientEffect(id: string, at: number, run: Observed, calm: Observed, hasStandby: boolean): ClientEffect {
-  const failedIn = (each: Observed): number => each.late('failed', at) + each.overdue.get(at)!;
-  const failed = failedIn(run);
-  const requests = failed + run.late('answered', at);
-  const usual = failedIn(calm) / Math.max(1, failedIn(calm) + calm.late('answered', at));
-  if (failed > 0 && requests < leastSample) return { id, requests, failed, usual, outcome: 'few' };
-  const isTotal = failed > 0 && failed === requests && usual < 1;
-  const isInterrupted = hasStandby && exceeds(run.early('failed', at), calm.early('failed', at));
-  const lesser = exceeds(failed, usual * requests) ? 'some-fail' : isInterrupted ? 'interrupted' : 'unaffected';
-  return { id, requests, failed, usual, outcome: isTotal ? 'all-fail' : lesser };
-}
-
-function effectsOf(config: SystemConfig, crashed: number, run: Observed, calm: Observed): Effects {
-  const { nodes, links } = config;
-  const others = [...nodes.keys()].filter((at) => at !== crashed && nodes[at]!.kind !== 'clients');
-  const ids = (parts: readonly number[]): readonly string[] => [...new Set(parts)].map((at) => nodes[at]!.id);
-  const substitutes = nodes
-    .flatMap(({ steps, sends = [] }) => [...steps.flatMap(({ choices }) => choices), ...sends].flat())
-    .flatMap(({ link, fallbacks = [] }) =>
-      links[link]!.to === crashed && calm.late('calls', link) > 0 ? fallbacks : [],
-    )
-    .filter((link) => run.late('calls', link) > calm.late('calls', link))
-    .map((link) => links[link]!.to);
-  const senders = [...calm.overdue.keys()].filter((at) => nodes[at]!.rate + nodes[at]!.users > 0);
-  // Require sustained growth, to ignore a backlog that only fluctuates.
-  const grows = (at: number): boolean =>
-    run.late('backlog', at) > Math.max(4, run.backlog[at]! / 4) && exceeds(run.backlog[at]!, calm.backlog[at]!);
-  return {
-    clients: senders.map((at) => clientEffect(nodes[at]!.id, at, run, calm, nodes[crashed]!.hasStandby === true)),
-    backlogs: others.filter(grows).map((at) => ({ id: nodes[at]!.id, messages: run.backlog[at]! })),
-    undelivered: links.flatMap(({ id }, at) =>
-      exceeds(run.late('undelivered', at), calm.late('undelivered', at)) ? id : [],
-    ),
-    starved: ids(others.filter((at) => run.late('arrived', at) === 0 && calm.late('arrived', at) >= 10)),
-    overloaded: ids(others.filter((at) => run.isOver[at] && !calm.isOver[at])),
-    substitutes: ids(substitutes),
-    isRare: calm.late('arrived', crashed) < leastSample && reachableParts(config, false).has(crashed),
-  };
+  readonly effects: ReadonlyMap<number, Measurement | null>;
+  /** The number of simulated events. */
+  readonly cost: number;
 }
 
 /** Long enough to sample the least active clients, within the event budget. Each half is whole seconds if possible. */
@@ -140,6 +53,72 @@ function timeToWatch({ config, handled }: Trial, runs: number): number {
   return Math.max(leastMs, 2000 * Math.floor(ms / 2000));
 }
 
+/** Replays one run from the moment of the crash. */
+class Replays {
+  cost = 0;
+  readonly #trial: Trial;
+  readonly #start: ReturnType<Trial['snapshot']>;
+  readonly #signal: AbortSignal | undefined;
+
+  constructor(trial: Trial, signal: AbortSignal | undefined) {
+    this.#trial = trial;
+    this.#start = trial.snapshot();
+    this.#signal = signal;
+  }
+
+  /** @param crashed - The part to crash, if any. */
+  async observe(period: Period, crashed?: number): Promise<Observation> {
+    this.#rewind(crashed);
+    const { handled } = this.#trial;
+    const observation = await observe(this.#trial, period, this.#signal);
+    this.cost += this.#trial.handled - handled;
+    return observation;
+  }
+
+  /** When a crashed part serves again, or null if it is still down at the given time. */
+  async backAt(crashed: number, untilMs: number): Promise<number | null> {
+    this.#rewind(crashed);
+    for (let ms = crashMs + restartMs.step; ms <= untilMs; ms += restartMs.step) {
+      await advance(this.#trial, ms, this.#signal);
+      if (servingAt(this.#trial, crashed) > 0) return ms;
+    }
+    return null;
+  }
+
+  #rewind(crashed: number | undefined): void {
+    this.#trial.restore(this.#start);
+    if (crashed !== undefined) this.#trial.act({ action: 'crash', target: this.#trial.config.nodes[crashed]!.id });
+  }
+}
+
+async function measure(
+  config: SystemConfig,
+  crashed: number,
+  replays: Replays,
+  usual: { readonly period: Period; readonly calm: Observation },
+): Promise<Measurement> {
+  const compare = async (period: Period): Promise<Effects> => {
+    const calm = period === usual.period ? usual.calm : await replays.observe(period);
+    return effectsOf({ config, crashed, calm, run: await replays.observe(period, crashed) });
+  };
+  const { restartUs, startupUs, autoscale } = policyOf(config.nodes[crashed]!);
+  const mayReturn = restartUs < Infinity || autoscale !== 'off';
+  const backMs = mayReturn ? await replays.backAt(crashed, usual.period.until) : null;
+  if (backMs === null) {
+    const after = Math.max((restartUs + startupUs) / 1000, usual.period.until - crashMs);
+    const restart = restartUs < Infinity && autoscale === 'off' ? { after, recovers: null } : null;
+    return { ...(await compare(usual.period)), period: usual.period, restart };
+  }
+  // The usual period would count the requests after the restart, and miss the outage.
+  const until = Math.max(crashMs + 1, backMs - restartMs.step);
+  const period = { from: (crashMs + until) / 2, until };
+  const { pools } = await compare({ from: backMs + restartMs.from, until: backMs + restartMs.until });
+  const recovers = pools.every(
+    ({ outcome, failed }) => failed === 0 || ['unaffected', 'interrupted'].includes(outcome),
+  );
+  return { ...(await compare(period)), period, restart: { after: backMs - crashMs, recovers } };
+}
+
 /** @param parts - The indexes of the parts to crash. The result for one part does not depend on the others. */
 export async function runCrashes(
   config: SystemConfig,
@@ -150,19 +129,15 @@ export async function runCrashes(
   const reachable = reachableParts(config);
   const trial = startTrial(config, seed);
   await advance(trial, crashMs, signal);
-  const before = trial.snapshot();
   const ms = timeToWatch(trial, Math.max(1, reachable.size));
-  const [fromMs, untilMs] = [crashMs + ms / 2, crashMs + ms];
-  const calm = await observe(trial, fromMs, untilMs, signal);
-  const effects = new Map<number, Effects | null>();
+  const period = { from: crashMs + ms / 2, until: crashMs + ms };
+  const replays = new Replays(trial, signal);
+  const calm = await replays.observe(period);
+  const effects = new Map<number, Measurement | null>();
   for (const at of parts) {
     onProgress?.((effects.size + 1) / (parts.length + 1));
-    effects.set(at, null);
-    if (!reachable.has(at)) continue;
-    trial.restore(before);
-    trial.act({ action: 'crash', target: config.nodes[at]!.id });
-    effects.set(at, effectsOf(config, at, await observe(trial, fromMs, untilMs, signal), calm));
+    effects.set(at, reachable.has(at) ? await measure(config, at, replays, { period, calm }) : null);
   }
   onProgress?.(1);
-  return { fromMs, untilMs, effects };
+  return { period, effects, cost: replays.cost };
 }

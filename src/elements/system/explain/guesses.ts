@@ -46,13 +46,13 @@ function lineOf({ source }: Configured, tag: 'node' | 'link', attributes: Attrib
   return `${source.chart ? '%% ' : ''}<ds-${tag}${written.join('')}></ds-${tag}>`;
 }
 
-const onPart = (system: Named, { name }: NodeConfig, value: string, attributes: Attributes): Correction => ({
+export const onPart = (system: Named, { name }: NodeConfig, value: string, attributes: Attributes): Correction => ({
   value,
   line: lineOf(system, 'node', { name, ...attributes }),
 });
 
 /** Names the link as it was drawn, and preserves an inferred direction when its kind is corrected. */
-function onLink(system: Named, link: LinkConfig, value: string, attributes: Attributes): Correction {
+export function onLink(system: Named, link: LinkConfig, value: string, attributes: Attributes): Correction {
   const { inferred, attributes: stated = {} } = system.source.links.get(link.id) ?? {};
   const [from, to] = (inferred?.isReversed ? [link.to, link.from] : [link.from, link.to]).map(
     (at) => system.config.nodes[at]!.name,
@@ -64,9 +64,9 @@ function onLink(system: Named, link: LinkConfig, value: string, attributes: Attr
   };
 }
 
-const aboutPart = ({ nameOf }: Named, { id }: NodeConfig) => ({ id, subject: nameOf(id) });
+export const aboutPart = ({ nameOf }: Named, { id }: NodeConfig) => ({ id, subject: nameOf(id) });
 
-const aboutLink = ({ config, nameOf }: Named, { id, from, to }: LinkConfig) => ({
+export const aboutLink = ({ config, nameOf }: Named, { id, from, to }: LinkConfig) => ({
   id,
   subject: `${nameOf(config.nodes[from]!.id)} → ${nameOf(config.nodes[to]!.id)}`,
 });
@@ -148,7 +148,7 @@ function routingGuess(
     (routing) =>
       routing !== value && JSON.stringify(stepsIn(routed(calls, routing, targets))) !== JSON.stringify(steps),
   );
-  const plan = node.kind === 'queue' ? 'message' : 'request';
+  const plan = node.kind === 'queue' ? 'message' : node.kind === 'cache' ? 'origin' : 'request';
   const afterMiss = node.steps
     .flatMap(({ when, choices: saved }) => (when === 'miss' ? saved.flat() : []))
     .map(({ link }) => nameOf(config.nodes[config.links[link]!.to]!.id));
@@ -161,7 +161,7 @@ function routingGuess(
       return afterMiss.includes(options[0]!.name) ? text('explain.plan.miss', { name }) : name;
     })
     .reduce((first, next) =>
-      text(`explain.plan.${plan === 'request' && afterMiss.length === 0 ? 'then' : 'and'}`, { first, next }),
+      text(`explain.plan.${plan !== 'message' && afterMiss.length === 0 ? 'then' : 'and'}`, { first, next }),
     );
   return [
     {

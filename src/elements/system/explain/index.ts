@@ -8,18 +8,29 @@ import { viewCommands } from '../../../story/markup/commands.ts';
 import type { Story } from '../../../story/story.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { crashTable } from './crash-table.ts';
-import type { CrashTable } from './crash-table.ts';
+import type { Crash as MeasuredCrash, CrashTable } from './crash-table.ts';
+import { sendersOf } from './dependence.ts';
+import { doubtfulGuesses } from './doubtful.ts';
+import type { DoubtfulGuess } from './doubtful.ts';
 import { findDoubts } from './warnings.ts';
 import type { Doubt } from './warnings.ts';
 import { linkGuesses, partGuesses } from './guesses.ts';
 import type { Guess } from './guesses.ts';
+import { rowsOf, verdictOf } from './overview.ts';
+import type { Row } from './overview.ts';
 import { subjectOf } from './subject.ts';
+import { summaryOf } from './summary.ts';
 import type { TrialOptions } from './trial.ts';
+import { isFullyRead } from './unread.ts';
 
 addDefaults('en', strings);
 
-export type { Crash } from './crash-table.ts';
-export type { Doubt, Guess };
+export type { Doubt, DoubtfulGuess, Guess };
+
+export interface Crash extends MeasuredCrash {
+  /** The effect in a few words. Parts with the same effect have the same summary. */
+  readonly summary: string;
+}
 
 export interface ExplainOptions extends TrialOptions {
   /** Called with the guesses before the crashes are run. */
@@ -33,8 +44,21 @@ export interface Assumptions {
 }
 
 export interface Explanation extends Assumptions, CrashTable {
+  /** The single points of failure, in a line or a few. */
+  readonly verdict: readonly string[];
+  /** The crashes by their effect, the worst first. */
+  readonly rows: readonly Row[];
+  /** The groups of clients that send requests. `isAdded`: the author described none there. */
+  readonly senders: readonly { readonly id: string; readonly name: string; readonly isAdded: boolean }[];
+  readonly crashes: readonly Crash[];
+  /** At most five guesses with weak evidence, by how much their correction would change the crash table. */
+  readonly doubtfulGuesses: readonly DoubtfulGuess[];
+  /** Signs of a mistake, which `check` also prints as notes. */
   readonly doubts: readonly Doubt[];
 }
+
+/** The share of the progress that the crash table takes. */
+const tableShare = 0.7;
 
 const topics: readonly Guess['about'][] = ['traffic', 'part', 'link', 'direction', 'routing', 'cache', 'standby'];
 
@@ -64,18 +88,40 @@ const firstActionMs = ({ recipe }: Story): number =>
   Math.min(...recipe.actions.flatMap(({ action, timeMs }) => (viewCommands.includes(action) ? [] : timeMs)));
 
 /** Lists likely mistakes, in English. Only crashes the databases, so it is quicker than `explain`. */
-export const doubtsOf = (story: Story, options: TrialOptions = {}): Promise<readonly Doubt[]> =>
-  findDoubts({ ...subjectOf(story), text: translator('en') }, firstActionMs(story), options);
+export async function doubtsOf(story: Story, options: TrialOptions = {}): Promise<readonly Doubt[]> {
+  const subject = { ...subjectOf(story), text: translator('en') };
+  return isFullyRead(subject) ? findDoubts(subject, firstActionMs(story), options) : [];
+}
 
-/** All texts are in the language of the story. */
+/** All texts are in the language of the story. Rejects if the description was not fully read. */
 export async function explain(story: Story, options: ExplainOptions = {}): Promise<Explanation> {
   await Promise.all(['what-if', 'explain'].map((table) => fetchWords(story.text.tag, table)));
   options.signal?.throwIfAborted();
+  const subject = subjectOf(story);
+  const { config, source, nameOf, text } = subject;
+  if (!isFullyRead(subject)) throw new Error(text('what-if.unread'));
   const assumptions = assumptionsOf(story);
   options.onAssumptions?.(assumptions);
-  const subject = subjectOf(story);
-  const table = await crashTable(subject, options);
-  const known = new Map(table.crashes.map((crash) => [crash.part, crash]));
+  const phase = (from: number, to: number): TrialOptions => ({
+    ...options,
+    onProgress: (share) => options.onProgress?.(from + share * (to - from)),
+  });
+  const table = await crashTable(subject, phase(0, tableShare));
+  const crashes = table.crashes.map((crash) => ({ ...crash, summary: summaryOf(crash, subject) }));
+  const known = new Map(crashes.map((crash) => [crash.part, crash]));
   const doubts = await findDoubts(subject, firstActionMs(story), options, known);
-  return { ...assumptions, doubts, ...table };
+  const summaries = new Map(crashes.map(({ part, summary }) => [part, summary]));
+  return {
+    ...assumptions,
+    doubts,
+    ...table,
+    crashes,
+    verdict: verdictOf(crashes, subject),
+    rows: rowsOf(crashes),
+    senders: sendersOf(config).map((at) => {
+      const { id } = config.nodes[at]!;
+      return { id, name: nameOf(id), isAdded: source.nodes.get(id)!.isAdded === true };
+    }),
+    doubtfulGuesses: await doubtfulGuesses(story, summaries, phase(tableShare, 1)),
+  };
 }

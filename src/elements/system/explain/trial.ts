@@ -27,7 +27,6 @@ export async function advance(trial: Trial, untilMs: number, signal: AbortSignal
     while (!trial.runTo(ms * 1000, batch)) if (!goesOn(batch)) return false;
     return true;
   };
-  await new Promise((resolve) => setTimeout(resolve));
   await runInSlices({ runOn }, untilMs, () => !signal?.aborted);
   signal?.throwIfAborted();
   trial.takeEvents();

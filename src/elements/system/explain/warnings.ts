@@ -2,7 +2,7 @@
 import { backlogOf, laggingConsumer, queuesOf } from '../../../models/system/measures/backlog.ts';
 import { listOf } from './crash-table.ts';
 import { runCrashes } from './crashes.ts';
-import type { Effects } from './crashes.ts';
+import type { Effects } from './effects.ts';
 import type { Subject } from './subject.ts';
 import { advance, reachableParts, startTrial } from './trial.ts';
 import type { TrialOptions } from './trial.ts';

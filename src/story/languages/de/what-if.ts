@@ -26,4 +26,19 @@ export const strings: WhatIfWords = {
   'what-if.replicas': 'Dabei fallen alle {count} Replikate aus.',
   'what-if.rare': 'In dieser Zeit kommen dort zu wenige Anfragen an, um die volle Wirkung zu zeigen.',
   'what-if.unused': 'Nichts ändert sich, denn dort kommen keine Anfragen an.',
+  'what-if.unread':
+    'Ein Teil der Beschreibung war nicht lesbar, daher ist die Wirkung von Ausfällen unbekannt. Korrigiere zuerst die Fehler.',
+  'what-if.hidden-point': 'Einzelner Ausfallpunkt, sobald der Cache leer ist',
+  'what-if.hardly-any-fail': 'Unter {percent} % der Anfragen von {name} schlagen fehl.',
+  'what-if.most-fail': 'Über {percent} % der Anfragen von {name} schlagen fehl.',
+  'what-if.share.about': 'etwa {percent} %',
+  'what-if.share.under': 'unter {percent} %',
+  'what-if.share.over': 'über {percent} %',
+  'what-if.usual': 'Ohne den Ausfall schlagen {share} fehl.',
+  'what-if.hit-rate': 'Das gilt, solange {name} eine Trefferquote von {share} hat.',
+  'what-if.restart.outage': 'Die Störung dauert etwa {seconds} s, bis zum Neustart.',
+  'what-if.restart.late': 'Bis zum Neustart vergehen mindestens {seconds} s.',
+  'what-if.restart.unnoticed': 'Nach etwa {seconds} s läuft der Teil wieder.',
+  'what-if.restart.no-recovery':
+    'Nach etwa {seconds} s läuft der Teil wieder, aber eine Sekunde später schlagen noch Anfragen fehl.',
 };

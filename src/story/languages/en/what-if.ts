@@ -24,4 +24,18 @@ export const strings = {
   'what-if.replicas': 'This assumes that all {count} replicas crash.',
   'what-if.rare': 'It gets too few requests in this time to show the full effect.',
   'what-if.unused': 'Nothing changes, because it gets no requests.',
+  'what-if.unread':
+    'Some of the description could not be read, so the effects of crashes are unknown. Correct its errors first.',
+  'what-if.hidden-point': 'Single point of failure once the cache is empty',
+  'what-if.hardly-any-fail': 'Under {percent}% of requests from {name} fail.',
+  'what-if.most-fail': 'Over {percent}% of requests from {name} fail.',
+  'what-if.share.about': 'about {percent}%',
+  'what-if.share.under': 'under {percent}%',
+  'what-if.share.over': 'over {percent}%',
+  'what-if.usual': 'Without the crash, {share} fail.',
+  'what-if.hit-rate': 'This holds while {name} has a hit rate of {share}.',
+  'what-if.restart.outage': 'The outage lasts about {seconds} s, until it has restarted.',
+  'what-if.restart.late': 'It is down for at least {seconds} s before it restarts.',
+  'what-if.restart.unnoticed': 'It is back after about {seconds} s.',
+  'what-if.restart.no-recovery': 'It is back after about {seconds} s, but requests still fail a second later.',
 };

@@ -26,4 +26,18 @@ export const strings: WhatIfWords = {
   'what-if.replicas': 'Se supone que caen las {count} réplicas.',
   'what-if.rare': 'En este tiempo recibe muy pocas solicitudes para mostrar todo el efecto.',
   'what-if.unused': 'No cambia nada, porque no recibe solicitudes.',
+  'what-if.unread':
+    'No se pudo leer parte de la descripción, así que se desconoce el efecto de las caídas. Corrige primero sus errores.',
+  'what-if.hidden-point': 'Punto único de fallo si la caché se vacía',
+  'what-if.hardly-any-fail': 'Falla menos del {percent} % de las solicitudes de {name}.',
+  'what-if.most-fail': 'Falla más del {percent} % de las solicitudes de {name}.',
+  'what-if.share.about': 'cerca del {percent} %',
+  'what-if.share.under': 'menos del {percent} %',
+  'what-if.share.over': 'más del {percent} %',
+  'what-if.usual': 'Sin la caída, falla {share}.',
+  'what-if.hit-rate': 'Es así mientras {name} acierte en {share} de las consultas.',
+  'what-if.restart.outage': 'La interrupción dura unos {seconds} s, hasta que se reinicia.',
+  'what-if.restart.late': 'Tarda al menos {seconds} s en reiniciarse.',
+  'what-if.restart.unnoticed': 'Vuelve a los {seconds} s, aproximadamente.',
+  'what-if.restart.no-recovery': 'Vuelve a los {seconds} s, pero un segundo después aún fallan solicitudes.',
 };

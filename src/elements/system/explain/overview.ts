@@ -1,0 +1,55 @@
+/** The crash table at a glance: its verdict, and one row for each effect. */
+import { sumOf } from '../../../models/system/measures/window.ts';
+import type { Crash } from './crash-table.ts';
+import { sendersOf } from './dependence.ts';
+import type { Subject } from './subject.ts';
+
+export interface Row {
+  readonly summary: string;
+  /** The ids of the parts whose crash has this effect. */
+  readonly parts: readonly string[];
+}
+
+/** Says "none" only if no part is a single point of failure, with or without its cache. */
+export function verdictOf(crashes: readonly Crash[], { config, text }: Subject): readonly string[] {
+  if (sendersOf(config).length === 0) return [text('explain.verdict.no-traffic')];
+  const nameOf = ({ name, restart, isSinglePoint }: Crash): string =>
+    isSinglePoint && restart?.recovers
+      ? text('explain.verdict.lasting', { name, seconds: restart.after / 1000 })
+      : name;
+  const say = (key: 'single' | 'cold' | 'undecided' | 'hidden', matches: (crash: Crash) => boolean) => {
+    const names = crashes.filter(matches).map(nameOf).join(text.comma);
+    return names === '' ? [] : [text(`explain.verdict.${key}`, { names })];
+  };
+  const found = [
+    ...say('single', ({ isSinglePoint }) => isSinglePoint),
+    ...say('cold', ({ isHiddenByCache }) => isHiddenByCache),
+    ...say('undecided', ({ isUndecided }) => isUndecided),
+  ];
+  const hasIdle = crashes.some(({ clients }) => clients.length === 0);
+  return [
+    ...(found.length > 0 ? found : [text(hasIdle ? 'explain.verdict.none-in-use' : 'explain.verdict.none')]),
+    ...say(
+      'hidden',
+      ({ kind, caches, isHiddenByCache, isSinglePoint }) =>
+        kind === 'database' && caches.length > 0 && !isHiddenByCache && !isSinglePoint,
+    ),
+  ];
+}
+
+/** Orders the table: the most failures first, then other effects, then none, and idle parts last. */
+function severityOf({ pools, backlogs, undelivered, overloaded }: Crash): number {
+  const failing = sumOf(pools, ({ clients, outcome, failed, requests }) =>
+    outcome === 'unaffected' ? 0 : (clients.length * (failed + 1)) / (requests + 1),
+  );
+  const hasOthers = backlogs.length + undelivered.length + overloaded.length > 0;
+  return pools.length === 0 ? -1 : failing + (hasOthers ? 1e-6 : 0);
+}
+
+export function rowsOf(crashes: readonly (Crash & { readonly summary: string })[]): readonly Row[] {
+  const sorted = [...crashes].sort((a, b) => severityOf(b) - severityOf(a));
+  return [...new Set(sorted.map(({ summary }) => summary))].map((summary) => ({
+    summary,
+    parts: crashes.flatMap((crash) => (crash.summary === summary ? crash.part : [])),
+  }));
+}
