@@ -68,6 +68,45 @@ describe('ds-system', () => {
     );
   });
 
+  it('brings the crashed part and the readouts of a tall picture into view', async () => {
+    const chain = Array.from({ length: 24 }, (_, at) => `step${at}_x`).join(' --> ');
+    const flow = `flowchart TB\nusers --> ${chain}`;
+    const system = (element = make('', { flow, overrides: 'users.rate=1', view: '2d' }));
+    system.style.cssText = 'display: block; width: 390px; height: auto';
+    const one = (selector: string) => system.shadowRoot?.querySelector<HTMLElement>(selector);
+    const isInView = (selector: string): boolean => {
+      const box = one(selector)?.getBoundingClientRect();
+      return box !== undefined && box.top >= 0 && box.bottom <= innerHeight + 1;
+    };
+    await until(() => system.offsetHeight > innerHeight && !!one('.more-button'), 'the tall picture');
+    one('.more-button')!.scrollIntoView({ block: 'end' });
+    one('.more-button')!.click();
+    await until(() => !!one('.own'), 'the menu');
+    one('.own')!.click();
+    await until(() => isInView('.what-if') && isInView('.what-if li:nth-child(3)'), 'the rows');
+    one('.what-if .crash')!.click();
+    await until(() => isInView('.node:focus') && isInView('.stage + .line'), 'the part and the readouts');
+    assert.equal(one('.node:focus')!.dataset['id'], 'step0_x');
+    assert.deepEqual([await system.reveal('step23_x'), await system.reveal('nothing')], [true, false]);
+    assert.ok(isInView('.node[data-id=step23_x]'));
+  });
+
+  it('gives no verdict on a description that it could not read', async () => {
+    expectConsole('warn', /different diagram type/);
+    const system = (element = make('', { flow: 'sequenceDiagram\n  Guest->>Desk: book', view: '2d' }));
+    assert.match(
+      await system.explain().then(JSON.stringify, String),
+      /^Error: Some of the description could not be read/,
+    );
+    const one = (selector: string) => system.shadowRoot!.querySelector<HTMLElement>(selector);
+    for (const selector of ['.more-button', '.own']) {
+      await until(() => one(selector) !== null, selector);
+      one(selector)!.click();
+    }
+    await until(() => /could not be read/.test(one('.what-if')?.textContent ?? ''), 'the explanation');
+    assert.equal(one('.what-if .crash'), null);
+  });
+
   it('explains itself in the language of the page', async () => {
     element = make('', { flow: 'users > db', overrides: 'users.rate=10', lang: 'de' });
     const { guesses, crashes } = await element.explain();

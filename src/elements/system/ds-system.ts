@@ -57,7 +57,7 @@ export class DsSystem
           loadPart(() => import('./what-if.ts')),
           fetchWords(view.language, 'what-if', loadPart),
         ]);
-        return new WhatIf(view, this.renderRoot, () => this.#story, close);
+        return new WhatIf(view, this.shadowRoot!, () => this.#story, close);
       },
     });
   }
@@ -67,14 +67,21 @@ export class DsSystem
   }
 
   /**
-   * Lists what was guessed about the system and how to correct it, then crashes each part in a hidden run. Resolves to the
-   * same data as `ds-elements explain --format json`. Does not block the page or affect playback.
+   * Crashes each part in a hidden run, and lists what was guessed about the system and how to correct it. Resolves to the
+   * same data as `ds-elements explain --format json`, and rejects if the description was not fully read. Does not block
+   * the page or affect playback.
    */
   async explain(options: ExplainOptions = {}): Promise<Explanation> {
     const [{ explain }] = await Promise.all([loadPart(() => import('./explain/index.ts')), this.ready]);
     await concept.loadDependencies?.(this.settings.values);
     await this.updateComplete;
     return explain(this.#story, options);
+  }
+
+  /** Pans the picture and scrolls the page until a part is in view. Resolves to false if no such part is drawn. */
+  async reveal(part: string): Promise<boolean> {
+    const [{ reveal }] = await Promise.all([loadPart(() => import('./reveal.ts')), this.ready]);
+    return (await reveal(this.shadowRoot!, this.idOf(part))) !== null;
   }
 
   override connectedCallback(): void {

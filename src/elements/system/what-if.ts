@@ -11,8 +11,16 @@ import type { ViewModel } from '../base/view-model.ts';
 import { crashTable } from './explain/crash-table.ts';
 import type { Crash, CrashTable } from './explain/crash-table.ts';
 import { subjectOf } from './explain/subject.ts';
+import { isFullyRead } from './explain/unread.ts';
+import { reveal } from './reveal.ts';
 
 const styles = css`
+  /* In a diagram that is taller than the window, all of the sheet must still fit on the screen. */
+  .what-if.sheet {
+    max-block-size: min(100% - 70px, 75vh);
+    overscroll-behavior: contain;
+    scroll-margin-block: 64px;
+  }
   .what-if progress {
     inline-size: 100%;
     accent-color: var(--_accent);
@@ -51,17 +59,23 @@ const styles = css`
 `;
 
 export class WhatIf implements OwnSheetContent {
+  readonly coversPicture = true;
   readonly #view: ViewModel;
+  readonly #root: ShadowRoot;
   readonly #story: () => Story;
   readonly #close: () => void;
   /** Identifies the inputs of the current or pending table. */
   #key = '';
   #table: CrashTable | null = null;
   #progress = 0;
+  #isUnread = false;
   #work: AbortController | null = null;
+  /** What the open sheet showed at the last render. */
+  #shown: string | null = null;
 
-  constructor(view: ViewModel, root: ParentNode, story: () => Story, close: () => void) {
+  constructor(view: ViewModel, root: ShadowRoot, story: () => Story, close: () => void) {
     this.#view = view;
+    this.#root = root;
     this.#story = story;
     this.#close = close;
     adopt(root, styles);
@@ -69,20 +83,23 @@ export class WhatIf implements OwnSheetContent {
 
   closed(): void {
     this.#work?.abort();
+    this.#shown = null;
     if (!this.#table) this.#key = '';
   }
 
   async #measure(story: Story): Promise<void> {
     this.#work?.abort();
     const { signal } = (this.#work = new AbortController());
-    [this.#table, this.#progress] = [null, 0];
+    const subject = subjectOf(story);
+    [this.#table, this.#progress, this.#isUnread] = [null, 0, !isFullyRead(subject)];
+    if (this.#isUnread) return;
     const onProgress = (share: number): void => {
       this.#progress = share;
       this.#view.requestUpdate();
     };
     try {
       await fetchWords(story.text.tag, 'what-if', loadPart);
-      this.#table = await crashTable(subjectOf(story), { signal, onProgress });
+      this.#table = await crashTable(subject, { signal, onProgress });
       this.#view.requestUpdate();
     } catch (error) {
       if (signal.aborted) return;
@@ -99,38 +116,50 @@ export class WhatIf implements OwnSheetContent {
     if (key !== this.#key) void this.#measure(story);
     this.#key = key;
     const table = this.#table;
+    const status = table ? 'what-if.play' : this.#isUnread ? 'what-if.unread' : 'what-if.progress';
+    // The sheet grows upwards from the controls, possibly out of the window.
+    if (status !== this.#shown)
+      requestAnimationFrame(() =>
+        this.#root.querySelector('.what-if')?.scrollIntoView({ block: 'nearest', behavior: 'instant' }),
+      );
+    this.#shown = status;
     const title = text('what-if.heading');
     return html`<div class="sheet what-if" role="dialog" aria-label=${title} tabindex="-1">
       ${sheetHead(title, text, this.#close)}
-      <p class="quiet" role="status">
-        ${table ? (readonlyMode ? nothing : text('what-if.play')) : text('what-if.progress')}
-      </p>
+      <p class="quiet" role="status">${table && readonlyMode ? nothing : text(status)}</p>
       ${
         table
           ? html`<ul class="column">
                 ${table.crashes.map((crash) => this.#row(crash))}
               </ul>
               <p class="quiet">${table.method}</p>`
-          : html`<progress aria-label=${text('what-if.progress')} .value=${this.#progress}></progress>`
+          : this.#isUnread
+            ? nothing
+            : html`<progress aria-label=${text('what-if.progress')} .value=${this.#progress}></progress>`
       }
     </div>`;
   }
 
   #row(crash: Crash): TemplateResult {
     const { text, readonlyMode } = this.#view;
-    const mark = crash.isSinglePoint ? html` <span class="single">${text('what-if.single-point')}</span>` : nothing;
+    const verdict = crash.isSinglePoint ? 'what-if.single-point' : crash.isHiddenByCache && 'what-if.hidden-point';
+    const mark = verdict ? html` <span class="single">${text(verdict)}</span>` : nothing;
     const content = html`<span class="part"><span>${crash.name}</span>${mark}</span> ${crash.sentences.join(' ')}`;
     return readonlyMode
       ? html`<li class="crash">${content}</li>`
-      : html`<li><button type="button" class="button crash" @click=${() => this.#play(crash)}>${content}</button></li>`;
+      : html`<li>
+          <button type="button" class="button crash" @click=${() => void this.#play(crash)}>${content}</button>
+        </li>`;
   }
 
-  #play({ part, time }: Crash): void {
+  async #play({ part, time }: Crash): Promise<void> {
     const view = this.#view;
     this.#close();
     view.reset();
     view.seek(time);
     view.act('crash', part);
     view.play();
+    // The button that had the focus may now be far out of view.
+    (await reveal(this.#root, part))?.focus({ preventScroll: true });
   }
 }

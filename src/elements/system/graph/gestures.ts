@@ -95,6 +95,9 @@ export function listenForGestures(stage: HTMLElement, view: MovableView, signal:
     event.stopPropagation();
     commands[command](view);
   });
+  stage.addEventListener('reveal', ({ target }) => view.reveal((target as HTMLElement).dataset['id'] ?? ''), {
+    signal,
+  });
   stage.addEventListener(
     'focusin',
     ({ target }) => {

@@ -12,6 +12,8 @@ export interface OwnSheet {
 }
 
 export interface OwnSheetContent {
+  /** It closes before it changes the picture, so on a phone it can use that space. */
+  readonly coversPicture?: boolean;
   /** Called on every render while the sheet is open. */
   render(): TemplateResult;
   closed(): void;

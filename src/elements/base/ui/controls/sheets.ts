@@ -157,7 +157,8 @@ export class Sheets {
     if (rendered) {
       const selected =
         selection && (places.find(({ id }) => id === selection.id) ?? this.#view.spotOf(selection.kind, selection.id));
-      this.#beside.place(compact || (width > 0 && layoutAt(width) === 'phone'), selected?.y);
+      const covers = this.#open === 'own' && this.#ownContent?.coversPicture && !selection;
+      this.#beside.place(compact || (width > 0 && layoutAt(width) === 'phone' && !covers), selected?.y);
     }
     this.#inspector.tick();
   }
