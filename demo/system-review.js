@@ -1,8 +1,8 @@
-// The review beside the system editor: every guess with buttons that correct it, and every crash with a button that plays it.
+// The review beside the system editor: the crash table and the doubtful guesses, and on request every guess.
 import { make, messageOf, one, part } from './dom.js';
 
 /** @import { DsSystem } from '../src/elements/system/ds-system.ts' */
-/** @import { Assumptions, Crash, Explanation, Guess } from '../src/elements/system/explain/index.ts' */
+/** @import { Assumptions, Crash, DoubtfulGuess, Explanation, Guess } from '../src/elements/system/explain/index.ts' */
 
 /** @type {Record<Guess['about'], string>} */
 const topics = {
@@ -17,22 +17,49 @@ const topics = {
 
 /**
  * @param {string} title
- * @param {HTMLElement[]} items
+ * @param {HTMLElement} list
  */
-const section = (title, items) => (items.length > 0 ? [make('h2', {}, title), make('ul', {}, ...items)] : []);
+const section = (title, list) => (list.children.length > 0 ? [make('h2', {}, title), list] : []);
+
+/**
+ * A closed list, whose items are made when it opens.
+ *
+ * @template Item
+ * @param {string} title
+ * @param {readonly Item[]} items
+ * @param {(item: Item) => HTMLElement} render
+ * @param {Set<string>} opened - The titles of the open lists, which stay open in the next review.
+ */
+function disclosure(title, items, render, opened) {
+  const list = make('ul');
+  const details = make('details', { open: opened.has(title) }, make('summary', {}, `${title} (${items.length})`), list);
+  const fill = () => list.replaceChildren(...(details.open ? items.map(render) : []));
+  if (details.open) fill();
+  details.addEventListener('toggle', () => {
+    opened[details.open ? 'add' : 'delete'](title);
+    if (details.open !== list.hasChildNodes()) fill();
+  });
+  return items.length > 0 ? [details] : [];
+}
+
+/**
+ * @param {string} subject
+ * @param {Guess['corrections'][number]} correction
+ * @param {(line: string) => void} correct
+ */
+const correctionButton = (subject, { value, line }, correct, label = value) =>
+  make(
+    'button',
+    { type: 'button', title: line, 'aria-label': `Change ${subject} to ${value}`, onclick: () => correct(line) },
+    label,
+  );
 
 /**
  * @param {Guess} guess
  * @param {(line: string) => void} correct
  */
 function guessItem({ subject, value, reason, corrections }, correct) {
-  const buttons = corrections.map(({ value: other, line }) =>
-    make(
-      'button',
-      { type: 'button', title: line, 'aria-label': `Change ${subject} to ${other}`, onclick: () => correct(line) },
-      other,
-    ),
-  );
+  const buttons = corrections.map((correction) => correctionButton(subject, correction, correct));
   return make(
     'li',
     {},
@@ -42,15 +69,60 @@ function guessItem({ subject, value, reason, corrections }, correct) {
 }
 
 /**
- * @param {Crash} crash
+ * @param {DoubtfulGuess} doubt
+ * @param {(line: string) => void} correct
+ */
+function doubtItem({ text, change, subject, correction, similar }, correct) {
+  const others = similar.map((each) => correctionButton(each.subject, each.correction, correct, each.subject));
+  return make(
+    'li',
+    {},
+    make('p', {}, make('strong', {}, text), ' ', change),
+    make('p', { class: 'others' }, correctionButton(subject, correction, correct, correction.line)),
+    others.length > 0 ? make('p', { class: 'others' }, make('span', { class: 'why' }, 'Likewise'), ...others) : null,
+  );
+}
+
+/**
+ * The numbers of the doubtful guesses that would change a part's row.
+ *
+ * @param {string} id
+ * @param {readonly DoubtfulGuess[]} doubts
+ */
+function marksOf(id, doubts) {
+  const numbers = doubts.flatMap((doubt, at) =>
+    [doubt, ...doubt.similar].some(({ parts }) => parts.includes(id)) ? at + 1 : [],
+  );
+  return numbers.length > 0 ? ` [${numbers.join()}]` : '';
+}
+
+/**
+ * @param {Explanation} explanation
  * @param {(crash: Crash) => void} play
  */
-function crashItem(crash, play) {
-  const name = make('strong', {}, crash.name);
-  const mark = crash.isSinglePoint ? make('span', { class: 'single' }, 'Single point of failure') : null;
-  const heading = make('span', { class: 'heading' }, name, ' ', mark);
-  const button = { type: 'button', class: 'crash', 'data-part': crash.part, onclick: () => play(crash) };
-  return make('li', {}, make('button', button, heading, ' ', crash.sentences.join(' ')));
+function crashRows({ rows, crashes, doubtfulGuesses }, play) {
+  /** @param {Crash} crash */
+  const button = (crash) =>
+    make(
+      'button',
+      {
+        type: 'button',
+        class: 'crash',
+        'data-part': crash.part,
+        title: crash.sentences.join(' '),
+        onclick: () => play(crash),
+      },
+      crash.name,
+      make('span', { class: 'why' }, marksOf(crash.part, doubtfulGuesses)),
+    );
+  return rows.map(({ summary, parts }) =>
+    make(
+      'li',
+      { class: 'others' },
+      ...crashes.filter((crash) => parts.includes(crash.part)).map(button),
+      make('span', {}, summary),
+    ),
+  );
 }
 
 /**
@@ -62,11 +134,13 @@ function crashItem(crash, play) {
 export function reviewer(figure, { correct, play }) {
   /** @type {AbortController | null} */
   let work = null;
+  /** @type {Set<string>} */
+  const opened = new Set();
 
   /** @param {string} line */
   const apply = (line) => {
     // The button is about to be replaced.
-    part('guesses').focus({ preventScroll: true });
+    part(part('guesses').hidden ? 'crashes' : 'guesses').focus({ preventScroll: true });
     correct(line);
     part('reviewed').textContent = `Added ${line}`;
   };
@@ -75,24 +149,42 @@ export function reviewer(figure, { correct, play }) {
   const showGuesses = ({ guesses, numbers }) =>
     part('guesses').replaceChildren(
       ...Object.entries(topics).flatMap(([topic, title]) =>
-        section(
+        disclosure(
           title,
-          guesses.filter(({ about }) => about === topic).map((guess) => guessItem(guess, apply)),
+          guesses.filter(({ about }) => about === topic),
+          (guess) => guessItem(guess, apply),
+          opened,
         ),
       ),
-      ...section(
+      ...disclosure(
         'Assumed numbers',
-        numbers.map(({ subject, text }) => make('li', {}, make('strong', {}, subject), `: ${text}`)),
+        numbers,
+        ({ subject, text }) => make('li', {}, make('strong', {}, subject), `: ${text}`),
+        opened,
       ),
       guesses.length + numbers.length === 0 ? make('p', { class: 'why' }, 'Nothing is guessed.') : '',
     );
 
   /** @param {Explanation} explanation */
-  const showCrashes = ({ crashes, method, doubts }) => {
-    part('doubts').replaceChildren(...doubts.map(({ text }) => make('li', {}, text)));
+  const showCrashes = (explanation) => {
+    const { verdict, senders, method, doubts, doubtfulGuesses } = explanation;
+    const clients = senders.map(
+      ({ id, name, isAdded }) => `${name}${isAdded ? ' (added)' : ''}${marksOf(id, doubtfulGuesses)}`,
+    );
     part('crashes').replaceChildren(
-      make('ul', {}, ...crashes.map((crash) => crashItem(crash, play))),
-      make('p', { class: 'why' }, `Select a part to watch it crash. ${method}`),
+      make('div', { class: 'verdict' }, ...verdict.map((line) => make('p', {}, line))),
+      clients.length > 0 ? make('p', {}, `Clients: ${clients.join(', ')}`) : '',
+      ...section('Requests after a crash. Select a part to watch it.', make('ul', {}, ...crashRows(explanation, play))),
+      ...section(
+        'Doubtful guesses. Select a line to add it.',
+        make('ol', { id: 'doubtful' }, ...doubtfulGuesses.map((doubt) => doubtItem(doubt, apply))),
+      ),
+      make(
+        'ul',
+        { class: 'doubts', id: 'doubts', 'aria-label': 'Notes' },
+        ...doubts.map(({ text }) => make('li', {}, text)),
+      ),
+      make('p', { class: 'why' }, method),
     );
   };
 
@@ -102,7 +194,6 @@ export function reviewer(figure, { correct, play }) {
     const progress = one('#progress', HTMLProgressElement);
     Object.assign(progress, { hidden: false, value: 0 });
     part('reviewed').textContent = '';
-    part('doubts').replaceChildren();
     part('crashes').replaceChildren(make('p', { class: 'why' }, 'Crashing each part in turn…'));
     try {
       await customElements.whenDefined('ds-system');
@@ -111,7 +202,8 @@ export function reviewer(figure, { correct, play }) {
       showCrashes(await figure.explain({ signal, onProgress, onAssumptions: showGuesses }));
     } catch (error) {
       if (signal.aborted) return;
-      part('crashes').replaceChildren(make('p', { class: 'why' }, `The crashes could not be run: ${messageOf(error)}`));
+      for (const panel of ['crashes', 'guesses'])
+        part(panel).replaceChildren(make('p', { class: 'verdict' }, `No result. ${messageOf(error)}`));
     }
     progress.hidden = true;
   };

@@ -81,15 +81,22 @@ async function play({ part: id, name, time }) {
   await figure.seek(time);
   figure.play();
   figure.act('crash', id);
-  figure.scrollIntoView({ block: 'nearest' });
+  await figure.reveal(id);
 }
 
 /**
- * In HTML, a correction is an ordinary child.
+ * In HTML, a correction is an ordinary child. A part can have only one such child, so an existing one is extended.
  *
  * @param {string} line
  */
-const correct = (line) => addLines([/<ds-system/i.test(field.value) ? line.replace(/^%% /, '') : line]);
+function correct(line) {
+  const isHtml = /<ds-system/i.test(field.value);
+  const [, start = '', attributes = ''] = /(<ds-node name="[^"]*")([^>]*)>/.exec(line) ?? [];
+  const at = start && (isHtml || !line.startsWith('%%')) ? field.value.toLowerCase().indexOf(start.toLowerCase()) : -1;
+  if (at < 0) return addLines([isHtml ? line.replace(/^%% /, '') : line]);
+  field.setRangeText(attributes, at + start.length, at + start.length);
+  follow();
+}
 
 const review = reviewer(figure, { correct, play });
 
@@ -155,7 +162,7 @@ tabs(part('review'), () => {});
 part('back').addEventListener('click', () => {
   draw(shown);
   figure.play();
-  part('crashes').focus({ preventScroll: true });
+  part('crashes').focus();
 });
 part('writing').prepend(captionForm(() => figure, addLines));
 tabs(part('forms'), (name) => {

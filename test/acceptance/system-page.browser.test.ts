@@ -74,18 +74,32 @@ describe('the system editor', () => {
   it('reviews the system, applies a correction with one click, and plays a crash without changing the source', async () => {
     const text = 'flowchart LR\n%% ds view="2d" paused overrides="users.rate=10"\nusers --> api -.-> db[(Hints)]';
     const { one, page } = await visit(`/demo/system.html#${new URLSearchParams({ text })}`);
-    const effect = (): string => page.querySelector('.crash[data-part=db]')?.textContent ?? '';
-    await until(() => effect().includes('still succeed'), 'the crash table');
+    const effect = (): string => page.querySelector('.crash[data-part=db]')?.parentElement?.textContent ?? '';
+    await until(() => effect().includes('none fail'), 'the crash table');
     assert.match(one('#doubts').textContent, /Hints changes nothing/);
 
     one('[aria-label="Change api → Hints to call"]').click();
     const corrected = one<HTMLTextAreaElement>('#text').value;
     assert.match(corrected, /\n\s*%% <ds-link from="api" to="db" kind="call"><\/ds-link>/);
-    await until(() => /Single point of failure.*All requests/.test(effect()), 'the new crash table');
+    await until(() => effect().includes('all fail'), 'the new crash table');
+    assert.equal(one('.verdict').textContent, 'Single points of failure: api, Hints');
     assert.equal(one('#doubts').textContent, '');
 
     one('.crash[data-part=db]').click();
     await until(() => one<Figure>('#system').snapshot().actions.length === 1, 'the crash');
     assert.equal(one<HTMLTextAreaElement>('#text').value, corrected);
+  });
+
+  it('lists every guess only on request, and extends the tag that a part already has', async () => {
+    const text =
+      'users > api > db\n<ds-node name="users" rate="5"></ds-node>\n<ds-node name="db" time="5ms"></ds-node>';
+    const { one, page } = await visit(`/demo/system.html#${new URLSearchParams({ text })}`);
+    await until(() => page.querySelector('.crash') !== null, 'the crash table');
+    assert.equal(page.querySelectorAll('#guesses button').length, 0);
+    one('#tab-guesses').click();
+    one('#guesses summary').click();
+    await until(() => page.querySelector('#guesses button') !== null, 'the guesses');
+    one('[aria-label="Change db to cache"]').click();
+    assert.equal(one<HTMLTextAreaElement>('#text').value, text.replace('name="db"', 'name="db" kind="cache"'));
   });
 });
