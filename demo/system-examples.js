@@ -6,10 +6,10 @@ export const examples = [
     text: `shoppers > shop > redis, postgres
 shop > orders > packing
 <ds-node name="orders" kind="queue"></ds-node>
-<ds-node name="packing" workers="4" time="100ms"></ds-node>
+<ds-node name="packing" workers="2" time="100ms"></ds-node>
 <ds-at time="5s" do="surge" factor="3"></ds-at>
 <ds-note time="5s" until="12s">Three times as many orders arrive. They wait in the queue.</ds-note>
-<ds-chart name="waitingAll p99"></ds-chart>`,
+<ds-chart name="backlog.orders p99"></ds-chart>`,
   },
   {
     name: 'Mermaid flowchart',
