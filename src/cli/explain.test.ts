@@ -79,6 +79,14 @@ describe('ds-elements explain', () => {
       assert.match(crash!.summary, summary);
     });
 
+  it('waits for the health checks that let a standby take over', async () => {
+    const nodes = `<ds-node name="users" rate="20"></ds-node><ds-node name="db" health-interval="5s"></ds-node>
+      <ds-node name="spare" kind="database" standby-for="db"></ds-node>`;
+    const { crashes } = await explain(`<ds-system flow="users > db">${nodes}</ds-system>`, 's.html');
+    const { isSinglePoint, pools, period } = crashes.find(({ part }) => part === 'db')!;
+    assert.deepEqual([isSinglePoint, pools[0]!.outcome, period.from], [false, 'interrupted', 16_000]);
+  });
+
   it('says when failures outlast a restart', async () => {
     const overrides = 'users.rate=100; redis.restart=2s; redis.keys=1000; db.workers=1; db.time=50ms; db.queue=5';
     const { crashes } = await explain(`flowchart LR\n%% ds overrides="${overrides}"\nusers --> api --> redis & db`);

@@ -1,6 +1,6 @@
 /** Crashes one part at a time, and compares each run with one in which nothing crashes. */
 import type { SystemConfig } from '../../../models/system/config.ts';
-import { policyOf } from '../../../models/system/fleet/policy.ts';
+import { hasProbes, policyOf } from '../../../models/system/fleet/policy.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
 import { effectsOf } from './effects.ts';
 import type { Effects } from './effects.ts';
@@ -42,6 +42,19 @@ export interface CrashRuns {
   readonly cost: number;
 }
 
+/** The longest time that probes need to notice a crash, among the parts that others would replace, in ms. */
+function failoverMs({ nodes, links }: SystemConfig): number {
+  const options = nodes.flatMap(({ steps, sends = [] }) =>
+    [...steps.flatMap(({ choices }) => choices), ...sends].flat(),
+  );
+  const replaceable = options.flatMap(({ link, fallbacks }) => (fallbacks?.length ? nodes[links[link]!.to]! : []));
+  const policies = replaceable.filter(hasProbes).map(policyOf);
+  return Math.max(
+    0,
+    ...policies.map(({ healthIntervalUs, unhealthyAfter }) => (healthIntervalUs * unhealthyAfter) / 1000),
+  );
+}
+
 /** Long enough to sample the least active clients, within the event budget. Each half is whole seconds if possible. */
 function timeToWatch({ config, handled }: Trial, runs: number): number {
   const rates = config.nodes.map(({ rate, users, thinkUs }) => rate + (users * 1e6) / Math.max(thinkUs, 100_000));
@@ -50,7 +63,9 @@ function timeToWatch({ config, handled }: Trial, runs: number): number {
   const perSecond = Math.max(handled, 4 * sumOf(rates, (rate) => rate), 1);
   const ms = Math.min(wantedMs, watchMs.most, (1000 * eventBudget) / runs / perSecond);
   const leastMs = config.nodes.some(({ hasStandby }) => hasStandby) ? watchMs.withStandby : watchMs.least;
-  return Math.max(leastMs, 2000 * Math.floor(ms / 2000));
+  // Probes must notice the crash in the first half too, or a part with a standby would look indispensable.
+  const probedMs = Math.min(watchMs.most, 2000 * Math.ceil(failoverMs(config) / 1000));
+  return Math.max(leastMs, probedMs, 2000 * Math.floor(ms / 2000));
 }
 
 /** Replays one run from the moment of the crash. */
