@@ -227,24 +227,29 @@ function cacheGuess(system: Named, link: LinkConfig, at: number): readonly Guess
   return inferred?.always && hasCache ? guess('always', inferred.always, 'after-miss', { 'miss-only': '' }) : [];
 }
 
+/** The rules that decide the direction of a link as well as its kind. */
+const reversing = ['read', 'data-flow', 'consumer', 'job-source'] as const;
+
 export function linkGuesses(system: Named, at: number): readonly Guess[] {
   const link = system.config.links[at]!;
   const { inferred, attributes = {}, isImplied } = system.source.links.get(link.id) ?? {};
   if (isImplied) return [];
   const guesses: Guess[] = [];
+  const [from, to] = [link.from, link.to].map((end) => system.nameOf(system.config.nodes[end]!.id));
+  const because = (rule: KeyIn<Id, 'explain.link.'>): string =>
+    system.text(`explain.link.${rule}`, { from: from!, to: to! });
   const isDirected = 'direction' in attributes || link.from === link.to;
   if (inferred?.evidence && !('kind' in attributes)) {
     // Clients receive nothing, and a part does not call itself.
     const isFixed = system.config.nodes[link.to]!.kind === 'clients' || link.from === link.to;
     const others = isFixed ? [] : linkKinds.filter((kind) => kind !== inferred.kind && kind !== 'startup');
-    const [from, to] = [link.from, link.to].map((end) => system.nameOf(system.config.nodes[end]!.id));
     const reverse =
       inferred.isReversed || isDirected ? [] : [onLink(system, link, 'reverse', { direction: 'reverse' })];
     guesses.push({
       about: 'link',
       ...aboutLink(system, link),
       value: inferred.kind,
-      reason: system.text(`explain.link.${inferred.evidence}`, { from: from!, to: to! }),
+      reason: because(inferred.evidence),
       corrections: [...others.map((kind) => onLink(system, link, kind, { kind })), ...reverse],
     });
   }
@@ -253,7 +258,7 @@ export function linkGuesses(system: Named, at: number): readonly Guess[] {
       about: 'direction',
       ...aboutLink(system, link),
       value: 'reverse',
-      reason: system.text('explain.link.reversed'),
+      reason: because(reversing.find((rule) => rule === inferred.evidence) ?? 'reversed'),
       corrections: [onLink(system, link, 'forward', { direction: 'forward' })],
     });
   return [...guesses, ...cacheGuess(system, link, at)];

@@ -263,6 +263,12 @@ describe('the reasons for guesses', () => {
       assert.equal(partGuesses(system, at)[0]!.reason, expected);
     });
 
+  it('say why an arrow is reversed', () => {
+    const system = systemOf({ chart: 'flowchart LR\nusers --> api; db --> api' });
+    const { reason } = linkGuesses(system, 1).find(({ about }) => about === 'direction')!;
+    assert.equal(reason, 'db stores data, and other parts point at api, so api reads it.');
+  });
+
   it('name only the calls that a cache saves', () => {
     const system = systemOf({ chart: 'flowchart LR\nusers --> api --> redis & postgres & pricing' });
     const { reason } = partGuesses(system, 1).find(({ about }) => about === 'routing')!;
