@@ -13,8 +13,11 @@ export class NotInstalled extends Error {
   }
 }
 
+export const missingProgram = (programs) =>
+  programs.find((program) => spawn.sync('sh', ['-c', `command -v ${program}`]).status !== 0);
+
 export function requirePrograms(programs) {
-  const missing = programs.find((program) => spawn.sync('sh', ['-c', `command -v ${program}`]).status !== 0);
+  const missing = missingProgram(programs);
   if (missing) throw new NotInstalled(missing);
 }
 
