@@ -55,15 +55,20 @@ export function pages() {
   return cached.pages;
 }
 
+const images = () => readdirSync(join(root, 'docs/images')).map((name) => `images/${name}`);
+
 /** The contents of a file in `demo/docs/`, or undefined if there is none. */
-export const siteFile = (name) => pages().get(name) ?? searchFiles.get(name)?.(pages());
+export const siteFile = (name) =>
+  images().includes(name)
+    ? readFileSync(join(root, 'docs', name), 'utf8')
+    : (pages().get(name) ?? searchFiles.get(name)?.(pages()));
 
 /** Replaces the contents of `folder` with the site, and returns the number of pages. */
 export async function writePages(folder) {
   const names = [...pages().keys()];
   await rm(folder, { recursive: true, force: true });
-  await mkdir(folder, { recursive: true });
-  for (const name of [...names, ...searchFiles.keys()]) await writeFile(join(folder, name), siteFile(name));
+  await mkdir(join(folder, 'images'), { recursive: true });
+  for (const name of [...names, ...images(), ...searchFiles.keys()]) await writeFile(join(folder, name), siteFile(name));
   return names.length;
 }
 
