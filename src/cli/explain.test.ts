@@ -40,7 +40,8 @@ describe('ds-elements explain', () => {
       const said = sentences.join(' ');
       assert.deepEqual([clients[0]!.failed, clients[0]!.requests], [failed, failed + gain('answered')], part);
       if (gain('answered') === 0) assert.match(said, /^All requests/);
-      else if (failed === 0) assert.match(said, part === 'main' ? /fail briefly.*Standby takes over/ : /still succeed/);
+      else if (failed === 0)
+        assert.match(said, part === 'main' ? /fail at first.*Standby takes over/ : /still succeed/);
       else assert.ok(Math.abs(Number(/^About (\d+)% /.exec(said)![1]) - (100 * failed) / clients[0]!.requests) <= 5);
       assert.equal(said.includes('backlog grows'), gain('backlog.kafka') > 20, part);
     }

@@ -133,7 +133,7 @@ export const strings: ExplainWords = {
   'explain.summary.all-fail': 'alle schlagen fehl',
   'explain.summary.some-fail': '{share} schlagen fehl',
   'explain.summary.few': '{failed} von nur {requests} schlagen fehl',
-  'explain.summary.interrupted': 'manche schlagen kurz fehl',
+  'explain.summary.interrupted': 'manche schlagen zunächst fehl',
   'explain.summary.succeed': 'keine schlägt fehl',
   'explain.summary.as-usual': 'nicht mehr Fehler als sonst',
   'explain.summary.anyway': 'alle schlagen auch ohne Ausfall fehl',

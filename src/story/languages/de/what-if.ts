@@ -12,7 +12,7 @@ export const strings: WhatIfWords = {
   'what-if.all-fail': 'Alle Anfragen von {names} schlagen fehl.',
   'what-if.some-fail': 'Etwa {percent} % der Anfragen von {name} schlagen fehl.',
   'what-if.few': 'Fehlgeschlagene Anfragen von {name}: {failed} von nur {requests} gemessenen.',
-  'what-if.interrupted': 'Anfragen von {names} schlagen kurz fehl und gelingen dann wieder.',
+  'what-if.interrupted': 'Anfragen von {names} schlagen zunächst fehl und gelingen dann wieder.',
   'what-if.all-succeed': 'Anfragen gelingen weiterhin.',
   'what-if.succeed': 'Anfragen von {names} gelingen weiterhin.',
   'what-if.as-usual': 'Manche Anfragen von {names} schlagen fehl, aber nicht merklich mehr als ohne den Ausfall.',

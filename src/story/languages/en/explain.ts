@@ -121,7 +121,7 @@ export const strings = {
   'explain.summary.all-fail': 'all fail',
   'explain.summary.some-fail': '{share} fail',
   'explain.summary.few': '{failed} of only {requests} fail',
-  'explain.summary.interrupted': 'some fail briefly',
+  'explain.summary.interrupted': 'some fail at first',
   'explain.summary.succeed': 'none fail',
   'explain.summary.as-usual': 'no more fail than usual',
   'explain.summary.anyway': 'all fail even without a crash',

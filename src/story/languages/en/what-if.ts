@@ -10,7 +10,7 @@ export const strings = {
   'what-if.all-fail': 'All requests from {names} fail.',
   'what-if.some-fail': 'About {percent}% of requests from {name} fail.',
   'what-if.few': 'Failed requests from {name}: {failed} of only {requests} measured.',
-  'what-if.interrupted': 'Requests from {names} fail briefly, then recover.',
+  'what-if.interrupted': 'Requests from {names} fail at first, then recover.',
   'what-if.all-succeed': 'Requests still succeed.',
   'what-if.succeed': 'Requests from {names} still succeed.',
   'what-if.as-usual': 'Some requests from {names} fail, but not noticeably more than without the crash.',

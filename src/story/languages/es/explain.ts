@@ -127,7 +127,7 @@ export const strings: ExplainWords = {
   'explain.summary.all-fail': 'fallan todas',
   'explain.summary.some-fail': 'falla {share}',
   'explain.summary.few': 'fallan {failed} de solo {requests}',
-  'explain.summary.interrupted': 'algunas fallan un momento',
+  'explain.summary.interrupted': 'algunas fallan al principio',
   'explain.summary.succeed': 'no falla ninguna',
   'explain.summary.as-usual': 'no fallan más de lo habitual',
   'explain.summary.anyway': 'fallan todas incluso sin caída',

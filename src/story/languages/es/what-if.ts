@@ -12,7 +12,7 @@ export const strings: WhatIfWords = {
   'what-if.all-fail': 'Fallan todas las solicitudes de {names}.',
   'what-if.some-fail': 'Falla cerca del {percent} % de las solicitudes de {name}.',
   'what-if.few': 'Solicitudes fallidas de {name}: {failed} de solo {requests} medidas.',
-  'what-if.interrupted': 'Las solicitudes de {names} fallan un momento y luego se recuperan.',
+  'what-if.interrupted': 'Las solicitudes de {names} fallan al principio y luego se recuperan.',
   'what-if.all-succeed': 'Las solicitudes siguen teniendo éxito.',
   'what-if.succeed': 'Las solicitudes de {names} siguen teniendo éxito.',
   'what-if.as-usual': 'Fallan algunas solicitudes de {names}, pero no muchas más que sin la caída.',

@@ -119,7 +119,7 @@ export const strings: ExplainWords = {
   'explain.summary.all-fail': '全部失败',
   'explain.summary.some-fail': '{share} 失败',
   'explain.summary.few': '仅 {requests} 个中有 {failed} 个失败',
-  'explain.summary.interrupted': '部分短暂失败',
+  'explain.summary.interrupted': '部分起初失败',
   'explain.summary.succeed': '无一失败',
   'explain.summary.as-usual': '失败不多于平时',
   'explain.summary.anyway': '未崩溃时也全部失败',

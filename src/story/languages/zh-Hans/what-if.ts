@@ -11,7 +11,7 @@ export const strings: WhatIfWords = {
   'what-if.all-fail': '来自 {names} 的请求全部失败。',
   'what-if.some-fail': '来自 {name} 的请求约有 {percent}% 失败。',
   'what-if.few': '来自 {name} 的请求仅测得 {requests} 个，其中 {failed} 个失败。',
-  'what-if.interrupted': '来自 {names} 的请求短暂失败，随后恢复。',
+  'what-if.interrupted': '来自 {names} 的请求起初失败，随后恢复。',
   'what-if.all-succeed': '请求仍然成功。',
   'what-if.succeed': '来自 {names} 的请求仍然成功。',
   'what-if.as-usual': '来自 {names} 的部分请求失败，但并不明显多于未崩溃时。',
