@@ -131,6 +131,7 @@ export function shortReport(heading: string, explanation: Explanation): string {
     'Add --all for every guess, the assumed numbers and each crash in full.',
   ];
   const tries = [
+    [5, Infinity],
     [5, 4],
     [5, 3],
     [5, 2],

@@ -102,6 +102,7 @@ describe('ds-elements explain', () => {
       'users --> api --> redis & db[(Payroll)]\n%% <ds-node name="api" replicas="3"></ds-node>',
     );
     assert.match(said.split('\n')[1]!, /^Single points of failure once a cache is empty: Payroll$/);
+    assert.match(said.split('\n')[2]!, /^Needed, but with several replicas: api$/);
     const [, failed, hits] = /Payroll.*: about (\d+)% fail; redis answers about (\d+)%/.exec(said)!;
     assert.equal(Number(failed) + Number(hits), 100);
     assert.match(said, /skipped on a cache hit[^]*?<ds-link from="api" to="db" always>/);

@@ -29,7 +29,6 @@ const notClients: Odds<NodeEvidence> = {
   uncalled: 0.6,
   reads: 0.4,
   peer: 0.3,
-  pushed: 0.15,
   loop: 0.15,
   subgraph: 0.15,
 };
@@ -58,7 +57,6 @@ const notDrawn: Odds<Evidence> = {
   cycle: 0.4,
   setup: 0.25,
   peers: 0.15,
-  label: 0.15,
   response: 0.15,
   'dead-letters': 0.1,
   opposite: 0.3,
@@ -151,14 +149,21 @@ function routingOdds(
 }
 
 function partAlternatives(subject: Subject, at: number, reachable: ReadonlySet<number>): readonly Alternative[] {
-  const node = subject.config.nodes[at]!;
+  const { nodes, links } = subject.config;
+  const node = nodes[at]!;
   const { inferred, isAdded } = subject.source.nodes.get(node.id)!;
+  const isFallback =
+    inferred?.standbyFor !== undefined ||
+    nodes
+      .flatMap(({ steps }) => steps.flatMap(({ choices }) => choices.flat()))
+      .some(({ fallbacks = [] }) => fallbacks.some((link) => links[link]!.to === at));
+  const callerNames = nodes.flatMap(({ id, steps }) => (steps.length > 0 ? subject.nameOf(id) : []));
   const guessed = partGuesses(subject, at).flatMap(({ about, id, subject: name, value, corrections }) =>
     corrections.flatMap((correction): readonly Alternative[] => {
       const as = (topic: Alternative['about'], odds = 0) => [{ about: topic, id, subject: name, correction, odds }];
       if (about === 'routing') return as(...routingOdds(subject, at, value, correction.value));
-      if (about === 'standby') return inferred?.standbyFor ? [] : as('standby', 0.4);
-      return about === 'traffic' ? as('entry', 0.2) : [];
+      if (about === 'standby') return isFallback ? [] : as('standby', 0.4);
+      return about === 'traffic' && callerNames.includes(correction.value) ? as('entry', 0.2) : [];
     }),
   );
   return [...(isAdded ? [] : kindAlternatives(subject, node, at, reachable)), ...guessed];
@@ -186,8 +191,10 @@ function linkAlternatives(subject: Subject, at: number, reachable: ReadonlySet<n
   if (!inferred) return found;
 
   const { kind, evidence = 'default', isReversed, fromZone, toZone, always } = inferred;
+  const isSupport = ['setup', 'host', 'operations'].includes(source.nodes.get(from.id)!.inferred?.evidence ?? '');
+  const isStranded = !reachable.has(link.from) && reachable.has(link.to) && !isSupport;
   if (isReversed) add('reversed', notReversed[evidence], 'direction', 'forward');
-  else if (!reachable.has(link.from) && reachable.has(link.to) && kind !== 'drawn' && kind !== 'telemetry')
+  else if (isStranded && kind !== 'drawn' && kind !== 'telemetry')
     add('forward', to.kind === 'queue' || to.kind === 'cache' ? 0.6 : 0.3, 'direction', 'reverse');
   if (to.kind === 'clients') return found;
   if (kind === 'drawn') add('drawn', notDrawn[evidence], 'kind', from.kind === 'queue' ? 'async' : 'call');

@@ -17,7 +17,7 @@ export function verdictOf(crashes: readonly Crash[], { config, text }: Subject):
     isSinglePoint && restart?.recovers
       ? text('explain.verdict.lasting', { name, seconds: restart.after / 1000 })
       : name;
-  const say = (key: 'single' | 'cold' | 'undecided' | 'hidden', matches: (crash: Crash) => boolean) => {
+  const say = (key: 'single' | 'cold' | 'undecided' | 'replicated' | 'hidden', matches: (crash: Crash) => boolean) => {
     const names = crashes.filter(matches).map(nameOf).join(text.comma);
     return names === '' ? [] : [text(`explain.verdict.${key}`, { names })];
   };
@@ -29,6 +29,7 @@ export function verdictOf(crashes: readonly Crash[], { config, text }: Subject):
   const hasIdle = crashes.some(({ clients }) => clients.length === 0);
   return [
     ...(found.length > 0 ? found : [text(hasIdle ? 'explain.verdict.none-in-use' : 'explain.verdict.none')]),
+    ...say('replicated', ({ pools, isSinglePoint }) => !isSinglePoint && pools.some(({ outcome }) => outcome === 'all-fail')),
     ...say(
       'hidden',
       ({ kind, caches, isHiddenByCache, isSinglePoint }) =>

@@ -38,11 +38,13 @@ function restartClauses({ restart, pools }: Crash, { text }: Subject): readonly 
 export function summaryOf(crash: Crash, subject: Subject): string {
   const { text, nameOf } = subject;
   if (crash.pools.length === 0) return text('explain.summary.unused');
-  const say = (key: 'substitutes' | 'overloaded' | 'backlog' | 'undelivered', ids: readonly string[]) =>
+  const say = (key: 'substitutes' | 'overloaded' | 'backlog' | 'undelivered' | 'starved', ids: readonly string[]) =>
     ids.length === 0
       ? []
       : text(`explain.summary.${key}`, { names: listOf(ids.map(nameOf), text, 1), count: ids.length });
   const receivers = receiversOf(crash, subject);
+  // Otherwise, the other effects already show where the requests stop.
+  const isSilent = !crash.pools.some(isFailing) && receivers.length + crash.backlogs.length + crash.substitutes.length === 0;
   return [
     clientClauses(crash, subject),
     restartClauses(crash, subject),
@@ -59,6 +61,7 @@ export function summaryOf(crash: Crash, subject: Subject): string {
       crash.backlogs.map(({ id }) => id),
     ),
     receivers.join() === crash.part ? text('explain.summary.own-messages') : say('undelivered', receivers),
+    say('starved', isSilent ? crash.starved : []),
   ]
     .flat()
     .reduce((first, next) => text('explain.summary.and', { first, next }));
