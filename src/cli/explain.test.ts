@@ -88,6 +88,14 @@ describe('ds-elements explain', () => {
     assert.deepEqual([isSinglePoint, pools[0]!.outcome, period.from], [false, 'interrupted', 16_000]);
   });
 
+  it('reports no failure if retries outlast a restart', async () => {
+    const overrides =
+      'users.rate=20; users.retries=5; users.backoff=500ms; users.timeout=10s; api.replicas=1; api.restart=1s';
+    const { verdict, rows } = await explain(`flowchart LR\n%% ds overrides="${overrides}"\nusers --> api`);
+    assert.deepEqual(verdict, ['Single points of failure: none']);
+    assert.match(rows[0]!.summary, /^none fail/);
+  });
+
   it('says when failures outlast a restart', async () => {
     const overrides = 'users.rate=100; redis.restart=2s; redis.keys=1000; db.workers=1; db.time=50ms; db.queue=5';
     const { crashes } = await explain(`flowchart LR\n%% ds overrides="${overrides}"\nusers --> api --> redis & db`);

@@ -27,7 +27,7 @@ export interface Restart {
 }
 
 export interface Measurement extends Effects {
-  /** The period that the counts cover. For a part that restarts, it ends before the part is back. */
+  /** The period that the counts cover. For a part that restarts, it covers the time in which the part is down. */
   readonly period: Period;
   /** Null if the part stays down. */
   readonly restart: Restart | null;
@@ -131,7 +131,15 @@ async function measure(
   const recovers = pools.every(
     ({ outcome, failed }) => failed === 0 || ['unaffected', 'interrupted'].includes(outcome),
   );
-  return { ...(await compare(period)), period, restart: { after: backMs - crashMs, recovers } };
+  const restart = { after: backMs - crashMs, recovers };
+  const whileDown = await compare(period);
+  if (whileDown.pools.some(({ requests }) => requests > 0)) return { ...whileDown, period, restart };
+  // No request ended while the part was down, perhaps because retries outlast the restart.
+  const whole = { from: crashMs, until: backMs + restartMs.until };
+  const overall = await compare(whole);
+  return overall.pools.every(({ failed }) => failed === 0)
+    ? { ...overall, period: whole, restart }
+    : { ...whileDown, period, restart };
 }
 
 /** @param parts - The indexes of the parts to crash. The result for one part does not depend on the others. */

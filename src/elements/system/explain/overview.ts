@@ -29,7 +29,10 @@ export function verdictOf(crashes: readonly Crash[], { config, text }: Subject):
   const hasIdle = crashes.some(({ clients }) => clients.length === 0);
   return [
     ...(found.length > 0 ? found : [text(hasIdle ? 'explain.verdict.none-in-use' : 'explain.verdict.none')]),
-    ...say('replicated', ({ pools, isSinglePoint }) => !isSinglePoint && pools.some(({ outcome }) => outcome === 'all-fail')),
+    ...say(
+      'replicated',
+      ({ pools, isSinglePoint }) => !isSinglePoint && pools.some(({ outcome }) => outcome === 'all-fail'),
+    ),
     ...say(
       'hidden',
       ({ kind, caches, isHiddenByCache, isSinglePoint }) =>

@@ -44,7 +44,8 @@ export function summaryOf(crash: Crash, subject: Subject): string {
       : text(`explain.summary.${key}`, { names: listOf(ids.map(nameOf), text, 1), count: ids.length });
   const receivers = receiversOf(crash, subject);
   // Otherwise, the other effects already show where the requests stop.
-  const isSilent = !crash.pools.some(isFailing) && receivers.length + crash.backlogs.length + crash.substitutes.length === 0;
+  const isSilent =
+    !crash.pools.some(isFailing) && receivers.length + crash.backlogs.length + crash.substitutes.length === 0;
   return [
     clientClauses(crash, subject),
     restartClauses(crash, subject),
