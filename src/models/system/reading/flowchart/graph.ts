@@ -2,7 +2,6 @@
 import type { ArrowStyle, Line, Zone } from '../../configuration/description.ts';
 import { keyOf } from '../names.ts';
 import type { Chart, ChartLink } from './chart.ts';
-import { holdsData } from './node-kinds.ts';
 
 export interface Box {
   /** Unique case-insensitively, unlike Mermaid's ids. */
@@ -144,7 +143,7 @@ function pairsOf(link: ChartLink, sources: readonly Box[], targets: readonly Box
   return free.length > 0 ? free : pairs;
 }
 
-export function graphOf(parsed: Chart): Graph {
+export function graphOf(parsed: Chart, holdsData: (box: Box) => boolean): Graph {
   const chart = withoutEmptyZones(parsed);
   const zones = zonesOf(chart);
   const boxes = boxesOf(chart, zones);

@@ -17,6 +17,7 @@ import { distancesFrom, graphOf, withoutLoops } from './graph.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
 import { inferLinks, isAwaited, leadsToStandby } from './link-kinds.ts';
 import type { Link, StatedLink } from './link-kinds.ts';
+import { holdsData } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
 import { isRouter, isStorage, stemOf, subjectOf } from './roles.ts';
 import { inferKinds } from './senders.ts';
@@ -205,7 +206,7 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
  */
 export function readFlowchart(text: string, children: readonly Attributes[] = []): ChartRead {
   const chart = readChart(text);
-  const graph = graphOf(chart);
+  const graph = graphOf(chart, holdsData);
   const { corrections, slips } = readCorrections(chart.source);
   const stated = corrections.map((each) => Object.fromEntries(fieldsOf(each)));
   const { title, accTitle, accDescr, direction } = chart;
