@@ -74,14 +74,13 @@ async function checkDescription(prepared: Prepared): Promise<Remark[]> {
   return sentences.map((sentence) => remarkOn({ ...figure, line: lineOfProblem(prepared, sentence) }, sentence));
 }
 
-/** Whether the errors in the description of a system leave some of it out. */
-async function isPartlyRead({ figure, settings }: Prepared): Promise<boolean> {
+/** Whether no part of a system could be read, so that there is nothing of the author's to run or draw. */
+async function isUnreadable({ figure, settings }: Prepared): Promise<boolean> {
   if (figure.slug !== 'system') return false;
   // An empty `flow` falls back to the default system.
   if (settings.textOf('flow') === '' && settings.values['parts'] === '') return true;
   const { systemOf } = await import('../elements/system/description.ts');
-  const { isFullyRead } = await import('../elements/system/explain/unread.ts');
-  return !isFullyRead(systemOf(settings.values));
+  return systemOf(settings.values).config.nodes.length === 0;
 }
 
 /** Errors that can be found without running the story. */
@@ -263,7 +262,7 @@ export async function preflight(page: Page, figures: readonly FoundFigure[], mac
     const diagram = page.diagrams.get(figure);
     faults.push(...prepared.faults);
     const mistakes = await checkDescription(prepared);
-    (mistakes.length > 0 && (await isPartlyRead(prepared)) ? faults : notes).push(...mistakes);
+    (mistakes.length > 0 && (await isUnreadable(prepared)) ? faults : notes).push(...mistakes);
     try {
       for (const remark of diagram ? await checkActions(diagram) : [])
         (remark.isRejected ? faults : notes).push(remark);

@@ -204,14 +204,28 @@ describe('a system that was not fully read', () => {
     ['too many parts', 's.mmd', `flowchart LR\n${many}`],
     ['a flow without a callee', 's.html', '<ds-system flow="users > api >"></ds-system>'],
   ] as const)
-    it(`gets no result from any command, for ${what}`, async () => {
-      for (const line of ['explain', 'explain --format json', 'run', 'image --out s.svg', 'find']) {
+    it(`gets no verdict, for ${what}`, async () => {
+      for (const line of ['explain', 'explain --format json']) {
         const desk = new FakeMachine({ [path]: text });
         assert.ok((await runCommand([...line.split(' '), path], desk)) > 0, line);
-        assert.deepEqual([desk.said, desk.written], [[], []], line);
-        assert.match(desk.complaints.join(), /^s\.\w+:\d+: <ds-system/, line);
+        assert.deepEqual(desk.said, [], line);
+        assert.match(desk.complaints.join(), /^s\.\w+:\d+: (note: )?<ds-system/, line);
       }
     });
+
+  it('gets no result from any command if no part was read', async () => {
+    for (const text of [
+      'sequenceDiagram\n  Guest->>Desk: book',
+      'architecture-beta\n  service db(database)',
+      'C4Context\n  Person(a, "A")',
+    ])
+      for (const line of ['run', 'image --out s.svg', 'find']) {
+        const desk = new FakeMachine({ 's.mmd': text });
+        assert.ok((await runCommand([...line.split(' '), 's.mmd'], desk)) > 0, line);
+        assert.deepEqual([desk.said, desk.written], [[], []], line);
+        assert.match(desk.complaints.join(), /different diagram type/, line);
+      }
+  });
 
   it('differs from one whose mistake was repaired', async () => {
     assert.match(await report('users -> api\n%% ds overrides="users.rate=5"'), /Single points of failure: api/);

@@ -186,17 +186,10 @@ describe('ds-elements poster', () => {
     }
   });
 
-  it('fails on a system that was not fully read', async () => {
-    const chart = Array.from({ length: 5000 }, (_, at) => `n${at} --&gt; n${at + 1}`).join('\n');
-    const many = Array.from({ length: 49 }, (_, at) => `n${at}`).join(' > ');
+  it('fails on a system without any readable part', async () => {
     for (const [inside, attributes, told] of [
       ['', 'flow=""', 'No parts were found'],
-      ['', `flow="${many}"`, 'at most 48 parts'],
-      [`<pre>flowchart LR\n${chart}</pre>`, '', 'at most 48 parts'],
       ['<pre>sequenceDiagram\na->>b: hi</pre>', '', 'a different diagram type'],
-      ['<pre>flowchart LR\na --&gt; b</pre><pre>graph TD\nc --&gt; d</pre>', '', 'Only the first flowchart'],
-      ['<ds-link name="a"></ds-link>', 'flow="a > b"', 'needs from and to'],
-      ['<ds-link from="a" to="b" delay="5ms"></ds-link>', 'flow="a > b"', 'Did you mean latency?'],
     ] as const) {
       const desk = new FakeMachine({ 'p.html': `<ds-system ${attributes}>${inside}</ds-system>` });
       assert.equal(await runCommand(['poster', 'p.html'], desk), 1, told);
@@ -206,8 +199,15 @@ describe('ds-elements poster', () => {
   });
 
   it("succeeds despite other errors in a system's description, and reports them", async () => {
+    const chart = Array.from({ length: 5000 }, (_, at) => `n${at} --&gt; n${at + 1}`).join('\n');
+    const many = Array.from({ length: 49 }, (_, at) => `n${at}`).join(' > ');
     for (const [inside, attributes, told] of [
       ['', 'flow="users, api"', 'This part is not connected'],
+      ['', `flow="${many}"`, 'at most 48 parts'],
+      [`<pre>flowchart LR\n${chart}</pre>`, '', 'at most 48 parts'],
+      ['<pre>flowchart LR\na --&gt; b</pre><pre>graph TD\nc --&gt; d</pre>', '', 'Only the first flowchart'],
+      ['<ds-link name="a"></ds-link>', 'flow="a > b"', 'needs from and to'],
+      ['<ds-link from="a" to="b" delay="5ms"></ds-link>', 'flow="a > b"', 'Did you mean latency?'],
       ['<ds-node name="users" rate="1e9"></ds-node>', 'flow="users > api"', 'rate must be 0–10000'],
       [
         '<ds-node name="users" rate="900/s"></ds-node><ds-node name="api" workers="4 workers"></ds-node>',
