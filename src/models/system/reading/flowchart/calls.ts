@@ -185,7 +185,11 @@ export function callsOf(caller: Box, links: readonly Link[], kinds: Kinds): Rout
     if (replaced && link.kind === 'call') replaced.push(link);
     else pools.push([link]);
   }
-  pools.sort((a, b) => own.indexOf(a[0]!) - own.indexOf(b[0]!));
+  // A part publishes once its other calls have succeeded, unless the chart numbers them.
+  const isNumbered = own.some(({ label }) => /^\W*\d/.test(label));
+  const rankOf = ([first]: Pool): number =>
+    own.indexOf(first!) + (kinds.get(first!.to) === 'queue' && !isNumbered ? own.length : 0);
+  pools.sort((a, b) => rankOf(a) - rankOf(b));
   const reasonFor = (pool: Pool) =>
     checks.includes(pool[0]!) ? [] : pool.flatMap((link) => reasonToChoose(link, own, kinds) ?? []);
   const isProviders = (pool: Pool): boolean => reasonFor(pool)[0] === 'providers';

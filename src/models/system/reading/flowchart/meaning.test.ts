@@ -16,6 +16,7 @@ describe('a system inferred from a flowchart', () => {
     ['api --> x[(Primary)] -.->|replication| r[(Replica)]', 0, 'down-rest'],
     ['api -.->|metrics| x[Prometheus]', 1, 'not-awaited'],
     ['api; x[Prometheus] -->|scrapes| api', 1, 'not-awaited'],
+    ['api --> x[stdout]', 1, 'not-awaited'],
     ['api -->|async| x[Mailer]', 1, 'not-awaited'],
     ['api -.-> x[Recommendations]', 1, 'not-required'],
     ['api -.->|SQL| x[(Orders)]', 0, 'down-rest'],

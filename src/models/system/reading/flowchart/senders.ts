@@ -71,7 +71,14 @@ function asCalled(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[]
     // The first arrow of a loop is the request. If no other arrow leads into the loop, nothing else could start it.
     const first = arrows.find(({ to }) => distancesFrom([to], arrows).has(box));
     const isClosed = arrows.every(({ from, to }) => downstream.has(from) || !distancesFrom([to], arrows).has(box));
-    if (isPerson(box) || (own[0] === arrows[0] && (isNamed || kind === undefined))) return 'loop';
+    // Arrows inside a subgraph are often written first, although a client further up starts the loop.
+    const hasClient = arrows.some(
+      (arrow) =>
+        isNamedClient(arrow.from) &&
+        downstream.has(arrow.from) &&
+        arrows.find(({ from, to }) => from === arrow.from || to === arrow.from) === arrow,
+    );
+    if (isPerson(box) || (own[0] === arrows[0] && (isNamed || (kind === undefined && !hasClient)))) return 'loop';
     if (isNamed && own.length === 2 && incoming[0]!.from === own[0].to) return 'loop';
     if (own[0] === first && isClosed && (isNamed || isInClientZone(box, kind))) return 'loop';
   }

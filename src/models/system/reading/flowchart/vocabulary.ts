@@ -39,7 +39,7 @@ export const nodeIs = {
     endsWith(`actor admin administrator analyst buyer customer developer driver-app employee engineer guest member operator
     owner people person player reader rider shopper staff student user usuario utilisateur benutzer visitor 用户`),
   client: contains(`agent android browser cli client dashboard desktop device front-end internet ios kiosk laptop mobile
-    phone portal pwa sensor smartphone spa synthetic load-generator locust tablet tv ui wearable web-app 前端 客户端 小程序`),
+    phone portal pwa sensor smartphone spa synthetic load-generator locust tablet tv ui wearable web-app 前端 客户端 小程序 浏览器`),
   device: endsWith(
     '(?:android|desktop|device|ios|mobile|phone|smartphone|tablet|tv|watch|wearable)(?:-app)? recipient 手机',
   ),
@@ -62,7 +62,7 @@ export const nodeIs = {
   monitor: contains(`alert-manager alloy apm app-insights application-insights aws-x-ray azure-monitor cloud-watch
     datadog dynatrace elk filebeat fluent-bit fluentd grafana graylog honeycomb jaeger kibana langfuse langsmith logging
     logs logstash loki metrics mimir monitoring new-relic observability open-telemetry otel pager-duty prometheus promtail
-    sentry splunk stats-d telegraf tempo thanos tracing zabbix zipkin 监控 日志`),
+    sentry splunk stats-d stderr stdout telegraf tempo thanos tracing zabbix zipkin 监控 日志`),
   delivery: contains(`acme-sh ansible argo-cd cert-manager certbot ci ci-cd circle-ci code-build code-pipeline
     container-registry docker-hub docker-registry ecr flux-cd ghcr git-hub-actions harbor helm hpa jenkins terraform travis`),
   setup:
@@ -79,6 +79,7 @@ export const nodeIs = {
   scheduled: contains('airflow beat cron cron-job migration monitor quartz scheduled scheduler timer 定时'),
   worker: contains('background-job celery consumer job-runner listener processor sidekiq subscriber worker 消费者'),
   replica: contains('backup follower replica secondary slave snapshot standby 从库 备份'),
+  archive: contains('archive backup dump snapshot 备份'),
   shard: contains('partition shard'),
   balancer: contains('alb balancer elb glb haproxy lb load-balanc* nlb traffic-manager 负载均衡'),
   router: contains(`api-management apim caddy cdn cloud-front cloudflare dns envoy front-door gateway gw ingress kong
