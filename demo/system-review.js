@@ -9,7 +9,7 @@ const topics = {
   traffic: 'Added clients',
   part: 'Kinds of parts',
   link: 'Kinds of links',
-  direction: 'Calls against the arrow',
+  direction: 'Links that were reversed',
   routing: 'Routing',
   cache: 'Caches',
   standby: 'Standbys',

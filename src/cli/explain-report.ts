@@ -6,7 +6,7 @@ const headings: Readonly<Record<Guess['about'], string>> = {
   traffic: 'Added clients',
   part: 'Kinds of parts (clients send the requests)',
   link: 'Kinds of links',
-  direction: 'Calls against the arrow',
+  direction: 'Links that were reversed',
   routing: 'Routing (all: in turn; one: a fixed split; pool: skips targets that are down)',
   cache: 'Caches',
   standby: 'Standbys',
@@ -105,11 +105,11 @@ function overview(heading: string, explanation: Explanation, doubts: readonly Do
     ...verdict.flatMap((line) => paragraph('', line, most, 2)),
     ...(clients.length > 0 ? paragraph('', `Clients: ${clients.join(', ')}`, most, 2) : []),
     ...section(
-      `Requests ${from} to ${until} s after all replicas of a part crash${restarts ? ', or before it restarts' : ''}`,
+      `What happens to requests if a part crashes (all its replicas; ${from} to ${until} s later${restarts ? ' or while down' : ''})`,
       crashRows(explanation, doubts, most),
     ),
     ...section(
-      'Doubtful guesses. [1] marks the rows that depend on the first. To correct one, add its line.',
+      'Doubtful guesses ([1] marks rows that depend on guess 1). To correct one, add its line.',
       doubts.flatMap((doubt, at) => doubtLines(doubt, at, most)),
     ),
   ];

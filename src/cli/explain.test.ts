@@ -93,7 +93,7 @@ describe('ds-elements explain', () => {
       'users.rate=20; users.retries=5; users.backoff=500ms; users.timeout=10s; api.replicas=1; api.restart=1s';
     const { verdict, rows } = await explain(`flowchart LR\n%% ds overrides="${overrides}"\nusers --> api`);
     assert.deepEqual(verdict, ['Single points of failure: none']);
-    assert.match(rows[0]!.summary, /^none fail/);
+    assert.match(rows[0]!.summary, /^no requests fail/);
   });
 
   it('says when failures outlast a restart', async () => {
@@ -153,6 +153,56 @@ describe('ds-elements explain', () => {
     assert.deepEqual(
       doubtfulGuesses.map(({ about, parts }) => [about, parts]),
       [['provider', ['stripe']]],
+    );
+  });
+
+  it('starts a loop at its client, whichever arrow is written first', async () => {
+    const text = await report('check --> lookup\nusers --> front --> check\nlookup --> db\nlookup -->|200| users');
+    assert.match(text, /^Clients: users$/m);
+    assert.match(text, /^Single points of failure: check, lookup, front, db$/m);
+  });
+
+  it('publishes after the other calls, unless the arrows are numbered', async () => {
+    const planOf = async (arrows: string) =>
+      (await explain(`flowchart LR\nusers --> api\n${arrows}`)).guesses.find(({ about }) => about === 'routing')!
+        .reason;
+    assert.match(await planOf('api --> kafka & db'), /db, then kafka/);
+    assert.match(await planOf('api -->|1| kafka\napi -->|2| db'), /kafka, then db/);
+  });
+
+  it('leaves a remark out of a name, unless it tells two parts apart', async () => {
+    const { crashes } = await explain(
+      'flowchart LR\nusers --> a[Commands - start, stop] --> b[Store - hot data] & c[Store - cold data]',
+    );
+    assert.deepEqual(
+      crashes.map(({ name }) => name),
+      ['Commands', 'Store - hot data', 'Store - cold data'],
+    );
+  });
+
+  it('has no doubt that contradicts the table or another doubt', async () => {
+    const doubtsOf = async (text: string) =>
+      (await explain(`flowchart LR\nusers --> api\n${text}`)).doubtfulGuesses.flatMap(({ about, id, similar }) =>
+        [id, ...similar.map((each) => each.id)].map((each) => `${about} ${each}`),
+      );
+    const standby = await doubtsOf('api --> p[(Primary)] & s[(Standby)] & audit');
+    assert.deepEqual(
+      standby.filter((doubt) => doubt.startsWith('needed')),
+      ['needed api>audit'],
+    );
+    const mixed = await doubtsOf('api --> a[Tax Service] & b[Fraud Service] & stripe & openai');
+    assert.deepEqual(
+      mixed.filter((doubt) => doubt.endsWith(' api')),
+      ['mixed api'],
+    );
+  });
+
+  it('does not doubt a response, a client library or a backup', async () => {
+    const text = 'users --> api --> c[Billing Client] --> b[Billing] --> c\napi --> db[(Orders)] --> bak[(Backup)]';
+    const { doubtfulGuesses } = await explain(`flowchart LR\n${text}`);
+    assert.deepEqual(
+      doubtfulGuesses.filter(({ about }) => ['drawn', 'not-clients', 'standby'].includes(about)),
+      [],
     );
   });
 
@@ -239,6 +289,7 @@ describe('the notes of ds-elements check', () => {
     ['users --> api\n%% <ds-node name="users" rate="600"></ds-node>', /api is overloaded without any action/],
     ['users --> kafka --> indexer\n%% ds overrides="users.rate=100; indexer.time=5s"', /indexer is overloaded/],
     ['users --> api --> db', /^$/],
+    ['users --> api; Broker', /Broker has no links, and never gets a request\.$/],
     ['users --> lb; lb -->|100%| shop; lb -->|0%| beta --> db', /^[^,]*beta and db never get a request[^!]*each.$/],
     ['users --> lb; lb -->|99.99%| shop; lb -->|0.01%| admin --> db', /^$/],
     ['users --> lb --> a[App]; lb --> b[App standby] --> db', /^$/],

@@ -75,7 +75,7 @@ describe('the system editor', () => {
     const text = 'flowchart LR\n%% ds view="2d" paused overrides="users.rate=10"\nusers --> api -.-> db[(Hints)]';
     const { one, page } = await visit(`/demo/system.html#${new URLSearchParams({ text })}`);
     const effect = (): string => page.querySelector('.crash[data-part=db]')?.parentElement?.textContent ?? '';
-    await until(() => effect().includes('none fail'), 'the crash table');
+    await until(() => effect().includes('no requests fail'), 'the crash table');
     assert.match(one('#doubts').textContent, /Hints changes nothing/);
 
     one('[aria-label="Change api → Hints to call"]').click();

@@ -40,7 +40,6 @@ const idleClients: Odds<NodeEvidence> = {
   scheduled: 0.35,
   aside: 0.3,
   worker: 0.2,
-  operated: 0.15,
 };
 const otherKind: Odds<NodeEvidence> = { label: 0.2, subgraph: 0.3, jobs: 0.2, replication: 0.2 };
 const notOne: Odds<RoutingEvidence> = {
@@ -102,7 +101,8 @@ function kindAlternatives(
   const { evidence, heading } = inferred;
   // Requests must start somewhere, so the only clients are not in doubt if they reach most of the system.
   const isOnlySource = sendersOf(config).length === 1 && reachable.size > config.nodes.length / 2;
-  if (node.kind === 'clients') return isOnlySource ? [] : as('clients', 'service', notClients[evidence]);
+  if (node.kind === 'clients')
+    return isOnlySource || nodeIs.person(heading) ? [] : as('clients', 'service', notClients[evidence]);
   if (evidence === 'job-source') return as('jobs', 'cache', 0.35);
   if (evidence === 'label' && (node.kind === 'queue' || node.kind === 'cache')) return [];
   if (node.kind !== 'service')
@@ -118,7 +118,9 @@ function kindAlternatives(
     const { kind, label } = config.nodes[link.from]!;
     return link.kind !== 'telemetry' && kind !== 'clients' && !nodeIs.router(label);
   });
-  return isPushedTo && (nodeIs.client(heading) || nodeIs.person(heading)) ? as('not-clients', 'clients', 0.35) : [];
+  // A `Payment Client` that a service calls is a library.
+  const isUsers = nodeIs.client(heading.replace(/(\w\s?)client/gi, '$1')) || nodeIs.person(heading);
+  return isPushedTo && isUsers ? as('not-clients', 'clients', 0.35) : [];
 }
 
 /** What is doubtful about a part's routing if `other` replaced its `value`, and the odds. */
@@ -161,8 +163,11 @@ function partAlternatives(subject: Subject, at: number, reachable: ReadonlySet<n
   const guessed = partGuesses(subject, at).flatMap(({ about, id, subject: name, value, corrections }) =>
     corrections.flatMap((correction): readonly Alternative[] => {
       const as = (topic: Alternative['about'], odds = 0) => [{ about: topic, id, subject: name, correction, odds }];
-      if (about === 'routing') return as(...routingOdds(subject, at, value, correction.value));
-      if (about === 'standby') return isFallback ? [] : as('standby', 0.4);
+      if (about === 'routing') {
+        const [topic, odds] = routingOdds(subject, at, value, correction.value);
+        return as(value === 'mixed' && (topic === 'all' || topic === 'one') ? 'mixed' : topic, odds);
+      }
+      if (about === 'standby') return isFallback || nodeIs.archive(node.label) ? [] : as('standby', 0.4);
       return about === 'traffic' && callerNames.includes(correction.value) ? as('entry', 0.2) : [];
     }),
   );
@@ -186,17 +191,27 @@ function linkAlternatives(subject: Subject, at: number, reachable: ReadonlySet<n
   const isCalledCache = /cach/i.test(`${to.label} ${link.label}`);
   if (when === 'miss') add('hit-rate', 0.7, 'always', '', text('explain.cache.always'));
   if (when === 'lookup' && !isCalledCache) add('cache', 0.2, 'always', '', text('explain.cache.required'));
-  const isCall = isRequired(config, link) && from.kind !== 'clients';
+  // No request depends on a standby, or on a target that others replace.
+  const isSpare = from.steps.some(({ choices }) =>
+    choices.flat().some((option) => option.link === at && (option.share === 0 || option.fallbacks)),
+  );
+  const isCall = isRequired(config, link) && from.kind !== 'clients' && !isSpare;
   if (isCall && to.kind === 'external') add('provider', inferred ? 0.6 : 0.3, 'kind', 'optional');
   if (!inferred) return found;
 
   const { kind, evidence = 'default', isReversed, fromZone, toZone, always } = inferred;
-  const isSupport = ['setup', 'host', 'operations'].includes(source.nodes.get(from.id)!.inferred?.evidence ?? '');
+  const isSupport = ['setup', 'host', 'operations', 'operated', 'scheduled'].includes(
+    source.nodes.get(from.id)!.inferred?.evidence ?? '',
+  );
   const isStranded = !reachable.has(link.from) && reachable.has(link.to) && !isSupport;
   if (isReversed) add('reversed', notReversed[evidence], 'direction', 'forward');
   else if (isStranded && kind !== 'drawn' && kind !== 'telemetry')
     add('forward', to.kind === 'queue' || to.kind === 'cache' ? 0.6 : 0.3, 'direction', 'reverse');
   if (to.kind === 'clients') return found;
+  // An arrow straight back to a caller is a response beyond doubt, and a queue does not deliver to its own set-up.
+  const isReply = config.links.some((each) => each.from === link.to && each.to === link.from && !each.closesCycle);
+  if (kind === 'drawn' && ((isReply && evidence !== 'label') || (from.kind === 'queue' && evidence === 'setup')))
+    return found;
   if (kind === 'drawn') add('drawn', notDrawn[evidence], 'kind', from.kind === 'queue' ? 'async' : 'call');
   else if (kind !== 'call' && from.kind !== 'queue') add('not-needed', awaited[evidence], 'kind', 'call');
   if (!isRequired(config, link)) return found;

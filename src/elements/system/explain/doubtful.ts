@@ -17,6 +17,7 @@ import type { Correction } from './guesses.ts';
 import { subjectOf } from './subject.ts';
 import type { Subject } from './subject.ts';
 import { summaryOf } from './summary.ts';
+import { reachableParts } from './trial.ts';
 import type { TrialOptions } from './trial.ts';
 
 const most = { doubts: 5, similar: 3, alternatives: 80, simulations: 10, events: 750_000 };
@@ -66,6 +67,12 @@ function withCorrection(story: Story, { line }: Correction): Story {
   return { ...story, recipe: { ...story.recipe, settings: { ...settings, parts } } };
 }
 
+/** A reading that leaves more of the system idle is rarely the intended one, unless it only removes false traffic. */
+const strands = ({ about }: Alternative, before: Subject, after: Subject): boolean =>
+  about !== 'clients' &&
+  about !== 'subgraph' &&
+  reachableParts(after.config).size < reachableParts(before.config).size - 1;
+
 async function candidatesOf(story: Story, subject: Subject, signal: AbortSignal | undefined): Promise<Candidate[]> {
   const forecast = forecastOf(subject.config);
   const faultsOf = ({ slips, problems }: Subject): number =>
@@ -76,6 +83,7 @@ async function candidatesOf(story: Story, subject: Subject, signal: AbortSignal 
     signal?.throwIfAborted();
     const corrected = subjectOf(withCorrection(story, alternative.correction));
     if (faultsOf(corrected) > faultsOf(subject) || !corrected.source.chart !== !subject.source.chart) continue;
+    if (strands(alternative, subject, corrected)) continue;
     candidates.push({ ...alternative, corrected, changes: changesBetween(forecast, forecastOf(corrected.config)) });
   }
   return candidates;

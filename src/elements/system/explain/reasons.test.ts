@@ -255,7 +255,7 @@ describe('the reasons for guesses', () => {
   for (const [flow, id, expected] of [
     ['users > mobile app > api', 'mobile app', 'It could be a client, but requests or messages are sent to it.'],
     ['till > pricing; pricing > till', 'till', 'Arrows lead out of it, and nothing calls it.'],
-    ['users > price oracle service', 'price oracle service', 'Its name says so.'],
+    ['users > price oracle service', 'price oracle service', 'Its name suggests this.'],
   ] as const)
     it(`say of ${id} in "${flow}": ${expected}`, () => {
       const system = systemOf({ flow });

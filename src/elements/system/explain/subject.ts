@@ -12,6 +12,12 @@ export interface Subject extends ParsedSystem {
   readonly nameOf: (id: string) => string;
 }
 
+/** Drops the remark in `Commands - start, stop, help`, which would run into a list of names, unless it is needed. */
+function shortened(labels: readonly string[]): readonly string[] {
+  const heads = labels.map((label) => /^(.{3,}?) [-–—] \S+\s/.exec(label)?.[1] ?? label);
+  return heads.map((head, at) => (heads.indexOf(head) === heads.lastIndexOf(head) ? head : labels[at]!));
+}
+
 /** In a picture, its place tells a part from its namesakes. In a sentence, its zone does, or else its id. */
 function distinctNames({ config, source }: ParsedSystem, labelOf: (id: string) => string): ReadonlyMap<string, string> {
   const zoneNamed = (name: string | undefined) => source.chart?.zones.find((zone) => zone.name === name);
@@ -20,7 +26,8 @@ function distinctNames({ config, source }: ParsedSystem, labelOf: (id: string) =
     for (let zone = zoneNamed(zones[0]); zone; zone = zoneNamed(zone.parent)) titles.push(zone.title.split('\n')[0]!);
     return titles.length > 0 ? titles : [zones.join(' ')];
   };
-  const parts = config.nodes.map(({ id, zones }) => ({ id, label: labelOf(id), places: placesOf(zones) }));
+  const labels = shortened(config.nodes.map(({ id }) => labelOf(id)));
+  const parts = config.nodes.map(({ id, zones }, at) => ({ id, label: labels[at]!, places: placesOf(zones) }));
   return new Map(
     parts.map(({ id, label, places }) => {
       const others = parts.filter((other) => other.id !== id && other.label === label);

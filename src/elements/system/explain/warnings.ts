@@ -105,10 +105,19 @@ export async function findDoubts(
     const { id } = config.nodes[at]!;
     return changesNothing(known?.get(id) ?? runs!.effects.get(at)!) ? id : [];
   });
+  const idle = idleParts(subject);
+  const isLinked = (id: string): boolean =>
+    config.links.some(({ from, to }) => [from, to].some((at) => config.nodes[at]!.id === id));
   const key = Number.isFinite(firstActionMs) ? 'early-overload' : 'overload';
   return [
     ...doubt('overload', overloaded, subject, key, firstActionMs / 1000),
-    ...doubt('idle', idleParts(subject), subject),
+    ...doubt('idle', idle.filter(isLinked), subject),
+    ...doubt(
+      'idle',
+      idle.filter((id) => !isLinked(id)),
+      subject,
+      'unlinked',
+    ),
     ...doubt('database', needless, subject),
   ];
 }

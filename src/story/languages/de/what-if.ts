@@ -21,7 +21,7 @@ export const strings: WhatIfWords = {
   'what-if.substitutes': '{names} {count|übernimmt|übernehmen}.',
   'what-if.overloaded': '{names} {count|ist|sind} überlastet.',
   'what-if.backlog': 'Der Rückstau in {names} wächst.',
-  'what-if.undelivered': 'Nachrichten an {names} gehen verloren.',
+  'what-if.undelivered': 'Nachrichten an {names} schlagen fehl und werden schließlich verworfen.',
   'what-if.starved': 'Bei {names} kommt nichts mehr an.',
   'what-if.replicas': 'Dabei fallen alle {count} Replikate aus.',
   'what-if.rare': 'In dieser Zeit kommen dort zu wenige Anfragen an, um die volle Wirkung zu zeigen.',

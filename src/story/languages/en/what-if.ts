@@ -19,7 +19,7 @@ export const strings = {
   'what-if.substitutes': '{names} {count|takes|take} over.',
   'what-if.overloaded': '{names} {count|is|are} overloaded.',
   'what-if.backlog': 'The backlog grows in {names}.',
-  'what-if.undelivered': 'Messages to {names} are lost.',
+  'what-if.undelivered': 'Messages to {names} fail, and are eventually dropped.',
   'what-if.starved': 'Nothing reaches {names}.',
   'what-if.replicas': 'This assumes that all {count} replicas crash.',
   'what-if.rare': 'It gets too few requests in this time to show the full effect.',

@@ -21,7 +21,7 @@ export const strings: WhatIfWords = {
   'what-if.substitutes': '{names} {count|toma|toman} el relevo.',
   'what-if.overloaded': 'Hay sobrecarga en {names}.',
   'what-if.backlog': 'Se acumulan mensajes en {names}.',
-  'what-if.undelivered': 'Se pierden mensajes para {names}.',
+  'what-if.undelivered': 'Los mensajes para {names} fallan y acaban descartándose.',
   'what-if.starved': 'No llega nada a {names}.',
   'what-if.replicas': 'Se supone que caen las {count} réplicas.',
   'what-if.rare': 'En este tiempo recibe muy pocas solicitudes para mostrar todo el efecto.',

@@ -20,7 +20,7 @@ export const strings: WhatIfWords = {
   'what-if.substitutes': '由 {names} 接管。',
   'what-if.overloaded': '{names} 过载。',
   'what-if.backlog': '{names} 的积压不断增加。',
-  'what-if.undelivered': '发往 {names} 的消息丢失。',
+  'what-if.undelivered': '发往 {names} 的消息失败，并最终被丢弃。',
   'what-if.starved': '{names} 收不到任何请求。',
   'what-if.replicas': '这里假设全部 {count} 个副本都崩溃。',
   'what-if.rare': '这段时间内它收到的请求太少，不足以显示全部影响。',
