@@ -176,6 +176,8 @@ export function parseSetting(text: string, spec: SettingSpec): Parsed<SettingVal
 export function coerceSetting(value: unknown, spec: SettingSpec): Parsed<SettingValue> | null {
   if (value === null || value === undefined) return null;
   if (spec.kind === 'boolean') return { value: typeof value === 'string' ? value !== 'false' : Boolean(value) };
+  // An automatic default is outside the valid range, but a script or copied HTML may write back what it has read.
+  if (spec.fallback === -1 && (value === -1 || value === '-1')) return { value: -1 };
   if (typeof value === 'string') return parseSetting(value, spec);
   if (typeof value === 'number') return coerceNumber(value, spec);
   const text = plainText(value);

@@ -94,6 +94,17 @@ describe('settings', () => {
     }
   });
 
+  it('accept their own automatic default, although it is out of range', () => {
+    const spec: SettingSpec = { kind: 'duration', fallback: -1, min: 100, change: 'live' };
+    const settings = new Settings(new Map([['timeout', spec]]));
+    settings.writeValue('timeout', settings.get('timeout'));
+    assert.equal(settings.get('timeout'), -1);
+    assert.deepEqual([...settings.bad], []);
+    assert.deepEqual(coerceSetting('-1', spec), { value: -1 });
+    assert.equal(coerceSetting(-2, spec)?.value, 100);
+    assert.equal(coerceSetting(-1, specs.get('servers')!)?.value, 0);
+  });
+
   it('do not throw on symbols, huge values or objects that cannot be converted', () => {
     const settings = new Settings(specs);
     const hostile = {
