@@ -151,6 +151,17 @@ describe('Replication', () => {
     }
   });
 
+  it('keeps a new primary whose round trip is shorter than failover-after', () => {
+    for (const latency of ['200ms', '260ms', '350ms', '490ms']) {
+      const run = simulate({ replicas: 2, latency, jitter: 0, failover: 'auto' });
+      run.runTo(3000 * ms);
+      run.act({ action: 'crash', target: 'primary' });
+      run.runTo(12_000 * ms);
+      assert.deepEqual([run.state.stats.failovers, run.state.stats.lost], [1, 0], latency);
+      assert.ok(server(run, 'r2').connected, latency);
+    }
+  });
+
   it('counts a stopped replica’s disk against the writes at risk only while no other can take over', () => {
     const run = simulate({ mode: 'semi-sync', replicas: 2, latency: '10ms 400ms', writeRate: 20 });
     run.runTo(1000 * ms);

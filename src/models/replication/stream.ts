@@ -68,11 +68,15 @@ export function receive(context: Context, server: Server, message: Message): voi
   if (message.kind === 'hello') onHello(context, server, message);
   else if (message.kind === 'status') onStatus(context, server, message);
   else if (message.kind === 'reset') onReset(context, server, message);
-  else if (server.role !== 'standby' || message.from !== server.upstream || message.connection !== server.connection)
-    reset(context, message);
+  else if (server.role !== 'standby' || message.from !== server.upstream) reset(context, message);
   else {
-    const { world } = context;
-    server.heardUs = world.nowUs;
+    // Even the answer to an abandoned attempt shows that the upstream is alive. Otherwise, a standby that retries
+    // before the round trip is over would replace a healthy primary.
+    server.heardUs = context.world.nowUs;
+    if (message.connection !== server.connection) {
+      reset(context, message);
+      return;
+    }
     if (message.kind === 'refuse') {
       server.diverged = true;
       disconnect(server);
