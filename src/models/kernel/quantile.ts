@@ -3,3 +3,16 @@ export function quantileOf(values: readonly number[], quantile: number): number 
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.max(1, Math.min(sorted.length, Math.floor(quantile * sorted.length + 0.9999999))) - 1] ?? null;
 }
+
+/**
+ * A latency quantile of finished and overdue requests. The age of an overdue request is only the least that it will
+ * take, so it can raise the result but not lower it.
+ */
+export function withOverdue<Sample>(
+  quantileIn: (samples: readonly Sample[]) => number | null,
+  finished: readonly Sample[],
+  overdue: readonly Sample[],
+): number | null {
+  const latency = quantileIn(finished);
+  return overdue.length === 0 ? latency : Math.max(latency ?? 0, quantileIn([...finished, ...overdue])!);
+}

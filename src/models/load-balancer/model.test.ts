@@ -26,6 +26,22 @@ describe('A load balancer', () => {
     assert.ok(Math.abs(latencyP50! - 539) < 60, String(latencyP50));
   });
 
+  it('does not report a lower latency because requests are still waiting', () => {
+    const site = siteOf({ backends: 1, requestRate: 0, serviceTime: '10ms', latency: 0, healthInterval: 60_000 });
+    const request = (count: number) => site.act({ action: 'request', target: 'c1', args: { count } }, 'script');
+    site.act({ action: 'freeze', target: 'b1' }, 'script');
+    request(2);
+    play(site, 3000);
+    site.act({ action: 'thaw', target: 'b1' }, 'script');
+    play(site, 3500);
+    site.act({ action: 'freeze', target: 'b1' }, 'script');
+    request(5);
+    play(site, 4000);
+    const { overdue, latencyP50 } = loadBalancerReadouts(site.state, site.nowUs);
+    assert.equal(overdue, 5);
+    assert.ok(latencyP50! >= 3000, String(latencyP50));
+  });
+
   it('matches nginx’s weighted round-robin sequences', async () => {
     const { smoothWeightedRoundRobin } = await vectors<{
       smoothWeightedRoundRobin: { weights: number[]; sequence: string }[];

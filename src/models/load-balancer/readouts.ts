@@ -1,5 +1,5 @@
 /** Readouts of a running site. Times are in ms and shares are 0–1. Null means not known yet. */
-import { quantileOf } from '../kernel/quantile.ts';
+import { quantileOf, withOverdue } from '../kernel/quantile.ts';
 import { eligible, hashedOctets, ipHash, maglev } from './algorithms.ts';
 import { candidatesFor } from './balancing.ts';
 import { longFactor } from './clients.ts';
@@ -110,7 +110,8 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
   const expected = expectedShares(state, nowUs);
   const up = all.filter((backend) => backend.up);
   const overdue = overdueWaits(state, nowUs);
-  const latencies = [...recentLatencies(state.stats, nowUs), ...overdue];
+  const finished = recentLatencies(state.stats, nowUs);
+  const latency = (quantile: number): number | null => withOverdue((us) => quantileOf(us, quantile), finished, overdue);
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   const busy = (backend: Backend): number => backend.serving.length / capacityOf(state, backend);
   return {
@@ -127,8 +128,8 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
     meanUtilisation: up.length === 0 ? null : up.reduce((sum, backend) => sum + busy(backend), 0) / up.length,
     health: by((backend) => healthLabel(viewOf(state, backend)?.health ?? 0, state.config)),
     overdue: overdue.length,
-    latencyP50: ms(quantileOf(latencies, 0.5)),
-    latencyP99: ms(quantileOf(latencies, 0.99)),
+    latencyP50: ms(latency(0.5)),
+    latencyP99: ms(latency(0.99)),
     requestsPerSecond: requestsPerSecond(state, nowUs),
     responses: state.stats.responses,
     errors: state.stats.errors,

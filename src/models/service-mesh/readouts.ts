@@ -1,5 +1,5 @@
 /** Readouts of a running mesh. Times are in ms and shares are 0–1. Null means not known yet. */
-import { quantileOf } from '../kernel/quantile.ts';
+import { quantileOf, withOverdue } from '../kernel/quantile.ts';
 import type { ServiceMeshState } from './state.ts';
 import { recentTotals, recentLatencies } from './stats.ts';
 import { certificateOf, ejectionOf } from './views.ts';
@@ -57,7 +57,8 @@ export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): Ser
   const unsent = recentTotals(state.unsent, nowUs);
   const calls = late.calls + unsent.calls;
   const overdue = overdueWaits(state, nowUs);
-  const latencies = [...recentLatencies(stats, nowUs), ...overdue];
+  const finished = recentLatencies(stats, nowUs);
+  const latency = (quantile: number): number | null => withOverdue((us) => quantileOf(us, quantile), finished, overdue);
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   const ended = late.ok + late.failed + overdue.length;
   const { split } = plane.policy;
@@ -67,8 +68,8 @@ export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): Ser
     mode: state.config.mode,
     successShare: ended === 0 ? null : late.ok / ended,
     overdue: overdue.length,
-    latencyP50: ms(quantileOf(latencies, 0.5)),
-    latencyP99: ms(quantileOf(latencies, 0.99)),
+    latencyP50: ms(latency(0.5)),
+    latencyP99: ms(latency(0.99)),
     attemptsPerRequest: calls === 0 ? null : (late.attempts + unsent.attempts) / calls,
     hosts: state.hosts.size,
     ejectedHosts: [...state.hosts.keys()].filter((id) => ejectionOf(state, id) !== null),

@@ -34,7 +34,10 @@ export class RequestLog {
   percentile(percent: number, sinceUs: number, waitsUs: readonly number[]): number | null {
     const good = this.ended.filter(({ ok }) => ok).slice(-512);
     const latencies = good.some(({ endUs }) => endUs >= sinceUs) ? good.map(({ latencyUs }) => latencyUs) : [];
-    const sorted = [...latencies, ...waitsUs].sort((a, b) => a - b);
-    return sorted.length === 0 ? null : sorted[Math.ceil((percent * sorted.length) / 100) - 1]! / 1000;
+    // A request that still waits may take longer than any other, so it cannot lower the result.
+    const candidates = [latencies, [...latencies, ...waitsUs]].flatMap(
+      (all) => all.sort((a, b) => a - b)[Math.ceil((percent * all.length) / 100) - 1] ?? [],
+    );
+    return candidates.length === 0 ? null : Math.max(...candidates) / 1000;
   }
 }

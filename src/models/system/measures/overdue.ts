@@ -2,6 +2,7 @@
  * Finds requests that should have had a response by now. Statistics of finished requests alone look best when nothing
  * finishes, so success and latency include these too.
  */
+import { withOverdue } from '../../kernel/quantile.ts';
 import type { Spread, SystemConfig } from '../config.ts';
 import { callOrder, demandOf, linksOf } from './demand.ts';
 import type { Histogram } from './latencies.ts';
@@ -96,10 +97,7 @@ export function sampleWindow(recent: TimeWindow, parts: readonly number[], overd
   return isSwitchedOff || isStarved ? recent : recent.long;
 }
 
-/**
- * A quantile of the response times in a window and the ages of overdue requests, ms; null if there are neither. An age
- * is only the least that a request will take, so overdue requests can raise the result but not lower it.
- */
+/** A quantile of the response times in a window and the ages of overdue requests, ms; null if there are neither. */
 export function latencyOf(
   window: TimeWindow,
   parts: readonly number[],
@@ -109,7 +107,6 @@ export function latencyOf(
   const waiting: Histogram = new Map();
   for (const age of ages) record(waiting, age);
   const finished = parts.flatMap((at) => window.latencies(at));
-  const us = quantileOf(quantile, [...finished, waiting]);
-  if (us === null) return null;
-  return (ages.length === 0 ? us : Math.max(us, quantileOf(quantile, finished) ?? 0)) / 1000;
+  const us = withOverdue((histograms) => quantileOf(quantile, histograms), finished, ages.length > 0 ? [waiting] : []);
+  return us === null ? null : us / 1000;
 }
