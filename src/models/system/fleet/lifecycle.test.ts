@@ -23,6 +23,13 @@ describe('restarts', () => {
     );
   });
 
+  it('give the new process all of its `unhealthy-after` probes, even if the crash took it out of rotation', () => {
+    const probes = { 'health-interval': '1s', 'unhealthy-after': '5', restart: '10s' };
+    const fleet = new Fleet(0, { replicas: '1', ...probes }).do('crash').wait(10).do('freeze');
+    const seconds = fleet.secondsUntil(() => fleet.diagnosis.includes('fleet.restart-probe'));
+    assert.ok(seconds >= 5 && seconds <= 6.1, `${seconds} s`);
+  });
+
   it('do not bring back a lost zone', () => {
     const fleet = new Fleet(0, { zone: 'a b', restart: '1s' }).do('crash', 'a').wait(30);
     assert.equal(fleet.read.ready, 1);

@@ -28,6 +28,7 @@ export const makeLifecycle = (phase: Lifecycle['phase'], nowUs: number): Lifecyc
   isHealthy: phase === 'running',
   isUnprobed: false,
   streak: 0,
+  failures: 0,
   unmet: new Map(),
   isEjected: phase !== 'running',
 });

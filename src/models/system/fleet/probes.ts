@@ -38,7 +38,9 @@ export function onProbeResult(context: Context, replica: Replica, status: Status
   life.streak = hasPassed === life.isHealthy ? 0 : life.streak + 1;
   if (life.streak >= (hasPassed ? healthyAfter : unhealthyAfter)) [life.isHealthy, life.streak] = [hasPassed, 0];
   if (!hasPassed || life.isHealthy) life.isUnprobed = false;
-  if (hasPassed || life.isHealthy || !replica.up || gatesTraffic(policy)) return updateRotation(context, replica.node);
+  life.failures = hasPassed ? 0 : life.failures + 1;
+  if (life.failures < unhealthyAfter || !replica.up || gatesTraffic(policy))
+    return updateRotation(context, replica.node);
   // The kubelet stops probing a process that it kills, and presumes that the next one is healthy.
   cancel(replica, 'probe');
   kill(context, replica, 'probe');

@@ -51,7 +51,7 @@ function retime(context: Context, replica: Replica, policy: Policy, old: Policy 
   if (hasChanged('healthIntervalUs')) stagger(context, replica, 'probe', policy.healthIntervalUs);
   if (policy.healthIntervalUs < Infinity) return;
   cancel(replica, 'probe-result');
-  Object.assign(replica.life!, { isHealthy: replica.up, isUnprobed: false, streak: 0 });
+  Object.assign(replica.life!, { isHealthy: replica.up, isUnprobed: false, streak: 0, failures: 0 });
 }
 
 /** Call at the start of a run, and with the previous configuration after each change. */

@@ -27,6 +27,8 @@ export interface Lifecycle {
   isUnprobed: boolean;
   /** Consecutive probe results that contradict `isHealthy`. */
   streak: number;
+  /** Consecutive failed probes in this phase. A process is not killed for those of the one before it. */
+  failures: number;
   /** Needed links without a successful call, each with its consecutive failures. */
   unmet: ReadonlyMap<number, number>;
   /** Out of rotation. */
