@@ -209,7 +209,7 @@ const isSending = ({ state }: Evidence): boolean =>
 export const sentenceClaims: Readonly<Record<string, Claim>> = {
   down: isDown,
   'down-rest': isDown,
-  'down-part': counts(({ up }) => !up),
+  'down-part': counts(({ up, life }) => !up && !(life?.cause === null && /booting|connecting/.test(life.phase))),
   'down-part-rest': ({ name, count }, e) =>
     e.replicas(name).filter(isInRotation).length === count &&
     e

@@ -75,6 +75,10 @@ describe('the status sentence', () => {
       { ...consumers, actions: [crash('worker-1')] },
       /^sqs has a backlog of 1?\d messages; [^.]*(?:\.\d)? s old\. worker has 1 of 2 replicas down\.$/,
     ],
+    'a dead replica, without counting those that were just added': [
+      { parts: { api: 'startup=20s' }, actions: [at(0, 'scale', 'api', { replicas: 5 }), crash('api-1')] },
+      /api has 1 of 5 replicas down\./,
+    ],
     'a replica that is cut off': [{ actions: [at(0, 'cut', 'api-1')] }, /Some connections from users to api are cut/],
     'a frozen replica beside a worse fault': [
       { parts: { api: 'balance=least' }, actions: [at(0, 'freeze', 'api-1'), crash('postgres')] },

@@ -12,11 +12,11 @@ const linksTo = ({ config }: SystemState, at: number): readonly number[] =>
 
 function downReplicas({ state }: TimeWindow, at: number): Finding | undefined {
   const all = replicasOf(state, at);
-  const down = all.filter(({ up }) => !up);
   // A replica that was just added is not a fault.
-  if (down.every((replica) => isStarting(replica) && replica.life!.cause === null)) return undefined;
+  const down = all.filter((replica) => !replica.up && !(isStarting(replica) && replica.life!.cause === null));
+  if (down.length === 0) return undefined;
   const values = { count: down.length, replicas: all.length };
-  return { key: down.length === all.length ? 'down' : 'down-part', parts: { name: at }, values };
+  return { key: all.some(({ up }) => up) ? 'down-part' : 'down', parts: { name: at }, values };
 }
 
 function cutReplicas({ state }: TimeWindow, at: number): Finding | undefined {
