@@ -9,8 +9,8 @@ interface Table {
   readonly guide: Int32Array;
 }
 
-/** Limits on the cache: more tables than the parts of one system can use, and about 24 MB. */
-const [keptTables, keptKeys] = [64, 2_000_000];
+/** Limits on the cache: enough for the largest system, whose every request would otherwise rebuild tables. About 58 MB. */
+const [keptTables, keptKeys] = [64, 48 * 100_000];
 /** Memoized tables, newest first. Each depends only on `keys` and `skew`, so caching cannot affect a run. */
 const tables: Table[] = [];
 
