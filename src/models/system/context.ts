@@ -10,7 +10,7 @@ export interface Stages {
   sendOneWay(context: Context, job: Job): void;
   callOthers(context: Context, job: Job): void;
   attempt(context: Context, job: Job, link: number, number: number, rank: number): void;
-  settle(context: Context, id: number, result: Status, found: boolean): void;
+  settle(context: Context, id: number, result: Status, found: boolean, rank: number): void;
   answerEarly(context: Context, job: Job, status: Status): Job;
   finish(context: Context, job: Job, status: Status, hit?: boolean): void;
 }

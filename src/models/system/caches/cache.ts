@@ -2,6 +2,7 @@
  * The entries of a cache: an LRU list for each replica, with the time at which each entry was fetched. The lists share
  * typed arrays, so that copies are cheap and do not grow with the number of replicas.
  */
+import { pow } from '../../kernel/exact-math.ts';
 
 /** A fetch in progress. */
 export interface Fetch {
@@ -42,6 +43,10 @@ export interface Cache {
 }
 
 const mostReplicas = 64;
+
+/** The chance that at least one lookup of a fan-out misses. */
+export const anyMiss = (missShare: number, fanOut: number): number =>
+  fanOut === 1 || missShare >= 1 ? missShare : 1 - pow(1 - missShare, fanOut);
 
 export const fetchId = (replica: number, key: number): number => key * mostReplicas + replica;
 export const replicaIn = (id: number): number => id % mostReplicas;

@@ -37,6 +37,25 @@ function systemWith(redis: Attributes = {}, db: Attributes = {}, links: Links = 
   };
 }
 
+describe('A cache-aside lookup with `fan-out`', () => {
+  const fanOut = { 'api > redis': { 'fan-out': '10' } };
+
+  for (const redis of [{}, { coalesce: '' }] as Attributes[])
+    it(`stores the keys that it missed${'coalesce' in redis ? ', with `coalesce`' : ''}`, () => {
+      const { act, held, running } = systemWith({ keys: '100', workers: '100', ...redis }, {}, fanOut);
+      act('flush', 'redis', 2000);
+      assert.deepEqual(held(), [100]);
+      assert.ok([...running.state.jobs.values()].every(({ phase }) => phase !== 'parked'));
+    });
+
+  it('queries the database if any key misses', () => {
+    const { act, running } = systemWith({ entries: '10', workers: '100' }, {}, fanOut);
+    act('flush', 'redis', 3000);
+    const [, api, , db] = running.state.nodes.map(({ meter }) => meter.arrived);
+    assert.ok(db! > 0.97 * api!, `${db} of ${api}`);
+  });
+});
+
 describe('A cache', () => {
   it('is empty when it recovers from a crash', () => {
     const { act, held } = systemWith();

@@ -4,6 +4,7 @@
  */
 import type { Update } from './cache.ts';
 import { fetchId, remove, replicaIn, slotOf, store, touch } from './cache.ts';
+import type { SystemConfig } from '../config.ts';
 import type { Context } from '../context.ts';
 import { isRunning } from '../context.ts';
 import type { Job, Replica, Status } from '../state.ts';
@@ -13,6 +14,10 @@ import { keyOf } from './zipf.ts';
 
 /** A fetch that has not completed after this long is considered abandoned, and another request can start one. */
 const leaseUs = 10_000_000;
+
+/** A cache-aside fan-out fetches only once all of its lookups are answered, so two could wait for each other's keys. */
+const canWait = ({ links }: SystemConfig, { call }: Job): boolean =>
+  call === null || !links[call.link]!.isBeside || links[call.link]!.fanOut === 1;
 
 export function lookUp(context: Context, job: Job): void {
   const { state, world, rules } = context;
@@ -36,7 +41,7 @@ export function lookUp(context: Context, job: Job): void {
   // Stale-while-revalidate: respond with the stale entry and refresh it in the background.
   const isOld = isKnown && stale && steps.length > 0;
   meter[isOld ? 'hits' : 'misses'] += 1;
-  if (coalesce && isFetched) {
+  if (coalesce && isFetched && canWait(state.config, job)) {
     cache.fetches.set(fetchId(job.replica, key), { ...under, waiting: [...under.waiting, job.id] });
     state.jobs.set(job.id, { ...job, phase: 'parked' });
     return;

@@ -1,7 +1,7 @@
 /** Pre-warms caches, so that a run starts in a steady state rather than cold. */
 import type { RandomStream, World } from '../../kernel/model.ts';
 import type { Cache } from './cache.ts';
-import { copyCache, store } from './cache.ts';
+import { anyMiss, copyCache, store } from './cache.ts';
 import type { NodeConfig, SystemConfig } from '../config.ts';
 import { responseUs } from '../configuration/load.ts';
 import { entriesPerReplica, placeOf } from './placement.ts';
@@ -72,9 +72,12 @@ function flowAt(history: History, at: number): Flow {
 }
 
 /** What is left of a flow after a cache. Services that use two caches in opposite orders see one of them as empty. */
-function missed(history: History, at: number, flow: Flow): Flow {
+function missed(history: History, at: number, flow: Flow, fanOut = 1): Flow {
   const cache = warmed(history, at);
-  return cache?.readRate ? new Map([[at, (totalOf(flow) * cache.missRate) / cache.readRate]]) : flow;
+  if (!cache?.readRate) return flow;
+  // The keys of a fan-out say nothing about the request's own.
+  if (fanOut > 1) return scaled(flow, anyMiss(cache.missRate / cache.readRate, fanOut));
+  return new Map([[at, (totalOf(flow) * cache.missRate) / cache.readRate]]);
 }
 
 function flowOn(history: History, link: number): Flow {
@@ -91,8 +94,10 @@ function flowOn(history: History, link: number): Flow {
     flows.push(scaled(passed, shareIn(steps.flatMap(({ choices }) => choices))));
   } else if (step >= 0) {
     let reads = scaled(received, 1 - writing);
-    for (const { when, choices } of steps.slice(0, step))
-      if (when === 'lookup') reads = missed(history, links[choices[0]![0]!.link]!.to, reads);
+    for (const { when, choices } of steps.slice(0, step)) {
+      const lookup = links[choices[0]![0]!.link]!;
+      if (when === 'lookup') reads = missed(history, lookup.to, reads, lookup.fanOut);
+    }
     // A miss fills every cache of a choice, so each is as warm as if it got all the reads.
     if (steps[step]!.when === 'lookup') flows.push(reads);
     else flows.push(scaled(merged([reads, scaled(received, writing)]), shareIn(steps[step]!.choices)));

@@ -69,6 +69,7 @@ export function internalJob(
     pending: 0,
     status: 200,
     hit: false,
+    missed: undefined,
     early: false,
     traced: 0,
   };

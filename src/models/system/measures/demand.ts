@@ -1,5 +1,6 @@
 /** The load that the configuration implies at each part. */
-import type { NodeConfig, Option, SystemConfig } from '../config.ts';
+import { anyMiss } from '../caches/cache.ts';
+import type { LinkConfig, NodeConfig, Option, SystemConfig } from '../config.ts';
 import { holdsWorker } from '../config.ts';
 import { inOrder, workOf } from '../configuration/load.ts';
 import { reroute } from '../requests/failover.ts';
@@ -40,12 +41,13 @@ function stepShares(window: TimeWindow, at: number): readonly number[] {
   const { nodes, links } = window.state.config;
   const { steps, writing } = nodes[at]!;
   const fetched = missShare(window, at);
+  const missedOn = ({ to, fanOut }: LinkConfig): number => anyMiss(missShare(window, to), fanOut);
   let unanswered = 1 - writing;
   return steps.map(({ when, choices }) => {
     const taken = { always: 1, lookup: unanswered, miss: unanswered + writing }[when];
     if (when === 'lookup')
       for (const options of choices)
-        unanswered *= sumOf(options, (option) => option.share * missShare(window, links[option.link]!.to));
+        unanswered *= sumOf(options, (option) => option.share * missedOn(links[option.link]!));
     return fetched * taken;
   });
 }

@@ -51,7 +51,7 @@ export function attempt(context: Context, job: Sender, link: number, number: num
   const headers = state.traffic && ('node' in job ? headersFor(context, job, link, rank) : job.headers);
   // The relay sends it instead.
   if (headers?.row === null && number === 1 && usesOutbox(state.config, link))
-    return context.stages.settle(context, job.id, 200, false);
+    return context.stages.settle(context, job.id, 200, false, rank);
   let call: Call = {
     id: state.nextId,
     link,
@@ -193,7 +193,7 @@ function conclude(context: Context, call: Call, status: Status, hit: boolean): v
     countAttempts(state, call);
     if (status !== 200 && status !== dropped && (call.by < 0 || state.config.nodes[from]!.kind === 'queue'))
       state.monitor.links[call.link]!.undelivered += 1;
-    context.stages.settle(context, call.by, kind === 'optional' && status !== dropped ? 200 : status, hit);
+    context.stages.settle(context, call.by, kind === 'optional' && status !== dropped ? 200 : status, hit, call.rank);
     return;
   }
   if (call.attempt > retriesOf(context, call))

@@ -100,17 +100,25 @@ function applies({ when }: Step, hit: boolean, writes: boolean): boolean {
   return when === 'always' || (!hit && !(writes && when === 'lookup'));
 }
 
+function withMiss(job: Job, rank: number): Job {
+  const copy = copyJob(job);
+  copy.missed = [...(job.missed ?? []), { step: job.step, rank }];
+  return copy;
+}
+
 /** Records a call's final result. The last call of a step advances the request. */
-export function settle(context: Context, id: number, result: Status, found: boolean): void {
+export function settle(context: Context, id: number, result: Status, found: boolean, rank: number): void {
   const { state } = context;
-  const job = state.jobs.get(id);
+  let job = state.jobs.get(id);
   if (job === undefined) return;
   const { steps, kind } = state.config.nodes[job.node]!;
   const isDependency = job.internal === 'dependency';
   const isLookup = !isDependency && steps[job.step]?.when === 'lookup';
   // A failed cache lookup counts as a miss.
   const status = job.status !== 200 || (isLookup && result !== dropped) ? job.status : result;
-  const hit = job.hit || (isLookup && found);
+  if (isLookup && !found && rank !== job.rank) job = withMiss(job, rank);
+  // A fan-out needs all of its keys.
+  const hit = isLookup ? found && job.missed?.at(-1)?.step !== job.step : job.hit;
   if (job.pending > 1) {
     const waiting = copyJob(job);
     waiting.pending -= 1;

@@ -50,6 +50,7 @@ export function ask(context: Context, at: number, isTraced = false): void {
     pending: 0,
     status: 200,
     hit: false,
+    missed: undefined,
     early: false,
     traced: follow(state.traces, id, at, world.nowUs, isTraced),
   };

@@ -43,6 +43,8 @@ export interface Job {
   readonly status: Status;
   /** Whether a cache lookup hit. */
   readonly hit: boolean;
+  /** The lookups of a fan-out that missed. Each has its own key. */
+  readonly missed: readonly Pick<Job, 'step' | 'rank'>[] | undefined;
   /** Whether the response has already been sent, so that the remaining work is in the background. */
   readonly early: boolean;
   /** The id of its client request if that is traced, or else 0. */
@@ -94,6 +96,7 @@ export const copyJob = (job: Job): NewJob => ({
   pending: job.pending,
   status: job.status,
   hit: job.hit,
+  missed: job.missed,
   early: job.early,
   traced: job.traced,
 });

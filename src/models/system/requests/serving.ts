@@ -116,6 +116,7 @@ const jobFor = (call: Call, { node, at }: Replica, nowUs: number): NewJob => ({
   pending: 0,
   status: 200,
   hit: false,
+  missed: undefined,
   early: false,
   traced: call.traced,
 });
