@@ -68,7 +68,8 @@ export async function writePages(folder) {
   const names = [...pages().keys()];
   await rm(folder, { recursive: true, force: true });
   await mkdir(join(folder, 'images'), { recursive: true });
-  for (const name of [...names, ...images(), ...searchFiles.keys()]) await writeFile(join(folder, name), siteFile(name));
+  for (const name of [...names, ...images(), ...searchFiles.keys()])
+    await writeFile(join(folder, name), siteFile(name));
   return names.length;
 }
 
