@@ -46,6 +46,7 @@ export type NodeEvidence =
 
 /** Why a part calls all of its targets, or one of them. */
 export type RoutingEvidence =
+  | 'steps'
   | 'clients'
   | 'router'
   | 'origins'

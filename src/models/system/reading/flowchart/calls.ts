@@ -102,6 +102,9 @@ function choiceOf(pools: readonly Pool[], links: readonly Link[], kinds: Kinds):
   });
 }
 
+/** `2. Save` is a step of one request. A larger number is a port or a status. */
+const isStep = ({ label }: Link): boolean => /^\W*1?\d(?:[.):\s]|$)(?![\d%])/.test(label);
+
 const isPath = (label: string): boolean => /(?:^|\s)\/[\w*{:]|^\/$/.test(label);
 
 /** The `example.com` of `shop.example.com`. */
@@ -139,7 +142,7 @@ function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): Routing
   const calls = own.filter(({ kind }) => kind === 'call');
   if (shareIn(link) !== undefined && link.from !== link.to) return 'shares';
   if (link.kind !== 'call') return undefined;
-  if (caller === 'clients') return 'clients';
+  if (caller === 'clients') return calls.length > 1 && calls.every(isStep) ? undefined : 'clients';
   if (caller === 'cache') return 'origins';
   if (isRouter(link.from) && (target === 'service' || isPath(link.label) || isStorage(link.to))) return 'router';
   if ((caller === 'service' || caller === 'external') && isProvider(link, kinds)) return 'providers';
@@ -154,6 +157,7 @@ function reasonToChoose(link: Link, own: readonly Link[], kinds: Kinds): Routing
 /** Why a part that chooses among no routes uses its targets as it does. */
 function reasonForAll(caller: Box, pools: readonly Pool[], kinds: Kinds): RoutingEvidence {
   const hasPool = pools.some(({ length }) => length > 1);
+  if (kinds.get(caller) === 'clients' && !hasPool && pools.flat().filter(isStep).length > 1) return 'steps';
   if (kinds.get(caller) !== 'queue') return hasPool ? 'alike' : isRouter(caller) ? 'one-route' : 'default';
   return hasPool ? 'queue' : isTopic(caller) || nodeIs.log(caller.label) ? 'topic' : 'unlike';
 }
@@ -186,7 +190,7 @@ export function callsOf(caller: Box, links: readonly Link[], kinds: Kinds): Rout
     else pools.push([link]);
   }
   // A part publishes once its other calls have succeeded, unless the chart numbers them.
-  const isNumbered = own.some(({ label }) => /^\W*\d/.test(label));
+  const isNumbered = own.some(isStep);
   const rankOf = ([first]: Pool): number =>
     own.indexOf(first!) + (kinds.get(first!.to) === 'queue' && !isNumbered ? own.length : 0);
   pools.sort((a, b) => rankOf(a) - rankOf(b));

@@ -29,6 +29,8 @@ export interface ChartZone {
   readonly title: string;
   /** Ids of the nodes and zones that it contains. */
   readonly members: readonly string[];
+  /** Members that were written earlier, and are only pointed at here. Mermaid still moves them into the subgraph. */
+  readonly guests: readonly string[];
   readonly direction?: string | undefined;
 }
 
@@ -101,6 +103,7 @@ interface OpenZone {
   readonly id: string | undefined;
   readonly title: string;
   readonly members: Set<string>;
+  readonly guests: Set<string>;
   readonly at: number;
   direction?: string;
 }
@@ -204,7 +207,7 @@ class Reader {
       this.slip('case', at, 3);
       this.#close();
     } else if (statement.is === 'chain') this.#link(statement, at);
-    else if (statement.is === 'subgraph') this.#open.push({ ...statement, members: new Set(), at });
+    else if (statement.is === 'subgraph') this.#open.push({ ...statement, members: new Set(), guests: new Set(), at });
     else if (statement.is === 'end' && zone) this.#close();
     else if (statement.is === 'end') this.slip('end', at, 3);
     else if (statement.is === 'direction' && zone) zone.direction = statement.direction;
@@ -236,6 +239,8 @@ class Reader {
     if (groups.length === 1 && first!.length === 1 && alone!.data && this.#names.has(alone!.id)) return;
     const zone = this.#open.at(-1);
     for (const vertex of groups.flat()) {
+      if (first!.includes(vertex)) zone?.guests.delete(vertex.id);
+      else if (this.nodes.has(vertex.id) && !zone?.members.has(vertex.id)) zone?.guests.add(vertex.id);
       this.#define(vertex, at);
       zone?.members.add(vertex.id);
     }
@@ -254,11 +259,11 @@ class Reader {
 
   /** Closes the innermost subgraph. Members of a subgraph that closed earlier stay there. */
   #close(): void {
-    const { id = `subGraph${this.#closed}`, title, members, direction } = this.#open.pop()!;
+    const { id = `subGraph${this.#closed}`, title, members, guests, direction } = this.#open.pop()!;
     this.#closed += 1;
     const own = [...members].filter((member) => !this.#placed.has(member));
     for (const member of own) this.#placed.add(member);
-    this.zones.push({ id, title, members: own, direction });
+    this.zones.push({ id, title, members: own, guests: [...guests], direction });
     this.#open.at(-1)?.members.add(id);
   }
 

@@ -13,6 +13,8 @@ export interface Box {
   readonly detail: string;
   readonly shape: string | undefined;
   readonly zone: string | undefined;
+  /** Its subgraph only points at it, so the subgraph's title does not describe it. */
+  readonly isGuest: boolean;
 }
 
 export interface Arrow extends ArrowStyle {
@@ -114,8 +116,9 @@ function boxesOf(chart: Chart, zones: ReadonlyMap<string, Zone>): ReadonlyMap<st
       for (let n = 2; taken.has(keyOf(name)); n += 1) name = `${id} ${n}`;
       taken.add(keyOf(name));
       const label = labels[at]!;
-      const zone = zones.get(chart.zones.find(({ members }) => members.includes(id))?.id ?? '')?.name;
-      return [id, { name, label, ...splitLabel(label, labels), shape, zone }];
+      const around = chart.zones.find(({ members }) => members.includes(id));
+      const [zone, isGuest] = [zones.get(around?.id ?? '')?.name, around?.guests.includes(id) === true];
+      return [id, { name, label, ...splitLabel(label, labels), shape, zone, isGuest }];
     }),
   );
 }

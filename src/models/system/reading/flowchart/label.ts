@@ -36,7 +36,7 @@ const markup =
 /** Returns a label's display text. `markdown` is true if it was in backticks. */
 export function labelOf(written: string, markdown = false): string {
   const text = written
-    .replace(/\\n|<br\s{0,9}\/?>/gi, '\n')
+    .replace(/\\n|<\/?br\s{0,9}\/?>/gi, '\n')
     .replace(markup, '')
     .replace(/\bfa[bklrs]?:fa-[\w-]+/g, '');
   return decoded(markdown ? unmarked(text) : text)

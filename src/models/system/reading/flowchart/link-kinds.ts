@@ -144,7 +144,9 @@ function guess(arrow: Arrow, arrows: readonly Arrow[], kinds: Kinds, hasOperatio
   if (kinds.get(to) === 'clients') return ['drawn', distancesFrom([to], arrows).has(from) ? 'response' : 'to-clients'];
   if (arrow.isCrossed) return ['drawn', 'style'];
   // A balancer sends its requests to the nodes that it checks, unless the chart draws other routes.
-  const isRoute = isRouter(from) && arrows.every((each) => each.from !== from || /health/i.test(each.label));
+  const isRoute =
+    isRouter(from) &&
+    (arrowSays.standby(label) || arrows.every((each) => each.from !== from || /health/i.test(each.label)));
   if (hasOperations && arrowSays.drawn(label) && !isRoute) return ['drawn', 'label'];
   if (isHosting(arrow, arrows)) return ['drawn', 'label'];
   // Only failed messages go to a dead-letter queue.

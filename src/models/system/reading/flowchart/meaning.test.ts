@@ -16,6 +16,8 @@ describe('a system inferred from a flowchart', () => {
     ['api --> x[(Primary)] -.->|replication| r[(Replica)]', 0, 'down-rest'],
     ['api -.->|metrics| x[Prometheus]', 1, 'not-awaited'],
     ['api; x[Prometheus] -->|scrapes| api', 1, 'not-awaited'],
+    ['api --> x[Billing]\nsubgraph Monitoring\nPrometheus --> api & x\nend', 0, 'down-rest'],
+    ['gateway -->|Primary| x[Shop]; gateway -->|Failover, health check| Spare', 1, 'replaced'],
     ['api --> x[stdout]', 1, 'not-awaited'],
     ['api -->|async| x[Mailer]', 1, 'not-awaited'],
     ['api -.-> x[Recommendations]', 1, 'not-required'],

@@ -56,7 +56,8 @@ function describedKind(box: Box, arrows: readonly Arrow[]): KindGuess | undefine
   const shaped = kindOfShape(box.shape ?? '');
   const named = kindNamed(subject);
   const remarks = box.label.replace(subject, '').trim().split('\n').map(kindNamed);
-  const byId = kindNamed(box.name);
+  // An `Order Client` is a library, but a bare `client` is not.
+  const byId = /^clients?$/i.test(box.name) ? undefined : kindNamed(box.name);
   if (named === 'cache' && (nodeIs.queue(box.label) || nodeIs.broker(box.label)) && !/cach|session/i.test(box.label))
     return ['queue', nodeIs.queue(subject) || nodeIs.broker(subject) ? 'name' : 'label'];
   if (box.shape === 'diamond' && box.label.includes('?')) return ['service', 'shape'];
@@ -89,7 +90,8 @@ function describedKind(box: Box, arrows: readonly Arrow[]): KindGuess | undefine
 function kindOfZone(box: Box, arrows: readonly Arrow[]): KindGuess | undefined {
   const title = (box.zone ?? '').replace(/\s*\(.*/, '');
   const kind = kindNamed(title);
-  if (!isStore(kind) || /[&+,/]| and /.test(title) || !arrows.some(({ to }) => to === box)) return undefined;
+  const isSource = arrows.some(({ from }) => from === box) && !arrows.some(({ to }) => to === box);
+  if (!isStore(kind) || /[&+,/]| and /.test(title) || isSource) return undefined;
   const peers = arrows.flatMap(({ from, to }) => (from === box ? to : to === box ? from : []));
   const isStoreLike =
     kind === 'queue'

@@ -7,14 +7,16 @@ import { arrowSays, nodeIs, wordsIn } from './vocabulary.ts';
 export const subjectOf = ({ heading }: Pick<Box, 'heading'>): string =>
   heading.replace(/(?<=\S)(?:\s*[([]| [-–—|·] |:? \/\w|: (?=[^]*,))[^]*/, '');
 
+const ownZoneOf = ({ zone = '', isGuest }: Box): string => (isGuest ? '' : zone);
+
 /** A "Metrics API" or a "Logs DB" is part of the product, unless its subgraph says otherwise. */
 export const isMonitor = (box: Box): boolean =>
   (nodeIs.monitor(subjectOf(box)) && !/\b(?:api|db|database|middleware)$/i.test(subjectOf(box))) ||
-  /^\P{L}*(?:monitoring|observability|telemetry|监控)/iu.test(box.zone ?? '');
+  /^\P{L}*(?:monitoring|observability|telemetry|监控)/iu.test(ownZoneOf(box));
 
 /** Builds, deploys or provisions other nodes. */
 export const isTooling = (box: Box): boolean =>
-  nodeIs.delivery(subjectOf(box)) || /\b(?:circle)?ci\b|\bcicd\b|github actions/i.test(box.zone ?? '');
+  nodeIs.delivery(subjectOf(box)) || /\b(?:circle)?ci\b|\bcicd\b|github actions/i.test(ownZoneOf(box));
 
 /**
  * Whether an arrow shows where a node runs, as in `Kubernetes -.->|runs| api`. From a caller, "runs a query" is a
