@@ -170,6 +170,11 @@ describe('ds-elements explain', () => {
     assert.match(await planOf('api -->|1| kafka\napi -->|2| db'), /kafka, then db/);
   });
 
+  it('follows all of a client’s arrows if they are numbered', async () => {
+    assert.match(await report('users -->|1. Look up| a; users -->|2. Fetch| b'), /^Single points of failure: a, b$/m);
+    assert.match(await report('users -->|80| a; users -->|443| b'), /^Single points of failure: none$/m);
+  });
+
   it('leaves a remark out of a name, unless it tells two parts apart', async () => {
     const { crashes } = await explain(
       'flowchart LR\nusers --> a[Commands - start, stop] --> b[Store - hot data] & c[Store - cold data]',
@@ -203,6 +208,38 @@ describe('ds-elements explain', () => {
     assert.deepEqual(
       doubtfulGuesses.filter(({ about }) => ['drawn', 'not-clients', 'standby'].includes(about)),
       [],
+    );
+  });
+
+  it('offers no correction that cuts the clients off', async () => {
+    const text =
+      'guest[Guest] --> meta[Chat API] --> inbox --> context --> brain --> meta\nbrain --> a[Mail Agent] --> b --> c';
+    const { doubtfulGuesses } = await explain(`flowchart LR\n${text}`);
+    assert.deepEqual(
+      doubtfulGuesses.filter(({ about }) => about === 'drawn' || about === 'not-clients'),
+      [],
+    );
+  });
+
+  it('counts a rarely used part among those that nothing reaches', async () => {
+    const { crashes } = await explain('flowchart LR\nusers --> lb; lb -->|99.99%| shop; lb -->|0.01%| admin');
+    assert.deepEqual(crashes[0]!.starved, ['shop', 'admin']);
+  });
+
+  it('names clients that send nothing', async () => {
+    assert.match(
+      await report('users --> api; admins -.->|blocked| api'),
+      /send no requests, and are not covered: admins$/m,
+    );
+  });
+
+  it('ends a name at </br>, and before a list', async () => {
+    const { crashes } = await explain(
+      'flowchart LR\nusers --> a["Edge Firewall</br>blocks bots"] --> b["Inbox: dedupe, sessions,<br>and more"]',
+    );
+    assert.deepEqual(
+      crashes.map(({ name }) => name),
+      ['Edge Firewall', 'Inbox'],
     );
   });
 

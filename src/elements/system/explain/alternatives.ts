@@ -68,6 +68,8 @@ const notReversed: Odds<Evidence> = {
   style: 0.3,
   label: 0.1,
 };
+/** By the kind of an idle sender's target. A service does not call an idle part back. */
+const fetched: Odds<Kind> = { queue: 0.6, cache: 0.6, database: 0.3 };
 const awaited: Odds<Evidence> = {
   style: 0.3,
   feed: 0.25,
@@ -146,7 +148,7 @@ function routingOdds(
   if (value === 'pool') return ['pool', other === 'one' && !areNumbered ? 0.15 : 0];
   if (other === 'pool') return ['no-failover', value === 'one' && nodeIs.balancer(label) ? 0.3 : 0];
   if (other === 'all') return ['one', notOne[reason] ?? 0];
-  if (reason === 'checks' || reason === 'one-route') return ['all', 0.2];
+  if (reason === 'checks' || reason === 'one-route' || reason === 'steps') return ['all', 0.2];
   return ['all', hasSeveral('service') ? 0.4 : hasSeveral('external') || hasSeveral('database') ? 0.15 : 0];
 }
 
@@ -206,14 +208,15 @@ function linkAlternatives(subject: Subject, at: number, reachable: ReadonlySet<n
   const isStranded = !reachable.has(link.from) && reachable.has(link.to) && !isSupport;
   if (isReversed) add('reversed', notReversed[evidence], 'direction', 'forward');
   else if (isStranded && kind !== 'drawn' && kind !== 'telemetry')
-    add('forward', to.kind === 'queue' || to.kind === 'cache' ? 0.6 : 0.3, 'direction', 'reverse');
+    add('forward', fetched[to.kind], 'direction', 'reverse');
   if (to.kind === 'clients') return found;
   // An arrow straight back to a caller is a response beyond doubt, and a queue does not deliver to its own set-up.
   const isReply = config.links.some((each) => each.from === link.to && each.to === link.from && !each.closesCycle);
   if (kind === 'drawn' && ((isReply && evidence !== 'label') || (from.kind === 'queue' && evidence === 'setup')))
     return found;
   if (kind === 'drawn') add('drawn', notDrawn[evidence], 'kind', from.kind === 'queue' ? 'async' : 'call');
-  else if (kind !== 'call' && from.kind !== 'queue') add('not-needed', awaited[evidence], 'kind', 'call');
+  else if (kind !== 'call' && from.kind !== 'queue')
+    add('not-needed', from.kind === 'external' ? 0.3 : awaited[evidence], 'kind', 'call');
   if (!isRequired(config, link)) return found;
   const required = config.links.filter((each) => each.from === link.from && isRequired(config, each));
   const hasOthers = required.length > 1;

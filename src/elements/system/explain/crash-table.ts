@@ -77,7 +77,8 @@ export const isFailing = ({ outcome, failed }: Pool): boolean =>
   failed > 0 && outcome !== 'unaffected' && outcome !== 'interrupted';
 
 /** Whether enough of its requests fail without the crash to distort its share. */
-export const failsAnyway = ({ outcome, usual }: Pool): boolean => outcome === 'some-fail' && shareOf(usual) >= 0.01;
+export const failsAnyway = ({ outcome, usual }: Pool): boolean =>
+  outcome === 'some-fail' && shareOf(usual) >= 0.01 && percentageOf(usual.failed, usual.requests).bound !== 'under';
 
 export const receiversOf = ({ undelivered }: Measurement, { config }: Subject): readonly string[] => [
   ...new Set(config.links.flatMap(({ id, to }) => (undelivered.includes(id) ? config.nodes[to]!.id : []))),

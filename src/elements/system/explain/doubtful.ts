@@ -12,12 +12,12 @@ import { alternativesOf } from './alternatives.ts';
 import type { Alternative } from './alternatives.ts';
 import { crashOf } from './crash-table.ts';
 import { runCrashes } from './crashes.ts';
+import { downstreamOf, sendersOf } from './dependence.ts';
 import { changesBetween, forecastOf } from './forecast.ts';
 import type { Correction } from './guesses.ts';
 import { subjectOf } from './subject.ts';
 import type { Subject } from './subject.ts';
 import { summaryOf } from './summary.ts';
-import { reachableParts } from './trial.ts';
 import type { TrialOptions } from './trial.ts';
 
 const most = { doubts: 5, similar: 3, alternatives: 80, simulations: 10, events: 750_000 };
@@ -67,11 +67,16 @@ function withCorrection(story: Story, { line }: Correction): Story {
   return { ...story, recipe: { ...story.recipe, settings: { ...settings, parts } } };
 }
 
-/** A reading that leaves more of the system idle is rarely the intended one, unless it only removes false traffic. */
-const strands = ({ about }: Alternative, before: Subject, after: Subject): boolean =>
-  about !== 'clients' &&
-  about !== 'subgraph' &&
-  reachableParts(after.config).size < reachableParts(before.config).size - 1;
+/** A reading that cuts the clients off from parts is rarely the intended one, unless it only removes false traffic. */
+function strands({ about }: Alternative, { config }: Subject, { config: corrected }: Subject): boolean {
+  const senders = sendersOf(config);
+  const same = sendersOf(corrected).filter((at) =>
+    senders.some((each) => config.nodes[each]!.id === corrected.nodes[at]!.id),
+  );
+  const lost = downstreamOf(config, senders).size - downstreamOf(corrected, same).size;
+  const addsClients = corrected.nodes.length > config.nodes.length;
+  return about !== 'clients' && (addsClients || (about !== 'subgraph' && lost > 1));
+}
 
 async function candidatesOf(story: Story, subject: Subject, signal: AbortSignal | undefined): Promise<Candidate[]> {
   const forecast = forecastOf(subject.config);

@@ -201,6 +201,10 @@ export function effectsOf(comparison: Comparison): Effects {
   // Require sustained growth, to ignore a backlog that only fluctuates.
   const grows = (at: number): boolean =>
     run.late('backlog', at) > Math.max(4, run.backlog[at]! / 4) && exceeds(run.backlog[at]!, calm.backlog[at]!);
+  // A rarely used part may get nothing by chance, so it counts only if no other way leads to it.
+  const used = reachableParts(config, false);
+  const spared = downstreamOf(config, sendersOf(config), ({ from, closesCycle }) => from !== crashed && !closesCycle);
+  const isCutOff = (at: number): boolean => used.has(at) && !spared.has(at);
   const isLost = (link: number): boolean =>
     exceeds(run.late('undelivered', link), calm.late('undelivered', link)) && failing.has(links[link]!.to);
   const isMissed = sendersOf(config).some(
@@ -215,10 +219,12 @@ export function effectsOf(comparison: Comparison): Effects {
       .map((at) => ({ id: nodes[at]!.id, messages: run.backlog[at]! })),
     undelivered: links.flatMap(({ id }, at) => (isLost(at) ? id : [])),
     starved: ids(
-      others.filter((at) => related.has(at) && run.late('arrived', at) === 0 && calm.late('arrived', at) >= 10),
+      others.filter(
+        (at) => related.has(at) && run.late('arrived', at) === 0 && (calm.late('arrived', at) >= 10 || isCutOff(at)),
+      ),
     ),
     overloaded: ids(others.filter((at) => strained.has(at) && run.isOver[at] && !calm.isOver[at])),
     substitutes: ids(substitutesOf(comparison)),
-    isRare: isMissed || (calm.late('arrived', crashed) < leastSample && reachableParts(config, false).has(crashed)),
+    isRare: isMissed || (calm.late('arrived', crashed) < leastSample && used.has(crashed)),
   };
 }

@@ -11,7 +11,7 @@ export interface Row {
 }
 
 /** Says "none" only if no part is a single point of failure, with or without its cache. */
-export function verdictOf(crashes: readonly Crash[], { config, text }: Subject): readonly string[] {
+export function verdictOf(crashes: readonly Crash[], { config, text, nameOf: labelOf }: Subject): readonly string[] {
   if (sendersOf(config).length === 0) return [text('explain.verdict.no-traffic')];
   const nameOf = ({ name, restart, isSinglePoint }: Crash): string =>
     isSinglePoint && restart?.recovers
@@ -27,6 +27,9 @@ export function verdictOf(crashes: readonly Crash[], { config, text }: Subject):
     ...say('undecided', ({ isUndecided }) => isUndecided),
   ];
   const hasIdle = crashes.some(({ clients }) => clients.length === 0);
+  const silent = config.nodes.flatMap(({ id, kind }, at) =>
+    kind === 'clients' && !sendersOf(config).includes(at) ? labelOf(id) : [],
+  );
   return [
     ...(found.length > 0 ? found : [text(hasIdle ? 'explain.verdict.none-in-use' : 'explain.verdict.none')]),
     ...say(
@@ -38,6 +41,7 @@ export function verdictOf(crashes: readonly Crash[], { config, text }: Subject):
       ({ kind, caches, isHiddenByCache, isSinglePoint }) =>
         kind === 'database' && caches.length > 0 && !isHiddenByCache && !isSinglePoint,
     ),
+    ...(silent.length > 0 ? [text('explain.verdict.silent', { names: silent.join(text.comma) })] : []),
   ];
 }
 

@@ -193,6 +193,7 @@ function claimsAbout(arrows: readonly Written[], { config }: Named) {
     origins: (id) => kindOf(id) === 'cache',
     routes: (id) => outOf(id).some(({ label }) => label === '/menu'),
     shares: (id) => [...outOf(id), ...into(id)].some(({ label }) => label === '10%'),
+    steps: (id) => kindOf(id) === 'clients' && outOf(id).filter(({ label }) => label === '1. step').length > 1,
     subgraphs: () => false,
     checks: (id) => has(id, 'router') && targets(id).some((to) => has(to, 'check') || into(to).length > 2),
     'one-route': (id) => has(id, 'router'),

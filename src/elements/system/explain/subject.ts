@@ -14,7 +14,7 @@ export interface Subject extends ParsedSystem {
 
 /** Drops the remark in `Commands - start, stop, help`, which would run into a list of names, unless it is needed. */
 function shortened(labels: readonly string[]): readonly string[] {
-  const heads = labels.map((label) => /^(.{3,}?) [-–—] \S+\s/.exec(label)?.[1] ?? label);
+  const heads = labels.map((label) => /^(.{3,}?)(?: [-–—] \S+\s|: .*,|[,:;]$)/.exec(label)?.[1] ?? label);
   return heads.map((head, at) => (heads.indexOf(head) === heads.lastIndexOf(head) ? head : labels[at]!));
 }
 
