@@ -67,6 +67,7 @@ const labels: Readonly<Record<string, readonly string[]>> = {
   response: [],
   push: [],
   '/menu': [],
+  '1. step': [],
   '10%': [],
 };
 
