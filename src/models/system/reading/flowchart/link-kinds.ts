@@ -51,6 +51,8 @@ function guessOperations({ from, to, label }: Arrow, arrows: readonly Arrow[], k
   const isExporter = /exporter$/i.test(to.heading) && arrows.some((each) => each.from === to && isMonitor(each.to));
   // Whatever it is called, the only backend of a gateway serves its requests.
   if (isRouter(from) && label === '' && arrows.every((each) => each.from !== from || each.to === to)) return undefined;
+  // A path or a host name routes people to the tool's own pages.
+  if (isRouter(from) && /^\/(?!metrics|health|v1\/)\w|^[\w-]+(?:\.[a-z][\w-]*){2,}$/i.test(label)) return undefined;
   if (isMonitor(to) || isExporter) return ['telemetry', 'to-monitor'];
   if (!isMonitor(from)) return undefined;
   // A scrape arrow points against the flow of data.

@@ -18,6 +18,7 @@ describe('a system inferred from a flowchart', () => {
     ['api; x[Prometheus] -->|scrapes| api', 1, 'not-awaited'],
     ['api --> x[Billing]\nsubgraph Monitoring\nPrometheus --> api & x\nend', 0, 'down-rest'],
     ['gateway -->|Primary| x[Shop]; gateway -->|Failover, health check| Spare', 1, 'replaced'],
+    ['gateway -->|/shop| shop; gateway -->|/charts| x[Grafana]', 0.5, 'down-rest'],
     ['api --> x[stdout]', 1, 'not-awaited'],
     ['api -->|async| x[Mailer]', 1, 'not-awaited'],
     ['api -.-> x[Recommendations]', 1, 'not-required'],
