@@ -109,7 +109,7 @@ function overview(heading: string, explanation: Explanation, doubts: readonly Do
       crashRows(explanation, doubts, most),
     ),
     ...section(
-      'Doubtful guesses ([1] marks rows that depend on guess 1). To correct one, add its line.',
+      'Doubtful guesses ([1] marks rows that depend on guess 1). If one is wrong, add its line.',
       doubts.flatMap((doubt, at) => doubtLines(doubt, at, most)),
     ),
   ];

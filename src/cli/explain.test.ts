@@ -111,7 +111,7 @@ describe('ds-elements explain', () => {
     );
     assert.match(said.split('\n')[1]!, /^Single points of failure once a cache is empty: Payroll$/);
     assert.match(said.split('\n')[2]!, /^Needed, but with several replicas: api$/);
-    const [, failed, hits] = /Payroll.*: about (\d+)% fail; redis answers about (\d+)%/.exec(said)!;
+    const [, failed, hits] = /Payroll.*: about (\d+)% fail; the hit rate of redis is about (\d+)%/.exec(said)!;
     assert.equal(Number(failed) + Number(hits), 100);
     assert.match(said, /skipped on a cache hit[^]*?<ds-link from="api" to="db" always>/);
   });
@@ -173,6 +173,15 @@ describe('ds-elements explain', () => {
   it('follows all of a client’s arrows if they are numbered', async () => {
     assert.match(await report('users -->|1. Look up| a; users -->|2. Fetch| b'), /^Single points of failure: a, b$/m);
     assert.match(await report('users -->|80| a; users -->|443| b'), /^Single points of failure: none$/m);
+  });
+
+  it('gives equal parts the same share with any seed', async () => {
+    for (const seed of [1, 2, 3, 4, 5, 6]) {
+      const text = await report(
+        `%% ds seed="${seed}" overrides="users.rate=20"\nusers --> gateway --> maps & trips & mail & shop & news`,
+      );
+      assert.match(text.replace(/ \[[\d,]+\]/g, ''), /^ {2}maps, trips, mail, shop, news: about 20% fail$/m);
+    }
   });
 
   it('leaves a remark out of a name, unless it tells two parts apart', async () => {

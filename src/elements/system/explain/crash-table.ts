@@ -91,7 +91,7 @@ function shareSentences(pool: Pool, { text, nameOf }: Subject): readonly string[
   const name = listOf(pool.clients.map(nameOf), text);
   if (outcome === 'few') return [text('what-if.few', { name, failed, requests })];
   if (outcome !== 'some-fail') return [];
-  const { bound, percent } = percentageOf(failed, requests);
+  const { bound, percent } = percentageOf(pool.share * requests, requests);
   return [
     text(someFail[bound], { name, percent }),
     ...(failsAnyway(pool) ? [text('what-if.usual', { share: shareText(usual.failed, usual.requests, text) })] : []),

@@ -75,7 +75,7 @@ function strands({ about }: Alternative, { config }: Subject, { config: correcte
   );
   const lost = downstreamOf(config, senders).size - downstreamOf(corrected, same).size;
   const addsClients = corrected.nodes.length > config.nodes.length;
-  return about !== 'clients' && (addsClients || (about !== 'subgraph' && lost > 1));
+  return addsClients || (about !== 'clients' && about !== 'subgraph' && lost > 1);
 }
 
 async function candidatesOf(story: Story, subject: Subject, signal: AbortSignal | undefined): Promise<Candidate[]> {

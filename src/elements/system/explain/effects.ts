@@ -6,7 +6,7 @@ import type { SystemConfig } from '../../../models/system/config.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
 import { dependenceOn, downstreamOf, isAwaited, isRequired, sendersOf, upstreamOf } from './dependence.ts';
 import type { Observation } from './observation.ts';
-import { exceeds, excessOf, shareOf } from './shares.ts';
+import { estimateOf, exceeds, excessOf, shareOf } from './shares.ts';
 import type { Sample } from './shares.ts';
 import { reachableParts } from './trial.ts';
 
@@ -30,6 +30,8 @@ export interface Pool extends Sample {
   readonly outcome: ClientEffect['outcome'];
   /** Their requests without the crash. */
   readonly usual: Sample;
+  /** The share of their requests that fail in the long run. */
+  readonly share: number;
 }
 
 /** Differences from the run without a crash, by id. */
@@ -155,7 +157,13 @@ function poolsOf(comparison: Comparison, strained: ReadonlySet<number>, shareAt:
       if (share > 0 && sample.requests > 0 && sample.requests < leastSample) return 'few';
       return isInterrupted ? 'interrupted' : 'unaffected';
     };
-    return { clients: group.map((at) => config.nodes[at]!.id), ...sample, usual, outcome: outcome() };
+    return {
+      clients: group.map((at) => config.nodes[at]!.id),
+      ...sample,
+      usual,
+      share: estimateOf(sample, share),
+      outcome: outcome(),
+    };
   });
 }
 

@@ -30,6 +30,12 @@ export function percentageOf(count: number, total: number): Percentage {
   return percent === 100 ? { bound: 'over', percent: 100 - atMost(total - count, total) } : { bound: 'about', percent };
 }
 
+/** The calculated share has no sampling error, so it is the better estimate wherever the sample agrees with it. */
+export function estimateOf(sample: Sample, calculated: number): number {
+  const error = Math.sqrt((calculated * (1 - calculated)) / Math.max(1, sample.requests));
+  return Math.abs(shareOf(sample) - calculated) <= 3.5 * error ? calculated : shareOf(sample);
+}
+
 export const shareOf = ({ failed, requests }: Sample): number => failed / Math.max(1, requests);
 
 /** By how many standard errors the first sample's failure rate exceeds the second's. */

@@ -9,7 +9,7 @@ function poolText(pool: Pool, { text }: Subject): string {
   const own = text(`explain.summary.${stateOf(pool)}`, {
     failed,
     requests,
-    share: shareText(failed, Math.max(1, requests), text),
+    share: shareText(pool.share * requests, Math.max(1, requests), text),
   });
   return failsAnyway(pool)
     ? text('explain.summary.usual', { effect: own, share: shareText(usual.failed, usual.requests, text) })

@@ -40,7 +40,7 @@ export const strings: ExplainWords = {
   'explain.link.to-clients': '{to} ist eine Gruppe von Clients, und Clients erhalten keine Anfragen.',
   'explain.link.self': 'Der Pfeil führt von einem Teil zu sich selbst.',
   'explain.link.peers': 'Der Pfeil verbindet Instanzen eines Dienstes in beide Richtungen, also sind sie gleichrangig.',
-  'explain.link.entry': 'Anfragen kommen über {from}, und dort wird auf die Antwort gewartet.',
+  'explain.link.entry': '{from} gilt als Clients oder als Router, und diese warten auf eine Antwort.',
   'explain.link.only-way': 'Das ist der einzige Weg in das Gateway {to}.',
   'explain.link.from-tooling': '{from} gehört offenbar zu Build oder Deployment.',
   'explain.link.from-monitor': '{from} gehört offenbar zum Monitoring.',

@@ -39,7 +39,7 @@ export const strings: ExplainWords = {
   'explain.link.to-clients': '{to} es un grupo de clientes, y los clientes no reciben solicitudes.',
   'explain.link.self': 'Va de una parte a sí misma.',
   'explain.link.peers': 'Une en ambos sentidos instancias de un mismo servicio, así que son pares.',
-  'explain.link.entry': 'Las solicitudes llegan por {from}, que espera la respuesta.',
+  'explain.link.entry': '{from} se toma por clientes o por un enrutador, que esperan una respuesta.',
   'explain.link.only-way': 'Es la única entrada a la pasarela {to}.',
   'explain.link.from-tooling': '{from} parece pertenecer a la compilación o al despliegue.',
   'explain.link.from-monitor': '{from} parece pertenecer a la monitorización.',

@@ -35,7 +35,7 @@ export const strings: ExplainWords = {
   'explain.link.to-clients': '{to} 是一组客户端，而客户端不接收请求。',
   'explain.link.self': '它从一个组件指向其自身。',
   'explain.link.peers': '它双向连接同一服务的实例，因此它们是对等节点。',
-  'explain.link.entry': '请求经由 {from} 到达，它会等待响应。',
+  'explain.link.entry': '{from} 被视为客户端或路由器，它们会等待响应。',
   'explain.link.only-way': '这是进入网关 {to} 的唯一路径。',
   'explain.link.from-tooling': '{from} 似乎属于构建或部署。',
   'explain.link.from-monitor': '{from} 似乎属于监控。',
