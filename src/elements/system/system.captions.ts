@@ -39,6 +39,8 @@ const all =
 
 const slowest = ({ node }: Part): number =>
   Math.max(1, ...node.replicas.filter(({ up }) => up).map(({ slow }) => slow));
+/** A replica that is added later runs at full speed. */
+const isSlowedFourfold = ({ node }: Part): boolean => node.replicas.every(({ slow }) => slow === 4);
 const isWhole = ({ node }: Part): boolean =>
   node.replicas.every(({ up, frozenSinceUs }) => up && frozenSinceUs === null);
 /** An unknown value passes. */
@@ -105,9 +107,9 @@ const notes: { readonly [name in Key<'note.'>]?: Holds } = {
     success(0.99, 1),
   ),
   calm: all(asks('clients', 140), loaded('postgres', 140, 0.7), canServe(140)),
-  slowed: part('postgres', (each) => slowest(each) === 4),
+  slowed: part('postgres', isSlowedFourfold),
   trigger: all(
-    part('postgres', (each) => slowest(each) === 4),
+    part('postgres', isSlowedFourfold),
     link('clients>api', (_, { retries }) => retries > 0),
   ),
   storm: all(

@@ -179,6 +179,13 @@ describe('the status sentence of a system', () => {
   for (const [cause, [seconds, setup, says]] of Object.entries(cases))
     it(`names ${cause}`, () => assert.match(look(seconds, setup).says, says));
 
+  it('does not call every query slow once a faster replica has joined', () => {
+    const slow = at(8, 'slow', 'postgres', { factor: 4 });
+    const holds = (...actions: (typeof slow)[]) =>
+      captions['system.note.slowed']!(momentAt(9, { scenario: 'retry-storm', actions }));
+    assert.deepEqual([holds(slow), holds(slow, at(8.2, 'scale', 'postgres', { replicas: 2 }))], [true, false]);
+  });
+
   it('stops using a scripted caption once an unplanned fault makes it false', () => {
     const holds = (...actions: ReturnType<typeof at>[]): boolean =>
       captions['system.note.no-retries']!(momentAt(45, { scenario: 'retry-storm', actions }));
