@@ -66,8 +66,7 @@ export const strings: ExplainWords = {
   'explain.link.opposite': 'Der Pfeil behält die Art, die er in der anderen Richtung hätte.',
   'explain.link.to-tooling': '{to} gehört offenbar zu Build oder Deployment.',
   'explain.link.to-monitor': '{to} gehört offenbar zum Monitoring.',
-  'explain.link.reversed':
-    'Im Diagramm sind die Enden vertauscht. Das zeigt vermutlich, wer wen nutzt oder wohin die Daten fließen.',
+  'explain.link.reversed': 'Im Diagramm sind die Enden vertauscht.',
   'explain.routing.clients': 'Clients machen einen Aufruf pro Anfrage.',
   'explain.routing.steps': 'Die Pfeile sind nummeriert und gelten daher als Schritte einer Anfrage.',
   'explain.routing.router': 'Ein Gateway oder eine Verzweigung leitet jede Anfrage weiter.',

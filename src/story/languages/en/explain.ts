@@ -58,8 +58,7 @@ export const strings = {
   'explain.link.opposite': 'It keeps the kind that it would have in the other direction.',
   'explain.link.to-tooling': '{to} seems to belong to building or deployment.',
   'explain.link.to-monitor': '{to} seems to belong to monitoring.',
-  'explain.link.reversed':
-    'The chart has its ends the other way round, which is taken to show who uses whom or where the data goes.',
+  'explain.link.reversed': 'The chart has its ends the other way round.',
   'explain.routing.clients': 'Clients make one call per request.',
   'explain.routing.steps': 'Its arrows are numbered, so they are taken for steps of one request.',
   'explain.routing.router': 'A gateway or decision routes each request.',

@@ -63,8 +63,7 @@ export const strings: ExplainWords = {
   'explain.link.opposite': 'Conserva el tipo que tendría en el otro sentido.',
   'explain.link.to-tooling': '{to} parece pertenecer a la compilación o al despliegue.',
   'explain.link.to-monitor': '{to} parece pertenecer a la monitorización.',
-  'explain.link.reversed':
-    'El diagrama tiene sus extremos al revés, lo que parece mostrar quién usa a quién o adónde van los datos.',
+  'explain.link.reversed': 'El diagrama tiene sus extremos al revés.',
   'explain.routing.clients': 'Los clientes hacen una llamada por solicitud.',
   'explain.routing.steps': 'Sus flechas están numeradas, así que se toman por pasos de una solicitud.',
   'explain.routing.router': 'Una pasarela o una decisión enruta cada solicitud.',

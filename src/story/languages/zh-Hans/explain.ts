@@ -58,7 +58,7 @@ export const strings: ExplainWords = {
   'explain.link.opposite': '它沿用反方向时的类型。',
   'explain.link.to-tooling': '{to} 似乎属于构建或部署。',
   'explain.link.to-monitor': '{to} 似乎属于监控。',
-  'explain.link.reversed': '图中两端的顺序相反，因此假定它表示使用关系或数据流向。',
+  'explain.link.reversed': '图中两端的顺序相反。',
   'explain.routing.clients': '客户端每个请求只发起一次调用。',
   'explain.routing.steps': '其箭头带有编号，因此被视为同一请求的各个步骤。',
   'explain.routing.router': '每个请求由网关或判断节点路由。',
