@@ -28,18 +28,27 @@ const within = <Key extends string>(
 
 const broker = queue('ready+inFlight', 'duplicates,processed');
 
+// Each of these has two stories: one with the model's defaults, and one with attributes that match the real program.
+const haproxyRetries = within(balancer, { failed: 7.31, goodput: 1.01, detectMidway: 500, readmit: 505 });
+const heldCommands = within(cache, {
+  during: 5.24,
+  after: 5.95,
+  failed: 314,
+  hitsAfter: 0.3,
+  hitsEnd: 0.601,
+  queue: 4,
+  p99: 1384,
+});
+const primaryRestart = within(replication, { primaryBack: 500 });
+
 export const cases: Readonly<Record<string, Case>> = {
   'haproxy-freeze': within(balancer, { failed: 5.19, goodput: 1.1, detectMidway: 492, readmit: 1412 }),
   'haproxy-freeze-leastconn': within(balancer, { failed: 5, goodput: 1.01, detectMidway: 493, readmitMidway: 478 }),
   'haproxy-freeze-defaults': within(balancer, { failed: 5.33, goodput: 1.07, detectMidway: 525, readmit: 300 }),
   'haproxy-kill': within(balancer, { failed: 5.23, goodput: 1.06, detectMidway: 534, readmit: 456 }),
   'haproxy-kill-leastconn': within(balancer, { failed: 10.9, goodput: 1.13, detectMidway: 489, readmit: 511 }),
-  'haproxy-kill-leastconn-defaults': within(balancer, { failed: 7.31, goodput: 1.01, detectMidway: 500, readmit: 505 }),
-  'haproxy-kill-leastconn-retries': within(
-    balancer,
-    { failed: 7.31, goodput: 1.01, detectMidway: 500, readmit: 505 },
-    { recording: 'haproxy-kill-leastconn-defaults' },
-  ),
+  'haproxy-kill-leastconn-defaults': haproxyRetries,
+  'haproxy-kill-leastconn-retries': { ...haproxyRetries, recording: 'haproxy-kill-leastconn-defaults' },
   'haproxy-kill-passive': within(balancer, { failed: 5, goodput: 1.07, detectMidway: 663, readmit: 470 }),
   'haproxy-slow': within(balancer, { failed: 14.7, goodput: 1.01, detect: 2372, p50: 61.3, p99: 1330 }),
   'haproxy-slow-leastconn': within(balancer, { failed: 5, goodput: 1.04, p50: 54.2, p99: 604 }),
@@ -122,28 +131,8 @@ export const cases: Readonly<Record<string, Case>> = {
     queue: 5.16,
     p99: 760,
   }),
-  'cache-kill-client-defaults': within(cache, {
-    during: 5.24,
-    after: 5.95,
-    failed: 314,
-    hitsAfter: 0.3,
-    hitsEnd: 0.601,
-    queue: 4,
-    p99: 1384,
-  }),
-  'cache-kill-client-retries': within(
-    cache,
-    {
-      during: 5.24,
-      after: 5.95,
-      failed: 314,
-      hitsAfter: 0.3,
-      hitsEnd: 0.601,
-      queue: 4,
-      p99: 1384,
-    },
-    { recording: 'cache-kill-client-defaults' },
-  ),
+  'cache-kill-client-defaults': heldCommands,
+  'cache-kill-client-retries': { ...heldCommands, recording: 'cache-kill-client-defaults' },
   'rabbit-consumer-kill': within(broker, { backlog: 3, drain: 2000, duplicates: 1, processed: 5.73 }),
   'rabbit-consumer-freeze': within(broker, { backlog: 3, drain: 2000, duplicates: 1, processed: 5.88 }),
   'rabbit-prefetch': within(broker, { duplicates: 1, processed: 3 }),
@@ -157,8 +146,8 @@ export const cases: Readonly<Record<string, Case>> = {
   'pg-async-cut-failover': within(replication, { beforeFailover: 3.63, lost: 2 }),
   'pg-async-failover': within(replication, { beforeFailover: 6.48, lost: 1.57 }),
   'pg-sync-failover': within(replication, { beforeFailover: 7.02, lost: 1.5 }),
-  'pg-sync-primary-restart': within(replication, { primaryBack: 500 }),
-  'pg-sync-primary-reconnect': within(replication, { primaryBack: 500 }, { recording: 'pg-sync-primary-restart' }),
+  'pg-sync-primary-restart': primaryRestart,
+  'pg-sync-primary-reconnect': { ...primaryRestart, recording: 'pg-sync-primary-restart' },
   'pg-sync-standby-down': within(replication, {
     commit: 31.4,
     inOutage: 0.5,
