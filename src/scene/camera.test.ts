@@ -52,7 +52,6 @@ describe('camera', () => {
         assert.closeTo(((clip[0]! / w + 1) / 2) * frame.width, seen.x, 1e-6);
         assert.closeTo(((1 - clip[1]! / w) / 2) * frame.height, seen.y, 1e-6);
         assert.ok(Math.abs(clip[2]! / w) <= 1, 'between near and far');
-        assert.closeTo(w, seen.depth, 1e-9);
       }
     }
   });
@@ -80,17 +79,18 @@ describe('camera', () => {
     }
   });
 
-  it('looks down at 52 degrees and keeps the plate straight when the picture is off-centre', () => {
+  it('looks down at 32 degrees and keeps the plate straight when the picture is off-centre', () => {
     const camera = fitCamera(RECTANGLE, FRAMES[0]!);
-    assert.closeTo((Math.atan2(camera.position.y, camera.position.z) * 180) / Math.PI, ELEVATION, 1e-9);
+    assert.closeTo((Math.atan2(camera.axes.back.y, camera.axes.back.z) * 180) / Math.PI, ELEVATION, 1e-9);
     const a = camera.project({ x: -5, y: 0, z: 2 }),
       b = camera.project({ x: 5, y: 0, z: 2 });
     assert.closeTo(a.y, b.y, 1e-9);
     assert.closeTo(a.scale, b.scale, 1e-9);
   });
 
-  it('keeps the near and far planes tight around the plate', () => {
-    const camera = fitCamera(RECTANGLE, FRAMES[0]!);
-    assert.ok(camera.far / camera.near < 1.6, `far is ${(camera.far / camera.near).toFixed(2)} times near`);
+  it('draws a body at the same size wherever it stands', () => {
+    const { project } = fitCamera(RECTANGLE, FRAMES[0]!);
+    const height = (z: number): number => project({ x: 2, y: 0, z }).y - project({ x: 2, y: 1, z }).y;
+    assert.closeTo(height(-3), height(3), 1e-9);
   });
 });

@@ -1,34 +1,30 @@
 /**
- * The shared camera: a long lens that by default looks from the front, 52° above the floor, and fits the plate into its
- * frame.
- * It offsets the picture by shifting the lens, never by rotating, so the plate stays straight.
+ * The shared camera. It is orthographic, so a body looks the same wherever it stands, and one drawing serves all its
+ * copies. By default it looks from the front, 32° above the floor, and fits the plate into its frame.
  * Pure maths, used by both painters, the labels, the node buttons and hit testing so that they all line up.
  */
 import { chartPose } from './chart-view.ts';
 import type { Floor, Plate, Point } from './picture.ts';
-import { plateOutline, PLATE_THICKNESS } from './shapes.ts';
+import { plateOutline } from './shapes.ts';
 import type { Frame, Pose, Shot } from './view.ts';
 
-/** Vertical field of view of the free part of the frame, in degrees. */
-export const FIELD_OF_VIEW = 16;
 /** Default elevation of the line of sight above the floor, in degrees. */
-export const ELEVATION = 52;
+export const ELEVATION = 32;
 
 const DEGREE = Math.PI / 180;
-const FOCAL_SHARE = 1 / (2 * Math.tan((FIELD_OF_VIEW / 2) * DEGREE));
-/**
- * Margins around the plate, as a fraction of the shorter free side; `least` is in px. The top is larger, for pills and
- * crowns.
- */
+/** The default focal length, relative to the shorter free side of the frame. */
+const FOCAL_SHARE = 3.5;
+/** Margins around the plate, as a fraction of the shorter free side; `least` is in px. */
 export interface Margin {
   readonly side: number;
   readonly top: number;
   readonly bottom: number;
   readonly least: number;
 }
-const MARGIN: Margin = { side: 0.05, top: 0.06, bottom: 0.035, least: 8 };
-/** Height above the floor that the near plane must clear, in world units. */
-const TALLEST = 2.6;
+const MARGIN: Margin = { side: 0.02, top: 0.02, bottom: 0.02, least: 6 };
+/** The heights that stay in view above the plate's back edge and below its front edge, in world units. */
+const HEADROOM = 0.9;
+const FOOTROOM = 0.7;
 
 /** A cropped plate counts as a close-up at or above this many px per world unit. */
 const CLOSE = 72;
@@ -36,10 +32,7 @@ const CLOSE = 72;
 /** A column-major 4 × 4 matrix. */
 export type Matrix = readonly number[];
 
-/**
- * A point on screen: CSS px from the frame's top left, depth along the line of sight, and px per world unit at that
- * depth.
- */
+/** A point on screen: CSS px from the frame's top left, depth along the line of sight, and px per world unit. */
 export interface Projected {
   readonly x: number;
   readonly y: number;
@@ -50,29 +43,27 @@ export interface Projected {
 export interface Camera {
   readonly frame: Frame;
   readonly pose: Pose;
-  /** Eye, in world units. */
-  readonly position: Point;
   /** Focal length in px. */
   readonly focal: number;
-  readonly near: number;
-  readonly far: number;
+  /** The screen's axes in world space. */
+  readonly axes: Axes;
   /** World → eye. */
   readonly view: Matrix;
-  /** Eye → clip, including the lens shift. Assumes a canvas the full size of the frame. */
+  /** Eye → clip. Assumes a canvas the full size of the frame. */
   readonly projection: Matrix;
   project(point: Point): Projected;
-  /** The point under a pixel at the given height (default: the floor). Null if the ray never reaches that height. */
+  /** The point under a pixel at the given height (default: the floor). Null if the view is level. */
   unproject(x: number, y: number, height?: number): Floor | null;
-  /** Px per world unit at the target. */
+  /** Px per world unit. */
   readonly scale: number;
   /** True for a close-up of a cropped plate, which also gets larger text. */
   readonly isClose: boolean;
 }
 
-/** The points that must fit in the frame: the top and bottom edges of the plate's rim. */
+/** The points that must fit in the frame: the plate's rim, with room above and below it. */
 function rim(plate: Plate): Point[] {
   const outline = plateOutline(plate);
-  return [...outline.map((at) => ({ ...at, y: 0 })), ...outline.map((at) => ({ ...at, y: -PLATE_THICKNESS }))];
+  return [plate.headroom ?? HEADROOM, -FOOTROOM].flatMap((y) => outline.map((at) => ({ ...at, y })));
 }
 
 interface Box {
@@ -83,13 +74,13 @@ interface Box {
 }
 
 /** The camera's basis vectors in world space. `back` points away from the target. */
-interface Axes {
+export interface Axes {
   readonly right: Point;
   readonly up: Point;
   readonly back: Point;
 }
 
-function axesOf({ elevation, azimuth }: Pick<Pose, 'elevation' | 'azimuth'>): Axes {
+export function axesOf({ elevation, azimuth }: Pick<Pose, 'elevation' | 'azimuth'>): Axes {
   const [sine, cosine] = [Math.sin(elevation * DEGREE), Math.cos(elevation * DEGREE)];
   const [aside, ahead] = [Math.sin(azimuth * DEGREE), Math.cos(azimuth * DEGREE)];
   return {
@@ -101,13 +92,13 @@ function axesOf({ elevation, azimuth }: Pick<Pose, 'elevation' | 'azimuth'>): Ax
 
 const along = (axis: Point, { x, y, z }: Point): number => axis.x * x + axis.y * y + axis.z * z;
 
-/** The bounding box in px of points seen from a distance, with the target at 0, 0. */
-function boundsAt(points: readonly Point[], { right, up, back }: Axes, distance: number, focal: number): Box {
+/** The bounding box of points on screen, in world units from the target. */
+function boundsOf(points: readonly Point[], target: Floor, { right, up }: Axes): Box {
   const box: Box = { left: Infinity, right: -Infinity, top: Infinity, bottom: -Infinity };
-  for (const point of points) {
-    const scale = focal / (distance - along(back, point));
-    const across = along(right, point) * scale;
-    const down = -along(up, point) * scale;
+  for (const { x, y, z } of points) {
+    const from = { x: x - target.x, y, z: z - target.z };
+    const across = along(right, from);
+    const down = -along(up, from);
     if (across < box.left) box.left = across;
     if (across > box.right) box.right = across;
     if (down < box.top) box.top = down;
@@ -146,29 +137,22 @@ export function poseFor(
   [nearest, farthest]: readonly [number, number],
 ): Pose {
   const { width, height, middle, focal } = roomIn(frame, margin);
-  const axes = axesOf({ elevation, azimuth });
-  const from = points.map(({ x, y, z }) => ({ x: x - target.x, y, z: z - target.z }));
-  let [low, high] = [nearest, farthest];
-  // 40 bisection steps leave an error of less than a millionth of a px.
-  for (let i = 0; i < 40; i++) {
-    const distance = (low + high) / 2;
-    const box = boundsAt(from, axes, distance, focal);
-    if (box.right - box.left <= width && box.bottom - box.top <= height) high = distance;
-    else low = distance;
-  }
-  const box = boundsAt(from, axes, high, focal);
-  const centre = { x: middle.x - (box.left + box.right) / 2, y: middle.y - (box.top + box.bottom) / 2 };
-  return { target, elevation, azimuth, distance: high, centre };
+  const { left, right, top, bottom } = boundsOf(points, target, axesOf({ elevation, azimuth }));
+  const fitting = focal * Math.max((right - left) / width, (bottom - top) / height);
+  const distance = Math.max(nearest, Math.min(farthest, fitting));
+  const half = focal / distance / 2;
+  const centre = { x: middle.x - (left + right) * half, y: middle.y - (top + bottom) * half };
+  return { target, elevation, azimuth, distance, centre };
 }
-
-const HOME = { target: { x: 0, z: 0 }, elevation: ELEVATION, azimuth: 0 };
 
 /** The pose that shows the whole plate from the given angles, centred in the free part of the frame. */
-export function platePose(plate: Plate, frame: Frame, view: typeof HOME): Pose {
-  const reach = Math.hypot(plate.width, plate.depth) / 2;
-  const farthest = Math.max(reach * 400, roomIn(frame, MARGIN).focal * reach);
-  return poseFor(rim(plate), frame, view, MARGIN, [reach * 1.05, farthest]);
-}
+export const platePose = (plate: Plate, frame: Frame, view: Pick<Pose, 'target' | 'elevation' | 'azimuth'>): Pose =>
+  poseFor(rim(plate), frame, view, MARGIN, [0, Infinity]);
+
+const homePose = (plate: Plate, frame: Frame): Pose =>
+  plate.scale
+    ? chartPose(plate, frame)
+    : platePose(plate, frame, { target: { x: 0, z: 0 }, elevation: plate.elevation ?? ELEVATION, azimuth: 0 });
 
 /** The last result of `fitCamera`. The painter, the labels and the camera's moves all ask for the same one. */
 let fitted: { readonly of: string; readonly camera: Camera } | undefined;
@@ -179,7 +163,7 @@ export function fitCamera(plate: Plate, frame: Frame): Camera {
   if (fitted?.of !== of)
     fitted = {
       of,
-      camera: cameraAt(plate, frame, plate.scale ? chartPose(plate, frame) : platePose(plate, frame, HOME)),
+      camera: cameraAt(plate, frame, homePose(plate, frame)),
     };
   return fitted.camera;
 }
@@ -196,23 +180,20 @@ export const viewKey = ({ picture, frame, pose }: Pick<Shot, 'picture' | 'frame'
 function cameraAt(plate: Plate, frame: Frame, pose: Pose): Camera {
   const { target, distance, centre } = pose;
   const { focal = roomIn(frame, MARGIN).focal } = pose;
-  const { right, up, back } = axesOf(pose);
-  const position = { x: target.x + back.x * distance, y: back.y * distance, z: target.z + back.z * distance };
-  const depthOf = (point: Point): number => along(back, position) - along(back, point);
-  const depths = rim(plate).map(depthOf);
-  const near = Math.max(distance * 0.05, (Math.min(...depths) - TALLEST * back.y) * 0.98);
-  const far = Math.max(...depths) * 1.02 + 0.5;
+  const axes = axesOf(pose);
+  const { right, up, back } = axes;
+  const scale = focal / distance;
+  // The depth range on each side of the target. The constant covers tall bodies and deep cliffs.
+  const reach = Math.hypot(plate.width, plate.depth) + 12;
   const { width, height } = frame;
-  const shiftOf = (axis: Point): number => -along(axis, position);
+  const shiftOf = (axis: Point): number => -along(axis, { ...target, y: 0 });
   return {
     frame,
     pose,
     focal,
-    near,
-    far,
-    position,
-    scale: focal / distance,
-    isClose: plate.crop !== undefined && focal / distance >= CLOSE,
+    axes,
+    scale,
+    isClose: plate.crop !== undefined && scale >= CLOSE,
     // prettier-ignore
     view: [
       right.x, up.x, back.x, 0,
@@ -222,25 +203,23 @@ function cameraAt(plate: Plate, frame: Frame, pose: Pose): Camera {
     ],
     // prettier-ignore
     projection: [
-      (2 * focal) / width, 0, 0, 0,
-      0, (2 * focal) / height, 0, 0,
-      1 - (2 * centre.x) / width, (2 * centre.y) / height - 1, -(far + near) / (far - near), -1,
-      0, 0, (-2 * far * near) / (far - near), 0,
+      (2 * scale) / width, 0, 0, 0,
+      0, (2 * scale) / height, 0, 0,
+      0, 0, -1 / reach, 0,
+      (2 * centre.x) / width - 1, 1 - (2 * centre.y) / height, 0, 1,
     ],
     project(point) {
       const from = { x: point.x - target.x, y: point.y, z: point.z - target.z };
       const depth = distance - along(back, from);
-      const scale = focal / depth;
       return { x: centre.x + along(right, from) * scale, y: centre.y - along(up, from) * scale, depth, scale };
     },
     unproject(x, y, level = 0) {
-      const across = (x - centre.x) / focal;
-      const above = (centre.y - y) / focal;
-      const ray = (axis: 'x' | 'y' | 'z'): number => right[axis] * across + up[axis] * above - back[axis];
-      const fall = ray('y');
-      if (fall >= -1e-6) return null;
-      const way = (level - position.y) / fall;
-      return way > 0 ? { x: position.x + ray('x') * way, z: position.z + ray('z') * way } : null;
+      if (back.y < 1e-6) return null;
+      const across = (x - centre.x) / scale;
+      const above = (centre.y - y) / scale;
+      const way = (level - up.y * above) / back.y;
+      const at = (axis: 'x' | 'z'): number => target[axis] + right[axis] * across + up[axis] * above + back[axis] * way;
+      return { x: at('x'), z: at('z') };
     },
   };
 }

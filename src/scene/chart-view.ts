@@ -1,8 +1,8 @@
-/** The camera for a plate laid out in px (`Plate.scale`). It is nearly orthographic, so that px sizes are preserved. */
+/** The camera for a plate laid out in px (`Plate.scale`). It preserves px sizes. */
 import type { Plate } from './picture.ts';
 import type { Frame, Pose } from './view.ts';
 
-const ELEVATION = 52;
+const ELEVATION = 32;
 const FOCAL = 80_000;
 
 /** Vertical screen px per px of depth. */

@@ -11,7 +11,7 @@ import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
 /** The elevation of the line of sight and the maximum azimuth, in degrees. */
-const ELEVATION = 38;
+const ELEVATION = 32;
 const AZIMUTH = 14;
 /** Maximum zoom relative to the home pose. Any closer, and a body fills the stage with no context around it. */
 const NEAREST = 1.9;

@@ -6,7 +6,7 @@ import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
 /** The lowered elevation and the maximum turn, in degrees. Any lower, and labels have no room between rows. */
-const TILTED = 48;
+const TILTED = 32;
 const TURN = 4;
 /** The largest magnification relative to the home pose. */
 const CLOSEST = 1.4;

@@ -8,96 +8,23 @@
  * unique per kind.
  */
 
+import type { LabelMark } from './marks/label.ts';
+import type { NodeMark } from './marks/node.ts';
+import type { PacketMark } from './marks/packet.ts';
 import type { PaintMark } from './marks/paint.ts';
+import type { Plate } from './marks/plate.ts';
+import type { Floor } from './marks/point.ts';
 import type { Role } from './marks/role.ts';
 import type { SolidMark } from './marks/solid.ts';
 
+export type * from './marks/label.ts';
+export type * from './marks/node.ts';
+export type * from './marks/packet.ts';
 export type * from './marks/paint.ts';
+export type * from './marks/plate.ts';
+export type * from './marks/point.ts';
 export type { Role } from './marks/role.ts';
 export type * from './marks/solid.ts';
-
-/** Point on the floor. */
-export interface Floor {
-  readonly x: number;
-  readonly z: number;
-}
-
-/** Point in space. */
-export interface Point extends Floor {
-  readonly y: number;
-}
-
-/** The tabletop that everything stands on. Each picture has one, and the camera fits it into the frame. */
-export interface Plate {
-  readonly shape: 'rectangle' | 'round';
-  /** Full extent along x (round: the diameter). */
-  readonly width: number;
-  /** Full extent along z (round: equal to `width`). */
-  readonly depth: number;
-  /** Corner radius of a rectangle. */
-  readonly radius: number;
-  /** Px per world unit, for a picture laid out in px. Such a plate uses the camera in `chart-view.ts`. */
-  readonly scale?: number;
-  /** Set if the plate was cropped to its contents: the position of its centre on the full plate. */
-  readonly crop?: Floor;
-  /** Shows a decorative dot grid. */
-  readonly dots: boolean;
-  /** Hides the plate, for scenes that draw their own ground. The camera still fits it. */
-  readonly hidden?: boolean;
-  /** Bands printed on a round plate, given by their radii: a recessed lane or a disc. */
-  readonly bands?: readonly { readonly inner: number; readonly outer: number; readonly tone: 'lane' | 'plate' }[];
-}
-
-/** A floor ring around a node that counts down clockwise from the top. */
-export interface Timer {
-  /** The fraction remaining, 0–1. */
-  readonly share: number;
-  /** True in the last quarter, which is drawn in the failure colour. */
-  readonly urgent: boolean;
-}
-
-/** A node's body: a puck in the role's shape, a stack of three discs, a ball, a wide capsule, or nothing. */
-export type NodeBody = 'token' | 'stack' | 'orb' | 'capsule' | 'none';
-
-/** A token standing on the plate. */
-export interface NodeMark extends Floor {
-  readonly id: string;
-  readonly role: Role;
-  /** Text on the inlay: the short display name. */
-  readonly inlay: string;
-  /** Replaces the inlay's number or initial, which is shown where the whole name does not fit. */
-  readonly sign?: string;
-  /** The text of the pill above it, e.g. `Leader`. Empty for none. */
-  readonly caption: string;
-  /** The preferred side for the pill. Defaults to above. */
-  readonly captionSide?: 'right';
-  /** Short badge in the pill, e.g. `T4`. Phones show only this. */
-  readonly badge?: string;
-  /** Screen reader text after the name and caption, e.g. `term 4, 7 entries, 6 committed`. */
-  readonly spoken: string;
-  /** Read out instead of the role's word, where the role only picks a look. */
-  readonly word?: string;
-  readonly timer?: Timer;
-  /** Draws a soft pool of light under the node, to single it out. */
-  readonly pool?: boolean;
-  readonly selected?: boolean;
-  /** Overrides the role's body. Use `none` if a kit draws the body. */
-  readonly body?: NodeBody;
-  /** Scales the body. Defaults to 1. */
-  readonly scale?: number;
-  /** The number of entries in a stack, which grows taller with them. Omit for the default height. */
-  readonly holds?: number;
-  /** Set only by the tweener. */
-  readonly tween?: {
-    /** The previous role, and the eased progress of the transition, 0–1. */
-    readonly from: Role;
-    readonly mix: number;
-    /** The crown's descent: 0 is high above and invisible, 1 is seated. It overshoots a little. */
-    readonly crown: number;
-    /** How far it has faded in, 0–1, while entering or leaving. */
-    readonly presence: number;
-  };
-}
 
 /** A line on the floor between two nodes, trimmed to stop short of them. */
 export interface LinkMark {
@@ -117,40 +44,6 @@ export interface LinkMark {
   readonly weight?: number;
   /** Set only by the tweener: how far the dashes of a flow have moved, in world units. */
   readonly phase?: number;
-}
-
-/** A packet's shape. These are distinguishable even at 8 px. */
-export type PacketShape = 'cube' | 'octahedron' | 'ball' | 'torus' | 'card' | 'key' | 'plus' | 'bar';
-
-/** A packet's path: a straight hop, or an arc around the ring (in turns clockwise from the top, 0–1). */
-export type PacketPath =
-  | { readonly kind: 'line'; readonly from: Floor; readonly to: Floor }
-  | { readonly kind: 'arc'; readonly radius: number; readonly from: number; readonly to: number };
-
-/** One message in flight. */
-export interface PacketMark {
-  readonly id: string;
-  readonly shape: PacketShape;
-  readonly role: Role;
-  readonly path: PacketPath;
-  /** The fraction of the path travelled, 0–1. */
-  readonly share: number;
-  /** Set once it is lost at `share`: the age of its impact ring, from 0 (just lost) to 1 (gone). */
-  readonly lost?: number;
-  /** It was lost at a partition, and rebounds from there while it fades. */
-  readonly bounces?: boolean;
-  /** Scales its size, for packets that carry nothing new. Defaults to 1. */
-  readonly scale?: number;
-  /** Omits the glow and trail, for when there are many packets. */
-  readonly plain?: boolean;
-  /** The text of its pill. At most one per kind is shown. */
-  readonly label?: string;
-  /** Shown if the label does not fit. */
-  readonly brief?: string | undefined;
-  /** The label is shown at every width: on `each` packet, or on one of each `kind`. */
-  readonly followed?: 'each' | 'kind';
-  /** Text for screen readers and the inspector. */
-  readonly spoken: string;
 }
 
 /** An arc of the ring with an owner: start and end in turns clockwise from the top. `end` may exceed 1, never `start + 1`. */
@@ -265,39 +158,6 @@ export interface HaloMark extends Floor {
   readonly radius: number;
   /** 0–1. */
   readonly strength: number;
-}
-
-/** Text anchored to a point in the scene and laid out in screen space. */
-export interface LabelMark {
-  readonly id: string;
-  readonly at: Point;
-  readonly text: string;
-  /** A shorter fallback, shown if `text` does not fit. */
-  readonly brief?: string;
-  readonly badge?: string;
-  readonly role: Role;
-  /** Higher priorities are placed first: selected 50, leader 40, node 30, packet 20, hint 10. */
-  readonly priority: number;
-  readonly side: 'above' | 'below' | 'left' | 'right' | 'centre';
-  /** `pill` has a background, `plain` suits a body or bare plate, and `rim` is outlined for use over roads. */
-  readonly ground: 'pill' | 'plain' | 'rim';
-  /** The node it describes. It is placed closer to that node than to any other. */
-  readonly node?: string;
-  /** The link it describes, with the same rule. */
-  readonly link?: string;
-  /** Always placed at its anchor, even if that covers something. */
-  readonly sure?: boolean;
-  /** Bold, and in the colour of its role. */
-  readonly strong?: boolean;
-  /** Uses a smaller font, for labels that are close together. */
-  readonly small?: boolean;
-  /**
-   * The layout has reserved room for it, so it is never moved, shortened or dropped. It may have several lines, and
-   * scales with the plate. `ground` is the colour token of a background that hides the lines under it.
-   */
-  readonly block?: { readonly size: number; readonly weight: number; readonly ground?: string | undefined };
-  /** Labels in a group are shown together or not at all, because showing only some would be misleading. */
-  readonly group?: string;
 }
 
 /** Everything visible at one moment. */

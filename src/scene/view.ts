@@ -20,11 +20,11 @@ export interface Pose {
   readonly elevation: number;
   /** The angle to the right of the front view, in degrees. */
   readonly azimuth: number;
-  /** From the eye to the target, in world units. */
+  /** From the eye to the target, in world units. The scale in px per unit is `focal / distance`. */
   readonly distance: number;
   /** Focal length in px. Derived from the frame by default. */
   readonly focal?: number;
-  /** Where the target appears on screen (the shifted lens centre), in px. */
+  /** Where the target appears on screen, in px. */
   readonly centre: { readonly x: number; readonly y: number };
 }
 

@@ -68,7 +68,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
 }
 
 /** The screen's up direction in world space, for icons that face the viewer. */
-const UP = { y: Math.cos((52 * Math.PI) / 180), z: -Math.sin((52 * Math.PI) / 180) };
+const UP = { y: Math.cos((32 * Math.PI) / 180), z: -Math.sin((32 * Math.PI) / 180) };
 
 /** Draws a padlock that faces the viewer: body, shackle and keyhole. */
 export function padlock(picture: PictureBuilder, id: string, at: Floor): void {

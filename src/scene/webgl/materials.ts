@@ -90,7 +90,7 @@ in vec3 vLine;
 in float vHeight;
 out vec4 colour;
 const vec3 light = vec3(${SATIN.light.map((part) => part.toFixed(6)).join()});
-const vec3 view = vec3(0.0, ${Math.sin((52 * Math.PI) / 180).toFixed(6)}, ${Math.cos((52 * Math.PI) / 180).toFixed(6)});
+const vec3 view = vec3(0.0, ${Math.sin((32 * Math.PI) / 180).toFixed(6)}, ${Math.cos((32 * Math.PI) / 180).toFixed(6)});
 const vec3 between = normalize(light + view);
 const vec4 steps = vec4(${SATIN.steps.join()});
 void main() {

@@ -15,7 +15,7 @@ export interface Paint {
 }
 
 /** The screen's up direction in world space. */
-export const SCREEN_UP = { y: Math.cos((52 * Math.PI) / 180), z: -Math.sin((52 * Math.PI) / 180) };
+export const SCREEN_UP = { y: Math.cos((32 * Math.PI) / 180), z: -Math.sin((32 * Math.PI) / 180) };
 
 /** Triangulates a convex polygon, avoiding slivers: in software rendering they cost as much as wide triangles. */
 export function fillConvex(to: number, add: (a: number, b: number, c: number) => void, from = 0): void {

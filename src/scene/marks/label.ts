@@ -1,0 +1,36 @@
+/** Text in a scene. */
+import type { Point } from './point.ts';
+import type { Role } from './role.ts';
+
+/** Text anchored to a point in the scene and laid out in screen space. */
+export interface LabelMark {
+  readonly id: string;
+  readonly at: Point;
+  readonly text: string;
+  /** A shorter fallback, shown if `text` does not fit. */
+  readonly brief?: string;
+  readonly badge?: string;
+  readonly role: Role;
+  /** Higher priorities are placed first: selected 50, leader 40, node 30, packet 20, hint 10. */
+  readonly priority: number;
+  readonly side: 'above' | 'below' | 'left' | 'right' | 'centre';
+  /** `pill` has a background, `plain` suits a body or bare plate, and `rim` is outlined for use over roads. */
+  readonly ground: 'pill' | 'plain' | 'rim';
+  /** The node it describes. It is placed closer to that node than to any other. */
+  readonly node?: string;
+  /** The link it describes, with the same rule. */
+  readonly link?: string;
+  /** Always placed at its anchor, even if that covers something. */
+  readonly sure?: boolean;
+  /** Bold, and in the colour of its role. */
+  readonly strong?: boolean;
+  /** Uses a smaller font, for labels that are close together. */
+  readonly small?: boolean;
+  /**
+   * The layout has reserved room for it, so it is never moved, shortened or dropped. It may have several lines, and
+   * scales with the plate. `ground` is the colour token of a background that hides the lines under it.
+   */
+  readonly block?: { readonly size: number; readonly weight: number; readonly ground?: string | undefined };
+  /** Labels in a group are shown together or not at all, because showing only some would be misleading. */
+  readonly group?: string;
+}

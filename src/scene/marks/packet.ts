@@ -1,0 +1,37 @@
+/** Messages in flight. */
+import type { Floor } from './point.ts';
+import type { Role } from './role.ts';
+
+/** A packet's shape. These are distinguishable even at 8 px. */
+export type PacketShape = 'cube' | 'octahedron' | 'ball' | 'torus' | 'card' | 'key' | 'plus' | 'bar';
+
+/** A packet's path: a straight hop, or an arc around the ring (in turns clockwise from the top, 0–1). */
+export type PacketPath =
+  | { readonly kind: 'line'; readonly from: Floor; readonly to: Floor }
+  | { readonly kind: 'arc'; readonly radius: number; readonly from: number; readonly to: number };
+
+/** One message in flight. */
+export interface PacketMark {
+  readonly id: string;
+  readonly shape: PacketShape;
+  readonly role: Role;
+  readonly path: PacketPath;
+  /** The fraction of the path travelled, 0–1. */
+  readonly share: number;
+  /** Set once it is lost at `share`: the age of its impact ring, from 0 (just lost) to 1 (gone). */
+  readonly lost?: number;
+  /** It was lost at a partition, and rebounds from there while it fades. */
+  readonly bounces?: boolean;
+  /** Scales its size, for packets that carry nothing new. Defaults to 1. */
+  readonly scale?: number;
+  /** Omits the glow and trail, for when there are many packets. */
+  readonly plain?: boolean;
+  /** The text of its pill. At most one per kind is shown. */
+  readonly label?: string;
+  /** Shown if the label does not fit. */
+  readonly brief?: string | undefined;
+  /** The label is shown at every width: on `each` packet, or on one of each `kind`. */
+  readonly followed?: 'each' | 'kind';
+  /** Text for screen readers and the inspector. */
+  readonly spoken: string;
+}
