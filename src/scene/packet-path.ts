@@ -1,43 +1,56 @@
-/** Computes the positions of packets in flight. */
+/** Computes where a packet is and how it is turned: in flight, and while it falls after it was lost. */
 import type { Floor, PacketMark, Point } from './picture.ts';
 import { onCircle, PACKET, trimmedLine } from './shapes.ts';
 
-/** The point at `share` of a straight path, on an arc above the link. */
+/** The heights at which a packet leaves its sender, reaches its receiver and lies on the ground, in world units. */
+const [LEAVES, LANDS, LIES] = [0.7, 0.45, 0.25];
+/** How high an arc rises for each unit of its length, and at most. Any higher, and it would leave the frame. */
+const [RISE, MOST_RISE] = [0.2, 0.9];
+/** How far below the ground a packet has fallen into a chasm when it is gone. */
+const CHASM = 1.1;
+/** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */
+const TRIM = 0.5;
+
+const mix = (from: number, to: number, share: number): number => from + (to - from) * share;
+
+/** The point at `share` of the arc between two places. A longer hop goes higher. */
 export function hopPoint(from: Floor, to: Floor, share: number): Point {
+  const rise = Math.min(MOST_RISE, RISE * Math.hypot(to.x - from.x, to.z - from.z));
   return {
-    x: from.x + (to.x - from.x) * share,
-    z: from.z + (to.z - from.z) * share,
-    y: PACKET.rest + PACKET.hop * 4 * share * (1 - share),
+    x: mix(from.x, to.x, share),
+    z: mix(from.z, to.z, share),
+    y: mix(LEAVES, LANDS, share) + rise * 4 * share * (1 - share),
   };
 }
 
-/** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */
-const PACKET_TRIM = 0.5;
-
-/** How far a packet rebounds from a partition, in world units. */
-const REBOUND = 0.9;
-
-/**
- * The fraction of its path at which a packet is drawn. A bouncing packet moves back, quickly at first, but never
- * reaches its sender.
- */
-function shareNow({ path, share, lost = 0, bounces }: PacketMark): number {
-  const reached = travelled(share);
-  if (!bounces || path.kind === 'arc') return reached;
-  const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
-  return reached - Math.min(reached * 0.6, REBOUND / length) * (1 - (1 - lost) ** 3);
+function pointAt({ path }: PacketMark, share: number): Point {
+  if (path.kind === 'arc') return { ...onCircle(path.radius, mix(path.from, path.to, share)), y: LIES };
+  const way = trimmedLine(path.from, path.to, TRIM) ?? path;
+  return hopPoint(way.from, way.to, share);
 }
 
 /** Where a lost packet was stopped. */
-export const impactPoint = (packet: PacketMark): Point => packetPoint(packet, travelled(packet.share));
+export const impactPoint = (packet: PacketMark): Point => pointAt(packet, travelled(packet.share));
 
-/** A packet's position at `share` of its path, including the hop. Defaults to its current, eased progress. */
-export function packetPoint(packet: PacketMark, share = shareNow(packet)): Point {
-  const { path } = packet;
-  if (path.kind === 'arc')
-    return { ...onCircle(path.radius, path.from + (path.to - path.from) * share), y: PACKET.rest };
-  const way = trimmedLine(path.from, path.to, PACKET_TRIM) ?? path;
-  return hopPoint(way.from, way.to, share);
+/** Where a packet is now, or where it passes at `share` of its path. */
+export function packetPoint(packet: PacketMark, share?: number): Point {
+  if (share !== undefined) return pointAt(packet, share);
+  const { path, lost, falls } = packet;
+  const at = impactPoint(packet);
+  if (!lost) return at;
+  if (!falls || path.kind === 'arc') return { ...at, y: mix(at.y, LIES, Math.min(1, 2.5 * lost) ** 2) };
+  // The wall crosses the whole path at `share`. The flight is trimmed and eased, so it ends slightly off that line.
+  const wall = hopPoint(path.from, path.to, packet.share);
+  const drift = Math.min(1, 3 * lost);
+  return { x: mix(at.x, wall.x, drift), z: mix(at.z, wall.z, drift), y: mix(at.y, -CHASM, lost ** 1.3) };
+}
+
+/** How far a packet is turned, in radians clockwise on screen. It leans along its arc, and tumbles once it is lost. */
+export function packetRoll({ path, share, lost = 0, falls }: PacketMark): number {
+  if (path.kind === 'arc') return 0;
+  const [across, deep] = [path.to.x - path.from.x, path.to.z - path.from.z];
+  const lean = (0.3 * (2 * share - 1) * across) / (Math.hypot(across, deep) || 1);
+  return lean + (across < 0 ? -1 : 1) * (falls ? 2.2 * lost : 0.4 * Math.min(1, 2.5 * lost));
 }
 
 /** Constant speed, easing out over the last part of the path. */

@@ -57,7 +57,7 @@ export const POOL = { radius: 1.75, opacity: { dark: 0.34, light: 0.2 } } as con
 /** Crown: upright plate with three points, standing on the top face near the back edge. */
 export const CROWN = { back: 0.5, depth: 0.1, ball: 0.058, height: 0.7, drop: 0.9 } as const;
 
-/** Packets: body half-sizes, the height of the hop above the link, and the trail's fraction of the path. */
+/** Packets: body half-sizes, and the trail's fraction of the path. */
 export const PACKET = {
   cube: 0.13,
   octahedron: 0.17,
@@ -67,8 +67,6 @@ export const PACKET = {
   key: 0.15,
   plus: 0.16,
   bar: 0.12,
-  hop: 0.34,
-  rest: 0.16,
   trail: 0.22,
   shadow: 0.24,
   glow: 0.5,

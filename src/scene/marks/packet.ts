@@ -20,8 +20,8 @@ export interface PacketMark {
   readonly share: number;
   /** Set once it is lost at `share`: the age of its impact ring, from 0 (just lost) to 1 (gone). */
   readonly lost?: number;
-  /** It was lost at a partition, and rebounds from there while it fades. */
-  readonly bounces?: boolean;
+  /** It was lost at a partition, and falls into the chasm. Other lost packets drop to the ground. */
+  readonly falls?: boolean;
   /** Scales its size, for packets that carry nothing new. Defaults to 1. */
   readonly scale?: number;
   /** Omits the glow and trail, for when there are many packets. */

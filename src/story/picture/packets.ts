@@ -4,8 +4,8 @@ import { progressOf } from '../../models/kernel/progress.ts';
 import type { Floor, PacketMark, PictureBuilder } from '../../scene/picture.ts';
 import type { Moment } from '../concept.ts';
 
-/** How long a lost message stays visible, in ms of playback. */
-const impactMs = 900;
+/** How long a lost message stays visible, in ms of playback: on the ground, and on its way down a chasm. */
+const [dropMs, fallMs] = [900, 1200];
 /** The shortest hop that the eye can follow, in ms of playback. */
 const visibleMs = 250;
 /** The fraction of its path at which a message to a crashed node stops. */
@@ -57,9 +57,10 @@ export function drawPackets<Message extends Addressed>(
     if (mark) picture.packet(mark);
   }
   const losses = network.lost.flatMap((envelope) => {
-    const lost = (nowUs - (envelope.lostUs ?? nowUs)) / (impactMs * usPerViewingMs);
+    const falls = envelope.reason === 'cut';
+    const lost = (nowUs - (envelope.lostUs ?? nowUs)) / ((falls ? fallMs : dropMs) * usPerViewingMs);
     const mark = lost >= 0 && lost < 1 && markOf(envelope, true);
-    return mark ? [{ ...mark, lost, bounces: envelope.reason === 'cut' }] : [];
+    return mark ? [{ ...mark, lost, falls }] : [];
   });
   for (const mark of losses.slice(-(maxLost ?? Infinity))) {
     const isLabelled = lostLabel && (maxLost === undefined || mark === losses.at(-1));

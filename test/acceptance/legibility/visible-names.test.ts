@@ -3,7 +3,7 @@ import { assert } from '../../assert.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
 import { impactPoint, packetPoint } from '../../../src/scene/packet-path.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
-import type { Floor, Picture } from '../../../src/scene/picture.ts';
+import type { Picture } from '../../../src/scene/picture.ts';
 import { conceptOf, momentOf, runOf } from '../../golden.ts';
 import { seenAt, stageAt } from './moments.ts';
 
@@ -60,15 +60,15 @@ describe('the picture', () => {
       assert.ok(Math.abs(x - bars[at]!.x) <= (bars[at]!.width - width) / 2, `row ${at + 1}`);
   });
 
-  it('shows packets bouncing off a partition, but not off a crashed node', async () => {
+  it('lets packets fall below the ground at a partition, but not at a crashed node', async () => {
     const lost = async (slug: string, ms: number) =>
       (await pictureAt(slug, ms)).packets.filter(({ lost = 0 }) => lost > 0);
     const [atWall, atNode] = [await lost('network-partition', 2390), await lost('raft-cluster', 790)];
     assert.ok(atWall.length > 0 && atNode.length > 0);
-    for (const packet of atWall) {
-      const fromSender = ({ x }: Floor): number => Math.abs(x - packetPoint(packet, 0).x);
-      assert.ok(fromSender(packetPoint(packet)) < fromSender(impactPoint(packet)), packet.id);
+    for (const packet of atWall) assert.ok(packetPoint({ ...packet, lost: 0.9 }).y < 0, packet.id);
+    for (const packet of atNode) {
+      const { y } = packetPoint({ ...packet, lost: 0.9 });
+      assert.ok(y > 0 && y < impactPoint(packet).y, packet.id);
     }
-    for (const packet of atNode) assert.deepEqual(packetPoint(packet), impactPoint(packet));
   });
 });
