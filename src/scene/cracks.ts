@@ -1,4 +1,5 @@
 /** Computes the cracks in the floor that show a partition, and where a message crosses one. */
+import { intersection } from './ground/chasm.ts';
 import type { Floor, Plate } from './picture.ts';
 
 /** Nodes in order around a ring. */
@@ -174,19 +175,9 @@ export function crossing(from: Floor, to: Floor, cracks: readonly (readonly Floo
     for (let at = 0; at + 1 < crack.length; at += 1) {
       const [a, b] = [crack[at], crack[at + 1]];
       if (a === undefined || b === undefined) continue;
-      const share = segmentIntersection(from, to, a, b);
+      const share = intersection(from, to, a, b);
       if (share !== null && (first === null || share < first)) first = share;
     }
   }
   return first;
-}
-
-function segmentIntersection(p: Floor, q: Floor, a: Floor, b: Floor): number | null {
-  const r = { x: q.x - p.x, z: q.z - p.z };
-  const s = { x: b.x - a.x, z: b.z - a.z };
-  const cross = r.x * s.z - r.z * s.x;
-  if (Math.abs(cross) < 1e-9) return null;
-  const t = ((a.x - p.x) * s.z - (a.z - p.z) * s.x) / cross;
-  const u = ((a.x - p.x) * r.z - (a.z - p.z) * r.x) / cross;
-  return t > 0 && t < 1 && u >= 0 && u <= 1 ? t : null;
 }

@@ -19,6 +19,7 @@ export function shifted(picture: Picture, dx: number, dz: number): Picture {
     'at' in paint ? { ...paint, at: move(paint.at) } : { ...paint, points: paint.points.map(move) };
   return {
     ...picture,
+    islands: picture.islands.map((island) => ({ ...island, outline: island.outline.map(move) })),
     links: picture.links.map((link) => ({ ...link, from: move(link.from), to: move(link.to) })),
     nodes: picture.nodes.map(move),
     packets: picture.packets.map(({ path, ...packet }) => ({

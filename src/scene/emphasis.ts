@@ -77,7 +77,8 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
       rings: [],
       traces: [],
       specks: [],
-      walls: [],
+      islands: [],
+      walls: picture.walls,
       labels: [],
     },
   };

@@ -8,6 +8,7 @@
  * unique per kind.
  */
 
+import type { IslandMark } from './marks/island.ts';
 import type { LabelMark } from './marks/label.ts';
 import type { NodeMark } from './marks/node.ts';
 import type { PacketMark } from './marks/packet.ts';
@@ -17,6 +18,7 @@ import type { Floor } from './marks/point.ts';
 import type { Role } from './marks/role.ts';
 import type { SolidMark } from './marks/solid.ts';
 
+export type * from './marks/island.ts';
 export type * from './marks/label.ts';
 export type * from './marks/node.ts';
 export type * from './marks/packet.ts';
@@ -26,12 +28,12 @@ export type * from './marks/point.ts';
 export type { Role } from './marks/role.ts';
 export type * from './marks/solid.ts';
 
-/** A line on the floor between two nodes, trimmed to stop short of them. */
+/** A road between two nodes, which is a bridge where there is no ground. Its line stops short of the nodes. */
 export interface LinkMark {
   readonly id: string;
   readonly from: Floor;
   readonly to: Floor;
-  /** `idle`: faint and decorative. `live`: in the colour of `role`. `blocked`: dashed and neutral. */
+  /** `idle`: only the road. `live`: with a line in the colour of `role`. `blocked`: broken, with a dashed line. */
   readonly state: 'idle' | 'live' | 'blocked';
   readonly role: Role;
   /** Messages per second of viewing time, shown as dashes flowing along the link. Used for hops under 250 ms. */
@@ -40,7 +42,9 @@ export interface LinkMark {
   readonly trim?: number;
   /** Draws two lines this far apart, in world units, to show mutual TLS. */
   readonly double?: number;
-  /** Scales its width. Defaults to 1. */
+  /** The width of the road, or 0 for only a line. Defaults to 0.5, and to 0 for links in a mesh that are not live. */
+  readonly road?: number;
+  /** Scales its line's width. Defaults to 1. */
   readonly weight?: number;
   /** Set only by the tweener: how far the dashes of a flow have moved, in world units. */
   readonly phase?: number;
@@ -122,14 +126,16 @@ export interface LaneMark extends Floor {
   readonly dim?: boolean;
 }
 
-/** A jagged cut across the plate, back to front, with a translucent wall. */
+/** A jagged cut, back to front. It opens a chasm in the ground that it crosses, and is a red line elsewhere. */
 export interface WallMark {
   readonly id: string;
   readonly points: readonly Floor[];
-  /** `open` runs front to back and glows; `healed` leaves a dashed seam. */
+  /** `healed` leaves a dashed seam. */
   readonly state: 'open' | 'healed';
-  /** Set only by the tweener: how far it has spread from the front, 0–1, and its opacity while it fades. */
-  readonly tween?: { readonly extent: number; readonly strength: number };
+  /** The width of the chasm halfway along it. Defaults to 0.8. */
+  readonly gap?: number;
+  /** Set only by the tweener: how far the chasm is open, 0–1. */
+  readonly open?: number;
 }
 
 /** A column whose height shows load. */
@@ -163,6 +169,7 @@ export interface HaloMark extends Floor {
 /** Everything visible at one moment. */
 export interface Picture {
   readonly plate: Plate;
+  readonly islands: readonly IslandMark[];
   readonly links: readonly LinkMark[];
   readonly nodes: readonly NodeMark[];
   readonly packets: readonly PacketMark[];
@@ -181,6 +188,7 @@ export interface Picture {
 /** Collects marks. `draw` functions add theirs to a builder, and must keep no other state between calls. */
 export class PictureBuilder {
   #plate: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true };
+  readonly #islands: IslandMark[] = [];
   readonly #links: LinkMark[] = [];
   readonly #nodes: NodeMark[] = [];
   readonly #packets: PacketMark[] = [];
@@ -197,6 +205,9 @@ export class PictureBuilder {
 
   plate(plate: Plate): void {
     this.#plate = plate;
+  }
+  island(mark: IslandMark): void {
+    this.#islands.push(mark);
   }
   link(mark: LinkMark): void {
     this.#links.push(mark);
@@ -241,6 +252,7 @@ export class PictureBuilder {
   picture(): Picture {
     return {
       plate: this.#plate,
+      islands: this.#islands,
       links: this.#links,
       nodes: this.#nodes,
       packets: this.#packets,

@@ -4,7 +4,6 @@ import { hopPoint, travelled } from './packet-path.ts';
 import {
   onCircle,
   onPlate,
-  plateDots,
   plateOutline,
   roundedRectangle,
   trimmedArc,
@@ -12,7 +11,6 @@ import {
   type TokenShape,
 } from './shapes.ts';
 import { blendedOutline, tokenOutline } from './token-shapes.ts';
-import { wallPoints } from './wall-shapes.ts';
 
 const SHAPES: readonly TokenShape[] = ['round', 'hexagon', 'diamond', 'rounded-square', 'octagon', 'pentagon'];
 
@@ -72,11 +70,8 @@ describe('shapes', () => {
     );
   });
 
-  it('prints dots only on the plate', () => {
+  it('outlines the plate along its edge', () => {
     const plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true } as const;
-    const dots = plateDots(plate);
-    assert.ok(dots.length > 100);
-    assert.ok(dots.every((dot) => onPlate(plate, dot)));
     assert.ok(plateOutline(plate).every((point) => onPlate(plate, point, -1e-6) && !onPlate(plate, point, 0.01)));
   });
 
@@ -107,17 +102,5 @@ describe('shapes', () => {
     for (let i = 1; i <= 100; i++) assert.ok(travelled(i / 100) > travelled((i - 1) / 100));
     assert.ok(travelled(1) - travelled(0.98) < travelled(0.02));
     assert.ok(hopPoint({ x: 0, z: 0 }, { x: 2, z: 0 }, 0.5).y > hopPoint({ x: 0, z: 0 }, { x: 2, z: 0 }, 0).y);
-  });
-
-  it('extends a crack from front to back', () => {
-    const points = [
-      { x: 0, z: -2 },
-      { x: 0, z: 0 },
-      { x: 0, z: 2 },
-    ];
-    const half = wallPoints({ id: 'w', points, state: 'open', tween: { extent: 0.75, strength: 1 } });
-    assert.deepEqual(half[half.length - 1], { x: 0, z: 2 });
-    assert.closeTo(half[0]!.z, -1, 1e-12);
-    assert.equal(wallPoints({ id: 'w', points, state: 'open' }).length, 3);
   });
 });

@@ -102,11 +102,15 @@ export const GAUGE = {
   inlay: 0.62,
 } as const;
 
-/** Partition wall: the ribbon on the floor, its glow, and the translucent wall above. */
-export const WALL = { width: 0.085, glow: 1.5, height: 1, seam: 0.05, dash: [0.16, 0.12] as const } as const;
-
-/** Links: flat ribbons on the floor. `least` is the minimum width in px. */
-export const LINK = { width: 0.04, least: 1.7, dash: [0.16, 0.13] as const, idle: 0.35, trim: 0.86 } as const;
+/** Links: a road, and a line on it. `least` is the line's minimum width in px. */
+export const LINK = {
+  road: 0.5,
+  width: 0.04,
+  least: 1.7,
+  dash: [0.16, 0.13] as const,
+  idle: 0.35,
+  trim: 0.86,
+} as const;
 
 /** Ring: gap in turns at each end of an arc, token dot, width of rails, hollow ring of a trace. */
 export const RING = {
@@ -121,9 +125,6 @@ export const RING = {
   speck: 0.055,
   bevel: 0.03,
 } as const;
-
-/** Grid of dots printed on the plate. */
-export const DOTS = { pitch: 0.62, radius: 0.026, keep: 0.3 } as const;
 
 /** A point on a circle, at an angle in turns clockwise from the back. */
 export function onCircle(radius: number, turn: number): Floor {
@@ -207,21 +208,6 @@ export function onPlate(plate: Plate, { x, z }: Floor, margin = 0): boolean {
   const dz = Math.abs(z) - (plate.depth / 2 - plate.radius);
   if (dx <= 0 || dz <= 0) return dx <= plate.radius - margin && dz <= plate.radius - margin;
   return Math.hypot(dx, dz) <= plate.radius - margin;
-}
-
-/** The positions of the grid dots, with one at the centre of the plate. */
-export function plateDots(plate: Plate): Floor[] {
-  if (!plate.dots) return [];
-  const dots: Floor[] = [];
-  const columns = Math.floor(plate.width / 2 / DOTS.pitch);
-  const rows = Math.floor(plate.depth / 2 / DOTS.pitch);
-  for (let row = -rows; row <= rows; row++) {
-    for (let column = -columns; column <= columns; column++) {
-      const at = { x: column * DOTS.pitch, z: row * DOTS.pitch };
-      if (onPlate(plate, at, DOTS.keep)) dots.push(at);
-    }
-  }
-  return dots;
 }
 
 /** Points along an arc between two angles in turns, including both ends. Longer arcs get more points. */

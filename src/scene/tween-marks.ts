@@ -3,7 +3,7 @@
  * New marks fade in, new solids also drop into place, and removed marks fade out.
  */
 import { isSame } from './is-same.ts';
-import type { PaintMark, PaintPoint, SolidMark } from './picture.ts';
+import type { IslandMark, PaintMark, PaintPoint, SolidMark } from './picture.ts';
 import { toneOf } from './solid-shapes.ts';
 
 /** The eased progress, 0–1, of a transition that started at `sinceMs`. Eases out, or eases in if `falls` is set. */
@@ -162,3 +162,11 @@ export const solidTweenRules: TweenRules<SolidMark> = {
 };
 
 export const paintTweenRules: TweenRules<PaintMark> = { between: paintBetween };
+
+export const islandTweenRules: TweenRules<IslandMark> = {
+  between: (from, to, share, presence) => ({
+    ...to,
+    outline: pointsBetween(from.outline, to.outline, share),
+    presence,
+  }),
+};

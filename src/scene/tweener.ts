@@ -4,7 +4,7 @@
  */
 import { sameArcs } from './arcs.ts';
 import { arcsBetween } from './tween-arcs.ts';
-import { DROP, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
+import { DROP, islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
 import type { Progress } from './tween-marks.ts';
 import type {
   ArcMark,
@@ -106,6 +106,7 @@ export class Tweener {
   readonly #cells = new Map<string, { state: Cell['state']; filledMs: number; laidMs: number }>();
   readonly #solids = new MarkTweener(solidTweenRules);
   readonly #paints = new MarkTweener(paintTweenRules);
+  readonly #islands = new MarkTweener(islandTweenRules);
   #lanes: ReadonlySet<string> = new Set();
   #busy = false;
   #fresh = true;
@@ -122,6 +123,7 @@ export class Tweener {
   reset(): void {
     for (const tracks of [this.#nodes, this.#gauges, this.#walls, this.#rings, this.#cells, this.#solids, this.#paints])
       tracks.clear();
+    this.#islands.clear();
     this.#fresh = true;
     this.#busy = false;
   }
@@ -149,6 +151,7 @@ export class Tweener {
       ...target,
       nodes: this.#tweenNodes(target.nodes, nowMs),
       gauges: target.gauges.map((gauge) => this.#tweenGauge(gauge, nowMs)),
+      islands: this.#islands.next(target.islands, nowMs, this.#fresh, progress),
       walls: this.#tweenWalls(target.walls, nowMs),
       rings: target.rings.map((ring) => this.#tweenRing(ring, nowMs)),
       lanes: target.lanes.map((lane) => this.#tweenLane(lane, nowMs)),
@@ -255,7 +258,8 @@ export class Tweener {
       present.add(mark.id);
       const known = this.#walls.get(mark.id);
       const changed = !known || known.gone || known.mark.state !== mark.state;
-      const sinceMs = !changed ? known.sinceMs : this.#fresh ? LONG_AGO : nowMs;
+      const isSettled = this.#fresh || (!known && mark.state === 'healed');
+      const sinceMs = !changed ? known.sinceMs : isSettled ? LONG_AGO : nowMs;
       this.#walls.set(mark.id, { mark, sinceMs, gone: false });
       return this.#tweenWall(mark, sinceMs, nowMs);
     });
@@ -264,7 +268,7 @@ export class Tweener {
       if (!track.gone) Object.assign(track, { gone: true, sinceMs: track.mark.state === 'open' ? nowMs : LONG_AGO });
       const strength = 1 - this.#share(track.sinceMs, nowMs, TWEEN.heal);
       if (strength <= 0) this.#walls.delete(id);
-      else shown.push({ ...track.mark, tween: { extent: 1, strength } });
+      else shown.push({ ...track.mark, open: easeIn(strength) });
     }
     return shown;
   }
@@ -272,10 +276,7 @@ export class Tweener {
   #tweenWall(mark: WallMark, sinceMs: number, nowMs: number): WallMark {
     const share = this.#share(sinceMs, nowMs, mark.state === 'open' ? TWEEN.wall : TWEEN.heal);
     if (share >= 1) return mark;
-    return {
-      ...mark,
-      tween: mark.state === 'open' ? { extent: share, strength: 1 } : { extent: 1, strength: 1 - share },
-    };
+    return { ...mark, open: mark.state === 'open' ? easeOut(share) : easeIn(1 - share) };
   }
 
   #tweenRing(mark: RingMark, nowMs: number): RingMark {

@@ -6,7 +6,6 @@ import { isPartitioned } from '../../models/cap-theorem/readouts.ts';
 import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
 import type { CapConfig, Corner } from '../../models/cap-theorem/config.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { wallMarks } from '../../scene/flat/walls.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
@@ -138,7 +137,7 @@ function legend({ text }: CapMoment): ReturnType<Own['legend']> {
 export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
-  marks: [...firstPicture.marks, packetMarks, wallMarks],
+  marks: [...firstPicture.marks, packetMarks],
   model: capTheorem(),
   actions,
   events,

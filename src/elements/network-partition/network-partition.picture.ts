@@ -3,7 +3,6 @@ import { isBetween, isCut } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/network-partition/messages.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { nodeView } from '../../models/network-partition/views.ts';
-import { splitPlate } from '../../scene/kits/split-plate.ts';
 import { versionTiles } from '../../scene/kits/version-tiles.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
@@ -45,7 +44,7 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
   const broken = state.wall !== null;
   if (broken || wasPartitioned(state, nowUs))
     layout.cracks.forEach((points, at) => {
-      splitPlate(picture, { id: `crack-${at}`, points, state: broken ? 'open' : 'healed' });
+      picture.wall({ id: `crack-${at}`, points, state: broken ? 'open' : 'healed' });
     });
   drawLinks(moment, layout, picture);
   const key = keyShown(state);

@@ -10,7 +10,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import { wallMarks } from '../../scene/flat/walls.ts';
 import { signOf } from '../../scene/layout/names.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import type { Floor, NodeMark, Timer } from '../../scene/picture.ts';
@@ -25,7 +24,7 @@ import { cracksOf, drawLinks } from './links.picture.ts';
 import { describeData, describePacket, lookOfPacket, sceneRoleOf, statusOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 
-export const marks = [nodeMarks, linkMarks, haloMarks, solidMarks, paintMarks, packetMarks, wallMarks];
+export const marks = [nodeMarks, linkMarks, haloMarks, solidMarks, paintMarks, packetMarks];
 export const layers = ['labels', 'cells', 'tables', 'keys', 'links', 'timers', 'background', 'log'];
 
 const maxPackets = 150;

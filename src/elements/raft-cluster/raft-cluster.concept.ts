@@ -5,7 +5,6 @@ import { leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { raftCluster } from '../../models/raft-cluster/model.ts';
 import { haloMarks } from '../../scene/flat/halos.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { wallMarks } from '../../scene/flat/walls.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
@@ -136,7 +135,7 @@ export const concept: Own = {
   ...firstPicture,
   draw: drawCluster,
   // The first picture has no messages in flight, so it omits these marks.
-  marks: [...firstPicture.marks, haloMarks, packetMarks, wallMarks, solidMarks, paintMarks],
+  marks: [...firstPicture.marks, haloMarks, packetMarks, solidMarks, paintMarks],
   model: raftCluster(),
   actions,
   events,

@@ -7,7 +7,6 @@ import { currentPrimary } from '../../models/replication/state.ts';
 import type { StrategyConfig, StrategyState } from '../../models/replication/strategies.ts';
 import { strategies, strategyConfig } from '../../models/replication/strategies.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import { wallMarks } from '../../scene/flat/walls.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
@@ -217,7 +216,7 @@ function legend({ text }: ReplicationMoment): Legend {
 export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
-  marks: [...firstPicture.marks, packetMarks, wallMarks],
+  marks: [...firstPicture.marks, packetMarks],
   model: strategies(),
   configure: strategyConfig,
   following,

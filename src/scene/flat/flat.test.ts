@@ -130,7 +130,7 @@ describe('flat picture', () => {
       const still = { ...shot({ ...cluster, packets }), ...(frame >= 10 && { pose: turned }) };
       const exact = new Map(primitives(still, allMarks).map((primitive) => [primitive.key, primitive]));
       for (const drawn of scene.draw({ ...still, isMoving: true })) {
-        if (!('transform' in drawn) || drawn.transform === '') continue;
+        if (!('primitives' in drawn) || drawn.transform === '') continue;
         const [scale = 1, , , , dx = 0, dy = 0] = drawn.transform.slice(7, -1).split(' ').map(Number);
         for (const primitive of drawn.primitives) {
           const seen = boundsOf(cornersOf(primitive).map(([x, y]) => [scale * x! + dx, scale * y! + dy]));

@@ -1,39 +1,21 @@
-/** Draws the links between nodes. */
-import type { LinkMark } from '../picture.ts';
-import { ROLES } from '../roles.ts';
-import { doubled, LINK, trimmedLine } from '../shapes.ts';
+/** Draws the lines of links. Their roads are part of the ground. */
+import { linesOf } from '../ground/roads.ts';
+import type { Line } from '../ground/roads.ts';
+import { LINK } from '../shapes.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
 import { polygonPath, type Pen } from './pen.ts';
 import { dashes, ribbon } from './strokes.ts';
 
-function drawLink(pen: Pen, link: LinkMark): void {
-  const way = trimmedLine(link.from, link.to, link.trim ?? LINK.trim);
-  if (!way) return;
-  if (link.double) {
-    for (const each of doubled(link)) drawLink(pen, each);
-    return;
-  }
-  const key = `link/${link.id}`;
-  const d = polygonPath([pen.at({ ...way.from, y: 0.003 }), pen.at({ ...way.to, y: 0.003 })], false);
-  const width = ribbon(pen, LINK.width * (link.weight ?? 1), LINK.least * Math.min(2, link.weight ?? 1));
-  const neutral = pen.colour('link');
-  if (link.flow) {
-    const colour = pen.colour(ROLES[link.role].line);
-    pen.add(`${key}/bed`, d, { stroke: colour, width, opacity: 0.3, cap: 'butt' });
-    pen.add(key, d, {
-      stroke: colour,
-      width: width * 1.3,
+function drawLine(pen: Pen, key: string, { points, tone, width, least, opacity, phase }: Line): void {
+  pen.add(key, polygonPath(pen.outline(points, 0), false), {
+    stroke: pen.colour(tone),
+    width: ribbon(pen, width, least),
+    ...(opacity && { opacity }),
+    ...(phase !== undefined && {
       dash: dashes(pen, LINK.dash),
-      dashOffset: -Math.round((link.phase ?? 0) * pen.camera.scale * 10) / 10,
-      cap: 'butt',
-    });
-  } else if (link.state === 'live') {
-    pen.add(key, d, { stroke: pen.colour(ROLES[link.role].line), width, cap: 'round' });
-  } else if (link.state === 'blocked') {
-    pen.add(key, d, { stroke: neutral, width, dash: dashes(pen, LINK.dash), cap: 'butt' });
-  } else {
-    pen.add(key, d, { stroke: neutral, width, opacity: LINK.idle, cap: 'round' });
-  }
+      dashOffset: -Math.round(phase * pen.camera.scale * 10) / 10,
+    }),
+  });
 }
 
 export const linkMarks: FlatMarks = {
@@ -41,15 +23,11 @@ export const linkMarks: FlatMarks = {
   floor: [
     {
       layer: floorLayer.links,
-      draw(pen, { links }) {
-        for (const link of links) {
-          const { from, to, state, role, flow, phase, trim, double, weight } = link;
-          pen.memo(
-            `link/${link.id}`,
-            [from.x, from.z, to.x, to.z, state, role, flow, flow && phase, trim, double, weight],
-            () => drawLink(pen, link),
-          );
-        }
+      draw(pen, { links, walls }) {
+        for (const link of links)
+          pen.memo(`link/${link.id}`, [link, walls], () => {
+            for (const [i, line] of linesOf(link, walls).entries()) drawLine(pen, `link/${link.id}/${i}`, line);
+          });
       },
     },
   ],

@@ -9,7 +9,6 @@ export const floorLayer = {
   nodes: 1,
   paints: 1.5,
   links: 2,
-  walls: 3,
   rings: 4,
   traces: 5,
   specks: 6,
@@ -27,7 +26,7 @@ export interface Standing {
 /** Draw functions for one or more kinds of marks. */
 export interface FlatMarks {
   /** The keys of `Picture` that these functions draw. */
-  readonly kinds: readonly Exclude<keyof Picture, 'plate' | 'labels'>[];
+  readonly kinds: readonly Exclude<keyof Picture, 'plate' | 'islands' | 'walls' | 'labels'>[];
   readonly floor?: readonly { readonly layer: number; readonly draw: (pen: Pen, picture: Picture) => void }[];
   readonly standing?: (pen: Pen, picture: Picture) => readonly Standing[];
 }

@@ -61,6 +61,7 @@ export const PATH_ATTRIBUTES = [
   'stroke-dashoffset',
   'stroke-linecap',
   'stroke-linejoin',
+  'transform',
   'opacity',
 ] as const;
 
@@ -77,6 +78,7 @@ export function pathValues(primitive: Primitive): readonly (string | null)[] {
     stroke && primitive.dashOffset ? String(primitive.dashOffset) : null,
     stroke && primitive.cap && primitive.cap !== 'butt' ? primitive.cap : null,
     stroke ? 'round' : null,
+    primitive.transform ?? null,
     primitive.opacity === undefined ? null : String(primitive.opacity),
   ];
 }

@@ -38,6 +38,7 @@ export interface Primitive {
   readonly cap?: 'round' | 'butt';
   readonly opacity?: number;
   readonly evenOdd?: boolean;
+  readonly transform?: string;
 }
 
 /** The paths of one body. While it moves, they stay the same and only the transform and opacity change. */

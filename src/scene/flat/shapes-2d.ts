@@ -2,9 +2,9 @@
 import { cameraOf, viewKey, type Camera } from '../camera.ts';
 import type { Picture } from '../picture.ts';
 import type { Shot } from '../view.ts';
+import { drawGround } from './ground.ts';
 import type { FlatMarks } from './marks.ts';
 import { Pen, type Drawn, type Primitive } from './pen.ts';
-import { drawPlate } from './plate.ts';
 
 /** Converts shots to paths, caching unchanged parts between shots. */
 export class FlatScene {
@@ -34,7 +34,7 @@ export class FlatScene {
     const drawn: Drawn[] = [];
     for (const part of parts) part.pen.begin(this.#fitted.camera, shot, drawn);
     pen.hasTime = hasTime;
-    drawPlate(pen, picture.plate);
+    drawGround(pen, shot);
     drawParts(parts, this.#marks);
     return drawn;
   }

@@ -1,7 +1,7 @@
 /** The extent of a scene. */
 import type { Floor } from './point.ts';
 
-/** The tabletop that everything stands on. Each picture has one, and the camera fits it into the frame. */
+/** The part of the floor that the camera fits into the frame. It is not drawn: islands form the ground. */
 export interface Plate {
   readonly shape: 'rectangle' | 'round';
   /** Full extent along x (round: the diameter). */
@@ -18,10 +18,10 @@ export interface Plate {
   readonly headroom?: number;
   /** Set if the plate was cropped to its contents: the position of its centre on the full plate. */
   readonly crop?: Floor;
-  /** Shows a decorative dot grid. */
-  readonly dots: boolean;
-  /** Hides the plate, for scenes that draw their own ground. The camera still fits it. */
+  /** Unused. */
+  readonly dots?: boolean;
+  /** Unused. */
   readonly hidden?: boolean;
-  /** Bands printed on a round plate, given by their radii: a recessed lane or a disc. */
+  /** Unused. */
   readonly bands?: readonly { readonly inner: number; readonly outer: number; readonly tone: 'lane' | 'plate' }[];
 }

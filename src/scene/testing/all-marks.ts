@@ -9,13 +9,11 @@ import { packetMarks } from '../flat/packets.ts';
 import { paintMarks } from '../flat/paint.ts';
 import { ringMarks } from '../flat/ring.ts';
 import { solidMarks } from '../flat/solids.ts';
-import { wallMarks } from '../flat/walls.ts';
 
 export const allMarks: readonly FlatMarks[] = [
   haloMarks,
   nodeMarks,
   linkMarks,
-  wallMarks,
   ringMarks,
   laneMarks,
   gaugeMarks,

@@ -1,17 +1,6 @@
-/** Draws the marks on the floor: shadows, glows, rings, links, walls, rails and traces. */
+/** Draws the marks on the floor: shadows, glows, rings, rails and traces. */
 import { mix } from '../palette.ts';
-import type {
-  Floor,
-  GaugeMark,
-  HaloMark,
-  LinkMark,
-  NodeMark,
-  PacketMark,
-  RingMark,
-  SpeckMark,
-  TraceMark,
-  WallMark,
-} from '../picture.ts';
+import type { Floor, GaugeMark, HaloMark, NodeMark, PacketMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
 import { formOf, nodeHalfDepth, nodeHeight, nodeRadius, thinRing } from '../node-body.ts';
 import { ROLES } from '../roles.ts';
 import { impactPoint, packetPoint, travelled } from '../packet-path.ts';
@@ -22,7 +11,6 @@ import {
   FLOOR_RING,
   gaugeHeight,
   LANE,
-  LINK,
   onCircle,
   PACKET,
   POOL,
@@ -30,11 +18,7 @@ import {
   roundedRectangle,
   SHADOW,
   trayWidth,
-  trimmedLine,
-  doubled,
-  WALL,
 } from '../shapes.ts';
-import { wallPoints } from '../wall-shapes.ts';
 import type { LaneMark } from '../picture.ts';
 import type { Sheet } from './sheet.ts';
 import { drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
@@ -95,82 +79,6 @@ export function drawNodeFloor(sheet: Sheet, context: RenderContext, node: NodeMa
       tone(context, 'accent'),
       1,
     );
-}
-
-export function drawLink(sheet: Sheet, context: RenderContext, link: LinkMark): void {
-  const way = trimmedLine(link.from, link.to, link.trim ?? LINK.trim);
-  if (!way) return;
-  if (link.double) {
-    for (const each of doubled(link)) drawLink(sheet, context, each);
-    return;
-  }
-  const points = [way.from, way.to];
-  const width = ribbonWidth(context, LINK.width * (link.weight ?? 1), LINK.least * Math.min(2, link.weight ?? 1));
-  const colour = tone(context, ROLES[link.role].line);
-  const neutral = tone(context, 'link');
-  if (link.flow) {
-    sheet.ribbon(points, 0.003, width, { colour, opacity: 0.3 });
-    sheet.dashes(points, 0.003, width * 1.3, LINK.dash, { colour }, -(link.phase ?? 0));
-  } else if (link.state === 'live') sheet.ribbon(points, 0.003, width, { colour });
-  else if (link.state === 'blocked') sheet.dashes(points, 0.003, width, LINK.dash, { colour: neutral });
-  else sheet.ribbon(points, 0.003, width, { colour: neutral, opacity: LINK.idle });
-}
-
-export function drawWallFloor(sheet: Sheet, context: RenderContext, wall: WallMark): void {
-  const points = wallPoints(wall);
-  if (points.length < 2) return;
-  const strength = wall.tween ? wall.tween.strength : 1;
-  const red = tone(context, 'fail');
-  if (wall.state === 'healed') {
-    sheet.dashes(points, 0.005, ribbonWidth(context, WALL.seam), WALL.dash, {
-      colour: tone(context, 'link'),
-      opacity: 0.8,
-    });
-    if (!wall.tween || strength <= 0) return;
-  }
-  const dark = context.scheme === 'dark';
-  for (const place of along(points, 0.3))
-    sheet.glow(place, 0.004, WALL.glow * 0.55, glowPaint(context, red, (dark ? 0.085 : 0.12) * strength));
-  sheet.ribbon(points, 0.005, ribbonWidth(context, WALL.width, 2.5), {
-    colour: dark ? mix(red, '#ffffff', 0.05) : red,
-    opacity: strength,
-  });
-}
-
-/** The translucent wall above the crack. As in 2D, it is drawn below all bodies, so that it never cuts through one. */
-export function drawWallSheet(sheet: Sheet, context: RenderContext, wall: WallMark): void {
-  if (wall.state === 'healed') return;
-  const points = wallPoints(wall);
-  const strength = (wall.tween?.strength ?? 1) * (context.scheme === 'dark' ? 0.3 : 0.2);
-  for (let i = 0; i + 1 < points.length; i += 1) {
-    const a = points[i]!,
-      b = points[i + 1]!;
-    sheet.quad(
-      [
-        { ...a, y: 0.01 },
-        { ...b, y: 0.01 },
-        { ...b, y: WALL.height },
-        { ...a, y: WALL.height },
-      ],
-      { colour: tone(context, 'fail'), opacity: strength },
-      0,
-    );
-  }
-}
-
-/** Points at intervals of `step` along a polyline. */
-function along(points: readonly Floor[], step: number): Floor[] {
-  const places: Floor[] = [];
-  let rest = step / 2;
-  for (let i = 0; i + 1 < points.length; i += 1) {
-    const a = points[i]!,
-      b = points[i + 1]!;
-    const length = Math.hypot(b.x - a.x, b.z - a.z);
-    for (; rest < length; rest += step)
-      places.push({ x: a.x + ((b.x - a.x) * rest) / length, z: a.z + ((b.z - a.z) * rest) / length });
-    rest -= length;
-  }
-  return places;
 }
 
 export function drawHalo(sheet: Sheet, context: RenderContext, halo: HaloMark): void {

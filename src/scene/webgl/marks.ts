@@ -1,4 +1,5 @@
 /** Maps the marks of a picture to shapes, in paint order. */
+import { linesOf } from '../ground/roads.ts';
 import { steadyPartOf } from '../is-same.ts';
 import type { Picture } from '../picture.ts';
 import { GAUGE } from '../shapes.ts';
@@ -6,7 +7,6 @@ import { hasShadow, isGround } from '../solid-shapes.ts';
 import {
   drawGaugeFloor,
   drawHalo,
-  drawLink,
   drawNodeFloor,
   drawPacketFloor,
   drawRingFloor,
@@ -16,9 +16,8 @@ import {
   drawTraceRings,
   drawTrail,
   drawTray,
-  drawWallFloor,
-  drawWallSheet,
 } from './ground.ts';
+import { drawLine } from './land.ts';
 import { packetSize } from '../packet-styles.ts';
 import { drawGauge, drawLane, drawNode, drawPacket } from './upright-marks.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
@@ -57,9 +56,12 @@ export function addFloors({ picture, context }: Part, add: Add): void {
     paints.filter((paint) => !paint.over && !isGround(paint)),
     ({ floor }, paint) => drawPaint(floor, context, paint),
   );
-  add('link', links, ({ floor }, link) => drawLink(floor, context, link));
-  add('wall floor', walls, ({ floor }, wall) => drawWallFloor(floor, context, wall));
-  add('wall', walls, ({ floor }, wall) => drawWallSheet(floor, context, wall));
+  add(
+    'link',
+    links,
+    ({ floor }, link) => linesOf(link, walls).forEach((line) => drawLine(floor, context, line)),
+    walls,
+  );
   add('ring floor', rings, ({ floor }, ring) => drawRingFloor(floor, context, ring));
   add('trace', traces, ({ floor }, trace) => drawTrace(floor, context, trace));
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, context, each));

@@ -3,6 +3,7 @@ import { BufferAttribute, BufferGeometry, Camera as EyeCamera, Mesh, Scene } fro
 import type { RawShaderMaterial } from 'three';
 import { cameraOf, viewKey } from '../camera.ts';
 import type { Camera } from '../camera.ts';
+import { layersOf } from '../ground/layers.ts';
 import { SATIN } from '../palette.ts';
 import type { Frame, Shot } from '../view.ts';
 import { Batch } from './batch.ts';
@@ -13,7 +14,7 @@ import { SOFT_END } from './materials.ts';
 import type { Materials, SharedUniforms } from './materials.ts';
 import type { Box } from './patch.ts';
 import { Pieces } from './geometry-cache.ts';
-import { drawPlate } from './plate.ts';
+import { drawFace } from './land.ts';
 import { regionsOf } from './regions.ts';
 import { RingMesh } from './ring-mesh.ts';
 import type { SolidStore } from './solid-store.ts';
@@ -103,7 +104,7 @@ export class WebglPainter implements Painter {
    * whole frame but keeps the shapes. They are rebuilt when it stops.
    */
   #context(shot: Shot): RenderContext {
-    const { picture, colours, scheme } = shot;
+    const { colours, scheme } = shot;
     const key = viewKey(shot);
     const known = this.#fitted;
     const camera = known?.key === key ? known.camera : cameraOf(shot);
@@ -116,7 +117,8 @@ export class WebglPainter implements Painter {
         : shot.isMoving && Math.abs(camera.scale / built.camera.scale - 1) < maxZoom);
     const context = (this.#built = isKept ? built : { camera, colours, scheme });
     this.#pieces.begin(camera, !isKept);
-    this.#pieces.add('plate', picture.plate, ({ floor }) => drawPlate(floor, context, picture.plate));
+    for (const { id, inputs, faces } of layersOf(shot, camera))
+      this.#pieces.add(id, inputs, ({ floor }) => faces().forEach((face) => drawFace(floor, face)));
     this.#fitted = { shot, camera, key };
     this.#eye.matrixWorldInverse.fromArray([...camera.view]);
     this.#eye.projectionMatrix.fromArray([...camera.projection]);

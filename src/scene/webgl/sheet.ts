@@ -138,6 +138,19 @@ export class Sheet {
     this.#triangle(a, c, d);
   }
 
+  /** Fills the area between successive pairs of points. A pair without its own paint has that of the one before. */
+  ladder(rungs: readonly (readonly Point[])[], paints: readonly Paint[]): void {
+    this.#room(rungs.length * 2, rungs.length * 6);
+    for (const [i, rung] of rungs.entries()) {
+      if (paints[i]) this.#use(paints[i]);
+      const at = this.#vertices;
+      for (const { x, y, z } of rung) this.#vertex(x, y, z);
+      if (i === 0) continue;
+      this.#triangle(at - 2, at - 1, at);
+      this.#triangle(at - 1, at + 1, at);
+    }
+  }
+
   /** A face through 3D points. It must be star-shaped about its centre. */
   face(points: readonly Point[], paint: Paint): void {
     if (points.length < 3) return;

@@ -2,6 +2,7 @@
 import { findEnvelope } from '../../models/kernel/network-state.ts';
 import type { Addressed, NetworkState } from '../../models/kernel/network-state.ts';
 import { cropped } from '../../scene/crop.ts';
+import { grounded } from '../../scene/ground/automatic.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import type { LabelMark, Picture } from '../../scene/picture.ts';
 import { without } from '../../scene/hide-nodes.ts';
@@ -17,8 +18,9 @@ const maxLabelled = 8;
 export function pictureOf<State>(concept: Drawing<State>, moment: Moment<State>): Picture {
   const builder = new PictureBuilder();
   concept.draw(moment, builder);
-  if (!isSparse(moment)) return builder.picture();
-  const picture = withoutHidden(builder.picture(), concept, moment);
+  const whole = grounded(builder.picture());
+  if (!isSparse(moment)) return whole;
+  const picture = withoutHidden(whole, concept, moment);
   return cropped(follows(moment) ? withAnswers(withLabels(picture, concept, moment), concept, moment) : picture);
 }
 

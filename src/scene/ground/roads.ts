@@ -1,0 +1,57 @@
+/** A link as a road, and the lines painted on it. */
+import type { Floor, LinkMark, WallMark } from '../picture.ts';
+import { ROLES } from '../roles.ts';
+import { doubled, LINK } from '../shapes.ts';
+import { chasmsOf, intersection } from './chasm.ts';
+
+type Stretch = readonly [Floor, Floor];
+
+/** The length of the gap in a blocked road that crosses no chasm. */
+const BREAK = 0.7;
+
+/** The parts of a link that stand. A blocked one ends at the banks of a chasm, or else has a gap in the middle. */
+export function stretchesOf({ from, to, state }: LinkMark, walls: readonly WallMark[], trim = 0): Stretch[] {
+  const length = Math.hypot(to.x - from.x, to.z - from.z);
+  const at = (way: number): Floor => ({
+    x: from.x + ((to.x - from.x) * way) / length,
+    z: from.z + ((to.z - from.z) * way) / length,
+  });
+  const between = (start: number, end: number): Stretch[] => (end > start + 0.02 ? [[at(start), at(end)]] : []);
+  if (state !== 'blocked') return between(trim, length - trim);
+  const banks = chasmsOf(walls)
+    .flatMap((outline) => outline.flatMap((b, i) => intersection(from, to, outline.at(i - 1)!, b) ?? []))
+    .map((share) => share * length);
+  const gap = banks.length > 1 ? banks : [(length - BREAK) / 2, (length + BREAK) / 2];
+  return [...between(trim, Math.min(...gap)), ...between(Math.max(...gap), length - trim)];
+}
+
+/** A line on the floor. */
+export interface Line {
+  readonly points: readonly Floor[];
+  readonly tone: string;
+  /** In world units. */
+  readonly width: number;
+  /** The smallest width in px. */
+  readonly least: number;
+  readonly opacity?: number;
+  /** Makes it dashed: how far the dashes have moved, in world units. */
+  readonly phase?: number;
+}
+
+/** An idle link has a line only if it has no road. */
+export function linesOf(link: LinkMark, walls: readonly WallMark[]): Line[] {
+  const { state, flow, phase = 0, weight = 1, trim = LINK.trim } = link;
+  if (link.double) return doubled(link).flatMap((each) => linesOf(each, walls));
+  const size = { width: LINK.width * weight, least: LINK.least * Math.min(2, weight) };
+  return stretchesOf(link, walls, trim).flatMap((points): Line[] => {
+    const line = { ...size, points, tone: ROLES[link.role].line };
+    if (flow)
+      return [
+        { ...line, opacity: 0.3 },
+        { ...line, width: size.width * 1.3, least: size.least * 1.3, phase },
+      ];
+    if (state === 'live') return [line];
+    if (state === 'blocked') return [{ ...line, tone: 'link', phase: 0 }];
+    return link.road === 0 ? [{ ...line, tone: 'link', opacity: LINK.idle }] : [];
+  });
+}
