@@ -80,27 +80,17 @@ function layOut(shell: Shell, view: FakeViewModel): void {
   for (const [id, x, y, caption, role, badge] of PLACES) {
     const at = { x: x * width, y: 44 + y * height };
     places.push({ id, ...at, width: 60, height: 52, name: `${view.nameOf(id)}, ${caption}, ${badge}` });
-    const crashed = role === 'crashed';
     texts.push({
-      key: `${id}-id`,
-      kind: 'inlay',
-      text: crashed ? '✕' : view.nameOf(id),
-      role,
-      ...at,
-      size: 14,
-      weight: 600,
-      tone: crashed ? 'muted' : 'text',
-    });
-    texts.push({
-      key: `${id}-pill`,
-      kind: phone ? 'badge' : 'pill',
-      text: phone ? '' : caption,
+      key: `node/${id}`,
+      kind: 'name',
+      text: view.nameOf(id),
+      ...(!phone && { caption: ` ${caption}` }),
       badge,
       role,
       x: at.x,
-      y: at.y - 50,
+      y: at.y + 40,
       size: 13,
-      weight: 500,
+      weight: 650,
       tone: 'text',
     });
   }

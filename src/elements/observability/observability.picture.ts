@@ -113,7 +113,7 @@ function drawService(
     ...(badge === null || !up ? {} : { badge }),
     caption: name(id),
     // Above a front-row service, the name would cover the calls behind it. A leaf service has room on its right.
-    ...(isFrontLeaf && { captionSide: 'right' }),
+    ...(isFrontLeaf && { nameSide: 'right' }),
     spoken: text(
       slow.factor === 1 || !shows(moment, 'faults') ? 'observability.spoken' : 'observability.spoken-slow',
       values,

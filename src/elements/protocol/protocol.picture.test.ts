@@ -90,11 +90,6 @@ describe('the picture of a protocol', () => {
     );
   });
 
-  it('distinguishes names that share an initial', () => {
-    const signs = view({}, { nodes: 3, names: 'Client,C,Master' }).picture.nodes.map(({ sign }) => sign);
-    assert.deepEqual(signs, ['Cl', 'C', 'M']);
-  });
-
   it('keeps the client look for a green client, and names each role', () => {
     const { picture } = view({ roles: { client: { label: () => ({ color: 'green' }) }, server: {} } });
     assert.deepEqual(

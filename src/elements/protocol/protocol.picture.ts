@@ -10,7 +10,6 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import { signOf } from '../../scene/layout/names.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import type { Floor, NodeMark, Timer } from '../../scene/picture.ts';
 import { isTerse, shows } from '../../story/picture/layers.ts';
@@ -36,16 +35,6 @@ function timerOf(member: Member, nowUs: number): Timer | undefined {
   return { share: Math.max(0, next.dueUs - nowUs) / Math.max(1, next.dueUs - next.setUs), urgent: false };
 }
 
-/** The abbreviation for a name that does not fit. Client and C, or C1 and S1, would otherwise look alike. */
-function shortName(name: string, all: readonly string[]): string {
-  const sign = signOf(name);
-  if (!all.some((other) => other !== name && signOf(other) === sign)) return sign;
-  if (/^\d/.test(sign)) return name;
-  const letters = [...name];
-  const rivals = all.filter((other) => other !== name && other.startsWith(sign)).map((other) => [...other]);
-  return sign + (letters.find((letter, at) => at > 0 && rivals.every((other) => other[at] !== letter)) ?? '');
-}
-
 function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, member: Member, picture: PictureBuilder) {
   const { state, name, nowUs, selected, text } = moment;
   const { id, up, label } = member;
@@ -65,7 +54,6 @@ function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, me
     ...place,
     scale,
     inlay: name(id),
-    sign: shortName(name(id), [...state.members.keys()].map(name)),
     caption: hasText ? caption : '',
     word: status || ownRole,
     badge: (hasText && !isPillOwn && badge) || undefined,

@@ -119,7 +119,7 @@ function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBuilder):
     z,
     inlay: up ? text('service-mesh.config', { version }) : '',
     caption: up ? name('p1') : text('role.crashed'),
-    ...(up && moment.tall && { captionSide: 'right' }),
+    ...(up && moment.tall && { nameSide: 'right' }),
     ...(up && isTerse(moment) && { badge: name('p1') }),
     spoken: text('service-mesh.spoken-plane', { version, done, all: state.proxies.size }),
     ...(up ? { body: 'capsule' as const, scale: PLANE_SCALE } : {}),

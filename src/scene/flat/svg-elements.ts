@@ -51,14 +51,14 @@ export function path(primitive: Primitive): SVGElement {
   );
 }
 
-/** The pills and ids over the picture, as paths and text. */
+/** The names and labels over the picture, as paths and text. */
 export function textOver(shot: Shot, badgesOnly: boolean): SVGElement {
   const group = node('g', []);
   for (const item of layoutLabels(shot.picture, cameraOf(shot), { badgesOnly }).texts) {
     const text = textPrimitives(item, shot.colours, shot.scheme);
     group.append(...text.paths.map(path));
     for (const word of text.words) {
-      const written = svgText(word.x, word.y, word.fill, word.size, word.weight, word.text);
+      const written = svgText(word.x, word.y, word.fill, word.size, word.weight, word.text, word.anchor);
       for (const [name, value] of rimOf(word)) written.setAttribute(name, value);
       group.append(written);
     }

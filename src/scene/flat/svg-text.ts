@@ -18,7 +18,7 @@ import { primitives } from './shapes-2d.ts';
 import { rimOf, textPrimitives } from './type.ts';
 
 export interface SvgOptions {
-  /** For phones: node pills show only their badge. */
+  /** For phones: captions get only the room that is left over. */
   readonly badgesOnly?: boolean;
   /** The `font-family` of all text. Defaults to the system sans-serif font. */
   readonly font?: string;
@@ -95,7 +95,7 @@ function textMarkup(shot: Shot, texts: readonly LaidText[], font: string): strin
         ['font-family', font],
         ['font-size', String(word.size)],
         ['font-weight', String(word.weight)],
-        ['text-anchor', 'middle'],
+        ['text-anchor', word.anchor],
         ...rimOf(word),
       ])}>${escapeMarkup(word.text)}</text>`;
     }

@@ -1,6 +1,7 @@
-/** Converts laid-out labels to SVG paths and text: the pill background, the badge, and the position of each line. */
+/** Converts laid-out labels to SVG paths and text: the callout's box and line, the badge, and the position of each line. */
 import type { LaidText } from '../layout/labels.ts';
-import { LINE_HEIGHT } from '../layout/text.ts';
+import { BADGE, badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
+import { hasRim, LINE_HEIGHT } from '../layout/text.ts';
 import { colour, mix, type Scheme } from '../palette.ts';
 import { ROLES } from '../roles.ts';
 import type { Colours } from '../view.ts';
@@ -15,6 +16,7 @@ export interface Word {
   readonly fill: string;
   readonly size: number;
   readonly weight: number;
+  readonly anchor: 'start' | 'middle' | 'end';
   /** The colour of an outline around the glyphs. */
   readonly rim?: string;
 }
@@ -25,7 +27,8 @@ export const rimOf = ({ rim }: Word): Attributes =>
     ? []
     : [
         ['stroke', rim],
-        ['stroke-width', '3.5'],
+        ['stroke-width', '3'],
+        ['stroke-opacity', '0.7'],
         ['stroke-linejoin', 'round'],
         ['paint-order', 'stroke'],
       ];
@@ -54,66 +57,68 @@ export function textPrimitives(
   const paths: Primitive[] = [];
   const words: Word[] = [];
   const of = (token: string): string => colour(colours, token);
-  if (item.leader) {
+  const { key, leader, ground, badge, size, weight } = item;
+  if (leader && ground) {
+    const [x, y] = [rounded(leader.to.x), rounded(leader.to.y)];
+    const d = `M${rounded(leader.from.x)} ${rounded(leader.from.y)}L${x} ${y}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0`;
+    paths.push({ key: `${key}/leader`, d, fill: of(ground), stroke: of(ground), width: 1.5 });
+  }
+  if (ground) {
+    const [pad, radius] = leader ? [0, Math.round(size / 2)] : [3, 3];
     paths.push({
-      key: `${item.key}/leader`,
-      d: `M${rounded(item.x)} ${rounded(item.y)}L${rounded(item.leader.x)} ${rounded(item.leader.y)}`,
-      fill: 'none',
-      stroke: of('accent'),
-      width: 1.2,
+      key: `${key}/ground`,
+      d: plaque(item.left - pad, item.top, item.right + pad, item.bottom, radius),
+      fill: of(ground),
+      ...(ground === 'pill' && { stroke: of('pill-edge'), width: 1 }),
     });
   }
-  if (item.kind === 'pill') {
-    const dark = scheme === 'dark';
+  const lines = linesOf(item);
+  for (const [at, line] of lines.entries()) {
+    const middle = item.y + size * (at - (lines.length - 1) / 2) * LINE_HEIGHT;
+    const look = {
+      y: rounded(middle + size * 0.355),
+      fill: of(item.tone),
+      size,
+      ...(hasRim(item) && { rim: of('plate') }),
+    };
+    const chip = badge && at === lines.length - 1 ? badgeWidth(badge) : 0;
+    // Widths are estimates, so parts that share a line are anchored where they meet.
+    const joint = item.x - line.width / 2 + line.own;
+    const isAlone = line.own === line.width;
+    if (line.words)
+      words.push({
+        ...look,
+        text: line.words,
+        weight,
+        x: rounded(isAlone ? item.x : joint),
+        anchor: isAlone ? 'middle' : 'end',
+      });
+    if (line.soft) {
+      const x = rounded(line.words ? joint + 0.3 * size : item.x - chip / 2);
+      words.push({
+        ...look,
+        text: line.soft.trim(),
+        weight: CAPTION_WEIGHT,
+        x,
+        anchor: line.words ? 'start' : 'middle',
+      });
+    }
+    if (!badge || !chip) continue;
+    const right = item.x + line.width / 2;
     paths.push({
-      key: `${item.key}/shade`,
-      d: plaque(item.left - 0.5, item.top + 1.5, item.right + 0.5, item.bottom + 2, 9.5),
-      fill: of('shadow'),
-      opacity: dark ? 0.35 : 0.09,
-    });
-    paths.push({
-      key: `${item.key}/ground`,
-      d: plaque(item.left, item.top, item.right, item.bottom, 9),
-      fill: of('pill'),
-      opacity: 0.94,
-      stroke: of('pill-edge'),
-      width: 1,
-    });
-  }
-  if (item.badge && item.badgeX !== undefined && item.badgeWidth !== undefined) {
-    const half = item.badgeWidth / 2;
-    paths.push({
-      key: `${item.key}/badge`,
-      d: plaque(item.badgeX - half, item.y - 8.5, item.badgeX + half, item.y + 8.5, 5.5),
+      key: `${key}/badge`,
+      d: plaque(right - chip, middle - BADGE.height / 2, right, middle + BADGE.height / 2, 5.5),
       fill: badgeGround(item.role, colours, scheme),
     });
     words.push({
-      text: item.badge,
-      x: rounded(item.badgeX),
-      y: rounded(item.y + 12 * 0.355),
+      text: badge,
+      x: rounded(right - chip / 2),
+      y: rounded(middle + BADGE.size * 0.355),
       fill: of(ROLES[item.role].text),
-      size: 12,
+      size: BADGE.size,
       weight: 600,
+      anchor: 'middle',
     });
   }
-  if (item.ground)
-    paths.push({
-      key: `${item.key}/ground`,
-      d: plaque(item.left - 3, item.top, item.right + 3, item.bottom, 3),
-      fill: of(item.ground),
-      ...(item.ground === 'pill' && { stroke: of('pill-edge'), width: 1 }),
-    });
-  const lines = item.text === '' ? [] : item.text.split('\n');
-  words.unshift(
-    ...lines.map((text, line) => ({
-      text,
-      x: rounded(item.textX),
-      y: rounded(item.y + item.size * (0.355 + (line - (lines.length - 1) / 2) * LINE_HEIGHT)),
-      fill: of(item.tone),
-      size: item.size,
-      weight: item.weight,
-      ...(item.rimmed && { rim: of('plate') }),
-    })),
-  );
   return { paths, words };
 }

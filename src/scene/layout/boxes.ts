@@ -17,6 +17,8 @@ export interface Box {
 /** A body's bounding box, and the node it belongs to. */
 export interface Body extends Box {
   readonly node?: string | undefined;
+  /** A solid's id. */
+  readonly id?: string;
 }
 
 export function overlaps(a: Box, b: Box, gap = 0): boolean {
@@ -138,12 +140,12 @@ export function obstacles(picture: Picture, camera: Camera): Body[] {
     const crown = crownBox(camera, node);
     if (crown) boxes.push({ ...crown, ...owner });
   }
-  for (const lane of picture.lanes) boxes.push(laneBox(camera, lane));
+  for (const lane of picture.lanes) boxes.push({ ...laneBox(camera, lane), node: lane.id });
   for (const gauge of picture.gauges) boxes.push({ ...gaugeBox(camera, gauge), node: gauge.id });
   // Anything below the floor is behind the labels anyway.
   for (const solid of picture.solids)
     if (solid.finish !== 'outline' && (solid.y ?? 0) >= 0 && !solid.moves)
-      boxes.push({ ...solidBox(camera, solid), node: solid.node });
+      boxes.push({ ...solidBox(camera, solid), node: solid.node, id: solid.id });
   for (const trace of picture.traces) {
     const { rings, radius } = trace;
     for (const turn of rings === 'both'

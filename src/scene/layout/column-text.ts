@@ -2,7 +2,7 @@
 import type { Camera } from '../camera.ts';
 import type { GaugeMark, Point } from '../picture.ts';
 import { GAUGE, gaugeHeight } from '../shapes.ts';
-import { signOf, SIZES, SMALLEST } from './names.ts';
+import { signOf, SMALLEST, valueSizes } from './names.ts';
 import type { Box } from './boxes.ts';
 import { write, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
@@ -43,7 +43,7 @@ function sizeOnTops(
         textWidth(wordsOf(gauge), size, 600) <=
         (gauge.width ?? GAUGE.width) * (size === SMALLEST ? 0.96 : 0.72) * camera.project(topOf(gauge)).scale,
     );
-  return SIZES.find(fits) ?? null;
+  return valueSizes(camera).find(fits) ?? null;
 }
 
 const nameOf = ({ inlay }: GaugeMark): string => inlay;
@@ -99,7 +99,7 @@ export function columnTexts(
       write(camera, topOf(gauge), {
         key: `gauge/${id}/inlay`,
         id,
-        kind: 'inlay',
+        kind: 'gauge',
         text,
         role,
         size: short,

@@ -1,12 +1,11 @@
-/** Text with a fixed position on its mark: ids on inlays, names on arcs and columns, digits on cells. */
+/** Text with a fixed position on its mark: names on arcs and columns, digits on cells. */
 import type { Camera } from '../camera.ts';
 import type { LaneMark, NodeMark, Picture } from '../picture.ts';
-import { formOf } from '../node-body.ts';
 import { ROLES } from '../roles.ts';
 import { cellCentre, cellHeight, LANE } from '../shapes.ts';
 import { boxAround, overRing } from './boxes.ts';
 import { columnTexts } from './column-text.ts';
-import { nameOn, NAMEPLATE, SMALLEST } from './names.ts';
+import { SMALLEST } from './names.ts';
 import { ringTexts } from './ring-text.ts';
 import { solidTexts } from './solid-text.ts';
 import { LINE_HEIGHT, write, type LaidText } from './text.ts';
@@ -17,18 +16,6 @@ const DIGIT_FROM = 13.5;
 
 /** A node that is entering or leaving shows its text while it is at least half present. */
 export const isThere = ({ tween }: Pick<NodeMark, 'tween'>): boolean => (tween?.presence ?? 1) >= 0.5;
-
-function nodeText(camera: Camera, node: NodeMark, picture: Picture): LaidText[] {
-  const name = isThere(node) && nameOn(camera, node, picture);
-  if (!name) return [];
-  const { id, role } = node;
-  const tone = formOf(node) === 'orb' ? 'ink' : 'text';
-  const { at, text, size, plate } = name;
-  const laid = write(camera, at, { key: `inlay/${id}`, id, kind: 'inlay', text, role, size, tone });
-  return [
-    plate ? { ...laid, ...boxAround(laid.x, laid.y, plate, NAMEPLATE.height), kind: 'pill', tone: 'text' } : laid,
-  ];
-}
 
 function laneTexts(camera: Camera, { id, x, z, cells, first }: LaneMark): LaidText[] {
   if (LANE.width * camera.scale < DIGIT_FROM) return [];
@@ -70,7 +57,6 @@ function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
         kind: 'block',
         x,
         y,
-        textX: x,
         text,
         role,
         size,
@@ -82,9 +68,8 @@ function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
 
 /** All fixed texts of a picture. */
 export function fixedTexts(picture: Picture, camera: Camera): LaidText[] {
-  const { nodes, gauges, rings, lanes, solids } = picture;
+  const { gauges, rings, lanes, solids } = picture;
   const texts = [
-    ...nodes.flatMap((node) => nodeText(camera, node, picture)),
     ...blockTexts(camera, picture),
     ...columnTexts(camera, gauges, (box) => overRing(picture, camera, box)),
     ...rings.flatMap((ring) => ringTexts(camera, ring)),

@@ -3,19 +3,41 @@ import { fitCamera } from '../camera.ts';
 import { PictureBuilder, type Picture } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Frame } from '../view.ts';
-import { gapBetween, nodeBox, obstacles, overlaps } from './boxes.ts';
+import { gapBetween, nodeBox, obstacles, overlaps, solidBox } from './boxes.ts';
 import { layoutLabels, type LaidText } from './labels.ts';
 import { awayFrom, waysOf } from './link-paths.ts';
-import { signOf } from './names.ts';
+import { inTwoLines, signOf } from './names.ts';
 import { fitted, textWidth } from './widths.ts';
 
 const WIDE: Frame = { width: 1246, height: 584, inset: { top: 0, right: 286, bottom: 0, left: 0 } };
 const MIDDLE: Frame = { width: 640, height: 340, inset: { top: 30, right: 0, bottom: 0, left: 0 } };
 const PHONE: Frame = { width: 360, height: 360, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
 
-function isPill(text: LaidText): boolean {
-  return text.kind === 'pill' || text.kind === 'badge';
+const isPlaced = ({ kind }: LaidText): boolean => kind === 'name' || kind === 'plain' || kind === 'callout';
+
+/** Lays out the marks that `draw` adds, and finds texts by key. */
+function laidOut(frame: Frame, draw: (picture: PictureBuilder) => void, badgesOnly = false) {
+  const builder = new PictureBuilder();
+  draw(builder);
+  const picture = builder.picture();
+  const camera = fitCamera(picture.plate, frame);
+  const { texts } = layoutLabels(picture, camera, { badgesOnly });
+  const bodies = picture.nodes.map((node) => nodeBox(camera, node));
+  return { camera, texts, bodies, at: (key: string) => texts.find((text) => text.key === key)! };
 }
+
+const B2 = { id: 'b2', role: 'backend', x: 0, z: 0, inlay: 'B2', caption: 'slow', badge: '×3', spoken: '' } as const;
+const verdict = (id: string, x: number, priority = 49) =>
+  ({
+    id,
+    at: { x, y: 0, z: 0 },
+    text: `${id} is lost`,
+    role: 'fail',
+    priority,
+    side: 'below',
+    ground: 'pill',
+    strong: true,
+  }) as const;
 
 /** Scatters nine nodes over the plate with a seeded generator. */
 function crowd(seed: number): Picture {
@@ -57,7 +79,7 @@ function crowd(seed: number): Picture {
 }
 
 describe('label layout', () => {
-  it('keeps pills on the stage and clear of each other, bodies, trays and ids', () => {
+  it('keeps labels on the stage and clear of each other, bodies, trays and values', () => {
     const pictures = [
       clusterPicture(),
       clusterPicture(true),
@@ -70,7 +92,7 @@ describe('label layout', () => {
         const camera = fitCamera(picture.plate, frame);
         const { texts } = layoutLabels(picture, camera);
         const taken = obstacles(picture, camera);
-        const placed = texts.filter(isPill);
+        const placed = texts.filter(isPlaced);
         pills += placed.length;
         for (const [i, one] of placed.entries()) {
           assert.ok(
@@ -80,18 +102,18 @@ describe('label layout', () => {
           assert.ok(!taken.some((box) => overlaps(one, box)), `${one.key} is off bodies and trays`);
           for (const other of placed.slice(i + 1)) assert.ok(!overlaps(one, other), `${one.key} is off ${other.key}`);
           for (const other of texts)
-            if (!isPill(other)) assert.ok(!overlaps(one, other), `${one.key} is off ${other.key}`);
+            if (!isPlaced(other)) assert.ok(!overlaps(one, other), `${one.key} is off ${other.key}`);
         }
       }
     }
     assert.ok(pills > 250, `${pills} pills were placed at all`);
   });
 
-  it('reports every pill that does not fit as hidden, dropping low priorities first', () => {
+  it('reports every label that does not fit as hidden, dropping low priorities first', () => {
     const picture = crowd(3);
     const { texts, hidden } = layoutLabels(picture, fitCamera(picture.plate, PHONE));
     const wanted = picture.nodes.length + picture.labels.length;
-    assert.equal(texts.filter(isPill).length + hidden.length, wanted);
+    assert.equal(texts.filter(isPlaced).length + hidden.length, wanted);
     assert.ok(hidden.length > 0);
     const builder = new PictureBuilder();
     for (const [id, priority] of [
@@ -116,16 +138,15 @@ describe('label layout', () => {
       const builder = new PictureBuilder();
       const node = { z: 0, role: 'follower', inlay: '', caption: '', spoken: '' } as const;
       builder.node({ ...node, id: 'own', x: 0 });
-      if (crowded)
-        for (const x of [-1.2, 1.2]) for (const z of [-1.2, 0, 1.2]) builder.node({ ...node, id: `${x} ${z}`, x, z });
-      if (crowded) for (const z of [-1.2, 1.2]) builder.node({ ...node, id: `0 ${z}`, x: 0, z });
+      const wall = { shape: 'block', role: 'idle', height: 3, depth: 20, z: 0, width: 8 } as const;
+      if (crowded) for (const x of [-4.6, 4.6]) builder.solid({ ...wall, id: `${x}`, x });
       const at = { x: 0, y: 0, z: 0 };
       const looks = { role: 'text', priority: 38, side: 'below', ground: 'pill' } as const;
-      builder.label({ ...looks, id: 'pile', node: 'own', at, text: '120 waiting', ...(brief && { brief }) });
+      builder.label({ ...looks, id: 'pile', node: 'own', at, text: '120 are waiting', ...(brief && { brief }) });
       const picture = builder.picture();
       return layoutLabels(picture, fitCamera(picture.plate, WIDE)).texts.map(({ text }) => text);
     };
-    assert.deepEqual(said(false, '120'), ['120 waiting']);
+    assert.deepEqual(said(false, '120'), ['120 are waiting']);
     assert.deepEqual(said(true), []);
     assert.deepEqual(said(true, '120'), ['120']);
   });
@@ -165,20 +186,16 @@ describe('label layout', () => {
     assert.deepEqual(shown('pair'), ['first']);
   });
 
-  it('puts ids on inlays, and digits only on cells that fit 12 px text', () => {
+  it('names every node, and writes digits only on cells that fit 12 px text', () => {
     const picture = clusterPicture();
     const wide = layoutLabels(picture, fitCamera(picture.plate, WIDE)).texts;
     assert.deepEqual(
-      wide
-        .filter((text) => text.kind === 'inlay')
-        .map((text) => text.text)
-        .sort(),
-      ['S1', 'S2', 'S4', 'S5'],
-      'the crashed one has a cross',
+      wide.flatMap(({ kind, text }) => (kind === 'name' ? text : [])),
+      ['S1', 'S2', 'S3', 'S4', 'S5'],
     );
     assert.ok(wide.some((text) => text.kind === 'digit'));
     assert.ok(wide.every((text) => text.size >= 12));
-    const small = layoutLabels(picture, fitCamera(picture.plate, MIDDLE)).texts;
+    const small = layoutLabels(picture, fitCamera(picture.plate, PHONE)).texts;
     assert.ok(!small.some((text) => text.kind === 'digit'));
   });
 
@@ -212,44 +229,101 @@ describe('label layout', () => {
     assert.equal(layoutLabels(picture, fitCamera(picture.plate, MIDDLE)).texts.length, 0);
   });
 
-  it('shows only badges on phones, plus names that are not on a body', () => {
-    const picture = clusterPicture(true);
-    const pills = layoutLabels(picture, fitCamera(picture.plate, PHONE), { badgesOnly: true }).texts.filter(isPill);
-    assert.equal(pills.length, 5);
-    assert.ok(pills.every((pill) => pill.text === (pill.id === 'n3' ? 'S3' : '') && /^T\d$/.test(pill.badge ?? '')));
+  it('writes a name under its body, followed by its caption and badge', () => {
+    const { at, bodies } = laidOut(WIDE, (picture) => picture.node(B2));
+    const { text, caption, badge, top, x } = at('node/b2');
+    assert.deepEqual([text, caption, badge], ['B2', ' slow', '×3']);
+    assert.ok(top > bodies[0]!.bottom && x > bodies[0]!.left && x < bodies[0]!.right);
+  });
+
+  it('follows the side and the anchor that a node asks for', () => {
+    const beside = laidOut(WIDE, (picture) => picture.node({ ...B2, nameSide: 'left' }));
+    assert.ok(beside.at('node/b2').right < beside.bodies[0]!.left);
+    const { at, camera } = laidOut(WIDE, (picture) => picture.node({ ...B2, nameOffset: { z: 2 } }));
+    const gap = at('node/b2').top - camera.project({ x: 0, y: 0, z: 2 }).y;
+    assert.ok(gap > 0 && gap < 5, `${gap} px under the anchor`);
+  });
+
+  it('writes a name under the things of its node that stand in front of it', () => {
+    const tile = {
+      id: 'b2/tile',
+      node: 'b2',
+      shape: 'tile',
+      role: 'log',
+      x: 0,
+      z: 1,
+      width: 2,
+      depth: 0.6,
+      height: 0.4,
+    } as const;
+    const { at, camera } = laidOut(WIDE, (picture) => {
+      picture.node(B2);
+      picture.solid(tile);
+    });
+    assert.ok(at('node/b2').top > solidBox(camera, tile).bottom);
+  });
+
+  it('drops the caption before the badge, and never the name for a label', () => {
+    const { at } = laidOut(PHONE, (picture) => {
+      picture.node({ ...B2, caption: 'a caption that is far too long to fit anywhere on the stage of a phone' });
+      picture.label({ ...verdict('hint', 0, 60), strong: false, node: 'b2' });
+    });
+    const { text, caption, badge } = at('node/b2');
+    assert.deepEqual([text, caption, badge], ['B2', undefined, '×3']);
+    assert.ok(at('node/b2').y > at('label/hint').y, 'the name has the place under the body');
+  });
+
+  it('leaves out a caption that many nodes share on phones', () => {
+    const captions = (badgesOnly: boolean) =>
+      laidOut(
+        WIDE,
+        (picture) => {
+          for (const x of [-4.5, -1.5, 1.5, 4.5])
+            picture.node({ ...B2, id: `b${x}`, x, caption: x > 4 ? 'slow' : 'up' });
+        },
+        badgesOnly,
+      ).texts.map(({ caption }) => caption?.trim());
+    assert.deepEqual(captions(false), ['up', 'up', 'up', 'slow']);
+    assert.deepEqual(captions(true), [undefined, undefined, undefined, 'slow']);
+  });
+
+  it('writes names at 13 px on a phone and 18 px on a wide stage', () => {
+    const sizes = [PHONE, WIDE].map((frame) => laidOut(frame, (picture) => picture.node(B2)).at('node/b2').size);
+    assert.deepEqual(sizes, [13, 18]);
+  });
+
+  it('makes the most important strong label a callout above all bodies, with a line to its cause', () => {
+    const { at, bodies } = laidOut(WIDE, (picture) => {
+      picture.node({ ...B2, z: 1 });
+      picture.node({ ...B2, id: 'far', x: 3, z: -1 });
+      picture.label({ ...verdict('first', 0), at: { x: 0, y: 0, z: 1 }, node: 'b2' });
+      picture.label(verdict('second', -3, 40));
+    });
+    const { kind, bottom, leader } = at('label/first');
+    assert.deepEqual([kind, at('label/second').kind], ['callout', 'plain']);
+    assert.ok(bodies.every(({ top }) => bottom < top));
+    assert.deepEqual(leader?.to, { x: leader?.from.x, y: bodies[0]!.top });
+  });
+
+  it('treats equally important strong labels alike', () => {
+    const { texts } = laidOut(PHONE, (picture) => [-3, 3].forEach((x) => picture.label(verdict(`k${x}`, x))));
+    assert.deepEqual(
+      texts.map(({ kind }) => kind),
+      ['callout', 'callout'],
+    );
+  });
+
+  it('breaks a long text at the space or hyphen nearest its middle', () => {
+    assert.deepEqual(['price=12 is lost', 'replica-a', 'montevideo', '-1'].map(inTwoLines), [
+      'price=12\nis lost',
+      'replica-\na',
+      'montevideo',
+      '-1',
+    ]);
   });
 
   it('abbreviates a name that ends in a separator', () => {
     assert.deepEqual(['database-', 'Payments Inc.', 'db-a.', '--'].map(signOf), ['d', 'P', 'a', '--']);
-  });
-
-  it('puts a name that does not fit next to its node, and abbreviates it on the body', () => {
-    const names = ['replica-a', 'replica-b', 'montevideo', 'S4', 'C12'];
-    const builder = new PictureBuilder();
-    for (const [i, inlay] of names.entries())
-      builder.node({
-        id: `n${i}`,
-        role: 'follower',
-        x: (i - 2) * 1.8,
-        z: i % 2 === 0 ? -1.5 : 1.5,
-        inlay,
-        caption: 'Follower',
-        badge: 'T1',
-        spoken: '',
-      });
-    const picture = builder.picture();
-    const camera = fitCamera(picture.plate, PHONE);
-    const { texts } = layoutLabels(picture, camera, { badgesOnly: true });
-    const of = (kind: (text: LaidText) => boolean): readonly string[] =>
-      texts
-        .filter(kind)
-        .map(({ id, text }) => `${id} ${text}`)
-        .sort();
-    assert.deepEqual(
-      of(({ kind }) => kind === 'inlay'),
-      ['n0 a', 'n1 b', 'n2 m', 'n3 S4', 'n4 12'],
-    );
-    assert.deepEqual(of(isPill), ['n0 replica-a', 'n1 replica-b', 'n2 montevideo', 'n3 ', 'n4 ']);
   });
 
   it('keeps labels closer to their own node or link than to a neighbouring one', () => {
@@ -258,7 +332,7 @@ describe('label layout', () => {
       builder.node({ id, role: 'follower', x, z: 0, inlay: id, caption, spoken: '' });
     node('n1', -0.7, 'A long word about the first');
     node('n2', 0.7, '');
-    const ends = [-1.2, 0, 1.2].map((z, i) => ({ id: `way${i}`, to: { x: 4, z } }));
+    const ends = [-2, 0, 2].map((z, i) => ({ id: `way${i}`, to: { x: 4, z } }));
     for (const { id, to } of ends) {
       builder.link({ id, from: { x: -4, z: 0 }, to, state: 'idle', role: 'link' });
       builder.label({
@@ -313,23 +387,23 @@ describe('label layout', () => {
       for (const other of texts.slice(i + 1)) assert.ok(!overlaps(one, other), `${one.text} is off ${other.text}`);
   });
 
-  it('keeps a pill on its side for 600 ms, then lets it move', () => {
+  it('keeps a label on its side for 600 ms, then lets it move', () => {
     const scene = (blocked: boolean): Picture => {
       const builder = new PictureBuilder();
-      builder.node({ id: 'n1', role: 'follower', x: 0, z: 0, inlay: 'S1', caption: 'Follower', spoken: '' });
-      if (blocked) builder.node({ id: 'n2', role: 'follower', x: 0, z: -1.3, inlay: 'S2', caption: '', spoken: '' });
+      builder.label({ ...verdict('hint', 0), strong: false, side: 'above' });
+      if (blocked) builder.solid({ id: 'box', shape: 'block', role: 'idle', x: 0, z: -0.6, width: 0.5, height: 0.5 });
       return builder.picture();
     };
     const camera = fitCamera(scene(false).plate, WIDE);
     const first = layoutLabels(scene(false), camera, { nowMs: 0 });
-    assert.equal(first.memory.get('node/n1')?.side, 'above');
+    assert.equal(first.memory.get('label/hint')?.side, 'above');
     const soon = layoutLabels(scene(true), camera, { previous: first.memory, nowMs: 300 });
-    assert.deepEqual(soon.hidden, ['n1'], 'no room on its side, and too soon for another');
+    assert.deepEqual(soon.hidden, ['hint'], 'no room on its side, and too soon for another');
     const later = layoutLabels(scene(true), camera, { previous: soon.memory, nowMs: 700 });
-    const side = later.memory.get('node/n1')?.side;
+    const side = later.memory.get('label/hint')?.side;
     assert.ok(side && side !== 'above', `moved to ${side}`);
     const back = layoutLabels(scene(false), camera, { previous: later.memory, nowMs: 2000 });
-    assert.equal(back.memory.get('node/n1')?.side, side, 'a free side is not left for a better one');
+    assert.equal(back.memory.get('label/hint')?.side, side, 'a free side is not left for a better one');
   });
 });
 

@@ -1,4 +1,4 @@
-/** Finds a position for a pill next to its subject. */
+/** Finds a position for a label next to its subject. */
 import { boxAround, gapBetween, overlaps } from './boxes.ts';
 import type { Body, Box } from './boxes.ts';
 import { awayFrom, crosses, type Way } from './link-paths.ts';
@@ -31,11 +31,15 @@ export interface Seeker {
   readonly around: Box;
   /** The anchor itself, if `around` also includes a body and so has empty corners. */
   readonly spot?: Box;
+  /** What it hangs from on the sides below, if that is not `around`. */
+  readonly under?: Box;
+  /** Its distance from the subject in px, if not the usual one. */
+  readonly gap?: number;
   /** The node or link that it describes. */
   readonly node?: string | undefined;
   readonly link?: string | undefined;
-  /** It goes exactly at its anchor, or is dropped. */
-  readonly fixed: boolean;
+  /** It goes exactly at its anchor, or at the side of the text that it replaces, or is dropped. */
+  readonly fixed?: boolean;
 }
 
 export interface Place {
@@ -58,13 +62,14 @@ export interface Size {
   readonly height: number;
 }
 
-/** The gap between a pill and its subject, in px. */
-const OFF = 5;
-/** How many px closer another node or link may be before the pill seems to belong to it. */
+/** The gap between a label and its subject, in px. */
+const OFF = 3;
+/** How many px closer another node or link may be before the label seems to belong to it. */
 const AMBIGUITY_PX = 1;
 
-function boxOn(side: Side, { left, right, top, bottom }: Box, { width, height }: Size): Box {
-  const off = side === 'centre' ? 0 : OFF;
+function boxOn(side: Side, { around, under = around, gap = OFF }: Seeker, { width, height }: Size, stage: Box): Box {
+  const { left, right, top, bottom } = side.startsWith('below') ? under : around;
+  const off = side === 'centre' ? 0 : gap;
   const [x, y] = [(left + right) / 2, (top + bottom) / 2];
   const reach = (right - left) / 2 + off + width / 2;
   const far = side.includes('far') || side === 'left' || side === 'right' ? reach : reach / 2;
@@ -74,18 +79,25 @@ function boxOn(side: Side, { left, right, top, bottom }: Box, { width, height }:
     : side.startsWith('below')
       ? bottom + off + height / 2
       : y;
-  return boxAround(Math.round(x + across), Math.round(down), width, height);
+  // Above or below a subject at the edge of the stage, it slides inwards.
+  const inside = Math.max(stage.left + width / 2 + 1, Math.min(stage.right - width / 2 - 1, x));
+  const slides = (side === 'above' || side === 'below') && Math.abs(inside - x) < width / 2;
+  return boxAround(Math.round(slides ? inside : x + across), Math.round(down), width, height);
 }
 
-/** Whether a pill in this box is clearly associated with its own subject. */
-function isOwn(box: Box, { around, spot = around, node, link }: Seeker, { bodies, ways }: Ground): boolean {
+/** Whether a label in this box is clearly associated with its own subject. */
+function isOwn(
+  box: Box,
+  { around, spot = around, under = spot, node, link }: Seeker,
+  { bodies, ways }: Ground,
+): boolean {
   if (link !== undefined) {
     const own = ways.find(({ id }) => id === link);
     const away = own ? awayFrom(own, box) : 0;
     return ways.every((way) => way === own || awayFrom(way, box) >= away - AMBIGUITY_PX);
   }
   if (node === undefined) return true;
-  let own = gapBetween(box, spot),
+  let own = Math.min(gapBetween(box, spot), gapBetween(box, under)),
     other = Infinity;
   for (const body of bodies) {
     if (body.node === undefined) continue;
@@ -95,6 +107,15 @@ function isOwn(box: Box, { around, spot = around, node, link }: Seeker, { bodies
   return other >= own - AMBIGUITY_PX;
 }
 
+/** Whether a box is on the stage and covers nothing. Texts keep a gap, or two would read as one. */
+export const isFree = (box: Box, { stage, bodies, texts }: Ground): boolean =>
+  box.left >= stage.left &&
+  box.right <= stage.right &&
+  box.top >= stage.top &&
+  box.bottom <= stage.bottom &&
+  !texts.some((other) => overlaps({ ...box, left: box.left - 3, right: box.right + 3 }, other, 1)) &&
+  !bodies.some((other) => overlaps(box, other, 1));
+
 /** Finds the first free side, trying the previous one first. If `held`, it is too soon to switch sides. */
 export function findPlace(
   seeker: Seeker,
@@ -103,25 +124,17 @@ export function findPlace(
   last: Side | undefined,
   held: boolean,
 ): Place | null {
-  const { stage, bodies, texts, ways, dear } = ground;
+  const { stage, ways, dear } = ground;
   const at = (side: Side): Place | null => {
-    const box = boxOn(side, seeker.around, size);
-    const free =
-      box.left >= stage.left &&
-      box.right <= stage.right &&
-      box.top >= stage.top &&
-      box.bottom <= stage.bottom &&
-      !texts.some((other) => overlaps(box, other, 1)) &&
-      !bodies.some((other) => overlaps(box, other, 1)) &&
-      isOwn(box, seeker, ground);
-    return free ? { side, box } : null;
+    const box = boxOn(side, seeker, size, stage);
+    return isFree(box, ground) && isOwn(box, seeker, ground) ? { side, box } : null;
   };
   const kept = last && at(last);
   if (kept || held) return kept ?? null;
   let second: Place | null = null;
   for (const side of seeker.fixed ? (['centre'] as const) : SIDES[seeker.side]) {
     const found = at(side);
-    // Off its preferred side, a pill that overlaps a link would be mistaken for that link's label.
+    // Off its preferred side, a label that overlaps a link would be mistaken for that link's label.
     const onLink = found && side !== seeker.side && ways.some((way) => crosses(way, found.box));
     if (found && !onLink && !dear(found.box)) return found;
     second ??= found;

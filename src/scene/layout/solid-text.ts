@@ -3,7 +3,7 @@ import type { Camera } from '../camera.ts';
 import type { SolidMark } from '../picture.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
 import { overlaps } from './boxes.ts';
-import { CLOSE_SIZES, SIZES, SMALLEST } from './names.ts';
+import { SMALLEST, valueSizes } from './names.ts';
 import { write, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
 
@@ -20,7 +20,7 @@ function solidText(camera: Camera, solid: SolidMark): LaidText[] {
   // A word is more likely than a number to be wider than estimated.
   const margin = orb ? 4 : text.length > 3 ? 0.15 * room : 2;
   // The smallest size may reach the edge, which is better than a blank tile.
-  const size = (camera.isClose ? CLOSE_SIZES : SIZES).find(
+  const size = valueSizes(camera).find(
     (each) => textWidth(text, each, 600) <= room - (orb || each > SMALLEST ? margin : 0),
   );
   if (size === undefined) return [];
@@ -28,7 +28,7 @@ function solidText(camera: Camera, solid: SolidMark): LaidText[] {
   return [write(camera, at, { key: `solid/${id}`, id: node ?? id, kind: 'digit', text, role, size, tone })];
 }
 
-/** Drops any text that would overlap an earlier one, or one of the texts in `before`, such as a node's name. */
+/** Drops any text that would overlap an earlier one, or one of the texts in `before`. */
 export function solidTexts(camera: Camera, solids: readonly SolidMark[], before: readonly LaidText[]): LaidText[] {
   const texts = [...before];
   for (const solid of solids)

@@ -13,27 +13,27 @@ export interface LaidText extends Box {
   readonly key: string;
   /** The id of the mark it belongs to. */
   readonly id: string;
-  readonly kind: 'inlay' | 'arc' | 'digit' | 'gauge' | 'pill' | 'badge' | 'plain' | 'block';
+  readonly kind: 'name' | 'plain' | 'callout' | 'arc' | 'digit' | 'gauge' | 'block';
   readonly x: number;
   readonly y: number;
   readonly text: string;
-  readonly badge?: string;
+  /** Follows the text in a lighter weight. It starts with the space or line break between them. */
+  readonly caption?: string;
+  readonly badge?: string | undefined;
   readonly role: Role;
   readonly size: number;
   readonly weight: number;
   /** Colour token of the text. */
   readonly tone: string;
-  /** Its glyphs are outlined in the plate colour. */
-  readonly rimmed?: boolean;
-  /** Colour token of the background of a block. */
+  /** Colour token of the background of a block or callout. */
   readonly ground?: string | undefined;
-  /** The centres of the text and the badge, for renderers that draw them separately. */
-  readonly textX: number;
-  readonly badgeX?: number;
-  readonly badgeWidth?: number;
-  /** The end of the leader line, for a selected mark. */
-  readonly leader?: { readonly x: number; readonly y: number };
+  /** The line from a callout to the dot on its cause. */
+  readonly leader?: { readonly [end in 'from' | 'to']: { readonly x: number; readonly y: number } };
 }
+
+/** Whether a text needs a rim in the ground's colour, because anything may lie under it. Ink is on its own object. */
+export const hasRim = ({ kind, tone }: Pick<LaidText, 'kind' | 'tone'>): boolean =>
+  kind !== 'block' && kind !== 'callout' && tone !== 'ink';
 
 /** The content and style of a text, without its position. */
 export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone'>;
@@ -47,6 +47,5 @@ export function write(camera: Camera, at: Point, words: Words, down = 0): LaidTe
     x,
     y: y + down,
     weight,
-    textX: x,
   };
 }

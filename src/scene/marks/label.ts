@@ -11,10 +11,10 @@ export interface LabelMark {
   readonly brief?: string;
   readonly badge?: string;
   readonly role: Role;
-  /** Higher priorities are placed first: selected 50, leader 40, node 30, packet 20, hint 10. */
+  /** Higher priorities are placed first: answer 49, badge 45, caption 30, packet 20, hint 10. Names precede all. */
   readonly priority: number;
   readonly side: 'above' | 'below' | 'left' | 'right' | 'centre';
-  /** `pill` has a background, `plain` suits a body or bare plate, and `rim` is outlined for use over roads. */
+  /** A `pill` is in the text colour, and may leave the side `centre`. The others are in the colour of their role. */
   readonly ground: 'pill' | 'plain' | 'rim';
   /** The node it describes. It is placed closer to that node than to any other. */
   readonly node?: string;
@@ -22,7 +22,7 @@ export interface LabelMark {
   readonly link?: string;
   /** Always placed at its anchor, even if that covers something. */
   readonly sure?: boolean;
-  /** Bold, and in the colour of its role. */
+  /** Bold, and in the colour of its role. The strong `pill` with the highest priority becomes the callout. */
   readonly strong?: boolean;
   /** Uses a smaller font, for labels that are close together. */
   readonly small?: boolean;

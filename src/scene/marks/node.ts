@@ -17,15 +17,15 @@ export type NodeBody = 'token' | 'stack' | 'orb' | 'capsule' | 'none';
 export interface NodeMark extends Floor {
   readonly id: string;
   readonly role: Role;
-  /** Text on the inlay: the short display name. */
+  /** The display name, written under the body. If it is empty, the caption is the name. */
   readonly inlay: string;
-  /** Replaces the inlay's number or initial, which is shown where the whole name does not fit. */
-  readonly sign?: string;
-  /** The text of the pill above it, e.g. `Leader`. Empty for none. */
+  /** Follows the name in a lighter weight, e.g. `slow`, if there is room. Empty for none. */
   readonly caption: string;
-  /** The preferred side for the pill. Defaults to above. */
-  readonly captionSide?: 'right';
-  /** Short badge in the pill, e.g. `T4`. Phones show only this. */
+  /** The preferred side for the name. Defaults to below. */
+  readonly nameSide?: 'above' | 'below' | 'left' | 'right';
+  /** The point that a name below hangs from, relative to the node's foot: the front of a log, or a pillar's edge. */
+  readonly nameOffset?: { readonly x?: number; readonly y?: number; readonly z?: number };
+  /** A short value in a chip after the name, e.g. `T4`. It is kept longer than the caption. */
   readonly badge?: string;
   /** Screen reader text after the name and caption, e.g. `term 4, 7 entries, 6 committed`. */
   readonly spoken: string;

@@ -202,7 +202,7 @@ describe('the guide', () => {
       const slots = picture.solids.filter(({ shape }) => shape === 'tile').map((slot) => solidBox(camera, slot));
       assert.ok(slots.length >= 28, where);
       const covering = layout.texts.filter(
-        (text) => text.kind === 'pill' && slots.some((slot) => overlaps(text, slot, -1)),
+        (text) => text.kind !== 'digit' && slots.some((slot) => overlaps(text, slot, -1)),
       );
       assert.deepEqual(
         covering.map(({ text }) => text),

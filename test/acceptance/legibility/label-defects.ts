@@ -2,7 +2,6 @@
 import { formOf } from '../../../src/scene/node-body.ts';
 import { boxAround, crownBox, gaugeBox, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
-import type { NodeMark } from '../../../src/scene/picture.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { awayFrom, waysOf } from '../../../src/scene/layout/link-paths.ts';
 import { ROLES } from '../../../src/scene/roles.ts';
@@ -13,7 +12,8 @@ export interface Fault {
   readonly what: string;
 }
 
-const say = ({ key, text, badge }: LaidText): string => `“${[text, badge].filter(Boolean).join(' ')}” (${key})`;
+const say = ({ key, text, caption, badge }: LaidText): string =>
+  `“${[text, caption?.trim(), badge].filter(Boolean).join(' ')}” (${key})`;
 
 /** The distance between two boxes in px, or 0 if they touch. */
 const gap = (a: Box, b: Box): number =>
@@ -47,7 +47,7 @@ function covered({ layout: { texts } }: Seen): Fault[] {
 function astray(seen: Seen): Fault[] {
   const all = bodies(seen);
   return seen.layout.texts.flatMap((text): Fault[] => {
-    if (text.kind !== 'pill' && text.kind !== 'badge' && text.kind !== 'plain') return [];
+    if (text.kind !== 'name' && text.kind !== 'plain') return [];
     const mark = seen.picture.labels.find(({ id }) => text.key === `label/${id}`);
     const of = mark ? mark.node : text.key.startsWith('node/') ? text.id : undefined;
     if (of === undefined) return [];
@@ -89,49 +89,34 @@ function cut({ layout: { texts }, camera: { frame } }: Seen): Fault[] {
     .map((text) => ({ kind: 'cut', what: say(text) }));
 }
 
-/** Nodes whose name is not shown. An abbreviation on the body is enough if it is unique within the node's role. */
+/** A text without its spaces and line breaks. */
+const bare = (text: string): string => text.replace(/\s/g, '');
+
+/** Nodes whose name is not shown in full. */
 function nameless({ picture, layout: { texts } }: Seen): Fault[] {
-  const signOf = (id: string): string | undefined => texts.find(({ key }) => key === `inlay/${id}`)?.text;
-  const isTold = ({ id, role }: NodeMark): boolean => {
-    const sign = signOf(id);
-    return (
-      sign !== undefined &&
-      !picture.nodes.some((other) => other.id !== id && other.role === role && signOf(other.id) === sign)
-    );
-  };
   const written = (id: string, name: string): boolean => {
     const labels = picture.labels.filter(({ node }) => node === id).map((label) => `label/${label.id}`);
-    return texts.some((each) => (each.id === id || labels.includes(each.key)) && each.text.includes(name));
+    return texts.some((each) => (each.id === id || labels.includes(each.key)) && bare(each.text).includes(bare(name)));
   };
   return picture.nodes
-    .filter((node) => {
-      const { id, inlay, caption } = node;
-      // For an id of one letter and a number, the number alone is enough.
-      const name = (inlay || caption).replace(/^\p{L}(?=\d+$)/u, '');
-      return name !== '' && !written(id, name) && !isTold(node);
-    })
+    .filter(({ id, inlay, caption }) => (inlay || caption) !== '' && !written(id, inlay || caption))
     .map(({ id, inlay, caption, role }) => ({
       kind: 'nameless',
       what: `${inlay || caption} (${id})${ROLES[role].crossed ? ', crossed' : ''}`,
     }));
 }
 
-/**
- * Truncated names. A trailing number or the part after a separator is acceptable. So is an initial, if the full name is
- * next to it or if it is on a ring or column, where a tap reveals the name.
- */
+/** Truncated names on a ring or column. A trailing number, a last segment or an initial is acceptable there. */
 function clipped({ picture, layout: { texts } }: Seen): Fault[] {
   const names = new Map([
-    ...picture.nodes.map(({ id, inlay }): [string, string] => [`inlay/${id}`, inlay]),
     ...picture.gauges.map(({ id, inlay }): [string, string] => [`gauge/${id}/inlay`, inlay]),
     ...picture.rings.flatMap(({ arcs }) => arcs.map(({ id, letter }): [string, string] => [`arc/${id}`, letter])),
   ]);
-  const isWhole = ({ key, id, text }: LaidText, name: string): boolean =>
+  const isWhole = ({ text }: LaidText, name: string): boolean =>
     text === name ||
     (/^\d+$/.test(text) && name.endsWith(text)) ||
     /[-_.:/ ]/.test(name.at(-text.length - 1) ?? '') ||
-    ([...text].length === 1 &&
-      (!key.startsWith('inlay/') || texts.some((each) => each.id === id && each.text.includes(name))));
+    [...text].length === 1;
   return texts.flatMap((text): Fault[] => {
     const name = names.get(text.key);
     return name === undefined || isWhole(text, name) ? [] : [{ kind: 'clipped', what: `${say(text)} of ${name}` }];

@@ -3,7 +3,7 @@ import { cameraOf, viewKey } from '../../../scene/camera.ts';
 import type { Camera } from '../../../scene/camera.ts';
 import type * as Hits from '../../../scene/hit.ts';
 import type { Picture } from '../../../scene/picture.ts';
-import { nodeHeight, nodeRadius } from '../../../scene/node-body.ts';
+import { nodeBox } from '../../../scene/layout/boxes.ts';
 import { gaugeHeight } from '../../../scene/shapes.ts';
 import type { Shot } from '../../../scene/view.ts';
 import type { SelectDetail, SelectionKind } from '../events.ts';
@@ -120,15 +120,21 @@ function placesOf(picture: Picture, camera: Camera, host: Words): NodePlace[] {
   const { text } = host;
   const nameOf = (id: string): string => host.nameOf(id);
   const places = picture.nodes.map((node): NodePlace => {
-    const at = camera.project({ x: node.x, y: nodeHeight(node) / 2, z: node.z });
-    const side = nodeRadius(node) * 2 * at.scale;
+    const { left, right, top, bottom } = nodeBox(camera, node);
     const words = [
       nameOf(node.id),
       node.caption || node.word || text(roleWord(node.role), { name: nameOf(node.id) }),
       node.badge === node.caption ? '' : (node.badge ?? ''),
       node.spoken,
     ].filter((word) => word !== '');
-    return { id: node.id, x: at.x, y: at.y, width: side, height: side * 0.86, name: words.join(', ') };
+    return {
+      id: node.id,
+      x: (left + right) / 2,
+      y: (top + bottom) / 2,
+      width: right - left,
+      height: bottom - top,
+      name: words.join(', '),
+    };
   });
   for (const gauge of picture.gauges) {
     if (places.some(({ id }) => id === gauge.id)) continue;

@@ -6,25 +6,27 @@ import { TextPlacement } from './text-placement.ts';
 
 const frame = { width: 900, height: 560, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
 
-/** A node with a caption, and optionally another that blocks the caption's position. */
+/** A node with a label above it, and optionally another node that blocks the label's position. */
 function scene(blocked: boolean): Picture {
   const builder = new PictureBuilder();
   builder.node({ id: 'n1', role: 'follower', x: 0, z: 0, inlay: 'S1', caption: 'Follower', spoken: '' });
-  if (blocked) builder.node({ id: 'n2', role: 'follower', x: 0, z: -1.3, inlay: 'S2', caption: '', spoken: '' });
+  const look = { role: 'text', priority: 30, side: 'above', ground: 'pill' } as const;
+  builder.label({ ...look, id: 'hint', node: 'n1', at: { x: 0, y: 0, z: 0 }, text: 'waiting' });
+  if (blocked) builder.node({ id: 'n2', role: 'follower', x: 0, z: -2, inlay: '', caption: '', spoken: '' });
   return builder.picture();
 }
 
 describe('labels over a picture', () => {
   const camera = fitCamera(scene(false).plate, frame);
   const look = { unit: 1, badgesOnly: false };
-  const captionIn = (texts: ReturnType<TextPlacement['place']>) => texts.find(({ key }) => key === 'node/n1');
+  const hintIn = (texts: ReturnType<TextPlacement['place']>) => texts.find(({ key }) => key === 'label/hint');
 
   it('are placed independently of earlier frames while the picture is still', () => {
-    const expected = captionIn(new TextPlacement().place(scene(true), camera, { ...look, moving: false }, 0));
+    const expected = hintIn(new TextPlacement().place(scene(true), camera, { ...look, moving: false }, 0));
     assert.ok(expected);
     const texts = new TextPlacement();
     texts.place(scene(false), camera, { ...look, moving: false }, 0);
-    assert.deepEqual(captionIn(texts.place(scene(true), camera, { ...look, moving: false }, 100)), expected);
+    assert.deepEqual(hintIn(texts.place(scene(true), camera, { ...look, moving: false }, 100)), expected);
   });
 
   it('are reused while only timers change, but laid out again on a text change or after a delay', () => {
@@ -35,9 +37,9 @@ describe('labels over a picture', () => {
       return texts.place({ ...picture, nodes }, camera, { ...look, moving: true }, nowMs);
     };
     assert.equal(place(false, 0), place(false, 16));
-    assert.equal(captionIn(place(false, 32, { caption: 'Leader' }))?.text, 'Leader');
-    assert.equal(captionIn(place(true, 48)), undefined);
-    assert.ok(captionIn(place(true, 800)));
+    assert.equal(place(false, 32, { caption: 'Leader' })[0]?.caption, ' Leader');
+    assert.equal(hintIn(place(true, 48)), undefined);
+    assert.ok(hintIn(place(true, 800)));
   });
 
   it('follow their packets without a new layout', () => {
@@ -75,22 +77,23 @@ describe('labels over a picture', () => {
   });
 
   it('are omitted if the edge of the stage would clip them', () => {
-    const picture = scene(false);
-    const idAt = (x: number) => {
+    const tile = { id: 't', shape: 'tile', role: 'log', x: 0, z: 0, width: 0.8, height: 0.8, text: '12' } as const;
+    const picture = { ...scene(false), nodes: [], solids: [tile] };
+    const valueAt = (x: number) => {
       const moved = cameraOf({ picture, frame, pose: { ...camera.pose, centre: { x, y: 300 } } });
       const texts = new TextPlacement().place(picture, moved, { ...look, moving: false }, 0);
-      return texts.find(({ kind }) => kind === 'inlay')?.text;
+      return texts.find(({ kind }) => kind === 'digit')?.text;
     };
-    assert.deepEqual([2, 20, 880, 898].map(idAt), [undefined, 'S1', 'S1', undefined]);
+    assert.deepEqual([2, 20, 880, 898].map(valueAt), [undefined, '12', '12', undefined]);
   });
 
   it('are hidden instead of moved if blocked during playback, reappear on pause, and then keep their position', () => {
     const texts = new TextPlacement();
     texts.place(scene(false), camera, { ...look, moving: true }, 0);
-    assert.equal(captionIn(texts.place(scene(true), camera, { ...look, moving: true }, 100)), undefined);
-    const stopped = captionIn(texts.place(scene(true), camera, { ...look, moving: false }, 200));
+    assert.equal(hintIn(texts.place(scene(true), camera, { ...look, moving: true }, 100)), undefined);
+    const stopped = hintIn(texts.place(scene(true), camera, { ...look, moving: false }, 200));
     assert.ok(stopped);
     texts.place(scene(true), camera, { ...look, moving: true }, 300);
-    assert.deepEqual(captionIn(texts.place(scene(false), camera, { ...look, moving: false }, 400)), stopped);
+    assert.deepEqual(hintIn(texts.place(scene(false), camera, { ...look, moving: false }, 400)), stopped);
   });
 });

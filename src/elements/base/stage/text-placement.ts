@@ -2,8 +2,9 @@
 import type { Camera, Projected } from '../../../scene/camera.ts';
 import { isSame, steadyPartOf } from '../../../scene/is-same.ts';
 import { boxAround, overlaps } from '../../../scene/layout/boxes.ts';
-import { labelledPackets, layoutLabels } from '../../../scene/layout/labels.ts';
+import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
+import { labelledPackets } from '../../../scene/layout/wishes.ts';
 import { packetPoint } from '../../../scene/packet-path.ts';
 import type { LabelMark, Picture } from '../../../scene/picture.ts';
 import type { PlacedText } from './stage-shell.ts';
@@ -74,7 +75,7 @@ function carriedAlong(layout: Layout, anchors: Layout['anchors'], view: Camera):
 interface Look {
   /** Text scale factor, above 1 for readers who use larger text. */
   readonly unit: number;
-  /** On phones, nodes show badges but no other pills. */
+  /** On phones, captions get only the room that is left over. */
   readonly badgesOnly: boolean;
   /** Whether the picture is animating. */
   readonly moving: boolean;

@@ -11,7 +11,7 @@ import type { ViewModel, NodePlace } from '../view-model.ts';
  */
 const LEAST = 24;
 const LEAST_COARSE = 40;
-const MOST = 64;
+const MOST = 160;
 
 interface NodeButton {
   readonly button: HTMLButtonElement;
@@ -58,6 +58,17 @@ function distance(a: NodePlace, b: NodePlace): number {
   return Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y));
 }
 
+/** The width and height of a button: those of its body, but not so large that it reaches into a neighbour's. */
+function sizeOf(place: NodePlace, places: readonly NodePlace[], least: number): number[] {
+  const size = [place.width, place.height].map((side) => Math.max(least, Math.min(MOST, side)));
+  for (const other of places) {
+    if (other === place) continue;
+    const axis = Math.abs(place.x - other.x) >= Math.abs(place.y - other.y) ? 0 : 1;
+    size[axis] = Math.min(size[axis]!, distance(place, other));
+  }
+  return size.map((side) => Math.floor(Math.max(LEAST, side)));
+}
+
 export class NodeLayer {
   readonly #view: ViewModel;
   readonly #container: HTMLElement;
@@ -91,9 +102,7 @@ export class NodeLayer {
       const kept = this.#kept.get(place.id) ?? this.#make(place);
       const crowded = fitted.some((other) => distance(place, other) < LEAST);
       if (!crowded) fitted.push(place);
-      const room = Math.min(...places.map((other) => (other === place ? Infinity : distance(place, other))));
-      const wanted = Math.max(least, Math.min(MOST, Math.max(place.width, place.height)));
-      this.#show(kept, place, Math.max(LEAST, Math.min(wanted, room)), crowded);
+      this.#show(kept, place, sizeOf(place, places, least), crowded);
       // Keep the DOM in reading order, but move a button only if necessary, since moving drops focus.
       const next: ChildNode | null = before ? before.nextSibling : this.#container.firstChild;
       if (next !== kept.button) this.#container.insertBefore(kept.button, next);
@@ -138,13 +147,13 @@ export class NodeLayer {
     return kept;
   }
 
-  #show(kept: NodeButton, place: NodePlace, side: number, crowded: boolean): void {
+  #show(kept: NodeButton, place: NodePlace, [width = 0, height = 0]: number[], crowded: boolean): void {
     kept.place = place;
-    const moved = `${side} ${Math.round(place.x - side / 2)} ${Math.round(place.y - side / 2)}`;
+    const transform = `translate(${Math.round(place.x - width / 2)}px, ${Math.round(place.y - height / 2)}px)`;
+    const moved = `${width} ${height} ${transform}`;
     if (moved !== kept.moved) {
       kept.moved = moved;
-      kept.button.style.width = kept.button.style.height = `${Math.floor(side)}px`;
-      kept.button.style.transform = `translate(${Math.round(place.x - side / 2)}px, ${Math.round(place.y - side / 2)}px)`;
+      Object.assign(kept.button.style, { width: `${width}px`, height: `${height}px`, transform });
     }
     if (crowded !== kept.crowded) {
       kept.crowded = crowded;

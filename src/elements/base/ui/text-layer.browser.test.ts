@@ -5,7 +5,7 @@ import type { PlacedText } from '../stage/stage-shell.ts';
 describe('the text layer', () => {
   const text = (key: string, more: Partial<PlacedText> = {}): PlacedText => ({
     key,
-    kind: 'pill',
+    kind: 'plain',
     text: key,
     role: 'leader',
     x: 100,
@@ -29,6 +29,17 @@ describe('the text layer', () => {
     assert.equal(container.textContent, 'b');
   });
 
+  it('keeps a caption between the name and the badge, whichever comes first', () => {
+    const container = document.createElement('div');
+    const layer = new TextLayer(container);
+    layer.update([text('B2', { badge: '×3' })]);
+    layer.update([text('B2', { caption: ' slow', badge: '×3' })]);
+    assert.equal(container.textContent, 'B2 slow×3');
+    layer.update([text('B2', { caption: ' slow' })]);
+    layer.update([text('B2', { caption: ' slow', badge: '×4' })]);
+    assert.equal(container.textContent, 'B2 slow×4');
+  });
+
   it('writes to an element only when something changed', async () => {
     const container = document.createElement('div');
     const layer = new TextLayer(container);
@@ -48,11 +59,12 @@ describe('the text layer', () => {
   it('draws a leader line below the labels, and removes it when no longer needed', () => {
     const container = document.createElement('div');
     const layer = new TextLayer(container);
-    layer.update([text('a'), text('b', { leader: { x: 100, y: 90 } })]);
+    const leader = { from: { x: 100, y: 60 }, to: { x: 100, y: 90 } };
+    layer.update([text('a'), text('b', { leader })]);
     assert.equal(container.firstElementChild?.tagName, 'I');
     layer.update([text('a'), text('b')]);
     assert.equal(container.querySelector('i'), null);
-    layer.update([text('b', { leader: { x: 0, y: 0 } })]);
+    layer.update([text('b', { leader })]);
     layer.dispose();
     assert.equal(container.childElementCount, 0);
   });

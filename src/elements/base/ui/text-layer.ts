@@ -1,14 +1,16 @@
 /**
- * Screen-space text over the picture: pills, badges, ids on inlays and digits. Elements are reused, and positioned with
+ * Screen-space text over the picture: names, labels, callouts and values. Elements are reused, and positioned with
  * `transform` only when they move. The layer ignores the pointer and is hidden from screen readers, since the buttons
  * and table duplicate it.
  */
+import { hasRim } from '../../../scene/layout/text.ts';
 import type { Labels, PlacedText } from '../stage/stage-shell.ts';
 
 interface LabelElement {
   readonly element: HTMLElement;
   readonly words: Text;
-  tag: HTMLElement | null;
+  /** The caption and the badge. */
+  readonly parts: { em?: HTMLElement | undefined; b?: HTMLElement | undefined };
   line: HTMLElement | null;
   look: string;
   moved: string;
@@ -59,19 +61,17 @@ export class TextLayer implements Labels {
     const element = ownerDocument.createElement('span');
     const words = element.appendChild(ownerDocument.createTextNode(''));
     this.#container.append(element);
-    const kept: LabelElement = { element, words, tag: null, line: null, look: '', moved: '', ruled: '' };
+    const kept: LabelElement = { element, words, parts: {}, line: null, look: '', moved: '', ruled: '' };
     this.#kept.set(key, kept);
     return kept;
   }
 
   #show(kept: LabelElement, text: PlacedText): void {
     const { element } = kept;
-    const look = `${text.rimmed ? 'rimmed' : text.kind} r-${text.role} ${text.tone} ${text.size} ${text.weight} ${text.ground}`;
+    const look = `${text.kind} r-${text.role} ${text.tone} ${text.size} ${text.weight} ${text.ground}`;
     if (look !== kept.look) {
       kept.look = look;
-      // A hollow tile's digit is taller than the hole and as light as the frame, so it needs an outline.
-      const rimmed = text.rimmed || (text.kind === 'digit' && text.tone === 'text');
-      element.className = `${text.kind} r-${text.role} ${text.size < 13 ? 'small' : ''} ${rimmed ? 'rimmed' : text.ground === 'pill' ? 'boxed' : ''}`;
+      element.className = `${text.kind} r-${text.role} ${hasRim(text) ? 'rimmed' : text.ground === 'pill' ? 'boxed' : ''}`;
       element.style.color = `var(--_${text.tone})`;
       element.style.background = text.ground ? `var(--_${text.ground})` : '';
       element.style.fontSize = `${text.size}px`;
@@ -82,28 +82,26 @@ export class TextLayer implements Labels {
       // Browser translation has replaced the text node.
       if (!kept.words.parentNode) element.firstChild?.replaceWith(kept.words);
     }
-    this.#showBadge(kept, text.badge);
+    this.#showPart(kept, 'b', text.badge);
+    this.#showPart(kept, 'em', text.caption);
     this.#showLine(kept, text);
-    // Rounding to half a px keeps text crisp, and stops centred pills of odd width from jittering.
+    // Rounding to half a px keeps text crisp, and stops centred labels of odd width from jittering.
     const moved = `translate(${Math.round(text.x * 2) / 2}px, ${Math.round(text.y * 2) / 2}px) translate(-50%, -50%)`;
     if (moved !== kept.moved) element.style.transform = kept.moved = moved;
   }
 
-  #showBadge(kept: LabelElement, badge: string | undefined): void {
-    if (badge === undefined) {
-      kept.tag?.remove();
-      kept.tag = null;
+  #showPart({ element, parts }: LabelElement, tag: 'em' | 'b', words: string | undefined): void {
+    if (words === undefined) {
+      parts[tag]?.remove();
+      parts[tag] = undefined;
       return;
     }
-    if (!kept.tag) {
-      kept.tag = this.#container.ownerDocument.createElement('b');
-      kept.element.append(kept.tag);
-    }
-    if (kept.tag.textContent !== badge) kept.tag.textContent = badge;
+    const part = (parts[tag] ??= element.insertBefore(element.ownerDocument.createElement(tag), parts.b ?? null));
+    if (part.textContent !== words) part.textContent = words;
   }
 
-  /** The line from a selected mark to its pill is drawn below all text. */
-  #showLine(kept: LabelElement, { leader, x, y }: PlacedText): void {
+  /** The line from a callout to its cause is drawn below all text. */
+  #showLine(kept: LabelElement, { leader, ground }: PlacedText): void {
     if (!leader) {
       kept.line?.remove();
       kept.line = null;
@@ -114,9 +112,9 @@ export class TextLayer implements Labels {
       this.#container.prepend(kept.line);
       kept.ruled = '';
     }
-    const across = leader.x - x;
-    const down = leader.y - y;
-    const ruled = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) rotate(${Math.atan2(down, across).toFixed(4)}rad) scaleX(${Math.hypot(across, down).toFixed(1)})`;
-    if (ruled !== kept.ruled) kept.line.style.transform = kept.ruled = ruled;
+    const { from, to } = leader;
+    const [across, down] = [to.x - from.x, to.y - from.y];
+    const ruled = `color: var(--_${ground}); width: ${Math.hypot(across, down).toFixed(1)}px; transform: translate(${from.x.toFixed(1)}px, ${from.y.toFixed(1)}px) rotate(${Math.atan2(down, across).toFixed(4)}rad)`;
+    if (ruled !== kept.ruled) kept.line.style.cssText = kept.ruled = ruled;
   }
 }

@@ -185,28 +185,23 @@ export const stageStyles = css`
     display: block;
     white-space: pre;
     line-height: 1.2;
+    text-align: center;
   }
-  .type .pill {
-    display: flex;
-    align-items: center;
-    gap: 7px;
-    min-block-size: 24px;
-    padding: 1px 9px 0;
-    border-radius: 9px;
-    background: color-mix(in srgb, var(--_pill) 93%, transparent);
-    box-shadow:
-      0 0 0 1px var(--_pill-edge),
-      0 2px 6px #0003;
+  .type .callout {
+    padding: 0.3em 0.65em;
+    border-radius: 0.5em;
   }
-  .type .pill.small {
-    gap: 5px;
-    min-block-size: 19px;
-    padding-inline: 5px;
-    border-radius: 7px;
+  .type em {
+    font-style: normal;
+    font-weight: 450;
   }
   .type b {
+    display: inline-block;
+    margin-inline: 4px -2px;
+    vertical-align: 0.08em;
     font: 600 12px/1.2 var(--_mono);
-    padding: 1px 6px;
+    text-shadow: none;
+    padding: 1px 5px;
     border-radius: 5.5px;
     color: var(--ct);
     background: color-mix(in srgb, var(--cb) 24%, var(--_pill));
@@ -214,23 +209,17 @@ export const stageStyles = css`
   .light .type b {
     background: color-mix(in srgb, var(--cb) 20%, var(--_pill));
   }
-  .type .pill b {
-    margin-block: -1px;
-    margin-inline-end: -3px;
-  }
   /* Roads may pass under the text. Use shadows, since some browsers paint a stroke over the letters. */
   .type .rimmed {
-    --rim: 1.5px var(--_plate);
+    --rim: 1.5px color-mix(in srgb, var(--_plate) 70%, transparent);
     text-shadow:
       1px 1px var(--rim),
       -1px 1px var(--rim),
       1px -1px var(--rim),
-      -1px -1px var(--rim),
-      0 0 3px var(--_plate);
+      -1px -1px var(--rim);
   }
   .type .block {
     border-radius: 3px;
-    text-align: center;
     unicode-bidi: plaintext;
   }
   .type .boxed {
@@ -241,10 +230,18 @@ export const stageStyles = css`
     font-variant-numeric: tabular-nums;
   }
   .type i {
-    inline-size: 1px;
-    block-size: 1.2px;
-    background: var(--_accent);
+    top: -0.75px;
+    block-size: 1.5px;
+    background: currentColor;
     transform-origin: 0 50%;
+  }
+  .type i::after {
+    content: '';
+    position: absolute;
+    top: -2.25px;
+    right: -3px;
+    border: 3px solid;
+    border-radius: 50%;
   }
   .nodes {
     touch-action: pan-y pinch-zoom;
@@ -255,7 +252,7 @@ export const stageStyles = css`
     top: 0;
     padding: 0;
     border: 0;
-    border-radius: 50%;
+    border-radius: 14px;
     background: none;
     cursor: pointer;
   }

@@ -1,0 +1,76 @@
+/** Measures a label, and makes the laid-out text once it has a place. */
+import type { Box } from './boxes.ts';
+import type { Seeker } from './sides.ts';
+import { LINE_HEIGHT, type LaidText } from './text.ts';
+import { fitted, badgeTextWidth, textWidth } from './widths.ts';
+
+/** A badge's font size, padding, height and distance from the text, in px. */
+export const BADGE = { size: 12, pad: 5, height: 17, gap: 4 } as const;
+/** A callout's padding, as a multiple of its font size. */
+const CALLOUT = { across: 0.65, down: 0.35 } as const;
+export const CAPTION_WEIGHT = 450;
+
+export type Said = Pick<LaidText, 'text' | 'caption' | 'badge'> & { readonly size?: number };
+
+/** A label to be placed. A later wish with the same key replaces the earlier one, if there is room. */
+export interface Wish extends Seeker {
+  readonly look: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'size' | 'weight' | 'tone' | 'ground'>;
+  /** The preferred text, followed by fallbacks. */
+  readonly says: readonly Said[];
+  readonly priority: number;
+  readonly group?: string | undefined;
+  readonly sure?: boolean | undefined;
+  /** It takes any free side rather than be dropped, even one that is closer to another node. */
+  readonly needed?: boolean | undefined;
+  /** It tries the sky first. */
+  readonly soars?: boolean;
+}
+
+export interface Measured extends Said {
+  readonly size: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export const badgeWidth = (badge: string): number => badgeTextWidth(badge, BADGE.size) + 2 * BADGE.pad;
+
+/** The lines of a label, with the widths of their parts in px. The caption and the badge are on the last line. */
+export function linesOf({ text, caption = '', badge, size, weight }: Said & Pick<LaidText, 'size' | 'weight'>) {
+  const lines = (caption.startsWith('\n') ? `${text}\n` : text).split('\n');
+  return lines.map((words, at) => {
+    const isLast = at === lines.length - 1;
+    const soft = isLast ? caption.replace('\n', '') : '';
+    const own = textWidth(words, size, weight);
+    const both = own + textWidth(soft, size, CAPTION_WEIGHT);
+    return { words, soft, own, width: both + (isLast && badge ? badgeWidth(badge) + (both && BADGE.gap) : 0) };
+  });
+}
+
+/** Measures a label. A line that is wider than `most` px is truncated. */
+export function measure({ look }: Wish, said: Said, most: number): Measured {
+  const { size = look.size } = said;
+  const { weight } = look;
+  const pad = look.kind === 'callout' ? 2 * size : 0;
+  const text = said.text.replace(/.+/g, (line) => fitted(line, size, weight, most - pad * CALLOUT.across));
+  const lines = linesOf({ ...said, text, size, weight });
+  const width = Math.max(...lines.map((line) => line.width)) + pad * CALLOUT.across;
+  const height = (lines.length * LINE_HEIGHT - 0.1) * size + pad * CALLOUT.down;
+  return { ...said, text, size, width, height: said.badge ? Math.max(height + 2, BADGE.height) : height };
+}
+
+export function clamp(value: number, least: number, most: number): number {
+  return Math.max(least, Math.min(most, value));
+}
+
+export function laid({ look }: Wish, { text, caption, badge, size }: Measured, box: Box): LaidText {
+  return {
+    ...box,
+    ...look,
+    x: (box.left + box.right) / 2,
+    y: (box.top + box.bottom) / 2,
+    text,
+    size,
+    ...(caption && { caption }),
+    ...(badge && { badge }),
+  };
+}

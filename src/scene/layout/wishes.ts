@@ -1,0 +1,179 @@
+/** Decides what each node, packet and label wants to say, how it looks, and how much it matters. */
+import type { Camera } from '../camera.ts';
+import { packetPoint } from '../packet-path.ts';
+import type { LabelMark, NodeMark, Picture } from '../picture.ts';
+import { ROLES } from '../roles.ts';
+import { boxAround, gapBetween, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
+import { isThere } from './fixed.ts';
+import type { Said, Wish } from './measure.ts';
+import { inTwoLines, isName, nameSize, SMALLEST } from './names.ts';
+import type { Seeker } from './sides.ts';
+import { textWidth } from './widths.ts';
+
+/** Names are placed before anything else. */
+export const NAME_PRIORITY = 100;
+/** Below this stage width, only followed packets get labels. The legend explains the other shapes. */
+const PACKET_LABELS_FROM = 700;
+/** A label within this many px of a node counts as adjacent to it. */
+const BESIDE = 12;
+/** A longer caption, in characters, would push the name out from under its body, so it prefers a second line. */
+const SHORT_CAPTION = 12;
+
+const labelSize = (camera: Camera): number => Math.min(nameSize(camera), Math.max(13, nameSize(camera) - 2));
+
+/** Where a name hangs from: the node's own anchor, or else the lowest of its things that stand right in front of it. */
+function underOf(camera: Camera, node: NodeMark, body: Box, bodies: readonly Body[]): Box {
+  const { id, nameOffset: by } = node;
+  if (by) {
+    const { x, y } = camera.project({ x: node.x + (by.x ?? 0), y: by.y ?? 0, z: node.z + (by.z ?? 0) });
+    return boxAround(x, y, body.right - body.left, 0);
+  }
+  let under = body;
+  const things = bodies.filter((each) => each.node === id || each.id?.startsWith(`${id}/`));
+  for (const own of things.sort((a, b) => a.top - b.top))
+    if (overlaps(own, { ...body, top: under.bottom, bottom: under.bottom + 18 }))
+      under = { ...body, bottom: own.bottom };
+  return under;
+}
+
+/** A node's name, then the name with its badge, then with its caption too. Each replaces the one before if it fits. */
+export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Body[], isTerse: boolean): Wish[] {
+  const { nodes, labels } = picture;
+  return nodes.filter(isThere).flatMap((node) => {
+    const { id, inlay, role, badge, selected } = node;
+    const name = labels.some((label) => label.node === id && isName(label)) ? '' : inlay || node.caption;
+    const caption = !inlay || node.caption.toLowerCase() === inlay.toLowerCase() ? '' : node.caption;
+    const around = nodeBox(camera, node);
+    const wish = (priority: number, says: Said[], more?: Partial<Wish>): Wish => ({
+      look: { key: `node/${id}`, id, kind: 'name', role, size: nameSize(camera), weight: 650, tone: 'text' },
+      node: id,
+      side: node.nameSide ?? 'below',
+      around,
+      under: underOf(camera, node, around, bodies),
+      priority,
+      says,
+      ...more,
+    });
+    const beside = (words: string): Said[] => {
+      const forms = (name ? [words && ` ${words}`, `\n${words}`] : [words]).map((each) => ({
+        text: name,
+        caption: each,
+        badge,
+      }));
+      return words.length > SHORT_CAPTION ? forms.reverse() : forms;
+    };
+    // The same word under many bodies is clutter, and on a phone it takes the room of everything else.
+    const isCommon = !selected && nodes.filter((other) => other.caption === caption).length > 2;
+    const isMinor = isCommon || (isTerse && !selected);
+    const shortest = [name, inTwoLines(name)].map((text) => ({ text, size: SMALLEST }));
+    const worded = beside(name && caption.startsWith(`${name} `) ? caption.slice(name.length + 1) : caption);
+    return [
+      name && wish(NAME_PRIORITY, [{ text: name }, ...shortest], { needed: true }),
+      badge && wish(selected ? 51 : 45, beside('')),
+      caption &&
+        !(isCommon && isTerse) &&
+        wish(selected ? 50 : isMinor ? 9 : role === 'leader' ? 40 : 30, worded, { fixed: isMinor && name !== '' }),
+    ].flatMap((each) => each || []);
+  });
+}
+
+/** Packets that may get a label. */
+export const labelledPackets = ({ packets }: Picture, { frame }: Camera): Picture['packets'] =>
+  packets.filter(({ label, followed }) => label && (followed || frame.width >= PACKET_LABELS_FROM));
+
+export function packetWishes(picture: Picture, camera: Camera): Wish[] {
+  const wishes: Wish[] = [];
+  const kinds = new Set<string>();
+  for (const packet of labelledPackets(picture, camera)) {
+    const { id, role, label, brief, followed } = packet;
+    const kind = followed === 'each' ? id : `${packet.shape}/${role}`;
+    if (!label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
+    kinds.add(kind);
+    const { x, y } = camera.project(packetPoint(packet));
+    const side = Math.max(18, 0.5 * camera.scale);
+    wishes.push({
+      look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },
+      says: [{ text: label }, ...(brief ? [{ text: brief }] : [])],
+      priority: followed ? 29 : 20,
+      side: 'right',
+      around: boxAround(x, y, side, side),
+    });
+  }
+  return wishes;
+}
+
+/** The box to place a label around. If the anchor is adjacent to its node, the box includes the node. */
+function aroundLabel(
+  { nodes, solids }: Picture,
+  camera: Camera,
+  { at, node: id, side }: LabelMark,
+): Pick<Seeker, 'around' | 'spot'> {
+  const { x, y } = camera.project(at);
+  if (side === 'centre') return { around: boxAround(x, y, 0, 0) };
+  const spot = boxAround(x, y, 18, 18);
+  const node = id === undefined ? undefined : nodes.find((each) => each.id === id);
+  // For a node made of solids, use the solid that covers the anchor on screen.
+  const own = node?.body === 'none' ? solids.filter((solid) => solid.x === node.x && solid.z === node.z) : [];
+  const hiding = own.map((solid) => solidBox(camera, solid)).find((box) => overlaps(box, boxAround(x, y, 0, 0)));
+  const body = hiding ?? (node && nodeBox(camera, node));
+  if (!body || gapBetween(spot, body) > BESIDE) return { around: spot };
+  const around = {
+    left: Math.min(spot.left, body.left),
+    right: Math.max(spot.right, body.right),
+    top: Math.min(spot.top, body.top),
+    bottom: Math.max(spot.bottom, body.bottom),
+  };
+  return { around, spot };
+}
+
+/** The strong labels that matter most. Equals are treated alike, since singling one out would mislead. */
+function calloutsOf(labels: readonly LabelMark[]): LabelMark[] {
+  const strong = labels.filter(({ strong, ground, side }) => strong && ground === 'pill' && side !== 'centre');
+  const top = Math.max(...strong.map(({ priority }) => priority));
+  const first = strong.filter(({ priority }) => priority === top);
+  return first.length > 3 ? [] : first;
+}
+
+export function labelWishes(picture: Picture, camera: Camera): Wish[] {
+  const labels = picture.labels.filter(({ block }) => !block);
+  const callouts = calloutsOf(labels);
+  return labels.map((label) => {
+    const { id, role, text, badge, brief, side, strong, ground } = label;
+    const [named, isCallout] = [isName(label), callouts.includes(label)];
+    const size = label.small
+      ? Math.max(SMALLEST, nameSize(camera) - 4)
+      : named || strong
+        ? nameSize(camera)
+        : labelSize(camera);
+    const tone = ground !== 'pill' || strong ? ROLES[role].text : 'text';
+    const look = { key: `label/${id}`, id, role, size, weight: strong || named ? 650 : 500 };
+    const broken = strong ? [{ text: inTwoLines(text), badge }] : [];
+    const isLong = textWidth(text, size, look.weight) > 0.8 * camera.frame.width;
+    return {
+      look: isCallout
+        ? {
+            ...look,
+            kind: 'callout',
+            weight: 600,
+            tone: 'pill',
+            ground: role === 'fail' || role === 'ok' ? tone : 'text',
+          }
+        : { ...look, kind: named ? 'name' : 'plain', tone },
+      node: label.node,
+      link: label.link,
+      says: [
+        ...(strong && isLong ? [] : [{ text, badge }]),
+        ...broken,
+        ...(badge || brief ? [{ text: brief ?? text }] : []),
+      ],
+      priority: named ? NAME_PRIORITY : label.priority,
+      side: isCallout ? 'above' : side,
+      ...aroundLabel(picture, camera, label),
+      ...(isCallout && { gap: 12, soars: callouts.length === 1 }),
+      fixed: ground !== 'pill' && side === 'centre',
+      sure: label.sure,
+      needed: strong || named,
+      group: label.group,
+    };
+  });
+}
