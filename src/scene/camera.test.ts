@@ -1,7 +1,7 @@
 import { assert } from '../../test/assert.ts';
 import { ELEVATION, fitCamera, type Matrix } from './camera.ts';
 import type { Plate, Point } from './picture.ts';
-import { PLATE_THICKNESS, plateOutline } from './shapes.ts';
+import { plateOutline } from './shapes.ts';
 import type { Frame } from './view.ts';
 
 const RECTANGLE: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true };
@@ -60,20 +60,19 @@ describe('camera', () => {
     for (const plate of [RECTANGLE, ROUND]) {
       for (const frame of FRAMES) {
         const camera = fitCamera(plate, frame);
-        const seen = plateOutline(plate).flatMap((at) => [
-          camera.project({ ...at, y: 0 }),
-          camera.project({ ...at, y: -PLATE_THICKNESS }),
-        ]);
+        // Bodies stand above the plate, and cliffs hang below it.
+        const seen = plateOutline(plate).flatMap((at) => [0.9, -0.7].map((y) => camera.project({ ...at, y })));
         const left = Math.min(...seen.map((p) => p.x)),
           right = Math.max(...seen.map((p) => p.x));
         const top = Math.min(...seen.map((p) => p.y)),
           bottom = Math.max(...seen.map((p) => p.y));
         const { inset } = frame;
-        assert.ok(left >= inset.left + 7 && right <= frame.width - inset.right - 7, 'across');
-        assert.ok(top >= inset.top + 7 && bottom <= frame.height - inset.bottom - 7, 'down');
+        const margin = 6 - 1e-9;
+        assert.ok(left >= inset.left + margin && right <= frame.width - inset.right - margin, 'across');
+        assert.ok(top >= inset.top + margin && bottom <= frame.height - inset.bottom - margin, 'down');
         const freeWidth = frame.width - inset.left - inset.right,
           freeHeight = frame.height - inset.top - inset.bottom;
-        assert.ok((right - left) / freeWidth > 0.85 || (bottom - top) / freeHeight > 0.8, 'fills one side');
+        assert.ok((right - left) / freeWidth > 0.9 || (bottom - top) / freeHeight > 0.9, 'fills one side');
         assert.closeTo((left + right) / 2, inset.left + freeWidth / 2, 0.01, 'in the middle');
       }
     }

@@ -13,8 +13,11 @@ const GRID = 0.25;
 
 /** Translates everything on the plate. Rings are not moved, because only round plates have them. */
 export function shifted(picture: Picture, dx: number, dz: number): Picture {
-  if (dx === 0 && dz === 0) return picture;
-  const move = <At extends Floor>(at: At): At => ({ ...at, x: at.x + dx, z: at.z + dz });
+  return dx === 0 && dz === 0 ? picture : moved(picture, (at) => ({ ...at, x: at.x + dx, z: at.z + dz }));
+}
+
+/** Applies `move` to every place in a picture. */
+export function moved(picture: Picture, move: <At extends Floor>(at: At) => At): Picture {
   const movePaint = (paint: PaintMark): PaintMark =>
     'at' in paint ? { ...paint, at: move(paint.at) } : { ...paint, points: paint.points.map(move) };
   return {

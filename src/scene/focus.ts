@@ -1,18 +1,17 @@
 /**
- * The close-up that an author requests with `look`: nearer, lower and slightly from the side.
+ * The close-up that an author requests with `look`: nearer, and slightly from the side.
  * It may crop everything except its subjects. The automatic camera, which never crops, is in `framing.ts`. Pure.
  */
 import { cameraOf, fitCamera, poseFor } from './camera.ts';
 import { nodeHalfDepth, nodeHeight, nodeRadius } from './node-body.ts';
-import type { Floor, LaneMark, PacketMark, Picture, Point } from './picture.ts';
+import type { Floor, LaneMark, PacketMark, Picture, Plate, Point } from './picture.ts';
 import { ROLES } from './roles.ts';
 import { CROWN, GAUGE, gaugeHeight, LANE, onCircle, plateOutline, trayWidth } from './shapes.ts';
 import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
-/** The elevation of the line of sight and the maximum azimuth, in degrees. */
-const ELEVATION = 32;
-const AZIMUTH = 14;
+/** How far the camera turns, in degrees. It rests at no other angle, because the 2D view redraws its bodies for each. */
+const TURN = 10;
 /** Maximum zoom relative to the home pose. Any closer, and a body fills the stage with no context around it. */
 const NEAREST = 1.9;
 /** Maximum zoom on one node of a partitioned system, where it matters which side the node is on. */
@@ -23,6 +22,9 @@ const WORTHWHILE = 1.25;
 const PUSH = 0.62;
 /** Room for the subjects' labels and a little of their surroundings. */
 const MARGIN = { side: 0.13, top: 0.2, bottom: 0.12, least: 14 } as const;
+
+/** The angles from which to look at a subject at `x`, best first. A bias to the right saves most swings between sides. */
+export const turnsTowards = (x: number, { width }: Plate): number[] => (x < -width / 6 ? [-TURN, TURN] : [TURN, -TURN]);
 
 function corners(at: Floor, halfWidth: number, halfDepth: number, low: number, high: number): Point[] {
   return [low, high].flatMap((y) =>
@@ -159,17 +161,12 @@ export function focusPose(picture: Picture, frame: Frame, subjects: readonly str
   const across = spanOf(points.map(({ x }) => x));
   const deep = spanOf(points.map(({ z }) => z));
   const target = { x: (across.low + across.high) / 2, z: (deep.low + deep.high) / 2 };
-  const aside = Math.max(-1, Math.min(1, target.x / (picture.plate.width / 2)));
   const home = fitCamera(picture.plate, frame).pose;
   const { distance } = home;
   const isCut = picture.walls.some(({ state }) => state === 'open');
   const nearest = isCut && subjects.length === 1 ? NEAREST_AT_CUT : NEAREST;
-  // From a lower angle, columns would hide the numbers of the row behind them.
-  const elevation = new Set(picture.gauges.map(({ z }) => z)).size > 1 ? home.elevation : ELEVATION;
-  const pose = poseFor(points, frame, { target, elevation, azimuth: AZIMUTH * aside }, MARGIN, [
-    distance / nearest,
-    distance,
-  ]);
+  const azimuth = turnsTowards(target.x, picture.plate)[0]!;
+  const pose = poseFor(points, frame, { ...home, target, azimuth }, MARGIN, [distance / nearest, distance]);
   return pose.distance * WORTHWHILE <= distance ? filled(pose, picture, frame, points) : home;
 }
 

@@ -3,7 +3,7 @@
  * New marks fade in, new solids also drop into place, and removed marks fade out.
  */
 import { isSame } from './is-same.ts';
-import type { IslandMark, PaintMark, PaintPoint, SolidMark } from './picture.ts';
+import type { Floor, IslandMark, PaintMark, PaintPoint, SolidMark } from './picture.ts';
 import { toneOf } from './solid-shapes.ts';
 
 /** The eased progress, 0–1, of a transition that started at `sinceMs`. Eases out, or eases in if `falls` is set. */
@@ -163,10 +163,17 @@ export const solidTweenRules: TweenRules<SolidMark> = {
 
 export const paintTweenRules: TweenRules<PaintMark> = { between: paintBetween };
 
+/** An outline with as many corners as `to`, so that ground which gains or loses corners can still change gradually. */
+function matched(from: readonly Floor[], to: readonly Floor[]): readonly Floor[] {
+  if (from.length === to.length) return from;
+  const far = (one: Floor, other: Floor): number => Math.hypot(one.x - other.x, one.z - other.z);
+  return to.map((at) => from.reduce((best, each) => (far(each, at) < far(best, at) ? each : best)));
+}
+
 export const islandTweenRules: TweenRules<IslandMark> = {
   between: (from, to, share, presence) => ({
     ...to,
-    outline: pointsBetween(from.outline, to.outline, share),
+    outline: pointsBetween(matched(from.outline, to.outline), to.outline, share),
     presence,
   }),
 };

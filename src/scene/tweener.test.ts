@@ -88,14 +88,18 @@ describe('tweener', () => {
     assert.equal(overshoot(1), 1);
   });
 
-  it('sinks a crashed node with increasing speed', () => {
+  it('lets a node slump and get up again more slowly than it changes any other role', () => {
     const tweener = new Tweener();
     tweener.next(node('follower'), 0);
-    tweener.next(node('crashed'), 10);
-    const early = tweener.next(node('crashed'), 10 + TWEEN.crash * 0.3).nodes[0]!.tween!.mix;
-    const late = tweener.next(node('crashed'), 10 + TWEEN.crash * 0.7).nodes[0]!.tween!.mix;
-    assert.ok(early < 0.3 && 1 - late > 0.3 && late > early);
-    assert.equal(tweener.next(node('crashed'), 10 + TWEEN.crash).nodes[0]!.tween, undefined);
+    for (const [role, ms] of [
+      ['crashed', 10],
+      ['follower', 1000],
+    ] as const) {
+      tweener.next(node(role), ms);
+      const mixAt = (after: number) => tweener.next(node(role), ms + after).nodes[0]!.tween?.mix;
+      assert.ok(mixAt(TWEEN.slump * 0.3)! < 0.3 && mixAt(TWEEN.role)! < 0.7, role);
+      assert.equal(mixAt(TWEEN.slump), undefined);
+    }
   });
 
   it('plays a step within 250 ms', () => {

@@ -19,8 +19,9 @@ import type {
   WallMark,
 } from './picture.ts';
 import { shifted } from './crop.ts';
+import { Glide, smooth } from './glide.ts';
 
-/** `play`: full duration. `step`: at most 250 ms. `cut`: no animation, for scrubbing and reduced motion. */
+/** `play`: full duration. `step`: faster, so that a new role takes 250 ms. `cut`: no animation, for scrubbing and reduced motion. */
 export type TweenMode = 'play' | 'step' | 'cut';
 
 /** Durations in ms of viewing time, except `flow`, which is in world units per second. */
@@ -28,6 +29,7 @@ export const TWEEN = {
   role: 320,
   crownDelay: 120,
   crash: 260,
+  slump: 650,
   arc: 500,
   fill: 200,
   wall: 350,
@@ -98,6 +100,7 @@ const LONG_AGO = -1e9;
 
 /** Turns target pictures into the intermediate pictures to show. */
 export class Tweener {
+  readonly glide = new Glide();
   readonly #nodes = new Map<string, NodeTrack>();
   readonly #gauges = new Map<string, GaugeTrack>();
   readonly #walls = new Map<string, WallTrack>();
@@ -124,6 +127,7 @@ export class Tweener {
     for (const tracks of [this.#nodes, this.#gauges, this.#walls, this.#rings, this.#cells, this.#solids, this.#paints])
       tracks.clear();
     this.#islands.clear();
+    this.glide.clear();
     this.#fresh = true;
     this.#busy = false;
   }
@@ -144,9 +148,15 @@ export class Tweener {
     this.#pace = mode === 'step' ? longest / TWEEN.step : 1;
     if (mode === 'play' && !this.#fresh) this.#phase += (TWEEN.flow * Math.min(100, nowMs - this.#lastMs)) / 1000;
     this.#lastMs = nowMs;
-    this.#busy = false;
-    const progress: Progress = (sinceMs, falls) =>
-      falls ? easeIn(this.#share(sinceMs, nowMs, TWEEN.crash)) : easeOut(this.#share(sinceMs, nowMs, TWEEN.presence));
+    const { glide } = this;
+    glide.aim(target, nowMs);
+    this.#busy = glide.share(nowMs) < 1;
+    const progress: Progress = (sinceMs, falls) => {
+      // Marks that changed with the layout keep pace with the nodes.
+      if (sinceMs === glide.sinceMs) return glide.share(nowMs);
+      const share = this.#share(sinceMs, nowMs, falls ? TWEEN.crash : TWEEN.presence);
+      return falls ? easeIn(share) : easeOut(share);
+    };
     const shown: Picture = {
       ...target,
       nodes: this.#tweenNodes(target.nodes, nowMs),
@@ -164,7 +174,7 @@ export class Tweener {
     };
     this.#forget(target);
     this.#fresh = false;
-    return shown;
+    return glide.apply(shown, nowMs);
   }
 
   /** The progress of a transition that started at `sinceMs`, at the current pace. Sets `busy` while it is below 1. */
@@ -202,8 +212,8 @@ export class Tweener {
   }
 
   #tweenNode({ mark, from, changedMs, enteredMs }: NodeTrack, nowMs: number): NodeMark {
-    const crash = mark.role === 'crashed' || mark.role === 'down';
-    const change = this.#share(changedMs, nowMs, crash ? TWEEN.crash : TWEEN.role);
+    const slumps = [from, mark.role].some((role) => role === 'crashed' || role === 'down');
+    const change = this.#share(changedMs, nowMs, slumps ? TWEEN.slump : TWEEN.role);
     const crown =
       mark.role === 'leader' || mark.role === 'acting-primary'
         ? this.#share(changedMs + TWEEN.crownDelay / this.#pace, nowMs, TWEEN.role)
@@ -214,7 +224,7 @@ export class Tweener {
       ...mark,
       tween: {
         from,
-        mix: crash ? easeIn(change) : easeOut(change),
+        mix: slumps ? smooth(change) : easeOut(change),
         crown: overshoot(crown),
         presence: easeOut(presence),
       },

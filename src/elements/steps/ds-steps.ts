@@ -17,6 +17,7 @@ const sheets = new WeakMap<Document, CSSStyleSheet>();
  * The `<figure>` can hold several diagrams, called scenes. The stage shows the scene that the current step names, and loads
  * only that scene and its two neighbours. The others show their fallback content in print and without JavaScript, so give
  * each scene a sentence or a still. `<ds-presenter>` goes through the steps of such a figure instead of a diagram's notes.
+ * A node that two scenes share, by name or else by id and body, moves from its old place to its new one.
  *
  * When a reader acts during a step, timed actions and captions wait until the next step, and the answer to their request
  * stays on screen. Events that attributes schedule, such as `partition-at`, still happen. Once per page, a step that shows

@@ -44,6 +44,10 @@ const hasPlaceholder = (scene: HTMLElement): boolean =>
   Boolean(scene.shadowRoot?.querySelector('.first-picture, .root')) ||
   [...scene.childNodes].some((node) => node.nodeName === 'IMG' || (node.nodeType === 3 && node.nodeValue?.trim()));
 
+/** Undefined until a scene has started up. */
+const shotsOf = (scene: Partial<Scene> | undefined) =>
+  scene?.dormant === null ? scene.engine?.stage.shots : undefined;
+
 export class Scenes {
   readonly #host: HTMLElement;
   #holder: Element | null = null;
@@ -163,6 +167,7 @@ export class Scenes {
       if (request !== this.#request || scene === this.#shown) return;
       [this.#previous, this.#shown] = [this.#shown, scene];
       this.#arrange();
+      shotsOf(scene)?.continueFrom(shotsOf(this.#previous)?.cast ?? null);
     };
     this.#step = step;
     const { top, bottom } = this.#holder!.getBoundingClientRect();

@@ -75,8 +75,8 @@ ${sceneIn('near')}{visibility:hidden;opacity:0}
 ${sceneIn('entering')}{opacity:0}
 ${sceneIn('current')}{z-index:1}
 @media (prefers-reduced-motion:no-preference){
-${sceneIn('near')}{transition:opacity .3s ease-in,visibility .3s}
-${sceneIn('current')}{transition:opacity .3s ease-out}}`;
+${sceneIn('near')}{transition:opacity .25s ease-in,visibility .25s}
+${sceneIn('current')}{transition:opacity .25s ease-out}}`;
 
 export const fullWidthQuery = 'screen and (min-height:600px) and (min-width:1024px)';
 

@@ -2,7 +2,6 @@ import { assert } from '../../../test/assert.ts';
 import { storyOf } from '../../../test/stories.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { fitCamera } from '../../scene/camera.ts';
-import { CropMotion } from '../../scene/crop-motion.ts';
 import { layoutLabels } from '../../scene/layout/labels.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { commonWords } from '../languages/en/base.ts';
@@ -112,30 +111,9 @@ describe('hide', () => {
     assert.deepEqual(roles(step), ['client', 'replica']);
     assert.deepEqual(roles({ hide: 'triangle c1 c2 c3 c4' }), ['replica']);
   });
-
-  it('grows the plate gradually when a step shows more', async () => {
-    const { picture } = await scene('cap-theorem', shop);
-    const [small, large] = [picture(0, { hide: 'triangle c2 c3 c4 n2' }), picture(0, bare)];
-    const motion = new CropMotion();
-    motion.next(small, 0, true);
-    const widths = [10, 100, 2000].map((ms) => motion.next(large, ms, false).plate.width);
-    assert.equal(widths[0], small.plate.width);
-    assert.ok(widths[1]! > small.plate.width && widths[1]! < large.plate.width);
-    assert.deepEqual([widths[2], motion.moving], [large.plate.width, false]);
-  });
 });
 
 describe('a cropped picture', () => {
-  it('moves its nodes gradually when a step rearranges them', async () => {
-    const { picture } = await scene('observability');
-    const [before, after] = ['logs metrics traces collector', 'collector'].map((hide) => picture(0, { hide }));
-    const motion = new CropMotion();
-    motion.next(before!, 0, true);
-    const depths = [10, 60, 2000].map((ms) => motion.next(after!, ms, false).nodes[0]!.z);
-    assert.deepEqual([depths[0], depths[2]], [before!.nodes[0]!.z, after!.nodes[0]!.z]);
-    assert.ok(depths[1]! < depths[0]! && depths[1]! > depths[2]!);
-  });
-
   it('writes a long name across its body on a phone, instead of an initial', async () => {
     const whole = (await scene('cap-theorem', shop)).picture(0, bare, true);
     const texts = onPhone({ ...whole, nodes: whole.nodes.map((node) => ({ ...node, inlay: 'America' })) });

@@ -1,4 +1,5 @@
 /** A scene is one of several diagrams that take turns in a `<ds-steps>`. */
+import type { Cast } from '../../../scene/glide.ts';
 import { sceneSteps } from '../../../story/markup/scenes.ts';
 
 /** `<ds-steps>` keeps the `SceneState` of each scene in this attribute. */
@@ -18,7 +19,10 @@ export interface Scene extends HTMLElement {
   /** Resolves when the diagram starts up. Null once it has. */
   readonly dormant: Promise<void> | null;
   wake(): void;
-  readonly engine: { showStep(step: Element, asked: boolean): Promise<void> };
+  readonly engine: {
+    showStep(step: Element, asked: boolean): Promise<void>;
+    readonly stage: { readonly shots: { readonly cast: Cast | null; continueFrom(before: Cast | null): void } };
+  };
 }
 
 /** Also true before `<ds-steps>` has loaded and marked its scenes. */

@@ -5,14 +5,14 @@ import type { Picture } from '../../../scene/picture.ts';
 import type { TweenMode, Tweener } from '../../../scene/tweener.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../../../story/concept.ts';
-import type { Naming, CameraFocusInput } from '../../../story/picture/camera-focus.ts';
+import type { Naming, CameraFocusInput, Topic } from '../../../story/picture/camera-focus.ts';
 import type { staysHome } from './camera-choice.ts';
 import type { Focus, focusOf } from '../../../story/picture/topic.ts';
 import type { Viewport, ViewRequest } from '../../../story/picture/viewport.ts';
 import type { CameraMoves } from './camera-moves.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { Turn } from '../view-model.ts';
-import type { CropMotion } from '../../../scene/crop-motion.ts';
+import type { Cast, offsetsBetween } from '../../../scene/glide.ts';
 
 /**
  * How a picture follows the previous one: continuously (`on`), animated to a new state (`to`), or instantly (`cut`).
@@ -21,6 +21,8 @@ export type Transition = 'on' | 'to' | 'cut';
 
 const revealMs = 600;
 const refocusMs = 200;
+/** Nodes from another scene stand still while it fades out, so that they are not seen twice. */
+const crossFadeMs = 150;
 
 /** The camera's focus input, and the functions that resolve its names. */
 interface NamedTopic extends Naming {
@@ -32,13 +34,15 @@ interface NamedTopic extends Naming {
 export class Animator {
   #tweener: Tweener | null = null;
   #camera: CameraMoves | null = null;
-  #crop: CropMotion | null = null;
-  #hidden: { readonly names: string; readonly sinceMs: number } | null = null;
+  /** What is hidden, the current reading step, and when either last changed. */
+  #reading: { readonly hidden: string; readonly step: string | undefined } | null = null;
+  #revealedMs = -Infinity;
   #find: {
     readonly extentOf: typeof extentOf;
     readonly focusOf: typeof focusOf;
     readonly staysHome: typeof staysHome;
     readonly spotlighted: typeof spotlighted;
+    readonly offsetsBetween: typeof offsetsBetween;
   } | null = null;
   #focus: { readonly focus: Focus; readonly atMs: number } | null = null;
   #pointed: readonly string[] = [];
@@ -50,7 +54,7 @@ export class Animator {
 
   /** The next picture will differ even if nothing else changes. */
   get moving(): boolean {
-    return this.#tweener?.busy === true || [this.#camera, this.#viewport, this.#crop].some((part) => part?.moving);
+    return this.#tweener?.busy === true || [this.#camera, this.#viewport].some((part) => part?.moving);
   }
 
   /** A close-up may have pushed part of the system out of the frame. */
@@ -61,24 +65,27 @@ export class Animator {
   /** Loads the animation code. Until then, pictures change without transitions. */
   async load(): Promise<void> {
     if (this.#tweener) return;
-    const { CameraMoves, CropMotion, extentOf, staysHome, focusOf, spotlighted, Tweener } = await loadPart(
-      () => import('./motion.ts'),
-    );
+    const { CameraMoves, Tweener, ...find } = await loadPart(() => import('./motion.ts'));
     this.#tweener ??= new Tweener();
     this.#camera ??= new CameraMoves();
-    this.#crop ??= new CropMotion();
-    this.#find = { extentOf, staysHome, spotlighted, focusOf };
+    this.#find = find;
   }
 
-  /** A reading step seeks and changes `hide` together. The seek must not cut, or newly revealed parts would pop in. */
-  revealing(names: string, now: number, transition: Transition): Transition {
-    if (names !== this.#hidden?.names) this.#hidden = { names, sinceMs: this.#hidden ? now : -Infinity };
-    return transition === 'cut' && now - this.#hidden.sinceMs < revealMs ? 'to' : transition;
+  /** A reading step seeks and changes the view together. The seek must not cut, or the picture would jump. */
+  revealing(hidden: string, step: Topic | null, now: number, transition: Transition): Transition {
+    const before = this.#reading;
+    // Scrubbing clears the step, and must cut.
+    if (before && (hidden !== before.hidden || (step && step.text !== before.step))) this.#revealedMs = now;
+    this.#reading = { hidden, step: step?.text };
+    return transition === 'cut' && now - this.#revealedMs < revealMs ? 'to' : transition;
   }
 
-  /** Returns the picture with its plate animated towards its new size. */
-  reframe(picture: Picture, now: number, cut: boolean): Picture {
-    return this.#crop?.next(picture, now, cut) ?? picture;
+  /** Lets the nodes that another scene also has travel from their places in it. */
+  arrive(before: Cast, after: Cast, now: number): void {
+    const offsets = this.#find?.offsetsBetween(before, after);
+    if (!offsets?.size) return;
+    this.#tweener!.glide.arrive(offsets, now + crossFadeMs);
+    this.#revealedMs = now;
   }
 
   /** The camera pose for a picture, aimed at the current subject. Null at home. */

@@ -1,5 +1,6 @@
 import { assert } from '../../../../test/assert.ts';
-import { fitCamera } from '../../../scene/camera.ts';
+import { cameraOf, fitCamera } from '../../../scene/camera.ts';
+import { cropped } from '../../../scene/crop.ts';
 import { showsEverything } from '../../../scene/framing.ts';
 import { PictureBuilder } from '../../../scene/picture.ts';
 import { opening } from '../../overview/opening.ts';
@@ -86,6 +87,32 @@ describe('the camera', () => {
     assert.ok(showsEverything(grown, frame, moves.next(grown, frame, focus, 16, false)!));
     moves.next(picture, frame, focus, 9000, false);
     assert.ok(!moves.moving, 'it does not close in again when the node leaves');
+  });
+
+  it('turns to show depth, but not if that shrinks the picture on a phone', () => {
+    const focus = { subjects: ['n3'], asked: false, crops: false };
+    const deep = {
+      ...picture,
+      nodes: [-5.2, 5.2].flatMap((x) => [-3, 3].map((z) => ({ ...picture.nodes[2]!, x, z }))),
+    };
+    const phone = { ...frame, width: 390 };
+    for (const shown of [picture, cropped(picture)])
+      assert.equal(new CameraMoves().next(shown, frame, focus, 0, true)!.azimuth, 10);
+    const pose = new CameraMoves().next(deep, phone, focus, 0, true)!;
+    assert.ok(pose.azimuth === 0 && pose.distance <= fitCamera(deep.plate, phone).pose.distance);
+  });
+
+  it('glides to a new crop, so that a node keeps its place and size on screen at first', () => {
+    const moves = new CameraMoves();
+    const [small, large] = [cropped({ ...picture, nodes: picture.nodes.slice(0, 1) }), cropped(picture)];
+    const seen = (shown: typeof picture, ms: number) => {
+      const pose = moves.next(shown, frame, { subjects: [], asked: false, crops: false }, ms, ms === 0);
+      return cameraOf({ picture: shown, frame, ...(pose && { pose }) }).project({ ...shown.nodes[0]!, y: 0 });
+    };
+    const [before, first, half, last] = [seen(small, 0), seen(large, 10), seen(large, 360), seen(large, 710)];
+    for (const key of ['x', 'y', 'scale'] as const) assert.closeTo(first[key], before[key], 1e-6);
+    assert.ok(first.scale > half.scale && half.scale > last.scale && !moves.moving);
+    assert.equal(last.scale, fitCamera(large.plate, frame).scale);
   });
 
   it('limits a manual turn to 20 degrees, and springs back on release', () => {

@@ -2,19 +2,19 @@
  * Moves the camera to the current subject, and back home when there is none. Purely visual: a run never depends on the
  * camera.
  */
+import type { Camera } from '../../../scene/camera.ts';
 import { fitCamera } from '../../../scene/camera.ts';
 import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
 import { showsEverything, SteadyFraming } from '../../../scene/framing.ts';
-import type { Picture } from '../../../scene/picture.ts';
+import { GLIDE_MS, smooth } from '../../../scene/glide.ts';
+import type { Floor, Picture } from '../../../scene/picture.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../../../story/concept.ts';
 import type { Turn } from '../view-model.ts';
 import type { Focus } from '../../../story/picture/topic.ts';
 import { TurnByHand, turnedBy } from './manual-orbit.ts';
 
-/** How long a move takes, in ms. */
-const DURATION = 800;
 /** Minimum time between the starts of two moves, in ms, so that the camera dwells on each subject. */
 const MIN_MOVE_INTERVAL = 2800;
 /** How long the camera waits without a subject before going home, in ms. Another often follows soon. */
@@ -22,9 +22,6 @@ const LINGER = 1500;
 
 /** The frame interval that counts as late, in ms, and how many late frames the opening flight tolerates. */
 const [LATE, MOST_LATE] = [150, 2];
-
-/** Smoothstep easing. */
-const eased = (share: number): number => share * share * (3 - 2 * share);
 
 interface Move {
   readonly from: Pose;
@@ -38,6 +35,8 @@ export class CameraMoves {
   #move: Move | null = null;
   #pose: Pose | null = null;
   #seen = '';
+  /** The home camera of the previous picture, and the centre of its crop. */
+  #before: { readonly home: Camera; readonly crop: Floor } | null = null;
   /** Where the camera should be for a focus and a number of nodes. */
   #aim: { readonly focus: Focus; readonly nodes: number; readonly goal: Pose | null } | null = null;
   /** The current subjects, or the previous ones until the camera is home. */
@@ -95,6 +94,8 @@ export class CameraMoves {
     // A node that joins, or a queue that grows, must not wait outside the frame for the next move.
     const outgrown =
       !aim &&
+      seen === this.#seen &&
+      !this.#move &&
       !crops &&
       !this.#crops &&
       this.#pose !== null &&
@@ -108,7 +109,7 @@ export class CameraMoves {
       if (goal) this.#subjects = new Set(subjects);
     }
     const goingHome = this.#move?.home === true;
-    const share = this.#move ? eased(Math.min(1, (now - this.#move.began) / DURATION)) : 1;
+    const share = this.#move ? smooth((now - this.#move.began) / GLIDE_MS) : 1;
     this.#faded = pose === null ? 0 : goingHome ? Math.min(this.#faded, 1 - share) : Math.max(this.#faded, share);
     const turned = this.#hand.at(now, cut);
     return turned ? turnedBy(turned, pose ?? fitCamera(picture.plate, frame).pose) : pose;
@@ -147,21 +148,34 @@ export class CameraMoves {
     now: number,
     { cut, hurried, seen }: { readonly cut: boolean; readonly hurried: boolean; readonly seen: string },
   ): Pose | null {
-    // After a resize, the previous pose is not a valid starting point.
-    if (cut || seen !== this.#seen) return this.#stand(goal, seen);
+    const before = this.#before;
+    const { crop = { x: 0, z: 0 } } = picture.plate;
+    const home = fitCamera(picture.plate, frame);
+    this.#before = { home, crop };
+    if (cut || !before) return this.#stand(goal, seen);
+    if (seen !== this.#seen) {
+      // The same view as before, in the coordinates of the new crop and for the focal length of the new frame.
+      const { target, distance, ...rest } = this.#pose ?? before.home.pose;
+      const from = {
+        ...rest,
+        target: { x: target.x + before.crop.x - crop.x, z: target.z + before.crop.z - crop.z },
+        distance: (distance * home.focal) / before.home.focal,
+      };
+      this.#stand(from, seen);
+      this.#move = { from, to: goal ?? home.pose, home: goal === null, began: (this.#began = now) };
+    }
     const aim = this.#move ? (this.#move.home ? null : this.#move.to) : this.#pose;
     this.#waiting = !same(aim, goal) && !hurried && this.#isEarly(goal, now);
     if (goal) this.#idleSince = null;
     if (!same(aim, goal) && !this.#waiting) {
-      const home = fitCamera(picture.plate, frame).pose;
-      this.#move = { from: this.#pose ?? home, to: goal ?? home, home: goal === null, began: now };
+      this.#move = { from: this.#pose ?? home.pose, to: goal ?? home.pose, home: goal === null, began: now };
       this.#began = now;
     }
     const move = this.#move;
     if (!move) return this.#pose;
-    const share = (now - move.began) / DURATION;
+    const share = (now - move.began) / GLIDE_MS;
     if (share >= 1) return this.#stand(move.home ? null : move.to, seen);
-    return (this.#pose = poseBetween(move.from, move.to, eased(Math.max(0, share))));
+    return (this.#pose = poseBetween(move.from, move.to, smooth(share)));
   }
 
   /** Whether it is too early to move again. */

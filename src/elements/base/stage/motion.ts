@@ -6,5 +6,5 @@ export { focusOf } from '../../../story/picture/topic.ts';
 export { keepHome, staysHome } from './camera-choice.ts';
 export { CameraMoves } from './camera-moves.ts';
 export { Tweener } from '../../../scene/tweener.ts';
-export { CropMotion } from '../../../scene/crop-motion.ts';
+export { offsetsBetween } from '../../../scene/glide.ts';
 export { spotlighted } from '../../../scene/emphasis.ts';

@@ -1,4 +1,6 @@
 /** Decides what to paint: gets the picture from the concept, fits the stage to it, and adds the camera and colours. */
+import { cameraOf } from '../../../scene/camera.ts';
+import type { Cast } from '../../../scene/glide.ts';
 import type { Painter } from '../../../scene/painter.ts';
 import type { Scheme } from '../../../scene/palette.ts';
 import type { Picture } from '../../../scene/picture.ts';
@@ -23,6 +25,8 @@ export interface Medium {
   paint(canvas: HTMLElement, shot: Shot): Painter;
 }
 
+type View = Pick<Shot, 'picture' | 'frame' | 'pose' | 'isMoving'>;
+
 export class Shots<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
@@ -32,6 +36,7 @@ export class Shots<Config extends object, State> {
   /** How the next shot follows the one that was painted last. */
   #transition: Transition = 'cut';
   #colours: Colours | null = null;
+  #last: View | null = null;
 
   /** @param repaint - Called when the picture's layout code has loaded, or the reader pans it. */
   constructor(
@@ -60,6 +65,20 @@ export class Shots<Config extends object, State> {
 
   painted(): void {
     this.#transition = 'on';
+  }
+
+  /** The nodes in the last shot. */
+  get cast(): Cast | null {
+    return this.#last && { nodes: this.#last.picture.nodes, camera: cameraOf(this.#last) };
+  }
+
+  /** Continues from the last shot of the scene that this one replaces. */
+  continueFrom(before: Cast | null): void {
+    const { cast } = this;
+    const { preferences, ticker, changes } = this.#context;
+    if (!before || !cast || preferences.reduced) return;
+    this.#animator.arrive(before, cast, ticker.now());
+    changes.emit('view');
   }
 
   forgetColours(): void {
@@ -102,7 +121,7 @@ export class Shots<Config extends object, State> {
     const { root, stage } = shell ?? {};
     if (!target || !root) return undefined;
     const viewport = medium.isInteractive ? this.#growing.viewport : undefined;
-    const view = this.#framed(target, medium, viewport, now);
+    const view = (this.#last = this.#framed(target, medium, viewport, now));
     stage?.classList.toggle('away', viewport?.crops ?? view.pose !== undefined);
     stage?.classList.toggle('cropped', view.pose !== undefined && this.#animator.crops);
     const { scheme } = medium;
@@ -110,24 +129,19 @@ export class Shots<Config extends object, State> {
   }
 
   /** The picture as far as its transition has got, and the camera pose. */
-  #framed(
-    target: Picture,
-    { isInteractive, is3d }: Medium,
-    viewport: Viewport | undefined,
-    now: number,
-  ): Pick<Shot, 'picture' | 'frame' | 'pose' | 'isMoving'> {
+  #framed(picture: Picture, { isInteractive, is3d }: Medium, viewport: Viewport | undefined, now: number): View {
     const { preferences } = this.#context;
     const session = this.#session;
     const animator = this.#animator;
     const frame = this.#size.frame(preferences.rightToLeft);
+    const focusInput = session.narration.now;
     const transition =
       isInteractive && !preferences.reduced
-        ? animator.revealing(String(session.moment.settings['hide']), now, this.#transition)
+        ? animator.revealing(String(session.moment.settings['hide']), focusInput.looks.step, now, this.#transition)
         : 'cut';
     const cut = transition === 'cut';
-    const picture = animator.reframe(target, now, cut);
     const isPlaying = session.pacer.running;
-    const topic = { ...session.naming, focusInput: session.narration.now, isPlaying };
+    const topic = { ...session.naming, focusInput, isPlaying };
     const opening = is3d && (isPlaying || animator.moving) ? session.concept.opening : undefined;
     const automatic = isInteractive ? animator.pose(picture, frame, topic, now, transition, opening) : null;
     const pose = viewport ? animator.poseIn(viewport, picture, frame, { unit: this.#size.unit, now, cut }) : automatic;
