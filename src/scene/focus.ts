@@ -5,8 +5,7 @@
 import { cameraOf, fitCamera, poseFor } from './camera.ts';
 import { nodeHalfDepth, nodeHeight, nodeRadius } from './node-body.ts';
 import type { Floor, LaneMark, PacketMark, Picture, Plate, Point } from './picture.ts';
-import { ROLES } from './roles.ts';
-import { CROWN, GAUGE, gaugeHeight, LANE, onCircle, plateOutline, trayWidth } from './shapes.ts';
+import { GAUGE, gaugeHeight, LANE, onCircle, plateOutline, trayWidth } from './shapes.ts';
 import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
@@ -63,10 +62,9 @@ const belongsTo = (subjects: ReadonlySet<string>, id: string): boolean =>
 /** The corners of everything that belongs to the subjects, which are ids of nodes, links, messages or log entries. */
 export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Point[] {
   const isMeant = ({ id }: { readonly id: string }): boolean => subjects.has(id);
-  const nodes = picture.nodes.filter(isMeant).flatMap((node) => {
-    const crown = ROLES[node.role].crown ? CROWN.height + CROWN.ball : 0;
-    return corners(node, nodeRadius(node), nodeHalfDepth(node), 0, nodeHeight(node) + crown);
-  });
+  const nodes = picture.nodes
+    .filter(isMeant)
+    .flatMap((node) => corners(node, nodeRadius(node), nodeHalfDepth(node), 0, nodeHeight(node)));
   const lanes = picture.lanes
     .filter(isMeant)
     .flatMap((lane) => corners(lane, trayWidth(lane.cells.length) / 2, LANE.tray.depth / 2, 0, LANE.height));

@@ -1,129 +1,149 @@
-/** The solids and dimensions of node bodies other than pucks: stacks, balls and capsules. */
-import type { NodeBody, NodeMark, SolidMark } from './picture.ts';
+/** A node as solids and paints: its body, what stands on it, and the signs of its state. Both painters draw these. */
+import { bodyOf, hasBody } from './bodies/body.ts';
+import type { Body, BodyName } from './bodies/body.ts';
+import { solidOf } from './bodies/prop.ts';
+import type { Prop } from './bodies/prop.ts';
+import type { NodeMark, PaintMark, SolidMark } from './picture.ts';
 import { ROLES } from './roles.ts';
-import { TOKEN } from './shapes.ts';
 
-/** Sizes at scale 1: a stack's discs and the seam between them, a ball's radius, and a capsule's full extents. */
-export const BODY = {
-  stack: { discs: 3, height: 0.21, gap: 0.02 },
-  orb: 0.48,
-  capsule: { width: 2.5, depth: 0.72, height: 0.34 },
-} as const;
+/** The radius of a node whose body a kit draws. */
+const BARE = 0.55;
+/** The height that a crown drops from. */
+const DROP = 0.9;
 
-export function formOf(node: NodeMark): NodeBody {
-  return node.body ?? ROLES[node.role].form;
+/** The role's body stands in for one that has not loaded. */
+export function formOf({ body, role }: NodeMark): BodyName | 'none' {
+  return body === 'none' || (body && hasBody(body)) ? body : ROLES[role].form;
 }
 
-function sizeOf(node: NodeMark): number {
-  return ROLES[node.role].size * (node.scale ?? 1);
+const sizeOf = (node: NodeMark): number => ROLES[node.role].size * (node.scale ?? 1);
+
+/** The first entries of a stack add the most height. There are few steps, so that one more entry rarely redraws it. */
+const amountOf = ({ amount, holds }: NodeMark): number | undefined =>
+  holds === undefined ? amount : Math.round((4 * holds) / (holds + 8)) / 4;
+
+function standing(node: NodeMark): Body | null {
+  const form = formOf(node);
+  return form === 'none' ? null : bodyOf(form, { amount: amountOf(node) });
 }
 
 /** Half its extent along x. */
-export function nodeRadius(node: NodeMark): number {
-  switch (formOf(node)) {
-    case 'orb':
-      return BODY.orb * sizeOf(node);
-    case 'capsule':
-      return (BODY.capsule.width / 2) * sizeOf(node);
-    default:
-      return TOKEN.radius * sizeOf(node);
-  }
-}
+export const nodeRadius = (node: NodeMark): number => ((standing(node)?.width ?? 2 * BARE) / 2) * sizeOf(node);
 
 /** Half its extent along z. */
-export function nodeHalfDepth(node: NodeMark): number {
-  return formOf(node) === 'capsule' ? (BODY.capsule.depth / 2) * sizeOf(node) : nodeRadius(node);
-}
+export const nodeHalfDepth = (node: NodeMark): number => ((standing(node)?.depth ?? 2 * BARE) / 2) * sizeOf(node);
 
-/**
- * A stack's height factor, based on how many entries it holds. The first entries add the most, and an empty stack keeps
- * its discs.
- */
-function fullness({ holds }: NodeMark): number {
-  // Quantised, so that one more entry in a large stack does not cause a redraw.
-  return holds === undefined ? 1 : 0.7 + Math.round((10 * holds) / (holds + 8)) / 20;
-}
+/** The height of the body alone. */
+export const bodyHeight = (node: NodeMark): number => (standing(node)?.height ?? 0) * sizeOf(node);
 
-/** Height of one disc of a stack. */
-const discHeight = (node: NodeMark): number => BODY.stack.height * (node.scale ?? 1) * fullness(node);
-
-/** Height of a node's body in world units. */
+/** The height of the body with everything that stands on it. */
 export function nodeHeight(node: NodeMark): number {
-  const scale = node.scale ?? 1;
-  switch (formOf(node)) {
-    case 'stack':
-      return BODY.stack.discs * discHeight(node) + (BODY.stack.discs - 1) * BODY.stack.gap * scale;
-    case 'orb':
-      return 2 * BODY.orb * sizeOf(node);
-    case 'capsule':
-      return BODY.capsule.height * scale;
-    case 'none':
-      return 0;
-    case 'token':
-      return TOKEN.height * ROLES[node.role].height * scale;
-  }
+  const tops = onTop(node).map(({ body, size = 1 }) => bodyOf(body).height * size);
+  return formOf(node) === 'none' ? 0 : bodyHeight(node) + Math.max(0, ...tops) * sizeOf(node);
 }
 
-/** The scale of a role's thin floor ring. The leader's ring fits any body up to the leader's size. */
-export function thinRing(size: number): number {
-  return Math.max(1, (size * TOKEN.radius + 0.2) / 0.87);
+type Worn = Omit<Prop, 'x' | 'z' | 'role'> & Partial<Pick<Prop, 'role'>>;
+
+/** The things on a node from left to right, relative to its top. They shrink to share it. */
+function onTop({ role, timer, strain, carries, tween }: NodeMark): (Worn & { readonly x: number })[] {
+  const { wears, crossed } = ROLES[role];
+  if (crossed) return [{ id: 'smoke', body: 'smoke', x: 0, role: 'idle' }];
+  const things: Worn[] = [];
+  // A value on a primary says as much as its pencil.
+  if (wears && !(carries && wears === 'pencil'))
+    things.push({
+      id: 'rank',
+      body: wears,
+      y: (1 - (tween?.crown ?? 1)) * DROP,
+      ...(wears === 'crown' && { role: 'leader' }),
+    });
+  if (carries && hasBody(carries.body)) things.push({ id: 'item', ...carries });
+  if (strain)
+    things.push({
+      id: 'strain',
+      ...(strain === 'slow' ? { body: 'snail', role: 'ok' } : { body: 'flames', role: 'fail' }),
+    });
+  if (timer)
+    things.push({ id: 'timer', body: 'stopwatch', amount: timer.share, ...(timer.urgent && { role: 'fail' }) });
+  const shared = things.filter(({ body }) => body !== 'frost');
+  const share = 1.15 - 0.15 * Math.max(1, shared.length);
+  const widths = shared.map(({ body, size = 1 }) => bodyOf(body).width * size * share);
+  let left = -widths.reduce((sum, width) => sum + width, 0) / 2;
+  return things.map((thing) => {
+    const width = widths[shared.indexOf(thing)];
+    return width ? { ...thing, x: (left += width) - width / 2, size: (thing.size ?? 1) * share } : { ...thing, x: 0 };
+  });
 }
 
-/** The height of a node's text: on top, or at the centre of a ball. */
-export function textHeight(node: NodeMark): number {
-  return formOf(node) === 'orb' ? nodeHeight(node) / 2 : nodeHeight(node);
-}
-
-/** The half-extents of the dark disc behind the id. Null if the id is drawn directly on the body. */
-export function inlayOf(node: NodeMark): { readonly x: number; readonly z: number } | null {
-  const size = sizeOf(node);
-  switch (formOf(node)) {
-    case 'orb':
-    case 'none':
-      return null;
-    case 'capsule':
-      return { x: 1.1 * size, z: 0.25 * size };
-    default:
-      return { x: TOKEN.inlay * size, z: TOKEN.inlay * size };
-  }
-}
-
-/** The solids of a node that is not a puck, bottom up. */
+/** The solids of a node, in paint order. */
 export function nodeSolids(node: NodeMark): SolidMark[] {
   const form = formOf(node);
-  const presence = node.tween?.presence ?? 1;
+  if (form === 'none') return [];
+  const { id, role, x, z, tween } = node;
+  const { from = role, mix = 1, presence = 1 } = tween ?? {};
+  const { crossed, badge } = ROLES[role];
   const grown = 0.6 + 0.4 * presence;
-  const tween = node.tween ? { tween: { from: ROLES[node.tween.from].line, mix: node.tween.mix, presence } } : {};
-  const radius = nodeRadius(node) * grown;
-  const base = { x: node.x, z: node.z, role: node.role, shadow: false, ...tween };
-  const key = `${node.id}/body`;
-  switch (form) {
-    case 'stack':
-      return Array.from({ length: BODY.stack.discs }, (_, i): SolidMark => {
-        const height = discHeight(node) * grown;
-        return {
-          ...base,
-          id: `${key}-${i}`,
-          shape: 'round',
-          width: 2 * radius,
-          height,
-          y: i * (height + BODY.stack.gap * (node.scale ?? 1)),
-        };
-      });
-    case 'orb':
-      return [{ ...base, id: key, shape: 'orb', width: 2 * radius, height: 2 * radius }];
-    case 'capsule':
-      return [
-        {
-          ...base,
-          id: key,
-          shape: 'capsule',
-          width: 2 * radius,
-          depth: 2 * nodeHalfDepth(node) * grown,
-          height: nodeHeight(node),
-        },
-      ];
-    default:
-      return [];
-  }
+  const size = sizeOf(node) * grown;
+  const down = (crossed ? mix : 0) + (ROLES[from].crossed ? 1 - mix : 0);
+  const own = { x, z, role, node: id };
+  const turning = tween && { tween: { from: ROLES[from].line, mix, presence } };
+  // A sign of the new role fades in while the body changes.
+  const appearing = tween && { tween: { from: '', mix: 1, presence: presence * mix } };
+  const top = (bodyHeight(node) - (form === 'orb' ? 0.06 : 0)) * grown;
+  return [
+    solidOf({ ...own, ...turning, id: `${id}/body`, body: form, size, down, amount: amountOf(node) }),
+    ...onTop(node).map((thing) =>
+      solidOf({
+        ...own,
+        ...(thing.id === 'rank' || thing.id === 'smoke' ? appearing : thing.role ? {} : turning),
+        ...thing,
+        id: `${id}/${thing.id}`,
+        x: x + thing.x * size,
+        y: top + (thing.y ?? 0),
+        size: (thing.size ?? 1) * size,
+      }),
+    ),
+    ...(badge
+      ? [
+          solidOf({
+            ...own,
+            ...appearing,
+            ...badge,
+            id: `${id}/badge`,
+            x: x + 0.48 * size,
+            y: 0.2 * size,
+            z: z + 0.8 * size,
+            size,
+            shadow: false,
+          }),
+        ]
+      : []),
+  ];
+}
+
+/** The marks on the floor around a node. */
+export function nodePaints(node: NodeMark): PaintMark[] {
+  const { id, x, z, role, pool, selected, tween } = node;
+  const at = { x, z };
+  const paints: PaintMark[] = [];
+  const tone = ROLES[role].wears === 'crown' ? 'leader-body' : ROLES[role].body;
+  if (pool)
+    paints.push({
+      form: 'glow',
+      id: `${id}/pool`,
+      at,
+      tone,
+      radius: 1.4 * sizeOf(node),
+      presence: tween ? tween.mix * tween.presence : 1,
+    });
+  if (selected)
+    paints.push({
+      form: 'ring',
+      id: `${id}/selected`,
+      at,
+      tone: 'accent',
+      radius: nodeRadius(node) * 1.15 + 0.14,
+      width: 0.06,
+    });
+  return paints;
 }

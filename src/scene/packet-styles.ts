@@ -1,27 +1,83 @@
-/** The appearance of packets, shared by both painters. */
+/** A message in flight as solids and paints. Both painters draw these. */
+import { bodyOf, hasBody } from './bodies/body.ts';
+import type { BodyName } from './bodies/body.ts';
+import { solidOf } from './bodies/prop.ts';
 import type { Camera } from './camera.ts';
-import type { PacketMark, PacketShape } from './picture.ts';
-import { PACKET } from './shapes.ts';
+import { packetPoint, packetRoll, travelled } from './packet-path.ts';
+import type { PacketMark, PacketShape, PaintMark, SolidMark } from './picture.ts';
+import { ROLES } from './roles.ts';
 
-const packetSizes: { readonly [shape in PacketShape]: number } = {
-  cube: PACKET.cube,
-  octahedron: PACKET.octahedron,
-  ball: PACKET.ball,
-  torus: PACKET.torus.ring,
-  card: PACKET.card.width / 2,
-  key: PACKET.key,
-  plus: PACKET.plus,
-  bar: PACKET.bar,
+/** Each shape's body, and its size. */
+const forms: { readonly [shape in PacketShape]: readonly [BodyName, number] } = {
+  cube: ['envelope', 0.78],
+  octahedron: ['ballot', 0.7],
+  ball: ['ball', 0.42],
+  torus: ['ring', 0.6],
+  card: ['record', 0.68],
+  key: ['key', 0.8],
+  plus: ['plus', 0.55],
+  bar: ['bar', 0.6],
 };
 
-/** Half the size of a packet in world units, clamped so that it is roughly 12–20 px across at any zoom. */
-export function packetSize({ camera }: { readonly camera: Camera }, { shape, scale = 1 }: PacketMark): number {
-  const world = packetSizes[shape];
-  const size = 2 * world * camera.scale;
-  const least = shape === 'ball' ? PACKET.least * 0.8 : PACKET.least;
-  const most = PACKET.most * (shape === 'key' ? 1.25 : 1.15);
-  return world * scale * (Math.max(least, Math.min(most, size)) / size);
+/** Messages are drawn as if the camera's scale were in this range, in px per unit, so they stay legible and small. */
+const LEAST = 32;
+const MOST = 66;
+/** The number of dots along a whole path, and in a trail. */
+const STEPS = 20;
+const TRAIL = 6;
+
+const zoomOf = ({ scale }: Camera): number => Math.max(LEAST, Math.min(MOST, scale)) / scale;
+
+/** A lost message fades once it has fallen. */
+const presenceOf = ({ lost = 0 }: PacketMark): number => Math.max(0, Math.min(1, (1 - lost) / 0.3));
+
+/** The body, and the cross on a lost one. */
+export function packetSolids(packet: PacketMark, camera: Camera): SolidMark[] {
+  const { id, shape, scale = 1, lost } = packet;
+  const [body, own] = packet.body && hasBody(packet.body) ? [packet.body, 0.85] : forms[shape];
+  const size = own * scale * zoomOf(camera);
+  const { width, height } = bodyOf(body);
+  const { x, y, z } = packetPoint(packet);
+  const common = {
+    x,
+    z,
+    y: y - (height * size) / 2,
+    shadow: false,
+    tween: { from: '', mix: 1, presence: presenceOf(packet) },
+  };
+  const solid = solidOf({
+    ...common,
+    id,
+    body,
+    size,
+    role: shape === 'key' ? 'key' : packet.role,
+    roll: packetRoll(packet),
+  });
+  if (lost === undefined) return [solid];
+  const corner = {
+    x: x + (width * size) / 2,
+    y: common.y + 0.1,
+    z: z + 0.45,
+    size: 0.62 * Math.min(1, scale + 0.2) * zoomOf(camera),
+  };
+  return [solid, solidOf({ ...common, ...corner, id: `${id}/cross`, body: 'cross', role: 'fail' })];
 }
 
-/** A packet's opacity. Lost packets fade out. */
-export const packetOpacity = ({ lost = 0 }: PacketMark): number => Math.min(1, Math.max(0, 1 - lost) * 1.5);
+/** The dotted path behind a message. Its dots stay in place, so it changes only when one is added. */
+export function packetTrail(packet: PacketMark, camera: Camera): PaintMark[] {
+  const end = Math.floor(travelled(packet.share) * STEPS);
+  if (packet.plain || (packet.scale ?? 1) < 0.7 || end < 2) return [];
+  const count = Math.min(end, packet.lost === undefined ? TRAIL : STEPS);
+  const { lost: _, ...flying } = packet;
+  return [
+    {
+      form: 'line',
+      id: `${packet.id}/trail`,
+      tone: ROLES[packet.shape === 'key' ? 'key' : packet.role].line,
+      dash: 'dots',
+      width: 0.075 * zoomOf(camera),
+      opacity: Math.round(presenceOf(packet) * 4) / 4,
+      points: Array.from({ length: count + 1 }, (_, i) => packetPoint(flying, (end - count + i) / STEPS)),
+    },
+  ];
+}

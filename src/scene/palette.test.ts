@@ -1,5 +1,6 @@
 import { assert } from '../../test/assert.ts';
-import { blend, channels, colour, contrast, defaults, distance, mix, satin, TOKENS, type Scheme } from './palette.ts';
+import { lit } from './light.ts';
+import { blend, channels, colour, contrast, defaults, distance, mix, TOKENS, type Scheme } from './palette.ts';
 import { ROLES } from './roles.ts';
 
 const SCHEMES: readonly Scheme[] = ['dark', 'light'];
@@ -72,8 +73,8 @@ describe('palette', () => {
     for (const scheme of SCHEMES) {
       for (const hue of ['leader', 'follower', 'replica', 'client', 'owner-1', 'owner-2', 'owner-3', 'owner-4']) {
         least(scheme, 'ink', `${hue}-body`, scheme === 'dark' ? 5.2 : 4.6);
-        const lit = satin(of(scheme, `${hue}-body`), [0, 1, 0], scheme);
-        assert.ok(contrast(of(scheme, 'ink'), lit) >= 4.6, `${scheme}: ink on lit ${hue}`);
+        const top = lit(of(scheme, `${hue}-body`), [0, 1, 0]);
+        assert.ok(contrast(of(scheme, 'ink'), top) >= 4.6, `${scheme}: ink on lit ${hue}`);
       }
       for (let term = 1; term <= 6; term++) least(scheme, 'ink', `term-${term}`, 4.6);
     }
@@ -120,12 +121,10 @@ describe('palette', () => {
   });
 
   it('lights a face more brightly the more it faces the light', () => {
-    for (const scheme of SCHEMES) {
-      const lightness = (normal: readonly [number, number, number]): number =>
-        contrast(satin('#808080', normal, scheme), '#000000');
-      assert.ok(lightness([0, 1, 0]) > lightness([0, 0, 1]));
-      assert.ok(lightness([0, 0, 1]) > lightness([1, 0, 0]));
-      assert.ok(lightness([-1, 0, 0]) > lightness([1, 0, 0]));
-    }
+    const lightness = (normal: readonly [number, number, number]): number =>
+      contrast(lit('#808080', normal), '#000000');
+    assert.ok(lightness([0, 1, 0]) > lightness([0, 0, 1]));
+    assert.ok(lightness([0, 0, 1]) > lightness([1, 0, 0]));
+    assert.ok(lightness([-1, 0, 0]) > lightness([1, 0, 0]));
   });
 });

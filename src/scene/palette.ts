@@ -277,41 +277,8 @@ export function distance(one: string, other: string, vision: 'full' | 'deuterano
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
-/**
- * The material of every body: a three-stop ramp based on the token's colour, lit from high at the back left.
- * Both painters use these numbers, so a face has the same colour in 2D and 3D.
- */
-export const SATIN = {
-  /** Direction towards the light, normalised. */
-  light: normalise([-0.5, 0.8, -0.36]),
-  /** Fill light on vertical faces, from the viewer's side. Without it, a crown looks brown. */
-  fill: 0.22,
-  /** The colour multiplier in full shade. */
-  shade: { dark: 0.26, light: 0.5 },
-  /** The amount of white mixed in at the brightest point. */
-  lit: { dark: 0.14, light: 0.19 },
-  /** Half-Lambert thresholds of the two transitions: shade to base, and base to lit. */
-  steps: [0.05, 0.62, 0.66, 0.98] as const,
-  /** How much a body darkens at the floor. */
-  foot: 0.24,
-} as const;
-
-function normalise([x, y, z]: readonly [number, number, number]): readonly [number, number, number] {
-  const length = Math.hypot(x, y, z);
-  return [x / length, y / length, z / length];
-}
-
 /** Smoothstep between two limits. */
 export function smooth(from: number, to: number, value: number): number {
   const share = Math.max(0, Math.min(1, (value - from) / (to - from)));
   return share * share * (3 - 2 * share);
-}
-
-/** The lit colour of a face with this outward normal. */
-export function satin(base: string, normal: readonly [number, number, number], scheme: Scheme): string {
-  const { light, steps } = SATIN;
-  const key = normal[0] * light[0] + normal[1] * light[1] + normal[2] * light[2];
-  const half = 0.5 + 0.5 * key + SATIN.fill * Math.max(0, normal[2]);
-  const turned = mix(shade(base, SATIN.shade[scheme]), base, smooth(steps[0], steps[1], half));
-  return mix(turned, '#ffffff', SATIN.lit[scheme] * smooth(steps[2], steps[3], half));
 }

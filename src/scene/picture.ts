@@ -9,6 +9,8 @@
  */
 
 import type { IslandMark } from './marks/island.ts';
+import { solidOf } from './bodies/prop.ts';
+import type { Prop } from './bodies/prop.ts';
 import type { LabelMark } from './marks/label.ts';
 import type { NodeMark } from './marks/node.ts';
 import type { PacketMark } from './marks/packet.ts';
@@ -244,6 +246,9 @@ export class PictureBuilder {
   }
   solid(mark: SolidMark): void {
     this.#solids.push(mark);
+  }
+  prop(prop: Prop): void {
+    this.#solids.push(solidOf(prop));
   }
   paint(mark: PaintMark): void {
     this.#paints.push(mark);

@@ -10,7 +10,7 @@ import {
   trimmedLine,
   type TokenShape,
 } from './shapes.ts';
-import { blendedOutline, tokenOutline } from './token-shapes.ts';
+import { tokenOutline } from './token-shapes.ts';
 
 const SHAPES: readonly TokenShape[] = ['round', 'hexagon', 'diamond', 'rounded-square', 'octagon', 'pentagon'];
 
@@ -44,16 +44,6 @@ describe('shapes', () => {
       for (const [i, point] of inner.entries())
         assert.ok(Math.hypot(point.x, point.z) < Math.hypot(outer[i]!.x, outer[i]!.z), `${shape} ${i}`);
     }
-  });
-
-  it('morphs one outline into another', () => {
-    const round = tokenOutline('round'),
-      diamond = tokenOutline('diamond');
-    const width = (outline: readonly Floor[]): number => Math.max(...outline.map((p) => p.x));
-    assert.closeTo(width(blendedOutline(round, diamond, 0)), width(round), 0.002);
-    assert.closeTo(width(blendedOutline(round, diamond, 1)), width(diamond), 0.002);
-    const half = width(blendedOutline(round, diamond, 0.5));
-    assert.ok(half > width(round) && half < width(diamond));
   });
 
   it('keeps the corners of a rounded rectangle within its sides', () => {

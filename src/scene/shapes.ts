@@ -14,18 +14,11 @@ export const PLATE_THICKNESS = 0.18;
 /** Node token. */
 export const TOKEN = { radius: 0.55, height: 0.3, bevel: 0.07, inlay: 0.385, rim: 0.02 } as const;
 
-/** The radii of a node's floor rings: the timer, the leader's thin ring, and the selection ring. */
-export const FLOOR_RING = {
-  inner: 0.7,
-  outer: 0.79,
-  thin: { inner: 0.885, outer: 0.915 },
-  selected: { inner: 0.85, outer: 0.89 },
-  /** A small lift above the floor that prevents z-fighting. */
-  lift: 0.004,
-} as const;
+/** The room that a node needs on the floor. */
+export const FLOOR_RING = { outer: 0.79 } as const;
 
 /** Soft shadow: radius relative to the body's, offset per unit of body height, and maximum opacity. */
-export const SHADOW = { grow: 1.5, fall: { x: 0.8, z: 0.58 }, opacity: { dark: 0.62, light: 0.24 } } as const;
+export const SHADOW = { grow: 1.5, fall: { x: 0.42, z: -0.2 }, opacity: { dark: 0.62, light: 0.24 } } as const;
 
 /** Light backgrounds need a stronger shadow for the same visual weight. */
 export const shadowStrength = (scheme: 'dark' | 'light'): number =>
@@ -38,7 +31,7 @@ export interface Shade extends Floor {
   readonly share: number;
 }
 
-/** The discs of a body's shadow. It falls to the right and towards the viewer, and is as long as the body is tall. */
+/** The discs of a body's shadow. It falls to the right and away from the viewer, and is as long as the body is tall. */
 export function shadesOf({ x, z }: Floor, radius: number, height: number): readonly Shade[] {
   const { grow, fall } = SHADOW;
   const count = Math.max(1, Math.min(4, Math.round((0.6 * height) / radius)));
@@ -50,12 +43,6 @@ export function shadesOf({ x, z }: Floor, radius: number, height: number): reado
     share: 1 - (0.6 * i) / count,
   }));
 }
-
-/** Pool of light under a leader. */
-export const POOL = { radius: 1.75, opacity: { dark: 0.34, light: 0.2 } } as const;
-
-/** Crown: upright plate with three points, standing on the top face near the back edge. */
-export const CROWN = { back: 0.5, depth: 0.1, ball: 0.058, height: 0.7, drop: 0.9 } as const;
 
 /** Packets: body half-sizes, and the trail's fraction of the path. */
 export const PACKET = {

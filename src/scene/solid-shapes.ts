@@ -1,4 +1,5 @@
 /** Outlines of solids and paints, shared by both painters, and their colours. */
+import { drawnAs } from './bodies/prop.ts';
 import { blend, colour, mix } from './palette.ts';
 import type { Scheme } from './palette.ts';
 import type { Floor, LinePaint, PaintMark, Point, SolidMark, SolidShape } from './picture.ts';
@@ -36,7 +37,7 @@ const HALF = 1;
 const forms = new Map<string, SolidForm>();
 
 /** The form for a footprint. Scale it by `width / ratio` along x and by `depth` along z. */
-export function solidForm(shape: Exclude<SolidShape, 'orb'>, width: number, depth: number): SolidForm {
+export function solidForm(shape: Exclude<SolidShape, 'orb' | 'body'>, width: number, depth: number): SolidForm {
   const long = shape === 'tile' || shape === 'slab' || shape === 'block' || shape === 'capsule';
   const wanted = Math.log(Math.max(0.01, width) / Math.max(0.01, depth));
   const ratio = long
@@ -92,6 +93,20 @@ export function solidTop({ shape, finish, y = 0, width, height }: SolidMark): nu
   return y + (shape === 'orb' ? width : finish === 'outline' ? 0 : height);
 }
 
+/** The centre and width of the face that shows a solid's text, or null if its body has none. */
+export function solidTextAt(solid: SolidMark): (Point & { readonly width: number }) | null {
+  const { x, y = 0, z, width, shape, finish } = solid;
+  if (shape === 'orb') return { x, y: y + width / 2, z, width };
+  // A window's hole is in the far half, so the text goes in front of it.
+  if (shape !== 'body')
+    return { x, y: solidTop(solid), z: z + (finish === 'window' ? solidDepth(solid) * 0.2 : 0), width };
+  const {
+    body: { text },
+    size,
+  } = drawnAs(solid);
+  return text ? { x: x + text.x * size, y: y + text.y * size, z: z + text.z * size, width: text.width * size } : null;
+}
+
 /** The bevel's height for a solid of this size. */
 export function bevelHeight(form: SolidForm, solid: SolidMark): number {
   return Math.min(form.bevel * Math.min(solid.width / form.ratio, solidDepth(solid)), solid.height * 0.5);
@@ -132,7 +147,7 @@ const bodyOf = (colours: Colours, tone: string): string => colours[`${tone}-body
 export function solidColours(colours: Colours, solid: SolidMark): { readonly base: string; readonly line: string } {
   const tone = toneOf(solid);
   const share = solid.tween?.mix ?? 1;
-  const from = solid.tween?.from ?? tone;
+  const from = solid.tween?.from || tone;
   const opacity = solid.opacity ?? 1;
   const plate = colour(colours, 'plate');
   const base = blend(bodyOf(colours, from), bodyOf(colours, tone), share);

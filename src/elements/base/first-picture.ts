@@ -6,8 +6,7 @@ import type { RandomStream, World } from '../../models/kernel/model.ts';
 import { parseSeed } from '../../models/kernel/fnv.ts';
 import { Stream } from '../../models/kernel/random.ts';
 import { freeSize } from '../../scene/chart-view.ts';
-import { gradientAttributes, gradientId, stopAttributes } from '../../scene/flat/markup.ts';
-import type { Primitive } from '../../scene/flat/pen.ts';
+import { definitions } from '../../scene/flat/markup.ts';
 import { primitives } from '../../scene/flat/shapes-2d.ts';
 import { defaults, TOKENS } from '../../scene/palette.ts';
 import type { Scheme } from '../../scene/palette.ts';
@@ -21,7 +20,7 @@ import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { schemeOf } from './page/page-scheme.ts';
 import { isEnglish, isRightToLeft, languageOf, prefersReducedMotion } from './page/preferred.ts';
-import { node, path, textOver, svgText } from '../../scene/flat/svg-elements.ts';
+import { element as elementOf, node, path, textOver, svgText } from '../../scene/flat/svg-elements.ts';
 import { HEADER, insetsAt, layoutAt } from '../../story/picture/breakpoints.ts';
 import { isCompact, isUnboxed } from './style/layout-variants.ts';
 import { readSettings, specsOf } from '../../story/settings/specs.ts';
@@ -102,20 +101,6 @@ function coloursOf(element: Element, scheme: Scheme): Colours {
 }
 
 /** The gradients that the paths reference, deduplicated. */
-function definitions(list: readonly Primitive[]): SVGElement {
-  const made = node('defs', []);
-  const gradients = new Map(
-    list.flatMap(({ gradient }) => (gradient ? [[gradientId(gradient), gradient] as const] : [])),
-  );
-  for (const gradient of gradients.values()) {
-    const { name, attributes } = gradientAttributes(gradient);
-    const element = node(name, attributes);
-    element.append(...stopAttributes(gradient).map((stop) => node('stop', stop)));
-    made.append(element);
-  }
-  return made;
-}
-
 /** A placeholder panel with title and subtitle, which the element later replaces. */
 function panel(
   width: number,
@@ -259,7 +244,7 @@ async function drawFirstPicture<Config extends object, State>(
   drawing.append(...list.map(path), textOver(shot, tall));
   if (pose) drawing.style.clipPath = `inset(${inset.top}px ${inset.right}px ${footer}px ${inset.left}px) view-box`;
   surface.append(
-    definitions(list),
+    elementOf(definitions(list)),
     bare || unboxed ? '' : panel(width, height, colours, compact ? '' : heading, clause, rightToLeft),
     drawing,
   );

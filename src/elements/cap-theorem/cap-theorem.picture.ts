@@ -109,7 +109,7 @@ function drawCopies(moment: CapMoment, layout: Layout, picture: PictureBuilder):
       role,
       ...at,
       inlay: name(id),
-      body: role === 'crashed' ? 'token' : 'stack',
+      body: 'drums',
       scale: layout.scale,
       caption: role === 'replica' ? words : text(`role.${role}`),
       ...(isTerse(moment) && role === 'replica'

@@ -118,10 +118,10 @@ function drawCursors(
     const x = tileX(layout, Math.min(at, layout.slots - 1)) + (index - 1) * 0.05;
     picture.solid({
       id: `${row.id}/pin/${name}`,
-      shape: ROLES[role].shape === 'round' ? 'round' : ROLES[role].shape === 'diamond' ? 'diamond' : 'pentagon',
+      shape: ROLES[role].glyph === 'round' ? 'round' : ROLES[role].glyph === 'diamond' ? 'diamond' : 'pentagon',
       x,
       z,
-      width: ROLES[role].shape === 'round' ? 0.17 : 0.21,
+      width: ROLES[role].glyph === 'round' ? 0.17 : 0.21,
       height: 0.16,
       role,
     });

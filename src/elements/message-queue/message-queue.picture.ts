@@ -103,7 +103,7 @@ function drawBroker(
     caption: '',
     scale: layout.brokerScale,
     holds: recordsOn(broker),
-    ...(role === 'frozen' ? { body: 'stack' } : {}),
+    ...(role === 'frozen' ? { body: 'discs' } : {}),
     spoken:
       state.config.mode === 'queue'
         ? ''

@@ -152,7 +152,7 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
     role,
     ...placeOf(layout, id),
     inlay: name(id),
-    ...(role === 'frozen' || isFenced ? { body: 'stack' } : {}),
+    ...(role === 'frozen' || isFenced ? { body: 'drums' } : {}),
     caption: role === 'replica' && isTerse(moment) ? '' : word,
     ...(role === 'acting-primary' && shows(moment, 'epochs') ? { badge: epoch } : {}),
     ...(isFenced && isTerse(moment) && { badge: word }),

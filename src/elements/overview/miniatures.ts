@@ -251,7 +251,9 @@ function heightOf({ slug, machines, place }: Site, machine: Machine): number {
 function drawBody(site: Site, machine: Machine): void {
   const { id, x, z, runs, role, width } = machine;
   if (runs && role === 'leader') return;
-  const { shape, form, line } = ROLES[role];
+  const { line } = ROLES[role];
+  const form: string = ROLES[role].glyph;
+  const shape = 'round' as SolidMark['shape'];
   const high = heightOf(site, machine);
   const body = (part: string, more: Partial<SolidMark>): void =>
     site.picture.solid({

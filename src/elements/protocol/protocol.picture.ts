@@ -64,7 +64,7 @@ function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, me
     selected: selected === id,
     pool:
       role === 'leader' && presentIn(state).filter((other) => other.up && other.label.color === 'gold').length === 1,
-    ...(roleOf(protocol, member).shape === 'database' && up && { body: 'stack' }),
+    ...(roleOf(protocol, member).shape === 'database' && up && { body: 'drums' }),
   };
   picture.node(mark);
   // A phone shows only the badge of a node's pill, but this layout has left room for its text.

@@ -103,7 +103,7 @@ function drawPeer(
     ...at,
     scale,
     inlay: name(id),
-    ...(role === 'frozen' ? { body: 'stack' } : {}),
+    ...(role === 'frozen' ? { body: 'drums' } : {}),
     caption: '',
     badge: word,
     spoken: text('replication.peer.spoken', {

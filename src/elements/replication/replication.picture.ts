@@ -187,7 +187,7 @@ function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at:
     role,
     ...at,
     inlay: name(server.id),
-    ...(role === 'frozen' ? { body: 'stack' } : {}),
+    ...(role === 'frozen' ? { body: 'drums' } : {}),
     caption: isPrimary
       ? text(degraded ? 'replication.degraded' : 'role.primary')
       : standing === 'deposed'

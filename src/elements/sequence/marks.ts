@@ -27,7 +27,9 @@ function drawSpan(frame: Frame, span: Span, across: number): Shape {
   const { role, thick } = span;
   const d = stretch(frame, span, across);
   if (isStopped(span)) return stroke(d, 'idle', 1.5, { 'stroke-dasharray': role === 'crashed' ? '4 5' : '1.5 3' });
-  return thick ? bar(d, role, Math.min(7, frame.gap / 4.5)) : stroke(d, ROLES[role].line, ROLES[role].crown ? 3 : 1.5);
+  return thick
+    ? bar(d, role, Math.min(7, frame.gap / 4.5))
+    : stroke(d, ROLES[role].line, ROLES[role].wears === 'crown' ? 3 : 1.5);
 }
 
 /** Thick lines from the arrival of each call until its response is sent. */

@@ -122,7 +122,7 @@ function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBuilder):
     ...(up && moment.tall && { nameSide: 'right' }),
     ...(up && isTerse(moment) && { badge: name('p1') }),
     spoken: text('service-mesh.spoken-plane', { version, done, all: state.proxies.size }),
-    ...(up ? { body: 'capsule' as const, scale: PLANE_SCALE } : {}),
+    ...(up ? { body: 'tower' as const, scale: PLANE_SCALE } : {}),
     ...(selected === 'p1' ? { selected: true } : {}),
   });
 }

@@ -107,7 +107,7 @@ function drawCoordinator(
     role: standing,
     ...placeOf(layout, id),
     inlay: name(id),
-    body: 'token',
+    body: 'rack',
     caption:
       up && !frozen
         ? text(`two-phase-commit.${role === 'leader' ? 'coordinator' : 'standby'}`)
@@ -135,7 +135,7 @@ function drawParticipant(
     role,
     ...at,
     inlay: name(id),
-    body: up ? 'stack' : 'token',
+    body: 'drums',
     scale: layout.scale,
     caption: isRunning
       ? text(

@@ -1,6 +1,7 @@
 /** Draws trays of log entries. Identical cells share a path, so a log needs only a handful of paths. */
 import { CELL_TILT, cellColours } from '../cell-styles.ts';
-import { mix, satin, shade } from '../palette.ts';
+import { lit } from '../light.ts';
+import { mix, shade } from '../palette.ts';
 import type { Cell, Floor, LaneMark } from '../picture.ts';
 import { cellCentre, cellHeight, LANE, roundedRectangle, trayWidth } from '../shapes.ts';
 import type { FlatMarks } from './marks.ts';
@@ -121,11 +122,11 @@ function paintBatch(pen: Pen, key: string, batch: Batch, dim: boolean): void {
   const dark = scheme === 'dark';
   const conflict = cell.state === 'conflict';
   const contour = conflict ? pen.colour('fail') : dark ? shade(base, 0.55) : line;
-  const wall = shade(satin(base, [0, 0, 1], scheme), dark ? 0.8 : 0.86);
-  const bevel = mix(satin(base, [0, 0.5, 0.8], scheme), wall, 0.2);
+  const wall = shade(lit(base, [0, 0, 1]), dark ? 0.8 : 0.86);
+  const bevel = mix(lit(base, [0, 0.5, 0.8]), wall, 0.2);
   pen.add(`${key}/wall`, batch.wall, { fill: wall, stroke: contour, width: conflict ? 1.8 : dark ? 0.7 : 0.9 });
   pen.add(`${key}/bevel`, batch.top, { fill: bevel });
-  pen.add(`${key}/face`, batch.face, { fill: satin(base, [0, 1, 0], scheme) });
+  pen.add(`${key}/face`, batch.face, { fill: lit(base, [0, 1, 0]) });
   const missing = cell.state === 'solid' ? 1 - (cell.fill ?? 1) : 1;
   pen.add(`${key}/hole`, batch.hole, {
     fill: dark ? pen.colour('lane') : pen.colour('inlay'),

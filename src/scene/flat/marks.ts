@@ -6,7 +6,6 @@ import type { Pen } from './pen.ts';
 export const floorLayer = {
   areas: -1,
   pools: 0,
-  nodes: 1,
   paints: 1.5,
   links: 2,
   rings: 4,

@@ -1,5 +1,5 @@
 /** Path and gradient attributes, shared by the serialized SVG and the live SVG so that they render identically. */
-import type { Gradient, Primitive } from './pen.ts';
+import type { FlatSymbol, Gradient, Primitive } from './pen.ts';
 
 /** 32-bit FNV-1a, as text. */
 function shortHash(text: string): string {
@@ -7,6 +7,8 @@ function shortHash(text: string): string {
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return (hash >>> 0).toString(36);
 }
+
+export const contentId = (text: string): string => `ds${shortHash(text)}${shortHash(`${text}+`)}`;
 
 const ids = new WeakMap<Gradient, string>();
 
@@ -16,7 +18,7 @@ export function gradientId(gradient: Gradient): string {
   if (known) return known;
   let text = `${gradient.kind}${gradient.focus ? `${gradient.focus.x},${gradient.focus.y}` : ''}`;
   for (const stop of gradient.stops) text += `;${stop.at},${stop.colour},${stop.opacity ?? 1}`;
-  const id = `ds${shortHash(text)}${shortHash(`${text}+`)}`;
+  const id = contentId(text);
   ids.set(gradient, id);
   return id;
 }
@@ -24,7 +26,7 @@ export function gradientId(gradient: Gradient): string {
 export type Attributes = readonly (readonly [name: string, value: string])[];
 
 /** Element name and attributes of a gradient. */
-export function gradientAttributes(gradient: Gradient): { readonly name: string; readonly attributes: Attributes } {
+function gradientAttributes(gradient: Gradient): { readonly name: string; readonly attributes: Attributes } {
   const id = ['id', gradientId(gradient)] as const;
   if (gradient.kind === 'radial') {
     const focus = gradient.focus;
@@ -39,7 +41,7 @@ export function gradientAttributes(gradient: Gradient): { readonly name: string;
 }
 
 /** Attributes of the stops of a gradient. */
-export function stopAttributes(gradient: Gradient): readonly Attributes[] {
+function stopAttributes(gradient: Gradient): readonly Attributes[] {
   return gradient.stops.map((stop) => {
     const attributes: (readonly [string, string])[] = [
       ['offset', String(stop.at)],
@@ -52,6 +54,7 @@ export function stopAttributes(gradient: Gradient): readonly Attributes[] {
 
 /** Every attribute a path can have, in serialization order. */
 export const PATH_ATTRIBUTES = [
+  'href',
   'd',
   'fill',
   'fill-rule',
@@ -67,10 +70,11 @@ export const PATH_ATTRIBUTES = [
 
 /** Values for `PATH_ATTRIBUTES`, with null for absent ones. */
 export function pathValues(primitive: Primitive): readonly (string | null)[] {
-  const { stroke } = primitive;
+  const { stroke, symbol } = primitive;
   return [
-    primitive.d,
-    primitive.gradient ? `url(#${gradientId(primitive.gradient)})` : primitive.fill,
+    symbol ? `#${symbol.id}` : null,
+    symbol ? null : primitive.d,
+    symbol ? null : primitive.gradient ? `url(#${gradientId(primitive.gradient)})` : primitive.fill,
     primitive.evenOdd ? 'evenodd' : null,
     stroke ?? null,
     stroke && primitive.width !== undefined ? String(primitive.width) : null,
@@ -81,4 +85,45 @@ export function pathValues(primitive: Primitive): readonly (string | null)[] {
     primitive.transform ?? null,
     primitive.opacity === undefined ? null : String(primitive.opacity),
   ];
+}
+
+/** An SVG element as plain data. */
+export interface Tag {
+  readonly name: string;
+  readonly attributes: Attributes;
+  readonly children?: readonly Tag[];
+}
+
+export const tagName = ({ symbol }: Partial<Primitive>): string => (symbol ? 'use' : 'path');
+
+export function pathTag(primitive: Primitive): Tag {
+  const values = pathValues(primitive);
+  const attributes = PATH_ATTRIBUTES.flatMap((name, i) => (values[i] === null ? [] : [[name, values[i]!] as const]));
+  return { name: tagName(primitive), attributes };
+}
+
+/** Something that paths refer to by id. */
+export type Definition = Gradient | FlatSymbol;
+
+export const definitionId = (definition: Definition): string =>
+  'id' in definition ? definition.id : gradientId(definition);
+
+export const definitionTag = (definition: Definition): Tag =>
+  'id' in definition
+    ? { name: 'g', attributes: [['id', definition.id]], children: definition.primitives.map(pathTag) }
+    : {
+        ...gradientAttributes(definition),
+        children: stopAttributes(definition).map((attributes) => ({ name: 'stop', attributes })),
+      };
+
+/** A `<defs>` element with everything that the paths refer to. */
+export function definitions(list: readonly Primitive[]): Tag {
+  const known = new Map<string, Definition>();
+  const add = ({ symbol, gradient }: Primitive): void => {
+    const definition = symbol ?? gradient;
+    if (definition) known.set(definitionId(definition), definition);
+    symbol?.primitives.forEach(add);
+  };
+  list.forEach(add);
+  return { name: 'defs', attributes: [], children: [...known.values()].map(definitionTag) };
 }

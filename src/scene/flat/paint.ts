@@ -11,7 +11,7 @@ function opacityOf(paint: PaintMark): { readonly opacity?: number } {
   return opacity < 1 ? { opacity } : {};
 }
 
-function drawPaint(pen: Pen, paint: PaintMark): void {
+export function drawPaint(pen: Pen, paint: PaintMark): void {
   pen.memo(`paint/${paint.id}`, paint, () => writePaint(pen, paint));
 }
 
@@ -53,7 +53,7 @@ function writePaint(pen: Pen, paint: PaintMark): void {
         paint.dash === 'dash'
           ? { dash: dashes(pen, LINK.dash) }
           : paint.dash === 'dots'
-            ? { dash: `0.1 ${Math.round(width * 17) / 10}` }
+            ? { dash: `0.1 ${Math.round(width * 24) / 10}` }
             : {};
       pen.add(
         key,

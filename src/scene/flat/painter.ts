@@ -1,14 +1,14 @@
 /** Paints shots as retained SVG. */
 import type { Shot } from '../view.ts';
 import type { FlatMarks } from './marks.ts';
-import { Children, Gradients } from './retained.ts';
+import { Children, Definitions } from './retained.ts';
 import { FlatScene } from './shapes-2d.ts';
 import type { Painter } from '../painter.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
-/** A moving picture keeps up to this many unused gradients, because the next body to fade needs the same ones. */
-const maxSpare = 24;
+/** A moving picture keeps up to this many unused gradients and symbols, because the next message or transition needs the same ones. */
+const maxSpare = 48;
 
 /** Creating a mark's elements takes longer than computing its paths, and happens after the time is checked. */
 const marksPerSlice = 48;
@@ -18,7 +18,7 @@ export class FlatPainter implements Painter {
   readonly view = '2d';
   readonly surface: SVGSVGElement;
   readonly #scene: FlatScene;
-  readonly #gradients: Gradients;
+  readonly #definitions: Definitions;
   readonly #children: Children;
   #size = '';
 
@@ -28,14 +28,14 @@ export class FlatPainter implements Painter {
     this.surface = document.createElementNS(SVG, 'svg');
     this.surface.setAttribute('aria-hidden', 'true');
     this.surface.setAttribute('focusable', 'false');
-    this.#gradients = new Gradients(this.surface.appendChild(document.createElementNS(SVG, 'defs')));
-    this.#children = new Children(this.surface.appendChild(document.createElementNS(SVG, 'g')), this.#gradients);
+    this.#definitions = new Definitions(this.surface.appendChild(document.createElementNS(SVG, 'defs')));
+    this.#children = new Children(this.surface.appendChild(document.createElementNS(SVG, 'g')), this.#definitions);
   }
 
   paint(shot: Shot): boolean {
     this.#fit(shot);
     this.#children.update(this.#scene.draw(shot));
-    this.#gradients.sweep(shot.isMoving ? maxSpare : 0);
+    this.#definitions.sweep(shot.isMoving ? maxSpare : 0);
     return true;
   }
 
@@ -51,7 +51,7 @@ export class FlatPainter implements Painter {
 
   dispose(): void {
     this.#children.update([]);
-    this.#gradients.sweep(0);
+    this.#definitions.sweep(0);
   }
 
   #fit({ frame }: Shot): void {

@@ -3,12 +3,15 @@
  * order.
  */
 import type { Camera, Projected } from '../camera.ts';
+import type { Dot } from '../hull.ts';
 import { isSame } from '../is-same.ts';
 import { colour, type Scheme } from '../palette.ts';
 import type { Floor, Plate, Point } from '../picture.ts';
 import { shadesOf, shadowStrength } from '../shapes.ts';
 import type { Colours, Shot } from '../view.ts';
 import { transformBetween } from './rigid.ts';
+
+export { hull, type Dot } from '../hull.ts';
 
 export interface Stop {
   readonly at: number;
@@ -38,7 +41,16 @@ export interface Primitive {
   readonly cap?: 'round' | 'butt';
   readonly opacity?: number;
   readonly evenOdd?: boolean;
+  /** Draws a copy of these paths instead of `d`. */
+  readonly symbol?: FlatSymbol;
   readonly transform?: string;
+}
+
+/** Paths that are defined once, and drawn wherever they are needed. */
+export interface FlatSymbol {
+  /** A hash of the content, so that it means the same in every diagram on a page. */
+  readonly id: string;
+  readonly primitives: readonly Primitive[];
 }
 
 /** The paths of one body. While it moves, they stay the same and only the transform and opacity change. */
@@ -65,11 +77,6 @@ const tenths = ['', '.1', '.2', '.3', '.4', '.5', '.6', '.7', '.8', '.9'];
 function pxText(value: number): string {
   const count = Math.round(value * 10);
   return count >= 0 ? Math.floor(count / 10) + tenths[count % 10]! : String(count / 10);
-}
-
-export interface Dot {
-  readonly x: number;
-  readonly y: number;
 }
 
 /** A path through screen points. */
@@ -105,26 +112,6 @@ export function disc({ x, y }: Dot, radius: number): string {
   return `M${pxText(x - radius)} ${pxText(y)}a${r} ${r} 0 1 1 ${px(2 * r)} 0a${r} ${r} 0 1 1 ${px(-2 * r)} 0Z`;
 }
 
-/** Convex hull, by Andrew's monotone chain. */
-export function hull(points: readonly Dot[]): Dot[] {
-  const sorted = [...points].sort((a, b) => a.x - b.x || a.y - b.y);
-  const chain = (list: readonly Dot[]): Dot[] => {
-    const kept: Dot[] = [];
-    for (const p of list) {
-      while (kept.length > 1) {
-        const b = kept[kept.length - 1]!,
-          a = kept[kept.length - 2]!;
-        if ((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x) > 0) break;
-        kept.pop();
-      }
-      kept.push(p);
-    }
-    kept.pop();
-    return kept;
-  };
-  return [...chain(sorted), ...chain(sorted.reverse())];
-}
-
 interface Memo {
   readonly inputs: unknown;
   readonly camera: Camera;
@@ -146,6 +133,8 @@ export class Pen {
   /** While this returns false, marks that are not cached are left out. */
   hasTime: (() => boolean) | undefined;
   readonly #memos = new Map<string, Memo>();
+  /** The symbols for these colours. */
+  readonly symbols = new Map<string, FlatSymbol>();
   readonly #glows = new Map<string, Gradient>();
 
   constructor(colours: Colours, scheme: Scheme) {

@@ -1,7 +1,7 @@
 /** Keeps SVG elements between frames. They are matched by key, and only changed attributes are written. */
-import { gradientAttributes, gradientId, PATH_ATTRIBUTES, pathValues, stopAttributes } from './markup.ts';
-import type { Attributes } from './markup.ts';
-import type { Drawn, Gradient, Group, Primitive } from './pen.ts';
+import { definitionId, definitionTag, PATH_ATTRIBUTES, pathValues, tagName } from './markup.ts';
+import type { Definition, Tag } from './markup.ts';
+import type { Drawn, Group, Primitive } from './pen.ts';
 import { inOrder } from './reorder.ts';
 
 type Values = readonly (string | null)[];
@@ -12,50 +12,63 @@ const groupAttributes = ['transform', 'opacity'];
 /** `opacity` costs the browser a separate group in every frame. A path with only a fill or a stroke looks the same without. */
 function liveValues(primitive: Primitive): Values {
   const values = pathValues(primitive);
-  const { opacity, stroke, fill, gradient } = primitive;
-  if (opacity === undefined || (stroke && (gradient || fill !== 'none'))) return values;
+  const { opacity, stroke, fill, gradient, symbol } = primitive;
+  if (opacity === undefined || symbol || (stroke && (gradient || fill !== 'none'))) return values;
   return [...values.slice(0, -1), null, ...(stroke ? [null, String(opacity)] : [String(opacity)])];
 }
 
 /** Creates an SVG element in the same document as `neighbour`. */
-function create(neighbour: Element, name: string, attributes: Attributes = []): Element {
+function create(neighbour: Element, { name, attributes, children = [] }: Tag): Element {
   const element = neighbour.ownerDocument.createElementNS(neighbour.namespaceURI, name);
   for (const [attribute, value] of attributes) element.setAttribute(attribute, value);
+  element.append(...children.map((child) => create(neighbour, child)));
   return element;
 }
 
-/** The gradients that paths refer to, with a count of those paths. */
-export class Gradients {
+const definitionOf = ({ symbol, gradient }: Partial<Primitive>): Definition | undefined => symbol ?? gradient;
+
+interface Defined {
+  readonly element: Element;
+  /** A symbol's paths, which may refer to gradients. */
+  readonly paths: readonly Primitive[];
+  users: number;
+}
+
+/** The gradients and symbols that paths refer to, with a count of those paths. */
+export class Definitions {
   readonly #parent: Element;
-  readonly #defined = new Map<string, { readonly element: Element; users: number }>();
+  readonly #defined = new Map<string, Defined>();
 
   constructor(parent: Element) {
     this.#parent = parent;
   }
 
-  /** Records that a path has changed its gradient. */
-  replace(before: Gradient | undefined, after: Gradient | undefined): void {
+  /** Records that a path has changed. */
+  replace(was: Partial<Primitive>, is: Partial<Primitive>): void {
+    const [before, after] = [definitionOf(was), definitionOf(is)];
     if (before === after) return;
-    if (before) this.#defined.get(gradientId(before))!.users -= 1;
-    if (after) (this.#defined.get(gradientId(after)) ?? this.#define(after)).users += 1;
+    if (before) this.#defined.get(definitionId(before))!.users -= 1;
+    if (after) (this.#defined.get(definitionId(after)) ?? this.#define(after)).users += 1;
   }
 
-  #define(gradient: Gradient): { users: number } {
-    const { name, attributes } = gradientAttributes(gradient);
-    const defined = { element: create(this.#parent, name, attributes), users: 0 };
-    defined.element.append(...stopAttributes(gradient).map((stop) => create(this.#parent, 'stop', stop)));
-    this.#parent.append(defined.element);
-    this.#defined.set(gradientId(gradient), defined);
+  #define(definition: Definition): Defined {
+    const element = this.#parent.appendChild(create(this.#parent, definitionTag(definition)));
+    const defined = { element, paths: 'id' in definition ? definition.primitives : [], users: 0 };
+    this.#defined.set(definitionId(definition), defined);
+    for (const path of defined.paths) this.replace({}, path);
     return defined;
   }
 
-  /** Removes the unused gradients, except for `spare` of them. */
+  /** Removes the unused definitions, except for `spare` of them. */
   sweep(spare: number): void {
-    for (const [id, { element, users }] of this.#defined) {
-      if (users > 0 || spare-- > 0) continue;
-      element.remove();
-      this.#defined.delete(id);
-    }
+    // A removed symbol may leave a gradient unused.
+    for (const isSymbol of [true, false])
+      for (const [id, { element, paths, users }] of this.#defined) {
+        if (users > 0 || paths.length > 0 !== isSymbol || spare-- > 0) continue;
+        element.remove();
+        this.#defined.delete(id);
+        for (const path of paths) this.replace(path, {});
+      }
   }
 }
 
@@ -75,14 +88,14 @@ interface Child {
 /** The children of one `<g>`. */
 export class Children {
   readonly #parent: Element;
-  readonly #gradients: Gradients;
+  readonly #definitions: Definitions;
   readonly #byKey = new Map<string, Child>();
   #list: readonly Child[] = [];
   #update = 0;
 
-  constructor(parent: Element, gradients: Gradients) {
+  constructor(parent: Element, definitions: Definitions) {
     this.#parent = parent;
-    this.#gradients = gradients;
+    this.#definitions = definitions;
   }
 
   /** Shows exactly these paths and groups. */
@@ -93,7 +106,7 @@ export class Children {
       if (update === this.#update) continue;
       element.remove();
       children?.update([]);
-      this.#gradients.replace(shown.gradient, undefined);
+      this.#definitions.replace(shown, {});
       this.#byKey.delete(key);
     }
     this.#arrange(list);
@@ -101,7 +114,10 @@ export class Children {
 
   #childFor(drawn: Drawn): Child {
     const isGroup = 'primitives' in drawn;
-    const child = this.#byKey.get(drawn.key) ?? this.#create(drawn.key, isGroup);
+    const name = isGroup ? 'g' : tagName(drawn);
+    // A mark may change from paths to a symbol.
+    const key = name + drawn.key;
+    const child = this.#byKey.get(key) ?? this.#create(key, name);
     child.update = this.#update;
     const { shown } = child;
     if (shown === drawn) return child;
@@ -111,15 +127,15 @@ export class Children {
       if (shown.transform !== drawn.transform || shown.opacity !== drawn.opacity)
         write(child, groupAttributes, [drawn.transform || null, drawn.opacity < 1 ? String(drawn.opacity) : null]);
     } else {
-      this.#gradients.replace(shown.gradient, drawn.gradient);
+      this.#definitions.replace(shown, drawn);
       write(child, pathAttributes, liveValues(drawn));
     }
     return child;
   }
 
-  #create(key: string, isGroup: boolean): Child {
-    const element = create(this.#parent, isGroup ? 'g' : 'path');
-    const children = isGroup ? new Children(element, this.#gradients) : null;
+  #create(key: string, name: string): Child {
+    const element = create(this.#parent, { name, attributes: [] });
+    const children = name === 'g' ? new Children(element, this.#definitions) : null;
     const child = { key, element, children, shown: {}, values: [], update: 0, position: -1 };
     this.#byKey.set(key, child);
     return child;

@@ -1,6 +1,7 @@
 /** Draws the ring, with one path per owner and layer. Arcs too short to see are merged with their neighbours. */
 import { runColours, runsOf, sameArcs, type Run } from '../arcs.ts';
-import { mix, satin, shade } from '../palette.ts';
+import { lit } from '../light.ts';
+import { mix, shade } from '../palette.ts';
 import type { ArcMark, RingMark, Role } from '../picture.ts';
 import { arcOutline, arcPoints, circle, onCircle, tokenSpan } from '../shapes.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
@@ -149,9 +150,9 @@ function paintWalls(pen: Pen, key: string, layer: Layers & { role: Role; dim: nu
   const { scheme } = pen;
   const dark = scheme === 'dark';
   const { base, line } = runColours(pen, layer);
-  const wall = shade(satin(base, [0, 0, 1], scheme), dark ? 0.82 : 0.9);
+  const wall = shade(lit(base, [0, 0, 1]), dark ? 0.82 : 0.9);
   pen.add(`${key}/ends`, layer.ends, {
-    fill: shade(satin(base, [0.3, 0, 0.9], scheme), dark ? 0.6 : 0.78),
+    fill: shade(lit(base, [0.3, 0, 0.9]), dark ? 0.6 : 0.78),
     stroke: dark ? shade(base, 0.5) : line,
     width: 0.5,
   });
@@ -166,7 +167,7 @@ function paintTops(pen: Pen, key: string, layer: Layers & { role: Role; dim: num
   const { scheme } = pen;
   const { base, line } = runColours(pen, layer);
   pen.add(`${key}/top`, layer.top, {
-    fill: satin(base, [0, 1, 0], scheme),
+    fill: lit(base, [0, 1, 0]),
     stroke: scheme === 'dark' ? shade(base, 0.82) : mix(base, line, 0.55),
     width: 0.6,
   });

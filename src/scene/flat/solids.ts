@@ -1,8 +1,7 @@
 /** Draws solids as paths: prisms of any outline, balls, and placeholder outlines. */
-import { mix, satin, shade } from '../palette.ts';
-import { formOf, inlayOf, nodeHeight, nodeSolids } from '../node-body.ts';
-import type { NodeMark, SolidMark } from '../picture.ts';
-import { circle, roundedRectangle } from '../shapes.ts';
+import { CONTOUR } from '../light.ts';
+import { shade } from '../palette.ts';
+import type { SolidMark } from '../picture.ts';
 import {
   bevelHeight,
   hasShadow,
@@ -14,9 +13,10 @@ import {
   solidTop,
   toneOf,
 } from '../solid-shapes.ts';
+import { drawBody, drawBodyShadow } from './bodies.ts';
+import { ballGradient } from './body-paths.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
-import { drawNodeCrown, probesOfNode } from './nodes.ts';
-import { disc, polygonPath, type Gradient, type Pen } from './pen.ts';
+import { disc, polygonPath, type Pen } from './pen.ts';
 import { drawPrism } from './prism.ts';
 import { probesOf } from './rigid.ts';
 
@@ -46,6 +46,7 @@ function drawRigid(pen: Pen, key: string, solid: SolidMark, write: (solid: Solid
 
 /** Draws the floor shadow, which is painted before any body. */
 function drawSolidFloor(pen: Pen, solid: SolidMark): void {
+  if (solid.shape === 'body') return drawBodyShadow(pen, `shadow/${solid.id}`, solid);
   drawRigid(pen, `shadow/${solid.id}`, solid, (drawn) => writeSolidFloor(pen, drawn), 0);
 }
 
@@ -63,6 +64,7 @@ function writeSolidFloor(pen: Pen, solid: SolidMark): void {
 /** Draws the solid's body. */
 function drawSolid(pen: Pen, solid: SolidMark): void {
   const key = `solid/${solid.id}`;
+  if (solid.shape === 'body') return drawBody(pen, key, solid);
   drawRigid(pen, key, solid, (drawn) => writeSolid(pen, drawn, key), solid.y ?? 0);
 }
 
@@ -71,6 +73,7 @@ function writeSolid(pen: Pen, solid: SolidMark, key: string): void {
   const presence = solid.tween?.presence ?? 1;
   const fade = presence < 1 ? { opacity: Math.round(presence * 100) / 100 } : {};
   if (solid.shape === 'orb') return drawOrb(pen, key, solid, base, line, fade);
+  if (solid.shape === 'body') return;
   const form = solidForm(solid.shape, solid.width, solidDepth(solid));
   const y = solid.y ?? 0;
   if (solid.finish === 'outline') {
@@ -120,75 +123,15 @@ function drawOrb(
   line: string,
   fade: { readonly opacity?: number },
 ): void {
-  const { scheme } = pen;
-  const dark = scheme === 'dark';
   const radius = solid.width / 2;
   const at = pen.at({ x: solid.x, z: solid.z, y: (solid.y ?? 0) + radius });
-  const gradient: Gradient = {
-    kind: 'radial',
-    focus: { x: 0.36, y: 0.28 },
-    stops: [
-      { at: 0, colour: mix(base, '#ffffff', 0.22) },
-      { at: 0.22, colour: mix(base, '#ffffff', 0.1) },
-      { at: 0.6, colour: base },
-      { at: 0.9, colour: mix(base, satin(base, [0.7, -0.5, 0.4], scheme), dark ? 0.45 : 0.5) },
-      { at: 1, colour: mix(base, satin(base, [0.7, -0.6, 0.3], scheme), 0.75) },
-    ],
-  };
-  pen.add(`${key}/wall`, disc(at, radius * at.scale), {
-    gradient,
-    stroke: solid.edge !== undefined ? line : dark ? mix(base, '#ffffff', 0.1) : line,
-    width: solid.contour ?? (dark ? 0.7 : 1.2),
-    ...fade,
-  });
-  const shine = radius * at.scale * 0.13;
-  pen.add(
-    `${key}/shine`,
-    disc({ x: at.x - radius * at.scale * 0.32, y: at.y - radius * at.scale * 0.44 }, shine * 1.7),
-    {
-      gradient: {
-        kind: 'radial',
-        stops: [
-          { at: 0, colour: '#ffffff', opacity: 0.55 },
-          { at: 0.5, colour: '#ffffff', opacity: 0.25 },
-          { at: 1, colour: '#ffffff', opacity: 0 },
-        ],
-      },
-      ...fade,
-    },
-  );
-}
-
-/** Draws a node that is not a puck, with its inlay. */
-function writeNodeBody(pen: Pen, key: string, node: NodeMark): void {
-  const solids = nodeSolids(node);
-  const presence = node.tween?.presence ?? 1;
-  for (const [i, solid] of solids.entries()) writeSolid(pen, solid, i === 0 ? key : `${key}/${i}`);
-  const inlay = inlayOf(node);
-  if (formOf(node) === 'stack') drawNodeCrown(pen, `${key}/crown`, node);
-  if (!inlay || !solids[0]) return;
-  const { base, line } = solidColours(pen.colours, solids[0]);
-  const dark = pen.scheme === 'dark';
-  const outline = inlay.x === inlay.z ? circle(inlay.x, 48) : roundedRectangle(2 * inlay.x, 2 * inlay.z, inlay.z, 8);
-  pen.add(`${key}/inlay`, polygonPath(pen.outline(outline, nodeHeight(node) * (0.6 + 0.4 * presence) + 0.002, node)), {
-    fill: pen.colour('inlay'),
-    stroke: dark ? mix(base, '#000000', 0.55) : mix(line, '#ffffff', 0.1),
-    width: dark ? 1.4 : 1.2,
-    ...(presence < 1 ? { opacity: presence } : {}),
-  });
-}
-
-function drawNodeBody(pen: Pen, node: NodeMark): void {
-  const key = `node/${node.id}`;
-  pen.body(`body/${node.id}`, [node.role, node.body, node.scale, node.tween], probesOfNode(node), () =>
-    writeNodeBody(pen, key, node),
-  );
+  const width = solid.contour ?? CONTOUR[pen.scheme];
+  pen.add(`${key}/wall`, disc(at, radius * at.scale), { gradient: ballGradient(base), stroke: line, width, ...fade });
 }
 
 /** An outline on the floor has no height, so it is painted below all upright objects. */
 const isFloorOutline = ({ finish, y = 0 }: SolidMark): boolean => finish === 'outline' && y === 0;
 
-/** Draws solids, and nodes that are made of solids. */
 export const solidMarks: FlatMarks = {
   kinds: ['solids'],
   floor: [
@@ -200,10 +143,7 @@ export const solidMarks: FlatMarks = {
       },
     },
   ],
-  standing: (pen, { solids, nodes }) => [
-    ...nodes
-      .filter((node) => formOf(node) !== 'token')
-      .map((node) => ({ z: node.z, draw: () => drawNodeBody(pen, node) })),
+  standing: (pen, { solids }) => [
     // Stacked bodies are painted bottom up.
     ...solids
       .filter((solid) => !isFloorOutline(solid))

@@ -1,6 +1,6 @@
 /** Builds SVG elements for a picture: paths, text and overlay labels. */
 import { cameraOf } from '../camera.ts';
-import { PATH_ATTRIBUTES, pathValues } from './markup.ts';
+import { pathTag, type Tag } from './markup.ts';
 import type { Primitive } from './pen.ts';
 import { rimOf, textPrimitives } from './type.ts';
 import { layoutLabels } from '../layout/labels.ts';
@@ -41,15 +41,13 @@ export const svgText = (
     text,
   );
 
-export function path(primitive: Primitive): SVGElement {
-  const values = pathValues(primitive);
-  return node(
-    'path',
-    PATH_ATTRIBUTES.flatMap((name, n) =>
-      values[n] === null || values[n] === undefined ? [] : [[name, values[n]] as const],
-    ),
-  );
+export function element({ name, attributes, children = [] }: Tag): SVGElement {
+  const made = node(name, attributes);
+  made.append(...children.map(element));
+  return made;
 }
+
+export const path = (primitive: Primitive): SVGElement => element(pathTag(primitive));
 
 /** The names and labels over the picture, as paths and text. */
 export function textOver(shot: Shot, badgesOnly: boolean): SVGElement {

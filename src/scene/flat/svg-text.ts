@@ -4,16 +4,9 @@ import { fitted, textWidth } from '../layout/widths.ts';
 import { colour } from '../palette.ts';
 import type { Shot } from '../view.ts';
 import { cameraOf } from '../camera.ts';
-import {
-  gradientAttributes,
-  gradientId,
-  PATH_ATTRIBUTES,
-  pathValues,
-  stopAttributes,
-  type Attributes,
-} from './markup.ts';
+import { definitions, pathTag, type Attributes, type Tag } from './markup.ts';
 import type { FlatMarks } from './marks.ts';
-import type { Gradient, Primitive } from './pen.ts';
+import type { Primitive } from './pen.ts';
 import { primitives } from './shapes-2d.ts';
 import { rimOf, textPrimitives } from './type.ts';
 
@@ -59,28 +52,10 @@ function written(attributes: Attributes): string {
   return attributes.map(([name, value]) => ` ${name}="${escapeMarkup(value)}"`).join('');
 }
 
-function pathMarkup(primitive: Primitive): string {
-  const values = pathValues(primitive);
-  let text = '<path';
-  for (const [i, name] of PATH_ATTRIBUTES.entries()) {
-    const value = values[i];
-    if (value !== null && value !== undefined) text += ` ${name}="${value}"`;
-  }
-  return `${text}/>`;
-}
+const tagMarkup = ({ name, attributes, children }: Tag): string =>
+  `<${name}${written(attributes)}${children ? `>${children.map(tagMarkup).join('')}</${name}>` : '/>'}`;
 
-function definitions(list: readonly Primitive[]): string {
-  const known = new Map<string, Gradient>();
-  for (const { gradient } of list) if (gradient) known.set(gradientId(gradient), gradient);
-  let text = '';
-  for (const gradient of known.values()) {
-    const { name, attributes } = gradientAttributes(gradient);
-    text += `<${name}${written(attributes)}>${stopAttributes(gradient)
-      .map((stop) => `<stop${written(stop)}/>`)
-      .join('')}</${name}>`;
-  }
-  return `<defs>${text}</defs>`;
-}
+const pathMarkup = (primitive: Primitive): string => tagMarkup(pathTag(primitive));
 
 function textMarkup(shot: Shot, texts: readonly LaidText[], font: string): string {
   let text = '';
@@ -179,5 +154,5 @@ export function svgText(shot: Shot, marks: readonly FlatMarks[], options: SvgOpt
     : '';
   const panel = options.panel ? panelMarkup({ ...shot, frame }, options.panel, font) : '';
   const picture = list.map(pathMarkup).join('') + textMarkup(shot, texts, font);
-  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${frame.width} ${frame.height}"${language}${options.title ? ' role="img"' : ''}>${title}${description}${definitions(list)}${background}${panel}${withFooter(picture, shot, options)}</svg>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${frame.width} ${frame.height}"${language}${options.title ? ' role="img"' : ''}>${title}${description}${tagMarkup(definitions(list))}${background}${panel}${withFooter(picture, shot, options)}</svg>`;
 }

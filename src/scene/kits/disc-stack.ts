@@ -1,7 +1,6 @@
 /**
  * A stack of discs, for a replica or a broker. Meant for miniatures and extra stacks; nodes get theirs from their role.
  */
-import { BODY } from '../node-body.ts';
 import type { Floor, PictureBuilder, Role } from '../picture.ts';
 import { TOKEN } from '../shapes.ts';
 
@@ -20,16 +19,16 @@ export interface DiscStackSpec extends Floor {
 /** Draws the discs bottom up, with dark seams between them. */
 export function discStack(
   picture: PictureBuilder,
-  { id, x, z, role, scale = 1, discs = BODY.stack.discs, node }: DiscStackSpec,
+  { id, x, z, role, scale = 1, discs = 3, node }: DiscStackSpec,
 ): void {
-  const height = BODY.stack.height * scale;
+  const height = 0.21 * scale;
   for (let i = 0; i < discs; i++) {
     picture.solid({
       id: `${id}/disc-${i}`,
       shape: 'round',
       x,
       z,
-      y: i * (height + BODY.stack.gap * scale),
+      y: i * (height + 0.02 * scale),
       width: 2 * TOKEN.radius * scale,
       height,
       role,

@@ -101,7 +101,7 @@ describe('kits', () => {
         for (const [i, solid] of nodeSolids(node).entries())
           bodies.push([`node/${node.id}${i ? `/${i}` : ''}/wall`, solid]);
       for (const [key, solid] of bodies) {
-        if (solid.finish === 'outline' || solid.shape === 'orb') continue;
+        if (solid.finish === 'outline' || solid.shape === 'orb' || solid.shape === 'body') continue;
         // The geometry that the 3D view instances: the form, scaled by width and depth, at the solid's position.
         const form = solidForm(solid.shape, solid.width, solidDepth(solid));
         const foot = shaped(form.outline, solid, form.ratio).map((p: Floor) =>

@@ -1,10 +1,9 @@
 /** Screen-space bounding boxes, including those of a picture's bodies, which labels avoid. */
 import type { Camera } from '../camera.ts';
 import type { Floor, GaugeMark, LaneMark, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
-import { formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../node-body.ts';
-import { ROLES } from '../roles.ts';
+import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../node-body.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
-import { CROWN, GAUGE, gaugeHeight, LANE, onCircle, RING, TOKEN, trayWidth } from '../shapes.ts';
+import { GAUGE, gaugeHeight, LANE, onCircle, RING, trayWidth } from '../shapes.ts';
 
 /** In CSS px from the top left of the stage. */
 export interface Box {
@@ -68,32 +67,14 @@ function slab(place: Floor, halfWidth: number, halfDepth: number, low: number, h
 
 export { nodeHeight };
 
-/** A token's bounding box, without its crown. It uses a disc's extreme points, which is tighter than its corners. */
+/** The bounding box of a node's body and everything on it. It leaves out the corners, which few bodies fill. */
 export function nodeBox(camera: Camera, node: NodeMark): Box {
-  const grow = ROLES[node.role].shape === 'diamond' ? 1.18 : 1;
-  const radius = nodeRadius(node) * grow,
-    depth = nodeHalfDepth(node) * grow,
-    height = nodeHeight(node);
-  if (formOf(node) === 'orb') {
-    const { x, y, scale } = camera.project({ x: node.x, y: radius, z: node.z });
-    return boxAround(x, y, 2 * radius * scale, 2 * radius * scale);
-  }
+  const depth = 0.8 * nodeHalfDepth(node);
   return bounds(camera, [
-    ...slab(node, radius, 0, 0, height),
-    { x: node.x, z: node.z - depth, y: height },
+    ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
+    { x: node.x, z: node.z - depth, y: bodyHeight(node) },
     { x: node.x, z: node.z + depth, y: 0 },
   ]);
-}
-
-/** The crown's bounding box, or null if the node has no crown. */
-export function crownBox(camera: Camera, node: NodeMark): Box | null {
-  if (!ROLES[node.role].crown) return null;
-  const size = (TOKEN.radius * ROLES[node.role].size * (node.scale ?? 1)) / (TOKEN.radius * 1.16);
-  const foot = nodeHeight(node);
-  return bounds(
-    camera,
-    slab({ x: node.x, z: node.z - CROWN.back * size }, 0.4 * size, 0, foot, foot + (CROWN.height + CROWN.ball) * size),
-  );
 }
 
 export function laneBox(camera: Camera, lane: LaneMark): Box {
@@ -137,8 +118,6 @@ export function obstacles(picture: Picture, camera: Camera): Body[] {
   for (const node of picture.nodes) {
     const owner = formOf(node) === 'none' ? {} : { node: node.id };
     boxes.push({ ...nodeBox(camera, node), ...owner });
-    const crown = crownBox(camera, node);
-    if (crown) boxes.push({ ...crown, ...owner });
   }
   for (const lane of picture.lanes) boxes.push({ ...laneBox(camera, lane), node: lane.id });
   for (const gauge of picture.gauges) boxes.push({ ...gaugeBox(camera, gauge), node: gauge.id });

@@ -7,6 +7,7 @@ import { boxAround, overRing } from './boxes.ts';
 import { columnTexts } from './column-text.ts';
 import { SMALLEST } from './names.ts';
 import { ringTexts } from './ring-text.ts';
+import { nodeSolids } from '../node-body.ts';
 import { solidTexts } from './solid-text.ts';
 import { LINE_HEIGHT, write, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
@@ -75,5 +76,12 @@ export function fixedTexts(picture: Picture, camera: Camera): LaidText[] {
     ...rings.flatMap((ring) => ringTexts(camera, ring)),
     ...lanes.flatMap((lane) => laneTexts(camera, lane)),
   ];
-  return [...texts, ...solidTexts(camera, solids, texts)];
+  return [
+    ...texts,
+    ...solidTexts(
+      camera,
+      [...picture.nodes.filter(({ carries }) => carries?.text).flatMap(nodeSolids), ...solids],
+      texts,
+    ),
+  ];
 }

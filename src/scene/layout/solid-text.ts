@@ -1,7 +1,7 @@
 /** Text on solids: in the ink colour on a solid top, and in the text colour in the hole of a hollow one. */
 import type { Camera } from '../camera.ts';
 import type { SolidMark } from '../picture.ts';
-import { solidDepth, solidTop } from '../solid-shapes.ts';
+import { solidTextAt } from '../solid-shapes.ts';
 import { overlaps } from './boxes.ts';
 import { SMALLEST, valueSizes } from './names.ts';
 import { write, type LaidText } from './text.ts';
@@ -9,14 +9,12 @@ import { textWidth } from './widths.ts';
 
 /** Returns an empty list if the text does not fit. */
 function solidText(camera: Camera, solid: SolidMark): LaidText[] {
-  const { id, node, role, text = '', finish, shape, width, x } = solid;
-  if (text === '' || (solid.tween?.presence ?? 1) < 0.5) return [];
+  const { id, node, role, text = '', finish, shape, body } = solid;
+  const at = text !== '' && (solid.tween?.presence ?? 1) >= 0.5 && solidTextAt(solid);
+  if (!at) return [];
   const orb = shape === 'orb';
-  // A window's hole is in the far half, so the text goes in front of it.
-  const z = solid.z + (finish === 'window' ? solidDepth(solid) * 0.2 : 0);
-  const at = { x, z, y: orb ? (solid.y ?? 0) + width / 2 : solidTop(solid) };
-  const room = width * camera.project(at).scale;
-  const onBody = finish === undefined || finish === 'solid' || finish === 'window';
+  const room = at.width * camera.scale;
+  const onBody = body !== 'missing' && (finish === undefined || finish === 'solid' || finish === 'window');
   // A word is more likely than a number to be wider than estimated.
   const margin = orb ? 4 : text.length > 3 ? 0.15 * room : 2;
   // The smallest size may reach the edge, which is better than a blank tile.
@@ -24,7 +22,7 @@ function solidText(camera: Camera, solid: SolidMark): LaidText[] {
     (each) => textWidth(text, each, 600) <= room - (orb || each > SMALLEST ? margin : 0),
   );
   if (size === undefined) return [];
-  const tone = onBody && role !== 'ancestor' ? 'ink' : 'text';
+  const tone = onBody && (body || role !== 'ancestor') ? 'ink' : 'text';
   return [write(camera, at, { key: `solid/${id}`, id: node ?? id, kind: 'digit', text, role, size, tone })];
 }
 

@@ -1,8 +1,9 @@
 /** The machines and clients of a scene. */
+import type { BodyName } from '../bodies/body.ts';
 import type { Floor } from './point.ts';
 import type { Role } from './role.ts';
 
-/** A floor ring around a node that counts down clockwise from the top. */
+/** A countdown, which is drawn as a stopwatch on the node. */
 export interface Timer {
   /** The fraction remaining, 0–1. */
   readonly share: number;
@@ -10,10 +11,7 @@ export interface Timer {
   readonly urgent: boolean;
 }
 
-/** A node's body: a puck in the role's shape, a stack of three discs, a ball, a wide capsule, or nothing. */
-export type NodeBody = 'token' | 'stack' | 'orb' | 'capsule' | 'none';
-
-/** A token standing on the plate. */
+/** A machine or a client. */
 export interface NodeMark extends Floor {
   readonly id: string;
   readonly role: Role;
@@ -35,8 +33,16 @@ export interface NodeMark extends Floor {
   /** Draws a soft pool of light under the node, to single it out. */
   readonly pool?: boolean;
   readonly selected?: boolean;
-  /** Overrides the role's body. Use `none` if a kit draws the body. */
-  readonly body?: NodeBody;
+  /** Overrides the role's body, which a crashed or frozen node needs to keep its shape. Use `none` if a kit draws it. */
+  readonly body?: BodyName | 'none';
+  /** A quantity that the body shows, 0–1, such as where a balancer points or how full a cache is. */
+  readonly amount?: number | undefined;
+  /** Shows a snail or flames on top. */
+  readonly strain?: 'slow' | 'overloaded' | undefined;
+  /** Stands on top, such as a stored value. */
+  readonly carries?:
+    | { readonly body: BodyName; readonly role?: Role; readonly text?: string; readonly size?: number }
+    | undefined;
   /** Scales the body. Defaults to 1. */
   readonly scale?: number;
   /** The number of entries in a stack, which grows taller with them. Omit for the default height. */

@@ -1,4 +1,5 @@
 /** Messages in flight. */
+import type { BodyName } from '../bodies/body.ts';
 import type { Floor } from './point.ts';
 import type { Role } from './role.ts';
 
@@ -14,6 +15,8 @@ export type PacketPath =
 export interface PacketMark {
   readonly id: string;
   readonly shape: PacketShape;
+  /** Overrides the shape's body. */
+  readonly body?: BodyName | undefined;
   readonly role: Role;
   readonly path: PacketPath;
   /** The fraction of the path travelled, 0–1. */
@@ -24,7 +27,7 @@ export interface PacketMark {
   readonly falls?: boolean;
   /** Scales its size, for packets that carry nothing new. Defaults to 1. */
   readonly scale?: number;
-  /** Omits the glow and trail, for when there are many packets. */
+  /** Omits the trail, for when there are many packets. */
   readonly plain?: boolean;
   /** The text of its pill. At most one per kind is shown. */
   readonly label?: string;

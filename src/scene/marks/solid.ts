@@ -1,9 +1,11 @@
 /** A general-purpose body, such as a tile, disc, orb, pin or slab. Kits are built from these. */
+import type { BodyName } from '../bodies/body.ts';
 import type { Role } from './role.ts';
 
 /**
  * The outline from above. A `tile` has soft corners and a `slab` tight ones. A `block` has few vertices, for use in
- * large numbers. A `capsule` has round ends. An `orb` is a ball whose diameter is `width`.
+ * large numbers. A `capsule` has round ends. An `orb` is a ball whose diameter is `width`. A `body` is one of
+ * `bodies/`; add it with `PictureBuilder.prop`.
  */
 export type SolidShape =
   | 'round'
@@ -16,7 +18,8 @@ export type SolidShape =
   | 'slab'
   | 'block'
   | 'capsule'
-  | 'orb';
+  | 'orb'
+  | 'body';
 
 /**
  * `solid`: filled. `hollow`: a frame with a wide hole in its top. `window`: a hole in the far half of its top.
@@ -27,6 +30,13 @@ export type SolidFinish = 'solid' | 'hollow' | 'window' | 'outline';
 export interface SolidMark {
   readonly id: string;
   readonly shape: SolidShape;
+  readonly body?: BodyName;
+  /** A quantity that the body shows, 0–1. Each body's description says which. */
+  readonly amount?: number | undefined;
+  /** How far the body has slumped and lost its colours, 0–1. */
+  readonly down?: number;
+  /** The body's clockwise rotation on screen, in radians. */
+  readonly roll?: number;
   readonly x: number;
   readonly z: number;
   /** The height of its base. Defaults to 0. */

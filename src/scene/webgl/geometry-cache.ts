@@ -132,14 +132,16 @@ export class Pieces {
   }
 
   #boxOf({ name, member }: Body): Box {
-    const { at, width, depth = width, tall = 1, height = 0, contour } = member;
+    const { at, width, depth = width, tall = 1, height = 0, roll, contour } = member;
     const { across, down, up } = this.#reachOf(name);
-    const reach = across * Math.max(width, depth);
+    // A body that rolls stays inside the sphere around it.
+    const reach = (roll ? Math.hypot(across, up) : across) * Math.max(width, depth);
+    const spare = roll ? reach : 0;
     const corners: number[] = [];
     for (let corner = 0; corner < 8; corner += 1)
       corners.push(
         at.x + (corner & 1 ? reach : -reach),
-        at.y + (corner & 2 ? height + up * tall : -down * tall),
+        at.y + (corner & 2 ? (name.includes('@') ? 0 : height) + up * tall + spare : -down * tall - spare),
         at.z + (corner & 4 ? reach : -reach),
       );
     return boxOf(this.#camera, corners, contour);

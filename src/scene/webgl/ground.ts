@@ -1,85 +1,12 @@
 /** Draws the marks on the floor: shadows, glows, rings, rails and traces. */
 import { mix } from '../palette.ts';
-import type { Floor, GaugeMark, HaloMark, NodeMark, PacketMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
-import { formOf, nodeHalfDepth, nodeHeight, nodeRadius, thinRing } from '../node-body.ts';
+import type { Floor, GaugeMark, HaloMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
-import { impactPoint, packetPoint, travelled } from '../packet-path.ts';
-import { ringSides } from '../solid-shapes.ts';
-import {
-  arcPoints,
-  circle,
-  FLOOR_RING,
-  gaugeHeight,
-  LANE,
-  onCircle,
-  PACKET,
-  POOL,
-  RING,
-  roundedRectangle,
-  SHADOW,
-  trayWidth,
-} from '../shapes.ts';
+import { arcPoints, circle, gaugeHeight, LANE, onCircle, RING, roundedRectangle, trayWidth } from '../shapes.ts';
 import type { LaneMark } from '../picture.ts';
 import type { Sheet } from './sheet.ts';
 import { drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { RenderContext } from './render-context.ts';
-
-/** Returns a function that draws floor rings around a node. */
-function bandsRound(sheet: Sheet, context: RenderContext, node: NodeMark) {
-  const scale = node.scale ?? 1;
-  return (inner: number, outer: number, from: number, to: number, colour: string, opacity: number): void => {
-    const sides = ringSides(outer * scale * context.camera.scale);
-    if (to - from > 0.0005)
-      sheet.band(inner * scale, outer * scale, from, to, FLOOR_RING.lift, { colour, opacity }, node, sides);
-  };
-}
-
-/** Draws the time remaining on a node's timer, over its track. */
-export function drawTimer(sheet: Sheet, context: RenderContext, node: NodeMark): void {
-  const { timer, role, tween } = node;
-  if (!timer) return;
-  const colour = tone(context, timer.urgent ? 'fail' : (ROLES[role].accent ?? ROLES[role].line));
-  const from = 1 - Math.max(0, Math.min(1, timer.share));
-  bandsRound(sheet, context, node)(FLOOR_RING.inner, FLOOR_RING.outer, from, 1, colour, tween?.presence ?? 1);
-}
-
-export function drawNodeFloor(sheet: Sheet, context: RenderContext, node: NodeMark): void {
-  const look = ROLES[node.role];
-  const dark = context.scheme === 'dark';
-  const presence = node.tween?.presence ?? 1;
-  const change = node.tween ? node.tween.mix * presence : 1;
-  const scale = node.scale ?? 1;
-  const accent = look.accent ?? look.line;
-  if (node.pool)
-    sheet.glow(
-      node,
-      0.002,
-      POOL.radius * scale,
-      glowPaint(context, tone(context, `${accent}-body`), POOL.opacity[context.scheme] * change * (dark ? 1 : 1.8)),
-    );
-  const flat = 0.55 + 0.45 * Math.min(1, look.height);
-  const radius = formOf(node) === 'capsule' ? nodeHalfDepth(node) : nodeRadius(node);
-  if (formOf(node) !== 'none')
-    for (const side of formOf(node) === 'capsule' ? [-0.8, 0, 0.8] : [0])
-      drawShadow(sheet, context, { x: node.x + side * scale, z: node.z }, radius, nodeHeight(node), presence * flat);
-  const line = tone(context, accent);
-  const band = bandsRound(sheet, context, node);
-  const thin = thinRing(look.size);
-  if (look.ring === 'thin') band(FLOOR_RING.thin.inner * thin, FLOOR_RING.thin.outer * thin, 0, 1, line, change);
-  if (node.timer) {
-    const track = mix(tone(context, 'plate'), tone(context, 'link'), dark ? 0.32 : 0.38);
-    band(FLOOR_RING.inner, FLOOR_RING.outer, 0, 1, track, presence);
-  } else if (look.ring === 'full') band(FLOOR_RING.inner, FLOOR_RING.outer, 0, 1, line, change);
-  if (node.selected)
-    band(
-      FLOOR_RING.selected.inner * look.size + 0.06,
-      FLOOR_RING.selected.outer * look.size + 0.07,
-      0,
-      1,
-      tone(context, 'accent'),
-      1,
-    );
-}
 
 export function drawHalo(sheet: Sheet, context: RenderContext, halo: HaloMark): void {
   const dark = context.scheme === 'dark';
@@ -208,75 +135,4 @@ export function drawTray(sheet: Sheet, context: RenderContext, lane: LaneMark): 
 
 export function drawGaugeFloor(sheet: Sheet, context: RenderContext, gauge: GaugeMark, width: number): void {
   drawShadow(sheet, context, gauge, width / 2, gaugeHeight(gauge.share), 0.8);
-}
-
-/** Draws a packet's shadow and glow, and the impact flash if it is lost. */
-export function drawPacketFloor(sheet: Sheet, context: RenderContext, packet: PacketMark): void {
-  const dark = context.scheme === 'dark';
-  const at = packetPoint(packet);
-  const whole = packet.lost === undefined ? 1 : Math.max(0, 1 - packet.lost);
-  sheet.glow(
-    { x: at.x + SHADOW.fall.x * 0.5 * at.y, z: at.z + SHADOW.fall.z * 0.5 * at.y },
-    0.007,
-    PACKET.shadow * 1.15 * (packet.scale ?? 1),
-    {
-      colour: tone(context, 'shadow'),
-      opacity: (dark ? 0.6 : 0.26) * whole,
-    },
-  );
-  const isKey = packet.shape === 'key';
-  const glow = tone(context, isKey ? (dark ? 'key' : 'shadow') : ROLES[packet.role].body);
-  // Balls are smaller, so they get a smaller glow.
-  const reach = PACKET.glow * (packet.shape === 'ball' ? 0.66 : 1) * (packet.scale ?? 1);
-  if (!packet.plain)
-    sheet.airGlow(
-      at,
-      reach,
-      isKey && !dark ? { colour: glow, opacity: 0.2 * whole } : glowPaint(context, glow, (dark ? 0.42 : 0.4) * whole),
-    );
-  if (packet.lost === undefined) return;
-  const red = tone(context, 'fail');
-  const radius = PACKET.impact * (0.45 + 0.55 * Math.min(1, packet.lost * 1.6));
-  const impact = impactPoint(packet);
-  sheet.glow(impact, 0.008, PACKET.impact * 1.7, glowPaint(context, red, (dark ? 0.28 : 0.5) * whole));
-  const width = ribbonWidth(context, 0.045, 2.2);
-  sheet.band(
-    radius - width / 2,
-    radius + width / 2,
-    0,
-    1,
-    0.009,
-    { colour: red, opacity: Math.min(1, whole * 1.6) },
-    impact,
-    40,
-  );
-}
-
-/** Draws a tapered trail along the last part of the path. */
-export function drawTrail(sheet: Sheet, context: RenderContext, packet: PacketMark, size: number): void {
-  const end = travelled(packet.share);
-  const start = Math.max(0, end - PACKET.trail);
-  if (end - start < 0.01) return;
-  const whole = packet.lost === undefined ? 1 : Math.max(0, 1 - packet.lost);
-  const colour = tone(context, ROLES[packet.shape === 'key' ? 'key' : packet.role].line);
-  const steps = 8;
-  const points = Array.from({ length: steps + 1 }, (_, i) => packetPoint(packet, start + ((end - start) * i) / steps));
-  for (let i = 0; i < steps; i += 1) {
-    const a = points[i]!,
-      b = points[i + 1]!;
-    const length = Math.hypot(b.x - a.x, b.z - a.z) || 1;
-    const nx = -(b.z - a.z) / length,
-      nz = (b.x - a.x) / length;
-    const [wa, wb] = [(size * 0.62 * i) / steps, (size * 0.62 * (i + 1)) / steps];
-    sheet.quad(
-      [
-        { x: b.x + nx * wb, y: b.y, z: b.z + nz * wb },
-        { x: b.x - nx * wb, y: b.y, z: b.z - nz * wb },
-        { x: a.x - nx * wa, y: a.y, z: a.z - nz * wa },
-        { x: a.x + nx * wa, y: a.y, z: a.z + nz * wa },
-      ],
-      { colour, opacity: 0.5 * whole * ((i + 1) / steps) },
-      0.5 * whole * (i / steps),
-    );
-  }
 }

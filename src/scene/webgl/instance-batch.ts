@@ -1,4 +1,4 @@
-/** Instanced rendering: one draw call for all bodies of a shape, plus one for their outlines if they have any. */
+/** Instanced rendering: one draw call for all bodies of a shape, with their outlines. */
 import {
   DynamicDrawUsage,
   InstancedBufferGeometry,
@@ -6,7 +6,7 @@ import {
   InterleavedBufferAttribute,
   Mesh,
 } from 'three';
-import type { BufferGeometry, Material } from 'three';
+import type { BufferGeometry } from 'three';
 import { channels } from '../palette.ts';
 import type { Point } from '../picture.ts';
 import type { Materials } from './materials.ts';
@@ -22,6 +22,8 @@ export interface Instance {
   readonly height?: number;
   /** Rotation about the vertical axis in radians, less than a quarter turn. */
   readonly turn?: number;
+  /** Clockwise rotation on screen about the middle of `height`, in radians. */
+  readonly roll?: number;
   readonly colour: string;
   readonly line: string;
   /** Outline width in CSS px; 0 for none. */
@@ -29,40 +31,31 @@ export interface Instance {
   readonly opacity?: number;
 }
 
-const stride = 16;
+const stride = 17;
 
 export class InstanceBatch {
   readonly body: Mesh;
-  readonly rim: Mesh;
   readonly #geometry = new InstancedBufferGeometry();
   #buffer = new InstancedInterleavedBuffer(new Float32Array(stride * 8), stride);
-  #hasRims = false;
   /** The instances currently in the buffer. */
   #members: readonly Instance[] = [];
   readonly #materials: Materials;
 
   constructor(shape: BufferGeometry, materials: Materials) {
     this.#materials = materials;
-    for (const name of ['position', 'normal', 'top']) this.#geometry.setAttribute(name, shape.getAttribute(name));
+    for (const name of ['position', 'normal', 'top', 'tint'])
+      this.#geometry.setAttribute(name, shape.getAttribute(name));
     this.#geometry.setIndex(shape.getIndex());
     this.#bind();
-    const [whole, hull] = shape.groups;
-    const drawn = (material: Material, range: typeof whole): Mesh => {
-      const mesh = new Mesh(this.#geometry, material);
-      mesh.onBeforeRender = () => this.#geometry.setDrawRange(range?.start ?? 0, range?.count ?? Infinity);
-      return mesh;
-    };
-    this.body = drawn(materials.satin, whole);
-    this.rim = drawn(materials.contour, hull);
-    for (const mesh of [this.body, this.rim]) mesh.frustumCulled = false;
-    this.rim.renderOrder = 2;
+    this.body = new Mesh(this.#geometry, materials.solid);
+    this.body.frustumCulled = false;
     this.body.renderOrder = 3;
   }
 
   #bind(): void {
     this.#buffer.setUsage(DynamicDrawUsage);
-    for (const [at, name] of ['place', 'size', 'base', 'line'].entries())
-      this.#geometry.setAttribute(name, new InterleavedBufferAttribute(this.#buffer, 4, at * 4));
+    for (const [at, name] of ['place', 'size', 'base', 'line', 'roll'].entries())
+      this.#geometry.setAttribute(name, new InterleavedBufferAttribute(this.#buffer, name === 'roll' ? 1 : 4, at * 4));
   }
 
   /** Uploads the instances of all passes to the GPU. */
@@ -81,14 +74,12 @@ export class InstanceBatch {
     members.forEach((member, n) => write(array, n * stride, member));
     this.#buffer.needsUpdate = true;
     this.#geometry.instanceCount = members.length;
-    this.#hasRims = members.some(({ contour }) => contour > 0);
-    const { satin, solid } = this.#materials;
-    this.body.material = members.some(({ opacity = 1 }) => opacity < 1) ? satin : solid;
+    const { fading, solid } = this.#materials;
+    this.body.material = members.some(({ opacity = 1 }) => opacity < 1) ? fading : solid;
   }
 
   show(isSeen: boolean): void {
     this.body.visible = isSeen;
-    this.rim.visible = isSeen && this.#hasRims;
   }
 
   dispose(): void {
@@ -99,7 +90,19 @@ export class InstanceBatch {
 function write(
   array: Float32Array,
   at: number,
-  { at: place, width, depth = width, tall = 1, height = 0, turn = 0, colour, line, contour, opacity = 1 }: Instance,
+  {
+    at: place,
+    width,
+    depth = width,
+    tall = 1,
+    height = 0,
+    turn = 0,
+    roll = 0,
+    colour,
+    line,
+    contour,
+    opacity = 1,
+  }: Instance,
 ): void {
   const [r, g, b] = channels(colour),
     [lr, lg, lb] = channels(line);
@@ -121,6 +124,7 @@ function write(
       lg / 255,
       lb / 255,
       contour,
+      roll,
     ],
     at,
   );

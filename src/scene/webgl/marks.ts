@@ -1,25 +1,13 @@
 /** Maps the marks of a picture to shapes, in paint order. */
 import { linesOf } from '../ground/roads.ts';
-import { steadyPartOf } from '../is-same.ts';
+import { nodePaints, nodeSolids } from '../node-body.ts';
 import type { Picture } from '../picture.ts';
 import { GAUGE } from '../shapes.ts';
 import { hasShadow, isGround } from '../solid-shapes.ts';
-import {
-  drawGaugeFloor,
-  drawHalo,
-  drawNodeFloor,
-  drawPacketFloor,
-  drawRingFloor,
-  drawSpecks,
-  drawTimer,
-  drawTrace,
-  drawTraceRings,
-  drawTrail,
-  drawTray,
-} from './ground.ts';
+import { drawGaugeFloor, drawHalo, drawRingFloor, drawSpecks, drawTrace, drawTraceRings, drawTray } from './ground.ts';
 import { drawLine } from './land.ts';
-import { packetSize } from '../packet-styles.ts';
-import { drawGauge, drawLane, drawNode, drawPacket } from './upright-marks.ts';
+import { packetSolids, packetTrail } from '../packet-styles.ts';
+import { drawGauge, drawLane } from './upright-marks.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 import { drawPaint, drawSolid, drawSolidFloor } from './vocabulary.ts';
 
@@ -38,18 +26,12 @@ export type Add = <Mark extends { readonly id: string }>(
 ) => void;
 
 export function addFloors({ picture, context }: Part, add: Add): void {
-  const { paints, halos, nodes, links, walls, rings, traces, specks, lanes, gauges, solids, packets } = picture;
+  const { paints, halos, nodes, links, walls, rings, traces, specks, lanes, gauges, solids } = picture;
   add('area', paints.filter(isGround), ({ floor }, paint) => drawPaint(floor, context, paint));
   add(
     'pool',
     halos.filter(({ kind }) => kind === 'pool'),
     ({ floor }, halo) => drawHalo(floor, context, halo),
-  );
-  add('node floor', nodes.map(steadyPartOf), ({ floor }, node) => drawNodeFloor(floor, context, node));
-  add(
-    'timer',
-    nodes.flatMap((node) => (node.timer ? { ...node, spoken: '' } : [])),
-    ({ floor }, node) => drawTimer(floor, context, node),
   );
   add(
     'paint',
@@ -67,26 +49,34 @@ export function addFloors({ picture, context }: Part, add: Add): void {
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, context, each));
   add('tray', lanes, ({ floor }, lane) => drawTray(floor, context, lane));
   add('gauge floor', gauges, ({ floor }, gauge) => drawGaugeFloor(floor, context, gauge, gauge.width ?? GAUGE.width));
-  add('solid floor', solids.filter(hasShadow), ({ floor }, solid) => drawSolidFloor(floor, context, solid));
+  add('node floor', nodes.flatMap(nodePaints), ({ floor }, paint) => drawPaint(floor, context, paint));
+  add('solid floor', [...nodes.flatMap(nodeSolids), ...solids].filter(hasShadow), ({ floor }, solid) =>
+    drawSolidFloor(floor, context, solid),
+  );
   add(
     'halo',
     halos.filter(({ kind }) => kind !== 'pool'),
     ({ floor }, halo) => drawHalo(floor, context, halo),
   );
-  add('packet floor', packets, ({ floor }, packet) => drawPacketFloor(floor, context, packet));
 }
 
 export function addStanding({ picture, context }: Part, add: Add): void {
   const { paints, nodes, rings, traces, lanes, gauges, solids, packets } = picture;
   add('trace rings', traces, ({ overlay }, trace) => drawTraceRings(overlay, context, trace, rings), rings);
-  add('node', nodes.map(steadyPartOf), (targets, node) => drawNode(targets, context, node));
+  add('node', nodes.flatMap(nodeSolids), (targets, solid) => drawSolid(targets, context, solid));
   add('lane', lanes, (targets, lane) => drawLane(targets, context, lane));
   add('gauge', gauges, (targets, gauge) => drawGauge(targets, context, gauge));
   add('solid', solids, (targets, solid) => drawSolid(targets, context, solid));
-  add('packet', packets, (targets, packet) => {
-    if (!packet.plain) drawTrail(targets.overlay, context, packet, packetSize(context, packet));
-    drawPacket(targets, context, packet);
-  });
+  add(
+    'packet',
+    packets.flatMap((packet) => packetSolids(packet, context.camera)),
+    (targets, solid) => drawSolid(targets, context, solid),
+  );
+  add(
+    'trail',
+    packets.flatMap((packet) => packetTrail(packet, context.camera)),
+    ({ overlay }, trail) => drawPaint(overlay, context, trail),
+  );
   add(
     'over',
     paints.filter(({ over }) => over),

@@ -1,4 +1,4 @@
-/** The materials: satin for bodies, and flat for floor marks and glows. Colours are used as given, in sRGB. */
+/** The materials: lit for bodies, and flat for floor marks and glows. Colours are used as given, in sRGB. */
 import {
   CustomBlending,
   DoubleSide,
@@ -11,19 +11,16 @@ import {
   Vector2,
   ZeroFactor,
 } from 'three';
-import { SATIN } from '../palette.ts';
+import { LIGHT } from '../light.ts';
 
 /** Per-diagram uniforms, shared by all materials. */
 export interface SharedUniforms {
-  readonly dark: { value: number };
-  readonly shade: { value: number };
-  readonly lit: { value: number };
   /** Half the frame size in CSS px, so that outline widths can be given in px. */
   readonly half: { value: Vector2 };
 }
 
 export function makeSharedUniforms(): SharedUniforms {
-  return { dark: { value: 1 }, shade: { value: 0.26 }, lit: { value: 0.1 }, half: { value: new Vector2(1, 1) } };
+  return { half: { value: new Vector2(1, 1) } };
 }
 
 /** The height in px of the fade at the bottom edge of a picture. */
@@ -46,93 +43,61 @@ uniform mat4 projectionMatrix;
 vec4 onScreen(vec3 at) { return projectionMatrix * (viewMatrix * vec4(at, 1.0)); }
 `;
 
+const vector = (parts: readonly number[]): string => `vec3(${parts.join()})`;
+
+/**
+ * Bodies are lit for each vertex, as in `lit()`. `tint.a` says what a vertex is: 0 has the colour `tint.rgb`, 1 has the
+ * instance's colour, and 2 is on the outline, which is an enlarged shell behind the body.
+ */
 const bodyVertex = `
-${cameraVertex}in vec3 position;
+precision highp float;
+uniform mat4 viewMatrix;
+uniform mat4 projectionMatrix;
+uniform vec2 halfSize;
+in vec3 position;
 in vec3 normal;
 in float top;
+in vec4 tint;
 in vec4 place;
 in vec4 size;
 in vec4 base;
 in vec4 line;
-out vec3 vNormal;
-out vec4 vBase;
-out vec3 vLine;
-out float vHeight;
-vec2 turned(vec2 v, float sine) {
-  float cosine = sqrt(1.0 - sine * sine);
-  return vec2(v.x * cosine - v.y * sine, v.x * sine + v.y * cosine);
+in float roll;
+centroid out vec4 vColour;
+vec2 turned(vec2 v, float sine, float cosine) { return vec2(v.x * cosine - v.y * sine, v.x * sine + v.y * cosine); }
+vec3 lit(vec3 own, vec3 n) {
+  float brightest = max(own.r, max(own.g, own.b));
+  vec3 shade = own * (0.44 + 0.36 * own * own) + vec3(0.0, 0.0, 0.05);
+  vec3 face = mix(shade, own, smoothstep(-0.55, 0.75, dot(n, ${vector(LIGHT.key)})));
+  face = mix(face, mix(own, vec3(1.0), ${LIGHT.top} * brightest), smoothstep(0.25, 1.0, n.y));
+  return mix(face, vec3(1.0), ${LIGHT.gleam} * brightest * smoothstep(0.86, 1.0, dot(n, ${vector(LIGHT.glint)})));
 }
-vec3 placed() {
-  vec3 at = vec3(position.x * size.x, position.y * size.z + top * size.w, position.z * size.y);
-  at.xz = turned(at.xz, place.w);
-  return at;
-}
-`;
-
-const satinVertex = `${bodyVertex}
 void main() {
-  vec3 at = placed();
-  vNormal = normalize(vec3(turned(normal.xz, place.w), normal.y).xzy);
-  vBase = base;
-  vLine = line.rgb;
-  vHeight = at.y / clamp(size.z, 0.2, 1.0);
-  gl_Position = onScreen(at + place.xyz);
+  float cosine = sqrt(1.0 - place.w * place.w);
+  vec3 at = vec3(position.x * size.x, position.y * size.z + (top - 0.5) * size.w, position.z * size.y);
+  at.xz = turned(at.xz, place.w, cosine);
+  vec3 n = vec3(turned(normal.xz, place.w, cosine), normal.y).xzy;
+  vec3 seen = mat3(viewMatrix) * at;
+  vec2 spin = vec2(-sin(roll), cos(roll));
+  seen.xy = turned(seen.xy, spin.x, spin.y);
+  vec4 eye = viewMatrix * vec4(place.x, place.y + 0.5 * size.w, place.z, 1.0) + vec4(seen, 0.0);
+  bool isShell = tint.a > 1.5;
+  if (isShell) eye.z -= 1.2 * min(1.0, max(size.x, size.z));
+  gl_Position = projectionMatrix * eye;
+  if (isShell) {
+    vec2 outwards = turned((mat3(viewMatrix) * n).xy, spin.x, spin.y);
+    gl_Position.xy += outwards / max(length(outwards), 0.25) * line.w / halfSize;
+    if (line.w == 0.0) gl_Position = vec4(2.0, 2.0, 2.0, 1.0);
+  }
+  vColour = vec4(isShell ? line.rgb : lit(mix(tint.rgb, base.rgb, tint.a), n), 1.0) * base.a;
 }`;
 
-const satinFragment = `
+/** Without `centroid`, thin bevels sparkle under antialiasing. */
+const bodyFragment = `
 precision highp float;
-uniform float dark;
-uniform float shade;
-uniform float lit;
-in vec3 vNormal;
-in vec4 vBase;
-in vec3 vLine;
-in float vHeight;
+centroid in vec4 vColour;
 out vec4 colour;
-const vec3 light = vec3(${SATIN.light.map((part) => part.toFixed(6)).join()});
-const vec3 view = vec3(0.0, ${Math.sin((32 * Math.PI) / 180).toFixed(6)}, ${Math.cos((32 * Math.PI) / 180).toFixed(6)});
-const vec3 between = normalize(light + view);
-const vec4 steps = vec4(${SATIN.steps.join()});
-void main() {
-  vec3 n = normalize(vNormal);
-  float halfLambert = 0.5 + 0.5 * dot(n, light) + ${SATIN.fill} * max(0.0, n.z);
-  vec3 body = mix(vBase.rgb * shade, vBase.rgb, smoothstep(steps.x, steps.y, halfLambert));
-  body = mix(body, vec3(1.0), lit * smoothstep(steps.z, steps.w, halfLambert));
-  float side = 1.0 - smoothstep(0.55, 0.85, n.y);
-  body *= 1.0 - side * mix(0.08, 0.35, dark) * (1.0 - smoothstep(0.0, 0.26, vHeight));
-  // To the 46th and 3rd power: without a GPU, pow() costs as much as all the rest.
-  float g = max(dot(n, between), 0.0);
-  float g2 = g * g, g4 = g2 * g2, g8 = g4 * g4, g32 = g8 * g8 * g8 * g8;
-  float gleam = g32 * g8 * g4 * g2 * 0.5;
-  body = mix(body, mix(vec3(1.0), vBase.rgb, 0.25), gleam);
-  float away = 1.0 - max(dot(n, view), 0.0);
-  float rim = away * away * away;
-  body = mix(body, mix(vLine, body * 0.4 + vec3(0.5, 0.56, 0.66), dark), rim * mix(0.55, 0.3, dark));
-  colour = vec4(body * vBase.a, vBase.a);
-}`;
-
-/** Draws the body again, slightly enlarged, so that its edge shows as an outline. */
-const contourVertex = `${bodyVertex}
-uniform vec2 halfSize;
-void main() {
-  vec4 clip = onScreen(placed() + place.xyz);
-  vec3 n = vec3(turned(normal.xz, place.w), normal.y).xzy;
-  vec2 out2 = (viewMatrix * vec4(n, 0.0)).xy;
-  float reach = max(length(out2), 0.001);
-  clip.xy += out2 / reach * line.w * clip.w / halfSize * min(1.0, reach * 4.0);
-  vBase = vec4(line.rgb, base.a * step(0.01, line.w));
-  vNormal = n; vLine = line.rgb; vHeight = 0.0;
-  gl_Position = line.w > 0.01 ? clip : vec4(2.0, 2.0, 2.0, 1.0);
-}`;
-
-const contourFragment = `
-precision highp float;
-in vec4 vBase;
-in vec3 vNormal;
-in vec3 vLine;
-in float vHeight;
-out vec4 colour;
-void main() { colour = vec4(vBase.rgb * vBase.a, vBase.a); }`;
+void main() { colour = vColour; }`;
 
 const flatVertex = `
 ${cameraVertex}in vec3 position;
@@ -182,10 +147,10 @@ out vec4 colour;
 void main() { colour = vec4(share); }`;
 
 export interface Materials {
-  readonly satin: RawShaderMaterial;
-  /** Satin without blending, which is faster for opaque bodies. */
+  /** For bodies that are fading in or out. */
+  readonly fading: RawShaderMaterial;
+  /** The same without blending, which is faster. */
   readonly solid: RawShaderMaterial;
-  readonly contour: RawShaderMaterial;
   /** For floor marks, which need no depth test. */
   readonly floor: RawShaderMaterial;
   /** For marks in the air and on top faces, which bodies in front can hide. */
@@ -196,13 +161,12 @@ export interface Materials {
 
 /** One set per renderer. A diagram's uniforms are set before its scene is drawn. */
 export function makeMaterials(surroundings: SharedUniforms): Materials {
-  const { dark, shade, lit, half } = surroundings;
+  const { half } = surroundings;
   const make = (vertexShader: string, fragmentShader: string, more: object): RawShaderMaterial =>
     new RawShaderMaterial({ glslVersion: GLSL3, vertexShader, fragmentShader, ...blending, ...more });
   return {
-    satin: make(satinVertex, satinFragment, { uniforms: { dark, shade, lit } }),
-    solid: make(satinVertex, satinFragment, { uniforms: { dark, shade, lit }, blending: NoBlending }),
-    contour: make(contourVertex, contourFragment, { uniforms: { halfSize: half }, depthWrite: false }),
+    fading: make(bodyVertex, bodyFragment, { uniforms: { halfSize: half } }),
+    solid: make(bodyVertex, bodyFragment, { uniforms: { halfSize: half }, blending: NoBlending }),
     floor: make(flatVertex, flatFragment, { depthTest: false, depthWrite: false, side: DoubleSide }),
     overlay: make(flatVertex, flatFragment, { depthWrite: false, side: DoubleSide }),
     end: make(endVertex, endFragment, {

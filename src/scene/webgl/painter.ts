@@ -4,7 +4,6 @@ import type { RawShaderMaterial } from 'three';
 import { cameraOf, viewKey } from '../camera.ts';
 import type { Camera } from '../camera.ts';
 import { layersOf } from '../ground/layers.ts';
-import { SATIN } from '../palette.ts';
 import type { Frame, Shot } from '../view.ts';
 import { Batch } from './batch.ts';
 import { InstanceBatch } from './instance-batch.ts';
@@ -82,10 +81,10 @@ export class WebglPainter implements Painter {
     let instances = this.#instanceBatches.get(name);
     if (!instances) {
       instances = new InstanceBatch(this.#renderer.solids.of(name), this.#renderer.materials);
-      // Sort by name, so that the order of crossing outlines does not depend on which shape was needed first.
-      instances.rim.name = name;
+      // Sort by name, so that a picture does not depend on which shape was needed first.
+      instances.body.name = name;
       this.#instanceBatches.set(name, instances);
-      this.#scene.add(instances.rim, instances.body);
+      this.#scene.add(instances.body);
     }
     return instances;
   }
@@ -145,13 +144,10 @@ export class WebglPainter implements Painter {
 
   /** Called by the renderer. Sets the shared uniforms and returns the regions to redraw, one per pass. */
   prepare(surroundings: SharedUniforms, whole: boolean): readonly Box[] {
-    const { scheme, frame } = this.#fitted!.shot;
+    const { frame } = this.#fitted!.shot;
     if (whole) this.#pieces.changed();
     const regions = regionsOf(this.#pieces.takeChanges(), frame.width, frame.height);
     if (regions.length === 0) return regions;
-    surroundings.dark.value = scheme === 'dark' ? 1 : 0;
-    surroundings.shade.value = SATIN.shade[scheme];
-    surroundings.lit.value = SATIN.lit[scheme];
     surroundings.half.value.set(frame.width / 2, frame.height / 2);
     const passes = regions.map((region) => this.#pieces.within(region));
     this.#floor.fill(passes.map(({ floor }) => floor));

@@ -4,7 +4,6 @@ import { colour as colourOf } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
 import type { Floor } from '../picture.ts';
 import { LINK, shadesOf, shadowStrength } from '../shapes.ts';
-import type { TokenShape } from '../shapes.ts';
 import type { Colours } from '../view.ts';
 import type { Instance } from './instance-batch.ts';
 import type { Paint, Sheet } from './sheet.ts';
@@ -44,28 +43,8 @@ export function drawShadow(
     });
 }
 
-export type SolidName =
-  | TokenShape
-  | 'tile'
-  | 'column'
-  | 'ball'
-  | 'bead'
-  | 'cube'
-  | 'octahedron'
-  | 'torus'
-  | 'card'
-  | 'crown'
-  | 'plus'
-  | 'bar'
-  | 'orb'
-  | 'small-orb'
-  | `solid-${string}`;
-
-/** Picks a ball's level of detail from its size on screen. */
-export function ballOf({ camera }: RenderContext, radius: number): SolidName {
-  const px = radius * camera.scale;
-  return px > 28 ? 'orb' : px > 14 ? 'small-orb' : px > 6 ? 'ball' : 'bead';
-}
+/** A body's name is its key and its level of detail. */
+export type SolidName = 'tile' | 'column' | `solid-${string}` | `${string}@${number}`;
 
 /** Where the shapes of a mark go. */
 export interface DrawTargets {

@@ -1,4 +1,4 @@
-/** Draws a ring's arcs as satin bodies in one mesh, which is rebuilt only when the arcs, colours or zoom change. */
+/** Draws a ring's arcs as one mesh, which is rebuilt only when the arcs, colours or zoom change. */
 import { BufferAttribute, BufferGeometry, Mesh } from 'three';
 import type { RawShaderMaterial } from 'three';
 import { runColours, runsOf, sameArcs } from '../arcs.ts';
@@ -10,7 +10,7 @@ import type { Sheet } from './sheet.ts';
 import { tone } from './render-context.ts';
 import type { RenderContext } from './render-context.ts';
 
-/** The mesh is not instanced but shares the satin shader, so its per-instance attributes are supplied per vertex. */
+/** The mesh is not instanced but shares the bodies' shader, so its per-instance attributes are supplied per vertex. */
 const constants: readonly (readonly [string, number])[] = [
   ['place', 4],
   ['size', 4],

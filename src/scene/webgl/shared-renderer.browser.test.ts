@@ -2,7 +2,8 @@ import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../test/assert.ts';
 import { until } from '../../../test/until.ts';
 import { fitCamera } from '../camera.ts';
-import { channels, defaults, satin } from '../palette.ts';
+import { lit } from '../light.ts';
+import { channels, defaults } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
 import { PictureBuilder } from '../picture.ts';
 import type { ArcMark, Picture } from '../picture.ts';
@@ -192,7 +193,7 @@ describe('the 3D renderer', () => {
     const camera = fitCamera(picture.plate, frame);
     const { x, y } = camera.project({ x: -0.43, y: TOKEN.height, z: 0 });
     const shown = at(await pixels(painter), x, y);
-    const expected = channels(satin(colours.dark['follower-body']!, [0, 1, 0], 'dark'));
+    const expected = channels(lit(colours.dark['follower-body']!, [0, 1, 0]));
     for (const [i, channel] of expected.entries())
       assert.ok(Math.abs(shown[i]! - channel) <= 6, `${shown} instead of ${expected}`);
     painter.dispose();

@@ -1,6 +1,9 @@
 /** Caches body geometries, creating each on first use. */
 import type { BufferGeometry } from 'three';
-import { ball, bar, body, card, column, crown, cube, octahedron, plus, tile, token, torus } from './solids.ts';
+import { bodyByKey } from '../bodies/body.ts';
+import { bodyGeometry } from './body-geometry.ts';
+import type { Detail } from './body-geometry.ts';
+import { column, plain, tile } from './solids.ts';
 import type { SolidName } from './render-context.ts';
 
 /** The extent of a unit shape: its radius around the vertical axis, and its reach below and above its origin. */
@@ -10,21 +13,12 @@ export interface Reach {
   readonly up: number;
 }
 
-const makers: { readonly [solid: string]: () => BufferGeometry } = {
-  tile,
-  column,
-  cube,
-  octahedron,
-  torus,
-  card,
-  crown,
-  plus,
-  bar,
-  orb: () => ball(20, 10),
-  'small-orb': () => ball(14, 7),
-  ball: () => ball(),
-  bead: () => ball(8, 4),
-};
+function geometryOf(name: SolidName): BufferGeometry {
+  if (name === 'tile') return tile();
+  if (name === 'column') return column();
+  const [key, detail] = name.split('@');
+  return detail ? bodyGeometry(bodyByKey(key!).parts, Number(detail) as Detail) : plain(name);
+}
 
 function measure(solid: BufferGeometry): Reach {
   const { array } = solid.getAttribute('position');
@@ -43,8 +37,7 @@ export class SolidStore {
   #get(name: SolidName): { readonly solid: BufferGeometry; readonly reach: Reach } {
     let known = this.#solids.get(name);
     if (!known) {
-      const solid =
-        makers[name]?.() ?? (name.startsWith('solid-') ? body(name) : token(name as Parameters<typeof token>[0]));
+      const solid = geometryOf(name);
       known = { solid, reach: measure(solid) };
       this.#solids.set(name, known);
     }

@@ -1,106 +1,21 @@
-/** Draws upright objects: tokens with crown and inlay, columns, log cells and packets. */
+/** Draws columns and log cells. */
 import { mix, shade } from '../palette.ts';
-import type { Cell, GaugeMark, LaneMark, NodeMark, PacketMark } from '../picture.ts';
-import { formOf, nodeHeight } from '../node-body.ts';
+import type { Cell, GaugeMark, LaneMark } from '../picture.ts';
 import { CELL_TILT, cellColours } from '../cell-styles.ts';
-import { packetOpacity, packetSize } from '../packet-styles.ts';
-import { crownOf, inlayColours, lookOfNode, lookOfRole, scaleOf } from '../token-styles.ts';
-import type { TokenLook } from '../token-styles.ts';
+import { CONTOUR } from '../light.ts';
 import { ROLES } from '../roles.ts';
-import { packetPoint } from '../packet-path.ts';
-import { cellCentre, cellHeight, circle, CROWN, GAUGE, gaugeHeight, LANE, roundedRectangle, TOKEN } from '../shapes.ts';
-import { CROWN_BALLS } from '../token-shapes.ts';
+import { cellCentre, cellHeight, circle, GAUGE, gaugeHeight, LANE, roundedRectangle } from '../shapes.ts';
 import type { Sheet } from './sheet.ts';
-import type { Instance } from './instance-batch.ts';
-import { ballOf, ribbonWidth, tone } from './render-context.ts';
+import { tone } from './render-context.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
-import { drawNodeBody } from './vocabulary.ts';
-
-/** The outline width in CSS px. Only the light theme needs one; the dark theme has rim lighting. */
-const contourOf = (context: RenderContext): number => (context.scheme === 'light' ? 1.2 : 0);
-
-export function drawNode(targets: DrawTargets, context: RenderContext, node: NodeMark): void {
-  const look = lookOfNode(context, node);
-  if (formOf(node) !== 'token') {
-    drawNodeBody(targets, context, node);
-    const size = ROLES[node.role].size * (node.scale ?? 1);
-    if (node.body !== 'none') drawCrown(targets, context, node, { ...look, size, height: nodeHeight(node) });
-    return;
-  }
-  const presence = node.tween?.presence ?? 1;
-  const scale = scaleOf(node);
-  const size = look.size * scale;
-  const height = TOKEN.height * look.height * scale;
-  targets.instances(look.shape).add({
-    at: { x: node.x, y: 0, z: node.z },
-    width: size,
-    tall: Math.min(scale, look.height),
-    height,
-    colour: look.colour,
-    line: look.line,
-    contour: contourOf(context),
-    opacity: look.opacity * presence,
-  });
-  drawInlay(targets.overlay, context, node, look, size, height + 0.008, presence);
-  drawCrown(targets, context, node, { ...look, size, height });
-}
-
-function drawInlay(
-  overlay: Sheet,
-  context: RenderContext,
-  node: NodeMark,
-  look: TokenLook,
-  size: number,
-  y: number,
-  presence: number,
-): void {
-  const radius = TOKEN.inlay * size;
-  const { colour, line } = inlayColours(context, node.role, look);
-  const edge = 1.2 / context.camera.scale;
-  overlay.polygon(circle(radius + edge / 2, 40), y, { colour: line, opacity: presence }, node);
-  overlay.polygon(circle(radius - edge / 2, 40), y + 0.001, { colour, opacity: presence }, node);
-  if (!ROLES[node.role].crossed) return;
-  const arm = 0.09 * size;
-  for (const side of [1, -1])
-    overlay.ribbon(
-      [
-        { x: node.x - arm * side, z: node.z - arm },
-        { x: node.x + arm * side, z: node.z + arm },
-      ],
-      y + 0.002,
-      ribbonWidth(context, 0.024, 1.4),
-      { colour: tone(context, 'muted') },
-    );
-}
-
-function drawCrown(
-  targets: DrawTargets,
-  context: RenderContext,
-  node: NodeMark,
-  body: Parameters<typeof crownOf>[2],
-): void {
-  if (!ROLES[node.role].crown) return;
-  const { colour, line, size, y, opacity } = crownOf(context, node, body);
-  const common = { colour, line, contour: contourOf(context), opacity };
-  targets
-    .instances('crown')
-    .add({ ...common, at: { x: node.x, y, z: node.z - CROWN.back * size }, width: size, tall: size });
-  for (const { x, y: up } of CROWN_BALLS) {
-    targets.instances(ballOf(context, CROWN.ball * size)).add({
-      ...common,
-      at: { x: node.x + x * size, y: y + up * size, z: node.z - (CROWN.back + CROWN.depth / 2) * size },
-      width: CROWN.ball * size,
-      tall: CROWN.ball * size,
-    });
-  }
-}
 
 export const gaugeDepth = (width: number): number => Math.min(GAUGE.depth, Math.max(0.2, width * 0.9));
 
 export function drawGauge(targets: DrawTargets, context: RenderContext, gauge: GaugeMark): void {
   const { overlay } = targets;
   const dark = context.scheme === 'dark';
-  const look = lookOfRole(context, gauge.down ? 'idle' : gauge.role);
+  const { body, line } = ROLES[gauge.down ? 'idle' : gauge.role];
+  const look = { colour: tone(context, body), line: tone(context, line) };
   const width = gauge.width ?? GAUGE.width;
   const depth = gaugeDepth(width);
   const neutral = dark ? mix(tone(context, 'plate'), '#ffffff', 0.2) : mix(tone(context, 'lane'), '#ffffff', 0.1);
@@ -125,7 +40,7 @@ export function drawGauge(targets: DrawTargets, context: RenderContext, gauge: G
     height,
     colour: look.colour,
     line: look.line,
-    contour: contourOf(context),
+    contour: CONTOUR[context.scheme],
   });
   if (gauge.pattern !== 'plain') drawGaugePattern(overlay, context, gauge, width, depth, height);
   if (gauge.inlay === '') return;
@@ -243,30 +158,4 @@ function drawCellTop(
       1.8 / context.camera.scale,
       { colour: tone(context, 'fail') },
     );
-}
-
-/** Shrinks a packet as it leaves or enters a body, so that their geometry does not intersect. */
-function clearOfBodies({ path, share, lost }: PacketMark): number {
-  if (path.kind === 'arc' || lost !== undefined) return 1;
-  const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
-  const gap = Math.min(share, 1 - share) * length;
-  return Math.min(1, 0.2 + gap / 0.35);
-}
-
-export function drawPacket(targets: DrawTargets, context: RenderContext, packet: PacketMark): void {
-  const isKey = packet.shape === 'key';
-  const look = ROLES[isKey ? 'key' : packet.role];
-  const size = packetSize(context, packet) * clearOfBodies(packet);
-  const member: Instance = {
-    at: packetPoint(packet),
-    width: size,
-    tall: size,
-    height: packet.shape === 'bar' ? 0.65 * size : 0,
-    turn: packet.shape === 'cube' ? 0.38 : 0,
-    colour: isKey ? tone(context, 'key-body') : tone(context, look.body),
-    line: tone(context, isKey ? 'key-line' : look.line),
-    contour: contourOf(context),
-    opacity: packetOpacity(packet),
-  };
-  targets.instances(isKey ? 'ball' : packet.shape).add(member);
 }

@@ -1,8 +1,10 @@
 /** Draws solids as instances of one geometry per shape, and paints as polygons in the two batches. */
-import { mix, shade } from '../palette.ts';
-import type { NodeMark, PaintMark, Point, SolidMark } from '../picture.ts';
-import { inlayOf, nodeHeight, nodeSolids } from '../node-body.ts';
-import { circle, LINK, roundedRectangle } from '../shapes.ts';
+import { FINE_FROM } from '../bodies/body.ts';
+import { drawnAs } from '../bodies/prop.ts';
+import { CONTOUR, SHADOW_OPACITY } from '../light.ts';
+import { shade } from '../palette.ts';
+import type { PaintMark, Point, SolidMark } from '../picture.ts';
+import { LINK } from '../shapes.ts';
 import {
   arrowHead,
   bevelHeight,
@@ -18,10 +20,16 @@ import {
   solidTop,
 } from '../solid-shapes.ts';
 import type { Sheet, Paint } from './sheet.ts';
-import { ballOf, drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
+import { drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 
 export function drawSolidFloor(sheet: Sheet, context: RenderContext, solid: SolidMark): void {
+  if (solid.shape === 'body') {
+    const { body, size } = drawnAs(solid);
+    const opacity = SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
+    const outline = body.shadow.map(({ x, z }) => ({ x: x * size, z: z * size }));
+    return sheet.polygon(outline, 0.003, { colour: tone(context, 'shadow'), opacity }, solid);
+  }
   const depth = solidDepth(solid);
   const reach = Math.min(solid.width, depth) / 2;
   const strength = (solid.tween?.presence ?? 1) * (solid.opacity ?? 1) * Math.min(1, 0.4 + solid.height);
@@ -37,13 +45,18 @@ export function drawSolid({ instances, overlay }: DrawTargets, context: RenderCo
   const presence = solid.tween?.presence ?? 1;
   const light = context.scheme === 'light';
   const { x, z, y = 0, width } = solid;
-  const contour = solid.contour ?? (solid.edge !== undefined ? 2 : light ? 1.2 : 0);
-  if (solid.shape === 'orb') {
-    const radius = width / 2;
-    instances(ballOf(context, radius)).add({
-      at: { x, y: y + radius, z },
-      width: radius,
-      tall: radius,
+  const contour = solid.contour ?? (solid.edge === undefined ? CONTOUR[context.scheme] : 2);
+  if (solid.shape === 'body' || solid.shape === 'orb') {
+    const { body, size } = drawnAs(solid.shape === 'orb' ? { ...solid, body: 'ball' } : solid);
+    const px = size * context.camera.scale;
+    const { height, roll = 0 } = solid;
+    const name = `${body.key}@${px < FINE_FROM ? 0 : px < 3 * FINE_FROM ? 1 : 2}` as const;
+    instances(name).add({
+      at: { x, y, z },
+      width: size,
+      tall: size,
+      height,
+      roll,
       colour: base,
       line,
       contour,
@@ -86,29 +99,6 @@ export function drawSolid({ instances, overlay }: DrawTargets, context: RenderCo
     solid,
   );
   overlay.polygon(hole, top + 0.001, { colour: tone(context, light ? 'inlay' : 'lane'), opacity: presence }, solid);
-}
-
-/** Draws a node that is not a puck, with its inlay. */
-export function drawNodeBody(targets: DrawTargets, context: RenderContext, node: NodeMark): void {
-  for (const solid of nodeSolids(node)) drawSolid(targets, context, solid);
-  const inlay = inlayOf(node);
-  const presence = node.tween?.presence ?? 1;
-  const first = nodeSolids(node)[0];
-  if (!inlay || !first) return;
-  const { base, line } = solidColours(context.colours, first);
-  const edge = 1.2 / context.camera.scale;
-  const outline = (grow: number) =>
-    inlay.x === inlay.z
-      ? circle(inlay.x + grow, 40)
-      : roundedRectangle(2 * inlay.x + 2 * grow, 2 * inlay.z + 2 * grow, inlay.z + grow, 8);
-  const y = nodeHeight(node) * (0.6 + 0.4 * presence) + 0.012;
-  targets.overlay.polygon(
-    outline(edge / 2),
-    y,
-    { colour: context.scheme === 'dark' ? mix(base, '#000000', 0.55) : mix(line, '#ffffff', 0.1), opacity: presence },
-    node,
-  );
-  targets.overlay.polygon(outline(-edge / 2), y + 0.001, { colour: tone(context, 'inlay'), opacity: presence }, node);
 }
 
 /** Draws a paint into the floor sheet, or into the depth-tested overlay if it is in the air. */
@@ -156,7 +146,7 @@ export function drawPaint(sheet: Sheet, context: RenderContext, paint: PaintMark
       const width = ribbonWidth(context, paint.width, 1.2);
       if (points.length < 2) return;
       if (paint.dash === 'dots')
-        for (const [at] of dashesOf(points, 0.001, width * 1.7)) sheet.billboard(at!, width / 2, look);
+        for (const [at] of dashesOf(points, 0.001, width * 2.4)) sheet.billboard(at!, width / 2, look);
       else if (paint.dash === 'dash')
         for (const piece of dashesOf(
           points,

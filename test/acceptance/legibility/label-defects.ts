@@ -1,6 +1,6 @@
 /** Finds label defects in a picture: text that overlaps, is next to the wrong body, is truncated or is missing. */
 import { formOf } from '../../../src/scene/node-body.ts';
-import { boxAround, crownBox, gaugeBox, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { boxAround, gaugeBox, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { awayFrom, waysOf } from '../../../src/scene/layout/link-paths.ts';
@@ -24,9 +24,7 @@ function bodies({ picture, camera }: Seen): readonly { readonly of: string; read
   return [
     ...picture.nodes
       .filter((node) => formOf(node) !== 'none')
-      .flatMap((node) =>
-        [nodeBox(camera, node), crownBox(camera, node) ?? []].flat().map((box) => ({ of: node.id, box })),
-      ),
+      .flatMap((node) => [nodeBox(camera, node)].map((box) => ({ of: node.id, box }))),
     ...picture.gauges.map((gauge) => ({ of: gauge.id, box: gaugeBox(camera, gauge) })),
     ...picture.solids.flatMap((solid) =>
       solid.node === undefined || solid.finish === 'outline' ? [] : [{ of: solid.node, box: solidBox(camera, solid) }],

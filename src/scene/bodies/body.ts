@@ -1,0 +1,85 @@
+/** Looks up bodies by name, and measures them. Both painters draw what this returns. */
+import { hull } from '../hull.ts';
+import { SHADOW_FALL } from '../light.ts';
+import type { Floor, Point } from '../marks/point.ts';
+import { cargo } from './cargo.ts';
+import { machines } from './machines.ts';
+import { drained } from './materials.ts';
+import type { PlayfulName } from './names.ts';
+import { listOf, place, pointsOf, posed, sizeOf } from './parts.ts';
+import type { Part } from './parts.ts';
+import { signs } from './signs.ts';
+import type { Describe, Variant } from './variant.ts';
+
+const builtIn = { ...machines, ...cargo, ...signs };
+
+declare const defined: unique symbol;
+export type BodyName = keyof typeof builtIn | PlayfulName | (string & { readonly [defined]: true });
+
+const described = new Map<string, Describe>(Object.entries(builtIn));
+
+/** Adds a body that only some diagrams need, and returns its name for their marks. */
+export function defineBody(name: string, describe: Describe): BodyName {
+  described.set(name, describe);
+  return name as BodyName;
+}
+
+export const hasBody = (name: string): name is BodyName => described.has(name);
+
+/** A body in one of its states, at size 1. */
+export interface Body {
+  readonly key: string;
+  readonly parts: readonly Part[];
+  readonly width: number;
+  readonly depth: number;
+  readonly height: number;
+  /** The outline of its shadow on the floor. */
+  readonly shadow: readonly Floor[];
+  /** The centre and width of the face that shows a mark's text. */
+  readonly text?: Point & { readonly width: number };
+}
+
+const bodies = new Map<string, Body>();
+
+/** Its state is rounded to a few steps, because each step has its own geometry and symbol. */
+export function bodyOf(name: BodyName, { down = 0, amount }: Partial<Variant> = {}): Body {
+  const variant = {
+    down: Math.round(down * 4) / 4,
+    amount: amount && Math.round(Math.min(1, Math.max(0, amount)) * 16) / 16,
+  };
+  const key = `${name}/${variant.down}/${variant.amount}`;
+  let body = bodies.get(key);
+  if (!body) bodies.set(key, (body = build(key, described.get(name)!, variant)));
+  return body;
+}
+
+/** A body that `bodyOf` has returned. */
+export const bodyByKey = (key: string): Body => bodies.get(key)!;
+
+function build(key: string, describe: Describe, variant: Variant): Body {
+  const { down } = variant;
+  const standing = listOf(describe(variant));
+  const parts = down
+    ? posed({ roll: -7 * down }, standing).map((part) =>
+        down < 0.5 ? part : { ...part, material: drained(part.material) },
+      )
+    : standing;
+  const points = parts.flatMap(pointsOf);
+  const reach = (axis: number): number => points.reduce((most, point) => Math.max(most, Math.abs(point[axis]!)), 0);
+  const fallen = points.map(([x, y, z]) => ({ x: x + SHADOW_FALL.x * y, y: z + SHADOW_FALL.z * y }));
+  const body = {
+    key,
+    parts,
+    width: 2 * reach(0),
+    depth: 2 * reach(2),
+    height: Math.max(...points.map(([, y]) => y)),
+    shadow: hull(fallen).map(({ x, y }) => ({ x, z: y })),
+  };
+  const face = parts.find((part) => part.kind === 'text');
+  if (!face) return body;
+  const [x, y, z] = place(face, [0, 0, 0]);
+  return { ...body, text: { x, y, z, width: face.width * sizeOf(face) } };
+}
+
+/** Below this many px per unit of a body, its fine parts are left out and its curves are coarser. */
+export const FINE_FROM = 24;

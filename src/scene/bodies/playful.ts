@@ -1,0 +1,134 @@
+/** The bodies that only markup can ask for. Importing this module makes them available. */
+import { defineBody } from './body.ts';
+import {
+  arc,
+  at,
+  ball,
+  box,
+  disc,
+  drum,
+  fine,
+  layers,
+  leaning,
+  lying,
+  plate,
+  posed,
+  rect,
+  text,
+  times,
+  tube,
+  turned,
+} from './parts.ts';
+import type { Parts } from './parts.ts';
+
+export const mug = (): Parts => [
+  at(0.3, 0.32, 0, tube('mug', 0.055, arc(0.17, -115, 115, 8))),
+  drum('mug', 0.27, 0.58, 0.31),
+  at(0, 0.58, 0, drum('paper', 0.315, 0.03)),
+  lying(0.62, disc('brown', 0.26)),
+];
+
+defineBody('mug', mug);
+
+defineBody('coin', () =>
+  leaning(
+    at(
+      0,
+      0.3,
+      0,
+      [
+        disc('gold', 0.3, 0.1),
+        at(0, 0, 0.05, layers(disc('tan', 0.23), disc('gold', 0.2), rect('window', 0.08, 0.24))),
+      ],
+      { turn: -22 },
+    ),
+  ),
+);
+
+defineBody('receipt', () =>
+  leaning(
+    times(4, (i) =>
+      at(
+        -0.21 + i * 0.14,
+        0.1,
+        0,
+        plate(
+          'paper',
+          [
+            [-0.07, 0],
+            [0, -0.1],
+            [0.07, 0],
+          ],
+          0.03,
+        ),
+      ),
+    ),
+    at(0, 0.44, 0, rect('paper', 0.56, 0.7, 0.03)),
+    at(
+      0,
+      0,
+      0.015,
+      layers([
+        at(0, 0.19, 0, rect('green', 0.4, 0.08)),
+        [0.3, 0.71].map((y) => at(0, y, 0, rect('grey', 0.4, 0.035))),
+        at(0, 0.51, 0, text(0.54)),
+      ]),
+    ),
+  ),
+);
+
+/** `amount` picks one of several people. */
+defineBody('person', ({ amount = 0 }) => {
+  const skin = amount > 0.5 ? 'tan' : 'skin';
+  return [
+    [-1, 1].map((side) => [
+      tube('tone', 0.06, [
+        [side * 0.12, 0.7],
+        [side * 0.32, 0.4, 0.08],
+      ]),
+      at(side * 0.32, 0.39, 0.08, ball(skin, 0.07)),
+    ]),
+    drum('tone', 0.31, 0.8, 0.14),
+    at(
+      0,
+      1,
+      0,
+      [
+        amount > 0.25 && at(0, 0.26, -0.12, ball('brown', 0.11)),
+        ball(skin, 0.24),
+        posed({ tip: -36 }, ball('brown', 0.262, true)),
+        fine([-1, 1].map((side) => at(side * 0.09, 0.02, 0.215, ball('dark', 0.03)))),
+      ],
+      { tip: -10 },
+    ),
+  ];
+});
+
+defineBody('shop', ({ down }) =>
+  posed(
+    { size: 0.68 },
+    turned(
+      box('tone', 1.9, 1.45, 1.4),
+      at(-0.32, 0.56, 0.7, layers(rect('paper', 0.98, 0.66), rect('window', 0.88, 0.56))),
+      at(
+        0.57,
+        0.45,
+        0.7,
+        layers(rect('paper', 0.48, 0.88), rect('dark', 0.38, 0.8), at(0, 0.16, 0, rect('window', 0.24, 0.34))),
+      ),
+      at(-0.32, 0.2, 0.8, box('paper', 1.04, 0.06, 0.24)),
+      !down && fine([-0.6, -0.16].map((x) => at(x, 0.26, 0.82, mug(), { size: 0.4 }))),
+      times(7, (i) => {
+        const stripe = i % 2 ? 'paper' : 'tone';
+        const tip = 28 + 42 * down;
+        const awning = [
+          at(0, 0, 0.2, rect(stripe, 0.28, 0.44, 0.03), { tip: -90 }),
+          at(0, 0, 0.42, plate(stripe, arc(0.14, 180, 360, 6)), { tip: -tip }),
+        ];
+        return at((i - 3) * 0.28, 1.34, 0.7, awning, { tip });
+      }),
+      at(0, 1.45, 0, box('paper', 2.04, 0.1, 1.54)),
+      at(0, 1.55, 0, box('tone', 1.8, 0.04, 1.3)),
+    ),
+  ),
+);

@@ -1,0 +1,21 @@
+/** Bodies as marks. A prop is a solid, so it is tweened, hit-tested and avoided by labels like any other. */
+import type { SolidMark } from '../marks/solid.ts';
+import { bodyOf } from './body.ts';
+import type { Body, BodyName } from './body.ts';
+
+export interface Prop extends Omit<SolidMark, 'shape' | 'width' | 'depth' | 'height'> {
+  readonly body: BodyName;
+  /** Scales the body. Defaults to 1. */
+  readonly size?: number;
+}
+
+export function solidOf({ size = 1, ...prop }: Prop): SolidMark {
+  const { width, depth, height } = bodyOf(prop.body);
+  return { ...prop, shape: 'body', width: width * size, depth: depth * size, height: height * size };
+}
+
+/** The body of a solid whose shape is `body`, and the size at which it is drawn. */
+export const drawnAs = (solid: SolidMark): { readonly body: Body; readonly size: number } => ({
+  body: bodyOf(solid.body!, solid),
+  size: solid.width / bodyOf(solid.body!).width,
+});
