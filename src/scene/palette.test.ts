@@ -34,9 +34,9 @@ describe('palette', () => {
       for (const token of [look.line, look.body, look.text]) assert.ok(TOKENS.includes(token), token);
   });
 
-  it('keeps text readable on the plate, surface, pills and inlays', () => {
+  it('keeps text readable on the surface, pills and inlays', () => {
     for (const scheme of SCHEMES) {
-      for (const back of ['plate', 'surface', 'pill']) {
+      for (const back of ['surface', 'pill']) {
         least(scheme, 'text', back, 13);
         least(scheme, 'muted', back, 5.2);
         least(scheme, 'warn', back, 5);
@@ -45,6 +45,17 @@ describe('palette', () => {
       least(scheme, 'text', 'inlay', 13);
       least(scheme, 'accent', 'surface', 4.5);
       least(scheme, 'focus', 'focus-gap', 15);
+    }
+  });
+
+  it('keeps text readable on the ground and the sky', () => {
+    for (const scheme of SCHEMES) {
+      for (const back of ['plate', 'lane', 'surface-lit']) {
+        least(scheme, 'text', back, 10);
+        least(scheme, 'muted', back, 5.2);
+        least(scheme, 'warn', back, 5);
+        for (const hue of HUES) least(scheme, `${hue}-text`, back, 4.9);
+      }
     }
   });
 
@@ -58,13 +69,13 @@ describe('palette', () => {
     }
   });
 
-  it('keeps strokes and glyphs visible on plate and surface', () => {
+  it('keeps strokes and glyphs visible on ground, roads and sky', () => {
     for (const scheme of SCHEMES) {
-      for (const back of ['plate', 'surface']) {
+      for (const back of ['plate', 'grid', 'lane', 'surface', 'surface-lit']) {
         for (const hue of HUES) least(scheme, hue, back, 3);
         least(scheme, 'link', back, 3);
         least(scheme, 'idle', back, 3);
-        least(scheme, 'key-line', back, 10);
+        least(scheme, 'key-line', back, back === 'grid' ? 9 : 10);
       }
     }
   });

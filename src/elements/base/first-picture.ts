@@ -137,7 +137,7 @@ function panel(
       ['height', height - 1],
       ['rx', 18],
       ['fill', 'url(#lit)'],
-      ['stroke', colours['plate-edge'] ?? ''],
+      ['stroke', colours['pill-edge'] ?? ''],
       ['stroke-opacity', 0.6],
     ]),
   );

@@ -29,7 +29,7 @@ import type { readouts } from './hash-ring.words.ts';
  * @cssprop [--ds-owner-1=#38CDEB] - Colour of the first server.
  * @cssprop [--ds-owner-2=#F6B93B] - Colour of the second server.
  * @cssprop [--ds-owner-3=#9A78FF] - Colour of the third server.
- * @cssprop [--ds-owner-4=#E0559C] - Colour of the fourth server.
+ * @cssprop [--ds-owner-4=#E66096] - Colour of the fourth server.
  */
 export class DsHashRing
   extends DsDiagram<HashRingConfig, HashRingState, HashRingReadouts>

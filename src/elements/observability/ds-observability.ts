@@ -27,7 +27,7 @@ import type { readouts } from './observability.words.ts';
  * @cssprop [--ds-leader=#F6B93B] - Colour of the collector.
  * @cssprop [--ds-follower=#38CDEB] - Colour of logs.
  * @cssprop [--ds-replica=#9A78FF] - Colour of metrics.
- * @cssprop [--ds-owner-4=#E0559C] - Colour of spans and the highlighted trace.
+ * @cssprop [--ds-owner-4=#E66096] - Colour of spans and the highlighted trace.
  * @cssprop [--ds-fail=#FF5A68] - Colour of errors.
  */
 export class DsObservability

@@ -25,7 +25,7 @@ import type { readouts } from './service-mesh.words.ts';
  * @cssprop [--ds-client=#4E8CFF] - Colour of services.
  * @cssprop [--ds-leader=#F6B93B] - Colour of proxies, calls and control plane.
  * @cssprop [--ds-fail=#FF5A68] - Colour of errors.
- * @cssprop [--ds-idle=#7C879C] - Colour of ejected hosts.
+ * @cssprop [--ds-idle=#8D97AE] - Colour of ejected hosts.
  */
 export class DsServiceMesh
   extends DsDiagram<ServiceMeshConfig, ServiceMeshState, ServiceMeshReadouts>

@@ -114,7 +114,7 @@ function panelMarkup(
       ['height', String(height - 1)],
       ['rx', '17.5'],
       ['fill', 'url(#ds-panel)'],
-      ['stroke', of('plate-edge')],
+      ['stroke', of('pill-edge')],
       ['stroke-opacity', '.6'],
     ])}/>` +
     `<text${written([['x', String(rightToLeft ? width - heading.edge : heading.edge)], ['y', String(strip / 2 + 5.5)], ['fill', of('text')], ['font-family', font], ['font-size', String(heading.size)], ['font-weight', String(heading.weight)], ...(rightToLeft ? ([['direction', 'rtl']] as const) : [])])}>${escapeMarkup(words)}${tail}</text>`

@@ -2,7 +2,7 @@
  * Turns islands, walls and links into coloured faces in paint order, which each painter only fills.
  * The view is from above and all ground is level, so deeper faces are always behind: cliffs, then lips, then tops.
  */
-import { colour, mix, smooth } from '../palette.ts';
+import { colour, contrast, mix, smooth } from '../palette.ts';
 import type { Floor, IslandMark, Point, WallMark } from '../picture.ts';
 import type { Colours } from '../view.ts';
 import { carve } from './carve.ts';
@@ -53,6 +53,12 @@ export const fill = (strips: readonly Strip[], of: string, y = 0, opacity = 1): 
   colour: of,
   opacity,
 });
+
+/** The colour of a road or zone. High contrast makes `grid` as strong as text, which would hide the lines on it. */
+export function pavingOf(colours: Colours, token: string): string {
+  const [ground, own] = [colour(colours, 'plate'), colour(colours, token)];
+  return token === 'grid' && contrast(ground, own) > 3 ? mix(ground, own, 0.15) : own;
+}
 
 /** The upright band below a line. */
 export const sideOf = (from: Floor, to: Floor, thickness: number, y = 0): Strip<Point> =>
@@ -145,7 +151,7 @@ function landOf(islands: readonly Land[], cuts: readonly Land[], view: View, pre
   const filled = (all: typeof lips): Fill[] =>
     [...all].map(([of, each]) => ({ strips: each, colour: of, opacity: presence }));
   const toned = islands.flatMap((island) =>
-    island.tone ? fill(carve([island, ...cuts]).strips, tone(island.tone), y, presence) : [],
+    island.tone ? fill(carve([island, ...cuts]).strips, pavingOf(view.colours, island.tone), y, presence) : [],
   );
   return [
     [...cliffs, ...filled(lips)],

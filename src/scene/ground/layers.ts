@@ -7,7 +7,7 @@ import { LINK } from '../shapes.ts';
 import { dashesOf } from '../solid-shapes.ts';
 import type { Shot } from '../view.ts';
 import { carve } from './carve.ts';
-import { bandOf, facesOf, fill, sideOf } from './faces.ts';
+import { bandOf, facesOf, fill, pavingOf, sideOf } from './faces.ts';
 import type { Face } from './faces.ts';
 import { causeway } from './outlines.ts';
 import { stretchesOf } from './roads.ts';
@@ -63,6 +63,6 @@ export function layersOf({ picture, aside, colours }: Shot, { pose }: Camera): L
     { id: 'cliffs', inputs, faces: () => land()[0] },
     { id: 'bridges', inputs: roads, faces: () => [decks()] },
     { id: 'tops', inputs, faces: () => [...land()[1], seams()] },
-    { id: 'roads', inputs: roads, faces: () => [fill(roads, colour(colours, 'grid'))] },
+    { id: 'roads', inputs: roads, faces: () => [fill(roads, pavingOf(colours, 'grid'))] },
   ];
 }

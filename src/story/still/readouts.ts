@@ -45,7 +45,7 @@ export function withReadouts(look: StillLook, row: ReadoutRow, others: readonly 
   const text = (content: string, x: number, { y, size, weight }: typeof LABEL, token: string, isEnd = false): string =>
     `<text x="${Math.round(look.rightToLeft ? width - x : x)}" y="${y}" font-size="${size}" font-weight="${weight}" fill="${colour(look.colours, token)}"${isEnd === look.rightToLeft ? '' : ' text-anchor="end"'}>${escapeMarkup(content)}</text>`;
 
-  let markup = `<path d="M${MARGIN} .5H${width - MARGIN}" stroke="${colour(look.colours, 'plate-edge')}" stroke-opacity=".6"/>`;
+  let markup = `<path d="M${MARGIN} .5H${width - MARGIN}" stroke="${colour(look.colours, 'pill-edge')}" stroke-opacity=".6"/>`;
   markup += text(row.time, width - MARGIN, VALUE, 'muted', true);
   const timeLeft = width - MARGIN - GAP / 2 - Math.max(...rows.map(({ time }) => widthOf(time, VALUE)));
   let x = MARGIN;

@@ -7,9 +7,20 @@ import type { Scheme } from '../../../scene/palette.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import type { Colours } from '../../../scene/view.ts';
 
+/** Where an author sets `--ds-plate`, the rest of the ground follows: this share of it, mixed with another token. */
+const FROM_PLATE: { readonly [token: string]: string } = {
+  'plate-edge': '80%,var(--_text)',
+  'plate-side': '75%,var(--_shadow)',
+  grid: '90%,var(--_text)',
+  lane: '50%,var(--_surface)',
+};
+
 /** A hue's body, text and line colours fall back to the author's `--ds-hue`. */
 function property(token: string, value: string): string {
   const hue = token.replace(/-(body|text|line|lit)$/, '');
+  const mixed = FROM_PLATE[token];
+  if (mixed)
+    return `--_own-${token}:color-mix(in srgb,var(--ds-plate) ${mixed});--_${token}:var(--ds-${token},var(--_own-${token},${value}));`;
   return `--_${token}:var(--ds-${token},${hue === token ? value : `var(--ds-${hue},${value})`});`;
 }
 
