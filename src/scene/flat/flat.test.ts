@@ -36,16 +36,16 @@ describe('flat picture', () => {
     }
   });
 
-  it('paints the plate and every node, link, lane, packet and wall', () => {
+  it('paints the ground and every node, link, lane and packet', () => {
     const picture = clusterPicture();
     const keys = primitives(shot(picture), allMarks).map((primitive) => primitive.key);
     const drawn = (start: string): boolean => keys.some((key) => key === start || key.startsWith(`${start}/`));
     for (const node of picture.nodes) assert.ok(drawn(`node/${node.id}`), node.id);
-    for (const link of picture.links) assert.ok(drawn(`link/${link.id}`), link.id);
+    for (const link of picture.links)
+      assert.ok(drawn(link.state === 'idle' ? 'ground/roads' : `link/${link.id}`), link.id);
     for (const lane of picture.lanes) assert.ok(drawn(`lane/${lane.id}`), lane.id);
     for (const packet of picture.packets) assert.ok(drawn(`packet/${packet.id}`), packet.id);
-    for (const wall of picture.walls) assert.ok(drawn(`wall/${wall.id}`), wall.id);
-    assert.ok(drawn('plate'));
+    assert.ok(drawn('ground/cliffs') && drawn('ground/tops'));
   });
 
   it('has only finite numbers and known colours in its paths', () => {
