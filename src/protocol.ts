@@ -4,6 +4,7 @@ export type { ProtocolElement } from './elements/protocol/define-protocol.ts';
 export { linearizable } from './models/protocol/history.ts';
 export type {
   ProtocolAction,
+  ProtocolBody,
   ProtocolCell,
   ProtocolColor,
   ProtocolDefinition,

@@ -1,6 +1,7 @@
 /** `--import`, which is the only way that the command line runs an author's code. */
 import type { Concept } from '../story/concept.ts';
 import { protocolTags } from '../story/markup/protocol-tags.ts';
+import { overridable } from '../story/settings/common-settings.ts';
 import { specsOf } from '../story/settings/specs.ts';
 import { inContext } from './machine.ts';
 import type { Machine } from './machine.ts';
@@ -24,7 +25,7 @@ export async function importProtocols(paths: readonly string[], machine: Machine
   ]);
   const common = specsOf({ settings: {}, scenarios: new Map() });
   const isSetting = (name: string): boolean =>
-    elementProperties.test(name) || (common.has(name) && name !== 'hide' && name !== 'follow');
+    elementProperties.test(name) || (common.has(name) && !overridable.includes(name));
   const defineProtocol = (tag: string, definition: unknown): void => {
     checkTag(tag);
     try {

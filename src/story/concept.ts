@@ -3,9 +3,10 @@
  * (playback, controls, keys, errors, painters) is shared and belongs to `DsDiagram`.
  */
 import type { Model, ModelEvent, Plain } from '../models/kernel/model.ts';
+import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
-import type { GaugeMark, LabelMark, Picture, PictureBuilder, Plate, Role } from '../scene/picture.ts';
+import type { GaugeMark, LabelMark, NodeMark, Picture, PictureBuilder, Plate, Role } from '../scene/picture.ts';
 import type { Frame, Pose } from '../scene/view.ts';
 import type { Scenario } from '../models/kernel/scenario.ts';
 import type { SettingTable, SettingValue, SettingsOf } from '../models/kernel/settings.ts';
@@ -79,6 +80,8 @@ export interface Moment<State, Id extends string = StringId, Settings = SettingV
   /** Selected node, message or entry. */
   readonly selected: string | null;
   readonly settings: Settings;
+  /** The body that the author chose for a node. `pictureOf` adds it for `draw`. */
+  readonly chosenBody?: ((node: Pick<NodeMark, 'id'> & Partial<NodeMark>) => BodyName | undefined) | undefined;
   /** When the current reading step began, if it has a start and an end. `follow` leaves out earlier answers. */
   readonly stepUs?: number;
   /** Returns the latest event of a type, or null, for describing the past. Absent if only the state is available. */
@@ -229,6 +232,8 @@ export interface FirstPictureOf<Config extends object, State, Own extends FirstN
   readonly defaultName: (id: string, text: Translate<Own['id']>, state?: State) => string;
   /** The name that an action gave a node, e.g. `add name=Zed`, or null. Takes precedence over the author's list. */
   readonly givenName?: (state: State, id: string, text: Translate<Own['id']>) => string | null;
+  /** The body that a node's own markup asks for, such as `<ds-node body="shop">`. */
+  readonly givenBody?: (moment: OwnMoment<State, Own>, id: string) => string | undefined;
   /** English strings for the first render. Prefix keys with the slug to avoid collisions. */
   readonly strings: { readonly [key: string]: string };
 }

@@ -44,6 +44,9 @@ const steering = ['paused', 'time', 'until', 'loop', 'speed', 'scenario', 'src',
 export const reachesConcept = (name: string): boolean =>
   !Object.hasOwn(common, name) || ['seed', 'scenario', 'names', 'expect'].includes(name);
 
+/** Lists whose items the diagram checks. */
+const commonSamples: { readonly [name: string]: string } = { bodies: 'drums', cargo: 'ticket' };
+
 /** A sample attribute value for a setting, usually not its default. */
 function sample(spec: SettingSpec): string {
   switch (spec.kind) {
@@ -112,7 +115,7 @@ export function describeFigure<Config extends object, State>(
     .map(([name, spec]) => ({
       name,
       attribute: attributeOf(name, spec),
-      text: written[name] ?? sample(spec),
+      text: written[name] ?? commonSamples[name] ?? sample(spec),
       boolean: spec.kind === 'boolean',
     }));
   const bodies: HTMLElement[] = [];

@@ -158,6 +158,7 @@ export const childTags = {
   'ds-node': [
     ['name', 'string', 'The name used in `flow`, links and actions.'],
     ['label', 'string', 'Display text. Defaults to `name`.'],
+    ['body', 'string', 'What it looks like, such as `shop`. See [Bodies and cargo](elements.md#bodies-and-cargo).'],
     ['calls', 'string', 'The parts it calls: `b, c` in sequence, `b + c` in parallel, or `b 90% | c 10%` to pick one.'],
     ['needs', 'string', 'Parts that a replica must call successfully at start-up, separated by commas.'],
     [

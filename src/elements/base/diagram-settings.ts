@@ -61,6 +61,10 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) label!: string;
   /** Display names for the nodes, in order. An item such as `c1=Paris` names any node or client by its id. Ids do not change. */
   @setting(common) names!: string;
+  /** What the nodes look like, in order. An item such as `c1=person` chooses by id, name or role. The run does not change. */
+  @setting(common) bodies!: string;
+  /** What answers and stored items look like, such as `mug`. An item such as `request=coin` chooses for one kind. */
+  @setting(common) cargo!: string;
   /** Layers and nodes to leave out of the picture. The run does not change. Each element's page lists its layers. */
   @setting(common) hide!: string;
   /** Labels each message, and keeps the last answer beside its receiver. Best with one request at a time. */

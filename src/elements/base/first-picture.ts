@@ -22,6 +22,7 @@ import { schemeOf } from './page/page-scheme.ts';
 import { isEnglish, isRightToLeft, languageOf, prefersReducedMotion } from './page/preferred.ts';
 import { element as elementOf, node, path, textOver, svgText } from '../../scene/flat/svg-elements.ts';
 import { HEADER, insetsAt, layoutAt } from '../../story/picture/breakpoints.ts';
+import { importBodies, lacksBodies } from './stage/playful-bodies.ts';
 import { isCompact, isUnboxed } from './style/layout-variants.ts';
 import { readSettings, specsOf } from '../../story/settings/specs.ts';
 import { openingTime } from '../../story/times.ts';
@@ -233,6 +234,8 @@ async function drawFirstPicture<Config extends object, State>(
   surface.setAttribute('viewBox', `0 0 ${width} ${height}`);
   const frame = { width, height: height - footer, inset };
   const picture = pictureOf(firstPicture, { ...moment, room: freeSize(frame) });
+  // No picture is better than one whose bodies change a moment later. The element itself retries.
+  if (lacksBodies(picture, moment)) await importBodies();
   const pose = content && firstPicture.sizing?.firstPose(picture, frame);
   const shot: Shot = { picture, frame, colours, scheme, ...(pose && { pose }) };
   // This code runs for the first time and is slow, so yield between steps, unless the surface is already showing.

@@ -12,6 +12,7 @@ import type {
 } from '../../models/protocol/types.ts';
 import { DsDiagram } from '../base/diagram.ts';
 import { fire } from '../base/events.ts';
+import { overridable } from '../../story/settings/common-settings.ts';
 import { setting } from '../../story/settings/settings.ts';
 import { checkTag, protocolConcept } from './protocol.concept.ts';
 import { supervise } from './supervisor.ts';
@@ -27,10 +28,8 @@ export type ProtocolElement<Settings = object, Names extends string = never> = (
 /** An option that is absent infers as `string`. */
 type Declared<Names extends string> = string extends Names ? never : Names;
 
-/** A protocol may define its own `hide` and `follow` settings, which override the diagram's. */
 const isSetting = (name: string): boolean =>
-  (name in DsDiagram.prototype && name !== 'hide' && name !== 'follow') ||
-  /^(class|concept|ready|settings)$/.test(name);
+  (name in DsDiagram.prototype && !overridable.includes(name)) || /^(class|concept|ready|settings)$/.test(name);
 
 function diagramClass(tag: string, definition: unknown): CustomElementConstructor {
   const concept = protocolConcept(tag, definition, isSetting);

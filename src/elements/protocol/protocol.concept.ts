@@ -127,6 +127,7 @@ export function protocolConcept(
     subtitle: ({ state, text }) => text('protocol.subtitle', { nodes: presentIn(state).length }),
     nodes: ({ members }) => [...members.keys()],
     defaultName: (id, _, state) => state?.members.get(id)?.name ?? id.toUpperCase(),
+    givenBody: ({ state }, id) => state.members.get(id)?.label.body,
     actions: actionsOf(protocol),
     events,
     legend: (moment) => legendOf(protocol, moment),

@@ -16,6 +16,8 @@ import type { Phrase } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/system.ts';
 import { systemOf } from './description.ts';
 import { drawFaults } from './faults.picture.ts';
+import { machineNames } from '../../scene/bodies/names.ts';
+import { meantBy } from '../../story/text/node-names.ts';
 import { loadDependencies } from './flowcharts.ts';
 import { growth } from './growth.ts';
 import { kindOf, linesOf } from './links.picture.ts';
@@ -205,9 +207,15 @@ function validate(values: SettingValues, textOf?: (name: string) => string | nul
   const all: typeof slips = isBlank
     ? [...slips, { source: 'flow', fault: 'empty', line: 1, column: 1, piece: '' }]
     : slips;
-  return all.length + problems.length === 0
+  const misdrawn = [...understood.source.nodes.values()].filter(
+    ({ body }) => body && !machineNames.some((name) => name === meantBy(body)),
+  );
+  return all.length + problems.length + misdrawn.length === 0
     ? null
-    : import('./validation.ts').then(({ phrasesOf }) => phrasesOf(all, problems));
+    : import('./validation.ts').then(({ phrasesOf, bodyPhrases }) => [
+        ...phrasesOf(all, problems),
+        ...bodyPhrases(misdrawn),
+      ]);
 }
 
 export const concept: Own = {

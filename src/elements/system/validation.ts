@@ -1,9 +1,11 @@
 /** Error messages for an invalid description. Lazy-loaded only if there are errors. */
 import { cures } from '../../models/system/configuration/advice.ts';
+import type { NodeDescription } from '../../models/system/configuration/description.ts';
 import type { Problem } from '../../models/system/configuration/problems.ts';
 import type { SourcedSlip } from '../../models/system/reading/read.ts';
 import { sentencesOf, wrap } from '../../models/system/reading/sentences.ts';
 import { nearest } from '../../story/checks/nearest.ts';
+import { unknownBody } from '../../story/checks/unknown-bodies.ts';
 import type { Phrase } from '../../story/text/strings.ts';
 
 /** Maximum number of items to list. */
@@ -33,6 +35,9 @@ function merged(phrases: readonly Phrase[]): readonly Phrase[] {
     return { id, template, values: { ...values, line: list('line'), piece: list('piece'), place: list('place') } };
   });
 }
+
+export const bodyPhrases = (parts: readonly NodeDescription[]): readonly Phrase[] =>
+  parts.slice(0, most).flatMap(({ name, body = '' }) => unknownBody(`<ds-node name="${name}">`, body));
 
 /** Joins all messages into one phrase of complete sentences. */
 export function phrasesOf(slips: readonly SourcedSlip[], problems: readonly Problem[]): readonly Phrase[] {

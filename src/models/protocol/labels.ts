@@ -2,19 +2,21 @@
 import { fail, isRecord, print, shorten } from './data.ts';
 import { warn } from './guard.ts';
 import type { Arrow, Label, Member, Packet, ProtocolState, Tile } from './state.ts';
-import { colors } from './types.ts';
+import { bodies, colors } from './types.ts';
 import type { ProtocolColor } from './types.ts';
 import { checkKeys, mustBe, textOf, unknownChoice } from './validation.ts';
 
 const maxItems = 1000;
 const maxLinks = 64;
 
-/** An invalid colour only warns, and does not stop the run. */
-export function colorOf(color: unknown): ProtocolColor | undefined {
-  if (colors.includes(color as ProtocolColor)) return color as ProtocolColor;
-  if (color !== undefined && color !== null && color !== false) warn(unknownChoice('color', color, colors));
+/** An invalid colour or body only warns, and does not stop the run. */
+function choiceOf<Word extends string>(name: string, value: unknown, words: readonly Word[]): Word | undefined {
+  if (words.includes(value as Word)) return value as Word;
+  if (value !== undefined && value !== null && value !== false) warn(unknownChoice(name, value, words));
   return undefined;
 }
+
+export const colorOf = (color: unknown): ProtocolColor | undefined => choiceOf('color', color, colors);
 
 function listOf(value: unknown, name: string, max: number): readonly unknown[] {
   mustBe(Array.isArray(value), name, 'an array', value);
@@ -47,13 +49,14 @@ function turnOf(value: unknown, name: string): number {
 
 export function labelOf(result: unknown): Label {
   const label = isRecord(result) ? result : { text: result };
-  checkKeys('field', label, ['text', 'badge', 'color', 'cells', 'table', 'keys']);
-  const { text = label === result ? '' : undefined, badge, color, cells, table, keys } = label;
+  checkKeys('field', label, ['text', 'badge', 'color', 'body', 'cells', 'table', 'keys']);
+  const { text = label === result ? '' : undefined, badge, color, body, cells, table, keys } = label;
   const isGiven = (value: unknown): boolean => value !== undefined && value !== null;
   return {
     text: textOf(text, 'the text', 40),
     badge: textOf(badge ?? '', 'the badge', 16),
     color: colorOf(color) ?? 'blue',
+    ...(isGiven(body) && { body: choiceOf('body', body, bodies) }),
     ...(isGiven(cells) && {
       cells: listOf(cells, 'cells', maxItems).map((cell) => (isGiven(cell) ? tileOf(cell, 'a cell') : null)),
     }),

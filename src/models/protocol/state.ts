@@ -8,7 +8,7 @@ import { copyNetwork } from '../kernel/network-state.ts';
 import type { Addressed, NetworkState } from '../kernel/network-state.ts';
 import type { Protocol } from './definition.ts';
 import type { Role } from './roles.ts';
-import type { ProtocolColor, ProtocolConfig, ProtocolMessage, ProtocolOperation } from './types.ts';
+import type { ProtocolBody, ProtocolColor, ProtocolConfig, ProtocolMessage, ProtocolOperation } from './types.ts';
 
 export type { ProtocolConfig } from './types.ts';
 
@@ -36,6 +36,7 @@ export interface Label {
   readonly text: string;
   readonly badge: string;
   readonly color: ProtocolColor;
+  readonly body?: ProtocolBody | undefined;
   readonly cells?: readonly (Tile | null)[] | undefined;
   readonly table?: readonly (Tile & { readonly key: string })[] | undefined;
   readonly keys?: readonly (Tile & { readonly at: number })[] | undefined;

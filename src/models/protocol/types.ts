@@ -40,6 +40,11 @@ export type Untyped = any;
 export type ProtocolMessage = { readonly type: string; readonly [field: string]: Untyped };
 
 export const colors = ['blue', 'gray', 'green', 'yellow', 'red', 'purple', 'gold'] as const;
+// prettier-ignore
+export const bodies = [
+  'rack', 'drums', 'phone', 'orb', 'turntable', 'shelf', 'discs', 'tower', 'funnel', 'cloud', 'gate', 'conveyor',
+  'inbox', 'outbox', 'person', 'shop',
+] as const;
 export const units = ['count', 'number', 'share', 'ms', 'text', 'node', 'boolean'] as const;
 export const shapes = ['server', 'client', 'database'] as const;
 export const layouts = ['ring', 'row', 'tree', 'grid'] as const;
@@ -57,6 +62,7 @@ export const faultKinds = [
 ] as const;
 
 export type ProtocolColor = (typeof colors)[number];
+export type ProtocolBody = (typeof bodies)[number];
 
 /** The node fields available to every function. */
 export interface ProtocolNodeIdentity<Settings = object> {
@@ -167,6 +173,8 @@ export interface ProtocolLabel {
   /** A few characters after the text. Narrow diagrams show only the badge. */
   readonly badge?: Text | null | undefined;
   readonly color?: ProtocolColor | undefined;
+  /** What the node looks like. Defaults to the body of its role's `shape`. */
+  readonly body?: ProtocolBody | undefined;
   /** A log or vector, drawn as tiles in front of the node. */
   readonly cells?: readonly ProtocolCell[] | undefined;
   /** Rows of a key and a value. */

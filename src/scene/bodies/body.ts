@@ -41,8 +41,9 @@ export interface Body {
 
 const bodies = new Map<string, Body>();
 
-/** Its state is rounded to a few steps, because each step has its own geometry and symbol. */
-export function bodyOf(name: BodyName, { down = 0, amount }: Partial<Variant> = {}): Body {
+/** Its state is rounded to a few steps, because each step has its own geometry and symbol. A record stands in for a body that has not loaded. */
+export function bodyOf(wanted: BodyName, { down = 0, amount }: Partial<Variant> = {}): Body {
+  const name = hasBody(wanted) ? wanted : 'record';
   const variant = {
     down: Math.round(down * 4) / 4,
     amount: amount && Math.round(Math.min(1, Math.max(0, amount)) * 16) / 16,

@@ -11,6 +11,9 @@ export type PacketPath =
   | { readonly kind: 'line'; readonly from: Floor; readonly to: Floor }
   | { readonly kind: 'arc'; readonly radius: number; readonly from: number; readonly to: number };
 
+/** The kinds of things whose body an author can choose: a client's request, the answer to it, and a stored item. */
+export type Cargo = 'request' | 'response' | 'item';
+
 /** One message in flight. */
 export interface PacketMark {
   readonly id: string;
@@ -18,6 +21,8 @@ export interface PacketMark {
   /** Overrides the shape's body. */
   readonly body?: BodyName | undefined;
   readonly role: Role;
+  /** What it carries. Defaults to `request` from a client, and to `response` towards one unless it is a refusal. */
+  readonly cargo?: Cargo | 'none';
   readonly path: PacketPath;
   /** The fraction of the path travelled, 0–1. */
   readonly share: number;

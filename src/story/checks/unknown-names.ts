@@ -1,6 +1,7 @@
-/** Finds the names in `hide` and `data-ds-hide`, and the ids in `names`, that a diagram does not have. */
+/** Finds the names in `hide`, `data-ds-hide`, `names`, `bodies` and `cargo` that a diagram does not have. */
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { momentOf } from '../moment.ts';
+import { choicesIn, roleWord } from '../picture/bodies.ts';
 import { layersOf, namesIn } from '../picture/layers.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import { runWhenIdle } from '../run/slices.ts';
@@ -12,6 +13,7 @@ import { kindOf, meantBy, parseNames } from '../text/node-names.ts';
 import type { Phrase } from '../text/strings.ts';
 import { checkMessage } from './check-message.ts';
 import { nearest } from './nearest.ts';
+import { unknownBodies } from './unknown-bodies.ts';
 
 export interface UnknownName {
   /** The index of the step, or -1 for the diagram's own attributes. */
@@ -31,24 +33,28 @@ export async function unknownNames<Config extends object, State>(
 ): Promise<readonly UnknownName[]> {
   const { concept } = story;
   const layers = layersOf(concept);
-  // A protocol may have a setting of its own with this name.
-  const hide = 'hide' in concept.settings ? '' : String(settings.get('hide'));
+  // A protocol may have a setting of its own with the same name.
+  const listOf = (name: string): string => (name in concept.settings ? '' : String(settings.get(name)));
   const written = [
     ...[...parseNames(String(settings.get('names'))).byId.keys()].map((name) => ({
       name,
       attribute: 'names',
       step: -1,
     })),
-    ...namesIn(hide).map((name) => ({ name, attribute: 'hide', step: -1 })),
+    ...choicesIn(listOf('bodies')).flatMap(([name]) => (name ? { name, attribute: 'bodies', step: -1 } : [])),
+    ...namesIn(listOf('hide')).map((name) => ({ name, attribute: 'hide', step: -1 })),
     ...steps.flatMap((each, step) =>
       namesIn(each.hide ?? '').map((name) => ({ name, attribute: 'data-ds-hide', step })),
     ),
   ];
   const nodes = new Map<string, string>();
+  const roles = new Set<string>();
   const wordsFor = (attribute: string): readonly string[] =>
-    attribute === 'names' ? [...nodes.keys()] : [...layers, ...nodes.keys(), ...nodes.values()];
+    attribute === 'names'
+      ? [...nodes.keys()]
+      : [...(attribute === 'bodies' ? roles : layers), ...nodes.keys(), ...nodes.values()];
   // A name may be meant for a node that only a larger setting has, such as `r2` under a slider for `replicas`.
-  const keyOf = (word: string, attribute: string): string => meantBy(attribute === 'names' ? kindOf(word) : word);
+  const keyOf = (word: string, attribute: string): string => meantBy(attribute.endsWith('hide') ? word : kindOf(word));
   const unknown = () =>
     written.filter(
       ({ name, attribute }) => !wordsFor(attribute).some((word) => keyOf(word, attribute) === keyOf(name, attribute)),
@@ -57,18 +63,23 @@ export async function unknownNames<Config extends object, State>(
   for (let at = 0; at <= inspections && unknown().length > 0; at += 1) {
     if (!(await runWhenIdle(run, (storyLength(story) * at) / inspections, goesOn))) return [];
     const moment = momentOf(story, run, { settings, step: { hide: '', follow: true } });
-    const drawn = pictureOf(concept, moment).nodes.map(({ id }) => id);
-    for (const id of [...concept.nodes(moment.state), ...drawn]) nodes.set(id, moment.name(id));
+    const drawn = pictureOf(concept, moment).nodes;
+    for (const id of [...concept.nodes(moment.state), ...drawn.map((node) => node.id)]) nodes.set(id, moment.name(id));
+    for (const { role } of drawn) roles.add(roleWord(role));
   }
   const ids = [...nodes.keys()].slice(0, maxListed).join(', ') + (nodes.size > maxListed ? ', …' : '');
-  return unknown().map(({ name, attribute, step }) => {
+  const bodies = unknownBodies(listOf('bodies'), listOf('cargo')).map((phrase) => ({ step: -1, phrase }));
+  const names = unknown().map(({ name, attribute, step }) => {
     const values = { attribute, name: excerpt(name), nodes: ids };
     const why =
       attribute === 'names'
         ? checkMessage('markup.unknown-node', values)
-        : checkMessage('markup.unknown-layer', { ...values, layers: layers.join(', ') });
+        : attribute === 'bodies'
+          ? checkMessage('markup.unknown-role', { ...values, roles: [...roles].join(', ') })
+          : checkMessage('markup.unknown-layer', { ...values, layers: layers.join(', ') });
     // `n9` is equally close to every node id.
     const other = name.length > 2 ? nearest(name, wordsFor(attribute)) : undefined;
     return { step, phrase: other === undefined ? why : message('error.did-you-mean', { why, other }) };
   });
+  return [...names, ...bodies];
 }

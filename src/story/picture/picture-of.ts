@@ -1,4 +1,7 @@
-/** Turns a moment into its picture: what the concept draws, minus the items in `hide`, plus the labels of `follow`. */
+/**
+ * Turns a moment into its picture: what the concept draws, with the author's bodies, minus the items in `hide`, plus the
+ * labels of `follow`.
+ */
 import { findEnvelope } from '../../models/kernel/network-state.ts';
 import type { Addressed, NetworkState } from '../../models/kernel/network-state.ts';
 import { cropped } from '../../scene/crop.ts';
@@ -7,18 +10,20 @@ import { PictureBuilder } from '../../scene/picture.ts';
 import type { LabelMark, Picture } from '../../scene/picture.ts';
 import { without } from '../../scene/hide-nodes.ts';
 import type { Answer, Concept, Moment } from '../concept.ts';
+import { bodyChooser, cargoIn, cargoOf, isClient } from './bodies.ts';
 import { follows, hiddenAt, isSparse, layersOf } from './layers.ts';
 import { meantBy } from '../text/node-names.ts';
 
-type Drawing<State> = Pick<Concept<object, State>, 'draw' | 'layers' | 'following'>;
+type Drawing<State> = Pick<Concept<object, State>, 'draw' | 'layers' | 'following' | 'nodes' | 'givenBody'>;
 
 /** With more messages in flight, their labels would hide the picture. */
 const maxLabelled = 8;
 
 export function pictureOf<State>(concept: Drawing<State>, moment: Moment<State>): Picture {
   const builder = new PictureBuilder();
-  concept.draw(moment, builder);
-  const whole = grounded(builder.picture());
+  const chosenBody = bodyChooser(concept, moment);
+  concept.draw(chosenBody ? { ...moment, chosenBody } : moment, builder);
+  const whole = grounded(withBodies(withCargo(builder.picture(), moment), chosenBody));
   if (!isSparse(moment)) return whole;
   const picture = withoutHidden(whole, concept, moment);
   return cropped(follows(moment) ? withAnswers(withLabels(picture, concept, moment), concept, moment) : picture);
@@ -27,6 +32,27 @@ export function pictureOf<State>(concept: Drawing<State>, moment: Moment<State>)
 function messageOf({ state }: Moment<unknown>, id: string): Addressed | undefined {
   const { network } = state as { readonly network?: NetworkState<Addressed> };
   return network && findEnvelope(network, id.split('/')[0]!)?.message;
+}
+
+function withBodies(picture: Picture, chosenBody: Moment<unknown>['chosenBody']): Picture {
+  if (!chosenBody) return picture;
+  const nodes = picture.nodes.map((node) => {
+    const body = node.body !== 'none' && chosenBody(node);
+    return body ? { ...node, body } : node;
+  });
+  return { ...picture, nodes };
+}
+
+function withCargo(picture: Picture, moment: Moment<unknown>): Picture {
+  if (!moment.settings['cargo']) return picture;
+  const clients = new Set(picture.nodes.filter(isClient).map(({ id }) => id));
+  const packets = picture.packets.map((packet) => {
+    const { from = '', to = '' } = messageOf(moment, packet.id) ?? {};
+    const kind = cargoIn(packet, clients.has(from), clients.has(to));
+    const body = kind && cargoOf(moment, kind);
+    return body ? { ...packet, body } : packet;
+  });
+  return { ...picture, packets };
 }
 
 function withoutHidden<State>(picture: Picture, concept: Drawing<State>, moment: Moment<State>): Picture {

@@ -39,13 +39,20 @@ export function sidesByIds(text: string, names: string): string {
   return groupsText(sides.map((side) => side.map(idOf)));
 }
 
+/**
+ * A node's item in a list. If all nodes are of one kind, the list is indexed by the number in the id, so that items stay
+ * with their nodes when others come and go. Otherwise it is indexed by position.
+ */
+export function itemFor<Item>(list: readonly Item[], id: string, ids: readonly string[]): Item | undefined {
+  const kinds = new Set(ids.map(kindOf));
+  return list[kinds.size > 1 ? ids.indexOf(id) : kinds.size === 0 || kinds.has(kindOf(id)) ? numberOf(id) - 1 : -1];
+}
+
 /** Returns the display name of a node in a state of the model. */
 export type NameOf<State> = (id: string, state: State) => string;
 
 /**
  * Precedence: the author's name for that id, a name given by an action, the author's list, then the concept's default.
- * If all nodes are of one kind, the list is indexed by the number in the id, so that names stay with their nodes when
- * others come and go. Otherwise it is indexed by position.
  *
  * @param names - The value of the `names` setting. An empty item keeps that node's default name.
  */
@@ -55,13 +62,7 @@ export function nodeNames<State>(
   names: string,
 ): NameOf<State> {
   const { inOrder: written, byId } = parseNames(names);
-  const authorsName: NameOf<State> = (id, state) => {
-    if (written.length === 0) return '';
-    const ids = concept.nodes(state);
-    const kinds = new Set(ids.map(kindOf));
-    const at = kinds.size > 1 ? ids.indexOf(id) : kinds.size === 0 || kinds.has(kindOf(id)) ? numberOf(id) - 1 : -1;
-    return written[at] ?? '';
-  };
+  const authorsName = (id: string, state: State) => written.length > 0 && itemFor(written, id, concept.nodes(state));
   return (id, state) =>
     byId.get(id) ??
     concept.givenName?.(state, id, text) ??

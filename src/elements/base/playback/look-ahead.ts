@@ -12,7 +12,7 @@ import { briefNotes } from '../../../story/markup/brief-notes.ts';
 export class LookAhead<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
-  /** The `names` and `hide` lists that were checked last. */
+  /** The lists of names that were checked last. */
   #lists = '';
 
   constructor(context: DiagramContext, session: Session<Config, State>) {
@@ -93,7 +93,7 @@ export class LookAhead<Config extends object, State> {
     const { host, problems, settings } = this.#context;
     const written = [
       /=.*/.exec(String(settings.get('names'))),
-      settings.get('hide'),
+      ...['hide', 'bodies', 'cargo'].map((name) => settings.get(name)),
       ...this.#session.steps.map(({ hide }) => hide),
     ];
     const lists = written.join('\n').trim();

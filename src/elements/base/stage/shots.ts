@@ -11,7 +11,9 @@ import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
 import { readColours } from '../style/tokens.ts';
 import type { Animator, Transition } from './animator.ts';
+import { BodyLoader } from './body-loader.ts';
 import { GrowingStage } from './growing-stage.ts';
+import { lacksBodies } from './playful-bodies.ts';
 import type { StageShell } from './stage-shell.ts';
 import type { StageSize } from './stage-size.ts';
 
@@ -28,6 +30,7 @@ export interface Medium {
 type View = Pick<Shot, 'picture' | 'frame' | 'pose' | 'isMoving'>;
 
 export class Shots<Config extends object, State> {
+  readonly bodies: BodyLoader;
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
   readonly #size: StageSize;
@@ -38,7 +41,7 @@ export class Shots<Config extends object, State> {
   #colours: Colours | null = null;
   #last: View | null = null;
 
-  /** @param repaint - Called when the picture's layout code has loaded, or the reader pans it. */
+  /** @param repaint - Called when the picture's layout code or bodies have loaded, or the reader pans it. */
   constructor(
     context: DiagramContext,
     session: Session<Config, State>,
@@ -51,6 +54,7 @@ export class Shots<Config extends object, State> {
     this.#size = size;
     this.#animator = animator;
     this.#growing = new GrowingStage(context, size, repaint);
+    this.bodies = new BodyLoader(repaint);
   }
 
   /** Whether only time has passed since the last paint. */
@@ -120,6 +124,8 @@ export class Shots<Config extends object, State> {
     const target = this.picture(this.#size.tall, medium.isInteractive ? room : { ...room, height: Infinity });
     const { root, stage } = shell ?? {};
     if (!target || !root) return undefined;
+    const isDeferred = lacksBodies(target, this.#session.moment) && this.bodies.defer();
+    if (isDeferred && medium.isInteractive && !this.#last) return undefined;
     const viewport = medium.isInteractive ? this.#growing.viewport : undefined;
     const view = (this.#last = this.#framed(target, medium, viewport, now));
     stage?.classList.toggle('away', viewport?.crops ?? view.pose !== undefined);

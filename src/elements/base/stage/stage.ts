@@ -116,6 +116,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#sight = sight;
     // Page colours may have changed unobserved in the meantime.
     if (appeared) this.looksChanged();
+    if (appeared) this.shots.bodies.forgetFailure();
     if (sight.near) this.loading.askFor3d();
     this.loading.askForControls();
     this.#overlay?.ask();

@@ -163,6 +163,8 @@ export interface NodeDescription {
   readonly label?: string;
   /** The flowchart shape (`cylinder`, `rounded`, …), which hints at the node's kind. */
   readonly shape?: string;
+  /** The body that the author asked for, as written. Only the picture uses it. */
+  readonly body?: string;
   readonly zones: readonly string[];
   readonly calls: Calls;
   /** The names of the parts that it calls at start-up. They also appear in `calls`. */

@@ -59,6 +59,7 @@ const known = {
     'routing',
     'standby-for',
     'zone',
+    'body',
     ...kinds.flatMap((kind) => [...nodeSettings(kind)].map(([name, spec]) => attributeOf(name, spec))),
   ]),
   link: new Set([
@@ -153,7 +154,7 @@ class Reader {
       const among = [...this.parts.values()].map((part) => part.name);
       return this.slip('node', 'unknown-node', piece, { name }, { word: name, among });
     }
-    const { name: _name, label, zone, calls, needs, ...attributes } = this.#attributes('node', piece, fields);
+    const { name: _name, label, zone, body, calls, needs, ...attributes } = this.#attributes('node', piece, fields);
     if (/[<>]/.test(name)) this.slip('node', 'path', piece);
     if (label && !this.#labels.has(keyOf(label))) this.#labels.set(keyOf(label), key);
     const { kind } = attributes;
@@ -167,6 +168,7 @@ class Reader {
       ...(before ?? { name, zones: [], calls: [] }),
       ...(calls !== undefined && before?.inferred && { inferred: { ...before.inferred, routing: undefined } }),
       ...(label !== undefined && label !== name && { label }),
+      ...(body && { body }),
       ...(zone !== undefined && { zones: parseList(zone).value ?? [] }),
       ...(calls !== undefined && { calls: this.#calls(name, calls) }),
       ...(needs && {

@@ -332,6 +332,10 @@ export const strings: BaseWords = {
   'markup.unknown-node': '{attribute}: Es gibt keinen Knoten „{name}“ (Knoten: {nodes})',
   'markup.unknown-layer':
     '{attribute}: Es gibt keine Ebene und keinen Knoten „{name}“ (Ebenen: {layers}; Knoten: {nodes})',
+  'markup.unknown-role':
+    '{attribute}: Es gibt keinen Knoten und keine Rolle „{name}“ (Knoten: {nodes}; Rollen: {roles})',
+  'markup.unknown-body': '{attribute}: Es gibt keine Figur „{name}“ (Figuren: {names})',
+  'markup.unknown-cargo-kind': '{attribute}: Es gibt keine Frachtart „{name}“ (Arten: {names})',
   'markup.unknown-look': '{attribute}="{value}": Das Bild zeigt nichts mit dem Namen {name}',
   'markup.choices': '{why}; es gibt {names}',
   'expect.failed': '{attribute}="{value}" bei {time} ms: {why}',

@@ -1,0 +1,99 @@
+/** Applies an author's `bodies` and `cargo`. They change the picture, never the run. */
+import { parseList } from '../../models/kernel/grammar.ts';
+import { cargoNames, machineNames } from '../../scene/bodies/names.ts';
+import type { Cargo, NodeMark, PacketMark, Role } from '../../scene/picture.ts';
+import { ROLES } from '../../scene/roles.ts';
+import type { FirstPicture, Moment } from '../concept.ts';
+import { itemFor, meantBy } from '../text/node-names.ts';
+
+export const cargoKinds: readonly Cargo[] = ['request', 'response', 'item'];
+
+/** An item such as `c1=person`, as written. The key is empty if the item has none. */
+export type Choice = readonly [key: string, body: string];
+
+export const choicesIn = (list: unknown): readonly Choice[] =>
+  (parseList(String(list ?? ''), { gaps: true }).value ?? []).map((item) => {
+    const [, key = '', body = item] = /^(.+?)\s*=\s*([^=]*)$/.exec(item) ?? [];
+    return [key, body];
+  });
+
+/** Finds a body by key or by position. Unknown bodies are left out, so that the default stays. */
+function reader<Name extends string>(known: readonly Name[]) {
+  const read = (list: unknown) => {
+    const all = choicesIn(list).map(
+      ([key, body]) => [meantBy(key), known.find((name) => name === meantBy(body))] as const,
+    );
+    const inOrder = all.filter(([key]) => key === '').map(([, body]) => body);
+    return { list, inOrder, byKey: new Map(all.filter(([key, body]) => key && body)) };
+  };
+  // Cached, since pictures ask many times per frame.
+  let latest = read('');
+  return (list: unknown) => (list === latest.list ? latest : (latest = read(list)));
+}
+
+const readBodies = reader(machineNames);
+const readCargo = reader(cargoNames);
+
+/** The body that the author chose for a kind of cargo. An item without a key stands for all but requests. */
+export function cargoOf({ settings }: Pick<Moment<unknown>, 'settings'>, kind: Cargo) {
+  const { byKey, inOrder } = readCargo(settings['cargo']);
+  return byKey.get(kind) ?? (kind === 'request' ? undefined : inOrder[0]);
+}
+
+/** The body that the author chose for a node. Only `draw` can ask. */
+export const bodyOf = ({ chosenBody }: Pick<Moment<unknown>, 'chosenBody'>, id: string, role?: Role) =>
+  chosenBody?.({ id, role });
+
+/** The word for a role in `bodies`. Roles that differ only in colour share it. */
+export const roleWord = (role: string): string => role.replace(/^(client|consumer)-.*|^acting-/, '$1');
+
+export const isClient = (node: NodeMark): boolean => roleWord(node.role) === 'client' || node.body === 'phone';
+
+/** A node that is down holds no office, whatever its body. */
+const ranks: readonly unknown[] = ['crown', 'placard'];
+
+/** A node that is down has lost its role, and shows it only through the body that it keeps. */
+function hadRole({ role, body }: Partial<NodeMark>, word: string): boolean {
+  return (
+    (role === 'crashed' || role === 'frozen') &&
+    Object.entries(ROLES).some(
+      ([each, look]) => roleWord(each) === word && look.form === (body ?? 'rack') && !ranks.includes(look.wears),
+    )
+  );
+}
+
+/**
+ * Precedence: the id, the name, a body in the node's own markup, the position in the list, then the role. Undefined if
+ * there is nothing to choose from.
+ */
+export function bodyChooser<State>(
+  concept: Pick<FirstPicture<object, State>, 'givenBody' | 'nodes'>,
+  moment: Moment<State>,
+): Moment<State>['chosenBody'] {
+  const { list, byKey, inOrder } = readBodies(moment.settings['bodies']);
+  if (!list && !concept.givenBody) return undefined;
+  const ids = inOrder.length > 0 ? concept.nodes(moment.state) : [];
+  return (node) => {
+    const written = concept.givenBody?.(moment, node.id);
+    const given = written ? machineNames.find((name) => name === meantBy(written)) : undefined;
+    if (!list) return given;
+    return (
+      byKey.get(meantBy(node.id)) ??
+      byKey.get(meantBy(moment.name(node.id))) ??
+      given ??
+      itemFor(inOrder, node.id, ids) ??
+      byKey.get(roleWord(node.role ?? '')) ??
+      [...byKey].find(([word]) => hadRole(node, word))?.[1]
+    );
+  };
+}
+
+/** The colours of a refusal or an error, which must never look like delivered goods. */
+const refusals: readonly Role[] = ['fail', 'warn', 'idle'];
+
+/** What a packet carries: as its element says, or else by whether a client sends or receives it. */
+export function cargoIn({ cargo, role }: PacketMark, isFromClient: boolean, isToClient: boolean): Cargo | undefined {
+  if (cargo) return cargo === 'none' ? undefined : cargo;
+  if (isFromClient === isToClient) return undefined;
+  return isFromClient ? 'request' : refusals.includes(role) ? undefined : 'response';
+}
