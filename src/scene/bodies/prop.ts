@@ -10,7 +10,8 @@ export interface Prop extends Omit<SolidMark, 'shape' | 'width' | 'depth' | 'hei
 }
 
 export function solidOf({ size = 1, ...prop }: Prop): SolidMark {
-  const { width, depth, height } = bodyOf(prop.body);
+  const { width, depth } = bodyOf(prop.body);
+  const { height } = bodyOf(prop.body, { amount: prop.amount });
   return { ...prop, shape: 'body', width: width * size, depth: depth * size, height: height * size };
 }
 

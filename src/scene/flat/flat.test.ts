@@ -2,7 +2,6 @@ import { assert } from '../../../test/assert.ts';
 import { fitCamera } from '../camera.ts';
 import { defaults, type Scheme } from '../palette.ts';
 import { PictureBuilder, type Picture } from '../picture.ts';
-import { tokenOutline } from '../token-shapes.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Shot } from '../view.ts';
 import { hull } from './pen.ts';
@@ -67,7 +66,7 @@ describe('flat picture', () => {
     const rimmed = texts.filter((text) => text.includes(`stroke="${plate}"`) && text.includes('paint-order="stroke"'));
     assert.deepEqual(
       rimmed.map((text) => text.replace(/<.*?>/g, '')),
-      ['on a road'],
+      ['on a road', 'on a plate'],
     );
     assert.equal(texts.length, 2);
   });
@@ -77,34 +76,31 @@ describe('flat picture', () => {
     builder.node({ id: 'front', role: 'follower', x: 0, z: 1, inlay: '', caption: '', spoken: '' });
     builder.node({ id: 'back', role: 'follower', x: 0, z: -1, inlay: '', caption: '', spoken: '' });
     const keys = primitives(shot(builder.picture()), allMarks).map((primitive) => primitive.key);
-    assert.ok(keys.indexOf('node/back/top') < keys.indexOf('node/front/wall'));
+    assert.ok(keys.includes('node/back/body') && keys.indexOf('node/back/body') < keys.indexOf('node/front/body'));
   });
 
-  it("draws a token's wall out to its projected front and right edges", () => {
+  it('defines a body once, and places a copy at the foot of each node', () => {
     const builder = new PictureBuilder();
-    builder.node({ id: 'n', role: 'candidate', x: 2, z: 1, inlay: '', caption: '', spoken: '' });
+    for (const x of [-2, 2])
+      builder.node({ id: `n${x}`, role: 'follower', x, z: 1, inlay: '', caption: '', spoken: '' });
     const one = shot(builder.picture());
-    const camera = fitCamera(one.picture.plate, one.frame);
-    const wall = primitives(one, allMarks).find((primitive) => primitive.key === 'node/n/wall')!;
-    const seen = [...wall.d.matchAll(/(-?[\d.]+) (-?[\d.]+)/g)].map((match) => ({
-      x: Number(match[1]),
-      y: Number(match[2]),
-    }));
-    const floor = tokenOutline('diamond').map((p) => camera.project({ x: p.x + 2, y: 0, z: p.z + 1 }));
-    assert.closeTo(Math.max(...seen.map((p) => p.y)), Math.max(...floor.map((p) => p.y)), 0.1, 'front corner');
-    assert.ok(Math.max(...seen.map((p) => p.x)) >= Math.max(...floor.map((p) => p.x)) - 0.1);
+    const [left, right] = primitives(one, allMarks).filter(({ key }) => key.endsWith('/body'));
+    assert.equal(left!.symbol, right!.symbol);
+    const foot = fitCamera(one.picture.plate, one.frame).project({ x: 2, y: 0, z: 1 });
+    const [x, y] = right!.transform!.match(/[\d.]+/g)!.map(Number);
+    assert.ok(Math.hypot(x! - foot.x, y! - foot.y) < 0.1);
+    const text = svgText(one, allMarks);
+    assert.equal(text.split(`id="${left!.symbol!.id}"`).length, 2);
+    assert.equal(text.split(`href="#${left!.symbol!.id}"`).length, 3);
   });
 
-  it('reuses the same path objects for unchanged marks', () => {
+  it('reuses the paths and symbols of unchanged marks', () => {
     const scene = new FlatScene(allMarks);
     const first = new Map(scene.primitives(shot(clusterPicture())).map((primitive) => [primitive.key, primitive]));
     const again = scene.primitives(shot(clusterPicture()));
-    const same = again.filter((primitive) => first.get(primitive.key) === primitive).length;
-    assert.ok(same / again.length > 0.5, `${same} of ${again.length} are the same objects`);
-    assert.equal(
-      again.find((primitive) => primitive.key === 'node/n1/wall'),
-      first.get('node/n1/wall'),
-    );
+    for (const each of again)
+      assert.equal(each.symbol ?? each.d, first.get(each.key)!.symbol ?? first.get(each.key)!.d);
+    assert.ok(again.some((each) => first.get(each.key) === each));
   });
 
   it('paints the same with a warm cache as with an empty one', () => {
@@ -115,7 +111,7 @@ describe('flat picture', () => {
     assert.deepEqual(scene.primitives(shot(ringPicture())), primitives(shot(ringPicture()), allMarks));
   });
 
-  it('keeps moved bodies within 1.5 px of their exact outline, while packets fly and the camera turns', () => {
+  it('keeps moved solids within 1.5 px of their exact outline, while they slide and the camera turns', () => {
     const scene = new FlatScene(allMarks);
     const cluster = clusterPicture();
     const { pose } = fitCamera(cluster.plate, shot(cluster).frame);
@@ -125,9 +121,21 @@ describe('flat picture', () => {
       [0, 1].flatMap((axis) => [Math.min, Math.max].map((end) => end(...corners.map((corner) => corner[axis]!))));
     let moved = 0;
     for (let frame = 0; frame < 40; frame += 1) {
-      const packets = cluster.packets.map((packet) => ({ ...packet, share: 0.3 + frame / 100 }));
+      const solids = Array.from(
+        { length: 20 },
+        (_, i) =>
+          ({
+            id: `s${i}`,
+            shape: 'tile',
+            role: 'log',
+            x: i / 2 - 5 + frame / 50,
+            z: 2,
+            width: 0.4,
+            height: 0.3,
+          }) as const,
+      );
       const turned = { ...pose, azimuth: frame / 5, distance: pose.distance * (1 - frame / 200) };
-      const still = { ...shot({ ...cluster, packets }), ...(frame >= 10 && { pose: turned }) };
+      const still = { ...shot({ ...cluster, solids }), ...(frame >= 10 && { pose: turned }) };
       const exact = new Map(primitives(still, allMarks).map((primitive) => [primitive.key, primitive]));
       for (const drawn of scene.draw({ ...still, isMoving: true })) {
         if (!('primitives' in drawn) || drawn.transform === '') continue;

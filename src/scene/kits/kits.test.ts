@@ -185,7 +185,7 @@ describe('kits', () => {
   });
 
   it("make a stack taller as it holds more, and report its top as the node's height", () => {
-    const stack = { id: 'r1', x: 0, z: 0, role: 'replica', inlay: 'R1', caption: '', spoken: '' } as const;
+    const stack = { id: 'r1', x: 0, z: 0, role: 'database', inlay: 'R1', caption: '', spoken: '' } as const;
     const tops = [0, 2, 6, 40].map((holds) => {
       const node = { ...stack, holds };
       const top = solidTop(nodeSolids(node).at(-1)!);
@@ -193,7 +193,7 @@ describe('kits', () => {
       return top;
     });
     for (const [at, top] of tops.slice(1).entries()) assert.ok(top > tops[at]! + 0.02, `${tops}`);
-    assert.ok(tops[0]! > 0.4 && tops.at(-1)! < 0.85, `${tops}`);
+    assert.ok(tops[0]! > 0.7 && tops.at(-1)! < 1.25, `${tops}`);
   });
 
   it("mark a cable's light and glow as moving", () => {
