@@ -32,7 +32,9 @@ function unknown(id: 'body' | 'cargo-kind', attribute: string, name: string, kno
   const word = meantBy(name);
   if (known.includes(word)) return [];
   const why = checkMessage(`markup.unknown-${id}`, { attribute, name: excerpt(name), names: known.join(', ') });
-  const other = known.find((each) => each === standsFor.get(word)) ?? nearest(name, known);
+  const described = [...standsFor].filter(([, body]) => known.includes(body)).map(([each]) => each);
+  const near = nearest(name, [...known, ...described]);
+  const other = standsFor.get(near ?? '') ?? near;
   return [other === undefined ? why : message('error.did-you-mean', { why, other })];
 }
 

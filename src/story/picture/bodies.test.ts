@@ -90,7 +90,7 @@ describe('cargo', () => {
 
 describe('unknown bodies', () => {
   it('lists the valid names, and suggests one by spelling or meaning', () => {
-    const [typo, synonym, cargo, ...rest] = unknownBodies('n1=shpo, , n2=database, rack', 'cup').map(inEnglish);
+    const [typo, synonym, cargo, ...rest] = unknownBodies('n1=shpo, , n2=databse, rack', 'cup').map(inEnglish);
     assert.match(typo!, /^bodies: there is no body “shpo” \(bodies: rack, .*Did you mean shop\?/);
     assert.match(synonym!, /Did you mean drums\?/);
     assert.match(cargo!, /^cargo: there is no body “cup” \(bodies: envelope, .*Did you mean mug\?/);

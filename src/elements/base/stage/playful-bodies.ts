@@ -10,6 +10,7 @@ const isMissing = (body: string | undefined): boolean => body !== undefined && i
 /** Cargo counts before any is in flight, so that the first message already has its body. */
 export const lacksBodies = (picture: Picture, moment: Pick<Moment<unknown>, 'settings'>): boolean =>
   cargoKinds.some((kind) => isMissing(cargoOf(moment, kind))) ||
+  picture.nodes.some(({ carries }) => isMissing(carries?.body)) ||
   [picture.nodes, picture.solids, picture.packets].some((marks) => marks.some(({ body }) => isMissing(body)));
 
 export const importBodies = (): Promise<unknown> => import('../../../scene/bodies/playful.ts');
