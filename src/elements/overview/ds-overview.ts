@@ -122,6 +122,8 @@ export class DsOverview
   @setting(own) jitter!: number;
   /** Fraction of messages that are lost. */
   @setting(own) loss!: number;
+  /** Adds a mug shop in front, which runs on one machine of its own. While that is down, customers are turned away. */
+  @setting(own) shop!: boolean;
 
   constructor() {
     super();

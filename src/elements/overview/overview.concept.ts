@@ -83,6 +83,7 @@ const events: Own['events'] = new Map<string, EventSpec<OverviewState, OverviewA
   ['overview.suspect', { say: say(({ data }) => (data['wrong'] === true ? 'suspect-wrong' : 'suspect')) }],
   ['overview.clear', { say: say('clear') }],
   ['overview.request', { say: say(({ data }) => (data['ok'] === true ? 'served' : 'failed')) }],
+  ['overview.order', { say: say(({ data }) => (data['ok'] === true ? 'mug' : 'turned-away')) }],
   ...faultEvents(say, ['crash', 'recover']),
 ]);
 

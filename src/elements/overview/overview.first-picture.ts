@@ -2,6 +2,7 @@
 import type { OverviewConfig } from '../../models/overview/config.ts';
 import { overviewConfig } from '../../models/overview/config.ts';
 import { overviewScenarios } from '../../models/overview/scenarios.ts';
+import { SHOP } from '../../models/overview/shop.ts';
 import { startOverview } from '../../models/overview/start.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { idOf } from '../../models/overview/topology.ts';
@@ -53,7 +54,10 @@ export const firstPicture: FirstPictureOf<OverviewConfig, OverviewState, { setti
   draw: drawOverview,
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
-  nodes: (state) => Array.from({ length: state.config.nodes }, (_, node) => idOf(node)),
-  defaultName: (id) => id.toUpperCase(),
+  nodes: (state) => [
+    ...Array.from({ length: state.config.nodes }, (_, node) => idOf(node)),
+    ...(state.shop ? [SHOP] : []),
+  ],
+  defaultName: (id, text) => (id === SHOP ? text('overview.shop') : id.toUpperCase()),
   strings: { ...roleWords, ...firstWords },
 };

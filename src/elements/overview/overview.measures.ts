@@ -27,4 +27,10 @@ export const measures = unitsOf<typeof readouts>()({
   suspicions: 'count',
   /** Suspicions of a neighbour that was up. */
   wrongSuspicions: 'count',
+  /** Whether there is a `shop` and its machine is running. */
+  shopOpen: 'yes-no',
+  /** Customers of the `shop` who got a mug. */
+  customersServed: 'count',
+  /** Customers of the `shop` who were turned away. */
+  customersTurnedAway: 'count',
 });

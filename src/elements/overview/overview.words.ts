@@ -1,5 +1,6 @@
 /** The overview's main text: facts, status sentence and readouts. */
 import { readoutsOf, regionsOf } from '../../models/overview/readouts.ts';
+import { isOpen } from '../../models/overview/shop.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { isRunning } from '../../models/overview/state.ts';
 import { ownersOf } from '../../models/overview/topology.ts';
@@ -61,6 +62,11 @@ function regionSentence(moment: OverviewMoment, region: number): Sentence {
 
 export function sentence(moment: OverviewMoment): Sentence {
   const { state, nowUs, text } = moment;
+  if (state.shop)
+    return {
+      strong: text(isOpen(state.shop) ? 'overview.say-open' : 'overview.say-closed'),
+      rest: text('overview.say-customers', { served: state.shop.served, turnedAway: state.shop.turnedAway }),
+    };
   const { nodesUp, wronglySuspected, requestsFailed, requestsServed } = readoutsOf(state, nowUs);
   const down = state.config.nodes - nodesUp;
   if (nodesUp === 0) return { strong: text('overview.say-none'), rest: text('overview.say-none-rest') };

@@ -1,11 +1,13 @@
 /** The actions available to readers and scenarios. */
-import { faultActions, faultsOf } from '../kernel/faults.ts';
+import { faultActions, faultsOf, ownFlags } from '../kernel/faults.ts';
 import type { Action, ActionArguments, ActionResult } from '../kernel/model.ts';
 import { cutInto, cutter, healCut as healLinks, messageActions } from '../kernel/network-actions.ts';
 import { done } from '../kernel/refusal.ts';
 import { fail, repair } from './failures.ts';
 import { refused } from './reasons.ts';
 import { ask } from './requests.ts';
+import { SHOP } from './shop.ts';
+import type { Shop } from './shop.ts';
 import { armTick, scheduleFailureOrRepair, scheduleRequest } from './timers.ts';
 import type { Context } from './state.ts';
 import { idOf, numberOf, regionOf } from './topology.ts';
@@ -57,6 +59,8 @@ const faults = faultsOf<number, Call>({
     reason: 'overview.error.invalid-factor',
   },
 });
+
+const shopFaults = faultsOf<Shop, Call>({ ...ownFlags, slow: () => refused('overview.error.slow-shop') });
 
 /** Crashes every node in a region. Each node then recovers independently. Regions are numbered from 1. */
 function failRegion(call: Call): ActionResult {
@@ -119,8 +123,9 @@ function request(call: Call): ActionResult {
 
 const actions = [
   ...faultActions<Call>({
-    each: (fault) => onNode(faults[fault]),
-    ids: ({ state }) => nodesOf(state),
+    each: (fault) => (call) =>
+      call.target === SHOP && call.state.shop ? shopFaults[fault](call.state.shop, call) : onNode(faults[fault])(call),
+    ids: ({ state }) => [...nodesOf(state), ...(state.shop ? [SHOP] : [])],
     nobody: refused('refusal.no-node-down'),
   }),
   ['fail-region', failRegion],

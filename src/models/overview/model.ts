@@ -21,6 +21,7 @@ import { failOrRepair, accrueUptime } from './failures.ts';
 import { onClientTick, onTimeout, receive } from './requests.ts';
 import type { Rules } from './rules.ts';
 import { overviewRules } from './rules.ts';
+import { takeOrder } from './shop.ts';
 import { startOverview } from './start.ts';
 import type { OverviewState, Context, Message } from './state.ts';
 import { copyState } from './state.ts';
@@ -63,6 +64,7 @@ const handle = dispatcher<Context, Timers>({
   'late-beat': onLateBeat,
   fate: failOrRepair,
   client: onClientTick,
+  order: ({ state, world }) => takeOrder(state.shop!, world),
   timeout: onTimeout,
 });
 

@@ -1,6 +1,7 @@
 /** Metrics of a running system. Fractions are 0–1, and times are in ms. */
 import { pow } from '../kernel/exact-math.ts';
 import type { OverviewConfig } from './config.ts';
+import { isOpen } from './shop.ts';
 import type { OverviewState } from './state.ts';
 import { regionOf } from './topology.ts';
 
@@ -21,6 +22,10 @@ export interface Readouts extends Readonly<OverviewState['counters']> {
   readonly wronglySuspected: number;
   readonly suspicions: number;
   readonly wrongSuspicions: number;
+  /** False without a shop. */
+  readonly shopOpen: boolean;
+  readonly customersServed: number;
+  readonly customersTurnedAway: number;
 }
 
 /** Steady-state availability of one node: mttf / (mttf + mttr). */
@@ -32,7 +37,7 @@ export function measuredAvailability(state: OverviewState, nowUs: number): numbe
 }
 
 export function readoutsOf(state: OverviewState, nowUs: number): Readouts {
-  const { config, stats } = state;
+  const { config, stats, shop } = state;
   const availability = predictedAvailability(config);
   let suspected = 0;
   let wronglySuspected = 0;
@@ -54,6 +59,9 @@ export function readoutsOf(state: OverviewState, nowUs: number): Readouts {
     wronglySuspected,
     suspicions: stats.suspicions,
     wrongSuspicions: stats.wrongSuspicions,
+    shopOpen: shop !== undefined && isOpen(shop),
+    customersServed: shop?.served ?? 0,
+    customersTurnedAway: shop?.turnedAway ?? 0,
     ...state.counters,
   };
 }

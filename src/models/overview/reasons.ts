@@ -9,6 +9,7 @@ export const reasons = {
   'overview.error.no-disks': 'this diagram does not model disks',
   'overview.error.invalid-region': 'the region must be from 1 to {regions}',
   'overview.error.invalid-requests': 'requests must be a whole number, at most 60000',
+  'overview.error.slow-shop': 'the shop cannot be slowed',
   'overview.error.unknown-action': 'the overview has no action {action}',
 };
 

@@ -16,4 +16,5 @@ export const settings = {
   latency: { kind: 'duration', fallback: 400, min: 0, max: 60_000, change: 'live' },
   jitter: { kind: 'duration', fallback: 0, min: 0, max: 60_000, change: 'live' },
   loss: { kind: 'share', fallback: 0, change: 'live' },
+  shop: { kind: 'boolean', change: 'restart', isOptional: true },
 } as const satisfies SettingTable;

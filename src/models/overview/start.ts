@@ -6,6 +6,7 @@ import type { OverviewConfig } from './config.ts';
 import { armTick, scheduleFailureOrRepair, scheduleRequest } from './timers.ts';
 import type { Rules } from './rules.ts';
 import { overviewRules } from './rules.ts';
+import { openShop } from './shop.ts';
 import type { OverviewState, Context } from './state.ts';
 import { makeState } from './state.ts';
 
@@ -17,5 +18,6 @@ export function startOverview(config: OverviewConfig, world: World, rules: Rules
     armTick(context, node, world.random('heartbeat start').integer(0, config.heartbeatUs - 1));
   }
   scheduleRequest(context);
+  if (config.shop) state.shop = openShop(context.world);
   return state;
 }

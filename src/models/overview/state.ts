@@ -6,6 +6,7 @@ import type { NetworkState } from '../kernel/network-state.ts';
 import { copyNetwork, createNetwork } from '../kernel/network-state.ts';
 import type { OverviewConfig } from './config.ts';
 import type { Rules } from './rules.ts';
+import type { Shop } from './shop.ts';
 import { offsetsOf } from './topology.ts';
 import type { World } from './world.ts';
 
@@ -87,6 +88,8 @@ export interface OverviewState {
     readonly suspicions: number;
     readonly wrongSuspicions: number;
   };
+  /** Only with the `shop` setting. */
+  shop?: Shop;
   /** The first invariant violation. The model's `check` throws it. */
   broken: { readonly rule: string; readonly detail: string } | null;
   readonly counters: typeof initialCounters;
@@ -151,6 +154,7 @@ export function copyState(state: OverviewState): OverviewState {
     sinceUs: state.sinceUs.slice(),
     network: copyNetwork(state.network),
     requests: new Map(state.requests),
+    ...(state.shop && { shop: { ...state.shop } }),
   };
 }
 

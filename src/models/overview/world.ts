@@ -7,6 +7,7 @@ export interface Timers extends NetworkTimers {
   readonly 'late-beat': number;
   readonly fate: number;
   readonly client: null;
+  readonly order: null;
   readonly timeout: { readonly id: string; readonly attempt: number };
 }
 

@@ -19,6 +19,10 @@ interface Ledger {
   readonly suspects: Map<string, Set<string>>;
   suspicions: number;
   wrongSuspicions: number;
+  /** The shop's last fault, and the orders that came while it ran and while it did not. */
+  shop: string;
+  mugs: number;
+  turnedAway: number;
 }
 
 type Sight = Seen<OverviewState, Ledger>;
@@ -37,12 +41,14 @@ const orphans = (seen: Sight): readonly number[] => {
 const wronglySuspected = (seen: Sight): number =>
   all(seen).filter((node) => seen.state.up[node] === 1 && seen.state.suspectedBy[node]! > 0).length;
 
+const isOpen = ({ shop }: Ledger): boolean => shop === 'fault.recover' || shop === 'fault.thaw';
+
 const served: Claim<OverviewState, Ledger> = (values, { ledger }) =>
   values['served'] === ledger.served && values['failed'] === ledger.failed;
 const isUp =
   (up: 0 | 1): Claim<OverviewState, Ledger> =>
   (_, { state }, event) =>
-    state.up[numberOf(event?.node ?? '')] === up;
+    (event?.node === 'shop' ? Number(state.shop!.up) : state.up[numberOf(event?.node ?? '')]) === up;
 
 const suspected = ({ ledger }: Sight): readonly string[] => [
   ...new Set([...ledger.suspects.values()].flatMap((nodes) => [...nodes])),
@@ -59,7 +65,9 @@ const unavailability = ({ state: { config } }: Sight): number => 1 / (1 + config
 function note(ledger: Ledger, { type, node = '', data, timeUs }: ModelEvent): void {
   const { downSinceUs, suspects } = ledger;
   const by = String(data['by']);
-  if (type === 'overview.request') ledger[data['ok'] === true ? 'served' : 'failed'] += 1;
+  if (type === 'overview.order') ledger[isOpen(ledger) ? 'mugs' : 'turnedAway'] += 1;
+  else if (node === 'shop') ledger.shop = type;
+  else if (type === 'overview.request') ledger[data['ok'] === true ? 'served' : 'failed'] += 1;
   else if (type === 'overview.crash') {
     ledger.crashes += 1;
     ledger.together.set(timeUs, [...(ledger.together.get(timeUs) ?? []), numberOf(node)]);
@@ -86,6 +94,9 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     suspects: new Map(),
     suspicions: 0,
     wrongSuspicions: 0,
+    shop: 'fault.recover',
+    mugs: 0,
+    turnedAway: 0,
   }),
   note(ledger, { events }) {
     for (const event of events) note(ledger, event);
@@ -116,6 +127,10 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'overview.say-unasked': (_, { ledger }) => ledger.served + ledger.failed === 0,
     'overview.say-served-all': (values, seen) => seen.ledger.failed === 0 && served(values, seen, null),
     'overview.say-served': served,
+    'overview.say-open': (_, { ledger }) => isOpen(ledger),
+    'overview.say-closed': (_, { ledger }) => !isOpen(ledger),
+    'overview.say-customers': (values, { ledger }) =>
+      values['served'] === ledger.mugs && values['turnedAway'] === ledger.turnedAway,
     'overview.note.connected': (_, seen) => seen.ledger.failed === 0 && orphans(seen).length === 0 && !isCut(seen),
     'overview.note.failing': (_, { ledger }) => ledger.crashes > 0,
     'overview.note.served': (_, seen) => seen.ledger.failed === 0 && seen.state.config.replicas > 1,
@@ -138,6 +153,8 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'overview.say.suspect': isUp(0),
     'overview.say.suspect-wrong': isUp(1),
     'overview.say.clear': (_, { state }, event) => state.up[numberOf(String(event?.data['by']))] === 1,
+    'overview.say.mug': (_, { ledger }) => isOpen(ledger),
+    'overview.say.turned-away': (_, { ledger }) => !isOpen(ledger),
     'overview.say.served': part,
     'overview.say.failed': part,
   },
@@ -157,6 +174,9 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     wronglySuspected: is((seen) => suspected(seen).filter((node) => !seen.ledger.downSinceUs.has(node)).length),
     suspicions: is(({ ledger }) => ledger.suspicions),
     wrongSuspicions: is(({ ledger }) => ledger.wrongSuspicions),
+    shopOpen: is(({ state, ledger }) => state.config.shop === true && isOpen(ledger)),
+    customersServed: is(({ ledger }) => ledger.mugs),
+    customersTurnedAway: is(({ ledger }) => ledger.turnedAway),
   },
   facts: {
     'Machines up': ({ value }, seen) => Number(value) === seen.state.config.nodes - down(seen).length,
@@ -166,5 +186,6 @@ export const oracle: Oracle<OverviewState, Ledger> = {
   actions: ({ config }, random) => [
     { action: 'fail-region', target: String(random.integer(1, config.regions)) },
     { action: 'capacity', args: { requests: random.integer(0, 3) } },
+    ...(config.shop ? ['crash', 'recover', 'freeze', 'thaw'].map((action) => ({ action, target: 'shop' })) : []),
   ],
 };

@@ -12,7 +12,8 @@ export const actions = {
   }),
 };
 
-export const targets = 'A target is a machine (`n1`, …), `random`, `crashed` or `suspected`.';
+export const targets =
+  'A target is a machine (`n1`, …), `random`, `crashed` or `suspected`. With `shop`, the shop’s machine is `shop`: it can crash, recover, freeze and thaw.';
 
 export const events = {
   'overview.crash': 'Machine `node` failed.',
@@ -20,6 +21,7 @@ export const events = {
   'overview.suspect': 'The machine in `by` suspects that `node` has failed. `wrong` is true if it is actually running.',
   'overview.clear': 'The machine in `by` no longer suspects `node`.',
   'overview.request': 'Request `id` ended after visiting the machines in `path`. `ok` is true if it was served.',
+  'overview.order': 'It was the turn of the shop’s `customer`, a number. `ok` is true if they got a mug.',
 };
 
 /** The model recognises these only to explain why they do not apply. */

@@ -83,6 +83,8 @@ export const strings: Translation<typeof english> = {
   'chart.readout.conflicts': 'Konflikte',
   'chart.readout.contextsLost': 'verlorene Kontexte',
   'chart.readout.crashes': 'Abstürze',
+  'chart.readout.customersServed': 'bedient',
+  'chart.readout.customersTurnedAway': 'abgewiesen',
   'chart.readout.deadLetters': 'Dead Letters',
   'chart.readout.dropped': 'verworfen',
   'chart.readout.duplicates': 'Duplikate',

@@ -80,6 +80,8 @@ export const strings = {
   'chart.readout.conflicts': 'conflicts',
   'chart.readout.contextsLost': 'lost contexts',
   'chart.readout.crashes': 'crashes',
+  'chart.readout.customersServed': 'served',
+  'chart.readout.customersTurnedAway': 'turned away',
   'chart.readout.deadLetters': 'dead letters',
   'chart.readout.dropped': 'dropped',
   'chart.readout.duplicates': 'duplicates',

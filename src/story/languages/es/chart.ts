@@ -83,6 +83,8 @@ export const strings: Translation<typeof english> = {
   'chart.readout.conflicts': 'conflictos',
   'chart.readout.contextsLost': 'contextos perdidos',
   'chart.readout.crashes': 'caídas',
+  'chart.readout.customersServed': 'atendidos',
+  'chart.readout.customersTurnedAway': 'rechazados',
   'chart.readout.deadLetters': 'mensajes muertos',
   'chart.readout.dropped': 'descartes',
   'chart.readout.duplicates': 'duplicados',

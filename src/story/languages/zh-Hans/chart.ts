@@ -83,6 +83,8 @@ export const strings: Translation<typeof english> = {
   'chart.readout.conflicts': '冲突',
   'chart.readout.contextsLost': '丢失的上下文',
   'chart.readout.crashes': '崩溃',
+  'chart.readout.customersServed': '已服务',
+  'chart.readout.customersTurnedAway': '被拒绝',
   'chart.readout.deadLetters': '死信',
   'chart.readout.dropped': '已丢弃',
   'chart.readout.duplicates': '重复',
