@@ -29,6 +29,10 @@ describe('a minified SVG', () => {
     assert.equal(squeezePath(arcs), 'M1.5 2a.9 1 0 112.4 0a.9 1 0 10-2.4 0Z');
   });
 
+  it('keeps each use of a body linked to its definition', () => {
+    assert.match(squeeze('<svg ><g id="dsabc"/><use href="#dsabc"/></svg>'), /<g id="a"\/><use href="#a"\/>/);
+  });
+
   it('has short gradient ids, used consistently in references', () => {
     const svg =
       '<svg xmlns="x"><defs><linearGradient id="dsabc"/><radialGradient id="dsdef"/></defs><path d="M0 0L1 1" fill="url(#dsdef)" opacity="0.5" stroke-linejoin="round"/><text>id=&#34;dsabc&#34;</text></svg>';
