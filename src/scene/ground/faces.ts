@@ -138,7 +138,12 @@ function landOf(islands: readonly Land[], cuts: readonly Land[], view: View, pre
     const shade = shadeOf(shore);
     const lip = shaded(tone(isFault ? 'fail' : 'plate-edge'), (isFault ? 0.4 : 0) + Math.round(shade * 3) / 5);
     add(lips, lip, sideOf(from, to, drop < 0.5 ? drop : LIP, y));
-    if (drop < 0.5) continue;
+  }
+  // A cliff goes on under a bridge.
+  const high = islands.filter(({ drop = DROP }) => drop >= 0.5);
+  for (const shore of seen(high.length < islands.length ? carve([...high, ...cuts]).shores : shores)) {
+    const { from, to, of } = shore;
+    const [isFault, shade] = [of.cuts, shadeOf(shore)];
     const wall = shaded(isFault ? mix(tone('fail'), abyss, 0.3) : tone('plate-side'), shade);
     cliffs.push(curtain(from, to, y - LIP, heightOf(of), wall, presence, shaded(wall, 0.7)));
     if (of.arches) cliffs.push(...archesOf(shore, y - 0.7, heightOf(of) - 0.5, shaded(wall, 1.4), 0.55 * presence));
