@@ -14,7 +14,7 @@ export const materialColours: { readonly [material in Exclude<Material, 'tone'>]
   mug: '#FF8442',
   skin: '#F8C9A4',
   tan: '#C58758',
-  brown: '#57303A',
+  brown: '#4A2018',
 };
 
 /** A crashed or lost body has no colour, and its lamps are out. */
