@@ -129,6 +129,7 @@ export const shots: readonly Shot[] = [
   { element: 'load-balancer', name: 'flat', attributes: { time: '1150ms', view: '2d' } },
   { element: 'overview', name: 'running', attributes: { time: '8s' } },
   { element: 'overview', name: 'hero', attributes: { time: '8s', 'no-controls': '' } },
+  { element: 'overview', name: 'shop', attributes: { time: '9800ms', shop: '', 'no-controls': '' } },
   { element: 'overview', name: 'region-outage', attributes: { scenario: 'region-outage', time: '8s' } },
   { element: 'overview', name: 'many', attributes: { nodes: '400', time: '8s' } },
   { element: 'observability', name: 'start' },

@@ -75,7 +75,7 @@ const heroStyles = css`
 
 /**
  * The guide's opening scene. Machines on nine islands keep failing and recovering while the system continues to serve
- * requests.
+ * requests. With `shop`, a mug shop stands in front of them. It has only one machine, so `crash shop` closes it.
  *
  * To make an island a link, add a child such as `<a href="#raft" data-ds-island="raft-cluster">`. The islands are
  * `cap-theorem`, `raft-cluster`, `replication`, `network-partition`, `observability`, `service-mesh`, `hash-ring`,
@@ -135,9 +135,9 @@ export class DsOverview
     const node = kind === 'node' && this.noControls ? numberOf(id) : -1;
     const slug =
       node >= 0
-        ? islands[islandOf(node)]?.slug
+        ? islands[islandOf(node)]
         : kind === 'entry' || this.noControls
-          ? islands.find((island) => id === island.slug || id.startsWith(`${island.slug}-`))?.slug
+          ? islands.find((island) => id === island || id.startsWith(`${island}-`))
           : undefined;
     if (slug === undefined) return;
     this.querySelector<HTMLAnchorElement>(`a[data-ds-island="${slug}"]`)?.click();

@@ -1,89 +1,107 @@
 /** The nine islands, one per chapter of the guide: their positions and their machines. */
+import { cos, sin } from '../../scene/bodies/parts.ts';
+import { ELEVATION } from '../../scene/camera.ts';
 import type { Floor } from '../../scene/picture.ts';
 
-export interface Place extends Floor {
-  readonly radius: number;
-}
-
-/** In chapter order. Each slug is the value used in `data-ds-island`. */
+/** In chapter order. Each is a value of `data-ds-island`. A bridge leads from each to the next. */
 export const islands = [
-  { slug: 'cap-theorem' },
-  { slug: 'raft-cluster' },
-  { slug: 'replication' },
-  { slug: 'network-partition' },
-  { slug: 'observability' },
-  { slug: 'service-mesh' },
-  { slug: 'hash-ring' },
-  { slug: 'load-balancer' },
-  { slug: 'message-queue' },
+  'cap-theorem',
+  'raft-cluster',
+  'replication',
+  'network-partition',
+  'observability',
+  'service-mesh',
+  'hash-ring',
+  'load-balancer',
+  'message-queue',
 ] as const;
 
-export type Slug = (typeof islands)[number]['slug'];
+export type Slug = (typeof islands)[number];
+
+/** The centre of a pillar, and the scale of it and of all that stands on it. */
+export interface Place extends Floor {
+  readonly scale: number;
+}
 
 /** The arrangement of the islands on a stage. */
 export interface Layout {
   readonly width: number;
   readonly depth: number;
   readonly places: readonly Place[];
-  /** Pairs of neighbouring islands joined by a cable. */
-  readonly cables: readonly (readonly [number, number])[];
-  /** Whether names use small text. */
-  readonly small: boolean;
+  /** Whether the rows are so close that pillars must be short, with their names below them. */
+  readonly isLow?: boolean;
+  readonly shop?: Place;
 }
 
-const RADIUS = 1.17;
+/** Pillars are turned like the machines on them, in degrees. */
+export const TURN = -26;
 
-/** A 3×3 grid spaced by `across` and `deep`. `aside` shifts alternate rows, and `ahead` shifts the middle column. */
-function rows(across: number, deep: number, aside: number, ahead: number): readonly Place[] {
-  return islands.map((_, i) => {
-    const [column, row] = [(i % 3) - 1, Math.floor(i / 3) - 1];
-    return {
-      x: across * column + (row === 0 ? aside : -aside),
-      z: deep * row + (column === 0 ? ahead : 0) - 0.12,
-      radius: RADIUS,
-    };
-  });
-}
+/** A point on a pillar, measured along its sides. */
+export const on = ({ x, z, scale }: Place, across: number, ahead: number): Floor => ({
+  x: x + scale * (across * cos(TURN) + ahead * sin(TURN)),
+  z: z + scale * (ahead * cos(TURN) - across * sin(TURN)),
+});
 
-const gridCables: Layout['cables'] = [
-  [0, 1],
-  [1, 2],
-  [3, 4],
-  [4, 5],
-  [6, 7],
-  [7, 8],
-  [0, 3],
-  [1, 4],
-  [5, 8],
-];
-/** With readouts beside it, the stage is much wider than it is tall, so the rows are staggered. */
-const framed: Layout = {
-  width: 8.5,
-  depth: 7,
-  places: rows(2.5, 2.2, 0.62, 0),
-  cables: gridCables,
-  small: true,
+/** Layouts are given as they appear on screen, with y pointing down. */
+const seenAt = (x: number, y: number, scale = 1): Place => ({ x, z: y / sin(ELEVATION), scale });
+
+const laidOut = (width: number, height: number, place: (at: number) => Place): Layout => ({
+  width,
+  depth: height / sin(ELEVATION),
+  places: islands.map((_, at) => place(at)),
+});
+
+/** Two staggered rows. */
+const wide = laidOut(17.2, 8.2, (at) => seenAt((at - 4) * 1.73, at % 2 ? 2 : -2.5));
+
+/** Three rows, which the bridges run through to and fro. */
+const phone: Layout = {
+  ...laidOut(10.6, 8.3, (at) => {
+    const row = Math.floor(at / 3) - 1;
+    return seenAt(((at % 3) - 1) * (row ? 3.65 : -3.65), row * 3.2 - 0.05);
+  }),
+  isLow: true,
 };
-/** The frameless layout. */
-const open: Layout = { width: 7.35, depth: 8.5, places: rows(2.62, 2.9, 0, 0.24), cables: gridCables, small: false };
-/** The small stage on phones. */
-const phone: Layout = { width: 6.9, depth: 7.7, places: rows(2.36, 2.42, 0, 0.56), cables: gridCables, small: true };
 
-/** A frameless phone stage is much taller than it is wide. Distant islands are enlarged to offset perspective. */
-function zigzag(): Layout {
-  const places: Place[] = [];
-  let z = -5.65;
-  for (const i of islands.keys()) {
-    const grown = 1 - z * 0.034;
-    places.push({ x: (i % 2 === 0 ? -1.13 : 1.13) * grown, z, radius: RADIUS * grown });
-    z += 1.36 * grown;
-  }
-  return { width: 3.6, depth: 13.4, places, cables: islands.slice(1).map((_, i) => [i, i + 1]), small: false };
+/** A frameless phone stage is more than twice as tall as it is wide. */
+const columns = laidOut(7.4, 15.8, (at) => seenAt(at % 2 ? -2 : 2, (at - 4) * 1.72 - 0.2));
+
+/** The islands stand around the shop, the last four as a mirror image of the first four. */
+const around = (width: number, height: number, left: readonly Place[], shop: Place): Layout => ({
+  ...laidOut(width, height, (at) => left[at] ?? { ...left[8 - at]!, x: -left[8 - at]!.x }),
+  shop,
+});
+
+const wideShop = around(
+  15.4,
+  13,
+  [
+    seenAt(-6.4, 1.2, 0.8),
+    seenAt(-4.1, -1.5, 0.8),
+    seenAt(-6.4, -4.2, 0.8),
+    seenAt(-3.2, -5.5, 0.8),
+    seenAt(0, -6, 0.8),
+  ],
+  seenAt(0.1, 3, 1.08),
+);
+
+const tallShop = around(
+  10.6,
+  14.8,
+  [
+    seenAt(-4.1, 0.3, 0.68),
+    seenAt(-2.5, -2.4, 0.68),
+    seenAt(-4.1, -5, 0.68),
+    seenAt(-1.9, -7, 0.68),
+    seenAt(0, -4.6, 0.68),
+  ],
+  seenAt(0, 4.1, 1),
+);
+
+export function layoutOf(tall: boolean, withFrame: boolean, withShop: boolean): Layout {
+  if (withShop) return tall ? tallShop : wideShop;
+  return tall ? (withFrame ? phone : columns) : wide;
 }
-const columns = zigzag();
-
-export const layoutOf = (tall: boolean, withFrame: boolean): Layout =>
-  tall ? (withFrame ? phone : columns) : withFrame ? framed : open;
 
 /** With more machines than this, each island shows a count. */
 export const MOST_DRAWN = 64;

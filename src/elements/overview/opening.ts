@@ -1,11 +1,10 @@
-/** The first seconds of the opening scene: the camera dips, swings to both sides and returns, with every island in view. */
+/** The first seconds of the opening scene: the camera swings to both sides and returns, with every island in view. */
 import { platePose } from '../../scene/camera.ts';
 import { smooth } from '../../scene/palette.ts';
 import type { Opening } from '../../story/concept.ts';
 
 const LENGTH_MS = 7000;
 /** In degrees. */
-const DIP = 10;
 const SWING = 12;
 
 /** The pose `ms` after the start; null once the camera is home again. */
@@ -14,7 +13,7 @@ export const opening: Opening = ({ target, elevation }, frame, plate, ms) => {
   const phase = Math.PI * smooth(0, LENGTH_MS, ms);
   return platePose(plate, frame, {
     target,
-    elevation: elevation - DIP * Math.sin(phase),
+    elevation,
     azimuth: -SWING * Math.sin(2 * phase),
   });
 };

@@ -9,6 +9,7 @@ import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
 import { isCut } from './overview.picture.ts';
+import { growth } from './lazy-shop.ts';
 import { opening } from './opening.ts';
 import { firstPicture } from './overview.first-picture.ts';
 import { facts, readouts, sentence } from './overview.words.ts';
@@ -91,7 +92,7 @@ function legend({ text }: OverviewMoment): ReturnType<Own['legend']> {
   return [
     { role: 'server', label: text('overview.legend.up') },
     { role: 'crashed', label: text('overview.legend.down') },
-    { role: 'key', shape: 'ball', label: text('overview.legend.request') },
+    { role: 'client', shape: 'cube', label: text('overview.legend.request') },
     { role: 'fail', shape: 'octahedron', label: text('overview.legend.refused') },
   ];
 }
@@ -109,6 +110,7 @@ export const concept: Own = {
   sentence,
   readouts,
   opening,
+  growth,
   measures: () => import('./overview.measures.ts').then(({ measures }) => measures),
   notation: () => import('./overview.sequence.ts').then(({ notation }) => notation),
   panels: () => import('./overview.panels.ts'),

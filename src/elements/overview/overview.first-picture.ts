@@ -6,7 +6,6 @@ import { SHOP } from '../../models/overview/shop.ts';
 import { startOverview } from '../../models/overview/start.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { idOf } from '../../models/overview/topology.ts';
-import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
@@ -48,11 +47,13 @@ export const firstPicture: FirstPictureOf<OverviewConfig, OverviewState, { setti
   model: { create: (config, world) => startOverview(config, world) },
   settings: own,
   bare: true,
+  covers: ({ shop }) => !shop,
+  layers: ['names', 'heartbeats'],
   configure: overviewConfig,
   reconcile,
   scenarios: overviewScenarios,
   draw: drawOverview,
-  marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
+  marks: [nodeMarks, solidMarks, paintMarks],
   subtitle,
   nodes: (state) => [
     ...Array.from({ length: state.config.nodes }, (_, node) => idOf(node)),

@@ -1,4 +1,5 @@
 /** The overview's cards, table and inspector. Lazy-loaded after the first render. */
+import { flags } from '../../models/kernel/faults.ts';
 import { readoutsOf, regionsOf } from '../../models/overview/readouts.ts';
 import { idOf, numberOf, regionOf } from '../../models/overview/topology.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
@@ -45,7 +46,7 @@ export function table({ state, text, name }: OverviewMoment): Table {
       name(idOf(node)),
       text(`overview.standing.${statusOf(state, node)}`),
       text('{region}', { region: regionOf(node, nodes, regions) + 1 }),
-      text(`overview.island.${islands[islandOf(node)]!.slug}`),
+      text(`overview.island.${islands[islandOf(node)]!}`),
       text('{count}', { count: state.suspectedBy[node]! }),
     ]),
   };
@@ -59,12 +60,12 @@ export function inspect(moment: OverviewMoment, kind: string, id: string): Inspe
     label: text(`overview.column.${key}`),
     value: String(value),
   });
-  const at = islands.findIndex(({ slug }) => slug === id);
+  const at = islands.findIndex((slug) => slug === id);
   if (kind === 'entry' && at >= 0) {
     const mine = nodesOf(at, state.config.nodes);
     const up = mine.filter((node) => state.up[node] === 1).length;
     return {
-      title: text(`overview.island.${islands[at]!.slug}`),
+      title: text(`overview.island.${islands[at]!}`),
       fields: [field('up', text('overview.region-value', { up, nodes: mine.length }))],
       actions: [],
     };
@@ -84,17 +85,28 @@ export function inspect(moment: OverviewMoment, kind: string, id: string): Inspe
         }
       : null;
   }
+  if (kind === 'node' && id === state.shop?.id) {
+    return inspectMachine(moment, id, flags.condition(state.shop), [], ['crash', 'freeze']);
+  }
   const node = numberOf(id);
   if (kind !== 'node' || node < 0 || node >= state.config.nodes) return null;
-  const standing = statusOf(state, node);
-  return {
-    title: `${name(id)} · ${text(`overview.standing.${standing}`)}`,
-    fields: [
-      field('region', regionOf(node, state.config.nodes, state.config.regions) + 1),
-      field('island', text(`overview.island.${islands[islandOf(node)]!.slug}`)),
-      field('suspected', state.suspectedBy[node]!),
-    ],
-    actions:
-      standing === 'down' ? ['recover'] : standing === 'frozen' ? ['thaw', 'crash'] : ['crash', 'freeze', 'slow'],
-  };
+  const fields = [
+    field('region', regionOf(node, state.config.nodes, state.config.regions) + 1),
+    field('island', text(`overview.island.${islands[islandOf(node)]!}`)),
+    field('suspected', state.suspectedBy[node]!),
+  ];
+  return inspectMachine(moment, id, statusOf(state, node), fields, ['crash', 'freeze', 'slow']);
 }
+
+/** @param faults - What a reader can do to it while it runs. */
+const inspectMachine = (
+  { name, text }: OverviewMoment,
+  id: string,
+  standing: Key<'standing.'>,
+  fields: Inspection['fields'],
+  faults: readonly OverviewAction[],
+): Inspection<OverviewAction> => ({
+  title: `${name(id)} · ${text(`overview.standing.${standing}`)}`,
+  fields,
+  actions: standing === 'down' ? ['recover'] : standing === 'frozen' ? ['thaw', 'crash'] : faults,
+});

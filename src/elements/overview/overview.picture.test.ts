@@ -11,12 +11,15 @@ import { layoutLabels } from '../../scene/layout/labels.ts';
 import { translator, addDefaults } from '../../story/text/strings.ts';
 import { firstWords } from '../../story/languages/en/overview.ts';
 import { islands, layoutOf } from './islands.ts';
+import { growth } from './lazy-shop.ts';
 import { drawOverview } from './overview.picture.ts';
+import type { OverviewMoment } from './overview.types.ts';
+import { SIDE } from './pillars.ts';
 
 addDefaults('en', firstWords);
 
 function pictureAt(
-  settings: { readonly [name: string]: number },
+  settings: { readonly [name: string]: number | boolean },
   ms: number,
   { tall = false, noControls = false, crash = [] }: { tall?: boolean; noControls?: boolean; crash?: string[] } = {},
 ): { readonly picture: Picture; readonly state: OverviewState } {
@@ -63,12 +66,16 @@ describe('The overview picture', () => {
     assert.ok(picture.labels.some(({ text }) => text.includes('45 of 45')));
   });
 
-  it('keeps islands apart in the wide, phone and frameless phone layouts', () => {
-    for (const { places, width } of [layoutOf(false, true), layoutOf(true, true), layoutOf(true, false)]) {
+  it('keeps the pillars apart in every layout', () => {
+    const layouts = [false, true].flatMap((tall) => [
+      layoutOf(tall, true, false),
+      layoutOf(tall, false, false),
+      layoutOf(tall, false, true),
+    ]);
+    for (const { places, width } of layouts)
       for (const [i, a] of places.entries())
         for (const b of places.slice(i + 1))
-          assert.ok(Math.hypot(a.x - b.x, a.z - b.z) > a.radius + b.radius, `plate of ${width}`);
-    }
+          assert.ok(Math.hypot(a.x - b.x, a.z - b.z) > Math.SQRT2 * SIDE * a.scale, `plate of ${width}`);
   });
 
   it('labels every island without overlap, from phone to desktop widths', () => {
@@ -89,14 +96,14 @@ describe('The overview picture', () => {
     }
   });
 
-  it("passes a failed machine's crown or ring segments to the next machine", () => {
-    // n2 is the first machine on the Raft island, and n7 is the first on the ring island.
-    const { picture } = pictureAt({ mttf: 1e9 }, 100, { crash: ['n2', 'n7'] });
-    const roleOf = (id: string) => picture.nodes.find((node) => node.id === id)?.role;
-    assert.equal(roleOf('n2'), 'crashed');
-    assert.equal(roleOf('n11'), 'leader');
-    const owners = picture.solids.filter(({ id }) => id.startsWith('hash-ring/part-')).map(({ node }) => node);
-    assert.ok(owners.includes('n16') && !owners.includes('n7') && !owners.includes(undefined));
+  it("passes a failed leader's crown to the next machine, and keeps the failed one's body", () => {
+    // n2 is the first machine on the Raft island, and n8 is the balancer.
+    const { picture } = pictureAt({ mttf: 1e9 }, 100, { crash: ['n2', 'n8'] });
+    const looks = ['n2', 'n11', 'n8'].map((id) => picture.nodes.find((node) => node.id === id)!);
+    assert.deepEqual(
+      looks.map(({ role, body }) => `${role} ${body}`),
+      ['crashed rack', 'leader rack', 'crashed turntable'],
+    );
   });
 
   it('has no Raft leader without a majority', () => {
@@ -104,6 +111,48 @@ describe('The overview picture', () => {
     const leaders = picture.nodes.filter(({ role }) => role === 'leader');
     // The two leaders on the partitioned island remain.
     assert.equal(leaders.length, 2);
+  });
+
+  it('draws each request in flight, and a slow one from island to island', () => {
+    for (const latency of [400, 4000]) {
+      const { picture, state } = pictureAt({ latency }, 3300);
+      assert.deepEqual(
+        picture.packets.map(({ id }) => id),
+        [...state.network.inFlight.keys()],
+      );
+      const reaches = picture.packets.map(({ path }) => (path.kind === 'line' ? Math.abs(path.to.x - path.from.x) : 0));
+      assert.equal(Math.max(...reaches) < 2 * SIDE, latency === 4000);
+    }
+  });
+
+  it('lights the shop and gives its customers mugs only while its machine runs', async () => {
+    await growth.load({ state: pictureAt({ shop: true }, 0).state } as OverviewMoment);
+    const seen = (crash: string[]) => {
+      const { picture } = pictureAt({ shop: true }, 4500, { crash });
+      const solid = (id: string) => picture.solids.find((each) => each.id === `shop/${id}`);
+      return {
+        machine: picture.nodes.find(({ id }) => id === 'shop')!.role,
+        lit: solid('building')!.amount,
+        pulled: solid('power')!.amount,
+        steams: solid('steam') !== undefined,
+        customers: picture.solids.flatMap(({ body }) => /(.*)-customer/.exec(body ?? '')?.[1] ?? []).join(' '),
+      };
+    };
+    const line = 'waiting waiting waiting';
+    assert.deepEqual(seen([]), {
+      machine: 'server',
+      lit: 1,
+      pulled: 0,
+      steams: true,
+      customers: `served served ${line}`,
+    });
+    assert.deepEqual(seen(['shop']), {
+      machine: 'crashed',
+      lit: 0,
+      pulled: 1,
+      steams: false,
+      customers: `turned-away turned-away ${line}`,
+    });
   });
 
   it('gives each mark a unique id', () => {
@@ -114,7 +163,7 @@ describe('The overview picture', () => {
         picture.solids,
         picture.paints,
         picture.packets,
-        picture.links,
+        picture.islands,
         picture.labels,
       ])
         assert.equal(new Set(marks.map(({ id }) => id)).size, marks.length);

@@ -14,7 +14,6 @@ import { shaped, solidDepth, solidForm, solidTop } from '../solid-shapes.ts';
 import { kitPictures } from '../testing/kit-pictures.ts';
 import type { Shot } from '../view.ts';
 import { onBus } from './control-bus.ts';
-import { cable } from './island.ts';
 import { offsetLane, offsetX } from './offset-lane.ts';
 import { probeRing } from './probe-ring.ts';
 import { queueSlots } from './queue-slots.ts';
@@ -194,16 +193,6 @@ describe('kits', () => {
     });
     for (const [at, top] of tops.slice(1).entries()) assert.ok(top > tops[at]! + 0.02, `${tops}`);
     assert.ok(tops[0]! > 0.7 && tops.at(-1)! < 1.25, `${tops}`);
-  });
-
-  it("mark a cable's light and glow as moving", () => {
-    const builder = new PictureBuilder();
-    const [from, to] = [-3, 3].map((x) => ({ x, z: 0, radius: 1 })) as [Floor & { radius: 1 }, Floor & { radius: 1 }];
-    cable(builder, { id: 'cable', from, to, tone: 'leader', light: 0.5 });
-    const { solids, paints } = builder.picture();
-    const lights = [...solids, ...paints].filter(({ id }) => /light|glow/.test(id));
-    assert.equal(lights.length, 2);
-    for (const { id, moves } of lights) assert.equal(moves, true, id);
   });
 
   it('move a configuration along the bus from the control plane to its proxy', () => {

@@ -2,7 +2,6 @@
 import type { Picture } from '../picture.ts';
 import { balancerPicture } from './kit-pictures/balancer.ts';
 import { capPicture } from './kit-pictures/cap.ts';
-import { heroPicture } from './kit-pictures/hero.ts';
 import { meshPicture } from './kit-pictures/mesh.ts';
 import { partitionPicture } from './kit-pictures/partition.ts';
 import { replicationPicture } from './kit-pictures/replication.ts';
@@ -17,5 +16,4 @@ export const kitPictures: { readonly [name: string]: () => Picture } = {
   replication: replicationPicture,
   partition: () => partitionPicture(),
   healed: () => partitionPicture(true),
-  hero: heroPicture,
 };

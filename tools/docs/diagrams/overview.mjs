@@ -12,6 +12,11 @@ export const actions = {
   }),
 };
 
+export const layers = {
+  names: 'The name under each island.',
+  heartbeats: 'The rings around machines: a pulse for each heartbeat, and a dashed ring for a suspected crash.',
+};
+
 export const targets =
   'A target is a machine (`n1`, …), `random`, `crashed` or `suspected`. With `shop`, the shop’s machine is `shop`: it can crash, recover, freeze and thaw.';
 

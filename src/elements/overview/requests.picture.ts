@@ -1,0 +1,41 @@
+/** Draws the requests between the overview's machines. */
+import { progressOf } from '../../models/kernel/progress.ts';
+import { numberOf } from '../../models/overview/topology.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import { isQuick } from '../../story/picture/packets.ts';
+import { islandOf } from './islands.ts';
+import type { OverviewMoment } from './overview.types.ts';
+
+/** A request hops along the bridges, unless that would be too fast to follow. It then flies straight. */
+export function drawRequests(
+  moment: OverviewMoment,
+  picture: PictureBuilder,
+  places: readonly Floor[],
+  spotOf: (id: string) => Floor,
+): void {
+  const { state, nowUs, text, name } = moment;
+  const isDirect = isQuick(state.config.latencyUs / (places.length - 1), moment);
+  for (const envelope of state.network.inFlight.values()) {
+    if (envelope.lostUs !== null) continue;
+    const { kind, from, to } = envelope.message;
+    const [first, last] = [islandOf(numberOf(from)), islandOf(numberOf(to))];
+    const between = isDirect ? [] : places.slice(Math.min(first, last) + 1, Math.max(first, last));
+    const stops = [spotOf(from), ...(first < last ? between : between.reverse()), spotOf(to)];
+    const travelled = progressOf(envelope, nowUs) * (stops.length - 1);
+    const hop = Math.min(Math.floor(travelled), stops.length - 2);
+    const isRefusal = kind === 'refused';
+    picture.packet({
+      id: envelope.id,
+      shape: isRefusal ? 'octahedron' : 'cube',
+      role: isRefusal ? 'fail' : 'client',
+      path: { kind: 'line', from: stops[hop]!, to: stops[hop + 1]! },
+      share: travelled - hop,
+      scale: 0.8,
+      plain: true,
+      spoken: text(isRefusal ? 'overview.refused-spoken' : 'overview.request-spoken', {
+        from: name(from),
+        to: name(to),
+      }),
+    });
+  }
+}
