@@ -128,6 +128,9 @@ for (const [page, folder] of [
     ]),
   );
 }
+check("the stills of the guide's opening scene are up to date", () =>
+  command(process.execPath, ['--import', './tools/ts-node-hook.mjs', 'tools/pictures/hero-stills.mjs', '--check']),
+);
 check('publint has nothing to say', () => command(process.execPath, ['node_modules/publint/src/cli.js', '--strict']));
 await checkPictures(report);
 await checkBuiltPages((title, problem) => report(`built files: ${title}`, problem));

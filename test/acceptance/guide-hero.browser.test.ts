@@ -1,0 +1,88 @@
+/** The guide's first screen: its still, its plug and its links. */
+import type { DsOverview } from '../../src/elements/overview/ds-overview.ts';
+import { islands, nodesOf } from '../../src/elements/overview/islands.ts';
+import { idOf } from '../../src/models/overview/topology.ts';
+import { assert } from '../assert.ts';
+import { until } from '../until.ts';
+import { leave, visitAfter } from './visit.ts';
+import type { Visit } from './visit.ts';
+
+const phone = { width: 390, height: 844 };
+const desktop = { width: 1440, height: 900 };
+const withoutScripts = (source: string): string => source.replace(/<script .*?<\/script>/g, '');
+
+/** Opens the guide with its scene paused, as reduced motion does. */
+async function open(size: typeof phone): Promise<Visit> {
+  const edit = (source: string): string => source.replace('<ds-overview', '<ds-overview paused view="2d"');
+  const visit = await visitAfter('/demo/index.html', '', { ...size, edit });
+  await until(() => visit.one('.scene').classList.contains('live'), 'the live scene');
+  return visit;
+}
+
+const boxesOf = ({ all }: Visit): unknown =>
+  all('.hero h1, .scene, .plug, .places a, .foot, .top').map((part) => part.getBoundingClientRect().toJSON());
+
+describe("the guide's first screen", () => {
+  afterEach(leave);
+
+  for (const [layout, size] of [
+    ['tall', phone],
+    ['wide', desktop],
+  ] as const) {
+    it(`shows a still in the scene's shape at ${size.width} px, and nothing moves when it comes alive`, async () => {
+      const still = await visitAfter('/demo/index.html', '', { ...size, edit: withoutScripts });
+      const scene = still.one('.scene');
+      const [, url = ''] = /"(.*)"/.exec(still.view.getComputedStyle(scene, '::before').backgroundImage) ?? [];
+      assert.match(url, new RegExp(`${layout}-(light|dark)\\.svg$`));
+      const image = Object.assign(new Image(), { src: url });
+      await image.decode();
+      assert.closeTo(scene.offsetHeight, (scene.offsetWidth * image.naturalHeight) / image.naturalWidth, 1);
+      const before = boxesOf(still);
+      leave();
+      assert.deepEqual(boxesOf(await open(size)), before);
+    });
+
+    it(`has the plug in view at ${size.width} px, and each island under the link to its chapter`, async () => {
+      const { page, one, all } = await open(size);
+      assert.ok(one('.plug').getBoundingClientRect().bottom < size.height);
+      const overview = one<DsOverview>('ds-overview');
+      const layer = overview.shadowRoot!.querySelector<HTMLElement>('.nodes')!;
+      layer.style.setProperty('display', 'block', 'important');
+      const chapters = all('.chapter').map(({ id }) => `#${id}`);
+      for (const at of islands.keys())
+        for (const id of nodesOf(at, overview.nodes).map(idOf)) {
+          const { left, top, width, height } = layer.querySelector(`[data-id=${id}]`)!.getBoundingClientRect();
+          const link = page.elementFromPoint(left + width / 2, top + height / 2)?.closest('a');
+          assert.equal(link?.getAttribute('href'), chapters[at], id);
+        }
+    });
+  }
+
+  it('puts the title and the shop before the navigation on a phone', async () => {
+    const { one } = await visitAfter('/demo/index.html', '', { ...phone, edit: withoutScripts });
+    assert.ok(one('h1').offsetTop < one('.scene').offsetTop && one('.scene').offsetTop < one('.top').offsetTop);
+  });
+
+  it('turns customers away while the plug is pulled, even if it is paused', async () => {
+    const { one } = await open(desktop);
+    const shown = (): string => `${one('.plug').textContent}: ${one('.tally').textContent}`;
+    assert.equal(shown(), 'Pull the plug: 4 served · 0 turned away');
+    for (const next of ['Plug it back in: 4 served · 2 turned away', 'Pull the plug: 6 served · 2 turned away']) {
+      one('.plug').click();
+      await until(() => shown() === next, next);
+    }
+    assert.equal(one<DsOverview>('ds-overview').playing, false);
+  });
+
+  it("loads the shop's code only for a diagram with a shop", async () => {
+    const loaded = ({ view }: Visit): boolean =>
+      view.performance.getEntriesByType('resource').some(({ name }) => name.includes('shop.picture'));
+    const edit = (source: string): string => source.replace(/^ +shop$/m, '');
+    const record = 'performance.setResourceTimingBufferSize(2000)';
+    const visit = await visitAfter('/demo/index.html', record, { ...desktop, edit });
+    await until(() => visit.one('.scene').classList.contains('live'), 'the live scene');
+    assert.equal(loaded(visit), false);
+    visit.one<DsOverview>('ds-overview').shop = true;
+    await until(() => loaded(visit), "the shop's code");
+  });
+});
