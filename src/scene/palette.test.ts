@@ -69,15 +69,19 @@ describe('palette', () => {
     }
   });
 
-  it('keeps strokes and glyphs visible on ground, roads and sky', () => {
+  it('keeps strokes and glyphs visible on the ground and the sky', () => {
     for (const scheme of SCHEMES) {
-      for (const back of ['plate', 'grid', 'lane', 'surface', 'surface-lit']) {
+      for (const back of ['plate', 'lane', 'surface', 'surface-lit']) {
         for (const hue of HUES) least(scheme, hue, back, 3);
         least(scheme, 'link', back, 3);
         least(scheme, 'idle', back, 3);
-        least(scheme, 'key-line', back, back === 'grid' ? 9 : 10);
+        least(scheme, 'key-line', back, 10);
       }
     }
+  });
+
+  it('keeps the lines of links visible on roads', () => {
+    for (const scheme of SCHEMES) for (const { text } of Object.values(ROLES)) least(scheme, text, 'grid', 3);
   });
 
   it('keeps dark ink readable on node colours, lit or unlit, and on term colours', () => {

@@ -1,7 +1,7 @@
 /**
  * The dark and light colours of a diagram, keyed by custom property name without `--ds-`.
  * `palette.test.ts` checks their contrast, and that they stay distinguishable with deuteranopia.
- * Each hue has up to three values: `name` for strokes and glyphs (contrast ≥ 3 on ground, roads and sky), `name-body` for
+ * Each hue has up to three values: `name` for strokes and glyphs (contrast ≥ 3 on ground and sky), `name-body` for
  * lit faces under dark ink, and `name-text` for text. In the dark theme, line and body are the same.
  * The ground is `plate`, with `plate-side` for cliffs, `plate-edge` for rims and `grid` for roads. The sky runs from
  * `surface-lit` to `surface`.
@@ -14,12 +14,12 @@ const DARK: Colours = {
   page: '#0A0E18',
   surface: '#111726',
   'surface-lit': '#1A1E4A',
-  plate: '#283264',
+  plate: '#2C3669',
   'plate-edge': '#5868B8',
   'plate-side': '#3D398C',
   inlay: '#131B31',
   lane: '#1E2550',
-  grid: '#343E7B',
+  grid: '#434F94',
   text: '#EDF1F8',
   muted: '#ACB7CE',
   ink: '#0B1020',

@@ -19,7 +19,9 @@ function drawCurtain(pen: Pen, key: string, { from, to, height, stops, opacity }
   // On whole pixels, neighbours meet without a hairline.
   const [left, right] = [Math.round(a.x), Math.round(b.x)];
   const down = height * pen.camera.axes.up.y * pen.camera.scale;
-  const matrix = [right - left, b.y - a.y, 0, down, left, a.y - 0.5].map((value) => Math.round(value * 10) / 10);
+  const matrix = [right - left, b.y - a.y, 0, down, left, a.y - 0.3 * Math.sign(down)].map(
+    (value) => Math.round(value * 10) / 10,
+  );
   if (right > left)
     pen.add(key, 'M0 0H1V1H0Z', {
       gradient: { kind: 'down', stops },

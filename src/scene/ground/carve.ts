@@ -48,6 +48,9 @@ function pointAt(edge: Edge<unknown>, u: number): Floor {
   return { x: u - LEAN * z, z };
 }
 
+/** A strip starts a little inside the one before it, or painters would leave a hairline between them. */
+const sealed = ({ x, z }: Floor): Floor => ({ x: x - 0.004, z });
+
 function edgesOf<Of extends Shape>(of: Of): Edge<Of>[] {
   const pairs = of.outline.map((to, i) => [of.outline.at(i - 1)!, to] as const);
   const turn = Math.sign(pairs.reduce((area, [a, b]) => area + a.x * b.z - a.z * b.x, 0));
@@ -99,7 +102,7 @@ export function carve<Of extends Shape>(
       const first = back;
       const meets = (a: Edge<Of>, b: Edge<Of>): boolean => Math.abs(depthAt(a, u) - depthAt(b, u)) < 10 * OVERLAP;
       const known = before.find((each) => meets(each.back, first) && meets(each.front, edge));
-      const strip = known?.strip ?? [[pointAt(back, u), left]];
+      const strip = known?.strip ?? [[sealed(pointAt(back, u)), sealed(left)]];
       if (known) before.splice(before.indexOf(known), 1);
       else strips.push(strip);
       if (known?.back === back && known.front === edge) strip.pop();

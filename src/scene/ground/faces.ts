@@ -2,7 +2,7 @@
  * Turns islands, walls and links into coloured faces in paint order, which each painter only fills.
  * The view is from above and all ground is level, so deeper faces are always behind: cliffs, then lips, then tops.
  */
-import { colour, contrast, mix, smooth } from '../palette.ts';
+import { channels, colour, contrast, hex, mix, smooth } from '../palette.ts';
 import type { Floor, IslandMark, Point, WallMark } from '../picture.ts';
 import type { Colours } from '../view.ts';
 import { carve } from './carve.ts';
@@ -120,13 +120,20 @@ function landOf(islands: readonly Land[], cuts: readonly Land[], view: View, pre
       ? 1.6
       : Math.min(drop, 1.35 + 0.62 * Math.max(0, view.front - Math.max(...outline.map(({ z }) => z)))) - LIP;
   const cliffs: Face[] = [];
-  const abyss = mix(tone('fail'), tone('shadow'), 0.62);
+  // Squaring deepens the red. Only darkening it would give brown.
+  const [red, green, blue] = channels(tone('fail'));
+  const abyss = mix(hex(red ** 2 / 255, green ** 2 / 255, blue), tone('shadow'), 0.62);
   if (cuts.length > 0) {
     // The glow in the depth fills the place of the ground that is gone.
     const gone = carve([...islands, ...cuts], (isInside, isCut) => isInside && isCut);
     cliffs.push(fill(gone.strips, abyss, y - LIP, 0.85 * presence));
-    for (const { from, to, of } of seen(gone.shores))
-      cliffs.push(curtain(from, to, y - LIP, heightOf(of), abyss, 0.85 * presence));
+    for (const shore of gone.shores) {
+      const { from, to, of } = shore;
+      // Behind the ground, it fades upwards into the sky.
+      if (facing(shore, view.azimuth) > 0)
+        cliffs.push(curtain(from, to, y - LIP, heightOf(of), abyss, 0.85 * presence));
+      else if (!of.cuts) cliffs.push(curtain(to, from, y - LIP, -0.6, abyss, 0.85 * presence));
+    }
   }
   const { strips, shores } = carve([...islands, ...cuts]);
   const [lips, rims] = [new Map<string, Strip<Point>[]>(), new Map<string, Strip<Point>[]>()];
@@ -136,7 +143,7 @@ function landOf(islands: readonly Land[], cuts: readonly Land[], view: View, pre
     const { from, to, of } = shore;
     const { drop = DROP, cuts: isFault } = of;
     const shade = shadeOf(shore);
-    const lip = shaded(tone(isFault ? 'fail' : 'plate-edge'), (isFault ? 0.4 : 0) + Math.round(shade * 3) / 5);
+    const lip = shaded(tone(isFault ? 'fail' : 'plate-edge'), (isFault ? 0.3 : 0) + Math.round(shade * 3) / 5);
     add(lips, lip, sideOf(from, to, drop < 0.5 ? drop : LIP, y));
   }
   // A cliff goes on under a bridge.
@@ -144,14 +151,21 @@ function landOf(islands: readonly Land[], cuts: readonly Land[], view: View, pre
   for (const shore of seen(high.length < islands.length ? carve([...high, ...cuts]).shores : shores)) {
     const { from, to, of } = shore;
     const [isFault, shade] = [of.cuts, shadeOf(shore)];
-    const wall = shaded(isFault ? mix(tone('fail'), abyss, 0.3) : tone('plate-side'), shade);
+    const wall = shaded(isFault ? mix(tone('fail-body'), abyss, 0.3) : tone('plate-side'), shade);
     cliffs.push(curtain(from, to, y - LIP, heightOf(of), wall, presence, shaded(wall, 0.7)));
     if (of.arches) cliffs.push(...archesOf(shore, y - 0.7, heightOf(of) - 0.5, shaded(wall, 1.4), 0.55 * presence));
   }
-  for (const { from, to, of } of shores) {
+  for (const shore of shores) {
+    const { from, to, of } = shore;
     const rim = of.cuts ? 'fail' : (of.edge ?? 'plate-edge');
     const width = of.cuts ? 0.1 : of.edge ? 0.07 : 0.03;
-    add(rims, tone(rim), ...fill([bandOf(from, to, width)], '', y).strips);
+    // Running past its ends fills the corner with the next one.
+    const share = (0.3 * width) / lengthOf(shore);
+    const past = (end: Floor, start: Floor): Floor => ({
+      x: end.x + (end.x - start.x) * share,
+      z: end.z + (end.z - start.z) * share,
+    });
+    add(rims, tone(rim), ...fill([bandOf(past(from, to), past(to, from), width)], '', y).strips);
   }
   const filled = (all: typeof lips): Fill[] =>
     [...all].map(([of, each]) => ({ strips: each, colour: of, opacity: presence }));

@@ -42,16 +42,18 @@ export interface Line {
 export function linesOf(link: LinkMark, walls: readonly WallMark[]): Line[] {
   const { state, flow, phase = 0, weight = 1, trim = LINK.trim } = link;
   if (link.double) return doubled(link).flatMap((each) => linesOf(each, walls));
+  // A road is closer to the line colours than the ground is, so lines on it use the stronger text colours.
+  const tone = ROLES[link.role][link.road === 0 ? 'line' : 'text'];
   const size = { width: LINK.width * weight, least: LINK.least * Math.min(2, weight) };
   return stretchesOf(link, walls, trim).flatMap((points): Line[] => {
-    const line = { ...size, points, tone: ROLES[link.role].line };
+    const line = { ...size, points, tone };
     if (flow)
       return [
         { ...line, opacity: 0.3 },
         { ...line, width: size.width * 1.3, least: size.least * 1.3, phase },
       ];
     if (state === 'live') return [line];
-    if (state === 'blocked') return [{ ...line, tone: 'link', phase: 0 }];
+    if (state === 'blocked') return [{ ...line, tone: 'muted', phase: 0 }];
     return link.road === 0 ? [{ ...line, tone: 'link', opacity: LINK.idle }] : [];
   });
 }
