@@ -176,6 +176,8 @@ export interface Answer {
   readonly outcome: 'ok' | 'warn' | 'fail' | 'text';
   /** The preferred side of the node. Defaults to `below`. */
   readonly side?: LabelMark['side'];
+  /** The point that it describes, if that is an object apart from the node. */
+  readonly at?: LabelMark['at'] | undefined;
 }
 
 /** What `follow` adds to the picture. */

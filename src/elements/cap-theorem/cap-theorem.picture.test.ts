@@ -82,6 +82,30 @@ describe('The picture of the CAP theorem', () => {
     assert.equal(filled(run({}, 1_000)), 1);
   });
 
+  it('shows the value on a card, and stands the item on a replica only while that value is not zero', () => {
+    const actions = [
+      { timeUs: 10 * ms, action: 'write', target: 'n1', args: { key: 'mugs', value: '1' } },
+      { timeUs: 500 * ms, action: 'cut' },
+      { timeUs: 600 * ms, action: 'write', target: 'n2', args: { key: 'mugs', value: '0' } },
+    ];
+    const made: Run = new Timeline({
+      model: capTheorem(),
+      config: capConfig({ replicas: 2, choose: 'ap', readRate: 0, writeRate: 0 }),
+      seed: 1,
+      commands: actions.map((action) => ({ ...action, by: 'scenario' as const })),
+    });
+    made.advance(1_000 * ms);
+    const carried = ({ nodes }: Picture) =>
+      nodes.flatMap(({ carries }) => (carries ? (carries.text ?? carries.body) : []));
+    assert.deepEqual(carried(pictureOf(made)), ['mugs=1', 'mugs=0']);
+    const stocked = pictureOf(made, { settings: { cargo: 'item=mug' } });
+    assert.deepEqual(carried(stocked), ['mug', 'missing']);
+    assert.deepEqual(
+      stocked.solids.map(({ text }) => text),
+      ['mugs=1', 'mugs=0'],
+    );
+  });
+
   it('keeps nodes on the plate without overlap, for one to seven replicas in both layouts', () => {
     for (const tall of [false, true]) {
       for (let replicas = 1; replicas <= 7; replicas += 1) {

@@ -3,25 +3,27 @@
  */
 import type { Message } from '../../models/cap-theorem/messages.ts';
 import type { CopyView } from '../../models/cap-theorem/readouts.ts';
-import { copiesOf, isPartitioned } from '../../models/cap-theorem/readouts.ts';
+import { copiesOf } from '../../models/cap-theorem/readouts.ts';
 import { keyShown } from '../../models/cap-theorem/service.ts';
 import type { CapState, Replica } from '../../models/cap-theorem/state.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
-import type { CapPair } from '../../scene/kits/cap-triangle.ts';
-import { capTriangle } from '../../scene/kits/cap-triangle.ts';
-import type { LampSpec } from '../../scene/kits/lamp.ts';
-import { quorumRing } from '../../scene/kits/quorum-ring.ts';
+import { cardFor, cardText } from '../../scene/kits/value-card.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import { cargoOf } from '../../story/picture/bodies.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { bareLayoutOf, crossing, layoutOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
+import { drawTriangle } from './triangle.ts';
 import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
 
 /** How long a discarded value is shown, in ms of playback. */
 const DISCARDED_MS = 3000;
+
+/** Smaller replicas have their value as text, because it would not fit on a card. */
+const CARDS_FROM = 1;
 
 export function roleOf({ up, frozen }: Replica): 'crashed' | 'frozen' | 'replica' {
   return !up ? 'crashed' : frozen ? 'frozen' : 'replica';
@@ -32,8 +34,9 @@ export function drawStore(moment: CapMoment, picture: PictureBuilder): void {
   const hasTriangle = shows(moment, 'triangle');
   const layout = hasTriangle ? layoutOf(state, tall) : bareLayoutOf(state, (id) => showsNode(moment, id));
   picture.plate(layout.plate);
+  for (const island of layout.islands) picture.island(island);
   if (hasTriangle) drawTriangle(moment, layout, picture);
-  if (state.network.groups !== null) picture.wall({ id: 'cut', state: 'open', points: layout.crack });
+  if (state.network.groups !== null) picture.wall({ id: 'cut', state: 'open', points: layout.crack, gap: layout.gap });
   drawLinks(moment, layout, picture);
   drawCopies(moment, layout, picture);
   drawDiscarded(moment, layout, picture);
@@ -43,35 +46,6 @@ export function drawStore(moment: CapMoment, picture: PictureBuilder): void {
     wallAt: crossing,
     lostLabel: moment.text('cap-theorem.dropped'),
     maxLost: 6,
-  });
-}
-
-function drawTriangle({ state, text, selected }: CapMoment, { corners }: Layout, picture: PictureBuilder): void {
-  const { live } = state.stats;
-  const lampOf = (id: 'c' | 'a' | 'p', holds: boolean | null, caption: string): LampSpec => ({
-    id: `corner-${id}`,
-    ...corners[id],
-    letter: id.toUpperCase(),
-    state: holds === null ? 'neutral' : holds ? 'holds' : 'given-up',
-    caption,
-    spoken: text(`cap-theorem.spoken.${id}`, { answered: live.answered, asked: live.asked }),
-    ...(selected === `corner-${id}` ? { selected: true } : {}),
-  });
-  const verdict = (id: 'c' | 'a', holds: boolean): LampSpec =>
-    lampOf(id, holds, text(`cap-theorem.${holds ? 'holds' : 'given-up'}.${id}`));
-  const cut = isPartitioned(state);
-  const consistent = state.history.first === null;
-  // The lamp reflects responses, not replicas. If a stale value exists but was never read, explain why the lamp is still lit.
-  const unread = consistent && cut && state.corner !== 'cp' && copiesOf(state).some(({ old }) => old);
-  const chosen = state.corner.toUpperCase() as CapPair;
-  capTriangle(picture, {
-    id: 'triangle',
-    chosen,
-    chosenLabel: text('cap-theorem.chosen', { corner: chosen }),
-    cut,
-    c: unread ? lampOf('c', true, text('cap-theorem.no-stale-read')) : verdict('c', consistent),
-    a: verdict('a', live.answered === live.asked),
-    p: lampOf('p', null, text(`cap-theorem.partition.${cut ? 'now' : 'none'}`)),
   });
 }
 
@@ -99,24 +73,33 @@ function drawCopies(moment: CapMoment, layout: Layout, picture: PictureBuilder):
     const at = placeOf(layout, id);
     const copy = copies.get(id);
     const words = copyWords(moment, key, copy);
+    const values = copy?.versions.map(({ value }) => value).join(' | ') ?? '';
     // Omit a long key to fit on phones.
-    const short = words.length > 8 && copy?.versions[0] ? copy.versions.map(({ value }) => value).join(' | ') : words;
+    const short = words.length > 8 && values ? values : words;
     const reached = ids.map((other) => replica.up && reaches(state, id, other));
     if (replica.up && shows(moment, 'reach')) drawReach(moment, layout, id, reached, picture);
     const role = roleOf(replica);
+    const isStale = copy?.old === true && role === 'replica';
+    const value = cardText(values, isTerse(moment) && short !== words ? undefined : key);
+    const card = { body: cardFor([value]), text: value, role: isStale ? 'fail' : 'replica' } as const;
+    const hasCard = role === 'replica' && copy?.versions[0] !== undefined && layout.scale >= CARDS_FROM;
+    // The author's item stands on a replica while its value is not zero, and its outline after that.
+    const item = hasCard && cargoOf(moment, 'item');
+    const isEmpty = copy?.versions.every((version) => Number(version.value) === 0);
+    const stock = item && (isEmpty ? ({ body: 'missing', role: 'text' } as const) : { body: item, size: 1.1 });
+    if (stock) picture.prop({ id: `${id}/value`, node: id, ...card, x: at.x, z: at.z + 1.4 * layout.scale });
     picture.node({
       id,
       role,
       ...at,
       inlay: name(id),
-      body: 'drums',
+      ...((role !== 'replica' || ids.length === 1) && { body: 'drums' }),
       scale: layout.scale,
-      caption: role === 'replica' ? words : text(`role.${role}`),
-      ...(isTerse(moment) && role === 'replica'
+      caption: role !== 'replica' ? text(`role.${role}`) : hasCard ? '' : words,
+      ...(hasCard && { carries: stock || card }),
+      ...(isTerse(moment) && role === 'replica' && !hasCard
         ? { badge: short }
-        : copy?.old === true && role === 'replica'
-          ? { badge: text('cap-theorem.old') }
-          : {}),
+        : isStale && { badge: text('cap-theorem.old') }),
       spoken: text('cap-theorem.spoken-copy', {
         copy: words,
         reached: reached.filter(Boolean).length,
@@ -129,7 +112,20 @@ function drawCopies(moment: CapMoment, layout: Layout, picture: PictureBuilder):
 
 function drawReach(moment: CapMoment, layout: Layout, id: string, reached: boolean[], picture: PictureBuilder): void {
   const at = placeOf(layout, id);
-  quorumRing(picture, { id, ...at, reached, scale: layout.scale });
+  // The body hides the floor behind it, so the segments share the front of a ring, from left to right.
+  const turnAt = (order: number): number => 0.78 - (0.56 * order) / reached.length;
+  for (const [order, isReached] of reached.entries())
+    picture.paint({
+      form: 'ring',
+      id: `${id}/quorum/part-${order}`,
+      tone: isReached ? 'replica' : 'link',
+      opacity: isReached ? 1 : 0.3,
+      at,
+      radius: 0.8 * layout.scale,
+      width: 0.17 * layout.scale,
+      from: turnAt(order + 1) + 0.01,
+      to: turnAt(order) - 0.01,
+    });
   const count = reached.filter(Boolean).length;
   if (!isSparse(moment) || count === reached.length) return;
   picture.label({
@@ -147,7 +143,7 @@ function drawReach(moment: CapMoment, layout: Layout, id: string, reached: boole
 }
 
 /** Names the value that has just lost a conflict, because no replica shows it any more. */
-function drawDiscarded(moment: CapMoment, { corners }: Layout, picture: PictureBuilder): void {
+function drawDiscarded(moment: CapMoment, { crack }: Layout, picture: PictureBuilder): void {
   const { state, nowUs, usPerViewingMs, text } = moment;
   const resolved = moment.last?.('cap.resolved');
   if (!resolved || nowUs - resolved.timeUs >= DISCARDED_MS * usPerViewingMs) return;
@@ -155,7 +151,7 @@ function drawDiscarded(moment: CapMoment, { corners }: Layout, picture: PictureB
   if (key !== keyShown(state) || typeof lost !== 'string' || lost === '') return;
   picture.label({
     id: 'discarded',
-    at: { x: 0, y: 0, z: corners.c.z + 0.7 },
+    at: { x: 0, y: 0, z: crack.at(-1)!.z - 0.4 },
     text: text('cap-theorem.discarded', { write: `${key}=${lost}` }),
     role: 'fail',
     priority: 28,
@@ -169,7 +165,8 @@ function placeOf(layout: Layout, id: string): Floor {
 }
 
 /** Draws the links between replicas, and from each client to its nearest replica. */
-function drawLinks({ state }: CapMoment, layout: Layout, picture: PictureBuilder): void {
+function drawLinks(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state } = moment;
   const ids = [...state.replicas.keys()];
   ids.forEach((from, at) => {
     for (const [order, to] of ids.slice(at + 1).entries()) {
@@ -183,6 +180,7 @@ function drawLinks({ state }: CapMoment, layout: Layout, picture: PictureBuilder
         to: placeOf(layout, to),
         state: isOpen ? 'idle' : 'blocked',
         role: 'link',
+        road: ids.length > 4 ? 0.25 : 0.45,
         trim: 0.72 * layout.scale,
       });
     }
@@ -195,13 +193,14 @@ function drawLinks({ state }: CapMoment, layout: Layout, picture: PictureBuilder
       to: placeOf(layout, anchor),
       state: waits ? 'live' : 'idle',
       role: waits ? 'client' : 'link',
+      road: shows(moment, 'triangle') ? 0.4 : 0.7,
       trim: 0.7,
     });
   }
 }
 
 function drawClient(moment: CapMoment, layout: Layout, id: string, picture: PictureBuilder): void {
-  const { state, text, name, selected, tall } = moment;
+  const { state, text, name, selected } = moment;
   const count = [...state.outstanding.values()].filter(({ call }) => call.client === id).length;
   picture.node({
     id,
@@ -210,7 +209,8 @@ function drawClient(moment: CapMoment, layout: Layout, id: string, picture: Pict
     inlay: name(id),
     caption: '',
     spoken: text('cap-theorem.spoken-client', { count }),
-    scale: !shows(moment, 'triangle') ? 1.05 : tall ? 0.9 : 0.8,
+    scale: shows(moment, 'triangle') ? 1 : 1.2,
+    nameOffset: { z: 0.8, y: -0.2 },
     ...(selected === id ? { selected: true } : {}),
   });
 }

@@ -1,6 +1,8 @@
 /** Floor positions of the corners, replicas and clients. Pure geometry. */
 import type { CapState } from '../../models/cap-theorem/state.ts';
-import type { Floor, Plate } from '../../scene/picture.ts';
+import { pillar, terrace } from '../../scene/ground/outlines.ts';
+import { banksOf, crackAt } from '../../scene/kits/banks.ts';
+import type { Floor, IslandMark, Plate } from '../../scene/picture.ts';
 
 type Place = readonly [x: number, z: number];
 
@@ -8,54 +10,61 @@ type Place = readonly [x: number, z: number];
  * Replica positions right of the partition, by replica count; the left is mirrored. Inside the triangle, in front of P.
  */
 const SIDE: readonly (readonly Place[])[] = [
-  [[1.6, 0.6]],
+  [[2.4, 0.9]],
   [
-    [1, -0.1],
-    [2.2, 1.35],
+    [1.55, -1.6],
+    [3.2, 2.2],
   ],
   [
-    [0.95, -0.75],
-    [2.35, 0.35],
-    [1.05, 1.15],
+    [1.45, -2.1],
+    [3.4, 1.1],
+    [1.6, 2.6],
   ],
   [
-    [0.85, -0.9],
-    [2.05, -0.25],
-    [0.95, 0.6],
-    [2.5, 1.15],
+    [1.3, -2.6],
+    [2.75, -0.4],
+    [1.45, 1.7],
+    [3.7, 2.7],
   ],
   [
-    [0.85, -1.05],
-    [1.9, -0.35],
-    [0.8, 0.3],
-    [2.35, 0.75],
-    [1.15, 1.45],
+    [1.2, -3],
+    [2.5, -1.1],
+    [1.3, 0.7],
+    [3.9, 1.7],
+    [2.4, 3],
   ],
   [
-    [0.8, -1.15],
-    [1.75, -0.5],
-    [0.75, 0.1],
-    [2.25, 0.45],
-    [1.1, 0.95],
-    [2.45, 1.55],
+    [1.2, -3.1],
+    [2.5, -1.4],
+    [1.25, 0.1],
+    [3.9, 1.2],
+    [2.6, 2],
+    [1.35, 3.5],
   ],
 ];
+/** The scale of the replicas, by the most on one side. */
+const SCALES = [1.25, 1.15, 1, 0.85, 0.75, 0.7];
 
-const CORNERS = { p: [0, -2.9], a: [-4.5, 2.5], c: [4.5, 2.5] } as const;
+const CORNERS = { p: [0, -5.7], a: [-6.3, 4], c: [6.3, 4] } as const;
+/** Moves the triangle to the middle of the plate. */
+const FORWARD = -(CORNERS.p[1] + CORNERS.c[1]) / 2;
 /** Client positions on the right, back to front. The left is mirrored. */
 const CLIENTS: readonly Place[] = [
-  [4.85, -2.05],
-  [4.95, 0.1],
+  [4.2, -5.6],
+  [6.5, -3],
 ];
 
 export interface Layout {
   readonly plate: Plate;
+  readonly islands: readonly IslandMark[];
   readonly corners: { readonly c: Floor; readonly a: Floor; readonly p: Floor };
   readonly places: ReadonlyMap<string, Floor>;
   /** Scale of the replicas. */
   readonly scale: number;
   /** The partition's path, from back to front. */
   readonly crack: readonly Floor[];
+  /** The width of the chasm. */
+  readonly gap: number;
 }
 
 /** The sides of the current partition, or else of the planned one, or else two halves. */
@@ -74,8 +83,11 @@ function sidesOf({
 
 /** With `tall`, the plate is narrower and deeper, for phones. */
 export function layoutOf(state: CapState, tall: boolean): Layout {
-  const stretch = tall ? { x: 0.76, z: 1.28 } : { x: 1, z: 1 };
-  const at = ([x, z]: Place, mirrored = false): Floor => ({ x: (mirrored ? -x : x) * stretch.x, z: z * stretch.z });
+  const stretch = tall ? { x: 0.84, z: 1.12 } : { x: 1, z: 1 };
+  const at = ([x, z]: Place, mirrored = false): Floor => ({
+    x: (mirrored ? -x : x) * stretch.x,
+    z: (z + FORWARD) * stretch.z,
+  });
   const places = new Map<string, Floor>();
   const sides = sidesOf(state);
   sides.forEach((ids, side) => {
@@ -89,56 +101,54 @@ export function layoutOf(state: CapState, tall: boolean): Layout {
     places.set(id, at(CLIENTS[order % 2] ?? [5, 0], order < 2));
   });
   const most = Math.max(...sides.map((ids) => ids.length));
-  const [width, depth] = tall ? [8.6, 9.3] : [11.6, 7.7];
+  const corners = { p: at(CORNERS.p), a: at(CORNERS.a), c: at(CORNERS.c) };
+  const [back, front] = [corners.p.z - 1.1, corners.c.z + 1.1];
   return {
-    plate: { shape: 'rectangle', width, depth, radius: 1.3, dots: true },
-    corners: { p: at(CORNERS.p), a: at(CORNERS.a), c: at(CORNERS.c) },
+    plate: { shape: 'rectangle', width: 2 * corners.c.x + 2.4, depth: front - back, radius: 1.1, headroom: 1.2 },
+    islands: [
+      { id: 'land', outline: terrace(Object.values(corners), 1, 24) },
+      ...state.clients.map(({ id }) => ({ id: `${id}/pillar`, outline: pillar(places.get(id)!, 0.85), drop: 1.4 })),
+    ],
+    corners,
     places,
-    scale: (most > 4 ? 0.66 : most > 2 ? 0.8 : 0.95) * (tall ? 0.94 : 1),
-    crack: crackOf(depth),
+    scale: (SCALES[most - 1] ?? 0.7) * (tall && most > 2 ? 0.92 : 1),
+    // The chasm starts at P.
+    crack: crackAt(0, corners.p.z + 1.9, front - 0.3),
+    gap: tall ? 0.8 : 1,
   };
 }
 
-/** Replica positions without the triangle, by the number on a side. Clients go in front of them. */
-const BARE_SIDE: readonly (readonly Place[])[] = [
-  [[1.9, -0.3]],
-  [
-    [2.1, -0.3],
-    [1.15, -2.7],
-  ],
-  [
-    [2.1, -0.3],
-    [1.15, -2.7],
-    [3.5, -2.5],
-  ],
-];
-
-/** The layout without the triangle. Visible clients fill the gaps left by hidden ones. */
+/** The layout without the triangle: two banks with their replicas in rows, and the visible clients in front. */
 export function bareLayoutOf(state: CapState, isShown: (id: string) => boolean): Layout {
   const whole = layoutOf(state, false);
   const places = new Map(whole.places);
-  const sides = sidesOf(state);
-  const fits = sides.every((ids) => ids.length <= BARE_SIDE.length);
-  sides.forEach((ids, side) => {
-    const at = ([x, z]: Place): Floor => ({ x: side === 0 ? -x : x, z });
-    const row = BARE_SIDE[ids.length - 1] ?? BARE_SIDE[0]!;
-    if (fits) ids.forEach((id, order) => places.set(id, at(row[order]!)));
-    const clients = state.clients.slice(2 * side, 2 * side + 2);
-    const shown = clients.filter(({ id }) => isShown(id));
-    for (const client of clients) {
-      const x = shown.length === 1 ? row[0]![0] : 1.2 + 2.1 * shown.indexOf(client);
-      places.set(client.id, at(shown.includes(client) ? [x, fits ? 2.5 : 3.2] : [5, 4]));
-    }
-  });
-  const depth = 9.3;
-  return { ...whole, plate: { ...whole.plate, depth }, places, scale: fits ? 1 : whole.scale, crack: crackOf(depth) };
-}
-
-/** Offsets of the crack's vertices from its centre line. Fixed, but chosen to look irregular. */
-const CRACK = [0.12, 0.02, -0.2, 0.08, -0.16, 0.14, -0.24, 0.1, -0.1, -0.3, -0.04] as const;
-
-function crackOf(depth: number): readonly Floor[] {
-  return CRACK.map((x, at) => ({ x, z: -depth / 2 + (depth * at) / (CRACK.length - 1) }));
+  const sides = sidesOf(state).map((ids) => ids.filter(isShown));
+  const clients = [0, 2].map((first) => state.clients.slice(first, first + 2).filter(({ id }) => isShown(id)));
+  const most = Math.max(...sides.map((ids) => ids.length));
+  const columns = Math.max(1, Math.min(2, most));
+  const depth = 6.8 + (columns - 1) * 1.4 + Math.max(0, Math.ceil(most / 2) - 1) * 4.2;
+  const front = depth / 2;
+  const [left, right] = sides.map((ids, side) => {
+    const sign = side === 0 ? -1 : 1;
+    const count = Math.max(ids.length, clients[side]!.length);
+    const width = count === 0 ? 0 : count === 1 ? 4.4 : 5.4;
+    ids.forEach((id, order) => {
+      const z = front - 5.3 - 1.4 * (order % 2) - 4.2 * Math.floor(order / 2);
+      places.set(id, { x: sign * (2.05 + 2.1 * (order % 2)), z });
+    });
+    clients[side]!.forEach(({ id }, order) => places.set(id, { x: sign * (width - 1.1 - 2 * order), z: front - 0.8 }));
+    return width;
+  }) as [number, number];
+  const borders = left > 0 && right > 0 ? [-left, 0, right] : [-left - 0.2, right + 0.2];
+  return {
+    ...whole,
+    plate: { shape: 'rectangle', width: 2 * Math.max(left, right) + 0.4, depth, radius: 0.9, headroom: 1.9 },
+    islands: [{ id: 'land/banks', outline: banksOf(borders, -front, front).outline }],
+    places,
+    scale: columns === 1 ? 1.25 : 1.15,
+    crack: crackAt(0, 0.65 - front, front - 0.65),
+    gap: 1.35,
+  };
 }
 
 /** The fraction of a path at which it crosses the crack, or null if it does not. */

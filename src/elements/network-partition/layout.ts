@@ -1,48 +1,29 @@
 /** Floor positions of the sides, their nodes, the clients, the services and the cracks. Pure geometry. */
 import type { PartitionState } from '../../models/network-partition/state.ts';
-import { zigzag } from '../../scene/kits/split-plate.ts';
+import { banksOf } from '../../scene/kits/banks.ts';
+import type { Banks } from '../../scene/kits/banks.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
 
-type Place = readonly [x: number, z: number];
+/** The room for a node with its cards, its name and a crown. */
+export const CELL = { width: 2.3, depth: 4.7 } as const;
+/** The width of a chasm. */
+export const GAP = 1.35;
+/** Every second node of a row stands this much further back, so that the roads between them stay apart. */
+const STAGGER = 1.5;
+/** The depth from the first row of nodes to the clients, and the ground behind the nodes and in front of the clients. */
+const ROOM = { clients: 4.4, back: 1.3, front: 0.8 } as const;
+/** The radius of a service's pillar. */
+export const PILLAR = 0.95;
 
-/**
- * Node positions on the right side, by node count; the left is mirrored. Leaves room for tiles in front of each node.
- */
-const SIDE: readonly (readonly Place[])[] = [
-  [[2.7, -0.3]],
-  [
-    [2.4, -1.35],
-    [3.55, 1.3],
-  ],
-  [
-    [2, -1.65],
-    [4, 0.1],
-    [1.85, 1.55],
-  ],
-  [
-    [1.75, -1.75],
-    [4.05, -1.2],
-    [1.75, 1.05],
-    [4.2, 1.6],
-  ],
-  [
-    [1.6, -2.25],
-    [4.15, -1.85],
-    [1.6, 0],
-    [4.25, 0.35],
-    [2.5, 2.2],
-  ],
-];
-
-export interface Layout {
+export interface Layout extends Banks {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
   /** Scale of the nodes. */
   readonly scale: number;
-  /** The crack between each pair of adjacent sides, from back to front. */
-  readonly cracks: readonly (readonly Floor[])[];
-  /** The x coordinate of each side's centre. */
-  readonly middles: readonly number[];
+  /** For each side, a free place at the front, between its client and the chasm. */
+  readonly yards: readonly Floor[];
+  /** The z of the ground's front edge. */
+  readonly front: number;
 }
 
 /** Nodes by side of the current partition, or else of the configured one. Unlisted nodes join the first side. */
@@ -55,109 +36,64 @@ export function sidesNow({ wall, config, nodes, flapping }: PartitionState): rea
   );
 }
 
-/** With `tall`, the plate is narrower and deeper, for phones. */
+/** The ids of the services that the policy uses. */
+export const servicesOf = ({ config: { policy } }: PartitionState): readonly string[] =>
+  policy === 'stonith' ? ['f1'] : policy === 'fencing-token' ? ['l1', 's1'] : [];
+
+/** The sizes of the sides when their nodes stand in this many rows. */
+function gridOf(sides: readonly (readonly string[])[], rows: number) {
+  const columns = sides.map((side) => Math.max(1, Math.ceil(side.length / rows)));
+  const widths = columns.map((count, at) => {
+    const isOuter = at === 0 || at === sides.length - 1;
+    return Math.max(isOuter && sides.length === 2 ? 4.5 : 0, count * CELL.width + (isOuter ? 0.6 : 1.1) * GAP);
+  });
+  const nodes = (rows - 1) * CELL.depth + (Math.max(...columns) > 1 ? STAGGER : 0);
+  const width = widths.reduce((sum, each) => sum + each, 0);
+  return { columns, widths, width, depth: ROOM.back + nodes + ROOM.clients + ROOM.front };
+}
+
+/** Each side has its nodes in rows, and its client in front. With `tall`, there are more rows, for phones. */
 export function layoutOf(state: PartitionState, tall: boolean): Layout {
   const sides = sidesNow(state);
-  const [width, depth] = tall ? [8.6, 9.3] : [11.6, 7.7];
-  const stretch = tall ? { x: 0.75, z: 1.25 } : { x: 1, z: 1 };
+  const most = Math.max(...sides.map((side) => side.length));
+  const extent = ({ width, depth }: ReturnType<typeof gridOf>): number =>
+    Math.max(width / (tall ? 1.45 : 2), 0.53 * depth + 2);
+  const { columns, widths, width, depth } = Array.from({ length: most }, (_, i) => gridOf(sides, i + 1)).reduce(
+    (best, each) => (extent(each) < extent(best) ? each : best),
+  );
+  const services = servicesOf(state);
+  const behind = services.length > 0 ? 2 * PILLAR + 0.7 : 0;
+  const front = (depth + behind) / 2;
+  const borders = widths.reduce((all, each) => [...all, all.at(-1)! + each], [-width / 2]);
   const places = new Map<string, Floor>();
-  const middles = sides.map((_, side) => width * ((side + 0.5) / sides.length - 0.5));
-  const most = Math.max(...sides.map((side) => side.length));
-  sides.forEach((side, at) => {
-    const spots = sides.length === 2 ? SIDE[side.length - 1] : undefined;
+  const ahead = front - ROOM.front;
+  const yards = sides.map((side, at) => {
+    // The first side is mirrored, so that the first node of each is nearest to the chasm.
+    const [inner, outwards] = at === 0 ? [borders[1]!, -1] : [borders[at]!, 1];
+    const from = (away: number): number => inner + outwards * away;
+    const count = columns[at]!;
+    const isOuter = at === 0 || at === sides.length - 1;
+    const first = (widths[at]! - (count - 1) * CELL.width) / 2 + (isOuter && count > 1 ? 0.25 * GAP : 0);
     side.forEach((id, order) => {
-      const spot = spots?.[order];
-      places.set(
-        id,
-        spot
-          ? { x: (at === 0 ? -1 : 1) * spot[0] * stretch.x, z: spot[1] * stretch.z }
-          : inGrid(middles[at] ?? 0, width / sides.length, depth, order, side.length),
-      );
+      const [column, row] = [order % count, Math.floor(order / count)];
+      const z = ahead - ROOM.clients - row * CELL.depth - (column % 2) * STAGGER;
+      places.set(id, { x: from(first + column * CELL.width), z });
     });
+    for (const { id, home } of state.clients.values())
+      if (side.includes(home)) places.set(id, { x: from(isOuter ? widths[at]! - 1.05 : widths[at]! / 2), z: ahead });
+    return { x: from(1.75), z: ahead - 0.1 };
   });
-  placeClients(state, sides, places, { width, depth, most, stretch });
-  // Services belong to no side, so they sit on the dividing line.
-  for (const [id, z] of [
-    ['f1', -0.42],
-    ['l1', -0.42],
-    ['s1', 0.3],
-  ] as const)
-    places.set(id, { x: 0, z: z * depth });
+  // Services belong to no side, so they stand apart, behind the first chasm.
+  for (const [at, id] of services.entries())
+    places.set(id, { x: borders[1]! + 2.6 * (at - (services.length - 1) / 2), z: PILLAR - front });
   return {
-    plate: { shape: 'rectangle', width, depth, radius: 1.3, dots: true },
+    ...banksOf(borders, front - depth, front),
+    plate: { shape: 'rectangle', width, depth: depth + behind, radius: 0.9, headroom: 1.5 },
     places,
-    middles,
-    scale: (most > 5 ? 0.62 : most > 3 ? 0.72 : most > 2 || sides.length > 2 ? 0.82 : 1) * (tall ? 0.94 : 1),
-    cracks: sides
-      .slice(1)
-      .map((_, side) => zigzag(width * ((side + 1) / sides.length - 0.5), depth, sides.length > 2 ? 0.3 : 0.7)),
+    yards,
+    front,
+    scale: most === 1 && sides.length === 2 ? 1.3 : 1.1,
   };
-}
-
-/** A close view for a simplified diagram of two sides with up to two nodes each. Returns null for anything larger. */
-export function closeLayoutOf(state: PartitionState): Layout | null {
-  const sides = sidesNow(state);
-  const most = Math.max(...sides.map((side) => side.length));
-  if (sides.length !== 2 || most > 2 || state.clients.size > 2) return null;
-  const [width, depth] = most === 1 ? [8, 7] : [8.6, 8.6];
-  const back = 1.35 - depth / 2;
-  const places = new Map<string, Floor>([
-    ['f1', { x: 0, z: back }],
-    ['l1', { x: 0, z: back }],
-    ['s1', { x: 0, z: depth / 2 - 0.9 }],
-  ]);
-  sides.forEach((side, at) => {
-    const sign = at === 0 ? -1 : 1;
-    side.forEach((id, order) => places.set(id, { x: sign * (1.7 + 1.2 * order), z: back + 2.9 + 2.6 * order }));
-  });
-  for (const { id, home } of state.clients.values())
-    places.set(id, { x: sides[0]!.includes(home) ? -2.9 : 2.9, z: back });
-  return {
-    plate: { shape: 'rectangle', width, depth, radius: 0.9, dots: true, crop: { x: 0, z: 0 } },
-    places,
-    middles: [-1.1, 1.1],
-    scale: 1,
-    cracks: [zigzag(0, depth, 0.3)],
-  };
-}
-
-/** Fills up to two columns, row by row. */
-function inGrid(middle: number, width: number, depth: number, order: number, count: number): Floor {
-  const columns = width < 4 || count < 2 ? 1 : 2;
-  const rows = Math.ceil(count / columns);
-  return {
-    x: middle + (columns === 1 ? 0 : (order % 2 === 0 ? -1 : 1) * width * 0.22),
-    z: depth * 0.72 * ((Math.floor(order / columns) + 0.5) / rows - 0.56),
-  };
-}
-
-interface Room {
-  readonly width: number;
-  readonly depth: number;
-  readonly most: number;
-  readonly stretch: { readonly x: number; readonly z: number };
-}
-
-/**
- * A client goes at its side's outer edge, in the corner if the nodes need the room, or at the back of a middle side.
- */
-function placeClients(
-  { clients }: PartitionState,
-  sides: readonly (readonly string[])[],
-  places: Map<string, Floor>,
-  { width, depth, most, stretch }: Room,
-): void {
-  [...clients.values()].forEach(({ id, home }) => {
-    const side = sides.findIndex((each) => each.includes(home));
-    const outer = side === 0 ? -1 : side === sides.length - 1 ? 1 : 0;
-    const z = most > 2 ? -0.4 * depth : (stretch.z > 1 ? 0.02 : -0.17) * depth;
-    places.set(
-      id,
-      outer === 0
-        ? { x: (width * (side + 0.5)) / sides.length - width / 2, z: -0.42 * depth }
-        : { x: outer * (width / 2 - 0.75), z },
-    );
-  });
 }
 
 /** The fraction of a path at which it first crosses a crack, or null if it does not. */

@@ -2,8 +2,9 @@
 import type { Message } from '../../models/network-partition/messages.ts';
 import type { PartitionNode } from '../../models/network-partition/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
-import { latest } from '../../story/picture/answers.ts';
 import { shows } from '../../story/picture/layers.ts';
+import { binOf, entryOf, lossAt } from './cards.ts';
+import { layoutOf } from './layout.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 
 function label(message: Message, { text }: PartitionMoment): string | undefined {
@@ -20,7 +21,7 @@ function clientAnswer({ state, text, last }: PartitionMoment, node: string): Ans
   if (!event || state.clients.get(node)!.outstanding.size > 0) return [];
   // The client may have timed out while the reply is still on its way.
   if ([...state.network.inFlight.values()].some(({ message }) => message.to === node)) return [];
-  const at = { node, side: 'above' } as const;
+  const at = { node } as const;
   // A partition soon pushes the reply out of the network's short list of lost messages.
   const isLost =
     state.network.lost.some(({ message, sentUs }) => message.to === node && sentUs >= event.timeUs) ||
@@ -40,11 +41,12 @@ function clientAnswer({ state, text, last }: PartitionMoment, node: string): Ans
 function nodeAnswer(moment: PartitionMoment, { id: node, up, volatile }: PartitionNode): Answer[] {
   const { text, name } = moment;
   if (!up) return [];
-  const event = latest(moment, ['partition.merge', 'partition.write'], (each) => each.node === node);
-  const { key, lost } = event?.data ?? {};
-  if (Array.isArray(lost) && lost.length > 0) {
-    const entry = `${String(key)}=${lost.join(', ')}`;
-    return [{ node, text: text('network-partition.follow.discarded', { entry }), outcome: 'fail' }];
+  const loss = lossAt(moment, node);
+  if (loss) {
+    const entry = entryOf(loss);
+    const bin = binOf(moment, layoutOf(moment.state, moment.tall));
+    const at = bin && entryOf(bin.loss) === entry ? bin.top : undefined;
+    return [{ node, at, text: text('network-partition.follow.discarded', { entry }), outcome: 'fail' }];
   }
   if (volatile.suspects.size === 0 || !shows(moment, 'heartbeats')) return [];
   const names = [...volatile.suspects].map(name).join(text.comma);

@@ -61,18 +61,33 @@ const said = (made: Run): string => Object.values(sentence(moment(made))).join('
 describe('The network partition picture', () => {
   before(() => addDefaults('en', { ...firstWords, ...liveWords, ...panelWords }));
 
-  it('crowns both primaries of a split brain, cracks the plate, and leaves a seam after healing', () => {
+  it('crowns both primaries of a split brain, opens a chasm, and leaves a seam after healing', () => {
     const before = pictureOf(run(1_500));
     assert.deepEqual(crowned(before), ['n1']);
-    assert.ok(!before.paints.some(({ id }) => id.startsWith('crack-0')));
+    assert.deepEqual(before.walls, []);
     const during = pictureOf(run(5_000));
     assert.deepEqual(crowned(during), ['n1', 'n3']);
-    assert.ok(during.paints.some(({ id }) => id === 'crack-0/left'));
-    const after = pictureOf(run(9_000));
-    assert.ok(
-      after.paints.some(({ id }) => id === 'crack-0/seam'),
-      'a seam stays',
+    assert.deepEqual(
+      during.walls.map(({ state }) => state),
+      ['open'],
     );
+    const after = pictureOf(run(9_000));
+    assert.deepEqual(
+      after.walls.map(({ state }) => state),
+      ['healed'],
+    );
+  });
+
+  it('puts a value in the bin only after a merge has discarded it', () => {
+    const binned = (made: Run): readonly (string | undefined)[] =>
+      pictureOf(made, { last: (type, matches) => made.last(type, matches) })
+        .solids.filter(({ id }) => id === 'discarded/card')
+        .map(({ text }) => text);
+    assert.deepEqual(binned(run(5_500, 'lww-lost-update')), []);
+    assert.deepEqual(binned(run(9_000)), []);
+    const healed = run(9_000, 'lww-lost-update');
+    const { key, lost } = healed.last('partition.merge', ({ data }) => String(data['lost']) !== '')!.data;
+    assert.deepEqual(binned(healed), [`${String(key)}=${String(lost)}`]);
   });
 
   it('attributes a version to the side that wrote it, or to the common ancestor', () => {

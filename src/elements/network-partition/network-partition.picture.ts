@@ -3,17 +3,17 @@ import { isBetween, isCut } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/network-partition/messages.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { nodeView } from '../../models/network-partition/views.ts';
-import { versionTiles } from '../../scene/kits/version-tiles.ts';
+import { pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { closeLayoutOf, crossing, layoutOf, sidesNow } from './layout.ts';
+import { drawBin, drawCards } from './cards.ts';
+import { crossing, GAP, layoutOf, PILLAR, servicesOf, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
 import { drawSiblingClocks } from './sibling-clocks.ts';
 import { keyShown, stripOf } from './tiles.ts';
-import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
-import type { Version } from '../../scene/kits/version-tiles.ts';
+import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { Id, PartitionMoment } from './network-partition.types.ts';
 
@@ -39,29 +39,28 @@ const wasPartitioned = (
 
 export function drawPartition(moment: PartitionMoment, picture: PictureBuilder): void {
   const { state, tall, nowUs } = moment;
-  const layout = (isSparse(moment) && closeLayoutOf(state)) || layoutOf(state, tall);
-  picture.plate(layout.plate);
+  const layout = layoutOf(state, tall);
+  const isClose = isSparse(moment) && [...layout.places.keys()].every((id) => showsNode(moment, id));
+  picture.plate({ ...layout.plate, ...(isClose && { crop: { x: 0, z: 0 } }) });
+  picture.island({ id: 'land', outline: layout.outline });
   const broken = state.wall !== null;
   if (broken || wasPartitioned(state, nowUs))
     layout.cracks.forEach((points, at) => {
-      picture.wall({ id: `crack-${at}`, points, state: broken ? 'open' : 'healed' });
+      picture.wall({ id: `crack-${at}`, points, gap: GAP, state: broken ? 'open' : 'healed' });
     });
   drawLinks(moment, layout, picture);
   const key = keyShown(state);
   for (const node of state.nodes.values()) drawNode(moment, layout, node, key, picture);
   for (const { id, outstanding } of state.clients.values()) drawClient(moment, layout, id, outstanding.size, picture);
   if (key !== null && shows(moment, 'clocks')) drawSiblingClocks(moment, layout, key, picture);
+  drawBin(moment, layout, picture);
   drawServices(moment, layout, picture);
   drawMessages(moment, layout, picture);
   if (!isTerse(moment) && shows(moment, 'sides'))
-    layout.middles.forEach((x, at) => {
+    layout.yards.forEach(({ x }, at) => {
       picture.label({
         id: `side-${at}`,
-        at: {
-          x: x + (at === 0 ? -1 : at === layout.middles.length - 1 ? 1 : 0) * 1.9,
-          y: 0,
-          z: layout.plate.depth / 2 - 0.5,
-        },
+        at: { x: layout.yards.length > 2 ? x : x * 1.2, y: layout.yards.length > 2 ? -1 : -0.5, z: layout.front },
         text: moment.text('network-partition.side', { side: sideName(at) }),
         role: 'muted',
         priority: 8,
@@ -87,29 +86,23 @@ function drawNode(
 ): void {
   const { state, nowUs, text } = moment;
   const terse = isTerse(moment);
-  const { scale } = layout;
   const at = placeOf(layout, node.id);
-  picture.node(nodeMark(moment, layout, node));
-  if (key === null || !node.up) return;
-  const { versions, siblings } = stripOf(state, node, key, terse);
-  if (versions.length === 0) return;
-  const { clock, by } = versions.at(-1)!;
+  const strip = key === null || !node.up ? null : stripOf(state, node, key, terse);
+  const last = strip?.versions.at(-1);
   // A clock explains nothing while every node has the same version.
-  const hasClock = shows(moment, 'clocks') && node.volatile.role === 'primary' && by !== 'ancestor';
-  const showsClock = !terse && scale > 0.75 && (siblings || hasClock);
-  versionTiles(picture, {
-    id: node.id,
-    x: at.x,
-    z: at.z + 0.98 * Math.max(scale, 0.8),
-    versions,
-    siblings,
-    scale: tileScale(moment, layout, versions),
-    clock: showsClock
-      ? siblings
-        ? text('network-partition.siblings', { count: versions.length })
-        : withNames(clock, moment.name)
-      : '',
-  });
+  const hasClock = shows(moment, 'clocks') && node.volatile.role === 'primary' && last?.by !== 'ancestor';
+  const note =
+    !strip || !last || terse
+      ? ''
+      : strip.siblings
+        ? text('network-partition.siblings', { count: strip.versions.length })
+        : hasClock
+          ? withNames(last.clock, moment.name)
+          : '';
+  const mark = nodeMark(moment, layout, node);
+  picture.node({ ...mark, caption: [mark.caption, note].filter(Boolean).join(' · ') });
+  if (!strip || !last) return;
+  drawCards(picture, node.id, at, strip, layout.scale);
   const { leaseLeft } = nodeView(state, node, nowUs);
   if (leaseLeft !== null && leaseLeft < 0)
     picture.label({
@@ -122,14 +115,6 @@ function drawNode(
       side: 'above',
       ground: 'pill',
     });
-}
-
-function tileScale(moment: PartitionMoment, { plate, scale }: Layout, versions: readonly Version[]): number {
-  const longest = Math.max(...versions.map(({ text }) => text.length));
-  if (plate.crop) return longest * versions.length > 8 ? 1.05 : 1.35;
-  // On a phone, words need larger tiles than numbers.
-  if (moment.tall) return versions.some(({ text }) => text.length > 3 || /\D\D/.test(text)) ? 1.3 : 0.78;
-  return Math.max(scale, 0.8);
 }
 
 function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode): NodeMark {
@@ -152,8 +137,10 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
     role,
     ...placeOf(layout, id),
     inlay: name(id),
-    ...(role === 'frozen' || isFenced ? { body: 'drums' } : {}),
-    caption: role === 'replica' && isTerse(moment) ? '' : word,
+    ...(role !== 'replica' && { body: 'drums' }),
+    // The body shows a replica, and the crown a primary.
+    caption: word === text('role.replica') || (moment.tall && word === text('role.primary')) ? '' : word,
+    word,
     ...(role === 'acting-primary' && shows(moment, 'epochs') ? { badge: epoch } : {}),
     ...(isFenced && isTerse(moment) && { badge: word }),
     spoken: text('network-partition.spoken', { keys: durable.store.keys.size, suspects: volatile.suspects.size }),
@@ -176,15 +163,17 @@ function drawClient(
     inlay: name(id),
     caption: '',
     spoken: text('network-partition.spoken-client', { count: waiting }),
-    scale: layout.plate.crop ? 1 : 0.82,
+    scale: layout.scale * 0.92,
+    nameOffset: { z: layout.front - placeOf(layout, id).z, y: -0.2 },
     ...(selected === id ? { selected: true } : {}),
   });
 }
 
 /** Draws the fencing device, or the lock and storage, if the policy uses them. */
 function drawServices({ state, text, name, selected }: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
-  const { policy } = state.config;
   const service = (id: string, up: boolean, badge: string): void => {
+    if (!servicesOf(state).includes(id)) return;
+    picture.island({ id: `${id}/pillar`, outline: pillar(placeOf(layout, id), PILLAR), drop: 1.2 });
     picture.node({
       id,
       role: up ? 'server' : 'crashed',
@@ -193,12 +182,13 @@ function drawServices({ state, text, name, selected }: PartitionMoment, layout: 
       caption: '',
       ...(badge === '' ? {} : { badge }),
       spoken: '',
-      scale: 0.72,
+      body: id === 's1' ? 'drums' : 'rack',
+      nameSide: id === 'l1' ? 'left' : 'right',
+      scale: 0.9,
       ...(selected === id ? { selected: true } : {}),
     });
   };
-  if (policy === 'stonith') service('f1', state.fencer.up, '');
-  if (policy !== 'fencing-token') return;
+  service('f1', state.fencer.up, '');
   service('l1', state.lock.up, state.lock.holder === null ? '' : name(state.lock.holder));
   service('s1', state.storage.up, text('network-partition.token', { epoch: state.storage.highest }));
 }
@@ -248,6 +238,7 @@ function drawLinks({ state }: PartitionMoment, layout: Layout, picture: PictureB
       to: placeOf(layout, target),
       state: blocked ? 'blocked' : live ? 'live' : 'idle',
       role: live ? 'client' : 'link',
+      road: 0.7,
       trim,
     });
   }

@@ -4,10 +4,10 @@ import { stripOf } from './tiles.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 
-/** The vector clocks of concurrent versions, side by side at the front of the plate so that they can be compared. */
+/** The vector clocks of concurrent versions, one above the other so that they can be compared. */
 export function drawSiblingClocks(
   { state, tall, name }: PartitionMoment,
-  { plate }: Layout,
+  { cracks, front }: Layout,
   key: string,
   picture: PictureBuilder,
 ): void {
@@ -18,7 +18,7 @@ export function drawSiblingClocks(
   strip?.versions.forEach(({ id, text, clock, by }, index, { length }) => {
     picture.label({
       id: `clock/${id}`,
-      at: { x: Math.min(7.4, plate.width - 0.6) * ((index + 0.5) / length - 0.5), y: 0, z: plate.depth / 2 - 0.35 },
+      at: { x: cracks[0]![0]!.x, y: 0, z: front - 1.15 * (length - index - 1) },
       text,
       badge: `[${withNames(clock, name)}]`,
       role: by === 'b' ? 'version-b' : 'version-a',

@@ -2,14 +2,23 @@
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import type { VersionTile } from '../../models/network-partition/views.ts';
 import { tilesOf } from '../../models/network-partition/views.ts';
-import type { Version } from '../../scene/kits/version-tiles.ts';
+import { cardText } from '../../scene/kits/value-card.ts';
 import { sidesNow } from './layout.ts';
 
 /** Maximum number of tiles on a strip. */
 const MOST = 3;
 
+export interface Version {
+  readonly id: string;
+  /** For example, `x=2`. */
+  readonly text: string;
+  /** The side that wrote it. `ancestor` is common to both. */
+  readonly by: 'a' | 'b' | 'ancestor';
+  readonly clock: string;
+}
+
 export interface Strip {
-  readonly versions: readonly (Version & { readonly clock: string })[];
+  readonly versions: readonly Version[];
   readonly siblings: boolean;
 }
 
@@ -59,8 +68,7 @@ export function stripOf(state: PartitionState, node: PartitionNode, key: string,
     versions: tiles.map((tile) => ({
       id: tile.id,
       // Several tiles have no room to repeat a long key.
-      text:
-        isVersion(tile) && !tall && (tiles.length === 1 || key.length < 3) ? `${tile.key}=${tile.value}` : tile.value,
+      text: cardText(tile.value, isVersion(tile) && !tall && (tiles.length === 1 || key.length < 3) ? key : undefined),
       by: by(tile),
       clock: tile.clockText,
     })),

@@ -1,4 +1,4 @@
-/** Floor rings with equal segments: a quorum (one per replica) or consecutive failed probes (one per failure). */
+/** Floor rings with equal segments, such as one for each failed probe. */
 import type { Floor, PictureBuilder } from '../picture.ts';
 
 /** The gap between segments, in turns. */
@@ -37,16 +37,4 @@ export function partRing(
       to,
     });
   }
-}
-
-export interface QuorumRingSpec extends Floor {
-  readonly id: string;
-  /** Whether each replica of the register is reachable, including this one. */
-  readonly reached: readonly boolean[];
-  readonly scale?: number;
-}
-
-/** Draws a ring around a replica, with one segment per replica, filled if it is reachable. */
-export function quorumRing(picture: PictureBuilder, { id, x, z, reached, scale = 1 }: QuorumRingSpec): void {
-  partRing(picture, { id: `${id}/quorum`, x, z, parts: reached, tone: 'replica', radius: 0.735 * scale });
 }

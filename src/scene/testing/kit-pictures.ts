@@ -1,9 +1,7 @@
 /** Hand-made pictures that cover the kits, for tests and visual inspection. */
 import type { Picture } from '../picture.ts';
 import { balancerPicture } from './kit-pictures/balancer.ts';
-import { capPicture } from './kit-pictures/cap.ts';
 import { meshPicture } from './kit-pictures/mesh.ts';
-import { partitionPicture } from './kit-pictures/partition.ts';
 import { replicationPicture } from './kit-pictures/replication.ts';
 import { signalsPicture } from './kit-pictures/signals.ts';
 
@@ -12,8 +10,5 @@ export const kitPictures: { readonly [name: string]: () => Picture } = {
   balancer: balancerPicture,
   mesh: meshPicture,
   signals: signalsPicture,
-  cap: capPicture,
   replication: replicationPicture,
-  partition: () => partitionPicture(),
-  healed: () => partitionPicture(true),
 };

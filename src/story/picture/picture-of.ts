@@ -110,9 +110,9 @@ function withAnswers<State>(picture: Picture, { following }: Drawing<State>, mom
     const answer = answers.get(id);
     if (!answer) return [];
     const { text, outcome: role, side = 'below', brief } = answer;
-    const at = { x, y: 0, z };
+    const anchor = answer.at ? { at: answer.at } : { node: id, at: { x, y: 0, z } };
     const words = { text, ...(brief && { brief }) };
-    return [{ id: `${id}/answer`, node: id, at, ...words, role, side, priority: 49, ground: 'pill', strong: true }];
+    return [{ id: `${id}/answer`, ...anchor, ...words, role, side, priority: 49, ground: 'pill', strong: true }];
   });
   const told = <Mark extends { readonly id: string; readonly spoken: string }>(mark: Mark): Mark => {
     const answer = answers.get(mark.id)?.text;

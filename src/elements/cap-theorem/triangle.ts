@@ -1,0 +1,74 @@
+/** The CAP triangle: a lamp on each corner, and the chosen edge. A lamp that is out is never red, since it is a choice. */
+import { copiesOf, isPartitioned } from '../../models/cap-theorem/readouts.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import { trimmedLine } from '../../scene/shapes.ts';
+import type { CapMoment } from './cap-theorem.types.ts';
+import type { Layout } from './layout.ts';
+
+type Corner = keyof Layout['corners'];
+
+const LAMP = 1.35;
+
+export function drawTriangle(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, text, selected } = moment;
+  const { live } = state.stats;
+  const lamp = (corner: Corner, holds: boolean | null, caption: string): void => {
+    const id = `corner-${corner}`;
+    const at = layout.corners[corner];
+    if (holds) picture.paint({ form: 'glow', id: `${id}/pool`, tone: 'ok', at, radius: 1.1 });
+    picture.node({
+      id,
+      role: holds === null ? 'lamp-neutral' : holds ? 'lamp-lit' : 'lamp-dark',
+      ...at,
+      inlay: corner.toUpperCase(),
+      caption,
+      ...(corner === 'p' ? { nameSide: 'above' } : { nameOffset: { z: 1, y: -0.2 } }),
+      spoken: text(`cap-theorem.spoken.${corner}`, { answered: live.answered, asked: live.asked }),
+      scale: LAMP,
+      ...(selected === id && { selected: true }),
+    });
+  };
+  const verdict = (corner: 'c' | 'a', holds: boolean): string =>
+    text(`cap-theorem.${holds ? 'holds' : 'given-up'}.${corner}`);
+  const cut = isPartitioned(state);
+  const consistent = state.history.first === null;
+  const available = live.answered === live.asked;
+  // The lamp reflects responses, not replicas. If a stale value exists but was never read, explain why the lamp is still lit.
+  const unread = consistent && cut && state.corner !== 'cp' && copiesOf(state).some(({ old }) => old);
+  for (const pair of ['cp', 'ap', 'ca'] as const) drawEdge(moment, layout, pair, picture);
+  lamp('p', null, text(`cap-theorem.partition.${cut ? 'now' : 'none'}`));
+  lamp('a', available, verdict('a', available));
+  lamp('c', consistent, unread ? text('cap-theorem.no-stale-read') : verdict('c', consistent));
+}
+
+function drawEdge(
+  { state, text }: CapMoment,
+  { corners, gap }: Layout,
+  pair: `${Corner}${Corner}`,
+  picture: PictureBuilder,
+): void {
+  const { from, to } = trimmedLine(corners[pair[0] as Corner], corners[pair[1] as Corner], 0.7)!;
+  const name = pair.toUpperCase();
+  const id = `triangle/${name}`;
+  const isChosen = pair === state.corner;
+  const look = isChosen ? { tone: 'text', width: 0.16 } : { tone: 'link', width: 0.05 };
+  const line = (key: string, ...points: Floor[]): void => picture.paint({ form: 'line', id: key, ...look, points });
+  if (pair === 'ca') {
+    // The chasm breaks this edge.
+    const bank = state.network.groups === null ? 0 : 0.75 * gap;
+    line(id, from, { ...from, x: bank });
+    line(`${id}/left`, to, { ...to, x: -bank });
+  } else line(id, from, to);
+  if (!isChosen) return;
+  const [x, z] = [from.x + (to.x - from.x) * 0.3, from.z + (to.z - from.z) * 0.3];
+  picture.label({
+    id: `${id}/label`,
+    at: pair === 'ca' ? { x, y: 0, z: z + 0.6 } : { x: x + 1.4 * Math.sign(x), y: 0, z: z - 0.5 },
+    text: text('cap-theorem.chosen', { corner: name }),
+    role: 'text',
+    priority: 46,
+    side: 'centre',
+    ground: 'pill',
+    strong: true,
+  });
+}

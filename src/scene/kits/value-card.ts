@@ -1,0 +1,32 @@
+/** Cards for stored values. */
+import { defineBody } from '../bodies/body.ts';
+import type { BodyName } from '../bodies/body.ts';
+import { at, layers, leaning, rect, text } from '../bodies/parts.ts';
+
+const cardOf = (name: string, width: number): BodyName =>
+  defineBody(name, () =>
+    leaning(
+      at(0, 0.3, 0, [
+        rect('tone', width, 0.6, 0.1),
+        at(0, 0, 0.05, layers(rect('paper', width - 0.12, 0.48), text(width - 0.06))),
+      ]),
+    ),
+  );
+
+const [long, longest] = [cardOf('long-card', 1.6), cardOf('longest-card', 2.3)];
+
+/** The most characters that fit on a card on a phone. */
+const MOST = 13;
+
+/** The text for a card: `key=value`, or as much of the value alone as fits. */
+export function cardText(value: string, key?: string): string {
+  if (key !== undefined && key.length + value.length < MOST) return `${key}=${value}`;
+  const letters = [...value];
+  return letters.length > MOST ? `${letters.slice(0, MOST - 1).join('')}…` : value;
+}
+
+/** The body for cards that are wide enough for these texts. */
+export function cardFor(texts: readonly string[]): BodyName {
+  const most = Math.max(...texts.map(({ length }) => length));
+  return most > 8 ? longest : most > 4 ? long : 'card';
+}
