@@ -118,7 +118,7 @@ function drawCursors(
     const x = tileX(layout, Math.min(at, layout.slots - 1)) + (index - 1) * 0.05;
     picture.solid({
       id: `${row.id}/pin/${name}`,
-      shape: ROLES[role].glyph === 'round' ? 'round' : ROLES[role].glyph === 'diamond' ? 'diamond' : 'pentagon',
+      shape: role === 'consumer-b' ? 'diamond' : role === 'consumer-c' ? 'pentagon' : 'round',
       x,
       z,
       width: ROLES[role].glyph === 'round' ? 0.17 : 0.21,

@@ -35,7 +35,7 @@ export function badge(of: number): TemplateResult {
 
 /** The milestone icon. */
 export function diamond(): TemplateResult {
-  return html`<svg class="mark" viewBox="0 0 16 16" aria-hidden="true"><path d=${GLYPHS.diamond}></path></svg>`;
+  return html`<svg class="mark" viewBox="0 0 16 16" aria-hidden="true"><path d=${GLYPHS.ballot}></path></svg>`;
 }
 
 export function tableOf(

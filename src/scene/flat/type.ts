@@ -99,6 +99,7 @@ export function textPrimitives(
         ...look,
         text: line.soft.trim(),
         weight: CAPTION_WEIGHT,
+        fill: mix(look.fill, of('plate'), 0.15),
         x,
         anchor: line.words ? 'start' : 'middle',
       });

@@ -20,7 +20,7 @@ const styles = `
 ${word}{display:inline-block;cursor:pointer;border-radius:.2em;text-decoration-line:underline;text-decoration-style:dotted;text-underline-offset:.2em;text-decoration-thickness:1px}
 ${word}:is(:hover,:focus-visible,[aria-pressed=true]){text-decoration-style:solid;text-decoration-thickness:2px}
 ${word} .glyph{display:inline;inline-size:.8em;block-size:.8em;margin-inline-end:.2em;vertical-align:-.05em;overflow:visible;fill:var(--_glyph);stroke:none}
-${word} :is(.hollow,.over){fill:none;stroke:var(--_glyph);stroke-width:1.6}
+${word} .over{fill:none;stroke:var(--_glyph);stroke-width:1.6}
 @media screen and (forced-colors:none){${word}[role=button]{color:var(--_word,inherit)}}
 @media (forced-colors:active){${word}{--_glyph:CanvasText!important}}
 @media print{${word}{text-decoration:none}}`;

@@ -91,7 +91,7 @@ export function tokenRules(): string {
     `@media (forced-colors:active){.root.root{${forced()}}}` +
     `@media (forced-colors:active) and (prefers-color-scheme:dark){.root.root{${forcedDark()}}}` +
     // Responses and failures can have the same shape.
-    '@media (forced-colors:active){.root.root{--_fail-body:Mark}.root .glyph.r-fail:not(.hollow){fill:Mark;stroke:CanvasText;stroke-width:1.5}}' +
+    '@media (forced-colors:active){.root.root{--_fail-body:Mark}.root .glyph.r-fail{fill:Mark;stroke:CanvasText;stroke-width:1.5}}' +
     roles() +
     terms() +
     colourProbeRule()

@@ -1,16 +1,14 @@
 /** Text that the diagram shows from the first render: legend, facts and the sentence. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import { GLYPH_BARS, GLYPH_CROSS, GLYPHS, PACKET_GLYPHS } from '../../../scene/glyphs.ts';
+import { GLYPHS, PACKET_GLYPHS, SIGN_GLYPHS } from '../../../scene/glyphs.ts';
+import type { GlyphName } from '../../../scene/glyphs.ts';
 import type { PacketShape, Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import type { Fact } from '../../../story/concept.ts';
 import type { ViewModel } from '../view-model.ts';
 
 type LegendEntry = ViewModel['legend'][number];
-
-const isPacket = (shape: string | undefined): shape is PacketShape =>
-  shape !== undefined && Object.hasOwn(PACKET_GLYPHS, shape);
 
 /** Patterns that distinguish items of the same colour, in a 16 × 16 box. */
 const PATTERNS = {
@@ -19,14 +17,15 @@ const PATTERNS = {
   dots: 'M5.6 5.6h0M10.4 5.6h0M5.6 10.4h0M10.4 10.4h0',
 };
 
-/** The 2D icon for a role or packet shape. Decorative, since it always has a label beside it. */
-export function glyph(role: Role, shape?: string, pattern: keyof typeof PATTERNS = 'plain'): TemplateResult {
+/** The icon for a role, or for a packet shape or body in its colour. Decorative, since it always has a label beside it. */
+export function glyph(role: Role, shape = '', pattern: keyof typeof PATTERNS = 'plain'): TemplateResult {
   const look = ROLES[role];
-  const hollow = look.hollow && !shape;
-  return html`<svg class="glyph r-${role} ${hollow ? 'hollow' : ''}" viewBox="0 0 16 16" aria-hidden="true">
-    <path d=${isPacket(shape) && shape !== 'key' ? PACKET_GLYPHS[shape] : GLYPHS[look.glyph]}></path>
+  const own = GLYPHS[PACKET_GLYPHS[shape as PacketShape] ?? (shape as GlyphName)] as string | undefined;
+  const sign = !own && look.badge && SIGN_GLYPHS[look.badge.body];
+  return html`<svg class="glyph r-${role}" viewBox="0 0 16 16" aria-hidden="true">
+    <path fill-rule="evenodd" d=${own ?? GLYPHS[look.glyph]}></path>
     ${pattern === 'plain' ? nothing : html`<svg><path class="pattern" d=${PATTERNS[pattern]}></path></svg>`}
-    ${hollow ? html`<svg><path class="over" d=${look.crossed ? GLYPH_CROSS : GLYPH_BARS}></path></svg>` : nothing}
+    ${sign ? html`<svg><path class="over r-${look.badge?.tone}" d=${sign}></path></svg>` : nothing}
   </svg>`;
 }
 

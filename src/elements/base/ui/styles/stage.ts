@@ -194,6 +194,7 @@ export const stageStyles = css`
   .type em {
     font-style: normal;
     font-weight: 450;
+    opacity: 0.85;
   }
   .type b {
     display: inline-block;
@@ -311,25 +312,18 @@ export const stageStyles = css`
     gap: 7px;
   }
   .glyph {
-    inline-size: calc(14 * var(--u));
-    block-size: calc(14 * var(--u));
+    inline-size: calc(16 * var(--u));
+    block-size: calc(16 * var(--u));
     flex: none;
     fill: var(--c);
     stroke: none;
     overflow: visible;
-  }
-  .glyph.hollow {
-    fill: none;
-    stroke: var(--c);
-    stroke-width: 1.5;
-    stroke-dasharray: 2.2 1.7;
   }
   .glyph .over {
     fill: none;
     stroke: var(--c);
     stroke-width: 1.7;
     stroke-linecap: round;
-    stroke-dasharray: none;
   }
   .glyph .pattern {
     fill: none;
@@ -340,7 +334,7 @@ export const stageStyles = css`
   .light .glyph.r-key {
     fill: var(--_key-body);
     stroke: var(--_key-line);
-    stroke-width: 2.4;
+    stroke-width: 1.3;
   }
   .tools {
     display: none;
