@@ -6,8 +6,17 @@ import type { Model, ModelEvent, Plain } from '../models/kernel/model.ts';
 import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
-import type { GlyphName } from '../scene/glyphs.ts';
-import type { GaugeMark, LabelMark, NodeMark, PacketShape, Picture, PictureBuilder, Plate, Role } from '../scene/picture.ts';
+import type { BodyName } from '../scene/bodies/body.ts';
+import type {
+  GaugeMark,
+  LabelMark,
+  NodeMark,
+  PacketShape,
+  Picture,
+  PictureBuilder,
+  Plate,
+  Role,
+} from '../scene/picture.ts';
 import type { Frame, Pose } from '../scene/view.ts';
 import type { Scenario } from '../models/kernel/scenario.ts';
 import type { SettingTable, SettingValue, SettingsOf } from '../models/kernel/settings.ts';
@@ -259,8 +268,8 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   /** Legend entries: a role or packet shape, with the string id of its label. */
   readonly legend: (moment: OwnMoment<State, Own>) => readonly {
     readonly role: Role;
-    /** A packet's shape or a body. `square` is the role's own glyph. */
-    readonly shape?: PacketShape | GlyphName | 'square';
+    /** A packet's shape or a body. One that has no glyph shows the role's. */
+    readonly shape?: PacketShape | BodyName | 'square';
     readonly pattern?: GaugeMark['pattern'];
     /** Shows a line sample instead of a shape. */
     readonly line?: 'solid' | 'dash' | 'dots' | 'double';
