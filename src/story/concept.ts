@@ -6,7 +6,6 @@ import type { Model, ModelEvent, Plain } from '../models/kernel/model.ts';
 import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
-import type { BodyName } from '../scene/bodies/body.ts';
 import type {
   GaugeMark,
   LabelMark,

@@ -1,6 +1,6 @@
 /** Converts laid-out labels to SVG paths and text: the callout's box and line, the badge, and the position of each line. */
 import type { LaidText } from '../layout/labels.ts';
-import { BADGE, badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
+import { badgeSize, badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
 import { hasRim, LINE_HEIGHT } from '../layout/text.ts';
 import { colour, mix, type Scheme } from '../palette.ts';
 import { ROLES } from '../roles.ts';
@@ -81,7 +81,7 @@ export function textPrimitives(
       size,
       ...(hasRim(item) && { rim: of('plate') }),
     };
-    const chip = badge && at === lines.length - 1 ? badgeWidth(badge) : 0;
+    const chip = badge && at === lines.length - 1 ? badgeWidth(badge, size) : 0;
     // Widths are estimates, so parts that share a line are anchored where they meet.
     const joint = item.x - line.width / 2 + line.own;
     const isAlone = line.own === line.width;
@@ -105,18 +105,18 @@ export function textPrimitives(
       });
     }
     if (!badge || !chip) continue;
-    const right = item.x + line.width / 2;
+    const [right, half] = [item.x + line.width / 2, badgeSize(size) / 2 + 2.5];
     paths.push({
       key: `${key}/badge`,
-      d: plaque(right - chip, middle - BADGE.height / 2, right, middle + BADGE.height / 2, 5.5),
+      d: plaque(right - chip, middle - half, right, middle + half, 5.5),
       fill: badgeGround(item.role, colours, scheme),
     });
     words.push({
       text: badge,
       x: rounded(right - chip / 2),
-      y: rounded(middle + BADGE.size * 0.355),
+      y: rounded(middle + badgeSize(size) * 0.355),
       fill: of(ROLES[item.role].text),
-      size: BADGE.size,
+      size: badgeSize(size),
       weight: 600,
       anchor: 'middle',
     });

@@ -1,5 +1,5 @@
 /** Places a callout above its cause, with a line between them. */
-import { boxAround, overlaps, type Box } from './boxes.ts';
+import { boxAround, gapBetween, overlaps, type Box } from './boxes.ts';
 import { clamp, type Wish } from './measure.ts';
 import { isFree, type Ground, type Place, type Size } from './sides.ts';
 import type { LaidText } from './text.ts';
@@ -30,6 +30,19 @@ export function placeAbove({ around, node, soars }: Wish, { width, height }: Siz
     }
   }
   return null;
+}
+
+/** The free place that is nearest to the cause. */
+export function placeAnywhere({ around }: Wish, { width, height }: Size, ground: Ground): Place | null {
+  const { stage } = ground;
+  let [best, least] = [null as Place | null, Infinity];
+  for (let y = stage.top + height / 2; y < stage.bottom; y += STEP)
+    for (let x = stage.left + width / 2 + 2; x < stage.right; x += 2 * STEP) {
+      const box = boxAround(Math.round(x), Math.round(y), width, height);
+      const away = gapBetween(box, around);
+      if (away >= STEP && away < least && isFree(box, ground)) [best, least] = [{ side: 'above', box }, away];
+    }
+  return best;
 }
 
 /** The line from the edge of a callout to the dot on its cause. */

@@ -305,6 +305,17 @@ describe('label layout', () => {
     assert.deepEqual(leader?.to, { x: leader?.from.x, y: bodies[0]!.top });
   });
 
+  it('moves a callout as far as it must if its cause is surrounded', () => {
+    const ring = { id: 'wall', shape: 'block', role: 'idle', x: 0, z: 0, width: 7, depth: 5, height: 1 } as const;
+    const { at, camera } = laidOut(PHONE, (picture) => {
+      picture.solid(ring);
+      picture.label({ ...verdict('first', 0), node: 'b2' });
+      picture.label({ ...verdict('lid', 0, 60), at: { x: 0, y: 1, z: -1.5 }, side: 'centre', sure: true });
+    });
+    assert.ok(at('label/first').leader);
+    assert.ok(!overlaps(at('label/first'), solidBox(camera, ring)));
+  });
+
   it('treats equally important strong labels alike', () => {
     const { texts } = laidOut(PHONE, (picture) => [-3, 3].forEach((x) => picture.label(verdict(`k${x}`, x))));
     assert.deepEqual(

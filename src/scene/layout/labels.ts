@@ -7,9 +7,9 @@ import type { Camera } from '../camera.ts';
 import type { Picture } from '../picture.ts';
 import { boxAround, isInView, obstacles, overlaps, overRing } from './boxes.ts';
 import type { Box } from './boxes.ts';
-import { leaderOf, placeAbove } from './callout.ts';
+import { leaderOf, placeAbove, placeAnywhere } from './callout.ts';
 import { fixedTexts } from './fixed.ts';
-import { waysOf } from './link-paths.ts';
+import { crosses, waysOf } from './link-paths.ts';
 import { clamp, laid, measure } from './measure.ts';
 import type { Measured, Wish } from './measure.ts';
 import { findPlace, type Ground, type Place, type Side } from './sides.ts';
@@ -64,6 +64,8 @@ function fulfil(wish: Wish, ground: Ground, last?: Side, held = false, own?: Sid
             (wish.look.kind === 'callout' && placeAbove(wish, size, ground)) ||
             findPlace(wish, size, ground, last, held)),
         wish.needed && ((size) => findPlace({ ...wish, node: undefined }, size, ground, last, false)),
+        // A callout has its line, so it may stand anywhere.
+        wish.look.kind === 'callout' && ((size) => placeAnywhere(wish, size, ground)),
       ];
   for (const search of searches)
     for (const size of sizes) {
@@ -93,7 +95,9 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, wai
     }
     const [size, { side, box }] = found;
     const leader = kind === 'callout' && leaderOf(box, wish.around);
-    placed.set(key, { ...laid(wish, size, box), ...(leader && { leader }) });
+    // A line through plain text would strike it out.
+    const isCrossed = kind === 'plain' && key.startsWith('label/') && open.ways.some((way) => crosses(way, box));
+    placed.set(key, { ...laid(wish, size, box), ...(leader && { leader }), ...(isCrossed && { ground: 'pill' }) });
     memory.set(key, last?.side === side ? last : { side, sinceMs: nowMs });
     if (!leader) continue;
     const { from, to } = leader;

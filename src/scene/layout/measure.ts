@@ -1,11 +1,12 @@
 /** Measures a label, and makes the laid-out text once it has a place. */
 import type { Box } from './boxes.ts';
+import { SMALLEST } from './names.ts';
 import type { Seeker } from './sides.ts';
 import { LINE_HEIGHT, type LaidText } from './text.ts';
 import { fitted, badgeTextWidth, textWidth } from './widths.ts';
 
-/** A badge's font size, padding, height and distance from the text, in px. */
-export const BADGE = { size: 12, pad: 5, height: 17, gap: 4 } as const;
+/** A badge's padding and distance from the text, in px. */
+const BADGE = { pad: 5, gap: 4 } as const;
 /** A callout's padding, as a multiple of its font size. */
 const CALLOUT = { across: 0.65, down: 0.35 } as const;
 export const CAPTION_WEIGHT = 450;
@@ -32,7 +33,10 @@ export interface Measured extends Said {
   readonly height: number;
 }
 
-export const badgeWidth = (badge: string): number => badgeTextWidth(badge, BADGE.size) + 2 * BADGE.pad;
+/** The font size of a badge beside text of this size. Its chip is 5 px higher. */
+export const badgeSize = (size: number): number => Math.max(SMALLEST, size - 3);
+export const badgeWidth = (badge: string, size: number): number =>
+  badgeTextWidth(badge, badgeSize(size)) + 2 * BADGE.pad;
 
 /** The lines of a label, with the widths of their parts in px. The caption and the badge are on the last line. */
 export function linesOf({ text, caption = '', badge, size, weight }: Said & Pick<LaidText, 'size' | 'weight'>) {
@@ -42,7 +46,7 @@ export function linesOf({ text, caption = '', badge, size, weight }: Said & Pick
     const soft = isLast ? caption.replace('\n', '') : '';
     const own = textWidth(words, size, weight);
     const both = own + textWidth(soft, size, CAPTION_WEIGHT);
-    return { words, soft, own, width: both + (isLast && badge ? badgeWidth(badge) + (both && BADGE.gap) : 0) };
+    return { words, soft, own, width: both + (isLast && badge ? badgeWidth(badge, size) + (both && BADGE.gap) : 0) };
   });
 }
 
@@ -55,7 +59,7 @@ export function measure({ look }: Wish, said: Said, most: number): Measured {
   const lines = linesOf({ ...said, text, size, weight });
   const width = Math.max(...lines.map((line) => line.width)) + pad * CALLOUT.across;
   const height = (lines.length * LINE_HEIGHT - 0.1) * size + pad * CALLOUT.down;
-  return { ...said, text, size, width, height: said.badge ? Math.max(height + 2, BADGE.height) : height };
+  return { ...said, text, size, width, height: said.badge ? Math.max(height + 2, badgeSize(size) + 5) : height };
 }
 
 export function clamp(value: number, least: number, most: number): number {

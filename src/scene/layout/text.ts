@@ -25,15 +25,15 @@ export interface LaidText extends Box {
   readonly weight: number;
   /** Colour token of the text. */
   readonly tone: string;
-  /** Colour token of the background of a block or callout. */
+  /** Colour token of the background, if it has one. */
   readonly ground?: string | undefined;
   /** The line from a callout to the dot on its cause. */
   readonly leader?: { readonly [end in 'from' | 'to']: { readonly x: number; readonly y: number } };
 }
 
 /** Whether a text needs a rim in the ground's colour, because anything may lie under it. Ink is on its own object. */
-export const hasRim = ({ kind, tone }: Pick<LaidText, 'kind' | 'tone'>): boolean =>
-  kind !== 'block' && kind !== 'callout' && tone !== 'ink';
+export const hasRim = ({ kind, tone, ground }: Pick<LaidText, 'kind' | 'tone' | 'ground'>): boolean =>
+  kind !== 'block' && !ground && tone !== 'ink';
 
 /** The content and style of a text, without its position. */
 export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone'>;

@@ -200,7 +200,7 @@ export const stageStyles = css`
     display: inline-block;
     margin-inline: 4px -2px;
     vertical-align: 0.08em;
-    font: 600 12px/1.2 var(--_mono);
+    font: 600 max(12px, 1em - 3px) / 1.2 var(--_mono);
     text-shadow: none;
     padding: 1px 5px;
     border-radius: 5.5px;
