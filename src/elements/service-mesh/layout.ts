@@ -1,199 +1,141 @@
 /**
- * Positions of the mesh: the entry on the left, the split service in a tray on the right, and the control plane above.
+ * Positions of the mesh: callers on pillars on the left, the split service's hosts on one island on the right, and the
+ * control plane behind them.
  */
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
-import { sidecarAt } from '../../scene/kits/sidecar.ts';
-import type { Floor, Plate } from '../../scene/picture.ts';
+import { pillar, terrace } from '../../scene/ground/outlines.ts';
+import type { Floor, NodeMark, Plate } from '../../scene/picture.ts';
 
-interface Box extends Floor {
-  readonly width: number;
-  readonly depth: number;
-}
+export type Place = Floor & { readonly scale: number } & Pick<NodeMark, 'nameSide' | 'nameOffset'>;
 
 export interface Layout {
   readonly plate: Plate;
-  /** Positions of hosts, the control plane and, in ambient mode, the ztunnels and the waypoint. */
-  readonly places: ReadonlyMap<string, Floor & { readonly scale: number }>;
+  /** Positions of hosts, the control plane, the outsider and, in ambient mode, the ztunnels and the waypoint. */
+  readonly places: ReadonlyMap<string, Place>;
   /** The endpoint of links to each id, which is its proxy. */
   readonly ends: ReadonlyMap<string, Floor>;
-  /** The trays under the split service or the machines. */
-  readonly trays: ReadonlyMap<string, Box>;
-  /** The z coordinate of the control bus. */
-  readonly bus: number;
-}
-
-interface Form {
-  readonly width: number;
-  readonly depth: number;
-  readonly plane: Floor;
-  readonly bus: number;
-  readonly entry: Floor;
-  readonly hub: Floor;
-  /** The areas for single-host services and for the split service's hosts. */
-  readonly others: Box;
-  readonly tray: Box;
-  /** Positions for a split service with three hosts, as fractions of half the tray. */
-  readonly three: readonly Floor[];
-  readonly outside: Floor;
-  readonly machines: readonly Box[];
-  readonly waypoint: Floor;
-}
-
-const WIDE: Form = {
-  width: 11.6,
-  depth: 7.7,
-  plane: { x: -0.2, z: -2.95 },
-  bus: -2.1,
-  entry: { x: -4.6, z: -0.25 },
-  hub: { x: -1.95, z: -0.25 },
-  others: { x: -3.05, z: 1.95, width: 4.6, depth: 2.5 },
-  tray: { x: 3.15, z: 0.8, width: 4.5, depth: 5.1 },
-  three: [
-    { x: -0.2, z: -0.74 },
-    { x: 0.48, z: -0.14 },
-    { x: -0.6, z: 0.46 },
-  ],
-  outside: { x: 5.3, z: -2.6 },
-  machines: [
-    { x: -3.75, z: 1.2, width: 3.3, depth: 3.9 },
-    { x: 0, z: 1.2, width: 3.3, depth: 3.9 },
-    { x: 3.75, z: 1.2, width: 3.3, depth: 3.9 },
-  ],
-  waypoint: { x: 2.6, z: -1.75 },
-};
-const TALL: Form = {
-  width: 7.6,
-  depth: 8.8,
-  plane: { x: 0.2, z: -3.6 },
-  bus: -2.75,
-  entry: { x: -2.4, z: -1.6 },
-  hub: { x: -3, z: 0.65 },
-  others: { x: -2.7, z: 3.05, width: 1.7, depth: 2.2 },
-  tray: { x: 1.45, z: 1.1, width: 4.2, depth: 5.9 },
-  three: [
-    { x: 0.05, z: -0.72 },
-    { x: 0.5, z: -0.1 },
-    { x: -0.16, z: 0.5 },
-  ],
-  outside: { x: 3.4, z: -3.1 },
-  machines: [
-    { x: -2.42, z: 1.5, width: 2.26, depth: 4.7 },
-    { x: 0, z: 1.5, width: 2.26, depth: 4.7 },
-    { x: 2.42, z: 1.5, width: 2.26, depth: 4.7 },
-  ],
-  waypoint: { x: 2.1, z: -1.9 },
-};
-
-/** For a simplified diagram with two services. */
-const PAIR: Form = {
-  ...WIDE,
-  plane: { x: -1.4, z: -2.75 },
-  bus: -1.95,
-  entry: { x: -2.3, z: -0.3 },
-  tray: { x: 1.9, z: 0.95, width: 3.4, depth: 5.5 },
-  three: [
-    { x: -0.25, z: -0.72 },
-    { x: 0.45, z: -0.2 },
-    { x: -0.35, z: 0.3 },
-  ],
-  outside: { x: -1.9, z: 2.3 },
-};
-
-/** Grid positions within a box, each with the scale that fits. */
-function grid(count: number, { x, z, width, depth }: Box, columns: number): readonly (readonly [Floor, number])[] {
-  const across = Math.max(1, Math.min(columns, count));
-  const rows = Math.ceil(count / across);
-  const pitch = { x: width / across, z: depth / rows };
-  const scale = Math.max(0.5, Math.min(1, pitch.x / 1.75, pitch.z / 1.75));
-  return Array.from({ length: count }, (_, at) => {
-    const row = Math.floor(at / across);
-    const inRow = Math.min(across, count - row * across);
-    return [
-      { x: x + ((at % across) - (inRow - 1) / 2) * pitch.x, z: z + (row - (rows - 1) / 2) * pitch.z },
-      scale,
-    ] as const;
-  });
+  /** The outline of the pillar of each node that has its own. */
+  readonly pillars: ReadonlyMap<string, readonly Floor[]>;
+  /** The outline of the island of the split service, or of each machine. */
+  readonly islands: ReadonlyMap<string, readonly Floor[]>;
+  /** There are so many hosts that padlocks and beams would hide them. */
+  readonly isCrowded: boolean;
 }
 
 /** A layout under construction. */
 interface Plan {
-  readonly form: Form;
-  /** Scale of a service if there is enough room. */
-  readonly size: number;
-  readonly places: Map<string, Floor & { readonly scale: number }>;
+  readonly tall: boolean;
+  readonly places: Map<string, Place>;
   readonly ends: Map<string, Floor>;
-  readonly trays: Map<string, Box>;
+  readonly pillars: Map<string, Floor[]>;
+  readonly islands: Map<string, Floor[]>;
 }
 
-export function layoutOf(state: ServiceMeshState, tall: boolean, sparse = false): Layout {
-  const isPair = sparse && state.services.size === 2 && state.config.mode === 'sidecar';
-  const form = isPair ? PAIR : tall ? TALL : WIDE;
-  const plan: Plan = {
-    form,
-    size: tall && !isPair ? 0.86 : 1,
-    places: new Map(),
-    ends: new Map([['o1', form.outside]]),
-    trays: new Map(),
-  };
-  (state.config.mode === 'ambient' ? placeAmbient : placeSidecars)(state, plan, tall);
-  plan.places.set('p1', { ...form.plane, scale: 1 });
+/** The scale of a service if there is enough room. */
+const SIZE = 1.15;
+
+export function layoutOf(state: ServiceMeshState, tall: boolean): Layout {
+  const plan: Plan = { tall, places: new Map(), ends: new Map(), pillars: new Map(), islands: new Map() };
+  const isAmbient = state.config.mode === 'ambient';
+  (isAmbient ? placeAmbient : placeSidecars)(state, plan);
+  const points = [...plan.pillars.values(), ...plan.islands.values()].flat();
+  const [width, depth] = (['x', 'z'] as const).map((axis) => 2 * Math.max(...points.map((at) => Math.abs(at[axis]))));
   return {
-    plate: { shape: 'rectangle', width: form.width, depth: form.depth, radius: 1.3, dots: true },
-    places: plan.places,
-    ends: plan.ends,
-    trays: plan.trays,
-    bus: form.bus,
+    ...plan,
+    isCrowded: state.hosts.size > 9,
+    plate: { shape: 'rectangle', width: width! + 0.3, depth: depth!, radius: 1.3, headroom: isAmbient ? 2 : 1.5 },
   };
 }
 
-/** Sidecar layout: the request path runs left to right, with the split service in its tray. */
-function placeSidecars(state: ServiceMeshState, { form, size, places, ends, trays }: Plan, tall: boolean): void {
-  const { services } = state;
+/** Stands a node on a pillar of its own, with its name on the cliff. */
+function alone({ places, ends, pillars }: Plan, id: string, place: Place, radius = 0.85): void {
+  places.set(id, { nameOffset: { z: radius + 0.2 }, ...place });
+  ends.set(id, place);
+  pillars.set(id, pillar(place, radius));
+}
+
+/** Stands a host and its proxy side by side on a pillar. `side` is 1 for a proxy on the right, and -1 on the left. */
+function paired({ places, ends, pillars }: Plan, id: string, { x, z }: Floor, scale: number, side: number): void {
+  const radius = 1.05 * scale;
+  const nameOffset = { x: 0.3 * side * scale, z: radius + 0.4 };
+  places.set(id, { x: x - nameOffset.x, z: z - 0.2, scale, nameOffset });
+  ends.set(id, { x: x + 0.5 * side * scale, z: z + 0.35 * scale });
+  pillars.set(id, pillar({ x, z }, radius));
+}
+
+/** Sidecar layout: calls run from left to right, and every road ends at a proxy. */
+function placeSidecars(state: ServiceMeshState, plan: Plan): void {
+  const { tall, places, ends, islands } = plan;
   const split = splitService(state);
-  const put = (id: string | undefined, at: Floor, scale: number): void => {
-    if (id !== undefined) places.set(id, { ...at, scale: Math.min(scale, size) });
-  };
-  put(services.get('s1')?.hosts[0], form.entry, 1);
-  if (split.id === 's3') put(services.get('s2')?.hosts[0], form.hub, 1);
-  const others = [...services.values()].slice(3).map(({ hosts }) => hosts[0]);
-  grid(others.length, form.others, tall ? 2 : others.length < 4 ? 3 : 4).forEach(([at, scale], number) =>
-    put(others[number], at, scale),
-  );
-  trays.set(split.id, form.tray);
-  const { x, z, width, depth } = form.tray;
+  const [entry, hub, , ...others] = [...state.services.values()].map(({ hosts }) => hosts[0]!);
+  const isPair = split.id === 's2';
+  // More services than fit beside the island get a row in front of it.
+  const hasRow = others.length > (tall ? 2 : 3);
+  const half = isPair ? 3.9 : (tall ? 4.6 : 6.6) + (hasRow ? 0.8 : 0);
+  const back = hasRow ? -1.3 : 0;
+
   const { hosts } = split;
-  if (hosts.length === 3)
-    form.three.forEach((at, number) => put(hosts[number], { x: x + (at.x * width) / 2, z: z + (at.z * depth) / 2 }, 1));
-  else
-    grid(
-      hosts.length,
-      { x: x - 0.15, z: z - 0.4, width: width - 0.6, depth: depth - 0.9 },
-      hosts.length < 3 ? 1 : hosts.length < 7 ? 2 : 3,
-    ).forEach(([at, scale], number) => put(hosts[number], at, scale));
-  for (const [id, place] of places) ends.set(id, sidecarAt(place));
+  const scale = hosts.length > 3 ? 0.8 : SIZE;
+  const pitch = Math.min(hosts.length < 3 ? 3.7 : 3, 7.2 / Math.max(1, hosts.length - 1));
+  const middle = { x: half - (isPair ? 1.8 : 2), z: back + 0.3 };
+  hosts.forEach((id, at) => {
+    const row = at - (hosts.length - 1) / 2;
+    const place = { x: middle.x, z: middle.z + row * pitch };
+    places.set(id, { ...place, scale, nameSide: 'right' });
+    ends.set(id, { x: place.x - 0.82 * scale, z: place.z + 0.4 * scale });
+  });
+  const corners = hosts.flatMap((id) => [ends.get(id)!, { x: half - 0.9, z: places.get(id)!.z - 0.2 }]);
+  islands.set(split.id, terrace(corners, 0.8, 8));
+
+  if (isPair) paired(plan, entry!, { x: 1.5 - half, z: 0 }, SIZE, 1);
+  else {
+    const size = tall ? 1 : SIZE;
+    paired(plan, entry!, { x: 1.5 - half, z: back + (tall ? -3.3 : 0.7) }, size, 1);
+    if (tall) places.set(entry!, { ...places.get(entry!)!, nameSide: 'above' });
+    paired(plan, hub!, { x: tall ? -2.7 : -1.7, z: back + (tall ? 0.7 : -0.4) }, size, 1);
+    const span = hasRow ? 2 * half : half + (tall ? -0.2 : 0.6);
+    const step = Math.min(2.7, span / others.length);
+    others.forEach((id, at) => {
+      const x =
+        (at + 0.5) * step -
+        (hasRow ? (others.length * step) / 2 : half - (others.length === 1 ? half - 2.3 : tall ? 0 : 1.5));
+      paired(plan, id, { x, z: hasRow ? 6 : 4.6 }, Math.min(size, step / 2.25), x > -2 ? -1 : 1);
+    });
+  }
+  alone(plan, 'p1', {
+    x: isPair ? -0.9 : tall ? -0.7 : -0.2,
+    z: back - (isPair ? 4 : 4.9),
+    scale: 1,
+    nameSide: 'right',
+  });
+  alone(plan, 'o1', { ...(isPair ? { x: -1.3, z: 3.9 } : { x: half - 0.8, z: back - 5.6 }), scale: 0.9 }, 0.7);
 }
 
-/** Ambient layout: hosts on their machines, each machine's ztunnel at the back, and the waypoint above. */
-function placeAmbient(state: ServiceMeshState, { form, size, places, ends, trays }: Plan, tall: boolean): void {
+/** Ambient layout: an island for each machine with its ztunnel at the back, and the waypoint behind them. */
+function placeAmbient(state: ServiceMeshState, plan: Plan): void {
+  const { tall, places, ends, islands } = plan;
   const tunnels = [...state.proxies.keys()].filter((id) => id !== 'w1');
+  const isDeep = state.hosts.size > 4 * tunnels.length;
+  const width = ((tall ? 9.3 : 13.2) + (isDeep ? 2.6 : 0)) / tunnels.length;
   tunnels.forEach((id, at) => {
-    const box =
-      tunnels.length === 2 ? { ...form.machines[at * 2]!, width: form.machines[0]!.width * 1.1 } : form.machines[at]!;
-    trays.set(id, box);
-    const tunnel = { x: box.x, z: box.z - box.depth / 2 + 0.55 };
-    places.set(id, { ...tunnel, scale: 1.15 * size });
+    const tunnel = { x: (at - (tunnels.length - 1) / 2) * width, z: -0.9 };
+    places.set(id, { ...tunnel, scale: 1.3, nameSide: tall ? 'below' : 'right' });
     ends.set(id, tunnel);
     const hosts = [...state.hosts.values()].filter(({ tunnel: on }) => on === id);
-    grid(
-      hosts.length,
-      { x: box.x, z: box.z + 0.45, width: box.width - 0.2, depth: box.depth - 1.5 },
-      tall ? 1 : 2,
-    ).forEach(([place, scale], number) => {
-      places.set(hosts[number]!.id, { ...place, scale: Math.min(scale, 0.86 * size) });
-      ends.set(hosts[number]!.id, tunnel);
+    const rows = Math.ceil(hosts.length / 2);
+    const scale = Math.min(tall ? 0.9 : SIZE, 1.9 / rows);
+    hosts.forEach((host, number) => {
+      const column = number === hosts.length - 1 && number % 2 === 0 ? 0 : (number % 2) - 0.5;
+      const z = rows === 1 ? 3.2 : 1.6 + (rows > 2 ? 2.35 : 2.9) * Math.floor(number / 2);
+      places.set(host.id, { x: tunnel.x + column * 0.45 * width, z, scale });
+      ends.set(host.id, tunnel);
     });
+    const side = width / 2 - 0.95;
+    const corners = [-side, side].flatMap((x) => [-1, isDeep ? 7.5 : 5.2].map((z) => ({ x: tunnel.x + x, z })));
+    islands.set(id, terrace(corners, 0.75, 8));
   });
-  places.set('w1', { ...form.waypoint, scale: 1.5 * size });
-  ends.set('w1', form.waypoint);
+  alone(plan, 'w1', { x: 0, z: -4.6, scale: 1.7, nameSide: 'above' });
+  alone(plan, 'p1', { x: tall ? -3.1 : -4.4, z: -5, scale: 1, nameSide: 'above' });
+  alone(plan, 'o1', { x: tall ? 3.1 : 4.4, z: -5, scale: 0.9 }, 0.7);
 }

@@ -3,20 +3,18 @@ import type { Envelope } from '../../models/kernel/network-state.ts';
 import { progressOf } from '../../models/kernel/progress.ts';
 import type { Message } from '../../models/service-mesh/messages.ts';
 import { retrying } from '../../models/service-mesh/retrying.ts';
-import type { ControlBusSpec } from '../../scene/kits/control-bus.ts';
-import { configCard, onBus } from '../../scene/kits/control-bus.ts';
 import { retryArc } from '../../scene/kits/mesh-link.ts';
-import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
-import { drawSystem } from './service-mesh.picture.ts';
+import { drawSystem, onBeam } from './service-mesh.picture.ts';
 import { follows, isTerse, shows } from '../../story/picture/layers.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
 export function drawMesh(moment: MeshMoment, picture: PictureBuilder): void {
   const moving = [...moment.state.network.inFlight.values()];
-  const { layout, bus, flow } = drawSystem(
+  const { layout, flow } = drawSystem(
     moment,
     picture,
     moving.map(({ message }) => message),
@@ -26,7 +24,7 @@ export function drawMesh(moment: MeshMoment, picture: PictureBuilder): void {
   if (flow) return;
   const hasPlane = shows(moment, 'control-plane');
   for (const envelope of moving)
-    if (hasPlane && isControl(envelope.message)) drawOnBus(moment, layout, bus, envelope, picture);
+    if (hasPlane && isControl(envelope.message)) drawOnBeam(moment, layout, envelope, picture);
   drawPackets(moment, picture, {
     packetOf: ({ message }, isLost) =>
       (isLost && hasPlane) || !isControl(message) ? packetOf(moment, layout, message) : null,
@@ -39,7 +37,7 @@ const isControl = ({ from, to }: Message): boolean => from === 'p1' || to === 'p
 /** How long an external caller stays visible after its response, in ms of playback. With `follow`, it stays. */
 const outsiderMs = 4000;
 
-function drawOutsider(moment: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+function drawOutsider(moment: MeshMoment, { ends, places, pillars }: Layout, picture: PictureBuilder): void {
   const { state, nowUs, usPerViewingMs, name, text, selected } = moment;
   const id = 'o1';
   const isAsking = [...state.network.inFlight.values()].some(({ message }) => message.from === id || message.to === id);
@@ -47,17 +45,18 @@ function drawOutsider(moment: MeshMoment, { ends }: Layout, picture: PictureBuil
   const answered = moment.last?.('mesh.request', ({ peer }) => peer === id);
   if (!isAsking && !(answered && (follows(moment) || nowUs - answered.timeUs < outsiderMs * usPerViewingMs))) return;
   const at = ends.get(id)!;
+  picture.island({ id: `${id}/pillar`, outline: pillars.get(id)! });
   const to = ends.get(asked?.peer ?? '');
-  if (to) picture.link({ id: `${id}-${asked!.peer}`, from: at, to, state: 'blocked', role: 'fail', trim: 0.45 });
+  if (to)
+    picture.link({ id: `${id}-${asked!.peer}`, from: at, to, state: 'blocked', role: 'fail', trim: 0.45, road: 0 });
   const spoken = text('service-mesh.outside');
   picture.node({
     id,
     role: 'client',
-    ...at,
+    ...places.get(id)!,
     inlay: name(id),
     caption: '',
     spoken,
-    scale: 0.85,
     selected: selected === id,
   });
 }
@@ -86,7 +85,7 @@ function isFailure(message: Message): boolean {
   return (message.kind === 'welcome' && message.reason !== null) || (message.kind === 'ack' && !message.ok);
 }
 
-/** Calls are rings in the proxy colour, responses are balls, and handshakes are keys. Errors are red. */
+/** Calls are envelopes in the proxy colour, responses are balls, and handshakes are keys. Errors are red. */
 export function looksOf(message: Message): PacketLook {
   const failed = isFailure(message);
   switch (message.kind) {
@@ -97,7 +96,7 @@ export function looksOf(message: Message): PacketLook {
       return { shape: 'key', role: failed ? 'fail' : 'sidecar' };
     case 'call':
     case 'attempt':
-      return { shape: 'torus', role: message.plain ? 'warn' : 'sidecar' };
+      return { shape: 'cube', role: message.plain ? 'warn' : 'sidecar' };
     case 'answer':
     case 'reply':
     case 'push':
@@ -130,40 +129,19 @@ function packetOf({ name, text }: MeshMoment, { ends }: Layout, message: Message
   };
 }
 
-/** Messages to and from the control plane travel on its bus. */
-function drawOnBus(
-  { nowUs }: MeshMoment,
-  layout: Layout,
-  bus: ControlBusSpec,
-  envelope: Envelope<Message>,
-  picture: PictureBuilder,
-): void {
+/** Messages to and from the control plane travel on its beams. */
+function drawOnBeam({ nowUs }: MeshMoment, layout: Layout, envelope: Envelope<Message>, picture: PictureBuilder): void {
   const { message } = envelope;
   const share = progressOf(envelope, nowUs);
   const down = message.from === 'p1';
   const end = layout.ends.get(down ? message.to : message.from);
   if (end === undefined) return;
-  const at: Floor = onBus(bus, end, down ? share : 1 - share);
-  const id = `control/${envelope.id}`;
-  if (message.kind === 'push') configCard(picture, { id, ...at, text: String(message.version) });
-  else if (message.kind === 'ack')
-    picture.solid({
-      id,
-      shape: 'orb',
-      ...at,
-      y: 0.08,
-      width: 0.22,
-      height: 0.22,
-      role: message.ok ? 'ok' : 'fail',
-    });
-  else
-    picture.solid({
-      id,
-      shape: 'diamond',
-      ...at,
-      y: 0.08,
-      width: 0.34,
-      height: 0.1,
-      role: message.kind === 'cert' ? 'ok' : 'sidecar',
-    });
+  const { y, ...at } = onBeam(layout, end, down ? share : 1 - share);
+  const look =
+    message.kind === 'push'
+      ? ({ body: 'ticket', size: 0.75, role: 'sidecar', text: String(message.version) } as const)
+      : message.kind === 'ack'
+        ? ({ body: 'ball', size: 0.4, role: message.ok ? 'ok' : 'fail' } as const)
+        : ({ body: 'key', size: 0.7, role: message.kind === 'cert' ? 'ok' : 'sidecar' } as const);
+  picture.prop({ id: `control/${envelope.id}`, ...at, y: y - 0.2, ...look, moves: true, shadow: false });
 }

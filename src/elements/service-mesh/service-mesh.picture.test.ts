@@ -2,6 +2,8 @@ import { assert } from '../../../test/assert.ts';
 import { scenarioMesh, meshOf, play } from '../../models/service-mesh/testing.ts';
 import type { Mesh } from '../../models/service-mesh/testing.ts';
 import { ejectionOf } from '../../models/service-mesh/views.ts';
+import { fitCamera } from '../../scene/camera.ts';
+import { hitTest } from '../../scene/hit.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
@@ -10,7 +12,7 @@ import { withIds } from '../../story/text/node-ids.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { firstPicture, subtitle } from './service-mesh.first-picture.ts';
 import { layoutOf } from './layout.ts';
-import { statusOf } from './service-mesh.picture.ts';
+import { onBeam, statusOf } from './service-mesh.picture.ts';
 import { drawMesh, looksOf } from './live.picture.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
@@ -137,6 +139,27 @@ describe('The service mesh picture', () => {
     assert.ok(links('off').length > 3 && links('off').every((double) => double === undefined));
   });
 
+  it('resolves a hit on a proxy to its service', () => {
+    const picture = pictureOf(at('default', 0));
+    const camera = fitCamera(picture.plate, {
+      width: 900,
+      height: 560,
+      inset: { top: 0, right: 0, bottom: 0, left: 0 },
+    });
+    const proxy = picture.solids.find(({ id }) => id === 'h3/proxy')!;
+    const { x, y } = camera.project({ x: proxy.x, z: proxy.z, y: proxy.width / 2 });
+    assert.deepEqual(hitTest(picture, camera, x, y), { kind: 'node', id: 'h3', distance: 0 });
+  });
+
+  it('moves a configuration along the beam from the control plane to its proxy', () => {
+    const layout = layoutOf(at('default', 0).state, false);
+    const ends = [layout.places.get('p1')!, layout.ends.get('h3')!];
+    for (const [share, { x, z }] of ends.entries()) {
+      const point = onBeam(layout, ends[1]!, share);
+      assert.ok(Math.hypot(point.x - x, point.z - z) < 1e-9, `at ${share}`);
+    }
+  });
+
   it('labels each proxy with its configuration version', () => {
     const mesh = at('config-push', 2500);
     const picture = pictureOf(mesh);
@@ -188,7 +211,7 @@ describe('The service mesh picture', () => {
     const call = { from: 'h1', to: 'h2', call: 'k1', attempt: 1 };
     assert.deepEqual(looksOf({ ...call, kind: 'answer', status: 503 }), { shape: 'ball', role: 'fail' });
     assert.deepEqual(looksOf({ ...call, kind: 'attempt', request: 'r1', plain: false }), {
-      shape: 'torus',
+      shape: 'cube',
       role: 'sidecar',
     });
     assert.deepEqual(looksOf({ kind: 'welcome', from: 'h2', to: 'h1', number: 1, reason: 'expired' }), {

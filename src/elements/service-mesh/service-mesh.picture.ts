@@ -15,20 +15,13 @@ import {
   waysOf,
   wireOf,
 } from '../../models/service-mesh/views.ts';
-import type { ControlBusSpec } from '../../scene/kits/control-bus.ts';
-import { controlBus } from '../../scene/kits/control-bus.ts';
 import { meshLink } from '../../scene/kits/mesh-link.ts';
-import { sidecar, SIDECAR } from '../../scene/kits/sidecar.ts';
-import { serviceTray } from '../../scene/kits/tray.ts';
-import type { PictureBuilder, Role } from '../../scene/picture.ts';
+import type { Floor, NodeMark, PictureBuilder, Point, Role } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
 import { layoutOf } from './layout.ts';
-import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import { isTerse, shows } from '../../story/picture/layers.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
-
-/** Enlarged to fit the control plane's label. */
-const PLANE_SCALE = 1.25;
 
 export type HostStatus = 'ok' | 'failing' | 'slow' | 'ejected' | 'crashed' | 'frozen' | 'expired' | 'down';
 
@@ -44,96 +37,110 @@ export function statusOf(state: ServiceMeshState, host: Host, nowUs: number): Ho
 }
 
 /**
- * Draws the plate, services, links and control plane. `flow` means that the `moving` messages are too quick to draw.
+ * Draws the ground, services, links and control plane. `flow` means that the `moving` messages are too quick to draw.
  */
 export function drawSystem(
   moment: MeshMoment,
   picture: PictureBuilder,
   moving: readonly Addressed[] = [],
-): { readonly layout: Layout; readonly bus: ControlBusSpec; readonly flow: boolean } {
+): { readonly layout: Layout; readonly flow: boolean } {
   const { state, tall } = moment;
-  const layout = layoutOf(state, tall, isSparse(moment));
+  const layout = layoutOf(state, tall);
   picture.plate(layout.plate);
   drawGrounds(moment, layout, picture);
-  const bus = busOf(state, layout);
-  const hasPlane = shows(moment, 'control-plane');
-  if (hasPlane) controlBus(picture, bus);
   const flow = isQuick(state.config.latencyUs, moment);
   if (state.config.mode === 'ambient') drawTunnels(moment, layout, flow, moving, picture);
   else for (const way of waysOf(state)) drawLink(moment, layout, way, flow, moving, picture);
-  if (hasPlane) drawPlane(moment, layout, picture);
+  if (shows(moment, 'control-plane')) drawPlane(moment, layout, picture);
   for (const host of state.hosts.values()) drawHost(moment, layout, host, picture);
-  return { layout, bus, flow };
+  return { layout, flow };
 }
 
-function drawGrounds(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
-  const { state, text, tall } = moment;
-  for (const [id, box] of layout.trays) {
-    const service = state.services.get(id);
-    const name = service?.name ?? text('service-mesh.machine', { number: id.slice(1) });
-    serviceTray(picture, {
-      id: `ground/${id}`,
-      ...box,
-      name,
-      ...(service ? { nameAt: tall ? { x: -0.5, z: 0.84 } : { x: 0.55, z: 0.84 } } : { nameAt: { x: 0, z: 0.88 } }),
+function drawGrounds(
+  moment: MeshMoment,
+  { pillars, islands, places, isCrowded }: Layout,
+  picture: PictureBuilder,
+): void {
+  const { state, text } = moment;
+  for (const [id, outline] of pillars)
+    if (id !== 'o1' && (id !== 'p1' || shows(moment, 'control-plane'))) picture.island({ id: `${id}/pillar`, outline });
+  for (const [id, outline] of islands) {
+    picture.island({ id: `ground/${id}`, outline });
+    const [xs, zs] = [outline.map(({ x }) => x), outline.map(({ z }) => z)];
+    // A row of services in front would hide the cliff.
+    const edge =
+      isCrowded && state.services.has(id) ? { x: Math.max(...xs) - 0.7, y: 0.3, z: Math.min(...zs) } : undefined;
+    picture.label({
+      id: `ground/${id}/name`,
+      at: edge ?? { x: (Math.min(...xs) + Math.max(...xs)) / 2, y: -0.55, z: Math.max(...zs) },
+      text: state.services.get(id)?.name ?? text('service-mesh.machine', { number: id.slice(1) }),
+      role: 'text',
+      priority: 44,
+      side: 'centre',
+      ground: 'pill',
+      strong: true,
     });
   }
   if (state.config.mode === 'ambient') return;
-  const entry = layout.ends.get(state.services.get('s1')!.hosts[0]!)!;
-  const edge = Math.max(0.12 - layout.plate.width / 2, isSparse(moment) ? entry.x - 1.5 : -Infinity);
-  picture.paint({
-    form: 'line',
-    id: 'ingress',
-    tone: 'muted',
-    width: 0.05,
-    arrow: true,
-    points: [
-      { x: edge, z: entry.z },
-      { x: entry.x - 0.42, z: entry.z },
-    ],
-  });
+  const entry = state.services.get('s1')!.hosts[0]!;
+  const { x, z } = places.get(entry)!;
+  const points = [x - 1.25, x + 0.35].map((along) => ({ x: along, z: z + 0.85 }));
+  picture.paint({ form: 'line', id: `${entry}/ingress`, tone: 'muted', width: 0.06, arrow: true, points });
 }
 
-/** The bus runs in front of the control plane, with a drop to every proxy. */
-function busOf(state: ServiceMeshState, layout: Layout): ControlBusSpec {
-  const plane = layout.places.get('p1')!;
-  return {
-    id: 'p1/bus',
-    from: { x: plane.x, z: plane.z + 0.4 * PLANE_SCALE },
-    z: layout.bus,
-    to: [...state.proxies.keys()].map((id) => ({ id, ...layout.ends.get(id)! })),
-  };
+/** A point on the beam from the top of the control plane (`share` 0) to a proxy (1). */
+export function onBeam({ places }: Layout, to: Floor, share: number): Point {
+  const from = places.get('p1')!;
+  return { x: from.x + (to.x - from.x) * share, z: from.z + (to.z - from.z) * share, y: 1.1 - 0.7 * share };
 }
 
 function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
   const { state, name, text, selected } = moment;
   const { up, version, answers } = state.plane;
-  const { x, z } = layout.places.get('p1')!;
   const done = [...state.proxies.keys()].filter(
     (id) => answers.get(id)?.version === version && answers.get(id)?.ok === true,
   ).length;
+  if (up && !layout.isCrowded)
+    for (const id of state.proxies.keys()) {
+      const points = [0, 1].map((share) => onBeam(layout, layout.ends.get(id)!, share));
+      picture.paint({
+        form: 'line',
+        id: `p1/bus/${id}`,
+        tone: 'leader',
+        width: 0.022,
+        dash: 'dash',
+        opacity: 0.6,
+        points,
+      });
+    }
   picture.node({
     id: 'p1',
     role: !up ? 'crashed' : state.frozen.has('p1') ? 'frozen' : 'control-plane',
-    x,
-    z,
-    inlay: up ? text('service-mesh.config', { version }) : '',
-    caption: up ? name('p1') : text('role.crashed'),
-    ...(up && moment.tall && { nameSide: 'right' }),
-    ...(up && isTerse(moment) && { badge: name('p1') }),
+    body: 'tower',
+    ...layout.places.get('p1')!,
+    inlay: name('p1'),
+    caption: up ? '' : text('role.crashed'),
+    ...(up && { badge: text('service-mesh.config', { version }) }),
     spoken: text('service-mesh.spoken-plane', { version, done, all: state.proxies.size }),
-    ...(up ? { body: 'tower' as const, scale: PLANE_SCALE } : {}),
-    ...(selected === 'p1' ? { selected: true } : {}),
+    selected: selected === 'p1',
   });
 }
 
 /** The author's name for a host, or else its service's name or, in the split service, its version or number. */
-function inlayOf(moment: MeshMoment, host: Host): string {
+function nameOf(moment: MeshMoment, host: Host): string {
   const { name, hosts } = moment.state.services.get(host.service)!;
   if (moment.name(host.id) !== hostName(moment.state, host)) return moment.name(host.id);
   if (host.version === '') return name;
   return shows(moment, 'versions') ? host.version : String(hosts.indexOf(host.id) + 1);
 }
+
+const roles: { readonly [status in HostStatus]?: Role } = {
+  crashed: 'crashed',
+  frozen: 'frozen',
+  down: 'down',
+  ejected: 'ejected',
+  failing: 'fail',
+};
 
 function drawHost(moment: MeshMoment, layout: Layout, host: Host, picture: PictureBuilder): void {
   const { state, nowUs, text, selected } = moment;
@@ -151,68 +158,52 @@ function drawHost(moment: MeshMoment, layout: Layout, host: Host, picture: Pictu
         : standing === 'slow'
           ? text('service-mesh.times', { factor: host.slow })
           : '';
-  const caption = standing === 'ok' ? '' : text(`service-mesh.state.${standing}`);
-  // On phones only badges are shown.
-  const badge =
-    short !== '' || !isTerse(moment) || standing === 'ok'
-      ? short
-      : text(`service-mesh.state.${standing === 'expired' ? 'expired-short' : standing}`);
+  // On phones a caption may find no room, and no body shows an expired certificate.
+  const isBrief = isTerse(moment) && standing === 'expired';
+  const caption = standing === 'ok' || isBrief ? '' : text(`service-mesh.state.${standing}`);
+  const badge = isBrief ? text('service-mesh.state.expired-short') : short;
   const spoken = text('service-mesh.spoken', {
     state: text(`service-mesh.state.${standing}`),
     version,
     busy: host.serving.size + host.queue.length,
   });
-  const shared = {
+  const timer: NodeMark['timer'] =
+    standing === 'ejected' && ejection
+      ? { share: Math.max(0, ejection.untilUs - nowUs) / (ejection.untilUs - ejection.sinceUs), urgent: false }
+      : undefined;
+  picture.node({
     id,
+    role: roles[standing] ?? 'service',
+    body: 'orb',
     ...place,
-    name: inlayOf(moment, host),
+    inlay: nameOf(moment, host),
     caption,
     spoken,
-    ...(badge === '' ? {} : { badge }),
-    ...(selected === id ? { selected: true } : {}),
-  };
-  if (standing === 'crashed' || standing === 'frozen' || standing === 'down' || state.config.mode === 'ambient') {
-    const role: Role =
-      standing === 'crashed'
-        ? 'crashed'
-        : standing === 'frozen'
-          ? 'frozen'
-          : standing === 'ejected'
-            ? 'ejected'
-            : 'service';
-    picture.node({
-      ...shared,
-      role,
-      x: place.x,
-      z: place.z,
-      inlay: shared.name,
-      ...(standing === 'down' ? { role: 'idle' as const, body: 'orb' as const } : {}),
-    });
-    if (state.config.mode === 'sidecar')
-      picture.solid({
-        id: `${id}/proxy`,
-        shape: 'orb',
-        ...layout.ends.get(id)!,
-        width: SIDECAR.width * place.scale,
-        height: SIDECAR.width * place.scale,
-        role: standing === 'frozen' ? 'sidecar' : 'idle',
-        node: id,
-        opacity: 0.7,
-      });
-    return;
-  }
-  const failed = failingAt(state, id) || standing === 'expired';
-  sidecar(picture, {
-    ...shared,
-    version: shows(moment, 'control-plane') ? version : '',
-    ...(ejection ? { ejected: { share: (ejection.untilUs - nowUs) / (ejection.untilUs - ejection.sinceUs) } } : {}),
-    ...(failed ? { failed: 1 } : {}),
+    selected: selected === id,
+    ...(badge && { badge }),
+    ...(timer && { timer }),
+    ...(standing === 'slow' && { strain: 'slow' }),
   });
+  if (state.config.mode === 'ambient') return;
+  const at = layout.ends.get(id)!;
+  const isUp = standing !== 'crashed' && standing !== 'down';
+  picture.prop({
+    id: `${id}/proxy`,
+    body: 'ball',
+    ...at,
+    size: 0.95 * place.scale,
+    role: isUp ? 'sidecar' : 'idle',
+    node: id,
+    text: isUp && shows(moment, 'control-plane') ? version : '',
+  });
+  // The proxy of a host that shows its own trouble needs no ring.
+  if (standing === 'expired' || (!roles[standing] && failingAt(state, id)))
+    picture.paint({ form: 'ring', id: `${id}/failed`, tone: 'fail', at, radius: 0.42 * place.scale, width: 0.07 });
 }
 
 const secondsOf = (ms: number): number => Math.max(0, Math.round(ms / 100) / 10);
 
-/** Draws a call path with a width that reflects its share, dashed if blocked. */
+/** Draws a road whose width reflects its share of the calls, and which is broken if it is blocked. */
 function drawLink(
   moment: MeshMoment,
   layout: Layout,
@@ -236,23 +227,6 @@ function drawLink(
   const match = state.proxies.get(from)?.policy?.match;
   const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
   const count = moving.filter((message) => isBetween(message, from, to)).length;
-  const crowded =
-    (layout.places.get(to)?.scale ?? 1) < 0.8 && wire === 'mtls' && !blocked && !tall && shows(moment, 'locks');
-  if (crowded) {
-    // There is no room for padlocks, so only the double line shows mTLS.
-    picture.link({
-      id: `${from}-${to}`,
-      from: layout.ends.get(from)!,
-      to: layout.ends.get(to)!,
-      state: 'live',
-      role: 'sidecar',
-      trim: 0.3,
-      weight: 0.7,
-      double: 0.09,
-      ...(flow && count > 0 ? { flow: Math.round(count / hopSeconds) } : {}),
-    });
-    return;
-  }
   meshLink(picture, {
     id: `${from}-${to}`,
     from: layout.ends.get(from)!,
@@ -260,7 +234,7 @@ function drawLink(
     state: blocked ? 'blocked' : wire === 'mtls' || wire === 'plain' ? 'live' : 'idle',
     role: cut || circuit === 'open' ? 'fail' : 'sidecar',
     mtls: !blocked && wire === 'mtls' && shows(moment, 'locks'),
-    narrow: tall,
+    locked: !layout.isCrowded,
     weight: host.version === '' || !shows(moment, 'weights') ? 0.2 : share,
     label:
       circuit === 'closed'
@@ -295,7 +269,7 @@ function drawTunnels(
   moving: readonly Addressed[],
   picture: PictureBuilder,
 ): void {
-  const { state, name, text, selected, tall } = moment;
+  const { state, name, text, selected } = moment;
   const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
   for (const { id, tunnel } of state.hosts.values())
     picture.link({
@@ -305,10 +279,10 @@ function drawTunnels(
       state: state.proxies.get(tunnel)!.up ? 'live' : 'blocked',
       role: 'service',
       trim: 0.4,
+      road: 0,
       weight: 0.7,
     });
   for (const { id, up, version } of state.proxies.values()) {
-    const { x, z, scale } = layout.places.get(id)!;
     if (id !== 'w1') {
       const hosts = [...state.hosts.values()].filter(({ tunnel }) => tunnel === id).map((host) => host.id);
       const count = moving.filter((each) => hosts.includes(each.from) || hosts.includes(each.to)).length;
@@ -322,7 +296,6 @@ function drawTunnels(
         state: cut || !up || !state.proxies.get('w1')!.up ? 'blocked' : live ? 'live' : 'idle',
         role: cut ? 'fail' : 'sidecar',
         mtls: up && wires.includes('mtls') && shows(moment, 'locks'),
-        narrow: tall,
         weight: 0.3,
         label: '',
         ...(flow && count > 0 ? { flow: Math.round(count / hopSeconds) } : {}),
@@ -331,12 +304,11 @@ function drawTunnels(
     picture.node({
       id,
       role: !up ? 'crashed' : state.frozen.has(id) ? 'frozen' : 'sidecar',
-      x,
-      z,
-      scale: up ? scale : 0.6,
-      // A crashed proxy is crossed out, with its name beside it.
-      inlay: up ? String(version ?? '–') : name(id),
-      caption: id === 'w1' || !up ? (up ? text('service-mesh.waypoint') : text('role.crashed')) : name(id),
+      body: 'ball',
+      ...layout.places.get(id)!,
+      inlay: name(id),
+      caption: up ? '' : text('role.crashed'),
+      ...(up && shows(moment, 'control-plane') && { badge: String(version ?? '–') }),
       spoken: text('service-mesh.spoken-proxy', { version: version ?? '–' }),
       ...(selected === id ? { selected: true } : {}),
     });

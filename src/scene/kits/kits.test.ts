@@ -3,7 +3,6 @@ import { fitCamera } from '../camera.ts';
 import { allMarks } from '../testing/all-marks.ts';
 import { primitives } from '../flat/shapes-2d.ts';
 import { svgText } from '../flat/svg-text.ts';
-import { hitTest } from '../hit.ts';
 import { layoutLabels } from '../layout/labels.ts';
 import { nodeHeight, nodeSolids } from '../node-body.ts';
 import { defaults, TOKENS } from '../palette.ts';
@@ -13,7 +12,6 @@ import { onPlate } from '../shapes.ts';
 import { shaped, solidDepth, solidForm, solidTop } from '../solid-shapes.ts';
 import { kitPictures } from '../testing/kit-pictures.ts';
 import type { Shot } from '../view.ts';
-import { onBus } from './control-bus.ts';
 import { offsetLane, offsetX } from './offset-lane.ts';
 import { probeRing } from './probe-ring.ts';
 import { queueSlots } from './queue-slots.ts';
@@ -134,14 +132,6 @@ describe('kits', () => {
     });
   });
 
-  it('resolve a hit on a proxy to its service', () => {
-    const picture = kitPictures['mesh']!();
-    const camera = fitCamera(picture.plate, FRAME);
-    const proxy = picture.solids.find(({ id }) => id === 'web/proxy')!;
-    const { x, y } = camera.project({ x: proxy.x, z: proxy.z, y: proxy.width / 2 });
-    assert.deepEqual(hitTest(picture, camera, x, y), { kind: 'node', id: 'web', distance: 0 });
-  });
-
   it('align equal offsets across lanes, and keep their pins apart', () => {
     const builder = new PictureBuilder();
     const pins = (['round', 'square', 'diamond'] as const).map((shape) => ({
@@ -193,14 +183,5 @@ describe('kits', () => {
     });
     for (const [at, top] of tops.slice(1).entries()) assert.ok(top > tops[at]! + 0.02, `${tops}`);
     assert.ok(tops[0]! > 0.7 && tops.at(-1)! < 1.25, `${tops}`);
-  });
-
-  it('move a configuration along the bus from the control plane to its proxy', () => {
-    const bus = { from: { x: 0, z: -3 }, z: -2 },
-      proxy = { x: 2, z: 1 };
-    assert.deepEqual(onBus(bus, proxy, 0), bus.from);
-    assert.deepEqual(onBus(bus, proxy, 1 / 6), { x: 0, z: -2 });
-    assert.deepEqual(onBus(bus, proxy, 0.5), { x: 2, z: -2 });
-    assert.deepEqual(onBus(bus, proxy, 1), proxy);
   });
 });

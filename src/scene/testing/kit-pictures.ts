@@ -1,14 +1,12 @@
 /** Hand-made pictures that cover the kits, for tests and visual inspection. */
 import type { Picture } from '../picture.ts';
 import { balancerPicture } from './kit-pictures/balancer.ts';
-import { meshPicture } from './kit-pictures/mesh.ts';
 import { replicationPicture } from './kit-pictures/replication.ts';
 import { signalsPicture } from './kit-pictures/signals.ts';
 
 /** Every picture by name. */
 export const kitPictures: { readonly [name: string]: () => Picture } = {
   balancer: balancerPicture,
-  mesh: meshPicture,
   signals: signalsPicture,
   replication: replicationPicture,
 };

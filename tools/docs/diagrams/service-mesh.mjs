@@ -16,7 +16,7 @@ export const actions = {
 };
 
 export const layers = {
-  'control-plane': 'The control plane, its bus, and the configuration number on each proxy.',
+  'control-plane': 'The control plane, its lines to the proxies, and the configuration number on each proxy.',
   versions: 'Version names. Hosts are numbered instead.',
   weights: 'The share of calls on each link.',
   locks: 'The padlocks and double lines of mutual TLS.',
