@@ -60,7 +60,7 @@ const images = () => readdirSync(join(root, 'docs/images')).map((name) => `image
 /** The contents of a file in `demo/docs/`, or undefined if there is none. */
 export const siteFile = (name) =>
   images().includes(name)
-    ? readFileSync(join(root, 'docs', name), 'utf8')
+    ? readFileSync(join(root, 'docs', name))
     : (pages().get(name) ?? searchFiles.get(name)?.(pages()));
 
 /** Replaces the contents of `folder` with the site, and returns the number of pages. */

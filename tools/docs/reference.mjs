@@ -149,6 +149,7 @@ function elementPage(declaration) {
   return blocks(
     `# \`<${tagName}>\``,
     introduction,
+    `![The example below, as it looks on a page.](../images/${tagName}.webp)`,
     `\`\`\`html\n${examples.get(tagName) ?? `<${tagName}>\n  ${summary.trim()}\n</${tagName}>`}\n\`\`\``,
     ...details,
     tagName in guides && `See [the guide](../${guides[tagName]}) for more examples.`,

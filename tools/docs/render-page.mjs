@@ -30,6 +30,10 @@ const coloured = (text) =>
 /** Whether an example can run inline: it contains a diagram, and needs no separate page or script. */
 const runs = (lang, text) => lang === 'html' && /<ds-|data-ds=/.test(text) && !/<!doctype|<script|<iframe/i.test(text);
 
+/** Whether a Markdown token is a screenshot of the example that follows it. The site runs the example instead. */
+export const isPictureOfExample = ({ raw }, next) =>
+  /^!\[.*\.webp\)\s*$/.test(raw) && next?.type === 'code' && runs(next.lang, next.text);
+
 /** Whether an example is an iframe of the demo's embed page, at any base URL. */
 const frames = (lang, text) => lang === 'html' && /^<iframe\s[^>]*\/demo\/embed\.html/.test(text);
 const framed = (text) =>
@@ -163,7 +167,8 @@ function bodyOf(documentName, text) {
       },
     },
   });
-  const body = marked.parse(text);
+  const tokens = marked.lexer(text).filter(({ type }) => type !== 'space');
+  const body = marked.parser(tokens.filter((token, at) => !isPictureOfExample(token, tokens[at + 1])));
   return { title: headings.find(({ depth }) => depth === 1)?.words ?? '', body, headings, links, targets };
 }
 

@@ -1,0 +1,72 @@
+/**
+ * `npm run pictures`: screenshots the pictures of the docs to `docs/images/`, for readers on sites that run no scripts.
+ * Each shows the example that follows it in the Markdown. Arguments filter them: `npm run pictures -- ds-chart`.
+ */
+import { join } from 'node:path';
+import { marked } from 'marked';
+import { launchBrowser } from '../browser/browser.mjs';
+import { documents } from '../docs/pages.mjs';
+import { isPictureOfExample } from '../docs/render-page.mjs';
+import { root } from '../paths.mjs';
+import { servePages } from '../serve/serve-for-tools.mjs';
+
+/** The moment to show, for an example that does not set its `time`. */
+const times = {
+  'ds-at': '3s',
+  'ds-cap-theorem': '1s',
+  'ds-chart': '25s',
+  'ds-hash-ring': '4s',
+  'ds-load-balancer': '6s',
+  'ds-message-queue': '6s',
+  'ds-network-partition': '5s',
+  'ds-observability': '8s',
+  'ds-presenter': '300ms',
+  'ds-raft-cluster': '600ms',
+  'ds-timeline': '5s',
+  'ds-two-phase-commit': '100ms',
+};
+
+/** Runs in the page. */
+async function mount(markup, time) {
+  const template = document.createElement('template');
+  template.innerHTML = markup;
+  const elements = [...template.content.querySelectorAll('*')].filter(({ localName }) => localName.includes('-'));
+  const companion = /^ds-(at|note|node|link|steps|sequence|timeline|chart|slider|challenge|value|presenter)$/;
+  const diagrams = elements.filter(({ localName }) => !companion.test(localName));
+  for (const diagram of diagrams)
+    for (const [name, value] of Object.entries({ loading: 'eager', paused: '', view: '2d', camera: 'still', time }))
+      if (!diagram.hasAttribute(name)) diagram.setAttribute(name, value);
+  document.body.style.cssText = 'color: #edf1f8; font: 16px system-ui, sans-serif';
+  document.body.replaceChildren(template.content);
+  await Promise.all(diagrams.map((diagram) => customElements.whenDefined(diagram.localName).then(() => diagram.ready)));
+  // Wait for companions and transitions.
+  await new Promise((resolve) => setTimeout(resolve, 2000));
+  return Math.min(900, document.body.offsetHeight);
+}
+
+const examples = [...documents().values()].flatMap((text) => {
+  const tokens = marked.lexer(text).filter(({ type }) => type !== 'space');
+  return tokens.flatMap((token, at) =>
+    isPictureOfExample(token, tokens[at + 1]) ? [[/([\w-]+)\.webp/.exec(token.raw)[1], tokens[at + 1].text]] : [],
+  );
+});
+const words = process.argv.slice(2);
+
+const server = await servePages();
+const browser = await launchBrowser({ protocolTimeout: 120_000 });
+try {
+  const page = await browser.newPage();
+  await page.setViewport({ width: 760, height: 900 });
+  await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }]);
+  await page.goto(`${server.address}/tools/pictures/shots.html`);
+  for (const [name, markup] of examples.filter(([each]) => words.length === 0 || words.includes(each))) {
+    const height = await page.evaluate(mount, markup, times[name] ?? '3s');
+    const path = join(root, `docs/images/${name}.webp`);
+    await page.screenshot({ path, quality: 88, clip: { x: 0, y: 0, width: 760, height }, captureBeyondViewport: false });
+    console.log(name);
+  }
+} finally {
+  await browser.close();
+  await server.stop();
+}
+process.exit(0);
