@@ -22,6 +22,9 @@ const forms: { readonly [shape in PacketShape]: readonly [BodyName, number] } = 
 /** Messages are drawn as if the camera's scale were in this range, in px per unit, so they stay legible and small. */
 const LEAST = 32;
 const MOST = 66;
+/** A message that the reader follows is drawn this much larger. Background messages have a scale below `SMALL`. */
+const FOLLOWED = 1.25;
+const SMALL = 0.7;
 /** The number of dots along a whole path, and in a trail. */
 const STEPS = 20;
 const TRAIL = 6;
@@ -35,7 +38,7 @@ const presenceOf = ({ lost = 0 }: PacketMark): number => Math.max(0, Math.min(1,
 export function packetSolids(packet: PacketMark, camera: Camera): SolidMark[] {
   const { id, shape, scale = 1, lost } = packet;
   const [body, own] = packet.body && hasBody(packet.body) ? [packet.body, 0.85] : forms[shape];
-  const size = own * scale * zoomOf(camera);
+  const size = own * scale * zoomOf(camera) * (packet.followed ? FOLLOWED : 1);
   const { width, height } = bodyOf(body);
   const { x, y, z } = packetPoint(packet);
   const common = {
@@ -50,15 +53,16 @@ export function packetSolids(packet: PacketMark, camera: Camera): SolidMark[] {
     id,
     body,
     size,
-    role: shape === 'key' ? 'key' : packet.role,
+    role: lost !== undefined && scale < SMALL ? 'fail' : shape === 'key' ? 'key' : packet.role,
     roll: packetRoll(packet),
   });
-  if (lost === undefined) return [solid];
+  // A cross would hide a small message.
+  if (lost === undefined || scale < SMALL) return [solid];
   const corner = {
     x: x + (width * size) / 2,
     y: common.y + 0.1,
     z: z + 0.45,
-    size: 0.62 * Math.min(1, scale + 0.2) * zoomOf(camera),
+    size: 0.62 * zoomOf(camera),
   };
   return [solid, solidOf({ ...common, ...corner, id: `${id}/cross`, body: 'cross', role: 'fail' })];
 }
@@ -66,7 +70,7 @@ export function packetSolids(packet: PacketMark, camera: Camera): SolidMark[] {
 /** The dotted path behind a message. Its dots stay in place, so it changes only when one is added. */
 export function packetTrail(packet: PacketMark, camera: Camera): PaintMark[] {
   const end = Math.floor(travelled(packet.share) * STEPS);
-  if (packet.plain || (packet.scale ?? 1) < 0.7 || end < 2) return [];
+  if (packet.plain || (packet.scale ?? 1) < SMALL || end < 2) return [];
   const count = Math.min(end, packet.lost === undefined ? TRAIL : STEPS);
   const { lost: _, ...flying } = packet;
   return [

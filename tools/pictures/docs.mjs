@@ -62,7 +62,12 @@ try {
   for (const [name, markup] of examples.filter(([each]) => words.length === 0 || words.includes(each))) {
     const height = await page.evaluate(mount, markup, times[name] ?? '3s');
     const path = join(root, `docs/images/${name}.webp`);
-    await page.screenshot({ path, quality: 88, clip: { x: 0, y: 0, width: 760, height }, captureBeyondViewport: false });
+    await page.screenshot({
+      path,
+      quality: 88,
+      clip: { x: 0, y: 0, width: 760, height },
+      captureBeyondViewport: false,
+    });
     console.log(name);
   }
 } finally {

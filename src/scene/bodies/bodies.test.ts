@@ -13,6 +13,10 @@ import type { Vector } from './parts.ts';
 import { cargo } from './cargo.ts';
 import { machines } from './machines.ts';
 import { cargoNames, isPlayful, machineNames } from './names.ts';
+import { materialColours, outlineOf } from './materials.ts';
+import { colour, contrast, defaults } from '../palette.ts';
+import { ROLES } from '../roles.ts';
+import type { Material } from './parts.ts';
 import { pointsOf } from './parts.ts';
 import { signs } from './signs.ts';
 import './playful.ts';
@@ -94,6 +98,23 @@ describe('bodies', () => {
       );
       const flat = boundsOf(numbers.map(([, x, y]) => ({ x: Number(x), y: Number(y) })));
       boundsOf(corners).forEach((edge, i) => assert.closeTo(flat[i]!, edge, 2, body.key));
+    }
+  });
+
+  it('have 3:1 contrast with the ground and the sky, by their outline or their own colour', () => {
+    for (const scheme of ['light', 'dark'] as const) {
+      const of = (token: string): string => colour(defaults(scheme), token);
+      const materials = (Object.keys(materialColours) as Exclude<Material, 'tone'>[])
+        // These are only ever details inside an outline.
+        .filter((material) => !['paper', 'dark', 'brown'].includes(material))
+        .map((material) => [material, materialColours[material], outlineOf(material)!]);
+      const roles = Object.entries(ROLES).map(([role, { body, line }]) => [role, of(body), of(line)]);
+      for (const [name, ...colours] of [...materials, ...roles])
+        for (const back of ['plate', 'surface', 'surface-lit'])
+          assert.ok(
+            colours.some((each) => contrast(each, of(back)) >= 3),
+            `${scheme}: ${name} on ${back}`,
+          );
     }
   });
 

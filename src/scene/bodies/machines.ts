@@ -107,10 +107,9 @@ export const machines = {
   'copy-drums': (variant) => [
     drums(variant),
     !variant.down &&
-      [
-        [-0.06, 0.6],
-        [0.1, 0.44],
-      ].map(([x, y], i) => at(x!, y!, 0.62 + 0.04 * i, layers(rect('dark', 0.4, 0.46), rect('paper', 0.32, 0.38)))),
+      [-0.05, 0.06].map((x, i) =>
+        at(x, 0.68 - 0.1 * i, 0.62 + 0.04 * i, layers(rect('dark', 0.28, 0.33), rect('paper', 0.22, 0.27))),
+      ),
   ],
   /** `amount`: how much it stores. */
   discs: ({ down, amount = 0.5 }) => [

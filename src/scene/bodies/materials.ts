@@ -1,4 +1,5 @@
 /** The colours of parts that do not take their mark's role. They are details inside a body's outline, in every theme. */
+import { shade } from '../palette.ts';
 import type { Material } from './parts.ts';
 
 export const materialColours: { readonly [material in Exclude<Material, 'tone'>]: string } = {
@@ -20,3 +21,7 @@ export const materialColours: { readonly [material in Exclude<Material, 'tone'>]
 /** A crashed or lost body has no colour, and its lamps are out. */
 export const drained = (material: Material): Material =>
   ['dark', 'lamp', 'window', 'brown'].includes(material) ? 'dark' : material === 'paper' ? material : 'tone';
+
+/** The colour of a part's outline, or null if it has the role's. White parts need that one for contrast. */
+export const outlineOf = (material: Material): string | null =>
+  material === 'tone' || material === 'paper' ? null : shade(materialColours[material], 0.55);

@@ -11,7 +11,6 @@ import {
   fine,
   layers,
   leaning,
-  lying,
   plate,
   posed,
   rect,
@@ -26,28 +25,16 @@ import type { Describe } from './variant.ts';
 const badge = (...face: Parts[]): Parts =>
   at(0, 0.24, 0, [disc('tone', 0.26, 0.04), at(0, 0, 0.02, layers(face))], { tip: -10 });
 
-const crownPoint = (turn: number): Parts =>
-  posed(
-    { turn },
-    at(
-      0,
-      0.11,
-      0.3,
-      [
-        plate(
-          'tone',
-          [
-            [-0.2, 0],
-            [0.2, 0],
-            [0, 0.38],
-          ],
-          0.05,
-        ),
-        at(0, 0.4, 0, ball('tone', 0.06)),
-      ],
-      { tip: 14 },
-    ),
-  );
+const crown: readonly Pair[] = [
+  [0, 0],
+  [0.33, 0],
+  [0.42, 0.48],
+  [0.18, 0.27],
+  [0, 0.58],
+  [-0.18, 0.27],
+  [-0.42, 0.48],
+  [-0.33, 0],
+];
 
 const flame: readonly Pair[] = [
   [0, 0.2],
@@ -64,12 +51,12 @@ const flame: readonly Pair[] = [
 ];
 
 export const signs = {
-  crown: () => [
-    [144, 216].map(crownPoint),
-    drum('tone', 0.35, 0.16),
-    lying(0.17, disc('dark', 0.28)),
-    [72, 288, 0].map(crownPoint),
-  ],
+  crown: () =>
+    leaning(
+      plate('tone', crown, 0.16),
+      crown.filter(([, y]) => y > 0.4).map(([x, y]) => at(x, y, 0.04, ball('tone', 0.075))),
+      at(0, 0.06, 0.08, layers(rect('brown', 0.66, 0.05), at(0, 0.17, 0, disc('paper', 0.06)))),
+    ),
   /** A candidate asks for votes. */
   placard: () =>
     leaning(

@@ -1,7 +1,7 @@
 /** Turns a body into paths: a few for each part, in the order in which the parts are listed. */
 import { FINE_FROM } from '../bodies/body.ts';
 import type { Body } from '../bodies/body.ts';
-import { materialColours } from '../bodies/materials.ts';
+import { materialColours, outlineOf } from '../bodies/materials.ts';
 import { place, ringOf, sideNormals, sizeOf } from '../bodies/parts.ts';
 import type { Part, Prism, Vector } from '../bodies/parts.ts';
 import type { Axes } from '../camera.ts';
@@ -107,10 +107,14 @@ function pathsOf(part: Part, colour: string, sight: Sight): Path[] {
 /** The outline comes first. The parts then cover its inner half, and the lines between them. */
 export function bodyPaths({ parts }: Body, { base, line, contour }: BodyColours, sight: Sight): Primitive[] {
   const shown = parts.filter(({ isFine }) => !isFine || sight.scale >= FINE_FROM);
-  const paths = shown.flatMap((part) =>
-    pathsOf(part, part.material === 'tone' ? base : materialColours[part.material], sight),
-  );
-  const edge = paths.flatMap(({ d, isEdge }) => (isEdge ? d : [])).join('');
-  const outline: Path = { d: edge, fill: base, stroke: line, width: 2 * contour };
-  return (edge ? [outline, ...paths] : paths).map(({ isEdge: _, ...path }, i) => ({ ...path, key: String(i) }));
+  const edges = new Map<string, string>();
+  const paths = shown.flatMap((part) => {
+    const own = pathsOf(part, part.material === 'tone' ? base : materialColours[part.material], sight);
+    const stroke = outlineOf(part.material) ?? line;
+    for (const { d, isEdge } of own)
+      if (isEdge && part.material !== 'dark') edges.set(stroke, (edges.get(stroke) ?? '') + d);
+    return own;
+  });
+  const outlines = [...edges].map(([stroke, d]): Path => ({ d, fill: stroke, stroke, width: 2 * contour }));
+  return [...outlines, ...paths].map(({ isEdge: _, ...path }, i) => ({ ...path, key: String(i) }));
 }

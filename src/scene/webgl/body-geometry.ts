@@ -1,6 +1,6 @@
 /** Turns a body into triangles: its parts, and then the shell that draws its outline. */
 import type { BufferGeometry } from 'three';
-import { materialColours } from '../bodies/materials.ts';
+import { materialColours, outlineOf } from '../bodies/materials.ts';
 import { cos, place, sideNormals, sin, sizeOf, times, unit } from '../bodies/parts.ts';
 import type { Part, Prism, Vector } from '../bodies/parts.ts';
 import { channels } from '../palette.ts';
@@ -36,7 +36,7 @@ function addPrism(made: Geometry, add: Add, whole: Prism, detail: Detail): void 
   // The camera never looks from below or behind.
   const up = place(part, [0, 1, 0], true);
   const hasBase = height > 0 && up[1] < 0.7 && up[2] < 0.5;
-  if (made.tint === SHELL) {
+  if (made.tint[3]! >= 2) {
     const rings = [0, 1].map((level) => ring(level * height, (i) => sum(between[i]!, [0, level - 0.5, 0])));
     made.skin(rings);
     return rings.slice(hasBase ? 0 : 1).forEach(fill);
@@ -94,14 +94,18 @@ const hasShell = (part: Part): boolean =>
   !part.isFine &&
   (part.kind === 'prism' ? part.height > 0 : part.kind === 'ball' && !part.isDome);
 
+const tintOf = (colour: string, kind: number): number[] => [...channels(colour).map((channel) => channel / 255), kind];
+
 export function bodyGeometry(parts: readonly Part[], detail: Detail): BufferGeometry {
   const made = new Geometry();
   for (const part of parts) {
-    made.tint =
-      part.material === 'tone' ? OWN : [...channels(materialColours[part.material]).map((channel) => channel / 255), 0];
+    made.tint = part.material === 'tone' ? OWN : tintOf(materialColours[part.material], 0);
     if (detail > 0 || !part.isFine) addPart(made, part, detail);
   }
-  made.tint = SHELL;
-  for (const part of parts.filter(hasShell)) addPart(made, part, detail);
+  for (const part of parts.filter(hasShell)) {
+    const colour = outlineOf(part.material);
+    made.tint = colour ? tintOf(colour, 2) : SHELL;
+    addPart(made, part, detail);
+  }
   return made.done();
 }

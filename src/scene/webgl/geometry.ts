@@ -6,7 +6,7 @@ import { fillConvex } from './sheet.ts';
 
 /** Values of the `tint` attribute. See `materials.ts`. */
 export const OWN: readonly number[] = [0, 0, 0, 1];
-export const SHELL: readonly number[] = [0, 0, 0, 2];
+export const SHELL: readonly number[] = [0, 0, 0, 3];
 
 export class Geometry {
   /** Applies to the vertices that are added next. */

@@ -46,8 +46,8 @@ vec4 onScreen(vec3 at) { return projectionMatrix * (viewMatrix * vec4(at, 1.0));
 const vector = (parts: readonly number[]): string => `vec3(${parts.join()})`;
 
 /**
- * Bodies are lit for each vertex, as in `lit()`. `tint.a` says what a vertex is: 0 has the colour `tint.rgb`, 1 has the
- * instance's colour, and 2 is on the outline, which is an enlarged shell behind the body.
+ * Bodies are lit for each vertex, as in `lit()`. `tint.a` says what a vertex is: 0 has the colour `tint.rgb`, and 1 the
+ * instance's. 2 and 3 mean the same for the outline, which is an enlarged shell behind the body.
  */
 const bodyVertex = `
 precision highp float;
@@ -89,7 +89,7 @@ void main() {
     gl_Position.xy += outwards / max(length(outwards), 0.25) * line.w / halfSize;
     if (line.w == 0.0) gl_Position = vec4(2.0, 2.0, 2.0, 1.0);
   }
-  vColour = vec4(isShell ? line.rgb : lit(mix(tint.rgb, base.rgb, tint.a), n), 1.0) * base.a;
+  vColour = vec4(isShell ? mix(tint.rgb, line.rgb, tint.a - 2.0) : lit(mix(tint.rgb, base.rgb, tint.a), n), 1.0) * base.a;
 }`;
 
 /** Without `centroid`, thin bevels sparkle under antialiasing. */
