@@ -92,8 +92,10 @@ function placeSidecars(state: ServiceMeshState, plan: Plan): void {
   else {
     const size = tall ? 1 : SIZE;
     paired(plan, entry!, { x: 1.5 - half, z: back + (tall ? -3.3 : 0.7) }, size, 1);
-    if (tall) places.set(entry!, { ...places.get(entry!)!, nameSide: 'above' });
     paired(plan, hub!, { x: tall ? -2.7 : -1.7, z: back + (tall ? 0.7 : -0.4) }, size, 1);
+    // Its cliff is too close to the service in front of it.
+    const behind = tall ? entry! : hub!;
+    places.set(behind, { ...places.get(behind)!, nameSide: 'above' });
     const span = hasRow ? 2 * half : half + (tall ? -0.2 : 0.6);
     const step = Math.min(2.7, span / others.length);
     others.forEach((id, at) => {

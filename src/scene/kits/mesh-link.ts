@@ -47,16 +47,18 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
     x: from.x + (to.x - from.x) * share,
     z: from.z + (to.z - from.z) * share,
   });
-  if (mtls && spec.locked !== false) padlock(picture, `${id}/lock`, along(0.45));
+  // A routing rule is longer than a percentage, and needs the padlock's place.
+  const isLong = label.length > 5;
+  if (mtls && spec.locked !== false) padlock(picture, `${id}/lock`, along(isLong ? 0.22 : 0.45));
   if (label !== '')
     picture.label({
       id: `${id}/label`,
       link: id,
       // Closer to the target, where the links from one caller have fanned out.
-      at: { ...along(0.72), y: 0.02 },
+      at: { ...along(isLong ? 0.6 : 0.72), y: 0.02 },
       text: label,
       role: 'text',
-      priority: 26,
+      priority: isLong ? 39 : 26,
       side: 'centre',
       ground: 'pill',
     });

@@ -244,6 +244,15 @@ describe('label layout', () => {
     assert.ok(gap > 0 && gap < 5, `${gap} px under the anchor`);
   });
 
+  it('moves a name up from an anchor that is closer to another node', () => {
+    const { at, bodies } = laidOut(WIDE, (picture) => {
+      picture.node({ ...B2, nameOffset: { z: 2 } });
+      picture.node({ ...B2, id: 'front', z: 5.4 });
+    });
+    const gap = at('node/b2').top - bodies[0]!.bottom;
+    assert.ok(gap > 0 && gap < 5, `${gap} px under the body`);
+  });
+
   it('writes a name under the things of its node that stand in front of it', () => {
     const tile = {
       id: 'b2/tile',

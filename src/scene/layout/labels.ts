@@ -123,7 +123,8 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     ...labelWishes(picture, camera),
   ]
     .filter(({ look, node = '' }) => !(unseen.has(node) && look.kind === 'name'))
-    .sort((a, b) => b.priority - a.priority);
+    // Labels that cannot move come first, so that the others avoid them.
+    .sort((a, b) => Number(b.sure ?? 0) - Number(a.sure ?? 0) || b.priority - a.priority);
   const ground: Ground = {
     stage: { left: 2, top: Math.max(2, inset.top - 4), right: width - inset.right - 2, bottom: height - 2 },
     bodies,
@@ -135,6 +136,7 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
   const isLeftOut = ({ priority, look }: Wish): boolean => priority === NAME_PRIORITY && first.hidden.includes(look.id);
   if (!wishes.some(isLeftOut)) return first;
   // A name that found no room may have lost its only free side to a neighbour that has others.
-  const second = place([...wishes.filter(isLeftOut), ...wishes.filter((wish) => !isLeftOut(wish))], ground, options);
+  const isUrgent = (wish: Wish): boolean => wish.sure || isLeftOut(wish);
+  const second = place([...wishes.filter(isUrgent), ...wishes.filter((wish) => !isUrgent(wish))], ground, options);
   return second.hidden.length < first.hidden.length ? second : first;
 }

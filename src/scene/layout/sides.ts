@@ -86,18 +86,14 @@ function boxOn(side: Side, { around, under = around, gap = OFF }: Seeker, { widt
 }
 
 /** Whether a label in this box is clearly associated with its own subject. */
-function isOwn(
-  box: Box,
-  { around, spot = around, under = spot, node, link }: Seeker,
-  { bodies, ways }: Ground,
-): boolean {
+function isOwn(box: Box, { around, spot = around, node, link }: Seeker, { bodies, ways }: Ground): boolean {
   if (link !== undefined) {
     const own = ways.find(({ id }) => id === link);
     const away = own ? awayFrom(own, box) : 0;
     return ways.every((way) => way === own || awayFrom(way, box) >= away - AMBIGUITY_PX);
   }
   if (node === undefined) return true;
-  let own = Math.min(gapBetween(box, spot), gapBetween(box, under)),
+  let own = gapBetween(box, spot),
     other = Infinity;
   for (const body of bodies) {
     if (body.node === undefined) continue;
@@ -126,8 +122,12 @@ export function findPlace(
 ): Place | null {
   const { stage, ways, dear } = ground;
   const at = (side: Side): Place | null => {
-    const box = boxOn(side, seeker, size, stage);
-    return isFree(box, ground) && isOwn(box, seeker, ground) ? { side, box } : null;
+    // A name that would hang closer to a neighbour moves up to its own body.
+    for (const each of seeker.under && side === 'below' ? [seeker, { ...seeker, under: seeker.around }] : [seeker]) {
+      const box = boxOn(side, each, size, stage);
+      if (isFree(box, ground) && isOwn(box, seeker, ground)) return { side, box };
+    }
+    return null;
   };
   const kept = last && at(last);
   if (kept || held) return kept ?? null;
