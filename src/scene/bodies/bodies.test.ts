@@ -106,7 +106,7 @@ describe('bodies', () => {
       const of = (token: string): string => colour(defaults(scheme), token);
       const materials = (Object.keys(materialColours) as Exclude<Material, 'tone'>[])
         // These are only ever details inside an outline.
-        .filter((material) => !['paper', 'dark', 'brown'].includes(material))
+        .filter((material) => !['paper', 'dark', 'brown', 'lamp', 'window'].includes(material))
         .map((material) => [material, materialColours[material], outlineOf(material)!]);
       const roles = Object.entries(ROLES).map(([role, { body, line }]) => [role, of(body), of(line)]);
       for (const [name, ...colours] of [...materials, ...roles])
