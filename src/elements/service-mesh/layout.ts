@@ -72,7 +72,7 @@ function placeSidecars(state: ServiceMeshState, plan: Plan): void {
   const isPair = split.id === 's2';
   // More services than fit beside the island get a row in front of it.
   const hasRow = others.length > (tall ? 2 : 3);
-  const half = isPair ? 3.9 : (tall ? 4.6 : 6.6) + (hasRow ? 0.8 : 0);
+  const half = isPair ? 3.9 : (tall ? 5.3 : 6.6) + (hasRow ? 0.5 : 0);
   const back = hasRow ? -1.3 : 0;
 
   const { hosts } = split;
@@ -92,7 +92,7 @@ function placeSidecars(state: ServiceMeshState, plan: Plan): void {
   else {
     const size = tall ? 1 : SIZE;
     paired(plan, entry!, { x: 1.5 - half, z: back + (tall ? -3.3 : 0.7) }, size, 1);
-    paired(plan, hub!, { x: tall ? -2.7 : -1.7, z: back + (tall ? 0.7 : -0.4) }, size, 1);
+    paired(plan, hub!, { x: tall ? -3 : -1.7, z: back + (tall ? 0.7 : -0.4) }, size, 1);
     // Its cliff is too close to the service in front of it.
     const behind = tall ? entry! : hub!;
     places.set(behind, { ...places.get(behind)!, nameSide: 'above' });
@@ -119,10 +119,10 @@ function placeAmbient(state: ServiceMeshState, plan: Plan): void {
   const { tall, places, ends, islands } = plan;
   const tunnels = [...state.proxies.keys()].filter((id) => id !== 'w1');
   const isDeep = state.hosts.size > 4 * tunnels.length;
-  const width = ((tall ? 9.3 : 13.2) + (isDeep ? 2.6 : 0)) / tunnels.length;
+  const width = ((tall ? 10 : 13.2) + (isDeep ? 2 : 0)) / tunnels.length;
   tunnels.forEach((id, at) => {
     const tunnel = { x: (at - (tunnels.length - 1) / 2) * width, z: -0.9 };
-    places.set(id, { ...tunnel, scale: 1.3, nameSide: tall ? 'below' : 'right' });
+    places.set(id, { ...tunnel, scale: 1.3, nameSide: tall ? 'below' : tunnel.x < 0 ? 'left' : 'right' });
     ends.set(id, tunnel);
     const hosts = [...state.hosts.values()].filter(({ tunnel: on }) => on === id);
     const rows = Math.ceil(hosts.length / 2);

@@ -119,7 +119,7 @@ function packetOf({ name, text }: MeshMoment, { ends }: Layout, message: Message
     ...looksOf(message),
     from: ends.get(message.from),
     to: ends.get(message.to),
-    ...(kind === 'answer' || kind === 'reply' ? { scale: 0.8 } : {}),
+    scale: 0.85,
     ...(label === null ? {} : { label }),
     spoken: text('service-mesh.message', {
       kind: text(`service-mesh.kind.${kind}`),

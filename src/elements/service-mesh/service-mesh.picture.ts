@@ -227,6 +227,8 @@ function drawLink(
   const match = state.proxies.get(from)?.policy?.match;
   const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
   const count = moving.filter((message) => isBetween(message, from, to)).length;
+  const rule = match?.version === host.version && !blocked ? `${match.header}=${match.value}` : '';
+  const words = circuit === 'closed' ? rule : text(`service-mesh.circuit.${circuit}`);
   meshLink(picture, {
     id: `${from}-${to}`,
     from: layout.ends.get(from)!,
@@ -236,25 +238,18 @@ function drawLink(
     mtls: !blocked && wire === 'mtls' && shows(moment, 'locks'),
     locked: !layout.isCrowded,
     weight: host.version === '' || !shows(moment, 'weights') ? 0.2 : share,
-    label:
-      circuit === 'closed'
-        ? match?.version === host.version && !blocked
-          ? `${percent && `${percent} + `}${match.header}=${match.value}`
-          : percent
-        : tall
-          ? ''
-          : text(`service-mesh.circuit.${circuit}`),
+    label: [circuit === 'closed' && percent, !tall && words].filter(Boolean).join(' + '),
     ...(flow && count > 0 && !cut ? { flow: Math.round(count / hopSeconds) } : {}),
   });
-  // On a phone a link can be shorter than this label, so the label goes to the callee.
-  if (tall && circuit !== 'closed')
+  // On a phone a link can be shorter than these words, so they go to the callee.
+  if (tall && words)
     picture.label({
-      id: `${from}-${to}/circuit`,
+      id: `${from}-${to}/${circuit === 'closed' ? 'rule' : 'circuit'}`,
       node: to,
       at: { ...layout.ends.get(to)!, y: 0 },
-      text: text(`service-mesh.circuit.${circuit}`),
-      role: 'fail',
-      priority: 32,
+      text: words,
+      role: circuit === 'closed' ? 'text' : 'fail',
+      priority: 39,
       side: 'below',
       ground: 'pill',
       small: true,

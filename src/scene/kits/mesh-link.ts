@@ -55,7 +55,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
       id: `${id}/label`,
       link: id,
       // Closer to the target, where the links from one caller have fanned out.
-      at: { ...along(isLong ? 0.6 : 0.72), y: 0.02 },
+      at: { ...along(isLong ? 0.64 : 0.72), y: 0.02 },
       text: label,
       role: 'text',
       priority: isLong ? 39 : 26,

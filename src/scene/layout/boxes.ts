@@ -69,7 +69,8 @@ export { nodeHeight };
 
 /** The bounding box of a node's body and everything on it. It leaves out the corners, which few bodies fill. */
 export function nodeBox(camera: Camera, node: NodeMark): Box {
-  const depth = 0.8 * nodeHalfDepth(node);
+  // A ball has no back edge or front corner that reaches further.
+  const depth = (['orb', 'ball'].includes(formOf(node)) ? 0.3 : 0.8) * nodeHalfDepth(node);
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
     { x: node.x, z: node.z - depth, y: bodyHeight(node) },

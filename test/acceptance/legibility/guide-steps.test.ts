@@ -73,7 +73,8 @@ const exampleLabels: Readonly<Record<string, readonly RegExp[]>> = {
   'passive-checks': [/down $/im],
 };
 
-const textsOf = ({ texts }: Layout): string => texts.map(({ text, badge = '' }) => `${text} ${badge}`).join('\n');
+const textsOf = ({ texts }: Layout): string =>
+  texts.map(({ text, caption = '', badge = '' }) => `${text}${caption.replace('\n', ' ')} ${badge}`).join('\n');
 
 /** Lays out the picture at the end of each step of a diagram, at each stage size. */
 async function drawRestingPictures(tag: Tag) {
