@@ -10,6 +10,7 @@ const shortRack = layer(7.4) + layer(11.8);
 const shortDrums = `M2 8q6-2 12 0v2.2q-6 3-12 0Z${drum(11.2)}`;
 const crown = 'M4 6.4 3 .8l3 2.4L8 0l2 3.2L13 .8l-1 5.6Z';
 const tray = 'M1 8h4l1 2h4l1-2h4l-1 7H2Z';
+const badge = circle(8, 8, 7);
 const bulb = 'M5.5 11a5.5 5.5 0 1 1 5 0v1.5h-5ZM5 13.3h6v2.2H5Z';
 
 export const GLYPHS = {
@@ -50,6 +51,11 @@ export const GLYPHS = {
   ring: circle(8, 8, 5.5) + circle(8, 8, 2.7),
   ball: circle(8, 8, 4.4),
   round: circle(8, 8, 6.4),
+  tick: `${badge}M7 9.2 5 7.2 3.7 8.5 7 11.8l5.4-5.4L11 5Z`,
+  circle: badge + circle(8, 8, 4.2) + circle(8, 8, 2.3),
+  diamond: `${badge}M8 3.5 12.5 8 8 12.5 3.5 8Z`,
+  ellipsis: badge + [4.3, 8, 11.7].map((x) => circle(x, 8, 1.3)).join(''),
+  alert: `${badge}M7 3.3h2v6H7Zm0 7.4h2v2H7Z`,
   bar: 'M1 5.6h14v4.8H1Z',
   plus: 'M6.4 2.4h3.2v4h4v3.2h-4v4H6.4v-4h-4V6.4h4Z',
 } as const;

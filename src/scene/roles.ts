@@ -41,6 +41,9 @@ function look(token: string, word: string, glyph: GlyphName, more: Partial<RoleL
   };
 }
 
+const marked = (tone: string, body: BodyName & GlyphName): RoleLook =>
+  look(tone, 'role.server', body, { badge: { body, tone } });
+
 const noEntry = { body: 'no-entry', tone: 'fail' } as const;
 
 export const ROLES: { readonly [role in Role]: RoleLook } = {
@@ -59,9 +62,11 @@ export const ROLES: { readonly [role in Role]: RoleLook } = {
     hollow: true,
   }),
   client: look('client', 'role.client', 'phone', { form: 'phone' }),
-  'client-idle': look('idle', 'role.client', 'phone', { form: 'phone' }),
-  'client-ok': look('ok', 'role.client', 'phone', { form: 'phone' }),
-  'client-fail': look('fail', 'role.client', 'phone', { form: 'phone' }),
+  'marked-gray': marked('idle', 'circle'),
+  'marked-green': marked('ok', 'tick'),
+  'marked-yellow': marked('leader', 'ellipsis'),
+  'marked-red': marked('fail', 'alert'),
+  'marked-purple': marked('replica', 'diamond'),
   server: look('follower', 'role.server', 'rack'),
   idle: look('idle', 'role.idle', 'round'),
   fail: look('fail', 'role.fail', 'round'),

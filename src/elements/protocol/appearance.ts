@@ -17,24 +17,20 @@ export const colorRoles: Readonly<Record<ProtocolColor, Role>> = {
   green: 'ok',
   yellow: 'pending',
   red: 'fail',
-  // A diamond without the candidate's ring, which would look like a timer.
-  purple: 'consumer-b',
+  purple: 'replica',
   gold: 'leader',
 };
 
-const clientRoles: Readonly<Record<ProtocolColor, Role>> = {
-  blue: 'client',
-  gray: 'client-idle',
-  green: 'client-ok',
-  yellow: 'owner-2',
-  red: 'client-fail',
-  purple: 'owner-3',
-  gold: 'owner-2',
-};
+/** Each colour of a node comes with a sign, so that readers need not tell colours apart. Blue has none. */
+const nodeRoleOf = (color: ProtocolColor): Role =>
+  color === 'blue' || color === 'gold' ? colorRoles[color] : `marked-${color}`;
+
+export const bodies = { server: 'rack', client: 'phone', database: 'drums' } as const;
 
 export function sceneRoleOf(protocol: Protocol, member: Member): Role {
-  const roles = roleOf(protocol, member).shape === 'client' ? clientRoles : colorRoles;
-  return member.left ? 'idle' : roleWhileUp(member, roles[member.label.color]);
+  const { color } = member.label;
+  const isClient = color === 'blue' && roleOf(protocol, member).shape === 'client';
+  return member.left ? 'idle' : roleWhileUp(member, isClient ? 'client' : nodeRoleOf(color));
 }
 
 /** The lengths have no common factor, so the first 15 message types all look different. */
@@ -92,7 +88,12 @@ export function legendOf(
   });
   return [
     ...(clients.length === 1 ? [{ role: 'client', label: titleOf(clients[0]!.name) } as const] : []),
-    ...Object.entries(legend).map(([color, label]) => ({ role: colorRoles[color as ProtocolColor], label })),
+    ...Object.entries(legend).map(([color, label]) => ({
+      role: nodeRoleOf(color as ProtocolColor),
+      label,
+      // A colour may stand for cells or messages, so it is not shown as a machine.
+      ...(color === 'blue' && { shape: 'record' as const }),
+    })),
     ...types,
     ...(presentIn(state).some(({ up }) => !up) ? [{ role: 'crashed', label: text('role.crashed') } as const] : []),
   ];

@@ -1,17 +1,22 @@
-/** Draws the data in a node's label: its cells, its table and its keys on the ring. */
+/** Draws a node's pillar, and the data in its label: its cells, its table and its keys on the ring. */
 import type { Member, Tile } from '../../models/protocol/state.ts';
+import { defineBody, hasBody } from '../../scene/bodies/body.ts';
+import type { BodyName } from '../../scene/bodies/body.ts';
+import { at as moved, box, layers, rect, text as textOn } from '../../scene/bodies/parts.ts';
+import { causeway, pillar } from '../../scene/ground/outlines.ts';
 import { tray } from '../../scene/kits/tray.ts';
 import { fitted, textWidth } from '../../scene/layout/widths.ts';
 import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
-import { FLOOR_RING } from '../../scene/shapes.ts';
 import { withNames } from '../../story/text/node-names.ts';
-import { pxOf } from './layout.ts';
+import { extentOf, pxOf, unit } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { colorRoles } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 
 const fontSize = 12;
 const [gap, narrowestTile, columnGap] = [3, 22, 10];
+/** The ground beside a row of cells, in px. */
+const rim = 10;
 
 /** A rectangle on the floor, around its centre. */
 export interface Patch extends Floor {
@@ -19,13 +24,21 @@ export interface Patch extends Floor {
   readonly depth: number;
 }
 
-function writeOn(picture: PictureBuilder, id: string, at: Floor, text: string, role: Role, weight: number): void {
-  const block = { size: fontSize, weight };
+function writeOn(
+  picture: PictureBuilder,
+  { zoom }: Layout,
+  id: string,
+  at: Floor,
+  text: string,
+  role: Role,
+  weight: number,
+): void {
+  const block = { size: Math.floor(fontSize * zoom), weight };
   if (text)
     picture.label({ id, at: { ...at, y: 0 }, text, role, priority: 44, side: 'centre', ground: 'plain', block });
 }
 
-/** All trays of a role have the same columns, so that equal positions can be compared. */
+/** All rows of a role have the same columns, so that equal positions can be compared. */
 function columnsOf({ state, name }: ProtocolMoment, { width }: Layout, role: string | undefined) {
   const logs = [...state.members.values()].flatMap((each) =>
     each.role === role && each.label.cells ? [each.label.cells] : [],
@@ -33,58 +46,60 @@ function columnsOf({ state, name }: ProtocolMoment, { width }: Layout, role: str
   const longest = Math.max(1, ...logs.map(({ length }) => length));
   const texts = logs.flatMap((cells) => cells.slice(-8).map((cell) => withNames(cell?.text ?? '', name)));
   const widest = Math.max(0, ...texts.map((text) => textWidth(text, fontSize, 600)));
-  const room = width - gap;
+  const room = width + gap - 1.6 * rim;
   const fitting = (least: number): number => Math.max(1, Math.floor(room / (Math.max(least, widest + 4) + gap)));
   // Tiles may shrink if that lets a whole vector fit.
   const isCut = longest > fitting(13);
   const hint = isCut ? 12 : 0;
   const wanted = Math.min(Math.max(narrowestTile, widest + 8), room - hint - gap);
   const slots = isCut ? Math.max(1, Math.floor((room - hint) / (wanted + gap))) : longest;
-  return { slots, hint, longest, tileWidth: Math.min(wanted, (room - hint) / slots - gap) };
+  return { slots, hint, longest, tileWidth: Math.floor(Math.min(wanted, (room - hint) / slots - gap)) };
 }
 
-function drawCells(moment: ProtocolMoment, layout: Layout, member: Member, top: Floor, picture: PictureBuilder): Patch {
+/** A record that is as wide as its text needs. Each width is a body of its own, because a prop scales evenly. */
+function cellBody(widthPx: number, isHollow: boolean): BodyName {
+  const name = `cell-${widthPx}-${isHollow}`;
+  if (hasBody(name)) return name;
+  const width = widthPx * unit.x;
+  return defineBody(name, () => [
+    box('tone', width, 0.56, 0.36),
+    moved(0, 0.28, 0.18, layers(isHollow && rect('paper', width - 0.1, 0.46), textOn(width))),
+  ]);
+}
+
+/** Returns the width of the row, in px. */
+function drawCells(moment: ProtocolMoment, layout: Layout, member: Member, front: Floor, picture: PictureBuilder) {
   const {
     id,
     up,
     label: { cells = [] },
   } = member;
-  const { unit } = layout;
   const { slots, hint, longest, tileWidth } = columnsOf(moment, layout, member.role);
   // A log that ends before the shared window shows its own last entries.
   const first = cells.length > longest - slots ? longest - slots : Math.max(0, cells.length - slots);
-  const [width, depth] = [(slots * (tileWidth + gap) + gap + hint) * unit.x, pxOf.cells * unit.z];
-  const patch = { x: top.x, z: top.z + depth / 2, width, depth };
-  const left = patch.x - width / 2;
-  tray(picture, { id: `${id}/cells`, ...patch, corner: 6 * unit.x });
-  if (first > 0) writeOn(picture, `${id}/earlier`, { ...patch, x: left + 8 * unit.x }, '…', 'muted', 600);
+  const width = slots * (tileWidth + gap) - gap + hint;
+  const xOf = (px: number): number => front.x + (px - width / 2) * unit.x;
+  if (first > 0) writeOn(picture, layout, `${id}/earlier`, { x: xOf(4), z: front.z - 0.5 }, '…', 'muted', 600);
   for (let slot = 0; slot < slots; slot++) {
     const cell = cells[first + slot];
-    const x = left + (hint + gap + tileWidth / 2 + slot * (tileWidth + gap)) * unit.x;
+    const x = xOf(hint + tileWidth / 2 + slot * (tileWidth + gap));
+    const place = { node: id, x, z: front.z - 0.18 };
     const key = `${id}/cell-${first + slot + 1}`;
     if (!cell) {
-      const dot = { radius: unit.x, width: 2 * unit.x };
-      picture.paint({ form: 'ring', id: key, tone: 'link', at: { x, z: patch.z }, ...dot });
+      const size = Math.min(0.95, tileWidth / narrowestTile);
+      picture.prop({ ...place, id: `${key}/empty`, body: 'missing', size, role: 'muted', shadow: false });
       continue;
     }
-    const role = !up ? 'idle' : cell.color ? colorRoles[cell.color] : cell.hollow ? 'text' : 'follower';
-    picture.solid({
+    picture.prop({
+      ...place,
       id: key,
-      node: id,
-      shape: 'tile',
-      x,
-      z: patch.z + (cell.hollow ? 0 : 2 * unit.z),
-      y: 0.004,
-      width: tileWidth * unit.x,
-      depth: (cell.hollow ? 20 : 18) * unit.z,
-      height: cell.hollow ? 0 : 6 * unit.x,
+      body: cellBody(tileWidth, Boolean(cell.hollow)),
       text: fitted(withNames(cell.text, moment.name), fontSize, 600, tileWidth),
-      role,
-      shadow: false,
-      ...(cell.hollow ? { finish: 'outline', contour: 1.6 } : up && !cell.color && { tone: 'term-1' }),
+      role: !up ? 'idle' : cell.color ? colorRoles[cell.color] : 'follower',
+      ...(up && !cell.color && !cell.hollow && { tone: 'term-1' }),
     });
   }
-  return patch;
+  return width;
 }
 
 function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: Floor, picture: PictureBuilder): Patch {
@@ -93,7 +108,7 @@ function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: 
     up,
     label: { table = [] },
   } = member;
-  const { unit, tableLines } = layout;
+  const { tableLines } = layout;
   const room = layout.width - 12;
   const widthOf = (text: string, weight: number): number => 1.05 * textWidth(text, fontSize, weight);
   const rows = table.slice(0, 4 * tableLines).map((row) => {
@@ -120,22 +135,53 @@ function drawTable(moment: ProtocolMoment, layout: Layout, member: Member, top: 
     const [left, line] = [Math.floor(index / lines) * (columnWidth + columnGap), index % lines];
     const value = fitted(text, fontSize, 600, columnWidth - keyWidth + 1);
     const role = !up || color === 'gray' ? 'muted' : color ? colorRoles[color] : 'text';
-    writeOn(picture, `${id}/key-${index}`, at(left + widthOf(key, 500) / 2, line), key, 'muted', 500);
-    writeOn(picture, `${id}/value-${index}`, at(left + keyWidth + widthOf(value, 600) / 2, line), value, role, 600);
+    writeOn(picture, layout, `${id}/key-${index}`, at(left + widthOf(key, 500) / 2, line), key, 'muted', 500);
+    writeOn(
+      picture,
+      layout,
+      `${id}/value-${index}`,
+      at(left + keyWidth + widthOf(value, 600) / 2, line),
+      value,
+      role,
+      600,
+    );
   });
-  writeOn(picture, `${id}/more`, at(inner / 2, lines), more, 'muted', 500);
+  writeOn(picture, layout, `${id}/more`, at(inner / 2, lines), more, 'muted', 500);
   return patch;
 }
 
-/** Returns the trays that it drew. */
+/** An oval pillar, which is squarer where it holds a long row of cells. */
+function pillarOutline({ x, z }: Floor, across: number, back: number, front: number): Floor[] {
+  const power = across > 0.6 * (back + front) ? 0.7 : 1;
+  const bent = (value: number): number => Math.sign(value) * Math.abs(value) ** power;
+  return pillar({ x: 0, z: 0 }, 1).map((way) => ({
+    x: x + across * bent(way.x),
+    z: z + (front - back + (front + back) * bent(way.z)) / 2,
+  }));
+}
+
+/** Draws a node's pillar, cells and table. Returns the patches of floor that the node and its data cover on screen. */
 export function drawData(moment: ProtocolMoment, layout: Layout, member: Member, picture: PictureBuilder): Patch[] {
-  const { cells, table } = member.label;
-  const { x, z } = layout.places.get(member.id)!;
-  const top = { x, z: z + FLOOR_RING.outer * layout.scale + 2 * layout.unit.z };
-  const patches = layout.hasCells && cells ? [drawCells(moment, layout, member, top, picture)] : [];
-  const below = { x, z: top.z + (patches.length > 0 ? (pxOf.cells + 3) * layout.unit.z : 0) };
-  if (layout.tableLines > 0 && table?.length) patches.push(drawTable(moment, layout, member, below, picture));
-  return patches;
+  const { id, label } = member;
+  const { x, z } = layout.places.get(id)!;
+  const extent = extentOf(layout, member);
+  const below = (px: number): Floor => ({ x, z: z + px * unit.z });
+  const row = extent.cells && drawCells(moment, layout, member, below(extent.cells), picture);
+  const across = Math.max(extent.radius, row && row / 2 + rim) * unit.x;
+  const outline = pillarOutline({ x, z }, across, extent.radius * unit.x, extent.pillar * unit.z);
+  picture.island({ id: `${id}/pillar`, outline, drop: Math.min(2, 1.5 * layout.scale) });
+  const patch = (widthPx: number, from: number, to: number): Patch => ({
+    ...below((from + to) / 2),
+    width: widthPx * unit.x,
+    depth: (to - from) * unit.z,
+  });
+  return [
+    patch(50 * layout.scale, -50 * layout.scale, 0),
+    patch(Math.max(row, layout.width > 0 ? 56 : 24), 0, extent.name - (layout.width > 0 ? pxOf.name : 0)),
+    ...(layout.tableLines > 0 && label.table?.length
+      ? [drawTable(moment, layout, member, below(extent.name), picture)]
+      : []),
+  ];
 }
 
 const maxKeys = 96;
@@ -148,44 +194,34 @@ export function drawRing(
   keys: readonly (Tile & { at: number })[],
   picture: PictureBuilder,
 ): void {
-  const { ring, unit, places, scale } = layout;
+  const { ring, places, scale } = layout;
   if (!ring) return;
   const points = Array.from({ length: 96 }, (_, step) => ring(step / 96));
   const centre = {
     x: points.reduce((sum, { x }) => sum + x, 0) / 96,
     z: points.reduce((sum, { z }) => sum + z, 0) / 96,
   };
-  picture.paint({
-    form: 'line',
-    id: 'ring/band',
-    tone: 'lane',
-    points,
-    closed: true,
-    smooth: true,
-    width: 0.3 * scale,
-  });
-  picture.paint({
-    form: 'line',
-    id: 'ring',
-    tone: 'link',
-    points,
-    closed: true,
-    smooth: true,
-    width: 0.025,
-    opacity: 0.6,
-  });
+  // An island cannot have a hole, so the ring is two halves that overlap.
+  for (const half of [0, 1]) {
+    const path = Array.from({ length: 26 }, (_, step) => points[(48 * half + 2 * step) % 96]!);
+    picture.island({ id: `ring/${half}`, outline: causeway(path, 0.4 + 0.5 * scale), drop: 0.2 });
+  }
+  const isInSight = (key: Floor): boolean =>
+    [...places.values()].every(
+      ({ x, z }) => Math.abs(key.x - x) > 0.7 * scale + 0.35 || key.z < z - 2.6 * scale || key.z > z + scale + 2,
+    );
   // Two nodes can hold the same key while it moves.
   const distinct = new Map(keys.map((key) => [`${key.at} ${key.text}`, key]));
   for (const [id, { at: turn, text, color }] of [...distinct].slice(0, maxKeys)) {
     const on = ring(turn);
-    const clearance = 0.72 * scale + 4 * unit.x;
-    const nearest = Math.min(...[...places.values()].map(({ x, z }) => Math.hypot(x - on.x, z - on.z)));
-    // A key under a node moves towards the centre.
-    const inwards =
-      Math.sqrt(Math.max(0, clearance ** 2 - nearest ** 2)) / Math.hypot(on.x - centre.x, on.z - centre.z);
-    const at = { x: on.x + (centre.x - on.x) * inwards, z: on.z + (centre.z - on.z) * inwards };
+    // A key under or behind a node moves towards the centre.
+    const way = Array.from({ length: 16 }, (_, step) => ({
+      x: on.x + ((centre.x - on.x) * step) / 24,
+      z: on.z + ((centre.z - on.z) * step) / 24,
+    }));
+    const at = way.find(isInSight) ?? on;
     const role = color ? colorRoles[color] : 'key';
-    picture.solid({ id: `key ${id}`, shape: 'orb', ...at, width: 12 * unit.x, height: 12 * unit.x, role });
+    picture.prop({ id: `key ${id}`, body: 'key', ...at, size: distinct.size > maxKeyLabels ? 0.45 : 0.7, role });
     if (!text || distinct.size > maxKeyLabels) continue;
     const [dx, dz] = [centre.x - at.x, centre.z - at.z];
     const side = Math.abs(dx) > 1.5 * Math.abs(dz) ? (dx > 0 ? 'right' : 'left') : dz > 0 ? 'below' : 'above';

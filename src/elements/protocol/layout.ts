@@ -1,24 +1,32 @@
-/** Chooses the plate, the size of the nodes and how much is shown beside them, so that nothing overlaps and text stays legible. */
+/**
+ * Chooses the size of the nodes and how much is shown beside them, so that nothing overlaps and text stays legible.
+ * Lengths are in px on screen at a zoom of 1. A larger stage shows the same layout enlarged.
+ */
 import type { Protocol } from '../../models/protocol/definition.ts';
 import type { Member } from '../../models/protocol/state.ts';
-import { fitCamera } from '../../scene/camera.ts';
 import { FORESHORTENING } from '../../scene/chart-view.ts';
 import type { Size } from '../../scene/chart-view.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
-import { FLOOR_RING, TOKEN } from '../../scene/shapes.ts';
 import { HEADER } from '../../story/picture/breakpoints.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { arrange, variants } from './arrangements.ts';
 import type { Spot } from './arrangements.ts';
 import type { ProtocolMoment } from './appearance.ts';
 
-/** Heights on screen, in px. */
-export const pxOf = { cells: 27, line: 15, padding: 8, pill: 24 } as const;
+/** World units per px on screen. */
+export const unit = { x: 1 / 40, y: 1 / (40 * Math.sqrt(1 - FORESHORTENING ** 2)), z: 1 / (40 * FORESHORTENING) };
+
+/** Heights of a row of cells, a line of a name, a line of a table, and a table's padding. */
+export const pxOf = { cells: 27, name: 17, line: 15, padding: 8 } as const;
+/** At scale 1: a pillar's radius, and the height of a machine with and without a sign on top. */
+const bodyPx = { radius: 38, top: 64, bare: 52 };
+/** The camera's margin around the plate, and the cliff that it shows below the plate. */
+const framePx = { margin: 8, cliff: 24 };
 
 /** How much is drawn for each node. */
 interface Detail {
   readonly scale: number;
-  /** The room for the text above a node and the data in front of it, in px. 0 leaves out both. */
+  /** The room for a node's text and data. 0 leaves out both. */
   readonly width: number;
   readonly hasCells: boolean;
   readonly tableLines: number;
@@ -28,39 +36,9 @@ export interface Layout extends Detail {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
   readonly ring: ((turn: number) => Floor) | undefined;
-  /** World units per px on screen, at the back of the plate where they are largest. */
-  readonly unit: Floor;
-  /** The stage height that this layout needs, in px. */
+  readonly zoom: number;
+  /** The stage height that this layout needs, in real px. */
   readonly height: number;
-}
-
-const [usualDepth, deeper] = [1, [1.2, 1.45, 1.75]] as const;
-
-const scaleIn = (plate: Plate, { width, height }: Size): number =>
-  fitCamera(plate, { width, height: height + HEADER, inset: { top: HEADER, right: 0, bottom: 0, left: 0 } }).scale;
-
-const usualHeight = (width: number, tall: boolean): number =>
-  Math.max(120, Math.min(420, width * (tall ? 1 : 0.6) - HEADER));
-
-/** The usual plate, then the deeper ones that the stage has room for, or can grow to hold. */
-function platesFor(room: Size, tall: boolean): { plate: Plate; px: number; height: number }[] {
-  const [width, depth] = tall ? [8.6, 9.3] : [11.6, 7.7];
-  const canGrow = room.height === Infinity;
-  const start = canGrow ? usualHeight(room.width, tall) : room.height;
-  const plateOf = (factor: number): Plate => ({
-    shape: 'rectangle',
-    width,
-    depth: depth * factor,
-    radius: 1.3,
-    dots: true,
-  });
-  const usual = scaleIn(plateOf(usualDepth), { ...room, height: start });
-  return [usualDepth, ...deeper.slice(0, tall ? 3 : 2)].flatMap((factor) => {
-    const plate = plateOf(factor);
-    const height = canGrow ? Math.ceil(start + (factor - 1) * depth * usual * FORESHORTENING) : start;
-    const px = scaleIn(plate, { ...room, height });
-    return px > 0.85 * usual ? [{ plate, px, height }] : [];
-  });
 }
 
 /** What the nodes have to show. */
@@ -68,53 +46,54 @@ interface Content {
   readonly hasText: boolean;
   readonly hasCells: boolean;
   readonly tableRows: number;
-  /** The width that the data needs from the start, in px. */
+  /** The width that the data needs from the start. */
   readonly least: number;
 }
 
-/** Ordered from most to least detail. Each tier is tried on every plate before the next one. */
+const sizes = [1.3, 1.15, 1, 0.85, 0.72, 0.62];
+
+/** Ordered from most to least detail. Each tier is tried on every stage height before the next one. */
 function tiersOf({ hasText, hasCells, tableRows, least }: Content): Detail[][] {
   const tier = (scales: number[], widths: number[], cells: boolean, tableLines: number): Detail[] =>
     widths.flatMap((width) => scales.map((scale) => ({ scale, width, hasCells: cells, tableLines })));
-  const sizes = [1, 0.85, 0.72];
   const widths = [170, 140, 116, 96, 78].filter((width) => width >= Math.min(140, least));
   const lineCounts = tableRows > 2 ? [4, 3, 2] : tableRows > 0 ? [2] : hasCells ? [0] : [];
   return [
     ...lineCounts.map((count) => tier(sizes, widths, hasCells, count)),
     ...(hasCells ? [tier(sizes, [96, 78, 62], true, 0)] : []),
     ...(hasText ? [tier(sizes, [104, 76], false, 0)] : []),
-    tier([...sizes, 0.62], [0], false, 0),
-    tier([0.54, 0.46], [0], false, 0),
+    tier(sizes, [0], false, 0),
+    tier([0.54, 0.46, 0.38], [0], false, 0),
   ];
 }
 
-/** How far a node extends from its centre on screen, in px. */
-function extentOf({ scale, width, hasCells, tableLines }: Detail, px: number, { label }: Member) {
-  const radius = px * scale * (width > 0 ? FLOOR_RING.outer : TOKEN.radius + 0.03);
-  const cells = hasCells && label.cells ? pxOf.cells + 3 : 0;
-  const table = tableLines > 0 && label.table ? tableLines * pxOf.line + pxOf.padding : 0;
+/** Where the parts of a node lie on screen, as distances from its foot. From the top: body, cells, name, table. */
+export function extentOf({ scale, width, hasCells, tableLines }: Detail, { label }: Member) {
+  const radius = scale * bodyPx.radius * (width > 0 ? 1 : 0.85);
+  const cells = hasCells && label.cells ? 11 * scale + pxOf.cells : 0;
+  const pillar = Math.max(radius * FORESHORTENING, cells && cells + 6);
+  const name = pillar + 3 + (width > 0 ? 2 : 1) * pxOf.name;
   return {
-    side: Math.max(radius, width / 2 + (width > 0 ? 2 : 0)),
-    top: radius * FORESHORTENING + (width > 0 ? pxOf.pill : 3),
-    bottom: radius * FORESHORTENING + cells + table,
+    radius,
+    side: Math.max(radius + 2, width / 2 + 2, 14),
+    top: scale * (width > 0 ? bodyPx.top : bodyPx.bare),
+    cells,
+    pillar,
+    name,
+    bottom: name + (tableLines > 0 && label.table ? tableLines * pxOf.line + pxOf.padding : 0),
   };
 }
 
-function place(
-  protocol: Protocol,
-  members: readonly Member[],
-  plate: Plate,
-  px: number,
-  detail: Detail,
-  variant: number,
-) {
-  const extents = members.map((member) => extentOf(detail, px, member));
-  const [width, height] = [plate.width * px, plate.depth * px * FORESHORTENING];
-  const rim = (members.length > 9 ? 0.25 : 0.36) * px;
+/** Arranges the nodes on a stage, whose top centre is the origin. */
+function place(protocol: Protocol, members: readonly Member[], stage: Size, detail: Detail, variant: number) {
+  const extents = members.map((member) => extentOf(detail, member));
   const areaFor = (need: (edge: 'side' | 'top' | 'bottom', at: number) => number) => {
     const most = (edge: 'side' | 'top' | 'bottom'): number => Math.max(0, ...extents.map((_, at) => need(edge, at)));
-    const [side, top, bottom] = [most('side') + rim * 0.6, most('top') + rim * 0.4, most('bottom') + rim];
-    return { x: side - width / 2, y: top - height / 2, width: width - 2 * side, height: height - top - bottom };
+    // A table must be on the plate, whereas a name can hang on the cliff below it.
+    const foot = detail.tableLines > 0 ? framePx.cliff : detail.width > 0 ? 0 : 6;
+    const [side, top] = [most('side'), most('top')];
+    const height = stage.height - top - most('bottom') - foot;
+    return { x: side - stage.width / 2, y: top, width: stage.width - 2 * side, height };
   };
   // Only nodes near the front need room for their data. A trial arrangement identifies them.
   const trial = arrange(
@@ -133,39 +112,65 @@ function place(
     const [first, second] = one.y < other.y ? [extents[a]!, extents[b]!] : [extents[b]!, extents[a]!];
     const across = Math.abs(one.x - other.x) / (first.side + second.side);
     const down = Math.abs(one.y - other.y) / (first.bottom + second.top);
-    return detail.width > 0 ? across >= 1 || down >= 1 : Math.hypot(across, down) >= 1;
+    // The corners are empty, because a body is narrower than its pillar and its text.
+    return across ** 3 + down ** 3 >= 1;
   };
   const fits = area.height >= 0 && members.every((_, a) => members.every((__, b) => b <= a || isApart(a, b)));
   return { spots, ring, fits };
 }
 
+/** The plate that the camera fits to a stage. The bodies at the back rise above it. */
+function plateFor({ width, height }: Size, { scale }: Detail): { readonly plate: Plate; readonly middle: number } {
+  const sky = scale * (bodyPx.bare - bodyPx.radius * FORESHORTENING);
+  const depth = Math.max(20, height - sky - framePx.cliff);
+  return {
+    plate: { shape: 'rectangle', width: width * unit.x, depth: depth * unit.z, radius: 0.1, headroom: sky * unit.y },
+    middle: sky + depth / 2,
+  };
+}
+
 function search(protocol: Protocol, members: readonly Member[], room: Size, tall: boolean, tiers: Detail[][]): Layout {
-  const plates = platesFor(room, tall);
+  const canGrow = room.height === Infinity;
+  const start = canGrow ? Math.max(120, Math.min(420, room.width * (tall ? 1 : 0.6) - HEADER)) : room.height;
+  const zoom = Math.max(1, Math.min(room.width / 480, start / 340));
+  const heights = canGrow ? [1, 1.2, 1.45, 1.75].slice(0, tall ? 4 : 3) : [1];
   const candidates = tiers.flatMap((tier) =>
-    // Wrapping a row or staggering a tree is worse than a deeper plate or narrower data.
-    Array.from({ length: variants }, (_, variant) =>
-      plates.flatMap((plate) => tier.map((detail) => ({ ...plate, detail, variant }))),
-    ).flat(),
+    heights
+      .flatMap((factor) => {
+        const height = Math.ceil(start * factor);
+        const stage = {
+          width: (room.width - 2 * framePx.margin) / zoom,
+          height: (height - 2 * framePx.margin) / zoom,
+        };
+        return tier.flatMap((detail) =>
+          Array.from({ length: variants }, (_, variant) => {
+            // Small bodies, narrow data, a tall stage and a wrapped row all make a picture harder to read.
+            const cost =
+              -1.6 * Math.log(detail.scale) - 0.6 * Math.log(detail.width || 1) + 1.2 * factor + 0.3 * variant;
+            return { height, stage, detail, variant, cost };
+          }),
+        );
+      })
+      .sort((a, b) => a.cost - b.cost),
   );
-  // The back of the plate is further from the camera.
-  const atBack = 0.94;
-  const attempt = ({ plate, px, detail, variant }: (typeof candidates)[number]) =>
-    place(protocol, members, plate, px * atBack, detail, variant);
+  const attempt = ({ stage, detail, variant }: (typeof candidates)[number]) =>
+    place(protocol, members, stage, detail, variant);
   // With many nodes, most candidates fail this cheap test.
-  const hasRoom = ({ plate, px, detail }: (typeof candidates)[number]): boolean => {
-    const extents = members.map((member) => extentOf(detail, px * atBack, member));
-    const needed = extents.reduce((sum, { side, top, bottom }) => sum + 2 * side * (top + bottom), 0);
-    return needed < plate.width * plate.depth * (px * atBack) ** 2 * FORESHORTENING;
+  const hasRoom = ({ stage, detail }: (typeof candidates)[number]): boolean => {
+    const extents = members.map((member) => extentOf(detail, member));
+    return (
+      extents.reduce((sum, { side, top, bottom }) => sum + 2 * side * (top + bottom), 0) < stage.width * stage.height
+    );
   };
   const chosen = candidates.find((candidate) => hasRoom(candidate) && attempt(candidate).fits) ?? candidates.at(-1)!;
   const { spots, ring } = attempt(chosen);
-  const unit = { x: 1 / (chosen.px * atBack), z: 1 / (chosen.px * atBack * FORESHORTENING) };
-  const floor = ({ x, y }: Spot): Floor => ({ x: x * unit.x, z: y * unit.z });
+  const { plate, middle } = plateFor(chosen.stage, chosen.detail);
+  const floor = ({ x, y }: Spot): Floor => ({ x: x * unit.x, z: (y - middle) * unit.z });
   return {
     ...chosen.detail,
-    plate: chosen.plate,
+    plate,
+    zoom,
     height: chosen.height,
-    unit,
     places: new Map(members.map(({ id }) => [id, floor(spots.get(id)!)])),
     ring: ring && ((turn) => floor(ring(turn))),
   };
@@ -182,7 +187,7 @@ function contentOf(protocol: Protocol, moment: ProtocolMoment): Content {
     hasText: shows(moment, 'labels') && [...protocol.roles.values()].some(({ behavior }) => behavior.label),
     hasCells: shows(moment, 'cells') && labels.some(({ cells }) => cells),
     tableRows: tables.some(({ length }) => length > 2) ? 3 : tables.length > 0 ? 2 : 0,
-    least: Math.max(tables.length > 0 ? 96 : 0, 6 + 17 * initialCells),
+    least: Math.max(tables.length > 0 ? 96 : 0, 18 + 17 * initialCells),
   };
 }
 

@@ -3,9 +3,9 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import { linkId, presentIn } from '../../models/protocol/state.ts';
 import type { Arrow, Member, ProtocolState } from '../../models/protocol/state.ts';
 import { cracksBetween, crossing } from '../../scene/cracks.ts';
-import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
+import { terrace } from '../../scene/ground/outlines.ts';
+import type { Floor, LinkMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
-import { FLOOR_RING, TOKEN } from '../../scene/shapes.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { Patch } from './data.picture.ts';
@@ -19,10 +19,11 @@ export type Cracks = readonly (readonly Floor[])[];
 const maxIdle = 40;
 const maxLive = 12;
 const maxBackground = 60;
+/** Bridges between more nodes than this would cross each other. */
+const maxBridged = 3;
 
 const distance = (a: Floor, b: Floor): number => Math.hypot(a.x - b.x, a.z - b.z);
-const clearanceOf = ({ scale, width }: Layout): number =>
-  scale * (width > 0 ? FLOOR_RING.outer + 0.06 : TOKEN.radius + 0.1);
+const clearanceOf = ({ scale }: Layout): number => 0.85 * scale;
 const isBlocked = ({ network }: ProtocolState, a: string, b: string): boolean =>
   isCut(network, a, b) || isCut(network, b, a);
 
@@ -75,20 +76,21 @@ function drawUsedLinks(moment: ProtocolMoment, layout: Layout, hasWalls: boolean
   const idle = hasOwn || state.links.size > maxIdle ? [] : state.links;
   const used = shows(moment, 'links') ? [...idle, ...(live.size > maxIdle ? [] : live.keys())] : [];
   const severed = severedPairs(state, layout, hasWalls).map(([a, b]) => linkId(a, b));
+  const road = members.size <= maxBridged && !hasOwn ? 0.45 * layout.scale : 0;
   for (const id of new Set([...used, ...severed])) {
     const [a, b] = id.split('-').map((end) => members.get(end)!) as [Member, Member];
     if ((covered.has(id) && shows(moment, 'links')) || ((a.left || b.left) && !live.has(id))) continue;
     const role = live.size <= maxLive && a.up && b.up ? live.get(id) : undefined;
     const look = isBlocked(state, a.id, b.id) ? 'blocked' : role ? 'live' : 'idle';
     const ends = { from: layout.places.get(a.id)!, to: layout.places.get(b.id)! };
-    picture.link({ id, ...ends, state: look, role: role ?? 'link', trim: clearanceOf(layout) });
+    picture.link({ id, ...ends, state: look, role: role ?? 'link', road, trim: clearanceOf(layout) });
   }
 }
 
 const isOn = ({ x, z }: Floor, patch: Patch): boolean =>
   Math.abs(x - patch.x) < patch.width / 2 + 0.08 && Math.abs(z - patch.z) < patch.depth / 2 + 0.08;
 
-/** The points of an arrow, clear of both nodes and their trays. It bends around the nodes in between. */
+/** The points of an arrow, clear of both nodes and their data. It bends around the nodes in between. */
 function routeOf({ from, to }: Arrow, layout: Layout, patches: readonly Patch[], isMutual: boolean): Floor[] {
   const [start, end] = [layout.places.get(from)!, layout.places.get(to)!];
   const [length, clearance] = [distance(start, end), clearanceOf(layout)];
@@ -105,7 +107,7 @@ function routeOf({ from, to }: Arrow, layout: Layout, patches: readonly Patch[],
     });
   const others = [...layout.places].flatMap(([id, place]) => (id === from || id === to ? [] : place));
   const isFree = (points: readonly Floor[]): boolean =>
-    others.every((other) => points.every((point) => distance(point, other) > 0.7 * layout.scale));
+    others.every((other) => points.every((point) => distance(point, other) > 0.9 * layout.scale));
   // On a ring, the inside is on the right of a clockwise arrow.
   const inwards = Math.sign(-left.x * (start.x + end.x) - left.z * (start.z + end.z)) || 1;
   const bulges = [0, 0.6 * inwards, 1.1 * inwards, -1.1 * inwards, 1.6 * inwards];
@@ -126,7 +128,7 @@ const knownRoutes = new WeakMap<Layout, Map<string, Floor[]>>();
 function drawArrows(
   moment: ProtocolMoment,
   layout: Layout,
-  trays: ReadonlyMap<string, Patch[]>,
+  covered: ReadonlyMap<string, Patch[]>,
   picture: PictureBuilder,
 ): void {
   const { state, selected, name } = moment;
@@ -138,21 +140,26 @@ function drawArrows(
   const drawn = all.filter((arrow) => hasFaint || !isFaint(arrow)).sort((a, b) => rankOf(a) - rankOf(b));
   const arrows = new Map(drawn.map((arrow) => [`${arrow.from}>${arrow.to}`, arrow]));
   const routes = knownRoutes.get(layout) ?? knownRoutes.set(layout, new Map()).get(layout)!;
+  const bridges = new Map<string, LinkMark>();
   for (const [id, arrow] of arrows) {
     const { from, to, text, color, dashed, owner } = arrow;
     const isMutual = arrows.has(`${to}>${from}`);
-    const patches = [from, to].flatMap((end) => trays.get(end) ?? []);
+    const patches = [from, to].flatMap((end) => covered.get(end) ?? []);
     const key = [id, isMutual, ...patches.flatMap(({ width, depth }) => [width, depth])].join();
     const points = routes.get(key) ?? routes.set(key, routeOf(arrow, layout, patches, isMutual)).get(key)!;
     if (points.length < 2) continue;
     const isLive = owner.up && !isCut(state.network, from, to);
+    const ends = { from: layout.places.get(from)!, to: layout.places.get(to)! };
+    const pair = linkId(state.members.get(from)!, state.members.get(to)!);
+    if (points.length === 2 && !dashed && !arrow.background)
+      bridges.set(pair, { id: pair, ...ends, state: 'idle', role: 'link', road: 0.6 * layout.scale });
     const role = color && isLive ? colorRoles[color] : 'link';
     picture.paint({
       form: 'line',
       id: `link/${id}`,
       tone: ROLES[role].line,
       points,
-      width: isFaint(arrow) ? 0.025 : 0.045,
+      width: isFaint(arrow) ? 0.03 : 0.06,
       opacity: isFaint(arrow) ? 0.35 : owner.up ? 1 : 0.5,
       arrow: true,
       ...((dashed || !isLive) && { dash: 'dash' }),
@@ -170,6 +177,8 @@ function drawArrows(
     } as const;
     picture.label({ id: `link/${id}/label`, at, ...words, priority: 28, side: 'centre', ground: 'pill' });
   }
+  // A chain or a tree gets bridges under its arrows. A ring has its own road, and those of a mesh would cross.
+  if (!layout.ring && bridges.size <= state.members.size) for (const bridge of bridges.values()) picture.link(bridge);
 }
 
 /** Draws a short crack across each individually cut link. A dashed line alone is easy to miss. */
@@ -190,12 +199,17 @@ function drawLinkCuts({ network, members }: ProtocolState, { places, scale }: La
 export function drawLinks(
   moment: ProtocolMoment,
   layout: Layout,
-  trays: ReadonlyMap<string, Patch[]>,
+  covered: ReadonlyMap<string, Patch[]>,
   picture: PictureBuilder,
 ): void {
   const cracks = cracksOf(moment.state, layout);
-  cracks.forEach((points, index) => picture.wall({ id: `cut-${index}`, state: 'open', points }));
+  // A chasm needs ground to part.
+  if (cracks.length > 0 && !layout.ring)
+    picture.island({ id: 'ground', outline: terrace([...layout.places.values()], 0.9 * layout.scale) });
+  cracks.forEach((points, index) =>
+    picture.wall({ id: `cut-${index}`, state: 'open', gap: 0.45 * layout.scale, points }),
+  );
   drawUsedLinks(moment, layout, cracks.length > 0, picture);
-  if (shows(moment, 'links')) drawArrows(moment, layout, trays, picture);
+  if (shows(moment, 'links')) drawArrows(moment, layout, covered, picture);
   drawLinkCuts(moment.state, layout, picture);
 }

@@ -1,8 +1,10 @@
 import { assert } from '../../../test/assert.ts';
+import { colors } from '../../models/protocol/types.ts';
 import type { Untyped } from '../../models/protocol/types.ts';
 import { fitCamera } from '../../scene/camera.ts';
 import { layoutLabels } from '../../scene/layout/labels.ts';
 import { nodeRadius } from '../../scene/node-body.ts';
+import { ROLES } from '../../scene/roles.ts';
 import { momentOf } from '../../story/moment.ts';
 import { HEADER } from '../../story/picture/breakpoints.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
@@ -35,7 +37,9 @@ function view(definition: object, settings: Untyped = {}, width = 728) {
   const picture = pictureOf(concept, { ...moment, room });
   const inset = { top: HEADER, right: 0, bottom: 0, left: 0 };
   const camera = fitCamera(picture.plate, { width, height: room.height + HEADER, inset });
-  const texts = layoutLabels(picture, camera, { badgesOnly: moment.tall }).texts.map((each) => each.text);
+  const texts = layoutLabels(picture, camera, { badgesOnly: moment.tall }).texts.flatMap(
+    ({ text: words, caption = '' }) => [words, caption.trim()],
+  );
   return { story, concept, moment, picture, texts };
 }
 
@@ -93,12 +97,29 @@ describe('the picture of a protocol', () => {
   it('keeps the client look for a green client, and names each role', () => {
     const { picture } = view({ roles: { client: { label: () => ({ color: 'green' }) }, server: {} } });
     assert.deepEqual(
-      picture.nodes.map(({ role, word }) => [role, word]),
+      picture.nodes.map(({ role, body, word }) => [role, body, word]),
       [
-        ['client-ok', 'Client'],
-        ['server', 'Server'],
+        ['marked-green', 'phone', 'Client'],
+        ['server', 'rack', 'Server'],
       ],
     );
+  });
+
+  it('gives each colour but blue a sign of its own', () => {
+    const { nodes } = view({ label: ({ index }: Untyped) => ({ color: colors[index] }) }, { nodes: 7 }).picture;
+    const signs = nodes.map(({ role }) => ROLES[role].badge?.body ?? ROLES[role].wears);
+    assert.equal(new Set(signs).size, colors.length);
+  });
+
+  it('takes a body from the label, or from `bodies` by the name of a role, whatever the colour', () => {
+    const roles = {
+      buyer: { shape: 'client', label: () => ({ color: 'red' }) },
+      store: { label: () => ({ body: 'shop' }) },
+      bank: { label: () => ({ color: 'green' }) },
+    };
+    const bodiesOf = (bodies: string) => view({ roles }, { bodies }).picture.nodes.map(({ body }) => body);
+    assert.deepEqual(bodiesOf(''), ['phone', 'shop', 'rack']);
+    assert.deepEqual(bodiesOf('client=person, bank=drums'), ['person', 'shop', 'drums']);
   });
 
   it('lists a large nested field entry by entry in the inspector', () => {

@@ -10,17 +10,16 @@ import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import { PictureBuilder } from '../../scene/picture.ts';
-import type { Floor, NodeMark, Timer } from '../../scene/picture.ts';
-import { isTerse, shows } from '../../story/picture/layers.ts';
+import type { Floor, PictureBuilder, Timer } from '../../scene/picture.ts';
+import { shows } from '../../story/picture/layers.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import { drawData, drawRing } from './data.picture.ts';
-import { layoutOf } from './layout.ts';
+import { extentOf, layoutOf, unit } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { cracksOf, drawLinks } from './links.picture.ts';
-import { describeData, describePacket, lookOfPacket, sceneRoleOf, statusOf, titleOf } from './appearance.ts';
+import { bodies, describeData, describePacket, lookOfPacket, sceneRoleOf, statusOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 
 export const marks = [nodeMarks, linkMarks, haloMarks, solidMarks, paintMarks, packetMarks];
@@ -38,40 +37,33 @@ function timerOf(member: Member, nowUs: number): Timer | undefined {
 function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, member: Member, picture: PictureBuilder) {
   const { state, name, nowUs, selected, text } = moment;
   const { id, up, label } = member;
-  const { scale, width } = layout;
-  const place = layout.places.get(id)!;
+  const { shape = 'server' } = roleOf(protocol, member);
   const role = sceneRoleOf(protocol, member);
   const status = statusOf(member, moment);
   const badge = up ? withNames(label.badge, name) : '';
-  const isCrowded = width === 0 && state.members.size > 12;
+  const isCrowded = layout.width === 0 && state.members.size > 12;
   const hasText = selected === id || (!isCrowded && (shows(moment, 'labels') || !isRunning(member)));
-  const caption = role === 'crashed' ? `${name(id)} ${status}` : status;
   const ownRole = member.role ? titleOf(member.role) : text('protocol.column.node');
-  const isPillOwn = isTerse(moment) && caption !== '' && role !== 'crashed';
-  const mark: NodeMark = {
+  picture.node({
     id,
     role,
-    ...place,
-    scale,
+    ...layout.places.get(id)!,
+    scale: layout.scale,
+    body: bodies[shape],
+    kinds: [member.role ?? shape, shape],
     inlay: name(id),
-    caption: hasText ? caption : '',
+    nameOffset: { z: extentOf(layout, member).pillar * unit.z },
+    caption: hasText ? status : '',
+    needsCaption: true,
     word: status || ownRole,
-    badge: (hasText && !isPillOwn && badge) || undefined,
-    spoken: [hasText && !isPillOwn ? '' : badge, status && member.role && ownRole, describeData(member, moment)]
+    badge: (hasText && badge) || undefined,
+    spoken: [hasText ? '' : badge, status && member.role && ownRole, describeData(member, moment)]
       .filter(Boolean)
       .join(text.comma),
     timer: shows(moment, 'timers') && !isCrowded ? timerOf(member, nowUs) : undefined,
+    strain: (state.network.slow.get(id) ?? 1) > 1 ? 'slow' : undefined,
     selected: selected === id,
-    pool:
-      role === 'leader' && presentIn(state).filter((other) => other.up && other.label.color === 'gold').length === 1,
-    ...(roleOf(protocol, member).shape === 'database' && up && { body: 'drums' }),
-  };
-  picture.node(mark);
-  // A phone shows only the badge of a node's pill, but this layout has left room for its text.
-  if (!hasText || !isPillOwn) return;
-  const words = { text: caption, ...(badge && { badge }), small: true };
-  const at = { ...place, y: 0.3 * scale };
-  picture.label({ id: `${id}/status`, node: id, at, ...words, role, priority: 40, side: 'above', ground: 'pill' });
+  });
 }
 
 /** A node that has left is drawn only while a message or a link leads to it. */
@@ -138,16 +130,10 @@ export function draw(protocol: Protocol, live: ProtocolMoment, picture: PictureB
   const members = presentIn(state);
   picture.plate(layout.plate);
   drawRing(moment, layout, shows(moment, 'keys') ? members.flatMap(({ label }) => label.keys ?? []) : [], picture);
-  // Link routing needs the trays' positions, but links are drawn under the trays.
-  const above = new PictureBuilder();
-  const trays = new Map(members.map((member) => [member.id, drawData(moment, layout, member, above)]));
-  drawLinks(moment, layout, trays, picture);
-  const { paints, solids, labels } = above.picture();
-  for (const paint of paints) picture.paint(paint);
-  for (const solid of solids) picture.solid(solid);
-  for (const label of labels) picture.label(label);
-  for (const member of state.members.values())
-    if (isDrawn(member, state)) drawNode(protocol, moment, layout, member, picture);
+  const drawn = [...state.members.values()].filter((member) => isDrawn(member, state));
+  const covered = new Map(drawn.map((member) => [member.id, drawData(moment, layout, member, picture)]));
+  drawLinks(moment, layout, covered, picture);
+  for (const member of drawn) drawNode(protocol, moment, layout, member, picture);
   drawViolation(moment, layout, picture);
   drawMessages(moment, layout, picture);
 }

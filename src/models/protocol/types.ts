@@ -159,7 +159,7 @@ export interface ProtocolRun<Message = ProtocolMessage> {
 
 type Text = string | number;
 
-/** One tile beside a node. `null` is an empty slot. */
+/** One block in front of a node. `null` is an empty slot. */
 export type ProtocolCell =
   | Text
   | null
@@ -170,12 +170,12 @@ type TableValue = ProtocolCell | boolean;
 
 export interface ProtocolLabel {
   readonly text: Text;
-  /** A few characters after the text. Narrow diagrams show only the badge. */
+  /** A few characters after the text. If both do not fit, the badge stays. */
   readonly badge?: Text | null | undefined;
   readonly color?: ProtocolColor | undefined;
   /** What the node looks like. Defaults to the body of its role's `shape`. */
   readonly body?: ProtocolBody | undefined;
-  /** A log or vector, drawn as tiles in front of the node. */
+  /** A log or vector, drawn as blocks in front of the node. */
   readonly cells?: readonly ProtocolCell[] | undefined;
   /** Rows of a key and a value. */
   readonly table?:

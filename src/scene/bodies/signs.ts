@@ -155,5 +155,9 @@ export const signs = {
   snowflake: () => badge([0, 60, 120].map((roll) => posed({ roll }, rect('paper', 0.06, 0.4)))),
   cross: () => badge([45, -45].map((roll) => posed({ roll }, rect('paper', 0.34, 0.08)))),
   'no-entry': () => badge(rect('paper', 0.36, 0.1)),
+  circle: () => badge(disc('paper', 0.16), disc('tone', 0.09)),
+  diamond: () => badge(posed({ roll: 45 }, rect('paper', 0.26, 0.26))),
+  ellipsis: () => badge([-0.14, 0, 0.14].map((x) => at(x, 0, 0, disc('dark', 0.05)))),
+  alert: () => badge([at(0, 0.06, 0, rect('paper', 0.09, 0.24)), at(0, -0.14, 0, disc('paper', 0.055))]),
   tick: () => badge(posed({ size: 0.8 }, tick('paper'))),
 } satisfies Record<string, Describe>;

@@ -60,11 +60,12 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
         caption: each,
         badge,
       }));
-      return words.length > SHORT_CAPTION ? forms.reverse() : forms;
+      return words.length > SHORT_CAPTION || node.needsCaption ? forms.reverse() : forms;
     };
     // The same word under many bodies is clutter, and on a phone it takes the room of everything else.
-    const isCommon = !selected && nodes.filter((other) => other.caption === caption).length > 2;
-    const isMinor = isCommon || (isTerse && !selected);
+    const isOptional = !selected && !node.needsCaption;
+    const isCommon = isOptional && nodes.filter((other) => other.caption === caption).length > 2;
+    const isMinor = isCommon || (isTerse && isOptional);
     const shortest = [name, inTwoLines(name)].map((text) => ({ text, size: SMALLEST }));
     const worded = beside(name && caption.startsWith(`${name} `) ? caption.slice(name.length + 1) : caption);
     return [

@@ -19,6 +19,8 @@ export interface NodeMark extends Floor {
   readonly inlay: string;
   /** Follows the name in a lighter weight, e.g. `slow`, if there is room. Empty for none. */
   readonly caption: string;
+  /** The caption matters: it prefers a line of its own, and stays on phones and where many nodes share it. */
+  readonly needsCaption?: boolean;
   /** The preferred side for the name. Defaults to below. */
   readonly nameSide?: 'above' | 'below' | 'left' | 'right';
   /** The point that a name below hangs from, relative to the node's foot: the front of a log, or a pillar's edge. */
@@ -29,6 +31,8 @@ export interface NodeMark extends Floor {
   readonly spoken: string;
   /** Read out instead of the role's word, where the role only picks a look. */
   readonly word?: string;
+  /** The words that `bodies` knows it by, where the role only picks a look. */
+  readonly kinds?: readonly string[];
   readonly timer?: Timer;
   /** Draws a soft pool of light under the node, to single it out. */
   readonly pool?: boolean;

@@ -20,12 +20,10 @@ export type Role =
   | 'owner-2'
   | 'owner-3'
   | 'owner-4'
-  // Round and yellow. `warn` has brown lines on a light page.
+  // Yellow. `warn` has brown lines on a light page.
   | 'pending'
-  // Clients in the colours of other roles.
-  | 'client-idle'
-  | 'client-ok'
-  | 'client-fail'
+  // A protocol's node in one of the author's colours, with a sign that goes with the colour.
+  | `marked-${'gray' | 'green' | 'yellow' | 'red' | 'purple'}`
   // Replication. `acting-primary` has a crown, for models where several nodes may act as primary.
   | 'primary'
   | 'acting-primary'

@@ -1,7 +1,7 @@
 /** Finds the names in `hide`, `data-ds-hide`, `names`, `bodies` and `cargo` that a diagram does not have. */
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { momentOf } from '../moment.ts';
-import { choicesIn, roleWord } from '../picture/bodies.ts';
+import { choicesIn, roleWordsOf } from '../picture/bodies.ts';
 import { layersOf, namesIn } from '../picture/layers.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import { runWhenIdle } from '../run/slices.ts';
@@ -65,7 +65,7 @@ export async function unknownNames<Config extends object, State>(
     const moment = momentOf(story, run, { settings, step: { hide: '', follow: true } });
     const drawn = pictureOf(concept, moment).nodes;
     for (const id of [...concept.nodes(moment.state), ...drawn.map((node) => node.id)]) nodes.set(id, moment.name(id));
-    for (const { role } of drawn) roles.add(roleWord(role));
+    for (const role of drawn.flatMap(roleWordsOf)) roles.add(role);
   }
   const ids = [...nodes.keys()].slice(0, maxListed).join(', ') + (nodes.size > maxListed ? ', …' : '');
   const bodies = unknownBodies(listOf('bodies'), listOf('cargo')).map((phrase) => ({ step: -1, phrase }));

@@ -44,10 +44,14 @@ export function cargoOf({ settings }: Pick<Moment<unknown>, 'settings'>, kind: C
 export const bodyOf = ({ chosenBody }: Pick<Moment<unknown>, 'chosenBody'>, id: string, role?: Role) =>
   chosenBody?.({ id, role });
 
-/** The word for a role in `bodies`. Roles that differ only in colour share it. */
-export const roleWord = (role: string): string => role.replace(/^(client|consumer)-.*|^acting-/, '$1');
+/** Roles that differ only in colour share a word. */
+const roleWord = (role: string): string => role.replace(/^(consumer)-.*|^acting-/, '$1');
 
-export const isClient = (node: NodeMark): boolean => roleWord(node.role) === 'client' || node.body === 'phone';
+/** The words that `bodies` knows a node's role by. */
+export const roleWordsOf = ({ kinds, role }: Partial<NodeMark>): readonly string[] =>
+  kinds ?? (role ? [roleWord(role)] : []);
+
+export const isClient = (node: NodeMark): boolean => node.role === 'client' || node.body === 'phone';
 
 /** A node that is down holds no office, whatever its body. */
 const ranks: readonly unknown[] = ['crown', 'placard'];
@@ -82,8 +86,10 @@ export function bodyChooser<State>(
       byKey.get(meantBy(moment.name(node.id))) ??
       given ??
       itemFor(inOrder, node.id, ids) ??
-      byKey.get(roleWord(node.role ?? '')) ??
-      [...byKey].find(([word]) => hadRole(node, word))?.[1]
+      roleWordsOf(node)
+        .map((word) => byKey.get(meantBy(word)))
+        .find(Boolean) ??
+      (node.kinds ? undefined : [...byKey].find(([word]) => hadRole(node, word))?.[1])
     );
   };
 }
