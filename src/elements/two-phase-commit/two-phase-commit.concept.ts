@@ -96,9 +96,9 @@ export const concept: Own = {
   events,
   following,
   legend: ({ text }) => [
-    { role: 'acting-primary', label: text('two-phase-commit.coordinator'), labelled: true },
-    { role: 'replica', label: text('two-phase-commit.legend.participant') },
-    { role: 'warn', label: text('two-phase-commit.doubtful'), labelled: true },
+    { role: 'acting-primary', shape: 'rack', label: text('two-phase-commit.coordinator'), labelled: true },
+    { role: 'replica', shape: 'drums', label: text('two-phase-commit.legend.participant') },
+    { role: 'warn', shape: 'drums', label: text('two-phase-commit.doubtful'), labelled: true },
     { role: 'primary', shape: 'octahedron', label: text('two-phase-commit.legend.prepare') },
     { role: 'ok', shape: 'ball', label: text('two-phase-commit.legend.yes') },
     { role: 'ok', shape: 'cube', label: text('two-phase-commit.legend.commit') },

@@ -2,7 +2,7 @@
 import type { Message } from '../../models/two-phase-commit/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { kindOf } from './two-phase-commit.picture.ts';
+import { besideOf, decisionAt, kindOf, layoutOf } from './two-phase-commit.picture.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 function label(message: Message, moment: CommitMoment): string {
@@ -15,8 +15,14 @@ function label(message: Message, moment: CommitMoment): string {
 
 function answers(moment: CommitMoment): readonly Answer[] {
   const { state, text } = moment;
+  const onTopOf = (id: string, thing: 'lock' | 'decision') => {
+    const { x, z, size } = besideOf(layoutOf(state, moment.tall), id, thing);
+    return { x, y: 0.75 * size, z };
+  };
   const event = latest(moment, ['tpc.begin', 'tpc.decide']);
   const decision = event?.data['decision'];
+  const decider = state.coordinators.get(event?.node ?? '');
+  const onDisk = decider && decisionAt(state, decider);
   const decided: Answer[] =
     event?.node && typeof decision === 'string'
       ? [
@@ -24,11 +30,14 @@ function answers(moment: CommitMoment): readonly Answer[] {
             node: event.node,
             text: text(`two-phase-commit.follow.decided-${decision as Key<'follow.decided-'>}`),
             outcome: decision === 'commit' ? 'ok' : 'fail',
+            at:
+              onDisk && onDisk.transaction === event.data['transaction'] ? onTopOf(event.node, 'decision') : undefined,
           },
         ]
       : [];
   const participants = [...state.participants.values()].flatMap(({ id: node, locks }): Answer[] => {
-    if (locks.size > 0) return [{ node, text: text('two-phase-commit.follow.locked'), outcome: 'warn' }];
+    if (locks.size > 0)
+      return [{ node, text: text('two-phase-commit.follow.locked'), outcome: 'warn', at: onTopOf(node, 'lock') }];
     const vote = moment.last?.('tpc.vote', (each) => each.node === node)?.data;
     const saidNo = vote?.['vote'] === 'no' && vote['transaction'] === event?.data['transaction'];
     return saidNo ? [{ node, text: text('two-phase-commit.follow.voted-no'), outcome: 'fail' }] : [];

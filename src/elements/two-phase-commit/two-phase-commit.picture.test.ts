@@ -43,15 +43,28 @@ describe('the two-phase commit picture', () => {
     const system = scenarioSystem('default');
     const seen = (ms: number): readonly unknown[] => {
       play(system, ms);
-      const { nodes, paints } = pictureOf(system);
+      const { nodes, solids } = pictureOf(system);
       const participants = nodes.filter(({ id }) => id.startsWith('p'));
-      return [participants[0]!.caption, participants[0]!.role, paints.some(({ id }) => id.startsWith('p1/lock'))];
+      const { caption, role, carries } = participants[0]!;
+      return [caption, role, solids.some(({ id }) => id === 'p1/lock'), carries?.body];
     };
-    assert.deepEqual(seen(50), ['Ready', 'replica', false]);
-    assert.deepEqual(seen(130), ['t1 prepared', 'replica', true]);
-    assert.deepEqual(seen(400), ['t1 committed', 'replica', false]);
-    assert.deepEqual(seen(1000), ['t2 in doubt', 'warn', true]);
-    assert.deepEqual(seen(1900), ['t2 aborted', 'replica', false]);
+    assert.deepEqual(seen(50), ['Ready', 'replica', false, undefined]);
+    assert.deepEqual(seen(130), ['t1 prepared', 'replica', true, undefined]);
+    assert.deepEqual(seen(400), ['t1 committed', 'replica', false, 'commit-sign']);
+    assert.deepEqual(seen(1000), ['t2 in doubt', 'warn', true, 'doubt-sign']);
+    assert.deepEqual(seen(1900), ['t2 aborted', 'replica', false, 'abort-sign']);
+  });
+
+  it('shows a decision on disk through a crash, but not that of an earlier transaction', () => {
+    const decisionAfter = (scenario: string, ms: number) => {
+      const system = scenarioSystem(scenario);
+      play(system, ms);
+      return pictureOf(system).solids.find(({ id }) => id === 'c1/decision')?.body;
+    };
+    assert.deepEqual(
+      [130, 186, 530, 1000].map((ms) => decisionAfter('default', ms)),
+      [undefined, 'commit-sign', undefined, undefined],
+    );
   });
 
   it('keeps one to eight participants apart and on the plate, in both layouts', () => {

@@ -3,43 +3,45 @@ import { outcomeAt } from '../../models/two-phase-commit/outcomes.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
-import { padlock } from '../../scene/kits/mesh-link.ts';
-import type { Floor, PictureBuilder, Plate, Role } from '../../scene/picture.ts';
+import { pillar } from '../../scene/ground/outlines.ts';
+import type { Floor, PictureBuilder, Plate } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { isSparse, isTerse } from '../../story/picture/layers.ts';
+import { follows, isSparse } from '../../story/picture/layers.ts';
+import { lock, signs } from './signs.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 interface Layout {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
-  /** Scale of the participants. */
+  /** Scale of the machines and their pillars. */
   readonly scale: number;
 }
 
-/** Places participants in centred rows of at most four, or three on phones. */
-export function layoutOf({ coordinators, participants }: TwoPhaseCommitState, tall: boolean, sparse = false): Layout {
-  const [width, depth] = tall ? [8.6, 9.3] : [11.6, 7.7];
-  const places = new Map<string, Floor>();
-  const row = (ids: readonly string[], z: number, gap: number): void => {
-    ids.forEach((id, at) => places.set(id, { x: (at - (ids.length - 1) / 2) * gap, z }));
-  };
+const pillarRadius = 1.05;
+
+/** Participants stand in one row, or in two. The back row then leaves a gap for the bridges to the front row. */
+export function layoutOf({ coordinators, participants }: TwoPhaseCommitState, tall: boolean): Layout {
   const ids = [...participants.keys()];
-  const rows = Math.ceil(ids.length / (tall ? 3 : 4));
-  const most = Math.ceil(ids.length / rows);
-  if (sparse && ids.length <= 2) {
-    row([...coordinators.keys()], -1.7, 2.9);
-    row(ids, 1.5, 4);
-    return { plate: { shape: 'rectangle', width, depth, radius: 1.3, dots: true }, places, scale: 1 };
-  }
-  row([...coordinators.keys()], tall ? -3.1 : -2.3, tall ? 2.7 : 3.6);
-  for (let at = 0; at < rows; at += 1)
-    row(ids.slice(at * most, (at + 1) * most), (rows === 1 ? 1.7 : tall ? 0.2 : 0.5) + at * 1.9, tall ? 2.7 : 2.75);
-  return {
-    plate: { shape: 'rectangle', width, depth, radius: 1.3, dots: true },
-    places,
-    scale: rows > 1 ? 0.8 : 0.95,
-  };
+  const back = ids.length <= (tall ? 4 : 6) ? [] : ids.splice(0, ids.length > 6 ? 4 : 2);
+  const scale = back.length > 0 ? (tall ? 0.85 : 1) : ids.length > 3 ? 1 : 1.2;
+  const radius = pillarRadius * scale;
+  const pitch = 2 * radius + (tall ? 0.3 : ids.length > 4 ? 0.6 : 1.7) + (ids.length === 2 ? 1.8 : 0);
+  const reach =
+    (back.length > 0 ? (tall ? 12 : 10) : (tall && ids.length > 2) || coordinators.size > 1 ? 6.2 : 4.8) * scale;
+  const places = new Map<string, Floor>();
+  const row = (all: readonly string[], z: number, apart: number, gap = 0): void =>
+    all.forEach((id, at) => {
+      const step = at - (all.length - 1) / 2;
+      places.set(id, { x: step * apart + (Math.sign(step) * gap) / 2, z });
+    });
+  row([...coordinators.keys()], -reach / 2, 2 * radius + (tall ? 0.5 : 2));
+  row(back, coordinators.size > 1 ? 0.1 : -0.7, pitch, (back.length > 2 ? 1 : 2) * pitch - 0.6);
+  row(ids, reach / 2, pitch);
+  const width = 2 * (Math.max(3, ...[...places.values()].map(({ x }) => x)) + radius);
+  // The front strip holds a second line of text.
+  const depth = reach + 2 * radius + 1;
+  return { plate: { shape: 'rectangle', width, depth, radius: 0.5 }, places, scale };
 }
 
 type Status = 'ready' | 'waiting' | 'prepared' | 'in-doubt' | 'commit' | 'abort';
@@ -62,16 +64,28 @@ export function statusOf(
   return { status: 'ready', transaction: '' };
 }
 
+/**
+ * The decision that a coordinator has on disk, which outlasts a crash. The disk also keeps finished transactions, so
+ * only the newest counts, or else one that a participant is still locked for.
+ */
+export function decisionAt({ transactions, participants }: TwoPhaseCommitState, { disk }: Coordinator) {
+  const locked = [...participants.values()].flatMap(({ locks }) => [...locks.values()].map((each) => each.transaction));
+  const transaction = [[...transactions.keys()].at(-1) ?? '', ...locked].find((id) => disk.decisions.has(id));
+  return transaction ? { transaction, decision: disk.decisions.get(transaction)!.decision } : undefined;
+}
+
 const placeOf = ({ places }: Layout, id: string): Floor => places.get(id) ?? { x: 0, z: 0 };
 
 export function drawCommit(moment: CommitMoment, picture: PictureBuilder): void {
   const { state, tall } = moment;
-  const layout = layoutOf(state, tall, isSparse(moment));
-  picture.plate(layout.plate);
+  const layout = layoutOf(state, tall);
+  // A row of coordinators leaves no room beside them for the callout of a decision.
+  const sky = follows(moment) && state.coordinators.size > 1 ? 0.8 : 0;
+  picture.plate({ ...layout.plate, headroom: 1.5 * layout.scale - 0.3 + sky });
   drawLinks(moment, layout, picture);
   for (const coordinator of state.coordinators.values()) drawCoordinator(moment, layout, coordinator, picture);
   for (const participant of state.participants.values()) drawParticipant(moment, layout, participant, picture);
-  drawPackets(moment, picture, { packetOf: ({ message }) => packetOf(moment, layout, message) });
+  drawPackets(moment, picture, { packetOf: ({ message }) => packetOf(moment, layout, message), maxLost: 3 });
 }
 
 /** Draws links from the current coordinator to every other node. */
@@ -89,33 +103,62 @@ function drawLinks({ state }: CommitMoment, layout: Layout, picture: PictureBuil
       to: placeOf(layout, id),
       state: !isOpen ? 'blocked' : isBusy && participants.has(id) ? 'live' : 'idle',
       role: isOpen && isBusy ? 'primary' : 'link',
-      trim: 0.75,
+      // Long bridges from one side would run through the names.
+      road: (participants.size <= 4 ? 0.55 : coordinators.size > 1 ? 0 : 0.35) * layout.scale,
+      trim: 0.75 * layout.scale,
     });
   }
 }
 
+/** What every machine has: a pillar, a name under it, and a snail if it is slow. */
+function standing({ state, name, selected }: CommitMoment, layout: Layout, id: string, picture: PictureBuilder) {
+  const { scale } = layout;
+  const at = placeOf(layout, id);
+  picture.island({ id: `${id}/pillar`, outline: pillar(at, pillarRadius * scale), drop: 1.5 * scale });
+  return {
+    id,
+    ...at,
+    scale,
+    inlay: name(id),
+    nameOffset: { z: pillarRadius * scale },
+    ...((state.network.slow.get(id) ?? 1) > 1 && { strain: 'slow' as const }),
+    ...(selected === id && { selected: true }),
+  };
+}
+
+/** Where a lock or a decision stands: on the left of a pillar, since the sign of a crash takes the right. */
+export function besideOf(layout: Layout, id: string, thing: 'lock' | 'decision') {
+  const [{ x, z }, { scale }] = [placeOf(layout, id), layout];
+  const [left, front] = thing === 'lock' ? [0.52, 0.74] : [0.85, 0.45];
+  return { x: x - left * scale, z: z + front * scale, size: 0.9 * scale };
+}
+
 function drawCoordinator(
-  { state, text, name, selected }: CommitMoment,
+  moment: CommitMoment,
   layout: Layout,
   coordinator: Coordinator,
   picture: PictureBuilder,
 ): void {
+  const { state, text } = moment;
   const { id, up, frozen, role, voting } = coordinator;
-  const standing = !up ? 'crashed' : frozen ? 'frozen' : role === 'leader' ? 'acting-primary' : 'primary';
+  const node = standing(moment, layout, id, picture);
   picture.node({
-    id,
-    role: standing,
-    ...placeOf(layout, id),
-    inlay: name(id),
+    ...node,
+    role: !up ? 'crashed' : frozen ? 'frozen' : role === 'leader' ? 'acting-primary' : 'server',
     body: 'rack',
+    kinds: ['coordinator'],
+    // Its bridges leave from the front.
+    ...(state.coordinators.size === 1 && { nameSide: 'right' }),
     caption:
       up && !frozen
         ? text(`two-phase-commit.${role === 'leader' ? 'coordinator' : 'standby'}`)
         : text(up ? 'role.frozen' : 'role.crashed'),
+    needsCaption: state.coordinators.size === 1,
     spoken: text('two-phase-commit.spoken-coordinator', { count: voting.size }),
-    ...(leaderOf(state) === coordinator ? { pool: true } : {}),
-    ...(selected === id ? { selected: true } : {}),
   });
+  const latest = decisionAt(state, coordinator);
+  if (latest)
+    picture.prop({ id: `${id}/decision`, node: id, ...besideOf(layout, id, 'decision'), ...signs[latest.decision] });
 }
 
 function drawParticipant(
@@ -124,30 +167,26 @@ function drawParticipant(
   participant: Participant,
   picture: PictureBuilder,
 ): void {
-  const { state, text, name, selected } = moment;
+  const { state, text } = moment;
   const { id, up, frozen, locks } = participant;
-  const at = placeOf(layout, id);
   const { status, transaction } = statusOf(state, participant);
-  const role: Role = !up ? 'crashed' : frozen ? 'frozen' : status === 'in-doubt' ? 'warn' : 'replica';
   const isRunning = up && !frozen;
+  const isBrief = status !== 'ready' && (moment.tall || isSparse(moment) || state.participants.size > 4);
+  const node = standing(moment, layout, id, picture);
   picture.node({
-    id,
-    role,
-    ...at,
-    inlay: name(id),
+    ...node,
+    role: !up ? 'crashed' : frozen ? 'frozen' : status === 'in-doubt' ? 'warn' : 'replica',
     body: 'drums',
-    scale: layout.scale,
+    kinds: ['participant'],
     caption: isRunning
-      ? text(
-          isSparse(moment) && status !== 'ready' ? `two-phase-commit.short.${status}` : `two-phase-commit.${status}`,
-          { transaction },
-        )
+      ? text(isBrief ? `two-phase-commit.short.${status}` : `two-phase-commit.${status}`, { transaction })
       : text(up ? 'role.frozen' : 'role.crashed'),
-    ...(isTerse(moment) && isRunning && status !== 'ready' ? { badge: text(`two-phase-commit.short.${status}`) } : {}),
+    needsCaption: true,
+    ...(isRunning && status !== 'ready' && status !== 'prepared' && { carries: signs[status] }),
     spoken: text('two-phase-commit.spoken-participant', { locks: locks.size }),
-    ...(selected === id ? { selected: true } : {}),
   });
-  if (locks.size > 0) padlock(picture, `${id}/lock`, { x: at.x + 0.72 * layout.scale, z: at.z + 0.3 });
+  const role = status === 'in-doubt' ? 'fail' : 'leader';
+  if (locks.size > 0) picture.prop({ id: `${id}/lock`, node: id, body: lock, ...besideOf(layout, id, 'lock'), role });
 }
 
 /** The shape shows the kind of message. The colour shows whether it is for or against the transaction. */
