@@ -1,7 +1,6 @@
 /** Crops the plate to its contents. The camera fits the plate, so a scene with few objects is drawn larger. */
 import { nodeRadius } from './node-body.ts';
 import type { Floor, PaintMark, Picture, Plate } from './picture.ts';
-import { trayWidth } from './shapes.ts';
 
 /** Padding for labels around a node, and around other marks, in world units. */
 const AROUND_NODE = { side: 0.8, back: 1.15, front: 0.95 } as const;
@@ -29,7 +28,6 @@ export function moved(picture: Picture, move: <At extends Floor>(at: At) => At):
       ...packet,
       path: path.kind === 'line' ? { ...path, from: move(path.from), to: move(path.to) } : path,
     })),
-    lanes: picture.lanes.map(move),
     walls: picture.walls.map((wall) => ({ ...wall, points: wall.points.map(move) })),
     gauges: picture.gauges.map(move),
     halos: picture.halos.map(move),
@@ -40,7 +38,7 @@ export function moved(picture: Picture, move: <At extends Floor>(at: At) => At):
 }
 
 /** The corners of all stationary marks. Messages and labels are transient, and must not move the plate. */
-function cornersOf({ islands, nodes, lanes, solids, paints }: Picture): readonly Floor[] {
+function cornersOf({ islands, nodes, solids, paints }: Picture): readonly Floor[] {
   const around = ({ x, z }: Floor, across: number, deep: number, room: typeof AROUND_NODE | typeof AROUND_MARK) => [
     { x: x - across - room.side, z: z - deep - room.back },
     { x: x + across + room.side, z: z + deep + room.front },
@@ -49,7 +47,6 @@ function cornersOf({ islands, nodes, lanes, solids, paints }: Picture): readonly
     // An island with an owner, such as a pillar, stays whole. Other ground is cut to the plate.
     ...islands.flatMap(({ id, outline }) => (id.includes('/') ? outline : [])),
     ...nodes.flatMap((node) => around(node, nodeRadius(node), 0.5 * (node.scale ?? 1), AROUND_NODE)),
-    ...lanes.flatMap((lane) => around(lane, trayWidth(lane.cells.length) / 2, 0.2, AROUND_MARK)),
     ...solids.flatMap((solid) =>
       solid.moves ? [] : around(solid, solid.width / 2, (solid.depth ?? solid.width) / 2, AROUND_MARK),
     ),

@@ -40,10 +40,6 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
   const marked = (node: NodeMark): NodeMark =>
     nodes.length <= otherNodes.length || ROLES[node.role].crossed ? { ...node, selected: true } : node;
   const [gauges, otherGauges] = split(picture.gauges, (gauge) => owns(gauge) === true);
-  const [lanes, otherLanes] = split(
-    picture.lanes,
-    (lane) => isMeant(lane) || lane.cells.some((_, at) => subjects.has(`${lane.id}:${lane.first + at}`)),
-  );
   const [links, otherLinks] = split(picture.links, (link) => owns(link) || leads(link));
   const [packets, otherPackets] = split(
     picture.packets,
@@ -63,12 +59,11 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
     (paint) => owns(paint) ?? (paint.tone === 'fail' || liesThere(paint)),
   );
   return {
-    meant: { ...picture, nodes: nodes.map(marked), gauges, lanes, links, packets, solids, halos, paints, rings },
+    meant: { ...picture, nodes: nodes.map(marked), gauges, links, packets, solids, halos, paints, rings },
     rest: {
       plate: picture.plate,
       nodes: otherNodes,
       gauges: otherGauges,
-      lanes: otherLanes,
       links: otherLinks,
       packets: otherPackets,
       solids: otherSolids,

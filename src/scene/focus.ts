@@ -4,8 +4,8 @@
  */
 import { cameraOf, fitCamera, poseFor } from './camera.ts';
 import { nodeHalfDepth, nodeHeight, nodeRadius } from './node-body.ts';
-import type { Floor, LaneMark, PacketMark, Picture, Plate, Point } from './picture.ts';
-import { GAUGE, gaugeHeight, LANE, onCircle, plateOutline, trayWidth } from './shapes.ts';
+import type { Floor, PacketMark, Picture, Plate, Point } from './picture.ts';
+import { GAUGE, gaugeHeight, onCircle, plateOutline } from './shapes.ts';
 import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
@@ -33,22 +33,6 @@ function corners(at: Floor, halfWidth: number, halfDepth: number, low: number, h
   );
 }
 
-/** The corners of log entries that are subjects themselves, with ids such as `n1:3`. */
-function cellsOf(lane: LaneMark, subjects: ReadonlySet<string>): Point[] {
-  const { id, first, cells, x, z } = lane;
-  return cells.flatMap((_, at) =>
-    subjects.has(`${id}:${first + at}`)
-      ? corners(
-          { x: x + (at + 0.5 - cells.length / 2) * LANE.pitch, z },
-          LANE.pitch / 2,
-          LANE.tray.depth / 2,
-          0,
-          LANE.height,
-        )
-      : [],
-  );
-}
-
 /** The endpoints of a message's path, which stay fixed while it moves. */
 const pathEndsOf = ({ path }: PacketMark): Point[] =>
   path.kind === 'line'
@@ -65,10 +49,6 @@ export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Poin
   const nodes = picture.nodes
     .filter(isMeant)
     .flatMap((node) => corners(node, nodeRadius(node), nodeHalfDepth(node), 0, nodeHeight(node)));
-  const lanes = picture.lanes
-    .filter(isMeant)
-    .flatMap((lane) => corners(lane, trayWidth(lane.cells.length) / 2, LANE.tray.depth / 2, 0, LANE.height));
-  const cells = picture.lanes.flatMap((lane) => cellsOf(lane, subjects));
   const gauges = picture.gauges
     .filter(({ id }) => belongsTo(subjects, id))
     .flatMap((gauge) => corners(gauge, (gauge.width ?? GAUGE.width) / 2, GAUGE.depth / 2, 0, gaugeHeight(gauge.share)));
@@ -92,8 +72,6 @@ export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Poin
   );
   return [
     ...nodes,
-    ...lanes,
-    ...cells,
     ...gauges,
     ...solids,
     ...trays,

@@ -18,13 +18,14 @@ const NAME = { side: 30, down: 28 } as const;
 
 /** Everything that must stay in view. Messages are left out: they travel between these points. */
 function contentOf(picture: Picture, frame: Frame): Point[] {
-  const { plate, nodes, lanes, gauges, solids, paints, labels, rings } = picture;
+  const { plate, nodes, gauges, solids, paints, labels, rings } = picture;
   const { scale, axes } = fitCamera(plate, frame);
-  const ids = new Set([...nodes, ...lanes, ...gauges].map(({ id }) => id));
+  const ids = new Set([...nodes, ...gauges].map(({ id }) => id));
   const points = cornersOf({ ...picture, rings: [], solids: [], paints: [] }, ids);
   const y = -NAME.down / scale / axes.up.y;
-  for (const { x, z, scale: size = 1 } of nodes)
-    for (const side of [-1, 1]) points.push({ x: x + (side * NAME.side) / scale, y, z: z + size / 2 });
+  for (const { x, z, scale: size = 1, nameOffset } of nodes)
+    for (const side of [-1, 1])
+      points.push({ x: x + (side * NAME.side) / scale, y, z: z + (nameOffset?.z ?? size / 2) });
   // This runs every frame for hundreds of tiles, so each contributes only its two outer corners.
   for (const solid of solids) {
     if (solid.moves) continue;

@@ -15,27 +15,26 @@ const node = (id: string, inlay: string, x: number): NodeMark => ({
   spoken: '',
 });
 
-/** A node at `x` with a link to a fixed one, a log, a label and a tile. */
+/** A node at `x` with a link to a fixed one, a label and a tile. */
 function layout(x: number): Picture {
   const builder = new PictureBuilder();
   const [moving, fixed] = [node('n1', 'A', x), node('n2', 'B', 5)];
   builder.node(moving);
   builder.node(fixed);
   builder.link({ id: 'n1-n2', from: moving, to: fixed, state: 'idle', role: 'follower' });
-  builder.lane({ id: 'n1', x, z: 1, cells: [], first: 1 });
   const at = { x, y: 0, z: 0 };
   builder.label({ id: 'note', node: 'n1', at, text: 'x', role: 'client', priority: 1, side: 'above', ground: 'pill' });
   builder.solid({ id: 'tile', shape: 'tile', x, z: 0, y: 1, width: 0.4, height: 0.2, role: 'client' });
   return builder.picture();
 }
 
-function assertAt({ nodes, links, lanes, labels, solids }: Picture, x: number): void {
-  for (const at of [nodes[0]!, links[0]!.from, lanes[0]!, labels[0]!.at, solids[0]!]) assert.closeTo(at.x, x, 1e-3);
+function assertAt({ nodes, links, labels, solids }: Picture, x: number): void {
+  for (const at of [nodes[0]!, links[0]!.from, labels[0]!.at, solids[0]!]) assert.closeTo(at.x, x, 1e-3);
   for (const at of [nodes[1]!, links[0]!.to]) assert.closeTo(at.x, 5, 1e-6);
 }
 
 describe('a node that changes place', () => {
-  it('moves there with its link, log, label and what stands on it', () => {
+  it('moves there with its link, label and what stands on it', () => {
     const tweener = new Tweener();
     tweener.next(layout(-4), 0);
     assertAt(tweener.next(layout(0), 10), -4);

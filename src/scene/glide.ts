@@ -33,16 +33,15 @@ const offsetOf = (from: Place, to: Place): Offset => ({
 });
 
 /** The marks that pull the others along. A node's key is its id. */
-const anchorsOf = ({ nodes, lanes, labels }: Picture): ReadonlyMap<string, Place> =>
+const anchorsOf = ({ nodes, labels }: Picture): ReadonlyMap<string, Place> =>
   new Map<string, Place>([
     ...nodes.map((node) => [node.id, node] as const),
-    ...lanes.map((lane) => [`lane ${lane.id}`, lane] as const),
     ...labels.flatMap(({ id, at, node }) => (node ? [] : [[`label ${id}`, at] as const])),
   ]);
 
 /** The picture with the share `left` of each offset applied. */
 function displaced(picture: Picture, offsets: ReadonlyMap<string, Offset>, left: number): Picture {
-  // A new node stays where it is, but a new log or label goes with its surroundings.
+  // A new node stays where it is, but a new label goes with its surroundings.
   const anchors = [...anchorsOf(picture)].flatMap(([key, at]) =>
     offsets.has(key) || 'inlay' in at ? [[at, offsets.get(key) ?? NONE] as const] : [],
   );

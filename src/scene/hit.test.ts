@@ -2,7 +2,7 @@ import { assert } from '../../test/assert.ts';
 import { fitCamera } from './camera.ts';
 import { hitTest } from './hit.ts';
 import { packetPoint } from './packet-path.ts';
-import { cellCentre, LANE, onCircle } from './shapes.ts';
+import { onCircle } from './shapes.ts';
 import { clusterPicture, ringPicture } from './testing/fixtures.ts';
 
 const FRAME = { width: 960, height: 560, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
@@ -22,9 +22,9 @@ describe('hit test', () => {
     const packet = cluster.packets[2]!;
     const at = camera.project(packetPoint(packet));
     assert.deepEqual(hitTest(cluster, camera, at.x, at.y), { kind: 'message', id: packet.id, distance: 0 });
-    const lane = cluster.lanes[3]!;
-    const cell = camera.project({ x: lane.x + cellCentre(2, lane.cells.length).x, y: LANE.height / 2, z: lane.z });
-    assert.deepEqual(hitTest(cluster, camera, cell.x, cell.y), { kind: 'entry', id: `${lane.id}:3`, distance: 0 });
+    const record = cluster.solids.find(({ id }) => id === 'n4/3')!;
+    const face = camera.project({ ...record, y: record.y! + record.height / 2 });
+    assert.deepEqual(hitTest(cluster, camera, face.x, face.y), { kind: 'entry', id: 'n4:3', distance: 0 });
     const link = cluster.links.find((candidate) => candidate.id === 'n4-n3')!;
     const spot = camera.project({ x: (link.from.x + link.to.x) / 2 - 0.6, y: 0, z: link.from.z });
     assert.equal(hitTest(cluster, camera, spot.x, spot.y + 3)?.id, 'n4-n3');

@@ -1,12 +1,11 @@
 /** Hit testing by screen distance, so that thin and small marks can be hit too. */
 import type { Camera } from './camera.ts';
-import { laneBox, nodeBox, gaugeBox, nodeHeight, solidBox, type Box } from './layout/boxes.ts';
+import { nodeBox, gaugeBox, nodeHeight, solidBox, type Box } from './layout/boxes.ts';
 import type { Picture } from './picture.ts';
 import { packetPoint } from './packet-path.ts';
-import { LANE } from './shapes.ts';
 
 export interface Hit {
-  /** `entry` ids are `<lane>:<index>`. Arcs and columns count as hits on their node. */
+  /** `entry` ids are `<log>:<index>`. Arcs and columns count as hits on their node. */
   readonly kind: 'node' | 'message' | 'entry' | 'link';
   readonly id: string;
   /** Distance from the pointer in px; 0 inside the mark. */
@@ -47,7 +46,7 @@ function arcAt(picture: Picture, camera: Camera, x: number, y: number): string |
 
 /** The screen position in px of a message, entry or link, or null if it is not drawn. */
 export function spotOf(
-  { packets, lanes, solids, links, paints }: Picture,
+  { packets, solids, links, paints }: Picture,
   camera: Camera,
   kind: Hit['kind'],
   id: string,
@@ -66,15 +65,6 @@ export function spotOf(
     return link ? camera.project({ x: (link.from.x + link.to.x) / 2, y: 0, z: (link.from.z + link.to.z) / 2 }) : null;
   }
   if (kind !== 'entry') return null;
-  for (const lane of lanes) {
-    const index = lane.cells.findIndex((_, at) => `${lane.id}:${lane.first + at}` === id);
-    if (index >= 0)
-      return camera.project({
-        x: lane.x + (index + 0.5 - lane.cells.length / 2) * LANE.pitch,
-        y: LANE.height / 2,
-        z: lane.z,
-      });
-  }
   const solid = solids.find(({ entry }) => entry === id);
   if (!solid) return null;
   const { left, right, top, bottom } = solidBox(camera, solid);
@@ -90,13 +80,6 @@ export function hitTest(picture: Picture, camera: Camera, x: number, y: number):
   for (const packet of picture.packets) {
     const at = camera.project(packetPoint(packet));
     offer('message', packet.id, Math.max(0, Math.hypot(at.x - x, at.y - y) - 8));
-  }
-  for (const lane of picture.lanes) {
-    if (toBox(laneBox(camera, lane), x, y) > REACH.entry) continue;
-    const place = camera.unproject(x, y, LANE.height / 2);
-    const index = place ? Math.floor((place.x - lane.x) / LANE.pitch + lane.cells.length / 2) : -1;
-    const cell = lane.cells[index];
-    if (cell && cell.state !== 'free') offer('entry', `${lane.id}:${lane.first + index}`, 0);
   }
   for (const node of picture.nodes) {
     const centre = camera.project({ x: node.x, z: node.z, y: nodeHeight(node) / 2 });

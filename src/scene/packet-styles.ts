@@ -55,6 +55,8 @@ export function packetSolids(packet: PacketMark, camera: Camera): SolidMark[] {
     size,
     role: lost !== undefined && scale < SMALL ? 'fail' : shape === 'key' ? 'key' : packet.role,
     roll: packetRoll(packet),
+    ...(packet.tone && { tone: packet.tone }),
+    ...(packet.text && { text: packet.text }),
   });
   // A cross would hide a small message.
   if (lost === undefined || scale < SMALL) return [solid];

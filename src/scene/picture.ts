@@ -104,30 +104,6 @@ export interface SpeckMark {
   readonly at: readonly { readonly turn: number; readonly role: Role }[];
 }
 
-/** One cell of a lane. */
-export interface Cell {
-  /** `solid`: committed. `hollow`: uncommitted. `conflict`: tilted and crossed. `dot`: empty entry. `free`: unused. */
-  readonly state: 'solid' | 'hollow' | 'conflict' | 'dot' | 'free';
-  /** The digit on it, which is the term. Not drawn if it does not fit at 12 px. */
-  readonly text: string;
-  /** Tint 1–6 (`--ds-term-n`); 0 = neutral. */
-  readonly tint: number;
-  /** Set only by the tweener: how far a commit has filled it from the bottom, 0–1. Defaults to 1. */
-  readonly fill?: number;
-  /** Set only by the tweener: its height above its resting position, in world units. */
-  readonly lift?: number;
-}
-
-/** A recessed tray of cells that shows a node's log. */
-export interface LaneMark extends Floor {
-  readonly id: string;
-  readonly cells: readonly Cell[];
-  /** The 1-based log index of the first cell shown. */
-  readonly first: number;
-  /** Greys out the log of a crashed node. */
-  readonly dim?: boolean;
-}
-
 /** A jagged cut, back to front. It opens a chasm in the ground that it crosses, and is a red line elsewhere. */
 export interface WallMark {
   readonly id: string;
@@ -178,7 +154,6 @@ export interface Picture {
   readonly rings: readonly RingMark[];
   readonly traces: readonly TraceMark[];
   readonly specks: readonly SpeckMark[];
-  readonly lanes: readonly LaneMark[];
   readonly walls: readonly WallMark[];
   readonly gauges: readonly GaugeMark[];
   readonly halos: readonly HaloMark[];
@@ -197,7 +172,6 @@ export class PictureBuilder {
   readonly #rings: RingMark[] = [];
   readonly #traces: TraceMark[] = [];
   readonly #specks: SpeckMark[] = [];
-  readonly #lanes: LaneMark[] = [];
   readonly #walls: WallMark[] = [];
   readonly #gauges: GaugeMark[] = [];
   readonly #halos: HaloMark[] = [];
@@ -228,9 +202,6 @@ export class PictureBuilder {
   }
   speck(mark: SpeckMark): void {
     this.#specks.push(mark);
-  }
-  lane(mark: LaneMark): void {
-    this.#lanes.push(mark);
   }
   wall(mark: WallMark): void {
     this.#walls.push(mark);
@@ -264,7 +235,6 @@ export class PictureBuilder {
       rings: this.#rings,
       traces: this.#traces,
       specks: this.#specks,
-      lanes: this.#lanes,
       walls: this.#walls,
       gauges: this.#gauges,
       halos: this.#halos,

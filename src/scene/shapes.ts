@@ -2,7 +2,7 @@
  * The sizes and outlines of everything on the plate, in world units. Both painters build from these polygons, so the 2D
  * and 3D outlines match. Outlines start at the back and run clockwise seen from above.
  */
-import type { Cell, Floor, LinkMark, Plate } from './picture.ts';
+import type { Floor, LinkMark, Plate } from './picture.ts';
 
 export type TokenShape = 'round' | 'hexagon' | 'diamond' | 'rounded-square' | 'octagon' | 'pentagon';
 
@@ -62,19 +62,6 @@ export const PACKET = {
   impact: 0.42,
   /** The final fraction of the path, over which a packet slows down. */
   ease: 0.12,
-} as const;
-
-/** Log lane: a recessed tray and its cells. */
-export const LANE = {
-  pitch: 0.3,
-  width: 0.25,
-  depth: 0.29,
-  height: 0.16,
-  hollow: 0.08,
-  corner: 0.05,
-  bevel: 0.03,
-  tray: { pad: 0.08, depth: 0.46, corner: 0.09 },
-  dot: 0.035,
 } as const;
 
 /** A load column and its base. */
@@ -222,30 +209,6 @@ export function trimmedArc(start: number, end: number): { readonly from: number;
  */
 export function tokenSpan(ring: { readonly inner: number; readonly outer: number }, span: number): number {
   return Math.min(span * 0.5, (RING.token * 2) / 0.72 / (Math.PI * (ring.inner + ring.outer)));
-}
-
-/** The full width of a tray for a number of cells. */
-export function trayWidth(cells: number): number {
-  return cells * LANE.pitch + 2 * LANE.tray.pad;
-}
-
-/** Centre of cell `i` of a lane of `count`, relative to the centre of the tray. */
-export function cellCentre(i: number, count: number): Floor {
-  return { x: (i - (count - 1) / 2) * LANE.pitch, z: 0 };
-}
-
-/** Height of a cell by its state, in world units. */
-export function cellHeight(state: Cell['state'], fill = 1): number {
-  switch (state) {
-    case 'solid':
-      return LANE.hollow + (LANE.height - LANE.hollow) * fill;
-    case 'hollow':
-    case 'conflict':
-    case 'dot':
-      return LANE.hollow;
-    case 'free':
-      return 0;
-  }
 }
 
 /** Height of a load column. */

@@ -21,7 +21,7 @@ interface Track<Mark> {
 const LONG_AGO = -1e9;
 
 /** The height that bodies drop from, in world units. */
-export const DROP = 0.55;
+const DROP = 0.55;
 
 interface TweenRules<Mark> {
   /** `lift` is a new mark's height above its resting position. */

@@ -1,4 +1,5 @@
 import { assert } from '../../test/assert.ts';
+import { logRail } from './kits/log-rail.ts';
 import { PictureBuilder, type ArcMark, type Picture, type Role } from './picture.ts';
 import { arcsBetween } from './tween-arcs.ts';
 import { clusterPicture, ringPicture } from './testing/fixtures.ts';
@@ -23,7 +24,7 @@ describe('tweener', () => {
     }
   });
 
-  it('ends simultaneous node, lane and wall transitions at the target, and becomes idle', () => {
+  it('ends simultaneous node, solid and wall transitions at the target, and becomes idle', () => {
     const from = clusterPicture();
     const to: Picture = {
       ...from,
@@ -31,10 +32,7 @@ describe('tweener', () => {
         ...from.nodes.slice(1).map((mark) => ({ ...mark, role: 'leader' as const })),
         { ...from.nodes[0]!, id: 'n9' },
       ],
-      lanes: from.lanes.map((lane) => ({
-        ...lane,
-        cells: lane.cells.map((cell) => (cell.state === 'hollow' ? { ...cell, state: 'solid' as const } : cell)),
-      })),
+      solids: from.solids.map((solid) => ({ ...solid, tone: 'term-1' })),
       walls: [],
     };
     const tweener = new Tweener();
@@ -48,20 +46,17 @@ describe('tweener', () => {
     assert.equal(tweener.busy, false);
   });
 
-  it('drops an entry into a log, and animates its fill once it is committed', () => {
-    const logOf = (state: 'free' | 'hollow' | 'solid'): Picture => {
-      const picture = new PictureBuilder();
-      picture.lane({ id: 'n1', x: 0, z: 0, first: 1, cells: [{ state, text: '1', tint: 1 }] });
-      return picture.picture();
-    };
+  it('drops a record into the gap in a log, and leaves it there once it is committed', () => {
     const tweener = new Tweener();
-    const cellAt = (state: 'free' | 'hollow' | 'solid', ms: number) =>
-      tweener.next(logOf(state), ms).lanes[0]!.cells[0]!;
-    cellAt('free', 0);
-    assert.ok(cellAt('hollow', 10).lift! > 0.5);
-    assert.equal(cellAt('hollow', 10 + TWEEN.crash).lift, undefined);
-    assert.equal(cellAt('solid', 1000).fill, 0);
-    assert.equal(cellAt('solid', 1000 + TWEEN.fill).fill, undefined);
+    const heightAt = (look: 'missing' | 'pale' | 'solid', ms: number): number => {
+      const picture = new PictureBuilder();
+      logRail(picture, { id: 'n1', x: 0, z: 0, length: 1, records: [{ position: 1, look, text: '', role: 'leader' }] });
+      return tweener.next(picture.picture(), ms).solids[1]!.y!;
+    };
+    const resting = heightAt('missing', 0);
+    assert.ok(heightAt('pale', 10) > resting + 0.5);
+    assert.equal(heightAt('pale', 10 + TWEEN.crash), resting);
+    assert.equal(heightAt('solid', 1000), resting);
   });
 
   it('turns a follower into a leader: the body first, then the crown 120 ms later with one overshoot', () => {

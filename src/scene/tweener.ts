@@ -4,20 +4,9 @@
  */
 import { sameArcs } from './arcs.ts';
 import { arcsBetween } from './tween-arcs.ts';
-import { DROP, islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
+import { islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
 import type { Progress } from './tween-marks.ts';
-import type {
-  ArcMark,
-  Cell,
-  GaugeMark,
-  LaneMark,
-  LinkMark,
-  NodeMark,
-  Picture,
-  RingMark,
-  Role,
-  WallMark,
-} from './picture.ts';
+import type { ArcMark, GaugeMark, LinkMark, NodeMark, Picture, RingMark, Role, WallMark } from './picture.ts';
 import { shifted } from './crop.ts';
 import { Glide, smooth } from './glide.ts';
 
@@ -31,7 +20,6 @@ export const TWEEN = {
   crash: 260,
   slump: 650,
   arc: 500,
-  fill: 200,
   wall: 500,
   heal: 500,
   gauge: 320,
@@ -105,12 +93,9 @@ export class Tweener {
   readonly #gauges = new Map<string, GaugeTrack>();
   readonly #walls = new Map<string, WallTrack>();
   readonly #rings = new Map<string, RingTrack>();
-  /** When each cell was placed and when it was filled, by lane and index. */
-  readonly #cells = new Map<string, { state: Cell['state']; filledMs: number; laidMs: number }>();
   readonly #solids = new MarkTweener(solidTweenRules);
   readonly #paints = new MarkTweener(paintTweenRules);
   readonly #islands = new MarkTweener(islandTweenRules);
-  #lanes: ReadonlySet<string> = new Set();
   #busy = false;
   #fresh = true;
   #lastMs = 0;
@@ -124,7 +109,7 @@ export class Tweener {
 
   /** Clears all state, so that the next picture is shown without animation. */
   reset(): void {
-    for (const tracks of [this.#nodes, this.#gauges, this.#walls, this.#rings, this.#cells, this.#solids, this.#paints])
+    for (const tracks of [this.#nodes, this.#gauges, this.#walls, this.#rings, this.#solids, this.#paints])
       tracks.clear();
     this.#islands.clear();
     this.glide.clear();
@@ -164,7 +149,6 @@ export class Tweener {
       islands: this.#islands.next(target.islands, nowMs, this.#fresh, progress),
       walls: this.#tweenWalls(target.walls, nowMs),
       rings: target.rings.map((ring) => this.#tweenRing(ring, nowMs)),
-      lanes: target.lanes.map((lane) => this.#tweenLane(lane, nowMs)),
       solids: this.#solids.next(target.solids, nowMs, this.#fresh, progress),
       paints: this.#paints.next(target.paints, nowMs, this.#fresh, progress),
       links:
@@ -308,40 +292,11 @@ export class Tweener {
     };
   }
 
-  #tweenLane(mark: LaneMark, nowMs: number): LaneMark {
-    let moved = false;
-    const isNew = !this.#fresh && !this.#lanes.has(mark.id);
-    const cells = mark.cells.map((cell, i) => {
-      const key = `${mark.id}/${mark.first + i}`;
-      if (isNew) this.#cells.set(key, { state: 'free', filledMs: LONG_AGO, laidMs: LONG_AGO });
-      const known = this.#cells.get(key);
-      if (!known) this.#cells.set(key, { state: cell.state, filledMs: LONG_AGO, laidMs: LONG_AGO });
-      else if (known.state !== cell.state)
-        Object.assign(known, {
-          filledMs: known.state === 'hollow' && cell.state === 'solid' ? nowMs : LONG_AGO,
-          ...(known.state === 'free' && { laidMs: nowMs }),
-          state: cell.state,
-        });
-      if (!known || cell.state === 'free') return cell;
-      const fill = cell.state === 'solid' ? this.#share(known.filledMs, nowMs, TWEEN.fill) : 1;
-      const laid = this.#share(known.laidMs, nowMs, TWEEN.crash);
-      if (fill >= 1 && laid >= 1) return cell;
-      moved = true;
-      return { ...cell, ...(fill < 1 && { fill }), ...(laid < 1 && { lift: DROP * (1 - easeIn(laid)) }) };
-    });
-    return moved ? { ...mark, cells } : mark;
-  }
-
   /** Evicts the state of marks that are no longer in the picture. */
   #forget(target: Picture): void {
-    this.#lanes = new Set(target.lanes.map((lane) => lane.id));
     const gauges = new Set(target.gauges.map((gauge) => gauge.id));
     for (const id of this.#gauges.keys()) if (!gauges.has(id)) this.#gauges.delete(id);
     const rings = new Set(target.rings.map((ring) => ring.id));
     for (const id of this.#rings.keys()) if (!rings.has(id)) this.#rings.delete(id);
-    const wanted = target.lanes.reduce((sum, lane) => sum + lane.cells.length, 0);
-    if (this.#cells.size <= 2 * wanted + 64) return;
-    const live = new Set(target.lanes.flatMap((lane) => lane.cells.map((_, i) => `${lane.id}/${lane.first + i}`)));
-    for (const key of this.#cells.keys()) if (!live.has(key)) this.#cells.delete(key);
   }
 }

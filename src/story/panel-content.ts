@@ -1,5 +1,15 @@
 /** What a concept says beside its picture, as plain data: facts, cards, the status sentence, the table and inspectors. */
-import type { Cell, Role } from '../scene/picture.ts';
+import type { Role } from '../scene/picture.ts';
+
+/** One position of a log in a card. */
+export interface Cell {
+  /** `solid`: committed. `hollow`: uncommitted. `conflict`: to be overwritten. `dot`: empty entry. `free`: unused. */
+  readonly state: 'solid' | 'hollow' | 'conflict' | 'dot' | 'free';
+  /** The digit on it, which is the term. */
+  readonly text: string;
+  /** Tint 1–6 (`--ds-term-n`); 0 = neutral. */
+  readonly tint: number;
+}
 
 /** A short fact: `Leader S1`. The first two are shown as headline numbers if there is room. */
 export interface Fact {

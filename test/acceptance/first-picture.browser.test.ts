@@ -108,7 +108,7 @@ describe('the first picture of an element that is not upgraded yet', () => {
 
   it('draws only the marks whose renderers it lists', async () => {
     const kinds = new Set(ring.marks.flatMap((marks) => marks.kinds));
-    assert.ok(!kinds.has('lanes') && !kinds.has('links'));
+    assert.ok(!kinds.has('links'));
     const bare: FirstPicture<never, never> = { ...(ring as unknown as FirstPicture<never, never>), marks: [] };
     const element = undefinedTag();
     await showFirstPicture(element, bare);

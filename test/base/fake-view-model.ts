@@ -4,7 +4,7 @@
  */
 import type { ActionArguments, ActionResult, ModelEvent } from '../../src/models/kernel/model.ts';
 import type { Branch } from '../../src/models/kernel/timeline.contract.ts';
-import type { Cell } from '../../src/scene/picture.ts';
+import type { Cell } from '../../src/story/panel-content.ts';
 import type { ActionSpec } from '../../src/story/action-spec.ts';
 import type { Card, Fact, Inspection, Sentence, Table } from '../../src/story/concept.ts';
 import type { ViewModel, Tick, Turn } from '../../src/elements/base/view-model.ts';

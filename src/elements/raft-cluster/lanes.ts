@@ -3,7 +3,7 @@ import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts'
 import { leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
 import type { LogEntry } from '../../models/raft-cluster/log.ts';
-import type { Cell } from '../../scene/picture.ts';
+import type { Cell } from '../../story/panel-content.ts';
 
 const FREE: Cell = { state: 'free', text: '', tint: 0 };
 
@@ -19,12 +19,12 @@ export interface Lane {
 
 /**
  * The first index shown. It is shared by all servers, so that entries line up, and advances several entries at a time,
- * so that tiles stay still long enough to read.
+ * so that records stay still long enough to read.
  */
 export function firstShown(state: ClusterState, slots: number): number {
   let last = 0;
   for (const { node, up } of state.members.values()) if (up) last = Math.max(last, node.durable.log.lastIndex);
-  const step = Math.max(1, Math.floor(slots / 2));
+  const step = Math.max(1, Math.floor((slots - 1) / 2));
   return last <= slots ? 1 : 1 + step * Math.ceil((last - slots) / step);
 }
 

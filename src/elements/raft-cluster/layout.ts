@@ -1,113 +1,136 @@
-/** Floor positions of the servers. Pure geometry. */
+/** Where the servers stand: in a ring, or on the sides of a chasm, each with its log in front of it. Pure geometry. */
+import { crackAt } from '../../scene/kits/banks.ts';
+import { pitchOf, widthFor } from '../../scene/kits/log-rail.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
 
-/** Positions for one to nine servers on the wide plate, clockwise from the back. Leaves room for the logs in front. */
-const PLACES: readonly (readonly (readonly [x: number, z: number])[])[] = [
-  [[0, -0.5]],
-  [
-    [-2.6, -0.4],
-    [2.6, -0.4],
-  ],
-  [
-    [0, -1.75],
-    [3.2, 1.3],
-    [-3.2, 1.3],
-  ],
-  [
-    [-2.7, -1.6],
-    [2.7, -1.6],
-    [2.7, 1.75],
-    [-2.7, 1.75],
-  ],
-  [
-    [0, -1.75],
-    [3.85, -1.02],
-    [2.75, 2.12],
-    [-2.75, 2.12],
-    [-3.85, -1.02],
-  ],
-  [
-    [-1.7, -1.85],
-    [1.7, -1.85],
-    [4.25, 0.05],
-    [1.7, 1.95],
-    [-1.7, 1.95],
-    [-4.25, 0.05],
-  ],
-  [
-    [0, -2],
-    [2.95, -1.55],
-    [4.35, 0.6],
-    [1.7, 1.95],
-    [-1.7, 1.95],
-    [-4.35, 0.6],
-    [-2.95, -1.55],
-  ],
-  [
-    [0, -2.05],
-    [2.75, -1.75],
-    [4.5, 0.2],
-    [2.75, 2],
-    [0, 2.05],
-    [-2.75, 2],
-    [-4.5, 0.2],
-    [-2.75, -1.75],
-  ],
-  [
-    [0, -2.1],
-    [2.35, -1.95],
-    [4.45, -0.7],
-    [4.3, 1.55],
-    [1.5, 2.05],
-    [-1.5, 2.05],
-    [-4.3, 1.55],
-    [-4.45, -0.7],
-    [-2.35, -1.95],
-  ],
+/**
+ * The right half of the ring for one to nine servers, clockwise from the back: x in pillar widths, then z. A server
+ * hides the floor behind it, so rows are far apart.
+ */
+// prettier-ignore
+const HALVES: readonly (readonly (readonly [x: number, z: number])[])[] = [
+  [[0, 0]],
+  [[0.65, 0]],
+  [[0, 0], [0.7, 5.8]],
+  [[0.65, 0], [0.65, 7]],
+  [[0, 0], [1, 1.8], [0.54, 8]],
+  [[0, 0], [1.03, 1.6], [1.03, 8.2], [0, 9.8]],
+  [[0, 0], [1, 0.4], [1.08, 6.6], [0.5, 11.8]],
+  [[0, 0], [1, 0.2], [1.08, 6.1], [1, 12], [0, 12.2]],
+  [[0, 0], [1.05, 0.2], [1.5, 5.8], [1.5, 11.8], [0.5, 12]],
 ];
 
-/** More than nine servers, possible while joining and leaving ones overlap, are placed on an ellipse. */
-function ellipse(count: number): readonly (readonly [x: number, z: number])[] {
-  return Array.from({ length: count }, (_, at) => [
-    4.6 * Math.sin((2 * Math.PI * at) / count),
-    -2.2 * Math.cos((2 * Math.PI * at) / count),
-  ]);
+function ringOf(count: number): readonly (readonly [x: number, z: number])[] {
+  const half = HALVES[count - 1];
+  // There are more than nine servers only while joining and leaving ones overlap.
+  if (!half)
+    return Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count).map((turn) => [
+      0.26 * count * Math.sin(turn),
+      0.8 * count * (1 - Math.cos(turn)),
+    ]);
+  const left = half.filter(([x]) => x > 0).map(([x, z]) => [-x, z] as const);
+  return count === 2 || count === 4 ? [left[0]!, ...half, ...left.slice(1)] : [...half, ...left.reverse()];
+}
+
+/** The room for a chasm between two sides. */
+const CHASM = 1;
+
+/** The sides of a partition from left to right, each a block of rows. The borders are the x of each chasm. */
+function blocksOf(sides: readonly (readonly string[])[], column: number, row: number) {
+  const rows = sides.flat().length > 6 ? 3 : 2;
+  const places = new Map<string, Floor>();
+  let left = 0;
+  const borders = sides.map((side) => {
+    const columns = Math.ceil(side.length / rows);
+    const used = Math.ceil(side.length / columns);
+    // Rows fill from the front.
+    const spare = used * columns - side.length;
+    side.forEach((id, at) => {
+      const slot = at < columns - spare ? at + spare / 2 : at + spare;
+      const z = row * (Math.floor(slot / columns) + rows - used);
+      places.set(id, { x: left + column * ((slot % columns) + 0.5), z });
+    });
+    return (left += columns * column + CHASM) - CHASM / 2;
+  });
+  return { places, borders: borders.slice(0, -1) };
 }
 
 export interface Layout {
   readonly plate: Plate;
+  /** The feet of the servers, and of the client. */
   readonly places: ReadonlyMap<string, Floor>;
-  /** Cells in a log lane. */
+  readonly cracks: readonly (readonly Floor[])[];
+  /** Half the width and depth of a pillar, and how far its centre is in front of its server. */
+  readonly pillar: { readonly x: number; readonly z: number; readonly ahead: number };
+  /** The number of records in a log, and the width of one. */
   readonly slots: number;
-  /** Offset from a server to the centre of the lane in front of it. */
-  readonly laneOffset: number;
-  /** The client is drawn only with `follow`. */
-  readonly client: Floor;
-  /** Scale of the server tokens. */
+  readonly width: number;
+  /** Scale of the servers. */
   readonly scale: number;
 }
 
-/** Computes the layout. Tall stages get their own proportions instead of a scaled-down copy. */
-export function layoutOf(ids: readonly string[], tall: boolean, sparse = false): Layout {
+export interface Needs {
+  readonly tall: boolean;
+  /** The servers on each side of a partition. */
+  readonly sides?: readonly (readonly string[])[];
+  /** Its id, if it is drawn. */
+  readonly client?: string | undefined;
+  /** The digits of the highest index. Wider records leave room for fewer. */
+  readonly digits?: number;
+  readonly hasLogs?: boolean;
+  /** Room in the sky for a callout. */
+  readonly hasAnswers?: boolean;
+}
+
+/** Larger clusters get smaller servers and shorter logs. Wide stages get longer logs. */
+export function layoutOf(ids: readonly string[], needs: Needs): Layout {
+  const { tall, sides = [], client, digits = 1, hasLogs = true, hasAnswers } = needs;
   const count = Math.max(1, ids.length);
-  const crowded = count > 7;
-  const isClose = sparse && count === 3;
-  const stretch = isClose
-    ? { x: tall ? 0.66 : 0.85, z: 1.15 }
-    : tall
-      ? { x: count > 5 ? 0.72 : 0.77, z: 1.33 }
-      : { x: 1, z: 1 };
-  const row = PLACES[count - 1] ?? ellipse(count);
+  const scale = count <= 3 ? 1.25 : count <= 5 ? 1.1 : tall && count > 7 ? 0.8 : 0.9;
+  const length = pitchOf({}) * ((count > 8 ? 3 : 4) + (tall ? 0 : 2) + (count <= 3 && tall && hasAnswers ? 1 : 0));
+  const width = widthFor(digits);
+  const pillar = { x: length / 2 + 0.42 * scale, z: 1.45 * scale, ahead: hasLogs ? 0.7 * scale : 0 };
+  const column = 2 * pillar.x + (tall ? 0.05 : 0.4);
+  const stretch = !tall ? { x: 1, z: 1 } : { x: count === 3 ? 3.75 / column : 1, z: count > 5 ? 1 : 1.12 };
+  const ring = new Map(
+    ringOf(count).map(([x, z], at) => [ids[at] ?? '', { x: x * column * stretch.x, z: z * stretch.z }]),
+  );
+  // Each server stays as near as it can to its place in the ring.
+  const middle = (side: readonly string[]): number => side.reduce((sum, id) => sum + ring.get(id)!.x, 0) / side.length;
+  const inOrder = sides
+    .map((side) => [...side].sort((a, b) => ring.get(a)!.z - ring.get(b)!.z || ring.get(a)!.x - ring.get(b)!.x))
+    .sort((a, b) => middle(a) - middle(b));
+  const { places, borders } =
+    sides.length > 1 ? blocksOf(inOrder, column, Math.min(7.5, 2 + 5 * scale)) : { places: ring, borders: [] };
+  if (client) {
+    const left = Math.min(...[...places.values()].map(({ x }) => x)) - pillar.x;
+    const [alone] = inOrder.filter((side) => borders.length > 0 && count > 2 && side.length === 1).flat();
+    // The client takes an empty corner if there is one: behind a lone server, or beside the first of three.
+    const corner = alone ? { x: places.get(alone)!.x + 0.5, z: 0 } : count === 3 && { x: left + 0.9, z: 0 };
+    places.set(client, corner || { x: left - 1.1, z: 1 });
+  }
+  const xs = [...places].flatMap(([id, { x }]) => [-1, 1].map((way) => x + way * (id === client ? 1 : pillar.x)));
+  const zs = [...places.values()].map(({ z }) => z + pillar.ahead);
+  const [across, deep] = [spanOf(xs), spanOf(zs)];
+  const depth = deep.length + 2 * pillar.z;
   return {
-    plate: tall
-      ? { shape: 'rectangle', width: 8.6, depth: 9.3, radius: 1.3, dots: true }
-      : { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true },
-    places: new Map(
-      ids.map((id, at) => [id, { x: (row[at]?.[0] ?? 0) * stretch.x, z: (row[at]?.[1] ?? 0) * stretch.z }]),
-    ),
-    client: isClose ? { x: tall ? -3.1 : -3.7, z: -1.75 * stretch.z } : { x: -4.8 * stretch.x, z: -2.8 * stretch.z },
-    slots: count > 9 ? 4 : count > 7 ? 5 : count > 5 ? 6 : 7,
-    laneOffset: crowded ? 1.02 : 1.12,
-    scale: count > 9 ? 0.72 : crowded ? 0.86 : 1,
+    plate: {
+      shape: 'rectangle',
+      width: Math.max(6, across.length),
+      depth,
+      radius: 0.9,
+      headroom: (hasLogs ? 1.35 : 1) * scale + (hasAnswers ? 0.6 : 0),
+    },
+    places: new Map([...places].map(([id, { x, z }]) => [id, { x: x - across.middle, z: z - deep.middle }])),
+    cracks: borders.map((x) => crackAt(x - across.middle, -depth / 2, depth / 2)),
+    pillar,
+    slots: Math.max(2, Math.floor(length / pitchOf({ width }) + 1e-6)),
+    width,
+    scale,
   };
+}
+
+function spanOf(values: readonly number[]): { readonly middle: number; readonly length: number } {
+  const [low, high] = [Math.min(...values), Math.max(...values)];
+  return { middle: (low + high) / 2, length: high - low };
 }

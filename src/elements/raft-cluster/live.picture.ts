@@ -2,28 +2,26 @@
 import type { Message } from '../../models/raft-cluster/cluster.ts';
 import { clientId } from '../../models/raft-cluster/cluster.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
-import { cracksBetween, crossing } from '../../scene/cracks.ts';
+import { crossing } from '../../scene/cracks.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
-import { drawLanes, drawSystem, placeOf, showsClient } from './raft-cluster.picture.ts';
+import { drawSystem, placeOf, showsClient } from './raft-cluster.picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
-import { follows, shows } from '../../story/picture/layers.ts';
-import { drawCommands } from './commands.picture.ts';
+import { shows } from '../../story/picture/layers.ts';
+import { tintOf } from './lanes.ts';
+import { showsCommands, slotOf, toneOfTint } from './logs.picture.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 export function drawCluster(moment: RaftMoment, picture: PictureBuilder): void {
-  const { groups } = moment.state.network;
-  const hasCommands = follows(moment) && moment.state.members.size <= 3;
-  const { layout, flow } = drawSystem(moment, picture, hasCommands ? drawCommands : drawLanes);
-  const cracks = groups === null ? [] : cracksBetween(groups, layout);
-  cracks.forEach((points, at) => picture.wall({ id: `cut-${at}`, state: 'open', points }));
+  const { layout, flow } = drawSystem(moment, picture);
   if (flow) return;
   drawPackets(moment, picture, {
     packetOf: ({ message }) => packetOf(moment, layout, message),
-    wallAt: (from, to) => crossing(from, to, cracks),
+    wallAt: (from, to) => crossing(from, to, layout.cracks),
     lostLabel: moment.text('raft-cluster.dropped'),
+    maxLost: 4,
   });
 }
 
@@ -64,6 +62,16 @@ function isRoutine({ state }: RaftMoment, message: Message): boolean {
   return message.matchIndex <= leader.volatile.commitIndex || !entryAt(leader.durable.log, message.matchIndex)?.command;
 }
 
+/** New entries travel as the last of them, which is not committed yet, to its place in the receiver's log. */
+function recordIn(moment: RaftMoment, layout: Layout, message: Message): Partial<Packet> {
+  const last = message.kind === 'append-entries' && message.entries.at(-1);
+  if (!last) return {};
+  const record = { body: 'draft', tone: toneOfTint(moment, tintOf(last.term)) } as const;
+  if (showsCommands(moment) || !shows(moment, 'logs')) return record;
+  const to = slotOf(moment, layout, message.to, last.index);
+  return layout.scale < 1 ? { ...record, to, scale: 0.69 } : { ...record, to, scale: 1.15, text: String(last.index) };
+}
+
 function packetOf(moment: RaftMoment, layout: Layout, message: Message): Packet | null {
   if ((message.from === clientId || message.to === clientId) && !showsClient(moment)) return null;
   if (!shows(moment, 'heartbeats') && isRoutine(moment, message)) return null;
@@ -71,7 +79,7 @@ function packetOf(moment: RaftMoment, layout: Layout, message: Message): Packet 
     ...looksOf(message),
     from: placeOf(layout, message.from),
     to: placeOf(layout, message.to),
-    ...(isHeartbeat(message) ? { scale: 0.72 } : {}),
+    ...(isHeartbeat(message) ? { scale: 0.72 } : recordIn(moment, layout, message)),
     spoken: messageSentence(message, moment),
   };
 }

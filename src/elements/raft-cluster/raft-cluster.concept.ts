@@ -14,7 +14,6 @@ import { firstPicture } from './raft-cluster.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './raft-cluster.words.ts';
 import { following } from './raft-cluster.following.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
-import { solidMarks } from '../../scene/flat/solids.ts';
 import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
 import type { settings } from '../../models/raft-cluster/settings.ts';
 import type { Id, Key, RaftMoment } from './raft-cluster.types.ts';
@@ -126,7 +125,7 @@ function legend({ text }: RaftMoment): ReturnType<Own['legend']> {
     { role: 'leader', label: text('role.leader'), labelled: true },
     { role: 'follower', label: text('role.follower'), labelled: true },
     { role: 'candidate', label: text('raft-cluster.legend.vote') },
-    { role: 'leader', shape: 'cube', label: text('raft-cluster.legend.append'), layer: 'logs' },
+    { role: 'leader', shape: 'draft', label: text('raft-cluster.legend.append'), layer: 'logs' },
     { role: 'crashed', label: text('role.crashed'), labelled: true },
   ];
 }
@@ -135,7 +134,7 @@ export const concept: Own = {
   ...firstPicture,
   draw: drawCluster,
   // The first picture has no messages in flight, so it omits these marks.
-  marks: [...firstPicture.marks, haloMarks, packetMarks, solidMarks, paintMarks],
+  marks: [...firstPicture.marks, haloMarks, packetMarks, paintMarks],
   model: raftCluster(),
   actions,
   events,

@@ -6,9 +6,9 @@ import { wholeSides } from '../../models/kernel/sides.ts';
 import { clusterConfig, serverIds } from '../../models/raft-cluster/config.ts';
 import { startCluster } from '../../models/raft-cluster/start.ts';
 import { raftScenarios } from '../../models/raft-cluster/scenarios.ts';
-import { laneMarks } from '../../scene/flat/lanes.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
+import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/raft-cluster/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
@@ -81,7 +81,7 @@ export const firstPicture: FirstPictureOf<ClusterConfig, ClusterState, { setting
     drawSystem(moment, picture);
   },
   layers: ['logs', 'terms', 'timers', 'heartbeats', 'client'],
-  marks: [nodeMarks, linkMarks, laneMarks],
+  marks: [nodeMarks, linkMarks, solidMarks],
   subtitle,
   nodes: (state) => [...state.members.keys()],
   defaultName: (id, text) => (id === clientId ? text('role.client') : id.replace(/^n/, 'S')),

@@ -7,10 +7,11 @@ import { raftCluster } from '../../models/raft-cluster/model.ts';
 import { raftScenarios } from '../../models/raft-cluster/scenarios.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
+import { pitchOf } from '../../scene/kits/log-rail.ts';
 import { translator } from '../../story/text/strings.ts';
-import { firstShown } from './lanes.ts';
+import { firstShown, lanesOf } from './lanes.ts';
 import { layoutOf } from './layout.ts';
-import { cracksBetween, crossing } from '../../scene/cracks.ts';
+import { crossing } from '../../scene/cracks.ts';
 import { drawCluster } from './live.picture.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
@@ -72,7 +73,7 @@ describe('The Raft cluster picture', () => {
         servers.map(({ id }) => id).sort(),
         `at ${at} ms`,
       );
-      for (const marks of [picture.nodes, picture.links, picture.packets, picture.lanes, picture.walls]) {
+      for (const marks of [picture.nodes, picture.links, picture.packets, picture.solids, picture.walls]) {
         const ids = marks.map(({ id }) => id);
         assert.equal(new Set(ids).size, ids.length, `at ${at} ms`);
       }
@@ -80,12 +81,12 @@ describe('The Raft cluster picture', () => {
     }
   });
 
-  it('draws entries as cubes and vote requests as octahedra', () => {
+  it('draws entries as records and vote requests as ballots', () => {
     const voting = pictureOf(scenario('default', 165)).packets;
     assert.deepEqual([...new Set(voting.map(({ shape, role }) => `${shape} ${role}`))], ['octahedron candidate']);
     const run = scenario('default', 400);
     const carried = pictureOf(run).packets.find(({ label }) => label === 'AppendEntries');
-    assert.equal(carried?.shape, 'cube');
+    assert.deepEqual([carried?.body, carried?.text, carried?.tone], ['draft', '8', 'term-1']);
   });
 
   it('draws heartbeats smaller than other messages', () => {
@@ -105,23 +106,32 @@ describe('The Raft cluster picture', () => {
     for (let at = 200; at <= 620; at += 5) {
       run.advance(at * ms);
       const picture = pictureOf(run);
-      for (const lane of picture.lanes) {
-        const log = run.state.members.get(lane.id)?.node.durable.log ?? assert.fail(lane.id);
-        lane.cells.forEach((cell, index) =>
-          assert.equal(cell.state === 'free', lane.first + index > log.lastIndex, `${lane.id} at ${at} ms`),
-        );
+      for (const [id, { node }] of run.state.members) {
+        const indexes = (isMissing: boolean): number[] =>
+          picture.solids.flatMap(({ id: own, body }) => {
+            const index = Number(own.split('/')[1]);
+            return own.startsWith(`${id}/`) && index > 0 && (body === 'missing') === isMissing ? index : [];
+          });
+        assert.equal(Math.max(0, ...indexes(false)), node.durable.log.lastIndex, `${id} at ${at} ms`);
+        assert.ok(Math.min(...indexes(true)) > node.durable.log.lastIndex, `${id} at ${at} ms`);
       }
     }
   });
 
-  it('draws known commits solid, and distinguishes other entries from conflicts and free slots', () => {
+  it('draws known commits solid, and distinguishes other entries from conflicts and missing ones', () => {
     const run = scenario('commit-rule', 500);
     const states = new Map(
-      pictureOf(run).lanes.map((lane) => [lane.id, lane.cells.slice(0, 3).map(({ state }) => state)]),
+      lanesOf(run.state, 3).map(({ member, cells }) => [member.node.id, cells.map(({ state }) => state)]),
     );
     assert.deepEqual(states.get('n2'), ['solid', 'dot', 'dot']);
     assert.deepEqual(states.get('n3'), ['solid', 'dot', 'free']);
     assert.deepEqual(states.get('n5'), ['solid', 'conflict', 'free']);
+    const solids = new Map(pictureOf(run).solids.map((solid) => [solid.id, solid]));
+    assert.deepEqual(
+      ['n3/1', 'n3/2', 'n3/3/missing', 'n5/2', 'n5/2/cross'].map((id) => solids.get(id)?.body?.replace(/-[\d.]+$/, '')),
+      ['solid-record', 'pale-record', 'missing', 'pale-record', 'cross'],
+    );
+    assert.notEqual(solids.get('n5/2')?.tone, solids.get('n3/2')?.tone);
   });
 
   it('crowns both leaders during a partition, but highlights only one', () => {
@@ -136,7 +146,7 @@ describe('The Raft cluster picture', () => {
     );
   });
 
-  it('shows the time left until the election deadline as a ring, and hides it on a crashed server', () => {
+  it('shows the time left until the election deadline as a stopwatch, and hides it on a crashed server', () => {
     const run = scenario('default', 100);
     const { electionDeadlineUs, electionWaitUs } = run.state.members.get('n3') ?? assert.fail('n3');
     assert.closeTo(
@@ -154,7 +164,7 @@ describe('The Raft cluster picture', () => {
     const run = scenario('minority-partition', 500);
     const picture = pictureOf(run);
     assert.equal(picture.walls.length, 1);
-    const layout = layoutOf(['n1', 'n2', 'n3', 'n4', 'n5'], false);
+    const layout = { places: new Map(picture.nodes.map((node) => [node.id, node])) };
     const crack = picture.walls[0]?.points ?? [];
     for (const a of ['n2', 'n3'])
       for (const b of ['n1', 'n4', 'n5']) {
@@ -184,54 +194,42 @@ describe('The Raft cluster picture', () => {
     }
   });
 
-  it('finds a crack for every contiguous split of two to nine servers, and none for an interleaved one', () => {
+  it('parts the sides of every split of two to nine servers, and only those', () => {
     for (let count = 2; count <= 9; count += 1) {
       const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
-      const layout = layoutOf(ids, count % 2 === 0);
-      for (let from = 0; from < count; from += 1)
-        for (let size = 1; size < count; size += 1) {
-          const side = Array.from({ length: size }, (_, at) => ids[(from + at) % count] ?? '');
-          const rest = ids.filter((id) => !side.includes(id));
-          assert.equal(cracksBetween([side, rest], layout).length, 1, `${side.join()}|${rest.join()}`);
-        }
+      for (let split = 1; split < 2 ** (count - 1); split += 1) {
+        const side = ids.filter((_, at) => split & (1 << at));
+        const sides = [side, ids.filter((id) => !side.includes(id))];
+        const { places, cracks } = layoutOf(ids, { tall: count % 2 === 0, sides });
+        for (const [a, from] of places)
+          for (const [b, to] of places)
+            assert.equal(crossing(from, to, cracks) !== null, side.includes(a) !== side.includes(b), sides.join('|'));
+      }
     }
-    assert.deepEqual(
-      cracksBetween(
-        [
-          ['n1', 'n3'],
-          ['n2', 'n4', 'n5'],
-        ],
-        layoutOf(['n1', 'n2', 'n3', 'n4', 'n5'], false),
-      ),
-      [],
-    );
   });
 
-  it('keeps one to nine servers and their logs on the plate without overlap, in both layouts', () => {
-    for (let count = 1; count <= 9; count += 1)
+  it('keeps one to twelve servers and their logs on the plate without overlap, in both layouts', () => {
+    for (let count = 1; count <= 12; count += 1)
       for (const tall of [false, true]) {
-        const layout = layoutOf(
-          Array.from({ length: count }, (_, at) => `n${at + 1}`),
-          tall,
-        );
-        const places = [...layout.places.values()];
-        const half = (layout.slots * 0.3 + 0.16) / 2;
-        places.forEach((place, at) => {
-          assert.ok(
-            Math.abs(place.x) + half < layout.plate.width / 2 &&
-              place.z + layout.laneOffset + 0.23 < layout.plate.depth / 2 &&
-              place.z - 0.8 > -layout.plate.depth / 2,
-            `${count} ${tall} n${at + 1}`,
-          );
-          for (const other of places.slice(at + 1)) {
-            assert.ok(
-              Math.hypot(place.x - other.x, place.z - other.z) > 1.5,
-              `${count} servers, ${tall ? 'tall' : 'wide'}`,
-            );
-            const lanes = Math.abs(place.x - other.x) > 2 * half || Math.abs(place.z - other.z) > 0.46;
-            assert.ok(lanes, `logs of ${count}, ${tall ? 'tall' : 'wide'}`);
+        const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+        for (const sides of [[], [ids.slice(0, 1), ids.slice(1)].filter((side) => side.length > 0)]) {
+          const { places, plate, pillar, slots, scale } = layoutOf(ids, { tall, sides });
+          const half = (slots * pitchOf({})) / 2;
+          for (const [id, place] of places) {
+            const what = `${id} of ${count}, ${tall ? 'tall' : 'wide'}, ${sides.length} sides`;
+            assert.ok(Math.abs(place.x) + half < plate.width / 2, what);
+            assert.ok(place.z + 2 * pillar.ahead + 0.3 < plate.depth / 2, what);
+            assert.ok(place.z - 0.6 * scale > -plate.depth / 2, what);
+            // A server with its stopwatch hides about 3.2 times its scale of the floor behind it.
+            for (const other of places.values())
+              assert.ok(
+                other === place ||
+                  Math.abs(place.x - other.x) > 2 * half ||
+                  Math.abs(place.z - other.z) > 3.2 * scale + 2 * pillar.ahead,
+                what,
+              );
           }
-        });
+        }
       }
   });
 

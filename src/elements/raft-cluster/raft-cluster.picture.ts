@@ -1,14 +1,15 @@
 /** Draws the static parts of a cluster: servers with their timers and logs, and the links between them. */
-import { isCut } from '../../models/kernel/network-state.ts';
+import { isCut, sideOf } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { clientId, leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
+import { pillar, terrace } from '../../scene/ground/outlines.ts';
 import type { Floor, LinkMark, NodeMark, PictureBuilder, Timer } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
-import { lanesOf } from './lanes.ts';
 import type { Layout } from './layout.ts';
 import { layoutOf } from './layout.ts';
-import { follows, isSparse, shows, showsNode } from '../../story/picture/layers.ts';
+import { drawLogs } from './logs.picture.ts';
+import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 export function roleOf({
@@ -30,36 +31,53 @@ export function isDeposed(state: ClusterState, member: Member): boolean {
   return member.up && member.node.volatile.role === 'leader' && leaderOf(state) !== member;
 }
 
-/** Draws the plate, links, logs and servers. `flow` is true if messages are too quick to draw individually. */
+/** The servers on each side of a partition. The client is on neither, because it can reach them all. */
+function sidesOf({ members, network: { groups } }: ClusterState): string[][] {
+  const ids = [...members.keys()];
+  const sides = (groups ?? []).map((_, side) => ids.filter((id) => sideOf(groups!, id) === side));
+  return sides.filter((side) => side.length > 0);
+}
+
+/** Draws the ground, links, logs and servers. `flow` is true if messages are too quick to draw individually. */
 export function drawSystem(
   moment: RaftMoment,
   picture: PictureBuilder,
-  drawLogs = drawLanes,
 ): { readonly layout: Layout; readonly flow: boolean } {
   const { state, tall } = moment;
-  const layout = layoutOf([...state.members.keys()], tall, isSparse(moment));
+  const last = Math.max(...[...state.members.values()].map(({ node }) => node.durable.log.lastIndex));
+  const hasLogs = shows(moment, 'logs');
+  const hasClient = showsClient(moment);
+  const layout = layoutOf([...state.members.keys()], {
+    tall,
+    sides: sidesOf(state),
+    client: hasClient ? clientId : undefined,
+    digits: String(last).length,
+    hasLogs,
+    hasAnswers: follows(moment),
+  });
   picture.plate(layout.plate);
+  drawGround(layout, picture);
   const flow = isQuick(state.config.latencyUs, moment);
   drawLinks(moment, layout, flow, picture);
-  if (shows(moment, 'logs')) drawLogs(moment, layout, picture);
-  if (showsClient(moment)) drawClient(moment, layout, picture);
+  if (hasLogs) drawLogs(moment, layout, picture);
+  if (hasClient) drawClient(moment, layout, picture);
   for (const member of state.members.values()) picture.node(nodeMark(moment, member, layout));
   return { layout, flow };
 }
 
-export function drawLanes(moment: RaftMoment, layout: Layout, picture: PictureBuilder): void {
-  const hasTerms = shows(moment, 'terms');
-  for (const { member, cells, first } of lanesOf(moment.state, layout.slots)) {
-    const { x, z } = placeOf(layout, member.node.id);
-    picture.lane({
-      id: member.node.id,
-      x,
-      z: z + layout.laneOffset,
-      cells: hasTerms ? cells : cells.map((cell) => ({ ...cell, text: '', tint: Math.min(1, cell.tint) })),
-      first,
-      dim: !member.up,
-    });
-  }
+/** A pillar for each node, as wide as its log needs. In a partition, ground joins the nodes that are still together. */
+function drawGround({ places, cracks, pillar: { x, z, ahead } }: Layout, picture: PictureBuilder): void {
+  const pillars = [...places].map(([id, at]) => ({
+    id: `${id}/pillar`,
+    outline:
+      id === clientId
+        ? pillar(at, 0.9)
+        : pillar({ x: 0, z: 0 }, 1).map((way) => ({ x: at.x + way.x * (ahead ? x : z), z: at.z + ahead + way.z * z })),
+  }));
+  for (const each of pillars) picture.island(each);
+  const rims = pillars.flatMap(({ id, outline }) => (id === `${clientId}/pillar` ? [] : outline));
+  if (cracks.length > 0) picture.island({ id: 'sides', outline: terrace(rims, 0, 24) });
+  cracks.forEach((points, at) => picture.wall({ id: `cut-${at}`, state: 'open', points }));
 }
 
 export const showsClient = (moment: RaftMoment): boolean =>
@@ -68,21 +86,23 @@ export const showsClient = (moment: RaftMoment): boolean =>
 function drawClient({ state, name, selected }: RaftMoment, layout: Layout, picture: PictureBuilder): void {
   const { leader } = state.client;
   const to = layout.places.get(leader);
-  if (to) picture.link({ id: `${clientId}-${leader}`, from: layout.client, to, state: 'idle', role: 'link' });
+  const from = placeOf(layout, clientId);
+  if (to) picture.link({ id: `${clientId}-${leader}`, from, to, state: 'idle', role: 'link', road: 0 });
   picture.node({
     id: clientId,
     role: 'client',
-    ...layout.client,
+    ...from,
     inlay: name(clientId),
     caption: '',
     spoken: '',
     scale: 1.15,
+    nameOffset: { z: 0.95 },
     ...(selected === clientId && { selected: true }),
   });
 }
 
 export function placeOf(layout: Layout, id: string): Floor {
-  return id === clientId ? layout.client : (layout.places.get(id) ?? { x: 0, z: 0 });
+  return layout.places.get(id) ?? { x: 0, z: 0 };
 }
 
 function timerOf({ node, up, frozen, electionDeadlineUs, electionWaitUs }: Member, nowUs: number): Timer | undefined {
@@ -112,14 +132,19 @@ function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark 
     node.durable.currentTerm > 0 &&
     leadersAndCandidates(state).length === 0 &&
     member === nextToTimeOut(state);
+  const isCrowded = moment.tall && state.members.size > 5;
+  // In a crowd, the leader's badge stands for the followers in its term.
+  const isInStep = role === 'follower' && term === leaderOf(state)?.node.durable.currentTerm;
+  const hasBadge = shows(moment, 'terms') && !(isCrowded && isInStep);
   const word = text(deposed ? 'raft-cluster.deposed' : isNext ? 'raft-cluster.times-out-first' : `role.${role}`);
   return {
     id: node.id,
     role,
     ...placeOf(layout, node.id),
     inlay: name(node.id),
-    caption: role === 'crashed' ? `${name(node.id)} ${word}` : word,
-    ...(shows(moment, 'terms') && { badge: follows(moment) ? text('raft-cluster.term-badge', { term }) : `T${term}` }),
+    caption: isCrowded && role === 'follower' && !isNext ? '' : word,
+    nameOffset: { z: layout.pillar.ahead + layout.pillar.z * (isCrowded || layout.cracks.length > 0 ? 0.8 : 1) },
+    ...(hasBadge && { badge: follows(moment) ? text('raft-cluster.term-badge', { term }) : `T${term}` }),
     spoken: text('raft-cluster.spoken', {
       term,
       entries: node.durable.log.lastIndex,
@@ -128,7 +153,7 @@ function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark 
     ...(timer ? { timer } : {}),
     ...((role === 'leader' && !deposed) || isNext ? { pool: true } : {}),
     ...(selected === node.id ? { selected: true } : {}),
-    ...(layout.scale === 1 ? {} : { scale: layout.scale }),
+    scale: layout.scale,
   };
 }
 
@@ -162,7 +187,7 @@ function drawLinks(moment: RaftMoment, layout: Layout, flow: boolean, picture: P
   // No wall can show individually cut links, so draw each one as blocked.
   for (const direction of state.network.cutLinks) {
     const [from = '', to = ''] = direction.split('>');
-    if (layout.places.has(from) && layout.places.has(to)) draw(from, to, null);
+    if (state.members.has(from) && state.members.has(to)) draw(from, to, null);
   }
 }
 
@@ -177,12 +202,7 @@ function linkMark(
   const { network, members } = state;
   const down = [from, to].some((end) => members.get(end)?.up !== true);
   const blocked = down || isCut(network, from, to) || isCut(network, to, from);
-  const mark = {
-    id,
-    from: placeOf(layout, from),
-    to: placeOf(layout, to),
-    ...(layout.scale === 1 ? {} : { trim: 0.74 }),
-  };
+  const mark = { id, from: placeOf(layout, from), to: placeOf(layout, to), road: 0 };
   if (blocked && (speaker !== null || !down)) return { ...mark, state: 'blocked', role: 'link' };
   if (speaker === null || blocked) return { ...mark, state: 'idle', role: 'link' };
   const { role } = speaker.node.volatile;

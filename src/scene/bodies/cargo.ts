@@ -73,12 +73,12 @@ export const cargo = {
       times(4, (i) =>
         posed(
           { roll: i * 90 },
-          tube('tone', 0.02, [
+          tube('tone', 0.027, [
             [0.26, 0.16],
             [0.26, 0.26],
             [0.16, 0.26],
           ]),
-          tube('tone', 0.02, [
+          tube('tone', 0.027, [
             [-0.04, 0.26],
             [0.04, 0.26],
           ]),

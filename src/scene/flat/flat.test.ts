@@ -35,14 +35,14 @@ describe('flat picture', () => {
     }
   });
 
-  it('paints the ground and every node, link, lane and packet', () => {
+  it('paints the ground and every node, link, solid and packet', () => {
     const picture = clusterPicture();
     const keys = primitives(shot(picture), allMarks).map((primitive) => primitive.key);
     const drawn = (start: string): boolean => keys.some((key) => key === start || key.startsWith(`${start}/`));
     for (const node of picture.nodes) assert.ok(drawn(`node/${node.id}`), node.id);
     for (const link of picture.links)
       assert.ok(drawn(link.state === 'idle' ? 'ground/roads' : `link/${link.id}`), link.id);
-    for (const lane of picture.lanes) assert.ok(drawn(`lane/${lane.id}`), lane.id);
+    for (const solid of picture.solids) assert.ok(drawn(`solid/${solid.id}`), solid.id);
     for (const packet of picture.packets) assert.ok(drawn(`packet/${packet.id}`), packet.id);
     assert.ok(drawn('ground/cliffs') && drawn('ground/tops'));
   });
@@ -202,4 +202,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '1254de4f', ring: 'c8839fda' };
+const GOLDEN = { cluster: 'fa6d5abe', ring: 'c8839fda' };

@@ -1,21 +1,19 @@
 /** Completes the ground of a picture, so that everything stands on something. */
 import { nodeRadius } from '../node-body.ts';
 import type { Floor, IslandMark, Picture } from '../picture.ts';
-import { trayWidth } from '../shapes.ts';
 import { block, pillar, terrace } from './outlines.ts';
 
 /** Terraces grow in steps of this size, so that they do not change with every object on them. */
 const STEP = 0.5;
 
 /** A pillar under each node, and a terrace under the other objects of each owner. */
-function islandsUnder({ nodes, lanes, gauges, solids, paints, rings }: Picture): IslandMark[] {
+function islandsUnder({ nodes, gauges, solids, paints, rings }: Picture): IslandMark[] {
   const owned = new Map<string, Floor[]>();
   const add = (id: string, points: readonly Floor[]): void => {
     const owner = id.split('/')[0]!;
     const snapped = points.map(({ x, z }) => ({ x: Math.round(x / STEP) * STEP, z: Math.round(z / STEP) * STEP }));
     if (!owned.get(owner)?.push(...snapped)) owned.set(owner, snapped);
   };
-  for (const lane of lanes) add(lane.id, block(lane, trayWidth(lane.cells.length), 0));
   for (const gauge of gauges) add('gauges', [gauge]);
   for (const solid of solids)
     if (!solid.moves && (solid.y ?? 0) < 0.2) add(solid.id, block(solid, solid.width, solid.depth));

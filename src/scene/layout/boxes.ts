@@ -1,9 +1,9 @@
 /** Screen-space bounding boxes, including those of a picture's bodies, which labels avoid. */
 import type { Camera } from '../camera.ts';
-import type { Floor, GaugeMark, LaneMark, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
+import type { Floor, GaugeMark, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
 import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../node-body.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
-import { GAUGE, gaugeHeight, LANE, onCircle, RING, trayWidth } from '../shapes.ts';
+import { GAUGE, gaugeHeight, onCircle, RING } from '../shapes.ts';
 
 /** In CSS px from the top left of the stage. */
 export interface Box {
@@ -78,10 +78,6 @@ export function nodeBox(camera: Camera, node: NodeMark): Box {
   ]);
 }
 
-export function laneBox(camera: Camera, lane: LaneMark): Box {
-  return bounds(camera, slab(lane, trayWidth(lane.cells.length) / 2, LANE.tray.depth / 2, 0, 0.1));
-}
-
 export function gaugeBox(camera: Camera, gauge: GaugeMark): Box {
   return bounds(
     camera,
@@ -120,7 +116,6 @@ export function obstacles(picture: Picture, camera: Camera): Body[] {
     const owner = formOf(node) === 'none' ? {} : { node: node.id };
     boxes.push({ ...nodeBox(camera, node), ...owner });
   }
-  for (const lane of picture.lanes) boxes.push({ ...laneBox(camera, lane), node: lane.id });
   for (const gauge of picture.gauges) boxes.push({ ...gaugeBox(camera, gauge), node: gauge.id });
   // Anything below the floor is behind the labels anyway.
   for (const solid of picture.solids)

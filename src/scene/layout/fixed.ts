@@ -1,44 +1,17 @@
-/** Text with a fixed position on its mark: names on arcs and columns, digits on cells. */
+/** Text with a fixed position on its mark: names on arcs and columns, values on solids. */
 import type { Camera } from '../camera.ts';
-import type { LaneMark, NodeMark, Picture } from '../picture.ts';
+import type { NodeMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
-import { cellCentre, cellHeight, LANE } from '../shapes.ts';
 import { boxAround, overRing } from './boxes.ts';
 import { columnTexts } from './column-text.ts';
-import { SMALLEST } from './names.ts';
 import { ringTexts } from './ring-text.ts';
 import { nodeSolids } from '../node-body.ts';
 import { solidTexts } from './solid-text.ts';
-import { LINE_HEIGHT, write, type LaidText } from './text.ts';
+import { LINE_HEIGHT, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
-
-/** The minimum cell width for a digit, in px. Measured at the centre of the plate, so that all rows match. */
-const DIGIT_FROM = 13.5;
 
 /** A node that is entering or leaving shows its text while it is at least half present. */
 export const isThere = ({ tween }: Pick<NodeMark, 'tween'>): boolean => (tween?.presence ?? 1) >= 0.5;
-
-function laneTexts(camera: Camera, { id, x, z, cells, first }: LaneMark): LaidText[] {
-  if (LANE.width * camera.scale < DIGIT_FROM) return [];
-  return cells.flatMap(({ state, text, fill }, i) => {
-    if (text === '' || state === 'free' || state === 'dot' || state === 'conflict') return [];
-    const centre = cellCentre(i, cells.length);
-    const at = { x: x + centre.x, z: z + centre.z, y: cellHeight(state, fill) };
-    if (textWidth(text, SMALLEST, 600) > LANE.width * camera.project(at).scale + 2) return [];
-    const tone = state === 'hollow' ? 'text' : 'ink';
-    return [
-      write(camera, at, {
-        key: `digit/${id}/${first + i}`,
-        id,
-        kind: 'digit',
-        text,
-        role: 'text',
-        size: SMALLEST,
-        tone,
-      }),
-    ];
-  });
-}
 
 function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
   const zoom = camera.scale / (plate.scale ?? camera.scale);
@@ -69,12 +42,11 @@ function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
 
 /** All fixed texts of a picture. */
 export function fixedTexts(picture: Picture, camera: Camera): LaidText[] {
-  const { gauges, rings, lanes, solids } = picture;
+  const { gauges, rings, solids } = picture;
   const texts = [
     ...blockTexts(camera, picture),
     ...columnTexts(camera, gauges, (box) => overRing(picture, camera, box)),
     ...rings.flatMap((ring) => ringTexts(camera, ring)),
-    ...lanes.flatMap((lane) => laneTexts(camera, lane)),
   ];
   return [
     ...texts,

@@ -1,4 +1,5 @@
 import { assert } from '../../../test/assert.ts';
+import { logRail } from '../kits/log-rail.ts';
 import { fitCamera } from '../camera.ts';
 import { PictureBuilder, type Picture } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
@@ -58,13 +59,7 @@ function crowd(seed: number): Picture {
       badge: 'T12',
       spoken: '',
     });
-    picture.lane({
-      id: `n${i}`,
-      x: at.x,
-      z: at.z + 1.1,
-      cells: Array.from({ length: 6 }, () => ({ state: 'solid' as const, text: '3', tint: 3 })),
-      first: 1,
-    });
+    logRail(picture, { id: `n${i}`, x: at.x - 0.95, z: at.z + 1.1, length: 1.9, records: [] });
     picture.label({
       id: `l${i}`,
       at: { x: at.x, y: 0, z: at.z },
@@ -186,7 +181,7 @@ describe('label layout', () => {
     assert.deepEqual(shown('pair'), ['first']);
   });
 
-  it('names every node, and writes digits only on cells that fit 12 px text', () => {
+  it('names every node, and writes digits only on records that fit 12 px text', () => {
     const picture = clusterPicture();
     const wide = layoutLabels(picture, fitCamera(picture.plate, WIDE)).texts;
     assert.deepEqual(
@@ -195,7 +190,8 @@ describe('label layout', () => {
     );
     assert.ok(wide.some((text) => text.kind === 'digit'));
     assert.ok(wide.every((text) => text.size >= 12));
-    const small = layoutLabels(picture, fitCamera(picture.plate, PHONE)).texts;
+    const long = { ...picture, solids: picture.solids.map((solid) => ({ ...solid, text: '12' })) };
+    const small = layoutLabels(long, fitCamera(picture.plate, PHONE)).texts;
     assert.ok(!small.some((text) => text.kind === 'digit'));
   });
 

@@ -21,6 +21,10 @@ export interface PacketMark {
   /** Overrides the shape's body. */
   readonly body?: BodyName | undefined;
   readonly role: Role;
+  /** A colour token that overrides the role's. */
+  readonly tone?: string;
+  /** A value on its body, such as a record's number. */
+  readonly text?: string;
   /** What it carries. Defaults to `request` from a client, and to `response` towards one unless it is a refusal. */
   readonly cargo?: Cargo | 'none';
   readonly path: PacketPath;

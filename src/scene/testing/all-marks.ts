@@ -1,7 +1,6 @@
 /** Every kind of mark, for tools and tests that draw arbitrary pictures. A page imports only the kinds it needs. */
 import { gaugeMarks } from '../flat/gauges.ts';
 import { haloMarks } from '../flat/halos.ts';
-import { laneMarks } from '../flat/lanes.ts';
 import { linkMarks } from '../flat/links.ts';
 import type { FlatMarks } from '../flat/marks.ts';
 import { nodeMarks } from '../flat/nodes.ts';
@@ -15,7 +14,6 @@ export const allMarks: readonly FlatMarks[] = [
   nodeMarks,
   linkMarks,
   ringMarks,
-  laneMarks,
   gaugeMarks,
   solidMarks,
   paintMarks,

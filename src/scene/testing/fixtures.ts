@@ -1,16 +1,18 @@
 /** Two hand-made pictures for tests and visual inspection: a partitioned cluster, and a ring of four servers. */
 import { block } from '../ground/outlines.ts';
-import type { ArcMark, Cell, Floor, Picture, Role } from '../picture.ts';
+import type { ArcMark, Floor, Picture, Role } from '../picture.ts';
 import { PictureBuilder } from '../picture.ts';
+import { logRail } from '../kits/log-rail.ts';
+import type { LogRecord } from '../kits/log-rail.ts';
 
-function cells(text: string, slots: number): Cell[] {
-  const filled: Cell[] = [...text].map((sign) => {
-    const term = Number(sign.toLowerCase().charCodeAt(0) - 96);
-    return { state: sign === sign.toLowerCase() ? 'solid' : 'hollow', text: String(term), tint: term };
-  });
-  while (filled.length < slots) filled.push({ state: 'free', text: '', tint: 0 });
-  return filled;
-}
+const recordsOf = (log: string): LogRecord[] =>
+  [...log].map((sign, at) => ({
+    position: at + 1,
+    look: sign === sign.toLowerCase() ? 'solid' : 'pale',
+    text: String(at + 1),
+    role: 'leader',
+    tone: `term-${sign.toLowerCase().charCodeAt(0) - 96}`,
+  }));
 
 /**
  * Five servers: one leader, one candidate across a partition, one crashed. Log letters are terms: c = 3, D = an
@@ -45,15 +47,8 @@ export function clusterPicture(tall = false): Picture {
   node('n3', 'crashed', 4, { caption: 'S3 Crashed' });
   node('n4', 'follower', 4, { timer: { share: 0.78, urgent: false } });
   node('n5', 'follower', 4, { timer: { share: 0.32, urgent: false } });
-  const logs: [string, string, number][] = [
-    ['n1', 'ccdddD', 7],
-    ['n2', 'ccdd', 7],
-    ['n3', 'ccd', 7],
-    ['n4', 'ccdddD', 7],
-    ['n5', 'ccddddD', 7],
-  ];
-  for (const [id, log, slots] of logs)
-    picture.lane({ id, x: at(id).x, z: at(id).z + 1.12, cells: cells(log, slots), first: 1, dim: id === 'n3' });
+  for (const [id, log] of Object.entries({ n1: 'ccdddD', n2: 'ccdd', n3: 'ccd', n4: 'ccdddD', n5: 'ccddddD' }))
+    logRail(picture, { id, x: at(id).x - 1.1, z: at(id).z + 1.12, length: 2.2, size: 0.5, records: recordsOf(log) });
   const link = (a: string, b: string, state: 'idle' | 'live' | 'blocked'): void =>
     picture.link({ id: `${a}-${b}`, from: at(a), to: at(b), state, role: 'leader' });
   link('n1', 'n5', 'live');

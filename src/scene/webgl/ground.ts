@@ -1,9 +1,7 @@
 /** Draws the marks on the floor: shadows, glows, rings, rails and traces. */
-import { mix } from '../palette.ts';
 import type { Floor, GaugeMark, HaloMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
-import { arcPoints, circle, gaugeHeight, LANE, onCircle, RING, roundedRectangle, trayWidth } from '../shapes.ts';
-import type { LaneMark } from '../picture.ts';
+import { arcPoints, circle, gaugeHeight, onCircle, RING } from '../shapes.ts';
 import type { Sheet } from './sheet.ts';
 import { drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { RenderContext } from './render-context.ts';
@@ -112,25 +110,6 @@ export function drawRingFloor(sheet: Sheet, context: RenderContext, ring: RingMa
       colour: neutral,
     });
   }
-}
-
-export function drawTray(sheet: Sheet, context: RenderContext, lane: LaneMark): void {
-  const dark = context.scheme === 'dark';
-  const colour = tone(context, 'lane');
-  const outline = roundedRectangle(trayWidth(lane.cells.length), LANE.tray.depth, LANE.tray.corner);
-  sheet.polygon(
-    outline,
-    0.003,
-    { colour: dark ? mix(tone(context, 'plate'), tone(context, 'plate-edge'), 0.35) : mix(colour, '#ffffff', 0.3) },
-    lane,
-  );
-  const inside = 1 / context.camera.scale;
-  sheet.polygon(
-    roundedRectangle(trayWidth(lane.cells.length) - 2 * inside, LANE.tray.depth - 2 * inside, LANE.tray.corner),
-    0.0035,
-    { colour },
-    lane,
-  );
 }
 
 export function drawGaugeFloor(sheet: Sheet, context: RenderContext, gauge: GaugeMark, width: number): void {

@@ -5,6 +5,7 @@ import { fitCamera } from '../camera.ts';
 import { lit } from '../light.ts';
 import { channels, defaults } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
+import { logRail } from '../kits/log-rail.ts';
 import { PictureBuilder } from '../picture.ts';
 import type { ArcMark, Picture } from '../picture.ts';
 import { TOKEN } from '../shapes.ts';
@@ -39,21 +40,19 @@ function cluster(packets = 40): Picture {
       timer: { share: 0.6, urgent: i === 4 },
       pool: i === 0,
     });
-    builder.lane({
+    logRail(builder, {
       id: `n${i}`,
-      x: at.x,
+      x: at.x - 1.25,
       z: at.z + 0.95,
-      first: 1,
-      dim: i === 2,
-      cells: Array.from(
-        { length: 8 },
-        (_, n) =>
-          ({
-            state: n < 5 ? 'solid' : n < 6 ? 'hollow' : n < 7 ? 'conflict' : 'free',
-            text: '1',
-            tint: 1 + (n % 6),
-          }) as const,
-      ),
+      length: 2.5,
+      size: 0.5,
+      records: Array.from({ length: 8 }, (_, n) => ({
+        position: n + 1,
+        look: n < 5 ? 'solid' : n < 6 ? 'pale' : n < 7 ? 'wrong' : 'missing',
+        text: '1',
+        role: 'leader',
+        tone: `term-${1 + (n % 6)}`,
+      })),
     });
     builder.link({ id: `l${i}`, from: at, to: { x: 0, z: 0 }, state: i % 2 ? 'live' : 'blocked', role: 'leader' });
   }

@@ -1,7 +1,7 @@
 /** The geometries of plain solids, built from the same outlines as the 2D view. */
 import type { BufferGeometry } from 'three';
 import type { Floor } from '../picture.ts';
-import { GAUGE, LANE, roundedRectangle } from '../shapes.ts';
+import { GAUGE, roundedRectangle } from '../shapes.ts';
 import { namedForm } from '../solid-shapes.ts';
 import { Geometry, SHELL } from './geometry.ts';
 
@@ -36,13 +36,6 @@ function prism(outline: readonly Floor[], inner: readonly Floor[], bevel: number
   made.cap(shell);
   return made.done();
 }
-
-export const tile = (): BufferGeometry =>
-  prism(
-    roundedRectangle(LANE.width, LANE.depth, LANE.corner, 3),
-    roundedRectangle(LANE.width - 2 * LANE.bevel, LANE.depth - 2 * LANE.bevel, LANE.corner - LANE.bevel / 2, 3),
-    LANE.bevel,
-  );
 
 /** The geometry of a load column and its base, at the default size. Instances scale its width and depth. */
 export function column(): BufferGeometry {

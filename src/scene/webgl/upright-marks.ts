@@ -1,10 +1,9 @@
-/** Draws columns and log cells. */
-import { mix, shade } from '../palette.ts';
-import type { Cell, GaugeMark, LaneMark } from '../picture.ts';
-import { CELL_TILT, cellColours } from '../cell-styles.ts';
+/** Draws columns. */
+import { mix } from '../palette.ts';
+import type { GaugeMark } from '../picture.ts';
 import { CONTOUR } from '../light.ts';
 import { ROLES } from '../roles.ts';
-import { cellCentre, cellHeight, circle, GAUGE, gaugeHeight, LANE, roundedRectangle } from '../shapes.ts';
+import { GAUGE, gaugeHeight, roundedRectangle } from '../shapes.ts';
 import type { Sheet } from './sheet.ts';
 import { tone } from './render-context.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
@@ -83,79 +82,4 @@ function drawGaugePattern(
         ink,
       );
   }
-}
-
-export function drawLane(targets: DrawTargets, context: RenderContext, lane: LaneMark): void {
-  const { overlay } = targets;
-  const dark = context.scheme === 'dark';
-  for (const [i, cell] of lane.cells.entries()) {
-    const centre = cellCentre(i, lane.cells.length);
-    const at = { x: lane.x + centre.x, y: 0.004 + (cell.lift ?? 0), z: lane.z + centre.z };
-    if (cell.state === 'free') {
-      overlay.polygon(
-        circle(Math.max(LANE.dot, 1 / context.camera.scale), 10),
-        0.005,
-        { colour: dark ? mix(tone(context, 'lane'), tone(context, 'link'), 0.75) : tone(context, 'link') },
-        at,
-      );
-      continue;
-    }
-    const { colour, line } = cellColours(context, cell, lane.dim === true);
-    const conflict = cell.state === 'conflict';
-    const height = cellHeight(cell.state, cell.fill);
-    targets.instances('tile').add({
-      at,
-      width: 1,
-      tall: Math.min(1, (height * 0.5) / LANE.bevel),
-      height,
-      turn: conflict ? CELL_TILT : 0,
-      colour,
-      line: conflict ? tone(context, 'fail') : line,
-      contour: conflict ? 1.8 : dark ? 0 : 0.6,
-    });
-    drawCellTop(overlay, context, cell, at, at.y + height + 0.006, colour);
-  }
-}
-
-function drawCellTop(
-  overlay: Sheet,
-  context: RenderContext,
-  cell: Cell,
-  at: { readonly x: number; readonly z: number },
-  y: number,
-  colour: string,
-): void {
-  const dark = context.scheme === 'dark';
-  const missing = cell.state === 'solid' ? 1 - (cell.fill ?? 1) : cell.state === 'hollow' ? 1 : 0;
-  if (missing > 0.01) {
-    const edge = 1 / context.camera.scale;
-    const hole = (grow: number): ReturnType<typeof roundedRectangle> =>
-      roundedRectangle(LANE.width * 0.56 + grow, LANE.depth * 0.56 + grow, LANE.corner * 0.7, 3);
-    overlay.polygon(hole(edge), y, { colour: shade(colour, dark ? 0.5 : 0.75), opacity: missing }, at);
-    overlay.polygon(
-      hole(-edge),
-      y + 0.001,
-      { colour: dark ? tone(context, 'lane') : tone(context, 'inlay'), opacity: missing },
-      at,
-    );
-  }
-  if (cell.state === 'dot')
-    overlay.polygon(
-      circle(Math.max(LANE.dot * 1.3, 1.2 / context.camera.scale), 12),
-      y,
-      { colour: tone(context, 'ink') },
-      at,
-    );
-  if (cell.state !== 'conflict') return;
-  const arm = LANE.width * 0.24;
-  for (const side of [1, -1])
-    overlay.ribbon(
-      [
-        { x: at.x - arm * side, z: at.z - arm },
-        { x: at.x + arm * side, z: at.z + arm },
-      ],
-      y,
-      1.8 / context.camera.scale,
-      { colour: tone(context, 'fail') },
-    );
 }

@@ -16,7 +16,10 @@ export const isQuick = (hopUs: number, { usPerViewingMs }: Pick<Moment<unknown>,
   hopUs / usPerViewingMs < visibleMs;
 
 /** The shape tells kinds of messages apart, even at 8 px. */
-export type PacketLook = Pick<PacketMark, 'shape' | 'role' | 'scale' | 'plain' | 'label' | 'cargo'>;
+export type PacketLook = Pick<
+  PacketMark,
+  'shape' | 'body' | 'tone' | 'text' | 'role' | 'scale' | 'plain' | 'label' | 'cargo'
+>;
 
 /** How an element draws one message. It is omitted if either endpoint is not in the picture. */
 export interface Packet extends PacketLook {

@@ -58,7 +58,7 @@ describe('resolving an author’s targets', () => {
   for (const [at, role] of (['leader', 'follower', 'crashed'] as const).entries())
     picture.node({ id: `n${at + 1}`, role, x: at, z: 0, inlay: '', caption: '', spoken: '' });
   picture.link({ id: 'n1-n2', from: { x: 0, z: 0 }, to: { x: 1, z: 0 }, state: 'live', role: 'leader' });
-  picture.lane({ id: 'n1', x: 0, z: 1, first: 1, cells: [{ state: 'solid', text: '1', tint: 1 }] });
+  picture.prop({ id: 'n1/1', entry: 'n1:1', body: 'record', x: 0, z: 1, role: 'leader' });
   const naming = {
     text: ((key: string) => (key === 'role.leader' ? 'Anführer' : key)) as never,
     nameOf: (id: string) => id,

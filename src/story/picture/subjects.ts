@@ -58,11 +58,10 @@ function matchedByRole(text: string, nodes: readonly Named[]): readonly Named[] 
 }
 
 /** Ids of everything in the picture. Parts are written `id/…`, and log entries `id:…`. */
-function shownIn({ nodes, gauges, links, lanes, packets, solids, labels }: Picture): ReadonlySet<string> {
-  const cells = lanes.flatMap(({ id, first, cells }) => cells.map((_, at) => `${id}:${first + at}`));
+function shownIn({ nodes, gauges, links, packets, solids, labels }: Picture): ReadonlySet<string> {
   const parts = [...solids, ...labels].map(({ id }) => id.split('/')[0] ?? id);
   const marks = [...nodes, ...gauges, ...links, ...packets].map(({ id }) => id);
-  return new Set([...marks, ...parts, ...cells, ...solids.flatMap(({ entry }) => entry ?? [])]);
+  return new Set([...marks, ...parts, ...solids.flatMap(({ entry }) => entry ?? [])]);
 }
 
 /** The ids that a name resolves to, or null if it is unknown. A currently vacant role resolves to an empty list. */

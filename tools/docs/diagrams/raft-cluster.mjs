@@ -19,7 +19,7 @@ export const actions = {
 };
 
 export const layers = {
-  logs: 'The logs. With `follow` and up to three servers, entries show their commands.',
+  logs: 'The logs. Entries show their index, or their command with `follow` and up to three servers.',
   terms: 'Term numbers and colours.',
   timers: 'Election timers.',
   heartbeats: 'AppendEntries without a command, and their replies.',

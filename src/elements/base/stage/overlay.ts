@@ -105,14 +105,11 @@ export class Overlay {
 }
 
 /** In drawing order. Excludes nodes, which have their own buttons. */
-function drawnOf({ packets, links, lanes, solids, paints }: Picture, kind: SelectionKind): string[] {
+function drawnOf({ packets, links, solids, paints }: Picture, kind: SelectionKind): string[] {
   if (kind === 'message') return packets.map(({ id }) => id);
   if (kind === 'link')
     return [...links.map(({ id }) => id), ...paints.flatMap((paint) => (paint.form === 'line' && paint.link) || [])];
-  const cells = lanes.flatMap((lane) =>
-    lane.cells.flatMap(({ state }, at) => (state === 'free' ? [] : [`${lane.id}:${lane.first + at}`])),
-  );
-  return kind === 'entry' ? [...new Set([...cells, ...solids.flatMap(({ entry }) => entry ?? [])])] : [];
+  return kind === 'entry' ? [...new Set(solids.flatMap(({ entry }) => entry ?? []))] : [];
 }
 
 /** The position and button label of every node and load column, in reading order. */

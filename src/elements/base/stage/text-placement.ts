@@ -1,10 +1,12 @@
 /** Positions the labels over a picture from frame to frame. */
 import type { Camera, Projected } from '../../../scene/camera.ts';
 import { isSame, steadyPartOf } from '../../../scene/is-same.ts';
-import { boxAround, overlaps } from '../../../scene/layout/boxes.ts';
+import { boxAround, nodeBox, overlaps } from '../../../scene/layout/boxes.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
 import { labelledPackets } from '../../../scene/layout/wishes.ts';
+import { solidTexts } from '../../../scene/layout/solid-text.ts';
+import { packetSolids } from '../../../scene/packet-styles.ts';
 import { packetPoint } from '../../../scene/packet-path.ts';
 import type { LabelMark, Picture } from '../../../scene/picture.ts';
 import type { PlacedText } from './stage-shell.ts';
@@ -15,12 +17,11 @@ const relayoutMs = 150;
 const withoutCount = (label: LabelMark): LabelMark => ({ ...label, text: label.text.replace(/\d/g, '') });
 
 /** The parts of a picture that have text on them or beside them. */
-function writtenOn({ nodes, gauges, rings, lanes, labels, packets, solids }: Picture): unknown[] {
+function writtenOn({ nodes, gauges, rings, labels, packets, solids }: Picture): unknown[] {
   return [
     nodes.map(steadyPartOf),
     gauges,
     rings,
-    lanes,
     labels.map(withoutCount),
     packets.map(({ id, label, brief, role, lost }) => [id, label, brief, role, lost]),
     solids.filter(({ text }) => text),
@@ -95,6 +96,21 @@ export class TextPlacement {
 
   place(picture: Picture, camera: Camera, look: Look, nowMs: number): readonly PlacedText[] {
     const view = inUnits(camera, look.unit);
+    const texts = this.#placed(picture, view, look, nowMs, camera);
+    // The values on packets move every frame, so nothing makes way for them. A node may hide the packet.
+    const values = picture.packets
+      .flatMap((packet) => (packet.text && !packet.lost ? packetSolids(packet, camera) : []))
+      .flatMap((solid) =>
+        solidTexts(view, [solid], texts).filter(
+          (text) =>
+            isWhole(text, view) &&
+            !picture.nodes.some((node) => node.z + 0.6 > solid.z && overlaps(text, nodeBox(view, node))),
+        ),
+      );
+    return values.length > 0 ? [...texts, ...values] : texts;
+  }
+
+  #placed(picture: Picture, view: Camera, look: Look, nowMs: number, camera: Camera): readonly LaidText[] {
     const packets = labelledPackets(picture, view);
     const worded = { ...picture, packets, paints: [], halos: [] };
     const of = [camera, look, writtenOn(worded)];

@@ -228,7 +228,7 @@ export const panelWords = {
   'raft-cluster.say.wipe': '{node} lost its disk. It can follow, but not vote.',
   'raft-cluster.say.slow': '{node}’s messages take {factor} times as long.',
   'raft-cluster.note.waiting':
-    'Each server waits a random time for a leader. The ring shows what is left of that election timeout.',
+    'Each server waits a random time for a leader. The stopwatch shows what is left of that election timeout.',
   'raft-cluster.note.election':
     'The first server to time out starts an election. Three of five votes make it the leader.',
   'raft-cluster.note.heartbeats': 'Heartbeats restart every server’s timer, so no other server starts an election.',

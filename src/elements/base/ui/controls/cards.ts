@@ -1,7 +1,7 @@
 /** The readout column: the concept's cards, then an explanation of the current state. Loaded with the controls. */
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { Cell } from '../../../../scene/picture.ts';
+import type { Cell } from '../../../../story/panel-content.ts';
 import type { Card, Fact } from '../../../../story/concept.ts';
 import type { ViewModel } from '../../view-model.ts';
 import type { Translate } from '../../../../story/text/strings.ts';

@@ -1,0 +1,77 @@
+/** A log, as upright records on a rail. */
+import { defineBody } from '../bodies/body.ts';
+import type { BodyName } from '../bodies/body.ts';
+import { at, box, layers, rect, text } from '../bodies/parts.ts';
+import type { Floor, PictureBuilder, Role } from '../picture.ts';
+
+/** At size 1: the width and height of a record, the gap between two, and the height of the rail. */
+export const RECORD = { side: 0.56, gap: 0.08, rail: 0.1 } as const;
+
+export interface LogRecord {
+  /** Its number in the log. Clicking it selects the entry `<rail>:<position>`. */
+  readonly position: number;
+  /** `solid`: final. `half` and `pale`: not yet. `wrong`: tilted and crossed out. `missing`: a dashed outline. */
+  readonly look: 'solid' | 'half' | 'pale' | 'wrong' | 'missing';
+  readonly text: string;
+  readonly role: Role;
+  readonly tone?: string;
+  /** Overrides the rail's, to fit a longer text. */
+  readonly width?: number;
+}
+
+/** `x` is the rail's left end. */
+export interface LogRail extends Floor {
+  readonly id: string;
+  readonly length: number;
+  /** Scales the records. Defaults to 1. */
+  readonly size?: number;
+  /** The width of a record at size 1. */
+  readonly width?: number;
+  readonly records: readonly LogRecord[];
+}
+
+/** The distance from one record to the next. */
+export const pitchOf = ({ width = RECORD.side, size = 1 }: Pick<LogRail, 'width' | 'size'>): number =>
+  (width + RECORD.gap) * size;
+
+/** The width of a record with room for this many digits on a phone. */
+export const widthFor = (digits: number): number => Math.max(RECORD.side, 0.06 + 0.24 * digits);
+
+/** Each width is a body of its own, because bodies scale evenly. */
+function recordBody(look: LogRecord['look'], width: number): BodyName {
+  if (look === 'missing') return look;
+  const paper = look === 'solid' ? 0 : look === 'half' ? 0.22 : 0.44;
+  return defineBody(`${look === 'wrong' ? 'pale' : look}-record-${width.toFixed(2)}`, () => [
+    box('tone', width, RECORD.side, 0.42),
+    at(0, 0.28, 0.21, layers(paper > 0 && at(0, 0.22 - paper / 2, 0, rect('paper', width - 0.12, paper)), text(width))),
+  ]);
+}
+
+export function logRail(picture: PictureBuilder, rail: LogRail): void {
+  const { id, z, length, size = 1 } = rail;
+  const y = RECORD.rail;
+  const body = defineBody(`rail-${length.toFixed(1)}`, () => box('tone', +length.toFixed(1) + 0.1, y, 0.6));
+  // Slightly behind its records, so that the 2D view paints it first.
+  picture.prop({ id: `${id}/rail`, body, x: rail.x + length / 2, z: z - 0.01, role: 'link', tone: 'plate-edge' });
+  let left = rail.x;
+  for (const { position, look, width = rail.width ?? RECORD.side, ...record } of rail.records) {
+    const pitch = pitchOf({ width, size });
+    const x = (left += pitch) - pitch / 2;
+    const entry = `${id}:${position}`;
+    const common = { ...record, body: recordBody(look, width), x, y, z, size };
+    // An outline has its own id, so that the record which replaces it drops into place.
+    if (look === 'missing') picture.prop({ ...common, id: `${id}/${position}/missing` });
+    else picture.prop({ ...common, id: `${id}/${position}`, entry, ...(look === 'wrong' && { roll: 0.2 }) });
+    if (look === 'wrong')
+      picture.prop({
+        id: `${id}/${position}/cross`,
+        entry,
+        body: 'cross',
+        role: 'fail',
+        x: x + 0.05,
+        y: y + 0.52 * size,
+        z: z + 0.1,
+        size: 0.72 * size,
+      });
+  }
+}
