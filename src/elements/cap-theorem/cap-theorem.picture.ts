@@ -95,6 +95,7 @@ function drawCopies(moment: CapMoment, layout: Layout, picture: PictureBuilder):
       inlay: name(id),
       ...((role !== 'replica' || ids.length === 1) && { body: 'drums' }),
       scale: layout.scale,
+      ...(!stock && shows(moment, 'reach') && { nameOffset: { z: 0.9 * layout.scale } }),
       caption: role !== 'replica' ? text(`role.${role}`) : hasCard ? '' : words,
       ...(hasCard && { carries: stock || card }),
       ...(isTerse(moment) && role === 'replica' && !hasCard

@@ -36,7 +36,7 @@ export function drawCards(
 ): void {
   const body = cardFor(versions.map(({ text }) => text));
   const { width } = bodyOf(body);
-  const size = Math.min(1.05, (CELL.width * scale) / 1.15 / (versions.length * width));
+  const size = Math.min(1.05, (CELL.width * scale) / 1.25 / (versions.length * width));
   for (const [i, { id, text, by }] of versions.entries())
     picture.prop({
       id: `${node}/version/${id}`,

@@ -57,7 +57,7 @@ export function layoutOf(state: PartitionState, tall: boolean): Layout {
   const sides = sidesNow(state);
   const most = Math.max(...sides.map((side) => side.length));
   const extent = ({ width, depth }: ReturnType<typeof gridOf>): number =>
-    Math.max(width / (tall ? 1.45 : 2), 0.53 * depth + 2);
+    Math.max(width / (tall ? 1.45 : 1.75), 0.53 * depth + 2);
   const { columns, widths, width, depth } = Array.from({ length: most }, (_, i) => gridOf(sides, i + 1)).reduce(
     (best, each) => (extent(each) < extent(best) ? each : best),
   );

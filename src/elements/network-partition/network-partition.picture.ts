@@ -100,7 +100,7 @@ function drawNode(
           ? withNames(last.clock, moment.name)
           : '';
   const mark = nodeMark(moment, layout, node);
-  picture.node({ ...mark, caption: [mark.caption, note].filter(Boolean).join(' · ') });
+  picture.node({ ...mark, caption: (mark.role !== 'frozen' && note) || mark.caption });
   if (!strip || !last) return;
   drawCards(picture, node.id, at, strip, layout.scale);
   const { leaseLeft } = nodeView(state, node, nowUs);

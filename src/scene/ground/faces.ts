@@ -124,15 +124,16 @@ function landOf(islands: readonly Land[], cuts: readonly Land[], view: View, pre
   const [red, green, blue] = channels(tone('fail'));
   const abyss = mix(hex(red ** 2 / 255, green ** 2 / 255, blue), tone('shadow'), 0.62);
   if (cuts.length > 0) {
-    // The glow in the depth fills the place of the ground that is gone.
+    // The glow in the depth fills the place of the ground that is gone. It stays pale enough for dark text.
+    const glow = presence * (contrast(tone('text'), abyss) < 4.5 ? 0.58 : 0.85);
     const gone = carve([...islands, ...cuts], (isInside, isCut) => isInside && isCut);
-    cliffs.push(fill(gone.strips, abyss, y - LIP, 0.85 * presence));
+    cliffs.push(fill(gone.strips, abyss, y - LIP, glow));
     for (const shore of gone.shores) {
       const { from, to, of } = shore;
       // Behind the ground, it fades upwards into the sky.
       if (facing(shore, view.azimuth) > 0)
-        cliffs.push(curtain(from, to, y - LIP, heightOf(of), abyss, 0.85 * presence));
-      else if (!of.cuts) cliffs.push(curtain(to, from, y - LIP, -0.6, abyss, 0.85 * presence));
+        cliffs.push(curtain(from, to, y - LIP, heightOf(of), abyss, glow));
+      else if (!of.cuts) cliffs.push(curtain(to, from, y - LIP, -0.6, abyss, glow));
     }
   }
   const { strips, shores } = carve([...islands, ...cuts]);
