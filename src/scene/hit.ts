@@ -90,8 +90,8 @@ export function hitTest(picture: Picture, camera: Camera, x: number, y: number):
     offer('node', node.id, Math.max(0, (away - 1) * Math.min(rx, ry)));
   }
   for (const solid of picture.solids) {
-    if (solid.node !== undefined) offer('node', solid.node, toBox(solidBox(camera, solid), x, y));
     if (solid.entry !== undefined) offer('entry', solid.entry, toBox(solidBox(camera, solid), x, y));
+    else if (solid.node !== undefined) offer('node', solid.node, toBox(solidBox(camera, solid), x, y));
   }
   for (const gauge of picture.gauges) offer('node', gauge.id, toBox(gaugeBox(camera, gauge), x, y));
   const arc = arcAt(picture, camera, x, y);

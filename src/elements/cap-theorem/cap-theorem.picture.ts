@@ -95,8 +95,7 @@ function drawCopies(moment: CapMoment, layout: Layout, picture: PictureBuilder):
       inlay: name(id),
       ...((role !== 'replica' || ids.length === 1) && { body: 'drums' }),
       scale: layout.scale,
-      ...(!stock && shows(moment, 'reach') && { nameOffset: { z: 0.9 * layout.scale } }),
-      caption: role !== 'replica' ? text(`role.${role}`) : hasCard ? '' : words,
+      caption: role !== 'replica' ? text(`role.${role}`) : hasCard || isTerse(moment) ? '' : words,
       ...(hasCard && { carries: stock || card }),
       ...(isTerse(moment) && role === 'replica' && !hasCard
         ? { badge: short }
@@ -122,7 +121,7 @@ function drawReach(moment: CapMoment, layout: Layout, id: string, reached: boole
       tone: isReached ? 'replica' : 'link',
       opacity: isReached ? 1 : 0.3,
       at,
-      radius: 0.8 * layout.scale,
+      radius: 0.74 * layout.scale,
       width: 0.17 * layout.scale,
       from: turnAt(order + 1) + 0.01,
       to: turnAt(order) - 0.01,

@@ -26,7 +26,7 @@ const bin = defineBody('bin', () => [
   ),
 ]);
 
-/** Siblings stand side by side. */
+/** Siblings stand side by side, or on each other if their values would otherwise be too small to read. */
 export function drawCards(
   picture: PictureBuilder,
   node: string,
@@ -36,16 +36,20 @@ export function drawCards(
 ): void {
   const body = cardFor(versions.map(({ text }) => text));
   const { width } = bodyOf(body);
-  const size = Math.min(1.05, (CELL.width * scale) / 1.25 / (versions.length * width));
+  const beside = Math.min(1.05, (CELL.width * scale) / 1.25 / (versions.length * width));
+  const isStacked = beside * width < 0.26 * Math.max(...versions.map(({ text }) => text.length));
+  const size = isStacked ? Math.min(1.05, CELL.width / width) : beside;
   for (const [i, { id, text, by }] of versions.entries())
     picture.prop({
       id: `${node}/version/${id}`,
       body,
       size,
-      x: x + (i - (versions.length - 1) / 2) * (width * size + 0.04),
+      x: isStacked ? x : x + (i - (versions.length - 1) / 2) * (width * size + 0.04),
+      y: isStacked ? (versions.length - 1 - i) * 0.68 * size : 0,
       z: z + 1.35 * scale,
       role: by === 'ancestor' ? by : `version-${by}`,
       text,
+      node,
       entry: `${node}:${id}`,
     });
 }

@@ -2,6 +2,8 @@
  * Counts the triangles in a 3D picture without a GPU. Small devices and office laptops can draw 30,000 within a frame.
  */
 import { assert } from '../../assert.ts';
+import { layersOf } from '../../../src/scene/ground/layers.ts';
+import { drawFace } from '../../../src/scene/webgl/land.ts';
 import { defaults } from '../../../src/scene/palette.ts';
 import { addFloors, addStanding } from '../../../src/scene/webgl/marks.ts';
 import type { Add } from '../../../src/scene/webgl/marks.ts';
@@ -21,6 +23,8 @@ function trianglesOf({ picture, camera }: Seen): number {
   const add: Add = (kind, marks, draw) => {
     for (const mark of marks) pieces.add(`${kind} ${mark.id}`, mark, (targets) => draw(targets, mark));
   };
+  const shot = { picture, frame: camera.frame, ...context };
+  add('ground', layersOf(shot, camera), ({ floor }, { faces }) => faces().forEach((face) => drawFace(floor, face)));
   addFloors({ picture, context }, add);
   addStanding({ picture, context }, add);
   pieces.end();
