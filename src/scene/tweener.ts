@@ -262,7 +262,7 @@ export class Tweener {
       if (!track.gone) Object.assign(track, { gone: true, sinceMs: track.mark.state === 'open' ? nowMs : LONG_AGO });
       const strength = 1 - this.#share(track.sinceMs, nowMs, TWEEN.heal);
       if (strength <= 0) this.#walls.delete(id);
-      else shown.push({ ...track.mark, open: easeIn(strength) });
+      else shown.push({ ...track.mark, open: smooth(strength) });
     }
     return shown;
   }
@@ -270,7 +270,7 @@ export class Tweener {
   #tweenWall(mark: WallMark, sinceMs: number, nowMs: number): WallMark {
     const share = this.#share(sinceMs, nowMs, mark.state === 'open' ? TWEEN.wall : TWEEN.heal);
     if (share >= 1) return mark;
-    return { ...mark, open: mark.state === 'open' ? easeOut(share) : easeIn(1 - share) };
+    return { ...mark, open: mark.state === 'open' ? easeOut(share) : smooth(1 - share) };
   }
 
   #tweenRing(mark: RingMark, nowMs: number): RingMark {

@@ -121,7 +121,7 @@ function drawReach(moment: CapMoment, layout: Layout, id: string, reached: boole
       tone: isReached ? 'replica' : 'link',
       opacity: isReached ? 1 : 0.3,
       at,
-      radius: 0.74 * layout.scale,
+      radius: 0.79 * layout.scale,
       width: 0.17 * layout.scale,
       from: turnAt(order + 1) + 0.01,
       to: turnAt(order) - 0.01,

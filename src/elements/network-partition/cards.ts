@@ -26,7 +26,7 @@ const bin = defineBody('bin', () => [
   ),
 ]);
 
-/** Siblings stand side by side, or on each other if their values would otherwise be too small to read. */
+/** Siblings stand side by side, or in a pile if their values would otherwise be too small to read. */
 export function drawCards(
   picture: PictureBuilder,
   node: string,
@@ -37,21 +37,25 @@ export function drawCards(
   const body = cardFor(versions.map(({ text }) => text));
   const { width } = bodyOf(body);
   const beside = Math.min(1.05, (CELL.width * scale) / 1.25 / (versions.length * width));
-  const isStacked = beside * width < 0.26 * Math.max(...versions.map(({ text }) => text.length));
-  const size = isStacked ? Math.min(1.05, CELL.width / width) : beside;
-  for (const [i, { id, text, by }] of versions.entries())
+  const isPiled = beside * width < 0.26 * Math.max(...versions.map(({ text }) => text.length));
+  const size = isPiled ? Math.min(1.03, CELL.width / width) : beside;
+  const abreast = isPiled ? Math.max(1, Math.floor(CELL.width / (width * size))) : versions.length;
+  for (const [i, { id, text, by }] of versions.entries()) {
+    const row = Math.floor(i / abreast);
+    const inRow = Math.min(abreast, versions.length - row * abreast);
     picture.prop({
       id: `${node}/version/${id}`,
       body,
       size,
-      x: isStacked ? x : x + (i - (versions.length - 1) / 2) * (width * size + 0.04),
-      y: isStacked ? (versions.length - 1 - i) * 0.68 * size : 0,
+      x: x + ((i % abreast) - (inRow - 1) / 2) * width * size,
+      y: row * 0.7 * size,
       z: z + 1.35 * scale,
       role: by === 'ancestor' ? by : `version-${by}`,
       text,
       node,
       entry: `${node}:${id}`,
     });
+  }
 }
 
 interface Loss {

@@ -97,7 +97,7 @@ function drawNode(
       : strip.siblings
         ? text('network-partition.siblings', { count: strip.versions.length })
         : hasClock
-          ? withNames(last.clock, moment.name)
+          ? `[${withNames(last.clock, moment.name)}]`
           : '';
   const mark = nodeMark(moment, layout, node);
   picture.node({ ...mark, caption: (mark.role !== 'frozen' && note) || mark.caption });

@@ -1,5 +1,5 @@
 /** Fills the faces of the ground. */
-import type { Curtain, Fill } from '../ground/faces.ts';
+import type { Curtain, Fill } from '../ground/face.ts';
 import { layersOf } from '../ground/layers.ts';
 import type { Shot } from '../view.ts';
 import { polygonPath, type Pen } from './pen.ts';
@@ -14,7 +14,7 @@ function drawFill(pen: Pen, key: string, { strips, colour, opacity }: Fill): voi
 }
 
 /** A sheared unit square, so that the gradient follows the slope of the edge, and cliffs of one colour share it. */
-function drawCurtain(pen: Pen, key: string, { from, to, height, stops, opacity }: Curtain): void {
+function drawCurtain(pen: Pen, key: string, { from, to, height, fade, opacity }: Curtain): void {
   const [a, b] = [pen.at(from), pen.at(to)];
   // On whole pixels, neighbours meet without a hairline.
   const [left, right] = [Math.round(a.x), Math.round(b.x)];
@@ -24,7 +24,7 @@ function drawCurtain(pen: Pen, key: string, { from, to, height, stops, opacity }
   );
   if (right > left)
     pen.add(key, 'M0 0H1V1H0Z', {
-      gradient: { kind: 'down', stops },
+      gradient: fade,
       transform: `matrix(${matrix.join(' ')})`,
       ...faded(opacity),
     });

@@ -9,7 +9,7 @@ import { grounded } from './automatic.ts';
 import { carve } from './carve.ts';
 import type { Shape, Strip } from './carve.ts';
 import { chasmOf, openness } from './chasm.ts';
-import { facesOf } from './faces.ts';
+import { facesOf } from './land.ts';
 import { block, causeway, pillar, terrace } from './outlines.ts';
 import { linesOf, stretchesOf } from './roads.ts';
 
@@ -74,15 +74,14 @@ describe('the ground', () => {
   it('draws only the cliffs that face the camera', () => {
     const islands = [{ id: 'land', outline: block(at(0, 0), 2) }];
     const cliffs = (azimuth: number): number =>
-      facesOf(islands, [], { colours: defaults('dark'), azimuth, front: 1 })[0].filter((face) => 'stops' in face)
-        .length;
+      facesOf(islands, [], { colours: defaults('dark'), azimuth, front: 1 })[0].filter((face) => 'fade' in face).length;
     assert.deepEqual([cliffs(0), cliffs(10)], [1, 2]);
   });
 
   it('ends a blocked road at the banks of a chasm, and elsewhere breaks it in the middle', () => {
     const ends = (walls: readonly WallMark[]): number[] =>
       stretchesOf(link, walls).flatMap((stretch) => stretch.map(({ x }) => Math.round(x * 100) / 100));
-    assert.deepEqual(ends([wall]), [-3, -0.5, 0.5, 5]);
+    assert.deepEqual(ends([wall]), [-3, -0.51, 0.51, 5]);
     assert.deepEqual(ends([{ ...wall, state: 'healed' }]), [-3, 0.65, 1.35, 5]);
     assert.equal(linesOf(link, [wall]).length, 2);
     assert.equal(stretchesOf({ ...link, state: 'live' }, [wall]).length, 1);

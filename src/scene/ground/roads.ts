@@ -3,6 +3,7 @@ import type { Floor, LinkMark, WallMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { doubled, LINK } from '../shapes.ts';
 import { chasmsOf, intersection } from './chasm.ts';
+import { bandOf } from './face.ts';
 
 type Stretch = readonly [Floor, Floor];
 
@@ -10,7 +11,11 @@ type Stretch = readonly [Floor, Floor];
 const BREAK = 0.7;
 
 /** The parts of a link that stand. A blocked one ends at the banks of a chasm, or else has a gap in the middle. */
-export function stretchesOf({ from, to, state }: LinkMark, walls: readonly WallMark[], trim = 0): Stretch[] {
+export function stretchesOf(
+  { from, to, state, road = LINK.road }: LinkMark,
+  walls: readonly WallMark[],
+  trim = 0,
+): Stretch[] {
   const length = Math.hypot(to.x - from.x, to.z - from.z);
   const at = (way: number): Floor => ({
     x: from.x + ((to.x - from.x) * way) / length,
@@ -18,10 +23,14 @@ export function stretchesOf({ from, to, state }: LinkMark, walls: readonly WallM
   });
   const between = (start: number, end: number): Stretch[] => (end > start + 0.02 ? [[at(start), at(end)]] : []);
   if (state !== 'blocked') return between(trim, length - trim);
+  // Both sides of the road count, or a corner would hang over a bank that it meets at an angle.
+  const [start, end] = bandOf(from, to, road);
   const banks = chasmsOf(walls)
-    .flatMap((outline) => outline.flatMap((b, i) => intersection(from, to, outline.at(i - 1)!, b) ?? []))
+    .flatMap((outline) =>
+      outline.flatMap((b, i) => start!.flatMap((p, side) => intersection(p, end![side]!, outline.at(i - 1)!, b) ?? [])),
+    )
     .map((share) => share * length);
-  const gap = banks.length > 1 ? banks : [(length - BREAK) / 2, (length + BREAK) / 2];
+  const gap = banks.length > 2 ? banks : [(length - BREAK) / 2, (length + BREAK) / 2];
   return [...between(trim, Math.min(...gap)), ...between(Math.max(...gap), length - trim)];
 }
 

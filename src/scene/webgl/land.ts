@@ -1,5 +1,5 @@
 /** Fills the faces of the ground, and draws the lines of links. */
-import type { Face } from '../ground/faces.ts';
+import type { Face } from '../ground/face.ts';
 import type { Line } from '../ground/roads.ts';
 import { LINK } from '../shapes.ts';
 import { ribbonWidth, tone } from './render-context.ts';
@@ -11,7 +11,8 @@ export function drawFace(sheet: Sheet, face: Face): void {
     for (const strip of face.strips) sheet.ladder(strip, [face]);
     return;
   }
-  const { from, to, height, stops, opacity } = face;
+  const { from, to, height, opacity } = face;
+  const { stops } = face.fade;
   sheet.ladder(
     stops.map(({ at }) => [from, to].map((end) => ({ ...end, y: end.y - at * height }))),
     stops.map((stop) => ({ ...stop, opacity: stop.opacity * opacity })),

@@ -14,7 +14,7 @@ export const actions = {
 
 export const layers = {
   triangle: 'The three lamps, their edges and the chosen pair. Without it, the clients stand in front of the replicas.',
-  reach: 'The ring and label that show how many replicas each one reaches.',
+  reach: 'The arcs and label that show how many replicas each one reaches.',
 };
 
 export const targets = 'A target is a replica (`n1`, …), `crashed` or `random`.';
