@@ -17,7 +17,7 @@ import type { LaidText } from './text.ts';
 import { labelWishes, NAME_PRIORITY, nodeWishes, packetWishes } from './wishes.ts';
 
 export interface LayoutOptions {
-  /** For phones: captions get only the room that is left over, unless the plate is cropped. */
+  /** For phones: captions get only the room that is left over, unless the picture is cropped. */
   readonly badgesOnly?: boolean;
   /** The previous layout's memory, so that labels do not jump. */
   readonly previous?: LabelMemory;
