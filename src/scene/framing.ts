@@ -18,7 +18,7 @@ const NAME = { side: 30, down: 28 } as const;
 
 /** Everything that must stay in view. Messages are left out: they travel between these points. */
 function contentOf(picture: Picture, frame: Frame): Point[] {
-  const { plate, nodes, gauges, solids, paints, labels, rings } = picture;
+  const { plate, nodes, gauges, solids, paints, labels } = picture;
   const { scale, axes } = fitCamera(plate, frame);
   const ids = new Set([...nodes, ...gauges].map(({ id }) => id));
   const points = cornersOf({ ...picture, rings: [], solids: [], paints: [] }, ids);
@@ -39,15 +39,11 @@ function contentOf(picture: Picture, frame: Frame): Point[] {
     if (paint.form === 'area' && !paint.moves) for (const { x, y = 0, z } of paint.points) points.push({ x, y, z });
   // Without a panel around the picture, cropped ground would end at an invisible edge.
   if (frame.unboxed) for (const { outline } of picture.islands) points.push(...outline.map((at) => ({ ...at, y: 0 })));
-  const circles = rings.flatMap(({ outer, rail = outer }) => [
-    ...[-rail, rail].map((x) => ({ x, y: 0, z: 0 })),
-    ...[-rail, rail].map((z) => ({ x: 0, y: 0, z })),
-  ]);
   const texts = labels.map(({ at, side }) => ({
     ...at,
     x: at.x + (side === 'right' ? LABEL : side === 'left' ? -LABEL : 0),
   }));
-  return points.concat(texts, circles);
+  return points.concat(texts);
 }
 
 /** Whether all content is at least `room` px inside the part of the frame that the header and cards leave free. */
@@ -66,6 +62,8 @@ export function systemPose(picture: Picture, frame: Frame, subjects: readonly st
   if (!extent) return null;
   const { plate } = picture;
   const home = fitCamera(plate, frame).pose;
+  // A ring already fills the frame, and turning it would only move its zero.
+  if (picture.rings.length > 0) return home;
   const content = contentOf(picture, frame);
   const nearest = home.distance / (plate.crop ? CLOSEST_CROPPED : CLOSEST);
   const fit = (azimuth: number): Pose => poseFor(content, frame, { ...home, azimuth }, MARGIN, [nearest, Infinity]);

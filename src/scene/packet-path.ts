@@ -25,7 +25,8 @@ export function hopPoint(from: Floor, to: Floor, share: number): Point {
 
 function pointAt({ path }: PacketMark, share: number): Point {
   if (path.kind === 'arc') return { ...onCircle(path.radius, mix(path.from, path.to, share)), y: LIES };
-  const way = trimmedLine(path.from, path.to, TRIM) ?? path;
+  const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
+  const way = trimmedLine(path.from, path.to, Math.min(TRIM, length / 5)) ?? path;
   return hopPoint(way.from, way.to, share);
 }
 

@@ -81,6 +81,7 @@ export const ROLES: { readonly [role in Role]: RoleLook } = {
   'owner-2': look('owner-2', 'role.owner', 'rack'),
   'owner-3': look('owner-3', 'role.owner', 'rack'),
   'owner-4': look('owner-4', 'role.owner', 'rack'),
+  'owner-5': look('client', 'role.owner', 'rack'),
   primary: look('follower', 'role.primary', 'drums', { form: 'drums', wears: 'pencil' }),
   'acting-primary': look('follower', 'role.acting-primary', 'crowned-drums', { form: 'drums', wears: 'crown' }),
   replica: look('replica', 'role.replica', 'copy-drums', { form: 'copy-drums' }),

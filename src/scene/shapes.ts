@@ -96,7 +96,7 @@ export const RING = {
   trace: 0.055,
   ring: 0.13,
   ringWidth: 0.05,
-  speck: 0.055,
+  speck: 0.075,
   bevel: 0.03,
 } as const;
 

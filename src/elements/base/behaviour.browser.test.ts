@@ -155,7 +155,7 @@ describe('a diagram', () => {
       <ds-note time="1s" until="2s" look="Ben">It goes dark.</ds-note>
       <ds-at time="3s" do="look n1"></ds-at><ds-at time="4s" do="look n9"></ds-at></ds-driven>
       <button commandfor="seen" command="--look n3">Show</button>`);
-    const isAway = () => figure.shadowRoot?.querySelector('.stage.away') !== null;
+    const isAway = () => figure.shadowRoot?.querySelector('.stage.cropped') !== null;
     const away = (is: boolean, when: string) =>
       until(() => {
         frames.pass(1000);

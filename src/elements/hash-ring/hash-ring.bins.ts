@@ -1,17 +1,17 @@
-/** The view with the ring hidden: a row of servers, each with its keys in front of it. */
+/** The view with the ring hidden: a row of servers, each on a pier with its keys in front of it. */
 import { serverId } from '../../models/hash-ring/state.ts';
-import { tray } from '../../scene/kits/tray.ts';
+import { block } from '../../scene/ground/outlines.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { shows } from '../../story/picture/layers.ts';
-import { loadOf, ownerRole } from './hash-ring.columns.ts';
+import { loadOf, ownerRole } from './hash-ring.racks.ts';
 import { drawMoved } from './hash-ring.moved.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
 /** In world units. */
-const size = { row: 7.4, server: 1.85, trayBack: -0.55, trayDepth: 2.5, plateDepth: 6.4 } as const;
-const serverZ = -1.65;
-/** Above this count, keys are sampled evenly. */
-const maxKeys = 200;
+const size = { row: 7.6, server: 2.3, keysBack: -0.2, keysDepth: 3.4, back: -2.9, front: 3.2 } as const;
+const serverZ = -1.9;
+/** Above the first count, keys are plain blocks. Above the second, they are sampled evenly. */
+const [maxShaped, maxKeys] = [64, 200];
 
 /** The previous owner of each key that a server gained in the last change. The key keeps that owner's colour. */
 function originsOf({ lastMove, lastChange }: RingMoment['state'], server: number): readonly number[] {
@@ -35,23 +35,22 @@ function drawKeys(
     held.get(move && nowUs < move.startUs ? move.from : owners[key]!)?.push(key);
   }
   const most = Math.max(1, ...[...held.values()].map(({ length }) => length));
-  const columns = Math.max(Math.round(width / 0.4), Math.ceil(Math.sqrt((most * width) / (size.trayDepth - 0.4))));
+  const columns = Math.max(Math.round(width / 0.6), Math.ceil(Math.sqrt((most * width * 0.85) / size.keysDepth)));
   const pitch = width / columns;
+  const rowPitch = Math.min(1.25 * pitch, size.keysDepth / Math.ceil(most / columns));
   for (const [server, keys] of held) {
     const origins = every === 1 ? originsOf(state, server) : [];
     keys.forEach((key, at) => {
-      picture.solid({
+      const mark = {
         id: `key/${key}`,
         node: serverId(server),
-        shape: 'block',
         x: places.get(server)!.x + ((at % columns) + 0.5) * pitch - width / 2,
-        z: size.trayBack + 0.06 + (Math.floor(at / columns) + 0.5) * pitch,
-        y: 0.004,
-        width: pitch * 0.76,
-        height: pitch * 0.4,
+        z: size.keysBack + (Math.floor(at / columns) + 0.5) * rowPitch,
         role: ownerRole(origins[keys.length - 1 - at] ?? server),
         shadow: false,
-      });
+      };
+      if (owners.length <= maxShaped) picture.prop({ ...mark, body: 'key', size: pitch * 0.92 });
+      else picture.solid({ ...mark, shape: 'block', width: pitch * 0.76, height: pitch * 0.4 });
     });
   }
 }
@@ -59,8 +58,8 @@ function drawKeys(
 export function drawBins(moment: RingMoment, picture: PictureBuilder): void {
   const { state, nowUs, name, text, selected } = moment;
   const pitch = Math.min(size.server, size.row / state.servers.length);
-  const plate = { width: size.row + 0.7, depth: size.plateDepth, radius: 0.9, dots: true, crop: { x: 0, z: 0 } };
-  picture.plate({ shape: 'rectangle', ...plate });
+  const [width, depth] = [size.row + 0.2, 2 * size.front];
+  picture.plate({ shape: 'rectangle', width, depth, radius: 0.3, headroom: 1.3, crop: { x: 0, z: 0 } });
   const places = new Map(
     state.servers.map(({ number }, at, { length }) => [number, { x: (at - (length - 1) / 2) * pitch, z: serverZ }]),
   );
@@ -74,15 +73,15 @@ export function drawBins(moment: RingMoment, picture: PictureBuilder): void {
       inlay: name(id),
       caption: server.up && shows(moment, 'shares') ? text('hash-ring.percent', { percent }) : '',
       spoken: server.up ? text('hash-ring.spoken-keys', { percent }) : text('hash-ring.spoken-down'),
-      scale: Math.min(1, pitch / 1.3),
+      scale: Math.min(1, pitch / 1.6),
       selected: selected === id,
     });
-    const z = size.trayBack + size.trayDepth / 2;
-    if (shows(moment, 'keys'))
-      tray(picture, { id: `${id}/keys`, x: at.x, z, width: pitch * 0.92, depth: size.trayDepth });
+    const front = shows(moment, 'keys') ? size.front : size.keysBack;
+    const outline = block({ x: at.x, z: (size.back + front) / 2 }, pitch * 0.9, front - size.back);
+    picture.island({ id: `${id}/pier`, outline });
   }
-  if (shows(moment, 'keys')) drawKeys(moment, places, pitch * 0.86, picture);
-  drawMoved(moment, picture, size.plateDepth / 2 - 0.6);
+  if (shows(moment, 'keys')) drawKeys(moment, places, pitch * 0.84, picture);
+  drawMoved(moment, picture, size.front + 1.2);
   for (const { id, key, owner, startUs, endUs } of state.walks) {
     const to = places.get(owner);
     if (!to || nowUs >= endUs) continue;
@@ -90,7 +89,7 @@ export function drawBins(moment: RingMoment, picture: PictureBuilder): void {
       id,
       shape: 'key',
       role: 'key',
-      path: { kind: 'line', from: { x: 0, z: size.plateDepth / 2 }, to },
+      path: { kind: 'line', from: { x: 0, z: size.front }, to },
       share: (nowUs - startUs) / Math.max(1, endUs - startUs),
       label: key,
       spoken: text('hash-ring.key-spoken', { key, owner: name(serverId(owner)) }),

@@ -9,12 +9,11 @@ import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/hash-ring.ts';
-import { ownerPattern, ownerRole } from './hash-ring.columns.ts';
+import { mostTold, ownerPattern, ownerRole } from './hash-ring.racks.ts';
 import { draw } from './hash-ring.moving.ts';
 import { firstPicture } from './hash-ring.first-picture.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
 import { following } from './hash-ring.following.ts';
-import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { HashRingAction } from '../../models/hash-ring/model.ts';
@@ -74,9 +73,6 @@ const events: Own['events'] = new Map<string, EventSpec<HashRingState, HashRingA
   ['fault.recover', { tick: 'ok', say: say('recover') }],
 ]);
 
-/** How many servers colour and pattern can distinguish. */
-const mostTold = 12;
-
 /** Lists all servers or none, because an omitted server would be mistaken for a listed one of the same colour. */
 function legend({ state, text, name }: RingMoment): ReturnType<Own['legend']> {
   const all = state.servers.length > mostTold ? [] : state.servers;
@@ -94,7 +90,7 @@ export const concept: Own = {
   ...firstPicture,
   model: hashRing,
   draw,
-  marks: [...firstPicture.marks, haloMarks, linkMarks, packetMarks, nodeMarks, paintMarks, solidMarks],
+  marks: [...firstPicture.marks, haloMarks, linkMarks, packetMarks, paintMarks, solidMarks],
   actions,
   events,
   following,

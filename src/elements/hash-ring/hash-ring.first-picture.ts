@@ -4,7 +4,7 @@ import { startRing } from '../../models/hash-ring/start.ts';
 import { effectiveVnodes, liveServers, serverId, usualName, schemeOf } from '../../models/hash-ring/state.ts';
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
-import { gaugeMarks } from '../../scene/flat/gauges.ts';
+import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { ringMarks } from '../../scene/flat/ring.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/hash-ring/settings.ts';
@@ -72,10 +72,10 @@ export const firstPicture: FirstPictureOf<HashRingConfig, HashRingState, { setti
   scenarios: hashRingScenarios,
   draw: drawRing,
   layers: ['ring', 'keys', 'shares'],
-  marks: [ringMarks, gaugeMarks],
+  marks: [ringMarks, nodeMarks],
   subtitle,
   nodes: (state) => state.servers.map(({ number }) => `s${number}`),
-  // Columns in the second row have ids such as `jump/s1`.
+  // Racks in the second row have ids such as `jump/s1`.
   defaultName: (id) => usualName(Number(/\d+$/.exec(id)?.[0])),
   givenName: ({ servers }, id) => servers.find(({ number }) => serverId(number) === id.split('/').at(-1))?.name ?? null,
   strings: firstWords,

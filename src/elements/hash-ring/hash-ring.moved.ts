@@ -2,13 +2,13 @@
 import { keysAt } from '../../models/hash-ring/moves.ts';
 import { turnOf } from '../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
-import { ownerRole } from './hash-ring.columns.ts';
+import { ownerRole } from './hash-ring.racks.ts';
 import { radii } from './hash-ring.picture.ts';
 import { changeShownUs } from './hash-ring.words.ts';
 import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
-export function drawMoved(moment: RingMoment, picture: PictureBuilder, z = 1.65): void {
+export function drawMoved(moment: RingMoment, picture: PictureBuilder, z: number): void {
   const { state, nowUs, text } = moment;
   const { lastChange, lastMove, handOvers, placement, config } = state;
   if (!lastChange || !lastMove || lastChange.kind === 'rebuild') return;

@@ -5,11 +5,11 @@ import { measures } from '../../models/hash-ring/measures.ts';
 import { circle, tokenAt } from '../../models/hash-ring/ring.ts';
 import type { HandOver, HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
-import type { PictureBuilder } from '../../scene/picture.ts';
-import { gaugeHeight } from '../../scene/shapes.ts';
+import { nodeHeight } from '../../scene/node-body.ts';
+import type { PictureBuilder, Point } from '../../scene/picture.ts';
 import { formatNumber } from '../../story/text/format.ts';
-import { columnPlaces, loadOf, makeColumns, ownerRole } from './hash-ring.columns.ts';
-import type { Columns } from './hash-ring.columns.ts';
+import { drawRacks, ownerRole, rackPlaces } from './hash-ring.racks.ts';
+import type { Racks } from './hash-ring.racks.ts';
 import { drawMoved } from './hash-ring.moved.ts';
 import { at, drawRing, radii } from './hash-ring.picture.ts';
 import { follows, shows } from '../../story/picture/layers.ts';
@@ -20,14 +20,14 @@ import type { RingMoment } from './hash-ring.types.ts';
 const shareOf = (nowUs: number, startUs: number, endUs: number): number =>
   Math.min(1, Math.max(0, (nowUs - startUs) / Math.max(1, endUs - startUs)));
 
-function drawWalk(moment: RingMoment, walk: Walk, places: Columns, picture: PictureBuilder): void {
+function drawWalk(moment: RingMoment, walk: Walk, places: Racks, picture: PictureBuilder): void {
   const { state, nowUs, name, text } = moment;
   const share = shareOf(nowUs, walk.startUs, walk.endUs);
   const arrived = share >= 1;
   const owner = walk.owner === 0 ? text('hash-ring.nobody') : name(serverId(walk.owner));
   const place = places.places.get(walk.owner);
   const hops = !schemeOf(state).tokens;
-  const foot = place ? { x: place.x, z: place.z + places.front } : at(walk.from, radii.rail);
+  const foot = place ? { x: place.x, z: place.z + places.scale } : at(walk.from, radii.rail);
   picture.packet({
     id: walk.id,
     shape: 'key',
@@ -112,7 +112,7 @@ function drawPassed(state: HashRingState, walk: Walk, picture: PictureBuilder): 
 }
 
 /** Rendezvous: each server's score for the current key, with the winner in its own colour. */
-function drawScores({ state, nowUs, tall, text: { tag } }: RingMoment, places: Columns, picture: PictureBuilder): void {
+function drawScores({ state, nowUs, tall, text: { tag } }: RingMoment, places: Racks, picture: PictureBuilder): void {
   const walk = state.walks.filter(({ forgetUs }) => nowUs < forgetUs).at(-1);
   if (!walk || state.config.algorithm !== 'rendezvous' || state.servers.length > 12) return;
   ranked(state.placement.members, walk.key).forEach(({ number, score }, rank) => {
@@ -125,12 +125,14 @@ function drawScores({ state, nowUs, tall, text: { tag } }: RingMoment, places: C
       state: rank === 0 ? 'live' : 'idle',
       role,
       trim: 0.2,
+      road: 0,
     });
     // Phones only have room for the highest score.
     if (!tall || rank === 0)
       picture.label({
         id: `score ${number}`,
-        at: { ...place, y: topOf(state, number, places) },
+        at: topOf(picture, number),
+        node: serverId(number),
         text: formatNumber(score, tag, 3),
         role,
         priority: rank === 0 ? 28 : 18,
@@ -140,8 +142,8 @@ function drawScores({ state, nowUs, tall, text: { tag } }: RingMoment, places: C
   });
 }
 
-/** Circles the column of each server that holds a replica of the last key to arrive. */
-function drawReplicas({ state, nowUs }: RingMoment, places: Columns, picture: PictureBuilder): void {
+/** Circles the rack of each server that holds a replica of the last key to arrive. */
+function drawReplicas({ state, nowUs }: RingMoment, places: Racks, picture: PictureBuilder): void {
   const arrived = state.walks.filter(({ endUs }) => endUs <= nowUs).at(-1);
   if (!arrived || state.config.replicas < 2 || state.lastLookup?.key !== arrived.key) return;
   for (const id of state.lastLookup.owners) {
@@ -153,18 +155,18 @@ function drawReplicas({ state, nowUs }: RingMoment, places: Columns, picture: Pi
         ...place,
         kind: 'ring',
         role: ownerRole(number),
-        radius: places.width * 0.8,
+        radius: places.scale * 0.85,
         strength: 1,
       });
   }
 }
 
-/** Draws keys moving from their old owner's column to their new owner's. */
+/** Draws keys moving from their old owner's rack to their new owner's. */
 function drawHandOvers(
   { state, nowUs, text }: RingMoment,
   under: string,
   handOvers: readonly HandOver[],
-  { places, front: free }: Columns,
+  { places, scale }: Racks,
   picture: PictureBuilder,
 ): void {
   for (const { key, from, to, startUs, endUs } of handOvers) {
@@ -172,11 +174,14 @@ function drawHandOvers(
     const target = places.get(to);
     if (!target) continue;
     // Offset keys on the same path so that they stay distinguishable.
-    const front = free - 0.1 + 0.07 * (key % 4);
+    const front = scale * (0.7 + 0.1 * (key % 4));
     const source = places.get(from) ?? at(turnOf(state.placement.positions[key]!), radii.rail);
     picture.packet({
       id: `${under}${key}`,
       shape: 'ball',
+      body: 'key',
+      scale: 0.55,
+      plain: true,
       role: ownerRole(to),
       share: shareOf(nowUs, startUs, endUs),
       path: { kind: 'line', from: { x: source.x, z: source.z + front }, to: { x: target.x, z: target.z + front } },
@@ -185,19 +190,14 @@ function drawHandOvers(
   }
 }
 
-/** Just above a server's column. */
-const topOf = (state: HashRingState, number: number, places: Columns): number =>
-  0.15 +
-  gaugeHeight(
-    loadOf(
-      state,
-      state.servers.find((server) => server.number === number)!,
-      false,
-    ).share * places.tallest,
-  );
+/** The top of a server's rack, which has been drawn. */
+function topOf(picture: PictureBuilder, number: number): Point {
+  const node = picture.picture().nodes.find(({ id }) => id === serverId(number))!;
+  return { x: node.x, y: nodeHeight(node), z: node.z };
+}
 
-/** Bounded loads: circles and labels the column of each full server. */
-function drawFull({ state, text, tall }: RingMoment, places: Columns, picture: PictureBuilder): void {
+/** Bounded loads: circles and labels the rack of each full server. */
+function drawFull({ state, text, tall }: RingMoment, places: Racks, picture: PictureBuilder): void {
   if (state.servers.length > 24) return;
   const { keys } = measures(state);
   state.placement.members.forEach(({ number }, n) => {
@@ -209,13 +209,14 @@ function drawFull({ state, text, tall }: RingMoment, places: Columns, picture: P
       ...place,
       kind: 'ring',
       role: 'warn',
-      radius: places.width * 0.8,
+      radius: places.scale * 0.85,
       strength: 1,
     });
     if (!tall)
       picture.label({
         id: `full ${number}`,
-        at: { ...place, y: topOf(state, number, places) },
+        at: topOf(picture, number),
+        node: serverId(number),
         text: text('hash-ring.full'),
         role: 'warn',
         priority: 18,
@@ -226,7 +227,7 @@ function drawFull({ state, text, tall }: RingMoment, places: Columns, picture: P
 }
 
 /** Draws the comparison row, and labels both rows with their algorithm and the number of keys it moved. */
-function drawCompared(moment: RingMoment, first: Columns, second: Columns, picture: PictureBuilder): void {
+function drawCompared(moment: RingMoment, first: Racks, second: Racks, picture: PictureBuilder): void {
   const {
     state: {
       config: { algorithm, compare },
@@ -235,17 +236,16 @@ function drawCompared(moment: RingMoment, first: Columns, second: Columns, pictu
       lastChange,
     },
     text,
-    tall,
   } = moment;
   if (compare === 'none') return;
-  for (const column of makeColumns(moment, second, compare)) picture.gauge(column);
+  drawRacks(moment, second, picture, compare);
   for (const [rows, name, ledger] of [
     [first, algorithm, lastMove],
     [second, compare, lastCompared],
   ] as const) {
-    const places = [...rows.places.values()];
-    const [left] = places;
+    const [left] = rows.places.values();
     if (!left) continue;
+    const y = Math.max(...picture.picture().nodes.map((node) => (node.z === left.z ? nodeHeight(node) : 0)));
     const moved =
       ledger && lastChange?.kind !== 'rebuild' ? { badge: text('hash-ring.moved-short', { count: ledger.count }) } : {};
     picture.label({
@@ -254,10 +254,10 @@ function drawCompared(moment: RingMoment, first: Columns, second: Columns, pictu
       ...moved,
       role: 'text',
       priority: 22,
-      // On phones there is room behind a row, but none beside it.
-      ...(tall
-        ? { at: { x: 0, z: left.z - (rows === first ? 1.25 : 1.12), y: 0 }, side: 'centre', ground: 'plain' }
-        : { at: { x: left.x - rows.width, z: left.z, y: 0.2 }, side: 'left', ground: 'pill' }),
+      at: { x: 0, y, z: left.z },
+      side: 'above',
+      ground: 'pill',
+      small: true,
     });
   }
 }
@@ -267,10 +267,10 @@ export function draw(moment: RingMoment, picture: PictureBuilder): void {
   if (!shows(moment, 'ring')) return drawBins(moment, picture);
   drawRing(moment, picture);
   const { state, nowUs } = moment;
-  const { first, second } = columnPlaces(state);
+  const { first, second } = rackPlaces(state);
   drawFull(moment, first, picture);
   if (second) drawCompared(moment, first, second, picture);
-  else drawMoved(moment, picture);
+  else drawMoved(moment, picture, state.servers.length > 6 ? radii.plate + 0.6 : 2.3);
   const walks = state.walks.filter(({ forgetUs }) => nowUs < forgetUs);
   for (const walk of walks.length === 0 && follows(moment) ? lastWalk(moment) : walks)
     drawWalk(moment, walk, first, picture);

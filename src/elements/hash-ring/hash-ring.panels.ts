@@ -13,7 +13,7 @@ import type { HashRingState, Lookup, Server } from '../../models/hash-ring/state
 import { liveServers, serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
-import { ownerRole } from './hash-ring.columns.ts';
+import { ownerRole } from './hash-ring.racks.ts';
 import { changeShownUs, facts, movedBy, percentOf, position } from './hash-ring.words.ts';
 import type { HashRingAction } from '../../models/hash-ring/model.ts';
 import type { Key, RingMoment } from './hash-ring.types.ts';
@@ -175,7 +175,7 @@ export function table(moment: RingMoment): Table {
 
 export function inspect(moment: RingMoment, kind: string, id: string): Inspection<HashRingAction> | null {
   if (kind === 'message') return inspectKey(moment, id);
-  // A column in the second row is the same server under the compared algorithm.
+  // A rack in the second row is the same server under the compared algorithm.
   const server =
     kind === 'node' ? moment.state.servers.find(({ number }) => serverId(number) === id.split('/').at(-1)) : undefined;
   return server ? inspectServer(moment, server, id.includes('/')) : null;

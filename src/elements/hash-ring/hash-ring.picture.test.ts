@@ -4,12 +4,14 @@ import { ranked } from '../../models/hash-ring/algorithms/rendezvous.ts';
 import { hashRing } from '../../models/hash-ring/model.ts';
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
+import { nodeHeight, nodeRadius } from '../../scene/node-body.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords } from '../../story/languages/en/hash-ring.ts';
 import { draw } from './hash-ring.moving.ts';
+import { radii } from './hash-ring.picture.ts';
 
 type Run = Timeline<HashRingConfig, HashRingState>;
 
@@ -81,46 +83,57 @@ describe('The picture of the ring', () => {
     assert.ok(packets.every(({ share }) => share > 0 && share < 1));
   });
 
-  it("moves reassigned keys to the new owner's column", () => {
+  it("moves reassigned keys to the new owner's rack", () => {
     const run = ring({ keys: 200 });
     run.act({ action: 'add' }, 'user');
     run.advance(500_000);
-    const { packets, gauges } = pictureOf(run);
+    const { packets, nodes } = pictureOf(run);
     const handed = packets.filter(({ id }) => id.startsWith('h'));
     assert.ok(handed.length > 0);
-    const newcomer = gauges.find(({ id }) => id === 's5')!;
+    const newcomer = nodes.find(({ id }) => id === 's5')!;
     for (const { path } of handed) assert.ok(path.kind === 'line' && path.to.x === newcomer.x);
     assert.equal(new Set(packets.map(({ id }) => id)).size, packets.length);
     run.advance(10_000_000);
     assert.ok(pictureOf(run).packets.every(({ id }) => !id.startsWith('h')));
   });
 
-  it("keeps a crashed server's column, marked down and without arcs", () => {
+  it("keeps a crashed server's rack, marked down and without arcs", () => {
     const run = ring();
     run.act({ action: 'crash', target: 's2' }, 'user');
-    const { gauges, rings } = pictureOf(run);
-    const crashed = gauges.find(({ id }) => id === 's2')!;
-    assert.ok(crashed.down && crashed.role === 'crashed' && crashed.share === 0);
+    const { nodes, rings } = pictureOf(run);
+    const crashed = nodes.find(({ id }) => id === 's2')!;
+    assert.ok(crashed.role === 'crashed' && crashed.spoken === text('hash-ring.spoken-down'));
     assert.ok(rings[0]!.arcs.every(({ node }) => node !== 's2'));
   });
 
-  it('fits up to 64 columns inside the ring without overlap', () => {
+  it('builds a taller rack for a larger share, and writes the share on it', () => {
+    const racks = pictureOf(ring()).nodes.map((node) => [parseInt(node.carries!.text!), nodeHeight(node)] as const);
+    racks.sort(([one], [other]) => one - other);
+    assert.closeTo(
+      racks.reduce((sum, [percent]) => sum + percent, 0),
+      100,
+      2,
+    );
+    for (const [n, [, height]] of racks.slice(1).entries()) assert.ok(height >= racks[n]![1]);
+    assert.ok(racks.at(-1)![1] > 1.3 * racks[0]![1]);
+  });
+
+  it('fits up to 64 racks inside the ring without overlap', () => {
     for (const servers of [1, 4, 12, 13, 24, 25, 40, 41, 64]) {
-      const { gauges } = pictureOf(ring({ servers, vnodes: 4 }));
-      assert.equal(gauges.length, servers);
-      for (const { x, z, width } of gauges)
-        assert.ok(Math.hypot(Math.abs(x) + width! / 2, z) < 2.14, `${servers}: ${x}, ${z}`);
-      const rows = new Map(
-        [...new Set(gauges.map(({ z }) => z))].map((at) => [at, gauges.filter(({ z }) => z === at)]),
-      );
+      const { nodes, plate } = pictureOf(ring({ servers, vnodes: 4 }));
+      assert.equal(nodes.length, servers);
+      for (const node of nodes)
+        assert.ok(Math.hypot(node.x, node.z) + nodeRadius(node) < radii.cliff, `${servers}: ${node.id}`);
+      const rows = new Map([...new Set(nodes.map(({ z }) => z))].map((at) => [at, nodes.filter(({ z }) => z === at)]));
       for (const row of rows.values())
-        row.slice(1).forEach(({ x, width }, n) => assert.ok(x - row[n]!.x > width!, `${servers} servers`));
-      // At the 52° viewing angle, a column must not be tall enough to cover the row behind it.
+        row.slice(1).forEach((node, n) => assert.ok(node.x - row[n]!.x > 2 * nodeRadius(node), `${servers} servers`));
+      // A rack must not be tall enough to cover the row behind it.
       const apart = [...rows.keys()].sort((a, b) => a - b);
-      const tallest = Math.max(...gauges.map(({ share }) => share)) * 1.5;
+      const tallest = Math.max(...nodes.map(nodeHeight));
       if (apart.length > 1)
         assert.ok(
-          tallest * Math.cos((52 / 180) * Math.PI) < (apart[1]! - apart[0]!) * Math.sin((52 / 180) * Math.PI),
+          tallest * Math.cos((plate.elevation! / 180) * Math.PI) <
+            (apart[1]! - apart[0]!) * Math.sin((plate.elevation! / 180) * Math.PI),
           `${servers} servers`,
         );
     }
@@ -173,8 +186,8 @@ describe('The picture of the ring', () => {
   it('marks full servers, and their tokens that a key skips', () => {
     const run = ring({ algorithm: 'bounded', servers: 5, keys: 100, loadFactor: 1.1 });
     run.act({ action: 'lookup', target: 'photo:3763' }, 'user');
-    const { halos, labels, gauges, traces } = pictureOf(run);
-    const full = gauges.filter(({ text: shown }) => shown === '22').map(({ id }) => id.replace('s', 'full '));
+    const { halos, labels, nodes, traces } = pictureOf(run);
+    const full = nodes.filter(({ carries }) => carries?.text === '22').map(({ id }) => id.replace('s', 'full '));
     assert.deepEqual(
       halos.map(({ id }) => id),
       full,
@@ -184,7 +197,7 @@ describe('The picture of the ring', () => {
       full,
     );
     assert.ok(full.length >= 3 && traces.filter(({ id }) => id.includes('passes')).length === 3);
-    assert.ok(pictureOf(ring({ algorithm: 'bounded' })).gauges.some(({ text: shown }) => shown === '15/15'));
+    assert.ok(pictureOf(ring({ algorithm: 'bounded' })).nodes.some(({ carries }) => carries?.text === '15/15'));
   });
 
   it('adds a second row for the compared algorithm, and moves keys in both rows', () => {
@@ -192,11 +205,11 @@ describe('The picture of the ring', () => {
       const run = ring({ algorithm: 'modulo', compare: 'ring', servers, keys: 500 });
       run.act({ action: 'add' }, 'user');
       run.advance(700_000);
-      const { gauges, packets, labels } = pictureOf(run);
-      assert.equal(gauges.length, 2 * (servers + 1));
-      assert.equal(new Set(gauges.map(({ id }) => id)).size, gauges.length);
-      for (const { x, z, width } of gauges)
-        assert.ok(Math.hypot(Math.abs(x) + width! / 2, z) < 2.14, `${servers}: ${x}, ${z}`);
+      const { nodes, packets, labels } = pictureOf(run);
+      assert.equal(nodes.length, 2 * (servers + 1));
+      assert.equal(new Set(nodes.map(({ id }) => id)).size, nodes.length);
+      for (const node of nodes)
+        assert.ok(Math.hypot(node.x, node.z) + nodeRadius(node) < radii.cliff, `${servers}: ${node.id}`);
       for (const letter of ['h', 'c'])
         assert.ok(
           packets.some(({ id }) => id.startsWith(letter)),
@@ -210,7 +223,7 @@ describe('The picture of the ring', () => {
         ],
       );
     }
-    assert.equal(pictureOf(ring({ compare: 'jump', servers: 40 })).gauges.length, 40);
+    assert.equal(pictureOf(ring({ compare: 'jump', servers: 40 })).nodes.length, 40);
   });
 
   it('circles the replicas of a key once its lookup completes', () => {
@@ -226,8 +239,8 @@ describe('The picture of the ring', () => {
   });
 
   it('draws the keys of an empty ring as unowned', () => {
-    const { rings, specks, gauges } = pictureOf(ring({ servers: 0 }));
-    assert.ok(gauges.length === 0 && rings[0]!.arcs.length === 1);
+    const { rings, specks, nodes } = pictureOf(ring({ servers: 0 }));
+    assert.ok(nodes.length === 0 && rings[0]!.arcs.length === 1);
     assert.equal(specks[0]!.at.length, 48);
     assert.ok(specks[0]!.at.every(({ role }) => role === 'idle'));
   });
@@ -241,7 +254,7 @@ describe('The picture of the ring', () => {
     assert.ok(
       first.rings[0]!.arcs === second.rings[0]!.arcs &&
         first.specks[0] === second.specks[0] &&
-        first.gauges.every((gauge, n) => gauge === second.gauges[n]),
+        first.nodes.every((gauge, n) => gauge === second.nodes[n]),
     );
   });
 });

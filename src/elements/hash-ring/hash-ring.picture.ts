@@ -1,14 +1,21 @@
-/** Draws the static ring: arcs with their tokens, keys on the rail, and one load column per server in the middle. */
+/** Draws the static ring: arcs with their tokens, keys on the rail, and one rack per server in the middle. */
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import type { ArcMark, Floor, PictureBuilder, Role, SpeckMark } from '../../scene/picture.ts';
-import { columnPlaces, columns, RunMemo, ownerPattern, ownerRole } from './hash-ring.columns.ts';
+import { drawRacks, rackPlaces, RunMemo, ownerPattern, ownerRole } from './hash-ring.racks.ts';
+import { arcOutline } from '../../scene/shapes.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
-export const radii = { inner: 2.42, outer: 2.98, rail: 3.34, plate: 3.74, disc: 2.14, lane: 3.1, chevrons: 1.93 };
+export const radii = { cliff: 2.76, inner: 2.82, outer: 3.36, rail: 3.6, plate: 3.82, chevrons: 4.15 };
 /** An unowned ring is drawn as a thin line. */
-const bare = { inner: 2.66, outer: 2.74, height: 0.04 };
+const bare = { inner: 3.05, outer: 3.13, height: 0.04 };
+/** An outline has no hole, so the ground is two halves. */
+const halves = [0, 0.5].map((from) => ({
+  id: `ring-${from}`,
+  outline: arcOutline(radii.cliff, radii.plate, from, from + 0.5, 64),
+  drop: 1.4,
+}));
 /** Maximum number of resting keys drawn. Above this, they are sampled evenly. */
 const shownKeys = 320;
 
@@ -62,7 +69,7 @@ function slotArcs({ placement: { table } }: HashRingState): Stretch[] {
   return made;
 }
 
-/** Whether servers own arcs of the circle. If not, keys go straight to their column. */
+/** Whether servers own arcs of the circle. If not, keys go straight to their rack. */
 const isOwned = (state: HashRingState): boolean =>
   state.servers.some(({ up }) => up) && (schemeOf(state).tokens || schemeOf(state).of === 'slots');
 
@@ -110,12 +117,11 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder): void {
     width: radii.plate * 2,
     depth: radii.plate * 2,
     radius: radii.plate,
-    dots: false,
-    bands: [
-      { inner: radii.disc, outer: radii.lane, tone: 'lane' },
-      { inner: 0, outer: radii.disc, tone: 'plate' },
-    ],
+    // Steeper than usual, so that the far side of the ring shows behind the racks.
+    elevation: moment.tall ? 48 : 42,
+    headroom: 0.6,
   });
+  for (const half of halves) picture.island(half);
   // Chevrons show the direction only for algorithms whose lookups walk the ring.
   picture.ring({
     id: 'ring',
@@ -127,7 +133,7 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder): void {
   });
   picture.label({
     id: 'zero',
-    at: { ...at(0, 3.55), y: 0 },
+    at: { ...at(0, radii.plate + 0.2), y: 0 },
     text: '0',
     role: 'muted',
     priority: 15,
@@ -135,8 +141,7 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder): void {
     ground: 'plain',
   });
   if (shows(moment, 'keys')) picture.speck(specks(moment));
-  for (const column of columns(moment, columnPlaces(state).first))
-    picture.gauge(shows(moment, 'shares') ? column : { ...column, share: Math.min(column.share, 0.15), text: '' });
+  drawRacks(moment, rackPlaces(state).first, picture);
   if (isSparse(moment) && tokens) drawTokenNames(moment, picture);
 }
 
@@ -146,7 +151,7 @@ function drawTokenNames(moment: RingMoment, picture: PictureBuilder): void {
   if (all.length > 5) return;
   for (const { node, end, role, letter } of all.filter((arc) => arc.node !== '')) {
     const text = moment.text('hash-ring.token', { name: letter });
-    const place = { ...at(end, radii.plate + 0.1), y: 0 };
+    const place = { ...at(end, radii.plate + 0.5), y: 0 };
     picture.label({
       id: `${node}/token-${end}`,
       at: place,

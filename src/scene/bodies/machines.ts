@@ -29,7 +29,7 @@ const slip = (down: number, i: number): Placing => ({
   roll: down * -4 * Math.min(i, 2),
 });
 
-const rack = (down: number, units: number): Parts =>
+export const rack = (down: number, units: number): Parts =>
   turned(
     times(units, (i) =>
       at(

@@ -136,7 +136,8 @@ export function findPlace(
     const found = at(side);
     // Off its preferred side, a label that overlaps a link would be mistaken for that link's label.
     const onLink = found && side !== seeker.side && ways.some((way) => crosses(way, found.box));
-    if (found && !onLink && !dear(found.box)) return found;
+    // A name stays under its body even where that is dear. Beside it, it could be read as a neighbour's.
+    if (found && !onLink && ((seeker.under && side === 'below') || !dear(found.box))) return found;
     second ??= found;
   }
   return second;

@@ -20,6 +20,7 @@ export type Role =
   | 'owner-2'
   | 'owner-3'
   | 'owner-4'
+  | 'owner-5'
   // Yellow. `warn` has brown lines on a light page.
   | 'pending'
   // A protocol's node in one of the author's colours, with a sign that goes with the colour.

@@ -130,7 +130,7 @@ export class WebglPainter implements Painter {
     const ring = picture.rings[0];
     for (const [i, part] of parts.entries()) addFloors(part, this.#adder(part, parts.length - i));
     if (this.#ring.show(ring, context)) this.#pieces.changed();
-    if (ring) this.#pieces.add('tops', ring, ({ overlay }) => this.#ring.drawTops(ring, overlay, context));
+    if (ring) this.#pieces.add('ring tops', ring, ({ overlay }) => this.#ring.drawTops(ring, overlay, context));
     for (const [i, part] of parts.entries()) addStanding(part, this.#adder(part, parts.length - i));
     this.#pieces.end();
   }

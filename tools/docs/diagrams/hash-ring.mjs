@@ -11,9 +11,9 @@ export const actions = {
 };
 
 export const layers = {
-  ring: 'The ring. Without it, each server has its keys in a tray, where moved keys keep the colour of their old server.',
+  ring: 'The ring. Without it, each server has its keys in front of it, where moved keys keep the colour of their old server.',
   keys: 'The keys, and how many have moved.',
-  shares: 'The height and percentage of each server’s column.',
+  shares: 'The height and percentage of each server’s rack.',
 };
 
 export const targets =

@@ -128,7 +128,6 @@ export class Shots<Config extends object, State> {
     if (isDeferred && medium.isInteractive && !this.#last) return undefined;
     const viewport = medium.isInteractive ? this.#growing.viewport : undefined;
     const view = (this.#last = this.#framed(target, medium, viewport, now));
-    stage?.classList.toggle('away', viewport?.crops ?? view.pose !== undefined);
     stage?.classList.toggle('cropped', view.pose !== undefined && this.#animator.crops);
     const { scheme } = medium;
     return { ...view, colours: (this.#colours ??= readColours(root, scheme)), scheme };

@@ -184,7 +184,7 @@ export const strings: HashRingWords = {
     'Und zurück: Hash mod N bewegt wieder fast alle, der Ring nur die des gehenden Servers.',
   'hash-ring.note.replicas': 'Drei Kopien: Die ersten drei verschiedenen Server im Uhrzeigersinn halten den Schlüssel.',
   'hash-ring.note.hot-key':
-    'Ein Schlüssel bekommt vier von zehn Zugriffen. Er hat einen Besitzer, und dessen Säule zeigt es.',
+    'Ein Schlüssel bekommt vier von zehn Zugriffen. Er hat einen Besitzer, und dessen Rack zeigt es.',
   'hash-ring.note.hot-key-tokens':
     'Sechzehnmal so viele Token gleichen den Kreis aus, aber ein heißer Schlüssel bleibt heiß.',
   'hash-ring.note.bounded':

@@ -180,7 +180,7 @@ export const panelWords = {
   'hash-ring.note.modulo-leave':
     'Remove it: hash mod N moves nearly every key again, but the ring moves only that server’s keys.',
   'hash-ring.note.replicas': 'Three replicas: the first three distinct servers clockwise hold the key.',
-  'hash-ring.note.hot-key': 'One key gets four in ten lookups. Its owner’s column shows the extra load.',
+  'hash-ring.note.hot-key': 'One key gets four in ten lookups. Its owner’s rack shows the extra load.',
   'hash-ring.note.hot-key-tokens': 'Sixteen times as many tokens even out the ring, but a hot key stays hot.',
   'hash-ring.note.bounded': 'No server may hold more than 1.1 times the mean. Extra keys continue clockwise.',
   'hash-ring.note.bounded-leave': 'A server leaves. The others’ limits rise, and they fill up in order.',

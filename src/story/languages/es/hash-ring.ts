@@ -186,7 +186,7 @@ export const strings: HashRingWords = {
     'Y de vuelta: hash mod N mueve otra vez casi todas; el anillo, solo las del servidor que se va.',
   'hash-ring.note.replicas': 'Tres copias: guardan la clave los tres primeros servidores distintos en sentido horario.',
   'hash-ring.note.hot-key':
-    'Una clave recibe cuatro de cada diez búsquedas. Tiene un propietario, y su barra lo muestra.',
+    'Una clave recibe cuatro de cada diez búsquedas. Tiene un propietario, y su rack lo muestra.',
   'hash-ring.note.hot-key-tokens':
     'Dieciséis veces más tokens igualan el círculo, pero una clave caliente sigue caliente.',
   'hash-ring.note.bounded':

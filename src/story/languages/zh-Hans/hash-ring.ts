@@ -173,7 +173,7 @@ export const strings: HashRingWords = {
   'hash-ring.note.modulo': '多一台服务器：哈希取模 N 让几乎每个键换了位置，环上约五个键中换一个。',
   'hash-ring.note.modulo-leave': '再减回去：哈希取模 N 又几乎全部迁移，环只迁移离开者的键。',
   'hash-ring.note.replicas': '三份副本：由顺时针方向的前三台不同服务器保存该键。',
-  'hash-ring.note.hot-key': '一个键占了十次查找中的四次。它只有一个所有者，柱形显示了这一点。',
+  'hash-ring.note.hot-key': '一个键占了十次查找中的四次。它只有一个所有者，机架的高度显示了这一点。',
   'hash-ring.note.hot-key-tokens': '十六倍的令牌让环均匀，但热键依旧是热键。',
   'hash-ring.note.bounded': '任何一台所存都不得超过平均值的 1.1 倍：满的服务器让键顺时针继续走。',
   'hash-ring.note.bounded-leave': '一台服务器离开：其余各台容量增加，依次填满。',

@@ -146,7 +146,7 @@ export const readoutStyles = css`
   .rtl .cards::before {
     scale: -1 1;
   }
-  .away :is(.header, .cards)::before {
+  .cropped :is(.header, .cards)::before {
     opacity: 0.94;
     /* Appear quickly, since the camera may have cut. */
     transition-duration: 0.1s;
