@@ -1,5 +1,5 @@
-/** Helpers shared by the fault and replica pictures. */
-import type { PictureBuilder, Point } from '../../scene/picture.ts';
+/** Helpers shared by the fault and traffic pictures. */
+import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import type { Key } from './system.types.ts';
 
 /** Its label is the string `system.mark.<key>`. */
@@ -9,14 +9,13 @@ export interface Fault {
   readonly values?: Readonly<Record<string, number>>;
 }
 
-export function drawCross(id: string, { x, y, z }: Point, reach: number, tone: string, picture: PictureBuilder): void {
-  for (const slope of [-1, 1])
-    picture.paint({
-      form: 'line',
-      id: `${id}/cross${slope}`,
-      tone,
-      width: reach / 2.5,
-      over: true,
-      points: [-reach, reach].map((offset) => ({ x: x + offset, y, z: z + slope * offset })),
-    });
+/** A round sign that appears centred on a point of the floor. */
+export function drawSign(
+  id: string,
+  body: 'cross' | 'no-entry',
+  role: Role,
+  { x, z }: Floor,
+  picture: PictureBuilder,
+): void {
+  picture.prop({ id, body, role, x, z: z + 0.35, size: 0.9, shadow: false });
 }

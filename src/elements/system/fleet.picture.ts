@@ -1,4 +1,4 @@
-/** A status panel behind a part: a lamp for each replica, a bar for each shard, and a CPU gauge. */
+/** A status panel in front of a part: a lamp for each replica, a bar for each shard, and a CPU gauge. */
 import { rounded } from '../../models/system/diagnosis/causes.ts';
 import { contention, hotShard } from '../../models/system/fleet/findings.ts';
 import { cpuOf, slowdownOf } from '../../models/system/fleet/readouts.ts';
@@ -8,36 +8,35 @@ import { isFrozen, isStarting, isUnnoticed, replicasOf } from '../../models/syst
 import type { Replica } from '../../models/system/state.ts';
 import type { TimeWindow } from '../../models/system/measures/window.ts';
 import { sumOf } from '../../models/system/measures/window.ts';
-import { cornersAt } from '../../scene/kits/tray.ts';
-import type { PictureBuilder, Point } from '../../scene/picture.ts';
+import { FORESHORTENING } from '../../scene/chart-view.ts';
+import { block } from '../../scene/ground/outlines.ts';
+import { onCircle } from '../../scene/shapes.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import type { Fault } from './fault-marks.ts';
-import { drawCross } from './fault-marks.ts';
 import type { Layout } from './layout.ts';
 
+/** Depths are as they appear on screen. */
 interface Row {
   readonly depth: number;
   /** @param corner - The back left corner of the row. */
-  draw(id: string, corner: Point, picture: PictureBuilder): void;
+  draw(id: string, corner: Floor, picture: PictureBuilder): void;
 }
 
 const padding = 0.07;
 const lampPitch = 0.26;
 
+const onFloor = (points: readonly Floor[]): Floor[] => points.map(({ x, z }) => ({ x, z: z / FORESHORTENING }));
+
 function drawBar(
   id: string,
-  { x, y, z }: Point,
+  { x, z }: Floor,
   width: number,
   depth: number,
   tone: string,
   picture: PictureBuilder,
 ): void {
   if (width <= 0 || depth <= 0) return;
-  const points = [
-    { x, y, z },
-    { x: x + width, y, z },
-    { x: x + width, y, z: z + depth },
-    { x, y, z: z + depth },
-  ];
+  const points = onFloor(block({ x: x + width / 2, z: z + depth / 2 }, width, depth));
   picture.paint({ form: 'area', id, tone, over: true, points });
 }
 
@@ -48,23 +47,36 @@ function drawBar(
 function drawLamp(
   id: string,
   replica: Replica,
-  at: Point,
+  at: Floor,
   radius: number,
   nowUs: number,
   picture: PictureBuilder,
 ): void {
   const { life, up, slow } = replica;
-  const ring = { form: 'ring', at, radius: 0.78 * radius, width: 0.44 * radius, over: true } as const;
+  const line = (name: string, tone: string, width: number, offsets: readonly Floor[]): void => {
+    const points = onFloor(offsets.map(({ x, z }) => ({ x: at.x + x * radius, z: at.z + z * radius })));
+    picture.paint({ form: 'line', id: `${id}/${name}`, tone, width: width * radius, over: true, points });
+  };
+  const ring = (size: number, to = 1): Floor[] => Array.from({ length: 13 }, (_, i) => onCircle(size, (to * i) / 12));
+  const cross = (reach: number): void =>
+    [-1, 1].forEach((slope) =>
+      line(
+        `cross${slope}`,
+        'fail',
+        0.35,
+        [-reach, reach].map((x) => ({ x, z: slope * x })),
+      ),
+    );
   if (isUnnoticed(replica)) {
-    picture.paint({ ...ring, id: `${id}/unnoticed`, tone: 'fail', radius: 1.05 * radius, width: 0.25 * radius });
-    drawCross(id, at, 0.6 * radius, 'fail', picture);
+    line('unnoticed', 'fail', 0.25, ring(1.05));
+    cross(0.55);
   } else if (life && isStarting(replica)) {
     const progress = life.phase === 'booting' ? (nowUs - life.sinceUs) / (life.untilUs - life.sinceUs) : 1;
-    picture.paint({ ...ring, id: `${id}/starting`, tone: 'client', to: 0.2 + 0.55 * progress });
-  } else if (!up) drawCross(id, at, 0.8 * radius, 'fail', picture);
+    line('starting', 'client', 0.44, ring(0.78, 0.2 + 0.55 * progress));
+  } else if (!up) cross(0.75);
   else if (life?.isEjected || life?.isHealthy === false || isFrozen(replica) || slow > 1)
-    picture.paint({ ...ring, id: `${id}/impaired`, tone: 'warn' });
-  else picture.paint({ ...ring, id: `${id}/ready`, tone: 'follower', radius: radius / 2, width: radius });
+    line('impaired', 'warn', 0.44, ring(0.78));
+  else line('ready', 'follower', 1.2, ring(0.4));
 }
 
 function lamps(replicas: readonly Replica[], width: number, columns: number, nowUs: number): Row {
@@ -72,9 +84,9 @@ function lamps(replicas: readonly Replica[], width: number, columns: number, now
   const size = Math.min(lampPitch, pitch);
   return {
     depth: Math.ceil(replicas.length / columns) * size,
-    draw(id, { x, y, z }, picture) {
+    draw(id, { x, z }, picture) {
       replicas.forEach((replica, index) => {
-        const at = { x: x + ((index % columns) + 0.5) * pitch, y, z: z + (Math.floor(index / columns) + 0.5) * size };
+        const at = { x: x + ((index % columns) + 0.5) * pitch, z: z + (Math.floor(index / columns) + 0.5) * size };
         drawLamp(`${id}/replica-${index}`, replica, at, 0.4 * size, nowUs, picture);
       });
     },
@@ -87,10 +99,10 @@ function shardBars(shares: readonly number[], width: number, isHot: boolean): Ro
   const most = Math.max(...shares);
   return {
     depth,
-    draw(id, { x, y, z }, picture) {
+    draw(id, { x, z }, picture) {
       shares.forEach((share, shard) => {
         const height = share && Math.max(0.03, (depth * share) / Math.max(most, 2 / shares.length));
-        const corner = { x: x + (shard + 0.15) * pitch, y, z: z + depth - height };
+        const corner = { x: x + (shard + 0.15) * pitch, z: z + depth - height };
         drawBar(
           `${id}/shard-${shard}`,
           corner,
@@ -110,12 +122,12 @@ function cpuGauge(cpu: number, slowdown: number, width: number): Row {
   const useful = (width * cpu) / slowdown;
   return {
     depth,
-    draw(id, { x, y, z }, picture) {
-      drawBar(`${id}/idle`, { x: x + width * cpu, y, z }, width * (1 - cpu), depth, 'grid', picture);
-      drawBar(`${id}/cpu`, { x, y, z }, useful, depth, 'client', picture);
+    draw(id, { x, z }, picture) {
+      drawBar(`${id}/idle`, { x: x + width * cpu, z }, width * (1 - cpu), depth, 'grid', picture);
+      drawBar(`${id}/cpu`, { x, z }, useful, depth, 'client', picture);
       drawBar(
         `${id}/contention`,
-        { x: x + useful, y, z: z + depth / 4 },
+        { x: x + useful, z: z + depth / 4 },
         width * cpu - useful,
         depth / 2,
         'fail',
@@ -125,11 +137,10 @@ function cpuGauge(cpu: number, slowdown: number, width: number): Row {
   };
 }
 
-/** Returns the position for the part's label, or undefined if it needs no panel. */
-export function drawFleet(recent: TimeWindow, at: number, layout: Layout, picture: PictureBuilder): Point | undefined {
+export function drawFleet(recent: TimeWindow, at: number, layout: Layout, picture: PictureBuilder): void {
   const part = recent.state.config.nodes[at]!;
   const { life, usage } = recent.state.nodes[at]!.replicas[0] ?? {};
-  if (part.kind === 'clients' || !(life || usage || isSharded(part))) return undefined;
+  if (part.kind === 'clients' || !(life || usage || isSharded(part))) return;
   const replicas = replicasOf(recent.state, at);
   const { x, z, form } = layout.places[at]!;
   const width = Math.min(Math.max(1, form.width - 2 * padding), Math.max(1, replicas.length * lampPitch));
@@ -141,18 +152,14 @@ export function drawFleet(recent: TimeWindow, at: number, layout: Layout, pictur
   ].flat();
   const depth = sumOf(rows, (row) => row.depth + padding) + padding;
   const id = `${part.id}/fleet`;
-  const y = part.kind === 'database' ? 0.7 : 0.45;
-  const back = z - form.depth / 2 - depth + 0.1;
-  const points = cornersAt(x, back + depth / 2, width + 2 * padding, depth, 0.1).map((point) => ({ ...point, y }));
-  picture.paint({ form: 'area', id, tone: 'plate', edge: 'link', over: true, points });
+  const back = (z + form.depth / 2 - form.panel + 0.15) * FORESHORTENING;
+  const points = onFloor(block({ x, z: back + depth / 2 }, width + 2 * padding, depth));
+  picture.paint({ form: 'area', id, tone: 'pill', edge: 'link', points });
   let next = back + padding;
   for (const row of rows) {
-    row.draw(id, { x: x - width / 2, y: y + 0.01, z: next }, picture);
+    row.draw(id, { x: x - width / 2, z: next }, picture);
     next += row.depth + padding;
   }
-  if (layout.cards) return { x, y, z: back - 0.26 };
-  // A road from above pushes the label aside, and it must not land on the panel.
-  return { x, y, z: back - (layout.isDown ? 1.5 * layout.spot.z : 0) };
 }
 
 /** The label for replicas that are restarting, out of rotation, or down but still in it. */

@@ -2,8 +2,9 @@
 import type { LinkConfig, LinkKind } from '../../models/system/config.ts';
 import type { Heads, Line } from '../../models/system/configuration/description.ts';
 import type { LinkReadouts } from '../../models/system/measures/readouts.ts';
-import { along, beside } from '../../scene/kits/road.ts';
-import type { PictureBuilder, Role } from '../../scene/picture.ts';
+import { cutShare } from '../../models/system/requests/reach.ts';
+import { along, beside, lengthOf, upTo } from '../../scene/kits/road.ts';
+import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import { systemOf } from './description.ts';
 import type { Layout } from './layout.ts';
 import type { SystemMoment } from './system.types.ts';
@@ -16,7 +17,7 @@ interface LinkLook {
 }
 
 export const linkLooks: Readonly<Record<LinkKind, LinkLook>> = {
-  call: { role: 'client', width: 0.035 },
+  call: { role: 'client', width: 0.04 },
   optional: { role: 'client', width: 0.05, line: 'dash' },
   async: { role: 'client', width: 0.075, line: 'dots' },
   replication: { role: 'replica', width: 0.028, line: 'double' },
@@ -55,41 +56,67 @@ export const isHiddenStandbyLink = ({ settings }: SystemMoment, { id }: LinkConf
 /** The distance between parallel arrows. */
 const apart = 0.2;
 
+/** Where on a road its fault is drawn: before the middle, because a pile may cover the far end. */
+export const faultAt = 0.4;
+
+/** The length of the gap in a road that is cut. */
+const GAP = 0.5;
+/** In a chart with more links, their decks would merge. */
+const mostDecks = 32;
+
+const reversed = (path: readonly Floor[]): Floor[] => [...path].reverse();
+
 /** @param load - Its traffic, 0–1. */
 export function drawLink(
   moment: SystemMoment,
   layout: Layout,
   at: number,
   read: LinkReadouts,
+  points: readonly Floor[],
   load: number,
   picture: PictureBuilder,
 ): void {
   const { nodes, links } = moment.state.config;
   const link = links[at]!;
-  const points = layout.roads[at]!;
+  const tip = 11 / (layout.plate.scale ?? 42);
+  const isCut = cutShare(moment.state, at, 'calls') === 1;
   const id = `road/${link.id}`;
   const isFailing = read.refusals + read.failures + read.held > read.answers;
   linesOf(moment, link).forEach(({ role, width, line, heads }, n, { length }) => {
     const own = n === 0 ? id : `${id}/${n}`;
     const path = length === 1 ? points : beside(points, (n - (length - 1) / 2) * apart);
     const tone = isFailing ? 'fail' : role;
+    const whole = lengthOf(path);
+    const pointed = { start: heads === 'start' || heads === 'both', end: heads === 'end' || heads === 'both' };
+    // The line ends inside an arrowhead, so that the tip stays sharp.
+    const short = (way: readonly Floor[], hasHead: boolean) => (hasHead ? upTo(way, 1 - tip / 2 / whole) : way);
+    const shaft = short(reversed(short(reversed(path), pointed.start)), pointed.end);
+    const gap = GAP / 2 / whole;
+    const stretches = isCut ? [upTo(shaft, faultAt - gap), upTo(reversed(shaft), 1 - faultAt - gap)] : [shaft];
     const stroke = { form: 'line', tone, width: line ? width : width + Math.round(2 * load) / 100 } as const;
-    if (line === 'double') {
-      picture.paint({ ...stroke, id: own, link: link.id, points: beside(path, 0.04) });
-      picture.paint({ ...stroke, id: `${own}/twin`, points: beside(path, -0.04) });
-    } else picture.paint({ ...stroke, id: own, link: link.id, points: path, ...(line && { dash: line }) });
-    for (const [end, last] of [
-      ['start', [path[0]!, path[1]!]],
-      ['end', [path.at(-1)!, path.at(-2)!]],
-    ] as const)
-      if (heads === end || heads === 'both')
+    stretches.forEach((stretch, beyond) => {
+      const part = beyond ? `${own}/beyond` : own;
+      if (layout.cards && links.length <= mostDecks)
         picture.paint({
-          ...stroke,
-          id: `${own}/${end}`,
-          width: 0.04,
-          arrow: true,
-          points: [along(last, 0.1), last[0]],
+          form: 'line',
+          id: `${part}/deck`,
+          tone: 'plate-edge',
+          opacity: 0.4,
+          width: 0.22,
+          points: stretch,
         });
+      if (line === 'double') {
+        picture.paint({ ...stroke, id: part, link: link.id, points: beside(stretch, 0.04) });
+        picture.paint({ ...stroke, id: `${part}/twin`, points: beside(stretch, -0.04) });
+      } else picture.paint({ ...stroke, id: part, link: link.id, points: stretch, ...(line && { dash: line }) });
+    });
+    for (const end of ['start', 'end'] as const) {
+      if (!pointed[end]) continue;
+      const way = end === 'end' ? reversed(path) : path;
+      const head = [way[0]!, along(way, tip / whole)];
+      const wings = [-0.44, 0.44].map((side) => beside(head, side * tip)[1]!);
+      picture.paint({ form: 'area', id: `${own}/${end}`, tone, over: true, points: [way[0]!, ...wings] });
+    }
   });
   const isSelected = [link.id, nodes[link.from]!.id, nodes[link.to]!.id].includes(moment.selected ?? '');
   if (isSelected && link.label !== '' && !layout.cards?.labels.some((label) => label.id === `${id}/label`))

@@ -4,13 +4,14 @@
 import { linkReadouts, tracesOf } from '../../models/system/measures/rates.ts';
 import { cutShare } from '../../models/system/requests/reach.ts';
 import { sumOf, TimeWindow } from '../../models/system/measures/window.ts';
-import { retryLoop } from '../../scene/kits/retry-loop.ts';
 import { along, beside } from '../../scene/kits/road.ts';
 import type { Floor, PacketMark, PictureBuilder } from '../../scene/picture.ts';
 import { whereabouts } from './request-positions.ts';
 import type { Hop, Whereabouts } from './request-positions.ts';
 import type { Layout } from './layout.ts';
-import { faultAt, isSeenSingly } from './roads.picture.ts';
+import { faultAt } from './links.picture.ts';
+import { drawRetries } from './retries.picture.ts';
+import { isSeenSingly } from './roads.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { SystemMoment } from './system.types.ts';
 
@@ -22,6 +23,8 @@ export const hopMs = 480;
 const most = 48;
 /** Sideways offset that keeps calls and responses on opposite sides of a road. */
 const aside = 0.1;
+/** How far in front of a line a packet at the start of its flight must be to appear on it. */
+const ahead = 1.1;
 
 interface Request extends Whereabouts {
   readonly id: number;
@@ -76,18 +79,6 @@ export function requestsIn(moment: SystemMoment, { isCrowded }: Layout): Request
   return { isSingly, all, followed: chosen ?? (isSingly || !shows(moment, 'traced') ? undefined : all[0]), held };
 }
 
-/** Draws a loop around each group of clients that is retrying. */
-function drawRetries({ state, nowUs }: SystemMoment, layout: Layout, picture: PictureBuilder): void {
-  const isRetrying = (link: number): boolean => {
-    const { retries, calls } = linkReadouts(state, link, nowUs);
-    return retries > 0.02 * calls;
-  };
-  const radius = layout.isCrowded ? 0.64 : layout.isDown ? 0.72 : 0.84;
-  for (const [at, { id, kind }] of state.config.nodes.entries())
-    if (kind === 'clients' && state.config.links.some(({ from }, link) => from === at && isRetrying(link)))
-      retryLoop(picture, { id: `${id}/again`, ...layout.places[at]!, radius, end: layout.isDown ? 0.5 : 0.25 });
-}
-
 export function drawRequests(
   moment: SystemMoment,
   layout: Layout,
@@ -133,27 +124,29 @@ const idOf = (id: number, n: number): string => (n === 0 ? `r${id}` : `r${id}.${
 
 function packetOf(
   moment: SystemMoment,
-  { roads }: Layout,
+  { roads, cards }: Layout,
   { id }: Request,
   { link, share, isAnswer, isGood }: Hop,
   n: number,
   isFollowed: boolean,
 ): PacketMark {
   const { text } = moment;
-  const way = beside(roads[link]!, isAnswer ? aside : -aside);
+  const way = cards ? roads[link]! : beside(roads[link]!, isAnswer ? aside : -aside);
   const points = isAnswer ? [...way].reverse() : way;
-  // Packet paths are straight, so on a road with bends, place the packet directly.
-  const straight = points.length === 2;
-  const here = along(points, share);
-  const path = straight ? lengthened(points[0]!, points[1]!) : { from: here, to: { x: here.x + 0.02, z: here.z } };
+  // A chart's roads bend and lie close together, so there a packet stays on its line instead of flying.
+  const { x, z } = along(points, share);
+  const path = cards
+    ? { from: { x, z: z + ahead }, to: { x, z: z + ahead + 0.02 } }
+    : lengthened(points[0]!, points[1]!);
   return {
     id: idOf(id, n),
     shape: isFollowed ? 'octahedron' : isAnswer ? 'ball' : 'cube',
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
-    share: straight ? share : 0,
-    scale: isFollowed ? 0.8 : 0.7,
-    ...(!isFollowed && { plain: true }),
+    share: cards ? 0 : share,
+    scale: cards ? 0.68 : 1,
+    cargo: isFollowed || (isAnswer && !isGood) ? 'none' : isAnswer ? 'response' : 'request',
+    plain: true,
     ...(follows(moment) && { label: text(`follow.${!isAnswer ? 'request' : isGood ? 'ok' : 'error'}`) }),
     spoken: text('system.followed', { id }),
   };
@@ -169,13 +162,15 @@ function drawWithin(
   const last = within.at(-1);
   if (last === undefined) return;
   const node = state.config.links[last.link]!.to;
-  const { x, z } = state.nodes[node]!.waiting > 0 ? places[node]!.heap : places[node]!;
+  const place = places[node]!;
+  const { x, z } = state.nodes[node]!.waiting > 0 ? place.heap : { ...place, x: place.x - place.form.width / 2 };
   picture.packet({
     id: idOf(id, 0),
     shape: 'octahedron',
     role: 'span',
     path: { kind: 'line', from: { x: x - 0.9, z }, to: { x: x + 0.9, z } },
     share: 0.5,
+    plain: true,
     scale: 0.7,
     spoken: text('system.followed', { id }),
   });

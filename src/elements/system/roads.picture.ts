@@ -1,77 +1,82 @@
-/** Draws links as roads as wide as their traffic, with lanes for calls, responses and rejections. */
-import { linkReadouts } from '../../models/system/measures/rates.ts';
+/** Draws links as roads, with calls on one side and responses on the other. */
+import { linkReadouts, partLoad } from '../../models/system/measures/rates.ts';
 import type { LinkReadouts } from '../../models/system/measures/rates.ts';
 import { cutShare } from '../../models/system/requests/reach.ts';
-import { heapWidth } from '../../scene/kits/heap.ts';
-import { along, beside, isWide, lengthOf, road } from '../../scene/kits/road.ts';
-import type { Lane } from '../../scene/kits/road.ts';
+import { along, beside, lengthOf, roadside, upTo } from '../../scene/kits/road.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
-import { columnsOf, hasHeap, isPile } from './footprints.ts';
-import type { Layout } from './layout.ts';
-import { drawLink, isHiddenStandbyLink } from './links.picture.ts';
+import { cargoOf } from '../../story/picture/bodies.ts';
 import { shows } from '../../story/picture/layers.ts';
+import { isPile } from './footprints.ts';
+import { roadWidth } from './ground.ts';
+import type { Layout } from './layout.ts';
+import { drawLink, faultAt, isHiddenStandbyLink } from './links.picture.ts';
 import type { SystemMoment } from './system.types.ts';
 
 /** Playback time to cross a road, in ms: a base time, plus a time per unit of length. */
 const crossing = { least: 500, unit: 420 } as const;
-/** The maximum and minimum width of a lane with traffic, and the spacing of its packets. */
-const lanes = { widest: 0.28, narrowest: 0.06, apart: 0.36, apartOnLine: 2.2 } as const;
-/** Calls per second for a full-width lane, unless another link has more. */
+/** The size of a request, the least distance between two, and how far lanes are from the middle of a road. */
+const looks = { road: { size: 0.56, apart: 0.68, aside: 0.19 }, chart: { size: 0.46, apart: 3.4, aside: 0 } } as const;
+/** Calls per second for the widest road, unless another link has more. */
 const broad = 120;
-/** Total packets across all lanes of one kind, to stay within a scene's budget of 30,000 triangles. */
-const most = { driving: 50 } as const;
-
-/** Where on a road its fault is drawn: before the middle, because a pile may cover the far end. */
-export const faultAt = 0.4;
+/** Total messages across all lanes of one kind, to stay within a scene's budget of 30,000 triangles. */
+const most = 32;
 
 /** Maximum calls per second at which each is drawn individually. */
 const singly = 60;
 export const isSeenSingly = ({ calls }: LinkReadouts): boolean => calls <= singly;
 
-/** @param isSingly - Requests are drawn individually, so roads with little traffic get no other packets. */
+/** The way of the responses that nobody waits for: it swings out in front of the road, and ends short of the caller. */
+export const lateWay = (road: readonly Floor[]): Floor[] =>
+  [
+    [1, 0.3],
+    [0.95, 0.7],
+    [0.85, 0.95],
+    [0.72, 1.02],
+    [0.28, 1.02],
+  ].map(([share, aside]) => roadside(road, share!, aside!));
+
+/** The responses per second that a link's callee completes after its only caller has timed out. */
+export function lateRate({ state, nowUs }: SystemMoment, at: number, read: LinkReadouts): number {
+  const { links } = state.config;
+  const { to, timeoutUs, loss } = links[at]!;
+  if (read.failures <= read.answers || timeoutUs === Infinity || loss > 0 || cutShare(state, at) > 0) return 0;
+  if (links.some((link, other) => link.to === to && other !== at)) return 0;
+  const { answeredPerSecond, longestWait } = partLoad(state, to, nowUs);
+  const late = Math.min(read.failures, (answeredPerSecond ?? 0) - read.answers);
+  return late > read.answers && (longestWait ?? 0) * 1000 > timeoutUs ? late : 0;
+}
+
+/** @param isSingly - Requests are drawn individually, so roads with little traffic get no other messages. */
 export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolean, picture: PictureBuilder): void {
   const { state, nowUs } = moment;
   const { links, nodes } = state.config;
   const reads = links.map((_, at) => linkReadouts(state, at, nowUs));
   const busiest = Math.max(broad, ...reads.map(({ calls }) => calls));
-  links.forEach(({ id, to, closesCycle, kind }, at) => {
-    if (isHiddenStandbyLink(moment, links[at]!, reads[at]!)) return;
+  links.forEach((link, at) => {
+    const { id, from, to, closesCycle, kind } = link;
+    const read = reads[at]!;
+    if (isHiddenStandbyLink(moment, link, read)) return;
     const whole = layout.roads[at]!;
-    const isLine = layout.isCrowded || closesCycle || kind !== undefined;
-    if (isLine || layout.cards)
-      drawLink(moment, layout, at, reads[at]!, isLine ? Math.sqrt(reads[at]!.calls / busiest) : 0, picture);
-    if (closesCycle && kind !== 'startup') return;
-    const { heap } = layout.places[to]!;
-    // If requests are waiting, end the road at the back of their pile.
-    const isFull = !layout.cards && !layout.isDown && hasHeap(nodes[to]!) && isPile(state.nodes[to]!.waiting);
-    const end = heap.x - heapWidth(columnsOf(nodes[to]!, nodes.length)) / 2 - 0.04;
-    const points = isFull ? [...whole.slice(0, -1), { x: end, z: (whole.at(-1)!.z + heap.z) / 2 }] : whole;
-    if (!isLine && !layout.cards)
-      picture.paint({ form: 'line', id: `road/${id}/bed`, link: id, tone: 'link', width: 0.03, opacity: 0.5, points });
+    const bed = layout.beds?.[at];
+    const load = Math.sqrt(read.calls / busiest);
     const isCut = cutShare(state, at, 'calls') === 1;
-    const driven = isCut ? [0, 0.25, 0.5, 0.75, 1].map((share) => along(whole, share * faultAt)) : points;
-    const lanes = lanesOf(moment, reads[at]!, busiest, driven, at, isLine);
+    // If requests are waiting, the way ends at the foot of their pile.
+    const isFull = !layout.cards && !layout.isDown && isPile(state.nodes[to]!.waiting);
+    const points = isFull ? upTo(whole, Math.max(0.3, 1 - layout.places[to]!.heap.width / lengthOf(whole))) : whole;
+    if (bed) {
+      const road = roadWidth(bed, (layout.isDown ? 0.7 : 1) * (0.3 + Math.round(4 * load) / 10));
+      picture.link({ id, from: bed[0], to: bed[1], road, role: 'client', state: isCut ? 'blocked' : 'idle' });
+    }
+    drawLink(moment, layout, at, read, isCut ? whole : points, load, picture);
+    if (closesCycle && kind !== 'startup') return;
     // One-way messages are not part of any request's trace, and their sender does not wait for a response.
     const isSent =
-      kind === 'startup' ||
-      links[at]!.outbox ||
-      nodes[links[at]!.from]!.sends?.flat().some(({ link }) => link === at) === true;
-    const isEmpty = !isSent && isSingly && isSeenSingly(reads[at]!);
-    road(picture, {
-      id: `road/${id}`,
-      isPlain: layout.isCrowded,
-      isBare: isLine,
-      points: driven,
-      lanes: isEmpty ? lanes.map((lane) => ({ ...lane, at: [] })) : isSent ? lanes.slice(0, 1) : lanes,
-    });
-    if (
-      !isEmpty &&
-      !isCut &&
-      !layout.cards &&
-      shows(moment, 'rates') &&
-      (!layout.isDown || isAloneInRow(layout.roads, at))
-    )
-      drawCount(moment, layout, id, reads[at]!.calls, points, lanes, picture);
+      kind === 'startup' || link.outbox || nodes[from]!.sends?.flat().some((sent) => sent.link === at) === true;
+    if (!isSent && isSingly && isSeenSingly(read)) return;
+    const driven = isCut ? upTo(whole, faultAt) : points;
+    drawTraffic(moment, layout, at, isSent ? { calls: read.calls } : read, busiest, driven, picture);
+    if (!isCut && !layout.cards && shows(moment, 'rates') && (!layout.isDown || isAloneInRow(layout.roads, at)))
+      drawCount(moment, layout, at, read.calls, picture);
   });
 }
 
@@ -85,33 +90,25 @@ function isAloneInRow(roads: Layout['roads'], at: number): boolean {
 
 /** Labels a road with its call rate. */
 function drawCount(
-  { text }: SystemMoment,
-  { spot, isDown }: Layout,
-  id: string,
+  { text, state }: SystemMoment,
+  { roads, places, isDown }: Layout,
+  at: number,
   calls: number,
-  points: readonly Floor[],
-  lanes: readonly Lane[],
   picture: PictureBuilder,
 ): void {
   if (calls < 1) return;
-  const [from, to] = [along(points, 0.4), along(points, 0.6)];
-  const slope = (to.z - from.z) / Math.max(0.01, to.x - from.x);
-  const half = lanes.reduce((sum, { width }) => sum + width, 0) / 2;
-  const isFlat = !isDown && Math.abs(slope) <= 0.35;
-  // Two significant digits, because the rest change constantly.
-  const rate = Number(calls.toPrecision(2));
-  // In a top-down layout the road is too short for the label to fit between its nodes, so it goes further out.
-  const gap = isFlat ? 1.5 * spot.z : isDown ? 0.6 : 0;
+  const { id, to } = state.config.links[at]!;
+  const road = roads[at]!;
+  // The middle of the part that a pile never covers.
+  const share = isDown ? 0.5 : Math.max(0.2, 0.5 - places[to]!.heap.width / lengthOf(road) / 2);
   picture.label({
     id: `road/${id}/count`,
-    // Keep a fixed position along the road, even if requests queue there briefly.
-    at: { ...along(beside(points, -half - gap), 0.5), y: 0.08 },
-    text: text('system.per-second', { rate }),
+    at: { ...roadside(road, share, road[1]!.x < road[0]!.x ? 0.45 : -0.45), y: 0 },
+    // Two significant digits, because the rest change constantly.
+    text: text('system.per-second', { rate: Number(calls.toPrecision(2)) }),
     role: 'muted',
     priority: 8,
-    // Only a level road has a guaranteed spot. Beside a sloping one, the label needs free space.
-    ...(isFlat && { sure: true }),
-    side: isFlat ? 'centre' : slope > 0 ? 'right' : 'left',
+    side: !isDown ? 'above' : road[1]!.x < road[0]!.x ? 'left' : 'right',
     ground: 'rim',
   });
 }
@@ -119,34 +116,59 @@ function drawCount(
 /** A low-discrepancy sequence: any prefix is spread evenly over 0–1. */
 const spread = (n: number): number => (n * 0.618034) % 1;
 
-function lanesOf(
-  { state, nowUs, usPerViewingMs }: SystemMoment,
-  { calls, answers, refusals, failures }: LinkReadouts,
+/** Draws a stream of messages in each lane. The busier a lane, the denser its stream. */
+function drawTraffic(
+  moment: SystemMoment,
+  { cards, isDown, roads }: Layout,
+  link: number,
+  read: LinkReadouts | Pick<LinkReadouts, 'calls'>,
   busiest: number,
   points: readonly Floor[],
-  link: number,
-  isLine: boolean,
-): readonly Lane[] {
+  picture: PictureBuilder,
+): void {
+  const { state, nowUs, usPerViewingMs } = moment;
+  const { links } = state.config;
+  const { size, apart, aside } = cards ? looks.chart : looks.road;
   const length = lengthOf(points);
   const crossingMs = crossing.least + crossing.unit * length;
-  const lane = (id: string, rate: number, look: Pick<Lane, 'role' | 'tone' | 'shape'>, back: boolean): Lane => {
-    const width = rate <= 0 ? 0 : Math.max(lanes.narrowest, lanes.widest * Math.sqrt(rate / busiest));
-    const abreast = isWide(width) ? 2 : 1;
-    const share = Math.max(1, Math.floor(most.driving / Math.max(1, state.config.links.length)));
-    const places = Math.max(
-      1,
-      Math.min(share, Math.round(isLine ? length / lanes.apartOnLine : (abreast * length) / lanes.apart)),
-    );
-    // The fraction of positions in use, capped for heavy traffic. Existing packets keep their positions as more are
-    // added.
-    const many = Math.min(1, (rate * crossingMs * usPerViewingMs) / 1_000_000 / places);
-    const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37;
-    const at = Array.from({ length: places }, (_, n) => n).filter((n) => n === 0 || spread(n) < many);
-    return { id, ...look, back, width, at: rate <= 0 ? [] : at.map((n) => (phase + n / places) % 1) };
+  const lane = (name: string, rate: number, role: 'client' | 'backend' | 'fail', path: readonly Floor[]): void => {
+    if (rate <= 0) return;
+    const isCall = role === 'client';
+    const chosen = role === 'fail' ? undefined : cargoOf(moment, isCall ? 'request' : 'response');
+    const room = lengthOf(path) / (isCall ? apart : 1.5 * apart);
+    const places = Math.max(cards && role === 'backend' ? 0 : 1, Math.floor(Math.min(most / links.length, room + 0.5)));
+    // The fraction of positions in use. Existing messages keep their positions as more are added.
+    const many = Math.min(0.3 + Math.sqrt(rate / busiest), (rate * crossingMs * usPerViewingMs) / 1_000_000 / places);
+    const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37 + (role === 'fail' ? 0.5 / places : 0);
+    // Messages stop short of the ends, so that they cover no body or arrowhead.
+    const edge = Math.min(0.4, (cards ? 0.5 : 0.2) / lengthOf(path));
+    for (let n = 0; n < places; n += 1) {
+      if (n > 0 && spread(n) >= many) continue;
+      const { x, z } = along(path, edge + ((phase + n / places) % 1) * (1 - 2 * edge));
+      picture.prop({
+        id: `road/${links[link]!.id}/${name}-${n}`,
+        body: chosen ?? (isCall ? 'envelope' : 'ball'),
+        size: isCall ? size : chosen ? 1.1 * size : 0.62 * size,
+        role,
+        x,
+        // On a line, it is the middle of a message that follows the path.
+        z: cards ? z + 0.4 * size : z,
+        shadow: !cards,
+        moves: true,
+      });
+    }
   };
-  return [
-    lane('calls', calls, { role: 'client', tone: 'client', shape: 'cube' }, false),
-    lane('answers', answers, { role: 'backend', tone: 'follower', shape: 'ball' }, true),
-    lane('refusals', refusals + failures, { role: 'fail', tone: 'fail', shape: 'ball' }, true),
-  ];
+  const side = points.at(-1)!.x < points[0]!.x ? -aside : aside;
+  lane('calls', read.calls, 'client', beside(points, -0.7 * side));
+  if (!('answers' in read)) return;
+  const back = beside(cutShare(state, link, 'calls') === 1 ? points : roads[link]!, 1.5 * side).reverse();
+  const late = cards || isDown ? 0 : lateRate(moment, link, read);
+  lane('answers', read.answers, 'backend', back);
+  lane('late', late, 'backend', upTo(lateWay(roads[link]!), 0.88));
+  lane(
+    'refusals',
+    read.refusals + read.failures - late,
+    'fail',
+    late > 0 ? beside(points, 1.2 * side).reverse() : back,
+  );
 }

@@ -1,119 +1,112 @@
-/** Lays out a system of a few parts on a stage of the usual size, with bodies as large as their names allow. */
+/**
+ * Lays out a system of a few parts on a stage of the usual size, with bodies as large as their names allow. Each part
+ * has a terrace, and each link a causeway. It works in screen distances, and converts to depth at the end.
+ */
 import type { NodeConfig, SystemConfig } from '../../models/system/config.ts';
-import { heapForm, heapWidth } from '../../scene/kits/heap.ts';
+import { FORESHORTENING } from '../../scene/chart-view.ts';
+import { causeway } from '../../scene/ground/outlines.ts';
+import { along } from '../../scene/kits/road.ts';
 import { placeInColumns, ranksOf } from '../../scene/layout/columns.ts';
-import type { Columns, Extent, Footprint } from '../../scene/layout/columns.ts';
+import type { Columns, Footprint } from '../../scene/layout/columns.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Floor } from '../../scene/picture.ts';
-import { TOKEN } from '../../scene/shapes.ts';
-import { columnsOf, formOf, hasHeap, isCrowd } from './footprints.ts';
+import { BODY, formOf, hasHeap, isCrowd } from './footprints.ts';
 import type { Form } from './footprints.ts';
+import { MARGIN, roadWidth, terraceOf } from './ground.ts';
 import type { Layout, Place } from './layout.contract.ts';
-import { roadsOf } from './roads.ts';
 
-/** Where names go. `ends` puts them below parts that make no calls, where no road leaves, and beside all others. */
-type Naming = 'below' | 'beside' | 'ends';
-
-/** Maximum plate size in px on the smallest wide and tall stages (text columns and phones). Larger stages scale up. */
-const stages = { wide: { width: 660, height: 374 }, tall: { width: 336, height: 312 } } as const;
-/** Foreshortening of the floor. */
-const tilt = 0.79;
-/** Foreshortening of heights. */
-const rise = 0.62;
-const heights = { clients: 0.3, service: 0.4, cache: 0.45, database: 0.65, queue: 0.2, external: 0.3 } as const;
-/** Margin around the layout. */
-const rim = { x: 0.9, z: 0.9 } as const;
+/** The room in px on the smallest wide and tall stages (text columns and phones). Larger stages scale up. */
+const stages = { wide: { width: 660, height: 350 }, tall: { width: 350, height: 310 } } as const;
 /** Height of a name including its margin, in px. */
-const line = { plain: 24, pill: 31, beside: 23 } as const;
+const LINE = 22;
 /** Px per world unit. */
-const sizes = { least: 9, most: 84 } as const;
-/** Below these sizes, bodies are under 32 px wide on the narrowest stage of each kind. */
-const readable = { wide: 44, tall: 29 } as const;
+const sizes = { least: 9, most: 76 } as const;
+/** Below these sizes, bodies are too small on the narrowest stage of each kind. */
+const readable = { wide: 36, tall: 27 } as const;
 const maxParts = 10;
+/** The room in front of a level road, for responses that come too late. */
+const LEDGE = 1.4;
 
-interface Sized {
+interface Plan {
+  readonly isDown: boolean;
+  /** How far a chain steps sideways at each part, so that its roads pass the names. */
+  readonly zigzag: number;
+  /** Further room between the parts of a rank. */
+  readonly spread: number;
+  /** Replicas stand in one row. */
+  readonly isInLine: boolean;
+  /** The width of the largest pile. */
+  readonly pile: number;
+}
+
+interface Sized extends Plan {
   readonly config: SystemConfig;
   readonly forms: readonly Form[];
-  readonly isDown: boolean;
-  readonly naming: Naming;
+  /** The side of each part's pile. */
+  readonly sides: readonly number[];
 }
 
-/** Width of a name with its badge or replica count, in px. On a phone, a badge is dropped if there is no room. */
-function nameWidth({ label, kind, replicas }: NodeConfig, isDown: boolean): number {
-  const badge = kind === 'cache' ? 92 : kind === 'queue' ? (isDown ? 36 : 64) : undefined;
-  return textWidth(label, 13, 500) + (badge ?? (kind === 'service' && replicas > 1 ? 28 : 18));
-}
-
-/** Diameter of the name disc on a body of size 1. */
-const disc = 2 * TOKEN.inlay;
-
-const isBelow = ({ links }: SystemConfig, naming: Naming, at: number): boolean =>
-  naming === 'below' || (naming === 'ends' && !links.some(({ from }) => from === at));
-
-/** Whether a name fits on the body of its part. */
-const isOn = ({ label, kind }: NodeConfig, unit: number): boolean =>
-  (kind === 'clients' || kind === 'database' || kind === 'external') && textWidth(label, 12, 600) <= disc * unit;
+/** Width of a name with its badge or replica count, in px. */
+const nameWidth = ({ label, kind, replicas }: NodeConfig): number =>
+  textWidth(label, 14, 650) + (kind === 'cache' ? 76 : kind === 'queue' ? 50 : replicas > 1 ? 30 : 8);
 
 /** A part's footprint, including its pile and its name. */
-function footprintOf({ config, forms, naming, isDown }: Sized, at: number, unit: number): Footprint {
+function footprintOf({ config, forms, sides, pile }: Sized, at: number, unit: number): Footprint {
   const node = config.nodes[at]!;
-  const form = forms[at]!;
-  const count = config.nodes.length;
-  const pile = heapWidth(columnsOf(node, count));
-  // A road can use the pile's space while it is empty, but a name cannot.
-  const heap = hasHeap(node) ? Math.max(0, pile - (count > 4 ? 0.5 : 0.1)) : 0;
-  const half = { x: form.width / 2, z: form.depth / 2 };
-  // A tall body hides what is behind it.
-  const top = half.z + (heights[node.kind] * rise) / tilt;
-  const body = { left: half.x + heap, right: half.x, top, bottom: half.z };
-  if (isOn(node, unit)) return body;
-  const name = nameWidth(node, isDown) / unit;
-  const isPill = node.kind === 'cache' || node.kind === 'queue';
-  const high = (isPill ? line.pill : line.plain) / unit / tilt;
-  const beside = (isPill ? line.pill + 4 : line.beside) / unit / tilt;
-  const text: Extent = isBelow(config, naming, at)
-    ? { left: name / 2, right: name / 2, top: -half.z, bottom: half.z + high }
-    : { left: -half.x, right: half.x + 5 / unit + name, top: beside / 2, bottom: beside / 2 };
-  return { ...body, name: text };
+  const { width, depth, size } = forms[at]!;
+  const reach = (side: number): number =>
+    width / 2 + (hasHeap(node) && sides[at] === side ? pile + MARGIN.x / 2 : MARGIN.x);
+  const bottom = (depth / 2 + MARGIN.z) * FORESHORTENING;
+  const name = nameWidth(node) / unit / 2;
+  return {
+    left: reach(-1),
+    right: reach(1),
+    top: (depth / 2) * FORESHORTENING + BODY.rise * size,
+    bottom,
+    name: { left: name, right: name, top: -bottom, bottom: bottom + LINE / unit },
+  };
 }
 
 const callsOf = ({ links }: SystemConfig): SystemConfig['links'] => links.filter(({ closesCycle }) => !closesCycle);
 
 function placed(sized: Sized, unit: number): Columns {
-  const { config, forms, isDown, naming } = sized;
-  const rankGap = !isDown ? 0.8 : naming === 'below' ? 0.3 + line.plain / unit / tilt : 0.75;
+  const { config, forms, isDown, zigzag, spread } = sized;
   return placeInColumns(
     forms.map((_, at) => footprintOf(sized, at, unit)),
     callsOf(config),
-    { isDown, gap: 0.25, rankGap },
+    { isDown, zigzag, spread, gap: 0.3, rankGap: zigzag ? -0.5 : isDown ? 0.9 : 1.2 },
   );
 }
 
-/**
- * The largest scale, in px per unit, at which everything fits. Scans downwards, because names move off bodies that
- * shrink.
- */
-function largest(sized: Sized): number {
-  const stage = sized.isDown ? stages.tall : stages.wide;
+/** The largest scale, in px per unit, at which everything fits. */
+function largest(sized: Sized, stage: typeof stages.wide | typeof stages.tall): number {
   for (let unit: number = sizes.most; unit > sizes.least; unit *= 0.97) {
     const { width, depth } = placed(sized, unit);
-    if ((width + rim.x) * unit <= stage.width && (depth + rim.z) * unit * tilt <= stage.height) return unit;
+    if (width * unit <= stage.width && depth * unit <= stage.height) return unit;
   }
   return sizes.least;
 }
 
-function fitted(config: SystemConfig, isDown: boolean): Sized & { readonly unit: number } {
-  const forms = config.nodes.map((node) => formOf(node, config.nodes.length, isDown));
-  const found = (isDown ? (['ends', 'beside', 'below'] as const) : (['below'] as const)).map((naming) => {
-    const sized = { config, forms, isDown, naming };
-    return { ...sized, unit: largest(sized) };
-  });
-  // Names below every body cover the roads, so that option must give a much larger scale.
-  const gain = { ends: 1.05, beside: 1.05, below: 1.6 } as const;
-  const good = found.filter(({ unit }) => unit >= readable.tall);
-  return (good.length > 0 ? good : found).reduce((one, other) =>
-    other.unit > one.unit * gain[other.naming] ? other : one,
-  );
+function fitted(config: SystemConfig, isTall: boolean): Sized & { readonly unit: number } {
+  const count = config.nodes.length;
+  const pile = count <= 2 ? 2.7 : count <= 4 ? 1.7 : 1.1;
+  const ranks = ranksOf(count, callsOf(config));
+  /** In a top-down layout, a pile is on the outside, where no road arrives. */
+  const sideOf = (rank: number, at: number): number =>
+    ranks.lastIndexOf(rank) === at && (ranks.indexOf(rank) < at || rank % 2 === 1) ? 1 : -1;
+  const best = (plans: readonly Plan[]) =>
+    plans
+      .map((plan) => {
+        const forms = config.nodes.map((node) => formOf(node, count, plan.isInLine));
+        const sized = { ...plan, config, forms, sides: ranks.map((rank, at) => (plan.isDown ? sideOf(rank, at) : -1)) };
+        return { ...sized, unit: largest(sized, isTall ? stages.tall : stages.wide) };
+      })
+      .reduce((one, other) => (other.unit > one.unit * (other.isDown ? 1.1 : 1.25) ? other : one));
+  const across = best([true, false].map((isInLine) => ({ isDown: false, zigzag: 0, spread: 0, isInLine, pile })));
+  // From left to right there is room for piles and retries, so that wins while its bodies are large enough.
+  if (!isTall || across.unit >= readable.wide) return across;
+  const down = { isDown: true, isInLine: true, pile: Math.min(pile, 1.3) };
+  return best([3.8, 3, 0].flatMap((zigzag) => [2, 0].map((spread) => ({ ...down, zigzag, spread }))));
 }
 
 /** This layout draws no zones or link labels, and its straight roads can only join neighbouring ranks. */
@@ -124,46 +117,96 @@ export function isSimple(config: SystemConfig): boolean {
   return links.every(({ from, to, label }) => label === '' && ranks[to] === ranks[from]! + 1);
 }
 
-/** @param isDown - Narrow stages have callers at the top. */
-export function smallLayout(config: SystemConfig, isDown: boolean): Layout & { readonly isReadable: boolean } {
-  const sized = fitted(config, isDown);
-  const { forms, unit } = sized;
+/** The end of a row of bodies that is nearest to another part. A road from its middle would cross its name. */
+function portOf(from: Place, to: Floor): Place {
+  const half = Math.max(0, from.form.width - BODY.width * from.form.size) / 2;
+  const aside = Math.max(-half, Math.min(half, (to.x - from.x) / 2));
+  return { ...from, x: from.x + aside, form: { ...from.form, width: from.form.width - 2 * Math.abs(aside) } };
+}
+
+/** Where the way from a part to another comes out from behind its bodies. */
+function gateOf(from: Place, to: Floor): Floor {
+  const { width, depth, size } = from.form;
+  const deep = depth / 2 + (to.z < from.z ? (0.8 * BODY.rise * size) / FORESHORTENING : 0.1);
+  return along(
+    [from, to],
+    Math.min(0.45, (width / 2 + 0.08) / Math.abs(to.x - from.x), deep / Math.abs(to.z - from.z)),
+  );
+}
+
+export function smallLayout(config: SystemConfig, isTall: boolean): Layout & { readonly isReadable: boolean } {
+  const sized = fitted(config, isTall);
+  const { forms, sides, unit, isDown, pile } = sized;
   const layered = placed(sized, unit);
-  const stage = isDown ? stages.tall : stages.wide;
-  const room = { x: stage.width / unit - rim.x, z: stage.height / unit / tilt - rim.z };
+  const stage = isTall ? stages.tall : stages.wide;
   // Spread the parts out to use the remaining space.
-  const stretch = {
-    x: Math.max(1, Math.min(1.7, room.x / Math.max(1, layered.width))),
-    z: Math.max(1, Math.min(1.5, room.z / Math.max(1, layered.depth))),
+  const spread = (axis: 'x' | 'z', room: number, most: number): number => {
+    const all = layered.places.map((place) => place[axis]);
+    return Math.min(most, 1 + Math.max(0, room) / Math.max(1, Math.max(...all) - Math.min(...all)));
   };
-  const moved = ({ x, z }: Floor): Floor => ({ x: x * stretch.x, z: z * stretch.z });
-  const places = config.nodes.map((node, at): Place => {
-    const form = forms[at]!;
-    const middle = moved(layered.places[at]!);
-    const columns = columnsOf(node, config.nodes.length);
-    const left = middle.x - form.width / 2 - heapWidth(columns) / 2 - 0.06;
+  const stretch = {
+    x: spread('x', stage.width / unit - layered.width, 1.6),
+    z: spread('z', stage.height / unit - layered.depth, 1.25),
+  };
+  const spots = layered.places.map(({ x, z }) => ({ x: x * stretch.x, z: z * stretch.z }));
+  const footprints = forms.map((_, at) => footprintOf(sized, at, unit));
+  const span = (reach: (at: number) => readonly number[]) => {
+    const all = [0, ...forms.flatMap((_, at) => reach(at))];
+    return { size: Math.max(...all) - Math.min(...all), middle: (Math.max(...all) + Math.min(...all)) / 2 };
+  };
+  const across = span((at) =>
+    [footprints[at]!, footprints[at]!.name!].flatMap(({ left, right }) => [spots[at]!.x - left, spots[at]!.x + right]),
+  );
+  const deep = span((at) => [
+    spots[at]!.z - footprints[at]!.bottom,
+    spots[at]!.z + (isDown ? footprints[at]!.bottom + 0.25 : Math.max(footprints[at]!.bottom, LEDGE)),
+  ]);
+  const places = forms.map((form, at): Place => {
+    const [x, z] = [spots[at]!.x - across.middle, (spots[at]!.z - deep.middle) / FORESHORTENING];
     return {
-      ...middle,
+      x,
+      z,
       form,
-      heap: { x: left, z: isDown ? middle.z + form.depth / 2 - heapForm(columns).deep * 0.11 : middle.z },
+      heap: { x: x + (sides[at]! * (form.width + pile)) / 2, z: z - (isDown ? 0 : 0.5), width: pile, side: sides[at]! },
     };
   });
+  const ends = config.links.map(
+    ({ from, to }) => [portOf(places[from]!, places[to]!), portOf(places[to]!, places[from]!)] as const,
+  );
   return {
     plate: {
       shape: 'rectangle',
-      width: Math.max(room.x, layered.width * stretch.x) + rim.x,
-      // Limit the plate's depth, so that a single row does not look lost on it.
-      depth: Math.max(room.z * 0.72, layered.depth * stretch.z) + rim.z,
-      radius: 1.3,
-      dots: true,
+      width: Math.max(5, across.size),
+      depth: deep.size / FORESHORTENING,
+      radius: 0.1,
+      // Room for the signs on the bodies, and for a callout above them.
+      headroom: isDown ? 1.2 : 2.3,
     },
+    islands: [
+      ...config.nodes.map(({ id }, at) => {
+        const { x, z } = places[at]!;
+        const { left, right, bottom } = footprints[at]!;
+        const [back, front] = [z - bottom / FORESHORTENING, z + bottom / FORESHORTENING];
+        return { id: `${id}/ground`, outline: terraceOf(x - left, x + right, back, front, 0.4), drop: 1.5 };
+      }),
+      ...config.links.map(({ id }, at) => ({
+        id: `road/${id}/ground`,
+        outline: causeway(ends[at]!, roadWidth(ends[at]!, isDown ? 0.6 : 0.85)),
+        drop: isDown ? 0.2 : 1.5,
+        arches: true,
+      })),
+    ],
+    beds: ends.map(
+      ([from, to]) =>
+        [
+          { x: from.x, z: from.z },
+          { x: to.x, z: to.z },
+        ] as const,
+    ),
     isDown,
     isCrowded: isCrowd(forms.length),
-    isNamedBelow: config.nodes.map((_, at) => isBelow(config, sized.naming, at)),
-    spot: { x: 9 / unit, z: 9 / unit / tilt },
-    isOn: (node) => isOn(node, unit),
     places,
-    roads: roadsOf(config, places, isDown),
-    isReadable: unit >= (isDown ? readable.tall : readable.wide),
+    roads: ends.map(([from, to]) => [gateOf(from, to), gateOf(to, from)]),
+    isReadable: unit >= (isTall ? readable.tall : readable.wide),
   };
 }

@@ -12,7 +12,8 @@ export function drawSystem(moment: SystemMoment, picture: PictureBuilder, reques
   const { state, nowUs } = moment;
   const layout = layoutOf(moment);
   picture.plate(layout.plate);
-  layout.cards?.grounds.forEach((ground) => picture.paint(ground));
+  layout.islands.forEach((island) => picture.island(island));
+  layout.cards?.terraces.forEach((terrace) => picture.paint(terrace));
   layout.cards?.labels.forEach((label) => picture.label(label));
   const parts = state.config.nodes.map((config, at): Part => ({
     at,

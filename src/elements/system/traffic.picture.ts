@@ -3,23 +3,24 @@ import { stragglers } from '../../models/system/diagnosis/causes.ts';
 import { bucketSize, tokensLeft } from '../../models/system/traffic/admission.ts';
 import { linkFindings, outboxSize, partFindings } from '../../models/system/traffic/findings.ts';
 import type { TimeWindow } from '../../models/system/measures/window.ts';
-import { along, beside } from '../../scene/kits/road.ts';
-import type { Floor, PictureBuilder, SolidMark } from '../../scene/picture.ts';
+import { beside, roadside as besideAt } from '../../scene/kits/road.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import type { Prop } from '../../scene/bodies/prop.ts';
 import type { Fault } from './fault-marks.ts';
-import { drawCross } from './fault-marks.ts';
+import { drawSign } from './fault-marks.ts';
 import type { Layout } from './layout.ts';
 import type { Finding, TrafficKey } from '../../models/system/diagnosis/finding.ts';
 
-/** Each additional tile represents four times the count. */
+/** Each additional object represents four times the count. */
 function drawStack(
   id: string,
   at: Floor,
   count: number,
-  look: Pick<SolidMark, 'role' | 'finish'>,
+  look: Pick<Prop, 'role' | 'body'>,
   picture: PictureBuilder,
 ): void {
   for (let level = 0; level < 6 && 4 ** level <= count; level += 1)
-    picture.solid({ id: `${id}-${level}`, shape: 'tile', ...at, y: level * 0.12, width: 0.34, height: 0.09, ...look });
+    picture.prop({ id: `${id}-${level}`, ...at, y: level * 0.24, size: 0.5, ...look });
 }
 
 const labelOf = (finding: Finding | undefined): Fault | undefined =>
@@ -43,7 +44,7 @@ export function drawStragglers(
   let count = 0;
   for (const { node, phase, startedUs } of recent.state.jobs.values())
     if (node === at && phase === 'working' && recent.nowUs - startedUs > 10 * timeUs) count += 1;
-  drawStack(`${id}/stragglers`, { x: x + form.width / 2 + 0.2, z }, count, { role: 'warn' }, picture);
+  drawStack(`${id}/stragglers`, { x: x + form.width / 2 + 0.2, z }, count, { role: 'warn', body: 'envelope' }, picture);
   return { key: 'stragglers', role: 'warn', values: finding.values! };
 }
 
@@ -61,12 +62,12 @@ export function drawPartTraffic(
   const { duplicates, deduplicated, lostWrites } = monitor.parts[at]!;
   const side = x + form.width / 2 + 0.1;
   const front = { x: side, z: z + form.depth / 2 };
-  if (duplicates > 0) drawStack(`${id}/duplicates`, front, duplicates, { role: 'fail' }, picture);
-  else drawStack(`${id}/deduplicated`, front, deduplicated, { role: 'backend', finish: 'hollow' }, picture);
-  drawStack(`${id}/lost`, { x: side, z: z - form.depth / 2 }, lostWrites, { role: 'fail', finish: 'hollow' }, picture);
+  if (duplicates > 0) drawStack(`${id}/duplicates`, front, duplicates, { role: 'fail', body: 'record' }, picture);
+  else drawStack(`${id}/deduplicated`, front, deduplicated, { role: 'backend', body: 'draft' }, picture);
+  drawStack(`${id}/lost`, { x: side, z: z - form.depth / 2 }, lostWrites, { role: 'fail', body: 'missing' }, picture);
   const shed = recent.part(at, 'shed');
   if (shed + recent.part(at, 'displaced') + recent.part(at, 'cancelled') > 0)
-    drawCross(`${id}/shed`, { ...heap, y: 0.7 }, 0.16, 'fail', picture);
+    drawSign(`${id}/shed`, 'cross', 'fail', { x: heap.x, z: heap.z + 0.9 }, picture);
   return labelOf(partFindings(recent, at)[0]) ?? (shed > 0 ? { key: 'shed', role: 'warn' } : undefined);
 }
 
@@ -82,8 +83,8 @@ export function drawLinkTraffic(
   const config = state.config.links[link]!;
   const { id, limit, priority } = config;
   const road = layout.roads[link]!;
-  const offset = layout.isCrowded ? 0.2 : 0.48;
-  const roadside = (share: number): Floor => beside([along(road, share), along(road, share + 0.01)], offset)[0]!;
+  const offset = layout.cards ? 0.25 : 0.4;
+  const roadside = (share: number): Floor => besideAt(road, share, offset);
   const isThrottling = recent.link(link, 'throttled') > 0;
   if (limit) {
     const ring = { form: 'ring', at: roadside(0.5), over: true } as const;
@@ -93,7 +94,7 @@ export function drawLinkTraffic(
   }
   if (priority === 'high' || priority === 'low') {
     const { x, z } = roadside(0.1);
-    const tip = priority === 'high' ? -0.1 : 0.1;
+    const tip = priority === 'high' ? -0.16 : 0.16;
     const points = [-0.14, 0, 0.14].map((aside) => ({ x: x + aside, z: z + (aside === 0 ? tip : -tip) }));
     picture.paint({ form: 'line', id: `${id}/priority`, tone: 'text', width: 0.05, over: true, points });
   }
@@ -107,8 +108,8 @@ export function drawLinkTraffic(
       arrow: true,
       points: beside(road, offset),
     });
-  if (config.outbox) drawStack(`${id}/outbox-tray`, roadside(0.25), 1, { role: 'client', finish: 'outline' }, picture);
-  drawStack(`${id}/outbox`, roadside(0.25), outboxSize(state, link), { role: 'client' }, picture);
+  if (config.outbox) drawStack(`${id}/outbox-tray`, roadside(0.25), 1, { role: 'client', body: 'missing' }, picture);
+  drawStack(`${id}/outbox`, roadside(0.25), outboxSize(state, link), { role: 'client', body: 'envelope' }, picture);
   return limit && isThrottling
     ? { key: 'throttled', role: 'fail', values: { limit } }
     : labelOf(linkFindings(recent, link)[0]);

@@ -42,11 +42,21 @@ const turned = ({ left, right, top, bottom }: Extent): Extent => ({
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
 
+interface Spacing {
+  readonly isDown: boolean;
+  readonly gap: number;
+  readonly rankGap: number;
+  /** Further room between the nodes of a rank. */
+  readonly spread: number;
+  /** How far each node of a chain steps aside, to alternate sides. */
+  readonly zigzag: number;
+}
+
 /** Bodies in adjacent ranks stay `rankGap` apart, to leave room for links. Names only need `gap` of clearance. */
 export function placeInColumns(
   footprints: readonly Footprint[],
   links: readonly Link[],
-  { isDown, gap, rankGap }: { readonly isDown: boolean; readonly gap: number; readonly rankGap: number },
+  { isDown, gap, rankGap, spread, zigzag }: Spacing,
 ): Columns {
   const ranks = ranksOf(footprints.length, links);
   const nodes = footprints.map((body, at) => {
@@ -67,14 +77,15 @@ export function placeInColumns(
     let free = -Infinity;
     for (const node of column) {
       node.z = Math.max(wanted(node), free + node.reach('top'));
-      free = node.z + node.reach('bottom') + gap;
+      free = node.z + node.reach('bottom') + gap + spread;
     }
     const shift = mean(column.map((node) => node.z - wanted(node)));
+    const isChain = column.length === 1 && ranks.filter((each) => each === rank - 1).length === 1;
     let x = 0;
     for (const node of column) {
-      node.z -= shift;
+      node.z += (isChain ? (rank % 2 ? zigzag : -zigzag) : 0) - shift;
       for (const other of nodes.filter(({ at }) => ranks[at]! < rank)) {
-        x = Math.max(x, other.x + other.body.right + rankGap + node.body.left);
+        x = Math.max(x, other.x + other.body.right + (isChain ? rankGap : Math.max(rankGap, 2 * gap)) + node.body.left);
         for (const own of node.boxes)
           for (const box of other.boxes)
             if (node.z - own.top < other.z + box.bottom + gap / 2 && other.z - box.top < node.z + own.bottom + gap / 2)

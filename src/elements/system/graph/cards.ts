@@ -1,8 +1,9 @@
-/** Each part sits on a card with its text. Styles range from roomy to tight, and sizes are in px. */
+/** Each part has a card: the space for its terrace, its bodies and its text. Styles range from roomy to tight, and sizes are in px. */
 import { FORESHORTENING } from '../../../scene/chart-view.ts';
 import type { Size, Sizes, Spot } from '../../../scene/graph/graph.ts';
 import { wrap } from '../../../scene/graph/wrap.ts';
 import type { TextBlock } from '../../../scene/graph/wrap.ts';
+import { BODY } from '../footprints.ts';
 import type { Form } from '../footprints.ts';
 import type { Content, NodeContent } from './content.ts';
 
@@ -11,6 +12,8 @@ export interface Style {
   readonly measure: number;
   /** The text is next to the body instead of below it. */
   readonly isBeside: boolean;
+  /** Bodies are as small, and names as light, as they can be. */
+  readonly isTight?: boolean;
   /** Replicas and worker slots are drawn. */
   readonly isDetailed: boolean;
   readonly hasDetails: boolean;
@@ -21,6 +24,8 @@ export interface Style {
 export interface Card extends Size {
   readonly form: Form;
   readonly body: Spot;
+  /** How far the body rises above the back edge of the terrace. */
+  readonly lift: number;
   readonly heading: TextBlock & Spot;
   readonly detail: TextBlock & Spot;
   /** A line reserved for a live value. */
@@ -32,22 +37,21 @@ export interface Typeset extends Sizes {
   readonly labels: readonly TextBlock[];
 }
 
-/** Px per world unit at which the smallest body, a service's orb, is over 32 px wide. */
-export const scaleOf = ({ isDetailed }: Style): number => (isDetailed ? 57 : 43);
+/** Px per world unit. The more parts, the smaller their bodies, but a service stays over 32 px wide. */
+export const scaleOf = ({ nodes: { length } }: Content, { isDetailed, isTight }: Style): number =>
+  isDetailed ? 42 : isTight || length > 28 ? 31 : length > 16 ? 34 : length > 8 ? 37 : 42;
 
 const PADDING = 5;
-/** How far a body rises above its footprint on screen, in world units. */
-const RISE = 0.24;
 const BADGE = { width: 96, height: 15 };
 
 export const wrapTitle = (title: string, width: number): TextBlock => wrap(title, width, 12, 600);
 
-function cardOf(node: NodeContent, style: Style): Card {
+function cardOf(node: NodeContent, style: Style, scale: number): Card {
   const form = (style.isDetailed && node.detailed) || node.simple;
-  const scale = scaleOf(style);
-  const rise = ((node.kind === 'queue' ? 0 : RISE) + node.panelDepth * FORESHORTENING) * scale;
+  const rise = BODY.rise * form.size * scale;
+  const lift = Math.round(0.45 * rise);
   const body = { width: form.width * scale, height: form.depth * FORESHORTENING * scale + rise };
-  const heading = wrap(node.heading, style.measure, style.measure > 100 ? 13 : 12, 500);
+  const heading = wrap(node.heading, style.measure, style.measure > 100 ? 13 : 12, style.isTight ? 500 : 600);
   const detail = wrap(style.hasDetails ? node.detail : '', Math.max(style.measure * 1.15, heading.width), 12);
   const badge = style.isDetailed && (node.kind === 'cache' || node.kind === 'queue') ? BADGE : { width: 0, height: 0 };
   const text = {
@@ -55,11 +59,12 @@ function cardOf(node: NodeContent, style: Style): Card {
     height: heading.height + detail.height + badge.height,
   };
   const width = style.isBeside ? body.width + text.width + 2 * PADDING : Math.max(body.width, text.width);
-  const height = style.isBeside ? Math.max(body.height, text.height) : body.height + 1 + text.height;
-  const x = style.isBeside ? body.width / 2 : 0;
-  const top = style.isBeside ? -text.height / 2 : height / 2 - text.height;
+  const height = style.isBeside ? Math.max(body.height, text.height + lift) : body.height + 1 + text.height;
+  const x = style.isBeside ? body.width / 2 + 2 : 0;
+  const top = style.isBeside ? (lift - text.height) / 2 : height / 2 - text.height;
   return {
     form,
+    lift,
     width: width + 2 * PADDING,
     height: height + 2 * PADDING - 2,
     body: style.isBeside
@@ -78,13 +83,14 @@ const padded = (block: TextBlock): TextBlock =>
 const wrapLabel = (label: string, { measure }: Style): TextBlock =>
   wrap(label, measure * Math.max(0.85, Math.min(1.3, Math.sqrt(label.length / 50))), 12);
 
-export function typeset({ nodes, links, zones, graph }: Content, style: Style): Typeset {
+export function typeset(content: Content, style: Style): Typeset {
+  const { nodes, links, zones, graph } = content;
   return {
-    nodes: nodes.map((node) => cardOf(node, style)),
+    nodes: nodes.map((node) => cardOf(node, style, scaleOf(content, style))),
     labels: links.map(({ label }, at) =>
       padded(wrapLabel(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style)),
     ),
     titles: zones.map(({ title }) => wrapTitle(title, style.measure * 1.5)),
-    portGap: style.isDetailed ? 30 : 15,
+    portGap: style.isDetailed ? 22 : 15,
   };
 }

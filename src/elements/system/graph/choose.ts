@@ -34,6 +34,8 @@ const cardShapes = [
   { measure: 100, isBeside: false, cost: 60 },
   { measure: 78, isBeside: false, cost: 140 },
   { measure: 56, isBeside: false, cost: 260 },
+  { measure: 78, isBeside: false, isTight: true, cost: 330 },
+  { measure: 56, isBeside: false, isTight: true, cost: 400 },
 ] as const;
 
 /** Ordered by cost. */

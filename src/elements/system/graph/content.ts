@@ -3,7 +3,7 @@ import type { Kind, SystemConfig } from '../../../models/system/config.ts';
 import type { Source } from '../../../models/system/configuration/index.ts';
 import type { Zone } from '../../../models/system/configuration/description.ts';
 import type { Edge, Graph } from '../../../scene/graph/graph.ts';
-import { formOf, isCrowd, panelDepth } from '../footprints.ts';
+import { formOf, isCrowd } from '../footprints.ts';
 import type { Form } from '../footprints.ts';
 
 export interface NodeContent {
@@ -11,7 +11,6 @@ export interface NodeContent {
   readonly kind: Kind;
   readonly heading: string;
   readonly detail: string;
-  readonly panelDepth: number;
   /** A single body. */
   readonly simple: Form;
   /** With replicas and worker slots, in systems that show them. */
@@ -79,9 +78,8 @@ function nodesOf({ nodes }: SystemConfig, source: Source, nameOf: (id: string) =
       kind,
       heading: count ? withoutCount(heading) + count : heading,
       detail: isOriginal ? inferred.detail : '',
-      panelDepth: panelDepth(node),
       simple: formOf(node, Infinity, false),
-      detailed: isDetailed ? formOf(node, nodes.length, false) : undefined,
+      detailed: isDetailed ? formOf(node, nodes.length, true) : undefined,
     };
   });
 }

@@ -50,6 +50,8 @@ export const strings: SystemWords = {
   'system.legend.call': 'Anfrage',
   'system.legend.answer': 'Antwort',
   'system.legend.refusal': 'Fehler',
+  'system.late': 'Antworten für niemanden',
+  'system.retrying': '{rate} Wiederholungen/s',
   'system.mark.down': 'Ausgefallen',
   'system.mark.down-part': '{count} von {replicas} ausgefallen',
   'system.mark.frozen': 'Eingefroren',

@@ -50,6 +50,8 @@ export const liveWords = {
   'system.legend.call': 'Request',
   'system.legend.answer': 'Response',
   'system.legend.refusal': 'Failure',
+  'system.late': 'Answers for nobody',
+  'system.retrying': '{rate} retries/s',
   'system.mark.down': 'Down',
   'system.mark.down-part': '{count} of {replicas} down',
   'system.mark.frozen': 'Frozen',

@@ -50,6 +50,8 @@ export const strings: SystemWords = {
   'system.legend.call': 'Solicitud',
   'system.legend.answer': 'Respuesta',
   'system.legend.refusal': 'Fallo',
+  'system.late': 'Respuestas para nadie',
+  'system.retrying': '{rate} reintentos/s',
   'system.mark.down': 'Caído',
   'system.mark.down-part': '{count} de {replicas} caídas',
   'system.mark.frozen': 'Congelado',

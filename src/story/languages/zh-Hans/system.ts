@@ -50,6 +50,8 @@ export const strings: SystemWords = {
   'system.legend.call': '请求',
   'system.legend.answer': '响应',
   'system.legend.refusal': '失败',
+  'system.late': '无人接收的响应',
+  'system.retrying': '每秒重试 {rate} 次',
   'system.mark.down': '已宕机',
   'system.mark.down-part': '{replicas} 个中 {count} 个宕机',
   'system.mark.frozen': '已冻结',

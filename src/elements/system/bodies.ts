@@ -1,0 +1,104 @@
+/** Chooses the bodies that stand for a part's replicas, and the state that each one shows. */
+import { isOverloaded, hotReplica } from '../../models/system/measures/rates.ts';
+import { isSharded } from '../../models/system/fleet/shards.ts';
+import { isFrozen, isStarting, replicasOf } from '../../models/system/requests/reach.ts';
+import type { Replica } from '../../models/system/state.ts';
+import { bodyOf as measured, hasBody } from '../../scene/bodies/body.ts';
+import type { BodyName } from '../../scene/bodies/body.ts';
+import type { NodeMark, Role } from '../../scene/picture.ts';
+import { ROLES } from '../../scene/roles.ts';
+import { bodyOf } from '../../story/picture/bodies.ts';
+import { BODY } from './footprints.ts';
+import type { Part } from './moment.ts';
+import type { SystemMoment } from './system.types.ts';
+
+type Replicas = readonly Replica[];
+
+/** One body, and the replicas that it stands for. */
+export interface Figure extends Pick<NodeMark, 'role' | 'strain' | 'amount'> {
+  readonly body: BodyName;
+  readonly replicas: Replicas;
+  /** The scale at which it fills the space for a body. */
+  readonly scale: number;
+  readonly isLagging: boolean;
+}
+
+const balancer = /balanc|haproxy|负载均衡|(?:^|[^a-z])[aegn]?lb(?![a-z])/i;
+const proxy = /gateway|ingress|proxy|firewall|网关|(?:^|[^a-z])(?:caddy|envoy|kong|nginx|traefik|waf)(?![a-z])/i;
+
+export const roleOfKind = ({ config: { kind } }: Part): Role => (kind === 'clients' ? 'client' : kind);
+
+/** A service's name, and a database's replication links, tell more than its kind. */
+function roleOf({ state: { config } }: SystemMoment, part: Part): Role {
+  const { kind, label } = part.config;
+  if (kind === 'service') return balancer.test(label) ? 'balancer' : proxy.test(label) ? 'sidecar' : kind;
+  const copies = (end: 'from' | 'to'): boolean =>
+    config.links.some((link) => link.kind === 'replication' && link[end] === part.at);
+  if (kind === 'database') return copies('to') ? 'replica' : copies('from') ? 'primary' : kind;
+  return roleOfKind(part);
+}
+
+/** From the best to the worst. */
+const conditions = ['well', 'slow', 'down', 'frozen', 'crashed'] as const;
+
+function conditionOf(replica: Replica): (typeof conditions)[number] {
+  if (isStarting(replica)) return 'down';
+  if (!replica.up) return 'crashed';
+  return isFrozen(replica) ? 'frozen' : replica.life?.isEjected ? 'down' : replica.slow > 1 ? 'slow' : 'well';
+}
+
+/** Distributes replicas evenly over groups, in order. */
+const spread = (replicas: Replicas, count: number): readonly Replicas[] =>
+  Array.from({ length: Math.min(count, replicas.length) }, (_, group) =>
+    replicas.filter((_each, at) => Math.floor((at * Math.min(count, replicas.length)) / replicas.length) === group),
+  );
+
+/**
+ * If there are more replicas than bodies, each body stands for several. Those in trouble get their own bodies, in
+ * proportion to their number but at least one, so that they stay visible.
+ */
+function groupsOf(replicas: Replicas, count: number): readonly Replicas[] {
+  const rank = (replica: Replica): number => conditions.indexOf(conditionOf(replica));
+  const best = Math.min(...replicas.map(rank));
+  const well = replicas.filter((replica) => rank(replica) === best);
+  if (replicas.length <= count || well.length === replicas.length) return spread(replicas, count);
+  const own = Math.max(1, Math.min(count - 1, Math.round((count * well.length) / replicas.length)));
+  const others = replicas.filter((replica) => rank(replica) > best).sort((a, b) => rank(b) - rank(a));
+  return [...spread(well, own), ...spread(others, Math.max(1, count - own))];
+}
+
+export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
+  const { state, nowUs } = moment;
+  const { at, config, read, node, place } = part;
+  const all = replicasOf(state, at);
+  // Shards do not replicate each other.
+  const isCopied = config.kind === 'database' && all.length > 1 && !isSharded(config);
+  const primary = all.find(({ up }) => up);
+  const hasLag = isCopied && config.lagUs > 0;
+  const groups = groupsOf(all, Math.max(hasLag ? 2 : 1, place.form.feet.length));
+  const isOver = isOverloaded(state, at, nowUs);
+  const hot = isOver && !node.isOver ? hotReplica(state, at, nowUs) : undefined;
+  const usual = roleOf(moment, part);
+  return (groups.length > 0 ? groups : [[]]).map((replicas): Figure => {
+    const condition = replicas[0] && config.kind !== 'clients' ? conditionOf(replicas[0]) : 'well';
+    const own = !isCopied || groups.length === 1 ? usual : replicas.includes(primary!) ? 'primary' : 'replica';
+    const chosen = bodyOf(moment, config.id, own) ?? bodyOf(moment, config.id, roleOfKind(part));
+    const standard = own === 'sidecar' ? 'gate' : ROLES[own].form;
+    const role = condition === 'well' || condition === 'slow' ? own : condition;
+    const { width, depth, height } = measured(chosen && hasBody(chosen) ? chosen : standard);
+    const isBurning = role === own && isOver && (!hot || replicas.includes(hot));
+    // A queue's belt has one envelope while messages pass, and one more each time that their number doubles.
+    const inside = Math.max(read.inside, read.arrivedPerSecond ? 1 : 0);
+    const load = config.kind === 'queue' ? Math.min(1, Math.ceil(Math.log2(1 + inside)) / 4) : undefined;
+    const amount = read.fill === null ? load : Math.ceil(4 * read.fill) / 4;
+    return {
+      replicas,
+      role,
+      body: chosen ?? standard,
+      scale: Math.min(1.12, BODY.width / width, BODY.depth / depth, BODY.height / height) / ROLES[role].size,
+      strain: condition === 'slow' ? 'slow' : isBurning ? 'overloaded' : undefined,
+      amount: chosen ? undefined : amount,
+      isLagging: hasLag && role === 'replica',
+    };
+  });
+}

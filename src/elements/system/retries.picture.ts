@@ -1,0 +1,103 @@
+/** Draws what keeps a retry storm going: retries that fly over the road, and responses that nobody waits for. */
+import { linkReadouts } from '../../models/system/measures/rates.ts';
+import { cutShare } from '../../models/system/requests/reach.ts';
+import { defineBody } from '../../scene/bodies/body.ts';
+import { arc, times, tube } from '../../scene/bodies/parts.ts';
+import { terrace } from '../../scene/ground/outlines.ts';
+import { along, beside, lengthOf, upTo } from '../../scene/kits/road.ts';
+import type { PictureBuilder, Point } from '../../scene/picture.ts';
+import { cargoOf } from '../../story/picture/bodies.ts';
+import { shows } from '../../story/picture/layers.ts';
+import { isPile } from './footprints.ts';
+import type { Layout } from './layout.ts';
+import { faultAt } from './links.picture.ts';
+import { lateRate, lateWay } from './roads.picture.ts';
+import type { SystemMoment } from './system.types.ts';
+
+/** The dashed outline of a caller that has left. */
+const nobody = defineBody('nobody', () => [
+  times(5, (i) =>
+    tube(
+      'tone',
+      0.025,
+      arc(0.2, i * 72, i * 72 + 44, 2).map(([x, y]) => [x, y + 0.96]),
+    ),
+  ),
+  [-1, 1].map((side) =>
+    times(3, (i) =>
+      tube(
+        'tone',
+        0.025,
+        [i, i + 0.62].map((step) => [side * (0.32 - 0.07 * step), 0.26 * step]),
+      ),
+    ),
+  ),
+]);
+
+/** Playback time of a retry's flight, in ms. */
+const flightMs = 1800;
+
+export function drawRetries(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, nowUs, usPerViewingMs, text } = moment;
+  const { cards, isDown } = layout;
+  state.config.links.forEach((link, at) => {
+    const read = linkReadouts(state, at, nowUs);
+    const id = `road/${link.id}`;
+    const road = layout.roads[at]!;
+    if (!cards && !isDown && lateRate(moment, at, read) > 0) {
+      const way = lateWay(road);
+      const spot = way.at(-1)!;
+      picture.island({ id: `${id}/ledge`, outline: terrace([...way, along(road, 0.2), road.at(-1)!], 0.6), drop: 1.2 });
+      picture.paint({
+        form: 'line',
+        id: `${id}/late`,
+        tone: 'plate-edge',
+        opacity: 0.5,
+        width: 0.4,
+        points: upTo(way, 0.88),
+      });
+      picture.prop({ ...spot, id: `${id}/nobody`, body: nobody, role: 'fail', size: 0.85, shadow: false });
+      picture.label({
+        id: `${id}/nobody`,
+        at: { ...along(way, 0.65), y: -0.5 },
+        text: text('system.late'),
+        role: 'fail',
+        priority: 34,
+        side: 'below',
+        ground: 'rim',
+      });
+    }
+    if (read.retries <= 0.02 * read.calls) return;
+    const isFlat = !cards && !isDown;
+    const { width } = layout.places[link.to]!.heap;
+    const isFull = isFlat && isPile(state.nodes[link.to]!.waiting);
+    const end = cutShare(state, at, 'calls') === 1 ? faultAt : isFull ? 1 - (0.72 * width) / lengthOf(road) : 1;
+    const path = isFlat ? road : beside(road, road.at(-1)!.x < road[0]!.x ? 0.15 : -0.15);
+    const [from, to, rise] = isFlat ? [1.2, isFull ? 0.62 * width + 0.2 : 1.2, 0.75] : [0.3, 0.3, cards ? 0.3 : 0.7];
+    const pointAt = (share: number): Point => ({
+      ...along(path, share * end),
+      y: from + (to - from) * share + 4 * rise * share * (1 - share),
+    });
+    const points = times(13, (step) => pointAt(step / 12));
+    picture.paint({ form: 'line', id: `${id}/again`, tone: 'link', width: 0.07, dash: 'dots', points });
+    const count = Math.ceil(Math.min(3, (4 * read.retries) / read.calls, lengthOf(road) * end));
+    const size = isFlat ? 0.72 : 0.5;
+    for (let n = 0; n < count; n += 1) {
+      const share = (nowUs / usPerViewingMs / flightMs + (n + 0.5) / count) % 1;
+      const { x, y, z } = pointAt(share);
+      const body = cargoOf(moment, 'request') ?? 'envelope';
+      const roll = 0.8 * (share - 0.6);
+      picture.prop({ id: `${id}/again-${n}`, body, role: 'client', x, y: y - size / 4, z, size, roll, moves: true });
+    }
+    if (isFlat && shows(moment, 'rates'))
+      picture.label({
+        id: `${id}/again`,
+        at: { ...pointAt(0.35), y: pointAt(0.5).y + 0.15 },
+        text: text('system.retrying', { rate: Number(read.retries.toPrecision(2)) }),
+        role: 'text',
+        priority: 12,
+        side: 'above',
+        ground: 'rim',
+      });
+  });
+}
