@@ -88,11 +88,13 @@ export function legendOf(
   });
   return [
     ...(clients.length === 1 ? [{ role: 'client', label: titleOf(clients[0]!.name) } as const] : []),
-    ...Object.entries(legend).map(([color, label]) => ({
-      role: nodeRoleOf(color as ProtocolColor),
+    ...(Object.entries(legend) as [ProtocolColor, string][]).map(([color, label]) => ({
+      role: nodeRoleOf(color),
       label,
-      // A colour may stand for cells or messages, so it is not shown as a machine.
-      ...(color === 'blue' && { shape: 'record' as const }),
+      // A colour that no node has stands for cells, links or messages, which have no sign.
+      ...((color === 'blue' || !presentIn(state).some((each) => each.label.color === color)) && {
+        shape: 'record' as const,
+      }),
     })),
     ...types,
     ...(presentIn(state).some(({ up }) => !up) ? [{ role: 'crashed', label: text('role.crashed') } as const] : []),

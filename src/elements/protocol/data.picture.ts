@@ -177,7 +177,7 @@ export function drawData(moment: ProtocolMoment, layout: Layout, member: Member,
   });
   return [
     patch(50 * layout.scale, -50 * layout.scale, 0),
-    patch(Math.max(row, layout.width > 0 ? 56 : 24), 0, extent.name - (layout.width > 0 ? pxOf.name : 0)),
+    patch(Math.max(row, layout.width > 0 ? 56 : 24), 0, extent.name),
     ...(layout.tableLines > 0 && label.table?.length
       ? [drawTable(moment, layout, member, below(extent.name), picture)]
       : []),

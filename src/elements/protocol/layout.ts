@@ -214,7 +214,7 @@ function layoutIn(protocol: Protocol, moment: ProtocolMoment, width: number, hei
 export function layoutOf(protocol: Protocol, moment: ProtocolMoment): Layout {
   const { width, height } = moment.room ?? { width: moment.tall ? 358 : 728, height: Infinity };
   const natural = layoutIn(protocol, moment, width, Infinity);
-  const isNear = height === Infinity || (height > 0.97 * natural.height && height < 1.3 * natural.height);
+  const isNear = height === Infinity || (height > 0.97 * natural.height && height < 1.1 * natural.height);
   return isNear ? natural : layoutIn(protocol, moment, width, height);
 }
 

@@ -65,6 +65,7 @@ describe('the two-phase commit picture', () => {
       [130, 186, 530, 1000].map((ms) => decisionAfter('default', ms)),
       [undefined, 'commit-sign', undefined, undefined],
     );
+    assert.equal(decisionAfter('coordinator-crash', 600), 'commit-sign');
   });
 
   it('keeps one to eight participants apart and on the plate, in both layouts', () => {
