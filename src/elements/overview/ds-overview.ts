@@ -71,6 +71,9 @@ const heroStyles = css`
       flex-basis: 230cqi;
     }
   }
+  :host([shop]) .bare > .stage {
+    flex-basis: var(--_content);
+  }
 `;
 
 /**

@@ -5,11 +5,11 @@ import type * as shop from './shop.picture.ts';
 
 export let drawShop: typeof shop.drawShop | undefined;
 
-/** The stage waits for the shop, but the run does not. */
+/** The stage waits for the shop, and grows taller for it. The run does not wait. */
 export const growth: Growth<OverviewMoment> = {
   load: ({ state }) =>
     state.shop && !drawShop ? import('./shop.picture.ts').then((loaded) => ({ drawShop } = loaded)) : null,
-  size: () => undefined,
+  size: ({ state, tall }, width) => state.shop && { width, height: Math.min(720, width * (tall ? 20 / 13 : 15 / 16)) },
   firstPose: () => undefined,
   viewport: () => undefined,
 };

@@ -63,7 +63,7 @@ describe('The overview picture', () => {
   it('shows a count per island above 64 machines', () => {
     const { picture } = pictureAt({ nodes: 400 }, 100);
     assert.equal(picture.nodes.length, 63);
-    assert.ok(picture.labels.some(({ text }) => text.includes('45 of 45')));
+    assert.ok(picture.labels.some(({ text }) => text === '45 of 45 up'));
   });
 
   it('keeps the pillars apart in every layout', () => {
@@ -79,21 +79,22 @@ describe('The overview picture', () => {
   });
 
   it('labels every island without overlap, from phone to desktop widths', () => {
-    for (const [tall, noControls, width, height] of [
-      [false, true, 840, 748],
-      [false, false, 880, 534],
-      [false, false, 728, 410],
-      [true, true, 374, 860],
-      [true, false, 358, 296],
-    ] as const) {
-      const { picture } = pictureAt({}, 6000, { tall, noControls });
-      const frame = { width, height, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
-      const names = layoutLabels(picture, cameraOf({ picture, frame })).texts;
-      assert.equal(names.length, islands.length, `${width} px`);
-      for (const [i, name] of names.entries())
-        for (const other of names.slice(i + 1))
-          assert.ok(!overlaps(name, other), `${name.text} and ${other.text} at ${width} px`);
-    }
+    for (const nodes of [64, 400])
+      for (const [tall, noControls, width, height] of [
+        [false, true, 840, 748],
+        [false, false, 880, 534],
+        [false, false, 728, 410],
+        [true, true, 374, 860],
+        [true, false, 358, 296],
+      ] as const) {
+        const { picture } = pictureAt({ nodes }, 6000, { tall, noControls });
+        const frame = { width, height, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+        const names = layoutLabels(picture, cameraOf({ picture, frame })).texts;
+        assert.equal(names.length, islands.length * (nodes > 64 ? 2 : 1), `${width} px`);
+        for (const [i, name] of names.entries())
+          for (const other of names.slice(i + 1))
+            assert.ok(!overlaps(name, other), `${name.text} and ${other.text} at ${width} px`);
+      }
   });
 
   it("passes a failed leader's crown to the next machine, and keeps the failed one's body", () => {

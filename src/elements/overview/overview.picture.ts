@@ -55,18 +55,22 @@ function drawIsland(
     : Array.from({ length: 7 }, (_, slot) => slot < Math.ceil((7 * up) / mine.length));
   const machines = machinesOn(slug, place, runs);
   drawPillar(picture, slug, place, isLow, selected === slug);
-  if (shows(moment, 'names'))
+  const write = (id: string, words: string, across: number, y: number): void =>
     picture.label({
-      id: slug,
-      at: { x: place.x, y: isLow ? -0.55 : -0.7, z: place.z + 1.55 * place.scale },
-      text: isEachDrawn ? title : text('overview.island-count', share),
+      id,
+      at: { x: place.x + across, y, z: place.z + 1.55 * place.scale },
+      text: words,
       role: 'text',
       priority: 45,
       side: 'centre',
       ground: 'pill',
       sure: true,
-      small: moment.tall,
+      small: moment.tall || id !== slug,
     });
+  if (shows(moment, 'names')) write(slug, title, 0, isLow ? -0.55 : -0.7);
+  // Without room for a second line, the count stands beside the landmark.
+  if (!isEachDrawn && isLow) write(`${slug}/count`, text('{up}/{nodes}', share), -1.4, 2.25);
+  else if (!isEachDrawn) write(`${slug}/count`, text('overview.island-count', share), 0, -1.3);
   machines.forEach((machine, slot) => {
     const node = mine[slot]!;
     const standing = isEachDrawn ? statusOf(state, node) : runs[slot] ? 'up' : 'down';

@@ -74,12 +74,13 @@ export function machinesOn(slug: Slug, place: Place, runs: readonly boolean[]): 
   return runs.map((_, slot) => {
     const isLarge = slot < large;
     const role = leading.get(slot) ?? (isLarge && main ? main[0] : others[(slot + large) % others.length]!);
-    // From the left corner, past the front corner, to the right one.
-    const along = small > 1 ? (3.6 * (slot - large)) / (small - 1) : 1.8;
+    // From the left corner at 0, past the front corner at 2, to the right one.
+    const along = small > 1 ? ((small > 3 ? 4 : 3.4) * (slot - large)) / (small - 1) : 2;
+    const reach = small > 3 ? 0.92 : 0.8;
     const spot = !isLarge
-      ? on(place, Math.min(along, 1.8) - 0.9, 0.9 - Math.max(0, along - 1.8) * (small > 3 ? 1 : 0.7))
+      ? on(place, reach * (Math.min(along, 2) - 1), reach * (3 - Math.max(along, 2)))
       : on(place, main ? -0.15 : slot * 1.15 - 0.68, main ? -0.25 : -0.2 - 0.35 * slot);
-    const scale = isLarge ? (main?.[1] ?? 0.58) : small > 3 ? 0.33 : 0.5;
+    const scale = isLarge ? (main?.[1] ?? 0.58) : small > 3 ? 0.33 : large ? 0.5 : 0.42;
     return { ...spot, role, body: ROLES[role].form, scale: scale * place.scale };
   });
 }
@@ -116,7 +117,7 @@ export function drawPillar(
     shadow: false,
     entry: slug,
   });
-  const landmark = { id: `${slug}/landmark`, ...on(place, -0.15, -0.25), size: scale, entry: slug };
+  const landmark = { id: `${slug}/landmark`, ...on(place, -0.25, -0.45), size: scale, entry: slug };
   if (slug === 'cap-theorem') picture.prop({ ...landmark, body: triangle, role: 'client' });
   else if (slug === 'hash-ring') {
     picture.prop({ ...landmark, body: ring, role: 'replica' });

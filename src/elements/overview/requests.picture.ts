@@ -30,7 +30,7 @@ export function drawRequests(
       role: isRefusal ? 'fail' : 'client',
       path: { kind: 'line', from: stops[hop]!, to: stops[hop + 1]! },
       share: travelled - hop,
-      scale: 0.8,
+      scale: state.shop ? 0.65 : 0.9,
       plain: true,
       spoken: text(isRefusal ? 'overview.refused-spoken' : 'overview.request-spoken', {
         from: name(from),

@@ -25,16 +25,20 @@ import { signs } from '../../scene/bodies/signs.ts';
 export const building = defineBody('mug-shop', ({ amount }) => {
   const { parts } = bodyOf('shop');
   const dark = parts.filter(({ isFine }) => !isFine).map((part) => ({ ...part, material: drained(part.material) }));
-  return [
-    posed({ size: 2.5 }, amount ? parts : dark),
-    at(0, 2.7, 0, [
-      at(0.97, 1.05, 0, tube('mug', 0.17, arc(0.57, -105, 105, 16))),
-      drum('mug', 0.89, 1.9, 1),
-      at(0, 1.9, 0, drum('paper', 1.02, 0.08)),
-      lying(2, disc('brown', 0.84)),
-    ]),
-  ];
+  return posed({ size: 2.5 }, amount ? parts : dark);
 });
+
+/** Smoother than the mug that customers get, because it is so large. */
+export const roofMug = defineBody('roof-mug', () => [
+  at(0.97, 1.05, 0, tube('mug', 0.17, arc(0.57, -105, 105, 16))),
+  drum('mug', 0.89, 1.9, 1),
+  tube('skin', 0.04, [
+    [-0.58, 0.7, 0.74],
+    [-0.61, 1.55, 0.78],
+  ]),
+  at(0, 1.9, 0, drum('paper', 1.02, 0.08)),
+  lying(2, disc('brown', 0.84)),
+]);
 
 /** `amount`: how far the wisps have curled, in turns. */
 export const steam = defineBody('steam', ({ amount = 0 }) =>

@@ -8,16 +8,16 @@ import type { PictureBuilder } from '../../scene/picture.ts';
 import { on, TURN } from './islands.ts';
 import type { Place } from './islands.ts';
 import type { OverviewMoment } from './overview.types.ts';
-import { building, customers, power, steam } from './shop.bodies.ts';
+import { building, customers, power, roofMug, steam } from './shop.bodies.ts';
 
 /** Where customers stand, from the back of the line past the window to the way out. Each order moves them one on. */
 const spots = [
-  [-3.5, 0.9],
-  [-3.1, 1.5],
-  [-2.1, 1.5],
-  [-1.1, 1.4],
-  [0.3, 2],
-  [-0.7, 2.9],
+  [-3.6, 1.6],
+  [-3, 1.6],
+  [-2, 1.6],
+  [-1, 1.5],
+  [0.15, 2],
+  [0.5, 3],
 ] as const;
 /** The spot at the window. */
 const WINDOW = 3;
@@ -29,11 +29,11 @@ export function drawShop(moment: OverviewMoment, picture: PictureBuilder, shop: 
   const open = isOpen(shop);
   picture.island({
     id: `${id}/ground`,
-    outline: block(place, 7.4 * scale, 6.2 * scale, -TURN),
+    outline: block(on(place, 0, -0.15), 7.4 * scale, 6.5 * scale, -TURN),
     drop: 2.6,
     arches: true,
   });
-  const house = { ...on(place, -0.3, -1.3), size: scale };
+  const house = { ...on(place, -0.3, -1.15), size: scale };
   picture.prop({
     id: `${id}/building`,
     body: building,
@@ -41,6 +41,16 @@ export function drawShop(moment: OverviewMoment, picture: PictureBuilder, shop: 
     role: open ? 'client' : 'crashed',
     amount: Number(open),
   });
+  picture.prop({ id: `${id}/mug`, body: roofMug, ...house, y: 2.7 * scale, role: 'link', shadow: false });
+  if (open)
+    picture.paint({
+      form: 'glow',
+      id: `${id}/light`,
+      tone: 'leader',
+      at: on(place, -0.9, 0.7),
+      radius: 1.9 * scale,
+      opacity: 1.6,
+    });
   if (open)
     picture.prop({
       id: `${id}/steam`,
@@ -48,7 +58,7 @@ export function drawShop(moment: OverviewMoment, picture: PictureBuilder, shop: 
       ...house,
       y: 5.3 * scale,
       role: 'link',
-      tone: 'muted',
+      tone: 'idle',
       amount: (nowUs / ORDER_US) % 1,
       shadow: false,
     });
@@ -68,7 +78,7 @@ export function drawShop(moment: OverviewMoment, picture: PictureBuilder, shop: 
   picture.prop({
     id: `${id}/power`,
     body: power,
-    x: machine.x - 1.05 * scale,
+    x: machine.x - 0.95 * scale,
     z: machine.z + 2.6 * scale,
     size: scale,
     role: 'link',
@@ -90,7 +100,7 @@ function drawCustomer(
   const step = orders === 0 ? 1 : smooth(0.1, 0.8, (nowUs - shop.orderedUs) / ORDER_US);
   const next = WINDOW + 1 + orders - number;
   const [from, to] = [spots[next - 1]!, spots[next]!];
-  const presence = Math.min(1, 4 * (next === 1 ? step : next === spots.length - 1 ? 1 - step : 1));
+  const presence = Math.min(1, 1.5 * (next === 1 ? step : next === spots.length - 1 ? 1 - step : 1));
   if (presence === 0) return;
   const at = on(place, from[0] + (to[0] - from[0]) * step, from[1] + (to[1] - from[1]) * step);
   const size = place.scale * presence;

@@ -183,6 +183,18 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'Requests served': ({ value, note }, { ledger }) =>
       Number(value) === ledger.served && note === `${ledger.failed} failed`,
   },
+  scripts: [
+    {
+      settings: { shop: '', nodes: '9' },
+      actions: ['crash', 'recover', 'freeze', 'thaw'].map((action, at) => ({
+        action,
+        target: 'shop',
+        timeMs: 3000 * (at + 1),
+      })),
+      untilMs: 15_000,
+      everyMs: 250,
+    },
+  ],
   actions: ({ config }, random) => [
     { action: 'fail-region', target: String(random.integer(1, config.regions)) },
     { action: 'capacity', args: { requests: random.integer(0, 3) } },

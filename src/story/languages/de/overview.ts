@@ -14,7 +14,7 @@ export const strings: OverviewWords = {
   'overview.island.hash-ring': 'Konsistentes Hashing',
   'overview.island.load-balancer': 'Lastverteilung',
   'overview.island.message-queue': 'Event-Streaming',
-  'overview.island-count': '{title} · {up} von {nodes} laufen',
+  'overview.island-count': '{up} von {nodes} laufen',
   'overview.shop': 'Laden',
   'overview.standing.up': 'läuft',
   'overview.standing.down': 'ausgefallen',

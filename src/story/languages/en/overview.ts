@@ -12,7 +12,7 @@ export const firstWords = {
   'overview.island.hash-ring': 'Consistent hashing',
   'overview.island.load-balancer': 'Load balancing',
   'overview.island.message-queue': 'Event streaming',
-  'overview.island-count': '{title} · {up} of {nodes} up',
+  'overview.island-count': '{up} of {nodes} up',
   'overview.shop': 'Shop',
   'overview.standing.up': 'up',
   'overview.standing.down': 'down',

@@ -14,7 +14,7 @@ export const strings: OverviewWords = {
   'overview.island.hash-ring': 'Hashing consistente',
   'overview.island.load-balancer': 'Balanceo de carga',
   'overview.island.message-queue': 'Flujo de eventos',
-  'overview.island-count': '{title} · {up} de {nodes} en marcha',
+  'overview.island-count': '{up} de {nodes} en marcha',
   'overview.shop': 'Tienda',
   'overview.standing.up': 'en marcha',
   'overview.standing.down': 'caída',

@@ -14,7 +14,7 @@ export const strings: OverviewWords = {
   'overview.island.hash-ring': '一致性哈希',
   'overview.island.load-balancer': '负载均衡',
   'overview.island.message-queue': '事件流',
-  'overview.island-count': '{title} · {nodes} 台中 {up} 台运行',
+  'overview.island-count': '{nodes} 台中 {up} 台运行',
   'overview.shop': '商店',
   'overview.standing.up': '运行中',
   'overview.standing.down': '已宕机',
