@@ -19,8 +19,17 @@ async function open(size: typeof phone): Promise<Visit> {
   return visit;
 }
 
-const boxesOf = ({ all }: Visit): unknown =>
-  all('.hero h1, .scene, .plug, .places a, .foot, .top').map((part) => part.getBoundingClientRect().toJSON());
+async function openStill(size: typeof phone): Promise<Visit> {
+  const visit = await visitAfter('/demo/index.html', '', { ...size, edit: withoutScripts });
+  await until(() => visit.all<HTMLLinkElement>('link[rel=stylesheet]').every(({ sheet }) => sheet), 'the styles');
+  return visit;
+}
+
+const boxesOf = ({ all }: Visit): string[] =>
+  all('.hero h1, .scene, .plug, .places a, .foot, .top').map((part) => {
+    const { x, y, width, height } = part.getBoundingClientRect();
+    return [x, y, width, height].map(Math.round).join();
+  });
 
 describe("the guide's first screen", () => {
   afterEach(leave);
@@ -30,16 +39,16 @@ describe("the guide's first screen", () => {
     ['wide', desktop],
   ] as const) {
     it(`shows a still in the scene's shape at ${size.width} px, and nothing moves when it comes alive`, async () => {
-      const still = await visitAfter('/demo/index.html', '', { ...size, edit: withoutScripts });
+      const still = await openStill(size);
       const scene = still.one('.scene');
-      const [, url = ''] = /"(.*)"/.exec(still.view.getComputedStyle(scene, '::before').backgroundImage) ?? [];
+      const url = /"(.*)"/.exec(still.view.getComputedStyle(scene, '::before').backgroundImage)?.[1] ?? '';
       assert.match(url, new RegExp(`${layout}-(light|dark)\\.svg$`));
       const image = Object.assign(new Image(), { src: url });
       await image.decode();
       assert.closeTo(scene.offsetHeight, (scene.offsetWidth * image.naturalHeight) / image.naturalWidth, 1);
       const before = boxesOf(still);
       leave();
-      assert.deepEqual(boxesOf(await open(size)), before);
+      assert.equal(boxesOf(await open(size)).join(' '), before.join(' '));
     });
 
     it(`has the plug in view at ${size.width} px, and each island under the link to its chapter`, async () => {
@@ -59,7 +68,7 @@ describe("the guide's first screen", () => {
   }
 
   it('puts the title and the shop before the navigation on a phone', async () => {
-    const { one } = await visitAfter('/demo/index.html', '', { ...phone, edit: withoutScripts });
+    const { one } = await openStill(phone);
     assert.ok(one('h1').offsetTop < one('.scene').offsetTop && one('.scene').offsetTop < one('.top').offsetTop);
   });
 

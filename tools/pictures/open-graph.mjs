@@ -1,8 +1,19 @@
-/** Renders the guide's opening scene at 1200 × 630 to `demo/open-graph.jpg`, the image for link previews. */
+/** Renders the guide's title and shop at 1200 × 630 to `demo/open-graph.jpg`, the image for link previews. */
 import { join } from 'node:path';
 import { launchBrowser } from '../browser/browser.mjs';
 import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+
+/** Previews are small, so the scene fills the height, and the small print is left out. */
+const styles = `
+  :root { --font: Inter, system-ui, sans-serif }
+  .hero { grid-template-rows: 0 630px 0; padding: 0 24px 0 64px }
+  .hero h1 { font-size: 5rem }
+  .hero .lede { font-size: 1.5rem }
+  .scene { inline-size: 672px; grid-row: 2 }
+  .top, .foot, .tally, .places, .scene ds-overview { visibility: hidden }
+  .scene ds-overview::part(canvas) { visibility: visible }
+  .theme { display: none }`;
 
 const server = await servePages({ built: false });
 const browser = await launchBrowser({ protocolTimeout: 120_000 });
@@ -14,16 +25,11 @@ try {
     { name: 'prefers-reduced-motion', value: 'reduce' },
   ]);
   await page.goto(new URL('/demo/index.html', server.address).href, { waitUntil: 'domcontentloaded' });
-  await page.evaluate(async () => {
-    await customElements.whenDefined('ds-overview');
-    await document.querySelector('ds-overview').ready;
-  });
-  // Without a GPU, a diagram stays 2D unless 3D is requested.
-  await page.evaluate(() => document.querySelector('ds-overview').setAttribute('view', '3d'));
-  // Wait for the glows to settle after the first frame.
-  await new Promise((resolve) => setTimeout(resolve, 3000));
-  await page.addStyleTag({ content: '.top, .theme, .foot { visibility: hidden !important }' });
-  await page.screenshot({ path: join(root, 'demo/open-graph.jpg'), type: 'jpeg', quality: 80 });
+  await page.addStyleTag({ content: styles });
+  await page.$eval('ds-overview', (overview) => overview.setAttribute('view', '2d'));
+  await page.waitForSelector('.scene.live', { timeout: 120_000 });
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  await page.screenshot({ path: join(root, 'demo/open-graph.jpg'), type: 'jpeg', quality: 88 });
 } finally {
   await browser.close();
 }
