@@ -10,7 +10,9 @@ import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../golden.ts';
 import type { PhraseValues, Strings, Translate } from '../../src/story/text/strings.ts';
 import { commonWords } from '../../src/story/languages/en/base.ts';
 
-const kindsOf = (marks: readonly FlatMarks[]): ReadonlySet<string> => new Set(marks.flatMap(({ kinds }) => kinds));
+/** Every painter draws the ground, so it needs no renderer. */
+const kindsOf = (marks: readonly FlatMarks[]): ReadonlySet<string> =>
+  new Set(['islands', 'walls', ...marks.flatMap(({ kinds }) => kinds)]);
 
 function drawn({ draw }: Pick<FirstPicture<object, unknown>, 'draw'>, moment: Moment<unknown>): Picture {
   const builder = new PictureBuilder();
