@@ -95,7 +95,7 @@ export function solidBox(camera: Camera, solid: SolidMark): Box {
   return bounds(camera, slab(solid, solid.width / 2, solidDepth(solid) / 2, y, solidTop(solid)));
 }
 
-/** Whether a box overlaps the band of a ring, which pills should avoid. */
+/** Whether a box overlaps the band of a ring, which labels should avoid. */
 export function overRing(picture: Picture, camera: Camera, box: Box): boolean {
   for (const ring of picture.rings) {
     for (const x of [box.left, (box.left + box.right) / 2, box.right]) {
@@ -109,7 +109,7 @@ export function overRing(picture: Picture, camera: Camera, box: Box): boolean {
   return false;
 }
 
-/** The boxes that pills must not cover. */
+/** The boxes that labels must not cover. */
 export function obstacles(picture: Picture, camera: Camera): Body[] {
   const boxes: Body[] = [];
   for (const node of picture.nodes) {
@@ -120,7 +120,7 @@ export function obstacles(picture: Picture, camera: Camera): Body[] {
   // Anything below the floor is behind the labels anyway.
   for (const solid of picture.solids)
     if (solid.finish !== 'outline' && (solid.y ?? 0) >= 0 && !solid.moves)
-      boxes.push({ ...solidBox(camera, solid), node: solid.node, id: solid.id });
+      boxes.push(Object.assign(solidBox(camera, solid), { node: solid.node, id: solid.id }));
   for (const trace of picture.traces) {
     const { rings, radius } = trace;
     for (const turn of rings === 'both'

@@ -10,10 +10,10 @@ import type { Box } from './boxes.ts';
 import { leaderOf, placeAbove, placeAnywhere } from './callout.ts';
 import { fixedTexts } from './fixed.ts';
 import { crosses, waysOf } from './link-paths.ts';
-import { clamp, laid, measure } from './measure.ts';
+import { clamp, measure } from './measure.ts';
 import type { Measured, Wish } from './measure.ts';
 import { findPlace, type Ground, type Place, type Side } from './sides.ts';
-import type { LaidText } from './text.ts';
+import { laid, type LaidText } from './text.ts';
 import { labelWishes, NAME_PRIORITY, nodeWishes, packetWishes } from './wishes.ts';
 
 export interface LayoutOptions {
@@ -53,7 +53,7 @@ function standing({ around }: Wish, { width, height }: Measured, stage: Box): Pl
 /** Finds a place for the first of a wish's texts that fits. `own` is the side of the text that it would replace. */
 function fulfil(wish: Wish, ground: Ground, last?: Side, held = false, own?: Side): [Measured, Place] | null {
   const { stage } = ground;
-  const sizes = wish.says.map((said) => measure(wish, said, stage.right - stage.left)).filter(({ width }) => width > 0);
+  const sizes: Measured[] = [];
   const searches: (((size: Measured) => Place | null) | false | undefined)[] = wish.sure
     ? [(size) => standing(wish, size, stage)]
     : [
@@ -68,8 +68,9 @@ function fulfil(wish: Wish, ground: Ground, last?: Side, held = false, own?: Sid
         wish.look.kind === 'callout' && ((size) => placeAnywhere(wish, size, ground)),
       ];
   for (const search of searches)
-    for (const size of sizes) {
-      const place = search && search(size);
+    for (const [at, said] of wish.says.entries()) {
+      const size = (sizes[at] ??= measure(wish, said, stage.right - stage.left));
+      const place = search && size.width > 0 && search(size);
       if (place) return [size, place];
     }
   return null;
@@ -86,7 +87,8 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, wai
     const last = previous?.get(key);
     const held = waits && !wish.needed && last !== undefined && nowMs - last.sinceMs < HOLD_MS;
     const own = placed.has(key) ? memory.get(key)?.side : undefined;
-    const texts = [...open.texts, ...lines, ...[...placed.values()].filter((text) => text.key !== key)];
+    const texts = open.texts.concat(lines);
+    for (const text of placed.values()) if (text.key !== key) texts.push(text);
     const found = !lost.has(wish.group) && fulfil(wish, { ...open, texts }, last?.side, held, own);
     if (!found) {
       if (last && !own) memory.set(key, last);
@@ -97,7 +99,8 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, wai
     const leader = kind === 'callout' && leaderOf(box, wish.around);
     // A line through plain text would strike it out.
     const isCrossed = kind === 'plain' && key.startsWith('label/') && open.ways.some((way) => crosses(way, box));
-    placed.set(key, { ...laid(wish, size, box), ...(leader && { leader }), ...(isCrossed && { ground: 'pill' }) });
+    const text = laid(isCrossed ? { ...wish.look, ground: 'pill' } : wish.look, size, box);
+    placed.set(key, leader ? { ...text, leader } : text);
     memory.set(key, last?.side === side ? last : { side, sinceMs: nowMs });
     if (!leader) continue;
     const { from, to } = leader;

@@ -1,4 +1,4 @@
-/** Links in screen space. Readers assume that a pill on or near a link describes it. */
+/** Links in screen space. Readers assume that a label on or near a link describes it. */
 import type { Camera } from '../camera.ts';
 import type { Picture } from '../picture.ts';
 import type { Box } from './boxes.ts';

@@ -1,5 +1,4 @@
-/** Measures a label, and makes the laid-out text once it has a place. */
-import type { Box } from './boxes.ts';
+/** Measures a label and its parts. */
 import { SMALLEST } from './names.ts';
 import type { Seeker } from './sides.ts';
 import { LINE_HEIGHT, type LaidText } from './text.ts';
@@ -52,29 +51,19 @@ export function linesOf({ text, caption = '', badge, size, weight }: Said & Pick
 
 /** Measures a label. A line that is wider than `most` px is truncated. */
 export function measure({ look }: Wish, said: Said, most: number): Measured {
-  const { size = look.size } = said;
+  const { size = look.size, caption, badge } = said;
   const { weight } = look;
   const pad = look.kind === 'callout' ? 2 * size : 0;
-  const text = said.text.replace(/.+/g, (line) => fitted(line, size, weight, most - pad * CALLOUT.across));
-  const lines = linesOf({ ...said, text, size, weight });
+  const text = said.text
+    .split('\n')
+    .map((line) => fitted(line, size, weight, most - pad * CALLOUT.across))
+    .join('\n');
+  const lines = linesOf({ text, caption, badge, size, weight });
   const width = Math.max(...lines.map((line) => line.width)) + pad * CALLOUT.across;
   const height = (lines.length * LINE_HEIGHT - 0.1) * size + pad * CALLOUT.down;
-  return { ...said, text, size, width, height: said.badge ? Math.max(height + 2, badgeSize(size) + 5) : height };
+  return { text, caption, badge, size, width, height: badge ? Math.max(height + 2, badgeSize(size) + 5) : height };
 }
 
 export function clamp(value: number, least: number, most: number): number {
   return Math.max(least, Math.min(most, value));
-}
-
-export function laid({ look }: Wish, { text, caption, badge, size }: Measured, box: Box): LaidText {
-  return {
-    ...box,
-    ...look,
-    x: (box.left + box.right) / 2,
-    y: (box.top + box.bottom) / 2,
-    text,
-    size,
-    ...(caption && { caption }),
-    ...(badge && { badge }),
-  };
 }

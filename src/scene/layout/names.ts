@@ -5,6 +5,8 @@ import type { LabelMark } from '../picture.ts';
 /** Smaller text is not drawn. In px. */
 export const SMALLEST = 12;
 
+const SIZES = [21, 20, 19, 18, 17, 16, 15, 14, 13, SMALLEST];
+
 /** The size of names in px. It grows with the stage, unless the scene is so large that its bodies are small. */
 export function nameSize({ frame: { width }, scale, isClose }: Camera): number {
   if (width < 330) return SMALLEST;
@@ -14,7 +16,7 @@ export function nameSize({ frame: { width }, scale, isClose }: Camera): number {
 /** The sizes to try for a value on an object, largest first. */
 export function valueSizes(camera: Camera): number[] {
   const largest = nameSize(camera) + 3;
-  return Array.from({ length: largest - SMALLEST + 1 }, (_, less) => largest - less);
+  return SIZES.filter((size) => size <= largest);
 }
 
 /**
@@ -31,6 +33,7 @@ export const isName = ({ id, node }: LabelMark): boolean => id === `${node}/name
 
 /** Breaks a text into two lines, at the space or hyphen nearest its middle. Unchanged if it has none. */
 export function inTwoLines(text: string): string {
+  if (!/[ -]/.test(text)) return text;
   const away = (at: number): number => Math.abs(at - text.length / 2);
   const [at] = [...text.matchAll(/(?<=.[ -])./g)].map(({ index }) => index).sort((a, b) => away(a) - away(b));
   return at ? `${text.slice(0, at).trimEnd()}\n${text.slice(at)}` : text;

@@ -109,7 +109,7 @@ export const isFree = (box: Box, { stage, bodies, texts }: Ground): boolean =>
   box.right <= stage.right &&
   box.top >= stage.top &&
   box.bottom <= stage.bottom &&
-  !texts.some((other) => overlaps({ ...box, left: box.left - 3, right: box.right + 3 }, other, 1)) &&
+  !texts.some((other) => overlaps(box, other, 4) && box.top < other.bottom + 1 && other.top < box.bottom + 1) &&
   !bodies.some((other) => overlaps(box, other, 1));
 
 /** Finds the first free side, trying the previous one first. If `held`, it is too soon to switch sides. */
@@ -122,12 +122,13 @@ export function findPlace(
 ): Place | null {
   const { stage, ways, dear } = ground;
   const at = (side: Side): Place | null => {
+    const box = boxOn(side, seeker, size, stage);
+    if (isFree(box, ground) && isOwn(box, seeker, ground)) return { side, box };
     // A name that would hang closer to a neighbour moves up to its own body.
-    for (const each of seeker.under && side === 'below' ? [seeker, { ...seeker, under: seeker.around }] : [seeker]) {
-      const box = boxOn(side, each, size, stage);
-      if (isFree(box, ground) && isOwn(box, seeker, ground)) return { side, box };
-    }
-    return null;
+    const { under, around } = seeker;
+    return side === 'below' && under && under !== around
+      ? findPlace({ ...seeker, under: around }, size, ground, side, true)
+      : null;
   };
   const kept = last && at(last);
   if (kept || held) return kept ?? null;

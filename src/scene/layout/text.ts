@@ -18,7 +18,7 @@ export interface LaidText extends Box {
   readonly y: number;
   readonly text: string;
   /** Follows the text in a lighter weight. It starts with the space or line break between them. */
-  readonly caption?: string;
+  readonly caption?: string | undefined;
   readonly badge?: string | undefined;
   readonly role: Role;
   readonly size: number;
@@ -28,7 +28,7 @@ export interface LaidText extends Box {
   /** Colour token of the background, if it has one. */
   readonly ground?: string | undefined;
   /** The line from a callout to the dot on its cause. */
-  readonly leader?: { readonly [end in 'from' | 'to']: { readonly x: number; readonly y: number } };
+  readonly leader?: { readonly [end in 'from' | 'to']: { readonly x: number; readonly y: number } } | undefined;
 }
 
 /** Whether a text needs a rim in the ground's colour, because anything may lie under it. Ink is on its own object. */
@@ -38,14 +38,31 @@ export const hasRim = ({ kind, tone, ground }: Pick<LaidText, 'kind' | 'tone' | 
 /** The content and style of a text, without its position. */
 export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone'>;
 
+/** Lists every field, because spreading objects here would double the time of a layout. */
+export function laid(
+  {
+    key,
+    id,
+    kind,
+    role,
+    weight,
+    tone,
+    ground,
+  }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'ground'>,
+  { text, caption, badge, size }: Pick<LaidText, 'text' | 'caption' | 'badge' | 'size'>,
+  { left, top, right, bottom }: Box,
+): LaidText {
+  const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, ground, text, caption, badge, size };
+}
+
 export function write(camera: Camera, at: Point, words: Words, down = 0): LaidText {
   const { x, y } = camera.project(at);
+  const { key, id, kind, role, tone, text, size } = words;
   const weight = 600;
-  return {
-    ...boxAround(x, y + down, textWidth(words.text, words.size, weight), words.size),
-    ...words,
-    x,
-    y: y + down,
-    weight,
-  };
+  return laid(
+    { key, id, kind, role, tone, weight },
+    words,
+    boxAround(x, y + down, textWidth(text, size, weight), size),
+  );
 }

@@ -29,7 +29,10 @@ function underOf(camera: Camera, node: NodeMark, body: Box, bodies: readonly Bod
     return boxAround(x, y, body.right - body.left, 0);
   }
   let under = body;
-  const things = bodies.filter((each) => each.node === id || each.id?.startsWith(`${id}/`));
+  const prefix = `${id}/`;
+  const things = bodies.filter(
+    (each) => each.bottom > body.bottom && (each.node === id || each.id?.startsWith(prefix)),
+  );
   for (const own of things.sort((a, b) => a.top - b.top))
     if (overlaps(own, { ...body, top: under.bottom, bottom: under.bottom + 18 }))
       under = { ...body, bottom: own.bottom };
@@ -44,20 +47,31 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
     const name = labels.some((label) => label.node === id && isName(label)) ? '' : inlay || node.caption;
     const caption = !inlay || node.caption.toLowerCase() === inlay.toLowerCase() ? '' : node.caption;
     const around = nodeBox(camera, node);
-    const wish = (priority: number, says: Said[], more?: Partial<Wish>): Wish => ({
-      look: { key: `node/${id}`, id, kind: 'name', role, size: nameSize(camera), weight: 650, tone: 'text' },
+    const under = underOf(camera, node, around, bodies);
+    const look = {
+      key: `node/${id}`,
+      id,
+      kind: 'name',
+      role,
+      size: nameSize(camera),
+      weight: 650,
+      tone: 'text',
+    } as const;
+    const wish = (priority: number, says: Said[], fixed = false): Wish => ({
+      look,
       node: id,
       side: node.nameSide ?? 'below',
       around,
-      under: underOf(camera, node, around, bodies),
+      under,
       priority,
       says,
-      ...more,
+      fixed,
+      needed: priority === NAME_PRIORITY,
     });
     const beside = (words: string): Said[] => {
       const forms = (name ? [words && ` ${words}`, `\n${words}`] : [words]).map((each) => ({
         text: name,
-        caption: each,
+        caption: each || undefined,
         badge,
       }));
       return words.length > SHORT_CAPTION || node.needsCaption ? forms.reverse() : forms;
@@ -69,11 +83,11 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
     const shortest = [name, inTwoLines(name)].map((text) => ({ text, size: SMALLEST }));
     const worded = beside(name && caption.startsWith(`${name} `) ? caption.slice(name.length + 1) : caption);
     return [
-      name && wish(NAME_PRIORITY, [{ text: name }, ...shortest], { needed: true }),
+      name && wish(NAME_PRIORITY, [{ text: name }, ...shortest]),
       badge && wish(selected ? 51 : 45, beside('')),
       caption &&
         !(isCommon && isTerse) &&
-        wish(selected ? 50 : isMinor ? 9 : role === 'leader' ? 40 : 30, worded, { fixed: isMinor && name !== '' }),
+        wish(selected ? 50 : isMinor ? 9 : role === 'leader' ? 40 : 30, worded, isMinor && name !== ''),
     ].flatMap((each) => each || []);
   });
 }

@@ -38,7 +38,7 @@ export interface PacketMark {
   readonly scale?: number;
   /** Omits the trail, for when there are many packets. */
   readonly plain?: boolean;
-  /** The text of its pill. At most one per kind is shown. */
+  /** The text of its label. At most one per kind is shown. */
   readonly label?: string;
   /** Shown if the label does not fit. */
   readonly brief?: string | undefined;
