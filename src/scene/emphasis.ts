@@ -39,7 +39,6 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
   // A ring on most nodes would single out none. A crashed subject always gets one, because it is greyer than the dimmed nodes.
   const marked = (node: NodeMark): NodeMark =>
     nodes.length <= otherNodes.length || ROLES[node.role].crossed ? { ...node, selected: true } : node;
-  const [gauges, otherGauges] = split(picture.gauges, (gauge) => owns(gauge) === true);
   const [links, otherLinks] = split(picture.links, (link) => owns(link) || leads(link));
   const [packets, otherPackets] = split(
     picture.packets,
@@ -59,11 +58,10 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
     (paint) => owns(paint) ?? (paint.tone === 'fail' || liesThere(paint)),
   );
   return {
-    meant: { ...picture, nodes: nodes.map(marked), gauges, links, packets, solids, halos, paints, rings },
+    meant: { ...picture, nodes: nodes.map(marked), links, packets, solids, halos, paints, rings },
     rest: {
       plate: picture.plate,
       nodes: otherNodes,
-      gauges: otherGauges,
       links: otherLinks,
       packets: otherPackets,
       solids: otherSolids,

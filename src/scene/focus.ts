@@ -5,7 +5,7 @@
 import { cameraOf, fitCamera, poseFor } from './camera.ts';
 import { nodeHalfDepth, nodeHeight, nodeRadius } from './node-body.ts';
 import type { Floor, PacketMark, Picture, Plate, Point } from './picture.ts';
-import { GAUGE, gaugeHeight, onCircle, plateOutline } from './shapes.ts';
+import { onCircle, plateOutline } from './shapes.ts';
 import { solidDepth, solidTop } from './solid-shapes.ts';
 import type { Frame, Pose } from './view.ts';
 
@@ -49,9 +49,6 @@ export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Poin
   const nodes = picture.nodes
     .filter(isMeant)
     .flatMap((node) => corners(node, nodeRadius(node), nodeHalfDepth(node), 0, nodeHeight(node)));
-  const gauges = picture.gauges
-    .filter(({ id }) => belongsTo(subjects, id))
-    .flatMap((gauge) => corners(gauge, (gauge.width ?? GAUGE.width) / 2, GAUGE.depth / 2, 0, gaugeHeight(gauge.share)));
   const solids = picture.solids
     .filter(
       ({ id, node, entry }) => [node ?? '', entry ?? ''].some((of) => subjects.has(of)) || belongsTo(subjects, id),
@@ -70,15 +67,7 @@ export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Poin
       .filter(({ node, end, start }) => subjects.has(node) && end - start > 0.02)
       .flatMap(({ start, end }) => [start, end].map((turn) => ({ ...onCircle(outer, turn), y: height }))),
   );
-  return [
-    ...nodes,
-    ...gauges,
-    ...solids,
-    ...trays,
-    ...links,
-    ...arcs,
-    ...picture.packets.filter(isMeant).flatMap(pathEndsOf),
-  ];
+  return [...nodes, ...solids, ...trays, ...links, ...arcs, ...picture.packets.filter(isMeant).flatMap(pathEndsOf)];
 }
 
 /** A rectangle on the floor. */

@@ -18,9 +18,9 @@ const NAME = { side: 30, down: 28 } as const;
 
 /** Everything that must stay in view. Messages are left out: they travel between these points. */
 function contentOf(picture: Picture, frame: Frame): Point[] {
-  const { plate, nodes, gauges, solids, paints, labels } = picture;
+  const { plate, nodes, solids, paints, labels } = picture;
   const { scale, axes } = fitCamera(plate, frame);
-  const ids = new Set([...nodes, ...gauges].map(({ id }) => id));
+  const ids = new Set(nodes.map(({ id }) => id));
   const points = cornersOf({ ...picture, rings: [], solids: [], paints: [] }, ids);
   const y = -NAME.down / scale / axes.up.y;
   for (const { x, z, scale: size = 1, nameOffset } of nodes)

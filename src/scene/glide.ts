@@ -131,13 +131,13 @@ export class Glide {
     this.#isArrival = false;
   }
 
-  /** Moves the marks of a picture whose islands, solids, paints and gauges have been tweened by their ids. */
+  /** Moves the marks of a picture whose islands, solids and paints have been tweened by their ids. */
   apply(picture: Picture, nowMs: number): Picture {
     const left = 1 - this.share(nowMs);
-    const { islands, solids, paints, gauges } = picture;
+    const { islands, solids, paints } = picture;
     return (this.#shown =
       left > 0
-        ? { ...displaced(picture, this.#offsets, left), ...(!this.#isArrival && { islands, solids, paints, gauges }) }
+        ? { ...displaced(picture, this.#offsets, left), ...(!this.#isArrival && { islands, solids, paints }) }
         : picture);
   }
 }

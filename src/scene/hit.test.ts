@@ -30,15 +30,15 @@ describe('hit test', () => {
     assert.equal(hitTest(cluster, camera, spot.x, spot.y + 3)?.id, 'n4-n3');
   });
 
-  it('finds the server of an arc and of a column', () => {
+  it('finds the server of an arc and of a rack', () => {
     const ring = ringPicture();
     const eye = fitCamera(ring.plate, FRAME);
     const arc = ring.rings[0]!.arcs.reduce((a, b) => (b.end - b.start > a.end - a.start ? b : a));
     const { x, y } = eye.project({ ...onCircle(2.7, (arc.start + arc.end) / 2), y: ring.rings[0]!.height });
     assert.deepEqual(hitTest(ring, eye, x, y), { kind: 'node', id: arc.node, distance: 0 });
-    const gauge = ring.gauges[1]!;
-    const column = eye.project({ x: gauge.x, y: 0.6, z: gauge.z });
-    assert.equal(hitTest(ring, eye, column.x, column.y)?.id, gauge.id);
+    const server = ring.nodes[1]!;
+    const rack = eye.project({ x: server.x, y: 0.3, z: server.z });
+    assert.equal(hitTest(ring, eye, rack.x, rack.y)?.id, server.id);
   });
 
   it('finds nothing on the bare plate', () => {

@@ -1,6 +1,6 @@
 /** Hit testing by screen distance, so that thin and small marks can be hit too. */
 import type { Camera } from './camera.ts';
-import { nodeBox, gaugeBox, nodeHeight, solidBox, type Box } from './layout/boxes.ts';
+import { nodeBox, nodeHeight, solidBox, type Box } from './layout/boxes.ts';
 import type { Picture } from './picture.ts';
 import { packetPoint } from './packet-path.ts';
 
@@ -93,7 +93,6 @@ export function hitTest(picture: Picture, camera: Camera, x: number, y: number):
     if (solid.entry !== undefined) offer('entry', solid.entry, toBox(solidBox(camera, solid), x, y));
     else if (solid.node !== undefined) offer('node', solid.node, toBox(solidBox(camera, solid), x, y));
   }
-  for (const gauge of picture.gauges) offer('node', gauge.id, toBox(gaugeBox(camera, gauge), x, y));
   const arc = arcAt(picture, camera, x, y);
   if (arc !== null) offer('node', arc, 0);
   for (const link of picture.links)

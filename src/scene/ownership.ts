@@ -14,18 +14,17 @@ export interface Belonging {
   leads(way: { readonly from: Floor; readonly to: Floor }): boolean;
 }
 
-export function belonging({ nodes, gauges, links, solids }: Picture, subjects: ReadonlySet<string>): Belonging {
-  const bodies = [...nodes, ...gauges];
+export function belonging({ nodes, links, solids }: Picture, subjects: ReadonlySet<string>): Belonging {
   // Rows of tiles have no node, only a name before the slash.
-  const owners = new Set([...bodies, ...links, ...solids].map(({ id }) => id.split('/')[0]));
+  const owners = new Set([...nodes, ...links, ...solids].map(({ id }) => id.split('/')[0]));
   // Node ids may contain hyphens, so generate the possible link ids instead of parsing them.
   const joined = [...subjects].flatMap((one) =>
     nodes.flatMap(({ id }) => ['-', '>'].flatMap((to) => [one + to + id, id + to + one])),
   );
   const meant = new Set([...subjects, ...joined.filter((link) => !nodes.some(({ id }) => id === link))]);
   const isAtSubject = (end: Floor): boolean => {
-    const away = bodies.map(({ x, z }) => Math.hypot(end.x - x, end.z - z));
-    const nearest = bodies[away.indexOf(Math.min(REACH, ...away))];
+    const away = nodes.map(({ x, z }) => Math.hypot(end.x - x, end.z - z));
+    const nearest = nodes[away.indexOf(Math.min(REACH, ...away))];
     return nearest !== undefined && subjects.has(nearest.id);
   };
   return {

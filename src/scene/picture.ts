@@ -116,24 +116,6 @@ export interface WallMark {
   readonly open?: number;
 }
 
-/** A column whose height shows load. */
-export interface GaugeMark extends Floor {
-  readonly id: string;
-  readonly role: Role;
-  readonly pattern: 'plain' | 'stripes' | 'dots';
-  /** Its height as a fraction of the maximum, 0–1. */
-  readonly share: number;
-  /** The name on its top. If it does not fit, it is abbreviated there and shown in full in front. */
-  readonly inlay: string;
-  /** Text in front of it, e.g. `26%`. */
-  readonly text: string;
-  readonly spoken: string;
-  /** Footprint along x. Defaults to 0.66. */
-  readonly width?: number;
-  readonly down?: boolean;
-  readonly selected?: boolean;
-}
-
 /** A glow or highlight ring on the floor. */
 export interface HaloMark extends Floor {
   readonly id: string;
@@ -155,7 +137,6 @@ export interface Picture {
   readonly traces: readonly TraceMark[];
   readonly specks: readonly SpeckMark[];
   readonly walls: readonly WallMark[];
-  readonly gauges: readonly GaugeMark[];
   readonly halos: readonly HaloMark[];
   readonly labels: readonly LabelMark[];
   readonly solids: readonly SolidMark[];
@@ -173,7 +154,6 @@ export class PictureBuilder {
   readonly #traces: TraceMark[] = [];
   readonly #specks: SpeckMark[] = [];
   readonly #walls: WallMark[] = [];
-  readonly #gauges: GaugeMark[] = [];
   readonly #halos: HaloMark[] = [];
   readonly #labels: LabelMark[] = [];
   readonly #solids: SolidMark[] = [];
@@ -206,9 +186,6 @@ export class PictureBuilder {
   wall(mark: WallMark): void {
     this.#walls.push(mark);
   }
-  gauge(mark: GaugeMark): void {
-    this.#gauges.push(mark);
-  }
   halo(mark: HaloMark): void {
     this.#halos.push(mark);
   }
@@ -236,7 +213,6 @@ export class PictureBuilder {
       traces: this.#traces,
       specks: this.#specks,
       walls: this.#walls,
-      gauges: this.#gauges,
       halos: this.#halos,
       labels: this.#labels,
       solids: this.#solids,

@@ -64,18 +64,6 @@ export const PACKET = {
   ease: 0.12,
 } as const;
 
-/** A load column and its base. */
-export const GAUGE = {
-  width: 0.66,
-  depth: 0.5,
-  tallest: 1.5,
-  least: 0.06,
-  corner: 0.13,
-  bevel: 0.06,
-  foot: { grow: 0.13, height: 0.05, corner: 0.16 },
-  inlay: 0.62,
-} as const;
-
 /** Links: a road, and a line on it. `least` is the line's minimum width in px. */
 export const LINK = {
   road: 0.5,
@@ -209,11 +197,6 @@ export function trimmedArc(start: number, end: number): { readonly from: number;
  */
 export function tokenSpan(ring: { readonly inner: number; readonly outer: number }, span: number): number {
   return Math.min(span * 0.5, (RING.token * 2) / 0.72 / (Math.PI * (ring.inner + ring.outer)));
-}
-
-/** Height of a load column. */
-export function gaugeHeight(share: number): number {
-  return Math.max(GAUGE.least, share * GAUGE.tallest);
 }
 
 /** Trims both ends of a line. Null if nothing is left. */

@@ -148,31 +148,6 @@ describe('tweener', () => {
     assert.closeTo(merged[1]!.end, 0.5, 1e-12);
   });
 
-  it('animates a column from its current height', () => {
-    const gauge = (share: number): Picture => {
-      const picture = new PictureBuilder();
-      picture.gauge({
-        id: 's1',
-        x: 0,
-        z: 0,
-        role: 'owner-1',
-        pattern: 'plain',
-        share,
-        inlay: 'A',
-        text: '',
-        spoken: '',
-      });
-      return picture.picture();
-    };
-    const tweener = new Tweener();
-    tweener.next(gauge(0.2), 0);
-    assert.closeTo(tweener.next(gauge(0.8), 10).gauges[0]!.share, 0.2, 1e-9);
-    const middle = tweener.next(gauge(0.8), 100).gauges[0]!.share;
-    assert.ok(middle > 0.2 && middle < 0.8);
-    assert.closeTo(tweener.next(gauge(0.4), 101).gauges[0]!.share, middle, 0.02, 'a new aim starts from where it is');
-    assert.equal(tweener.next(gauge(0.4), 900).gauges[0]!.share, 0.4);
-  });
-
   it('moves the dashes of a flow by 0.4 units per second', () => {
     const picture = new PictureBuilder();
     picture.link({ id: 'a-b', from: { x: 0, z: 0 }, to: { x: 4, z: 0 }, state: 'live', role: 'leader', flow: 20 });

@@ -6,7 +6,7 @@ import { sameArcs } from './arcs.ts';
 import { arcsBetween } from './tween-arcs.ts';
 import { islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
 import type { Progress } from './tween-marks.ts';
-import type { ArcMark, GaugeMark, LinkMark, NodeMark, Picture, RingMark, Role, WallMark } from './picture.ts';
+import type { ArcMark, LinkMark, NodeMark, Picture, RingMark, Role, WallMark } from './picture.ts';
 import { shifted } from './crop.ts';
 import { Glide, smooth } from './glide.ts';
 
@@ -22,7 +22,6 @@ export const TWEEN = {
   arc: 500,
   wall: 500,
   heal: 500,
-  gauge: 320,
   presence: 320,
   flow: 0.4,
   step: 250,
@@ -66,12 +65,6 @@ interface NodeTrack {
   leftMs: number;
 }
 
-interface GaugeTrack {
-  mark: GaugeMark;
-  from: GaugeMark;
-  changedMs: number;
-}
-
 interface WallTrack {
   mark: WallMark;
   sinceMs: number;
@@ -90,7 +83,6 @@ const LONG_AGO = -1e9;
 export class Tweener {
   readonly glide = new Glide();
   readonly #nodes = new Map<string, NodeTrack>();
-  readonly #gauges = new Map<string, GaugeTrack>();
   readonly #walls = new Map<string, WallTrack>();
   readonly #rings = new Map<string, RingTrack>();
   readonly #solids = new MarkTweener(solidTweenRules);
@@ -109,8 +101,7 @@ export class Tweener {
 
   /** Clears all state, so that the next picture is shown without animation. */
   reset(): void {
-    for (const tracks of [this.#nodes, this.#gauges, this.#walls, this.#rings, this.#solids, this.#paints])
-      tracks.clear();
+    for (const tracks of [this.#nodes, this.#walls, this.#rings, this.#solids, this.#paints]) tracks.clear();
     this.#islands.clear();
     this.glide.clear();
     this.#fresh = true;
@@ -145,7 +136,6 @@ export class Tweener {
     const shown: Picture = {
       ...target,
       nodes: this.#tweenNodes(target.nodes, nowMs),
-      gauges: target.gauges.map((gauge) => this.#tweenGauge(gauge, nowMs)),
       islands: this.#islands.next(target.islands, nowMs, this.#fresh, progress),
       walls: this.#tweenWalls(target.walls, nowMs),
       rings: target.rings.map((ring) => this.#tweenRing(ring, nowMs)),
@@ -215,37 +205,6 @@ export class Tweener {
     };
   }
 
-  #tweenGauge(mark: GaugeMark, nowMs: number): GaugeMark {
-    const known = this.#gauges.get(mark.id);
-    if (!known) {
-      const from = this.#fresh ? mark : { ...mark, share: 0 };
-      this.#gauges.set(mark.id, { mark, from, changedMs: this.#fresh ? LONG_AGO : nowMs });
-      return this.#fresh ? mark : this.#tweenGauge(mark, nowMs);
-    }
-    const { mark: before } = known;
-    if (before.share !== mark.share || before.x !== mark.x || before.z !== mark.z || before.width !== mark.width) {
-      known.from = this.#gaugeNow(known, nowMs);
-      known.changedMs = nowMs;
-    }
-    known.mark = mark;
-    return this.#gaugeNow(known, nowMs);
-  }
-
-  #gaugeNow({ mark, from, changedMs }: GaugeTrack, nowMs: number): GaugeMark {
-    const share = easeOut(this.#share(changedMs, nowMs, TWEEN.gauge));
-    if (share >= 1) return mark;
-    const between = (a: number, b: number): number => a + (b - a) * share;
-    const width =
-      mark.width !== undefined && from.width !== undefined ? { width: between(from.width, mark.width) } : {};
-    return {
-      ...mark,
-      ...width,
-      share: between(from.share, mark.share),
-      x: between(from.x, mark.x),
-      z: between(from.z, mark.z),
-    };
-  }
-
   #tweenWalls(walls: readonly WallMark[], nowMs: number): WallMark[] {
     const present = new Set<string>();
     const shown = walls.map((mark) => {
@@ -294,8 +253,6 @@ export class Tweener {
 
   /** Evicts the state of marks that are no longer in the picture. */
   #forget(target: Picture): void {
-    const gauges = new Set(target.gauges.map((gauge) => gauge.id));
-    for (const id of this.#gauges.keys()) if (!gauges.has(id)) this.#gauges.delete(id);
     const rings = new Set(target.rings.map((ring) => ring.id));
     for (const id of this.#rings.keys()) if (!rings.has(id)) this.#rings.delete(id);
   }

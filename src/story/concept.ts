@@ -7,7 +7,7 @@ import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
 import type {
-  GaugeMark,
+  ArcMark,
   LabelMark,
   NodeMark,
   PacketShape,
@@ -269,7 +269,7 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
     readonly role: Role;
     /** A packet's shape or a body. One that has no glyph shows the role's. */
     readonly shape?: PacketShape | BodyName | 'square';
-    readonly pattern?: GaugeMark['pattern'];
+    readonly pattern?: ArcMark['pattern'];
     /** Shows a line sample instead of a shape. */
     readonly line?: 'solid' | 'dash' | 'dots' | 'double';
     readonly label: string;

@@ -5,7 +5,7 @@
  */
 import type { ActionResult, ActionArguments, ModelEvent } from '../../models/kernel/model.ts';
 import type { Branch } from '../../models/kernel/timeline.contract.ts';
-import type { GaugeMark, Role } from '../../scene/picture.ts';
+import type { ArcMark, Role } from '../../scene/picture.ts';
 import type { ActionSpec } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
@@ -148,7 +148,7 @@ export interface ViewModel {
   readonly legend: readonly {
     readonly role: Role;
     readonly shape?: string;
-    readonly pattern?: GaugeMark['pattern'];
+    readonly pattern?: ArcMark['pattern'];
     readonly line?: 'solid' | 'dash' | 'dots' | 'double';
     readonly label: string;
     /** The picture names it too, so the full-window stage omits the entry. */

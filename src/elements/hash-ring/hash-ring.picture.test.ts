@@ -254,7 +254,7 @@ describe('The picture of the ring', () => {
     assert.ok(
       first.rings[0]!.arcs === second.rings[0]!.arcs &&
         first.specks[0] === second.specks[0] &&
-        first.nodes.every((gauge, n) => gauge === second.nodes[n]),
+        first.nodes.every((node, n) => node === second.nodes[n]),
     );
   });
 });

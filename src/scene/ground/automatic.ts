@@ -7,14 +7,13 @@ import { block, pillar, terrace } from './outlines.ts';
 const STEP = 0.5;
 
 /** A pillar under each node, and a terrace under the other objects of each owner. */
-function islandsUnder({ nodes, gauges, solids, paints, rings }: Picture): IslandMark[] {
+function islandsUnder({ nodes, solids, paints, rings }: Picture): IslandMark[] {
   const owned = new Map<string, Floor[]>();
   const add = (id: string, points: readonly Floor[]): void => {
     const owner = id.split('/')[0]!;
     const snapped = points.map(({ x, z }) => ({ x: Math.round(x / STEP) * STEP, z: Math.round(z / STEP) * STEP }));
     if (!owned.get(owner)?.push(...snapped)) owned.set(owner, snapped);
   };
-  for (const gauge of gauges) add('gauges', [gauge]);
   for (const solid of solids)
     if (!solid.moves && (solid.y ?? 0) < 0.2) add(solid.id, block(solid, solid.width, solid.depth));
   for (const paint of paints) if (paint.form === 'area' && !paint.moves && !paint.over) add(paint.id, paint.points);

@@ -1,9 +1,9 @@
 /** Screen-space bounding boxes, including those of a picture's bodies, which labels avoid. */
 import type { Camera } from '../camera.ts';
-import type { Floor, GaugeMark, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
+import type { Floor, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
 import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../node-body.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
-import { GAUGE, gaugeHeight, onCircle, RING } from '../shapes.ts';
+import { onCircle, RING } from '../shapes.ts';
 
 /** In CSS px from the top left of the stage. */
 export interface Box {
@@ -78,13 +78,6 @@ export function nodeBox(camera: Camera, node: NodeMark): Box {
   ]);
 }
 
-export function gaugeBox(camera: Camera, gauge: GaugeMark): Box {
-  return bounds(
-    camera,
-    slab(gauge, (gauge.width ?? GAUGE.width) / 2 + 0.05, GAUGE.depth / 2, 0, gaugeHeight(gauge.share)),
-  );
-}
-
 /** A solid's bounding box. */
 export function solidBox(camera: Camera, solid: SolidMark): Box {
   const y = solid.y ?? 0;
@@ -116,7 +109,6 @@ export function obstacles(picture: Picture, camera: Camera): Body[] {
     const owner = formOf(node) === 'none' ? {} : { node: node.id };
     boxes.push({ ...nodeBox(camera, node), ...owner });
   }
-  for (const gauge of picture.gauges) boxes.push({ ...gaugeBox(camera, gauge), node: gauge.id });
   // Anything below the floor is behind the labels anyway.
   for (const solid of picture.solids)
     if (solid.finish !== 'outline' && (solid.y ?? 0) >= 0 && !solid.moves)

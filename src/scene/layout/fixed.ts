@@ -2,8 +2,7 @@
 import type { Camera } from '../camera.ts';
 import type { NodeMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
-import { boxAround, overRing } from './boxes.ts';
-import { columnTexts } from './column-text.ts';
+import { boxAround } from './boxes.ts';
 import { ringTexts } from './ring-text.ts';
 import { nodeSolids } from '../node-body.ts';
 import { solidTexts } from './solid-text.ts';
@@ -42,12 +41,8 @@ function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
 
 /** All fixed texts of a picture. */
 export function fixedTexts(picture: Picture, camera: Camera): LaidText[] {
-  const { gauges, rings, solids } = picture;
-  const texts = [
-    ...blockTexts(camera, picture),
-    ...columnTexts(camera, gauges, (box) => overRing(picture, camera, box)),
-    ...rings.flatMap((ring) => ringTexts(camera, ring)),
-  ];
+  const { rings, solids } = picture;
+  const texts = [...blockTexts(camera, picture), ...rings.flatMap((ring) => ringTexts(camera, ring))];
   return [
     ...texts,
     ...solidTexts(

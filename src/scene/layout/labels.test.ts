@@ -377,32 +377,6 @@ describe('label layout', () => {
     }
   });
 
-  it('staggers long column names over two lines without overlap', () => {
-    const builder = new PictureBuilder();
-    for (const [i, inlay] of ['oslo', 'montevideo', 'lima', 'reykjavik'].entries())
-      builder.gauge({
-        id: `s${i}`,
-        role: 'owner-1',
-        pattern: 'plain',
-        x: (i - 1.5) * 0.9,
-        z: 0,
-        share: 0.5,
-        inlay,
-        text: '25%',
-        spoken: '',
-      });
-    const picture = builder.picture();
-    const { texts } = layoutLabels(picture, fitCamera(picture.plate, MIDDLE));
-    const names = texts.filter(({ key }) => key.endsWith('/name'));
-    assert.deepEqual(
-      names.map(({ text }) => text),
-      ['oslo', 'montevideo', 'lima', 'reykjavik'],
-    );
-    assert.equal(new Set(names.map(({ y }) => Math.round(y))).size, 2);
-    for (const [i, one] of texts.entries())
-      for (const other of texts.slice(i + 1)) assert.ok(!overlaps(one, other), `${one.text} is off ${other.text}`);
-  });
-
   it('keeps a label on its side for 600 ms, then lets it move', () => {
     const scene = (blocked: boolean): Picture => {
       const builder = new PictureBuilder();

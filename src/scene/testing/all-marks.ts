@@ -1,5 +1,4 @@
 /** Every kind of mark, for tools and tests that draw arbitrary pictures. A page imports only the kinds it needs. */
-import { gaugeMarks } from '../flat/gauges.ts';
 import { haloMarks } from '../flat/halos.ts';
 import { linkMarks } from '../flat/links.ts';
 import type { FlatMarks } from '../flat/marks.ts';
@@ -14,7 +13,6 @@ export const allMarks: readonly FlatMarks[] = [
   nodeMarks,
   linkMarks,
   ringMarks,
-  gaugeMarks,
   solidMarks,
   paintMarks,
   packetMarks,

@@ -132,15 +132,14 @@ export function ringPicture(tokens = 8, servers = 4): Picture {
   });
   picture.ring({ id: 'ring', inner: 2.42, outer: 2.98, height: 0.2, tokens: true, rail: 3.3, chevrons: 1.9, arcs });
   for (let i = 0; i < Math.min(servers, 4); i++) {
-    picture.gauge({
+    picture.node({
       id: `s${i + 1}`,
       x: (i - 1.5) * 0.93,
       z: 0.3,
       role: role(i),
-      pattern: 'plain',
-      share: [0.82, 0.68, 0.74, 0.96][i]!,
+      scale: 0.6,
       inlay: 'ABCD'[i]!,
-      text: `${[26, 21, 23, 30][i]}%`,
+      caption: `${[26, 21, 23, 30][i]}%`,
       spoken: '',
     });
   }

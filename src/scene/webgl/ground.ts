@@ -1,9 +1,9 @@
 /** Draws the marks on the floor: shadows, glows, rings, rails and traces. */
-import type { Floor, GaugeMark, HaloMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
+import type { Floor, HaloMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
-import { arcPoints, circle, gaugeHeight, onCircle, RING } from '../shapes.ts';
+import { arcPoints, circle, onCircle, RING } from '../shapes.ts';
 import type { Sheet } from './sheet.ts';
-import { drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
+import { glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { RenderContext } from './render-context.ts';
 
 export function drawHalo(sheet: Sheet, context: RenderContext, halo: HaloMark): void {
@@ -110,8 +110,4 @@ export function drawRingFloor(sheet: Sheet, context: RenderContext, ring: RingMa
       colour: neutral,
     });
   }
-}
-
-export function drawGaugeFloor(sheet: Sheet, context: RenderContext, gauge: GaugeMark, width: number): void {
-  drawShadow(sheet, context, gauge, width / 2, gaugeHeight(gauge.share), 0.8);
 }

@@ -2,12 +2,10 @@
 import { linesOf } from '../ground/roads.ts';
 import { nodePaints, nodeSolids } from '../node-body.ts';
 import type { Picture } from '../picture.ts';
-import { GAUGE } from '../shapes.ts';
 import { hasShadow, isGround } from '../solid-shapes.ts';
-import { drawGaugeFloor, drawHalo, drawRingFloor, drawSpecks, drawTrace, drawTraceRings } from './ground.ts';
+import { drawHalo, drawRingFloor, drawSpecks, drawTrace, drawTraceRings } from './ground.ts';
 import { drawLine } from './land.ts';
 import { packetSolids, packetTrail } from '../packet-styles.ts';
-import { drawGauge } from './upright-marks.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 import { drawPaint, drawSolid, drawSolidFloor } from './vocabulary.ts';
 
@@ -26,7 +24,7 @@ export type Add = <Mark extends { readonly id: string }>(
 ) => void;
 
 export function addFloors({ picture, context }: Part, add: Add): void {
-  const { paints, halos, nodes, links, walls, rings, traces, specks, gauges, solids } = picture;
+  const { paints, halos, nodes, links, walls, rings, traces, specks, solids } = picture;
   add('area', paints.filter(isGround), ({ floor }, paint) => drawPaint(floor, context, paint));
   add(
     'pool',
@@ -47,7 +45,6 @@ export function addFloors({ picture, context }: Part, add: Add): void {
   add('ring floor', rings, ({ floor }, ring) => drawRingFloor(floor, context, ring));
   add('trace', traces, ({ floor }, trace) => drawTrace(floor, context, trace));
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, context, each));
-  add('gauge floor', gauges, ({ floor }, gauge) => drawGaugeFloor(floor, context, gauge, gauge.width ?? GAUGE.width));
   add('node floor', nodes.flatMap(nodePaints), ({ floor }, paint) => drawPaint(floor, context, paint));
   add('solid floor', [...nodes.flatMap(nodeSolids), ...solids].filter(hasShadow), ({ floor }, solid) =>
     drawSolidFloor(floor, context, solid),
@@ -60,10 +57,9 @@ export function addFloors({ picture, context }: Part, add: Add): void {
 }
 
 export function addStanding({ picture, context }: Part, add: Add): void {
-  const { paints, nodes, rings, traces, gauges, solids, packets } = picture;
+  const { paints, nodes, rings, traces, solids, packets } = picture;
   add('trace rings', traces, ({ overlay }, trace) => drawTraceRings(overlay, context, trace, rings), rings);
   add('node', nodes.flatMap(nodeSolids), (targets, solid) => drawSolid(targets, context, solid));
-  add('gauge', gauges, (targets, gauge) => drawGauge(targets, context, gauge));
   add('solid', solids, (targets, solid) => drawSolid(targets, context, solid));
   add(
     'packet',

@@ -44,7 +44,7 @@ export function drawShadow(
 }
 
 /** A body's name is its key and its level of detail. */
-export type SolidName = 'column' | `solid-${string}` | `${string}@${number}`;
+export type SolidName = `solid-${string}` | `${string}@${number}`;
 
 /** Where the shapes of a mark go. */
 export interface DrawTargets {

@@ -95,17 +95,15 @@ function ring(count: number): Picture {
   }));
   builder.ring({ id: 'ring', inner: 2.42, outer: 2.98, height: 0.2, tokens: true, rail: 3.3, chevrons: 1.9, arcs });
   for (let i = 0; i < 12; i += 1)
-    builder.gauge({
+    builder.node({
       id: `s${i}`,
       x: -1.8 + i * 0.32,
       z: 0.4,
       role: 'owner-1',
-      pattern: 'stripes',
-      share: 0.5,
       inlay: 'A',
-      text: '',
+      caption: '',
       spoken: '',
-      width: 0.24,
+      scale: 0.24,
     });
   return builder.picture();
 }

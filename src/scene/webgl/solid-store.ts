@@ -3,7 +3,7 @@ import type { BufferGeometry } from 'three';
 import { bodyByKey } from '../bodies/body.ts';
 import { bodyGeometry } from './body-geometry.ts';
 import type { Detail } from './body-geometry.ts';
-import { column, plain } from './solids.ts';
+import { plain } from './solids.ts';
 import type { SolidName } from './render-context.ts';
 
 /** The extent of a unit shape: its radius around the vertical axis, and its reach below and above its origin. */
@@ -14,7 +14,6 @@ export interface Reach {
 }
 
 function geometryOf(name: SolidName): BufferGeometry {
-  if (name === 'column') return column();
   const [key, detail] = name.split('@');
   return detail ? bodyGeometry(bodyByKey(key!).parts, Number(detail) as Detail) : plain(name);
 }

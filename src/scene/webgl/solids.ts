@@ -1,7 +1,6 @@
 /** The geometries of plain solids, built from the same outlines as the 2D view. */
 import type { BufferGeometry } from 'three';
 import type { Floor } from '../picture.ts';
-import { GAUGE, roundedRectangle } from '../shapes.ts';
 import { namedForm } from '../solid-shapes.ts';
 import { Geometry, SHELL } from './geometry.ts';
 
@@ -35,16 +34,6 @@ function prism(outline: readonly Floor[], inner: readonly Floor[], bevel: number
   made.skin([ring(outline, 0, -0.3, 0), shell]);
   made.cap(shell);
   return made.done();
-}
-
-/** The geometry of a load column and its base, at the default size. Instances scale its width and depth. */
-export function column(): BufferGeometry {
-  const { width, depth, corner, bevel } = GAUGE;
-  return prism(
-    roundedRectangle(width, depth, corner),
-    roundedRectangle(width - 2 * bevel, depth - 2 * bevel, Math.max(0.02, corner - bevel)),
-    bevel,
-  );
 }
 
 /** The geometry of a solid mark, of depth 1. */

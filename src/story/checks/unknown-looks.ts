@@ -35,9 +35,7 @@ export function unknownIn<State>(
   const picture = builder.picture();
   return idsNamed(look, picture, naming).unknown.map((name) => {
     const unknown = checkMessage('markup.unknown-look', { attribute, value: excerpt(look), name: excerpt(name) });
-    const names = [...new Set([...picture.nodes, ...picture.gauges].map(({ id }) => id))]
-      .slice(0, mostNames)
-      .join(', ');
+    const names = [...new Set(picture.nodes.map(({ id }) => id))].slice(0, mostNames).join(', ');
     const why = attribute === 'data-ds-point' ? checkMessage('markup.choices', { why: unknown, names }) : unknown;
     const ids = nodes(moment.state);
     // `n9` is equally close to every node id.

@@ -77,7 +77,7 @@ describe('hide', () => {
           for (const layer of unused)
             if (JSON.stringify(picture(ms, { hide: layer, follow: true }, tall)) !== JSON.stringify(whole))
               unused.delete(layer);
-          const bodies = [...whole.nodes, ...whole.gauges];
+          const bodies = whole.nodes;
           const { id } = bodies[Math.floor(second) % bodies.length]!;
           const { plate, ...marks } = picture(ms, { hide: id, follow: true }, tall);
           const ids = Object.values(marks).flatMap((list: readonly { id: string }[]) => list.map((mark) => mark.id));
@@ -85,7 +85,7 @@ describe('hide', () => {
             ids.filter((each) => each.split(/[/>]/).includes(id) || each.startsWith(`${id}-`)),
             [],
           );
-          assert.equal(marks.nodes.length + marks.gauges.length, bodies.length - 1);
+          assert.equal(marks.nodes.length, bodies.length - 1);
           assert.ok(marks.nodes.every(({ x, z }) => Math.abs(x) < plate.width / 2 && Math.abs(z) < plate.depth / 2));
         }
       }

@@ -56,7 +56,7 @@ function withCargo(picture: Picture, moment: Moment<unknown>): Picture {
 }
 
 function withoutHidden<State>(picture: Picture, concept: Drawing<State>, moment: Moment<State>): Picture {
-  const all = [...picture.nodes, ...picture.gauges].map(({ id }) => id);
+  const all = picture.nodes.map(({ id }) => id);
   // A word matches a layer first, then an id, then a name: the broker `b1` is not the consumer B1.
   const ids = new Set(
     [...hiddenAt(moment)]
@@ -106,7 +106,7 @@ function withAnswers<State>(picture: Picture, { following }: Drawing<State>, mom
   const answers = new Map(
     (following?.answers?.(withinStep(moment)) ?? []).map((answer): [string, Answer] => [answer.node, answer]),
   );
-  const labels = [...picture.nodes, ...picture.gauges].flatMap(({ id, x, z }): LabelMark[] => {
+  const labels = picture.nodes.flatMap(({ id, x, z }): LabelMark[] => {
     const answer = answers.get(id);
     if (!answer) return [];
     const { text, outcome: role, side = 'below', brief } = answer;
@@ -121,7 +121,6 @@ function withAnswers<State>(picture: Picture, { following }: Drawing<State>, mom
   return {
     ...picture,
     nodes: picture.nodes.map(told),
-    gauges: picture.gauges.map(told),
     labels: [...picture.labels, ...labels],
   };
 }

@@ -12,7 +12,7 @@ import { idsNamed } from './subjects.ts';
 
 /** The role that all of the objects share. Undefined if they differ or have none. */
 export function roleOf(target: string, picture: Picture, naming: Naming): Role | undefined {
-  const marks = [...picture.nodes, ...picture.gauges, ...picture.packets];
+  const marks = [...picture.nodes, ...picture.packets];
   const roles = idsNamed(target, picture, naming).ids.map((id) => marks.find((mark) => mark.id === id)?.role);
   return new Set(roles).size === 1 ? roles[0] : undefined;
 }

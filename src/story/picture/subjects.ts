@@ -58,9 +58,9 @@ function matchedByRole(text: string, nodes: readonly Named[]): readonly Named[] 
 }
 
 /** Ids of everything in the picture. Parts are written `id/…`, and log entries `id:…`. */
-function shownIn({ nodes, gauges, links, packets, solids, labels }: Picture): ReadonlySet<string> {
+function shownIn({ nodes, links, packets, solids, labels }: Picture): ReadonlySet<string> {
   const parts = [...solids, ...labels].map(({ id }) => id.split('/')[0] ?? id);
-  const marks = [...nodes, ...gauges, ...links, ...packets].map(({ id }) => id);
+  const marks = [...nodes, ...links, ...packets].map(({ id }) => id);
   return new Set([...marks, ...parts, ...solids.flatMap(({ entry }) => entry ?? [])]);
 }
 
@@ -103,10 +103,8 @@ export function subjectsOf(topics: readonly Topic[], picture: Picture, naming: N
   return [];
 }
 
-const nodesOf = ({ nodes, gauges }: Picture, naming: Naming): readonly Named[] => [
-  ...nodes.map(({ id, role, caption }) => ({ ...namedAs(id, role, naming), caption })),
-  ...gauges.map(({ id, role }) => namedAs(id, role, naming)),
-];
+const nodesOf = ({ nodes }: Picture, naming: Naming): readonly Named[] =>
+  nodes.map(({ id, role, caption }) => ({ ...namedAs(id, role, naming), caption }));
 
 const namedAs = (id: string, role: Role, naming: Naming): Named => ({
   id,

@@ -19,7 +19,7 @@ describe('the automatic camera', () => {
         const { frame } = camera;
         const viewer = cameras.get(frame.width) ?? { moves: new CameraMoves(), count: 0 };
         cameras.set(frame.width, viewer);
-        const bodies = [...picture.nodes, ...picture.gauges];
+        const bodies = picture.nodes;
         const subjects = [bodies[Math.floor(viewer.count / 3) % bodies.length]!.id];
         const now = INTERVAL * viewer.count++;
         const pose =

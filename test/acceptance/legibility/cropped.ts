@@ -1,13 +1,12 @@
 import type { Camera } from '../../../src/scene/camera.ts';
-import { gaugeBox, nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Picture } from '../../../src/scene/picture.ts';
 
 /** The ids of the nodes, columns and tiles that extend past the edge, or under the header or cards. */
-export function cropped({ nodes, gauges, solids }: Picture, camera: Camera): readonly string[] {
+export function cropped({ nodes, solids }: Picture, camera: Camera): readonly string[] {
   const { width, height, inset } = camera.frame;
   return [
     ...nodes.flatMap((node) => [nodeBox(camera, node)].map((box) => ({ id: node.id, ...box }))),
-    ...gauges.map((gauge) => ({ id: gauge.id, ...gaugeBox(camera, gauge) })),
     ...solids.map((solid) => ({ id: solid.id, ...solidBox(camera, solid) })),
   ]
     .filter(

@@ -1,6 +1,6 @@
 /** Finds label defects in a picture: text that overlaps, is next to the wrong body, is truncated or is missing. */
 import { formOf } from '../../../src/scene/node-body.ts';
-import { boxAround, gaugeBox, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { boxAround, nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { awayFrom, waysOf } from '../../../src/scene/layout/link-paths.ts';
@@ -25,7 +25,6 @@ function bodies({ picture, camera }: Seen): readonly { readonly of: string; read
     ...picture.nodes
       .filter((node) => formOf(node) !== 'none')
       .flatMap((node) => [nodeBox(camera, node)].map((box) => ({ of: node.id, box }))),
-    ...picture.gauges.map((gauge) => ({ of: gauge.id, box: gaugeBox(camera, gauge) })),
     ...picture.solids.flatMap((solid) =>
       solid.node === undefined || solid.finish === 'outline' ? [] : [{ of: solid.node, box: solidBox(camera, solid) }],
     ),
@@ -104,10 +103,9 @@ function nameless({ picture, layout: { texts } }: Seen): Fault[] {
     }));
 }
 
-/** Truncated names on a ring or column. A trailing number, a last segment or an initial is acceptable there. */
+/** Truncated names on a ring. A trailing number, a last segment or an initial is acceptable there. */
 function clipped({ picture, layout: { texts } }: Seen): Fault[] {
   const names = new Map([
-    ...picture.gauges.map(({ id, inlay }): [string, string] => [`gauge/${id}/inlay`, inlay]),
     ...picture.rings.flatMap(({ arcs }) => arcs.map(({ id, letter }): [string, string] => [`arc/${id}`, letter])),
   ]);
   const isWhole = ({ text }: LaidText, name: string): boolean =>

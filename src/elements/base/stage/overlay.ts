@@ -4,7 +4,6 @@ import type { Camera } from '../../../scene/camera.ts';
 import type * as Hits from '../../../scene/hit.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { nodeBox } from '../../../scene/layout/boxes.ts';
-import { gaugeHeight } from '../../../scene/shapes.ts';
 import type { Shot } from '../../../scene/view.ts';
 import type { SelectDetail, SelectionKind } from '../events.ts';
 import type { NodePlace } from '../view-model.ts';
@@ -112,11 +111,11 @@ function drawnOf({ packets, links, solids, paints }: Picture, kind: SelectionKin
   return kind === 'entry' ? [...new Set(solids.flatMap(({ entry }) => entry ?? []))] : [];
 }
 
-/** The position and button label of every node and load column, in reading order. */
+/** The position and button label of every node, in reading order. */
 function placesOf(picture: Picture, camera: Camera, host: Words): NodePlace[] {
   const { text } = host;
   const nameOf = (id: string): string => host.nameOf(id);
-  const places = picture.nodes.map((node): NodePlace => {
+  return picture.nodes.map((node): NodePlace => {
     const { left, right, top, bottom } = nodeBox(camera, node);
     const words = [
       nameOf(node.id),
@@ -133,19 +132,4 @@ function placesOf(picture: Picture, camera: Camera, host: Words): NodePlace[] {
       name: words.join(', '),
     };
   });
-  for (const gauge of picture.gauges) {
-    if (places.some(({ id }) => id === gauge.id)) continue;
-    const height = gaugeHeight(gauge.share);
-    const top = camera.project({ x: gauge.x, y: height, z: gauge.z });
-    const foot = camera.project({ x: gauge.x, y: 0, z: gauge.z });
-    places.push({
-      id: gauge.id,
-      x: foot.x,
-      y: (top.y + foot.y) / 2,
-      width: (gauge.width ?? 0.8) * foot.scale,
-      height: Math.abs(foot.y - top.y),
-      name: [nameOf(gauge.id), gauge.spoken].filter((word) => word !== '').join(', '),
-    });
-  }
-  return places;
 }

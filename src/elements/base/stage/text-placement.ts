@@ -17,10 +17,9 @@ const relayoutMs = 150;
 const withoutCount = (label: LabelMark): LabelMark => ({ ...label, text: label.text.replace(/\d/g, '') });
 
 /** The parts of a picture that have text on them or beside them. */
-function writtenOn({ nodes, gauges, rings, labels, packets, solids }: Picture): unknown[] {
+function writtenOn({ nodes, rings, labels, packets, solids }: Picture): unknown[] {
   return [
     nodes.map(steadyPartOf),
-    gauges,
     rings,
     labels.map(withoutCount),
     packets.map(({ id, label, brief, role, lost }) => [id, label, brief, role, lost]),

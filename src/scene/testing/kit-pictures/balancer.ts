@@ -1,6 +1,6 @@
 import type { Picture } from '../../picture.ts';
 import { probeMarks, probeRing } from '../../kits/probe-ring.ts';
-import { queueLength, queueSlots } from '../../kits/queue-slots.ts';
+import { queueSlots } from '../../kits/queue-slots.ts';
 import { newPicture, link, node, packet } from './common.ts';
 
 /** Clients, a balancer, four backends: up, failing, down, draining. */
@@ -39,19 +39,6 @@ export function balancerPicture(): Picture {
     link(picture, `LB-${id}`, balancer, at, i > 1 ? 'link' : 'backend', i > 1 ? 'blocked' : 'live', 1.05);
     const x = at.x + 0.95;
     queueSlots(picture, { id, x, z: at.z, queued: queued[i]!, busy: busy[i]!, capacity: capacity[i]!, dim: i === 2 });
-    picture.gauge({
-      id: `${id}-busy`,
-      x: Math.max(4.9, x + queueLength({ capacity: capacity[i]! })),
-      z: at.z,
-      role: i === 1 ? 'warn' : 'backend',
-      down: i === 2,
-      pattern: 'plain',
-      share: [0.5, 0.8, 0, 0.2][i]!,
-      inlay: '',
-      text: `${[67, 100, 0, 25][i]!}%`,
-      spoken: '',
-      width: 0.5,
-    });
   }
   packet(picture, 'probe', 'plus', 'probe', balancer, backends[2]!, 0.5, { label: 'probe' });
   packet(picture, 'answer', 'ball', 'backend', backends[0]!, balancer, 0.4);
