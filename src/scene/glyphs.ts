@@ -46,6 +46,7 @@ export const GLYPHS = {
   envelope: 'M1 3h14v10H1Zm1.5 1.3L8 9.8l5.5-5.5Z',
   ticket: `M8 .5 13.5 4v11.5h-11V4Z${circle(8, 4, 1)}M4.5 6.5v7h7v-7Z`,
   record: 'M2.6 2.6h10.8v10.8H2.6Z',
+  draft: 'M2 2h12v12H2Zm2 2v8h8V4Z',
   ballot: 'M8 .8 15.2 8 8 15.2.8 8Zm0 4L4.8 8 8 11.2 11.2 8Z',
   key: `M7.8 6.8H16v4.7h-2V9.2h-1v1.8h-2V9.2H7.8a4 4 0 1 1 0-2.4${circle(4, 8, 1.5)}`,
   ring: circle(8, 8, 5.5) + circle(8, 8, 2.7),

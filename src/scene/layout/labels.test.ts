@@ -292,6 +292,17 @@ describe('label layout', () => {
     assert.deepEqual(captions(true), [undefined, undefined, undefined, 'slow']);
   });
 
+  it('shows a caption that many nodes share under all of them or none', () => {
+    const { texts } = laidOut(WIDE, (picture) => {
+      for (const x of [-4.5, 1.4, 2.8, 4.2])
+        picture.node({ ...B2, id: `b${x}`, x, badge: '', caption: 'waits for the coordinator' });
+    });
+    assert.deepEqual(
+      texts.map(({ text, caption }) => text + (caption ?? '')),
+      ['B2', 'B2', 'B2', 'B2'],
+    );
+  });
+
   it('writes names at 13 px on a phone and 18 px on a wide stage', () => {
     const sizes = [PHONE, WIDE].map((frame) => laidOut(frame, (picture) => picture.node(B2)).at('node/b2').size);
     assert.deepEqual(sizes, [13, 18]);

@@ -81,6 +81,7 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, wai
   const placed = new Map<string, LaidText>();
   const memory = new Map<string, { side: Side; sinceMs: number }>();
   const lines: Box[] = [];
+  const replaced = new Map<Wish, LaidText | undefined>();
   const lost = new Set<string | undefined>();
   for (const wish of wishes) {
     const { key, kind } = wish.look;
@@ -100,13 +101,18 @@ function place(wishes: readonly Wish[], open: Ground, { previous, nowMs = 0, wai
     // A line through plain text would strike it out.
     const isCrossed = kind === 'plain' && key.startsWith('label/') && open.ways.some((way) => crosses(way, box));
     const text = laid(isCrossed ? { ...wish.look, ground: 'pill' } : wish.look, size, box);
+    if (wish.group) replaced.set(wish, placed.get(key));
     placed.set(key, leader ? { ...text, leader } : text);
     memory.set(key, last?.side === side ? last : { side, sinceMs: nowMs });
     if (!leader) continue;
     const { from, to } = leader;
     lines.push(boxAround((from.x + to.x) / 2, (from.y + to.y) / 2, Math.abs(from.x - to.x), Math.abs(from.y - to.y)));
   }
-  for (const { look, group } of wishes) if (lost.has(group)) placed.delete(look.key);
+  for (const [{ look, group }, before] of replaced) {
+    if (!lost.has(group)) continue;
+    if (before) placed.set(look.key, before);
+    else placed.delete(look.key);
+  }
   return {
     texts: [...(open.texts as readonly LaidText[]), ...placed.values()],
     hidden: [...new Set(wishes.filter(({ look }) => !placed.has(look.key)).map(({ look }) => look.id))],

@@ -57,7 +57,7 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
       weight: 650,
       tone: 'text',
     } as const;
-    const wish = (priority: number, says: Said[], fixed = false): Wish => ({
+    const wish = (priority: number, says: Said[], fixed = false, group?: string): Wish => ({
       look,
       node: id,
       side: node.nameSide ?? 'below',
@@ -66,6 +66,7 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
       priority,
       says,
       fixed,
+      group,
       needed: priority === NAME_PRIORITY,
     });
     const beside = (words: string): Said[] => {
@@ -77,6 +78,7 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
       return words.length > SHORT_CAPTION || node.needsCaption ? forms.reverse() : forms;
     };
     // The same word under many bodies is clutter, and on a phone it takes the room of everything else.
+    // Under only some of them, it would suggest a difference.
     const isOptional = !selected && !node.needsCaption;
     const isCommon = isOptional && nodes.filter((other) => other.caption === caption).length > 2;
     const isMinor = isCommon || (isTerse && isOptional);
@@ -87,7 +89,12 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
       badge && wish(selected ? 51 : 45, beside('')),
       caption &&
         !(isCommon && isTerse) &&
-        wish(selected ? 50 : isMinor ? 9 : role === 'leader' ? 40 : 30, worded, isMinor && name !== ''),
+        wish(
+          selected ? 50 : isMinor ? 9 : role === 'leader' ? 40 : 30,
+          worded,
+          isMinor && name !== '',
+          isCommon ? `caption/${caption}` : undefined,
+        ),
     ].flatMap((each) => each || []);
   });
 }

@@ -219,6 +219,11 @@ export const stageStyles = css`
       1px -1px var(--rim),
       -1px -1px var(--rim);
   }
+  @media (forced-colors: active) {
+    .type .rimmed {
+      background: Canvas;
+    }
+  }
   .type .block {
     border-radius: 3px;
     unicode-bidi: plaintext;
