@@ -34,7 +34,7 @@ export function sceneRoleOf(protocol: Protocol, member: Member): Role {
 }
 
 /** The lengths have no common factor, so the first 15 message types all look different. */
-const shapes = ['octahedron', 'ball', 'cube'] as const;
+const shapes = ['cube', 'octahedron', 'ball'] as const;
 const messageRoles = ['candidate', 'follower', 'leader', 'ok', 'owner-4'] as const;
 
 function lookOfType({ types }: ProtocolState, type: string, color: ProtocolColor | undefined) {

@@ -98,7 +98,9 @@ function drawMessages(moment: ProtocolMoment, layout: Layout, picture: PictureBu
       from,
       to,
       plain: background === true || foreground > maxTrails,
-      ...(background ? { scale: 0.65 } : { label: withNames(message.label, name) }),
+      // A message must not be larger than a node.
+      scale: Math.min(1, 0.35 + 0.65 * layout.scale) * (background ? 0.65 : 1),
+      ...(!background && { label: withNames(message.label, name) }),
       spoken: describePacket(message, moment),
     };
   };

@@ -195,13 +195,13 @@ function looksOf(message: Message): PacketLook {
     case 'prepare':
       return { shape: 'octahedron', role: 'primary' };
     case 'vote':
-      return { shape: 'ball', role: message.yes ? 'ok' : 'fail' };
+      return { shape: 'ball', role: message.yes ? 'ok' : 'fail', scale: 1.5 };
     case 'decision':
       return { shape: 'cube', role: message.decision === 'commit' ? 'ok' : 'fail' };
     case 'inquiry':
       return { shape: 'octahedron', role: 'warn' };
     case 'ack':
-      return { shape: 'ball', role: 'replica', scale: 0.7 };
+      return { shape: 'ball', role: 'replica' };
     default:
       return { shape: 'card', role: 'primary', scale: 0.7 };
   }
