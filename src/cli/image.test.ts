@@ -35,6 +35,13 @@ describe('ds-elements image', () => {
     assert.match(desk.rasterized[0]!, />Q&(amp|#38);A</);
   });
 
+  it('draws a playful body', async () => {
+    const drawn = async (bodies: string) =>
+      (await image('--out a.png', 0, `<ds-raft-cluster time="1ms" bodies="${bodies}"></ds-raft-cluster>`))
+        .rasterized[0];
+    assert.notEqual(await drawn('n1=shop'), await drawn('n1=rack'));
+  });
+
   it('writes a GIF whose captions follow the story and show measured values', async () => {
     const desk = await image('--out a.gif --from 499.5ms --until 500ms');
     assert.equal(String.fromCharCode(...desk.files.get('a.gif')!.subarray(0, 6)), 'GIF89a');
