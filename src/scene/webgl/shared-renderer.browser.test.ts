@@ -5,6 +5,7 @@ import { fitCamera } from '../camera.ts';
 import { lit } from '../light.ts';
 import { channels, defaults } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
+import { block } from '../ground/outlines.ts';
 import { logRail } from '../kits/log-rail.ts';
 import { PictureBuilder } from '../picture.ts';
 import type { ArcMark, Picture } from '../picture.ts';
@@ -24,9 +25,13 @@ const shotOf = (picture: Picture, scheme: Scheme = 'dark'): Shot => ({
   scheme,
 });
 
+/** Ground that fills the default plate. */
+const land = { id: 'land', outline: block({ x: 0, z: 0 }, 11.6, 7.7) };
+
 /** The busiest possible cluster: nine nodes with full logs, a wall and forty packets. */
 function cluster(packets = 40): Picture {
   const builder = new PictureBuilder();
+  builder.island(land);
   for (let i = 0; i < 9; i += 1) {
     const at = { x: -4 + (i % 3) * 4, z: -2.4 + Math.floor(i / 3) * 2.2 };
     const role = i === 0 ? 'leader' : i === 1 ? 'candidate' : i === 2 ? 'crashed' : 'follower';
@@ -196,8 +201,8 @@ describe('the 3D renderer', () => {
     painter.dispose();
   });
 
-  it("puts the plate's left edge within 1.5 px of where the camera projects it", async () => {
-    const picture = new PictureBuilder().picture();
+  it("puts an island's left edge within 1.5 px of where the camera projects it", async () => {
+    const picture = { ...new PictureBuilder().picture(), islands: [land] };
     const painter = renderer.createPainter(document, quiet);
     painter.paint(shotOf(picture));
     const image = await pixels(painter);
@@ -350,13 +355,15 @@ describe('the 3D renderer', () => {
 
   it('draws exactly and in part again once a moving camera is back where it started', async () => {
     const painter = renderer.createPainter(document, quiet);
-    const home = shotOf(cluster(13));
+    // Without ground, because other cliffs face a turned camera.
+    const bare = (packets: number): Shot => shotOf({ ...cluster(packets), islands: [] });
+    const home = bare(13);
     const { pose } = fitCamera(home.picture.plate, frame);
     painter.paint(home);
     const whole = renderer.info.triangles;
     painter.paint({ ...home, isMoving: true, pose: { ...pose, azimuth: 10, distance: pose.distance * 1.05 } });
     assert.equal(renderer.info.triangles, whole, 'the turned camera reuses all shapes');
-    for (const packets of [13, 12, 13]) painter.paint({ ...shotOf(cluster(packets)), isMoving: true });
+    for (const packets of [13, 12, 13]) painter.paint({ ...bare(packets), isMoving: true });
     assert.ok(renderer.info.triangles < whole / 2);
     const other = renderer.createPainter(document, quiet);
     other.paint(home);
