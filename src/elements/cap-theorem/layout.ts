@@ -13,7 +13,7 @@ const SIDE: readonly (readonly Place[])[] = [
   [[2.4, 0.9]],
   [
     [1.5, -1.9],
-    [3.4, 2.4],
+    [3.05, 2.5],
   ],
   [
     [1.45, -2.5],
@@ -50,8 +50,8 @@ const CORNERS = { p: [0, -5.7], a: [-6.3, 4], c: [6.3, 4] } as const;
 const FORWARD = -(CORNERS.p[1] + CORNERS.c[1]) / 2;
 /** Client positions on the right, back to front. The left is mirrored. */
 const CLIENTS: readonly Place[] = [
-  [4.2, -5.6],
-  [6.5, -3],
+  [4, -5.7],
+  [6.5, -3.5],
 ];
 
 export interface Layout {

@@ -42,7 +42,7 @@ export function drawTriangle(moment: CapMoment, layout: Layout, picture: Picture
 }
 
 function drawEdge(
-  { state, text }: CapMoment,
+  { state, text, tall }: CapMoment,
   { corners, gap }: Layout,
   pair: `${Corner}${Corner}`,
   picture: PictureBuilder,
@@ -63,12 +63,13 @@ function drawEdge(
   const [x, z] = [from.x + (to.x - from.x) * 0.3, from.z + (to.z - from.z) * 0.3];
   picture.label({
     id: `${id}/label`,
-    at: pair === 'ca' ? { x, y: 0, z: z + 0.6 } : { x: x + 1.4 * Math.sign(x), y: 0, z: z - 0.5 },
+    at: pair === 'ca' ? { x, y: 0, z: z + 0.6 } : { x: x + 1.3 * Math.sign(x), y: 0, z: z - 0.5 },
     text: text('cap-theorem.chosen', { corner: name }),
     role: 'text',
     priority: 46,
     side: 'centre',
     ground: 'pill',
     strong: true,
+    small: tall,
   });
 }
