@@ -6,7 +6,12 @@
  * The ground is `plate`, with `plate-side` for cliffs, `plate-edge` for rims and `grid` for roads. The sky runs from
  * `surface-lit` to `surface`.
  */
-import type { Colours } from './view.ts';
+
+/**
+ * `#rrggbb` colours, keyed by token name. They come from custom properties in the browser, and
+ * from the defaults in Node.
+ */
+export type Colours = { readonly [token: string]: string };
 
 export type Scheme = 'light' | 'dark';
 

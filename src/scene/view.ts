@@ -1,5 +1,8 @@
 /** The inputs to a painter besides the picture: the frame, the camera pose and the colours. */
+import type { Colours } from './palette.ts';
 import type { Floor, Picture } from './picture.ts';
+
+export type { Colours };
 
 /** The stage's size in CSS px, and the insets that readouts cover. The camera fits the plate into the rest. */
 export interface Frame {
@@ -27,12 +30,6 @@ export interface Pose {
   /** Where the target appears on screen, in px. */
   readonly centre: { readonly x: number; readonly y: number };
 }
-
-/**
- * `#rrggbb` colours, keyed by the token names in `palette.ts`. They come from custom properties in the browser, and
- * from the defaults in Node.
- */
-export type Colours = { readonly [token: string]: string };
 
 /** One frame to render: the picture, the camera and the colours. */
 export interface Shot {
