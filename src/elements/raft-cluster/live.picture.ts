@@ -4,7 +4,7 @@ import { clientId } from '../../models/raft-cluster/cluster.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { crossing } from '../../scene/cracks.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../scene/kits/server-ring.ts';
 import { messageSentence } from './message-sentence.ts';
 import { drawSystem, placeOf, showsClient } from './raft-cluster.picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';

@@ -7,7 +7,7 @@ import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { follows, shows } from '../../story/picture/layers.ts';
 import { firstShown, lanesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
-import type { Layout } from './layout.ts';
+import type { Layout } from '../../scene/kits/server-ring.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 const LOOKS = { solid: 'solid', hollow: 'pale', dot: 'pale', conflict: 'wrong' } as const;

@@ -10,7 +10,7 @@ import { PictureBuilder } from '../../scene/picture.ts';
 import { pitchOf } from '../../scene/kits/log-rail.ts';
 import { translator } from '../../story/text/strings.ts';
 import { firstShown, lanesOf } from './lanes.ts';
-import { layoutOf } from './layout.ts';
+import { layoutOf } from '../../scene/kits/server-ring.ts';
 import { crossing } from '../../scene/cracks.ts';
 import { drawCluster } from './live.picture.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';

@@ -1,13 +1,12 @@
 /** Draws the static parts of a cluster: servers with their timers and logs, and the links between them. */
-import { isCut, sideOf } from '../../models/kernel/network-state.ts';
+import { isCut, sidesAmong } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { clientId, leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
-import { pillar, terrace } from '../../scene/ground/outlines.ts';
 import type { Floor, LinkMark, NodeMark, PictureBuilder, Timer } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
-import type { Layout } from './layout.ts';
-import { layoutOf } from './layout.ts';
+import type { Layout } from '../../scene/kits/server-ring.ts';
+import { drawGround, layoutOf } from '../../scene/kits/server-ring.ts';
 import { drawLogs } from './logs.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
@@ -31,13 +30,6 @@ export function isDeposed(state: ClusterState, member: Member): boolean {
   return member.up && member.node.volatile.role === 'leader' && leaderOf(state) !== member;
 }
 
-/** The servers on each side of a partition. The client is on neither, because it can reach them all. */
-function sidesOf({ members, network: { groups } }: ClusterState): string[][] {
-  const ids = [...members.keys()];
-  const sides = (groups ?? []).map((_, side) => ids.filter((id) => sideOf(groups!, id) === side));
-  return sides.filter((side) => side.length > 0);
-}
-
 /** Draws the ground, links, logs and servers. `flow` is true if messages are too quick to draw individually. */
 export function drawSystem(
   moment: RaftMoment,
@@ -46,38 +38,23 @@ export function drawSystem(
   const { state, tall } = moment;
   const last = Math.max(...[...state.members.values()].map(({ node }) => node.durable.log.lastIndex));
   const hasLogs = shows(moment, 'logs');
+  const ids = [...state.members.keys()];
   const hasClient = showsClient(moment);
-  const layout = layoutOf([...state.members.keys()], {
+  const layout = layoutOf(ids, {
     tall,
-    sides: sidesOf(state),
+    sides: sidesAmong(state.network, ids),
     client: hasClient ? clientId : undefined,
     digits: String(last).length,
     hasLogs,
     hasAnswers: follows(moment),
   });
-  picture.plate(layout.plate);
-  drawGround(layout, picture);
+  drawGround(picture, layout, clientId);
   const flow = isQuick(state.config.latencyUs, moment);
   drawLinks(moment, layout, flow, picture);
   if (hasLogs) drawLogs(moment, layout, picture);
   if (hasClient) drawClient(moment, layout, picture);
   for (const member of state.members.values()) picture.node(nodeMark(moment, member, layout));
   return { layout, flow };
-}
-
-/** A pillar for each node, as wide as its log needs. In a partition, ground joins the nodes that are still together. */
-function drawGround({ places, cracks, pillar: { x, z, ahead } }: Layout, picture: PictureBuilder): void {
-  const pillars = [...places].map(([id, at]) => ({
-    id: `${id}/pillar`,
-    outline:
-      id === clientId
-        ? pillar(at, 0.9)
-        : pillar({ x: 0, z: 0 }, 1).map((way) => ({ x: at.x + way.x * (ahead ? x : z), z: at.z + ahead + way.z * z })),
-  }));
-  for (const each of pillars) picture.island(each);
-  const rims = pillars.flatMap(({ id, outline }) => (id === `${clientId}/pillar` ? [] : outline));
-  if (cracks.length > 0) picture.island({ id: 'sides', outline: terrace(rims, 0, 24) });
-  cracks.forEach((points, at) => picture.wall({ id: `cut-${at}`, state: 'open', points }));
 }
 
 export const showsClient = (moment: RaftMoment): boolean =>

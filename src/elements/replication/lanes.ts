@@ -5,10 +5,16 @@ import type { Lag } from '../../models/replication/lag.ts';
 import { endOf } from '../../models/replication/log.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
 import { isSevered } from '../../models/replication/state.ts';
-import type { OffsetCell, OffsetState } from '../../scene/kits/offset-lane.ts';
+
+/** A server's state at one position. Only a primary has `unconfirmed` records. */
+export interface Cell {
+  readonly state: 'applied' | 'flushed' | 'received' | 'unconfirmed' | 'missing';
+  /** Set if the record came from another primary. */
+  readonly role?: 'fail';
+}
 
 /**
- * The first position shown, shared by all servers. It advances several at a time, so tiles stay still long enough to
+ * The first position shown, shared by all servers. It advances several at a time, so records stay still long enough to
  * read.
  */
 export function firstShown(state: ReplicationState, slots: number): number {
@@ -35,20 +41,20 @@ export function lostOn(state: ReplicationState, server: Server): readonly number
   return Array.from({ length: count }, (_, at) => ownUpTo(state, server) + 1 + at);
 }
 
-function stateAt({ log, flushed, applied, role, waiting }: Server, lsn: number): OffsetState {
+function stateAt({ log, flushed, applied, role, waiting }: Server, lsn: number): Cell['state'] {
   if (lsn > endOf(log)) return 'missing';
   if (role === 'primary') return lsn >= (waiting[0]?.lsn ?? Infinity) || lsn > flushed ? 'unconfirmed' : 'applied';
   return lsn <= applied ? 'applied' : lsn <= flushed ? 'flushed' : 'received';
 }
 
 /** A server's cells for the positions starting at `first`. */
-export function cellsOf(state: ReplicationState, server: Server, first: number, slots: number): readonly OffsetCell[] {
+export function cellsOf(state: ReplicationState, server: Server, first: number, slots: number): readonly Cell[] {
   const own = ownUpTo(state, server);
-  return Array.from({ length: slots }, (_, at): OffsetCell => {
+  return Array.from({ length: slots }, (_, at): Cell => {
     const lsn = first + at;
     const cell = stateAt(server, lsn);
-    if (cell === 'missing') return { state: cell, text: '' };
-    return { state: cell, text: String(lsn), ...(lsn > own ? { role: 'fail' } : {}) };
+    if (cell === 'missing') return { state: cell };
+    return { state: cell, ...(lsn > own ? { role: 'fail' } : {}) };
   });
 }
 
@@ -75,11 +81,9 @@ export const isOver = ({ entries, ms }: Lag): boolean => entries > 0 && ms * 100
 
 export const lagNow = (state: ReplicationState, server: Server, nowUs: number): Lag => lagOf(state, server, nowUs);
 
-/** The confirmed positions that are at risk, and the replica that lacks the fewest. Null if there are none. */
-export function atRiskRange(
-  state: ReplicationState,
-): { readonly from: number; readonly to: number; readonly best: string | null } | null {
-  const { id, lsn } = bestCopy(state);
+/** The confirmed positions that are at risk. Null if there are none. */
+export function atRiskRange(state: ReplicationState): { readonly from: number; readonly to: number } | null {
+  const { lsn } = bestCopy(state);
   const { confirmed } = state.ledger;
-  return confirmed > lsn ? { from: lsn + 1, to: confirmed, best: id } : null;
+  return confirmed > lsn ? { from: lsn + 1, to: confirmed } : null;
 }

@@ -1,88 +1,35 @@
-/** Floor positions of the servers and their logs: one row each, with the current primary at the back. Pure geometry. */
+/**
+ * Where the servers stand: one terrace each, with the current primary at the back. Logs run to the right, and parallel
+ * bridges on the left carry the messages. Pure geometry.
+ */
+import { sideOf } from '../../models/kernel/network-state.ts';
 import { endOf } from '../../models/replication/log.ts';
 import type { ReplicationState } from '../../models/replication/state.ts';
+import { pitchOf, widthFor } from '../../scene/kits/log-rail.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
-
-export interface Row {
-  readonly id: string;
-  /** Position of the server's stack. */
-  readonly at: Floor;
-  /** The server's side of the partition. Rows on the same side are adjacent. */
-  readonly side: number;
-}
 
 export interface Layout {
   readonly plate: Plate;
-  readonly rows: readonly Row[];
+  /** The servers' feet, from back to front. */
   readonly places: ReadonlyMap<string, Floor>;
-  /** Distance between rows. */
-  readonly pitch: number;
-  /** Left edge of every log, so that equal positions line up in columns. */
-  readonly lanesX: number;
+  /** Shared by all logs, so that equal positions line up in columns. */
+  readonly rail: { readonly x: number; readonly length: number; readonly size: number; readonly width: number };
   readonly slots: number;
-  readonly slotPitch: number;
-  /** Scale of the stacks. */
+  /** The x of the bridge to the next row, and the distance to each further one. */
+  readonly bridges: { readonly x: number; readonly pitch: number };
+  /** A crack between each pair of adjacent rows on different sides of a partition. */
+  readonly cracks: readonly (readonly Floor[])[];
+  /** Scale of the servers. */
   readonly scale: number;
-  /** Beside the primary, or behind it on phones. */
+  /** Names stand between the servers and their logs, because the rows are too close for them. */
+  readonly isCrowded: boolean;
   readonly client: Floor;
 }
 
-const WIDE = {
-  width: 11.6,
-  depth: 7.7,
-  hub: -3.75,
-  replicas: -1.62,
-  lean: 0.16,
-  lanes: -0.98,
-  slots: 10,
-  slotPitch: 0.47,
-  /** Width of one digit on a tile. */
-  digit: 0.22,
-  pitch: 1.95,
-  /** The z coordinate of the centre of the rows. */
-  middle: -0.1,
-  /** `z` is relative to the primary's row. */
-  client: { x: -5.08, z: 0 },
-  scale: 0.94,
-} as const;
-const TALL = {
-  width: 8.6,
-  depth: 9.3,
-  hub: -3.4,
-  replicas: -1.72,
-  lean: 0.12,
-  lanes: -1.12,
-  slots: 7,
-  slotPitch: 0.537,
-  digit: 0.31,
-  pitch: 2,
-  middle: 0.15,
-  client: { x: -1.45, z: -1.3 },
-  scale: 0.98,
-} as const;
-/** For a simplified diagram: fewer and larger tiles, with room for labels between the rows. */
-const SPARSE = {
-  ...TALL,
-  width: 11.6,
-  hub: -2.3,
-  replicas: -0.75,
-  lanes: 0.1,
-  slots: 5,
-  slotPitch: 0.64,
-  pitch: 2.3,
-  middle: 0.6,
-  scale: 1,
-} as const;
-const sparseClient = { wide: { x: -4.7, z: 0 }, tall: { x: 0.3, z: -2.1 } } as const;
-/** Minimum row spacing, so that pins stay clear of the next log. The plate grows deeper instead. */
-const LEAST_PITCH = 1;
+/** The extra distance between two rows with a crack between them. */
+const CRACK = 1.3;
 
-/** A server's side of the partition. Unlisted servers are on the last side. */
-function sideOf({ network: { groups } }: ReplicationState, id: string): number {
-  if (groups === null) return 0;
-  const at = groups.findIndex((side) => side.includes(id));
-  return at < 0 ? groups.length - 1 : at;
-}
+const sideIn = ({ network: { groups } }: ReplicationState, id: string): number => (groups ? sideOf(groups, id) : 0);
 
 /**
  * Row order: a depth-first walk from the current primary, then unattached servers, grouped by side of the partition.
@@ -97,78 +44,64 @@ function orderOf(state: ReplicationState): readonly string[] {
   };
   visit(state.primary);
   for (const id of state.servers.keys()) visit(id);
-  const own = sideOf(state, state.primary);
-  return [
-    ...order.filter((id) => sideOf(state, id) === own),
-    ...order.filter((id) => sideOf(state, id) !== own).sort((a, b) => sideOf(state, a) - sideOf(state, b)),
-  ];
+  const own = sideIn(state, state.primary);
+  const rank = (id: string): number => (sideIn(state, id) === own ? -1 : sideIn(state, id));
+  return order.sort((a, b) => rank(a) - rank(b));
 }
 
-/** Fits slots into a fixed row length. Positions with more digits need wider tiles, so fewer fit. */
-function slotsOf(state: ReplicationState, { slots, slotPitch, digit }: typeof WIDE | typeof TALL | typeof SPARSE) {
-  const signs = String(endOf(state.servers.get(state.primary)!.log)).length;
-  const fewer = Math.max(3, Math.min(slots, Math.floor((slots * slotPitch) / (signs * digit))));
-  return { slots: fewer, slotPitch: (slots * slotPitch) / fewer };
-}
-
-/** Computes the layout. Tall stages get their own proportions instead of a scaled-down copy. */
+/** A sparse picture has fewer and larger records, and room in the sky for a callout. */
 export function layoutOf(state: ReplicationState, tall: boolean, sparse = false): Layout {
-  const form = sparse ? SPARSE : tall ? TALL : WIDE;
-  const client = sparse ? sparseClient[tall ? 'tall' : 'wide'] : form.client;
   const order = orderOf(state);
-  const gaps = Math.max(1, order.length - 1);
-  const pitch = Math.min(form.pitch, Math.max(LEAST_PITCH, (form.depth - 2.6) / gaps));
-  const span = pitch * (order.length - 1);
-  const top = form.middle - span / 2;
-  const scale = form.scale * Math.min(1, Math.max(0.72, pitch / 1.3));
-  const rows = order.map((id, row): Row => {
-    // Offset each replica slightly from the one behind it, so that links fan out clear of the stacks.
-    const x =
-      row === 0
-        ? form.hub
-        : form.replicas - (order.length > 2 ? form.lean * ((row - 1) / (order.length - 2)) ** 1.5 : 0);
-    return { id, at: { x, z: top + row * pitch }, side: sideOf(state, id) };
-  });
+  const isCrowded = order.length > 4;
+  const scale = isCrowded ? Math.max(0.55, 4.6 / order.length) : order.length > 3 ? 0.95 : 1.2;
+  const size = isCrowded ? 1 : order.length > 3 ? 1.15 : 1.25;
+  const width = widthFor(String(endOf(state.servers.get(state.primary)!.log)).length);
+  const pitch = pitchOf({ width, size });
+  const room = sparse ? (tall ? 3.3 : 4.9) : tall ? 4.5 : 7.4;
+  const slots = Math.max(3, Math.floor(room / pitch));
+  // From the left: the client and the bridges, the servers, their logs, and a label.
+  const [before, between] = [
+    Math.min(tall ? 4.6 : 6, (tall ? 2.4 : 3) + 0.7 * Math.max(1, order.length - 1)),
+    0.9 * scale + (isCrowded ? 1.3 : 0),
+  ];
+  const whole = before + between + Math.max(room, slots * pitch) + (sparse ? 0.3 : tall ? 1.2 : isCrowded ? 4.5 : 2);
+  const x = before - whole / 2;
+  const isCut = order.map((id, row) => row > 0 && sideIn(state, id) !== sideIn(state, order[row - 1]!));
+  const step = isCrowded ? 0.3 + 3.2 * scale : (order.length > 2 ? 1.25 : 1.9) + 3 * scale;
+  let depth = -step;
+  const zs = isCut.map((cut) => (depth += step + (cut ? CRACK : 0))).map((z) => z - depth / 2);
+  const first = x - 0.6 * scale - 0.55;
   return {
-    plate: { shape: 'rectangle', width: form.width, depth: Math.max(form.depth, span + 2.6), radius: 1.3, dots: true },
-    rows,
-    places: new Map(rows.map(({ id, at }) => [id, at])),
-    pitch,
-    lanesX: form.lanes,
-    ...slotsOf(state, form),
+    plate: {
+      shape: 'rectangle',
+      width: whole,
+      depth: depth + 2.2 * scale,
+      radius: 0.3,
+      headroom: 1.3 * scale + (sparse ? 0.9 : 0),
+    },
+    places: new Map(order.map((id, row) => [id, { x, z: zs[row]! }])),
+    rail: { x: x + between, length: slots * pitch, size, width },
+    slots,
+    bridges: { x: first, pitch: isCrowded ? Math.min(0.75, (first + whole / 2 - 1.2) / (order.length - 2)) : 0.75 },
+    cracks: zs.flatMap((z, row) =>
+      isCut[row] ? [crackAt(z - 0.43 * (step + CRACK), -whole / 2, x + between + slots * pitch + 0.4)] : [],
+    ),
     scale,
-    client: { x: client.x, z: top + client.z },
+    isCrowded,
+    client: { x: 0.8 - whole / 2, z: zs[0]! - 0.45 * scale },
   };
 }
 
-/** Repeating offsets of a crack's vertices from its centre line. Fixed, but chosen to look irregular. */
-const CRACK = [0, 0.9, -0.7, 1, -0.45, 0.75, -1, 0.6, -0.85, 0.95, -0.6, 0.8, -0.9] as const;
+/** A jagged line from left to right. */
+const crackAt = (z: number, left: number, right: number): Floor[] =>
+  Array.from({ length: 13 }, (_, at) => ({ x: left + ((right - left) * at) / 12, z: z + (at % 2 ? 0.22 : -0.22) }));
 
-/** A jagged line across the plate, between two rows. */
-function crackAt(z: number, { width }: Plate): readonly Floor[] {
-  const pieces = Math.round(width / 0.68);
-  return Array.from({ length: pieces + 1 }, (_, at) => ({
-    x: width * (at / pieces - 0.5),
-    z: z + (at === 0 || at === pieces ? 0 : (CRACK[at % CRACK.length] ?? 0) * 0.1),
-  }));
+/** The ends of the bridge between two servers. One that spans more rows is further left, so that none cross. */
+export function bridgeOf({ places, bridges }: Layout, from: string, to: string): { from: Floor; to: Floor } {
+  const ids = [...places.keys()];
+  const x = bridges.x - (Math.abs(ids.indexOf(from) - ids.indexOf(to)) - 1) * bridges.pitch;
+  return { from: { x, z: places.get(from)!.z }, to: { x, z: places.get(to)!.z } };
 }
 
-/** A crack between each pair of adjacent rows on different sides of a partition. */
-export function cracksOf({
-  rows,
-  plate,
-  pitch,
-}: Layout): readonly { readonly id: string; readonly z: number; readonly points: readonly Floor[] }[] {
-  return rows.slice(1).flatMap(({ at, side }, row) => {
-    if (rows[row]?.side === side) return [];
-    // Run the crack between this row's stack and the pins of the row behind it.
-    const z = at.z - pitch * 0.5 + 0.06;
-    return [{ id: `cut-${row}`, z, points: crackAt(z, plate) }];
-  });
-}
-
-/** The fraction of a path at which it first crosses a crack, or null if it does not. */
-export function crossing(from: Floor, to: Floor, cracks: readonly { readonly z: number }[]): number | null {
-  const shares = cracks.map(({ z }) => (z - from.z) / (to.z - from.z)).filter((share) => share > 0 && share < 1);
-  return shares.length === 0 ? null : Math.min(...shares);
-}
+/** The x of the middle of a slot, counted from 0. */
+export const slotX = ({ rail }: Layout, slot: number): number => rail.x + (slot + 0.5) * pitchOf(rail);

@@ -1,24 +1,20 @@
 /** Draws messages between servers as packets. */
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/replication/messages.ts';
-import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
+import type { PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { crossing } from './layout.ts';
+import { crossing } from '../../scene/cracks.ts';
+import { bridgeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
 import { shows } from '../../story/picture/layers.ts';
 import type { ReplicationMoment } from './replication.types.ts';
 
-/** Maximum full-size packets on a link. With more, they shrink and lose their trails so that each stays visible. */
+/** Maximum full-size packets on a link. With more, they shrink so that each stays visible. */
 const ROOM = 6;
 
-export function drawMessages(
-  moment: ReplicationMoment,
-  layout: Layout,
-  cracks: readonly { readonly z: number }[],
-  picture: PictureBuilder,
-): void {
+export function drawMessages(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   const isVisible = ({ sentUs, dueUs }: Envelope<Message>): boolean => !isQuick(dueUs - sentUs, moment);
   const wayOf = ({ message }: Envelope<Message>): string => `${message.from}>${message.to}`;
   const counts = new Map<string, number>();
@@ -31,10 +27,11 @@ export function drawMessages(
       if (envelope.message.kind === 'reset' && !shows(moment, 'heartbeats')) return null;
       const packet = packetOf(moment, layout, envelope.message);
       const isCrowded = !isLost && counts.get(wayOf(envelope))! > ROOM;
-      return isCrowded ? { ...packet, scale: 0.55 * (packet.scale ?? 1), plain: true } : packet;
+      return isCrowded ? { ...packet, scale: 0.55 * (packet.scale ?? 1) } : packet;
     },
-    wallAt: (from, to) => crossing(from, to, cracks),
+    wallAt: (from, to) => crossing(from, to, layout.cracks),
     lostLabel: moment.text('replication.dropped'),
+    maxLost: 3,
   });
 }
 
@@ -43,12 +40,12 @@ const isQuiet = (message: Message): boolean =>
   message.kind === 'keepalive' || (message.kind === 'status' && message.echoUs !== null);
 
 /** The shape shows the kind of message, even at 8 px. The colour shows the sender. */
-export function looksOf(message: Message, from: Role): PacketLook {
+function looksOf(message: Message, from: Role): PacketLook {
   switch (message.kind) {
     case 'ship':
-      return { shape: 'cube', role: from };
+      return { shape: 'cube', body: 'record', role: from };
     case 'keepalive':
-      return { shape: 'cube', role: from, scale: 0.6 };
+      return { shape: 'cube', role: from, scale: 0.5 };
     case 'base-backup':
       return { shape: 'card', role: from };
     case 'status':
@@ -60,18 +57,27 @@ export function looksOf(message: Message, from: Role): PacketLook {
   }
 }
 
-/** Offsets the two directions, because records and acknowledgements on one line would merge into a chain. */
-function keepRight(from: Floor, to: Floor): Pick<Packet, 'from' | 'to'> {
-  const by = 0.17 / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
-  const aside = ({ x, z }: Floor): Floor => ({ x: x - by * (to.z - from.z), z: z + by * (to.x - from.x) });
-  return { from: aside(from), to: aside(to) };
+/** Each direction keeps to its side, because records and acknowledgements on one line would merge into a chain. */
+function onBridge(layout: Layout, message: Message): Pick<Packet, 'from' | 'to'> {
+  const { from, to } = bridgeOf(layout, message.from, message.to);
+  const x = from.x + (to.z > from.z ? -0.12 : 0.3) * layout.bridges.pitch;
+  // Packets fly above the floor, so on screen they would otherwise start behind the terrace.
+  return { from: { x, z: from.z + 1.2 }, to: { x, z: to.z + 1.2 } };
 }
 
-function packetOf(moment: ReplicationMoment, { places }: Layout, message: Message): Packet {
+function packetOf(moment: ReplicationMoment, layout: Layout, message: Message): Packet {
   const sender: Role = moment.state.servers.get(message.from)?.role === 'primary' ? 'primary' : 'replica';
+  const looks = looksOf(message, sender);
   return {
-    ...looksOf(message, sender),
-    ...keepRight(places.get(message.from)!, places.get(message.to)!),
+    ...looks,
+    scale: (looks.scale ?? 1) * (layout.isCrowded ? 0.65 : 1),
+    ...onBridge(layout, message),
+    // The bridge shows the way.
+    plain: true,
+    ...(message.kind === 'ship' && {
+      text: String(message.after + message.records.length),
+      scale: Math.min(1.2, 1.6 * layout.bridges.pitch),
+    }),
     spoken: messageSentence(message, moment),
   };
 }

@@ -1,9 +1,13 @@
 /** Draws multi-leader and leaderless systems: fully connected servers, each with three keys, and their messages. */
-import { isCut } from '../../models/kernel/network-state.ts';
+import { isCut, sidesAmong } from '../../models/kernel/network-state.ts';
 import { behindOf, hintsOf } from '../../models/replication/peers/readouts.ts';
 import type { Peer, PeerMessage, PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf, keys } from '../../models/replication/peers/state.ts';
-import { offsetLane } from '../../scene/kits/offset-lane.ts';
+import { crossing } from '../../scene/cracks.ts';
+import { logRail, pitchOf } from '../../scene/kits/log-rail.ts';
+import type { LogRecord } from '../../scene/kits/log-rail.ts';
+import { drawGround, layoutOf } from '../../scene/kits/server-ring.ts';
+import type { Layout } from '../../scene/kits/server-ring.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
@@ -18,29 +22,26 @@ export const roleOfPeer = ({ config }: PeerState, { up, frozen }: Peer): 'crashe
 export const copyWords = (key: string, versions: readonly { readonly value: number }[]): string =>
   `${key}=${versions.map(({ value }) => value).join('|')}`;
 
-/** Places servers on an ellipse, with the first at the back. */
-function placesOf(state: PeerState, tall: boolean): ReadonlyMap<string, Floor> {
-  const ids = [...state.peers.keys()];
-  const [width, depth] = tall ? [2.75, 3.1] : [4.1, 2.35];
-  return new Map(
-    ids.map((id, at) => {
-      const turn = (2 * Math.PI * at) / ids.length;
-      const reach = ids.length === 1 ? 0 : 1;
-      return [id, { x: reach * width * Math.sin(turn), z: -0.45 - reach * depth * Math.cos(turn) }];
-    }),
-  );
-}
+/** With more messages in flight, they shrink and lose their trails. */
+const ROOM = 10;
+
+/** Many servers on a phone have room only for their values, which are in the order of the keys. */
+const showsKeys = ({ state, tall }: PeersMoment): boolean => !tall || state.peers.size <= 5;
 
 export function drawPeers(moment: PeersMoment, picture: PictureBuilder): void {
   const { state, tall } = moment;
-  const places = placesOf(state, tall);
-  picture.plate({ shape: 'rectangle', width: tall ? 8.6 : 11.6, depth: tall ? 9.3 : 7.7, radius: 1.3, dots: true });
-  drawLinks(state, places, picture);
-  for (const peer of state.peers.values()) drawPeer(moment, peer, places.get(peer.id)!, picture);
+  const ids = [...state.peers.keys()];
+  const digits = showsKeys(moment) ? 4 : 3;
+  const layout = layoutOf(ids, { tall, sides: sidesAmong(state.network, ids), slots: keys.length, digits });
+  drawGround(picture, layout);
+  drawLinks(state, layout.places, picture);
+  for (const peer of state.peers.values()) drawPeer(moment, peer, layout, picture);
   drawPackets(moment, picture, {
     packetOf: ({ message, sentUs, dueUs }) =>
-      isQuick(dueUs - sentUs, moment) ? null : packetOf(moment, places, message),
+      isQuick(dueUs - sentUs, moment) ? null : packetOf(moment, layout.places, message),
+    wallAt: (from, to) => crossing(from, to, layout.cracks),
     lostLabel: moment.text('replication.dropped'),
+    maxLost: 4,
   });
 }
 
@@ -54,47 +55,38 @@ function drawLinks(state: PeerState, places: ReadonlyMap<string, Floor>, picture
         id: `${one.id}-${other.id}`,
         from: places.get(one.id)!,
         to: places.get(other.id)!,
-        trim: 0.7,
-        state: live ? 'live' : 'blocked',
+        road: 0,
+        // A large mesh would be a thicket if all its links were bright.
+        state: !live ? 'blocked' : all.length > 3 ? 'idle' : 'live',
         role: live ? roleOfPeer(state, one) : 'link',
       });
     }
 }
 
 function drawPeer(
-  { state, text, name, selected, tall }: PeersMoment,
+  moment: PeersMoment,
   peer: Peer,
-  at: Floor,
+  { places, pillar, width, scale }: Layout,
   picture: PictureBuilder,
 ): void {
+  const { state, text, name, selected } = moment;
   const { id, up } = peer;
   const role = roleOfPeer(state, peer);
-  const scale = state.peers.size > 5 ? 0.76 : 0.94;
+  const at = places.get(id)!;
   const behind = behindOf(state, peer);
   const conflicts = keys.filter((key) => copyOf(peer, key).length > 1);
-  const pitch = (tall && state.peers.size < 6 ? 1.02 : 0.84) * scale;
-  const z = at.z + 1.02 * scale;
-  offsetLane(picture, {
-    id,
-    x: at.x - 1.5 * pitch,
-    z,
-    first: 1,
-    role: role === 'primary' ? 'primary' : 'replica',
-    pitch,
-    entries: true,
-    ...(up ? {} : { dim: true }),
-    cells: keys.map((key) => {
-      const copy = copyOf(peer, key);
-      return copy.length === 0
-        ? { state: 'free', text: '' }
-        : {
-            state: behind.includes(key) ? 'received' : 'applied',
-            // The note below names the key.
-            text: tall && copy.length > 1 ? copy.map(({ value }) => value).join('|') : copyWords(key, copy),
-            ...(copy.length > 1 ? { role: 'fail' } : {}),
-          };
-    }),
+  const length = keys.length * pitchOf({ width });
+  const records = keys.map((key, slot): LogRecord => {
+    const copy = copyOf(peer, key);
+    const position = slot + 1;
+    if (copy.length === 0) return { position, look: 'missing', text: key, role: 'muted' };
+    const look = behind.includes(key) ? 'pale' : 'solid';
+    const isConflict = copy.length > 1;
+    // The note names the key of a conflict.
+    const words = showsKeys(moment) && !isConflict ? copyWords(key, copy) : copy.map(({ value }) => value).join('|');
+    return { position, look, text: words, role: isConflict ? 'fail' : up ? role : 'idle' };
   });
+  logRail(picture, { id, x: at.x - length / 2, z: at.z + 2 * pillar.ahead, length, width, records });
   const copies = keys.filter((key) => copyOf(peer, key).length > 0).map((key) => copyWords(key, copyOf(peer, key)));
   const word = text(role === 'primary' ? 'replication.leader' : `role.${role}`);
   picture.node({
@@ -103,9 +95,9 @@ function drawPeer(
     ...at,
     scale,
     inlay: name(id),
-    ...(role === 'frozen' ? { body: 'drums' } : {}),
-    caption: '',
-    badge: word,
+    body: state.config.mode === 'multi-leader' ? 'drums' : 'copy-drums',
+    caption: word,
+    nameOffset: { z: pillar.ahead + 0.9 * pillar.z },
     spoken: text('replication.peer.spoken', {
       standing: word,
       copies: copies.join(text.comma) || text('replication.peer.empty'),
@@ -117,11 +109,12 @@ function drawPeer(
     picture.label({
       id: `${id}/note`,
       node: id,
-      at: { x: at.x, y: 0, z: z + 0.34 },
+      at: { ...at, y: 0.6 },
       text: note,
       role: conflicts.length > 0 && up ? 'fail' : 'text',
       priority: 26,
-      side: 'below',
+      side: 'right',
+      strong: conflicts.length > 0,
       ground: 'pill',
     });
 }
@@ -149,6 +142,7 @@ function packetOf(moment: PeersMoment, places: ReadonlyMap<string, Floor>, messa
   return {
     shape: SHAPES[message.kind],
     role: message.kind === 'stored' || message.kind === 'copy' ? 'replica' : 'primary',
+    ...(moment.state.network.inFlight.size > ROOM && { scale: 0.6, plain: true }),
     from: places.get(message.from),
     to: places.get(message.to),
     spoken: messageOf(message, moment),

@@ -207,7 +207,7 @@ function legend({ text }: ReplicationMoment): Legend {
   return [
     { role: 'primary', label: text('role.primary'), labelled: true },
     { role: 'replica', label: text('role.replica') },
-    { role: 'primary', shape: 'cube', label: text('replication.legend.ship') },
+    { role: 'primary', shape: 'record', label: text('replication.legend.ship') },
     { role: 'replica', shape: 'ball', label: text('replication.legend.ack') },
     { role: 'fail', shape: 'ball', label: text('replication.legend.lag'), layer: 'lag' },
   ];

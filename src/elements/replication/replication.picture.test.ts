@@ -12,7 +12,9 @@ import { PictureBuilder } from '../../scene/picture.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords } from '../../story/languages/en/replication.ts';
 import { firstShown } from './lanes.ts';
-import { cracksOf, crossing, layoutOf } from './layout.ts';
+import { crossing } from '../../scene/cracks.ts';
+import { pitchOf } from '../../scene/kits/log-rail.ts';
+import { bridgeOf, layoutOf } from './layout.ts';
 import { inspect } from './replication.inspector.ts';
 import { cards, table } from './replication.panels.ts';
 import { drawReplication } from './replication.picture.ts';
@@ -96,24 +98,25 @@ describe('The replication picture', () => {
 
   it('aligns equal positions across all logs', () => {
     const run = scenario('lagging-replica', 1900);
-    const tiles = pictureOf(run).solids.filter(({ id }) => /^[pr]\d\/\d+$/.test(id));
+    const tiles = pictureOf(run).solids.filter(({ id }) => /^[pr]\d\/\d+(\/missing)?$/.test(id));
     const columns = new Map<string, number>();
     for (const { id, x } of tiles) {
       const position = id.split('/')[1]!;
       assert.closeTo(columns.get(position) ?? x, x, 1e-9, id);
       columns.set(position, x);
     }
-    assert.equal(tiles.length, 40);
+    assert.ok(columns.size > 5);
+    assert.equal(tiles.length, 4 * columns.size);
   });
 
-  it('draws applied records solid, flushed ones with a window, received ones hollow and missing ones as outlines', () => {
+  it('draws applied records solid, flushed ones half pale, received ones pale and missing ones as outlines', () => {
     const run = scenario('lagging-replica', 0);
     const looks = new Set<string>();
     for (let at = 20; at <= 2000; at += 5) {
       run.advance(at * ms);
       const picture = pictureOf(run);
-      for (const { id, finish = 'solid' } of picture.solids) {
-        const [, name = '', position = ''] = /^(r\d)\/(\d+)$/.exec(id) ?? [];
+      for (const { id, body = '' } of picture.solids) {
+        const [, name = '', position = ''] = /^(r\d)\/(\d+)/.exec(id) ?? [];
         const server = run.state.servers.get(name);
         if (!server) continue;
         const lsn = Number(position);
@@ -121,12 +124,12 @@ describe('The replication picture', () => {
           lsn <= server.applied
             ? 'solid'
             : lsn <= server.flushed
-              ? 'window'
+              ? 'half'
               : lsn <= endOf(server.log)
-                ? 'hollow'
-                : 'outline';
-        assert.equal(finish, wanted, `${id} at ${at} ms`);
-        looks.add(finish);
+                ? 'pale'
+                : 'missing';
+        assert.equal(body.split('-')[0], wanted, `${id} at ${at} ms`);
+        looks.add(wanted);
       }
     }
     assert.equal(looks.size, 4);
@@ -143,7 +146,7 @@ describe('The replication picture', () => {
       bracketed += 1;
       assert.closeTo(
         bracket.points[2]!.x - bracket.points[1]!.x,
-        0.47 * (atRisk(run.state) - 0.04),
+        pitchOf(layoutOf(run.state, false).rail) * atRisk(run.state),
         1e-9,
         `at ${at} ms`,
       );
@@ -154,7 +157,7 @@ describe('The replication picture', () => {
   });
 
   it('puts the current primary at the back, and a cascading replica directly in front of its upstream', () => {
-    const rows = (run: Run): readonly string[] => layoutOf(run.state, false).rows.map(({ id }) => id);
+    const rows = (run: Run): readonly string[] => [...layoutOf(run.state, false).places.keys()];
     assert.deepEqual(rows(scenario('default', 600)), ['p1', 'r1', 'r2', 'r3']);
     assert.deepEqual(rows(scenario('default', 820)), ['r1', 'r2', 'r3', 'p1']);
     assert.deepEqual(rows(scenario('cascade', 1000)), ['p1', 'r1', 'r3', 'r2']);
@@ -163,36 +166,34 @@ describe('The replication picture', () => {
   it('draws a crack between the sides of a partition, and stops messages at it', () => {
     const run = scenario('semi-sync-degrade', 560);
     const layout = layoutOf(run.state, false);
-    const cracks = cracksOf(layout);
+    const { cracks } = layout;
     assert.equal(cracks.length, 1);
     const lost = [...run.state.network.inFlight.values()].filter(({ reason }) => reason === 'cut');
     const picture = pictureOf(run);
     assert.equal(picture.walls.length, 1);
-    for (const { message, id } of lost) {
-      const [from, to] = [layout.places.get(message.from)!, layout.places.get(message.to)!];
-      assert.ok(
-        (picture.packets.find((packet) => packet.id === id)?.share ?? 1) <= (crossing(from, to, cracks) ?? -1) + 1e-9,
-        id,
-      );
+    for (const { id } of lost) {
+      const { path, share } = picture.packets.find((packet) => packet.id === id) ?? assert.fail(id);
+      assert.ok(path.kind === 'line' && share <= (crossing(path.from, path.to, cracks) ?? -1) + 1e-9, id);
     }
-    assert.equal(cracksOf(layoutOf(scenario('default', 300).state, true)).length, 0);
+    assert.equal(layoutOf(scenario('default', 300).state, true).cracks.length, 0);
   });
 
   it('keeps zero to eight replicas and their logs on the plate without overlap, in both layouts', () => {
     for (let replicas = 0; replicas <= 8; replicas += 1)
       for (const tall of [false, true]) {
         const run: Run = new Timeline({ model: replication(), config: replicationConfig({ replicas }), seed: 1 });
-        const { rows, plate, lanesX, slots, slotPitch, scale } = layoutOf(run.state, tall);
-        assert.ok(lanesX + slots * slotPitch < plate.width / 2);
-        rows.forEach(({ at, id }, row) => {
-          assert.ok(
-            Math.abs(at.z) + 0.9 < plate.depth / 2 &&
-              at.x - 0.52 * scale > -plate.width / 2 &&
-              at.x + 0.52 * scale < lanesX,
-            `${id} of ${replicas}`,
-          );
-          const next = rows[row + 1];
-          if (next) assert.ok(next.at.z - at.z >= 0.98, `${id} of ${replicas}`);
+        const layout = layoutOf(run.state, tall);
+        const { places, plate, rail, scale } = layout;
+        assert.ok(rail.x + rail.length < plate.width / 2);
+        [...places].forEach(([id, at], row, rows) => {
+          const what = `${id} of ${replicas}`;
+          assert.ok(Math.abs(at.z) + scale < plate.depth / 2 && at.x + 0.6 * scale < rail.x, what);
+          if (row === 0) return;
+          const [before, behind] = rows[row - 1]!;
+          assert.ok(at.z - behind.z >= 3 * scale, what);
+          // Each bridge passes to the left of the one before it.
+          const { x } = bridgeOf(layout, 'p1', id).from;
+          assert.ok(x > -plate.width / 2 && x < (row > 1 ? bridgeOf(layout, 'p1', before).from.x : at.x), what);
         });
       }
   });
@@ -218,16 +219,15 @@ describe('The replication picture', () => {
     );
   });
 
-  it('drops a lost write off the plate, and leaves its log position empty', () => {
-    const lost = (picture: Picture) =>
-      picture.solids.filter(({ id }) => id.endsWith('/lost')).map(({ text, z }) => [text, z > picture.plate.depth / 2]);
+  it('crosses out a lost write in the log of the crashed primary', () => {
+    const lost = (picture: Picture) => picture.solids.filter(({ body }) => body === 'cross').map(({ entry }) => entry);
     assert.deepEqual(lost(pictureOf(scenario('default', 400))), []);
     const after = pictureOf(scenario('default', 1500));
-    assert.deepEqual(lost(after), [['6', true]]);
-    assert.equal(after.solids.find(({ id }) => id === 'p1/6')?.finish, 'outline');
+    assert.deepEqual(lost(after), ['p1:6']);
+    assert.equal(after.solids.find(({ id }) => id === 'p1/6')?.role, 'fail');
   });
 
-  it('shows a countdown ring while writes wait for replicas or replicas wait for the primary', () => {
+  it('shows a countdown while writes wait for replicas or replicas wait for the primary', () => {
     const waiting =
       pictureOf(scenario('semi-sync-degrade', 1700)).nodes.find(({ id }) => id === 'p1')?.timer?.share ?? -1;
     assert.ok(waiting > 0 && waiting < 0.4, String(waiting));

@@ -1,12 +1,11 @@
-/** The labels of a server's row: its status at the end of the log, and notes behind the log. */
+/** The labels of a server's row: its status at the end of the log, and notes under the log. */
 import { atRisk, destroyed } from '../../models/replication/lag.ts';
 import type { Server } from '../../models/replication/state.ts';
-import { offsetX } from '../../scene/kits/offset-lane.ts';
-import type { OffsetLaneSpec } from '../../scene/kits/offset-lane.ts';
 import type { PictureBuilder, Role } from '../../scene/picture.ts';
-import { divergent, isOver, lagNow, lostOn, statusOf } from './lanes.ts';
+import { divergent, firstShown, isOver, lagNow, lostOn, statusOf } from './lanes.ts';
+import { slotX } from './layout.ts';
 import type { Layout } from './layout.ts';
-import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import { isSparse, shows } from '../../story/picture/layers.ts';
 import type { ReplicationMoment } from './replication.types.ts';
 
 interface Note {
@@ -22,7 +21,6 @@ interface Note {
 export function drawRowLabels(
   moment: ReplicationMoment,
   layout: Layout,
-  lane: OffsetLaneSpec,
   server: Server,
   picture: PictureBuilder,
 ): void {
@@ -30,20 +28,24 @@ export function drawRowLabels(
   const problem = problemOf(moment, server);
   const notes = notesOf(moment, server);
   if (isSparse(moment)) {
-    // A cropped plate ends with the log, so the status goes behind it too.
+    // A cropped plate ends with the log, so the status goes under it too.
     const [note = progressNote(moment, server)] = mergeNotes(server, problem, notes);
-    if (note) drawNote(moment, lane, note, picture);
+    if (note) drawNote(moment, layout, server, note, picture);
     return;
   }
-  // On a phone only a number fits at the end of the log, and only one label fits between two rows.
-  for (const note of tall ? mergeNotes(server, problem, notes) : notes) drawNote(moment, lane, note, picture);
-  const text = problem === null ? progressOf(moment, server) : tall ? '' : problem;
+  // On a phone only a number fits at the end of the log, and only one note under it. Crowded rows have room for none.
+  const { isCrowded } = layout;
+  const merged = mergeNotes(server, problem, notes);
+  if (!isCrowded) for (const note of tall ? merged : notes) drawNote(moment, layout, server, note, picture);
+  const brief = problem === null ? progressOf(moment, server) : tall && !isCrowded ? '' : problem;
+  const text = (isCrowded && !tall && merged[0]?.text) || brief;
   if (text === '') return;
   picture.label({
     id: `${server.id}/row`,
     node: server.id,
-    at: { x: layout.lanesX + layout.slots * layout.slotPitch + 0.05, y: 0.1, z: lane.z },
+    at: { x: layout.rail.x + layout.rail.length + 0.25, y: 0.25, z: layout.places.get(server.id)!.z },
     text,
+    brief,
     role: server.id === state.primary && atRisk(state) > 0 ? 'fail' : 'text',
     priority: 28,
     side: 'right',
@@ -104,23 +106,22 @@ function mergeNotes({ id, up }: Server, problem: string | null, notes: readonly 
 }
 
 function drawNote(
-  moment: ReplicationMoment,
-  lane: OffsetLaneSpec,
+  { state }: ReplicationMoment,
+  layout: Layout,
+  server: Server,
   { kind, ...note }: Note,
   picture: PictureBuilder,
 ): void {
+  const { rail, places, scale, slots } = layout;
+  const lost = (lostOn(state, server)[0] ?? 0) - firstShown(state, slots);
+  const x = kind === 'loss' && lost >= 0 && lost < slots ? slotX(layout, lost) : rail.x + 0.6 * rail.length;
   picture.label({
-    id: `${lane.id}/${kind}`,
-    // Labels keep their size on a phone, so they need more distance from the tray there.
-    at: {
-      x: offsetX(lane, lane.first + lane.cells.length / 2 + (isTerse(moment) ? 0.6 : isSparse(moment) ? -0.5 : 0)),
-      y: 0,
-      z: lane.z - (isSparse(moment) ? 0.8 : moment.tall ? 0.95 : 0.55),
-    },
+    id: `${server.id}/${kind}`,
+    at: { x, y: 0, z: places.get(server.id)!.z + 0.6 * scale },
     ...note,
     priority: 27,
-    side: 'centre',
-    ground: 'pill',
+    side: 'below',
+    ground: note.role === 'fail' && kind !== 'loss' ? 'rim' : 'pill',
     small: true,
     strong: kind === 'loss',
   });

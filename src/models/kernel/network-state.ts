@@ -94,6 +94,12 @@ export function sideOf(groups: readonly (readonly string[])[], node: string): nu
   return side === -1 ? groups.length - 1 : side;
 }
 
+/** These nodes grouped by their side of the partition, without empty sides. Empty if there is no partition. */
+export const sidesAmong = ({ groups }: Cuts, nodes: readonly string[]): string[][] =>
+  (groups ?? [])
+    .map((_, side) => nodes.filter((id) => sideOf(groups!, id) === side))
+    .filter(({ length }) => length > 0);
+
 /** The part of the network's state that decides who can reach whom. */
 export type Cuts = Pick<NetworkState<Addressed>, 'groups' | 'outside' | 'cutLinks'>;
 

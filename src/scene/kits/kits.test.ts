@@ -12,7 +12,6 @@ import { onPlate } from '../shapes.ts';
 import { shaped, solidDepth, solidForm, solidTop } from '../solid-shapes.ts';
 import { kitPictures } from '../testing/kit-pictures.ts';
 import type { Shot } from '../view.ts';
-import { offsetLane, offsetX } from './offset-lane.ts';
 import { probeRing } from './probe-ring.ts';
 import { queueSlots } from './queue-slots.ts';
 
@@ -130,35 +129,6 @@ describe('kits', () => {
           assert.ok(text.size >= 12, text.key);
       }
     });
-  });
-
-  it('align equal offsets across lanes, and keep their pins apart', () => {
-    const builder = new PictureBuilder();
-    const pins = (['round', 'square', 'diamond'] as const).map((shape) => ({
-      id: shape,
-      shape,
-      at: 42,
-      role: 'replica' as const,
-    }));
-    for (const [id, z] of [
-      ['a', -1],
-      ['b', 1],
-    ] as const)
-      offsetLane(builder, {
-        id,
-        x: -2,
-        z,
-        first: 41,
-        role: 'replica',
-        cells: ['41', '42'].map((text) => ({ state: 'applied', text })),
-        pins,
-      });
-    const { solids } = builder.picture();
-    const find = (id: string): SolidMark => solids.find((solid) => solid.id === id)!;
-    assert.equal(find('a/42').x, find('b/42').x);
-    assert.equal(find('a/42').x, offsetX({ x: -2, first: 41 }, 42));
-    const xs = pins.map(({ id }) => find(`a/pin/${id}`).x);
-    assert.ok(xs[1]! - xs[0]! > 0.15 && xs[2]! - xs[1]! > 0.15);
   });
 
   it('show one slab per queued request, one tile per busy slot, and no probe ring without a failure', () => {

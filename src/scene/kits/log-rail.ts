@@ -38,7 +38,7 @@ export const pitchOf = ({ width = RECORD.side, size = 1 }: Pick<LogRail, 'width'
 export const widthFor = (digits: number): number => Math.max(RECORD.side, 0.06 + 0.24 * digits);
 
 /** Each width is a body of its own, because bodies scale evenly. */
-function recordBody(look: LogRecord['look'], width: number): BodyName {
+export function recordBody(look: LogRecord['look'], width: number = RECORD.side): BodyName {
   if (look === 'missing') return look;
   const paper = look === 'solid' ? 0 : look === 'half' ? 0.22 : 0.44;
   return defineBody(`${look === 'wrong' ? 'pale' : look}-record-${width.toFixed(2)}`, () => [

@@ -19,7 +19,7 @@ export const actions = {
 };
 
 export const layers = {
-  pins: 'The received, flushed and applied positions of each replica.',
+  pins: 'The key to received, flushed and applied records. Phones leave it out.',
   risk: 'The bracket and count of writes that only the primary has.',
   lag: 'The dot and label of a replica that is behind.',
   mode: 'The `async`, `sync` or `semi-sync` badge.',

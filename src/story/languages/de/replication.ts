@@ -44,7 +44,7 @@ export const strings: ReplicationWords = {
   'replication.standing.cut': 'Replikat, abgetrennt',
   'replication.spoken': '{standing}: empfangen bis {received}, auf Platte {flushed}, angewandt {applied}',
   'replication.spoken-app': 'Client: bestätigt bis {confirmed}, {waiting} warten',
-  'replication.pins': '● angewandt   ■ auf Platte   ◆ empfangen',
+  'replication.pins': 'angewandt   auf Platte   empfangen',
   'replication.dropped': 'verworfen',
   'replication.message.ship': 'Datensätze {from}–{to}',
   'replication.message.ship-one': 'Datensatz {from}',
@@ -311,7 +311,7 @@ export const strings: ReplicationWords = {
   'replication.note.any-two': 'Von jetzt an genügen zwei beliebige von drei: Was wartete, ist bestätigt.',
   'replication.note.return': 'Das ausgefallene ist zurück und erhält, was es verpasst hat.',
   'replication.note.semi-sync': 'Eine Bestätigung genügt: Das nächste Replikat gibt den Takt vor.',
-  'replication.note.waiting': 'Kein Replikat antwortet. Schreibvorgänge warten; der Ring zeigt, wie lange noch.',
+  'replication.note.waiting': 'Kein Replikat antwortet. Schreibvorgänge warten; die Stoppuhr zeigt, wie lange noch.',
   'replication.note.degraded':
     'Es wird nicht mehr gewartet. Clients machen weiter, und jeder Schreibvorgang ist wieder in Gefahr.',
   'replication.note.restored': 'Die Replikate haben aufgeholt, und der Primary wartet wieder auf sie.',

@@ -42,7 +42,7 @@ export const firstWords = {
   'replication.standing.cut': 'Replica, cut off',
   'replication.spoken': '{standing}: received up to {received}, flushed {flushed}, applied {applied}',
   'replication.spoken-app': 'client: confirmed up to {confirmed}, {waiting} waiting',
-  'replication.pins': '● applied   ■ flushed   ◆ received',
+  'replication.pins': 'applied   flushed   received',
   'replication.dropped': 'dropped',
   'replication.message.ship': 'records {from}–{to}',
   'replication.message.ship-one': 'record {from}',
@@ -301,7 +301,7 @@ export const panelWords = {
   'replication.note.return': 'The replica that was down is back and gets what it missed.',
   'replication.note.semi-sync': 'One acknowledgement is enough: the nearest replica sets the pace.',
   'replication.note.waiting':
-    'No replica answers, so writes wait. The ring shows how much longer the primary will wait.',
+    'No replica answers, so writes wait. The stopwatch shows how much longer the primary will wait.',
   'replication.note.degraded': 'The primary has stopped waiting. Clients continue, and every write is at risk again.',
   'replication.note.restored': 'The replicas have caught up, and the primary waits for them again.',
   'replication.note.read-primary':

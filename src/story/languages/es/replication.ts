@@ -44,7 +44,7 @@ export const strings: ReplicationWords = {
   'replication.standing.cut': 'Réplica, aislada',
   'replication.spoken': '{standing}: recibido hasta {received}, en disco {flushed}, aplicado {applied}',
   'replication.spoken-app': 'Cliente: confirmado hasta {confirmed}, {waiting} en espera',
-  'replication.pins': '● aplicado   ■ en disco   ◆ recibido',
+  'replication.pins': 'aplicado   en disco   recibido',
   'replication.dropped': 'descartado',
   'replication.message.ship': 'registros {from}–{to}',
   'replication.message.ship-one': 'registro {from}',
@@ -309,7 +309,7 @@ export const strings: ReplicationWords = {
   'replication.note.any-two': 'Desde ahora bastan dos cualesquiera de tres: lo que esperaba queda confirmado.',
   'replication.note.return': 'La caída ha vuelto y recibe lo que se perdió.',
   'replication.note.semi-sync': 'Basta un acuse: la réplica más cercana marca el ritmo.',
-  'replication.note.waiting': 'Ninguna réplica responde. Las escrituras esperan; el anillo muestra cuánto queda.',
+  'replication.note.waiting': 'Ninguna réplica responde. Las escrituras esperan; el cronómetro muestra cuánto queda.',
   'replication.note.degraded': 'Se deja de esperar. Los clientes continúan, y cada escritura vuelve a estar en riesgo.',
   'replication.note.restored': 'Las réplicas se han puesto al día y el primario vuelve a esperarlas.',
   'replication.note.read-primary':

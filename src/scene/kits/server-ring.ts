@@ -1,7 +1,8 @@
-/** Where the servers stand: in a ring, or on the sides of a chasm, each with its log in front of it. Pure geometry. */
-import { crackAt } from '../../scene/kits/banks.ts';
-import { pitchOf, widthFor } from '../../scene/kits/log-rail.ts';
-import type { Floor, Plate } from '../../scene/picture.ts';
+/** Servers on pillars, each with a rail of records in front of it: in a ring, or on the sides of a chasm. */
+import { crackAt } from './banks.ts';
+import { pitchOf, widthFor } from './log-rail.ts';
+import { pillar as round, terrace } from '../ground/outlines.ts';
+import type { Floor, PictureBuilder, Plate } from '../picture.ts';
 
 /**
  * The right half of the ring for one to nine servers, clockwise from the back: x in pillar widths, then z. A server
@@ -20,8 +21,12 @@ const HALVES: readonly (readonly (readonly [x: number, z: number])[])[] = [
   [[0, 0], [1.05, 0.2], [1.5, 5.8], [1.5, 11.8], [0.5, 12]],
 ];
 
-function ringOf(count: number): readonly (readonly [x: number, z: number])[] {
-  const half = HALVES[count - 1];
+/** Five servers whose rails are too long to stand three abreast on a phone. */
+// prettier-ignore
+const NARROW_FIVE = [[0, 0], [0.7, 3.9], [0.5, 10]] as const;
+
+function ringOf(count: number, isNarrow: boolean): readonly (readonly [x: number, z: number])[] {
+  const half = isNarrow && count === 5 ? NARROW_FIVE : HALVES[count - 1];
   // There are more than nine servers only while joining and leaving ones overlap.
   if (!half)
     return Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count).map((turn) => [
@@ -75,8 +80,10 @@ export interface Needs {
   readonly sides?: readonly (readonly string[])[];
   /** Its id, if it is drawn. */
   readonly client?: string | undefined;
-  /** The digits of the highest index. Wider records leave room for fewer. */
+  /** The length of the longest text on a record. Wider records leave room for fewer. */
   readonly digits?: number;
+  /** A fixed number of records. By default it depends on the room. */
+  readonly slots?: number;
   readonly hasLogs?: boolean;
   /** Room in the sky for a callout. */
   readonly hasAnswers?: boolean;
@@ -87,13 +94,17 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
   const { tall, sides = [], client, digits = 1, hasLogs = true, hasAnswers } = needs;
   const count = Math.max(1, ids.length);
   const scale = count <= 3 ? 1.25 : count <= 5 ? 1.1 : tall && count > 7 ? 0.8 : 0.9;
-  const length = pitchOf({}) * ((count > 8 ? 3 : 4) + (tall ? 0 : 2) + (count <= 3 && tall && hasAnswers ? 1 : 0));
   const width = widthFor(digits);
+  const room = (count > 8 ? 3 : 4) + (!tall ? 2 : count <= 3 && hasAnswers ? 1 : 0);
+  const length = needs.slots ? needs.slots * pitchOf({ width }) : room * pitchOf({});
   const pillar = { x: length / 2 + 0.42 * scale, z: 1.45 * scale, ahead: hasLogs ? 0.7 * scale : 0 };
   const column = 2 * pillar.x + (tall ? 0.05 : 0.4);
   const stretch = !tall ? { x: 1, z: 1 } : { x: count === 3 ? 3.75 / column : 1, z: count > 5 ? 1 : 1.12 };
   const ring = new Map(
-    ringOf(count).map(([x, z], at) => [ids[at] ?? '', { x: x * column * stretch.x, z: z * stretch.z }]),
+    ringOf(count, tall && length > 3).map(([x, z], at) => [
+      ids[at] ?? '',
+      { x: x * column * stretch.x, z: z * stretch.z },
+    ]),
   );
   // Each server stays as near as it can to its place in the ring.
   const middle = (side: readonly string[]): number => side.reduce((sum, id) => sum + ring.get(id)!.x, 0) / side.length;
@@ -128,6 +139,23 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
     width,
     scale,
   };
+}
+
+/** A pillar for each node, as wide as its rail needs. In a partition, ground joins the servers that are still together. */
+export function drawGround(picture: PictureBuilder, { plate, places, cracks, pillar }: Layout, client?: string): void {
+  const { x, z, ahead } = pillar;
+  const rims: Floor[] = [];
+  picture.plate(plate);
+  for (const [id, at] of places) {
+    const oval = round({ x: 0, z: 0 }, 1).map((way) => ({
+      x: at.x + way.x * (ahead ? x : z),
+      z: at.z + ahead + way.z * z,
+    }));
+    picture.island({ id: `${id}/pillar`, outline: id === client ? round(at, 0.9) : oval });
+    if (id !== client) rims.push(...oval);
+  }
+  if (cracks.length > 0) picture.island({ id: 'sides', outline: terrace(rims, 0, 24) });
+  cracks.forEach((points, at) => picture.wall({ id: `cut-${at}`, state: 'open', points }));
 }
 
 function spanOf(values: readonly number[]): { readonly middle: number; readonly length: number } {

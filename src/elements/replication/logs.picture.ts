@@ -1,0 +1,70 @@
+/** Draws the logs, the bracket under the writes at risk, and the key to the records' looks. */
+import { atRisk } from '../../models/replication/lag.ts';
+import { endOf } from '../../models/replication/log.ts';
+import type { Server } from '../../models/replication/state.ts';
+import { logRail, pitchOf, recordBody } from '../../scene/kits/log-rail.ts';
+import type { LogRecord } from '../../scene/kits/log-rail.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import { atRiskRange, cellsOf, firstShown, lostOn } from './lanes.ts';
+import { slotX } from './layout.ts';
+import type { Layout } from './layout.ts';
+import type { ReplicationMoment } from './replication.types.ts';
+
+const LOOKS = { applied: 'solid', flushed: 'half', received: 'pale', unconfirmed: 'pale' } as const;
+
+export function drawLog({ state }: ReplicationMoment, layout: Layout, server: Server, picture: PictureBuilder): void {
+  const first = firstShown(state, layout.slots);
+  const end = endOf(state.servers.get(state.primary)!.log);
+  const lost = lostOn(state, server);
+  const own = !server.up ? 'idle' : server.role === 'primary' ? 'primary' : 'replica';
+  const records = cellsOf(state, server, first, layout.slots).flatMap((cell, slot): LogRecord[] => {
+    const position = first + slot;
+    const text = String(position);
+    if (lost.includes(position)) return [{ position, look: 'wrong', text, role: 'fail' }];
+    if (cell.state === 'missing') return position > end ? [] : [{ position, look: 'missing', text: '', role: 'muted' }];
+    return [{ position, look: LOOKS[cell.state], text, role: (server.up && cell.role) || own }];
+  });
+  logRail(picture, { ...layout.rail, id: server.id, z: layout.places.get(server.id)!.z, records });
+}
+
+/** Draws a bracket in front of the confirmed writes that a failover would lose. */
+export function drawRisk({ state }: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
+  const range = atRiskRange(state);
+  const first = firstShown(state, layout.slots);
+  if (range === null || range.to < first || atRisk(state) === 0) return;
+  const { z } = layout.places.get(state.primary)!;
+  const [left, right] = [slotX(layout, Math.max(0, range.from - first) - 0.5), slotX(layout, range.to - first + 0.5)];
+  picture.paint({
+    form: 'line',
+    id: 'loss',
+    tone: 'fail',
+    width: 0.14,
+    points: [
+      { x: left, z: z + 0.35 },
+      { x: left, z: z + 0.68 },
+      { x: right, z: z + 0.68 },
+      { x: right, z: z + 0.35 },
+    ],
+  });
+}
+
+/** Names the looks of a replica's records, in the sky above the logs. */
+export function drawKey({ text }: ReplicationMoment, { rail, places, scale }: Layout, picture: PictureBuilder): void {
+  const words = text('replication.pins').split(/ {2,}/);
+  const z = [...places.values()][0]!.z - 1.9 - 0.5 * scale;
+  for (const [at, look] of (['solid', 'half', 'pale'] as const).entries()) {
+    const x = rail.x + 0.4 * pitchOf(rail) + (at * rail.length) / 3;
+    const id = `pins/${look}`;
+    picture.prop({ id, body: recordBody(look), role: 'replica', x, z, size: 0.55, shadow: false });
+    picture.label({
+      id,
+      at: { x: x + 0.1, y: 0.18, z },
+      text: words[at] ?? '',
+      role: 'muted',
+      priority: 10,
+      side: 'right',
+      ground: 'plain',
+      small: true,
+    });
+  }
+}
