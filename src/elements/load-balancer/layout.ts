@@ -1,4 +1,4 @@
-/** Positions of clients, balancers and backends, left to right in request order. */
+/** Positions, left to right in request order: clients, balancers, and a branch of the fork for each row of backends. */
 import type { LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
 
@@ -7,125 +7,102 @@ export interface Layout {
   readonly places: ReadonlyMap<string, Floor>;
   readonly clientScale: number;
   readonly backendScale: number;
-  /** From a backend to the left edge of its pad. */
-  readonly tray: Floor;
-  /** Room for pad and slots along x. */
-  readonly room: number;
-  /** Offset from a backend to its column, or null if there is no room for one. */
-  readonly column: Floor | null;
-  /** From a backend to its pill. */
-  readonly pill: Floor;
-  /** Maximum number of slots drawn. */
-  readonly slots: number;
-  /** Whether there is room for labels beside every backend. */
-  readonly wordy: boolean;
-  /** Whether there are so few objects that all their labels fit at any width. */
+  /** The x at which the branches become parallel, and at which they end. */
+  readonly mouthX: number;
+  readonly endX: number;
+  /** The room for waiting requests, to the left of a backend. */
+  readonly line: number;
+  /** The start of a backend's slots relative to it, and the room for them. */
+  readonly benchX: number;
+  readonly bench: number;
+  /** Scales the waiting requests. */
+  readonly ticket: number;
+  /** Whether the backends are so few that each has room for all its labels, at any width. */
   readonly isClose: boolean;
+  /** Whether the rows are too close together for text between them. */
+  readonly isDense: boolean;
 }
 
-interface Form {
-  readonly width: number;
-  readonly depth: number;
-  readonly clients: number;
-  readonly balancers: number;
-  readonly backends: number;
-  /** Centre of the rows, and their total extent. */
-  readonly middle: number;
-  readonly span: number;
-  readonly widest: number;
+/** The parts beside a backend that need room. */
+export interface Shown {
+  readonly queues: boolean;
+  readonly slots: boolean;
+  readonly probes: boolean;
 }
 
-const WIDE: Form = {
-  width: 11.6,
-  depth: 7.7,
-  clients: -4.75,
-  balancers: -2.1,
-  backends: 0.75,
-  middle: 0.2,
-  span: 5.2,
-  widest: 1.64,
-};
-const TALL: Form = {
-  width: 8.8,
-  depth: 9.4,
-  clients: -3.5,
-  balancers: -1.05,
-  backends: 1.55,
-  middle: -0.25,
-  span: 6.7,
-  widest: 2.25,
-};
+/** The depth that the rows may take, and the depth of a backend with its name. */
+const [SPAN, ROW] = [16, 4];
 
-/** For a simplified diagram with only a few clients and backends. */
-const CLOSE: Form = { ...TALL, width: 11.6, depth: 11, clients: -3.3, balancers: -0.9, backends: 1.7, widest: 3.4 };
-
-/** Evenly spaced positions in a column, back to front. */
-function column(count: number, { middle, span }: Form, widest: number): readonly number[] {
-  const pitch = count < 2 ? 0 : Math.min(widest, span / (count - 1));
-  return Array.from({ length: count }, (_, at) => middle + (at - (count - 1) / 2) * pitch);
-}
-
-/** Lays out ids in columns of at most `most`, spaced by `apart`. */
+/** Lays out ids in columns, each centred on z = 0. */
 function grid(
   ids: readonly string[],
-  x: number,
-  apart: number,
-  most: number,
-  form: Form,
-  widest: number,
-): readonly (readonly [string, Floor])[] {
-  const columns = Math.max(1, Math.ceil(ids.length / most));
-  const rows = Math.ceil(ids.length / columns);
-  const zs = column(rows, form, widest);
-  return ids.map((id, at) => [id, { x: x + Math.floor(at / rows) * apart, z: zs[at % rows] ?? 0 }]);
+  rows: number,
+  pitch: number,
+  origin: (column: number) => Floor,
+): (readonly [string, Floor])[] {
+  return ids.map((id, at) => {
+    const { x, z } = origin(Math.floor(at / rows));
+    return [id, { x, z: z + ((at % rows) - (rows - 1) / 2) * pitch }];
+  });
 }
 
-const scaleFor = (rows: number, form: Form): number =>
-  Math.max(0.46, Math.min(1, form.span / Math.max(1, rows - 1) / 1.5));
-
-/** Computes the layout. On tall stages with few rows, the slots go in front of their backend. */
 export function layoutOf(
   { clients, balancers, backends }: Pick<LoadBalancerState, 'clients' | 'balancers' | 'backends'>,
-  isPhone: boolean,
-  sparse = false,
+  tall: boolean,
+  shown: Shown = { queues: true, slots: true, probes: true },
 ): Layout {
-  const isClose = sparse && backends.size <= 3 && clients.size <= 4;
-  const tall = isPhone || isClose;
-  const form = isClose ? CLOSE : tall ? TALL : WIDE;
-  const two = backends.size > 8;
-  const rows = two ? Math.ceil(backends.size / 2) : backends.size;
-  const clientColumns = Math.ceil(clients.size / 8);
+  const columns = backends.size > 8 ? 2 : 1;
+  const rows = Math.max(1, Math.ceil(backends.size / columns));
+  const isClose = rows <= 3 && clients.size <= 4;
+  const isDense = rows > 4;
+  const pitch = Math.min(tall && shown.queues ? 7 : 5.6, SPAN / rows);
+  const backendScale = isDense ? pitch / 3.2 : isClose ? 1.15 : 0.95;
+  const clientColumns = Math.ceil(clients.size / 12);
   const clientRows = Math.ceil(clients.size / clientColumns);
-  const backendScale = scaleFor(rows, form) * (tall ? 0.9 : 1);
-  const inFront = tall && rows <= 4;
-  const wordy = rows <= 5;
-  const edge = 0.36 + 0.6 * backendScale;
-  const backendX = two ? form.backends - 0.5 : form.backends;
+  const depth = Math.max(rows * pitch, Math.min(SPAN, Math.max(clientRows, balancers.size) * ROW));
+  const clientPitch = Math.min(ROW, depth / clientRows);
+  const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / 3.1);
+  // The names in a crowd stand to the left of their clients.
+  const clientWidth = clientRows > 4 ? 1.45 : 1.2;
+
+  const stretch = (tall ? 1 : 1.6) / (columns > 1 ? 1.9 : 1);
+  const line = shown.queues ? (shown.slots ? (isDense ? 1.7 : 2.1) * stretch : tall ? 3.9 : 5) : 0.4;
+  const bench = shown.slots ? (isDense ? 1.5 : 2.1) * stretch : 0;
+  // In dense rows, the name stands between a backend and its slots.
+  const benchX = 0.8 * backendScale + (isDense ? (columns > 1 ? 1 : 1.6) : 0);
+  const cell = line + 0.7 * backendScale + benchX + Math.max(bench, shown.probes && !isDense ? 1.7 : 0) + 0.2;
+  const toBalancer = clientColumns * clientWidth + (tall ? 1.65 : 2.8);
+  const toMouth = toBalancer + (tall ? 1 : 1.9) + 0.35 * balancers.size;
+  const width = toMouth + columns * cell + 0.3;
+  const left = -width / 2;
   return {
-    plate: { shape: 'rectangle', width: form.width, depth: form.depth, radius: 1.3, dots: true },
+    plate: { shape: 'rectangle', width, depth: depth - pitch / 3, radius: 0, headroom: isClose ? 1.2 : 0.9 },
     places: new Map([
-      ...grid(
-        [...clients.keys()],
-        form.clients - (clientColumns > 1 ? 0.3 : 0),
-        tall ? 0.74 : 0.8,
-        8,
-        form,
-        isClose ? 2 : tall ? 1.32 : 1,
-      ),
-      ...grid([...balancers.keys()], form.balancers, 0, 3, form, 2.3),
-      ...grid([...backends.keys()], backendX, tall ? 2.15 : 2.75, two ? rows : 8, form, form.widest),
+      ...grid([...clients.keys()], clientRows, clientPitch, (at) => ({
+        x: left + (at + 1) * clientWidth - 0.25,
+        z: 0,
+      })),
+      ...grid([...balancers.keys()], balancers.size, ROW, () => ({ x: left + toBalancer, z: 0 })),
+      // The road to a second column passes in front of the first.
+      ...grid([...backends.keys()], rows, pitch, (at) => ({
+        x: left + toMouth + at * cell + line + 0.7 * backendScale,
+        z: (at - (columns - 1) / 2) * 0.55,
+      })),
     ]),
-    clientScale: Math.min(clientColumns > 1 ? 0.64 : tall ? 0.96 : 0.82, scaleFor(clientRows, form)),
+    clientScale,
     backendScale,
-    tray: inFront ? { x: -0.8, z: 1.06 } : { x: edge, z: 0 },
-    room: inFront ? 2.6 : tall ? (two ? 1.2 : 1.45) : two ? 1.65 : 2.75,
-    column: two ? null : { x: tall ? 2.5 : 4.3, z: inFront ? 0.5 : 0 },
-    // With many rows, a pill above the backend would overlap the previous row.
-    pill: inFront
-      ? { x: 1.34, z: -0.1 }
-      : { x: edge + (tall ? 0.7 : wordy || two ? 1.35 : 2.2), z: tall ? -0.32 : wordy ? -0.46 : 0.15 },
-    slots: inFront ? 8 : tall ? 4 : two ? 4 : 8,
-    wordy,
+    mouthX: left + toMouth,
+    endX: width / 2,
+    line,
+    benchX,
+    bench,
+    ticket: isDense ? backendScale : isClose && (!tall || !shown.slots) ? 1.3 : tall ? 0.95 : 1.15,
     isClose,
+    isDense,
   };
 }
+
+export const placeOf = (layout: Layout, id: string): Floor => layout.places.get(id) ?? { x: 0, z: 0 };
+
+/** Where the road to a backend turns into its branch. */
+export const mouthOf = (layout: Layout, id: string): Floor => ({ x: layout.mouthX, z: placeOf(layout, id).z });

@@ -127,7 +127,7 @@ function legend({ text }: BalancingMoment): ReturnType<Own['legend']> {
     { role: 'client', label: text('role.client'), labelled: true },
     { role: 'balancer', label: text('role.balancer'), labelled: true },
     { role: 'backend', label: text('role.backend') },
-    { role: 'client', shape: 'cube', label: text('load-balancer.legend.request') },
+    { role: 'client', shape: 'ticket', label: text('load-balancer.legend.request') },
     { role: 'backend', shape: 'ball', label: text('load-balancer.legend.response') },
     { role: 'probe', label: text('role.probe'), layer: 'probes' },
   ];

@@ -8,6 +8,8 @@ import type { LoadBalancerConfig, LoadBalancerState } from '../../models/load-ba
 import { waitingAt } from '../../models/load-balancer/views.ts';
 import type { Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
+import { nodeSolids } from '../../scene/node-body.ts';
+import { onCircle } from '../../scene/shapes.ts';
 import { addStrings, translator } from '../../story/text/strings.ts';
 import { firstWords } from '../../story/languages/en/load-balancer.ts';
 import { layoutOf } from './layout.ts';
@@ -91,18 +93,52 @@ describe('The load balancer picture', () => {
     }
   });
 
-  it('colours one ring segment for each consecutive failed probe', () => {
+  it('counts consecutive failed probes, and shows a cross for each', () => {
     const run = scenario('default', 0);
-    let most = 0;
+    const counts = new Set<number>();
     for (let at = 450; at <= 3000; at += 50) {
       run.advance(at * ms);
-      const parts = pictureOf(run).paints.filter(({ id }) => id.startsWith('b3/probes/'));
-      const red = parts.filter(({ tone }) => tone === 'fail').length;
+      const { solids, nodes } = pictureOf(run);
+      const red = solids.filter(({ id, role }) => id.startsWith('b3/probe/') && role === 'fail').length;
       const { health } = run.state.balancers.get('m1')!.views.get('b3')!;
       assert.equal(red, health >= 2 ? 4 - health : 3, `at ${at} ms`);
-      most = Math.max(most, red);
+      assert.equal(nodes.find(({ id }) => id === 'b3')!.badge, red > 0 ? `${red}/3` : undefined);
+      counts.add(red);
     }
-    assert.equal(most, 3);
+    assert.deepEqual([...counts], [0, 1, 2, 3]);
+  });
+
+  it('keeps the road to a crashed backend open until the balancer takes it out of rotation', () => {
+    const road = (untilMs: number) => pictureOf(scenario('default', untilMs)).links.find(({ id }) => id === 'm1-b3')!;
+    assert.deepEqual([road(500).state, road(3000).state], ['live', 'blocked']);
+  });
+
+  it('points the arrow at the road to the backend that was chosen last', () => {
+    const run = scenario('slow-backend', 0);
+    const chosen = new Set<string>();
+    for (let at = 1000; at <= 2000; at += 50) {
+      run.advance(at * ms);
+      const { nodes, links } = pictureOf(run, { last: run.last.bind(run) });
+      const backend = run.last('lb.pick')!.peer!;
+      const { from, to } = links.find(({ id }) => id === `m1-${backend}`)!;
+      const arrow = onCircle(Math.hypot(to.x - from.x, to.z - from.z), nodes.find(({ id }) => id === 'm1')!.amount!);
+      assert.ok(Math.hypot(from.x + arrow.x - to.x, from.z + arrow.z - to.z) < 1e-6, `at ${at} ms`);
+      chosen.add(backend);
+    }
+    assert.equal(chosen.size, 4);
+  });
+
+  it('puts a snail on a slow backend, and adds flames while its queue is full', () => {
+    const signs = (queue: number) =>
+      nodeSolids(pictureOf(scenario('slow-backend', 5000, { queue })).nodes.find(({ id }) => id === 'b2')!);
+    assert.deepEqual(
+      signs(100).map(({ body }) => body),
+      ['rack', 'snail'],
+    );
+    assert.deepEqual(
+      signs(0).map(({ body }) => body),
+      ['rack', 'snail', 'flames'],
+    );
   });
 
   it('marks a backend as crashed as soon as it crashes', () => {
@@ -111,18 +147,25 @@ describe('The load balancer picture', () => {
     assert.equal(pictureOf(scenario('default', 400)).nodes.find(({ id }) => id === 'b3')?.role, 'backend');
   });
 
-  it('fills one slot per request in service, and stacks queued requests', () => {
+  it('draws a ticket for each request: in a slot if it is in service, and else in line', () => {
     const run = scenario('slow-backend', 5000);
     const picture = pictureOf(run);
-    for (const [id, backend] of run.state.backends) {
-      assert.equal(
-        picture.solids.filter((solid) => solid.id.startsWith(`${id}/slot-`)).length,
-        backend.serving.length,
+    for (const [id, { serving, queue }] of run.state.backends) {
+      const { x } = picture.nodes.find((node) => node.id === id)!;
+      const tickets = picture.solids.filter(({ node, body }) => node === id && body === 'ticket');
+      const onSide = (side: number) =>
+        tickets
+          .filter((ticket) => side * (ticket.x - x) > 0)
+          .sort((a, b) => side * (a.x - b.x))
+          .map((ticket) => ticket.id.split('/')[2]);
+      assert.deepEqual(
+        onSide(1),
+        serving.map((job) => job.id),
         id,
       );
-      assert.equal(
-        picture.solids.filter((solid) => solid.id.startsWith(`${id}/queued-`)).length,
-        Math.min(9, waitingAt(backend)),
+      assert.deepEqual(
+        onSide(-1),
+        queue.flatMap((ticket) => (ticket.probe ? [] : ticket.id)).slice(0, 12),
         id,
       );
     }
@@ -169,8 +212,8 @@ describe('The load balancer picture', () => {
   });
 
   it('colours error responses red', () => {
-    assert.deepEqual(looksOf('reply', 503), { shape: 'ball', role: 'fail' });
-    assert.deepEqual(looksOf('reply', 200), { shape: 'ball', role: 'backend' });
+    assert.deepEqual(looksOf('reply', 503), { shape: 'ball', role: 'fail', cargo: 'none' });
+    assert.deepEqual(looksOf('reply', 200), { shape: 'ball', role: 'backend', cargo: 'response' });
     assert.deepEqual(looksOf('probe', null), { shape: 'plus', role: 'probe' });
   });
 });

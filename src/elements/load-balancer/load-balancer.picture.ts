@@ -1,42 +1,34 @@
-/** Draws clients, balancers, backends with their queues, slots and utilisation, and messages in flight. */
-import { inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
+/** Draws clients, balancers, backends with their requests, and messages in flight. */
 import type { Balancer, Client, Message } from '../../models/load-balancer/state.ts';
-import { httpStatusOf, isInRotation } from '../../models/load-balancer/views.ts';
-import { QUEUE } from '../../scene/kits/queue-slots.ts';
-import type { LinkMark, PictureBuilder, Role } from '../../scene/picture.ts';
+import { httpStatusOf } from '../../models/load-balancer/views.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import { latest } from '../../story/picture/answers.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { layoutOf } from './layout.ts';
+import { drawGround, drawRoads } from './fork.ts';
+import { layoutOf, mouthOf, placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
-import { drawBackend, placeOf } from './backend.picture.ts';
-import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import { drawBackend } from './backend.picture.ts';
+import { isTerse, shows } from '../../story/picture/layers.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
 export { roleOf, statusOf } from './backend.picture.ts';
 
 export function drawBalancing(moment: BalancingMoment, picture: PictureBuilder): void {
   const { state, tall, text } = moment;
-  const layout = layoutOf(state, tall, isSparse(moment));
+  const layout = layoutOf(state, tall, {
+    queues: shows(moment, 'queues'),
+    slots: shows(moment, 'slots'),
+    probes: shows(moment, 'probes'),
+  });
   picture.plate(layout.plate);
   const flow = isQuick(state.config.latencyUs, moment);
-  drawLinks(moment, layout, flow, picture);
+  drawGround(moment, layout, picture);
+  drawRoads(moment, layout, flow, picture);
   for (const client of state.clients.values()) drawClient(moment, layout, client, picture);
-  const first = [...state.balancers.values()].find(({ up }) => up);
-  for (const balancer of state.balancers.values()) drawBalancer(moment, layout, balancer, balancer === first, picture);
+  for (const balancer of state.balancers.values()) drawBalancer(moment, layout, balancer, picture);
   if (shows(moment, 'algorithm')) drawAlgorithm(moment, layout, picture);
   for (const backend of state.backends.values()) drawBackend(moment, layout, backend, picture);
-  if (!tall && !layout.isClose) drawHeads(moment, layout, picture);
-  const lowest = layout.places.get([...state.clients.keys()].at(-1) ?? '');
-  if (lowest && !tall && !layout.isClose && state.clients.size <= 6)
-    picture.label({
-      id: 'clients',
-      at: { x: lowest.x, y: 0, z: lowest.z + 0.5 },
-      text: text('load-balancer.clients'),
-      role: 'client',
-      priority: 12,
-      side: 'below',
-      ground: 'pill',
-    });
   // At time 0, every message is still inside its sender.
   if (flow || moment.nowUs === 0) return;
   drawPackets(moment, picture, {
@@ -59,125 +51,67 @@ function drawClient(
     inlay: name(id),
     caption: '',
     spoken: text('load-balancer.spoken-client', { address }),
+    ...(layout.clientScale < 0.9 && { nameSide: 'left' }),
     scale: layout.clientScale,
     ...(selected === id ? { selected: true } : {}),
   });
+}
+
+/** The direction of the road to the backend that a balancer chose last, in turns clockwise from the back. */
+function headingOf(moment: BalancingMoment, layout: Layout, id: string): number {
+  const backend = latest(moment, ['lb.pick', 'lb.retry'], ({ node }) => node === id)?.peer;
+  if (!backend || !layout.places.has(backend)) return 0.25;
+  const [from, to] = [placeOf(layout, id), mouthOf(layout, backend)];
+  return Math.atan2(to.x - from.x, from.z - to.z) / (2 * Math.PI);
 }
 
 function drawBalancer(
   moment: BalancingMoment,
   layout: Layout,
   { id, up, frozen, open }: Balancer,
-  hero: boolean,
   picture: PictureBuilder,
 ): void {
-  const { name, text, selected, tall } = moment;
+  const { name, text, selected } = moment;
   const role = !up ? 'crashed' : frozen ? 'frozen' : 'balancer';
   picture.node({
     id,
     role,
+    body: 'turntable',
+    amount: headingOf(moment, layout, id),
     ...placeOf(layout, id),
     inlay: name(id),
     caption: isTerse(moment) && up ? '' : text(`role.${role}`),
     spoken: text('load-balancer.spoken-balancer', { open: open.size }),
-    ...(hero ? { pool: true } : {}),
     ...(selected === id ? { selected: true } : {}),
-    ...(tall ? { scale: 0.86 } : {}),
   });
 }
 
-/** Names the algorithm in front of the balancers. Beside reading steps there is no subtitle to name it. */
-function drawAlgorithm({ state, text, tall }: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
-  const node = [...state.balancers.keys()].at(-1);
-  if (node === undefined) return;
-  const { x, z } = placeOf(layout, node);
+/** Names the algorithm above the balancers. Beside reading steps there is no subtitle to name it. */
+function drawAlgorithm({ state, text }: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
+  const node = [...state.balancers.keys()][0]!;
   picture.label({
     id: `${node}/algorithm`,
     node,
-    at: { x, y: 0, z: z + (layout.isClose ? 0.8 : tall ? 2.2 : 1.2) },
+    at: { ...placeOf(layout, node), y: 0.6 },
     text: text(`load-balancer.by.${state.algorithm}`),
     role: 'balancer',
     priority: 22,
-    side: 'below',
+    side: 'above',
     ground: 'pill',
-    small: true,
+    strong: true,
   });
 }
 
-/** Draws the column headings in front of the last row. */
-function drawHeads(moment: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
-  const { state, text } = moment;
-  const last = [...state.backends.keys()].at(-1);
-  if (last === undefined || !layout.wordy || layout.column === null) return;
-  const at = placeOf(layout, last);
-  const z = Math.min(layout.plate.depth / 2 - 0.36, at.z + 0.95);
-  const heads = {
-    ...(shows(moment, 'queues') && { queue: at.x + layout.tray.x + QUEUE.pad / 2 }),
-    ...(shows(moment, 'slots') && { slots: at.x + layout.tray.x + 1.7 }),
-    ...(shows(moment, 'shares') && { busy: at.x + layout.column.x }),
-  };
-  for (const [head, x] of Object.entries(heads))
-    picture.label({
-      id: `head/${head}`,
-      at: { x, y: 0, z },
-      text: text(`load-balancer.head.${head as keyof typeof heads}`),
-      role: 'muted',
-      priority: 10,
-      side: 'centre',
-      ground: 'plain',
-    });
-}
-
-function drawLinks(moment: BalancingMoment, layout: Layout, flow: boolean, picture: PictureBuilder): void {
-  const { state } = moment;
-  const balancers = [...state.balancers.values()];
-  const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
-  const draw = (from: string, to: string, role: Role, standing: LinkMark['state'], trim: number): void => {
-    const count = inFlightBetween(state.network, from, to).length;
-    const cut = isCut(state.network, from, to) || isCut(state.network, to, from);
-    const live =
-      standing === 'live' && (role === 'backend' || count > 0) ? 'live' : standing === 'live' ? 'idle' : standing;
-    const rate = flow && !cut ? Math.round(count / hopSeconds) : 0;
-    picture.link({
-      id: `${from}-${to}`,
-      from: placeOf(layout, from),
-      to: placeOf(layout, to),
-      state: cut ? 'blocked' : live,
-      role: cut ? 'fail' : role,
-      trim,
-      ...(rate > 0 ? { flow: rate } : {}),
-    });
-  };
-  [...state.clients.keys()].forEach((id, at) => {
-    const balancer = balancers[at % balancers.length];
-    if (balancer)
-      draw(id, balancer.id, 'client', balancer.up ? 'live' : 'blocked', 0.9 * Math.max(0.7, layout.clientScale));
-  });
-  for (const { id, up } of balancers) {
-    for (const backend of state.backends.values())
-      draw(
-        id,
-        backend.id,
-        'backend',
-        up && isInRotation(state, backend) && backend.up ? 'live' : 'blocked',
-        0.95 * Math.max(0.62, layout.backendScale),
-      );
-  }
-}
-
-/**
- * Requests are cubes in the client colour, responses are balls in the backend colour, and probes are plus signs. Errors
- * are red.
- */
+/** Requests are tickets, responses are balls in the backend colour, and probes are plus signs. Errors are red. */
 export function looksOf(kind: Message['kind'], status: number | null): PacketLook {
   const failed = status !== null && (status === 0 || status >= 500);
   switch (kind) {
     case 'request':
     case 'forward':
-      return { shape: 'cube', role: 'client' };
+      return { shape: 'cube', body: 'ticket', role: 'client', cargo: 'request' };
     case 'answer':
     case 'reply':
-      return { shape: 'ball', role: failed ? 'fail' : 'backend' };
+      return { shape: 'ball', role: failed ? 'fail' : 'backend', cargo: failed ? 'none' : 'response' };
     case 'probe':
       return { shape: 'plus', role: 'probe' };
     case 'probe-answer':
@@ -185,17 +119,19 @@ export function looksOf(kind: Message['kind'], status: number | null): PacketLoo
   }
 }
 
-/** Requests per second at which packets shrink and lose their trails, to avoid clutter at the balancer. */
+/** Requests per second at which packets shrink, to avoid clutter. They lose their trails at half of it. */
 const CROWDED = 50;
 
-function packetOf({ state, name, text }: BalancingMoment, { places }: Layout, message: Message): Packet {
+function packetOf({ state, name, text }: BalancingMoment, { places, isClose }: Layout, message: Message): Packet {
   const { kind } = message;
   return {
     ...looksOf(kind, httpStatusOf(message)),
     from: places.get(message.from),
     to: places.get(message.to),
+    ...(!isClose && (kind === 'request' || kind === 'forward') && { scale: 0.72 }),
+    plain: state.config.requestRate >= CROWDED / 2,
     ...(kind === 'probe-answer' ? { scale: 0.7 } : {}),
-    ...(state.config.requestRate >= CROWDED && kind !== 'probe' && { scale: 0.55, plain: true }),
+    ...(state.config.requestRate >= CROWDED && kind !== 'probe' && { scale: 0.55 }),
     ...(kind === 'forward'
       ? { label: text('load-balancer.request') }
       : kind === 'probe'

@@ -1,7 +1,7 @@
 /** Tests moments at which a picture could misrepresent its model. */
 import { assert } from '../../assert.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
-import { overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { boxAround, overlaps } from '../../../src/scene/layout/boxes.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { linePoints } from '../../../src/scene/solid-shapes.ts';
 import { conceptOf, momentOf, runOf } from '../../golden.ts';
@@ -57,11 +57,13 @@ describe('a picture', () => {
 
   it("keeps b3's count clear of the other backends' slots", async () => {
     const { picture, camera, layout } = await at('load-balancer', 'default', 4000, { backends: '8' });
-    const count = layout.texts.find(({ id }) => id === 'b3/standing')!;
-    const slots = picture.solids.filter(({ id }) => !id.startsWith('b3/'));
+    const count = layout.texts.find(({ id, badge }) => id === 'b3' && badge === '3/3')!;
+    const slots = picture.paints.filter((paint) => paint.form === 'area').filter(({ id }) => !id.startsWith('b3/'));
     assert.ok(slots.some(({ id }) => id.startsWith('b8/')));
     assert.deepEqual(
-      slots.filter((slot) => overlaps(count, solidBox(camera, slot))),
+      slots.filter(({ points }) =>
+        points.map((at) => camera.project({ ...at, y: 0 })).some(({ x, y }) => overlaps(count, boxAround(x, y, 0, 0))),
+      ),
       [],
     );
   });

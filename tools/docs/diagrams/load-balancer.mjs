@@ -24,7 +24,7 @@ export const layers = {
   queues: 'Queued requests.',
   slots: 'Requests in service.',
   shares:
-    'How busy each backend is. A cropped picture with up to three backends and four clients shows its share of the requests instead.',
+    'How busy each backend is, as a percentage, if there is room. A cropped picture with up to three backends and four clients shows its share of the requests instead.',
   algorithm: 'The name of the algorithm.',
 };
 

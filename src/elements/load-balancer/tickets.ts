@@ -1,0 +1,84 @@
+/** Draws a backend's requests as tickets: a line of those that wait, and a slot for each one that it can serve. */
+import { capacityOf } from '../../models/load-balancer/state.ts';
+import type { Backend, LoadBalancerState, Ticket } from '../../models/load-balancer/state.ts';
+import { waitingAt } from '../../models/load-balancer/views.ts';
+import { bodyOf, hasBody } from '../../scene/bodies/body.ts';
+import { block } from '../../scene/ground/outlines.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import { cargoOf } from '../../story/picture/bodies.ts';
+import { placeOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+import type { BalancingMoment } from './load-balancer.types.ts';
+
+/** The distance between tickets at size 1 in the crowded end of a line. */
+const CROWDED = 0.16;
+/** The narrowest slot. If they do not all fit, each stands for several. */
+const SLOT = 0.25;
+
+export const isFull = (state: LoadBalancerState, backend: Backend): boolean =>
+  waitingAt(backend) >= state.config.queue && backend.serving.length >= capacityOf(state, backend);
+
+/** A ticket keeps its id from the line to its slot, so that it slides there. */
+function ticketOf(moment: BalancingMoment, node: string, { id }: Ticket) {
+  return { id: `${node}/ticket/${id}`, body: cargoOf(moment, 'request') ?? 'ticket', role: 'client', node } as const;
+}
+
+/** The tickets at the head of the line stand apart and show their numbers. The rest close up, as many as fit. */
+export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
+  const { id } = backend;
+  const { line, ticket: size, backendScale, isClose, isDense } = layout;
+  const { x, z } = placeOf(layout, id);
+  const waiting = backend.queue.filter(({ probe }) => !probe);
+  if (waiting.length === 0) return;
+  const { body } = ticketOf(moment, id, waiting[0]!);
+  const [pitch, tight] = [(bodyOf(hasBody(body) ? body : 'ticket').width + 0.04) * size, CROWDED * size];
+  const room = Math.max(0, line - pitch);
+  const count = Math.min(waiting.length, room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight));
+  const apart = Math.floor((room - (count - 1) * tight) / (pitch - tight));
+  const head = x - 0.7 * backendScale;
+  waiting.slice(0, count).forEach((ticket, at) => {
+    const close = Math.max(0, at - apart);
+    const number = ticket.id.slice(1);
+    const isLegible = size > 1 && number.length <= 3 && (at < apart || at === count - 1);
+    picture.prop({
+      ...ticketOf(moment, id, ticket),
+      x: head - (at - close + 0.5) * pitch - close * tight,
+      z: z + 0.02 * close,
+      size,
+      ...(isLegible && { text: number }),
+    });
+  });
+  if (!isDense)
+    picture.label({
+      id: `${id}/queued`,
+      node: id,
+      at: { x: head - line / 2 - 0.2, y: 0, z: z + (isClose ? 0.8 : 0.1) },
+      text: moment.text('load-balancer.queued', { count: waiting.length }),
+      brief: String(waiting.length),
+      role: isFull(moment.state, backend) ? 'fail' : 'text',
+      priority: isClose ? 32 : 24,
+      side: 'below',
+      ground: 'plain',
+      strong: isClose,
+    });
+}
+
+export function drawSlots(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
+  const { id, serving } = backend;
+  const { x, z } = placeOf(layout, id);
+  const capacity = capacityOf(moment.state, backend);
+  const slots = Math.min(capacity, Math.floor(layout.bench / SLOT));
+  const busy = Math.min(slots, Math.ceil((serving.length * slots) / capacity));
+  const pitch = Math.min(0.6 * layout.backendScale, layout.bench / slots);
+  for (let slot = 0; slot < slots; slot += 1) {
+    const at = { x: x + layout.benchX + (slot + 0.5) * pitch, z: z + (layout.isDense ? 0 : 0.35) };
+    picture.paint({
+      form: 'area',
+      id: `${id}/slot/${slot}`,
+      tone: 'lane',
+      edge: 'link',
+      points: block(at, 0.8 * pitch, 0.5),
+    });
+    if (slot < busy) picture.prop({ ...ticketOf(moment, id, serving[slot]!), ...at, size: pitch / 0.62 });
+  }
+}
