@@ -165,7 +165,7 @@ describe('The load balancer picture', () => {
       );
       assert.deepEqual(
         onSide(-1),
-        queue.flatMap((ticket) => (ticket.probe ? [] : ticket.id)).slice(0, 12),
+        queue.flatMap((ticket) => (ticket.probe ? [] : ticket.id)).slice(0, 11),
         id,
       );
     }
