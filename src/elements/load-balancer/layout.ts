@@ -76,7 +76,13 @@ export function layoutOf(
   const width = toMouth + columns * cell + 0.3;
   const left = -width / 2;
   return {
-    plate: { shape: 'rectangle', width, depth: depth - Math.min(pitch / 3, clientPitch - 0.7), radius: 0, headroom: isClose ? 1.2 : 0.9 },
+    plate: {
+      shape: 'rectangle',
+      width,
+      depth: depth - Math.min(pitch / 3, clientPitch - 0.7),
+      radius: 0,
+      headroom: isClose ? 1.2 : 0.9,
+    },
     places: new Map([
       ...grid([...clients.keys()], clientRows, clientPitch, (at) => ({
         x: left + (at + 1) * clientWidth - 0.25,

@@ -163,11 +163,7 @@ describe('The load balancer picture', () => {
         serving.map((job) => job.id),
         id,
       );
-      assert.deepEqual(
-        onSide(-1),
-        queue.flatMap((ticket) => (ticket.probe ? [] : ticket.id)).slice(0, 11),
-        id,
-      );
+      assert.deepEqual(onSide(-1), queue.flatMap((ticket) => (ticket.probe ? [] : ticket.id)).slice(0, 11), id);
     }
     assert.ok(waitingAt(run.state.backends.get('b2')!) > 0);
     assert.ok(

@@ -33,7 +33,10 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
   const { body } = ticketOf(moment, id, waiting[0]!);
   const [pitch, tight] = [(bodyOf(hasBody(body) ? body : 'ticket').width + 0.04) * size, CROWDED * size];
   const room = Math.max(0, line - pitch);
-  const count = Math.min(waiting.length, room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight));
+  const count = Math.min(
+    waiting.length,
+    room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight),
+  );
   const apart = Math.floor((room - (count - 1) * tight) / (pitch - tight));
   const head = x - 0.7 * backendScale;
   waiting.slice(0, count).forEach((ticket, at) => {

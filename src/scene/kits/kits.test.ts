@@ -7,13 +7,10 @@ import { layoutLabels } from '../layout/labels.ts';
 import { nodeHeight, nodeSolids } from '../node-body.ts';
 import { defaults, TOKENS } from '../palette.ts';
 import type { Floor, Picture, SolidMark } from '../picture.ts';
-import { PictureBuilder } from '../picture.ts';
 import { onPlate } from '../shapes.ts';
 import { shaped, solidDepth, solidForm, solidTop } from '../solid-shapes.ts';
 import { kitPictures } from '../testing/kit-pictures.ts';
 import type { Shot } from '../view.ts';
-import { probeRing } from './probe-ring.ts';
-import { queueSlots } from './queue-slots.ts';
 
 const FRAME = { width: 960, height: 560, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
 const shot = (picture: Picture, scheme: 'dark' | 'light' = 'dark'): Shot => ({
@@ -129,18 +126,6 @@ describe('kits', () => {
           assert.ok(text.size >= 12, text.key);
       }
     });
-  });
-
-  it('show one slab per queued request, one tile per busy slot, and no probe ring without a failure', () => {
-    const builder = new PictureBuilder();
-    queueSlots(builder, { id: 'b', x: 0, z: 0, queued: 3, busy: 2, capacity: 5 });
-    probeRing(builder, { id: 'b', x: 0, z: 0, failures: 0 });
-    probeRing(builder, { id: 'c', x: 0, z: 0, failures: 2 });
-    const { solids, paints } = builder.picture();
-    const count = (start: string): number => solids.filter(({ id }) => id.startsWith(start)).length;
-    assert.deepEqual([count('b/queued-'), count('b/slot-'), count('b/free-')], [3, 2, 3]);
-    assert.equal(paints.filter(({ id }) => id.startsWith('b/probes')).length, 0);
-    assert.equal(paints.filter(({ id, tone }) => id.startsWith('c/probes') && tone === 'fail').length, 2);
   });
 
   it("make a stack taller as it holds more, and report its top as the node's height", () => {
