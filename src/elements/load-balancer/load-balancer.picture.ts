@@ -128,7 +128,8 @@ function packetOf({ state, name, text }: BalancingMoment, { places, isClose }: L
     ...looksOf(kind, httpStatusOf(message)),
     from: places.get(message.from),
     to: places.get(message.to),
-    ...(!isClose && (kind === 'request' || kind === 'forward') && { scale: 0.72 }),
+    ...((kind === 'request' || kind === 'forward') &&
+      (isClose ? { scale: 1.25, text: message.id.slice(1) } : { scale: 0.72 })),
     plain: state.config.requestRate >= CROWDED / 2,
     ...(kind === 'probe-answer' ? { scale: 0.7 } : {}),
     ...(state.config.requestRate >= CROWDED && kind !== 'probe' && { scale: 0.55 }),
