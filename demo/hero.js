@@ -1,6 +1,8 @@
 // The opening scene: swaps its still for the live diagram, works the plug, and counts the customers.
 const scene = /** @type {HTMLElement} */ (document.querySelector('.scene'));
-const shop = /** @type {HTMLElementTagNameMap['ds-overview']} */ (scene.querySelector('ds-overview'));
+const shop = /** @type {import('../src/elements/overview/ds-overview.ts').DsOverview} */ (
+  scene.querySelector('ds-overview')
+);
 const plug = /** @type {HTMLElement} */ (scene.querySelector('.plug'));
 const tally = /** @type {HTMLElement} */ (scene.querySelector('.tally'));
 
