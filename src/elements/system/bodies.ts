@@ -8,17 +8,17 @@ import type { BodyName } from '../../scene/bodies/body.ts';
 import type { NodeMark, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { bodyOf } from '../../story/picture/bodies.ts';
-import { BODY } from './footprints.ts';
+import { shows } from '../../story/picture/layers.ts';
+import { BODY, SLOTS_DEPTH } from './footprints.ts';
 import type { Part } from './moment.ts';
 import type { SystemMoment } from './system.types.ts';
 
 type Replicas = readonly Replica[];
 
 /** One body, and the replicas that it stands for. */
-export interface Figure extends Pick<NodeMark, 'role' | 'strain' | 'amount'> {
+export interface Figure extends Pick<NodeMark, 'x' | 'z' | 'role' | 'strain' | 'amount'> {
   readonly body: BodyName;
   readonly replicas: Replicas;
-  /** The scale at which it fills the space for a body. */
   readonly scale: number;
   readonly isLagging: boolean;
 }
@@ -47,6 +47,8 @@ function conditionOf(replica: Replica): (typeof conditions)[number] {
   return isFrozen(replica) ? 'frozen' : replica.life?.isEjected ? 'down' : replica.slow > 1 ? 'slow' : 'well';
 }
 
+export const isTroubled = ({ replicas }: Figure): boolean => replicas.some((each) => conditionOf(each) !== 'well');
+
 /** Distributes replicas evenly over groups, in order. */
 const spread = (replicas: Replicas, count: number): readonly Replicas[] =>
   Array.from({ length: Math.min(count, replicas.length) }, (_, group) =>
@@ -67,6 +69,9 @@ function groupsOf(replicas: Replicas, count: number): readonly Replicas[] {
   return [...spread(well, own), ...spread(others, Math.max(1, count - own))];
 }
 
+/** Where a part with room for one body puts two, because its replicas differ. */
+const pair = { size: 0.72, feet: [-1, 1].map((side) => ({ x: 0.36 * side, z: 0.12 * side })) };
+
 export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
   const { state, nowUs } = moment;
   const { at, config, read, node, place } = part;
@@ -75,17 +80,25 @@ export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
   const isCopied = config.kind === 'database' && all.length > 1 && !isSharded(config);
   const primary = all.find(({ up }) => up);
   const hasLag = isCopied && config.lagUs > 0;
-  const groups = groupsOf(all, Math.max(hasLag ? 2 : 1, place.form.feet.length));
+  const byZone = config.zones.length > 1 ? [...all].sort((a, b) => config.zones.indexOf(a.zone) - config.zones.indexOf(b.zone)) : all;
+  const groups = groupsOf(byZone, Math.max(hasLag ? 2 : 1, place.form.feet.length));
   const isOver = isOverloaded(state, at, nowUs);
   const hot = isOver && !node.isOver ? hotReplica(state, at, nowUs) : undefined;
   const usual = roleOf(moment, part);
-  return (groups.length > 0 ? groups : [[]]).map((replicas): Figure => {
+  const { form } = place;
+  const isPair = groups.length > form.feet.length;
+  const ahead = form.slots > 0 && !shows(moment, 'workers') ? SLOTS_DEPTH / 2 : 0;
+  return (groups.length > 0 ? groups : [[]]).map((replicas, n): Figure => {
+    const [foot, aside] = isPair ? [form.feet[0]!, pair.feet[n]!] : [form.feet[n]!, { x: 0, z: 0 }];
     const condition = replicas[0] && config.kind !== 'clients' ? conditionOf(replicas[0]) : 'well';
     const own = !isCopied || groups.length === 1 ? usual : replicas.includes(primary!) ? 'primary' : 'replica';
     const chosen = bodyOf(moment, config.id, own) ?? bodyOf(moment, config.id, roleOfKind(part));
     const standard = own === 'sidecar' ? 'gate' : ROLES[own].form;
     const role = condition === 'well' || condition === 'slow' ? own : condition;
     const { width, depth, height } = measured(chosen && hasBody(chosen) ? chosen : standard);
+    // A body that stands alone on its terrace may spread into the margin.
+    const room = chosen && groups.length === 1 && form.size > 1 ? 1.25 : 1;
+    const fit = Math.min(1.12, (room * BODY.width) / width, (room * BODY.depth) / depth, BODY.height / height);
     const isBurning = role === own && isOver && (!hot || replicas.includes(hot));
     // A queue's belt has one envelope while messages pass, and one more each time that their number doubles.
     const inside = Math.max(read.inside, read.arrivedPerSecond ? 1 : 0);
@@ -95,7 +108,9 @@ export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
       replicas,
       role,
       body: chosen ?? standard,
-      scale: Math.min(1.12, BODY.width / width, BODY.depth / depth, BODY.height / height) / ROLES[role].size,
+      x: place.x + foot.x + aside.x,
+      z: place.z + foot.z + aside.z + ahead,
+      scale: (fit * form.size * (isPair ? pair.size : 1)) / ROLES[role].size,
       strain: condition === 'slow' ? 'slow' : isBurning ? 'overloaded' : undefined,
       amount: chosen ? undefined : amount,
       isLagging: hasLag && role === 'replica',

@@ -7,6 +7,8 @@ import type { Replica } from '../../models/system/state.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
 import { along, lengthOf, roadside } from '../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
+import { figuresOf, isTroubled } from './bodies.ts';
+import { partAt } from './moment.ts';
 import type { Fault } from './fault-marks.ts';
 import { drawSign } from './fault-marks.ts';
 import { absenceFault, drawFleet, loadFault } from './fleet.picture.ts';
@@ -122,8 +124,9 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     const fault = partFault(recent, at) ?? loadFault(recent, at) ?? backlog ?? policy ?? errorFault(moment, at);
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !hasTags) return;
-    const { x, z, form } = layout.places[at]!;
-    const top = { x, y: 1.5 * form.size, z: z + form.feet[0]!.z };
+    const figures = figuresOf(moment, partAt(moment, layout, at));
+    const { x, z, scale } = figures.find(isTroubled) ?? figures.at(-1)!;
+    const top = { x, y: 1.5 * scale, z };
     picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, at: top });
   });
   state.config.links.forEach(({ id }, link) => {

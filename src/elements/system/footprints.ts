@@ -49,12 +49,12 @@ export function formOf(node: NodeConfig, count: number, isInLine: boolean): Form
   const columns = Math.ceil(bodies / rows);
   const [across, deep] = [(BODY.width + 0.06) * size, 3.6 * size];
   const panel = panelDepth(node);
-  const width = (columns + (rows - 1) * 0.5) * across;
+  const width = (columns + (rows - 1) * 0.3) * across;
   const depth = BODY.depth * size + (rows - 1) * deep + (hasWorkers ? SLOTS_DEPTH : 0) + panel;
   const feet = Array.from({ length: bodies }, (_, at) => {
     const row = Math.floor(at / columns);
     return {
-      x: ((at % columns) + 0.5 + (rows - 1 - row) * 0.5) * across - width / 2,
+      x: ((at % columns) + 0.5 + (rows - 1 - row) * 0.3) * across - width / 2,
       z: (BODY.depth * size - depth) / 2 + row * deep,
     };
   });

@@ -5,6 +5,8 @@ import type { Form } from './footprints.ts';
 
 export interface Place extends Floor {
   readonly form: Form;
+  /** Set if a road leaves through the space below it. */
+  readonly nameSide?: 'left' | 'right';
   /** The pile of waiting requests. */
   readonly heap: Pick<HeapSpec, 'x' | 'z' | 'width' | 'side'>;
 }

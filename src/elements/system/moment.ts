@@ -1,8 +1,10 @@
 /** The inputs for drawing a system. */
 import type { NodeConfig } from '../../models/system/config.ts';
+import { partLoad } from '../../models/system/measures/rates.ts';
 import type { PartLoad } from '../../models/system/measures/rates.ts';
 import type { SystemState } from '../../models/system/state.ts';
-import type { Place } from './layout.contract.ts';
+import type { Layout, Place } from './layout.contract.ts';
+import type { SystemMoment } from './system.types.ts';
 
 export interface Part {
   readonly at: number;
@@ -13,3 +15,12 @@ export interface Part {
   /** Individually drawn requests that are currently at this part, by replica. */
   readonly held: readonly number[];
 }
+
+export const partAt = ({ state, nowUs }: SystemMoment, { places }: Layout, at: number, held: Part['held'] = []): Part => ({
+  at,
+  config: state.config.nodes[at]!,
+  place: places[at]!,
+  read: partLoad(state, at, nowUs),
+  node: state.nodes[at]!,
+  held,
+});

@@ -13,9 +13,6 @@ import type { Layout } from './layout.ts';
 import type { Part } from './moment.ts';
 import type { SystemMoment } from './system.types.ts';
 
-/** Where a part with room for one body puts two, because its replicas differ. */
-const pair = { size: 0.68, feet: [-1, 1].map((side) => ({ x: 0.38 * side, z: 0.12 * side })) };
-
 /** The live value beside a part's name. */
 function badgeOf({ text }: SystemMoment, { config, read }: Part): string {
   if (read.hitShare !== null) return text('system.hits', { percent: Math.round(read.hitShare * 100) });
@@ -30,21 +27,9 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
   const figures = figuresOf(moment, part);
   const hasWorkers = shows(moment, 'workers');
   const isPair = figures.length > form.feet.length;
-  const marks = figures.map(({ role, body, strain, amount, scale }, n): NodeMark => {
-    const [foot, aside] = isPair ? [form.feet[0]!, pair.feet[n]!] : [form.feet[n]!, { x: 0, z: 0 }];
-    return {
-      id: `${id}/replica-${n}`,
-      x: place.x + foot.x + aside.x,
-      z: place.z + foot.z + aside.z + (form.slots > 0 && !hasWorkers ? SLOTS_DEPTH / 2 : 0),
-      scale: scale * form.size * (isPair ? pair.size : 1),
-      role,
-      body,
-      strain,
-      amount,
-      inlay: '',
-      caption: '',
-      spoken: '',
-    };
+  const marks = figures.map((figure, n): NodeMark => {
+    const { replicas: _replicas, isLagging: _isLagging, ...look } = figure;
+    return { ...look, id: `${id}/replica-${n}`, inlay: '', caption: '', spoken: '' };
   });
   const role = marks.every((mark) => mark.role === marks[0]!.role) ? marks[0]!.role : roleOfKind(part);
   const whole = { x: place.x, z: place.z, body: 'none', scale: form.width / 1.25 / ROLES[role].size } as const;
@@ -56,7 +41,9 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
     role,
     inlay: name(id),
     caption: replicas > marks.length && !layout.cards ? `×\u00a0${replicas}` : '',
-    nameOffset: { x: place.x - own.x, z: place.z + form.depth / 2 + MARGIN.z + 0.25 - own.z },
+    ...(place.nameSide
+      ? { nameSide: place.nameSide }
+      : { nameOffset: { x: place.x - own.x, z: place.z + form.depth / 2 + MARGIN.z + 0.2 - own.z } }),
     spoken: text('system.spoken', { busy: read.busy, workers: read.workers, waiting: read.waiting }),
     ...(role === 'sidecar' && { word: text('role.service') }),
     ...(badge && !layout.cards && { badge }),
@@ -81,8 +68,39 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
       });
     if (hasWorkers && form.slots > 0 && !isPair) drawSlots(moment, part, figures[n]!, mark, picture);
   });
+  if (config.zones.length > 1 && !layout.cards) drawZones(part, figures, picture);
   if (hasWorkers && layout.isCrowded) drawBusy(part, marks[0]!, picture);
   if (config.kind !== 'clients') drawWaiting(moment, layout, part, picture);
+}
+
+/** Marks the ground of each zone that a part spans, if every body stands for one zone. */
+function drawZones({ config, place: { form } }: Part, figures: readonly Figure[], picture: PictureBuilder): void {
+  if (figures.some(({ replicas }) => replicas.some(({ zone }) => zone !== replicas[0]!.zone))) return;
+  const runs: Figure[][] = [];
+  for (const figure of figures) {
+    const last = runs.at(-1)?.[0];
+    if (last?.z === figure.z && last.replicas[0]?.zone === figure.replicas[0]?.zone) runs.at(-1)!.push(figure);
+    else runs.push([figure]);
+  }
+  const half = (BODY.width * form.size) / 2;
+  runs.forEach((run, n) => {
+    const { x, z, replicas } = run[0]!;
+    const id = `${config.id}/zone-${n}`;
+    const [left, right, front] = [x - half, run.at(-1)!.x + half, z + half + SLOTS_DEPTH + 0.1];
+    const edge = run.every(({ role }) => role === 'crashed') ? 'fail' : 'link';
+    picture.paint({ form: 'area', id, tone: 'lane', edge, points: terraceOf(left, right, z - half - 0.1, front, 0.1) });
+    picture.label({
+      id,
+      node: config.id,
+      at: { x: (left + right) / 2, y: 0, z: front },
+      text: replicas[0]?.zone ?? '',
+      role: 'muted',
+      priority: 20,
+      side: 'below',
+      ground: 'rim',
+      small: true,
+    });
+  });
 }
 
 /** A bench in front of a body, with a request in each slot whose share of the workers is busy. */
@@ -98,7 +116,7 @@ function drawSlots(
   const share = busy / Math.max(1, replicas.length * config.workers);
   const taken = Math.round(share * form.slots + (busy > 0 ? 0.35 : 0));
   const isFull = replicas.every((replica) => replica.busy >= config.workers);
-  const pitch = (BODY.width * form.size) / Math.max(4, form.slots);
+  const pitch = (0.92 * BODY.width * form.size) / Math.max(4, form.slots);
   const z = foot + (BODY.depth * form.size + SLOTS_DEPTH) / 2 + 0.12;
   for (let slot = 0; slot < form.slots; slot += 1) {
     const left = x + (slot - form.slots / 2) * pitch;

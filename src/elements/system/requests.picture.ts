@@ -16,7 +16,7 @@ import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { SystemMoment } from './system.types.ts';
 
 /** Maximum requests per second at which each gets its own packet. Short links have room for fewer. */
-const singly = { usual: 30, crowded: 3 };
+const singly = { usual: 16, crowded: 3 };
 /** Playback time of one hop, in ms. */
 export const hopMs = 480;
 /** Maximum number of packets at a time. */
@@ -144,7 +144,7 @@ function packetOf(
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
     share: cards ? 0 : share,
-    scale: cards ? 0.68 : 1,
+    scale: cards ? 0.68 : 0.85,
     cargo: isFollowed || (isAnswer && !isGood) ? 'none' : isAnswer ? 'response' : 'request',
     plain: true,
     ...(follows(moment) && { label: text(`follow.${!isAnswer ? 'request' : isGood ? 'ok' : 'error'}`) }),

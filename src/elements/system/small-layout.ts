@@ -22,7 +22,7 @@ const LINE = 22;
 /** Px per world unit. */
 const sizes = { least: 9, most: 76 } as const;
 /** Below these sizes, bodies are too small on the narrowest stage of each kind. */
-const readable = { wide: 36, tall: 27 } as const;
+const readable = { wide: 31, tall: 27 } as const;
 const maxParts = 10;
 /** The room in front of a level road, for responses that come too late. */
 const LEDGE = 1.4;
@@ -74,7 +74,7 @@ function placed(sized: Sized, unit: number): Columns {
   return placeInColumns(
     forms.map((_, at) => footprintOf(sized, at, unit)),
     callsOf(config),
-    { isDown, zigzag, spread, gap: 0.3, rankGap: zigzag ? -0.5 : isDown ? 0.9 : 1.2 },
+    { isDown, zigzag, spread, gap: 0.3, rankGap: zigzag ? -0.5 : isDown ? 0.9 : forms.length > 3 ? 0.6 : 1 },
   );
 }
 
@@ -89,7 +89,7 @@ function largest(sized: Sized, stage: typeof stages.wide | typeof stages.tall): 
 
 function fitted(config: SystemConfig, isTall: boolean): Sized & { readonly unit: number } {
   const count = config.nodes.length;
-  const pile = count <= 2 ? 2.7 : count <= 4 ? 1.7 : 1.1;
+  const pile = count <= 2 ? 2.7 : count <= 4 ? 1.6 : 1;
   const ranks = ranksOf(count, callsOf(config));
   /** In a top-down layout, a pile is on the outside, where no road arrives. */
   const sideOf = (rank: number, at: number): number =>
@@ -101,10 +101,10 @@ function fitted(config: SystemConfig, isTall: boolean): Sized & { readonly unit:
         const sized = { ...plan, config, forms, sides: ranks.map((rank, at) => (plan.isDown ? sideOf(rank, at) : -1)) };
         return { ...sized, unit: largest(sized, isTall ? stages.tall : stages.wide) };
       })
-      .reduce((one, other) => (other.unit > one.unit * (other.isDown ? 1.1 : 1.25) ? other : one));
+      .reduce((one, other) => (other.unit > one.unit * 1.1 ? other : one));
   const across = best([true, false].map((isInLine) => ({ isDown: false, zigzag: 0, spread: 0, isInLine, pile })));
   // From left to right there is room for piles and retries, so that wins while its bodies are large enough.
-  if (!isTall || across.unit >= readable.wide) return across;
+  if (!isTall || across.unit >= 36) return across;
   const down = { isDown: true, isInLine: true, pile: Math.min(pile, 1.3) };
   return best([3.8, 3, 0].flatMap((zigzag) => [2, 0].map((spread) => ({ ...down, zigzag, spread }))));
 }
@@ -162,11 +162,13 @@ export function smallLayout(config: SystemConfig, isTall: boolean): Layout & { r
     spots[at]!.z + (isDown ? footprints[at]!.bottom + 0.25 : Math.max(footprints[at]!.bottom, LEDGE)),
   ]);
   const places = forms.map((form, at): Place => {
+    const isCrossed = config.links.some(({ from, to }) => from === at && Math.abs(spots[to]!.x - spots[at]!.x) < 1.5);
     const [x, z] = [spots[at]!.x - across.middle, (spots[at]!.z - deep.middle) / FORESHORTENING];
     return {
       x,
       z,
       form,
+      ...(isCrossed && { nameSide: sides[at] === 1 ? 'left' : 'right' }),
       heap: { x: x + (sides[at]! * (form.width + pile)) / 2, z: z - (isDown ? 0 : 0.5), width: pile, side: sides[at]! },
     };
   });

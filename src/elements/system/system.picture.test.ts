@@ -3,6 +3,7 @@ import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
 import { partReadouts } from '../../models/system/measures/readouts.ts';
 import type { Picture } from '../../scene/picture.ts';
+import { nodeSolids } from '../../scene/node-body.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import { translator } from '../../story/text/strings.ts';
 import './graph/index.ts';
@@ -40,30 +41,61 @@ function pictureOf(
   return { picture: builder.picture(), state, nowUs };
 }
 
-/** Counts the cubes in a pile, or the occupied slots. */
-const count = ({ solids }: Picture, prefix: string): number =>
-  solids.filter(({ id, finish }) => id.startsWith(prefix) && finish !== 'outline').length;
+const count = ({ solids }: Picture, prefix: string): number => solids.filter(({ id }) => id.startsWith(prefix)).length;
+
+/** The bodies and signs that stand for a part, from left to right. */
+const bodiesOf = ({ nodes, solids }: Picture, part: string): readonly (string | undefined)[] =>
+  [...nodes.filter(({ id }) => id === part).flatMap(nodeSolids), ...solids]
+    .filter(({ id, node }) => node === part && !/waiting|busy/.test(id))
+    .map(({ body }) => body);
 
 describe('the system picture', () => {
-  it('draws a cube per waiting request up to a limit, marks at least one as a warning, and greys out crashed replicas', () => {
+  it('piles up envelopes as requests wait, marks the oldest, and shows which replicas crashed', () => {
     const { picture, state, nowUs } = pictureOf({ scenario: 'lost-zone' }, 10_000);
-    const { waiting } = partReadouts(state, 1, nowUs);
-    assert.ok(waiting > 20);
-    assert.equal(count(picture, 'api/waiting/'), Math.min(waiting, 16 * 8));
+    assert.ok(partReadouts(state, 1, nowUs).waiting > 20);
+    const earlier = pictureOf({ scenario: 'lost-zone' }, 8500);
+    const few = count(earlier.picture, 'api/waiting/');
+    assert.ok(few > 0 && few <= earlier.state.nodes[1]!.waiting && few < count(picture, 'api/waiting/'));
     assert.ok(picture.solids.some(({ id, role }) => id.startsWith('api/waiting/') && role === 'warn'));
-    assert.equal(picture.solids.filter(({ id, tone }) => id.startsWith('api/replica-') && tone === 'idle').length, 2);
+    assert.equal(bodiesOf(picture, 'api').join(' '), 'orb smoke cross orb smoke cross orb flames orb flames');
   });
 
   it('shows failed replicas even if not all replicas are drawn', () => {
     const parts = JSON.stringify([['node', { name: 'web', replicas: '6', zone: 'a b c' }]]);
-    const greys = (action: string, target: string): number =>
-      pictureOf({ flow: 'users > web > postgres', parts }, 2000, false, [
-        { timeMs: 1000, action, target },
-      ]).picture.solids.filter(({ id, tone }) => id.startsWith('web/replica-') && tone === 'idle').length;
-    assert.equal(greys('crash', 'a'), 1);
-    assert.equal(greys('freeze', 'web-4'), 1);
-    assert.equal(greys('crash', 'web'), 4);
-    assert.equal(greys('surge', 'users'), 0);
+    const signs = (action: string, target: string): string =>
+      bodiesOf(pictureOf({ flow: 'users > web > postgres', parts }, 2000, false, [{ timeMs: 1000, action, target }]).picture, 'web')
+        .filter((body) => body === 'cross' || body === 'snowflake')
+        .join(' ');
+    assert.equal(signs('crash', 'a'), 'cross');
+    assert.equal(signs('freeze', 'web-4'), 'snowflake');
+    assert.equal(signs('crash', 'web'), 'cross cross cross cross');
+    assert.equal(signs('surge', 'users'), '');
+  });
+
+  it('gives each kind of part its own body, and shows a slow replica in a crowd', () => {
+    const others = Array.from({ length: 6 }, (_, at) => `part ${at}`).join(', ');
+    const flow = `users > lb > gateway > api > redis, postgres, kafka, stripe, ${others}`;
+    const { picture } = pictureOf({ flow }, 1000, false, [{ timeMs: 900, action: 'slow', target: 'api-2' }]);
+    assert.deepEqual(
+      picture.nodes.slice(0, 8).map(({ id }) => bodiesOf(picture, id).join(' ')),
+      ['phone', 'turntable', 'gate', 'orb orb snail', 'shelf', 'drums', 'conveyor', 'cloud'],
+    );
+  });
+
+  it('makes the first running replica of a database its primary', () => {
+    const values = { flow: 'users > db', parts: JSON.stringify([['node', { name: 'db', replicas: '3' }]]) };
+    const drawn = (...actions: TimedAction[]) => bodiesOf(pictureOf(values, 200, false, actions).picture, 'db').join(' ');
+    assert.equal(drawn(), 'drums pencil copy-drums copy-drums');
+    assert.equal(drawn({ timeMs: 100, action: 'crash', target: 'db-1' }), 'copy-drums smoke cross drums pencil copy-drums');
+  });
+
+  it('shows retries and responses that come too late only during a retry storm', () => {
+    const marks = (ms: number): readonly boolean[] => {
+      const { picture } = pictureOf({ scenario: 'retry-storm' }, ms);
+      return ['again', 'late', 'nobody'].map((mark) => count(picture, `road/clients>api/${mark}`) > 0);
+    };
+    assert.deepEqual(marks(3000), [false, false, false]);
+    assert.deepEqual(marks(18_000), [true, true, true]);
   });
 
   it('keeps the parts of a large system on the plate without overlap', () => {
@@ -78,27 +110,21 @@ describe('the system picture', () => {
     }
   });
 
-  it('places names to the right of or below their parts on phones, with a rim or pill behind them', () => {
-    const { picture } = pictureOf({ scenario: 'cold-cache' }, 0, true);
-    const names = picture.labels.filter(({ id }) => id.endsWith('/name'));
-    assert.deepEqual(
-      names.map(({ id, side }) => `${id} ${side}`),
-      ['readers/name right', 'api/name right', 'redis/name below', 'postgres/name below'],
-    );
-    for (const { ground, badge } of names) assert.equal(ground, badge ? 'pill' : 'rim');
+  it('puts a name beside its part on phones only if a road leaves through the space below', () => {
+    const sides = (scenario: string): readonly string[] =>
+      pictureOf({ scenario }, 0, true).picture.nodes.flatMap(({ id, nameSide }) => (nameSide ? id : []));
+    assert.deepEqual([sides('retry-storm'), sides('default')], [[], ['shop', 'visits']]);
   });
 
-  it("puts each part only on its own zone's tray, in both layouts", () => {
+  it("puts each part only on its own zone's island, in both layouts", () => {
     const flow = `users > web > ${Array.from({ length: 12 }, (_, at) => `part ${at}`).join(', ')}`;
     const zoneOf = (at: number): string => 'abc'[at % 3]!;
     const parts = Array.from({ length: 12 }, (_, at) => ['node', { name: `part ${at}`, zone: zoneOf(at) }]);
     for (const tall of [false, true]) {
-      const { paints, nodes } = pictureOf({ flow, parts: JSON.stringify(parts) }, 0, tall).picture;
-      const trays = paints.flatMap((paint) =>
-        paint.form === 'area' && paint.id.startsWith('zone/') ? [{ zone: paint.id[5], points: paint.points }] : [],
-      );
+      const { islands, nodes } = pictureOf({ flow, parts: JSON.stringify(parts) }, 0, tall).picture;
+      const zones = islands.flatMap(({ id, outline }) => (id.startsWith('zone/') ? { zone: id[5], points: outline } : []));
       for (const { id, x, z } of nodes) {
-        const on = trays.filter(({ points }) =>
+        const on = zones.filter(({ points }) =>
           (
             [
               ['x', x],

@@ -1,4 +1,5 @@
 /** Numbers and sentences stay true when a system breaks. */
+import { nodeSolids } from '../../../src/scene/node-body.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
 import { captions, cards } from '../../../src/elements/system/system.panels.ts';
@@ -260,13 +261,13 @@ describe('action targets in a system', () => {
 
 describe('the picture of a system', () => {
   const flow = 'users > api > redis, postgres; api > kafka';
-  const faultMarks = (setup: Setup): readonly [labels: readonly string[], hasShape: boolean] => {
+  const faultMarks = (setup: Setup): readonly [labels: readonly string[], signs: readonly unknown[]] => {
     const builder = new PictureBuilder();
     concept.draw(momentAt(2, { flow, ...setup }), builder);
-    const { labels, paints } = builder.picture();
+    const { labels, nodes, solids } = builder.picture();
     return [
       labels.filter(({ id }) => id.endsWith('/fault')).map(({ text }) => text),
-      paints.some(({ id }) => id.includes('/fault/')),
+      [...nodes.flatMap(nodeSolids), ...solids].flatMap(({ id, body }) => (/\/(?:sign|badge|lag)$/.test(id) ? body : [])),
     ];
   };
   const faults: Record<string, Setup> = {
@@ -279,12 +280,13 @@ describe('the picture of a system', () => {
     'Max 1 in flight': { parts: { 'users > api': 'in-flight=1' } },
     'Lag 800 ms': { parts: { postgres: 'replicas=2 lag=800ms' } },
   };
+  const signs: Record<string, string> = { Frozen: 'snowflake', 'Max 1 in flight': 'no-entry', 'Lag 800 ms': 'ball' };
   for (const [label, setup] of Object.entries(faults))
-    it(`marks "${label}" with a label and a shape`, () => assert.deepEqual(faultMarks(setup), [[label], true]));
+    it(`marks "${label}" with a label and a shape`, () => assert.deepEqual(faultMarks(setup), [[label], [signs[label] ?? 'cross']]));
 
   it('removes the marks after a repair', () => {
     const actions = [at(1, 'cut', 'api'), at(1, 'crash', 'kafka'), at(1.5, 'heal'), at(1.5, 'recover')];
-    assert.deepEqual(faultMarks({ actions }), [[], false]);
+    assert.deepEqual(faultMarks({ actions }), [[], []]);
   });
 });
 
