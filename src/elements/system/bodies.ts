@@ -80,7 +80,10 @@ export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
   const isCopied = config.kind === 'database' && all.length > 1 && !isSharded(config);
   const primary = all.find(({ up }) => up);
   const hasLag = isCopied && config.lagUs > 0;
-  const byZone = config.zones.length > 1 ? [...all].sort((a, b) => config.zones.indexOf(a.zone) - config.zones.indexOf(b.zone)) : all;
+  const byZone =
+    config.zones.length > 1
+      ? [...all].sort((a, b) => config.zones.indexOf(a.zone) - config.zones.indexOf(b.zone))
+      : all;
   const groups = groupsOf(byZone, Math.max(hasLag ? 2 : 1, place.form.feet.length));
   const isOver = isOverloaded(state, at, nowUs);
   const hot = isOver && !node.isOver ? hotReplica(state, at, nowUs) : undefined;

@@ -36,16 +36,17 @@ function panelDepth(node: NodeConfig): number {
   return shards + gauge > 0 || lamps !== undefined ? shards + gauge + 0.8 : 0;
 }
 
-/**
- * The more parts there are, the fewer replicas are drawn of each.
- * @param isInLine - Replicas stand side by side instead of in two rows.
- */
-export function formOf(node: NodeConfig, count: number, isInLine: boolean): Form {
+/** Replicas stand side by side, in two rows, or are drawn as one body. */
+export type Lineup = 'line' | 'rows' | 'one';
+
+/** The more parts there are, the fewer replicas are drawn of each. */
+export function formOf(node: NodeConfig, count: number, lineup: Lineup): Form {
   const { kind, replicas, workers } = node;
   const hasWorkers = !isCrowd(count) && (kind === 'service' || kind === 'database');
-  const bodies = hasWorkers || (kind === 'cache' && !isCrowd(count)) ? Math.min(replicas, count > 8 ? 2 : 4) : 1;
-  const size = isCrowd(count) ? 1 : ([1.15, 0.95][bodies - 1] ?? 0.82);
-  const rows = isInLine ? 1 : Math.min(2, bodies);
+  const isSplit = lineup !== 'one' && (hasWorkers || (kind === 'cache' && !isCrowd(count)));
+  const bodies = isSplit ? Math.min(replicas, count > 8 ? 2 : 4) : 1;
+  const size = isCrowd(count) ? 1 : ([count > 6 ? 1 : 1.15, 0.95][bodies - 1] ?? 0.82);
+  const rows = lineup === 'rows' ? Math.min(2, bodies) : 1;
   const columns = Math.ceil(bodies / rows);
   const [across, deep] = [(BODY.width + 0.06) * size, 3.6 * size];
   const panel = panelDepth(node);

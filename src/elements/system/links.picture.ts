@@ -5,12 +5,12 @@ import type { LinkReadouts } from '../../models/system/measures/readouts.ts';
 import { cutShare } from '../../models/system/requests/reach.ts';
 import { along, beside, lengthOf, upTo } from '../../scene/kits/road.ts';
 import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
+import { ROLES } from '../../scene/roles.ts';
 import { systemOf } from './description.ts';
 import type { Layout } from './layout.ts';
 import type { SystemMoment } from './system.types.ts';
 
 interface LinkLook {
-  /** Also the colour token of the line. */
   readonly role: Role;
   readonly width: number;
   readonly line?: 'dash' | 'dots' | 'double';
@@ -61,10 +61,26 @@ export const faultAt = 0.4;
 
 /** The length of the gap in a road that is cut. */
 const GAP = 0.5;
-/** In a chart with more links, their decks would merge. */
-const mostDecks = 32;
+/** In a chart with more links, their bridges would merge. */
+const mostBridges = 32;
 
 const reversed = (path: readonly Floor[]): Floor[] => [...path].reverse();
+
+/** What stands of a road: all of it, or the two sides of a cut. */
+function stretchesOf(path: readonly Floor[], isCut: boolean): readonly (readonly Floor[])[] {
+  if (!isCut) return [path];
+  const gap = GAP / 2 / lengthOf(path);
+  return [upTo(path, faultAt - gap), upTo(reversed(path), 1 - faultAt - gap)];
+}
+
+/** Draws the bridge that carries a chart's link between islands. Draw all of them before any line. */
+export function drawBridge({ state }: SystemMoment, { roads }: Layout, at: number, picture: PictureBuilder): void {
+  const { links } = state.config;
+  if (links.length > mostBridges) return;
+  stretchesOf(roads[at]!, cutShare(state, at, 'calls') === 1).forEach((points, n) =>
+    picture.paint({ form: 'line', id: `road/${links[at]!.id}/bridge-${n}`, tone: 'plate', width: 0.25, points }),
+  );
+}
 
 /** @param load - Its traffic, 0–1. */
 export function drawLink(
@@ -85,26 +101,16 @@ export function drawLink(
   linesOf(moment, link).forEach(({ role, width, line, heads }, n, { length }) => {
     const own = n === 0 ? id : `${id}/${n}`;
     const path = length === 1 ? points : beside(points, (n - (length - 1) / 2) * apart);
-    const tone = isFailing ? 'fail' : role;
+    // The colour for text stands out from the ground better than the colour for lines.
+    const tone = isFailing ? 'fail' : ROLES[role].text;
     const whole = lengthOf(path);
     const pointed = { start: heads === 'start' || heads === 'both', end: heads === 'end' || heads === 'both' };
     // The line ends inside an arrowhead, so that the tip stays sharp.
     const short = (way: readonly Floor[], hasHead: boolean) => (hasHead ? upTo(way, 1 - tip / 2 / whole) : way);
     const shaft = short(reversed(short(reversed(path), pointed.start)), pointed.end);
-    const gap = GAP / 2 / whole;
-    const stretches = isCut ? [upTo(shaft, faultAt - gap), upTo(reversed(shaft), 1 - faultAt - gap)] : [shaft];
     const stroke = { form: 'line', tone, width: line ? width : width + Math.round(2 * load) / 100 } as const;
-    stretches.forEach((stretch, beyond) => {
+    stretchesOf(shaft, isCut).forEach((stretch, beyond) => {
       const part = beyond ? `${own}/beyond` : own;
-      if (layout.cards && links.length <= mostDecks)
-        picture.paint({
-          form: 'line',
-          id: `${part}/deck`,
-          tone: 'plate-edge',
-          opacity: 0.4,
-          width: 0.22,
-          points: stretch,
-        });
       if (line === 'double') {
         picture.paint({ ...stroke, id: part, link: link.id, points: beside(stretch, 0.04) });
         picture.paint({ ...stroke, id: `${part}/twin`, points: beside(stretch, -0.04) });

@@ -16,7 +16,12 @@ export interface Part {
   readonly held: readonly number[];
 }
 
-export const partAt = ({ state, nowUs }: SystemMoment, { places }: Layout, at: number, held: Part['held'] = []): Part => ({
+export const partAt = (
+  { state, nowUs }: SystemMoment,
+  { places }: Layout,
+  at: number,
+  held: Part['held'] = [],
+): Part => ({
   at,
   config: state.config.nodes[at]!,
   place: places[at]!,

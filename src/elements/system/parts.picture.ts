@@ -69,7 +69,7 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
     if (hasWorkers && form.slots > 0 && !isPair) drawSlots(moment, part, figures[n]!, mark, picture);
   });
   if (config.zones.length > 1 && !layout.cards) drawZones(part, figures, picture);
-  if (hasWorkers && layout.isCrowded) drawBusy(part, marks[0]!, picture);
+  if (hasWorkers && layout.isCrowded) drawBusy(part, picture);
   if (config.kind !== 'clients') drawWaiting(moment, layout, part, picture);
 }
 
@@ -143,10 +143,15 @@ function drawSlots(
 }
 
 /** Where there is no room for slots, a ring shows the busy workers once they are the majority. */
-function drawBusy({ config, read }: Part, { x, z }: Floor, picture: PictureBuilder): void {
+function drawBusy({ config, read, place }: Part, picture: PictureBuilder): void {
   const share = Math.round(20 * (read.utilisation ?? 0)) / 20;
   if (share < 0.5 || config.kind === 'clients') return;
-  const ring = { form: 'ring', at: { x, z }, radius: 0.66, width: 0.12 } as const;
+  const ring = {
+    form: 'ring',
+    at: { x: place.x, z: place.z + place.form.feet[0]!.z },
+    radius: 0.66,
+    width: 0.12,
+  } as const;
   const tone = share > 0.9 ? 'warn' : 'client';
   picture.paint({ ...ring, id: `${config.id}/busy`, tone, from: 0.5 - share / 2, to: 0.5 + share / 2 });
 }

@@ -9,7 +9,7 @@ import { shows } from '../../story/picture/layers.ts';
 import { isPile } from './footprints.ts';
 import { roadWidth } from './ground.ts';
 import type { Layout } from './layout.ts';
-import { drawLink, faultAt, isHiddenStandbyLink } from './links.picture.ts';
+import { drawBridge, drawLink, faultAt, isHiddenStandbyLink } from './links.picture.ts';
 import type { SystemMoment } from './system.types.ts';
 
 /** Playback time to cross a road, in ms: a base time, plus a time per unit of length. */
@@ -52,10 +52,12 @@ export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolea
   const { links, nodes } = state.config;
   const reads = links.map((_, at) => linkReadouts(state, at, nowUs));
   const busiest = Math.max(broad, ...reads.map(({ calls }) => calls));
-  links.forEach((link, at) => {
+  const shown = [...links.keys()].filter((at) => !isHiddenStandbyLink(moment, links[at]!, reads[at]!));
+  if (layout.cards) for (const at of shown) drawBridge(moment, layout, at, picture);
+  shown.forEach((at) => {
+    const link = links[at]!;
     const { id, from, to, closesCycle, kind } = link;
     const read = reads[at]!;
-    if (isHiddenStandbyLink(moment, link, read)) return;
     const whole = layout.roads[at]!;
     const bed = layout.beds?.[at];
     const load = Math.sqrt(read.calls / busiest);

@@ -11,7 +11,7 @@ import type { Columns, Footprint } from '../../scene/layout/columns.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Floor } from '../../scene/picture.ts';
 import { BODY, formOf, hasHeap, isCrowd } from './footprints.ts';
-import type { Form } from './footprints.ts';
+import type { Form, Lineup } from './footprints.ts';
 import { MARGIN, roadWidth, terraceOf } from './ground.ts';
 import type { Layout, Place } from './layout.contract.ts';
 
@@ -22,7 +22,8 @@ const LINE = 22;
 /** Px per world unit. */
 const sizes = { least: 9, most: 76 } as const;
 /** Below these sizes, bodies are too small on the narrowest stage of each kind. */
-const readable = { wide: 31, tall: 27 } as const;
+const readable = { wide: 32, tall: 27 } as const;
+const ample = 36;
 const maxParts = 10;
 /** The room in front of a level road, for responses that come too late. */
 const LEDGE = 1.4;
@@ -33,8 +34,7 @@ interface Plan {
   readonly zigzag: number;
   /** Further room between the parts of a rank. */
   readonly spread: number;
-  /** Replicas stand in one row. */
-  readonly isInLine: boolean;
+  readonly lineup: Lineup;
   /** The width of the largest pile. */
   readonly pile: number;
 }
@@ -97,16 +97,20 @@ function fitted(config: SystemConfig, isTall: boolean): Sized & { readonly unit:
   const best = (plans: readonly Plan[]) =>
     plans
       .map((plan) => {
-        const forms = config.nodes.map((node) => formOf(node, count, plan.isInLine));
+        const forms = config.nodes.map((node) => formOf(node, count, plan.lineup));
         const sized = { ...plan, config, forms, sides: ranks.map((rank, at) => (plan.isDown ? sideOf(rank, at) : -1)) };
         return { ...sized, unit: largest(sized, isTall ? stages.tall : stages.wide) };
       })
       .reduce((one, other) => (other.unit > one.unit * 1.1 ? other : one));
-  const across = best([true, false].map((isInLine) => ({ isDown: false, zigzag: 0, spread: 0, isInLine, pile })));
-  // From left to right there is room for piles and retries, so that wins while its bodies are large enough.
-  if (!isTall || across.unit >= 36) return across;
-  const down = { isDown: true, isInLine: true, pile: Math.min(pile, 1.3) };
-  return best([3.8, 3, 0].flatMap((zigzag) => [2, 0].map((spread) => ({ ...down, zigzag, spread }))));
+  const choose = (lineups: readonly Lineup[]) => {
+    const across = best(lineups.map((lineup) => ({ isDown: false, zigzag: 0, spread: 0, lineup, pile })));
+    // From left to right there is room for piles and retries, so that wins while its bodies are large enough.
+    if (!isTall || across.unit >= ample) return across;
+    const down = { isDown: true, lineup: lineups[0]!, pile: Math.min(pile, 1.3) };
+    return best([3.8, 3, 0].flatMap((zigzag) => [2, 0].map((spread) => ({ ...down, zigzag, spread }))));
+  };
+  const several = choose(['line', 'rows']);
+  return several.unit >= readable[isTall ? 'tall' : 'wide'] ? several : choose(['one']);
 }
 
 /** This layout draws no zones or link labels, and its straight roads can only join neighbouring ranks. */
@@ -146,7 +150,7 @@ export function smallLayout(config: SystemConfig, isTall: boolean): Layout & { r
   };
   const stretch = {
     x: spread('x', stage.width / unit - layered.width, 1.6),
-    z: spread('z', stage.height / unit - layered.depth, 1.25),
+    z: spread('z', stage.height / unit - layered.depth, isDown || forms.length < 5 ? 1.25 : 1),
   };
   const spots = layered.places.map(({ x, z }) => ({ x: x * stretch.x, z: z * stretch.z }));
   const footprints = forms.map((_, at) => footprintOf(sized, at, unit));
@@ -159,7 +163,8 @@ export function smallLayout(config: SystemConfig, isTall: boolean): Layout & { r
   );
   const deep = span((at) => [
     spots[at]!.z - footprints[at]!.bottom,
-    spots[at]!.z + (isDown ? footprints[at]!.bottom + 0.25 : Math.max(footprints[at]!.bottom, LEDGE)),
+    spots[at]!.z +
+      (isDown ? footprints[at]!.bottom + 0.25 : Math.max(footprints[at]!.bottom, forms.length > 4 ? 0 : LEDGE)),
   ]);
   const places = forms.map((form, at): Place => {
     const isCrossed = config.links.some(({ from, to }) => from === at && Math.abs(spots[to]!.x - spots[at]!.x) < 1.5);

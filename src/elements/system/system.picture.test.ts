@@ -63,7 +63,10 @@ describe('the system picture', () => {
   it('shows failed replicas even if not all replicas are drawn', () => {
     const parts = JSON.stringify([['node', { name: 'web', replicas: '6', zone: 'a b c' }]]);
     const signs = (action: string, target: string): string =>
-      bodiesOf(pictureOf({ flow: 'users > web > postgres', parts }, 2000, false, [{ timeMs: 1000, action, target }]).picture, 'web')
+      bodiesOf(
+        pictureOf({ flow: 'users > web > postgres', parts }, 2000, false, [{ timeMs: 1000, action, target }]).picture,
+        'web',
+      )
         .filter((body) => body === 'cross' || body === 'snowflake')
         .join(' ');
     assert.equal(signs('crash', 'a'), 'cross');
@@ -84,9 +87,13 @@ describe('the system picture', () => {
 
   it('makes the first running replica of a database its primary', () => {
     const values = { flow: 'users > db', parts: JSON.stringify([['node', { name: 'db', replicas: '3' }]]) };
-    const drawn = (...actions: TimedAction[]) => bodiesOf(pictureOf(values, 200, false, actions).picture, 'db').join(' ');
+    const drawn = (...actions: TimedAction[]) =>
+      bodiesOf(pictureOf(values, 200, false, actions).picture, 'db').join(' ');
     assert.equal(drawn(), 'drums pencil copy-drums copy-drums');
-    assert.equal(drawn({ timeMs: 100, action: 'crash', target: 'db-1' }), 'copy-drums smoke cross drums pencil copy-drums');
+    assert.equal(
+      drawn({ timeMs: 100, action: 'crash', target: 'db-1' }),
+      'copy-drums smoke cross drums pencil copy-drums',
+    );
   });
 
   it('shows retries and responses that come too late only during a retry storm', () => {
@@ -122,7 +129,9 @@ describe('the system picture', () => {
     const parts = Array.from({ length: 12 }, (_, at) => ['node', { name: `part ${at}`, zone: zoneOf(at) }]);
     for (const tall of [false, true]) {
       const { islands, nodes } = pictureOf({ flow, parts: JSON.stringify(parts) }, 0, tall).picture;
-      const zones = islands.flatMap(({ id, outline }) => (id.startsWith('zone/') ? { zone: id[5], points: outline } : []));
+      const zones = islands.flatMap(({ id, outline }) =>
+        id.startsWith('zone/') ? { zone: id[5], points: outline } : [],
+      );
       for (const { id, x, z } of nodes) {
         const on = zones.filter(({ points }) =>
           (

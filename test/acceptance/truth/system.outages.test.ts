@@ -267,7 +267,9 @@ describe('the picture of a system', () => {
     const { labels, nodes, solids } = builder.picture();
     return [
       labels.filter(({ id }) => id.endsWith('/fault')).map(({ text }) => text),
-      [...nodes.flatMap(nodeSolids), ...solids].flatMap(({ id, body }) => (/\/(?:sign|badge|lag)$/.test(id) ? body : [])),
+      [...nodes.flatMap(nodeSolids), ...solids].flatMap(({ id, body }) =>
+        /\/(?:sign|badge|lag)$/.test(id) ? body : [],
+      ),
     ];
   };
   const faults: Record<string, Setup> = {
@@ -282,7 +284,8 @@ describe('the picture of a system', () => {
   };
   const signs: Record<string, string> = { Frozen: 'snowflake', 'Max 1 in flight': 'no-entry', 'Lag 800 ms': 'ball' };
   for (const [label, setup] of Object.entries(faults))
-    it(`marks "${label}" with a label and a shape`, () => assert.deepEqual(faultMarks(setup), [[label], [signs[label] ?? 'cross']]));
+    it(`marks "${label}" with a label and a shape`, () =>
+      assert.deepEqual(faultMarks(setup), [[label], [signs[label] ?? 'cross']]));
 
   it('removes the marks after a repair', () => {
     const actions = [at(1, 'cut', 'api'), at(1, 'crash', 'kafka'), at(1.5, 'heal'), at(1.5, 'recover')];

@@ -78,8 +78,8 @@ function nodesOf({ nodes }: SystemConfig, source: Source, nameOf: (id: string) =
       kind,
       heading: count ? withoutCount(heading) + count : heading,
       detail: isOriginal ? inferred.detail : '',
-      simple: formOf(node, Infinity, false),
-      detailed: isDetailed ? formOf(node, nodes.length, true) : undefined,
+      simple: formOf(node, Infinity, 'one'),
+      detailed: isDetailed ? formOf(node, nodes.length, 'line') : undefined,
     };
   });
 }
