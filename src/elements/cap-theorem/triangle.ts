@@ -22,7 +22,7 @@ export function drawTriangle(moment: CapMoment, layout: Layout, picture: Picture
       ...at,
       inlay: corner.toUpperCase(),
       caption,
-      ...(corner === 'p' ? { nameSide: 'above' } : { nameOffset: { z: 1, y: -0.2 } }),
+      ...(corner === 'p' ? { nameSide: 'above' } : { nameOffset: { z: 0.55 } }),
       spoken: text(`cap-theorem.spoken.${corner}`, { answered: live.answered, asked: live.asked }),
       scale: LAMP,
       ...(selected === id && { selected: true }),

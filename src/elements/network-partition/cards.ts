@@ -61,15 +61,18 @@ export function drawCards(
 interface Loss {
   readonly key: string;
   readonly values: readonly string[];
+  readonly kept: string;
 }
 
 export const entryOf = ({ key, values }: Loss): string => `${key}=${values.join(', ')}`;
 
 /** The values that a node's last merge discarded, unless it has taken a write since. */
 export function lossAt(moment: PartitionMoment, node: string): Loss | null {
-  const { key, lost } =
+  const { key, lost, result } =
     latest(moment, ['partition.merge', 'partition.write'], (each) => each.node === node)?.data ?? {};
-  return Array.isArray(lost) && lost.length > 0 ? { key: String(key), values: lost.map(String) } : null;
+  return Array.isArray(lost) && lost.length > 0
+    ? { key: String(key), values: lost.map(String), kept: String(result) }
+    : null;
 }
 
 /** The value in the bin, and the top of its card. The bin stands on the seam, or beside the chasm while that is open. */

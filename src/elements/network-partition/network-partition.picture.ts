@@ -7,12 +7,13 @@ import { pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { drawBin, drawCards } from './cards.ts';
+import { drawBin, drawCards, lossAt } from './cards.ts';
 import { crossing, GAP, layoutOf, PILLAR, servicesOf, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
 import { drawSiblingClocks } from './sibling-clocks.ts';
 import { keyShown, stripOf } from './tiles.ts';
+import type { Strip } from './tiles.ts';
 import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { Id, PartitionMoment } from './network-partition.types.ts';
@@ -88,20 +89,10 @@ function drawNode(
   const terse = isTerse(moment);
   const at = placeOf(layout, node.id);
   const strip = key === null || !node.up ? null : stripOf(state, node, key, terse);
-  const last = strip?.versions.at(-1);
-  // A clock explains nothing while every node has the same version.
-  const hasClock = shows(moment, 'clocks') && node.volatile.role === 'primary' && last?.by !== 'ancestor';
-  const note =
-    !strip || !last || terse
-      ? ''
-      : strip.siblings
-        ? text('network-partition.siblings', { count: strip.versions.length })
-        : hasClock
-          ? `[${withNames(last.clock, moment.name)}]`
-          : '';
   const mark = nodeMark(moment, layout, node);
-  picture.node({ ...mark, caption: (mark.role !== 'frozen' && note) || mark.caption });
-  if (!strip || !last) return;
+  const note = strip && !terse && mark.role !== 'frozen' && noteOf(moment, node, strip);
+  picture.node({ ...mark, ...(note && { caption: note, needsCaption: moment.state.nodes.size <= 2 }) });
+  if (!strip?.versions[0]) return;
   drawCards(picture, node.id, at, strip, layout.scale);
   const { leaseLeft } = nodeView(state, node, nowUs);
   if (leaseLeft !== null && leaseLeft < 0)
@@ -115,6 +106,18 @@ function drawNode(
       side: 'above',
       ground: 'pill',
     });
+}
+
+/** What a node's cards need explained: siblings, the value that a merge kept, or a vector clock. */
+function noteOf(moment: PartitionMoment, node: PartitionNode, { versions, siblings }: Strip): string {
+  const { text, name } = moment;
+  const last = versions.at(-1);
+  if (siblings) return text('network-partition.siblings', { count: versions.length });
+  const loss = lossAt(moment, node.id);
+  if (loss && last?.text === `${loss.key}=${loss.kept}`) return text('network-partition.kept', { value: loss.kept });
+  // A clock explains nothing while every node has the same version.
+  const hasClock = last && last.by !== 'ancestor' && node.volatile.role === 'primary' && shows(moment, 'clocks');
+  return hasClock && last.clock ? `[${withNames(last.clock, name)}]` : '';
 }
 
 function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode): NodeMark {

@@ -20,6 +20,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.lease-over': 'Lease vorbei, unbemerkt',
   'network-partition.spoken': '{keys} Schlüssel, {suspects} Knoten für tot gehalten',
   'network-partition.spoken-client': 'wartet auf {count} {count|Antwort|Antworten}',
+  'network-partition.kept': 'behielt {value}',
   'network-partition.dropped': 'verworfen',
   'network-partition.message-spoken': '{kind} von {from} an {to}',
   'network-partition.message.client-request': 'Schreiben',

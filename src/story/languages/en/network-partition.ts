@@ -18,6 +18,7 @@ export const firstWords = {
   'network-partition.lease-over': 'lease expired unnoticed',
   'network-partition.spoken': '{keys} {keys|key|keys}, {suspects} {suspects|node|nodes} assumed dead',
   'network-partition.spoken-client': 'waiting for {count} {count|response|responses}',
+  'network-partition.kept': 'kept {value}',
   'network-partition.dropped': 'dropped',
   'network-partition.message-spoken': '{kind} from {from} to {to}',
   'network-partition.message.client-request': 'Write',

@@ -21,6 +21,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.spoken':
     '{keys} {keys|clave|claves}, {suspects} {suspects|nodo dado por muerto|nodos dados por muertos}',
   'network-partition.spoken-client': 'espera {count} {count|respuesta|respuestas}',
+  'network-partition.kept': 'conservó {value}',
   'network-partition.dropped': 'descartado',
   'network-partition.message-spoken': '{kind} de {from} a {to}',
   'network-partition.message.client-request': 'Escritura',

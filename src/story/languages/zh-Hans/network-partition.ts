@@ -20,6 +20,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.lease-over': '租约已到期，未察觉',
   'network-partition.spoken': '{keys} 个键，认定 {suspects} 个节点已死',
   'network-partition.spoken-client': '等待 {count} 个应答',
+  'network-partition.kept': '保留了 {value}',
   'network-partition.dropped': '已丢弃',
   'network-partition.message-spoken': '{kind}，从 {from} 到 {to}',
   'network-partition.message.client-request': '写入',
