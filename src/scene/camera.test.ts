@@ -4,8 +4,8 @@ import type { Plate, Point } from './picture.ts';
 import { plateOutline } from './shapes.ts';
 import type { Frame } from './view.ts';
 
-const RECTANGLE: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true };
-const ROUND: Plate = { shape: 'round', width: 7.6, depth: 7.6, radius: 0, dots: false };
+const RECTANGLE: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 };
+const ROUND: Plate = { shape: 'round', width: 7.6, depth: 7.6, radius: 0 };
 const FRAMES: readonly Frame[] = [
   { width: 1246, height: 584, inset: { top: 0, right: 286, bottom: 0, left: 0 } },
   { width: 640, height: 400, inset: { top: 40, right: 0, bottom: 70, left: 0 } },

@@ -145,7 +145,7 @@ export interface Picture {
 
 /** Collects marks. `draw` functions add theirs to a builder, and must keep no other state between calls. */
 export class PictureBuilder {
-  #plate: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true };
+  #plate: Plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 };
   readonly #islands: IslandMark[] = [];
   readonly #links: LinkMark[] = [];
   readonly #nodes: NodeMark[] = [];

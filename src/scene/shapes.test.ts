@@ -61,7 +61,7 @@ describe('shapes', () => {
   });
 
   it('outlines the plate along its edge', () => {
-    const plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true } as const;
+    const plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 } as const;
     assert.ok(plateOutline(plate).every((point) => onPlate(plate, point, -1e-6) && !onPlate(plate, point, 0.01)));
   });
 

@@ -89,7 +89,7 @@ function draw(
   { state, name, selected }: Moment<ToyState>,
   picture: Parameters<Concept<ToyConfig, ToyState>['draw']>[1],
 ): void {
-  picture.plate({ shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true });
+  picture.plate({ shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 });
   state.beacons.forEach(({ id, blinks, down }, i) => {
     picture.node({
       id,

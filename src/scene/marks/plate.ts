@@ -20,8 +20,4 @@ export interface Plate {
   readonly crop?: Floor;
   /** Unused. */
   readonly dots?: boolean;
-  /** Unused. */
-  readonly hidden?: boolean;
-  /** Unused. */
-  readonly bands?: readonly { readonly inner: number; readonly outer: number; readonly tone: 'lane' | 'plate' }[];
 }

@@ -22,7 +22,7 @@ export function clusterPicture(tall = false): Picture {
   const picture = new PictureBuilder();
   const sx = tall ? 0.78 : 1,
     sz = tall ? 1.32 : 1;
-  picture.plate({ shape: 'rectangle', width: tall ? 9 : 11.6, depth: tall ? 9.4 : 7.7, radius: 1.3, dots: true });
+  picture.plate({ shape: 'rectangle', width: tall ? 9 : 11.6, depth: tall ? 9.4 : 7.7, radius: 1.3 });
   const places: { [id: string]: Floor } = {
     n1: { x: -0.5 * sx, z: -1.55 * sz },
     n2: { x: 3.7 * sx, z: -0.75 * sz },
@@ -104,8 +104,6 @@ export function ringPicture(tokens = 8, servers = 4): Picture {
     width: 7.6,
     depth: 7.6,
     radius: 0,
-    dots: false,
-    bands: [{ inner: 2.14, outer: 3.3, tone: 'lane' }],
   });
   let state = 12345;
   const next = (): number => {

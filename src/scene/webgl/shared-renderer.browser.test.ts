@@ -88,7 +88,7 @@ function cluster(packets = 40): Picture {
 
 function ring(count: number): Picture {
   const builder = new PictureBuilder();
-  builder.plate({ shape: 'round', width: 7.4, depth: 7.4, radius: 3.7, dots: false });
+  builder.plate({ shape: 'round', width: 7.4, depth: 7.4, radius: 3.7 });
   const arcs = Array.from({ length: count }, (_, i): ArcMark => ({
     id: `t${i}`,
     start: i / count,

@@ -2,7 +2,7 @@
 import type { Floor, LinkMark, PacketMark, Picture, Role } from '../../picture.ts';
 import { PictureBuilder } from '../../picture.ts';
 
-const PLATE = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3, dots: true } as const;
+const PLATE = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 } as const;
 
 export function newPicture(): PictureBuilder {
   const picture = new PictureBuilder();
