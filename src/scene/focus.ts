@@ -23,7 +23,8 @@ const PUSH = 0.62;
 const MARGIN = { side: 0.13, top: 0.2, bottom: 0.12, least: 14 } as const;
 
 /** The angles from which to look at a subject at `x`, best first. A bias to the right saves most swings between sides. */
-export const turnsTowards = (x: number, { width }: Plate): number[] => (x < -width / 6 ? [-TURN, TURN] : [TURN, -TURN]);
+export const turnsTowards = (x: number, { width, frontal }: Plate): number[] =>
+  frontal ? [0] : x < -width / 6 ? [-TURN, TURN] : [TURN, -TURN];
 
 function corners(at: Floor, halfWidth: number, halfDepth: number, low: number, high: number): Point[] {
   return [low, high].flatMap((y) =>

@@ -62,8 +62,7 @@ export function systemPose(picture: Picture, frame: Frame, subjects: readonly st
   if (!extent) return null;
   const { plate } = picture;
   const home = fitCamera(plate, frame).pose;
-  // A ring already fills the frame, and turning it would only move its zero.
-  if (picture.rings.length > 0) return home;
+  if (plate.frontal) return home;
   const content = contentOf(picture, frame);
   const nearest = home.distance / (plate.crop ? CLOSEST_CROPPED : CLOSEST);
   const fit = (azimuth: number): Pose => poseFor(content, frame, { ...home, azimuth }, MARGIN, [nearest, Infinity]);

@@ -105,7 +105,7 @@ export const ROLES: { readonly [role in Role]: RoleLook } = {
   'consumer-b': look('replica', 'role.consumer', 'inbox', { form: 'diamond-inbox' }),
   'consumer-c': look('owner-4', 'role.consumer', 'inbox', { form: 'triangle-inbox' }),
   collector: look('leader', 'role.collector', 'funnel', { form: 'funnel', size: 1.15 }),
-  log: look('follower', 'role.log', 'record'),
+  log: look('follower', 'role.log', 'page'),
   metric: look('replica', 'role.metric', 'ball'),
   span: look('owner-4', 'role.span', 'bar'),
   'lamp-lit': look('ok', 'role.lamp-lit', 'lit-bulb', { form: 'bulb', badge: { body: 'tick', tone: 'ok' } }),

@@ -1,6 +1,6 @@
 /**
  * `node tools/pictures/vocabulary.mjs`: screenshots every kit with both painters and in both schemes to
- * `shots/vocabulary/`, and prints the rendering cost. `key=value` filters it: `kit=mesh view=3d scheme=dark
+ * `shots/vocabulary/`, and prints the rendering cost. `key=value` filters it: `kit=shapes view=3d scheme=dark
  * width=640`.
  */
 import { mkdir } from 'node:fs/promises';

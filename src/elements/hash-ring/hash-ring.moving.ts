@@ -270,7 +270,7 @@ export function draw(moment: RingMoment, picture: PictureBuilder): void {
   const { first, second } = rackPlaces(state);
   drawFull(moment, first, picture);
   if (second) drawCompared(moment, first, second, picture);
-  else drawMoved(moment, picture, state.servers.length > 6 ? radii.plate + 0.6 : 2.3);
+  else drawMoved(moment, picture, state.servers.length > 6 ? radii.plate + 0.6 : -1.8);
   const walks = state.walks.filter(({ forgetUs }) => nowUs < forgetUs);
   for (const walk of walks.length === 0 && follows(moment) ? lastWalk(moment) : walks)
     drawWalk(moment, walk, first, picture);

@@ -120,6 +120,7 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder): void {
     // Steeper than usual, so that the far side of the ring shows behind the racks.
     elevation: moment.tall ? 48 : 42,
     headroom: 0.6,
+    frontal: true,
   });
   for (const half of halves) picture.island(half);
   // Chevrons show the direction only for algorithms whose lookups walk the ring.

@@ -4,7 +4,7 @@ import { boundsUs } from '../../models/observability/histogram.ts';
 import type { ObservabilityState, Span, StoredTrace } from '../../models/observability/state.ts';
 import { nestedSpans, rootCauseOf } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
-import { tray } from '../../scene/kits/tray.ts';
+import { block } from '../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { roleOfLog } from './lanes.ts';
 import type { Layout } from './layout.ts';
@@ -47,10 +47,10 @@ export function waterfallOf(trace: StoredTrace, most: number): readonly Waterfal
 export const exemplarBucket = ({ config }: ObservabilityState, followed: Column | null): number =>
   followed?.trace && config.exemplars ? boundsUs.findIndex((bound) => followed.durationUs <= bound) : -1;
 
-/** The text of the raised tile: the most severe log line that carries the id of the followed trace. */
+/** The text of the largest page: the most severe log line that carries the id of the followed trace. */
 export function drawLogLine(
   moment: ObservingMoment,
-  { logLine }: Layout,
+  { plate, lanes: { logs }, note }: Layout,
   followed: Column | null,
   picture: PictureBuilder,
 ): void {
@@ -58,7 +58,7 @@ export function drawLogLine(
   if (!line?.traceId || !shows(moment, 'culprit')) return;
   picture.label({
     id: 'logs/line',
-    at: { ...logLine, y: 0 },
+    at: { x: logs.x + logs.width * (moment.tall && !plate.crop ? 0.4 : 0.5), y: 0, z: logs.z + note },
     text: `${moment.name(line.service)} · ${line.body}`,
     badge: isTerse(moment) ? line.severity : `${line.severity} ${shortId(line.traceId)}`,
     role: roleOfLog[line.severity] ?? 'log',
@@ -71,8 +71,8 @@ export function drawLogLine(
 
 /** Draws the p95 against its alert threshold, and the histogram that it is estimated from. */
 export function drawLatency(
-  { state, text, tall }: ObservingMoment,
-  { plate, quantile, histogram }: Layout,
+  { state, text }: ObservingMoment,
+  { plate, lanes: { metrics }, note, histogram }: Layout,
   followed: Column | null,
   picture: PictureBuilder,
 ): void {
@@ -82,7 +82,7 @@ export function drawLatency(
   const [value, limit] = [p95, limits.latencyMs].map((ms) => text('observability.ms', { ms: Math.round(ms) }));
   picture.label({
     id: 'metrics/p95',
-    at: { ...quantile, y: 0 },
+    at: { x: metrics.x + 2.5, y: 0, z: metrics.z + note },
     text: `p95 ${value} ${Math.round(p95) === limits.latencyMs ? '≈' : p95 > limits.latencyMs ? '>' : '<'} ${limit}`,
     ...(fires && { badge: text('observability.firing') }),
     role: fires ? 'warn' : 'metric',
@@ -91,6 +91,7 @@ export function drawLatency(
     ground: 'pill',
     small: true,
   });
+  if (!histogram) return;
   const { z, width } = histogram;
   const pitch = width / (BUCKETS.last - BUCKETS.first);
   for (let bucket = BUCKETS.first; bucket < BUCKETS.last; bucket += 1) {
@@ -110,11 +111,13 @@ export function drawLatency(
         contour: 1.5,
       });
   }
-  if (tall || plate.crop) return;
+  const middle = { x: histogram.x + width / 2, z };
+  picture.island({ id: 'metrics/histogram', outline: block(middle, width + 0.4, 0.75), drop: 0.12 });
+  if (plate.crop) return;
   const [from, to] = [BUCKETS.first, BUCKETS.last].map((bucket) => boundsUs[bucket - 1]! / 1000);
   picture.label({
     id: 'metrics/axis',
-    at: { x: histogram.x + width / 2, y: 0, z: z + 0.45 },
+    at: { ...middle, y: 0, z: z + note },
     text: text('observability.histogram', { from: from!, to: to! }),
     role: 'muted',
     priority: 12,
@@ -134,7 +137,8 @@ export function drawWaterfall(
   const { name, text } = moment;
   const { x, z, width, depth, rows, names } = waterfall;
   if (!followed?.trace && isSparse(moment)) return;
-  tray(picture, { id: 'traces/waterfall', x: x + width / 2, z, width, depth: depth + 0.1, corner: 0.18 });
+  const outline = block({ x: x + width / 2, z }, width, depth + 0.3);
+  picture.island({ id: 'traces/waterfall', outline, drop: 0.8 });
   if (!followed?.trace) return;
   const culprit = shows(moment, 'culprit') ? rootCauseOf(followed.trace) : null;
   const length = width - names - 0.2;
@@ -142,17 +146,16 @@ export function drawWaterfall(
     const rowZ = z + depth * ((row + 0.5) / rows - 0.5);
     picture.solid({
       id: `traces/span-${row}`,
-      shape: 'slab',
+      shape: 'block',
       x: x + names + (from + share / 2) * length,
-      z: rowZ,
-      y: 0.004,
+      z: rowZ + 0.1,
       width: Math.max(0.1, share * length),
       depth: 0.26,
-      height: 0.08,
+      height: 0.13,
       role: span.error ? 'fail' : 'span',
       shadow: false,
       entry: `trace:${followed.traceId}`,
-      ...(span === culprit && { edge: 'text', contour: 2.2 }),
+      ...(span === culprit && { edge: 'text', contour: 1.5 }),
     });
     picture.label({
       id: `traces/span-${row}/text`,
@@ -160,6 +163,7 @@ export function drawWaterfall(
       text: `${name(span.service)} ${text('observability.ms', { ms })}`,
       brief: name(span.service),
       role: span === culprit ? 'span' : 'text',
+      strong: span === culprit,
       priority: span === culprit ? 33 : 32,
       side: 'centre',
       ground: 'plain',

@@ -3,10 +3,9 @@ import { durationOf } from '../../models/observability/durations.ts';
 import type { ObservabilityState } from '../../models/observability/state.ts';
 import { columnsOf, isWorthFollowing } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
-import { logLane, metricLane, spanLane, traceThread } from '../../scene/kits/signal-lanes.ts';
 import type { PictureBuilder, Role } from '../../scene/picture.ts';
-import { layoutOf } from './layout.ts';
-import type { LaneForm, Layout } from './layout.ts';
+import type { Lane, LaneForm, Layout } from './layout.ts';
+import { drawLog, drawMetrics, drawShelf, drawTrace } from './signals.ts';
 
 export interface LaneWords {
   readonly logs: string;
@@ -16,13 +15,13 @@ export interface LaneWords {
   readonly thread: string;
 }
 
-export type Focus = 'all' | 'logs' | 'metrics' | 'traces';
+export type Focus = 'all' | Lane;
 
 interface LaneOptions {
   readonly focus: Focus;
   readonly exemplars: boolean;
   /** The lanes to draw. Those not in focus are drawn empty. */
-  readonly shown: readonly Focus[];
+  readonly shown: readonly Lane[];
 }
 
 /** A column and its offset from the lane's left edge. */
@@ -37,17 +36,18 @@ const gap = 0.12;
 /** Drawn length of a span, per ms. */
 const perMs = 0.0036;
 
-/** Places as many columns as fit, from right to left, newest first. */
-export function placeColumns(
-  columns: readonly Column[],
-  { lanes, word }: Pick<Layout, 'lanes' | 'word'>,
-): readonly Placed[] {
+/** The room for columns in the narrowest layout. */
+const room = 6.05;
+
+/** Places as many columns as fit, from right to left, newest first. Every layout shows the same ones. */
+export function placedIn(state: ObservabilityState, { word, end }: Pick<Layout, 'word' | 'end'>): readonly Placed[] {
+  const stretch = (end - word) / room;
   const placed: Placed[] = [];
-  let right = lanes.logs.width - 0.2;
-  for (const column of columns) {
+  let right = room;
+  for (const column of columnsOf(state)) {
     const width = Math.max(tile, Math.min(2.6, (column.durationUs / 1000) * perMs));
-    if (right - width < word) break;
-    placed.push({ column, at: right - width, width });
+    if (right < width) break;
+    placed.push({ column, at: word + (right - width) * stretch, width: width * stretch });
     right -= width + gap;
   }
   return placed;
@@ -55,13 +55,9 @@ export function placeColumns(
 
 export const roleOfLog: Readonly<Record<string, Role>> = { ERROR: 'fail', WARN: 'warn', INFO: 'log' };
 
-/** The positioned requests that fit in the lanes, newest first. */
-export const placedIn = (state: ObservabilityState, layout: Pick<Layout, 'lanes' | 'word'>): readonly Placed[] =>
-  placeColumns(columnsOf(state), layout);
-
-/** The request to follow: the selected one, or else the most interesting one that fits in the wide layout. */
+/** The request to follow: the selected one, or else the most interesting one that fits in the lanes. */
 export function followedIn(state: ObservabilityState, selected: string | null): Column | null {
-  const columns = placedIn(state, layoutOf(state.callers, false)).map(({ column }) => column);
+  const columns = placedIn(state, { word: 0, end: room }).map(({ column }) => column);
   return (
     columns.find(({ traceId, trace }) => trace !== null && `trace:${traceId}` === selected) ?? isWorthFollowing(columns)
   );
@@ -82,7 +78,7 @@ const entryOf = ({ column }: Placed): { entry?: string } =>
 /** Whether a request's first log line includes its trace id. */
 const namesTrace = ({ column }: Placed): boolean => column.logs[0] !== undefined && column.logs[0].traceId !== null;
 
-/** A column's log tiles: as many as fit above its span, most severe first. */
+/** A column's log lines: as many as fit above its span, most severe first. */
 function tilesOf(
   placed: Placed,
   traced: boolean,
@@ -114,95 +110,73 @@ export function drawLanes(
   words: LaneWords,
   { focus, exemplars, shown }: LaneOptions,
 ): void {
-  const shows = (lane: Focus): boolean => shown.includes(lane) && (focus === 'all' || focus === lane);
+  const shows = (lane: Lane): boolean => shown.includes(lane) && (focus === 'all' || focus === lane);
+  const { x: left } = lanes.logs;
   const height = scaleOf(placed);
   const isTraced = ({ column }: Placed): boolean => column.request === followed?.request;
-  const mark = (each: Placed): { traced?: boolean; entry?: string } => ({
+  const signalOf = (each: Placed) => ({
+    id: String(each.column.request),
+    x: left + each.at + each.width / 2,
+    traced: isTraced(each),
     ...entryOf(each),
-    ...(isTraced(each) ? { traced: true } : {}),
   });
-  if (shown.includes('logs'))
-    logLane(picture, {
-      id: 'logs',
-      ...lanes.logs,
-      word: words.logs,
-      logs: shows('logs') ? placed.flatMap((each) => tilesOf(each, isTraced(each) && namesTrace(each))) : [],
-    });
-  if (shown.includes('metrics'))
-    metricLane(picture, {
-      id: 'metrics',
-      ...lanes.metrics,
-      word: words.metrics,
-      metrics: shows('metrics')
-        ? placed.map((each) => ({
-            id: String(each.column.request),
-            at: each.at + each.width / 2,
-            share: height(each.column.durationUs),
-            ...(exemplars ? mark(each) : entryOf(each)),
-          }))
-        : [],
-    });
-  if (shown.includes('traces'))
-    spanLane(picture, {
-      id: 'traces',
-      ...lanes.traces,
-      word: words.traces,
-      spans: shows('traces')
-        ? placed
-            .filter(({ column }) => column.trace !== null)
-            .map((each) => ({ id: String(each.column.request), at: each.at, length: each.width, ...mark(each) }))
-        : [],
-    });
+  for (const lane of shown) drawShelf(picture, lane, lanes[lane], words[lane]);
+  if (shows('logs'))
+    for (const { at, ...log } of placed.flatMap((each) => tilesOf(each, isTraced(each) && namesTrace(each))))
+      drawLog(picture, lanes.logs, { ...log, x: left + at });
+  if (shows('metrics'))
+    drawMetrics(
+      picture,
+      lanes.metrics,
+      placed.map((each) => ({
+        ...signalOf(each),
+        share: height(each.column.durationUs),
+        traced: exemplars && isTraced(each),
+      })),
+    );
   if (shows('traces'))
-    for (const { column, at, width } of placed)
-      if (column.trace === null)
-        outline(picture, `out/${column.request}`, lanes.traces.x + at + width / 2, lanes.traces.z, width);
-  if (shows('traces')) for (const each of placed) drawTorn(picture, lanes.traces, each);
+    for (const each of placed) {
+      drawTrace(picture, lanes.traces, signalOf(each), each.width, each.column.trace !== null);
+      drawTorn(picture, lanes.traces, each);
+    }
   const traced = placed.find(isTraced);
   if (traced === undefined || !shown.includes('traces') || (focus !== 'all' && plate.crop)) return;
-  const x = traced.at + traced.width / 2;
-  const log = tilesOf(traced, true)[0]?.at ?? x;
-  const dot = lanes.metrics.z + lanes.metrics.depth * 0.62 * (0.5 - height(traced.column.durationUs));
-  const through = [
-    ...(namesTrace(traced) && shown.includes('logs') ? [{ x: lanes.logs.x + log, z: lanes.logs.z + 0.24 }] : []),
-    ...(exemplars && shown.includes('metrics') ? [{ x: lanes.metrics.x + x, z: dot }] : []),
-    { x: lanes.traces.x + x, z: lanes.traces.z + 0.1 },
+  const { x } = signalOf(traced);
+  const log = left + (tilesOf(traced, true)[0]?.at ?? 0);
+  const points = [
+    ...(namesTrace(traced) && shown.includes('logs') ? [{ x: log, z: lanes.logs.z }] : []),
+    ...(exemplars && shown.includes('metrics') ? [{ x, z: lanes.metrics.z }] : []),
+    { x, z: lanes.traces.z },
   ];
-  traceThread(picture, { id: 'thread', through, label: words.thread });
+  if (points.length < 2) return;
+  picture.paint({ form: 'line', id: 'thread', tone: 'text', width: 0.06, dash: 'dots', points });
+  if (words.thread === '') return;
+  picture.label({
+    id: 'thread/label',
+    at: { x, y: 0, z: lanes.traces.z - 1.1 },
+    text: words.thread,
+    role: 'span',
+    priority: 28,
+    side: 'right',
+    ground: 'pill',
+    small: true,
+  });
 }
 
 /** Draws an orphaned fragment of a trace in front of it, unconnected. */
 function drawTorn(picture: PictureBuilder, lane: LaneForm, { column, at, width }: Placed): void {
   const [piece] = column.torn;
   if (piece === undefined) return;
-  const length = Math.max(0.2, Math.min(width, (durationOf(piece) / 1000) * perMs));
+  const length = Math.max(0.2, width * Math.min(1, durationOf(piece) / column.durationUs));
   picture.solid({
     id: `torn/${column.request}`,
-    shape: 'capsule',
+    shape: 'block',
     x: lane.x + at + width - length / 2,
-    z: lane.z + 0.29,
-    y: 0.004,
+    z: lane.z + 0.34,
     width: length,
     depth: 0.15,
     height: 0.1,
     role: 'span',
-    shadow: false,
-  });
-}
-
-/** A trace that was not kept. */
-function outline(picture: PictureBuilder, id: string, x: number, z: number, width: number): void {
-  picture.solid({
-    id,
-    shape: 'capsule',
-    x,
-    z,
-    y: 0.004,
-    width,
-    depth: 0.26,
-    height: 0,
-    role: 'link',
-    finish: 'outline',
     shadow: false,
   });
 }

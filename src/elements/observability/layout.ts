@@ -1,8 +1,13 @@
 /** Positions of the services, lanes and collector. Calls run left to right at the back, and telemetry flows forward. */
 import { calleesOf, depthOf } from '../../models/observability/topology.ts';
 import type { Callers } from '../../models/observability/topology.ts';
+import { ELEVATION } from '../../scene/camera.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
 
+export const lanesInOrder = ['logs', 'metrics', 'traces'] as const;
+export type Lane = (typeof lanesInOrder)[number];
+
+/** `x` is the left edge, and `z` the centre line. */
 export interface LaneForm {
   readonly x: number;
   readonly z: number;
@@ -16,18 +21,18 @@ export interface Layout {
   readonly serviceScale: number;
   readonly collector: Floor;
   readonly collectorScale: number;
-  readonly lanes: { readonly logs: LaneForm; readonly metrics: LaneForm; readonly traces: LaneForm };
-  /** Centres of the labels for the log line and the p95. */
-  readonly logLine: Floor;
-  readonly quantile: Floor;
-  /** `x` is the left edge, and `height` is the height of the tallest bar. */
-  readonly histogram: Floor & { readonly width: number; readonly height: number };
+  /** Where telemetry lands on the road to the collector. */
+  readonly inlet: Floor;
+  readonly lanes: { readonly [lane in Lane]: LaneForm };
+  /** How far in front of a lane its finding is written. */
+  readonly note: number;
+  /** `x` is the left edge, and `height` is the height of the tallest bar. Null if there is no room. */
+  readonly histogram: (Floor & { readonly width: number; readonly height: number }) | null;
   /** `names` is the width of the column of names. */
   readonly waterfall: LaneForm & { readonly rows: number; readonly names: number };
-  /** Width reserved for a lane's label. Telemetry starts after it. */
+  /** Telemetry lies between these distances from a lane's left edge. Its name comes first. */
   readonly word: number;
-  /** Whether there is room for labels beside every service. */
-  readonly wordy: boolean;
+  readonly end: number;
 }
 
 /** Assigns rows to services. Each leaf gets its own, and callers are centred on their callees. */
@@ -44,116 +49,108 @@ function rowsOf(callers: Callers): ReadonlyMap<number, number> {
   return rows;
 }
 
-function placesOf(
+/** The depth of floor that takes one unit of height on screen. Text needs such heights, so the layout is built from them. */
+const deep = 1 / Math.sin((ELEVATION * Math.PI) / 180);
+
+/** Heights on screen: of a line of text, of the things on each lane, and of half a shelf. */
+const heights = { line: { tall: 0.44, wide: 0.36 }, logs: 0.62, metrics: 0.74, traces: 0.46, shelf: 0.2 } as const;
+
+/** The services from back to front, then a shelf for each visible lane. Tall stages have the collector in front. */
+export function layoutOf(
   callers: Callers,
-  {
-    left,
-    right,
-    back,
-    front,
-  }: { readonly left: number; readonly right: number; readonly back: number; readonly front: number },
-): ReadonlyMap<string, Floor> {
+  tall: boolean,
+  shown: readonly Lane[] = lanesInOrder,
+  hasCollector = true,
+): Layout {
   const rows = rowsOf(callers);
-  const lastRow = Math.max(...rows.values()),
-    deepest = Math.max(...[...rows.keys()].map((number) => depthOf(number, callers)));
-  return new Map(
-    [...rows]
-      .sort(([a], [b]) => a - b)
-      .map(([number, row]) => {
-        const depth = depthOf(number, callers);
-        // Shift front rows slightly right, so that their pills do not cover the services behind.
-        const lean = lastRow === 0 ? 0 : (row / lastRow) * (lastRow > 2 ? 1.5 : 0.75) * (depth === 0 ? 0.4 : 1);
-        return [
+  const lastRow = Math.max(...rows.values());
+  const deepest = Math.max(1, ...[...rows.keys()].map((number) => depthOf(number, callers)));
+  // A larger tree makes the whole picture smaller, but not its text.
+  const crowding = 1 + 0.06 * Math.max(0, lastRow - 1);
+  const line = heights.line[tall ? 'tall' : 'wide'] * crowding;
+  const isBeside = hasCollector && !tall;
+  const isFull = tall && shown.length === 3;
+  const width = (isBeside ? 12.8 : isFull ? 8.8 : tall || shown.length === 0 ? 8.2 : 10) * crowding;
+  const roomy = (shown.length === 0 ? 1.3 : isFull ? 0.72 : 0.95) / Math.max(1, lastRow) ** 0.2;
+  const serviceScale = Math.min(roomy, width / (deepest + 1) / 1.6);
+  const rowGap = lastRow > 1 ? Math.max(1.1 * line, serviceScale) : (shown.length ? 0.95 : 1.4) * serviceScale;
+  const spans = Math.min(rows.size, !tall ? 5 : hasCollector ? 3 : 4);
+
+  const backRow = 1.3 * line + 0.95 * serviceScale;
+  let bottom = backRow + lastRow * rowGap + 0.45 * serviceScale + 0.12;
+  // Without the collector, the histogram stands under its lane if there is room.
+  const isUnder = !hasCollector && !isFull;
+  const below = {
+    logs: heights.shelf + 1.1 * line,
+    metrics: isUnder ? 1.9 - 0.25 * shown.length : heights.shelf + 1.1 * line,
+    traces: heights.shelf + (spans + 0.3) * line,
+  };
+  const [logs, metrics, traces] = lanesInOrder.map((lane) => {
+    const foot = bottom + heights[lane];
+    if (shown.includes(lane)) bottom = foot + below[lane];
+    return foot;
+  }) as [number, number, number];
+  if (hasCollector) bottom = Math.max(bottom, traces + 1.7);
+  // The camera adds room for a cliff in front of the plate, which the last rows can use.
+  const depth = (bottom - (shown.length > 0 ? 0.5 : 0)) * deep;
+  const zOf = (height: number): number => height * deep - depth / 2;
+
+  const left = 0.1 - width / 2;
+  const length = isBeside ? width - 3.5 : width - (hasCollector ? 0.8 : 0.2);
+  const laneAt = (foot: number): LaneForm => ({
+    x: left,
+    z: zOf(foot),
+    width: length,
+    depth: 2 * heights.shelf * deep,
+  });
+  const span = Math.min(width - 2.4 * crowding, deepest * 3.4);
+  // Of two rows, the front one stands further right, so that it hides no service behind it.
+  const lean = lastRow === 1 ? 1.3 * serviceScale : 0;
+  const road = isBeside ? width / 2 - 1.5 : left + length + 0.3;
+  return {
+    plate: {
+      shape: 'rectangle',
+      width,
+      depth,
+      radius: 0.1,
+      headroom: 0,
+      frontal: shown.length > 0,
+      ...(!hasCollector && { crop: { x: 0, z: 0 } }),
+    },
+    places: new Map(
+      [...rows]
+        .sort(([a], [b]) => a - b)
+        .map(([number, row]) => [
           `s${number}`,
           {
             x:
-              left +
-              ((right - left) * depth) / Math.max(1, deepest) +
-              lean -
-              (depth === 0 ? 0.3 : lastRow > 2 ? 0.7 : 0.2),
-            z: lastRow === 0 ? (back + front) / 2 : back + ((front - back) * row) / lastRow,
+              span * (depthOf(number, callers) / deepest - 0.5) +
+              lean * (Math.floor(row) - (deepest === 1 ? 0.6 : 0)) -
+              0.3,
+            z: zOf(backRow + row * rowGap),
           },
-        ];
-      }),
-  );
-}
-
-/** Computes the layout. Tall stages get their own, with the collector in front of the lanes. */
-export function layoutOf(callers: Callers, tall: boolean): Layout {
-  const rows = Math.max(...rowsOf(callers).values()) + 1;
-  const shared = { serviceScale: Math.min(tall ? 0.62 : 0.75, Math.max(0.42, 2.2 / rows)), wordy: rows <= 3 };
-  if (tall) {
-    const lane = (z: number): LaneForm => ({ x: -3.85, z, width: 7.7, depth: 0.72 });
-    return {
-      ...shared,
-      plate: { shape: 'rectangle', width: 8.8, depth: 10.4, radius: 1.3, dots: true },
-      places: placesOf(callers, {
-        left: -3.1,
-        right: 3.2,
-        back: rows > 3 ? -4.7 : -3.75,
-        front: rows > 3 ? -2.5 : -2.35,
-      }),
-      collector: { x: 3.05, z: 3.9 },
-      collectorScale: 0.8,
-      lanes: { logs: lane(-1.32), metrics: lane(0.36), traces: lane(2.06) },
-      logLine: { x: 0, z: -0.5 },
-      quantile: { x: -1.25, z: 1.21 },
-      histogram: { x: 2.15, z: 1.45, width: 1.7, height: 0.6 },
-      waterfall: { x: -3.85, z: 3.74, width: 5.9, depth: 2.3, rows: 4, names: 3.5 },
-      word: 1.75,
-    };
-  }
-  const lane = (z: number): LaneForm => ({ x: -5.05, z, width: 7.6, depth: 0.7 });
-  return {
-    ...shared,
-    plate: { shape: 'rectangle', width: 11.6, depth: 9.2, radius: 1.3, dots: true },
-    places: placesOf(callers, {
-      left: -4.1,
-      right: 3.9,
-      back: rows > 3 ? -4.1 : -3.4,
-      front: rows > 3 ? -1.95 : -2.2,
-    }),
-    collector: { x: 4.15, z: 0.45 },
-    collectorScale: 1,
-    lanes: { logs: lane(-1.15), metrics: lane(0.25), traces: lane(1.65) },
-    logLine: { x: -0.6, z: -0.56 },
-    quantile: { x: -2.9, z: 0.95 },
-    histogram: { x: 3, z: 3.5, width: 2.2, height: 1.2 },
-    waterfall: { x: -5.05, z: 3.22, width: 7.6, depth: 2.15, rows: 5, names: 2.5 },
-    word: 1.35,
-  };
-}
-
-/**
- * The layout without the collector. Visible lanes are stacked without gaps, and the services get the remaining space.
- */
-export function stackedLayoutOf(callers: Callers, tall: boolean, isShown: (lane: string) => boolean): Layout {
-  const whole = layoutOf(callers, tall);
-  const rows = Math.max(...rowsOf(callers).values()) + 1;
-  const spans = Math.min(5, rowsOf(callers).size);
-  const depths = { logs: 1.75, metrics: 1.9, traces: 1.25 + 0.62 * spans };
-  const lanesDepth = Object.entries(depths).reduce((sum, [lane, depth]) => sum + (isShown(lane) ? depth : 0), 0);
-  const serviceScale = Math.min(lanesDepth === 0 ? 1.1 : 0.75, 2.6 / rows);
-  const treeDepth = (rows - 1) * serviceScale * (lanesDepth === 0 ? 2.2 : 1.7);
-  const [width, depth] = [tall || lanesDepth === 0 ? 8.4 : 9.6, treeDepth + 2.6 + lanesDepth];
-  const back = 1.45 - depth / 2;
-  let next = back + treeDepth + 1.35;
-  const laneOf = (name: keyof typeof depths): LaneForm => {
-    const z = next;
-    if (isShown(name)) next += depths[name];
-    return { x: 0.35 - width / 2, z, width: width - 0.7, depth: 0.72 };
-  };
-  const [logs, metrics, traces] = [laneOf('logs'), laneOf('metrics'), laneOf('traces')];
-  return {
-    ...whole,
-    plate: { shape: 'rectangle', width, depth, radius: 0.9, dots: true, crop: { x: 0, z: 0 } },
-    places: placesOf(callers, { left: -2.3, right: Math.max(...callers) > 1 ? 2.6 : 1, back, front: back + treeDepth }),
+        ]),
+    ),
     serviceScale,
-    lanes: { logs, metrics, traces },
-    logLine: { x: 0, z: logs.z + 0.85 },
-    quantile: { x: -1.3, z: metrics.z + 0.92 },
-    histogram: { x: width / 2 - 2.2, z: metrics.z + 1.15, width: 1.7, height: 0.6 },
-    waterfall: { ...traces, z: traces.z + 0.58 + 0.31 * spans, depth: 0.62 * spans, rows: spans, names: 3 },
-    word: 1.75,
+    collector: isBeside ? { x: road, z: zOf(metrics) } : { x: width / 2 - 0.95, z: zOf(bottom - 0.6) },
+    collectorScale: tall ? 0.72 : 1.05,
+    inlet: { x: road, z: zOf(logs) },
+    lanes: { logs: laneAt(logs), metrics: laneAt(metrics), traces: laneAt(traces) },
+    note: (heights.shelf + 0.1 + line / 2) * deep,
+    histogram: isBeside
+      ? { x: road - 1.1, z: zOf(bottom - 0.75), width: 2.2, height: 0.9 }
+      : isUnder
+        ? { x: left + length - 2.8, z: zOf(metrics + below.metrics - 0.3), width: 2.6, height: below.metrics - 0.6 }
+        : null,
+    waterfall: {
+      x: left,
+      z: zOf(traces + heights.shelf + (spans / 2 + 0.15) * line),
+      width: hasCollector && tall ? width - 1.9 : length,
+      depth: spans * line * deep,
+      rows: spans,
+      names: 7.2 * line,
+    },
+    word: 0.2 + 3.6 * line,
+    end: length - 0.2,
   };
 }

@@ -181,7 +181,7 @@ describe('The observability picture', () => {
   it('fits two to twelve services in both layouts', () => {
     for (let count = 2; count <= 12; count += 1) {
       for (const tall of [false, true]) {
-        const { places, plate, lanes, collector } = layoutOf(callersOf(count), tall);
+        const { places, plate, lanes, collector, serviceScale } = layoutOf(callersOf(count), tall);
         assert.equal(places.size, count);
         const all = [...places.values()];
         for (const [index, { x, z }] of all.entries()) {
@@ -190,7 +190,10 @@ describe('The observability picture', () => {
             `${count}`,
           );
           for (const other of all.slice(index + 1))
-            assert.ok(Math.hypot(x - other.x, z - other.z) > 0.4, `${count} services, ${tall ? 'tall' : 'wide'}`);
+            assert.ok(
+              Math.hypot(x - other.x, z - other.z) > 1.5 * serviceScale,
+              `${count} services, ${tall ? 'tall' : 'wide'}`,
+            );
         }
         assert.ok(Math.abs(collector.x) < plate.width / 2 && collector.z < plate.depth / 2);
       }

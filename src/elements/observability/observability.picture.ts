@@ -5,25 +5,25 @@ import { collectorId } from '../../models/observability/state.ts';
 import type { Batch, Message, Service, Span } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
 import { activeAt, activeSeries, rootCauseOf } from '../../models/observability/views.ts';
+import { causeway, pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
 import { drawLatency, drawLogLine, drawWaterfall } from './findings.ts';
 import { drawLanes, followedIn, placedIn } from './lanes.ts';
 import type { Focus } from './lanes.ts';
-import { layoutOf, stackedLayoutOf } from './layout.ts';
-import type { LaneForm, Layout } from './layout.ts';
+import { lanesInOrder, layoutOf } from './layout.ts';
+import type { Lane, Layout } from './layout.ts';
 import { shortId } from './short-id.ts';
-import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
+import { page } from './signals.ts';
+import { isTerse, shows, showsNode } from '../../story/picture/layers.ts';
 import type { ObservingMoment } from './observability.types.ts';
 
 export function drawObserving(moment: ObservingMoment, picture: PictureBuilder): void {
   const { state, tall, text } = moment;
   const hasCollector = shows(moment, 'collector') && showsNode(moment, collectorId);
   const shown = lanesInOrder.filter((lane) => shows(moment, lane));
-  const layout = hasCollector
-    ? layoutOf(state.callers, tall)
-    : stackedLayoutOf(state.callers, tall, (lane) => shows(moment, lane));
+  const layout = layoutOf(state.callers, tall, shown, hasCollector);
   const followed = followedIn(state, moment.selected);
   picture.plate(layout.plate);
   const focus = String(moment.settings['signals'] ?? 'all') as Focus;
@@ -37,7 +37,7 @@ export function drawObserving(moment: ObservingMoment, picture: PictureBuilder):
   };
   drawLanes(picture, layout, placed, followed, words, { focus, exemplars: state.config.exemplars, shown });
   for (const lane of shown) if (focus === 'all' || focus === lane) findings[lane](moment, layout, followed, picture);
-  if (hasCollector) drawFeeds(layout, shown, picture);
+  if (hasCollector) drawRoads(layout, shown, picture);
   drawCalls(moment, layout, picture);
   for (const service of state.services.values())
     drawService(moment, layout, service, culprit?.service === service.id ? culprit : null, picture);
@@ -75,21 +75,11 @@ function drawService(
   const { id, slow, up } = service;
   const at = placeOf(layout, id);
   const scale = layout.serviceScale;
-  const top = drop(layout, at);
-  if (!layout.plate.crop)
-    picture.paint({
-      form: 'line',
-      id: `${id}/drop`,
-      tone: 'link',
-      opacity: 0.55,
-      width: 0.035,
-      dash: 'dash',
-      points: [{ x: at.x + (top.x - at.x) * 0.3, z: at.z + (top.z - at.z) * 0.3 }, top],
-    });
+  picture.island({ id: `${id}/pillar`, outline: pillar(at, 0.8 * scale), drop: layout.plate.frontal ? 0.7 : 2 });
   if (culprit !== null) {
     const tone = culprit.error ? 'fail' : 'owner-4';
     picture.paint({ form: 'glow', id: `${id}/glow`, tone, at, radius: 1.35 * scale });
-    picture.paint({ form: 'ring', id: `${id}/culprit`, tone, at, radius: 0.82 * scale, width: 0.07 });
+    picture.paint({ form: 'ring', id: `${id}/culprit`, tone, at, radius: 0.62 * scale, width: 0.07 });
   }
   const badge =
     culprit !== null
@@ -99,32 +89,27 @@ function drawService(
       : shows(moment, 'faults')
         ? faultLabelOf(moment, service)
         : null;
-  const isFrontLeaf =
-    !moment.state.callers.includes(service.number) &&
-    (isSparse(moment) || [...layout.places.values()].some(({ z }) => z < at.z));
+  const isBehind = [...layout.places.values()].every(({ z }) => z >= at.z);
+  const isLeaf = !moment.state.callers.includes(service.number);
   const values = { open: activeAt(moment.state, service, moment.nowUs), factor: slow.factor };
   picture.node({
     id,
     role: roleOf(service),
     ...at,
-    inlay: '',
+    body: 'orb',
+    inlay: name(id),
+    caption: '',
     scale,
+    strain: shows(moment, 'faults') && slow.factor > 1 && slow.share === 1 ? 'slow' : undefined,
     ...(selected === id ? { selected: true } : {}),
     ...(badge === null || !up ? {} : { badge }),
-    caption: name(id),
-    // Above a front-row service, the name would cover the calls behind it. A leaf service has room on its right.
-    ...(isFrontLeaf && { nameSide: 'right' }),
+    // The lanes are in front. Above a front-row service, the name would cover the calls behind it.
+    nameSide: isLeaf && !isBehind ? 'right' : 'above',
     spoken: text(
       slow.factor === 1 || !shows(moment, 'faults') ? 'observability.spoken' : 'observability.spoken-slow',
       values,
     ),
   });
-}
-
-/** The point where a service's telemetry meets the lanes. */
-function drop({ lanes }: Layout, { x }: Floor): Floor {
-  const { logs } = lanes;
-  return { x: Math.max(logs.x + 0.4, Math.min(logs.x + logs.width - 0.2, x)), z: logs.z - logs.depth / 2 - 0.06 };
 }
 
 function drawCollector(
@@ -140,25 +125,26 @@ function drawCollector(
     id: collectorId,
     role,
     ...layout.collector,
+    body: 'funnel',
+    strain: waiting > 6 ? 'overloaded' : undefined,
     inlay: name(collectorId),
     caption: tall && up ? '' : text(`role.${role}`),
     spoken: text('observability.spoken-collector', { count: waiting }),
     scale: layout.collectorScale,
-    pool: up,
     ...(badge === null ? {} : { badge }),
     ...(selected === collectorId ? { selected: true } : {}),
   });
 }
 
-/** Alerts are evaluated on metrics, so they appear on that lane. The p95 has its own badge. */
-function drawAlert({ state, text }: ObservingMoment, { lanes }: Layout, picture: PictureBuilder): void {
+/** Alerts are evaluated on metrics, so they appear under that lane. The p95 has its own badge. */
+function drawAlert({ state, text }: ObservingMoment, { lanes, note }: Layout, picture: PictureBuilder): void {
   const firing = state.alerts.filter(({ name, firing }) => firing && name !== 'HighLatency');
   if (firing.length === 0) return;
   const isSeries = firing.some(({ name }) => name === 'TooManySeries');
   const { x, z, width } = lanes.metrics;
   picture.label({
     id: 'series',
-    at: { x: x + width - 0.7, y: 0, z },
+    at: { x: x + Math.min(width - 1.2, 6), y: 0, z: z + note },
     text: isSeries ? text('observability.series-now', { count: activeSeries(state) }) : text('observability.firing'),
     role: 'warn',
     priority: 45,
@@ -185,6 +171,11 @@ function drawCalls({ state }: ObservingMoment, layout: Layout, picture: PictureB
       });
       continue;
     }
+    picture.island({
+      id: `${caller}-${id}/road`,
+      outline: causeway([from, to], 0.6 * layout.serviceScale),
+      drop: 0.12,
+    });
     const length = Math.sqrt((to.x - from.x) * (to.x - from.x) + (to.z - from.z) * (to.z - from.z));
     const trim = Math.min(0.4, (0.72 * layout.serviceScale) / length);
     const along = (share: number): Floor => ({
@@ -203,99 +194,67 @@ function drawCalls({ state }: ObservingMoment, layout: Layout, picture: PictureB
   }
 }
 
-const lanesInOrder = ['logs', 'metrics', 'traces'] as const;
 const findings = { logs: drawLogLine, metrics: drawLatency, traces: drawWaterfall };
-const tones = { logs: 'follower', metrics: 'replica', traces: 'owner-4' } as const;
 
-/** The path from the end of a lane to the collector. */
-function feedOf(
-  { collector, lanes, collectorScale }: Layout,
-  lane: LaneForm,
-  index: number,
-): readonly [Floor, Floor, Floor] {
-  const from = { x: lane.x + lane.width + 0.12, z: lane.z };
-  if (collector.z > lanes.traces.z) {
-    const x = collector.x + (index - 1) * 0.4;
-    const [start, end] = [lanes.traces.z + lane.depth / 2, collector.z - 0.9 * collectorScale];
-    return [
-      { x, z: start },
-      { x, z: (start + end) / 2 },
-      { x, z: end },
-    ];
+/** The collector's pillar, and the roads that join the lanes to it. */
+function drawRoads(
+  { collector, collectorScale, inlet, lanes }: Layout,
+  shown: readonly Lane[],
+  picture: PictureBuilder,
+): void {
+  picture.island({ id: `${collectorId}/pillar`, outline: pillar(collector, 1.15 * collectorScale), drop: 1.2 });
+  const road = (id: string, ...path: Floor[]): void =>
+    picture.island({ id, outline: causeway(path, 0.6), drop: 0.12, tone: 'grid' });
+  if (shown.length > 0)
+    road('road', { ...inlet, z: inlet.z - 0.3 }, { ...inlet, z: Math.max(collector.z, lanes.traces.z + 0.3) });
+  for (const lane of shown) {
+    const { x, z, width } = lanes[lane];
+    road(`${lane}/feed`, { x: x + width, z }, { x: inlet.x, z });
   }
-  const to = { x: collector.x - 0.98 * collectorScale, z: collector.z + (index - 1) * 0.42 };
-  return [from, { x: (from.x + to.x) / 2, z: from.z * 0.62 + to.z * 0.38 }, to];
 }
 
-function drawFeeds(layout: Layout, shown: readonly Focus[], picture: PictureBuilder): void {
-  lanesInOrder.forEach((lane, index) => {
-    if (!shown.includes(lane)) return;
-    picture.paint({
-      form: 'line',
-      id: `${lane}/feed`,
-      tone: tones[lane],
-      width: 0.06,
-      smooth: true,
-      points: feedOf(layout, layout.lanes[lane], index),
-    });
-  });
-}
+const signals: { readonly [lane in Lane]: Pick<PacketMark, 'role' | 'shape' | 'body' | 'scale'> } = {
+  logs: { role: 'log', shape: 'card', body: page, scale: 0.7 },
+  metrics: { role: 'metric', shape: 'ball' },
+  traces: { role: 'span', shape: 'bar' },
+};
 
-interface Signal {
-  readonly lane: (typeof lanesInOrder)[number];
-  readonly role: Role;
-  readonly shape: PacketMark['shape'];
-}
-
-const signals: readonly Signal[] = [
-  { lane: 'logs', role: 'log', shape: 'cube' },
-  { lane: 'metrics', role: 'metric', shape: 'ball' },
-  { lane: 'traces', role: 'span', shape: 'bar' },
-];
-
-const carries = ({ logs, point, spans }: Batch): Readonly<Record<Signal['lane'], boolean>> => ({
+const carries = ({ logs, point, spans }: Batch): Readonly<Record<Lane, boolean>> => ({
   logs: logs.length > 0,
   metrics: point !== null,
   traces: spans.length > 0,
 });
 
-/** Telemetry moves in single file from its service to the lanes, then from the end of its lane to the collector. */
+/** Telemetry moves in single file from its service to the road, and along that to the collector. */
 function telemetry(
   { name, text }: ObservingMoment,
   layout: Layout,
   id: string,
   message: Message & { readonly kind: 'export' },
   done: number,
-  lanes: readonly Focus[],
+  lanes: readonly Lane[],
   picture: PictureBuilder,
 ): void {
   const from = placeOf(layout, message.from);
   const has = carries(message.batch);
   const spoken = text('observability.message.export', { from: name(message.from), to: name(message.to) });
-  signals
-    .filter(({ lane }) => has[lane] && lanes.includes(lane))
-    .forEach(({ lane, role, shape }, index) => {
-      // The first packet uses the message's id, so that it can be dropped or delayed.
-      const mark = { id: index === 0 ? id : `${id}/${lane}`, role, shape, spoken, scale: 1.2 };
-      if (done < 0.55) {
-        picture.packet({
-          ...mark,
-          path: { kind: 'line', from, to: drop(layout, from) },
-          share: Math.max(0.24, Math.min(1, 0.24 + done * 1.6 - index * 0.22)),
-        });
-        return;
-      }
-      const [start, middle, end] = feedOf(layout, layout.lanes[lane], lanesInOrder.indexOf(lane));
-      const way = (done - 0.55) / 0.45;
+  lanes
+    .filter((lane) => has[lane])
+    .forEach((lane, index) => {
+      const way = 2 * done ** (1 + 0.3 * index);
       picture.packet({
-        ...mark,
-        path: way < 0.5 ? { kind: 'line', from: start, to: middle } : { kind: 'line', from: middle, to: end },
-        share: way < 0.5 ? way * 2 : way * 2 - 1,
+        ...signals[lane],
+        // The first packet uses the message's id, so that it can be dropped or delayed.
+        id: index === 0 ? id : `${id}/${lane}`,
+        spoken,
+        plain: true,
+        path: { kind: 'line', from: way < 1 ? from : layout.inlet, to: way < 1 ? layout.inlet : layout.collector },
+        share: way < 1 ? way : way - 1,
       });
     });
 }
 
-function drawMessages(moment: ObservingMoment, layout: Layout, lanes: readonly Focus[], picture: PictureBuilder): void {
+function drawMessages(moment: ObservingMoment, layout: Layout, lanes: readonly Lane[], picture: PictureBuilder): void {
   for (const envelope of moment.state.network.inFlight.values()) {
     const { id, message } = envelope;
     if (message.kind === 'export')
@@ -310,16 +269,17 @@ function drawMessages(moment: ObservingMoment, layout: Layout, lanes: readonly F
   });
 }
 
-/** A call is a ring in the service colour. A response is a smaller ring, red for an error. */
+/** A call is an envelope in the service colour. A response is a smaller one, red for an error. */
 function packetOf({ name, text }: ObservingMoment, layout: Layout, message: Message): Packet {
   const { kind, from, to } = message;
   return {
-    shape: 'torus',
+    shape: 'cube',
     role: message.kind === 'answer' && message.status !== 200 ? 'fail' : 'service',
     // External requests have no start position.
     from: layout.places.get(from),
-    to: kind === 'export' ? drop(layout, placeOf(layout, from)) : placeOf(layout, to),
-    scale: kind === 'call' ? 1.35 : 0.9,
+    to: kind === 'export' ? layout.inlet : placeOf(layout, to),
+    scale: (kind === 'call' ? 0.9 : 0.65) * Math.min(1, layout.serviceScale),
+    plain: layout.plate.frontal === true,
     spoken: text(`observability.message.${kind}`, { from: name(from), to: name(to) }),
   };
 }

@@ -112,7 +112,7 @@ export function packetWishes(picture: Picture, camera: Camera): Wish[] {
     if (!label || kinds.has(kind) || (packet.lost ?? 0) > 0.9) continue;
     kinds.add(kind);
     const { x, y } = camera.project(packetPoint(packet));
-    const side = Math.max(18, 0.5 * camera.scale);
+    const side = Math.max(18, (packet.shape === 'key' ? 0.8 : 0.5) * camera.scale);
     wishes.push({
       look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },
       says: [{ text: label }, ...(brief ? [{ text: brief }] : [])],

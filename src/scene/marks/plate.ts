@@ -14,6 +14,8 @@ export interface Plate {
   readonly scale?: number;
   /** The camera's angle above the floor in degrees, for a scene that needs a steeper view than the default. */
   readonly elevation?: number;
+  /** The picture is read like a chart, so the camera does not turn, and moves closer only for a `look`. */
+  readonly frontal?: boolean;
   /** The height that must stay in view above the back edge, in world units. Defaults to 0.9. */
   readonly headroom?: number;
   /** Set if the plate was cropped to its contents: the position of its centre on the full plate. */
