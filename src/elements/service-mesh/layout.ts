@@ -111,7 +111,7 @@ function placeSidecars(state: ServiceMeshState, plan: Plan): void {
     scale: 1,
     nameSide: 'right',
   });
-  alone(plan, 'o1', { ...(isPair ? { x: -1.3, z: 3.9 } : { x: half - 0.8, z: back - 5.6 }), scale: 0.9 }, 0.7);
+  alone(plan, 'o1', { ...(isPair ? { x: -0.9, z: 4.9 } : { x: half - 0.8, z: back - 5.6 }), scale: 0.9 }, 0.7);
 }
 
 /** Ambient layout: an island for each machine with its ztunnel at the back, and the waypoint behind them. */

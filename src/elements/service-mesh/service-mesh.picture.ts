@@ -84,7 +84,7 @@ function drawGrounds(
   if (state.config.mode === 'ambient') return;
   const entry = state.services.get('s1')!.hosts[0]!;
   const { x, z } = places.get(entry)!;
-  const points = [x - 1.25, x + 0.35].map((along) => ({ x: along, z: z + 0.85 }));
+  const points = [x - 1.05, x + 0.35].map((along) => ({ x: along, z: z + 0.85 }));
   picture.paint({ form: 'line', id: `${entry}/ingress`, tone: 'muted', width: 0.06, arrow: true, points });
 }
 

@@ -2,6 +2,7 @@
 import type { Camera } from '../camera.ts';
 import type { Floor, NodeMark, Picture, Point, SolidMark } from '../picture.ts';
 import { bodyHeight, formOf, nodeHalfDepth, nodeHeight, nodeRadius } from '../node-body.ts';
+import { ROLES } from '../roles.ts';
 import { solidDepth, solidTop } from '../solid-shapes.ts';
 import { onCircle, RING } from '../shapes.ts';
 
@@ -74,7 +75,8 @@ export function nodeBox(camera: Camera, node: NodeMark): Box {
   return bounds(camera, [
     ...slab(node, nodeRadius(node), 0, 0, nodeHeight(node)),
     { x: node.x, z: node.z - depth, y: bodyHeight(node) },
-    { x: node.x, z: node.z + depth, y: 0 },
+    // The sign of a state stands further forward than the body.
+    { x: node.x, z: node.z + (ROLES[node.role].badge ? Math.max(depth, 0.72 * (node.scale ?? 1)) : depth), y: 0 },
   ]);
 }
 

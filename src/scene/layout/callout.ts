@@ -6,6 +6,8 @@ import type { LaidText } from './text.ts';
 
 /** The shortest line, the step of the search, and how far the line stays from the box's corners, in px. */
 const [NEAREST, STEP, CORNER] = [14, 8, 12];
+/** The room under a callout, in px. The top of a round thing on a node is a little higher than the node's box. */
+const CLEAR = 8;
 
 /**
  * A place straight above the cause, from which a vertical line reaches it without crossing anything. A callout that
@@ -26,7 +28,8 @@ export function placeAbove({ around, node, soars }: Wish, { width, height }: Siz
     for (const aside of [0, -reach, reach]) {
       const middle = clamp(x + aside, stage.left + width / 2 + 4, stage.right - width / 2 - 4);
       const box = boxAround(Math.round(middle), Math.round(bottom - height / 2), width, height);
-      if (Math.abs(middle - x) < width / 2 && isFree(box, ground)) return { side: 'above', box };
+      if (Math.abs(middle - x) < width / 2 && isFree({ ...box, bottom: box.bottom + CLEAR }, ground))
+        return { side: 'above', box };
     }
   }
   return null;

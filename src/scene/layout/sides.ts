@@ -71,7 +71,7 @@ function boxOn(side: Side, { around, under = around, gap = OFF }: Seeker, { widt
   const { left, right, top, bottom } = side.startsWith('below') ? under : around;
   const off = side === 'centre' ? 0 : gap;
   const [x, y] = [(left + right) / 2, (top + bottom) / 2];
-  const reach = (right - left) / 2 + off + width / 2;
+  const reach = (right - left) / 2 + (off && off + 2) + width / 2;
   const far = side.includes('far') || side === 'left' || side === 'right' ? reach : reach / 2;
   const across = side.endsWith('left') ? -far : side.endsWith('right') ? far : 0;
   const down = side.startsWith('above')
