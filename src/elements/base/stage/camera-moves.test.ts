@@ -60,7 +60,7 @@ describe('the camera', () => {
     assert.equal(at(500, false), null);
     const home = fitCamera(picture.plate, frame).pose;
     assert.ok(Math.abs(at(1000)!.distance / home.distance - 1) < 1e-6 && moves.moving);
-    assert.ok(at(4000)!.elevation < home.elevation - 5);
+    assert.ok(at(3000)!.azimuth < home.azimuth - 5);
     assert.equal(at(9000), null);
     assert.ok(!moves.moving);
     assert.equal(at(9100), null);
