@@ -31,9 +31,7 @@ function trianglesOf({ picture, camera }: Seen): number {
   const { floor, overlay, bodies } = pieces.within({ left: -1e5, top: -1e5, right: 1e5, bottom: 1e5 });
   const corners = [
     ...[...floor, ...overlay].map(({ indices }) => indices.length),
-    ...bodies.flatMap(({ name, member }) =>
-      solids.of(name).groups.map(({ count }, at) => (at === 0 || member.contour > 0 ? count : 0)),
-    ),
+    ...bodies.map(({ name }) => solids.of(name).getIndex()!.count),
   ];
   return corners.reduce((sum, count) => sum + count, 0) / 3;
 }
