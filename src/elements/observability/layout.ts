@@ -70,11 +70,11 @@ export function layoutOf(
   const line = heights.line[tall ? 'tall' : 'wide'] * crowding;
   const isBeside = hasCollector && !tall;
   const isFull = tall && shown.length === 3;
-  const width = (isBeside ? 12.8 : isFull ? 8.8 : tall || shown.length === 0 ? 8.2 : 10) * crowding;
+  const width = (isBeside ? 12.8 : isFull ? 9.1 : tall || shown.length === 0 ? 8.2 : 10) * crowding;
   const roomy = (shown.length === 0 ? 1.3 : isFull ? 0.72 : 0.95) / Math.max(1, lastRow) ** 0.2;
   const serviceScale = Math.min(roomy, width / (deepest + 1) / 1.6);
-  const rowGap = lastRow > 1 ? Math.max(1.1 * line, serviceScale) : (shown.length ? 0.95 : 1.4) * serviceScale;
-  const spans = Math.min(rows.size, !tall ? 5 : hasCollector ? 3 : 4);
+  const rowGap = lastRow > 1 ? Math.max(1.1 * line, serviceScale) : (shown.length ? 1.15 : 1.4) * serviceScale;
+  const spans = Math.min(rows.size, !tall ? 5 : lastRow > 2 ? 3 : 4);
 
   const backRow = 1.3 * line + 0.95 * serviceScale;
   let bottom = backRow + lastRow * rowGap + 0.45 * serviceScale + 0.12;
@@ -105,7 +105,7 @@ export function layoutOf(
   });
   const span = Math.min(width - 2.4 * crowding, deepest * 3.4);
   // Of two rows, the front one stands further right, so that it hides no service behind it.
-  const lean = lastRow === 1 ? 1.3 * serviceScale : 0;
+  const lean = lastRow === 1 ? 1.1 * serviceScale : 0;
   const road = isBeside ? width / 2 - 1.5 : left + length + 0.3;
   return {
     plate: {

@@ -15,15 +15,16 @@ export interface Way {
   readonly to: Spot;
 }
 
-const arrowsOf = ({ paints }: Picture) =>
+/** Straight arrows, and the parts of dotted lines on the floor. */
+const linesOf = ({ paints }: Picture) =>
   paints.flatMap((paint) =>
-    paint.form === 'line' && paint.arrow && paint.points.length === 2
-      ? [{ id: paint.id, from: paint.points[0]!, to: paint.points[1]! }]
+    paint.form === 'line' && (paint.arrow ? paint.points.length === 2 : paint.dash === 'dots' && !paint.over)
+      ? paint.points.slice(1).map((to, at) => ({ id: paint.id, from: paint.points[at]!, to }))
       : [],
   );
 
 export const waysOf = (picture: Picture, camera: Camera): readonly Way[] =>
-  [...picture.links, ...arrowsOf(picture)].map(({ id, from, to }) => ({
+  [...picture.links, ...linesOf(picture)].map(({ id, from, to }) => ({
     id,
     from: camera.project({ ...from, y: 0 }),
     to: camera.project({ ...to, y: 0 }),
