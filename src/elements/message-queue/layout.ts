@@ -16,12 +16,13 @@ export interface Layout {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
   readonly rows: readonly Row[];
-  /** Distance between rows. Their contents are scaled by `scale`. */
-  readonly pitch: number;
-  readonly scale: number;
-  /** Left edges of a lane's head and of its first tile. */
-  readonly headX: number;
+  /** Scales the records, and the viaduct that they stand on. */
+  readonly size: number;
+  /** The number of characters that are legible on a record. */
+  readonly letters: number;
+  /** The left edge of a lane's first record, and the right end of the lane. */
   readonly tilesX: number;
+  readonly endX: number;
   readonly slots: number;
   readonly slotPitch: number;
   readonly brokerScale: number;
@@ -29,72 +30,27 @@ export interface Layout {
   readonly producerScale: number;
   /** Centre of the rows. */
   readonly middle: number;
-  /** Whether groups after the first are placed in front of the lanes. */
-  readonly inFront: boolean;
-  /** Columns of members, left to right. */
-  readonly columns: readonly number[];
+  /** Whether there is one lane and each group has one member, which leaves room to show what it has processed. */
+  readonly isClose: boolean;
+  /** Whether the only producer stands behind the broker. */
+  readonly isBehind: boolean;
+  /** Whether there is room beside a member for the record that it is processing. */
+  readonly hasWork: boolean;
 }
-
-interface Form {
-  readonly width: number;
-  readonly depth: number;
-  readonly brokers: number;
-  readonly bow: number;
-  readonly head: number;
-  readonly headWidth: number;
-  readonly right: number;
-  readonly column: number;
-  readonly slot: number;
-  readonly span: number;
-  readonly pitch: number;
-  readonly middle: number;
-  readonly members: number;
-  readonly most: number;
-}
-
-const WIDE: Form = {
-  width: 11.6,
-  depth: 7.7,
-  brokers: -3.32,
-  bow: 0.4,
-  head: -2.5,
-  headWidth: 0.62,
-  right: 4.9,
-  column: 1.28,
-  slot: 0.45,
-  span: 4.9,
-  pitch: 2,
-  middle: -0.12,
-  members: 0.84,
-  most: 11,
-};
-const TALL: Form = {
-  width: 7.4,
-  depth: 8.5,
-  brokers: -2.98,
-  bow: 0.12,
-  head: -2.46,
-  headWidth: 0.52,
-  right: 2.8,
-  column: 1.1,
-  slot: 0.58,
-  span: 4.8,
-  pitch: 2.1,
-  middle: 0.5,
-  members: 0.86,
-  most: 7,
-};
-/** On phones, the first group is beside the lanes and the others are in front of them. */
-const FRONT = { z: 3.35, span: 3.4, pitch: 1.7, middle: -0.1 } as const;
 
 /** Maximum number of lanes. More partitions are drawn as bands. */
 export const MOST_LANES = 12;
+/** The depth of a machine with its name. */
+export const ROW = 4.3;
+/** The distance between the lines that lead to the groups in front. */
+export const TRACK = 0.15;
 
-/** Evenly spaced positions, back to front. */
-function spread(count: number, widest: number, span: number, middle: number): readonly number[] {
-  const pitch = count < 2 ? 0 : Math.min(widest, span / (count - 1));
-  return Array.from({ length: count }, (_, at) => middle + (at - (count - 1) / 2) * pitch);
-}
+/** Evenly spaced positions around 0, back to front. */
+const spread = (count: number, pitch: number): number[] =>
+  Array.from({ length: count }, (_, at) => (at - (count - 1) / 2) * pitch);
+
+/** The scale at which machines this far apart leave room for their names. */
+const scaleAt = (pitch: number): number => Math.max(0.42, Math.min(0.88, (pitch - 1.5) / 3.6));
 
 /** Partitions in lane order, grouped by preferred leader. Transaction outputs come last. */
 function lanesOf(
@@ -116,139 +72,102 @@ function lanesOf(
   }));
 }
 
-/** Computes the layout. Tall stages get their own, with the producers at the back. */
-export function layoutOf(state: QueueState, tall: boolean, hasReplicas = true): Layout {
-  const form = tall ? TALL : WIDE;
-  const { config } = state;
+/** Whether offsets have reached three digits, and need larger records. */
+const hasLongOffsets = ({ brokers }: QueueState): boolean =>
+  [...brokers.values()].some(({ replicas }) => [...replicas.values()].some(({ log }) => log.endOffset > 100));
+
+/** The first group stands at the end of the lanes, and the others in front of them. */
+export function layoutOf(state: QueueState, tall: boolean, hasReplicas = true, hasDead = true): Layout {
   const lanes = lanesOf(state, hasReplicas);
-  const inFront = tall && [...state.members.values()].some(({ group }) => (state.groups.get(group)?.index ?? 0) > 0);
-  const middle = inFront ? FRONT.middle : form.middle;
-  const zs = spread(lanes.length, inFront ? FRONT.pitch : form.pitch, inFront ? FRONT.span : form.span, middle);
-  const pitch = zs.length > 1 ? zs[1]! - zs[0]! : form.pitch;
-  const scale = Math.min(1, Math.max(0.42, pitch / 1));
-  const rows = lanes.map(({ partition, replica }, at): Row => ({
-    id: replica === null ? `P${partition}` : `P${partition}/${replica}`,
-    partition,
-    replica,
-    z: zs[at]!,
-  }));
-  const inputs = rows.filter(({ partition }) => partition < config.partitions).map(({ z }) => z);
+  const [brokers, producers] = [[...state.brokers.keys()], [...state.producers.keys()]];
+  const groups = [...state.groups.keys()].map((name) =>
+    [...state.members.values()].filter(({ group }) => group === name).map(({ id }) => id),
+  );
+  const isClose =
+    lanes.length === 1 && brokers.length === 1 && groups.length <= 2 && groups.every(({ length }) => length <= 1);
+  const beside = isClose ? [] : (groups[0] ?? []);
+  const inFront = groups.slice(isClose ? 0 : 1).flat();
+  // A phone has no width to spare, so a lone producer stands behind the broker.
+  const isBehind =
+    tall && producers.length === 1 && brokers.length === 1 && lanes.length <= (inFront.length > 0 ? 2 : 3);
+  const hasWork = !tall || lanes.length < 3;
+  // Dead letters take a row behind the queue.
+  const least = state.config.mode === 'queue' && hasDead ? 3 : 1;
+
+  const columns = Math.ceil(beside.length / 6);
+  const deepest = Math.ceil(beside.length / Math.max(1, columns));
+  const most = Math.max(least, lanes.length, brokers.length, deepest, isBehind ? 0 : producers.length);
+  const depth = Math.min(most * ROW, inFront.length > 0 && most < 5 ? 3 * ROW : 4 * ROW);
+  const pitchOf = (count: number): number =>
+    Math.min(lanes.length > 3 ? Infinity : count === 2 && most > 2 ? 1.3 * ROW : ROW, depth / count);
+  const [brokerScale, producerScale, besideScale] = [brokers.length, producers.length, deepest].map((count) =>
+    most <= 2 ? 1.1 : scaleAt(pitchOf(count)),
+  ) as [number, number, number];
+
+  // A deep scene is drawn smaller, which leaves width for larger records.
+  const isDeep = tall && (most > 3 || inFront.length > 0 || isBehind);
+  const size = Math.min(most <= 2 || isDeep || hasLongOffsets(state) ? 1.35 : 1.12, pitchOf(lanes.length) / 1.8);
+  const brokerX = isBehind || producers.length === 0 ? 0.9 : tall ? 2.2 : 3.6;
+  const tilesX = brokerX + 0.7 * brokerScale + 0.75;
+  const room = isClose ? (tall ? 6 : 7.2) : tall ? (isDeep && most > 2 ? 5.6 : 4.7) : most <= 2 ? 6.6 : 8.2;
+  const slots = Math.max(4, Math.min(12, Math.floor(room / (0.8 * size))));
+  const endX = tilesX + room;
+  const tracks = isClose ? 0 : TRACK * (groups.length - 1);
+  const column = 1.5 * besideScale + (hasWork ? 0.7 : 0.1);
+  const width = endX + 0.2 + tracks + columns * column + (isClose ? 0.3 : tall ? 0 : 0.6);
+
   const places = new Map<string, Floor>();
+  const stand = (ids: readonly string[], x: number, count = ids.length): void =>
+    spread(count, pitchOf(count)).forEach((z, at) => ids[at] && places.set(ids[at], { x, z }));
+  stand(brokers, brokerX);
+  if (isBehind) places.set(producers[0]!, { x: brokerX + 0.5, z: -depth / 2 - ROW / 2 + (lanes.length > 1 ? 0.6 : 0) });
+  else stand(producers, (tall ? 0.7 : 1.05) * producerScale);
+  const zs = spread(lanes.length, pitchOf(lanes.length));
+  for (let at = 0; at < columns; at += 1)
+    stand(
+      beside.slice(at * deepest, (at + 1) * deepest),
+      width - (columns - at - 1) * column - (tall ? 0.75 : 1.1) * besideScale,
+      deepest,
+    );
+  // Beside its own lane, a member needs only a short line.
+  if (columns === 1 && beside.length === state.config.partitions && beside.length <= lanes.length)
+    beside.forEach((id, at) => places.set(id, { ...places.get(id)!, z: zs[at]! }));
 
-  const brokers = [...state.brokers.keys()];
-  const [back = middle, front = middle] = [rows[0]?.z, rows.at(-1)?.z];
-  const brokerMiddle = (back + front) / 2;
-  // If all brokers lead equally many lanes, centre each broker on its lanes.
-  const share = rows.length / brokers.length;
-  const reach = Number.isInteger(share)
-    ? (front - back) * (1 - (share - 1) / Math.max(1, rows.length - 1))
-    : front - back;
-  const brokerZs = spread(
-    brokers.length,
-    9,
-    Math.min(form.span, Math.max(reach, (brokers.length - 1) * 1.6)),
-    brokerMiddle,
-  );
-  const gap = brokers.length > 1 ? brokerZs[1]! - brokerZs[0]! : 2;
-  brokers.forEach((id, at) => {
-    const turn = brokers.length < 2 ? 0 : (2 * at) / (brokers.length - 1) - 1;
-    places.set(id, { x: form.brokers - (brokers.length < 3 ? 0 : form.bow * (1 - turn * turn)), z: brokerZs[at]! });
-  });
-
-  const producers = [...state.producers.keys()];
-  // A lone producer goes directly behind the broker.
-  const isChain = !hasReplicas && producers.length === 1 && brokers.length === 1 && rows.length <= 1;
-  const farthest = -form.depth / 2 + 0.95;
-  spread(producers.length, tall ? 1.6 : 1.7, tall ? 5 : 4.9, tall ? -0.6 : brokerMiddle).forEach((at, index) =>
-    places.set(
-      producers[index]!,
-      tall ? { x: isChain ? form.brokers + 0.3 : at, z: isChain ? back - 2.3 : farthest } : { x: -4.95, z: at },
-    ),
+  const across = isClose ? 1 : Math.max(tall ? 6 : 9, Math.ceil(inFront.length / 4));
+  const frontPitch = Math.min(3, (endX - 0.4) / Math.min(across, inFront.length));
+  const memberScale = Math.min(besideScale, frontPitch / 1.9);
+  const frontDepth = isClose ? 4.3 : 1.6 + 2.8 * memberScale;
+  inFront.forEach((id, at) =>
+    places.set(id, {
+      x: endX - 0.7 - (Math.min(across, inFront.length) - 1 - (at % across)) * frontPitch,
+      z: depth / 2 + (Math.floor(at / across) + 0.5) * frontDepth + (isClose ? 0.3 : 0),
+    }),
   );
 
-  const { columns, memberScale } = placeMembers(
-    state,
-    inFront ? { ...form, span: FRONT.span, pitch: FRONT.pitch, middle } : form,
-    inputs,
-    places,
-    inFront,
-  );
-  const isQueue = config.mode === 'queue';
-  const tilesX = form.head + (isQueue ? 0.08 : form.headWidth);
-  const room =
-    (columns[0] ?? form.right + 0.6) - (inFront ? 0.78 : 0.62) - 0.5 * memberScale - (isQueue ? 0.75 : 0) - tilesX;
-  const slots = Math.max(4, Math.min(form.most, Math.floor(room / form.slot))) - longOffsets(state);
+  const back = -depth / 2 - (isBehind ? ROW - 0.4 : 0) + 0.9;
+  const front = depth / 2 + Math.ceil(inFront.length / across) * frontDepth - 0.7;
+  const [dx, dz] = [-width / 2, -(back + front) / 2];
   return {
-    plate: { shape: 'rectangle', width: form.width, depth: form.depth, radius: 1.3, dots: true },
-    places,
-    rows,
-    pitch,
-    scale,
-    headX: form.head,
-    tilesX,
+    plate: { shape: 'rectangle', width, depth: front - back, radius: 0, headroom: isClose && !isBehind ? 2.4 : 1.2 },
+    places: new Map([...places].map(([id, { x, z }]) => [id, { x: x + dx, z: z + dz }])),
+    rows: lanes.map(({ partition, replica }, at) => ({
+      id: replica === null ? `P${partition}` : `P${partition}/${replica}`,
+      partition,
+      replica,
+      z: zs[at]! + dz,
+    })),
+    size,
+    letters: size * (!tall ? 3.2 : isDeep && most > 2 ? 2 : 2.3),
+    tilesX: tilesX + dx,
+    endX: endX + dx,
     slots,
-    slotPitch: Math.min(form.slot * (longOffsets(state) > 0 ? 1.5 : 1.08), room / slots),
-    brokerScale: Math.min(tall ? 0.9 : 0.86, Math.max(0.5, gap / (tall ? 1.6 : 2.05))),
+    slotPitch: room / slots,
+    brokerScale,
     memberScale,
-    middle,
-    inFront,
-    producerScale: Math.min(tall ? 1.26 : 0.88, 4.9 / Math.max(1, producers.length)),
-    columns,
+    producerScale,
+    middle: dz,
+    isClose,
+    isBehind,
+    hasWork,
   };
-}
-
-/** How many tiles a lane gives up once its offsets reach three digits and need wider tiles. */
-function longOffsets({ brokers }: QueueState): number {
-  const ends = [...brokers.values()].flatMap(({ replicas }) => [...replicas.values()].map(({ log }) => log.endOffset));
-  return Math.max(0, ...ends) > 100 ? 1 : 0;
-}
-
-/** Each group gets as many columns as it needs. On phones, groups after the first share a row. */
-function placeMembers(
-  state: QueueState,
-  form: Form,
-  inputs: readonly number[],
-  places: Map<string, Floor>,
-  inFront: boolean,
-): { readonly columns: readonly number[]; readonly memberScale: number } {
-  const all = [...state.groups.keys()].map((name) =>
-    [...state.members.values()].filter((member) => member.group === name).map(({ id }) => id),
-  );
-  const groups = inFront ? all.slice(0, 1) : all;
-  const perColumn = 6;
-  const needed = groups.map((members) => Math.max(1, Math.ceil(members.length / perColumn)));
-  const count = needed.reduce((sum, each) => sum + each, 0);
-  const apart =
-    count < 2 ? 0 : Math.min(count === 2 ? form.column * 1.12 : form.column, (2.2 * form.column) / (count - 1));
-  const columns = Array.from(
-    { length: count },
-    (_, at) => form.right - (count === 1 ? 0.35 : 0) - (count - 1 - at) * apart,
-  );
-  const deepest = Math.max(1, ...groups.map((members, at) => Math.ceil(members.length / needed[at]!)));
-  const memberScale = Math.max(
-    0.4,
-    Math.min(form.members, count < 2 ? 1 : apart / form.column, form.span / Math.max(1, deepest - 1) / 1.45),
-  );
-  let column = 0;
-  groups.forEach((members, index) => {
-    const rows = Math.ceil(members.length / needed[index]!);
-    const alone = members.length === 1 && count > 1 && inputs.length !== 1;
-    const zs =
-      members.length === inputs.length && needed[index] === 1
-        ? inputs
-        : spread(
-            rows,
-            form.pitch,
-            form.span,
-            form.middle + (alone && index > 0 ? (index % 2 === 1 ? -0.95 : 0.95) : 0),
-          );
-    members.forEach((id, at) => places.set(id, { x: columns[column + Math.floor(at / rows)]!, z: zs[at % rows]! }));
-    column += needed[index]!;
-  });
-  if (inFront) {
-    const row = all.slice(1).flat();
-    spread(row.length, 1.5, form.width - 2.2, -0.3).forEach((x, at) => places.set(row[at]!, { x, z: FRONT.z }));
-    return { columns, memberScale: Math.min(memberScale, (form.width - 1.8) / row.length) };
-  }
-  return { columns, memberScale };
 }

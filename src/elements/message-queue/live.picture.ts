@@ -18,48 +18,39 @@ export function drawMessageQueue(moment: QueueMoment, picture: PictureBuilder): 
   const middle = mode === 'queue' ? drawQueue : partitions > MOST_LANES ? drawBands : drawLanes;
   const layout = drawSystem(moment, picture, { busy, middle });
   drawMessages(moment, layout, picture);
-  if (isSparse(moment)) drawOutcomes(moment, layout, picture);
-  else if (moment.tall) drawDuplicates(moment, layout, picture);
+  const isPlain = isSparse(moment) || layout.isClose;
+  if (isPlain || moment.tall) drawOutcomes(moment, layout, picture, isPlain);
 }
 
-/** Shows the counts of lost and duplicated records behind the first lane. */
-function drawOutcomes({ state, text }: QueueMoment, layout: Layout, picture: PictureBuilder): void {
-  const { losses, duplicates } = state.ledger;
+/** Counts the lost and duplicated records in the callout, which points at the latest one if it is in view. */
+function drawOutcomes(
+  { state, nowUs, text }: QueueMoment,
+  layout: Layout,
+  picture: PictureBuilder,
+  isPlain: boolean,
+): void {
+  const { losses, duplicates, latestDuplicate } = state.ledger;
+  // A whole picture has readouts, except beside reading steps on a phone.
+  if (!isPlain && (!latestDuplicate || nowUs - latestDuplicate.timeUs >= FRESH_US)) return;
   const words = [
     ...(losses > 0 ? [text('message-queue.losses', { count: losses })] : []),
     ...(duplicates > 0 ? [text('message-queue.duplicates', { count: duplicates })] : []),
   ];
   if (words.length === 0) return;
-  const x = layout.tilesX + (layout.slots * layout.slotPitch) / 2;
+  const { solids } = picture.picture();
+  const cause = solids.filter(({ role, text }) => text && role === (losses > 0 ? 'fail' : 'warn')).at(-1);
+  const x = cause?.x ?? (layout.tilesX + layout.endX) / 2;
   picture.label({
     id: 'outcomes',
-    at: { x, y: 0, z: (layout.rows[0]?.z ?? layout.middle - 0.8) - 1 },
+    at: { x, y: 0.6 * layout.size, z: layout.rows[0]?.z ?? layout.middle },
     text: words.join(text.comma),
     role: losses > 0 ? 'fail' : 'warn',
-    priority: 47,
-    side: 'centre',
+    priority: isPlain ? 47 : 26,
+    side: 'above',
     ground: 'pill',
-    strong: true,
-  });
-}
-
-/** Shows the duplicate count after a recent duplicate, because phones have no readouts beside reading steps. */
-function drawDuplicates({ state, nowUs, text }: QueueMoment, { plate }: Layout, picture: PictureBuilder): void {
-  const { duplicates: count, latestDuplicate } = state.ledger;
-  if (!latestDuplicate || nowUs - latestDuplicate.timeUs >= FRESH_US) return;
-  picture.label({
-    id: 'duplicates',
-    at: { x: plate.width / 2 - 1.1, y: 0, z: plate.depth / 2 - 0.6 },
-    text: text('message-queue.duplicates', { count }),
-    role: 'warn',
-    priority: 26,
-    side: 'centre',
-    ground: 'pill',
-    small: true,
+    strong: isPlain,
   });
 }
 
 const drawLanes: LiveMarks['middle'] = (moment, layout, picture) =>
-  layout.rows.forEach((row) => {
-    drawLane(moment, layout, row, picture);
-  });
+  layout.rows.forEach((row) => drawLane(moment, layout, row, picture));

@@ -117,7 +117,7 @@ describe('The message queue picture', () => {
     }
   });
 
-  it("draws a record solid if and only if it is below the leader's high watermark", () => {
+  it("fills a record if and only if it is below the leader's high watermark", () => {
     const run = scenario('default', 0);
     let frames = 0;
     for (let at = 600; at <= 9000; at += 370) {
@@ -129,32 +129,63 @@ describe('The message queue picture', () => {
           const leader = run.state.controller.parts[row.partition]!.leader!;
           const { highWatermark } = run.state.brokers.get(leader)!.replicas.get(row.partition)!;
           const tile = solid(picture, `${row.id}/${offset}`) ?? assert.fail(`${row.id} ${offset}`);
-          assert.equal(tile.finish, offset < highWatermark ? 'solid' : 'hollow');
-          if (tile.finish === 'hollow') frames += 1;
+          assert.equal(tile.body, offset < highWatermark ? 'record' : 'draft');
+          if (tile.body === 'draft') frames += 1;
         }
       }
     }
     assert.ok(frames > 5);
   });
 
-  it("puts each group's pin at its committed offset, and draws its lag", () => {
+  it("puts each group's bookmark just before the record at its committed offset, so that its lag follows it", () => {
     const run = scenario('default', 8300);
     const picture = pictureOf(run);
-    const layout = layoutOf(run.state, false);
-    for (const row of layout.rows) {
-      const shown = windowOf(run.state, row, layout.slots);
+    for (const row of layoutOf(run.state, false).rows) {
+      const records = picture.solids.filter(({ entry, body }) => entry?.startsWith(`${row.id}:`) && body === 'record');
       for (const { name, committed } of run.state.groups.values()) {
-        const pin = solid(picture, `${row.id}/pin/${name}`) ?? assert.fail(name);
-        const place = shown.placeOf(committed.get(row.partition)!);
-        assert.ok(Math.abs(pin.x - (layout.tilesX + (place + 0.5) * layout.slotPitch)) < 0.11, `${row.id} ${name}`);
-        const lag = lagOf(run.state, name, row.partition);
-        const dashes = picture.paints.some(({ id }) => id === `${row.id}/lag/${name}`);
-        assert.equal(dashes, lag > 1 || (lag === 1 && dashes), `${row.id} ${name}: ${lag}`);
+        const { x } = solid(picture, `${row.id}/bookmark/${name}`) ?? assert.fail(name);
+        const unread = records.filter((record) => record.x > x);
+        assert.equal(unread[0]?.text, String(committed.get(row.partition)), `${row.id} ${name}`);
+        assert.equal(unread.length, lagOf(run.state, name, row.partition), `${row.id} ${name}`);
       }
     }
   });
 
-  it('puts a pin before the first tile exactly when its record has scrolled out of view', () => {
+  it('draws a skipped record in red with no result, and a repeated one with two results', () => {
+    const after = (settings: QueueSettings): Picture => {
+      const script = [
+        [2000, 'produce'],
+        [2000, 'produce'],
+        [4600, 'crash', 'g1-1'],
+        [6000, 'recover', 'g1-1'],
+      ] as const;
+      const one = { brokers: 1, partitions: 1, replicationFactor: 1, producers: 1, groups: 'A:1@earliest' };
+      const run: Run = new Timeline({
+        model: messageQueue(),
+        config: queueConfig({ ...one, produceRate: 0, processTime: 1000, sessionTimeout: 2000, ...settings }),
+        seed: 1,
+        commands: script.map(([at, action, target]) => ({
+          action,
+          ...(target && { target }),
+          timeUs: at * ms,
+          by: 'scenario',
+        })),
+      });
+      run.advance(16_000 * ms);
+      return pictureOf(run, { last: run.last.bind(run) });
+    };
+    const results = ({ solids }: Picture) =>
+      solids.flatMap(({ id, body, text }) => (id.startsWith('g1-1/result/') ? `${body} ${text}` : []));
+    const roles = (picture: Picture) => ['P0/b1/0', 'P0/b1/1'].map((id) => solid(picture, id)?.role);
+    const skipped = after({ delivery: 'at-most-once' });
+    assert.deepEqual(roles(skipped), ['broker', 'fail']);
+    assert.deepEqual(results(skipped), ['ticket 0', 'missing 1']);
+    const repeated = after({ commit: 'auto', autoCommitInterval: 30_000 });
+    assert.deepEqual(roles(repeated), ['broker', 'broker']);
+    assert.deepEqual(results(repeated), ['ticket 0', 'ticket 0', 'ticket 1']);
+  });
+
+  it('puts a bookmark before the older records exactly when its record has scrolled out of view', () => {
     const run = scenario('default', 0);
     let hidden = 0;
     for (let at = 8000; at <= 26_000; at += 700) {
@@ -164,9 +195,9 @@ describe('The message queue picture', () => {
       for (const row of layout.rows) {
         const first = windowOf(run.state, row, layout.slots).tiles[0] ?? assert.fail(row.id);
         for (const { name, committed } of run.state.groups.values()) {
-          const pin = solid(picture, `${row.id}/pin/${name}`) ?? assert.fail(name);
+          const { x } = solid(picture, `${row.id}/bookmark/${name}`) ?? assert.fail(name);
           const older = committed.get(row.partition)! < first.offset;
-          assert.equal(pin.x < layout.tilesX, older, `${row.id} ${name} at ${at} ms`);
+          assert.equal(x < layout.tilesX - 0.3, older, `${row.id} ${name} at ${at} ms`);
           if (older) hidden += 1;
         }
       }
@@ -184,7 +215,7 @@ describe('The message queue picture', () => {
     run.advance(12_000 * ms);
     assert.notEqual(run.state.controller.parts[0]!.leader, 'b1');
     assert.deepEqual(start(), layoutOf(run.state, false).places.get(run.state.controller.parts[0]!.leader!));
-    assert.ok(pictureOf(run).paints.some(({ id, form }) => id === 'P0/pip/b1' && form === 'ring'));
+    assert.equal(solid(pictureOf(run), 'P0/pip/b1')?.role, 'fail');
   });
 
   it("shows every replica's log for a single partition, and the records that an unclean election discards", () => {
@@ -211,7 +242,7 @@ describe('The message queue picture', () => {
               config: queueConfig({ brokers, partitions, groups }),
               seed: 1,
             });
-            const { places, plate, rows, tilesX, slots, slotPitch, columns } = layoutOf(run.state, tall);
+            const { places, plate, rows, endX, slots } = layoutOf(run.state, tall);
             const where = `${brokers} brokers, ${partitions} partitions, ${groups}, ${tall ? 'tall' : 'wide'}`;
             const seen = [...places];
             for (const [id, { x, z }] of seen)
@@ -224,7 +255,11 @@ describe('The message queue picture', () => {
                 .slice(at + 1)
                 .forEach(([b, q]) => assert.ok(Math.hypot(p.x - q.x, p.z - q.z) > 0.3, `${where}: ${a} and ${b}`)),
             );
-            assert.ok(slots >= 4 && tilesX + slots * slotPitch < (columns[0] ?? 9), where);
+            assert.ok(slots >= 4, where);
+            for (const id of run.state.members.keys()) {
+              const { x, z } = places.get(id)!;
+              assert.ok(x > endX || rows.every((row) => z > row.z + 1), `${where}: ${id} stands on a lane`);
+            }
             rows.slice(1).forEach(({ z }, at) => assert.ok(z > rows[at]!.z, where));
           }
   });
@@ -254,7 +289,11 @@ describe('The message queue picture', () => {
     const picture = pictureOf(run);
     const held = [...run.state.queue.messages.values()].filter(({ member }) => member !== null);
     assert.ok(held.length > 0);
-    for (const { id } of held) assert.equal(solid(picture, `queue/${id}`)?.finish, 'hollow');
+    for (const { id, member } of held) {
+      const [letter, holder] = [solid(picture, `queue/${id}`)!, picture.nodes.find((node) => node.id === member)!];
+      assert.ok(Math.hypot(letter.x - holder.x, letter.z - holder.z) < 1.2, id);
+      assert.equal(solid(picture, `${member}/lease`)?.body, 'stopwatch');
+    }
     // The broker notices the closed connection 250 ms later.
     const soon = said(scenario('queue-vs-stream', 8100));
     assert.ok(/^A1 is down and has not acknowledged message r\d+\./.test(soon), soon);

@@ -2,7 +2,7 @@
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { Message } from '../../models/message-queue/messages.ts';
-import type { Floor, PacketShape, PictureBuilder, Role } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
@@ -21,10 +21,6 @@ const roleOf = (state: QueueState, id: string): Role => {
       : 'broker';
 };
 
-/** Each group's records have their own shape. */
-const recordShape = (role: Role): PacketShape =>
-  role === 'consumer-a' ? 'ball' : role === 'consumer-b' ? 'octahedron' : 'torus';
-
 /**
  * Returns null for messages that are not drawn: fetch requests, heartbeats, controller updates and per-record commits,
  * which the cursor already shows.
@@ -35,17 +31,17 @@ export function looksOf(state: QueueState, message: Message): PacketLook | null 
   switch (message.kind) {
     case 'produce':
     case 'enqueue':
-      return { shape: 'cube', role: own };
+      return { shape: 'cube', role: own, cargo: 'item' };
     case 'produce-reply':
       return { shape: 'ball', role: message.error === null ? 'broker' : 'fail', scale: 0.7 };
     case 'fetch-reply':
       return message.parts.some(({ records }) => records.length > 0)
-        ? { shape: 'cube', role: 'broker', scale: 0.85 }
+        ? { shape: 'cube', role: 'broker', scale: 0.65, cargo: 'item' }
         : null;
     case 'consume-reply':
-      return message.records.length > 0 ? { shape: recordShape(theirs), role: theirs } : null;
+      return message.records.length > 0 ? { shape: 'cube', role: theirs, cargo: 'item' } : null;
     case 'deliver':
-      return { shape: 'cube', role: 'broker' };
+      return { shape: 'cube', role: 'broker', cargo: 'item' };
     case 'settle':
       return { shape: 'ball', role: message.ok ? own : 'fail', scale: 0.8 };
     case 'join-group':
@@ -83,9 +79,9 @@ function endsOf({ state }: QueueMoment, layout: Layout, message: Message): reado
   if (!from || !to || message.from === message.to) return null;
   if (message.kind === 'consume-reply') {
     const row = rowOf(layout, state, message.partition);
-    if (row) return [{ x: layout.tilesX, z: row.z }, to];
+    if (row) return [{ x: (layout.tilesX + layout.endX) / 2, z: row.z }, to];
   }
-  if (message.kind === 'deliver') return [{ x: layout.tilesX + layout.slots * layout.slotPitch, z: layout.middle }, to];
+  if (message.kind === 'deliver') return [{ x: layout.endX, z: layout.middle }, to];
   return [from, to];
 }
 

@@ -13,3 +13,16 @@ export const isRebalancing = (state: QueueState, name: string): boolean => {
 };
 
 export const placeOf = (layout: Layout, id: string): Floor => layout.places.get(id) ?? { x: 0, z: 0 };
+
+export const membersOf = ({ members }: QueueState, name: string): string[] =>
+  [...members.values()].flatMap(({ id, group }) => (group === name ? id : []));
+
+/** A record's key or offset, unless it is too long to read at this size. */
+export function wordOn(
+  layout: Layout,
+  { key, offset }: { readonly key: string | null; readonly offset: number },
+  size = layout.size,
+): string {
+  const word = key ?? String(offset);
+  return word.length <= (layout.letters * size) / layout.size ? word : '';
+}

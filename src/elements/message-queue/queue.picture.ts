@@ -1,183 +1,145 @@
 /** Draws a queue: ready messages (oldest on the right), unacknowledged deliveries and dead letters. */
 import type { Queued } from '../../models/message-queue/cluster.ts';
 import { POISON } from '../../models/message-queue/queue-rules.ts';
-import { OFFSET, tray } from '../../scene/kits/tray.ts';
-import type { PictureBuilder } from '../../scene/picture.ts';
-import { tileX } from './lane-frame.ts';
-import type { Layout } from './layout.ts';
-import { placeOf } from './picture-helpers.ts';
+import { defineBody } from '../../scene/bodies/body.ts';
+import { at, layers, leaning, plate, rect, text as face } from '../../scene/bodies/parts.ts';
+import { block } from '../../scene/ground/outlines.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import { cargoOf } from '../../story/picture/bodies.ts';
 import { shows } from '../../story/picture/layers.ts';
+import { DECK, drawViaduct, tileX } from './lane-frame.ts';
+import { ROW } from './layout.ts';
+import type { Layout } from './layout.ts';
 import type { QueueMoment } from './message-queue.types.ts';
+import { wordOn } from './picture-helpers.ts';
 
-const numberOf = (id: string): string => id.slice(1);
-/** Maximum number of dead letters drawn. */
-const DEAD = 5;
+/** An envelope with room for its number. */
+const letter = defineBody('letter', () =>
+  leaning(
+    at(0, 0.31, 0, [
+      rect('tone', 0.72, 0.62, 0.06),
+      at(
+        0,
+        0,
+        0.03,
+        layers(rect('paper', 0.62, 0.52), [
+          plate('tone', [
+            [-0.34, 0.28],
+            [0, 0.08],
+            [0.34, 0.28],
+          ]),
+          at(0, -0.09, 0, face(0.6)),
+        ]),
+      ),
+    ]),
+  ),
+);
+
+function letterOf(moment: QueueMoment, layout: Layout, { id }: Queued['payload'], place: Floor, size = layout.size) {
+  const text = wordOn(layout, { key: id.slice(1), offset: 0 }, size);
+  return { body: cargoOf(moment, 'item') ?? letter, ...place, size, text };
+}
+
+/** A message keeps its id on its way to a consumer and back, so that it slides. */
+const marksOf = ({ id, payload }: Queued) =>
+  ({ id: `queue/${id}`, entry: `queue:${id}`, role: payload.value === POISON ? 'fail' : 'broker' }) as const;
 
 export function drawQueue(moment: QueueMoment, layout: Layout, picture: PictureBuilder): void {
   const { state, text } = moment;
-  const { slots, slotPitch, tilesX, headX, middle } = layout;
+  const { slots, tilesX, endX, middle: z, size } = layout;
   const { ready, messages } = state.queue;
-  const right = tilesX + slots * slotPitch;
+  const hasDead = shows(moment, 'dead-letters');
   const host = [...state.brokers.keys()].find((id) => !state.controller.fenced.has(id));
-  if (host !== undefined)
-    picture.paint({
-      form: 'line',
-      id: 'lead/queue',
-      tone: 'leader',
-      width: 0.06,
-      points: [placeOf(layout, host), { x: headX + 0.05, z: middle }],
-    });
-  tray(picture, {
-    id: 'queue/tray',
-    x: (headX + right + 0.07) / 2,
-    z: middle,
-    width: right + 0.07 - headX,
-    depth: OFFSET.tray,
-    corner: 0.12,
+  drawViaduct(layout, { id: 'queue', z }, host, picture);
+  picture.paint({
+    form: 'line',
+    id: 'queue/way',
+    tone: 'link',
+    width: 0.07,
+    dash: 'dash',
+    arrow: true,
+    points: [tilesX, endX - 0.1].map((x) => ({ x, z: z + 0.25 * size })),
   });
-  const shown = ready.slice(0, slots);
-  for (let at = 0; at < slots; at += 1) {
-    const x = tileX(layout, slots - 1 - at);
-    const message = messages.get(shown[at] ?? '');
-    if (message)
-      picture.solid({
-        id: `queue/${message.id}`,
-        shape: 'tile',
-        x,
-        z: middle,
-        y: 0.004,
-        width: slotPitch * 0.86,
-        depth: OFFSET.depth,
-        height: at === 0 ? OFFSET.newest : 0.18,
-        role: isPoison(message) ? 'fail' : 'broker',
-        shadow: false,
-        text: numberOf(message.payload.id),
-        entry: `queue:${message.id}`,
-      });
-    else
-      picture.solid({
-        id: `queue/free-${at}`,
-        shape: 'tile',
-        x,
-        z: middle,
-        y: 0.004,
-        width: slotPitch * 0.78,
-        depth: 0.44,
-        height: 0,
-        role: 'link',
-        finish: 'outline',
-        opacity: 0.7,
-        shadow: false,
-      });
-  }
+  ready.slice(0, slots).forEach((id, nth) => {
+    const message = messages.get(id)!;
+    const place = { x: tileX(layout, slots - 1 - nth), z };
+    picture.prop({ ...letterOf(moment, layout, message.payload, place), ...marksOf(message) });
+  });
   picture.label({
     id: 'queue/ready',
-    at: { x: headX + 0.05, y: 0, z: middle - nameGap(moment.tall) },
+    at: hasDead
+      ? { x: (tilesX + endX) / 2, y: -0.1, z: z + DECK * size }
+      : { x: endX - 0.5 * layout.slotPitch, y: 0.6 * size, z },
     text: text('message-queue.ready', { count: ready.length }),
     role: 'broker',
     priority: 30,
-    side: 'right',
+    side: hasDead ? 'below' : 'above',
     ground: 'pill',
+    strong: !hasDead && ready.length > 0,
   });
   drawUnacknowledged(moment, layout, picture);
-  if (shows(moment, 'dead-letters')) drawDead(moment, layout, picture);
+  if (hasDead) drawDead(moment, layout, picture);
 }
 
-/** Distance of a tray's label from its centre line. Labels keep their size on a phone, so they need more there. */
-const nameGap = (tall: boolean): number => (tall ? 0.9 : 0.58);
-
-const isPoison = ({ payload }: Queued): boolean => payload.value === POISON;
-
-/**
- * Draws unacknowledged messages as hollow tiles beside their consumer, with the attempt and remaining visibility
- * timeout.
- */
-function drawUnacknowledged({ state, nowUs, text }: QueueMoment, layout: Layout, picture: PictureBuilder): void {
+/** Draws up to three unacknowledged messages beside their consumer, with the first one's attempt and visibility timeout. */
+function drawUnacknowledged(moment: QueueMoment, layout: Layout, picture: PictureBuilder): void {
   const held = new Map<string, number>();
-  for (const message of state.queue.messages.values()) {
-    const at = layout.places.get(message.member ?? '');
-    if (message.member === null || !at) continue;
+  const size = Math.min(1.05, 1.3 * layout.memberScale);
+  for (const message of moment.state.queue.messages.values()) {
+    const holder = layout.places.get(message.member ?? '');
+    if (message.member === null || !holder) continue;
     const nth = held.get(message.member) ?? 0;
     held.set(message.member, nth + 1);
     if (nth > 2) continue;
-    const x = at.x - (0.92 + nth * 0.42) * layout.memberScale;
-    picture.solid({
-      id: `queue/${message.id}`,
-      shape: 'tile',
-      x,
-      z: at.z,
-      y: 0.004,
-      width: 0.36,
-      depth: 0.44,
-      height: 0.18,
-      finish: 'hollow',
-      role: isPoison(message) ? 'fail' : 'broker',
-      text: numberOf(message.payload.id),
-      entry: `queue:${message.id}`,
+    const place = { x: holder.x - 0.6 * layout.memberScale - 0.36 * size, z: holder.z + 0.4 - 0.4 * nth };
+    picture.prop({
+      ...letterOf(moment, layout, message.payload, place, size),
+      ...marksOf(message),
+      ...(nth > 0 && { text: '' }),
     });
-    if (nth === 0) {
-      const left = Math.max(0, Math.min(1, (message.untilUs - nowUs) / state.config.visibilityTimeoutUs));
-      picture.paint({
-        form: 'ring',
-        id: `${message.member}/lease`,
-        tone: left < 0.25 ? 'fail' : 'leader',
-        at,
-        radius: 0.72 * layout.memberScale,
-        width: 0.08,
-        from: 0,
-        to: left,
+    if (nth > 0) continue;
+    const amount = Math.max(0, (message.untilUs - moment.nowUs) / moment.state.config.visibilityTimeoutUs);
+    const role = amount < 0.25 ? 'fail' : 'broker';
+    picture.prop({
+      id: `${message.member}/lease`,
+      body: 'stopwatch',
+      ...place,
+      y: 0.62 * size,
+      size: 0.85 * size,
+      amount,
+      role,
+      shadow: false,
+    });
+    if (message.attempts > 1)
+      picture.label({
+        id: `${message.id}/attempt`,
+        at: { ...place, y: 1.2 * size },
+        text: moment.text('message-queue.attempt', { attempt: message.attempts }),
+        role: 'warn',
+        priority: 40,
+        side: 'above',
+        ground: 'plain',
+        strong: true,
       });
-      if (message.attempts > 1)
-        picture.label({
-          id: `${message.id}/attempt`,
-          at: { x, y: 0.2, z: at.z - 0.3 },
-          text: text('message-queue.attempt', { attempt: message.attempts }),
-          role: 'warn',
-          priority: 40,
-          side: 'above',
-          ground: 'pill',
-        });
-    }
   }
 }
 
-function drawDead({ state, text, tall }: QueueMoment, layout: Layout, picture: PictureBuilder): void {
-  const { dead } = state.queue;
-  const z = layout.middle + 1.85;
-  const x = layout.tilesX;
-  tray(picture, {
-    id: 'dead/tray',
-    x: x + (DEAD * layout.slotPitch) / 2,
-    z,
-    width: DEAD * layout.slotPitch + 0.14,
-    depth: OFFSET.tray,
-    corner: 0.12,
+/** The latest dead letters, on a ledge behind the queue. */
+function drawDead(moment: QueueMoment, layout: Layout, picture: PictureBuilder): void {
+  const { queue, ledger } = moment.state;
+  const middle = { x: tileX(layout, 2), z: layout.middle - ROW };
+  picture.island({ id: 'dead/ledge', outline: block(middle, 3 * layout.slotPitch, 2 * DECK * layout.size), drop: 0.3 });
+  queue.dead.slice(-3).forEach((payload, nth) => {
+    const place = { x: tileX(layout, nth + 1), z: middle.z };
+    picture.prop({ ...letterOf(moment, layout, payload, place), id: `dead/${payload.id}`, role: 'fail' });
   });
-  for (let at = 0; at < DEAD; at += 1) {
-    const payload = dead[dead.length - 1 - at];
-    picture.solid({
-      id: payload ? `dead/${payload.id}` : `dead/free-${at}`,
-      shape: 'tile',
-      x: x + (DEAD - at - 0.5) * layout.slotPitch,
-      z,
-      y: 0.004,
-      width: layout.slotPitch * (payload ? 0.86 : 0.78),
-      depth: payload ? OFFSET.depth : 0.44,
-      height: payload ? 0.18 : 0,
-      role: payload ? 'fail' : 'link',
-      finish: payload ? 'solid' : 'outline',
-      opacity: payload ? 1 : 0.7,
-      shadow: false,
-      ...(payload ? { text: numberOf(payload.id) } : {}),
-    });
-  }
   picture.label({
     id: 'dead/name',
-    at: { x: x + 0.05, y: 0, z: z - nameGap(tall) },
-    text: text('message-queue.dead', { count: state.ledger.deadLetters }),
-    role: state.ledger.deadLetters > 0 ? 'fail' : 'muted',
+    at: { ...middle, y: -0.1, z: middle.z + DECK * layout.size },
+    text: moment.text('message-queue.dead', { count: ledger.deadLetters }),
+    role: ledger.deadLetters > 0 ? 'fail' : 'muted',
     priority: 28,
-    side: 'right',
-    ground: 'pill',
+    side: 'below',
+    ground: 'plain',
   });
 }

@@ -7,17 +7,20 @@ import { read } from '../../models/message-queue/partition-log.ts';
 import type { Row } from './layout.ts';
 
 export interface Tile {
+  readonly id: string;
+  readonly createdUs: number;
   readonly offset: number;
   readonly key: string | null;
   readonly state: ShownRecord['state'];
   /** The leader has a different record here, or none, so this one is truncated once the replica follows it. */
   readonly diverged: boolean;
-  readonly newest: boolean;
 }
 
 export interface ShownRecords {
   /** Oldest first. Offsets may have gaps after compaction. */
   readonly tiles: readonly Tile[];
+  /** Number of records that have scrolled out of the window. */
+  readonly earlier: number;
   /** Number of records beyond the last tile, on a replica that has run ahead of the leader. */
   readonly later: number;
   readonly endOffset: number;
@@ -44,7 +47,7 @@ export function replicaOf(state: QueueState, { partition, replica }: Row): Repli
 /** The records that a row shows, leaving the leader at least one free slot. A partition's replicas share one window. */
 export function windowOf(state: QueueState, row: Row, slots: number): ShownRecords {
   const replica = replicaOf(state, row);
-  if (replica === null) return { tiles: [], later: 0, endOffset: 0, placeOf: () => 0 };
+  if (replica === null) return { tiles: [], earlier: 0, later: 0, endOffset: 0, placeOf: () => 0 };
   const records = all(replica);
   const copies =
     row.replica === null
@@ -58,16 +61,17 @@ export function windowOf(state: QueueState, row: Row, slots: number): ShownRecor
   const lastHidden = records[records.length - later.length - 1];
   const shown = later.slice(0, slots);
   const truth = leader === null || leader === replica ? null : new Set(all(leader));
-  const newest = replica.state.leader === row.replica || row.replica === null ? records.at(-1) : undefined;
   const tiles = shown.map((record): Tile => ({
+    id: record.id,
+    createdUs: record.createdUs,
     offset: record.offset,
     key: record.key,
     state: stateOfRecord(replica, record),
-    newest: record === newest,
     diverged: truth !== null && !truth.has(record) && record.offset >= leader!.log.startOffset,
   }));
   return {
     tiles,
+    earlier: records.length - later.length,
     later: later.length - shown.length,
     endOffset: replica.log.endOffset,
     placeOf: (offset) => {

@@ -19,10 +19,10 @@ export const actions = {
 };
 
 export const layers = {
-  'dead-letters': 'The dead-letter tray of a queue.',
+  'dead-letters': 'The dead letters of a queue.',
   groups: 'The names of consumer groups.',
   replicas: 'Follower replicas, their traffic and whether they are in sync.',
-  cursors: 'Committed offsets and lag.',
+  cursors: 'The bookmarks at committed offsets, and their labels.',
 };
 
 export const targets =

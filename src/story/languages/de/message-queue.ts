@@ -9,8 +9,6 @@ export const strings: MessageQueueWords = {
   'role.producer': 'Producer',
   'role.broker': 'Broker',
   'role.consumer': 'Consumer',
-  'message-queue.producers': 'Producer',
-  'message-queue.brokers': 'Broker',
   'message-queue.group': 'Gruppe {name}',
   'message-queue.rebalancing': '{name}: Rebalancing',
   'message-queue.waiting': '{count} ungesendet',
@@ -56,7 +54,7 @@ export const strings: MessageQueueWords = {
   'message-queue.attempt': '{attempt}×',
   'message-queue.bands':
     '{partitions} {partitions|Partition|Partitionen, jede} neben ihrem Leader; höher: Gruppe im Rückstand',
-  'message-queue.next': 'neueste → als Nächste dran',
+  'message-queue.results': 'Verarbeitet',
   'message-queue.ready': 'Bereit: {count}',
   'message-queue.produced': 'Produziert',
   'message-queue.lag-of': 'Lag {name}',
@@ -244,9 +242,9 @@ export const strings: MessageQueueWords = {
   'message-queue.note.join':
     'Consumer treten ihren Gruppen bei; jede Gruppe teilt die drei Partitionen unter ihren Mitgliedern auf.',
   'message-queue.note.produce':
-    'Records gehen reihum an die Partitionen. Volle Kacheln sind auf allen Replikaten in Sync, Rahmen noch nicht.',
+    'Records gehen reihum an die Partitionen. Gefüllte liegen auf allen Replikaten in Sync, weiße noch nicht.',
   'message-queue.note.groups':
-    'Drei Gruppen lesen dasselbe Log, jede an ihrem eigenen Offset: Ein Pin ist, was eine Gruppe committet hat, die Striche sind ihr Lag.',
+    'Drei Gruppen lesen dasselbe Log, jede an ihrem Offset. Ein Lesezeichen zeigt den committeten Offset einer Gruppe; die Records dahinter sind ihr Lag.',
   'message-queue.note.crash':
     'Ein Worker ist abgestürzt. Ein anderes Mitglied seiner Gruppe wiederholt, was er nicht committet hatte.',
   'message-queue.note.takeover':

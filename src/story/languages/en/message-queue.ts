@@ -7,8 +7,6 @@ export const firstWords = {
   'role.producer': 'Producer',
   'role.broker': 'Broker',
   'role.consumer': 'Consumer',
-  'message-queue.producers': 'Producers',
-  'message-queue.brokers': 'Brokers',
   'message-queue.group': 'Group {name}',
   'message-queue.rebalancing': '{name} rebalancing',
   'message-queue.waiting': '{count} unsent',
@@ -55,7 +53,7 @@ export const liveWords = {
   'message-queue.dead': 'Dead letters: {count}',
   'message-queue.attempt': '{attempt}×',
   'message-queue.bands': '{partitions} {partitions|partition|partitions, each} beside its leader; higher: group lags',
-  'message-queue.next': 'newest → next to go',
+  'message-queue.results': 'Processed',
   'message-queue.ready': 'Ready: {count}',
   'message-queue.produced': 'Produced',
   'message-queue.lag-of': 'Lag {name}',
@@ -250,9 +248,9 @@ export const panelWords = {
   'message-queue.note.join':
     'Consumers join their groups, and each group divides the three partitions among its members.',
   'message-queue.note.produce':
-    'Records go to the partitions in turn. Solid tiles are on all in-sync replicas; outlined ones are not yet.',
+    'Records go to the partitions in turn. Filled ones are on all in-sync replicas; white ones are not yet.',
   'message-queue.note.groups':
-    'Three groups read the same log, each at its own offset. A pin marks a group’s committed offset, and dashes its lag.',
+    'Three groups read the same log, each at its own offset. A bookmark marks a group’s committed offset; the records after it are its lag.',
   'message-queue.note.crash': 'A consumer has crashed. Another member of its group will repeat its uncommitted work.',
   'message-queue.note.takeover':
     'Its session has expired. The group reassigns the partitions, and the next owner resumes from the committed offset.',

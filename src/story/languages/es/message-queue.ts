@@ -9,8 +9,6 @@ export const strings: MessageQueueWords = {
   'role.producer': 'Productor',
   'role.broker': 'Broker',
   'role.consumer': 'Consumidor',
-  'message-queue.producers': 'Productores',
-  'message-queue.brokers': 'Brokers',
   'message-queue.group': 'Grupo {name}',
   'message-queue.rebalancing': '{name}: rebalanceo',
   'message-queue.waiting': '{count} sin enviar',
@@ -56,7 +54,7 @@ export const strings: MessageQueueWords = {
   'message-queue.attempt': '{attempt}×',
   'message-queue.bands':
     '{partitions} {partitions|partición|particiones, cada una} junto a su líder; más alta: grupo con retraso',
-  'message-queue.next': 'más nuevo → el siguiente',
+  'message-queue.results': 'Procesados',
   'message-queue.ready': 'Listos: {count}',
   'message-queue.produced': 'Producidos',
   'message-queue.lag-of': 'Retraso {name}',
@@ -240,9 +238,9 @@ export const strings: MessageQueueWords = {
   'message-queue.note.join':
     'Los consumidores se incorporan a sus grupos; cada grupo reparte las tres particiones entre sus miembros.',
   'message-queue.note.produce':
-    'Los registros van por turnos a las particiones. Las fichas llenas están en todas las réplicas en sincronía; las huecas, aún no.',
+    'Los registros van a las particiones por turnos. Los rellenos están en todas las réplicas en sincronía; los blancos, todavía no.',
   'message-queue.note.groups':
-    'Tres grupos leen el mismo log, cada uno en su propio offset: un pin es lo que un grupo ha confirmado; las rayas, su retraso.',
+    'Tres grupos leen el mismo log, cada uno en su offset. Un marcapáginas señala el offset confirmado de un grupo; los registros que le siguen son su retraso.',
   'message-queue.note.crash': 'Un worker ha caído. Otro miembro de su grupo repetirá lo que no había confirmado.',
   'message-queue.note.takeover':
     'Su sesión ha vencido. El grupo reparte de nuevo las particiones, y el siguiente propietario sigue desde el offset confirmado.',

@@ -1,0 +1,86 @@
+/** Draws each group's committed offset as a bookmark, just before the next record that it will read. */
+import { defineBody } from '../../scene/bodies/body.ts';
+import { at, layers, lying, plate, polygon, rect } from '../../scene/bodies/parts.ts';
+import type { Pair } from '../../scene/bodies/parts.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
+import { isSparse } from '../../story/picture/layers.ts';
+import { DECK, tileX } from './lane-frame.ts';
+import type { Layout, Row } from './layout.ts';
+import type { QueueMoment } from './message-queue.types.ts';
+import { groupRole, membersOf } from './picture-helpers.ts';
+import { replicaOf } from './tiles.ts';
+import type { ShownRecords } from './tiles.ts';
+
+/** How far behind the middle of the lane a bookmark stands up. */
+const BACK = -0.25;
+
+/** A ribbon that stands behind the records and hangs over the edge. `amount` picks its group's emblem. */
+function ribbon(name: string, half: number, top: number, tail: number) {
+  const notched: Pair[] = [
+    [0, tail + 1.3 * half],
+    [half, tail],
+    [half, 0.04],
+    [-half, 0.04],
+    [-half, tail],
+  ];
+  const body = defineBody(name, ({ amount = 0 }) => [
+    at(0, top / 2, BACK, [
+      rect('tone', 2 * half, top, 0.04),
+      at(0, top / 2 - 1.2 * half, 0.02, layers(plate('dark', polygon(0.7 * half, [12, 4, 3][2 * amount]!, 90)))),
+    ]),
+    at(0, 0, (BACK + DECK) / 2, lying(0.03, rect('tone', 2 * half, DECK - BACK, 0.04))),
+    at(0, 0, DECK + 0.02, plate('tone', notched, 0.04)),
+  ]);
+  return { body, half, top, tail };
+}
+
+const LONG = ribbon('bookmark', 0.12, 0.92, -0.62);
+/** Stays clear of the next lane. */
+const SHORT = ribbon('short-bookmark', 0.095, 0.74, -0.34);
+
+export function drawBookmarks(
+  moment: QueueMoment,
+  layout: Layout,
+  row: Row,
+  shown: ShownRecords,
+  picture: PictureBuilder,
+): void {
+  const { state, text } = moment;
+  const { size, rows } = layout;
+  const { body, half, top, tail } = rows.length > 2 ? SHORT : LONG;
+  const replica = replicaOf(state, row);
+  if (replica === null) return;
+  const marks = [...state.groups.values()].flatMap(({ name, index, committed }) => {
+    const offset = committed.get(row.partition);
+    const isShown = offset !== undefined && membersOf(state, name).length > 0;
+    return isShown ? { name, index, offset, place: shown.placeOf(offset) } : [];
+  });
+  for (const mark of marks) {
+    const { name, index, offset, place } = mark;
+    const together = marks.filter((other) => other.place === place);
+    const aside = (together.indexOf(mark) - (together.length - 1) / 2) * Math.min(2.1 * half, 0.6 / together.length);
+    const x = (place < 0 ? layout.tilesX - 0.62 : tileX(layout, place - 0.5)) + aside * size;
+    const [id, role] = [`${row.id}/bookmark/${name}`, groupRole(index)];
+    picture.prop({ id, body, amount: (index % 3) / 2, x, z: row.z, size, role, shadow: false });
+    const count = Math.max(0, replica.highWatermark - offset);
+    const isWordy = (isSparse(moment) || layout.isClose) && marks.length <= 2 && rows.length <= (moment.tall ? 2 : 4);
+    // The lag of a bookmark whose record is out of view cannot be counted in the picture.
+    const isNeeded = place < 0 && size > 1 && together.length === 1;
+    if (isWordy ? together.find((other) => other.offset === offset) !== mark : !isNeeded) continue;
+    const brief = text('message-queue.behind', { count });
+    const whole = text(count > 0 ? 'message-queue.cursor-behind' : 'message-queue.cursor', { offset, count });
+    const isAbove = layout.isClose && (index === 0 || together.length === 1);
+    picture.label({
+      id,
+      at: isAbove ? { x, y: top * size, z: row.z + BACK * size } : { x, y: tail * size, z: row.z + DECK * size },
+      text: isWordy ? whole : brief,
+      ...(count > 0 && { brief }),
+      role,
+      priority: 35,
+      side: isAbove ? 'above' : 'right',
+      ground: 'plain',
+      strong: rows.length <= 2,
+      small: rows.length > 2,
+    });
+  }
+}
