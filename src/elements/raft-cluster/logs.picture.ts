@@ -12,7 +12,7 @@ import type { RaftMoment } from './raft-cluster.types.ts';
 
 const LOOKS = { solid: 'solid', hollow: 'pale', dot: 'pale', conflict: 'wrong' } as const;
 /** The empty entry that starts a term is a thin divider, so that it is not mistaken for a write. */
-const DIVIDER = 0.14;
+const DIVIDER = 0.12;
 const longestCommand = 10;
 
 /** Whether records show their commands instead of their indexes. Only a small cluster has room for that. */
@@ -31,14 +31,14 @@ function recordsOf(moment: RaftMoment, { cells, first }: Lane): LogRecord[] {
   });
 }
 
-/** The latest records that fit on a rail, each as wide as its command. */
+/** The latest records that fit on a rail, each as wide as its command. Letters are wider than digits. */
 function withCommands(records: readonly LogRecord[], { member }: Lane, length: number): LogRecord[] {
   const shown = records.flatMap((record) => {
     const entry = entryAt(member.node.durable.log, record.position);
     if (!entry) return [];
     const letters = [...entry.command];
     const text = letters.length > longestCommand ? `${letters.slice(0, longestCommand - 1).join('')}…` : entry.command;
-    return [{ ...record, text, width: text ? widthFor([...text].length) : DIVIDER }];
+    return [{ ...record, text, width: text ? widthFor(1.2 * [...text].length) : DIVIDER }];
   });
   while (shown.reduce((sum, record) => sum + pitchOf(record), 0) > length + 0.1) shown.shift();
   return shown;

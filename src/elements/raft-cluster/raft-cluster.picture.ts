@@ -120,7 +120,7 @@ function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark 
     ...placeOf(layout, node.id),
     inlay: name(node.id),
     caption: isCrowded && role === 'follower' && !isNext ? '' : word,
-    nameOffset: { z: layout.pillar.ahead + layout.pillar.z * (isCrowded || layout.cracks.length > 0 ? 0.8 : 1) },
+    nameOffset: { z: layout.pillar.ahead + layout.pillar.z * (isCrowded ? 0.85 : 1) },
     ...(hasBadge && { badge: follows(moment) ? text('raft-cluster.term-badge', { term }) : `T${term}` }),
     spoken: text('raft-cluster.spoken', {
       term,

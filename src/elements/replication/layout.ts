@@ -57,17 +57,17 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
   const size = isCrowded ? 1 : order.length > 3 ? 1.15 : 1.25;
   const width = widthFor(String(endOf(state.servers.get(state.primary)!.log)).length);
   const pitch = pitchOf({ width, size });
-  const room = sparse ? (tall ? 3.3 : 4.9) : tall ? 4.5 : 7.4;
+  const room = sparse ? (tall ? 4.1 : 4.9) : tall ? 4.5 : 7.4;
   const slots = Math.max(3, Math.floor(room / pitch));
   // From the left: the client and the bridges, the servers, their logs, and a label.
   const [before, between] = [
-    Math.min(tall ? 4.6 : 6, (tall ? 2.4 : 3) + 0.7 * Math.max(1, order.length - 1)),
+    Math.min(tall ? 4.6 : 6, (tall && !sparse ? 2.4 : 3) + 0.7 * Math.max(1, order.length - 1)),
     0.9 * scale + (isCrowded ? 1.3 : 0),
   ];
   const whole = before + between + Math.max(room, slots * pitch) + (sparse ? 0.3 : tall ? 1.2 : isCrowded ? 4.5 : 2);
   const x = before - whole / 2;
   const isCut = order.map((id, row) => row > 0 && sideIn(state, id) !== sideIn(state, order[row - 1]!));
-  const step = isCrowded ? 0.3 + 3.2 * scale : (order.length > 2 ? 1.25 : 1.9) + 3 * scale;
+  const step = isCrowded ? 0.3 + 3.2 * scale : (order.length > 2 ? 1.25 : 1.6) + 3 * scale;
   let depth = -step;
   const zs = isCut.map((cut) => (depth += step + (cut ? CRACK : 0))).map((z) => z - depth / 2);
   const first = x - 0.6 * scale - 0.55;

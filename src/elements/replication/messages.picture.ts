@@ -27,7 +27,7 @@ export function drawMessages(moment: ReplicationMoment, layout: Layout, picture:
       if (envelope.message.kind === 'reset' && !shows(moment, 'heartbeats')) return null;
       const packet = packetOf(moment, layout, envelope.message);
       const isCrowded = !isLost && counts.get(wayOf(envelope))! > ROOM;
-      return isCrowded ? { ...packet, scale: 0.55 * (packet.scale ?? 1) } : packet;
+      return isCrowded ? { ...packet, scale: 0.48 * (packet.scale ?? 1) } : packet;
     },
     wallAt: (from, to) => crossing(from, to, layout.cracks),
     lostLabel: moment.text('replication.dropped'),
@@ -43,9 +43,9 @@ const isQuiet = (message: Message): boolean =>
 function looksOf(message: Message, from: Role): PacketLook {
   switch (message.kind) {
     case 'ship':
-      return { shape: 'cube', body: 'record', role: from };
+      return { shape: 'cube', body: 'record', role: from, cargo: 'item' };
     case 'keepalive':
-      return { shape: 'cube', role: from, scale: 0.5 };
+      return { shape: 'cube', role: from, scale: 0.6 };
     case 'base-backup':
       return { shape: 'card', role: from };
     case 'status':

@@ -141,6 +141,7 @@ const SHAPES = { store: 'cube', stored: 'ball', query: 'octahedron', copy: 'card
 function packetOf(moment: PeersMoment, places: ReadonlyMap<string, Floor>, message: PeerMessage): Packet {
   return {
     shape: SHAPES[message.kind],
+    ...(message.kind === 'store' && { cargo: 'item' }),
     role: message.kind === 'stored' || message.kind === 'copy' ? 'replica' : 'primary',
     ...(moment.state.network.inFlight.size > ROOM && { scale: 0.6, plain: true }),
     from: places.get(message.from),

@@ -52,7 +52,15 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
   const y = RECORD.rail;
   const body = defineBody(`rail-${length.toFixed(1)}`, () => box('tone', +length.toFixed(1) + 0.1, y, 0.6));
   // Slightly behind its records, so that the 2D view paints it first.
-  picture.prop({ id: `${id}/rail`, body, x: rail.x + length / 2, z: z - 0.01, role: 'link', tone: 'plate-edge' });
+  picture.prop({
+    id: `${id}/rail`,
+    body,
+    x: rail.x + length / 2,
+    z: z - 0.01,
+    role: 'link',
+    tone: 'plate-edge',
+    opacity: 0.55,
+  });
   let left = rail.x;
   for (const { position, look, width = rail.width ?? RECORD.side, ...record } of rail.records) {
     const pitch = pitchOf({ width, size });

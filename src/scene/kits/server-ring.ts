@@ -95,11 +95,17 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
   const count = Math.max(1, ids.length);
   const scale = count <= 3 ? 1.25 : count <= 5 ? 1.1 : tall && count > 7 ? 0.8 : 0.9;
   const width = widthFor(digits);
-  const room = (count > 8 ? 3 : 4) + (!tall ? 2 : count <= 3 && hasAnswers ? 1 : 0);
+  // A callout takes some of a phone's height, so a small cluster spreads out instead.
+  const isLow = tall && count <= 3 && hasAnswers;
+  const room = (count > 8 ? 3 : 4) + (!tall || isLow ? 2 : 0);
   const length = needs.slots ? needs.slots * pitchOf({ width }) : room * pitchOf({});
   const pillar = { x: length / 2 + 0.42 * scale, z: 1.45 * scale, ahead: hasLogs ? 0.7 * scale : 0 };
   const column = 2 * pillar.x + (tall ? 0.05 : 0.4);
-  const stretch = !tall ? { x: 1, z: 1 } : { x: count === 3 ? 3.75 / column : 1, z: count > 5 ? 1 : 1.12 };
+  const stretch = isLow
+    ? { x: 0.84, z: 0.92 }
+    : !tall
+      ? { x: 1, z: 1 }
+      : { x: count === 3 ? 3.75 / column : 1, z: count > 5 ? 1 : 1.12 };
   const ring = new Map(
     ringOf(count, tall && length > 3).map(([x, z], at) => [
       ids[at] ?? '',
@@ -130,7 +136,7 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
       width: Math.max(6, across.length),
       depth,
       radius: 0.9,
-      headroom: (hasLogs ? 1.35 : 1) * scale + (hasAnswers ? 0.6 : 0),
+      headroom: (hasLogs ? 1.5 : 1.1) * scale + (hasAnswers ? 0.6 : 0),
     },
     places: new Map([...places].map(([id, { x, z }]) => [id, { x: x - across.middle, z: z - deep.middle }])),
     cracks: borders.map((x) => crackAt(x - across.middle, -depth / 2, depth / 2)),

@@ -200,8 +200,8 @@ describe('the guide', () => {
   it('keeps labels off the logs of the replicas', async () => {
     const [, tag] = scenes.find(([name]) => name === 'copies')!;
     for (const { picture, camera, layout, where } of await restingPictures(tag)) {
-      const slots = picture.solids.filter(({ shape }) => shape === 'tile').map((slot) => solidBox(camera, slot));
-      assert.ok(slots.length >= 28, where);
+      const slots = picture.solids.filter(({ id }) => /^[pr]\d\/\d/.test(id)).map((slot) => solidBox(camera, slot));
+      assert.ok(slots.length >= 20, where);
       const covering = layout.texts.filter(
         (text) => text.kind !== 'digit' && slots.some((slot) => overlaps(text, slot, -1)),
       );

@@ -1,7 +1,7 @@
 /** Positions the labels over a picture from frame to frame. */
 import type { Camera, Projected } from '../../../scene/camera.ts';
 import { isSame, steadyPartOf } from '../../../scene/is-same.ts';
-import { boxAround, nodeBox, overlaps } from '../../../scene/layout/boxes.ts';
+import { boxAround, nodeBox, overlaps, solidBox } from '../../../scene/layout/boxes.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
 import { labelledPackets } from '../../../scene/layout/wishes.ts';
@@ -72,6 +72,20 @@ function carriedAlong(layout: Layout, anchors: Layout['anchors'], view: Camera):
   return texts.every((text) => !anchors.has(text.key) || isFree(text)) ? texts : null;
 }
 
+/** Adds the values on packets. They move every frame, so only the values that a packet flies over make way for them. */
+function withPacketValues(placed: readonly LaidText[], picture: Picture, camera: Camera, view: Camera) {
+  let texts = placed;
+  for (const packet of picture.packets) {
+    if (!packet.text || packet.lost !== undefined) continue;
+    const solid = packetSolids(packet, camera)[0]!;
+    const box = solidBox(view, solid);
+    if (picture.nodes.some((node) => node.z + 0.6 > solid.z && overlaps(box, nodeBox(view, node), -8))) continue;
+    texts = texts.filter((text) => text.kind !== 'digit' || !overlaps(text, box, -5));
+    texts = [...texts, ...solidTexts(view, [solid], texts).filter((text) => isWhole(text, view))];
+  }
+  return texts;
+}
+
 interface Look {
   /** Text scale factor, above 1 for readers who use larger text. */
   readonly unit: number;
@@ -95,18 +109,7 @@ export class TextPlacement {
 
   place(picture: Picture, camera: Camera, look: Look, nowMs: number): readonly PlacedText[] {
     const view = inUnits(camera, look.unit);
-    const texts = this.#placed(picture, view, look, nowMs, camera);
-    // The values on packets move every frame, so nothing makes way for them. A node may hide the packet.
-    const values = picture.packets
-      .flatMap((packet) => (packet.text && !packet.lost ? packetSolids(packet, camera) : []))
-      .flatMap((solid) =>
-        solidTexts(view, [solid], texts).filter(
-          (text) =>
-            isWhole(text, view) &&
-            !picture.nodes.some((node) => node.z + 0.6 > solid.z && overlaps(text, nodeBox(view, node))),
-        ),
-      );
-    return values.length > 0 ? [...texts, ...values] : texts;
+    return withPacketValues(this.#placed(picture, view, look, nowMs, camera), picture, camera, view);
   }
 
   #placed(picture: Picture, view: Camera, look: Look, nowMs: number, camera: Camera): readonly LaidText[] {
