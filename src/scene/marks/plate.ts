@@ -20,6 +20,4 @@ export interface Plate {
   readonly headroom?: number;
   /** Set if the plate was cropped to its contents: the position of its centre on the full plate. */
   readonly crop?: Floor;
-  /** Unused. */
-  readonly dots?: boolean;
 }
