@@ -2,6 +2,7 @@ import { setViewport } from '@web/test-runner-commands';
 import { assert } from '../../../test/assert.ts';
 import { until } from '../../../test/until.ts';
 import { fitCamera } from '../camera.ts';
+import { nodeHeight } from '../node-body.ts';
 import { lit } from '../light.ts';
 import { channels, defaults } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
@@ -9,7 +10,6 @@ import { block } from '../ground/outlines.ts';
 import { logRail } from '../kits/log-rail.ts';
 import { PictureBuilder } from '../picture.ts';
 import type { ArcMark, Picture } from '../picture.ts';
-import { TOKEN } from '../shapes.ts';
 import type { Frame, Shot } from '../view.ts';
 import { SharedRenderer } from './index.ts';
 import type { WebglPainter } from './index.ts';
@@ -193,7 +193,7 @@ describe('the 3D renderer', () => {
     const painter = renderer.createPainter(document, quiet);
     painter.paint(shotOf(picture));
     const camera = fitCamera(picture.plate, frame);
-    const { x, y } = camera.project({ x: -0.43, y: TOKEN.height, z: 0 });
+    const { x, y } = camera.project({ x: 0, y: nodeHeight(picture.nodes[0]!), z: 0 });
     const shown = at(await pixels(painter), x, y);
     const expected = channels(lit(colours.dark['follower-body']!, [0, 1, 0]));
     for (const [i, channel] of expected.entries())

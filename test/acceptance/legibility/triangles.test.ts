@@ -15,8 +15,8 @@ import type { Seen } from './moments.ts';
 
 const solids = new SolidStore();
 
-/** Counts the triangles of floors, bodies and overlays in the light theme, where bodies have outlines. */
-function trianglesOf({ picture, camera }: Seen): number {
+/** The floor, the overlay, a ring and the faded edge take one draw call each, and so does each kind of body. */
+function costOf({ picture, camera }: Seen): { triangles: number; calls: number } {
   const pieces = new Pieces((name) => solids.reachOf(name));
   pieces.begin(camera, true);
   const context = { camera, colours: defaults('light'), scheme: 'light' } as const;
@@ -33,15 +33,21 @@ function trianglesOf({ picture, camera }: Seen): number {
     ...[...floor, ...overlay].map(({ indices }) => indices.length),
     ...bodies.map(({ name }) => solids.of(name).getIndex()!.count),
   ];
-  return corners.reduce((sum, count) => sum + count, 0) / 3;
+  return {
+    triangles: corners.reduce((sum, count) => sum + count, 0) / 3,
+    calls: 4 + new Set(bodies.map(({ name }) => name)).size,
+  };
 }
 
 describe('3D pictures', () => {
-  it('have at most 30,000 triangles in each default scenario', async () => {
-    for (const slug of slugs)
-      for (const seen of moments(await conceptOf(slug), { scenario: 'default', seed: '1', count: 3 }, [1200])) {
-        const triangles = trianglesOf(seen);
-        assert.ok(triangles > 500 && triangles <= 30_000, `${seen.where}: ${triangles} triangles`);
-      }
-  });
+  for (const slug of slugs)
+    it(`have at most 30,000 triangles and 40 draw calls in each scenario of ${slug}`, async () => {
+      const concept = await conceptOf(slug);
+      for (const scenario of concept.scenarios.keys())
+        for (const seen of moments(concept, { scenario, seed: '1', count: scenario === 'default' ? 3 : 1 }, [1200])) {
+          const { triangles, calls } = costOf(seen);
+          assert.ok(triangles > 500 && triangles <= 30_000, `${seen.where}: ${triangles} triangles`);
+          assert.ok(calls <= 40, `${seen.where}: ${calls} draw calls`);
+        }
+    });
 });
