@@ -91,14 +91,12 @@ function drawLostWrites({ state, text }: SystemMoment, at: number, layout: Layou
   const { x, z, form } = layout.places[at]!;
   picture.label({
     id: `${id}/lost`,
-    at: { x: x + form.width / 2 + 0.1, y: 0.1, z: z - form.depth / 2 - 0.25 },
+    at: { x: x + form.width / 2 + 0.1, y: 0.5, z: z - form.depth / 2 },
     text: text('system.mark.lost', { count }),
     role: 'fail',
     priority: 47,
     side: 'above',
-    ground: 'pill',
-    small: true,
-    strong: true,
+    ground: 'rim',
   });
 }
 

@@ -3,6 +3,7 @@ import type { SystemConfig } from '../../models/system/config.ts';
 import { chartSize } from '../../scene/chart-view.ts';
 import type { Size } from '../../scene/chart-view.ts';
 import type { Growth } from '../../story/concept.ts';
+import { shows } from '../../story/picture/layers.ts';
 import { systemOf } from './description.ts';
 import type { Cards, Layout, Place } from './layout.contract.ts';
 import { isSimple, smallLayout } from './small-layout.ts';
@@ -24,10 +25,10 @@ export const hasGraphLayout = (): boolean => graphLayout !== undefined;
 
 const known = new WeakMap<SystemConfig, ReturnType<typeof smallLayout>[]>();
 
-function smallLayoutOf(config: SystemConfig, tall: boolean): ReturnType<typeof smallLayout> {
+function smallLayoutOf(config: SystemConfig, tall: boolean, hasWorkers = true): ReturnType<typeof smallLayout> {
   const layouts = known.get(config) ?? [];
   known.set(config, layouts);
-  return (layouts[Number(tall)] ??= smallLayout(config, tall));
+  return (layouts[2 * Number(hasWorkers) + Number(tall)] ??= smallLayout(config, tall, hasWorkers));
 }
 
 export const fitsSmallLayout = (config: SystemConfig, tall: boolean): boolean =>
@@ -44,7 +45,7 @@ export function layoutOf(moment: SystemMoment): Layout {
   const { room = { width: moment.tall ? 360 : 760, height: Infinity } } = moment;
   return graphLayout && needsGraphLayout(moment)
     ? graphLayout.layOut(moment, room)
-    : smallLayoutOf(moment.state.config, moment.tall);
+    : smallLayoutOf(moment.state.config, moment.tall, shows(moment, 'workers'));
 }
 
 /** Determines the stage's height, and which part of the picture to show. */

@@ -15,8 +15,8 @@ import { isSeenSingly } from './roads.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { SystemMoment } from './system.types.ts';
 
-/** Maximum requests per second at which each gets its own packet. Short links have room for fewer. */
-const singly = { usual: 16, crowded: 3 };
+/** Maximum requests per second at which each gets its own packet: as simulated, as watched, and as watched in a crowd. */
+const singly = { usual: 30, watched: 12, crowded: 3 };
 /** Playback time of one hop, in ms. */
 export const hopMs = 480;
 /** Maximum number of packets at a time. */
@@ -58,7 +58,8 @@ function requestsPerSecond(recent: TimeWindow): number {
 export function requestsIn(moment: SystemMoment, { isCrowded }: Layout): Requests {
   const { state, nowUs, usPerViewingMs, selected } = moment;
   // Use the configured rate, because a low measured rate is so noisy that the picture would keep switching.
-  const isDense = isCrowded && state.config.nodes.reduce((sum, { rate }) => sum + rate, 0) > singly.crowded;
+  const offered = state.config.nodes.reduce((sum, { rate }, at) => sum + rate * state.nodes[at]!.surge, 0);
+  const isDense = (offered * usPerViewingMs) / 1000 > (isCrowded ? singly.crowded : singly.watched);
   const isSingly = !isDense && requestsPerSecond(new TimeWindow(state, nowUs)) <= singly.usual;
   const isCut = state.links.map((_, link) => cutShare(state, link, 'calls') === 1);
   const all = tracesOf(state).flatMap((trace): Request[] => {

@@ -87,9 +87,9 @@ function largest(sized: Sized, stage: typeof stages.wide | typeof stages.tall): 
   return sizes.least;
 }
 
-function fitted(config: SystemConfig, isTall: boolean): Sized & { readonly unit: number } {
+function fitted(config: SystemConfig, isTall: boolean, hasWorkers: boolean): Sized & { readonly unit: number } {
   const count = config.nodes.length;
-  const pile = count <= 2 ? 2.7 : count <= 4 ? 1.6 : 1;
+  const pile = count > 4 || !hasWorkers ? 1 : count > 2 ? 1.6 : 2.7;
   const ranks = ranksOf(count, callsOf(config));
   /** In a top-down layout, a pile is on the outside, where no road arrives. */
   const sideOf = (rank: number, at: number): number =>
@@ -109,7 +109,7 @@ function fitted(config: SystemConfig, isTall: boolean): Sized & { readonly unit:
     const down = { isDown: true, lineup: lineups[0]!, pile: Math.min(pile, 1.3) };
     return best([3.8, 3, 0].flatMap((zigzag) => [2, 0].map((spread) => ({ ...down, zigzag, spread }))));
   };
-  const several = choose(['line', 'rows']);
+  const several = choose(count > 6 ? ['line'] : ['line', 'rows']);
   return several.unit >= readable[isTall ? 'tall' : 'wide'] ? several : choose(['one']);
 }
 
@@ -138,8 +138,13 @@ function gateOf(from: Place, to: Floor): Floor {
   );
 }
 
-export function smallLayout(config: SystemConfig, isTall: boolean): Layout & { readonly isReadable: boolean } {
-  const sized = fitted(config, isTall);
+/** @param hasWorkers - Without its workers, a picture is not about load, so piles get little room. */
+export function smallLayout(
+  config: SystemConfig,
+  isTall: boolean,
+  hasWorkers: boolean,
+): Layout & { readonly isReadable: boolean } {
+  const sized = fitted(config, isTall, hasWorkers);
   const { forms, sides, unit, isDown, pile } = sized;
   const layered = placed(sized, unit);
   const stage = isTall ? stages.tall : stages.wide;
