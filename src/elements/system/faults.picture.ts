@@ -88,14 +88,15 @@ function drawLostWrites({ state, text }: SystemMoment, at: number, layout: Layou
   const count = state.monitor.parts[at]!.lostWrites;
   if (!state.traffic || count === 0) return;
   const { id } = state.config.nodes[at]!;
-  const { x, z, form } = layout.places[at]!;
+  const { x, z } = layout.places[at]!;
   picture.label({
     id: `${id}/lost`,
-    at: { x: x + form.width / 2 + 0.1, y: 0.5, z: z - form.depth / 2 },
+    node: id,
+    at: { x, y: 0.5, z },
     text: text('system.mark.lost', { count }),
     role: 'fail',
     priority: 47,
-    side: 'above',
+    side: 'left',
     ground: 'rim',
   });
 }
@@ -127,6 +128,9 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     const top = { x, y: 1.5 * scale, z };
     picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, at: top });
   });
+  for (const { id, outline, links } of layout.cards?.zones ?? [])
+    if (links.length > 0 && links.every((link) => cutShare(state, link) === 1))
+      picture.paint({ form: 'line', id: `${id}/fault`, tone: 'fail', width: 0.1, closed: true, points: outline });
   state.config.links.forEach(({ id }, link) => {
     const policy = drawLinkTraffic(recent, link, layout, picture) ?? undeliveredFault(recent, link);
     const fault = linkFault(recent, link) ?? policy;
@@ -134,15 +138,14 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     const road = layout.roads[link]!;
     const at = along(road, faultAt);
     if (fault.key === 'cut') {
-      const points = [-2, -1, 0, 1, 2].map((step) =>
-        roadside(road, faultAt + (step % 2 ? 0.06 : -0.06) / lengthOf(road), step * (layout.cards ? 0.14 : 0.3)),
-      );
-      picture.wall({
-        id: `${id}/fault`,
-        state: 'open',
-        gap: layout.cards ? 0.45 : 0.6,
-        points: points.sort((a, b) => a.z - b.z),
-      });
+      // Among the roads of a chart, there is room only for a straight crack.
+      const points = layout.cards
+        ? [-0.05, 0.05].map((aside) => roadside(road, faultAt, aside))
+        : [-2, -1, 0, 1, 2].map((step) =>
+            roadside(road, faultAt + (step % 2 ? 0.06 : -0.06) / lengthOf(road), 0.3 * step),
+          );
+      points.sort((a, b) => a.z - b.z);
+      picture.wall({ id: `${id}/fault`, state: 'open', gap: layout.cards ? 0.26 : 0.6, points });
     }
     const isBarred = fault.key === 'open' || fault.key === 'capped' || fault.key === 'throttled';
     if (isBarred || fault !== policy)

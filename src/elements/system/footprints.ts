@@ -46,7 +46,7 @@ export function formOf(node: NodeConfig, count: number, lineup: Lineup): Form {
   const isSplit = lineup !== 'one' && (hasWorkers || (kind === 'cache' && !isCrowd(count)));
   const bodies = isSplit ? Math.min(replicas, count > 8 ? 2 : 4) : 1;
   const size = isCrowd(count) ? 1 : ([count > 6 ? 1 : 1.15, 0.95][bodies - 1] ?? 0.82);
-  const rows = lineup === 'rows' ? Math.min(2, bodies) : 1;
+  const rows = lineup === 'rows' && node.zones.length < 2 ? Math.min(2, bodies) : 1;
   const columns = Math.ceil(bodies / rows);
   const [across, deep] = [(BODY.width + 0.06) * size, 3.6 * size];
   const panel = panelDepth(node);

@@ -6,7 +6,7 @@ import type { Form } from './footprints.ts';
 export interface Place extends Floor {
   readonly form: Form;
   /** Set if a road leaves through the space below it. */
-  readonly nameSide?: 'left' | 'right';
+  readonly nameSide?: 'left' | 'right' | 'above';
   /** The pile of waiting requests. */
   readonly heap: Pick<HeapSpec, 'x' | 'z' | 'width' | 'side'>;
 }
@@ -15,6 +15,8 @@ export interface Place extends Floor {
 export interface Cards {
   /** The terraces that stand on an island: inner zones, then one for each part. */
   readonly terraces: readonly AreaPaint[];
+  /** Each zone, with the links that cross its border. */
+  readonly zones: readonly (Pick<IslandMark, 'id' | 'outline'> & { readonly links: readonly number[] })[];
   /** Names, further label lines, zone titles and link labels. */
   readonly labels: readonly LabelMark[];
   /** For each part, an empty label if its card has room for a live value. */

@@ -103,14 +103,16 @@ function fitted(config: SystemConfig, isTall: boolean, hasWorkers: boolean): Siz
       })
       .reduce((one, other) => (other.unit > one.unit * 1.1 ? other : one));
   const choose = (lineups: readonly Lineup[]) => {
-    const across = best(lineups.map((lineup) => ({ isDown: false, zigzag: 0, spread: 0, lineup, pile })));
+    const across = best(
+      lineups.map((lineup) => ({ isDown: false, zigzag: 0, spread: count > 6 ? 0 : 0.4, lineup, pile })),
+    );
     // From left to right there is room for piles and retries, so that wins while its bodies are large enough.
     if (!isTall || across.unit >= ample) return across;
     const down = { isDown: true, lineup: lineups[0]!, pile: Math.min(pile, 1.3) };
     return best([3.8, 3, 0].flatMap((zigzag) => [2, 0].map((spread) => ({ ...down, zigzag, spread }))));
   };
   const several = choose(count > 6 ? ['line'] : ['line', 'rows']);
-  return several.unit >= readable[isTall ? 'tall' : 'wide'] ? several : choose(['one']);
+  return several.unit >= readable[isTall && count <= 4 ? 'tall' : 'wide'] ? several : choose(['one']);
 }
 
 /** This layout draws no zones or link labels, and its straight roads can only join neighbouring ranks. */
@@ -172,13 +174,17 @@ export function smallLayout(
       (isDown ? footprints[at]!.bottom + 0.25 : Math.max(footprints[at]!.bottom, forms.length > 4 ? 0 : LEDGE)),
   ]);
   const places = forms.map((form, at): Place => {
-    const isCrossed = config.links.some(({ from, to }) => from === at && Math.abs(spots[to]!.x - spots[at]!.x) < 1.5);
+    const isSteep = (end: 'from' | 'to'): boolean =>
+      config.links.some((link) => link[end] === at && Math.abs(spots[link.to]!.x - spots[link.from]!.x) < 1.5);
+    const beside = sides[at] === 1 ? 'left' : 'right';
     const [x, z] = [spots[at]!.x - across.middle, (spots[at]!.z - deep.middle) / FORESHORTENING];
     return {
       x,
       z,
       form,
-      ...(isCrossed && { nameSide: sides[at] === 1 ? 'left' : 'right' }),
+      ...(isSteep('from') && {
+        nameSide: isSteep('to') || !config.links.some(({ to }) => to === at) ? beside : 'above',
+      }),
       heap: { x: x + (sides[at]! * (form.width + pile)) / 2, z: z - (isDown ? 0 : 0.5), width: pile, side: sides[at]! },
     };
   });

@@ -57,6 +57,10 @@ describe('the system picture', () => {
     const few = count(earlier.picture, 'api/waiting/');
     assert.ok(few > 0 && few <= earlier.state.nodes[1]!.waiting && few < count(picture, 'api/waiting/'));
     assert.ok(picture.solids.some(({ id, role }) => id.startsWith('api/waiting/') && role === 'warn'));
+    assert.deepEqual(
+      picture.labels.flatMap(({ id, text }) => (id.startsWith('api/zone-') ? text : [])),
+      ['a', 'b'],
+    );
     assert.equal(bodiesOf(picture, 'api').join(' '), 'orb smoke cross orb smoke cross orb flames orb flames');
   });
 
@@ -117,7 +121,7 @@ describe('the system picture', () => {
     }
   });
 
-  it('puts a name beside its part on phones only if a road leaves through the space below', () => {
+  it('moves a name from under its part on phones only if a road leaves through the space below', () => {
     const sides = (scenario: string): readonly string[] =>
       pictureOf({ scenario }, 0, true).picture.nodes.flatMap(({ id, nameSide }) => (nameSide ? id : []));
     assert.deepEqual([sides('retry-storm'), sides('default')], [[], ['shop', 'visits']]);
@@ -153,6 +157,16 @@ describe('the system picture', () => {
         );
       }
     }
+  });
+
+  it('cracks the ground at a cut link, and outlines a zone only once all its links are cut', () => {
+    const values = { flow: 'users > web > api > db', parts: JSON.stringify([['node', { name: 'api', zone: 'eu' }]]) };
+    const marks = (target: string): readonly string[] => {
+      const { walls, paints } = pictureOf(values, 200, false, [{ timeMs: 100, action: 'cut', target }]).picture;
+      return [...walls, ...paints].flatMap(({ id }) => (id.endsWith('/fault') ? id : []));
+    };
+    assert.deepEqual(marks('api > db'), ['api>db/fault']);
+    assert.deepEqual(marks('eu'), ['web>api/fault', 'api>db/fault', 'zone/eu/fault']);
   });
 
   it('draws a link that closes a cycle, without traffic', () => {

@@ -51,13 +51,14 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   const islands: IslandMark[] = [];
   const terraces: AreaPaint[] = [];
   /** An island if it stands in no zone, or else a step above the ground around it. */
-  const addGround = (id: string, box: Box, parent: number | undefined, tone: string, corner: number): void => {
+  const addGround = (id: string, box: Box, parent: number | undefined, tone: string, corner: number): Floor[] => {
     const [back, front] = [floor({ x: box.left, y: box.top }), floor({ x: box.right, y: box.bottom })];
     const points = terraceOf(back.x, front.x, back.z, front.z, corner / scale);
     const step = points.map(({ x, z }) => ({ x, z: z + STEP / deep }));
     if (parent === undefined) islands.push({ id, outline: points, drop: CLIFF / scale });
     else terraces.push({ form: 'area', id: `${id}/step`, tone: 'plate-edge', points: step });
     if (parent !== undefined || tone !== 'plate') terraces.push({ form: 'area', id, tone, edge: 'plate-edge', points });
+    return points;
   };
   const label = (id: string, { text, size, weight }: TextBlock, at: Floor, role: Role, ground?: string): LabelMark => ({
     id,
@@ -72,9 +73,18 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   // Nested zones alternate in tone.
   const { graph } = content;
   const toneOf = (group: number): string => (ancestry(graph, group).length % 2 ? 'plate' : 'lane');
-  content.zones.forEach(({ name }, at) =>
-    addGround(`zone/${name}`, placed.groups[at]!, graph.groups[at], toneOf(at), 10),
-  );
+  const zones = content.zones.map(({ name }, at) => {
+    const id = `zone/${name}`;
+    return {
+      id,
+      outline: addGround(id, placed.groups[at]!, graph.groups[at], toneOf(at), 10),
+      links: new Array<number>(),
+    };
+  });
+  graph.edges.forEach(({ from, to }, link) => {
+    const around = [from, to].flatMap((node) => ancestry(graph, graph.nodes[node]));
+    for (const zone of around) if (around.indexOf(zone) === around.lastIndexOf(zone)) zones[zone]!.links.push(link);
+  });
   content.nodes.forEach(({ id }, at) => {
     const [box, group] = [placed.nodes[at]!, graph.nodes[at]];
     const tone = group === undefined || toneOf(group) === 'lane' ? 'plate' : 'lane';
@@ -123,6 +133,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     roads: content.links.map(({ drawnAs }) => roads[drawnAs]!),
     cards: {
       terraces,
+      zones,
       labels: labels.filter(({ text }) => text !== ''),
       badges: sizes.nodes.map(
         ({ badge }, at) =>
