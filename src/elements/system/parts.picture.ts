@@ -51,6 +51,7 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
   });
   const line = badge && layout.cards?.badges[at];
   if (line) picture.label({ ...line, text: badge });
+  if (config.zones.length > 1 && !layout.cards) drawZones(part, figures, picture);
   marks.forEach((mark, n) => {
     // One node stands for all replicas, so that a part is selected and read out once.
     if (own === whole) for (const solid of nodeSolids(mark)) picture.solid({ ...solid, node: id });
@@ -68,7 +69,6 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
       });
     if (hasWorkers && form.slots > 0 && !isPair) drawSlots(moment, part, figures[n]!, mark, picture);
   });
-  if (config.zones.length > 1 && !layout.cards) drawZones(part, figures, picture);
   if (hasWorkers && layout.isCrowded) drawBusy(part, picture);
   if (config.kind !== 'clients') drawWaiting(moment, layout, part, picture);
 }
@@ -92,11 +92,12 @@ function drawZones({ config, place: { form } }: Part, figures: readonly Figure[]
     picture.label({
       id,
       node: config.id,
-      at: { x: (left + right) / 2, y: 0, z: front },
+      at: { x: (left + right) / 2, y: 0, z: front + 0.3 },
       text: replicas[0]?.zone ?? '',
-      role: 'muted',
+      role: 'text',
       priority: 20,
-      side: 'below',
+      side: 'centre',
+      sure: true,
       ground: 'rim',
       small: true,
     });

@@ -99,12 +99,15 @@ function drawCount(
   picture: PictureBuilder,
 ): void {
   if (calls < 1) return;
-  const { id, to } = state.config.links[at]!;
+  const { links } = state.config;
+  const { id, from, to } = links[at]!;
   const road = roads[at]!;
-  // The middle of the part that a pile never covers.
-  const share = isDown ? 0.5 : Math.max(0.2, 0.5 - places[to]!.heap.width / lengthOf(road) / 2);
+  const isFork = links.some((link, other) => link.from === from && other !== at);
+  // The middle of the part that a pile never covers, or further on, where the roads of a fork are apart.
+  const share = isFork ? 0.65 : isDown ? 0.5 : Math.max(0.2, 0.5 - places[to]!.heap.width / lengthOf(road) / 2);
   picture.label({
     id: `road/${id}/count`,
+    link: id,
     at: { ...roadside(road, share, road[1]!.x < road[0]!.x ? 0.45 : -0.45), y: 0 },
     // Two significant digits, because the rest change constantly.
     text: text('system.per-second', { rate: Number(calls.toPrecision(2)) }),
