@@ -70,7 +70,7 @@ export function layoutOf(
   const line = heights.line[tall ? 'tall' : 'wide'] * crowding;
   const isBeside = hasCollector && !tall;
   const isFull = tall && shown.length === 3;
-  const width = (isBeside ? 12.8 : isFull ? 9.1 : tall || shown.length === 0 ? 8.2 : 10) * crowding;
+  const width = (isBeside ? 12.8 : shown.length === 3 ? 9.1 : 8.2) * crowding;
   const roomy = (shown.length === 0 ? 1.3 : isFull ? 0.72 : 0.95) / Math.max(1, lastRow) ** 0.2;
   const serviceScale = Math.min(roomy, width / (deepest + 1) / 1.6);
   const rowGap = lastRow > 1 ? Math.max(1.1 * line, serviceScale) : (shown.length ? 1.15 : 1.4) * serviceScale;
@@ -79,7 +79,7 @@ export function layoutOf(
   const backRow = 1.3 * line + 0.95 * serviceScale;
   let bottom = backRow + lastRow * rowGap + 0.45 * serviceScale + 0.12;
   // Without the collector, the histogram stands under its lane if there is room.
-  const isUnder = !hasCollector && !isFull;
+  const isUnder = !hasCollector && (!tall || shown.length === 1);
   const below = {
     logs: heights.shelf + 1.1 * line,
     metrics: isUnder ? 1.9 - 0.25 * shown.length : heights.shelf + 1.1 * line,

@@ -7,6 +7,7 @@ import { callerOf } from '../../models/observability/topology.ts';
 import { activeAt, activeSeries, rootCauseOf } from '../../models/observability/views.ts';
 import { causeway, pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
+import { bodyOf } from '../../story/picture/bodies.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
 import { drawLatency, drawLogLine, drawWaterfall } from './findings.ts';
@@ -75,7 +76,11 @@ function drawService(
   const { id, slow, up } = service;
   const at = placeOf(layout, id);
   const scale = layout.serviceScale;
-  picture.island({ id: `${id}/pillar`, outline: pillar(at, 0.8 * scale), drop: layout.plate.frontal ? 0.7 : 2 });
+  picture.island({
+    id: `${id}/pillar`,
+    outline: pillar(at, (bodyOf(moment, id, 'service') ? 1 : 0.8) * scale),
+    drop: layout.plate.frontal ? 0.7 : 2,
+  });
   if (culprit !== null) {
     const tone = culprit.error ? 'fail' : 'owner-4';
     picture.paint({ form: 'glow', id: `${id}/glow`, tone, at, radius: 1.35 * scale });

@@ -130,7 +130,8 @@ export function findPlace(
       ? findPlace({ ...seeker, under: around }, size, ground, side, true)
       : null;
   };
-  const kept = last && at(last);
+  // A name that made way for a passing body returns to its own side.
+  const kept = last && ((seeker.under && !held && at(seeker.side)) || at(last));
   if (kept || held) return kept ?? null;
   let second: Place | null = null;
   for (const side of seeker.fixed ? (['centre'] as const) : SIDES[seeker.side]) {
