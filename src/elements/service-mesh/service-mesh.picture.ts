@@ -75,7 +75,8 @@ function drawGrounds(
       at: edge ?? { x: (Math.min(...xs) + Math.max(...xs)) / 2, y: -0.55, z: Math.max(...zs) },
       text: state.services.get(id)?.name ?? text('service-mesh.machine', { number: id.slice(1) }),
       role: 'text',
-      priority: 44,
+      // Like a name, it must not give way to a callout.
+      priority: 60,
       side: 'centre',
       ground: 'pill',
       strong: true,

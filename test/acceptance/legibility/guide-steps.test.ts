@@ -74,7 +74,7 @@ const exampleLabels: Readonly<Record<string, readonly RegExp[]>> = {
 };
 
 const textsOf = ({ texts }: Layout): string =>
-  texts.map(({ text, caption = '', badge = '' }) => `${text}${caption.replace('\n', ' ')} ${badge}`).join('\n');
+  texts.map(({ text, caption = '', badge = '' }) => `${text}${caption} ${badge}`.replaceAll('\n', ' ')).join('\n');
 
 /** Lays out the picture at the end of each step of a diagram, at each stage size. */
 async function drawRestingPictures(tag: Tag) {
