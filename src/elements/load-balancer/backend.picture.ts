@@ -111,7 +111,7 @@ function drawProbes(moment: BalancingMoment, layout: Layout, backend: Backend, p
       body: ok ? passed : failed,
       role: ok ? 'ok' : 'fail',
       x: x + layout.benchX + (nth + 0.5) * 0.64 * size,
-      z: z - (shows(moment, 'slots') ? 0.6 : 0),
+      z: z - (shows(moment, 'slots') ? 0.72 * layout.backendScale : 0),
       size,
       node: id,
     }),
@@ -125,12 +125,12 @@ function drawShare(moment: BalancingMoment, layout: Layout, backend: Backend, pi
   const { x, z } = placeOf(layout, id);
   const isShare = layout.isClose && isSparse(moment);
   const share = isShare ? shareOf(state.stats, id, nowUs) : backend.serving.length / capacityOf(state, backend);
-  if (share === null || !(isShare || backend.up)) return;
+  if (share === null || (share === 0 && !isShare)) return;
   const percent = Math.round(share * 100);
   picture.label({
     id: `${id}/share`,
     node: id,
-    at: layout.bench > 0 ? { x: x + layout.benchX + 0.6 * layout.bench, y: 0, z: z + 0.9 } : { x, y: 1.6, z },
+    at: layout.bench > 0 ? { x: x + layout.benchX + 0.6 * layout.bench, y: 0, z: z + 1 } : { x, y: 1.6, z },
     text: text(isShare ? 'load-balancer.share-of-requests' : 'load-balancer.busy', { percent }),
     brief: text('load-balancer.percent', { percent }),
     role: isShare ? 'backend' : 'text',

@@ -26,10 +26,12 @@ export interface Layout {
 /** The parts beside a backend that need room. */
 export interface Shown {
   readonly queues: boolean;
-  readonly slots: boolean;
+  /** The most slots that any backend has, or 0 to leave them out. */
+  readonly slots: number;
   readonly probes: boolean;
 }
 
+export const WIDEST_SLOT = 0.54;
 /** The depth that the rows may take, and the depth of a backend with its name. */
 const [SPAN, ROW] = [16, 4];
 
@@ -49,25 +51,25 @@ function grid(
 export function layoutOf(
   { clients, balancers, backends }: Pick<LoadBalancerState, 'clients' | 'balancers' | 'backends'>,
   tall: boolean,
-  shown: Shown = { queues: true, slots: true, probes: true },
+  shown: Shown = { queues: true, slots: 8, probes: true },
 ): Layout {
   const columns = backends.size > 8 ? 2 : 1;
   const rows = Math.max(1, Math.ceil(backends.size / columns));
   const isClose = rows <= 3 && clients.size <= 4;
   const isDense = rows > 4;
   const pitch = Math.min(tall && shown.queues ? 7 : 5.6, SPAN / rows);
-  const backendScale = isDense ? pitch / 3.2 : isClose ? 1.15 : 0.95;
+  const backendScale = isDense ? pitch / 3.2 : isClose ? 1.15 : tall && rows === 4 ? 0.85 : 0.95;
   const clientColumns = Math.ceil(clients.size / 12);
   const clientRows = Math.ceil(clients.size / clientColumns);
   const depth = Math.max(rows * pitch, Math.min(SPAN, Math.max(clientRows, balancers.size) * ROW));
   const clientPitch = Math.min(ROW, depth / clientRows);
   const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / 3.1);
   // The names in a crowd stand to the left of their clients.
-  const clientWidth = clientRows > 4 ? 1.45 : 1.2;
+  const clientWidth = clientRows > 8 ? 1.65 : clientRows > 4 ? 1.45 : 1.2;
 
   const stretch = (tall ? 1 : 1.6) / (columns > 1 ? 1.9 : 1);
-  const line = shown.queues ? (shown.slots ? (isDense ? 1.7 : 2.1) * stretch : tall ? 3.9 : 5) : 0.4;
-  const bench = shown.slots ? (isDense ? 1.5 : 2.1) * stretch : 0;
+  const bench = Math.min(shown.slots * WIDEST_SLOT, (isDense ? 1.5 : 2.1) * stretch);
+  const line = !shown.queues ? 0.4 : isDense ? 1.7 * stretch : Math.max(2.1 * stretch, (tall ? 3.9 : 5.5) - bench);
   // In dense rows, the name stands between a backend and its slots.
   const benchX = 0.8 * backendScale + (isDense ? (columns > 1 ? 1 : 1.6) : 0);
   const cell = line + 0.7 * backendScale + benchX + Math.max(bench, shown.probes && !isDense ? 1.7 : 0) + 0.2;
@@ -102,7 +104,7 @@ export function layoutOf(
     line,
     benchX,
     bench,
-    ticket: isDense ? backendScale : isClose && (!tall || !shown.slots) ? 1.3 : tall ? 0.95 : 1.15,
+    ticket: isDense ? backendScale : isClose && (!tall || bench < 1.5) ? 1.3 : tall ? 0.95 : 1.15,
     isClose,
     isDense,
   };

@@ -18,7 +18,7 @@ export function drawBalancing(moment: BalancingMoment, picture: PictureBuilder):
   const { state, tall, text } = moment;
   const layout = layoutOf(state, tall, {
     queues: shows(moment, 'queues'),
-    slots: shows(moment, 'slots'),
+    slots: shows(moment, 'slots') ? Math.max(...state.config.capacity) : 0,
     probes: shows(moment, 'probes'),
   });
   picture.plate(layout.plate);

@@ -6,7 +6,7 @@ import { bodyOf, hasBody } from '../../scene/bodies/body.ts';
 import { block } from '../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { cargoOf } from '../../story/picture/bodies.ts';
-import { placeOf } from './layout.ts';
+import { placeOf, WIDEST_SLOT } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
@@ -17,6 +17,9 @@ const SLOT = 0.25;
 
 export const isFull = (state: LoadBalancerState, backend: Backend): boolean =>
   waitingAt(backend) >= state.config.queue && backend.serving.length >= capacityOf(state, backend);
+
+/** A ticket has room for three digits. A probe has no number. */
+const numberOn = ({ id, probe }: Ticket) => !probe && id.length <= 4 && { text: id.slice(1) };
 
 /** A ticket keeps its id from the line to its slot, so that it slides there. */
 function ticketOf(moment: BalancingMoment, node: string, { id }: Ticket) {
@@ -41,14 +44,13 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
   const head = x - 0.7 * backendScale;
   waiting.slice(0, count).forEach((ticket, at) => {
     const close = Math.max(0, at - apart);
-    const number = ticket.id.slice(1);
-    const isLegible = size > 1 && number.length <= 3 && (at < apart || at === count - 1);
+    const isLegible = size > 1 && (at < apart || at === count - 1);
     picture.prop({
       ...ticketOf(moment, id, ticket),
       x: head - (at - close + 0.5) * pitch - close * tight,
       z: z + 0.02 * close,
       size,
-      ...(isLegible && { text: number }),
+      ...(isLegible && numberOn(ticket)),
     });
   });
   if (!isDense)
@@ -72,9 +74,9 @@ export function drawSlots(moment: BalancingMoment, layout: Layout, backend: Back
   const capacity = capacityOf(moment.state, backend);
   const slots = Math.min(capacity, Math.floor(layout.bench / SLOT));
   const busy = Math.min(slots, Math.ceil((serving.length * slots) / capacity));
-  const pitch = Math.min(0.6 * layout.backendScale, layout.bench / slots);
+  const pitch = Math.min(WIDEST_SLOT, layout.bench / slots);
   for (let slot = 0; slot < slots; slot += 1) {
-    const at = { x: x + layout.benchX + (slot + 0.5) * pitch, z: z + (layout.isDense ? 0 : 0.35) };
+    const at = { x: x + layout.benchX + (slot + 0.5) * pitch, z: z + (layout.isDense ? 0 : 0.5) };
     picture.paint({
       form: 'area',
       id: `${id}/slot/${slot}`,
@@ -82,6 +84,9 @@ export function drawSlots(moment: BalancingMoment, layout: Layout, backend: Back
       edge: 'link',
       points: block(at, 0.8 * pitch, 0.5),
     });
-    if (slot < busy) picture.prop({ ...ticketOf(moment, id, serving[slot]!), ...at, size: pitch / 0.62 });
+    const job = serving[slot];
+    if (!job || slot >= busy) continue;
+    const isLegible = layout.isClose && !moment.tall && pitch > 0.5;
+    picture.prop({ ...ticketOf(moment, id, job), ...at, size: pitch / 0.62, ...(isLegible && numberOn(job)) });
   }
 }

@@ -59,13 +59,13 @@ export function drawBookmarks(
     const { name, index, offset, place } = mark;
     const together = marks.filter((other) => other.place === place);
     const aside = (together.indexOf(mark) - (together.length - 1) / 2) * Math.min(2.1 * half, 0.6 / together.length);
-    const x = (place < 0 ? layout.tilesX - 0.62 : tileX(layout, place - 0.5)) + aside * size;
+    const x = (place < 0 ? layout.tilesX - (rows.length > 2 ? 0.66 : 0.78) : tileX(layout, place - 0.5)) + aside * size;
     const [id, role] = [`${row.id}/bookmark/${name}`, groupRole(index)];
     picture.prop({ id, body, amount: (index % 3) / 2, x, z: row.z, size, role, shadow: false });
     const count = Math.max(0, replica.highWatermark - offset);
     const isWordy = (isSparse(moment) || layout.isClose) && marks.length <= 2 && rows.length <= (moment.tall ? 2 : 4);
     // The lag of a bookmark whose record is out of view cannot be counted in the picture.
-    const isNeeded = place < 0 && size > 1 && together.length === 1;
+    const isNeeded = place < 0 && size > 1 && together.length === 1 && (!moment.tall || marks.length === 1);
     if (isWordy ? together.find((other) => other.offset === offset) !== mark : !isNeeded) continue;
     const brief = text('message-queue.behind', { count });
     const whole = text(count > 0 ? 'message-queue.cursor-behind' : 'message-queue.cursor', { offset, count });

@@ -33,11 +33,11 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
   const stored: Role = isStale ? 'idle' : 'broker';
   drawFrame(moment, layout, row, picture, shown.tiles.length);
   // The edges of the older records, closed up at the head of the lane.
-  for (let at = 0; at < Math.min(3, shown.earlier); at += 1)
+  for (let at = 0; at < Math.min(layout.rows.length > 2 ? 2 : 3, shown.earlier); at += 1)
     picture.solid({
       id: `${row.id}/earlier/${at}`,
       shape: 'block',
-      x: layout.tilesX - 0.17 - 0.11 * at,
+      x: layout.tilesX - 0.3 - 0.1 * at,
       z: row.z + 0.06,
       width: 0.06,
       depth: 0.42 * size,

@@ -108,7 +108,7 @@ export function layoutOf(state: QueueState, tall: boolean, hasReplicas = true, h
   const isDeep = tall && (most > 3 || inFront.length > 0 || isBehind);
   const size = Math.min(most <= 2 || isDeep || hasLongOffsets(state) ? 1.35 : 1.12, pitchOf(lanes.length) / 1.8);
   const brokerX = isBehind || producers.length === 0 ? 0.9 : tall ? 2.2 : 3.6;
-  const tilesX = brokerX + 0.7 * brokerScale + 0.75;
+  const tilesX = brokerX + 0.7 * brokerScale + 0.85;
   const room = isClose ? (tall ? 6 : 7.2) : tall ? (isDeep && most > 2 ? 5.6 : 4.7) : most <= 2 ? 6.6 : 8.2;
   const slots = Math.max(4, Math.min(12, Math.floor(room / (0.8 * size))));
   const endX = tilesX + room;

@@ -174,7 +174,7 @@ function drawNames(moment: QueueMoment, layout: Layout, picture: PictureBuilder)
   if (!moment.tall && !isSparse(moment) && lane && !layout.isClose)
     picture.label({
       id: 'way',
-      at: { x: layout.tilesX + 1.2, y: -1, z: layout.rows.at(-1)!.z + 0.6 },
+      at: { x: layout.tilesX + 1.2, y: -1.7, z: layout.rows.at(-1)!.z + 0.6 },
       text: text('message-queue.older', { topic: state.config.topic }),
       role: 'muted',
       priority: 10,
