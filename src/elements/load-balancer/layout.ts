@@ -65,7 +65,7 @@ export function layoutOf(
   const clientPitch = Math.min(ROW, depth / clientRows);
   const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / 3.1);
   // The names in a crowd stand to the left of their clients.
-  const clientWidth = clientRows > 8 ? 1.65 : clientRows > 4 ? 1.45 : 1.2;
+  const clientWidth = clientRows > 4 ? 1.45 : 1.2;
 
   const stretch = (tall ? 1 : 1.6) / (columns > 1 ? 1.9 : 1);
   const bench = Math.min(shown.slots * WIDEST_SLOT, (isDense ? 1.5 : 2.1) * stretch);
@@ -73,7 +73,7 @@ export function layoutOf(
   // In dense rows, the name stands between a backend and its slots.
   const benchX = 0.8 * backendScale + (isDense ? (columns > 1 ? 1 : 1.6) : 0);
   const cell = line + 0.7 * backendScale + benchX + Math.max(bench, shown.probes && !isDense ? 1.7 : 0) + 0.2;
-  const toBalancer = clientColumns * clientWidth + (tall ? 1.65 : 2.8);
+  const toBalancer = clientColumns * clientWidth + (tall ? (clientRows > 8 ? 2.1 : 1.65) : 2.8);
   const toMouth = toBalancer + (tall ? 1 : 1.9) + 0.35 * balancers.size;
   const width = toMouth + columns * cell + 0.3;
   const left = -width / 2;

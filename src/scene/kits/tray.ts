@@ -24,15 +24,3 @@ export function cornersAt(x: number, z: number, width: number, depth: number, co
 export function tray(picture: PictureBuilder, { id, x, z, width, depth, corner = 0.1, edge = 'grid' }: TraySpec): void {
   picture.paint({ form: 'area', id, tone: 'lane', edge, points: cornersAt(x, z, width, depth, corner) });
 }
-
-export const OFFSET = {
-  pitch: 0.47,
-  width: 0.405,
-  depth: 0.5,
-  high: 0.2,
-  low: 0.1,
-  newest: 0.3,
-  tray: 0.66,
-  pin: 0.15,
-  thirds: { round: -0.165, square: 0, diamond: 0.165 },
-} as const;
