@@ -113,6 +113,14 @@ describe('hide', () => {
   });
 });
 
+describe('the legend', () => {
+  it('shows the body that the author chose for a role', async () => {
+    const { concept, moment } = await scene('cap-theorem', { bodies: 'client=person' });
+    const shapeOf = (role: string) => legendOf(concept, moment(0)).find((entry) => entry.role === role)?.shape;
+    assert.deepEqual(['client', 'replica'].map(shapeOf), ['person', undefined]);
+  });
+});
+
 describe('a cropped picture', () => {
   it('writes a long name across its body on a phone, instead of an initial', async () => {
     const whole = (await scene('cap-theorem', shop)).picture(0, bare, true);

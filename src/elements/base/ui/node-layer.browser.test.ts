@@ -45,6 +45,13 @@ describe('the node layer', () => {
     assert.equal(nearestInDirection(places, 'gone', 'ArrowDown'), null);
   });
 
+  it('fits a button to a tall body, without reaching into the button of a neighbour', () => {
+    const tall = (id: string, x: number, y: number): NodePlace => ({ ...place(id, x, y), width: 60, height: 110 });
+    figure.shell.nodes?.update([tall('alone', 100, 100), tall('back', 400, 100), tall('front', 410, 180)]);
+    const sizes = ['alone', 'back'].map((id) => `${button(id).style.width} ${button(id).style.height}`);
+    assert.deepEqual(sizes, ['60px 110px', '60px 80px']);
+  });
+
   it('has one tab stop that follows focus', () => {
     const stops = (): string[] =>
       [...figure.root.querySelectorAll<HTMLElement>('.node')]
