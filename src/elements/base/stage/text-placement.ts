@@ -114,7 +114,7 @@ export class TextPlacement {
 
   #placed(picture: Picture, view: Camera, look: Look, nowMs: number, camera: Camera): readonly LaidText[] {
     const packets = labelledPackets(picture, view);
-    const worded = { ...picture, packets, paints: [], halos: [] };
+    const worded = { ...picture, packets };
     const of = [camera, look, writtenOn(worded)];
     const anchors = new Map(packets.map((packet) => [`packet/${packet.id}`, view.project(packetPoint(packet))]));
     const last = this.#last;
