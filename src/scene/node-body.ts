@@ -85,7 +85,7 @@ export function nodeSolids(node: NodeMark): SolidMark[] {
   const grown = 0.6 + 0.4 * presence;
   const size = sizeOf(node) * grown;
   const down = (crossed ? mix : 0) + (ROLES[from].crossed ? 1 - mix : 0);
-  const own = { x, z, role, node: id };
+  const own = { x, z, role, node: id, ...(node.coarse && { coarse: true }) };
   const turning = tween && { tween: { from: ROLES[from].line, mix, presence } };
   // A sign of the new role fades in while the body changes.
   const appearing = tween && { tween: { from: '', mix: 1, presence: presence * mix } };

@@ -1,4 +1,5 @@
 /** Chooses the bodies that stand for a part's replicas, and the state that each one shows. */
+import type { NodeConfig, SystemConfig } from '../../models/system/config.ts';
 import { isOverloaded, hotReplica } from '../../models/system/measures/rates.ts';
 import { isSharded } from '../../models/system/fleet/shards.ts';
 import { isFrozen, isStarting, replicasOf } from '../../models/system/requests/reach.ts';
@@ -26,16 +27,25 @@ export interface Figure extends Pick<NodeMark, 'x' | 'z' | 'role' | 'strain' | '
 const balancer = /balanc|haproxy|负载均衡|(?:^|[^a-z])[aegn]?lb(?![a-z])/i;
 const proxy = /gateway|ingress|proxy|firewall|网关|(?:^|[^a-z])(?:caddy|envoy|kong|nginx|traefik|waf)(?![a-z])/i;
 
-export const roleOfKind = ({ config: { kind } }: Part): Role => (kind === 'clients' ? 'client' : kind);
+export const roleOfKind = ({ kind }: NodeConfig): Role => (kind === 'clients' ? 'client' : kind);
+
+const knownRoles = new WeakMap<SystemConfig, readonly Role[]>();
 
 /** A service's name, and a database's replication links, tell more than its kind. */
-function roleOf({ state: { config } }: SystemMoment, part: Part): Role {
-  const { kind, label } = part.config;
-  if (kind === 'service') return balancer.test(label) ? 'balancer' : proxy.test(label) ? 'sidecar' : kind;
-  const copies = (end: 'from' | 'to'): boolean =>
-    config.links.some((link) => link.kind === 'replication' && link[end] === part.at);
-  if (kind === 'database') return copies('to') ? 'replica' : copies('from') ? 'primary' : kind;
-  return roleOfKind(part);
+function rolesOf(config: SystemConfig): readonly Role[] {
+  const known = knownRoles.get(config);
+  if (known) return known;
+  const roles = config.nodes.map((node): Role => {
+    if (node.kind !== 'service') return roleOfKind(node);
+    return balancer.test(node.label) ? 'balancer' : proxy.test(node.label) ? 'sidecar' : 'service';
+  });
+  for (const { kind, from, to } of config.links) {
+    if (kind !== 'replication' || [from, to].some((at) => config.nodes[at]!.kind !== 'database')) continue;
+    if (roles[from] === 'database') roles[from] = 'primary';
+    roles[to] = 'replica';
+  }
+  knownRoles.set(config, roles);
+  return roles;
 }
 
 /** From the best to the worst. */
@@ -85,9 +95,9 @@ export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
       ? [...all].sort((a, b) => config.zones.indexOf(a.zone) - config.zones.indexOf(b.zone))
       : all;
   const groups = groupsOf(byZone, Math.max(hasLag ? 2 : 1, place.form.feet.length));
-  const isOver = isOverloaded(state, at, nowUs);
+  const isOver = node.isOver || isOverloaded(state, at, nowUs);
   const hot = isOver && !node.isOver ? hotReplica(state, at, nowUs) : undefined;
-  const usual = roleOf(moment, part);
+  const usual = rolesOf(state.config)[at]!;
   const { form } = place;
   const isPair = groups.length > form.feet.length;
   const ahead = form.slots > 0 && !shows(moment, 'workers') ? SLOTS_DEPTH / 2 : 0;
@@ -95,7 +105,7 @@ export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
     const [foot, aside] = isPair ? [form.feet[0]!, pair.feet[n]!] : [form.feet[n]!, { x: 0, z: 0 }];
     const condition = replicas[0] && config.kind !== 'clients' ? conditionOf(replicas[0]) : 'well';
     const own = !isCopied || groups.length === 1 ? usual : replicas.includes(primary!) ? 'primary' : 'replica';
-    const chosen = bodyOf(moment, config.id, own) ?? bodyOf(moment, config.id, roleOfKind(part));
+    const chosen = bodyOf(moment, config.id, own) ?? bodyOf(moment, config.id, roleOfKind(config));
     const standard = own === 'sidecar' ? 'gate' : ROLES[own].form;
     const role = condition === 'well' || condition === 'slow' ? own : condition;
     const { width, depth, height } = measured(chosen && hasBody(chosen) ? chosen : standard);

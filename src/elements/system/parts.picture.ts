@@ -13,6 +13,9 @@ import type { Layout } from './layout.ts';
 import type { Part } from './moment.ts';
 import type { SystemMoment } from './system.types.ts';
 
+/** With more parts, detailed bodies would exceed a scene's budget of 30,000 triangles. */
+const mostInDetail = 24;
+
 /** The live value beside a part's name. */
 function badgeOf({ text }: SystemMoment, { config, read }: Part): string {
   if (read.hitShare !== null) return text('system.hits', { percent: Math.round(read.hitShare * 100) });
@@ -29,9 +32,16 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
   const isPair = figures.length > form.feet.length;
   const marks = figures.map((figure, n): NodeMark => {
     const { replicas: _replicas, isLagging: _isLagging, ...look } = figure;
-    return { ...look, id: `${id}/replica-${n}`, inlay: '', caption: '', spoken: '' };
+    return {
+      ...look,
+      coarse: layout.places.length > mostInDetail,
+      id: `${id}/replica-${n}`,
+      inlay: '',
+      caption: '',
+      spoken: '',
+    };
   });
-  const role = marks.every((mark) => mark.role === marks[0]!.role) ? marks[0]!.role : roleOfKind(part);
+  const role = marks.every((mark) => mark.role === marks[0]!.role) ? marks[0]!.role : roleOfKind(config);
   const whole = { x: place.x, z: place.z, body: 'none', scale: form.width / 1.25 / ROLES[role].size } as const;
   const own = marks.length === 1 ? marks[0]! : whole;
   const badge = badgeOf(moment, part);
@@ -138,6 +148,8 @@ function drawSlots(
         z,
         size: 1.2 * pitch,
         shadow: false,
+        // Workers change too often for transitions.
+        moves: true,
         node: config.id,
       });
   }

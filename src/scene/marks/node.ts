@@ -47,6 +47,8 @@ export interface NodeMark extends Floor {
   readonly carries?:
     | { readonly body: BodyName; readonly role?: Role; readonly text?: string; readonly size?: number }
     | undefined;
+  /** See `SolidMark.coarse`. */
+  readonly coarse?: boolean;
   /** Scales the body. Defaults to 1. */
   readonly scale?: number;
   /** The number of entries in a stack, which grows taller with them. Omit for the default height. */

@@ -31,6 +31,8 @@ export interface SolidMark {
   readonly id: string;
   readonly shape: SolidShape;
   readonly body?: BodyName;
+  /** In 3D, the body has as few triangles as a small one, for scenes with dozens of them. */
+  readonly coarse?: boolean;
   /** A quantity that the body shows, 0–1. Each body's description says which. */
   readonly amount?: number | undefined;
   /** How far the body has slumped and lost its colours, 0–1. */

@@ -50,7 +50,7 @@ export function drawSolid({ instances, overlay }: DrawTargets, context: RenderCo
     const { body, size } = drawnAs(solid.shape === 'orb' ? { ...solid, body: 'ball' } : solid);
     const px = size * context.camera.scale;
     const { height, roll = 0 } = solid;
-    const name = `${body.key}@${px < FINE_FROM ? 0 : px < 3 * FINE_FROM ? 1 : 2}` as const;
+    const name = `${body.key}@${solid.coarse || px < FINE_FROM ? 0 : px < 3 * FINE_FROM ? 1 : 2}` as const;
     instances(name).add({
       at: { x, y, z },
       width: size,

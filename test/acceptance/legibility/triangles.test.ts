@@ -9,8 +9,13 @@ import { addFloors, addStanding } from '../../../src/scene/webgl/marks.ts';
 import type { Add } from '../../../src/scene/webgl/marks.ts';
 import { Pieces } from '../../../src/scene/webgl/geometry-cache.ts';
 import { SolidStore } from '../../../src/scene/webgl/solid-store.ts';
+import '../../../src/elements/system/graph/index.ts';
+import { concept as system } from '../../../src/elements/system/system.concept.ts';
+import { at, momentAt } from '../../../src/elements/system/testing.ts';
+import { chartSize } from '../../../src/scene/chart-view.ts';
+import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { conceptOf, slugs } from '../../golden.ts';
-import { moments } from './moments.ts';
+import { moments, seenAt, stageAt } from './moments.ts';
 import type { Seen } from './moments.ts';
 
 const solids = new SolidStore();
@@ -50,4 +55,22 @@ describe('3D pictures', () => {
           assert.ok(calls <= 40, `${seen.where}: ${calls} draw calls`);
         }
     });
+
+  it('have at most 30,000 triangles and 40 draw calls in a busy system of 48 parts', () => {
+    const teams = [...'abcdefghi'].map(
+      (team) => `gateway > ${team} api > ${team} cache, ${team} db, ${team} queue; ${team} queue > ${team} worker`,
+    );
+    const moment = momentAt(1, {
+      flow: ['users > cdn > gateway', ...teams].join('; '),
+      actions: [{ ...at(0, 'surge'), args: { factor: 12 } }],
+    });
+    const builder = new PictureBuilder();
+    system.draw({ ...moment, room: { width: 880, height: Infinity } }, builder);
+    const picture = builder.picture();
+    assert.equal(picture.nodes.length, 48);
+    const stage = stageAt(1200);
+    const height = stage.inset.top + chartSize(picture.plate).height;
+    const { triangles, calls } = costOf(seenAt(picture, 1200, 'system', { ...stage, height }));
+    assert.ok(triangles <= 30_000 && calls <= 40, `${triangles} triangles, ${calls} draw calls`);
+  });
 });
