@@ -132,6 +132,7 @@ function bodyOf(documentName, text) {
         headings.push({ depth, id, words: escaped(plain) });
         return depth === 1 ? '' : `<h${depth} id="${id}"><a class="anchor" href="#${id}">${inner}</a></h${depth}>\n`;
       },
+      image: ({ href, text: alt }) => `<img src="${escaped(href.replace('../', ''))}" alt="${escaped(alt)}">`,
       link({ href, tokens }) {
         const address = linkFrom(documentName, href);
         links.push(address);

@@ -12,6 +12,7 @@ import { servePages } from '../serve/serve-for-tools.mjs';
 
 /** The moment to show, for an example that does not set its `time`. */
 const times = {
+  bodies: '560ms',
   'ds-at': '3s',
   'ds-cap-theorem': '1s',
   'ds-chart': '25s',
@@ -39,6 +40,7 @@ async function mount(markup, time) {
   document.body.style.cssText = 'color: #edf1f8; font: 16px system-ui, sans-serif';
   document.body.replaceChildren(template.content);
   await Promise.all(diagrams.map((diagram) => customElements.whenDefined(diagram.localName).then(() => diagram.ready)));
+  await Promise.all(diagrams.map((diagram) => diagram.seek(diagram.getAttribute('time'))));
   // Wait for companions and transitions.
   await new Promise((resolve) => setTimeout(resolve, 2000));
   return Math.min(900, document.body.offsetHeight);
