@@ -10,21 +10,21 @@ import { isPictureOfExample } from '../docs/render-page.mjs';
 import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
 
-/** The moment to show, for an example that does not set its `time`. */
+/** The moment to show in ms, for an example that does not set its `time`. */
 const times = {
-  bodies: '560ms',
-  'ds-at': '3s',
-  'ds-cap-theorem': '1s',
-  'ds-chart': '25s',
-  'ds-hash-ring': '4s',
-  'ds-load-balancer': '6s',
-  'ds-message-queue': '6s',
-  'ds-network-partition': '5s',
-  'ds-observability': '8s',
-  'ds-presenter': '300ms',
-  'ds-raft-cluster': '600ms',
-  'ds-timeline': '5s',
-  'ds-two-phase-commit': '100ms',
+  bodies: 560,
+  challenges: 1000,
+  'ds-cap-theorem': 1000,
+  'ds-chart': 25000,
+  'ds-hash-ring': 4000,
+  'ds-load-balancer': 6000,
+  'ds-message-queue': 6000,
+  'ds-network-partition': 5000,
+  'ds-observability': 8000,
+  'ds-presenter': 300,
+  'ds-raft-cluster': 600,
+  'ds-timeline': 5000,
+  'ds-two-phase-commit': 100,
 };
 
 /** Runs in the page. */
@@ -35,15 +35,15 @@ async function mount(markup, time) {
   const companion = /^ds-(at|note|node|link|steps|sequence|timeline|chart|slider|challenge|value|presenter)$/;
   const diagrams = elements.filter(({ localName }) => !companion.test(localName));
   for (const diagram of diagrams)
-    for (const [name, value] of Object.entries({ loading: 'eager', paused: '', view: '2d', camera: 'still', time }))
+    for (const [name, value] of Object.entries({ loading: 'eager', paused: '', view: '2d', camera: 'still' }))
       if (!diagram.hasAttribute(name)) diagram.setAttribute(name, value);
   document.body.style.cssText = 'color: #edf1f8; font: 16px system-ui, sans-serif';
   document.body.replaceChildren(template.content);
   await Promise.all(diagrams.map((diagram) => customElements.whenDefined(diagram.localName).then(() => diagram.ready)));
-  await Promise.all(diagrams.map((diagram) => diagram.seek(diagram.getAttribute('time'))));
+  await Promise.all(diagrams.map((diagram) => diagram.hasAttribute('time') || diagram.seek(time)));
   // Wait for companions and transitions.
   await new Promise((resolve) => setTimeout(resolve, 2000));
-  return Math.min(900, document.body.offsetHeight);
+  return Math.min(innerHeight, document.body.offsetHeight);
 }
 
 const examples = [...documents().values()].flatMap((text) => {
@@ -52,17 +52,22 @@ const examples = [...documents().values()].flatMap((text) => {
     isPictureOfExample(token, tokens[at + 1]) ? [[/([\w-]+)\.webp/.exec(token.raw)[1], tokens[at + 1].text]] : [],
   );
 });
+examples.push([
+  'protocols',
+  '<chord-ring seed="2" time="300ms"><ds-at time="100ms" do="lookup N4 key=9"></ds-at></chord-ring>',
+]);
 const words = process.argv.slice(2);
 
 const server = await servePages();
 const browser = await launchBrowser({ protocolTimeout: 120_000 });
 try {
   const page = await browser.newPage();
-  await page.setViewport({ width: 760, height: 900 });
+  await page.setViewport({ width: 760, height: 1100 });
   await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }]);
-  await page.goto(`${server.address}/tools/pictures/shots.html`);
   for (const [name, markup] of examples.filter(([each]) => words.length === 0 || words.includes(each))) {
-    const height = await page.evaluate(mount, markup, times[name] ?? '3s');
+    await page.goto(`${server.address}/tools/pictures/shots.html`);
+    if (name === 'protocols') await page.addScriptTag({ url: '/cdn/protocols/chord-ring.js', type: 'module' });
+    const height = await page.evaluate(mount, markup, times[name] ?? 3000);
     const path = join(root, `docs/images/${name}.webp`);
     await page.screenshot({
       path,
