@@ -124,8 +124,10 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !hasTags) return;
     const figures = figuresOf(moment, partAt(moment, layout, at));
-    const { x, z, scale } = figures.find(isTroubled) ?? figures.at(-1)!;
-    const top = { x, y: 1.5 * scale, z };
+    const troubled = figures.find(isTroubled);
+    const { x, z, scale, strain } = troubled ?? figures.at(-1)!;
+    // Clear the smoke, snail or flames on top.
+    const top = { x, y: (troubled || strain ? 1.5 : 0.85) * scale, z };
     picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, at: top });
   });
   for (const { id, outline, links } of layout.cards?.zones ?? [])
