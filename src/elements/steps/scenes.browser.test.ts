@@ -1,12 +1,13 @@
 import { assert } from '../../../test/assert.ts';
 import { until } from '../../../test/until.ts';
+import { GLYPHS } from '../../scene/glyphs.ts';
 import '../cap-theorem/ds-cap-theorem.ts';
 import '../presenter/ds-presenter.ts';
 import './ds-steps.ts';
 
 const ids = ['one', 'two', 'three', 'four'];
 const scene = (id: string): string =>
-  `<ds-cap-theorem id="${id}" view="2d" scenario="none" read-rate="0" write-rate="0" speed="16">Scene ${id}.
+  `<ds-cap-theorem id="${id}" view="2d" scenario="none" read-rate="0" write-rate="0" speed="16" bodies="n1=shop">Scene ${id}.
     <ds-at time="100ms" do="cut"></ds-at><ds-at time="400ms" do="heal"></ds-at></ds-cap-theorem>`;
 const step = (id: string): string =>
   `<p data-ds-for="${id}" data-ds-time="200ms" data-ds-do="pause" data-ds-readout="partitionActive: Split">
@@ -33,6 +34,12 @@ describe('<ds-steps> with several scenes', () => {
   afterEach(() => {
     page.remove();
     scrollTo(0, 0);
+  });
+
+  it('gives a pointing word the icon of the body that the author chose', async () => {
+    const icon = () => page.querySelector('[data-ds-point] path')?.getAttribute('d');
+    await until(() => Boolean(icon()), 'the icon');
+    assert.equal(icon(), GLYPHS.shop);
   });
 
   it("shows the current step's scene at a constant height, makes the others inert, and does not start a distant one", async () => {

@@ -7,7 +7,7 @@ import { defaults } from '../../../scene/palette.ts';
 import type { Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
 import { pointSelector, targetOf } from '../../../story/markup/parse-step.ts';
-import { pointedRoles } from '../../../story/picture/pointing.ts';
+import { pointedIcons } from '../../../story/picture/pointing.ts';
 import { idsNamed } from '../../../story/picture/subjects.ts';
 import { schemeOf } from '../page/page-scheme.ts';
 import type { DiagramContext } from '../context.ts';
@@ -62,7 +62,7 @@ export class PointingWords<Config extends object, State> {
     addStyles(context.host.ownerDocument);
     for (const each of this.#words.flat()) this.#activate(each);
     // The visible run already reports model errors.
-    this.#findRoles().catch(() => undefined);
+    this.#addIcons().catch(() => undefined);
     context.host.addController(this);
   }
 
@@ -130,19 +130,19 @@ export class PointingWords<Config extends object, State> {
     this.#session.looks.point(this.#idsOf(this.#hovered ?? this.#pressed ?? this.#focused));
   }
 
-  async #findRoles(): Promise<void> {
+  async #addIcons(): Promise<void> {
     const isWanted = (): boolean => !this.#listening.signal.aborted;
     await this.#context.host.ready;
     const { story, steps, plan, naming, settings, tall } = this.#session;
-    const roles = await pointedRoles(story, steps, plan, { naming, settings, tall }, isWanted);
+    const icons = await pointedIcons(story, steps, plan, { naming, settings, tall }, isWanted);
     if (!isWanted()) return;
     for (const [at, words] of this.#words.entries())
       for (const each of words) {
-        const role = roles[at]?.get(targetOf(each));
-        if (!role) continue;
-        this.#roles.set(each, role);
+        const icon = icons[at]?.get(targetOf(each));
+        if (!icon) continue;
+        this.#roles.set(each, icon.role);
         const holder = each.ownerDocument.createElement('span');
-        render(glyph(role), holder);
+        render(glyph(icon.role, icon.body), holder);
         const shape = holder.firstElementChild!;
         each.prepend(shape);
         this.#undo.push(() => shape.remove());

@@ -21,7 +21,7 @@ const PATTERNS = {
 export function glyph(role: Role, shape = '', pattern: keyof typeof PATTERNS = 'plain'): TemplateResult {
   const look = ROLES[role];
   const own = GLYPHS[PACKET_GLYPHS[shape as PacketShape] ?? (shape as GlyphName)] as string | undefined;
-  const sign = !own && look.badge && SIGN_GLYPHS[look.badge.body];
+  const sign = look.badge && SIGN_GLYPHS[look.badge.body];
   return html`<svg class="glyph r-${role}" viewBox="0 0 16 16" aria-hidden="true">
     <path fill-rule="evenodd" d=${own ?? GLYPHS[look.glyph]}></path>
     ${pattern === 'plain' ? nothing : html`<svg><path class="pattern" d=${PATTERNS[pattern]}></path></svg>`}
