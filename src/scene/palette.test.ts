@@ -34,7 +34,7 @@ describe('palette', () => {
       for (const token of [look.line, look.body, look.text]) assert.ok(TOKENS.includes(token), token);
   });
 
-  it('keeps text readable on the surface, pills and inlays', () => {
+  it('keeps text readable on the surface and on pills', () => {
     for (const scheme of SCHEMES) {
       for (const back of ['surface', 'pill']) {
         least(scheme, 'text', back, 13);
@@ -42,7 +42,6 @@ describe('palette', () => {
         least(scheme, 'warn', back, 5);
         for (const hue of HUES) least(scheme, `${hue}-text`, back, scheme === 'dark' ? 6 : 4.9);
       }
-      least(scheme, 'text', 'inlay', 13);
       least(scheme, 'accent', 'surface', 4.5);
       least(scheme, 'focus', 'focus-gap', 15);
     }
@@ -50,7 +49,7 @@ describe('palette', () => {
 
   it('keeps text readable on the ground and the sky', () => {
     for (const scheme of SCHEMES) {
-      for (const back of ['plate', 'lane', 'surface-lit']) {
+      for (const back of ['plate', 'inlay', 'lane', 'surface-lit']) {
         least(scheme, 'text', back, 10);
         least(scheme, 'muted', back, 5.2);
         least(scheme, 'warn', back, 5);

@@ -4,7 +4,8 @@
  * Each hue has up to three values: `name` for strokes and glyphs (contrast ≥ 3 on ground and sky), `name-body` for
  * lit faces under dark ink, and `name-text` for text. In the dark theme, line and body are the same.
  * The ground is `plate`, with `plate-side` for cliffs, `plate-edge` for rims and `grid` for roads. The sky runs from
- * `surface-lit` to `surface`.
+ * `surface-lit` to `surface`. `inlay` is the outline behind text. Values are in `ink`, or in `paper-ink` on a white
+ * face, which no theme changes.
  */
 
 /**
@@ -22,12 +23,13 @@ const DARK: Colours = {
   plate: '#2C3669',
   'plate-edge': '#5868B8',
   'plate-side': '#3D398C',
-  inlay: '#131B31',
+  inlay: '#2C3669',
   lane: '#1E2550',
   grid: '#434F94',
   text: '#EDF1F8',
   muted: '#ACB7CE',
   ink: '#0B1020',
+  'paper-ink': '#0B1020',
   link: '#8C99C4',
   pill: '#0F1524',
   'pill-edge': '#2C3754',
@@ -99,12 +101,13 @@ const LIGHT: Colours = {
   plate: '#F5E1C1',
   'plate-edge': '#E3C098',
   'plate-side': '#DFAB8E',
-  inlay: '#FFFFFF',
+  inlay: '#F5E1C1',
   lane: '#FCF1DD',
   grid: '#E9CEA7',
   text: '#131A2A',
   muted: '#515B72',
   ink: '#131A2A',
+  'paper-ink': '#131A2A',
   link: '#69718A',
   pill: '#FFFFFF',
   'pill-edge': '#D5DBE6',

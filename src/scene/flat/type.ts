@@ -79,7 +79,7 @@ export function textPrimitives(
       y: rounded(middle + size * 0.355),
       fill: of(item.tone),
       size,
-      ...(hasRim(item) && { rim: of('plate') }),
+      ...(hasRim(item) && { rim: of('inlay') }),
     };
     const chip = badge && at === lines.length - 1 ? badgeWidth(badge, size) : 0;
     // Widths are estimates, so parts that share a line are anchored where they meet.

@@ -195,6 +195,18 @@ describe('label layout', () => {
     assert.ok(!small.some((text) => text.kind === 'digit'));
   });
 
+  it('writes on a white face in an ink of its own, since a theme may have light ink for dark bodies', () => {
+    const builder = new PictureBuilder();
+    for (const [x, body] of (['record', 'draft', 'ticket'] as const).entries())
+      builder.prop({ id: body, body, x, z: 0, role: 'leader', text: '7' });
+    const picture = builder.picture();
+    const { texts } = layoutLabels(picture, fitCamera(picture.plate, WIDE));
+    assert.deepEqual(
+      texts.map(({ tone }) => tone),
+      ['ink', 'paper-ink', 'paper-ink'],
+    );
+  });
+
   it('writes letters only on arcs of at least 24 px', () => {
     const picture = ringPicture(64);
     const camera = fitCamera(picture.plate, WIDE);

@@ -1,4 +1,5 @@
 /** Text on solids: in the ink colour on a solid top, and in the text colour in the hole of a hollow one. */
+import { drawnAs } from '../bodies/prop.ts';
 import type { Camera } from '../camera.ts';
 import type { SolidMark } from '../picture.ts';
 import { solidTextAt } from '../solid-shapes.ts';
@@ -22,7 +23,8 @@ function solidText(camera: Camera, solid: SolidMark): LaidText[] {
     (each) => textWidth(text, each, 600) <= room - (orb || each > SMALLEST ? margin : 0),
   );
   if (size === undefined) return [];
-  const tone = onBody && (body || role !== 'ancestor') ? 'ink' : 'text';
+  const onPaper = body && drawnAs(solid).body.parts.some(({ material }) => material === 'paper');
+  const tone = onPaper ? 'paper-ink' : onBody && (body || role !== 'ancestor') ? 'ink' : 'text';
   return [write(camera, at, { key: `solid/${id}`, id: node ?? id, kind: 'digit', text, role, size, tone })];
 }
 

@@ -33,7 +33,7 @@ export interface LaidText extends Box {
 
 /** Whether a text needs a rim in the ground's colour, because anything may lie under it. Ink is on its own object. */
 export const hasRim = ({ kind, tone, ground }: Pick<LaidText, 'kind' | 'tone' | 'ground'>): boolean =>
-  kind !== 'block' && !ground && tone !== 'ink';
+  kind !== 'block' && !ground && !tone.endsWith('ink');
 
 /** The content and style of a text, without its position. */
 export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone'>;

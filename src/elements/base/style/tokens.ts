@@ -13,6 +13,7 @@ const FROM_PLATE: { readonly [token: string]: string } = {
   'plate-side': '75%,var(--_shadow)',
   grid: '90%,var(--_text)',
   lane: '50%,var(--_surface)',
+  inlay: '100%,var(--_text)',
 };
 
 /** A hue's body, text and line colours fall back to the author's `--ds-hue`. */
@@ -40,26 +41,21 @@ function highContrast(): string {
 
 const isBody = (token: string): boolean => token.endsWith('-body') || /^term-\d$/.test(token);
 
-/** System colours only: background, text and one highlight. Shapes and labels distinguish the roles. */
+/**
+ * System colours only: background, text and one highlight. Shapes and labels distinguish the roles. Bodies lie between
+ * text and background, so that their white and dark details show, such as the face of an uncommitted record.
+ */
 function forced(): string {
   return (
     TOKENS.map((token) => {
-      if (token === 'shadow') return '';
+      if (token === 'shadow' || token === 'paper-ink') return '';
+      if (isBody(token)) return `--_${token}:color-mix(in srgb,CanvasText var(--_shade,40%),Canvas);`;
       if (token === 'accent' || token === 'focus') return `--_${token}:Highlight;`;
-      const ground =
-        /^(page|surface|surface-lit|plate|plate-side|inlay|lane|pill|focus-gap)$/.test(token) || isBody(token);
+      const ground = /^(page|surface|surface-lit|plate|plate-side|inlay|lane|pill|focus-gap)$/.test(token);
       return `--_${token}:${ground ? 'Canvas' : 'CanvasText'};`;
     }).join('') + '--_hairline:CanvasText;--_track:CanvasText;--_card:Canvas;--_button:ButtonFace;'
   );
 }
-
-/**
- * On a dark background, bodies are light with dark ink, because the shading that shows their shape needs a light fill.
- */
-const forcedDark = (): string =>
-  `${TOKENS.filter(isBody)
-    .map((token) => `--_${token}:CanvasText;`)
-    .join('')}--_ink:Canvas;`;
 
 /** A class per role: `--c` for strokes and glyphs, `--cb` for fills behind ink, `--ct` for text. */
 function roles(): string {
@@ -89,9 +85,10 @@ export function tokenRules(): string {
     '--_hairline:color-mix(in srgb,var(--_text) 12%,transparent);--_track:color-mix(in srgb,var(--_text) 16%,transparent);color-scheme:light}' +
     `@media (prefers-contrast:more){.root.root{${highContrast()}}}` +
     `@media (forced-colors:active){.root.root{${forced()}}}` +
-    `@media (forced-colors:active) and (prefers-color-scheme:dark){.root.root{${forcedDark()}}}` +
-    // Responses and failures can have the same shape.
-    '@media (forced-colors:active){.root.root{--_fail-body:Mark}.root .glyph.r-fail{fill:Mark;stroke:CanvasText;stroke-width:1.5}}' +
+    // Bodies stay light under dark ink, because the shading that shows their shape needs a light fill.
+    '@media (forced-colors:active) and (prefers-color-scheme:dark){.root.root{--_shade:66%;--_ink:Canvas}}' +
+    // Responses and failures can have the same shape. The white cross on a sign needs a deeper colour than `Mark`.
+    '@media (forced-colors:active){.root.root{--_fail-body:color-mix(in srgb,Mark 62%,#000)}.root .glyph.r-fail{fill:var(--cb);stroke:CanvasText;stroke-width:1.5}}' +
     roles() +
     terms() +
     colourProbeRule()

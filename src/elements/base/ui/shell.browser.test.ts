@@ -1,5 +1,6 @@
 import { emulateMedia } from '@web/test-runner-commands';
 import { assert } from '../../../../test/assert.ts';
+import { materialColours } from '../../../scene/bodies/materials.ts';
 import { contrast, TOKENS } from '../../../scene/palette.ts';
 import { formatTime } from '../../../story/text/format.ts';
 import { insetsAt, layoutAt } from '../../../story/picture/breakpoints.ts';
@@ -297,6 +298,7 @@ describe('the shell', () => {
       const apart = (one: string, other: string): number => contrast(colours[one]!, colours[other]!);
       for (const token of TOKENS.filter((each) => each.endsWith('-body'))) {
         assert.ok(apart(token, 'ink') >= 4.5, `${scheme}: ink on ${token}`);
+        assert.ok(contrast(colours[token]!, materialColours.paper) >= 2, `${scheme}: white details on ${token}`);
         // On a light background, the outline provides the contrast.
         const seen = scheme === 'dark' ? token : token.replace(/-body$/, '');
         assert.ok(apart(seen, 'plate') >= 3, `${scheme}: ${seen} on the plate`);

@@ -212,7 +212,7 @@ export const stageStyles = css`
   }
   /* Roads may pass under the text. Use shadows, since some browsers paint a stroke over the letters. */
   .type .rimmed {
-    --rim: 1.5px color-mix(in srgb, var(--_plate) 70%, transparent);
+    --rim: 1.5px color-mix(in srgb, var(--_inlay) 70%, transparent);
     text-shadow:
       1px 1px var(--rim),
       -1px 1px var(--rim),
