@@ -21,7 +21,7 @@ const lit = (picture: Picture, subjects: readonly string[], share = 1): Picture 
   emphasised(picture, new Set(subjects), extentOf(picture, new Set(subjects))!, share).meant;
 const ids = (marks: readonly { readonly id: string }[]): string[] => marks.map(({ id }) => id);
 const frame = { width: 760, height: 475, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
-const tile = { shape: 'tile', width: 0.4, height: 0.2, role: 'client' } as const;
+const tile = { shape: 'block', width: 0.4, height: 0.2, role: 'client' } as const;
 
 describe('an emphasised subject', () => {
   it("keeps its own marks in full colour at any distance, but dims other nodes' marks that overlap it", () => {

@@ -45,7 +45,6 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
     (packet) => isMeant(packet) || packet.path.kind === 'arc' || leads(packet.path),
   );
   const [solids, otherSolids] = split(picture.solids, (solid) => owns(solid) === true);
-  const [halos, otherHalos] = split(picture.halos, (halo) => owns(halo) ?? isThere(halo));
   const liesThere = (paint: PaintMark): boolean =>
     paint.form === 'area'
       ? paint.points.every(isThere)
@@ -58,14 +57,13 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
     (paint) => owns(paint) ?? (paint.tone === 'fail' || liesThere(paint)),
   );
   return {
-    meant: { ...picture, nodes: nodes.map(marked), links, packets, solids, halos, paints, rings },
+    meant: { ...picture, nodes: nodes.map(marked), links, packets, solids, paints, rings },
     rest: {
       plate: picture.plate,
       nodes: otherNodes,
       links: otherLinks,
       packets: otherPackets,
       solids: otherSolids,
-      halos: otherHalos,
       paints: otherPaints,
       rings: [],
       traces: [],

@@ -6,13 +6,11 @@ import type { Camera } from './camera.ts';
 import { moved } from './crop.ts';
 import { isSame } from './is-same.ts';
 import { formOf } from './node-body.ts';
+import { smooth } from './palette.ts';
 import type { Floor, NodeMark, Picture } from './picture.ts';
 
 /** How long nodes and the camera take to reach a new layout, in ms of viewing time. */
 export const GLIDE_MS = 700;
-
-/** Starts and ends gently. */
-export const smooth = (share: number): number => (share <= 0 ? 0 : share >= 1 ? 1 : share * share * (3 - 2 * share));
 
 /** A node that moves less between two frames is animated by its element, in world units. */
 const LEAST_JUMP = 0.1;
@@ -103,7 +101,7 @@ export class Glide {
 
   /** The eased progress of the latest move, 0–1. */
   share(nowMs: number): number {
-    return smooth((nowMs - this.sinceMs) / GLIDE_MS);
+    return smooth(0, GLIDE_MS, nowMs - this.sinceMs);
   }
 
   /** Starts the nodes at the given offsets. */

@@ -22,7 +22,6 @@ export function without(picture: Picture, ids: ReadonlySet<string>): Picture {
         ids.has(arc.node) ? { ...arc, role: 'idle', pattern: 'plain', letter: '', node: '' } : arc,
       ),
     })),
-    halos: picture.halos.filter(isKept),
     labels: picture.labels.filter(
       (label) => isKept(label) && isKept({ id: label.id }) && (!label.link || isKept({ id: label.link })),
     ),

@@ -1,6 +1,6 @@
 /** Computes where a packet is and how it is turned: in flight, and while it falls after it was lost. */
 import type { Floor, PacketMark, Point } from './picture.ts';
-import { onCircle, PACKET, trimmedLine } from './shapes.ts';
+import { onCircle, trimmedLine } from './shapes.ts';
 
 /** The heights at which a packet leaves its sender, reaches its receiver and lies on the ground, in world units. */
 const [LEAVES, LANDS, LIES] = [0.7, 0.45, 0.25];
@@ -10,6 +10,9 @@ const [RISE, MOST_RISE] = [0.2, 0.9];
 const CHASM = 1.1;
 /** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */
 const TRIM = 0.5;
+
+/** The final fraction of the path, over which a packet slows down. */
+const EASE = 0.12;
 
 const mix = (from: number, to: number, share: number): number => from + (to - from) * share;
 
@@ -56,9 +59,9 @@ export function packetRoll({ path, share, lost = 0, falls }: PacketMark): number
 
 /** Constant speed, easing out over the last part of the path. */
 export function travelled(share: number): number {
-  const start = 1 - PACKET.ease;
-  if (share <= start) return share / (1 - PACKET.ease / 2);
-  const speed = 1 / (1 - PACKET.ease / 2);
-  const late = (share - start) / PACKET.ease;
-  return start * speed + speed * PACKET.ease * (late - (late * late) / 2);
+  const start = 1 - EASE;
+  if (share <= start) return share / (1 - EASE / 2);
+  const speed = 1 / (1 - EASE / 2);
+  const late = (share - start) / EASE;
+  return start * speed + speed * EASE * (late - (late * late) / 2);
 }

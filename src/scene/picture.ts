@@ -3,7 +3,7 @@
  * A picture is a pure function of a model's state at a virtual time. So it can be tested without a GPU, and the 3D
  * view, the 2D view, the table and the screen reader text cannot disagree.
  *
- * World units: x points right, z towards the viewer and y up. The origin is the centre of the plate's top surface.
+ * World units: x points right, z towards the viewer and y up. The origin is the centre of the plate, at ground level.
  * A mark has a role rather than a colour; its shape, colour and name follow from that (`roles.ts`). Ids are stable and
  * unique per kind.
  */
@@ -40,7 +40,7 @@ export interface LinkMark {
   readonly role: Role;
   /** Messages per second of viewing time, shown as dashes flowing along the link. Used for hops under 250 ms. */
   readonly flow?: number;
-  /** The gap at each end. Defaults to the radius of a floor ring. */
+  /** The gap at each end. Defaults to `LINK.trim`. */
   readonly trim?: number;
   /** Draws two lines this far apart, in world units, to show mutual TLS. */
   readonly double?: number;
@@ -116,16 +116,6 @@ export interface WallMark {
   readonly open?: number;
 }
 
-/** A glow or highlight ring on the floor. */
-export interface HaloMark extends Floor {
-  readonly id: string;
-  readonly kind: 'pool' | 'ring' | 'impact';
-  readonly role: Role;
-  readonly radius: number;
-  /** 0–1. */
-  readonly strength: number;
-}
-
 /** Everything visible at one moment. */
 export interface Picture {
   readonly plate: Plate;
@@ -137,7 +127,6 @@ export interface Picture {
   readonly traces: readonly TraceMark[];
   readonly specks: readonly SpeckMark[];
   readonly walls: readonly WallMark[];
-  readonly halos: readonly HaloMark[];
   readonly labels: readonly LabelMark[];
   readonly solids: readonly SolidMark[];
   readonly paints: readonly PaintMark[];
@@ -154,7 +143,6 @@ export class PictureBuilder {
   readonly #traces: TraceMark[] = [];
   readonly #specks: SpeckMark[] = [];
   readonly #walls: WallMark[] = [];
-  readonly #halos: HaloMark[] = [];
   readonly #labels: LabelMark[] = [];
   readonly #solids: SolidMark[] = [];
   readonly #paints: PaintMark[] = [];
@@ -186,9 +174,6 @@ export class PictureBuilder {
   wall(mark: WallMark): void {
     this.#walls.push(mark);
   }
-  halo(mark: HaloMark): void {
-    this.#halos.push(mark);
-  }
   label(mark: LabelMark): void {
     this.#labels.push(mark);
   }
@@ -213,7 +198,6 @@ export class PictureBuilder {
       traces: this.#traces,
       specks: this.#specks,
       walls: this.#walls,
-      halos: this.#halos,
       labels: this.#labels,
       solids: this.#solids,
       paints: this.#paints,

@@ -1,51 +1,8 @@
 import { assert } from '../../test/assert.ts';
-import type { Floor } from './picture.ts';
 import { hopPoint, travelled } from './packet-path.ts';
-import {
-  onCircle,
-  onPlate,
-  plateOutline,
-  roundedRectangle,
-  trimmedArc,
-  trimmedLine,
-  type TokenShape,
-} from './shapes.ts';
-import { tokenOutline } from './token-shapes.ts';
-
-const SHAPES: readonly TokenShape[] = ['round', 'hexagon', 'diamond', 'rounded-square', 'octagon', 'pentagon'];
-
-/** Twice the signed area, positive if the outline runs clockwise seen from above (z towards the viewer). */
-function turning(outline: readonly Floor[]): number {
-  return outline.reduce((sum, a, i) => {
-    const b = outline[(i + 1) % outline.length]!;
-    return sum + a.x * b.z - b.x * a.z;
-  }, 0);
-}
+import { onCircle, roundedRectangle, trimmedArc, trimmedLine } from './shapes.ts';
 
 describe('shapes', () => {
-  it('gives each token shape a clockwise, convex outline', () => {
-    for (const shape of SHAPES) {
-      const outline = tokenOutline(shape);
-      assert.ok(turning(outline) > 0, `${shape} runs clockwise`);
-      for (let i = 0; i < outline.length; i++) {
-        const a = outline[i]!,
-          b = outline[(i + 1) % outline.length]!,
-          c = outline[(i + 2) % outline.length]!;
-        assert.ok((b.x - a.x) * (c.z - b.z) - (b.z - a.z) * (c.x - b.x) >= -1e-9, `${shape} is convex at ${i}`);
-      }
-    }
-  });
-
-  it('insets bevels point for point', () => {
-    for (const shape of SHAPES) {
-      const outer = tokenOutline(shape),
-        inner = tokenOutline(shape, 1, 0.07);
-      assert.equal(inner.length, outer.length);
-      for (const [i, point] of inner.entries())
-        assert.ok(Math.hypot(point.x, point.z) < Math.hypot(outer[i]!.x, outer[i]!.z), `${shape} ${i}`);
-    }
-  });
-
   it('keeps the corners of a rounded rectangle within its sides', () => {
     const outline = roundedRectangle(2, 1, 0.3);
     assert.closeTo(Math.max(...outline.map((p) => p.x)), 1, 1e-9);
@@ -58,11 +15,6 @@ describe('shapes', () => {
           Math.abs(p.z) <= 0.2 + 1e-9,
       ),
     );
-  });
-
-  it('outlines the plate along its edge', () => {
-    const plate = { shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 } as const;
-    assert.ok(plateOutline(plate).every((point) => onPlate(plate, point, -1e-6) && !onPlate(plate, point, 0.01)));
   });
 
   it('counts turns clockwise from the back', () => {

@@ -1,68 +1,7 @@
-/**
- * The sizes and outlines of everything on the plate, in world units. Both painters build from these polygons, so the 2D
- * and 3D outlines match. Outlines start at the back and run clockwise seen from above.
- */
+/** Sizes and outlines that both painters build from, in world units. Outlines start at the back and run clockwise. */
 import type { Floor, LinkMark, Plate } from './picture.ts';
 
-export type TokenShape = 'round' | 'hexagon' | 'diamond' | 'rounded-square' | 'octagon' | 'pentagon';
-
 const TURN = 2 * Math.PI;
-
-/** The thickness of the plate below y = 0. */
-export const PLATE_THICKNESS = 0.18;
-
-/** Node token. */
-export const TOKEN = { radius: 0.55, height: 0.3, bevel: 0.07, inlay: 0.385, rim: 0.02 } as const;
-
-/** The room that a node needs on the floor. */
-export const FLOOR_RING = { outer: 0.79 } as const;
-
-/** Soft shadow: radius relative to the body's, offset per unit of body height, and maximum opacity. */
-export const SHADOW = { grow: 1.5, fall: { x: 0.42, z: -0.2 }, opacity: { dark: 0.62, light: 0.24 } } as const;
-
-/** Light backgrounds need a stronger shadow for the same visual weight. */
-export const shadowStrength = (scheme: 'dark' | 'light'): number =>
-  scheme === 'dark' ? SHADOW.opacity.dark : SHADOW.opacity.light * 1.5;
-
-/** One of the soft discs that make a shadow. */
-export interface Shade extends Floor {
-  readonly radius: number;
-  /** A fraction of the full strength. */
-  readonly share: number;
-}
-
-/** The discs of a body's shadow. It falls to the right and away from the viewer, and is as long as the body is tall. */
-export function shadesOf({ x, z }: Floor, radius: number, height: number): readonly Shade[] {
-  const { grow, fall } = SHADOW;
-  const count = Math.max(1, Math.min(4, Math.round((0.6 * height) / radius)));
-  const step = height / count;
-  return Array.from({ length: count }, (_, i) => ({
-    x: x + fall.x * step * (i + 0.5),
-    z: z + fall.z * step * (i + 0.5),
-    radius: grow * radius + 0.35 * step,
-    share: 1 - (0.6 * i) / count,
-  }));
-}
-
-/** Packets: body half-sizes, and the trail's fraction of the path. */
-export const PACKET = {
-  cube: 0.13,
-  octahedron: 0.17,
-  ball: 0.1,
-  torus: { ring: 0.11, tube: 0.042 },
-  card: { width: 0.34, depth: 0.24, height: 0.04 },
-  key: 0.15,
-  plus: 0.16,
-  bar: 0.12,
-  trail: 0.22,
-  shadow: 0.24,
-  glow: 0.5,
-  least: 12,
-  most: 20,
-  impact: 0.42,
-  /** The final fraction of the path, over which a packet slows down. */
-  ease: 0.12,
-} as const;
 
 /** Links: a road, and a line on it. `least` is the line's minimum width in px. */
 export const LINK = {
@@ -99,7 +38,7 @@ export function circle(radius: number, sides = 48): Floor[] {
 }
 
 /** A convex polygon with rounded corners, with `steps` points per corner. */
-export function roundedPolygon(corners: readonly Floor[], radius: number, steps = 5): Floor[] {
+function roundedPolygon(corners: readonly Floor[], radius: number, steps = 5): Floor[] {
   const outline: Floor[] = [];
   const count = corners.length;
   for (let i = 0; i < count; i++) {
@@ -137,11 +76,6 @@ function roundedCorner(before: Floor, corner: Floor, after: Floor, radius: numbe
   });
 }
 
-/** A regular polygon whose first corner is `first` turns clockwise from the back. */
-export function regular(sides: number, circumradius: number, first = 0): Floor[] {
-  return Array.from({ length: sides }, (_, i) => onCircle(circumradius, first + i / sides));
-}
-
 /** A rectangle centred on the origin, clockwise from its back left corner. */
 export function rectangle(width: number, depth: number): Floor[] {
   const x = width / 2,
@@ -161,15 +95,6 @@ export function roundedRectangle(width: number, depth: number, radius: number, s
 export function plateOutline(plate: Plate): Floor[] {
   if (plate.shape === 'round') return circle(plate.width / 2, 96);
   return roundedRectangle(plate.width, plate.depth, plate.radius, 13);
-}
-
-/** Whether a point is on the plate, at least `margin` from its edge. */
-export function onPlate(plate: Plate, { x, z }: Floor, margin = 0): boolean {
-  if (plate.shape === 'round') return Math.hypot(x, z) <= plate.width / 2 - margin;
-  const dx = Math.abs(x) - (plate.width / 2 - plate.radius);
-  const dz = Math.abs(z) - (plate.depth / 2 - plate.radius);
-  if (dx <= 0 || dz <= 0) return dx <= plate.radius - margin && dz <= plate.radius - margin;
-  return Math.hypot(dx, dz) <= plate.radius - margin;
 }
 
 /** Points along an arc between two angles in turns, including both ends. Longer arcs get more points. */

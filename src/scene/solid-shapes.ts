@@ -1,10 +1,9 @@
 /** Outlines of solids and paints, shared by both painters, and their colours. */
 import { drawnAs } from './bodies/prop.ts';
 import { blend, colour, mix } from './palette.ts';
-import type { Scheme } from './palette.ts';
-import type { Floor, LinePaint, PaintMark, Point, SolidMark, SolidShape } from './picture.ts';
-import { roundedRectangle, SHADOW, TOKEN } from './shapes.ts';
-import { tokenOutline } from './token-shapes.ts';
+
+import type { Floor, LinePaint, PaintMark, Point, SolidMark } from './picture.ts';
+import { circle, roundedRectangle } from './shapes.ts';
 import { ROLES } from './roles.ts';
 import type { Colours } from './view.ts';
 
@@ -18,70 +17,38 @@ export interface SolidForm {
   readonly ratio: number;
 }
 
-/** The width-to-depth ratios for which long shapes are built. Other ratios stretch the nearest one. */
+/** The width-to-depth ratios for which blocks are built. Other ratios stretch the nearest one. */
 const RATIOS = [0.4, 0.7, 1, 1.4, 2, 2.8, 4, 6, 9, 13] as const;
-const CORNERS: { readonly [shape in 'tile' | 'slab' | 'block' | 'capsule']: number } = {
-  tile: 0.2,
-  slab: 0.1,
-  block: 0.16,
-  capsule: 0.5,
+const [CORNER, BEVEL] = [0.16, 0.09];
+
+const disc: SolidForm = {
+  name: 'solid-round',
+  ratio: 1,
+  bevel: 0.064,
+  outline: circle(0.5, 16),
+  inner: circle(0.436, 16),
 };
-const BEVEL = 0.09;
-/**
- * Pucks narrower than `SMALL` keep a third of their vertices, and round ones narrower than `HALF` keep half. The loss
- * is invisible.
- */
-const SMALL = 0.35;
-const HALF = 1;
 
-const forms = new Map<string, SolidForm>();
-
-/** The form for a footprint. Scale it by `width / ratio` along x and by `depth` along z. */
-export function solidForm(shape: Exclude<SolidShape, 'orb' | 'body'>, width: number, depth: number): SolidForm {
-  const long = shape === 'tile' || shape === 'slab' || shape === 'block' || shape === 'capsule';
-  const wanted = Math.log(Math.max(0.01, width) / Math.max(0.01, depth));
-  const ratio = long
-    ? RATIOS.reduce((best, next) =>
-        Math.abs(Math.log(next) - wanted) < Math.abs(Math.log(best) - wanted) ? next : best,
-      )
-    : 1;
-  const every = long ? 1 : width < SMALL ? 3 : shape === 'round' && width < HALF ? 2 : 1;
-  const name = `solid-${shape}-${ratio}${['', '', '-half', '-small'][every]}` as const;
-  let form = forms.get(name);
-  if (!form) forms.set(name, (form = long ? box(name, ratio, CORNERS[shape]) : puck(name, shape, every)));
-  return form;
-}
-
-function box(name: SolidForm['name'], ratio: number, corner: number): SolidForm {
-  const radius = corner * Math.min(1, ratio),
-    bevel = BEVEL * Math.min(1, ratio);
-  const steps = corner > 0.3 ? 8 : corner === CORNERS.block ? 2 : 4;
+const blocks = RATIOS.map((ratio): SolidForm => {
+  const [radius, bevel] = [CORNER * Math.min(1, ratio), BEVEL * Math.min(1, ratio)];
   return {
-    name,
+    name: `solid-block-${ratio}`,
     ratio,
     bevel,
-    outline: roundedRectangle(ratio, 1, radius, steps),
-    inner: roundedRectangle(ratio - 2 * bevel, 1 - 2 * bevel, Math.max(0.02, radius - bevel * 0.7), steps),
+    outline: roundedRectangle(ratio, 1, radius, 2),
+    inner: roundedRectangle(ratio - 2 * bevel, 1 - 2 * bevel, Math.max(0.02, radius - bevel * 0.7), 2),
   };
+});
+
+/** The form of a plain solid. Scale it by `width / ratio` along x and by `depth` along z. */
+export function solidForm(solid: SolidMark): SolidForm {
+  if (solid.shape === 'round') return disc;
+  const wanted = Math.max(0.01, solid.width) / Math.max(0.01, solidDepth(solid));
+  const error = ({ ratio }: SolidForm): number => Math.abs(Math.log(ratio / wanted));
+  return blocks.reduce((best, next) => (error(next) < error(best) ? next : best));
 }
 
-/** Looks up a form that `solidForm` has returned, by name. */
-export function namedForm(name: string): SolidForm {
-  return forms.get(name)!;
-}
-
-function puck(name: SolidForm['name'], shape: Parameters<typeof tokenOutline>[0], every: number): SolidForm {
-  const size = 1 / (2 * TOKEN.radius);
-  const bevel = TOKEN.bevel * size;
-  const thinned = (outline: readonly Floor[]): readonly Floor[] => outline.filter((_, i) => i % every === 0);
-  return {
-    name,
-    ratio: 1,
-    bevel,
-    outline: thinned(tokenOutline(shape, size)),
-    inner: thinned(tokenOutline(shape, size, bevel)),
-  };
-}
+export const namedForm = (name: string): SolidForm => blocks.find((form) => form.name === name) ?? disc;
 
 /** Extent along z. */
 export function solidDepth({ width, depth = width }: SolidMark): number {
@@ -89,17 +56,14 @@ export function solidDepth({ width, depth = width }: SolidMark): number {
 }
 
 /** Height of its top above the floor. */
-export function solidTop({ shape, finish, y = 0, width, height }: SolidMark): number {
-  return y + (shape === 'orb' ? width : finish === 'outline' ? 0 : height);
+export function solidTop({ finish, y = 0, height }: SolidMark): number {
+  return y + (finish === 'outline' ? 0 : height);
 }
 
 /** The centre and width of the face that shows a solid's text, or null if its body has none. */
 export function solidTextAt(solid: SolidMark): (Point & { readonly width: number }) | null {
-  const { x, y = 0, z, width, shape, finish } = solid;
-  if (shape === 'orb') return { x, y: y + width / 2, z, width };
-  // A window's hole is in the far half, so the text goes in front of it.
-  if (shape !== 'body')
-    return { x, y: solidTop(solid), z: z + (finish === 'window' ? solidDepth(solid) * 0.2 : 0), width };
+  const { x, y = 0, z, width, shape } = solid;
+  if (shape !== 'body') return { x, y: solidTop(solid), z, width };
   const {
     body: { text },
     size,
@@ -112,27 +76,11 @@ export function bevelHeight(form: SolidForm, solid: SolidMark): number {
   return Math.min(form.bevel * Math.min(solid.width / form.ratio, solidDepth(solid)), solid.height * 0.5);
 }
 
-/** Scales an outline to a solid's footprint and rotates it. */
+/** Scales an outline to a solid's footprint. */
 export function shaped(outline: readonly Floor[], solid: SolidMark, ratio: number, grow = 1): Floor[] {
   const sx = (solid.width / ratio) * grow,
     sz = solidDepth(solid) * grow;
-  const sine = Math.sin(solid.turn ?? 0),
-    cosine = Math.cos(solid.turn ?? 0);
-  return outline.map(({ x, z }) => ({ x: x * sx * cosine - z * sz * sine, z: x * sx * sine + z * sz * cosine }));
-}
-
-/** The outline of the hole in a hollow or window solid, relative to its position. */
-export function holeOf(solid: SolidMark): Floor[] {
-  const depth = solidDepth(solid);
-  const least = Math.min(solid.width, depth);
-  const half = solid.finish === 'window';
-  const w = solid.width - least * 0.42,
-    d = half ? depth * 0.3 : depth - least * 0.42;
-  const hole =
-    solid.shape === 'round'
-      ? tokenOutline('round', (0.62 * solid.width) / (2 * TOKEN.radius))
-      : roundedRectangle(w, d, least * 0.12, 3);
-  return half ? hole.map(({ x, z }) => ({ x, z: z - depth * 0.2 })) : hole;
+  return outline.map(({ x, z }) => ({ x: x * sx, z: z * sz }));
 }
 
 /** The colour token for a solid's outline and body. */
@@ -158,15 +106,10 @@ export function solidColours(colours: Colours, solid: SolidMark): { readonly bas
     : { base, line };
 }
 
-export const hasShadow = ({ shadow, y = 0, finish }: SolidMark): boolean =>
-  shadow ?? (y < 0.05 && finish !== 'outline');
+export const hasShadow = ({ shape, shadow, y = 0 }: SolidMark): boolean => shape === 'body' && (shadow ?? y < 0.05);
 
-/** Whether a paint goes below everything else. Areas and shadows do. */
-export const isGround = ({ form, tone, over }: PaintMark): boolean => !over && (form === 'area' || tone === 'shadow');
-
-/** The opacity at the centre of a glow or a shadow. */
-export const glowStrength = (tone: string, scheme: Scheme, light: number): number =>
-  tone === 'shadow' ? SHADOW.opacity[scheme] : light;
+/** Whether a paint goes below everything else. */
+export const isGround = ({ form, over }: PaintMark): boolean => !over && form === 'area';
 
 /** The number of sides needed to stay within 1/7 px of a circle with this radius in px. */
 export const ringSides = (radius: number): number => Math.min(64, Math.ceil(6 * Math.sqrt(radius)));

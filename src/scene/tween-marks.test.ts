@@ -4,7 +4,7 @@ import { TWEEN, Tweener } from './tweener.ts';
 
 function holding(solid: Partial<SolidMark> | null): Picture {
   const builder = new PictureBuilder();
-  if (solid) builder.solid({ id: 's', shape: 'tile', x: 0, z: 0, width: 0.4, height: 0.1, role: 'replica', ...solid });
+  if (solid) builder.solid({ id: 's', shape: 'block', x: 0, z: 0, width: 0.4, height: 0.1, role: 'replica', ...solid });
   builder.paint({ form: 'ring', id: 'r', tone: 'link', at: { x: solid?.x ?? 0, z: 0 }, radius: 1, width: 0.1 });
   return builder.picture();
 }

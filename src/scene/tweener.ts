@@ -8,7 +8,9 @@ import { islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from 
 import type { Progress } from './tween-marks.ts';
 import type { ArcMark, LinkMark, NodeMark, Picture, RingMark, Role, WallMark } from './picture.ts';
 import { shifted } from './crop.ts';
-import { Glide, smooth } from './glide.ts';
+import { Glide } from './glide.ts';
+import { smooth } from './palette.ts';
+import { ROLES } from './roles.ts';
 
 /** `play`: full duration. `step`: faster, so that a new role takes 250 ms. `cut`: no animation, for scrubbing and reduced motion. */
 export type TweenMode = 'play' | 'step' | 'cut';
@@ -189,7 +191,7 @@ export class Tweener {
     const slumps = [from, mark.role].some((role) => role === 'crashed' || role === 'down');
     const change = this.#share(changedMs, nowMs, slumps ? TWEEN.slump : TWEEN.role);
     const crown =
-      mark.role === 'leader' || mark.role === 'acting-primary'
+      ROLES[mark.role].wears === 'crown'
         ? this.#share(changedMs + TWEEN.crownDelay / this.#pace, nowMs, TWEEN.role)
         : 1;
     const presence = this.#share(enteredMs, nowMs, TWEEN.presence);
@@ -198,7 +200,7 @@ export class Tweener {
       ...mark,
       tween: {
         from,
-        mix: slumps ? smooth(change) : easeOut(change),
+        mix: slumps ? smooth(0, 1, change) : easeOut(change),
         crown: overshoot(crown),
         presence: easeOut(presence),
       },
@@ -221,7 +223,7 @@ export class Tweener {
       if (!track.gone) Object.assign(track, { gone: true, sinceMs: track.mark.state === 'open' ? nowMs : LONG_AGO });
       const strength = 1 - this.#share(track.sinceMs, nowMs, TWEEN.heal);
       if (strength <= 0) this.#walls.delete(id);
-      else shown.push({ ...track.mark, open: smooth(strength) });
+      else shown.push({ ...track.mark, open: smooth(0, 1, strength) });
     }
     return shown;
   }
@@ -229,7 +231,7 @@ export class Tweener {
   #tweenWall(mark: WallMark, sinceMs: number, nowMs: number): WallMark {
     const share = this.#share(sinceMs, nowMs, mark.state === 'open' ? TWEEN.wall : TWEEN.heal);
     if (share >= 1) return mark;
-    return { ...mark, open: mark.state === 'open' ? easeOut(share) : smooth(1 - share) };
+    return { ...mark, open: mark.state === 'open' ? easeOut(share) : smooth(0, 1, 1 - share) };
   }
 
   #tweenRing(mark: RingMark, nowMs: number): RingMark {

@@ -3,6 +3,7 @@ import type { Moment, FirstPicture } from '../../src/story/concept.ts';
 import { addStrings, translator } from '../../src/story/text/strings.ts';
 import { allMarks } from '../../src/scene/testing/all-marks.ts';
 import type { FlatMarks } from '../../src/scene/flat/marks.ts';
+import { TOKENS } from '../../src/scene/palette.ts';
 import { PictureBuilder } from '../../src/scene/picture.ts';
 import type { Picture } from '../../src/scene/picture.ts';
 import { assert } from '../assert.ts';
@@ -30,6 +31,8 @@ function check(picture: Picture, drawn: ReadonlySet<string>, where: string): voi
       ids.length,
       `${where}: the same id twice among ${kind}: ${ids.find((id, at) => ids.indexOf(id) !== at)}`,
     );
+    for (const { id, tone, edge } of marks as readonly { id: string; tone?: string; edge?: string }[])
+      for (const token of [tone, edge]) assert.ok(!token || TOKENS.includes(token), `${where}: ${id} is in ${token}`);
   }
 }
 

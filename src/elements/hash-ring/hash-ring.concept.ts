@@ -3,7 +3,6 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { hashRing } from '../../models/hash-ring/model.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
-import { haloMarks } from '../../scene/flat/halos.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
@@ -90,7 +89,7 @@ export const concept: Own = {
   ...firstPicture,
   model: hashRing,
   draw,
-  marks: [...firstPicture.marks, haloMarks, linkMarks, packetMarks, paintMarks, solidMarks],
+  marks: [...firstPicture.marks, linkMarks, packetMarks, paintMarks, solidMarks],
   actions,
   events,
   following,

@@ -6,7 +6,8 @@ import { circle, tokenAt } from '../../models/hash-ring/ring.ts';
 import type { HandOver, HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import { nodeHeight } from '../../scene/node-body.ts';
-import type { PictureBuilder, Point } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder, Point, Role } from '../../scene/picture.ts';
+import { ROLES } from '../../scene/roles.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { drawRacks, ownerRole, rackPlaces } from './hash-ring.racks.ts';
 import type { Racks } from './hash-ring.racks.ts';
@@ -142,6 +143,10 @@ function drawScores({ state, nowUs, tall, text: { tag } }: RingMoment, places: R
   });
 }
 
+function circleRack(id: string, at: Floor, { scale }: Racks, role: Role, picture: PictureBuilder): void {
+  picture.paint({ form: 'ring', id, at, tone: ROLES[role].line, radius: 0.85 * scale, width: 0.05 });
+}
+
 /** Circles the rack of each server that holds a replica of the last key to arrive. */
 function drawReplicas({ state, nowUs }: RingMoment, places: Racks, picture: PictureBuilder): void {
   const arrived = state.walks.filter(({ endUs }) => endUs <= nowUs).at(-1);
@@ -149,15 +154,7 @@ function drawReplicas({ state, nowUs }: RingMoment, places: Racks, picture: Pict
   for (const id of state.lastLookup.owners) {
     const number = Number(id.slice(1));
     const place = places.places.get(number);
-    if (place)
-      picture.halo({
-        id: `replica ${id}`,
-        ...place,
-        kind: 'ring',
-        role: ownerRole(number),
-        radius: places.scale * 0.85,
-        strength: 1,
-      });
+    if (place) circleRack(`replica ${id}`, place, places, ownerRole(number), picture);
   }
 }
 
@@ -204,14 +201,7 @@ function drawFull({ state, text, tall }: RingMoment, places: Racks, picture: Pic
     const room = state.placement.room[n];
     if (room === undefined || room === 0 || (keys.get(number) ?? 0) < room) return;
     const place = places.places.get(number)!;
-    picture.halo({
-      id: `full ${number}`,
-      ...place,
-      kind: 'ring',
-      role: 'warn',
-      radius: places.scale * 0.85,
-      strength: 1,
-    });
+    circleRack(`full ${number}`, place, places, 'warn', picture);
     if (!tall)
       picture.label({
         id: `full ${number}`,

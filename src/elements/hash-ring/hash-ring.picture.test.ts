@@ -186,10 +186,10 @@ describe('The picture of the ring', () => {
   it('marks full servers, and their tokens that a key skips', () => {
     const run = ring({ algorithm: 'bounded', servers: 5, keys: 100, loadFactor: 1.1 });
     run.act({ action: 'lookup', target: 'photo:3763' }, 'user');
-    const { halos, labels, nodes, traces } = pictureOf(run);
+    const { paints, labels, nodes, traces } = pictureOf(run);
     const full = nodes.filter(({ carries }) => carries?.text === '22').map(({ id }) => id.replace('s', 'full '));
     assert.deepEqual(
-      halos.map(({ id }) => id),
+      paints.map(({ id }) => id),
       full,
     );
     assert.deepEqual(
@@ -230,7 +230,7 @@ describe('The picture of the ring', () => {
     const run = ring({ servers: 5, replicas: 3 });
     run.act({ action: 'lookup', target: 'user:123' }, 'user');
     run.advance(1_700_000);
-    const rings = pictureOf(run).halos.filter(({ id }) => id.startsWith('replica'));
+    const rings = pictureOf(run).paints.filter(({ id }) => id.startsWith('replica'));
     assert.deepEqual(
       rings.map(({ id }) => id),
       run.state.lastLookup!.owners.map((id) => `replica ${id}`),

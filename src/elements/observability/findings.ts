@@ -100,12 +100,14 @@ export function drawLatency(
     const bar = { x, z, width: pitch * 0.8, shadow: false };
     picture.solid({ ...bar, id: `metrics/bucket-${bucket}`, shape: 'block', height, role: 'metric' });
     if (bucket === exemplarBucket(state, followed))
-      picture.solid({
-        ...bar,
+      picture.prop({
         id: 'metrics/exemplar',
-        shape: 'orb',
+        body: 'ball',
+        x,
         y: height,
-        height: bar.width,
+        z,
+        size: bar.width / 0.6,
+        shadow: false,
         role: 'span',
         edge: 'text',
         contour: 1.5,

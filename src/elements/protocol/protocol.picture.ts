@@ -4,7 +4,6 @@ import type { Protocol } from '../../models/protocol/definition.ts';
 import { isRunning, presentIn, roleOf } from '../../models/protocol/state.ts';
 import type { Member, Packet as ProtocolMessage, ProtocolState } from '../../models/protocol/state.ts';
 import { crossing } from '../../scene/cracks.ts';
-import { haloMarks } from '../../scene/flat/halos.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
@@ -22,7 +21,7 @@ import { cracksOf, drawLinks } from './links.picture.ts';
 import { bodies, describeData, describePacket, lookOfPacket, sceneRoleOf, statusOf, titleOf } from './appearance.ts';
 import type { ProtocolMoment } from './appearance.ts';
 
-export const marks = [nodeMarks, linkMarks, haloMarks, solidMarks, paintMarks, packetMarks];
+export const marks = [nodeMarks, linkMarks, solidMarks, paintMarks, packetMarks];
 export const layers = ['labels', 'cells', 'tables', 'keys', 'links', 'timers', 'background', 'log'];
 
 const maxPackets = 150;

@@ -3,7 +3,6 @@ import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { ClusterConfig, ClusterState } from '../../models/raft-cluster/cluster.ts';
 import { leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { raftCluster } from '../../models/raft-cluster/model.ts';
-import { haloMarks } from '../../scene/flat/halos.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
@@ -134,7 +133,7 @@ export const concept: Own = {
   ...firstPicture,
   draw: drawCluster,
   // The first picture has no messages in flight, so it omits these marks.
-  marks: [...firstPicture.marks, haloMarks, packetMarks, paintMarks],
+  marks: [...firstPicture.marks, packetMarks, paintMarks],
   model: raftCluster(),
   actions,
   events,

@@ -155,6 +155,18 @@ describe('bodies', () => {
     assert.equal(downOf('follower', 'crashed'), 0.75);
   });
 
+  it("make a stack taller as it holds more, and report its top as the node's height", () => {
+    const stack = { id: 'r1', x: 0, z: 0, role: 'database', inlay: 'R1', caption: '', spoken: '' } as const;
+    const tops = [0, 2, 6, 40].map((holds) => {
+      const node = { ...stack, holds };
+      const top = solidTop(nodeSolids(node).at(-1)!);
+      assert.closeTo(top, nodeHeight(node), 1e-9);
+      return top;
+    });
+    for (const [at, top] of tops.slice(1).entries()) assert.ok(top > tops[at]! + 0.02, `${tops}`);
+    assert.ok(tops[0]! > 0.7 && tops.at(-1)! < 1.25, `${tops}`);
+  });
+
   it("stand side by side on a node, within the node's height", () => {
     const busy = node({ role: 'candidate', strain: 'slow', timer: { share: 0.5, urgent: false } });
     const things = nodeSolids(busy).slice(1);

@@ -34,7 +34,7 @@ export const seen = ({ axes, scale }: Sight, point: Vector): Dot => ({
   y: -along(axes.up, point) * scale,
 });
 
-export const ballGradient = (colour: string): Gradient => ({
+const ballGradient = (colour: string): Gradient => ({
   kind: 'radial',
   focus: { x: 0.36, y: 0.26 },
   stops: [

@@ -126,7 +126,7 @@ describe('flat picture', () => {
         (_, i) =>
           ({
             id: `s${i}`,
-            shape: 'tile',
+            shape: 'block',
             role: 'log',
             x: i / 2 - 5 + frame / 50,
             z: 2,

@@ -5,17 +5,15 @@ import type { Pen } from './pen.ts';
 /** Floor marks are painted by layer, lowest first. */
 export const floorLayer = {
   areas: -1,
-  pools: 0,
   paints: 1.5,
   links: 2,
   rings: 4,
   traces: 5,
   specks: 6,
   solids: 6.5,
-  halos: 7,
 } as const;
 
-/** An upright object on the plate. These are painted back to front. */
+/** An upright object. These are painted back to front. */
 export interface Standing {
   /** Depth. Overlays use the largest possible number. */
   readonly z: number;

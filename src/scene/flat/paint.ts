@@ -1,7 +1,7 @@
 /** Draws paint marks as paths: areas, lines, rings and glows. */
 import type { PaintMark, RingPaint } from '../picture.ts';
 import { arcOutline, circle, LINK } from '../shapes.ts';
-import { arrowHead, glowStrength, isGround, linePoints, ringSides } from '../solid-shapes.ts';
+import { arrowHead, isGround, linePoints, ringSides } from '../solid-shapes.ts';
 import { floorLayer, type FlatMarks } from './marks.ts';
 import { polygonPath, type Pen } from './pen.ts';
 import { dashes, ribbon } from './strokes.ts';
@@ -36,9 +36,7 @@ function writePaint(pen: Pen, paint: PaintMark): void {
         { x, z },
         paint.radius,
         colour,
-        glowStrength(paint.tone, pen.scheme, pen.scheme === 'dark' ? 0.36 : 0.26) *
-          (paint.opacity ?? 1) *
-          (paint.presence ?? 1),
+        (pen.scheme === 'dark' ? 0.36 : 0.26) * (paint.opacity ?? 1) * (paint.presence ?? 1),
         y,
       );
       return;

@@ -74,7 +74,7 @@ describe('flat painter', () => {
     const tileAt = (x: number, presence = 1): Shot => {
       const builder = new PictureBuilder();
       const tween = { from: 'warn', mix: presence, presence };
-      builder.solid({ id: 'a', shape: 'tile', x, z: 0, width: 0.4, height: 0.2, role: 'idle', shadow: false, tween });
+      builder.solid({ id: 'a', shape: 'block', x, z: 0, width: 0.4, height: 0.2, role: 'idle', shadow: false, tween });
       return shot(builder.picture());
     };
     painter.paint({ ...tileAt(0), isMoving: true });

@@ -7,7 +7,6 @@ import type { Dot } from '../hull.ts';
 import { isSame } from '../is-same.ts';
 import { colour, type Scheme } from '../palette.ts';
 import type { Floor, Plate, Point } from '../picture.ts';
-import { shadesOf, shadowStrength } from '../shapes.ts';
 import type { Colours, Shot } from '../view.ts';
 import { transformBetween } from './rigid.ts';
 
@@ -84,26 +83,6 @@ export function polygonPath(points: readonly Dot[], closed = true): string {
   let d = '';
   for (let i = 0; i < points.length; i++) d += `${i === 0 ? 'M' : 'L'}${pxText(points[i]!.x)} ${pxText(points[i]!.y)}`;
   return closed && d ? `${d}Z` : d;
-}
-
-/** A path for a screen polygon with rounded corners. */
-export function roundedPolygonPath(points: readonly Dot[], radius: number): string {
-  let d = '';
-  const count = points.length;
-  for (let i = 0; i < count; i++) {
-    const before = points[(i + count - 1) % count]!,
-      at = points[i]!,
-      after = points[(i + 1) % count]!;
-    const a = Math.hypot(before.x - at.x, before.y - at.y),
-      b = Math.hypot(after.x - at.x, after.y - at.y);
-    const r = Math.min(radius, a / 2, b / 2);
-    const sx = at.x + ((before.x - at.x) / (a || 1)) * r,
-      sy = at.y + ((before.y - at.y) / (a || 1)) * r;
-    const ex = at.x + ((after.x - at.x) / (b || 1)) * r,
-      ey = at.y + ((after.y - at.y) / (b || 1)) * r;
-    d += `${i === 0 ? 'M' : 'L'}${pxText(sx)} ${pxText(sy)}Q${pxText(at.x)} ${pxText(at.y)} ${pxText(ex)} ${pxText(ey)}`;
-  }
-  return `${d}Z`;
 }
 
 /** A path for a circle in screen space. */
@@ -191,7 +170,7 @@ export class Pen {
     return gradient;
   }
 
-  /** Draws a glow or shadow as a disc on the floor. */
+  /** Draws a glow as a disc on the floor. */
   floorGlow(key: string, place: Floor, radius: number, of: string, strength: number, y = 0.002): void {
     if (strength <= 0.002) return;
     const middle = this.at({ ...place, y });
@@ -205,13 +184,6 @@ export class Pen {
       `M${pxText(middle.x - rx)} ${pxText(cy)}a${rx} ${ry} 0 1 1 ${px(2 * rx)} 0a${rx} ${ry} 0 1 1 ${px(-2 * rx)} 0Z`,
       { gradient: this.glow(of, strength) },
     );
-  }
-
-  /** Draws the shadow of a body standing at `place`. */
-  shadow(key: string, place: Floor, radius: number, height: number, strength: number): void {
-    const most = shadowStrength(this.scheme) * strength;
-    for (const [i, shade] of shadesOf(place, radius, height).entries())
-      this.floorGlow(`${key}${i || ''}`, shade, shade.radius, this.colour('shadow'), most * shade.share, 0.003);
   }
 
   /**

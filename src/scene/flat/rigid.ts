@@ -17,7 +17,7 @@ export const probesOf = ({ x, y, z }: Point, radius: number, height = radius): r
 
 /**
  * The SVG transform that takes probes from one position on screen to another. It is empty if none has moved, and null if
- * perspective has changed the body's shape.
+ * a turn of the camera has changed the body's shape.
  */
 export function transformBetween(before: readonly Projected[], after: readonly Projected[]): string | null {
   const from = before[0]!;

@@ -83,10 +83,6 @@ export function nodeBox(camera: Camera, node: NodeMark): Box {
 /** A solid's bounding box. */
 export function solidBox(camera: Camera, solid: SolidMark): Box {
   const y = solid.y ?? 0;
-  if (solid.shape === 'orb') {
-    const at = camera.project({ x: solid.x, y: y + solid.width / 2, z: solid.z });
-    return boxAround(at.x, at.y, solid.width * at.scale, solid.width * at.scale);
-  }
   return bounds(camera, slab(solid, solid.width / 2, solidDepth(solid) / 2, y, solidTop(solid)));
 }
 

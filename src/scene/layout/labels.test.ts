@@ -265,7 +265,7 @@ describe('label layout', () => {
     const tile = {
       id: 'b2/tile',
       node: 'b2',
-      shape: 'tile',
+      shape: 'block',
       role: 'log',
       x: 0,
       z: 1,

@@ -1,4 +1,4 @@
-/** Text on solids: in the ink colour on a solid top, and in the text colour in the hole of a hollow one. */
+/** Text on solids: in an ink colour on a face, and in the text colour inside an outline. */
 import { drawnAs } from '../bodies/prop.ts';
 import type { Camera } from '../camera.ts';
 import type { SolidMark } from '../picture.ts';
@@ -10,21 +10,17 @@ import { textWidth } from './widths.ts';
 
 /** Returns an empty list if the text does not fit. */
 function solidText(camera: Camera, solid: SolidMark): LaidText[] {
-  const { id, node, role, text = '', finish, shape, body } = solid;
+  const { id, node, role, text = '', finish, body } = solid;
   const at = text !== '' && (solid.tween?.presence ?? 1) >= 0.5 && solidTextAt(solid);
   if (!at) return [];
-  const orb = shape === 'orb';
   const room = at.width * camera.scale;
-  const onBody = body !== 'missing' && (finish === undefined || finish === 'solid' || finish === 'window');
   // A word is more likely than a number to be wider than estimated.
-  const margin = orb ? 4 : text.length > 3 ? 0.15 * room : 2;
-  // The smallest size may reach the edge, which is better than a blank tile.
-  const size = valueSizes(camera).find(
-    (each) => textWidth(text, each, 600) <= room - (orb || each > SMALLEST ? margin : 0),
-  );
+  const margin = text.length > 3 ? 0.15 * room : 2;
+  // The smallest size may reach the edge, which is better than a blank record.
+  const size = valueSizes(camera).find((each) => textWidth(text, each, 600) <= room - (each > SMALLEST ? margin : 0));
   if (size === undefined) return [];
   const onPaper = body && drawnAs(solid).body.parts.some(({ material }) => material === 'paper');
-  const tone = onPaper ? 'paper-ink' : onBody && (body || role !== 'ancestor') ? 'ink' : 'text';
+  const tone = onPaper ? 'paper-ink' : body === 'missing' || finish === 'outline' ? 'text' : 'ink';
   return [write(camera, at, { key: `solid/${id}`, id: node ?? id, kind: 'digit', text, role, size, tone })];
 }
 

@@ -1,31 +1,9 @@
-/** A general-purpose body, such as a tile, disc, orb, pin or slab. Kits are built from these. */
+/** An object that is not a node: a body, or a plain bar or disc of any size. */
 import type { BodyName } from '../bodies/body.ts';
 import type { Role } from './role.ts';
 
-/**
- * The outline from above. A `tile` has soft corners and a `slab` tight ones. A `block` has few vertices, for use in
- * large numbers. A `capsule` has round ends. An `orb` is a ball whose diameter is `width`. A `body` is one of
- * `bodies/`; add it with `PictureBuilder.prop`.
- */
-export type SolidShape =
-  | 'round'
-  | 'hexagon'
-  | 'octagon'
-  | 'diamond'
-  | 'rounded-square'
-  | 'pentagon'
-  | 'tile'
-  | 'slab'
-  | 'block'
-  | 'capsule'
-  | 'orb'
-  | 'body';
-
-/**
- * `solid`: filled. `hollow`: a frame with a wide hole in its top. `window`: a hole in the far half of its top.
- * `outline`: no body, only its footprint.
- */
-export type SolidFinish = 'solid' | 'hollow' | 'window' | 'outline';
+/** A `body` is one of `bodies/`; add it with `PictureBuilder.prop`. The others are outlines seen from above. */
+export type SolidShape = 'round' | 'block' | 'body';
 
 export interface SolidMark {
   readonly id: string;
@@ -47,26 +25,25 @@ export interface SolidMark {
   readonly width: number;
   /** Full extent along z. Defaults to `width`. */
   readonly depth?: number;
-  /** From base to top. Ignored for orbs, which use `width`, and for outlines. */
+  /** From base to top. Ignored for outlines. */
   readonly height: number;
   readonly role: Role;
   /**
    * A colour token that overrides the role's, e.g. `term-3`. `<tone>-body` and `<tone>-line` are used if they exist.
    */
   readonly tone?: string;
-  /** Defaults to `solid`. */
-  readonly finish?: SolidFinish;
+  /** Draws only the footprint of a plain solid. */
+  readonly finish?: 'outline';
   /** 0–1, applied by blending with the plate colour. Defaults to 1. */
   readonly opacity?: number;
-  /** Clockwise rotation about the vertical axis, in radians. Defaults to 0. */
-  readonly turn?: number;
-  /** Short text on its top. Not drawn if it does not fit at 12 px. */
+
+  /** Short text on its face. Not drawn if it does not fit at 12 px. */
   readonly text?: string;
   /** The outline width in px. The default depends on the colour scheme. */
   readonly contour?: number;
   /** The colour token of its outline. Defaults to the role's. */
   readonly edge?: string;
-  /** A soft shadow on the floor. On by default for solids that rest on the floor. */
+  /** Whether a body casts a shadow. By default it does if it rests on the floor. */
   readonly shadow?: boolean;
   /** The model animates it, so it is not tweened and labels do not avoid it. */
   readonly moves?: boolean;

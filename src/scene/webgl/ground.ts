@@ -1,29 +1,10 @@
-/** Draws the marks on the floor: shadows, glows, rings, rails and traces. */
-import type { Floor, HaloMark, RingMark, SpeckMark, TraceMark } from '../picture.ts';
+/** Draws the floor marks of a hash ring: its shadow, rail, keys and traces. */
+import type { Floor, RingMark, SpeckMark, TraceMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { arcPoints, circle, onCircle, RING } from '../shapes.ts';
 import type { Sheet } from './sheet.ts';
-import { glowPaint, ribbonWidth, tone } from './render-context.ts';
+import { ribbonWidth, tone } from './render-context.ts';
 import type { RenderContext } from './render-context.ts';
-
-export function drawHalo(sheet: Sheet, context: RenderContext, halo: HaloMark): void {
-  const dark = context.scheme === 'dark';
-  const look = ROLES[halo.role];
-  if (halo.kind === 'pool') {
-    sheet.glow(
-      halo,
-      0.002,
-      halo.radius,
-      glowPaint(context, tone(context, look.body), (dark ? 0.34 : 0.4) * halo.strength),
-    );
-    return;
-  }
-  const colour = tone(context, look.line);
-  if (halo.kind === 'impact')
-    sheet.glow(halo, 0.006, halo.radius * 1.7, glowPaint(context, colour, 0.45 * halo.strength));
-  const width = ribbonWidth(context, 0.04, 2);
-  sheet.band(halo.radius - width / 2, halo.radius + width / 2, 0, 1, 0.006, { colour, opacity: halo.strength }, halo);
-}
 
 export function drawTrace(sheet: Sheet, context: RenderContext, trace: TraceMark): void {
   if (Math.abs(trace.to - trace.from) > 1e-6) {

@@ -20,8 +20,7 @@ export interface Instance {
   readonly tall?: number;
   /** The height of the top above the base. */
   readonly height?: number;
-  /** Rotation about the vertical axis in radians, less than a quarter turn. */
-  readonly turn?: number;
+
   /** Clockwise rotation on screen about the middle of `height`, in radians. */
   readonly roll?: number;
   readonly colour: string;
@@ -31,7 +30,7 @@ export interface Instance {
   readonly opacity?: number;
 }
 
-const stride = 17;
+const stride = 16;
 
 export class InstanceBatch {
   readonly body: Mesh;
@@ -54,8 +53,8 @@ export class InstanceBatch {
 
   #bind(): void {
     this.#buffer.setUsage(DynamicDrawUsage);
-    for (const [at, name] of ['place', 'size', 'base', 'line', 'roll'].entries())
-      this.#geometry.setAttribute(name, new InterleavedBufferAttribute(this.#buffer, name === 'roll' ? 1 : 4, at * 4));
+    for (const [at, name] of ['place', 'size', 'base', 'line'].entries())
+      this.#geometry.setAttribute(name, new InterleavedBufferAttribute(this.#buffer, 4, at * 4));
   }
 
   /** Uploads the instances of all passes to the GPU. */
@@ -96,7 +95,7 @@ function write(
     depth = width,
     tall = 1,
     height = 0,
-    turn = 0,
+
     roll = 0,
     colour,
     line,
@@ -111,7 +110,7 @@ function write(
       place.x,
       place.y,
       place.z,
-      Math.sin(turn),
+      roll,
       width,
       depth,
       tall,
@@ -124,7 +123,6 @@ function write(
       lg / 255,
       lb / 255,
       contour,
-      roll,
     ],
     at,
   );

@@ -3,11 +3,11 @@ import { linesOf } from '../ground/roads.ts';
 import { nodePaints, nodeSolids } from '../node-body.ts';
 import type { Picture } from '../picture.ts';
 import { hasShadow, isGround } from '../solid-shapes.ts';
-import { drawHalo, drawRingFloor, drawSpecks, drawTrace, drawTraceRings } from './ground.ts';
+import { drawRingFloor, drawSpecks, drawTrace, drawTraceRings } from './ground.ts';
 import { drawLine } from './land.ts';
 import { packetSolids, packetTrail } from '../packet-styles.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
-import { drawPaint, drawSolid, drawSolidFloor } from './vocabulary.ts';
+import { drawPaint, drawSolid, drawShadow } from './vocabulary.ts';
 
 /** Marks that are drawn in the same colours. */
 export interface Part {
@@ -24,13 +24,8 @@ export type Add = <Mark extends { readonly id: string }>(
 ) => void;
 
 export function addFloors({ picture, context }: Part, add: Add): void {
-  const { paints, halos, nodes, links, walls, rings, traces, specks, solids } = picture;
+  const { paints, nodes, links, walls, rings, traces, specks, solids } = picture;
   add('area', paints.filter(isGround), ({ floor }, paint) => drawPaint(floor, context, paint));
-  add(
-    'pool',
-    halos.filter(({ kind }) => kind === 'pool'),
-    ({ floor }, halo) => drawHalo(floor, context, halo),
-  );
   add(
     'paint',
     paints.filter((paint) => !paint.over && !isGround(paint)),
@@ -47,12 +42,7 @@ export function addFloors({ picture, context }: Part, add: Add): void {
   add('specks', specks, ({ floor }, each) => drawSpecks(floor, context, each));
   add('node floor', nodes.flatMap(nodePaints), ({ floor }, paint) => drawPaint(floor, context, paint));
   add('solid floor', [...nodes.flatMap(nodeSolids), ...solids].filter(hasShadow), ({ floor }, solid) =>
-    drawSolidFloor(floor, context, solid),
-  );
-  add(
-    'halo',
-    halos.filter(({ kind }) => kind !== 'pool'),
-    ({ floor }, halo) => drawHalo(floor, context, halo),
+    drawShadow(floor, context, solid),
   );
 }
 

@@ -47,7 +47,8 @@ const vector = (parts: readonly number[]): string => `vec3(${parts.join()})`;
 
 /**
  * Bodies are lit for each vertex, as in `lit()`. `tint.a` says what a vertex is: 0 has the colour `tint.rgb`, and 1 the
- * instance's. 2 and 3 mean the same for the outline, which is an enlarged shell behind the body.
+ * instance's. 2 and 3 mean the same for the outline, which is an enlarged shell behind the body. `place.w` is
+ * the roll.
  */
 const bodyVertex = `
 precision highp float;
@@ -62,7 +63,6 @@ in vec4 place;
 in vec4 size;
 in vec4 base;
 in vec4 line;
-in float roll;
 centroid out vec4 vColour;
 vec2 turned(vec2 v, float sine, float cosine) { return vec2(v.x * cosine - v.y * sine, v.x * sine + v.y * cosine); }
 vec3 lit(vec3 own, vec3 n) {
@@ -73,23 +73,20 @@ vec3 lit(vec3 own, vec3 n) {
   return mix(face, vec3(1.0), ${LIGHT.gleam} * brightest * smoothstep(0.86, 1.0, dot(n, ${vector(LIGHT.glint)})));
 }
 void main() {
-  float cosine = sqrt(1.0 - place.w * place.w);
   vec3 at = vec3(position.x * size.x, position.y * size.z + (top - 0.5) * size.w, position.z * size.y);
-  at.xz = turned(at.xz, place.w, cosine);
-  vec3 n = vec3(turned(normal.xz, place.w, cosine), normal.y).xzy;
   vec3 seen = mat3(viewMatrix) * at;
-  vec2 spin = vec2(-sin(roll), cos(roll));
+  vec2 spin = vec2(-sin(place.w), cos(place.w));
   seen.xy = turned(seen.xy, spin.x, spin.y);
   vec4 eye = viewMatrix * vec4(place.x, place.y + 0.5 * size.w, place.z, 1.0) + vec4(seen, 0.0);
   bool isShell = tint.a > 1.5;
   if (isShell) eye.z -= 1.2 * min(1.0, max(size.x, size.z));
   gl_Position = projectionMatrix * eye;
   if (isShell) {
-    vec2 outwards = turned((mat3(viewMatrix) * n).xy, spin.x, spin.y);
+    vec2 outwards = turned((mat3(viewMatrix) * normal).xy, spin.x, spin.y);
     gl_Position.xy += outwards / max(length(outwards), 0.25) * line.w / halfSize;
     if (line.w == 0.0) gl_Position = vec4(2.0, 2.0, 2.0, 1.0);
   }
-  vColour = vec4(isShell ? mix(tint.rgb, line.rgb, tint.a - 2.0) : lit(mix(tint.rgb, base.rgb, tint.a), n), 1.0) * base.a;
+  vColour = vec4(isShell ? mix(tint.rgb, line.rgb, tint.a - 2.0) : lit(mix(tint.rgb, base.rgb, tint.a), normal), 1.0) * base.a;
 }`;
 
 /** Without `centroid`, thin bevels sparkle under antialiasing. */
@@ -127,7 +124,7 @@ void main() {
 }`;
 
 /**
- * Fades out the bottom edge, where plates and shadows would otherwise be cut off. A CSS mask would cost more than the
+ * Fades out the bottom edge, where cliffs would otherwise be cut off. A CSS mask would cost more than the
  * picture.
  */
 const endVertex = `

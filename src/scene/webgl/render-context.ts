@@ -2,8 +2,7 @@
 import type { Camera } from '../camera.ts';
 import { colour as colourOf } from '../palette.ts';
 import type { Scheme } from '../palette.ts';
-import type { Floor } from '../picture.ts';
-import { LINK, shadesOf, shadowStrength } from '../shapes.ts';
+import { LINK } from '../shapes.ts';
 import type { Colours } from '../view.ts';
 import type { Instance } from './instance-batch.ts';
 import type { Paint, Sheet } from './sheet.ts';
@@ -24,23 +23,6 @@ export const ribbonWidth = ({ camera }: RenderContext, width: number, least: num
 /** A glow is additive in the dark theme. In the light theme it is a fainter, ordinary fill. */
 export function glowPaint(context: RenderContext, colour: string, strength: number): Paint {
   return context.scheme === 'dark' ? { colour, opacity: strength, light: true } : { colour, opacity: strength * 0.55 };
-}
-
-/** Draws the shadow of a body standing at `place`. */
-export function drawShadow(
-  sheet: Sheet,
-  context: RenderContext,
-  place: Floor,
-  radius: number,
-  height: number,
-  strength: number,
-): void {
-  const colour = tone(context, 'shadow');
-  for (const shade of shadesOf(place, radius, height))
-    sheet.glow(shade, 0.003, shade.radius, {
-      colour,
-      opacity: shadowStrength(context.scheme) * strength * shade.share,
-    });
 }
 
 /** A body's name is its key and its level of detail. */

@@ -402,11 +402,11 @@ describe('the 3D renderer', () => {
   it('shows solids of every finish, in either scheme', async () => {
     const painter = renderer.createPainter(document, quiet);
     for (const scheme of ['dark', 'light'] as const)
-      for (const finish of ['solid', 'hollow', 'window', 'outline'] as const) {
+      for (const finish of [undefined, 'outline'] as const) {
         const builder = new PictureBuilder();
         painter.paint(shotOf(builder.picture(), scheme));
         const bare = await pixels(painter);
-        builder.solid({ id: 'slot', shape: 'tile', x: 0, z: 0, width: 1, height: 0.2, role: 'idle', finish });
+        builder.solid({ id: 'slot', shape: 'block', x: 0, z: 0, width: 1, height: 0.2, role: 'idle', finish });
         painter.paint(shotOf(builder.picture(), scheme));
         const { data } = await pixels(painter);
         assert.ok(data.filter((value, i) => Math.abs(value - bare.data[i]!) > 30).length > 100, `${finish}, ${scheme}`);

@@ -15,7 +15,7 @@ export interface Paint {
 }
 
 /** The screen's up direction in world space. */
-export const SCREEN_UP = { y: Math.cos((32 * Math.PI) / 180), z: -Math.sin((32 * Math.PI) / 180) };
+const SCREEN_UP = { y: Math.cos((32 * Math.PI) / 180), z: -Math.sin((32 * Math.PI) / 180) };
 
 /** Triangulates a convex polygon, avoiding slivers: in software rendering they cost as much as wide triangles. */
 export function fillConvex(to: number, add: (a: number, b: number, c: number) => void, from = 0): void {
@@ -101,41 +101,14 @@ export class Sheet {
     this.#used += 3;
   }
 
-  /** A convex polygon at height `y`. `middle` gives its centre a different colour. */
-  polygon(outline: readonly Floor[], y: number, paint: Paint, at: Floor = { x: 0, z: 0 }, middle?: string): void {
+  /** A convex polygon at height `y`.  */
+  polygon(outline: readonly Floor[], y: number, paint: Paint, at: Floor = { x: 0, z: 0 }): void {
     const { length } = outline;
     this.#room(length + 1, length * 3);
     this.#use(paint);
     const first = this.#vertices;
     for (const point of outline) this.#vertex(at.x + point.x, y, at.z + point.z);
-    if (middle === undefined) {
-      fillConvex(length - 1, (a, b, c) => this.#triangle(first + a, first + b, first + c));
-      return;
-    }
-    let x = 0;
-    let z = 0;
-    for (const point of outline) {
-      x += point.x / length;
-      z += point.z / length;
-    }
-    this.#use({ ...paint, colour: middle });
-    const centre = this.#vertex(at.x + x, y, at.z + z);
-    for (let i = 0; i < length; i += 1) this.#triangle(centre, first + ((i + 1) % length), first + i);
-  }
-
-  /** A quad through four 3D points, in order. The last two use `farOpacity`. */
-  quad(points: readonly [Point, Point, Point, Point], paint: Paint, farOpacity = paint.opacity ?? 1): void {
-    this.#room(4, 6);
-    this.#use(paint);
-    const far = Math.round(Math.max(0, Math.min(1, farOpacity)) * 255);
-    const [a, b, c, d] = points.map(({ x, y, z }, i) => this.#vertex(x, y, z, i < 2 ? this.#alpha : far)) as [
-      number,
-      number,
-      number,
-      number,
-    ];
-    this.#triangle(a, b, c);
-    this.#triangle(a, c, d);
+    fillConvex(length - 1, (a, b, c) => this.#triangle(first + a, first + b, first + c));
   }
 
   /** Fills the area between successive pairs of points. A pair without its own paint has that of the one before. */
@@ -223,7 +196,7 @@ export class Sheet {
     at: Floor = { x: 0, z: 0 },
     sides = 72,
   ): void {
-    // Keep vertices on a fixed grid, so that only the end of a countdown ring changes between frames.
+    // Keep vertices on a fixed grid, so that only the end of a growing arc changes between frames.
     const [start, end] = [Math.min(from, to), Math.max(from, to)];
     const [low, high] = [Math.floor(start * sides + 1e-6) + 1, Math.ceil(end * sides - 1e-6)];
     const turns = [start, ...Array.from({ length: Math.max(0, high - low) }, (_, i) => (low + i) / sides), end];

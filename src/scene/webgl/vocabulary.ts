@@ -2,52 +2,37 @@
 import { FINE_FROM } from '../bodies/body.ts';
 import { drawnAs } from '../bodies/prop.ts';
 import { CONTOUR, SHADOW_OPACITY } from '../light.ts';
-import { shade } from '../palette.ts';
 import type { PaintMark, Point, SolidMark } from '../picture.ts';
 import { LINK } from '../shapes.ts';
 import {
   arrowHead,
   bevelHeight,
   dashesOf,
-  glowStrength,
-  holeOf,
   linePoints,
   ringSides,
   shaped,
   solidColours,
   solidDepth,
   solidForm,
-  solidTop,
 } from '../solid-shapes.ts';
 import type { Sheet, Paint } from './sheet.ts';
-import { drawShadow, glowPaint, ribbonWidth, tone } from './render-context.ts';
+import { glowPaint, ribbonWidth, tone } from './render-context.ts';
 import type { DrawTargets, RenderContext } from './render-context.ts';
 
-export function drawSolidFloor(sheet: Sheet, context: RenderContext, solid: SolidMark): void {
-  if (solid.shape === 'body') {
-    const { body, size } = drawnAs(solid);
-    const opacity = SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
-    const outline = body.shadow.map(({ x, z }) => ({ x: x * size, z: z * size }));
-    return sheet.polygon(outline, 0.003, { colour: tone(context, 'shadow'), opacity }, solid);
-  }
-  const depth = solidDepth(solid);
-  const reach = Math.min(solid.width, depth) / 2;
-  const strength = (solid.tween?.presence ?? 1) * (solid.opacity ?? 1) * Math.min(1, 0.4 + solid.height);
-  const count = Math.min(4, Math.max(1, Math.round(solid.width / Math.max(0.05, depth))));
-  for (let i = 0; i < count; i += 1) {
-    const x = solid.x + (count === 1 ? 0 : ((i + 0.5) / count - 0.5) * (solid.width - 2 * reach * 0.3));
-    drawShadow(sheet, context, { x, z: solid.z }, reach, solidTop(solid), strength);
-  }
+export function drawShadow(sheet: Sheet, context: RenderContext, solid: SolidMark): void {
+  const { body, size } = drawnAs(solid);
+  const opacity = SHADOW_OPACITY[context.scheme] * (solid.tween?.presence ?? 1);
+  const outline = body.shadow.map(({ x, z }) => ({ x: x * size, z: z * size }));
+  sheet.polygon(outline, 0.003, { colour: tone(context, 'shadow'), opacity }, solid);
 }
 
 export function drawSolid({ instances, overlay }: DrawTargets, context: RenderContext, solid: SolidMark): void {
   const { base, line } = solidColours(context.colours, solid);
   const presence = solid.tween?.presence ?? 1;
-  const light = context.scheme === 'light';
   const { x, z, y = 0, width } = solid;
   const contour = solid.contour ?? (solid.edge === undefined ? CONTOUR[context.scheme] : 2);
-  if (solid.shape === 'body' || solid.shape === 'orb') {
-    const { body, size } = drawnAs(solid.shape === 'orb' ? { ...solid, body: 'ball' } : solid);
+  if (solid.shape === 'body') {
+    const { body, size } = drawnAs(solid);
     const px = size * context.camera.scale;
     const { height, roll = 0 } = solid;
     const name = `${body.key}@${solid.coarse || px < FINE_FROM ? 0 : px < 3 * FINE_FROM ? 1 : 2}` as const;
@@ -64,7 +49,7 @@ export function drawSolid({ instances, overlay }: DrawTargets, context: RenderCo
     });
     return;
   }
-  const form = solidForm(solid.shape, width, solidDepth(solid));
+  const form = solidForm(solid);
   if (solid.finish === 'outline') {
     // An invisible solid that exists only for hit testing.
     if (solid.contour === 0) return;
@@ -82,23 +67,11 @@ export function drawSolid({ instances, overlay }: DrawTargets, context: RenderCo
     depth,
     tall: bevelHeight(form, solid) / form.bevel,
     height: solid.height,
-    turn: solid.turn ?? 0,
     colour: base,
     line,
     contour,
     opacity: presence,
   });
-  if (solid.finish !== 'hollow' && solid.finish !== 'window') return;
-  const hole = shaped(holeOf(solid), { ...solid, width: 1, depth: 1 }, 1);
-  const edge = 0.8 / context.camera.scale / Math.min(width, depth);
-  const top = solidTop(solid) + 0.01;
-  overlay.polygon(
-    hole.map((p) => ({ x: p.x * (1 + edge * 2), z: p.z * (1 + edge * 2) })),
-    top,
-    { colour: shade(base, light ? 0.75 : 0.5), opacity: presence },
-    solid,
-  );
-  overlay.polygon(hole, top + 0.001, { colour: tone(context, light ? 'inlay' : 'lane'), opacity: presence }, solid);
 }
 
 /** Draws a paint into the floor sheet, or into the depth-tested overlay if it is in the air. */
@@ -117,14 +90,8 @@ export function drawPaint(sheet: Sheet, context: RenderContext, paint: PaintMark
     }
     case 'glow': {
       const { x, z, y = 0.0025 } = paint.at;
-      const { scheme } = context;
-      const opacity = glowStrength(paint.tone, scheme, scheme === 'dark' ? 0.34 : 0.45) * (look.opacity ?? 1);
-      sheet.glow(
-        { x, z },
-        y,
-        paint.radius,
-        paint.tone === 'shadow' ? { ...look, opacity } : glowPaint(context, look.colour, opacity),
-      );
+      const opacity = (context.scheme === 'dark' ? 0.34 : 0.45) * (look.opacity ?? 1);
+      sheet.glow({ x, z }, y, paint.radius, glowPaint(context, look.colour, opacity));
       return;
     }
     case 'ring': {

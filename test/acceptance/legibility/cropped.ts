@@ -2,11 +2,11 @@ import type { Camera } from '../../../src/scene/camera.ts';
 import { nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Picture } from '../../../src/scene/picture.ts';
 
-/** The ids of the nodes, columns and tiles that extend past the edge, or under the header or cards. */
+/** The ids of the nodes and solids that extend past the edge, or under the header or cards. */
 export function cropped({ nodes, solids }: Picture, camera: Camera): readonly string[] {
   const { width, height, inset } = camera.frame;
   return [
-    ...nodes.flatMap((node) => [nodeBox(camera, node)].map((box) => ({ id: node.id, ...box }))),
+    ...nodes.map((node) => ({ id: node.id, ...nodeBox(camera, node) })),
     ...solids.map((solid) => ({ id: solid.id, ...solidBox(camera, solid) })),
   ]
     .filter(

@@ -24,7 +24,7 @@ function bodies({ picture, camera }: Seen): readonly { readonly of: string; read
   return [
     ...picture.nodes
       .filter((node) => formOf(node) !== 'none')
-      .flatMap((node) => [nodeBox(camera, node)].map((box) => ({ of: node.id, box }))),
+      .map((node) => ({ of: node.id, box: nodeBox(camera, node) })),
     ...picture.solids.flatMap((solid) =>
       solid.node === undefined || solid.finish === 'outline' ? [] : [{ of: solid.node, box: solidBox(camera, solid) }],
     ),

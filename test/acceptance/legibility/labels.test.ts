@@ -1,6 +1,6 @@
 /**
  * Pictures are legible at 390, 760 and 1200 px: no text overlaps, every label is next to its own node, and no name,
- * digit or pill is truncated or missing. For a longer run: `npm run test:deep -- whole`.
+ * value or label is truncated or missing. For a longer run: `npm run test:deep -- whole`.
  */
 import { assert } from '../../assert.ts';
 import { Run } from '../../../src/story/run/run.ts';

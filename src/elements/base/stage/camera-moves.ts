@@ -7,7 +7,8 @@ import { fitCamera } from '../../../scene/camera.ts';
 import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
 import { showsEverything, SteadyFraming } from '../../../scene/framing.ts';
-import { GLIDE_MS, smooth } from '../../../scene/glide.ts';
+import { GLIDE_MS } from '../../../scene/glide.ts';
+import { smooth } from '../../../scene/palette.ts';
 import type { Floor, Picture } from '../../../scene/picture.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../../../story/concept.ts';
@@ -109,7 +110,7 @@ export class CameraMoves {
       if (goal) this.#subjects = new Set(subjects);
     }
     const goingHome = this.#move?.home === true;
-    const share = this.#move ? smooth((now - this.#move.began) / GLIDE_MS) : 1;
+    const share = this.#move ? smooth(0, 1, (now - this.#move.began) / GLIDE_MS) : 1;
     this.#faded = pose === null ? 0 : goingHome ? Math.min(this.#faded, 1 - share) : Math.max(this.#faded, share);
     const turned = this.#hand.at(now, cut);
     return turned ? turnedBy(turned, pose ?? fitCamera(picture.plate, frame).pose) : pose;
@@ -175,7 +176,7 @@ export class CameraMoves {
     if (!move) return this.#pose;
     const share = (now - move.began) / GLIDE_MS;
     if (share >= 1) return this.#stand(move.home ? null : move.to, seen);
-    return (this.#pose = poseBetween(move.from, move.to, smooth(share)));
+    return (this.#pose = poseBetween(move.from, move.to, smooth(0, 1, share)));
   }
 
   /** Whether it is too early to move again. */

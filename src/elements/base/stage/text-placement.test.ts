@@ -77,7 +77,7 @@ describe('labels over a picture', () => {
   });
 
   it('are omitted if the edge of the stage would clip them', () => {
-    const tile = { id: 't', shape: 'tile', role: 'log', x: 0, z: 0, width: 0.8, height: 0.8, text: '12' } as const;
+    const tile = { id: 't', shape: 'block', role: 'log', x: 0, z: 0, width: 0.8, height: 0.8, text: '12' } as const;
     const picture = { ...scene(false), nodes: [], solids: [tile] };
     const valueAt = (x: number) => {
       const moved = cameraOf({ picture, frame, pose: { ...camera.pose, centre: { x, y: 300 } } });
