@@ -70,7 +70,7 @@ export function drawBody(pen: Pen, key: string, solid: SolidMark): void {
 
 export function drawBodyShadow(pen: Pen, key: string, solid: SolidMark): void {
   const { body, size } = drawnAs(solid);
-  use(pen, key, solid, size, body.key, solid.tween?.presence ?? 1, (sight) => [
+  use(pen, key, { ...solid, y: 0, roll: 0 }, size, body.key, solid.tween?.presence ?? 1, (sight) => [
     {
       key: '',
       d: polygonPath(body.shadow.map(({ x, z }) => seen(sight, [x, 0, z]))),

@@ -94,6 +94,15 @@ describe('flat picture', () => {
     assert.equal(text.split(`href="#${left!.symbol!.id}"`).length, 3);
   });
 
+  it('keeps the shadow of a raised and tilted body flat on the floor', () => {
+    const shadowOf = (pose: { y?: number; roll?: number }) => {
+      const builder = new PictureBuilder();
+      builder.prop({ id: 'a', body: 'record', role: 'log', x: 1, z: 1, shadow: true, ...pose });
+      return primitives(shot(builder.picture()), allMarks).find(({ key }) => key === 'shadow/a')!.transform;
+    };
+    assert.equal(shadowOf({ y: 0.5, roll: 0.3 }), shadowOf({}));
+  });
+
   it('reuses the paths and symbols of unchanged marks', () => {
     const scene = new FlatScene(allMarks);
     const first = new Map(scene.primitives(shot(clusterPicture())).map((primitive) => [primitive.key, primitive]));

@@ -21,8 +21,9 @@ function moved(picture: Picture, by: number): Picture {
   return { ...picture, packets: picture.packets.map((packet) => ({ ...packet, share: packet.share + by })) };
 }
 
-function paths(painter: FlatPainter): (string | null)[] {
-  return [...painter.surface.querySelectorAll('path')].map((path) => path.getAttribute('d'));
+/** A copy of a symbol has no path of its own. */
+function paths(painter: FlatPainter): string[] {
+  return [...painter.surface.querySelectorAll(':scope > g :is(path, use)')].map((path) => path.getAttribute('d') ?? '');
 }
 
 describe('flat painter', () => {
@@ -45,7 +46,7 @@ describe('flat painter', () => {
     painter.paint(shot(moved(cluster, 0.05)));
     const fresh = new FlatPainter(document, allMarks);
     fresh.paint(shot(moved(cluster, 0.05)));
-    const inner = (of: FlatPainter): string => of.surface.querySelector('g')!.outerHTML;
+    const inner = (of: FlatPainter): string => of.surface.querySelector(':scope > g')!.outerHTML;
     assert.equal(inner(painter), inner(fresh));
     const ids = (of: FlatPainter): string[] =>
       [...of.surface.querySelectorAll('defs > *')].map((element) => element.id).sort();
@@ -88,7 +89,7 @@ describe('flat painter', () => {
     for (const presence of [0.3, 0.55]) painter.paint({ ...tileAt(0.2, presence), isMoving: true });
     const fresh = new FlatPainter(document, allMarks);
     for (const each of [painter, fresh]) each.paint(tileAt(0.2, 0.55));
-    assert.ok(painter.surface.querySelector('g')!.isEqualNode(fresh.surface.querySelector('g')));
+    assert.ok(painter.surface.querySelector(':scope > g')!.isEqualNode(fresh.surface.querySelector(':scope > g')));
     assert.equal(
       painter.surface.querySelector('defs')!.children.length,
       fresh.surface.querySelector('defs')!.children.length,
