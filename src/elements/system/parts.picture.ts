@@ -126,7 +126,7 @@ function drawSlots(
   const busy = replicas.reduce((sum, replica) => sum + Math.max(replica.busy, held[replica.at] ?? 0), 0);
   const share = busy / Math.max(1, replicas.length * config.workers);
   const taken = Math.round(share * form.slots + (busy > 0 ? 0.35 : 0));
-  const isFull = replicas.every((replica) => replica.busy >= config.workers);
+  const isFull = busy > 0 && replicas.every((replica) => replica.busy >= config.workers);
   const pitch = (0.92 * BODY.width * form.size) / Math.max(4, form.slots);
   const z = foot + (BODY.depth * form.size + SLOTS_DEPTH) / 2 + 0.12;
   for (let slot = 0; slot < form.slots; slot += 1) {

@@ -4,6 +4,7 @@ import { assumedNumbers } from '../../models/system/configuration/assumed.ts';
 import { start } from '../../models/system/start.ts';
 import type { SystemConfig } from '../../models/system/config.ts';
 import type { SystemState } from '../../models/system/state.ts';
+import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
@@ -57,7 +58,7 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   scenarios: systemScenarios,
   draw: drawSystem,
   layers: ['workers', 'rates', 'traced'],
-  marks: [nodeMarks, solidMarks, paintMarks],
+  marks: [nodeMarks, linkMarks, solidMarks, paintMarks],
   subtitle,
   nodes: ({ config }) => config.nodes.map(({ id }) => id),
   zones: ({ config }) => [...new Set(config.nodes.flatMap(({ zones }) => zones))],
