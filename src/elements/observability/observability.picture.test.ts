@@ -131,6 +131,21 @@ describe('The observability picture', () => {
     );
   });
 
+  it('shows flames on the collector only while more than six batches are queued, as the sentence does', () => {
+    const run = scenarioSystem('collector-overload');
+    const lengths = new Set<number>();
+    for (let at = 0; at <= 6000 && !lengths.has(8); at += 10) {
+      const { length } = play(run, at).collector.queue;
+      if (!lengths.has(length))
+        assert.equal(
+          pictureOf(run).nodes.some(({ strain }) => strain === 'overloaded'),
+          length > 6,
+        );
+      lengths.add(length);
+    }
+    assert.ok(lengths.has(6) && lengths.has(7));
+  });
+
   it('leaves plain-text logs and samples without exemplars out of the thread', () => {
     const points = (settings: { readonly [name: string]: string | number | boolean }): number | undefined => {
       const run = systemOf({ errorRate: 0, ...settings });

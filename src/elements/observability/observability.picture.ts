@@ -4,7 +4,7 @@ import { progressOf } from '../../models/kernel/progress.ts';
 import { collectorId } from '../../models/observability/state.ts';
 import type { Batch, Message, Service, Span } from '../../models/observability/state.ts';
 import { callerOf } from '../../models/observability/topology.ts';
-import { activeAt, activeSeries, rootCauseOf } from '../../models/observability/views.ts';
+import { activeAt, activeSeries, isOverloaded, rootCauseOf } from '../../models/observability/views.ts';
 import { causeway, pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { bodyOf } from '../../story/picture/bodies.ts';
@@ -131,7 +131,7 @@ function drawCollector(
     role,
     ...layout.collector,
     body: 'funnel',
-    strain: waiting > 6 ? 'overloaded' : undefined,
+    strain: isOverloaded(state) ? 'overloaded' : undefined,
     inlay: name(collectorId),
     caption: tall && up ? '' : text(`role.${role}`),
     spoken: text('observability.spoken-collector', { count: waiting }),

@@ -4,6 +4,7 @@ import { windowUs } from '../../models/observability/alerts.ts';
 import { diagnose } from '../../models/observability/diagnosis.ts';
 import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
 import type { Span } from '../../models/observability/state.ts';
+import { isOverloaded } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
 import { foldedServiceOf, requestsIn } from '../../models/observability/span-tree.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
@@ -51,7 +52,7 @@ function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence 
   if (overdue > 0) return say('overdue', { count: overdue });
   const torn = [...services.values()].find(({ strips }) => strips);
   if (torn !== undefined) return say('torn', { name: name(torn.id) });
-  if (collector.queue.length > 6) return say('overloaded', { count: collector.queue.length, dropped: stats.dropped });
+  if (isOverloaded(state)) return say('overloaded', { count: collector.queue.length, dropped: stats.dropped });
   const ageUs = nowUs - (state.stores.points.get('s1')?.atUs ?? 0);
   return ageUs > windowUs ? say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) }) : null;
 }

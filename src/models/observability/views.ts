@@ -64,3 +64,7 @@ export const activeAt = ({ recording }: ObservabilityState, { id, handling }: Se
   [...requestsIn(recording).entries].filter(
     ({ service, startUs, endUs }) => service === id && startUs <= nowUs && nowUs < endUs,
   ).length;
+
+/** Whether batches arrive faster than the collector processes them. */
+export const isOverloaded = ({ collector }: Pick<ObservabilityState, 'collector'>): boolean =>
+  collector.queue.length > 6;
