@@ -51,7 +51,8 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
     const isMarker = tile.state === 'marker';
     picture.prop({
       id: `${row.id}/${tile.offset}`,
-      body: (tile.state === 'committed' && cargoOf(moment, 'item')) || BODIES[tile.state],
+      // A mug cannot turn red.
+      body: (tile.state === 'committed' && !isLost && cargoOf(moment, 'item')) || BODIES[tile.state],
       x: tileX(layout, at),
       z: row.z + 0.06,
       size: isMarker ? 0.7 * size : size,

@@ -35,9 +35,16 @@ const letter = defineBody('letter', () =>
   ),
 );
 
-function letterOf(moment: QueueMoment, layout: Layout, { id }: Queued['payload'], place: Floor, size = layout.size) {
+function letterOf(
+  moment: QueueMoment,
+  layout: Layout,
+  { id, value }: Queued['payload'],
+  place: Floor,
+  size = layout.size,
+) {
   const text = wordOn(layout, { key: id.slice(1), offset: 0 }, size);
-  return { body: cargoOf(moment, 'item') ?? letter, ...place, size, text };
+  // A mug cannot turn red.
+  return { body: (value !== POISON && cargoOf(moment, 'item')) || letter, ...place, size, text };
 }
 
 /** A message keeps its id on its way to a consumer and back, so that it slides. */
@@ -131,7 +138,7 @@ function drawDead(moment: QueueMoment, layout: Layout, picture: PictureBuilder):
   picture.island({ id: 'dead/ledge', outline: block(middle, 3 * layout.slotPitch, 2 * DECK * layout.size), drop: 0.3 });
   queue.dead.slice(-3).forEach((payload, nth) => {
     const place = { x: tileX(layout, nth + 1), z: middle.z };
-    picture.prop({ ...letterOf(moment, layout, payload, place), id: `dead/${payload.id}`, role: 'fail' });
+    picture.prop({ ...letterOf(moment, layout, payload, place), id: `dead/${payload.id}`, body: letter, role: 'fail' });
   });
   picture.label({
     id: 'dead/name',

@@ -140,7 +140,7 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
     role,
     ...placeOf(layout, id),
     inlay: name(id),
-    ...(role !== 'replica' && { body: 'drums' }),
+    body: isFenced || volatile.role === 'primary' ? 'drums' : 'copy-drums',
     // The body shows a replica, and the crown a primary.
     caption: word === text('role.replica') || (moment.tall && word === text('role.primary')) ? '' : word,
     word,

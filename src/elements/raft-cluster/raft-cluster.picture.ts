@@ -11,6 +11,11 @@ import { drawLogs } from './logs.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
+function isLearner({ id, membership: { voters, outgoing }, durable, volatile }: Member['node']): boolean {
+  const hasVote = durable.voter && (voters.includes(id) || outgoing.includes(id));
+  return !hasVote && volatile.role === 'follower';
+}
+
 export function roleOf({
   node,
   up,
@@ -18,9 +23,7 @@ export function roleOf({
 }: Member): 'crashed' | 'frozen' | 'learner' | 'follower' | 'candidate' | 'leader' {
   if (!up) return 'crashed';
   if (frozen) return 'frozen';
-  const { voters, outgoing } = node.membership;
-  const hasVote = node.durable.voter && (voters.includes(node.id) || outgoing.includes(node.id));
-  if (!hasVote && node.volatile.role === 'follower') return 'learner';
+  if (isLearner(node)) return 'learner';
   // A server in the pre-vote phase is not a candidate yet.
   return node.volatile.role === 'pre-candidate' ? 'follower' : node.volatile.role;
 }
@@ -118,6 +121,7 @@ function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark 
     id: node.id,
     role,
     ...placeOf(layout, node.id),
+    ...(isLearner(node) && { body: 'short-rack' }),
     inlay: name(node.id),
     caption: isCrowded && role === 'follower' && !isNext ? '' : word,
     nameOffset: { z: layout.pillar.ahead + layout.pillar.z * (isCrowded ? 0.85 : 1) },

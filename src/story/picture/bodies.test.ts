@@ -47,6 +47,28 @@ describe('bodies', () => {
     assert.deepEqual(await after('leader=shop'), []);
   });
 
+  for (const [slug, role, target, actions] of [
+    ['cap-theorem', 'replica', 'n2', ['freeze', 'crash']],
+    ['network-partition', 'replica', 'n2', ['freeze', 'crash']],
+    ['load-balancer', 'backend', 'b2', ['drain', 'crash']],
+    ['service-mesh', 'service', 'h2', ['fail', 'crash']],
+  ] as const)
+    it(`keeps the body of a ${role} in ${slug} through each fault`, async () => {
+      for (const action of actions) {
+        const { at } = await scene(slug, { bodies: `${role}=shop` }, [{ timeMs: 1, action, target }]);
+        const [before, after] = [0, 5].map((ms) => at(ms).nodes.find(({ id }) => id === target)!);
+        assert.ok(before!.role !== after!.role, action);
+        assert.deepEqual([before!.body, after!.body], ['shop', 'shop'], action);
+      }
+    });
+
+  it('keeps the short rack of a Raft learner that crashes', async () => {
+    const { nodesWith } = await scene('raft-cluster', { nodes: '3', learners: '1' }, [
+      { timeMs: 1, action: 'crash', target: 'n4' },
+    ]);
+    assert.deepEqual(nodesWith('short-rack', 5), ['n4']);
+  });
+
   it('reads the body of a <ds-node>, which leaves the configuration as it is', async () => {
     const system = (more: Written) =>
       scene('system', { flow: 'web > db', parts: JSON.stringify([['node', { name: 'web', ...more }]]) });
@@ -77,6 +99,20 @@ describe('cargo', () => {
       [...seen.values()].filter((body) => body === 'coin' || body === 'mug'),
       ['coin', 'mug'],
     );
+  });
+
+  it('never draws a lost record or a dead letter as goods', async () => {
+    for (const scenario of ['at-most-once-loss', 'poison-message']) {
+      const { story, at } = await scene('message-queue', { scenario, cargo: 'mug' });
+      const end = story.concept.scenarios.get(scenario)!.untilMs ?? 20_000;
+      const solids = Array.from({ length: 20 }, (_, n) => at((end * n) / 20).solids).flat();
+      const failed = solids.filter(({ role, text }) => role === 'fail' && text !== undefined);
+      assert.ok(failed.length > 0 && solids.some(({ body }) => body === 'mug'), scenario);
+      assert.ok(
+        failed.every(({ body }) => body !== 'mug'),
+        scenario,
+      );
+    }
   });
 
   it('never draws a refusal as goods', () => {

@@ -56,10 +56,12 @@ export const isClient = (node: NodeMark): boolean => node.role === 'client' || n
 /** A node that is down holds no office, whatever its body. */
 const ranks: readonly unknown[] = ['crown', 'placard'];
 
-/** A node that is down has lost its role, and shows it only through the body that it keeps. */
+/** These replace a node's role, which then shows only through the body that it keeps. */
+const states: readonly unknown[] = ['crashed', 'frozen', 'down', 'draining', 'ejected', 'fail'];
+
 function hadRole({ role, body }: Partial<NodeMark>, word: string): boolean {
   return (
-    (role === 'crashed' || role === 'frozen') &&
+    states.includes(role) &&
     Object.entries(ROLES).some(
       ([each, look]) => roleWord(each) === word && look.form === (body ?? 'rack') && !ranks.includes(look.wears),
     )
