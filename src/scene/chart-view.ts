@@ -7,7 +7,7 @@ const FOCAL = 80_000;
 
 /** Vertical screen px per px of depth. */
 export const FORESHORTENING = Math.sin((ELEVATION * Math.PI) / 180);
-/** Margin around the plate, in px. The bottom leaves room for its edge and shadow. */
+/** Margin around the plate, in px. The bottom leaves room for its cliffs. */
 export const CHART_MARGIN = { side: 5, top: 2, bottom: 20 } as const;
 
 export interface Size {

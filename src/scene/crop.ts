@@ -7,10 +7,10 @@ const AROUND_NODE = { side: 0.8, back: 1.15, front: 0.95 } as const;
 const AROUND_MARK = { side: 0.45, back: 0.45, front: 0.55 } as const;
 /** The smallest plate. A single object would otherwise fill the screen. */
 const LEAST = { width: 5.5, depth: 4.5 } as const;
-/** Edges are rounded outwards to this grid, so that the plate does not resize with every tile. */
+/** Edges are rounded outwards to this grid, so that the plate does not resize with every record. */
 const GRID = 0.25;
 
-/** Translates everything on the plate. Rings are not moved, because only round plates have them. */
+/** Translates every mark. Rings are not moved, because only round plates have them. */
 export function shifted(picture: Picture, dx: number, dz: number): Picture {
   return dx === 0 && dz === 0 ? picture : moved(picture, (at) => ({ ...at, x: at.x + dx, z: at.z + dz }));
 }

@@ -51,7 +51,7 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
       : paint.form === 'line'
         ? paint.points.some(isThere)
         : isThere(paint.at);
-  // An unowned fault, such as a crack in the plate, is relevant to every subject.
+  // An unowned fault, such as a crack in the ground, is relevant to every subject.
   const [paints, otherPaints] = split(
     picture.paints,
     (paint) => owns(paint) ?? (paint.tone === 'fail' || liesThere(paint)),
@@ -87,7 +87,7 @@ export function spotlighted(shot: Shot, ids: readonly string[]): Shot {
 
 const fadedCache = new WeakMap<Colours, Map<number, Colours>>();
 
-/** Fades colours towards the plate colour. Quantised to ten steps, so that drawings can be cached. */
+/** Fades colours towards the colour of the ground. Quantised to ten steps, so that drawings can be cached. */
 export function faded(colours: Colours, share: number): Colours {
   const step = Math.round(share * 10) / 10;
   const steps = fadedCache.get(colours) ?? new Map<number, Colours>();

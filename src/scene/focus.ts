@@ -55,7 +55,7 @@ export function cornersOf(picture: Picture, subjects: ReadonlySet<string>): Poin
       ({ id, node, entry }) => [node ?? '', entry ?? ''].some((of) => subjects.has(of)) || belongsTo(subjects, id),
     )
     .flatMap((solid) => corners(solid, solid.width / 2, solidDepth(solid) / 2, solid.y ?? 0, solidTop(solid)));
-  // Use the whole tray, including its name, since it stays put while tiles come and go.
+  // Use the whole tray, including its name, since it stays put while records come and go.
   const trays = picture.paints.flatMap((paint) =>
     paint.form === 'area' && belongsTo(subjects, paint.id) ? paint.points.map((at) => ({ y: 0, ...at })) : [],
   );

@@ -26,7 +26,7 @@ function contentOf(picture: Picture, frame: Frame): Point[] {
   for (const { x, z, scale: size = 1, nameOffset } of nodes)
     for (const side of [-1, 1])
       points.push({ x: x + (side * NAME.side) / scale, y, z: z + (nameOffset?.z ?? size / 2) });
-  // This runs every frame for hundreds of tiles, so each contributes only its two outer corners.
+  // This runs every frame for hundreds of solids, so each contributes only its two outer corners.
   for (const solid of solids) {
     if (solid.moves) continue;
     const [across, deep] = [solid.width / 2, solidDepth(solid) / 2];

@@ -5,7 +5,7 @@ import type { Picture } from './picture.ts';
 import { packetPoint } from './packet-path.ts';
 
 export interface Hit {
-  /** `entry` ids are `<log>:<index>`. Arcs and columns count as hits on their node. */
+  /** `entry` ids are `<log>:<index>`. An arc counts as a hit on its node. */
   readonly kind: 'node' | 'message' | 'entry' | 'link';
   readonly id: string;
   /** Distance from the pointer in px; 0 inside the mark. */

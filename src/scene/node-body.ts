@@ -6,7 +6,7 @@ import type { Prop } from './bodies/prop.ts';
 import type { NodeMark, PaintMark, SolidMark } from './picture.ts';
 import { ROLES } from './roles.ts';
 
-/** The radius of a node whose body a kit draws. */
+/** The radius of a node that has no body. */
 const BARE = 0.55;
 /** The height that a crown drops from. */
 const DROP = 0.9;

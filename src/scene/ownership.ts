@@ -15,7 +15,7 @@ export interface Belonging {
 }
 
 export function belonging({ nodes, links, solids }: Picture, subjects: ReadonlySet<string>): Belonging {
-  // Rows of tiles have no node, only a name before the slash.
+  // Rows of solids have no node, only a name before the slash.
   const owners = new Set([...nodes, ...links, ...solids].map(({ id }) => id.split('/')[0]));
   // Node ids may contain hyphens, so generate the possible link ids instead of parsing them.
   const joined = [...subjects].flatMap((one) =>

@@ -24,7 +24,7 @@ export const page = defineBody('page', () =>
   ),
 );
 
-export const roleOfLane = { logs: 'log', metrics: 'metric', traces: 'span' } as const;
+const roleOfLane = { logs: 'log', metrics: 'metric', traces: 'span' } as const;
 
 /** An item on a lane. A `traced` item belongs to the followed trace, and is larger and outlined. */
 interface Signal {

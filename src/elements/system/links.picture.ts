@@ -16,7 +16,7 @@ interface LinkLook {
   readonly line?: 'dash' | 'dots' | 'double';
 }
 
-export const linkLooks: Readonly<Record<LinkKind, LinkLook>> = {
+const linkLooks: Readonly<Record<LinkKind, LinkLook>> = {
   call: { role: 'client', width: 0.04 },
   optional: { role: 'client', width: 0.05, line: 'dash' },
   async: { role: 'client', width: 0.075, line: 'dots' },

@@ -1,7 +1,7 @@
 /** The things that show where a transaction stands. */
 import { defineBody } from '../../scene/bodies/body.ts';
 import { tick } from '../../scene/bodies/cargo.ts';
-import { arc, at, disc, layers, leaning, plate, posed, rect, tube } from '../../scene/bodies/parts.ts';
+import { arc, at, disc, layers, leaning, plate, posed, tube } from '../../scene/bodies/parts.ts';
 import type { Material, Parts } from '../../scene/bodies/parts.ts';
 
 const round = (name: string, face: (ink: Material) => Parts, ink: Material = 'paper') =>
@@ -51,13 +51,3 @@ export const signs = {
   commit: { body: round('commit-sign', tick), role: 'ok' },
   abort: { body: round('abort-sign', undo), role: 'fail' },
 } as const;
-
-export const lock = defineBody('lock', () =>
-  leaning(
-    at(0, 0.58, 0, tube('grey', 0.06, [[0.2, -0.12], ...arc(0.2, 0, 180, 8), [-0.2, -0.12]])),
-    at(0, 0.25, 0, [
-      rect('tone', 0.66, 0.5, 0.2),
-      at(0, 0, 0.1, layers([at(0, 0.06, 0, disc('dark', 0.08)), at(0, -0.06, 0, rect('dark', 0.07, 0.2))])),
-    ]),
-  ),
-);

@@ -4,11 +4,12 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import type { Coordinator, Message, Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import { pillar } from '../../scene/ground/outlines.ts';
+import { padlock } from '../../scene/kits/padlock.ts';
 import type { Floor, PictureBuilder, Plate } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { follows, isSparse } from '../../story/picture/layers.ts';
-import { lock, signs } from './signs.ts';
+import { signs } from './signs.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 interface Layout {
@@ -186,7 +187,8 @@ function drawParticipant(
     spoken: text('two-phase-commit.spoken-participant', { locks: locks.size }),
   });
   const role = status === 'in-doubt' ? 'fail' : 'leader';
-  if (locks.size > 0) picture.prop({ id: `${id}/lock`, node: id, body: lock, ...besideOf(layout, id, 'lock'), role });
+  if (locks.size > 0)
+    picture.prop({ id: `${id}/lock`, node: id, body: padlock, ...besideOf(layout, id, 'lock'), role });
 }
 
 /** The shape shows the kind of message. The colour shows whether it is for or against the transaction. */

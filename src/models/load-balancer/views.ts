@@ -35,7 +35,7 @@ export interface FloorRing {
   readonly of: number;
 }
 
-/** Shows the drain time left (full if unlimited), the slow-start progress, or the probe streak. */
+/** The drain time left (full if unlimited), the slow-start progress, or the probe streak. */
 export function floorRing(state: LoadBalancerState, backend: Backend, nowUs: number): FloorRing {
   const view = viewOf(state, backend);
   if (backend.draining !== null) {

@@ -43,6 +43,21 @@ export const tick = (material: Material): Parts => [
   at(0.07, 0.02, 0, rect(material, 0.42, 0.1), { roll: 48 }),
 ];
 
+/** An entry in a log. `paper` is the height of the white label on it. */
+export const record = (width: number, paper = 0): Parts => [
+  box('tone', width, 0.56, 0.42),
+  at(0, 0.28, 0.21, layers(paper > 0 && at(0, 0.22 - paper / 2, 0, rect('paper', width - 0.12, paper)), text(width))),
+];
+
+/** A stored value. */
+export const card = (width: number): Parts =>
+  leaning(
+    at(0, 0.3, 0, [
+      rect('tone', width, 0.6, 0.1),
+      at(0, 0, 0.05, layers(rect('paper', width - 0.12, 0.48), text(width - 0.06))),
+    ]),
+  );
+
 export const cargo = {
   envelope: () => envelope(),
   /** A numbered request. */
@@ -63,10 +78,9 @@ export const cargo = {
       ),
       at(0, 0.3, 0.08, layers([rect('paper', 0.5, 0.47), fine(at(0, 0.36, 0, disc('dark', 0.05)))], text(0.56))),
     ),
-  /** An entry in a log. */
-  record: () => [box('tone', 0.56, 0.56, 0.42), at(0, 0.28, 0.21, text(0.56))],
+  record: () => record(0.56),
   /** An entry that is not committed yet. */
-  draft: () => [box('tone', 0.56, 0.56, 0.42), at(0, 0.28, 0.21, layers(rect('paper', 0.44, 0.44), text(0.56)))],
+  draft: () => record(0.56, 0.44),
   /** The dashed outline of an entry that should be there. */
   missing: () =>
     at(0, 0.29, 0.2, [
@@ -86,11 +100,7 @@ export const cargo = {
       ),
       text(0.5),
     ]),
-  /** A stored value. */
-  card: () =>
-    leaning(
-      at(0, 0.3, 0, [rect('tone', 1.1, 0.6, 0.1), at(0, 0, 0.05, layers(rect('paper', 0.98, 0.48), text(1.02)))]),
-    ),
+  card: () => card(1.1),
   ballot: () =>
     leaning(
       at(0, 0.36, 0, [plate('tone', polygon(0.36, 4), 0.1), at(0, 0, 0.05, layers(plate('paper', polygon(0.19, 4))))]),

@@ -13,7 +13,7 @@ export const contentId = (text: string): string => `ds${shortHash(text)}${shortH
 const ids = new WeakMap<Gradient, string>();
 
 /** A content hash, so that the same id always means the same gradient, even across diagrams on a page. */
-export function gradientId(gradient: Gradient): string {
+function gradientId(gradient: Gradient): string {
   const known = ids.get(gradient);
   if (known) return known;
   let text = `${gradient.kind}${gradient.focus ? `${gradient.focus.x},${gradient.focus.y}` : ''}`;

@@ -1,4 +1,4 @@
-/** Draws bodies with a bevelled top edge. */
+/** Draws plain solids with a bevelled top edge. */
 import { CONTOUR, lit } from '../light.ts';
 import type { Floor } from '../picture.ts';
 import { hull, polygonPath, type Gradient, type Pen, type Stop } from './pen.ts';

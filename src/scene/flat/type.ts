@@ -44,7 +44,7 @@ function plaque(left: number, top: number, right: number, bottom: number, radius
 }
 
 /** A badge's background: its role colour blended with the pill's background. */
-export function badgeGround(role: LaidText['role'], colours: Colours, scheme: Scheme): string {
+function badgeGround(role: LaidText['role'], colours: Colours, scheme: Scheme): string {
   return mix(colour(colours, 'pill'), colour(colours, ROLES[role].body), scheme === 'dark' ? 0.24 : 0.2);
 }
 

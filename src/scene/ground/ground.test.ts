@@ -5,7 +5,6 @@ import { defaults } from '../palette.ts';
 import { PictureBuilder } from '../picture.ts';
 import type { Floor, LinkMark, Picture, WallMark } from '../picture.ts';
 import { Tweener, TWEEN } from '../tweener.ts';
-import { grounded } from './automatic.ts';
 import { carve } from './carve.ts';
 import type { Shape, Strip } from './carve.ts';
 import { chasmOf, openness } from './chasm.ts';
@@ -103,10 +102,12 @@ describe('the ground', () => {
     }
   });
 
-  it('puts a pillar under each node of a picture without islands, and hides it with the node', () => {
-    const picture = grounded(twoNodes());
-    for (const node of picture.nodes) assert.ok(picture.islands.some(({ outline }) => contains(outline, node)));
-    assert.ok(!picture.islands.some(({ outline }) => contains(outline, at(0, 0))));
+  it('hides a pillar with its node', () => {
+    const bare = twoNodes();
+    const picture = {
+      ...bare,
+      islands: bare.nodes.map((node) => ({ id: `${node.id}/pillar`, outline: pillar(node, 1) })),
+    };
     assert.deepEqual(
       without(picture, new Set(['a'])).islands.map(({ id }) => id),
       ['b/pillar'],

@@ -1,5 +1,5 @@
 /** A link as a road, and the lines painted on it. */
-import type { Floor, LinkMark, WallMark } from '../picture.ts';
+import type { Floor, LinkMark, Picture, WallMark } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { doubled, LINK } from '../shapes.ts';
 import { chasmsOf, intersection } from './chasm.ts';
@@ -9,6 +9,14 @@ type Stretch = readonly [Floor, Floor];
 
 /** The length of the gap in a blocked road that crosses no chasm. */
 const BREAK = 0.7;
+
+/** Leaves out roads that would cover the ground: all of them in a chart, and in a mesh those that are not live. */
+export function withRoads(picture: Picture): Picture {
+  const { plate, links, nodes } = picture;
+  const isMesh = links.length > 1.5 * nodes.length;
+  const isBare = ({ state }: LinkMark): boolean => plate.scale !== undefined || (isMesh && state !== 'live');
+  return { ...picture, links: links.map((link) => (isBare(link) ? { road: 0, ...link } : link)) };
+}
 
 /** The parts of a link that stand. A blocked one ends at the banks of a chasm, or else has a gap in the middle. */
 export function stretchesOf(

@@ -1,11 +1,12 @@
 /** A log, as upright records on a rail. */
 import { defineBody } from '../bodies/body.ts';
 import type { BodyName } from '../bodies/body.ts';
-import { at, box, layers, rect, text } from '../bodies/parts.ts';
+import { record as recordParts } from '../bodies/cargo.ts';
+import { box } from '../bodies/parts.ts';
 import type { Floor, PictureBuilder, Role } from '../picture.ts';
 
 /** At size 1: the width and height of a record, the gap between two, and the height of the rail. */
-export const RECORD = { side: 0.56, gap: 0.08, rail: 0.1 } as const;
+const RECORD = { side: 0.56, gap: 0.08, rail: 0.1 } as const;
 
 export interface LogRecord {
   /** Its number in the log. Clicking it selects the entry `<rail>:<position>`. */
@@ -41,10 +42,8 @@ export const widthFor = (digits: number): number => Math.max(RECORD.side, 0.06 +
 export function recordBody(look: LogRecord['look'], width: number = RECORD.side): BodyName {
   if (look === 'missing') return look;
   const paper = look === 'solid' ? 0 : look === 'half' ? 0.22 : 0.44;
-  return defineBody(`${look === 'wrong' ? 'pale' : look}-record-${width.toFixed(2)}`, () => [
-    box('tone', width, RECORD.side, 0.42),
-    at(0, 0.28, 0.21, layers(paper > 0 && at(0, 0.22 - paper / 2, 0, rect('paper', width - 0.12, paper)), text(width))),
-  ]);
+  const rounded = Number(width.toFixed(2));
+  return defineBody(`${look === 'wrong' ? 'pale' : look}-record-${rounded}`, () => recordParts(rounded, paper));
 }
 
 export function logRail(picture: PictureBuilder, rail: LogRail): void {

@@ -2,9 +2,8 @@
  * Links between proxies, with width proportional to traffic and a double line with a padlock for mutual TLS. Also draws
  * retry arcs.
  */
-import { defineBody } from '../bodies/body.ts';
-import { arc, at, disc, layers, leaning, rect, tube } from '../bodies/parts.ts';
 import type { Floor, PictureBuilder, Point, Role } from '../picture.ts';
+import { padlock } from './padlock.ts';
 
 export interface MeshLinkSpec {
   readonly id: string;
@@ -49,7 +48,8 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
   });
   // A routing rule is longer than a percentage, and needs the padlock's place.
   const isLong = label.length > 5;
-  if (mtls && spec.locked !== false) padlock(picture, `${id}/lock`, along(isLong ? 0.22 : 0.45));
+  if (mtls && spec.locked !== false)
+    picture.prop({ id: `${id}/lock`, body: padlock, ...along(isLong ? 0.22 : 0.45), size: 0.56, role: 'text' });
   if (label !== '')
     picture.label({
       id: `${id}/label`,
@@ -62,26 +62,6 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
       side: 'centre',
       ground: 'pill',
     });
-}
-
-const lock = defineBody('padlock', () =>
-  leaning(
-    at(
-      0,
-      0.3,
-      0,
-      tube('tone', 0.035, [
-        [0.11, -0.04],
-        ...arc(0.11, 0, 180, 6).map(([x, y]) => [x, y + 0.05] as const),
-        [-0.11, -0.04],
-      ]),
-    ),
-    at(0, 0.14, 0, [rect('tone', 0.36, 0.28, 0.1), at(0, 0, 0.05, layers(disc('gold', 0.055)))]),
-  ),
-);
-
-export function padlock(picture: PictureBuilder, id: string, place: Floor): void {
-  picture.prop({ id, body: lock, ...place, role: 'text' });
 }
 
 export interface RetryArcSpec {

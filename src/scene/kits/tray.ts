@@ -1,4 +1,4 @@
-/** Recessed trays that hold tiles. */
+/** A recessed area, such as the background of a table. */
 import type { PaintPoint, PictureBuilder } from '../picture.ts';
 import { roundedRectangle } from '../shapes.ts';
 
@@ -16,7 +16,7 @@ export interface TraySpec {
 }
 
 /** The outline of a rounded rectangle centred on a point. */
-export function cornersAt(x: number, z: number, width: number, depth: number, corner: number): PaintPoint[] {
+function cornersAt(x: number, z: number, width: number, depth: number, corner: number): PaintPoint[] {
   return roundedRectangle(width, depth, corner, 6).map((p) => ({ x: p.x + x, z: p.z + z }));
 }
 

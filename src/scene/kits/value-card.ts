@@ -1,19 +1,10 @@
 /** Cards for stored values. */
 import { defineBody } from '../bodies/body.ts';
 import type { BodyName } from '../bodies/body.ts';
-import { at, layers, leaning, rect, text } from '../bodies/parts.ts';
+import { card } from '../bodies/cargo.ts';
 
-const cardOf = (name: string, width: number): BodyName =>
-  defineBody(name, () =>
-    leaning(
-      at(0, 0.3, 0, [
-        rect('tone', width, 0.6, 0.1),
-        at(0, 0, 0.05, layers(rect('paper', width - 0.12, 0.48), text(width - 0.06))),
-      ]),
-    ),
-  );
-
-const [long, longest] = [cardOf('long-card', 1.6), cardOf('longest-card', 2.3)];
+const long = defineBody('long-card', () => card(1.6));
+const longest = defineBody('longest-card', () => card(2.3));
 
 /** The most characters that fit on a card on a phone. */
 const MOST = 13;

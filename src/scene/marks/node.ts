@@ -37,7 +37,7 @@ export interface NodeMark extends Floor {
   /** Draws a soft pool of light under the node, to single it out. */
   readonly pool?: boolean;
   readonly selected?: boolean;
-  /** Overrides the role's body, which a crashed or frozen node needs to keep its shape. Use `none` if a kit draws it. */
+  /** Overrides the role's body, which a crashed or frozen node needs to keep its shape. Use `none` if solids stand for it. */
   readonly body?: BodyName | 'none';
   /** A quantity that the body shows, 0–1, such as where a balancer points or how full a cache is. */
   readonly amount?: number | undefined;

@@ -30,7 +30,7 @@ export interface PacketMark {
   readonly path: PacketPath;
   /** The fraction of the path travelled, 0–1. */
   readonly share: number;
-  /** Set once it is lost at `share`: the age of its impact ring, from 0 (just lost) to 1 (gone). */
+  /** Set once it is lost at `share`: how far it has fallen, from 0 (just lost) to 1 (gone). */
   readonly lost?: number;
   /** It was lost at a partition, and falls into the chasm. Other lost packets drop to the ground. */
   readonly falls?: boolean;

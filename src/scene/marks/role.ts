@@ -1,4 +1,4 @@
-/** What a mark represents. Its colour token, shape and name come from the table in `roles.ts`. */
+/** What a mark represents. Its colour token, body and name come from the table in `roles.ts`. */
 export type Role =
   | 'leader'
   | 'follower'

@@ -34,7 +34,7 @@ export interface SolidMark {
   readonly tone?: string;
   /** Draws only the footprint of a plain solid. */
   readonly finish?: 'outline';
-  /** 0–1, applied by blending with the plate colour. Defaults to 1. */
+  /** 0–1, applied by blending with the colour of the ground. Defaults to 1. */
   readonly opacity?: number;
 
   /** Short text on its face. Not drawn if it does not fit at 12 px. */

@@ -5,7 +5,7 @@
 import { findEnvelope } from '../../models/kernel/network-state.ts';
 import type { Addressed, NetworkState } from '../../models/kernel/network-state.ts';
 import { cropped } from '../../scene/crop.ts';
-import { grounded } from '../../scene/ground/automatic.ts';
+import { withRoads } from '../../scene/ground/roads.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import type { LabelMark, Picture } from '../../scene/picture.ts';
 import { without } from '../../scene/hide-nodes.ts';
@@ -23,7 +23,7 @@ export function pictureOf<State>(concept: Drawing<State>, moment: Moment<State>)
   const builder = new PictureBuilder();
   const chosenBody = bodyChooser(concept, moment);
   concept.draw(chosenBody ? { ...moment, chosenBody } : moment, builder);
-  const whole = grounded(withBodies(withCargo(builder.picture(), moment), chosenBody));
+  const whole = withRoads(withBodies(withCargo(builder.picture(), moment), chosenBody));
   if (!isSparse(moment)) return whole;
   const picture = withoutHidden(whole, concept, moment);
   return cropped(follows(moment) ? withAnswers(withLabels(picture, concept, moment), concept, moment) : picture);
