@@ -25,7 +25,14 @@ export function drawOverview(moment: OverviewMoment, picture: PictureBuilder): v
   const layout = layoutOf(tall, settings['noControls'] !== true, state.shop !== undefined);
   const { width, depth, places, shop } = layout;
   // A page may lay links over the islands, so hiding their names must not crop the picture.
-  picture.plate({ shape: 'rectangle', width, depth, radius: 0, headroom: 0.7, crop: { x: 0, z: 0 } });
+  picture.plate({
+    shape: 'rectangle',
+    width,
+    depth,
+    radius: 0,
+    headroom: layout.isLow ? 0.9 : 0.7,
+    crop: { x: 0, z: 0 },
+  });
   for (const [at, to] of places.slice(1).entries())
     picture.island({ id: `bridge-${at}`, outline: causeway([places[at]!, to], 0.5 * to.scale), drop: 0.15 });
   const spots = new Map<number, Floor>();
