@@ -115,3 +115,6 @@ export const ROLES: { readonly [role in Role]: RoleLook } = {
   'version-b': look('owner-4', 'role.version-b', 'record'),
   ancestor: look('slate', 'role.ancestor', 'record'),
 };
+
+/** The `scale` that keeps a node at the size of its usual role while it has another, such as `crashed`. */
+export const scaleAs = (usual: Role, role: Role): number => ROLES[usual].size / ROLES[role].size;

@@ -2,6 +2,7 @@
 import type { Balancer, Client, Message } from '../../models/load-balancer/state.ts';
 import { httpStatusOf } from '../../models/load-balancer/views.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
+import { scaleAs } from '../../scene/roles.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
@@ -77,6 +78,7 @@ function drawBalancer(
     id,
     role,
     body: 'turntable',
+    scale: scaleAs('balancer', role),
     amount: headingOf(moment, layout, id),
     ...placeOf(layout, id),
     inlay: name(id),

@@ -7,6 +7,7 @@ import { callerOf } from '../../models/observability/topology.ts';
 import { activeAt, activeSeries, isOverloaded, rootCauseOf } from '../../models/observability/views.ts';
 import { causeway, pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
+import { scaleAs } from '../../scene/roles.ts';
 import { bodyOf } from '../../story/picture/bodies.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
@@ -135,7 +136,7 @@ function drawCollector(
     inlay: name(collectorId),
     caption: tall && up ? '' : text(`role.${role}`),
     spoken: text('observability.spoken-collector', { count: waiting }),
-    scale: layout.collectorScale,
+    scale: layout.collectorScale * scaleAs('collector', role),
     ...(badge === null ? {} : { badge }),
     ...(selected === collectorId ? { selected: true } : {}),
   });

@@ -17,6 +17,7 @@ import {
 } from '../../models/service-mesh/views.ts';
 import { meshLink } from '../../scene/kits/mesh-link.ts';
 import type { Floor, NodeMark, PictureBuilder, Point, Role } from '../../scene/picture.ts';
+import { scaleAs } from '../../scene/roles.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
 import { layoutOf } from './layout.ts';
@@ -297,11 +298,14 @@ function drawTunnels(
         ...(flow && count > 0 ? { flow: Math.round(count / hopSeconds) } : {}),
       });
     }
+    const role = !up ? 'crashed' : state.frozen.has(id) ? 'frozen' : 'sidecar';
+    const place = layout.places.get(id)!;
     picture.node({
       id,
-      role: !up ? 'crashed' : state.frozen.has(id) ? 'frozen' : 'sidecar',
+      role,
       body: 'ball',
-      ...layout.places.get(id)!,
+      ...place,
+      scale: place.scale * scaleAs('sidecar', role),
       inlay: name(id),
       caption: up ? '' : text('role.crashed'),
       ...(up && shows(moment, 'control-plane') && { badge: String(version ?? '–') }),

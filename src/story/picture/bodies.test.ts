@@ -3,6 +3,7 @@ import { storyOf } from '../../../test/stories.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import { bodies } from '../../models/protocol/types.ts';
 import { machineNames } from '../../scene/bodies/names.ts';
+import { nodeRadius } from '../../scene/node-body.ts';
 import type { PacketMark, Role } from '../../scene/picture.ts';
 import { unknownBodies } from '../checks/unknown-bodies.ts';
 import { momentOf } from '../moment.ts';
@@ -61,6 +62,20 @@ describe('bodies', () => {
         assert.deepEqual([before!.body, after!.body], ['shop', 'shop'], action);
       }
     });
+
+  it('keeps the size of a balancer, a collector and a proxy that crash', async () => {
+    for (const [slug, role, written] of [
+      ['load-balancer', 'balancer', {}],
+      ['observability', 'collector', {}],
+      ['service-mesh', 'sidecar', { mode: 'ambient' }],
+    ] as const) {
+      const before = (await scene(slug, written)).at(0).nodes.find((node) => node.role === role)!;
+      const { at } = await scene(slug, written, [{ timeMs: 1, action: 'crash', target: before.id }]);
+      const after = at(5).nodes.find(({ id }) => id === before.id)!;
+      assert.equal(after.role, 'crashed', slug);
+      assert.closeTo(nodeRadius(after), nodeRadius(before), 1e-9, slug);
+    }
+  });
 
   it('keeps the short rack of a Raft learner that crashes', async () => {
     const { nodesWith } = await scene('raft-cluster', { nodes: '3', learners: '1' }, [
