@@ -13,7 +13,7 @@ const FROM_PLATE: { readonly [token: string]: string } = {
   'plate-side': '75%,var(--_shadow)',
   grid: '90%,var(--_text)',
   lane: '50%,var(--_surface)',
-  inlay: '100%,var(--_text)',
+  inlay: '25%,var(--_pill)',
 };
 
 /** A hue's body, text and line colours fall back to the author's `--ds-hue`. */
