@@ -30,6 +30,16 @@ describe('hit test', () => {
     assert.equal(hitTest(cluster, camera, spot.x, spot.y + 3)?.id, 'n4-n3');
   });
 
+  it('finds the one in front where a record and a node overlap', () => {
+    const { x, z } = cluster.nodes[0]!;
+    const kinds = [0.3, -0.3].map((ahead) => {
+      const record = { ...cluster.solids.find(({ id }) => id === 'n4/3')!, x, y: 0, z: z + ahead };
+      const face = camera.project({ ...record, y: record.height });
+      return hitTest({ ...cluster, solids: [record] }, camera, face.x, face.y)?.kind;
+    });
+    assert.deepEqual(kinds, ['entry', 'node']);
+  });
+
   it('finds the server of an arc and of a rack', () => {
     const ring = ringPicture();
     const eye = fitCamera(ring.plate, FRAME);

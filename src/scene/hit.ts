@@ -1,6 +1,6 @@
 /** Hit testing by screen distance, so that thin and small marks can be hit too. */
 import type { Camera } from './camera.ts';
-import { nodeBox, nodeHeight, solidBox, type Box } from './layout/boxes.ts';
+import { nodeBox, solidBox, type Box } from './layout/boxes.ts';
 import type { Picture } from './picture.ts';
 import { packetPoint } from './packet-path.ts';
 
@@ -19,6 +19,12 @@ function toBox(box: Box, x: number, y: number): number {
   const dx = Math.max(box.left - x, 0, x - box.right);
   const dy = Math.max(box.top - y, 0, y - box.bottom);
   return Math.hypot(dx, dy);
+}
+
+/** The approximate distance to the ellipse that fills a box. */
+function toEllipse({ left, right, top, bottom }: Box, x: number, y: number): number {
+  const [rx, ry] = [(right - left) / 2, (bottom - top) / 2];
+  return Math.max(0, Math.hypot((x - left - rx) / rx, (y - top - ry) / ry) - 1) * Math.min(rx, ry);
 }
 
 function toSegment(x: number, y: number, a: { x: number; y: number }, b: { x: number; y: number }): number {
@@ -81,17 +87,11 @@ export function hitTest(picture: Picture, camera: Camera, x: number, y: number):
     const at = camera.project(packetPoint(packet));
     offer('message', packet.id, Math.max(0, Math.hypot(at.x - x, at.y - y) - 8));
   }
-  for (const node of picture.nodes) {
-    const centre = camera.project({ x: node.x, z: node.z, y: nodeHeight(node) / 2 });
-    const box = nodeBox(camera, node);
-    const rx = (box.right - box.left) / 2,
-      ry = (box.bottom - box.top) / 2;
-    const away = Math.hypot((x - centre.x) / rx, (y - (box.top + box.bottom) / 2) / ry);
-    offer('node', node.id, Math.max(0, (away - 1) * Math.min(rx, ry)));
-  }
-  for (const solid of picture.solids) {
-    if (solid.entry !== undefined) offer('entry', solid.entry, toBox(solidBox(camera, solid), x, y));
-    else if (solid.node !== undefined) offer('node', solid.node, toBox(solidBox(camera, solid), x, y));
+  // From front to back, so that a record wins over the server that it hides, and the other way round.
+  for (const mark of [...picture.nodes, ...picture.solids].sort((a, b) => b.z - a.z)) {
+    if (!('shape' in mark)) offer('node', mark.id, toEllipse(nodeBox(camera, mark), x, y));
+    else if (mark.entry !== undefined) offer('entry', mark.entry, toBox(solidBox(camera, mark), x, y));
+    else if (mark.node !== undefined) offer('node', mark.node, toBox(solidBox(camera, mark), x, y));
   }
   const arc = arcAt(picture, camera, x, y);
   if (arc !== null) offer('node', arc, 0);

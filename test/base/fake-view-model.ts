@@ -221,9 +221,7 @@ export class FakeViewModel implements ViewModel {
   turn(by: Turn | null): void {
     this.turned = by;
   }
-  pick(): null {
-    return null;
-  }
+  pick: ViewModel['pick'] = () => null;
   places: ViewModel['places'] = [];
   readonly things: { readonly [kind: string]: readonly string[] } = {};
   link: string | null = 'https://a.test/#ds-x=1';

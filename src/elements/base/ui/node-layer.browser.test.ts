@@ -122,6 +122,16 @@ describe('the node layer', () => {
     assert.equal(focused(), 'n1');
   });
 
+  it('selects a record in front of a node with the pointer, and the node with a key', () => {
+    figure.shell.nodes?.update([place('n1', 100, 100)]);
+    view.pick = (x, y) => ({ kind: 'entry', id: `${Math.round(x)}:${Math.round(y)}` });
+    const { left, top } = button('n1').getBoundingClientRect();
+    const at = { clientX: left + 25, clientY: top + 45 };
+    for (const detail of [1, 0])
+      button('n1').dispatchEvent(new PointerEvent('click', { ...at, detail, bubbles: true }));
+    assert.deepEqual(view.asked, ['select entry 100:120', 'select node n1']);
+  });
+
   it('deselects on a click on the empty stage', () => {
     view.selection = { kind: 'node', id: 'n1' };
     figure.find('.nodes').click();

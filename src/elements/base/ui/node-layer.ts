@@ -200,17 +200,21 @@ export class NodeLayer {
 
   readonly #onClick = (event: MouseEvent): void => {
     const id = this.#idOf(event);
-    if (id !== null) {
-      const { selection } = this.#view;
-      if (selection?.kind === 'node' && selection.id === id) this.#view.deselect();
-      else this.#view.select('node', id);
-      return;
-    }
-    // The target is the layer itself, so offsets are in its own px even if the page is scaled.
-    const found = this.#view.pick(event.offsetX, event.offsetY);
-    if (found) this.#view.select(found.kind, found.id);
-    else this.#view.deselect();
+    // A key or a screen reader activates a button without a position.
+    const found = id === null || event.detail > 0 ? this.#pick(event) : null;
+    const { selection } = this.#view;
+    // A button also covers the records in front of its node.
+    if (found && (id === null || found.kind === 'entry')) this.#view.select(found.kind, found.id);
+    else if (id === null || (selection?.kind === 'node' && selection.id === id)) this.#view.deselect();
+    else this.#view.select('node', id);
   };
+
+  #pick({ clientX, clientY }: MouseEvent): ReturnType<ViewModel['pick']> {
+    const { left, top, width } = this.#container.getBoundingClientRect();
+    // The page may be scaled.
+    const scale = width / this.#container.offsetWidth;
+    return this.#view.pick((clientX - left) / scale, (clientY - top) / scale);
+  }
 
   readonly #onKey = (event: KeyboardEvent): void => {
     const from = this.#idOf(event);
