@@ -210,8 +210,9 @@ function drawClient(moment: CapMoment, layout: Layout, id: string, picture: Pict
     inlay: name(id),
     caption: '',
     spoken: text('cap-theorem.spoken-client', { count }),
-    scale: shows(moment, 'triangle') ? 1 : 1.2,
-    nameOffset: { z: 0.8, y: -0.2 },
+    ...(shows(moment, 'triangle')
+      ? { scale: 1, nameOffset: { z: 0.8, y: -0.2 } }
+      : { scale: 1.2, nameOffset: { z: 0.45 } }),
     ...(selected === id ? { selected: true } : {}),
   });
 }

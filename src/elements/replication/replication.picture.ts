@@ -24,6 +24,8 @@ const READ_MS = 1400;
 const SHOWN_FROM = 0.25;
 /** Half the depth of a terrace at scale 1. */
 const HALF_DEPTH = 1;
+/** How far the primary's name moves to the right. */
+const CLEAR_OF_BRIDGES = 1.2;
 
 export function roleOf({ role, up, frozen }: Server): Role {
   if (!up) return 'crashed';
@@ -123,7 +125,9 @@ function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at:
     body: server.role === 'primary' ? 'drums' : 'copy-drums',
     ...(layout.isCrowded
       ? { nameSide: 'right' }
-      : { nameOffset: { x: isPrimary && state.servers.size > 2 ? 0.9 : 0, z: HALF_DEPTH * layout.scale } }),
+      : {
+          nameOffset: { x: isPrimary && state.servers.size > 1 ? CLEAR_OF_BRIDGES : 0, z: HALF_DEPTH * layout.scale },
+        }),
     caption: isPrimary
       ? text(degraded ? 'replication.degraded' : 'role.primary')
       : standing === 'deposed'
