@@ -112,6 +112,17 @@ describe('the first picture of an element that is not upgraded yet', () => {
     const bare: FirstPicture<never, never> = { ...(ring as unknown as FirstPicture<never, never>), marks: [] };
     const element = undefinedTag();
     await showFirstPicture(element, bare);
-    assert.ok(element.shadowRoot!.querySelectorAll('path').length < 40);
+    const whole = undefinedTag();
+    await showRing(whole);
+    // The ground needs no renderer, so look for a rack and for the outline of an arc.
+    const marksIn = ({ shadowRoot }: Element) =>
+      ['use', 'svg > g path[stroke]'].map((mark) => shadowRoot!.querySelector(mark) !== null);
+    assert.deepEqual(
+      [marksIn(element), marksIn(whole)],
+      [
+        [false, false],
+        [true, true],
+      ],
+    );
   });
 });
