@@ -3,7 +3,7 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import type { ArcMark, Floor, PictureBuilder, Role, SpeckMark } from '../../scene/picture.ts';
 import { drawRacks, rackPlaces, RunMemo, ownerPattern, ownerRole } from './hash-ring.racks.ts';
-import { arcOutline } from '../../scene/shapes.ts';
+import { arcOutline, onCircle } from '../../scene/shapes.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
@@ -20,10 +20,7 @@ const halves = [0, 0.5].map((from) => ({
 const shownKeys = 320;
 
 /** The floor position at `turn`, measured clockwise from the top. */
-export function at(turn: number, radius: number): Floor {
-  const angle = turn * 2 * Math.PI;
-  return { x: radius * Math.sin(angle), z: -radius * Math.cos(angle) };
-}
+export const at = (turn: number, radius: number): Floor => onCircle(radius, turn);
 
 const arcsMade = new RunMemo<readonly ArcMark[]>();
 

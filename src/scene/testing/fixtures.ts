@@ -2,6 +2,7 @@
 import { block } from '../ground/outlines.ts';
 import type { ArcMark, Floor, Picture, Role } from '../picture.ts';
 import { PictureBuilder } from '../picture.ts';
+import { onCircle } from '../shapes.ts';
 import { logRail } from '../kits/log-rail.ts';
 import type { LogRecord } from '../kits/log-rail.ts';
 
@@ -147,7 +148,7 @@ export function ringPicture(tokens = 8, servers = 4): Picture {
     picture.packet({ id, shape: 'key', role: 'key', path: { kind: 'arc', radius: 3.3, from, to }, share, spoken: '' });
     picture.label({
       id,
-      at: { ...pointOn(3.3, from + (to - from) * share), y: 0.2 },
+      at: { ...onCircle(3.3, from + (to - from) * share), y: 0.2 },
       text: label,
       role: 'key',
       priority: 20,
@@ -168,8 +169,4 @@ export function ringPicture(tokens = 8, servers = 4): Picture {
     ground: 'plain',
   });
   return picture.picture();
-}
-
-function pointOn(radius: number, turn: number): Floor {
-  return { x: radius * Math.sin(2 * Math.PI * turn), z: -radius * Math.cos(2 * Math.PI * turn) };
 }
