@@ -87,9 +87,17 @@ export function hitTest(picture: Picture, camera: Camera, x: number, y: number):
     const at = camera.project(packetPoint(packet));
     offer('message', packet.id, Math.max(0, Math.hypot(at.x - x, at.y - y) - 8));
   }
+  // Where nodes overlap, the one with the nearest centre wins, or those at the back of a crowd could not be chosen.
+  const [nearest] = picture.nodes
+    .map((node) => {
+      const box = nodeBox(camera, node);
+      const toCentre = Math.hypot((box.left + box.right) / 2 - x, (box.top + box.bottom) / 2 - y);
+      return { node, distance: toEllipse(box, x, y), toCentre };
+    })
+    .sort((a, b) => a.distance - b.distance || a.toCentre - b.toCentre);
   // From front to back, so that a record wins over the server that it hides, and the other way round.
-  for (const mark of [...picture.nodes, ...picture.solids].sort((a, b) => b.z - a.z)) {
-    if (!('shape' in mark)) offer('node', mark.id, toEllipse(nodeBox(camera, mark), x, y));
+  for (const mark of [...(nearest ? [nearest.node] : []), ...picture.solids].sort((a, b) => b.z - a.z)) {
+    if (!('shape' in mark)) offer('node', mark.id, nearest!.distance);
     else if (mark.entry !== undefined) offer('entry', mark.entry, toBox(solidBox(camera, mark), x, y));
     else if (mark.node !== undefined) offer('node', mark.node, toBox(solidBox(camera, mark), x, y));
   }
