@@ -209,7 +209,9 @@ export class NodeLayer {
     else this.#view.select('node', id);
   };
 
-  #pick({ clientX, clientY }: MouseEvent): ReturnType<ViewModel['pick']> {
+  #pick({ target, offsetX, offsetY, clientX, clientY }: MouseEvent): ReturnType<ViewModel['pick']> {
+    // Offsets are in the target's own px, even if the page is rotated.
+    if (target === this.#container) return this.#view.pick(offsetX, offsetY);
     const { left, top, width } = this.#container.getBoundingClientRect();
     // The page may be scaled.
     const scale = width / this.#container.offsetWidth;
