@@ -115,6 +115,15 @@ describe('the camera', () => {
     assert.equal(last.scale, fitCamera(large.plate, frame).scale);
   });
 
+  it('tilts by at most 8 degrees, since the ground would leave the stage', () => {
+    const elevationAt = (up: number) => {
+      const { moves } = eye();
+      moves.turn({ aside: 0, up });
+      return moves.next(picture, frame, { subjects: [], asked: false, crops: false }, 100, false)!.elevation;
+    };
+    assert.equal(elevationAt(90) - elevationAt(1), 7);
+  });
+
   it('limits a manual turn to 20 degrees, and springs back on release', () => {
     const { at, moves } = eye();
     const azimuth = (ms: number) =>

@@ -2,12 +2,12 @@
 import type { Pose } from '../../../scene/view.ts';
 import type { Turn } from '../view-model.ts';
 
-/** Maximum turn in either direction, in degrees. */
-const MOST = 20;
+/** Maximum turn in either direction, in degrees. From higher up, the ground is deeper than the stage. */
+const MOST = { aside: 20, up: 8 };
 /** How long it takes to spring back, in ms. */
 const SPRING = 450;
 
-const within = (degrees: number): number => Math.max(-MOST, Math.min(MOST, degrees));
+const within = (degrees: number, most: number): number => Math.max(-most, Math.min(most, degrees));
 
 export class TurnByHand {
   #by: Turn | null = null;
@@ -23,7 +23,7 @@ export class TurnByHand {
   turn(by: Turn | null): void {
     this.#held = by !== null;
     this.#letGoAt = null;
-    if (by) this.#by = { aside: within(by.aside), up: within(by.up) };
+    if (by) this.#by = { aside: within(by.aside, MOST.aside), up: within(by.up, MOST.up) };
   }
 
   /** The turn at wall time `now`, or null if there is none. `cut` skips the spring animation. */
