@@ -1,14 +1,14 @@
 import { assert } from '../../../test/assert.ts';
 import { cropped } from '../crop.ts';
 import { without } from '../hide-nodes.ts';
-import { defaults } from '../palette.ts';
+import { contrast, defaults } from '../palette.ts';
 import { PictureBuilder } from '../picture.ts';
 import type { Floor, LinkMark, Picture, WallMark } from '../picture.ts';
 import { Tweener, TWEEN } from '../tweener.ts';
 import { carve } from './carve.ts';
 import type { Shape, Strip } from './carve.ts';
 import { chasmOf, openness } from './chasm.ts';
-import { facesOf } from './land.ts';
+import { facesOf, pavingOf } from './land.ts';
 import { block, causeway, pillar, terrace } from './outlines.ts';
 import { linesOf, stretchesOf } from './roads.ts';
 
@@ -120,5 +120,14 @@ describe('the ground', () => {
     assert.ok(plate.width < 11);
     for (const { x, z } of islands[0]!.outline)
       assert.ok(Math.abs(x) <= plate.width / 2 && Math.abs(z) <= plate.depth / 2);
+  });
+});
+
+describe('paving', () => {
+  it('keeps text readable on roads and lips that high contrast gives the colour of text', () => {
+    for (const token of ['grid', 'plate-edge']) {
+      const { text } = defaults('dark');
+      assert.ok(contrast(pavingOf({ ...defaults('dark'), [token]: text! }, token), text!) >= 4.5, token);
+    }
   });
 });

@@ -38,10 +38,10 @@ const CHASM_WALL = 1.6;
 /** The azimuth that the light comes from. */
 const LIGHT = -43;
 
-/** The colour of a road or zone. High contrast makes `grid` as strong as text, which would hide the lines on it. */
+/** The colour of a road, lip or zone. High contrast makes roads and lips as strong as the lines and names on them. */
 export function pavingOf(colours: Colours, token: string): string {
   const [ground, own] = [colour(colours, 'plate'), colour(colours, token)];
-  return token === 'grid' && contrast(ground, own) > 3 ? mix(ground, own, 0.15) : own;
+  return (token === 'grid' || token === 'plate-edge') && contrast(ground, own) > 3 ? mix(ground, own, 0.15) : own;
 }
 
 /** Squaring deepens the red. Only darkening it would give brown. */
@@ -140,7 +140,7 @@ function lipsOf(level: Level, edges: readonly Edge[]): Face[] {
     const shade = (cuts ? 0.3 : 0) + 0.6 * shadeOf(alike[0]!, 3);
     return {
       strips: alike.map(({ from, to, of }) => sideOf(from, to, of.height > 0 ? LIP : of.drop!, y)),
-      colour: shaded(colours, colour(colours, cuts ? 'fail' : 'plate-edge'), shade),
+      colour: shaded(colours, pavingOf(colours, cuts ? 'fail' : 'plate-edge'), shade),
       opacity,
     };
   });

@@ -219,9 +219,9 @@ export const stageStyles = css`
       1px -1px var(--rim),
       -1px -1px var(--rim);
   }
-  @media (forced-colors: active) {
+  @media (forced-colors: active), (prefers-contrast: more) {
     .type .rimmed {
-      background: Canvas;
+      background: var(--_inlay);
     }
   }
   .type .block {
