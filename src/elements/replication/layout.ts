@@ -70,7 +70,8 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
   const step = isCrowded ? 0.3 + 3.2 * scale : (order.length > 2 ? 1.25 : 1.6) + 3 * scale;
   let depth = -step;
   const zs = isCut.map((cut) => (depth += step + (cut ? CRACK : 0))).map((z) => z - depth / 2);
-  const first = x - 0.6 * scale - 0.55;
+  // A single bridge has room to keep clear of the primary's name.
+  const first = x - 0.6 * scale - (sparse && order.length === 2 ? 1 : 0.55);
   return {
     plate: {
       shape: 'rectangle',

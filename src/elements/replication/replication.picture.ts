@@ -8,6 +8,7 @@ import { clientId, isSevered } from '../../models/replication/state.ts';
 import { block } from '../../scene/ground/outlines.ts';
 import { bodyHeight } from '../../scene/node-body.ts';
 import type { Floor, NodeMark, PictureBuilder, Role, Timer } from '../../scene/picture.ts';
+import { bodyOf } from '../../story/picture/bodies.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import { isOver, lagNow, statusOf } from './lanes.ts';
 import { drawRowLabels } from './row-labels.ts';
@@ -24,8 +25,6 @@ const READ_MS = 1400;
 const SHOWN_FROM = 0.25;
 /** Half the depth of a terrace at scale 1. */
 const HALF_DEPTH = 1;
-/** How far the primary's name moves to the right. */
-const CLEAR_OF_BRIDGES = 1.2;
 
 export function roleOf({ role, up, frozen }: Server): Role {
   if (!up) return 'crashed';
@@ -126,7 +125,7 @@ function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at:
     ...(layout.isCrowded
       ? { nameSide: 'right' }
       : {
-          nameOffset: { x: isPrimary && state.servers.size > 1 ? CLEAR_OF_BRIDGES : 0, z: HALF_DEPTH * layout.scale },
+          nameOffset: { x: isPrimary && state.servers.size > 2 ? 0.9 : 0, z: HALF_DEPTH * layout.scale },
         }),
     caption: isPrimary
       ? text(degraded ? 'replication.degraded' : 'role.primary')
@@ -171,7 +170,8 @@ function drawClient(moment: ReplicationMoment, layout: Layout, at: Floor, pictur
     caption: '',
     ...(!follows(moment) && { nameSide: 'above' }),
     spoken: text('replication.spoken-app', { confirmed: state.ledger.confirmed, waiting }),
-    scale: Math.max(0.8, layout.scale),
+    // A shop is twice as wide as a phone.
+    scale: Math.max(0.8, layout.scale) * (bodyOf(moment, clientId, 'client') === 'shop' ? 0.72 : 1),
     ...(selected === clientId ? { selected: true } : {}),
   });
   drawStaleRead(moment, layout, at, picture);
