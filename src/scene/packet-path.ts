@@ -4,8 +4,8 @@ import { onCircle, trimmedLine } from './shapes.ts';
 
 /** The heights at which a packet leaves its sender, reaches its receiver and lies on the ground, in world units. */
 const [LEAVES, LANDS, LIES] = [0.7, 0.45, 0.25];
-/** How high an arc rises for each unit of its length, and at most. Any higher, and it would leave the frame. */
-const [RISE, MOST_RISE] = [0.2, 0.9];
+/** How high an arc rises for each unit of its length, and at most. Any higher, and it would seem to leave its link. */
+const [RISE, MOST_RISE] = [0.13, 0.55];
 /** How far below the ground a packet has fallen into a chasm when it is gone. */
 const CHASM = 1.1;
 /** Trimmed off each end of the path, so that a packet leaves from the edge of a body rather than its centre. */

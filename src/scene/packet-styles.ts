@@ -27,7 +27,7 @@ const FOLLOWED = 1.25;
 const SMALL = 0.7;
 /** The number of dots along a whole path, and in a trail. */
 const STEPS = 20;
-const TRAIL = 6;
+const TRAIL = 4;
 
 const zoomOf = ({ scale }: Camera): number => Math.max(LEAST, Math.min(MOST, scale)) / scale;
 

@@ -6,8 +6,8 @@ const TURN = 2 * Math.PI;
 /** Links: a road, and a line on it. `least` is the line's minimum width in px. */
 export const LINK = {
   road: 0.5,
-  width: 0.04,
-  least: 1.7,
+  width: 0.05,
+  least: 2.1,
   dash: [0.16, 0.13] as const,
   idle: 0.35,
   trim: 0.86,

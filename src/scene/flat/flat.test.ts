@@ -62,8 +62,8 @@ describe('flat picture', () => {
     builder.label({ ...label, id: 'over', text: 'on a road', ground: 'rim' });
     builder.label({ ...label, id: 'bare', text: 'on a plate', ground: 'plain' });
     const texts = svgText(shot(builder.picture()), allMarks).match(/<text[^]*?<\/text>/g) ?? [];
-    const plate = defaults('dark')['plate'];
-    const rimmed = texts.filter((text) => text.includes(`stroke="${plate}"`) && text.includes('paint-order="stroke"'));
+    const inlay = defaults('dark')['inlay'];
+    const rimmed = texts.filter((text) => text.includes(`stroke="${inlay}"`) && text.includes('paint-order="stroke"'));
     assert.deepEqual(
       rimmed.map((text) => text.replace(/<.*?>/g, '')),
       ['on a road', 'on a plate'],

@@ -33,7 +33,7 @@ interface Level extends View {
 }
 
 const LIP = 0.2;
-const DROP = 2;
+const DROP = 1.6;
 const CHASM_WALL = 1.6;
 /** The azimuth that the light comes from. */
 const LIGHT = -43;
@@ -108,8 +108,8 @@ function archesOf({ from, to, height, opacity }: Curtain, of: string): Face[] {
       (angle) => [at(-Math.cos(angle), Math.sin(angle)), at(Math.cos(angle), Math.sin(angle))] as const,
     );
     return [
-      { strips: [vault], colour: of, opacity: 0.55 * opacity },
-      { from: at(-1), to: at(1), height: height - 0.5, fade: fadeOf(of), opacity: 0.55 * opacity },
+      { strips: [vault], colour: of, opacity: 0.4 * opacity },
+      { from: at(-1), to: at(1), height: height - 0.5, fade: fadeOf(of), opacity: 0.4 * opacity },
     ];
   }).flat();
 }
@@ -128,7 +128,8 @@ function cliffsOf(level: Level, edges: readonly Edge[]): Face[] {
       const wall = shaded(colours, cuts ? fault : rock, shade);
       fades.set(key, fadeOf(wall, shaded(colours, wall, 0.7)));
     }
-    const cliff = curtainOf(edge, y, fades.get(key)!, opacity);
+    // Cliffs are scenery, and names often stand on them.
+    const cliff = curtainOf(edge, y, fades.get(key)!, opacity * (cuts ? 1 : 0.7));
     return arches ? [cliff, ...archesOf(cliff, shaded(colours, rock, 1.4 + 0.3 * shade))] : cliff;
   });
 }

@@ -201,7 +201,6 @@ export const stageStyles = css`
     margin-inline: 4px -2px;
     vertical-align: 0.08em;
     font: 600 max(12px, 1em - 3px) / 1.2 var(--_mono);
-    text-shadow: none;
     padding: 1px 5px;
     border-radius: 5.5px;
     color: var(--ct);
@@ -210,14 +209,12 @@ export const stageStyles = css`
   .light .type b {
     background: color-mix(in srgb, var(--cb) 20%, var(--_pill));
   }
-  /* Roads may pass under the text. Use shadows, since some browsers paint a stroke over the letters. */
+  /* Lines and cliffs pass under the text. */
   .type .rimmed {
-    --rim: 1.5px color-mix(in srgb, var(--_inlay) 70%, transparent);
-    text-shadow:
-      1px 1px var(--rim),
-      -1px 1px var(--rim),
-      1px -1px var(--rim),
-      -1px -1px var(--rim);
+    --ground: color-mix(in srgb, var(--_inlay) 80%, transparent);
+    border-radius: 4px;
+    background: var(--ground);
+    box-shadow: 0 0 3px 2px var(--ground);
   }
   @media (forced-colors: active), (prefers-contrast: more) {
     .type .rimmed {
