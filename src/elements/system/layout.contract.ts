@@ -13,10 +13,12 @@ export interface Place extends Floor {
 
 /** The fixed marks of a graph layout. */
 export interface Cards {
-  /** The terraces that stand on an island: inner zones, then one for each part. */
+  /** Inner zones, then a pad for each part. */
   readonly terraces: readonly AreaPaint[];
   /** Each zone, with the links that cross its border. */
   readonly zones: readonly (Pick<IslandMark, 'id' | 'outline'> & { readonly links: readonly number[] })[];
+  /** The distance in px from a point to the nearest pad, text or arrowhead. */
+  readonly roomAt: (point: Floor) => number;
   /** Names, further label lines, zone titles and link labels. */
   readonly labels: readonly LabelMark[];
   /** For each part, an empty label if its card has room for a live value. */

@@ -23,7 +23,7 @@ const linkLooks: Readonly<Record<LinkKind, LinkLook>> = {
   replication: { role: 'replica', width: 0.028, line: 'double' },
   telemetry: { role: 'muted', width: 0.04, line: 'dots' },
   startup: { role: 'replica', width: 0.05, line: 'dash' },
-  drawn: { role: 'muted', width: 0.025, line: 'dash' },
+  drawn: { role: 'muted', width: 0.03, line: 'dash' },
 };
 
 export const kindOf = ({ closesCycle, kind = 'call' }: LinkConfig): LinkKind =>
@@ -61,8 +61,6 @@ export const faultAt = 0.4;
 
 /** The length of the gap in a road that is cut. */
 const GAP = 0.5;
-/** In a chart with more links, their bridges would merge. */
-const mostBridges = 32;
 
 const reversed = (path: readonly Floor[]): Floor[] => [...path].reverse();
 
@@ -71,15 +69,6 @@ function stretchesOf(path: readonly Floor[], isCut: boolean): readonly (readonly
   if (!isCut) return [path];
   const gap = GAP / 2 / lengthOf(path);
   return [upTo(path, faultAt - gap), upTo(reversed(path), 1 - faultAt - gap)];
-}
-
-/** Draws the bridge that carries a chart's link between islands. Draw all of them before any line. */
-export function drawBridge({ state }: SystemMoment, { roads }: Layout, at: number, picture: PictureBuilder): void {
-  const { links } = state.config;
-  if (links.length > mostBridges) return;
-  stretchesOf(roads[at]!, cutShare(state, at, 'calls') === 1).forEach((points, n) =>
-    picture.paint({ form: 'line', id: `road/${links[at]!.id}/bridge-${n}`, tone: 'plate', width: 0.25, points }),
-  );
 }
 
 /** @param load - Its traffic, 0–1. */
@@ -94,7 +83,7 @@ export function drawLink(
 ): void {
   const { nodes, links } = moment.state.config;
   const link = links[at]!;
-  const tip = 11 / (layout.plate.scale ?? 42);
+  const tip = (layout.cards ? 10 : 11) / (layout.plate.scale ?? 42);
   const isCut = cutShare(moment.state, at, 'calls') === 1;
   const id = `road/${link.id}`;
   const isFailing = read.refusals + read.failures + read.held > read.answers;
@@ -108,7 +97,9 @@ export function drawLink(
     // The line ends inside an arrowhead, so that the tip stays sharp.
     const short = (way: readonly Floor[], hasHead: boolean) => (hasHead ? upTo(way, 1 - tip / 2 / whole) : way);
     const shaft = short(reversed(short(reversed(path), pointed.start)), pointed.end);
-    const stroke = { form: 'line', tone, width: line ? width : width + Math.round(2 * load) / 100 } as const;
+    // A chart's lines are as wide in px however small its bodies are.
+    const wide = ((line ? width : width + Math.round(2 * load) / 100) * 42) / (layout.plate.scale ?? 42);
+    const stroke = { form: 'line', tone, width: wide } as const;
     stretchesOf(shaft, isCut).forEach((stretch, beyond) => {
       const part = beyond ? `${own}/beyond` : own;
       if (line === 'double') {

@@ -8,6 +8,7 @@ import { along, beside } from '../../scene/kits/road.ts';
 import type { Floor, PacketMark, PictureBuilder } from '../../scene/picture.ts';
 import { whereabouts } from './request-positions.ts';
 import type { Hop, Whereabouts } from './request-positions.ts';
+import type { Cards } from './layout.contract.ts';
 import type { Layout } from './layout.ts';
 import { faultAt } from './links.picture.ts';
 import { drawRetries } from './retries.picture.ts';
@@ -121,6 +122,15 @@ function lengthened(from: Floor, to: Floor): { readonly from: Floor; readonly to
   return { from: { x: from.x - x, z: from.z - z }, to: { x: to.x + x, z: to.z + z } };
 }
 
+/** The point of a chart's line nearest to `share` at which a packet covers nothing, or else its middle. */
+function clearSpot(points: readonly Floor[], share: number, { roomAt }: Cards): Floor {
+  for (let step = 0; step < 40; step += 1) {
+    const spot = along(points, share + (step % 2 ? step : -step) / 80);
+    if (roomAt(spot) >= 7) return spot;
+  }
+  return along(points, 0.5);
+}
+
 const idOf = (id: number, n: number): string => (n === 0 ? `r${id}` : `r${id}.${n}`);
 
 function packetOf(
@@ -135,7 +145,7 @@ function packetOf(
   const way = cards ? roads[link]! : beside(roads[link]!, isAnswer ? aside : -aside);
   const points = isAnswer ? [...way].reverse() : way;
   // A chart's roads bend and lie close together, so there a packet stays on its line instead of flying.
-  const { x, z } = along(points, share);
+  const { x, z } = cards ? clearSpot(points, share, cards) : points[0]!;
   const path = cards
     ? { from: { x, z: z + ahead }, to: { x, z: z + ahead + 0.02 } }
     : lengthened(points[0]!, points[1]!);
@@ -145,7 +155,7 @@ function packetOf(
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
     share: cards ? 0 : share,
-    scale: cards ? 0.68 : 0.85,
+    scale: cards ? 0.55 : 0.85,
     cargo: isFollowed || (isAnswer && !isGood) ? 'none' : isAnswer ? 'response' : 'request',
     plain: true,
     ...(follows(moment) && { label: text(`follow.${!isAnswer ? 'request' : isGood ? 'ok' : 'error'}`) }),

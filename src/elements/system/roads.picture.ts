@@ -9,13 +9,13 @@ import { shows } from '../../story/picture/layers.ts';
 import { isPile } from './footprints.ts';
 import { roadWidth } from './ground.ts';
 import type { Layout } from './layout.ts';
-import { drawBridge, drawLink, faultAt, isHiddenStandbyLink } from './links.picture.ts';
+import { drawLink, faultAt, isHiddenStandbyLink } from './links.picture.ts';
 import type { SystemMoment } from './system.types.ts';
 
 /** Playback time to cross a road, in ms: a base time, plus a time per unit of length. */
 const crossing = { least: 500, unit: 420 } as const;
 /** The size of a request, the least distance between two, and how far lanes are from the middle of a road. */
-const looks = { road: { size: 0.56, apart: 0.68, aside: 0.19 }, chart: { size: 0.46, apart: 3.4, aside: 0 } } as const;
+const looks = { road: { size: 0.56, apart: 0.68, aside: 0.19 }, chart: { size: 0.42, apart: 7, aside: 0 } } as const;
 /** Calls per second for the widest road, unless another link has more. */
 const broad = 120;
 /** Total messages across all lanes of one kind, to stay within a scene's budget of 30,000 triangles. */
@@ -53,7 +53,6 @@ export function drawRoads(moment: SystemMoment, layout: Layout, isSingly: boolea
   const reads = links.map((_, at) => linkReadouts(state, at, nowUs));
   const busiest = Math.max(broad, ...reads.map(({ calls }) => calls));
   const shown = [...links.keys()].filter((at) => !isHiddenStandbyLink(moment, links[at]!, reads[at]!));
-  if (layout.cards) for (const at of shown) drawBridge(moment, layout, at, picture);
   shown.forEach((at) => {
     const link = links[at]!;
     const { id, from, to, closesCycle, kind } = link;
@@ -124,7 +123,7 @@ const spread = (n: number): number => (n * 0.618034) % 1;
 /** Draws a stream of messages in each lane. The busier a lane, the denser its stream. */
 function drawTraffic(
   moment: SystemMoment,
-  { cards, isDown, roads }: Layout,
+  { cards, isDown, roads, plate }: Layout,
   link: number,
   read: LinkReadouts | Pick<LinkReadouts, 'calls'>,
   busiest: number,
@@ -150,14 +149,17 @@ function drawTraffic(
     for (let n = 0; n < places; n += 1) {
       if (n > 0 && spread(n) >= many) continue;
       const { x, z } = along(path, edge + ((phase + n / places) % 1) * (1 - 2 * edge));
+      // In a chart, a message shrinks away before it would touch a pad, text or an arrowhead.
+      const fit = cards ? Math.min(1, cards.roomAt({ x, z }) / (0.6 * size * plate.scale!)) : 1;
+      if (fit < 0.6) continue;
       picture.prop({
         id: `road/${links[link]!.id}/${name}-${n}`,
         body: chosen ?? (isCall ? 'envelope' : 'ball'),
-        size: isCall ? size : chosen ? 1.1 * size : 0.62 * size,
+        size: fit * size * (isCall ? 1 : chosen ? 1.1 : 0.62),
         role,
         x,
         // On a line, it is the middle of a message that follows the path.
-        z: cards ? z + 0.4 * size : z,
+        z: cards ? z + 0.4 * size * fit : z,
         shadow: !cards,
         moves: true,
       });

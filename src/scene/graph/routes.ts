@@ -7,7 +7,7 @@ import type { Skeleton } from './skeleton.ts';
 import type { Spacing } from './spacing.ts';
 
 /** The length of the straight segment at each end, for the arrowhead, in px. */
-const STUB = 6;
+const STUB = 10;
 const CLEARANCE = 4;
 
 /** A cubic Bézier curve that leaves and arrives vertically. */
@@ -59,12 +59,19 @@ interface End {
   readonly isGroup?: boolean;
 }
 
-/** Edges that share a side of a box get adjacent ports, ordered by where they lead. */
+/** Edges that share a side of a box get ports in the order of where they lead, each as near to there as it can be. */
 function portOf(end: End, all: readonly (End | undefined)[], gap: number): number {
   if (end.isGroup && end.towards > end.box.left + gap && end.towards < end.box.right - gap) return end.towards;
   const peers = all.filter((other): other is End => other?.box === end.box).sort((a, b) => a.towards - b.towards);
-  const pitch = Math.min(gap, (end.box.right - end.box.left - 8) / peers.length);
-  return centreOf(end.box).x + (peers.indexOf(end) - (peers.length - 1) / 2) * pitch;
+  const { left, right } = end.box;
+  const pitch = Math.min(gap, (right - left - 8) / peers.length);
+  // How far the ports may spread beyond a tight row in the middle. They keep away from the corners.
+  const slack = Math.max(0, 0.3 * (right - left) - ((peers.length - 1) * pitch) / 2);
+  const tight = (at: number): number => centreOf(end.box).x + (at - (peers.length - 1) / 2) * pitch;
+  const shifts = peers.map(({ towards }, at) => Math.max(-slack, Math.min(slack, towards - tight(at))));
+  const at = peers.indexOf(end);
+  // Both terms grow from port to port, so neighbours stay a pitch apart.
+  return tight(at) + (Math.max(...shifts.slice(0, at + 1)) + Math.min(...shifts.slice(at))) / 2;
 }
 
 export function routesOf(

@@ -1,4 +1,4 @@
-/** Each part has a card: the space for its terrace, its bodies and its text. Styles range from roomy to tight, and sizes are in px. */
+/** Each part has a card: an outlined pad that holds its bodies and its text. Styles range from roomy to tight, and sizes are in px. */
 import { FORESHORTENING } from '../../../scene/chart-view.ts';
 import type { Size, Sizes, Spot } from '../../../scene/graph/graph.ts';
 import { wrap } from '../../../scene/graph/wrap.ts';
@@ -24,8 +24,6 @@ export interface Style {
 export interface Card extends Size {
   readonly form: Form;
   readonly body: Spot;
-  /** How far the body rises above the back edge of the terrace. */
-  readonly lift: number;
   readonly heading: TextBlock & Spot;
   readonly detail: TextBlock & Spot;
   /** A line reserved for a live value. */
@@ -39,17 +37,18 @@ export interface Typeset extends Sizes {
 
 /** Px per world unit. The more parts, the smaller their bodies, but a service stays over 32 px wide. */
 export const scaleOf = ({ nodes: { length } }: Content, { isDetailed, isTight }: Style): number =>
-  isDetailed ? 42 : isTight || length > 28 ? 31 : length > 16 ? 34 : length > 8 ? 37 : 42;
+  isDetailed ? 42 : isTight || length > 16 ? 31 : length > 8 ? 34 : 38;
 
 const PADDING = 5;
+/** Below a zone's title, so that it hides no arrowhead. */
+const UNDER_TITLE = 8;
 const BADGE = { width: 96, height: 15 };
 
 export const wrapTitle = (title: string, width: number): TextBlock => wrap(title, width, 12, 600);
 
 function cardOf(node: NodeContent, style: Style, scale: number): Card {
   const form = (style.isDetailed && node.detailed) || node.simple;
-  const rise = BODY.rise * form.size * scale;
-  const lift = Math.round(0.45 * rise);
+  const rise = BODY.rise * form.size * scale + 2;
   const body = { width: form.width * scale, height: form.depth * FORESHORTENING * scale + rise };
   const heading = wrap(node.heading, style.measure, style.measure > 100 ? 13 : 12, style.isTight ? 500 : 600);
   const detail = wrap(style.hasDetails ? node.detail : '', Math.max(style.measure * 1.15, heading.width), 12);
@@ -59,14 +58,13 @@ function cardOf(node: NodeContent, style: Style, scale: number): Card {
     height: heading.height + detail.height + badge.height,
   };
   const width = style.isBeside ? body.width + text.width + 2 * PADDING : Math.max(body.width, text.width);
-  const height = style.isBeside ? Math.max(body.height, text.height + lift) : body.height + 1 + text.height;
+  const height = style.isBeside ? Math.max(body.height, text.height) : body.height + 1 + text.height;
   const x = style.isBeside ? body.width / 2 + 2 : 0;
-  const top = style.isBeside ? (lift - text.height) / 2 : height / 2 - text.height;
+  const top = style.isBeside ? -text.height / 2 : height / 2 - text.height;
   return {
     form,
-    lift,
     width: width + 2 * PADDING,
-    height: height + 2 * PADDING - 2,
+    height: height + 2 * PADDING - 1,
     body: style.isBeside
       ? { x: (body.width - width) / 2, y: rise / 2 }
       : { x: 0, y: (body.height + rise - height) / 2 },
@@ -90,7 +88,10 @@ export function typeset(content: Content, style: Style): Typeset {
     labels: links.map(({ label }, at) =>
       padded(wrapLabel(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style)),
     ),
-    titles: zones.map(({ title }) => wrapTitle(title, style.measure * 1.5)),
-    portGap: style.isDetailed ? 22 : 15,
+    titles: zones.map(({ title }) => {
+      const { width, height } = wrapTitle(title, style.measure * 1.5);
+      return { width, height: height + UNDER_TITLE };
+    }),
+    portGap: style.isDetailed ? 22 : 18,
   };
 }

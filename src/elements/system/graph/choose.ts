@@ -17,12 +17,12 @@ export interface Choice extends Plan {
 /** The cost of each compromise, in equivalent px of height. */
 const costs = {
   simpleBodies: 900,
-  noDetails: 1000,
-  noLinkLabels: 1200,
+  noDetails: 1200,
+  noLinkLabels: 1550,
   turned: 500,
   folded: 450,
   backwardEdges: 150,
-  panning: 2600,
+  panning: 3000,
   /** Per additional screenful to pan across. */
   overflow: 5000,
 } as const;

@@ -3,7 +3,7 @@ import { CHART_MARGIN, FORESHORTENING } from '../../../scene/chart-view.ts';
 import { ancestry, centreOf, crosses } from '../../../scene/graph/graph.ts';
 import type { Placement, Size, Spot } from '../../../scene/graph/graph.ts';
 import type { TextBlock } from '../../../scene/graph/wrap.ts';
-import { boxAround, overlaps } from '../../../scene/layout/boxes.ts';
+import { boxAround, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
 import type { AreaPaint, Floor, IslandMark, LabelMark, Role } from '../../../scene/picture.ts';
 import { terraceOf } from '../ground.ts';
@@ -18,26 +18,29 @@ const RIM = { x: 3, y: 18 };
 /** Minimum plate size in px, so that a small system is not enlarged out of proportion. */
 const SMALLEST = { width: 440, height: 190 };
 
-/** The height of a cliff, and of the step around a terrace, in px. */
-const [CLIFF, STEP] = [42, 3];
+/** The thickness of an island and of a pad, in px. They are thin, because links run across their front edges. */
+const [SLAB, STEP] = [4, 1.5];
+/** The space around each end of a link that is kept for its arrowhead, in px. */
+const HEAD = 32;
 
-/** Slides a title along the top of its zone to where it covers the fewest lines. */
-function placeTitle(title: string, zone: Box, { routes, labels }: Placement): TextBlock & Spot {
-  const block = wrapTitle(title, zone.right - zone.left - 17);
-  const travel = zone.right - zone.left - 16 - block.width;
-  const candidates = Array.from({ length: 13 }, (_, step) => {
-    const box = boxAround(
-      zone.left + 8 + block.width / 2 + (travel * step) / 12,
-      zone.top + 4 + block.height / 2,
-      block.width + 6,
-      block.height,
-    );
-    const covered =
-      routes.filter((route) => crosses(route, box)).length +
-      100 * labels.filter((label) => label && overlaps(label, box)).length;
-    return { box, covered };
-  });
-  return { ...block, ...centreOf(candidates.reduce((best, each) => (each.covered < best.covered ? each : best)).box) };
+/** Slides a title along the top of its zone to where it covers the fewest lines, and wraps it if that helps. */
+function placeTitle(title: string, zone: Box, { routes, labels, nodes, groups }: Placement): TextBlock & Spot {
+  const whole = wrapTitle(title, zone.right - zone.left - 17);
+  const inner = groups.filter(({ top }) => top > zone.top);
+  const boxes = [...labels, ...nodes, ...inner].filter((box) => box !== undefined).filter((box) => overlaps(box, zone));
+  const longestWord = Math.max(...title.split(' ').map((word) => wrapTitle(word, Infinity).width));
+  const candidates = [whole, wrapTitle(title, Math.max(longestWord + 1, 0.7 * whole.width))].flatMap((block) =>
+    Array.from({ length: 25 }, (_, step) => {
+      const x = zone.left + 7 + block.width / 2 + ((zone.right - zone.left - 14 - block.width) * step) / 24;
+      const y = zone.top + (block === whole ? 4 : 1) + block.height / 2;
+      const box = boxAround(x, y, block.width + 8, block.height);
+      const covered =
+        routes.filter((route) => crosses(route, box)).length +
+        100 * boxes.filter((other) => overlaps(other, box)).length;
+      return { covered, title: { ...block, x, y } };
+    }),
+  );
+  return candidates.reduce((best, each) => (each.covered < best.covered ? each : best)).title;
 }
 
 function toLayout(content: Content, { style, sizes }: Choice, placed: Placement, room: Size): Layout {
@@ -50,15 +53,9 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   };
   const islands: IslandMark[] = [];
   const terraces: AreaPaint[] = [];
-  /** An island if it stands in no zone, or else a step above the ground around it. */
-  const addGround = (id: string, box: Box, parent: number | undefined, tone: string, corner: number): Floor[] => {
+  const outlineOf = (box: Box, corner: number): Floor[] => {
     const [back, front] = [floor({ x: box.left, y: box.top }), floor({ x: box.right, y: box.bottom })];
-    const points = terraceOf(back.x, front.x, back.z, front.z, corner / scale);
-    const step = points.map(({ x, z }) => ({ x, z: z + STEP / deep }));
-    if (parent === undefined) islands.push({ id, outline: points, drop: CLIFF / scale });
-    else terraces.push({ form: 'area', id: `${id}/step`, tone: 'plate-edge', points: step });
-    if (parent !== undefined || tone !== 'plate') terraces.push({ form: 'area', id, tone, edge: 'plate-edge', points });
-    return points;
+    return terraceOf(back.x, front.x, back.z, front.z, corner / scale);
   };
   const label = (id: string, { text, size, weight }: TextBlock, at: Floor, role: Role, ground?: string): LabelMark => ({
     id,
@@ -75,50 +72,51 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
   const toneOf = (group: number): string => (ancestry(graph, group).length % 2 ? 'plate' : 'lane');
   const zones = content.zones.map(({ name }, at) => {
     const id = `zone/${name}`;
-    return {
-      id,
-      outline: addGround(id, placed.groups[at]!, graph.groups[at], toneOf(at), 10),
-      links: new Array<number>(),
-    };
+    const outline = outlineOf(placed.groups[at]!, 8);
+    if (graph.groups[at] === undefined) islands.push({ id, outline, drop: SLAB / scale, edge: 'plate-edge' });
+    else terraces.push({ form: 'area', id, tone: toneOf(at), edge: 'plate-edge', points: outline });
+    return { id, outline, links: new Array<number>() };
   });
   graph.edges.forEach(({ from, to }, link) => {
     const around = [from, to].flatMap((node) => ancestry(graph, graph.nodes[node]));
     for (const zone of around) if (around.indexOf(zone) === around.lastIndexOf(zone)) zones[zone]!.links.push(link);
   });
   content.nodes.forEach(({ id }, at) => {
-    const [box, group] = [placed.nodes[at]!, graph.nodes[at]];
-    const tone = group === undefined || toneOf(group) === 'lane' ? 'plate' : 'lane';
-    addGround(`${id}/card`, { ...box, top: box.top + sizes.nodes[at]!.lift }, group, tone, 7);
+    const box = placed.nodes[at]!;
+    const top = outlineOf({ ...box, bottom: box.bottom - STEP }, 4);
+    terraces.push(
+      { form: 'area', id: `${id}/card/step`, tone: 'link', edge: 'link', points: outlineOf(box, 4) },
+      { form: 'area', id: `${id}/card`, tone: 'pill', edge: 'link', points: top },
+    );
   });
-  /** A road that ends at the top of a card, but not at its body, goes on to the terrace. */
-  const landed = (end: Spot, at: number): Spot => {
-    const [box, { body, form, lift }] = [placed.nodes[at]!, sizes.nodes[at]!];
-    const isBeside = Math.abs(end.x - centreOf(box).x - body.x) > 0.42 * form.width * scale;
-    return isBeside && Math.abs(end.y - box.top) < 0.5 ? { x: end.x, y: end.y + lift } : end;
-  };
+  const titles = content.zones.map(({ title }, at) => placeTitle(title, placed.groups[at]!, placed));
   const labels = [
     ...content.nodes.flatMap(({ id }, at) => {
       const { heading, detail } = sizes.nodes[at]!;
       return [
         { ...label(`${id}/name`, heading, onCard(at, heading), 'text'), node: id },
-        { ...label(`${id}/detail`, detail, onCard(at, detail), 'muted'), node: id },
+        { ...label(`${id}/detail`, detail, onCard(at, detail), 'text'), node: id },
       ];
     }),
-    ...content.zones.map(({ name, title }, at) => {
-      const block = placeTitle(title, placed.groups[at]!, placed);
-      return label(`zone/${name}`, block, floor(block), 'text', toneOf(at));
-    }),
+    ...content.zones.map(({ name }, at) => label(`zone/${name}`, titles[at]!, floor(titles[at]!), 'text', toneOf(at))),
     ...content.links.flatMap(({ id }, at) => {
       const box = placed.labels[at];
       return box ? label(`road/${id}/label`, sizes.labels[at]!, floor(centreOf(box)), 'text', 'pill') : [];
     }),
   ];
-  const roads = placed.routes.map((route, at) => {
-    const { from, to } = graph.edges[at]!;
-    return route.map((spot, n) =>
-      floor(n === 0 ? landed(spot, from) : n === route.length - 1 ? landed(spot, to) : spot),
-    );
-  });
+  const roads = placed.routes.map((route) => route.map(floor));
+  const kept = [
+    ...placed.nodes,
+    ...placed.labels.filter((box) => box !== undefined),
+    ...titles.map(({ x, y, width, height }) => boxAround(x, y, width, height)),
+    ...placed.routes
+      .flatMap((route) => [route[0], route.at(-1)])
+      .flatMap((end) => (end ? boxAround(end.x, end.y, HEAD, HEAD) : [])),
+  ];
+  const roomAt = ({ x, z }: Floor): number => {
+    const spot = boxAround(x * scale + placed.width / 2, z * deep + placed.height / 2, 0, 0);
+    return kept.reduce((least, box) => Math.min(least, gapBetween(spot, box)), Infinity);
+  };
   const width = Math.max(placed.width, Math.min(room.width, SMALLEST.width)) + 2 * RIM.x;
   const height = Math.max(placed.height, Math.min(room.height, SMALLEST.height)) + 2 * RIM.y;
   return {
@@ -134,6 +132,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     cards: {
       terraces,
       zones,
+      roomAt,
       labels: labels.filter(({ text }) => text !== ''),
       badges: sizes.nodes.map(
         ({ badge }, at) =>
