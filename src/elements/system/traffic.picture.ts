@@ -64,7 +64,9 @@ export function drawPartTraffic(
   const front = { x: side, z: z + form.depth / 2 };
   if (duplicates > 0) drawStack(`${id}/duplicates`, front, duplicates, { role: 'fail', body: 'record' }, picture);
   else drawStack(`${id}/deduplicated`, front, deduplicated, { role: 'backend', body: 'draft' }, picture);
-  drawStack(`${id}/lost`, { x: side, z: z - form.depth / 2 }, lostWrites, { role: 'fail', body: 'missing' }, picture);
+  // The place further back is partly hidden by the body.
+  const free = duplicates + deduplicated > 0 ? { x: side, z: z - form.depth / 2 } : front;
+  drawStack(`${id}/lost`, free, lostWrites, { role: 'fail', body: 'missing' }, picture);
   const shed = recent.part(at, 'shed');
   if (shed + recent.part(at, 'displaced') + recent.part(at, 'cancelled') > 0)
     drawSign(`${id}/shed`, 'cross', 'fail', { x: heap.x, z: heap.z + 0.9 }, picture);
