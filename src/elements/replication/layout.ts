@@ -78,7 +78,7 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
       width: whole,
       depth: depth + 2.2 * scale,
       radius: 0.3,
-      headroom: 1.3 * scale + (sparse ? 0.9 : 0),
+      headroom: 1.3 * scale + (sparse ? 0.9 : isCrowded ? 0 : 0.75),
     },
     places: new Map(order.map((id, row) => [id, { x, z: zs[row]! }])),
     rail: { x: x + between, length: slots * pitch, size, width },

@@ -109,6 +109,13 @@ function timerOf(state: ReplicationState, server: Server, nowUs: number): Timer 
   return share > 1 - SHOWN_FROM - (isPrimary ? 0 : 0.15) ? undefined : { share, urgent: share < 0.25 };
 }
 
+function namePlace(moment: ReplicationMoment, { isCrowded, scale }: Layout, isPrimary: boolean): Partial<NodeMark> {
+  if (isCrowded) return { nameSide: 'right' };
+  // Below the primary, its long name would lie on the bridges. With `follow`, a callout needs the sky.
+  if (isPrimary && moment.state.servers.size > 2 && !follows(moment)) return { nameSide: 'above' };
+  return { nameOffset: { z: HALF_DEPTH * scale } };
+}
+
 function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at: Floor): NodeMark {
   const { state, nowUs, name, text, selected } = moment;
   const standing = statusOf(state, server);
@@ -122,11 +129,7 @@ function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at:
     ...at,
     inlay: name(server.id),
     body: server.role === 'primary' ? 'drums' : 'copy-drums',
-    ...(layout.isCrowded
-      ? { nameSide: 'right' }
-      : {
-          nameOffset: { x: isPrimary && state.servers.size > 2 ? 0.9 : 0, z: HALF_DEPTH * layout.scale },
-        }),
+    ...namePlace(moment, layout, isPrimary),
     caption: isPrimary
       ? text(degraded ? 'replication.degraded' : 'role.primary')
       : standing === 'deposed'
