@@ -19,6 +19,8 @@ export interface Cards {
   readonly zones: readonly (Pick<IslandMark, 'id' | 'outline'> & { readonly links: readonly number[] })[];
   /** The distance in px from a point to the nearest pad, text or arrowhead. */
   readonly roomAt: (point: Floor) => number;
+  /** Whether several links pass near a point. */
+  readonly isShared: (point: Floor) => boolean;
   /** Names, further label lines, zone titles and link labels. */
   readonly labels: readonly LabelMark[];
   /** For each part, an empty label if its card has room for a live value. */

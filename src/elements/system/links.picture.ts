@@ -90,8 +90,9 @@ export function drawLink(
   linesOf(moment, link).forEach(({ role, width, line, heads }, n, { length }) => {
     const own = n === 0 ? id : `${id}/${n}`;
     const path = length === 1 ? points : beside(points, (n - (length - 1) / 2) * apart);
-    // The colour for text stands out from the ground better than the colour for lines.
-    const tone = isFailing ? 'fail' : ROLES[role].text;
+    // The colour for text stands out from the ground better than the colour for lines, but in a chart the kinds
+    // of link must differ from each other.
+    const tone = isFailing ? 'fail' : layout.cards && role === 'client' ? role : ROLES[role].text;
     const whole = lengthOf(path);
     const pointed = { start: heads === 'start' || heads === 'both', end: heads === 'end' || heads === 'both' };
     // The line ends inside an arrowhead, so that the tip stays sharp.

@@ -26,6 +26,8 @@ const most = 48;
 const aside = 0.1;
 /** How far in front of a line a packet at the start of its flight must be to appear on it. */
 const ahead = 1.1;
+/** The room that a packet needs in a chart, in px. */
+const CLEAR = 7;
 
 interface Request extends Whereabouts {
   readonly id: number;
@@ -126,7 +128,7 @@ function lengthened(from: Floor, to: Floor): { readonly from: Floor; readonly to
 function clearSpot(points: readonly Floor[], share: number, { roomAt }: Cards): Floor {
   for (let step = 0; step < 40; step += 1) {
     const spot = along(points, share + (step % 2 ? step : -step) / 80);
-    if (roomAt(spot) >= 7) return spot;
+    if (roomAt(spot) >= CLEAR) return spot;
   }
   return along(points, 0.5);
 }
@@ -155,7 +157,7 @@ function packetOf(
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
     share: cards ? 0 : share,
-    scale: cards ? 0.55 : 0.85,
+    scale: cards ? (cards.roomAt({ x, z }) < CLEAR ? 0.4 : 0.55) : 0.85,
     cargo: isFollowed || (isAnswer && !isGood) ? 'none' : isAnswer ? 'response' : 'request',
     plain: true,
     ...(follows(moment) && { label: text(`follow.${!isAnswer ? 'request' : isGood ? 'ok' : 'error'}`) }),

@@ -150,8 +150,9 @@ function drawTraffic(
       if (n > 0 && spread(n) >= many) continue;
       const { x, z } = along(path, edge + ((phase + n / places) % 1) * (1 - 2 * edge));
       // In a chart, a message shrinks away before it would touch a pad, text or an arrowhead.
-      const fit = cards ? Math.min(1, cards.roomAt({ x, z }) / (0.6 * size * plate.scale!)) : 1;
-      if (fit < 0.6) continue;
+      const fit = cards ? Math.min(1, cards.roomAt({ x, z }) / (0.7 * size * plate.scale!)) : 1;
+      // Where lines meet, it would hide which is which.
+      if (fit < 0.75 || (role !== 'fail' && cards?.isShared({ x, z }))) continue;
       picture.prop({
         id: `road/${links[link]!.id}/${name}-${n}`,
         body: chosen ?? (isCall ? 'envelope' : 'ball'),

@@ -5,6 +5,7 @@ import { ancestry, centreOf, crosses } from './graph.ts';
 import type { Placement, Spot } from './graph.ts';
 import type { Skeleton } from './skeleton.ts';
 import type { Spacing } from './spacing.ts';
+import { Tracks } from './tracks.ts';
 
 /** The length of the straight segment at each end, for the arrowhead, in px. */
 const STUB = 10;
@@ -21,11 +22,15 @@ function curve(from: Spot, to: Spot): readonly Spot[] {
 }
 
 /** Joins the stops with as few curves as the obstacles allow. Neighbouring stops can always be joined. */
-function smooth(stops: readonly Spot[], obstacles: readonly Box[]): readonly Spot[] {
+function smooth(
+  stops: readonly Spot[],
+  obstacles: readonly Box[],
+  isFree: (line: readonly Spot[]) => boolean,
+): readonly Spot[] {
   const isClear = (from: Spot, to: Spot): boolean => {
     const bounds = { left: Math.min(from.x, to.x), right: Math.max(from.x, to.x), top: from.y, bottom: to.y };
     const line = curve(from, to);
-    return !obstacles.some((box) => overlaps(bounds, box) && crosses(line, box));
+    return !obstacles.some((box) => overlaps(bounds, box) && crosses(line, box)) && isFree(line);
   };
   const points: Spot[] = [];
   for (let at = 0; at < stops.length - 1;) {
@@ -94,9 +99,10 @@ export function routesOf(
         : { box: boxes.nodes[edge[side]]!, row: nodes[edge[side]]!.first, towards };
     });
   const [starts, ends] = [endsAt('from'), endsAt('to')];
-  return graph.edges.map(({ from, to }, at) => {
+  const tracks = new Tracks();
+  const routers = graph.edges.map(({ from, to }, at) => {
     const [start, end, label] = [starts[at], ends[at], boxes.labels[at]];
-    if (!start || !end) return from === to ? loopAt(boxes.nodes[from]!) : [];
+    if (!start || !end) return () => (from === to ? loopAt(boxes.nodes[from]!) : []);
     const first = { x: portOf(start, starts, portGap), y: start.box.bottom };
     const last = { x: portOf(end, ends, portGap), y: end.box.top };
     // Go straight through each row, and move sideways only in the empty space between rows.
@@ -122,6 +128,14 @@ export function routesOf(
           [via, ...stops.filter(({ y }) => y > via.y)],
         ]
       : [stops];
-    return [first, stops[0]!, ...legs.flatMap((leg) => smooth(leg, obstacles)), last];
+    return () => {
+      const curves = legs.flatMap((leg) => smooth(leg, obstacles, (line) => !tracks.merges(at, line)));
+      const route = [first, stops[0]!, ...curves, last];
+      tracks.set(at, route);
+      return route;
+    };
   });
+  // The second pass lets each route avoid the later ones too.
+  for (const route of routers) route();
+  return routers.map((route) => route());
 }

@@ -14,8 +14,12 @@ const RESERVE = 1.06;
 /** A word with no break opportunity is split if it is wider than this, in px. */
 const LONGEST_WORD = 170;
 
-/** Break after spaces and after punctuation inside paths and identifiers, and between East Asian characters. */
-const breaks = /(?<= )|(?<=[^\s/]{3}[-/_.,])(?=\p{L}\S{2})|(?<=:\/\/)|(?<=[\u3040-\u9fff])(?=[\u3040-\u9fff])/u;
+/**
+ * Break after spaces, except before a final number, after punctuation inside paths and identifiers, and between East
+ * Asian characters.
+ */
+const breaks =
+  /(?<= )(?!\d\d?$)|(?<=[^\s/]{3}[-/_.,])(?=\p{L}\S{2})|(?<=:\/\/)|(?<=[\u3040-\u9fff])(?=[\u3040-\u9fff])/u;
 
 function fill(pieces: readonly string[], fits: (line: string) => boolean): readonly string[] {
   const lines: string[] = [];

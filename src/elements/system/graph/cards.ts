@@ -41,14 +41,17 @@ export const scaleOf = ({ nodes: { length } }: Content, { isDetailed, isTight }:
 
 const PADDING = 5;
 /** Below a zone's title, so that it hides no arrowhead. */
-const UNDER_TITLE = 8;
+const UNDER_TITLE = 10;
+/** The width of an arrowhead, and a gap. */
+const PORT = 11;
 const BADGE = { width: 96, height: 15 };
 
 export const wrapTitle = (title: string, width: number): TextBlock => wrap(title, width, 12, 600);
 
-function cardOf(node: NodeContent, style: Style, scale: number): Card {
+function cardOf(node: NodeContent, style: Style, scale: number, ports: number): Card {
   const form = (style.isDetailed && node.detailed) || node.simple;
-  const rise = BODY.rise * form.size * scale + 2;
+  const isTall = node.kind === 'clients' || node.kind === 'cache';
+  const rise = (BODY.rise + (isTall ? 0.14 : 0.02)) * form.size * scale;
   const body = { width: form.width * scale, height: form.depth * FORESHORTENING * scale + rise };
   const heading = wrap(node.heading, style.measure, style.measure > 100 ? 13 : 12, style.isTight ? 500 : 600);
   const detail = wrap(style.hasDetails ? node.detail : '', Math.max(style.measure * 1.15, heading.width), 12);
@@ -57,7 +60,9 @@ function cardOf(node: NodeContent, style: Style, scale: number): Card {
     width: Math.max(heading.width, detail.width, badge.width),
     height: heading.height + detail.height + badge.height,
   };
-  const width = style.isBeside ? body.width + text.width + 2 * PADDING : Math.max(body.width, text.width);
+  const width = style.isBeside
+    ? body.width + text.width + 2 * PADDING
+    : Math.max(body.width, text.width, Math.min(ports, 8) * PORT);
   const height = style.isBeside ? Math.max(body.height, text.height) : body.height + 1 + text.height;
   const x = style.isBeside ? body.width / 2 + 2 : 0;
   const top = style.isBeside ? -text.height / 2 : height / 2 - text.height;
@@ -83,8 +88,12 @@ const wrapLabel = (label: string, { measure }: Style): TextBlock =>
 
 export function typeset(content: Content, style: Style): Typeset {
   const { nodes, links, zones, graph } = content;
+  const portsOf = (node: number, side: 'from' | 'to'): number =>
+    graph.edges.filter((edge) => edge[side] === node && !edge.isHidden).length;
   return {
-    nodes: nodes.map((node) => cardOf(node, style, scaleOf(content, style))),
+    nodes: nodes.map((node, at) =>
+      cardOf(node, style, scaleOf(content, style), Math.max(portsOf(at, 'from'), portsOf(at, 'to'))),
+    ),
     labels: links.map(({ label }, at) =>
       padded(wrapLabel(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style)),
     ),

@@ -22,6 +22,8 @@ const costs = {
   turned: 500,
   folded: 450,
   backwardEdges: 150,
+  /** Wide cards in a densely linked graph, which force links into detours. */
+  squeezed: 300,
   panning: 3000,
   /** Per additional screenful to pan across. */
   overflow: 5000,
@@ -80,6 +82,7 @@ function bestFor(content: Content, layout: Placer, room: Size) {
       cost: costs.folded + (isSideways ? costs.turned : 0),
     })),
   ];
+  const isDense = content.links.length > content.nodes.length;
   const styles = stylesFor(content);
   const typesets = new Map<Style, Typeset>();
   let best: { readonly choice: Choice; readonly cost: number; readonly isComplete: boolean } | undefined;
@@ -92,8 +95,13 @@ function bestFor(content: Content, layout: Placer, room: Size) {
       if (style === styles[0] && !layout.canAfford(choice)) break;
       const { width, height } = layout.measure(choice, room);
       const overflow = Math.max(1, (width - 0.5) / room.width) * Math.max(1, (height - 0.5) / room.height) - 1;
+      const isSqueezed = style.isBeside && !choice.isTurned && width >= room.width && isDense;
       const cost =
-        arrangement.cost + style.cost + height + (overflow > 0 ? costs.panning + overflow * costs.overflow : 0);
+        arrangement.cost +
+        style.cost +
+        height +
+        (isSqueezed ? costs.squeezed : 0) +
+        (overflow > 0 ? costs.panning + overflow * costs.overflow : 0);
       if (!best || cost < best.cost)
         best = { choice, cost, isComplete: overflow === 0 && style.cost < costs.simpleBodies };
     }

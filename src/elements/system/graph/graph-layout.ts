@@ -2,6 +2,7 @@
 import { CHART_MARGIN, FORESHORTENING } from '../../../scene/chart-view.ts';
 import { ancestry, centreOf, crosses } from '../../../scene/graph/graph.ts';
 import type { Placement, Size, Spot } from '../../../scene/graph/graph.ts';
+import { crowdingOf } from '../../../scene/graph/tracks.ts';
 import type { TextBlock } from '../../../scene/graph/wrap.ts';
 import { boxAround, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
@@ -113,8 +114,11 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
       .flatMap((route) => [route[0], route.at(-1)])
       .flatMap((end) => (end ? boxAround(end.x, end.y, HEAD, HEAD) : [])),
   ];
-  const roomAt = ({ x, z }: Floor): number => {
-    const spot = boxAround(x * scale + placed.width / 2, z * deep + placed.height / 2, 0, 0);
+  const spotOf = ({ x, z }: Floor): Spot => ({ x: x * scale + placed.width / 2, y: z * deep + placed.height / 2 });
+  const isShared = crowdingOf(placed.routes);
+  const roomAt = (point: Floor): number => {
+    const { x, y } = spotOf(point);
+    const spot = boxAround(x, y, 0, 0);
     return kept.reduce((least, box) => Math.min(least, gapBetween(spot, box)), Infinity);
   };
   const width = Math.max(placed.width, Math.min(room.width, SMALLEST.width)) + 2 * RIM.x;
@@ -133,6 +137,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
       terraces,
       zones,
       roomAt,
+      isShared: (point) => isShared(spotOf(point)),
       labels: labels.filter(({ text }) => text !== ''),
       badges: sizes.nodes.map(
         ({ badge }, at) =>
