@@ -165,25 +165,29 @@ describe('a reader', () => {
       const concept = await conceptOf(slug);
       const { state } = runOf(concept, { scenario: 'default', seed: '1' }).timeline;
       const sides = concept.actions.find(({ needs }) => needs === 'groups')?.sides?.(state) ?? concept.nodes(state);
-      const xs = [...inside(figure).querySelectorAll<HTMLElement>('.node')]
+      const buttons = [...inside(figure).querySelectorAll<HTMLElement>('.node')]
         .filter((each) => sides.includes(each.dataset['id'] ?? ''))
-        .map((each) => each.getBoundingClientRect())
-        .map(({ left, right }) => (left + right) / 2 - box.left)
-        .sort((a, b) => a - b);
-      const widest = xs
-        .slice(1)
-        .map((at, n) => [at - xs[n]!, (at + xs[n]!) / 2] as const)
-        .sort((a, b) => b[0] - a[0])[0]!;
-      const x = widest[1];
+        .map((each) => each.getBoundingClientRect());
+      const widestGap = (all: number[]) =>
+        all
+          .sort((a, b) => a - b)
+          .slice(1)
+          .map((at, n) => ({ width: at - all[n]!, middle: (at + all[n]!) / 2 }))
+          .sort((a, b) => b.width - a.width)[0]!;
+      const x = widestGap(buttons.map(({ left, right }) => (left + right) / 2 - box.left));
+      const y = widestGap(buttons.map(({ top, bottom }) => (top + bottom) / 2 - box.top));
+      // Servers that stand in one column need a horizontal line.
+      const along = (share: number): [number, number] =>
+        x.width > 10 ? [x.middle, share * box.height] : [share * box.width, y.middle];
       const done: { readonly action: string; readonly args?: unknown; readonly target?: string }[] = [];
       figure.addEventListener('ds-act', ({ detail }) => done.push(detail));
-      send('pointermove', x, 2);
+      send('pointermove', ...along(0.01));
       await until(() => inside(figure).querySelector('.cutline') !== null, 'a line to draw with');
-      send('pointerdown', x, 2);
-      send('pointermove', x, box.height / 2);
-      send('pointermove', x + 1, box.height - 2);
+      send('pointerdown', ...along(0.01));
+      send('pointermove', ...along(0.5));
+      send('pointermove', ...along(0.99));
       assert.ok(inside(figure).querySelector('.cutline path')!.getAttribute('d'), 'the line is seen');
-      send('pointerup', x + 1, box.height - 2);
+      send('pointerup', ...along(0.99));
       assert.equal(done[0]?.action, 'cut', JSON.stringify(done));
       const groups = String((done[0]?.args as { readonly groups?: string } | undefined)?.groups ?? '');
       assert.match(groups, /^[\w,-]+\|[\w,-]+$/);
