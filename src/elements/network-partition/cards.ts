@@ -76,14 +76,17 @@ export function lossAt(moment: PartitionMoment, node: string): Loss | null {
 }
 
 /** The value in the bin, and the top of its card. The bin stands on the seam, or beside the chasm while that is open. */
-export function binOf(moment: PartitionMoment, { yards, cracks }: Layout): { loss: Loss; top: Point } | undefined {
+export function binOf(
+  moment: PartitionMoment,
+  { yards, cracks, clearing }: Layout,
+): { loss: Loss; top: Point } | undefined {
   const { state } = moment;
   for (const [side, ids] of sidesNow(state).entries()) {
     const loss = ids.map((id) => lossAt(moment, id)).find(Boolean);
     // A side between two chasms has no room for it.
     if (!loss || (state.wall && yards.length > 2)) continue;
     const { x, z } = yards[side]!;
-    return { loss, top: { x: state.wall ? x : cracks[0]![0]!.x, y: 1.25, z: z - 0.4 } };
+    return { loss, top: { x: state.wall ? x : cracks[0]![0]!.x, y: 1.25, z: (state.wall ? z : clearing) - 0.4 } };
   }
   return undefined;
 }

@@ -2,12 +2,12 @@
 import type { PartitionState } from '../../models/network-partition/state.ts';
 import { banksOf } from '../../scene/kits/banks.ts';
 import type { Banks } from '../../scene/kits/banks.ts';
-import type { Floor, Plate } from '../../scene/picture.ts';
+import type { Floor, NodeMark, Plate } from '../../scene/picture.ts';
 
 /** The room for a node with its cards, its name and a crown. */
 export const CELL = { width: 2.3, depth: 4.7 } as const;
 /** The width of a chasm. */
-export const GAP = 1.35;
+const GAP = 1.35;
 /** Every second node of a row stands this much further back, so that the roads between them stay apart. */
 const STAGGER = 1.5;
 /** The depth from the first row of nodes to the clients, and the ground behind the nodes and in front of the clients. */
@@ -18,6 +18,11 @@ export const PILLAR = 0.95;
 export interface Layout extends Banks {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
+  /** The side of a node on which its name is next to it and clear of its cards and links. */
+  readonly nameSides: ReadonlyMap<string, NodeMark['nameSide']>;
+  /** The z of a place on the first crack that no link crosses. */
+  readonly clearing: number;
+  readonly gap: number;
   /** Scale of the nodes. */
   readonly scale: number;
   /** For each side, a free place at the front, between its client and the chasm. */
@@ -52,21 +57,47 @@ function gridOf(sides: readonly (readonly string[])[], rows: number) {
   return { columns, widths, width, depth: ROOM.back + nodes + ROOM.clients + ROOM.front };
 }
 
+/** The ground and the nodes on it, around the origin. */
+interface Grid extends Pick<Layout, 'yards'> {
+  readonly borders: readonly number[];
+  readonly depth: number;
+  readonly places: ReadonlyMap<string, Floor>;
+  readonly nameSides?: Layout['nameSides'];
+}
+
+/** Two small sides face each other row by row, so that each link across the chasm has a row to itself. */
+function facing({ clients }: PartitionState, sides: readonly (readonly string[])[], tall: boolean): Grid {
+  const rows = Math.max(...sides.map((side) => side.length));
+  const [half, inner, pitch] = tall ? [5.2, 2.3, 7] : [7.4, 3, 6];
+  const outer = inner + (tall && rows === 2 ? 0.5 : 1.7);
+  const depth = (rows - 1) * pitch * (rows > 2 ? 0.8 : 1) + 4.2;
+  const [first, last] = [1.6 - depth / 2, depth / 2 - 2.6];
+  const places = new Map<string, Floor>();
+  const nameSides = new Map<string, NodeMark['nameSide']>();
+  const yards = sides.map((side, at) => {
+    const sign = at === 0 ? -1 : 1;
+    side.forEach((id, row) => {
+      places.set(id, { x: sign * (row === 1 ? outer : inner), z: first + ((last - first) * row) / (rows - 1) });
+      nameSides.set(id, row === 0 ? 'above' : at === 0 ? 'left' : 'right');
+    });
+    for (const { id, home } of clients.values())
+      if (side.includes(home)) places.set(id, { x: sign * (half - 0.9), z: first + (tall && rows === 2 ? 2.4 : 0) });
+    return { x: sign * 1.5, z: depth / 2 - 0.9 };
+  });
+  return { borders: [-half, 0, half], depth, places, nameSides, yards };
+}
+
 /** Each side has its nodes in rows, and its client in front. With `tall`, there are more rows, for phones. */
-export function layoutOf(state: PartitionState, tall: boolean): Layout {
-  const sides = sidesNow(state);
+function inRows(state: PartitionState, sides: readonly (readonly string[])[], tall: boolean): Grid {
   const most = Math.max(...sides.map((side) => side.length));
   const extent = ({ width, depth }: ReturnType<typeof gridOf>): number =>
     Math.max(width / (tall ? 1.45 : 1.75), 0.53 * depth + 2);
   const { columns, widths, width, depth } = Array.from({ length: most }, (_, i) => gridOf(sides, i + 1)).reduce(
     (best, each) => (extent(each) < extent(best) ? each : best),
   );
-  const services = servicesOf(state);
-  const behind = services.length > 0 ? 2 * PILLAR + 0.7 : 0;
-  const front = (depth + behind) / 2;
   const borders = widths.reduce((all, each) => [...all, all.at(-1)! + each], [-width / 2]);
   const places = new Map<string, Floor>();
-  const ahead = front - ROOM.front;
+  const ahead = depth / 2 - ROOM.front;
   const yards = sides.map((side, at) => {
     // The first side is mirrored, so that the first node of each is nearest to the chasm.
     const [inner, outwards] = at === 0 ? [borders[1]!, -1] : [borders[at]!, 1];
@@ -83,15 +114,38 @@ export function layoutOf(state: PartitionState, tall: boolean): Layout {
       if (side.includes(home)) places.set(id, { x: from(isOuter ? widths[at]! - 1.05 : widths[at]! / 2), z: ahead });
     return { x: from(1.75), z: ahead - 0.1 };
   });
+  return { borders, depth, places, yards };
+}
+
+export function layoutOf(state: PartitionState, tall: boolean): Layout {
+  const sides = sidesNow(state);
+  const most = Math.max(...sides.map((side) => side.length));
+  const isFacing = sides.length === 2 && most > 1 && most <= 3;
+  const { borders, depth, nameSides = new Map(), ...grid } = (isFacing ? facing : inRows)(state, sides, tall);
+  const services = servicesOf(state);
+  const behind = services.length > 0 ? 2 * PILLAR + (isFacing ? 3.6 : 0.7) : 0;
+  const front = (depth + behind) / 2;
+  const forward = ({ x, z }: Floor): Floor => ({ x, z: z + behind / 2 });
+  const places = new Map([...grid.places].map(([id, place]) => [id, forward(place)]));
   // Services belong to no side, so they stand apart, behind the first chasm.
   for (const [at, id] of services.entries())
     places.set(id, { x: borders[1]! + 2.6 * (at - (services.length - 1) / 2), z: PILLAR - front });
   return {
     ...banksOf(borders, front - depth, front),
-    plate: { shape: 'rectangle', width, depth: depth + behind, radius: 0.9, headroom: 1.5 },
+    plate: {
+      shape: 'rectangle',
+      width: -2 * borders[0]!,
+      depth: depth + behind,
+      radius: 0.9,
+      headroom: isFacing && !behind ? 2.7 : 1.5,
+      frontal: true,
+    },
     places,
-    yards,
+    nameSides,
+    yards: grid.yards.map(forward),
     front,
+    clearing: isFacing && most === 2 ? behind / 2 + 0.7 : front - 0.9,
+    gap: isFacing ? 0.9 : GAP,
     scale: most === 1 && sides.length === 2 ? 1.3 : 1.1,
   };
 }

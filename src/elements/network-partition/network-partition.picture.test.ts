@@ -78,6 +78,22 @@ describe('The network partition picture', () => {
     );
   });
 
+  it('draws the cut links in red, each on a row of its own, and writes every role', () => {
+    for (const tall of [false, true]) {
+      const { links, nodes } = pictureOf(run(5_000), { tall });
+      const cut = links.filter(({ state, role }) => state === 'blocked' && role === 'fail');
+      assert.deepEqual(
+        cut.map(({ id }) => id),
+        ['n1-n3', 'n2-n4'],
+      );
+      assert.ok(cut.every(({ from, to }) => from.z === to.z) && cut[1]!.from.z - cut[0]!.from.z > 4);
+      assert.deepEqual(
+        nodes.slice(0, 4).map(({ caption }) => caption.split(' ')[0]),
+        ['Primary', 'Replica', 'Primary', 'Replica'],
+      );
+    }
+  });
+
   it('puts a value in the bin only after a merge has discarded it', () => {
     const binned = (made: Run): readonly (string | undefined)[] =>
       pictureOf(made, { last: (type, matches) => made.last(type, matches) })

@@ -8,13 +8,13 @@ import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { drawBin, drawCards, lossAt } from './cards.ts';
-import { crossing, GAP, layoutOf, PILLAR, servicesOf, sidesNow } from './layout.ts';
+import { crossing, layoutOf, PILLAR, servicesOf, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
 import { drawSiblingClocks } from './sibling-clocks.ts';
 import { keyShown, stripOf } from './tiles.ts';
 import type { Strip } from './tiles.ts';
-import { isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
+import { follows, isSparse, isTerse, shows, showsNode } from '../../story/picture/layers.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { Id, PartitionMoment } from './network-partition.types.ts';
 
@@ -47,7 +47,7 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
   const broken = state.wall !== null;
   if (broken || wasPartitioned(state, nowUs))
     layout.cracks.forEach((points, at) => {
-      picture.wall({ id: `crack-${at}`, points, gap: GAP, state: broken ? 'open' : 'healed' });
+      picture.wall({ id: `crack-${at}`, points, gap: layout.gap, state: broken ? 'open' : 'healed' });
     });
   drawLinks(moment, layout, picture);
   const key = keyShown(state);
@@ -57,11 +57,28 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
   drawBin(moment, layout, picture);
   drawServices(moment, layout, picture);
   drawMessages(moment, layout, picture);
+  if (broken && state.stats.vanished > 0 && !isSparse(moment) && !isTerse(moment))
+    picture.label({
+      id: 'dropped',
+      at: { ...layout.cracks[0]![0]!, y: 1.3 },
+      text: moment.text('network-partition.messages-dropped'),
+      role: 'fail',
+      priority: 20,
+      side: 'above',
+      ground: 'rim',
+    });
   if (!isTerse(moment) && shows(moment, 'sides'))
     layout.yards.forEach(({ x }, at) => {
       picture.label({
         id: `side-${at}`,
-        at: { x: layout.yards.length > 2 ? x : x * 1.2, y: layout.yards.length > 2 ? -1 : -0.5, z: layout.front },
+        at:
+          layout.yards.length > 2
+            ? { x, y: -1, z: layout.front }
+            : {
+                x: layout.nameSides.size > 0 ? Math.sign(x) * (layout.plate.width / 2 - 1.3) : 1.3 * x,
+                y: 0,
+                z: layout.front - 0.9,
+              },
         text: moment.text('network-partition.side', { side: sideName(at) }),
         role: 'muted',
         priority: 8,
@@ -91,7 +108,8 @@ function drawNode(
   const strip = key === null || !node.up ? null : stripOf(state, node, key, terse);
   const mark = nodeMark(moment, layout, node);
   const note = strip && !terse && mark.role !== 'frozen' && noteOf(moment, node, strip);
-  picture.node({ ...mark, ...(note && { caption: note, needsCaption: moment.state.nodes.size <= 2 }) });
+  const caption = note && mark.role === 'replica' ? note : [mark.caption, note].filter(Boolean).join(' · ');
+  picture.node({ ...mark, caption, needsCaption: state.nodes.size <= (terse ? 4 : 6) });
   if (!strip?.versions[0]) return;
   drawCards(picture, node.id, at, strip, layout.scale);
   const { leaseLeft } = nodeView(state, node, nowUs);
@@ -135,14 +153,17 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
   const epoch = text(state.config.policy === 'fencing-token' ? 'network-partition.token' : 'network-partition.epoch', {
     epoch: volatile.epoch,
   });
+  const nameSide = layout.nameSides.get(id);
   return {
     id,
     role,
     ...placeOf(layout, id),
     inlay: name(id),
     body: isFenced || volatile.role === 'primary' ? 'drums' : 'copy-drums',
-    // The body shows a replica, and the crown a primary.
-    caption: word === text('role.replica') || (moment.tall && word === text('role.primary')) ? '' : word,
+    // A story has other words to show, and the body says the same.
+    caption: isSparse(moment) && (word === text('role.replica') || word === text('role.primary')) ? '' : word,
+    // A callout needs the top of its node.
+    ...(nameSide && !(nameSide === 'above' && follows(moment)) && { nameSide }),
     word,
     ...(role === 'acting-primary' && shows(moment, 'epochs') ? { badge: epoch } : {}),
     ...(isFenced && isTerse(moment) && { badge: word }),
@@ -167,7 +188,6 @@ function drawClient(
     caption: '',
     spoken: text('network-partition.spoken-client', { count: waiting }),
     scale: layout.scale * 0.92,
-    nameOffset: { z: layout.front - placeOf(layout, id).z, y: -0.2 },
     ...(selected === id ? { selected: true } : {}),
   });
 }
@@ -176,7 +196,7 @@ function drawClient(
 function drawServices({ state, text, name, selected }: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
   const service = (id: string, up: boolean, badge: string): void => {
     if (!servicesOf(state).includes(id)) return;
-    picture.island({ id: `${id}/pillar`, outline: pillar(placeOf(layout, id), PILLAR), drop: 1.2 });
+    picture.island({ id: `${id}/pillar`, outline: pillar(placeOf(layout, id), PILLAR), drop: 0.2 });
     picture.node({
       id,
       role: up ? 'server' : 'crashed',
@@ -214,35 +234,36 @@ function pairsOf(state: PartitionState): readonly (readonly [string, string])[] 
 }
 
 function drawLinks({ state }: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
-  const trim = 0.74 * layout.scale;
+  const trim = 0.6 * layout.scale;
   for (const [from, to] of pairsOf(state)) {
     const [a, b] = [state.nodes.get(from), state.nodes.get(to)];
     if (!a || !b) continue;
-    const blocked = !a.up || !b.up || isCut(state.network, from, to) || isCut(state.network, to, from);
-    const follows = (one: PartitionNode, other: PartitionNode): boolean =>
+    const isSevered = isCut(state.network, from, to) || isCut(state.network, to, from);
+    const blocked = !a.up || !b.up || isSevered;
+    const isLedBy = (one: PartitionNode, other: PartitionNode): boolean =>
       other.volatile.role === 'primary' && one.volatile.primary === other.id;
-    const live = !blocked && (follows(a, b) || follows(b, a));
+    const live = !blocked && (isLedBy(a, b) || isLedBy(b, a));
     picture.link({
       id: `${from}-${to}`,
       from: placeOf(layout, from),
       to: placeOf(layout, to),
-      state: blocked ? 'blocked' : live ? 'live' : 'idle',
-      role: live ? 'primary' : 'link',
+      state: blocked ? 'blocked' : 'live',
+      role: isSevered ? 'fail' : live ? 'primary' : 'link',
+      weight: isSevered || live ? 1.6 : 1,
       trim,
     });
   }
   for (const { id, target, outstanding } of state.clients.values()) {
     if (!state.nodes.has(target)) continue;
     const blocked = isCut(state.network, id, target) || isCut(state.network, target, id);
-    const live = outstanding.size > 0 && !blocked;
     picture.link({
       id: `${id}-${target}`,
       from: placeOf(layout, id),
       to: placeOf(layout, target),
-      state: blocked ? 'blocked' : live ? 'live' : 'idle',
-      role: live ? 'client' : 'link',
-      road: 0.7,
-      trim,
+      state: blocked ? 'blocked' : 'live',
+      role: blocked ? 'fail' : 'client',
+      weight: outstanding.size > 0 ? 1.8 : 1.1,
+      trim: 0.5 * layout.scale,
     });
   }
 }
@@ -255,8 +276,9 @@ function drawMessages(moment: PartitionMoment, layout: Layout, picture: PictureB
   drawPackets(moment, picture, {
     packetOf: ({ message }) => (isShown(message) ? packetOf(moment, layout, message) : null),
     wallAt: (from, to) => crossing(from, to, layout),
-    lostLabel: moment.text('network-partition.dropped'),
-    maxLost: 6,
+    // A chasm has its own label, which does not cover it.
+    ...(!moment.state.wall && { lostLabel: moment.text('network-partition.dropped') }),
+    maxLost: 3,
   });
 }
 

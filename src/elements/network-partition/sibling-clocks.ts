@@ -7,7 +7,7 @@ import type { PartitionMoment } from './network-partition.types.ts';
 /** The vector clocks of concurrent versions, one above the other so that they can be compared. */
 export function drawSiblingClocks(
   { state, tall, name }: PartitionMoment,
-  { cracks, front }: Layout,
+  { cracks, clearing }: Layout,
   key: string,
   picture: PictureBuilder,
 ): void {
@@ -18,7 +18,7 @@ export function drawSiblingClocks(
   strip?.versions.forEach(({ id, text, clock, by }, index, { length }) => {
     picture.label({
       id: `clock/${id}`,
-      at: { x: cracks[0]![0]!.x, y: 0, z: front - 1.15 * (length - index - 1) },
+      at: { x: cracks[0]![0]!.x, y: 0, z: clearing + 0.9 - 1.3 * (length - index - 1) },
       text,
       badge: `[${withNames(clock, name)}]`,
       role: by === 'b' ? 'version-b' : 'version-a',

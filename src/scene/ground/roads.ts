@@ -70,7 +70,7 @@ export function linesOf(link: LinkMark, walls: readonly WallMark[]): Line[] {
         { ...line, width: size.width * 1.3, least: size.least * 1.3, phase },
       ];
     if (state === 'live') return [line];
-    if (state === 'blocked') return [{ ...line, tone: 'muted', phase: 0 }];
+    if (state === 'blocked') return [{ ...line, tone: link.role === 'fail' ? tone : 'muted', phase: 0 }];
     return link.road === 0 ? [{ ...line, tone: 'link', opacity: LINK.idle }] : [];
   });
 }

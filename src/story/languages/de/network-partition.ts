@@ -22,6 +22,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.spoken-client': 'wartet auf {count} {count|Antwort|Antworten}',
   'network-partition.kept': 'behielt {value}',
   'network-partition.dropped': 'verworfen',
+  'network-partition.messages-dropped': 'Nachrichten verworfen',
   'network-partition.message-spoken': '{kind} von {from} an {to}',
   'network-partition.message.client-request': 'Schreiben',
   'network-partition.message.client-reply': 'Antwort',

@@ -20,6 +20,7 @@ export const firstWords = {
   'network-partition.spoken-client': 'waiting for {count} {count|response|responses}',
   'network-partition.kept': 'kept {value}',
   'network-partition.dropped': 'dropped',
+  'network-partition.messages-dropped': 'Messages dropped',
   'network-partition.message-spoken': '{kind} from {from} to {to}',
   'network-partition.message.client-request': 'Write',
   'network-partition.message.client-reply': 'Response',

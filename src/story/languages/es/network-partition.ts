@@ -23,6 +23,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.spoken-client': 'espera {count} {count|respuesta|respuestas}',
   'network-partition.kept': 'conservó {value}',
   'network-partition.dropped': 'descartado',
+  'network-partition.messages-dropped': 'Mensajes descartados',
   'network-partition.message-spoken': '{kind} de {from} a {to}',
   'network-partition.message.client-request': 'Escritura',
   'network-partition.message.client-reply': 'Respuesta',

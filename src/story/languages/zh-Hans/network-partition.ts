@@ -22,6 +22,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.spoken-client': '等待 {count} 个应答',
   'network-partition.kept': '保留了 {value}',
   'network-partition.dropped': '已丢弃',
+  'network-partition.messages-dropped': '消息被丢弃',
   'network-partition.message-spoken': '{kind}，从 {from} 到 {to}',
   'network-partition.message.client-request': '写入',
   'network-partition.message.client-reply': '应答',
