@@ -18,6 +18,9 @@ const [gap, narrowestTile, columnGap] = [3, 22, 10];
 /** The ground beside a row of cells, in px. */
 const rim = 10;
 
+/** The height of the ground. A cliff would lie behind the names and the arrows. */
+const slab = 0.15;
+
 /** A rectangle on the floor, around its centre. */
 export interface Patch extends Floor {
   readonly width: number;
@@ -160,7 +163,7 @@ function pillarOutline({ x, z }: Floor, across: number, back: number, front: num
   }));
 }
 
-/** Draws a node's pillar, cells and table. Returns the patches of floor that the node and its data cover on screen. */
+/** Draws a node's pillar, cells and table. Returns the patches of floor that its body, and then its data, cover on screen. */
 export function drawData(moment: ProtocolMoment, layout: Layout, member: Member, picture: PictureBuilder): Patch[] {
   const { id, label } = member;
   const { x, z } = layout.places.get(id)!;
@@ -169,15 +172,15 @@ export function drawData(moment: ProtocolMoment, layout: Layout, member: Member,
   const row = extent.cells && drawCells(moment, layout, member, below(extent.cells), picture);
   const across = Math.max(extent.radius, row && row / 2 + rim) * unit.x;
   const outline = pillarOutline({ x, z }, across, extent.radius * unit.x, extent.pillar * unit.z);
-  picture.island({ id: `${id}/pillar`, outline, drop: Math.min(2, 1.5 * layout.scale) });
+  picture.island({ id: `${id}/pillar`, outline, drop: slab });
   const patch = (widthPx: number, from: number, to: number): Patch => ({
     ...below((from + to) / 2),
     width: widthPx * unit.x,
     depth: (to - from) * unit.z,
   });
   return [
-    patch(50 * layout.scale, -50 * layout.scale, 0),
-    patch(Math.max(row, layout.width > 0 ? 56 : 24), 0, extent.name),
+    patch(50 * layout.scale, -extent.top - 8 * layout.scale, 12 * layout.scale),
+    ...(layout.namedAbove.has(id) ? [] : [patch(Math.max(row, layout.width > 0 ? 44 : 24), 0, extent.name)]),
     ...(layout.tableLines > 0 && label.table?.length
       ? [drawTable(moment, layout, member, below(extent.name), picture)]
       : []),
@@ -204,11 +207,14 @@ export function drawRing(
   // An island cannot have a hole, so the ring is two halves that overlap.
   for (const half of [0, 1]) {
     const path = Array.from({ length: 26 }, (_, step) => points[(48 * half + 2 * step) % 96]!);
-    picture.island({ id: `ring/${half}`, outline: causeway(path, 0.4 + 0.5 * scale), drop: 0.2 });
+    picture.island({ id: `ring/${half}`, outline: causeway(path, 0.25 + 0.3 * scale), drop: slab });
   }
   const isInSight = (key: Floor): boolean =>
-    [...places.values()].every(
-      ({ x, z }) => Math.abs(key.x - x) > 0.7 * scale + 0.35 || key.z < z - 2.6 * scale || key.z > z + scale + 2,
+    [...places].every(
+      ([id, { x, z }]) =>
+        Math.abs(key.x - x) > 0.7 * scale + 0.35 ||
+        key.z < z - 2.6 * scale ||
+        key.z > z + scale + (layout.namedAbove.has(id) ? 0.3 : 2),
     );
   // Two nodes can hold the same key while it moves.
   const distinct = new Map(keys.map((key) => [`${key.at} ${key.text}`, key]));
@@ -223,7 +229,8 @@ export function drawRing(
     const role = color ? colorRoles[color] : 'key';
     picture.prop({ id: `key ${id}`, body: 'key', ...at, size: distinct.size > maxKeyLabels ? 0.45 : 0.7, role });
     if (!text || distinct.size > maxKeyLabels) continue;
-    const [dx, dz] = [centre.x - at.x, centre.z - at.z];
+    // Outside the ring, where there are no arrows.
+    const [dx, dz] = [at.x - centre.x, at.z - centre.z];
     const side = Math.abs(dx) > 1.5 * Math.abs(dz) ? (dx > 0 ? 'right' : 'left') : dz > 0 ? 'below' : 'above';
     const words = {
       text: withNames(text, name),

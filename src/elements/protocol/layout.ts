@@ -23,6 +23,11 @@ const bodyPx = { radius: 38, top: 64, bare: 52 };
 /** The camera's margin around the plate, and the cliff that it shows below the plate. */
 const framePx = { margin: 8, cliff: 24 };
 
+/** The room between two nodes that an arrow needs. */
+const arrowPx = 26;
+
+export const hasArrows = ({ roles }: Protocol): boolean => [...roles.values()].some(({ behavior }) => behavior.links);
+
 /** How much is drawn for each node. */
 interface Detail {
   readonly scale: number;
@@ -36,6 +41,8 @@ export interface Layout extends Detail {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
   readonly ring: ((turn: number) => Floor) | undefined;
+  /** The nodes whose names stand above them, which leaves the inside of a ring to its arrows. */
+  readonly namedAbove: ReadonlySet<string>;
   readonly zoom: number;
   /** The stage height that this layout needs, in real px. */
   readonly height: number;
@@ -86,7 +93,7 @@ export function extentOf({ scale, width, hasCells, tableLines }: Detail, { label
 
 /** Arranges the nodes on a stage, whose top centre is the origin. */
 function place(protocol: Protocol, members: readonly Member[], stage: Size, detail: Detail, variant: number) {
-  const extents = members.map((member) => extentOf(detail, member));
+  let extents = members.map((member) => extentOf(detail, member));
   const areaFor = (need: (edge: 'side' | 'top' | 'bottom', at: number) => number) => {
     const most = (edge: 'side' | 'top' | 'bottom'): number => Math.max(0, ...extents.map((_, at) => need(edge, at)));
     // A table must be on the plate, whereas a name can hang on the cliff below it.
@@ -101,22 +108,31 @@ function place(protocol: Protocol, members: readonly Member[], stage: Size, deta
     members,
     areaFor((edge, at) => extents[at]![edge]),
     variant,
-  ).spots;
-  const front = Math.max(...[...trial.values()].map(({ y }) => y));
-  const area = areaFor(
-    (edge, at) => extents[at]![edge] - (edge === 'bottom' ? front - trial.get(members[at]!.id)!.y : 0),
   );
+  const ys = members.map(({ id }) => trial.spots.get(id)!.y);
+  const [back, front] = [Math.min(...ys), Math.max(...ys)];
+  const isRoomy = hasArrows(protocol) && members.length <= 8;
+  const isRing = trial.ring !== undefined || protocol.definition.layout === 'ring';
+  const isAbove = ys.map((y) => isRoomy && isRing && !detail.hasCells && !detail.tableLines && y < (back + front) / 2);
+  extents = extents.map((each, at) =>
+    isAbove[at] ? { ...each, top: each.top + each.name - each.pillar, bottom: each.pillar } : each,
+  );
+  const area = areaFor(
+    (edge, at) =>
+      extents[at]![edge] - (edge === 'bottom' ? front - ys[at]! : edge === 'top' && isRoomy ? ys[at]! - back : 0),
+  );
+  const gap = isRoomy ? arrowPx : 0;
   const { spots, ring } = arrange(protocol, members, area, variant);
   const isApart = (a: number, b: number): boolean => {
     const [one, other] = [spots.get(members[a]!.id)!, spots.get(members[b]!.id)!];
     const [first, second] = one.y < other.y ? [extents[a]!, extents[b]!] : [extents[b]!, extents[a]!];
-    const across = Math.abs(one.x - other.x) / (first.side + second.side);
-    const down = Math.abs(one.y - other.y) / (first.bottom + second.top);
+    const across = Math.abs(one.x - other.x) / Math.max(first.side + second.side, first.radius + second.radius + gap);
+    const down = Math.abs(one.y - other.y) / (first.bottom + second.top + gap);
     // The corners are empty, because a body is narrower than its pillar and its text.
     return across ** 3 + down ** 3 >= 1;
   };
   const fits = area.height >= 0 && members.every((_, a) => members.every((__, b) => b <= a || isApart(a, b)));
-  return { spots, ring, fits };
+  return { spots, ring, fits, namedAbove: new Set(members.filter((_, at) => isAbove[at]).map(({ id }) => id)) };
 }
 
 /** The plate that the camera fits to a stage. The bodies at the back rise above it. */
@@ -134,6 +150,8 @@ function search(protocol: Protocol, members: readonly Member[], room: Size, tall
   const start = canGrow ? Math.max(120, Math.min(420, room.width * (tall ? 1 : 0.6) - HEADER)) : room.height;
   const zoom = Math.max(1, Math.min(room.width / 480, start / 340));
   const heights = canGrow ? [1, 1.2, 1.45, 1.75].slice(0, tall ? 4 : 3) : [1];
+  // Arrows say more than large bodies do.
+  const largest = hasArrows(protocol) && members.length > 3 ? 0.85 : Infinity;
   const candidates = tiers.flatMap((tier) =>
     heights
       .flatMap((factor) => {
@@ -142,14 +160,16 @@ function search(protocol: Protocol, members: readonly Member[], room: Size, tall
           width: (room.width - 2 * framePx.margin) / zoom,
           height: (height - 2 * framePx.margin) / zoom,
         };
-        return tier.flatMap((detail) =>
-          Array.from({ length: variants }, (_, variant) => {
-            // Small bodies, narrow data, a tall stage and a wrapped row all make a picture harder to read.
-            const cost =
-              -1.6 * Math.log(detail.scale) - 0.6 * Math.log(detail.width || 1) + 1.2 * factor + 0.3 * variant;
-            return { height, stage, detail, variant, cost };
-          }),
-        );
+        return tier
+          .filter(({ scale }) => scale <= largest)
+          .flatMap((detail) =>
+            Array.from({ length: variants }, (_, variant) => {
+              // Small bodies, narrow data, a tall stage and a wrapped row all make a picture harder to read.
+              const cost =
+                -1.6 * Math.log(detail.scale) - 0.6 * Math.log(detail.width || 1) + 1.2 * factor + 0.3 * variant;
+              return { height, stage, detail, variant, cost };
+            }),
+          );
       })
       .sort((a, b) => a.cost - b.cost),
   );
@@ -163,12 +183,14 @@ function search(protocol: Protocol, members: readonly Member[], room: Size, tall
     );
   };
   const chosen = candidates.find((candidate) => hasRoom(candidate) && attempt(candidate).fits) ?? candidates.at(-1)!;
-  const { spots, ring } = attempt(chosen);
+  const { spots, ring, namedAbove } = attempt(chosen);
   const { plate, middle } = plateFor(chosen.stage, chosen.detail);
   const floor = ({ x, y }: Spot): Floor => ({ x: x * unit.x, z: (y - middle) * unit.z });
   return {
     ...chosen.detail,
-    plate,
+    // A turn would move bodies and names onto the arrows that were routed around them.
+    plate: { ...plate, frontal: hasArrows(protocol) },
+    namedAbove,
     zoom,
     height: chosen.height,
     places: new Map(members.map(({ id }) => [id, floor(spots.get(id)!)])),

@@ -4,7 +4,7 @@ import { linkId, presentIn } from '../../models/protocol/state.ts';
 import type { Arrow, Member, ProtocolState } from '../../models/protocol/state.ts';
 import { cracksBetween, crossing } from '../../scene/cracks.ts';
 import { terrace } from '../../scene/ground/outlines.ts';
-import type { Floor, LinkMark, PictureBuilder, Role } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { withNames } from '../../story/text/node-names.ts';
@@ -91,7 +91,13 @@ const isOn = ({ x, z }: Floor, patch: Patch): boolean =>
   Math.abs(x - patch.x) < patch.width / 2 + 0.08 && Math.abs(z - patch.z) < patch.depth / 2 + 0.08;
 
 /** The points of an arrow, clear of both nodes and their data. It bends around the nodes in between. */
-function routeOf({ from, to }: Arrow, layout: Layout, patches: readonly Patch[], isMutual: boolean): Floor[] {
+function routeOf(
+  { from, to }: Arrow,
+  layout: Layout,
+  patches: readonly Patch[],
+  bodies: readonly Patch[],
+  isMutual: boolean,
+): Floor[] {
   const [start, end] = [layout.places.get(from)!, layout.places.get(to)!];
   const [length, clearance] = [distance(start, end), clearanceOf(layout)];
   const left = { x: (end.z - start.z) / length, z: (start.x - end.x) / length };
@@ -111,7 +117,10 @@ function routeOf({ from, to }: Arrow, layout: Layout, patches: readonly Patch[],
   // On a ring, the inside is on the right of a clockwise arrow.
   const inwards = Math.sign(-left.x * (start.x + end.x) - left.z * (start.z + end.z)) || 1;
   const bulges = [0, 0.6 * inwards, 1.1 * inwards, -1.1 * inwards, 1.6 * inwards];
-  const bulge = length > 0 ? (bulges.find((each) => isFree(curve(each * layout.scale))) ?? 0) : 0;
+  const free = length > 0 ? bulges.filter((each) => isFree(curve(each * layout.scale))) : [];
+  const isInSight = (each: number): boolean =>
+    curve(each * layout.scale).every((point) => !bodies.some((body) => isOn(point, body)));
+  const bulge = free.find(isInSight) ?? free[0] ?? 0;
   const points = curve(bulge * layout.scale).filter(
     (point) => Math.min(distance(point, start), distance(point, end)) >= clearance,
   );
@@ -140,27 +149,24 @@ function drawArrows(
   const drawn = all.filter((arrow) => hasFaint || !isFaint(arrow)).sort((a, b) => rankOf(a) - rankOf(b));
   const arrows = new Map(drawn.map((arrow) => [`${arrow.from}>${arrow.to}`, arrow]));
   const routes = knownRoutes.get(layout) ?? knownRoutes.set(layout, new Map()).get(layout)!;
-  const bridges = new Map<string, LinkMark>();
   for (const [id, arrow] of arrows) {
     const { from, to, text, color, dashed, owner } = arrow;
     const isMutual = arrows.has(`${to}>${from}`);
     const patches = [from, to].flatMap((end) => covered.get(end) ?? []);
-    const key = [id, isMutual, ...patches.flatMap(({ width, depth }) => [width, depth])].join();
-    const points = routes.get(key) ?? routes.set(key, routeOf(arrow, layout, patches, isMutual)).get(key)!;
+    const key = [id, isMutual, covered.size, ...patches.flatMap(({ width, depth }) => [width, depth])].join();
+    const bodies = (): Patch[] =>
+      [...covered].flatMap(([other, [body]]) => (other === from || other === to ? [] : body!));
+    const points = routes.get(key) ?? routes.set(key, routeOf(arrow, layout, patches, bodies(), isMutual)).get(key)!;
     if (points.length < 2) continue;
     const isLive = owner.up && !isCut(state.network, from, to);
-    const ends = { from: layout.places.get(from)!, to: layout.places.get(to)! };
-    const pair = linkId(state.members.get(from)!, state.members.get(to)!);
-    if (points.length === 2 && !dashed && !arrow.background)
-      bridges.set(pair, { id: pair, ...ends, state: 'idle', role: 'link', road: 0.6 * layout.scale });
     const role = color && isLive ? colorRoles[color] : 'link';
     picture.paint({
       form: 'line',
       id: `link/${id}`,
-      tone: ROLES[role].line,
+      tone: role === 'link' && isLive && !isFaint(arrow) ? 'text' : ROLES[role].line,
       points,
-      width: isFaint(arrow) ? 0.03 : 0.06,
-      opacity: isFaint(arrow) ? 0.35 : owner.up ? 1 : 0.5,
+      width: isFaint(arrow) ? 0.035 : 0.06,
+      opacity: isFaint(arrow) ? (arrows.size > maxLive ? 0.35 : 0.8) : owner.up ? 1 : 0.5,
       arrow: true,
       ...((dashed || !isLive) && { dash: 'dash' }),
     });
@@ -177,8 +183,6 @@ function drawArrows(
     } as const;
     picture.label({ id: `link/${id}/label`, at, ...words, priority: 28, side: 'centre', ground: 'pill' });
   }
-  // A chain or a tree gets bridges under its arrows. A ring has its own road, and those of a mesh would cross.
-  if (!layout.ring && bridges.size <= state.members.size) for (const bridge of bridges.values()) picture.link(bridge);
 }
 
 /** Draws a short crack across each individually cut link. A dashed line alone is easy to miss. */

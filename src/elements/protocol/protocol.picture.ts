@@ -51,7 +51,9 @@ function drawNode(protocol: Protocol, moment: ProtocolMoment, layout: Layout, me
     body: bodies[shape],
     kinds: [member.role ?? shape, shape],
     inlay: name(id),
-    nameOffset: { z: extentOf(layout, member).pillar * unit.z },
+    ...(layout.namedAbove.has(id)
+      ? { nameSide: 'above' }
+      : { nameOffset: { z: (extentOf(layout, member).pillar + 3) * unit.z } }),
     caption: hasText ? status : '',
     needsCaption: true,
     word: status || ownRole,
