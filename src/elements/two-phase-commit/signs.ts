@@ -1,7 +1,7 @@
 /** The things that show where a transaction stands. */
 import { defineBody } from '../../scene/bodies/body.ts';
 import { tick } from '../../scene/bodies/cargo.ts';
-import { arc, at, disc, layers, leaning, plate, posed, tube } from '../../scene/bodies/parts.ts';
+import { arc, at, disc, layers, leaning, plate, posed, rect, tube } from '../../scene/bodies/parts.ts';
 import type { Material, Parts } from '../../scene/bodies/parts.ts';
 
 const round = (name: string, face: (ink: Material) => Parts, ink: Material = 'paper') =>
@@ -44,6 +44,18 @@ const undo = (ink: Material): Parts => [
     [-0.07, 0.25],
   ]),
 ];
+
+/** A page of a log. A tick on it would contradict the cross of a crashed coordinator. */
+const page = (name: string, face: () => Parts) =>
+  defineBody(name, () => leaning(at(0, 0.42, 0, layers(rect('tone', 0.68, 0.84), rect('paper', 0.58, 0.74), face()))));
+
+export const decisions = {
+  commit: {
+    body: page('commit-page', () => [0.2, 0, -0.2].map((y) => at(0, y, 0, rect('tone', 0.4, 0.08)))),
+    role: 'ok',
+  },
+  abort: { body: page('abort-page', () => undo('tone')), role: 'fail' },
+} as const;
 
 export const signs = {
   waiting: { body: round('waiting-sign', hourglass, 'dark'), role: 'replica' },

@@ -63,9 +63,9 @@ describe('the two-phase commit picture', () => {
     };
     assert.deepEqual(
       [130, 186, 530, 1000].map((ms) => decisionAfter('default', ms)),
-      [undefined, 'commit-sign', undefined, undefined],
+      [undefined, 'commit-page', undefined, undefined],
     );
-    assert.equal(decisionAfter('coordinator-crash', 600), 'commit-sign');
+    assert.equal(decisionAfter('coordinator-crash', 600), 'commit-page');
   });
 
   it('keeps one to eight participants apart and on the plate, in both layouts', () => {

@@ -6,10 +6,11 @@ import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import { pillar } from '../../scene/ground/outlines.ts';
 import { padlock } from '../../scene/kits/padlock.ts';
 import type { Floor, PictureBuilder, Plate } from '../../scene/picture.ts';
+import { trimmedLine } from '../../scene/shapes.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { follows, isSparse } from '../../story/picture/layers.ts';
-import { signs } from './signs.ts';
+import { decisions, signs } from './signs.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 interface Layout {
@@ -29,7 +30,7 @@ export function layoutOf({ coordinators, participants }: TwoPhaseCommitState, ta
   const radius = pillarRadius * scale;
   const pitch = 2 * radius + (tall ? 0.3 : ids.length > 4 ? 0.6 : 1.7) + (ids.length === 2 ? 1.8 : 0);
   const reach =
-    (back.length > 0 ? (tall ? 12 : 10) : (tall && ids.length > 2) || coordinators.size > 1 ? 6.2 : 4.8) * scale;
+    (back.length > 0 ? (tall ? 12 : 10) : (tall && ids.length > 2) || coordinators.size > 1 ? 6.8 : 6) * scale;
   const places = new Map<string, Floor>();
   const row = (all: readonly string[], z: number, apart: number, gap = 0): void =>
     all.forEach((id, at) => {
@@ -41,7 +42,7 @@ export function layoutOf({ coordinators, participants }: TwoPhaseCommitState, ta
   row(ids, reach / 2, pitch);
   const width = 2 * (Math.max(3, ...[...places.values()].map(({ x }) => x)) + radius);
   // The front strip holds a second line of text.
-  const depth = reach + 2 * radius + 1;
+  const depth = reach + 2 * radius + 1.4;
   return { plate: { shape: 'rectangle', width, depth, radius: 0.5 }, places, scale };
 }
 
@@ -105,8 +106,9 @@ function drawLinks({ state }: CommitMoment, layout: Layout, picture: PictureBuil
       state: !isOpen ? 'blocked' : isBusy && participants.has(id) ? 'live' : 'idle',
       role: isOpen && isBusy ? 'primary' : 'link',
       // Long bridges from one side would run through the names.
-      road: (participants.size <= 4 ? 0.55 : coordinators.size > 1 ? 0 : 0.35) * layout.scale,
-      trim: 0.75 * layout.scale,
+      road: (participants.size <= 4 ? 0.4 : coordinators.size > 1 ? 0 : 0.35) * layout.scale,
+      weight: participants.size <= 4 ? 1.4 : 1,
+      trim: 0.6 * layout.scale,
     });
   }
 }
@@ -115,13 +117,13 @@ function drawLinks({ state }: CommitMoment, layout: Layout, picture: PictureBuil
 function standing({ state, name, selected }: CommitMoment, layout: Layout, id: string, picture: PictureBuilder) {
   const { scale } = layout;
   const at = placeOf(layout, id);
-  picture.island({ id: `${id}/pillar`, outline: pillar(at, pillarRadius * scale), drop: 1.5 * scale });
+  picture.island({ id: `${id}/pillar`, outline: pillar(at, pillarRadius * scale), drop: 0.2 });
   return {
     id,
     ...at,
     scale,
     inlay: name(id),
-    nameOffset: { z: pillarRadius * scale },
+    nameOffset: { z: pillarRadius * scale, y: -0.25 },
     ...((state.network.slow.get(id) ?? 1) > 1 && { strain: 'slow' as const }),
     ...(selected === id && { selected: true }),
   };
@@ -158,8 +160,20 @@ function drawCoordinator(
     spoken: text('two-phase-commit.spoken-coordinator', { count: voting.size }),
   });
   const latest = decisionAt(state, coordinator);
-  if (latest)
-    picture.prop({ id: `${id}/decision`, node: id, ...besideOf(layout, id, 'decision'), ...signs[latest.decision] });
+  if (!latest) return;
+  const place = besideOf(layout, id, 'decision');
+  picture.prop({ id: `${id}/decision`, node: id, ...place, ...decisions[latest.decision] });
+  if (follows(moment)) return;
+  picture.label({
+    id: `${id}/decision/label`,
+    node: id,
+    at: { x: place.x - 0.25 * place.size, y: 0.5 * place.size, z: place.z },
+    text: text(`two-phase-commit.logged-${latest.decision}`),
+    role: 'text',
+    priority: 28,
+    side: 'left',
+    ground: 'pill',
+  });
 }
 
 function drawParticipant(
@@ -221,11 +235,19 @@ export function kindOf(message: Message, { text }: Pick<CommitMoment, 'text'>): 
 }
 
 function packetOf(moment: CommitMoment, layout: Layout, message: Message): Packet {
-  const { text, name } = moment;
+  const {
+    text,
+    name,
+    state: { coordinators },
+  } = moment;
+  const [from, to] = [placeOf(layout, message.from), placeOf(layout, message.to)];
+  // Messages stay apart and in sight at the coordinator, where their paths meet.
+  const clear =
+    coordinators.has(message.from) !== coordinators.has(message.to) && trimmedLine(from, to, 1.5 * layout.scale);
   return {
     ...looksOf(message),
-    from: placeOf(layout, message.from),
-    to: placeOf(layout, message.to),
+    from: clear && coordinators.has(message.from) ? clear.from : from,
+    to: clear && coordinators.has(message.to) ? clear.to : to,
     spoken: text('two-phase-commit.message-spoken', {
       kind: kindOf(message, moment),
       from: name(message.from),

@@ -5,6 +5,8 @@ export const firstWords = {
   'two-phase-commit.subtitle-three': '{participants} {participants|participant|participants} · 3 coordinators',
   'two-phase-commit.coordinator': 'Coordinator',
   'two-phase-commit.standby': 'Standby',
+  'two-phase-commit.logged-commit': 'Logged: commit',
+  'two-phase-commit.logged-abort': 'Logged: abort',
   'two-phase-commit.ready': 'Ready',
   'two-phase-commit.waiting': 'Waiting for lock',
   'two-phase-commit.prepared': '{transaction} prepared',

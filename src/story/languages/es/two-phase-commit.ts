@@ -7,6 +7,8 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.subtitle-three': '{participants} {participants|participante|participantes} · 3 coordinadores',
   'two-phase-commit.coordinator': 'Coordinador',
   'two-phase-commit.standby': 'Reserva',
+  'two-phase-commit.logged-commit': 'Registrado: confirmar',
+  'two-phase-commit.logged-abort': 'Registrado: abortar',
   'two-phase-commit.ready': 'Listo',
   'two-phase-commit.waiting': 'Espera un bloqueo',
   'two-phase-commit.prepared': '{transaction} preparada',
