@@ -45,7 +45,7 @@ export function drawStore(moment: CapMoment, picture: PictureBuilder): void {
     packetOf: ({ message }) => packetOf(moment, layout, message),
     wallAt: crossing,
     lostLabel: moment.text('cap-theorem.dropped'),
-    maxLost: 6,
+    maxLost: 2,
   });
 }
 
@@ -95,6 +95,8 @@ function drawCopies(moment: CapMoment, layout: Layout, picture: PictureBuilder):
       inlay: name(id),
       body: ids.length === 1 ? 'drums' : 'copy-drums',
       kinds: ['replica'],
+      // In front of the ring that shows its reach.
+      ...(!stock && !moment.tall && shows(moment, 'reach') && { nameOffset: { z: 0.9 * layout.scale } }),
       scale: layout.scale,
       caption: role !== 'replica' ? text(`role.${role}`) : hasCard || isTerse(moment) ? '' : words,
       ...(hasCard && { carries: stock || card }),
@@ -179,8 +181,9 @@ function drawLinks(moment: CapMoment, layout: Layout, picture: PictureBuilder): 
         id: `${from}-${to}`,
         from: placeOf(layout, from),
         to: placeOf(layout, to),
-        state: isOpen ? 'idle' : 'blocked',
-        role: 'link',
+        state: isOpen ? 'live' : 'blocked',
+        role: isCut(state.network, from, to) ? 'fail' : 'link',
+        weight: ids.length > 4 ? 1 : 1.4,
         road: ids.length > 4 ? 0.25 : 0.45,
         trim: 0.72 * layout.scale,
       });
@@ -192,8 +195,9 @@ function drawLinks(moment: CapMoment, layout: Layout, picture: PictureBuilder): 
       id: `${id}-${anchor}`,
       from: placeOf(layout, id),
       to: placeOf(layout, anchor),
-      state: waits ? 'live' : 'idle',
-      role: waits ? 'client' : 'link',
+      state: 'live',
+      role: 'client',
+      weight: waits ? 1.8 : 0.9,
       road: shows(moment, 'triangle') ? 0.4 : 0.7,
       trim: 0.7,
     });

@@ -12,8 +12,8 @@ type Place = readonly [x: number, z: number];
 const SIDE: readonly (readonly Place[])[] = [
   [[2.4, 0.9]],
   [
-    [1.5, -1.9],
-    [3.05, 2.5],
+    [1.45, -1.1],
+    [3, 2.3],
   ],
   [
     [1.45, -2.5],
@@ -83,7 +83,7 @@ function sidesOf({
 
 /** With `tall`, the plate is narrower and deeper, for phones. */
 export function layoutOf(state: CapState, tall: boolean): Layout {
-  const stretch = tall ? { x: 0.84, z: 1.12 } : { x: 1, z: 1 };
+  const stretch = tall ? { x: 0.84, z: 1.12 } : { x: 1.3, z: 1.3 };
   const at = ([x, z]: Place, mirrored = false): Floor => ({
     x: (mirrored ? -x : x) * stretch.x,
     z: (z + FORWARD) * stretch.z,
@@ -104,14 +104,20 @@ export function layoutOf(state: CapState, tall: boolean): Layout {
   const corners = { p: at(CORNERS.p), a: at(CORNERS.a), c: at(CORNERS.c) };
   const [back, front] = [corners.p.z - 1.1, corners.c.z + 1.1];
   return {
-    plate: { shape: 'rectangle', width: 2 * corners.c.x + 2.4, depth: front - back, radius: 1.1, headroom: 1.2 },
+    plate: {
+      shape: 'rectangle',
+      width: 2 * corners.c.x + 2.4,
+      depth: front - back,
+      radius: 1.1,
+      headroom: tall ? 1.2 : 1.9,
+    },
     islands: [
       { id: 'land', outline: terrace(Object.values(corners), 1, 24) },
-      ...state.clients.map(({ id }) => ({ id: `${id}/pillar`, outline: pillar(places.get(id)!, 0.85), drop: 1.4 })),
+      ...state.clients.map(({ id }) => ({ id: `${id}/pillar`, outline: pillar(places.get(id)!, 0.85), drop: 0.2 })),
     ],
     corners,
     places,
-    scale: (SCALES[most - 1] ?? 0.7) * (tall && most > 2 ? 0.92 : 1),
+    scale: (SCALES[most - 1] ?? 0.7) * (most <= 2 ? 1 : tall ? 0.92 : 1.2),
     // The chasm starts at P.
     crack: crackAt(0, corners.p.z + 1.9, front - 0.3),
     gap: tall ? 0.8 : 1,

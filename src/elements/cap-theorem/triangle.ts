@@ -51,7 +51,7 @@ function drawEdge(
   const name = pair.toUpperCase();
   const id = `triangle/${name}`;
   const isChosen = pair === state.corner;
-  const look = isChosen ? { tone: 'text', width: 0.16 } : { tone: 'link', width: 0.05 };
+  const look = isChosen ? { tone: 'text', width: 0.11 } : { tone: 'link', width: 0.05 };
   const line = (key: string, ...points: Floor[]): void => picture.paint({ form: 'line', id: key, ...look, points });
   if (pair === 'ca') {
     // The chasm breaks this edge.
