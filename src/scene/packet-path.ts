@@ -26,11 +26,12 @@ export function hopPoint(from: Floor, to: Floor, share: number): Point {
   };
 }
 
-function pointAt({ path }: PacketMark, share: number): Point {
+function pointAt({ path, rides }: PacketMark, share: number): Point {
   if (path.kind === 'arc') return { ...onCircle(path.radius, mix(path.from, path.to, share)), y: LIES };
   const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
   const way = trimmedLine(path.from, path.to, Math.min(TRIM, length / 5)) ?? path;
-  return hopPoint(way.from, way.to, share);
+  const at = hopPoint(way.from, way.to, share);
+  return rides ? { ...at, y: LIES } : at;
 }
 
 /** Where a lost packet was stopped. */
@@ -50,10 +51,10 @@ export function packetPoint(packet: PacketMark, share?: number): Point {
 }
 
 /** How far a packet is turned, in radians clockwise on screen. It leans along its arc, and tumbles once it is lost. */
-export function packetRoll({ path, share, lost = 0, falls }: PacketMark): number {
+export function packetRoll({ path, share, lost = 0, falls, rides }: PacketMark): number {
   if (path.kind === 'arc') return 0;
   const [across, deep] = [path.to.x - path.from.x, path.to.z - path.from.z];
-  const lean = (0.3 * (2 * share - 1) * across) / (Math.hypot(across, deep) || 1);
+  const lean = rides ? 0 : (0.3 * (2 * share - 1) * across) / (Math.hypot(across, deep) || 1);
   return lean + (across < 0 ? -1 : 1) * (falls ? 2.2 * lost : 0.4 * Math.min(1, 2.5 * lost));
 }
 

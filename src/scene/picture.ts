@@ -42,6 +42,8 @@ export interface LinkMark {
   readonly flow?: number;
   /** The gap at each end. Defaults to `LINK.trim`. */
   readonly trim?: number;
+  /** Ends a live link in an arrowhead, this far before `to`. */
+  readonly arrow?: number;
   /** Draws two lines this far apart, in world units, to show mutual TLS. */
   readonly double?: number;
   /** The width of the road, or 0 for only a line. Defaults to 0.5, and to 0 for links in a mesh that are not live. */

@@ -1,7 +1,7 @@
 /** The full live picture, which adds messages in flight and partitions. */
 import type { Message } from '../../models/raft-cluster/cluster.ts';
 import { clientId } from '../../models/raft-cluster/cluster.ts';
-import type { PictureBuilder } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { crossing } from '../../scene/cracks.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from '../../scene/kits/server-ring.ts';
@@ -10,7 +10,7 @@ import { drawSystem, placeOf, showsClient } from './raft-cluster.picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { tintOf } from './lanes.ts';
-import { showsCommands, slotOf, toneOfTint } from './logs.picture.ts';
+import { showsCommands, toneOfTint } from './logs.picture.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
@@ -62,14 +62,27 @@ function isRoutine({ state }: RaftMoment, message: Message): boolean {
   return message.matchIndex <= leader.volatile.commitIndex || !entryAt(leader.durable.log, message.matchIndex)?.command;
 }
 
-/** New entries travel as the last of them, which is not committed yet, to its place in the receiver's log. */
+/** New entries travel as the last of them, which is not committed yet. */
 function recordIn(moment: RaftMoment, layout: Layout, message: Message): Partial<Packet> {
   const last = message.kind === 'append-entries' && message.entries.at(-1);
   if (!last) return {};
   const record = { body: 'draft', tone: toneOfTint(moment, tintOf(last.term)) } as const;
   if (showsCommands(moment) || !shows(moment, 'logs')) return record;
-  const to = slotOf(moment, layout, message.to, last.index);
-  return layout.scale < 1 ? { ...record, to, scale: 0.69 } : { ...record, to, scale: 1.15, text: String(last.index) };
+  // In a large cluster, a label would lie across several links.
+  return layout.scale < 1
+    ? { ...record, scale: 0.69, label: '' }
+    : { ...record, scale: 1.15, text: String(last.index) };
+}
+
+/** Each direction keeps to its right of the link, so that messages pass each other. */
+function laneOf(from: Floor, to: Floor): Pick<Packet, 'from' | 'to'> {
+  const aside = 0.2 / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
+  // They are above the floor, so they move forwards to appear on the line.
+  const moved = ({ x, z }: Floor): Floor => ({
+    x: x - aside * (to.z - from.z),
+    z: z + 2 * aside * (to.x - from.x) + 0.4,
+  });
+  return { from: moved(from), to: moved(to) };
 }
 
 function packetOf(moment: RaftMoment, layout: Layout, message: Message): Packet | null {
@@ -77,8 +90,9 @@ function packetOf(moment: RaftMoment, layout: Layout, message: Message): Packet 
   if (!shows(moment, 'heartbeats') && isRoutine(moment, message)) return null;
   return {
     ...looksOf(message),
-    from: placeOf(layout, message.from),
-    to: placeOf(layout, message.to),
+    ...laneOf(placeOf(layout, message.from), placeOf(layout, message.to)),
+    rides: true,
+    plain: true,
     ...(isHeartbeat(message) ? { scale: 0.72 } : recordIn(moment, layout, message)),
     spoken: messageSentence(message, moment),
   };

@@ -3,9 +3,9 @@ import { leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
 import { logRail, pitchOf, widthFor } from '../../scene/kits/log-rail.ts';
 import type { LogRecord } from '../../scene/kits/log-rail.ts';
-import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import type { PictureBuilder } from '../../scene/picture.ts';
 import { follows, shows } from '../../story/picture/layers.ts';
-import { firstShown, lanesOf } from './lanes.ts';
+import { lanesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
 import type { Layout } from '../../scene/kits/server-ring.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
@@ -44,24 +44,16 @@ function withCommands(records: readonly LogRecord[], { member }: Lane, length: n
   return shown;
 }
 
-/** The place of an index in a server's log, or the nearest one on its rail. */
-export function slotOf({ state }: RaftMoment, layout: Layout, id: string, index: number): Floor | undefined {
-  const { places, pillar, slots, width } = layout;
-  const at = places.get(id);
-  const slot = Math.max(0, Math.min(slots - 1, index - firstShown(state, slots)));
-  return at && { x: at.x + (slot + 0.5 - slots / 2) * pitchOf({ width }), z: at.z + 2 * pillar.ahead };
-}
-
-export function drawLogs(moment: RaftMoment, { places, pillar, slots, width }: Layout, picture: PictureBuilder): void {
+export function drawLogs(moment: RaftMoment, { logs, slots, width }: Layout, picture: PictureBuilder): void {
   const length = slots * pitchOf({ width });
   for (const lane of lanesOf(moment.state, slots)) {
     const { id } = lane.member.node;
-    const { x, z } = places.get(id)!;
+    const { x, z } = logs.get(id)!;
     const records = recordsOf(moment, lane);
     logRail(picture, {
       id,
       x: x - length / 2,
-      z: z + 2 * pillar.ahead,
+      z,
       length,
       width,
       records: showsCommands(moment) ? withCommands(records, lane, length) : records,

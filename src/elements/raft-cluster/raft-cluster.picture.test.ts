@@ -5,7 +5,7 @@ import { clusterConfig } from '../../models/raft-cluster/config.ts';
 import type { ClusterSettings } from '../../models/raft-cluster/config.ts';
 import { raftCluster } from '../../models/raft-cluster/model.ts';
 import { raftScenarios } from '../../models/raft-cluster/scenarios.ts';
-import type { Picture } from '../../scene/picture.ts';
+import type { Floor, Picture } from '../../scene/picture.ts';
 import { PictureBuilder } from '../../scene/picture.ts';
 import { pitchOf } from '../../scene/kits/log-rail.ts';
 import { translator } from '../../story/text/strings.ts';
@@ -213,23 +213,34 @@ describe('The Raft cluster picture', () => {
       for (const tall of [false, true]) {
         const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
         for (const sides of [[], [ids.slice(0, 1), ids.slice(1)].filter((side) => side.length > 0)]) {
-          const { places, plate, pillar, slots, scale } = layoutOf(ids, { tall, sides });
-          const half = (slots * pitchOf({})) / 2;
+          const { places, logs, plate, slots, width, scale } = layoutOf(ids, { tall, sides });
+          const half = (slots * pitchOf({ width })) / 2;
           for (const [id, place] of places) {
             const what = `${id} of ${count}, ${tall ? 'tall' : 'wide'}, ${sides.length} sides`;
-            assert.ok(Math.abs(place.x) + half < plate.width / 2, what);
-            assert.ok(place.z + 2 * pillar.ahead + 0.3 < plate.depth / 2, what);
+            const log = logs.get(id)!;
+            assert.ok(Math.abs(log.x) + half < plate.width / 2, what);
+            assert.ok(log.z + 0.3 < plate.depth / 2, what);
             assert.ok(place.z - 0.6 * scale > -plate.depth / 2, what);
             // A server with its stopwatch hides about 3.2 times its scale of the floor behind it.
-            for (const other of places.values())
-              assert.ok(
-                other === place ||
-                  Math.abs(place.x - other.x) > 2 * half ||
-                  Math.abs(place.z - other.z) > 3.2 * scale + 2 * pillar.ahead,
-                what,
-              );
+            const isClear = (other: Floor, reach: number): boolean =>
+              Math.abs(place.x - other.x) > reach + 0.6 * scale ||
+              other.z > place.z + 1 ||
+              other.z < place.z - 3.2 * scale;
+            for (const other of places.values()) assert.ok(other === place || isClear(other, 0.6 * scale), what);
+            for (const other of logs.values()) assert.ok(isClear(other, half), what);
           }
         }
+      }
+  });
+
+  it('keeps the link between any two servers of a ring off every log', () => {
+    for (let count = 2; count <= 9; count += 1)
+      for (const tall of [false, true]) {
+        const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+        const { places, logs, length } = layoutOf(ids, { tall });
+        const rails = [...logs.values()].map(({ x, z }) => [-1, 1].map((way) => ({ x: x + (way * length) / 2, z })));
+        for (const [a, from] of places)
+          for (const [b, to] of places) assert.equal(crossing(from, to, rails), null, `${a}-${b} of ${count}`);
       }
   });
 

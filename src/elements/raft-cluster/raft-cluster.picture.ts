@@ -6,7 +6,7 @@ import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import type { Floor, LinkMark, NodeMark, PictureBuilder, Timer } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import type { Layout } from '../../scene/kits/server-ring.ts';
-import { drawGround, layoutOf } from '../../scene/kits/server-ring.ts';
+import { drawGround, layoutOf, nameOf } from '../../scene/kits/server-ring.ts';
 import { drawLogs } from './logs.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
@@ -51,7 +51,7 @@ export function drawSystem(
     hasLogs,
     hasAnswers: follows(moment),
   });
-  drawGround(picture, layout, clientId);
+  drawGround(picture, layout);
   const flow = isQuick(state.config.latencyUs, moment);
   drawLinks(moment, layout, flow, picture);
   if (hasLogs) drawLogs(moment, layout, picture);
@@ -124,7 +124,7 @@ function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark 
     ...(isLearner(node) && { body: 'short-rack' }),
     inlay: name(node.id),
     caption: isCrowded && role === 'follower' && !isNext ? '' : word,
-    nameOffset: { z: layout.pillar.ahead + layout.pillar.z * (isCrowded ? 0.85 : 1) },
+    ...nameOf(layout, node.id),
     ...(hasBadge && { badge: follows(moment) ? text('raft-cluster.term-badge', { term }) : `T${term}` }),
     spoken: text('raft-cluster.spoken', {
       term,
@@ -187,7 +187,15 @@ function linkMark(
   if (blocked && (speaker !== null || !down)) return { ...mark, state: 'blocked', role: 'link' };
   if (speaker === null || blocked) return { ...mark, state: 'idle', role: 'link' };
   const { role } = speaker.node.volatile;
-  return { ...mark, state: 'live', role: role === 'pre-candidate' ? 'follower' : role };
+  const arrow = reachOf(mark, layout.scale);
+  return { ...mark, state: 'live', role: role === 'pre-candidate' ? 'follower' : role, trim: 0.5, arrow };
+}
+
+/** How far before its end a link disappears behind the server or its stopwatch. */
+function reachOf({ from, to }: Pick<LinkMark, 'from' | 'to'>, scale: number): number {
+  const [x, z] = [Math.abs(to.x - from.x), to.z - from.z];
+  const hidden = z < 0 ? 1 : z > 6 * x ? 3.3 : 2.2;
+  return Math.hypot(x, z) * scale * Math.min(0.76 / x, hidden / Math.abs(z));
 }
 
 /** Messages between two servers per second of playback, estimated from those in flight. */

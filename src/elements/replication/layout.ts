@@ -1,6 +1,6 @@
 /**
- * Where the servers stand: one terrace each, with the current primary at the back. Logs run to the right, and parallel
- * bridges on the left carry the messages. Pure geometry.
+ * Where the servers stand: one terrace each, with the current primary at the back. Logs run to the right. The primary
+ * stands further left, so that its links fan out to the others. Pure geometry.
  */
 import { sideOf } from '../../models/kernel/network-state.ts';
 import { endOf } from '../../models/replication/log.ts';
@@ -15,8 +15,6 @@ export interface Layout {
   /** Shared by all logs, so that equal positions line up in columns. */
   readonly rail: { readonly x: number; readonly length: number; readonly size: number; readonly width: number };
   readonly slots: number;
-  /** The x of the bridge to the next row, and the distance to each further one. */
-  readonly bridges: { readonly x: number; readonly pitch: number };
   /** A crack between each pair of adjacent rows on different sides of a partition. */
   readonly cracks: readonly (readonly Floor[])[];
   /** Scale of the servers. */
@@ -59,37 +57,35 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
   const pitch = pitchOf({ width, size });
   const room = sparse ? (tall ? 4.1 : 4.9) : tall ? 4.5 : 7.4;
   const slots = Math.max(3, Math.floor(room / pitch));
-  // From the left: the client and the bridges, the servers, their logs, and a label.
-  const [before, between] = [
-    Math.min(tall ? 4.6 : 6, (tall && !sparse ? 2.4 : 3) + 0.7 * Math.max(1, order.length - 1)),
-    0.9 * scale + (isCrowded ? 1.3 : 0),
-  ];
+  // From the left: the client and the primary, the other servers, their logs, and a label.
+  const [before, between] = [order.length < 3 ? 4.6 : tall ? 5 : 6.6, 0.9 * scale + (isCrowded ? 1.3 : 0)];
   const whole = before + between + Math.max(room, slots * pitch) + (sparse ? 0.3 : tall ? 1.2 : isCrowded ? 4.5 : 2);
   const x = before - whole / 2;
   const isCut = order.map((id, row) => row > 0 && sideIn(state, id) !== sideIn(state, order[row - 1]!));
-  const step = isCrowded ? 0.3 + 3.2 * scale : (order.length > 2 ? 1.25 : 1.6) + 3 * scale;
+  const step = isCrowded ? 0.3 + 3.2 * scale : (tall && order.length > 2 ? 1.25 : 1.6) + 3 * scale;
   let depth = -step;
   const zs = isCut.map((cut) => (depth += step + (cut ? CRACK : 0))).map((z) => z - depth / 2);
-  // A single bridge has room to keep clear of the primary's name.
-  const first = x - 0.6 * scale - (sparse && order.length === 2 ? 1 : 0.55);
+  // The client takes the empty corner under the fan, but stays on the primary's side of a chasm.
+  const clientRow = (isCut.includes(true) ? isCut.indexOf(true) : order.length) - 1;
+  const hub = order.length === 1 ? x : (clientRow === 0 ? 3.1 : tall ? 1.3 : 1.7) - whole / 2;
   return {
     plate: {
       shape: 'rectangle',
       width: whole,
       depth: depth + 2.2 * scale,
       radius: 0.3,
-      headroom: 1.3 * scale + (sparse ? 0.9 : isCrowded ? 0 : 0.75),
+      headroom: 1.3 * scale + (sparse ? 0.9 : 0),
+      frontal: true,
     },
-    places: new Map(order.map((id, row) => [id, { x, z: zs[row]! }])),
+    places: new Map(order.map((id, row) => [id, { x: row === 0 ? hub : x, z: zs[row]! }])),
     rail: { x: x + between, length: slots * pitch, size, width },
     slots,
-    bridges: { x: first, pitch: isCrowded ? Math.min(0.75, (first + whole / 2 - 1.2) / (order.length - 2)) : 0.75 },
     cracks: zs.flatMap((z, row) =>
       isCut[row] ? [crackAt(z - 0.43 * (step + CRACK), -whole / 2, x + between + slots * pitch + 0.4)] : [],
     ),
     scale,
     isCrowded,
-    client: { x: 0.8 - whole / 2, z: zs[0]! - 0.45 * scale },
+    client: { x: 0.8 - whole / 2, z: zs[clientRow]! },
   };
 }
 
@@ -97,11 +93,21 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
 const crackAt = (z: number, left: number, right: number): Floor[] =>
   Array.from({ length: 13 }, (_, at) => ({ x: left + ((right - left) * at) / 12, z: z + (at % 2 ? 0.22 : -0.22) }));
 
-/** The ends of the bridge between two servers. One that spans more rows is further left, so that none cross. */
-export function bridgeOf({ places, bridges }: Layout, from: string, to: string): { from: Floor; to: Floor } {
+/**
+ * The ends of the link between two servers. The primary's links leave from points spread around its foot, so that their
+ * messages are apart from the start. Other links run to the left of the column.
+ */
+export function wayOf({ places, scale }: Layout, from: string, to: string): { from: Floor; to: Floor } {
   const ids = [...places.keys()];
-  const x = bridges.x - (Math.abs(ids.indexOf(from) - ids.indexOf(to)) - 1) * bridges.pitch;
-  return { from: { x, z: places.get(from)!.z }, to: { x, z: places.get(to)!.z } };
+  const rows = Math.abs(ids.indexOf(from) - ids.indexOf(to));
+  const isFan = from === ids[0] || to === ids[0];
+  const turn = ids.length > 2 ? 0.15 + (1.5 * (rows - 1)) / (ids.length - 2) : 0.7;
+  const end = (id: string): Floor => {
+    const { x, z } = places.get(id)!;
+    if (id === ids[0]) return { x: x + 0.62 * scale * Math.cos(turn), z: z + 0.7 * scale * Math.sin(turn) };
+    return { x: x - scale * (isFan ? 0.68 : 0.45 + 0.3 * rows), z: z - (isFan ? 0.7 * scale : 0) };
+  };
+  return { from: end(from), to: end(to) };
 }
 
 /** The x of the middle of a slot, counted from 0. */

@@ -1,14 +1,14 @@
 /** Draws messages between servers as packets. */
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import type { Message } from '../../models/replication/messages.ts';
-import type { PictureBuilder, Role } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { crossing } from '../../scene/cracks.ts';
-import { bridgeOf } from './layout.ts';
+import { wayOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { messageSentence } from './message-sentence.ts';
-import { shows } from '../../story/picture/layers.ts';
+import { shows, showsNode } from '../../story/picture/layers.ts';
 import type { ReplicationMoment } from './replication.types.ts';
 
 /** Maximum full-size packets on a link. With more, they shrink so that each stays visible. */
@@ -16,17 +16,18 @@ const ROOM = 6;
 
 export function drawMessages(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   const isVisible = ({ sentUs, dueUs }: Envelope<Message>): boolean => !isQuick(dueUs - sentUs, moment);
-  const wayOf = ({ message }: Envelope<Message>): string => `${message.from}>${message.to}`;
+  const keyOf = ({ message }: Envelope<Message>): string => `${message.from}>${message.to}`;
   const counts = new Map<string, number>();
-  for (const way of [...moment.state.network.inFlight.values()].filter(isVisible).map(wayOf))
+  for (const way of [...moment.state.network.inFlight.values()].filter(isVisible).map(keyOf))
     counts.set(way, (counts.get(way) ?? 0) + 1);
   drawPackets(moment, picture, {
     packetOf(envelope, isLost) {
       if (!isVisible(envelope) || ((isLost || !shows(moment, 'heartbeats')) && isQuiet(envelope.message))) return null;
       // Like a heartbeat, a reset only says whether the other side is there.
       if (envelope.message.kind === 'reset' && !shows(moment, 'heartbeats')) return null;
+      if (!showsNode(moment, envelope.message.from) || !showsNode(moment, envelope.message.to)) return null;
       const packet = packetOf(moment, layout, envelope.message);
-      const isCrowded = !isLost && counts.get(wayOf(envelope))! > ROOM;
+      const isCrowded = !isLost && counts.get(keyOf(envelope))! > ROOM;
       return isCrowded ? { ...packet, scale: 0.48 * (packet.scale ?? 1) } : packet;
     },
     wallAt: (from, to) => crossing(from, to, layout.cracks),
@@ -57,12 +58,13 @@ function looksOf(message: Message, from: Role): PacketLook {
   }
 }
 
-/** Each direction keeps to its side, because records and acknowledgements on one line would merge into a chain. */
-function onBridge(layout: Layout, message: Message): Pick<Packet, 'from' | 'to'> {
-  const { from, to } = bridgeOf(layout, message.from, message.to);
-  const x = from.x + (to.z > from.z ? -0.12 : 0.3) * layout.bridges.pitch;
-  // Packets fly above the floor, so on screen they would otherwise start behind the terrace.
-  return { from: { x, z: from.z + 1.2 }, to: { x, z: to.z + 1.2 } };
+/** Records ride on the link and acknowledgements beside it, because on one line they would merge into a chain. */
+function onLink(layout: Layout, message: Message): Pick<Packet, 'from' | 'to'> {
+  const { from, to } = wayOf(layout, message.from, message.to);
+  const aside = to.z > from.z ? 0 : 0.34 * layout.scale;
+  // Packets are above the floor, so they move forwards to appear on the line.
+  const moved = ({ x, z }: Floor): Floor => ({ x: x - aside, z: z + 0.4 + aside });
+  return { from: moved(from), to: moved(to) };
 }
 
 function packetOf(moment: ReplicationMoment, layout: Layout, message: Message): Packet {
@@ -70,13 +72,14 @@ function packetOf(moment: ReplicationMoment, layout: Layout, message: Message): 
   const looks = looksOf(message, sender);
   return {
     ...looks,
-    scale: (looks.scale ?? 1) * (layout.isCrowded ? 0.65 : 1),
-    ...onBridge(layout, message),
-    // The bridge shows the way.
+    scale: (looks.scale ?? 1) * (layout.isCrowded ? 0.55 : 0.8),
+    ...onLink(layout, message),
+    rides: true,
+    // The link shows the way.
     plain: true,
     ...(message.kind === 'ship' && {
       text: String(message.after + message.records.length),
-      scale: Math.min(1.2, 1.6 * layout.bridges.pitch),
+      scale: layout.isCrowded ? 0.5 : 0.8,
     }),
     spoken: messageSentence(message, moment),
   };

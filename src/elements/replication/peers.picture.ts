@@ -4,9 +4,9 @@ import { behindOf, hintsOf } from '../../models/replication/peers/readouts.ts';
 import type { Peer, PeerMessage, PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf, keys } from '../../models/replication/peers/state.ts';
 import { crossing } from '../../scene/cracks.ts';
-import { logRail, pitchOf } from '../../scene/kits/log-rail.ts';
+import { logRail } from '../../scene/kits/log-rail.ts';
 import type { LogRecord } from '../../scene/kits/log-rail.ts';
-import { drawGround, layoutOf } from '../../scene/kits/server-ring.ts';
+import { drawGround, layoutOf, nameOf } from '../../scene/kits/server-ring.ts';
 import type { Layout } from '../../scene/kits/server-ring.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
@@ -63,19 +63,15 @@ function drawLinks(state: PeerState, places: ReadonlyMap<string, Floor>, picture
     }
 }
 
-function drawPeer(
-  moment: PeersMoment,
-  peer: Peer,
-  { places, pillar, width, scale }: Layout,
-  picture: PictureBuilder,
-): void {
+function drawPeer(moment: PeersMoment, peer: Peer, layout: Layout, picture: PictureBuilder): void {
   const { state, text, name, selected } = moment;
+  const { places, logs, length, width, scale } = layout;
   const { id, up } = peer;
   const role = roleOfPeer(state, peer);
   const at = places.get(id)!;
   const behind = behindOf(state, peer);
   const conflicts = keys.filter((key) => copyOf(peer, key).length > 1);
-  const length = keys.length * pitchOf({ width });
+  const log = logs.get(id)!;
   const records = keys.map((key, slot): LogRecord => {
     const copy = copyOf(peer, key);
     const position = slot + 1;
@@ -86,7 +82,7 @@ function drawPeer(
     const words = showsKeys(moment) && !isConflict ? copyWords(key, copy) : copy.map(({ value }) => value).join('|');
     return { position, look, text: words, role: isConflict ? 'fail' : up ? role : 'idle' };
   });
-  logRail(picture, { id, x: at.x - length / 2, z: at.z + 2 * pillar.ahead, length, width, records });
+  logRail(picture, { id, x: log.x - length / 2, z: log.z, length, width, records });
   const copies = keys.filter((key) => copyOf(peer, key).length > 0).map((key) => copyWords(key, copyOf(peer, key)));
   const word = text(role === 'primary' ? 'replication.leader' : `role.${role}`);
   picture.node({
@@ -97,7 +93,7 @@ function drawPeer(
     inlay: name(id),
     body: state.config.mode === 'multi-leader' ? 'drums' : 'copy-drums',
     caption: word,
-    nameOffset: { z: pillar.ahead + 0.9 * pillar.z },
+    ...nameOf(layout, id),
     spoken: text('replication.peer.spoken', {
       standing: word,
       copies: copies.join(text.comma) || text('replication.peer.empty'),

@@ -14,7 +14,7 @@ import { firstWords, liveWords, panelWords } from '../../story/languages/en/repl
 import { firstShown } from './lanes.ts';
 import { crossing } from '../../scene/cracks.ts';
 import { pitchOf } from '../../scene/kits/log-rail.ts';
-import { bridgeOf, layoutOf } from './layout.ts';
+import { layoutOf, wayOf } from './layout.ts';
 import { inspect } from './replication.inspector.ts';
 import { cards, table } from './replication.panels.ts';
 import { drawReplication } from './replication.picture.ts';
@@ -191,9 +191,12 @@ describe('The replication picture', () => {
           if (row === 0) return;
           const [before, behind] = rows[row - 1]!;
           assert.ok(at.z - behind.z >= 3 * scale, what);
-          // Each bridge passes to the left of the one before it.
-          const { x } = bridgeOf(layout, 'p1', id).from;
-          assert.ok(x > -plate.width / 2 && x < (row > 1 ? bridgeOf(layout, 'p1', before).from.x : at.x), what);
+          // Each link runs from the primary to its replica, and leaves to the left of the one before it.
+          const { from, to } = wayOf(layout, 'p1', id);
+          const hub = places.get('p1')!;
+          assert.ok(Math.hypot(from.x - hub.x, from.z - hub.z) < scale, what);
+          assert.ok(Math.hypot(to.x - at.x, to.z - at.z) < scale, what);
+          assert.ok(from.x < (row > 1 ? wayOf(layout, 'p1', before).from.x : at.x), what);
         });
       }
   });

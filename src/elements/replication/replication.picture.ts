@@ -5,14 +5,14 @@ import { endOf } from '../../models/replication/log.ts';
 import { degradesAtUs, modeInForce } from '../../models/replication/mode.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
 import { clientId, isSevered } from '../../models/replication/state.ts';
-import { block } from '../../scene/ground/outlines.ts';
+import { block, pillar } from '../../scene/ground/outlines.ts';
 import { bodyHeight } from '../../scene/node-body.ts';
 import type { Floor, NodeMark, PictureBuilder, Role, Timer } from '../../scene/picture.ts';
 import { bodyOf } from '../../story/picture/bodies.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import { isOver, lagNow, statusOf } from './lanes.ts';
 import { drawRowLabels } from './row-labels.ts';
-import { bridgeOf, layoutOf } from './layout.ts';
+import { layoutOf, wayOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawKey, drawLog, drawRisk } from './logs.picture.ts';
 import { drawMessages } from './messages.picture.ts';
@@ -24,7 +24,9 @@ const READ_MS = 1400;
 /** The stopwatch appears once this fraction of the wait has elapsed. */
 const SHOWN_FROM = 0.25;
 /** Half the depth of a terrace at scale 1. */
-const HALF_DEPTH = 1;
+const HALF_DEPTH = 0.85;
+/** Deeper cliffs would hang over the names and links. */
+const DROP = 0.3;
 
 export function roleOf({ role, up, frozen }: Server): Role {
   if (!up) return 'crashed';
@@ -46,9 +48,9 @@ export function drawReplication(moment: ReplicationMoment, picture: PictureBuild
 }
 
 /** The terraces on both sides of a crack reach out to it, so that it opens a chasm. */
-function drawChasms({ cracks, places, bridges, rail, scale }: Layout, picture: PictureBuilder): void {
+function drawChasms({ cracks, places, plate, rail, scale }: Layout, picture: PictureBuilder): void {
   const rows = [...places.values()].map(({ z }) => z);
-  const [left, right] = [bridges.x - 0.4, rail.x + rail.length + 0.3];
+  const [left, right] = [0.1 - plate.width / 2, rail.x + rail.length + 0.3];
   for (const [at, points] of cracks.entries()) {
     const row = rows.findIndex((z) => z > points[0]!.z);
     const [back, front] = [rows[row - 1]!, rows[row]!];
@@ -58,16 +60,12 @@ function drawChasms({ cracks, places, bridges, rail, scale }: Layout, picture: P
   }
 }
 
-/** A terrace reaches from the end of the log to the furthest of its server's bridges, or to the client. */
-function drawTerrace({ state }: ReplicationMoment, layout: Layout, server: Server, picture: PictureBuilder): void {
-  const { id } = server;
-  const { rail, places, scale, bridges, client } = layout;
-  const linked = [...state.servers.values()].filter((other) => other.upstream === id || other.id === server.upstream);
-  const ends = linked.map((other) => bridgeOf(layout, id, other.id).from.x - 0.4);
-  const left = Math.min(bridges.x - 0.4, ...ends, ...(id === state.primary ? [client.x - 0.75] : []));
+/** A slab under a server and its log. */
+function drawTerrace({ rail, places, scale }: Layout, id: string, picture: PictureBuilder): void {
+  const left = places.get(id)!.x - 0.9 * scale;
   const right = rail.x + rail.length + 0.3;
   const outline = block({ x: (left + right) / 2, z: places.get(id)!.z }, right - left, 2 * HALF_DEPTH * scale);
-  picture.island({ id: `${id}/terrace`, outline, drop: 1.3 * scale });
+  picture.island({ id: `${id}/terrace`, outline, drop: DROP });
 }
 
 function drawServer(
@@ -80,7 +78,7 @@ function drawServer(
   const { state, nowUs } = moment;
   const { scale } = layout;
   const mark = nodeMark(moment, layout, server, at);
-  drawTerrace(moment, layout, server, picture);
+  drawTerrace(layout, server.id, picture);
   drawLog(moment, layout, server, picture);
   picture.node(mark);
   if (server.up && server.role === 'standby' && isOver(lagNow(state, server, nowUs)) && shows(moment, 'lag'))
@@ -109,13 +107,6 @@ function timerOf(state: ReplicationState, server: Server, nowUs: number): Timer 
   return share > 1 - SHOWN_FROM - (isPrimary ? 0 : 0.15) ? undefined : { share, urgent: share < 0.25 };
 }
 
-function namePlace(moment: ReplicationMoment, { isCrowded, scale }: Layout, isPrimary: boolean): Partial<NodeMark> {
-  if (isCrowded) return { nameSide: 'right' };
-  // Below the primary, its long name would lie on the bridges. With `follow`, a callout needs the sky.
-  if (isPrimary && moment.state.servers.size > 2 && !follows(moment)) return { nameSide: 'above' };
-  return { nameOffset: { z: HALF_DEPTH * scale } };
-}
-
 function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at: Floor): NodeMark {
   const { state, nowUs, name, text, selected } = moment;
   const standing = statusOf(state, server);
@@ -129,12 +120,14 @@ function nodeMark(moment: ReplicationMoment, layout: Layout, server: Server, at:
     ...at,
     inlay: name(server.id),
     body: server.role === 'primary' ? 'drums' : 'copy-drums',
-    ...namePlace(moment, layout, isPrimary),
+    ...(layout.isCrowded || (server.id === state.primary && state.servers.size > 1)
+      ? { nameSide: 'right' }
+      : { nameOffset: { x: moment.tall ? 0 : 0.4, z: 0.7 * layout.scale } }),
     caption: isPrimary
       ? text(degraded ? 'replication.degraded' : 'role.primary')
       : standing === 'deposed'
         ? text('replication.standing.deposed')
-        : standing === 'replica' && isSparse(moment)
+        : (moment.tall ? standing === 'replica' && isSparse(moment) : role === 'replica')
           ? text('role.replica')
           : '',
     ...(isPrimary && shows(moment, 'mode') ? { badge: text(`replication.mode.${modeInForce(state)}`) } : {}),
@@ -156,13 +149,15 @@ function drawClient(moment: ReplicationMoment, layout: Layout, at: Floor, pictur
   const primary = state.servers.get(state.primary)!;
   const hub = layout.places.get(state.primary)!;
   const waiting = primary.waiting.length;
+  picture.island({ id: `${clientId}/pillar`, outline: pillar(at, 0.75), drop: DROP });
   picture.link({
     id: `${clientId}-${state.primary}`,
     from: at,
-    to: { x: hub.x, z: at.z },
+    to: at.z > hub.z ? { x: hub.x - 0.5 * layout.scale, z: hub.z + 0.5 * layout.scale } : { x: hub.x - 0.6, z: hub.z },
     state: primary.up ? 'live' : 'blocked',
     role: primary.up ? 'client' : 'link',
-    trim: 0.5,
+    trim: 0,
+    arrow: 0.15,
     road: 0,
   });
   picture.node({
@@ -171,7 +166,8 @@ function drawClient(moment: ReplicationMoment, layout: Layout, at: Floor, pictur
     ...at,
     inlay: name(clientId),
     caption: '',
-    ...(!follows(moment) && { nameSide: 'above' }),
+    // The room under it is for a stale read.
+    ...(isTerse(moment) && at.z > hub.z && { nameSide: 'right' }),
     spoken: text('replication.spoken-app', { confirmed: state.ledger.confirmed, waiting }),
     // A shop is twice as wide as a phone.
     scale: Math.max(0.8, layout.scale) * (bodyOf(moment, clientId, 'client') === 'shop' ? 0.72 : 1),
@@ -194,7 +190,7 @@ function drawClient(moment: ReplicationMoment, layout: Layout, at: Floor, pictur
   });
 }
 
-/** Draws an arc for the latest read that missed the client's own write. */
+/** Draws an arrow for the latest read that missed the client's own write. */
 function drawStaleRead(moment: ReplicationMoment, layout: Layout, from: Floor, picture: PictureBuilder): void {
   const { state, nowUs, usPerViewingMs, text, tall } = moment;
   // With `follow`, the client's answer label already shows it.
@@ -202,22 +198,22 @@ function drawStaleRead(moment: ReplicationMoment, layout: Layout, from: Floor, p
   const read = state.client.reads.filter(({ expected, seen }) => seen < expected).at(-1);
   const to = read && layout.places.get(read.node);
   if (!read || !to || nowUs - read.atUs >= READ_MS * usPerViewingMs) return;
-  // It keeps left of the bridges.
-  const turn = { x: from.x - 0.5, z: to.z - 0.6, y: 0.5 };
   picture.paint({
     form: 'line',
     id: 'read',
     tone: 'warn',
     width: 0.05,
     dash: 'dots',
-    smooth: true,
     arrow: true,
     over: true,
-    points: [{ x: from.x - 0.5, z: from.z + 0.6, y: 0.5 }, turn, { x: to.x - 0.7 * layout.scale, y: 0.5, z: to.z }],
+    points: [
+      { x: from.x + 0.6, z: from.z + 0.3 },
+      { x: to.x - 0.75 * layout.scale, z: to.z + 0.3 },
+    ],
   });
   picture.label({
     id: 'read',
-    at: { x: from.x + 0.6, y: 0, z: to.z + 0.7 },
+    at: tall ? { x: from.x + 1.4, y: 0, z: from.z + 0.4 } : { x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 },
     text: text('replication.stale', { seen: read.seen, expected: read.expected }),
     role: 'warn',
     priority: 22,
@@ -227,7 +223,7 @@ function drawStaleRead(moment: ReplicationMoment, layout: Layout, from: Floor, p
   });
 }
 
-/** Draws a bridge from each standby to its upstream. */
+/** Draws an arrow to each standby from its upstream. */
 function drawLinks({ state, usPerViewingMs }: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
   for (const standby of state.servers.values()) {
     const upstream = state.servers.get(standby.upstream ?? '');
@@ -236,9 +232,10 @@ function drawLinks({ state, usPerViewingMs }: ReplicationMoment, layout: Layout,
     const flow = live ? flowOf(state, upstream.id, standby.id, usPerViewingMs) : 0;
     picture.link({
       id: linkId(upstream.id, standby.id),
-      ...bridgeOf(layout, upstream.id, standby.id),
+      ...wayOf(layout, upstream.id, standby.id),
       trim: 0,
-      road: Math.min(0.55, 0.7 * layout.bridges.pitch),
+      road: 0,
+      arrow: 0,
       state: live ? 'live' : 'blocked',
       role: live ? (upstream.role === 'primary' ? 'primary' : 'replica') : 'link',
       ...(flow > 0 ? { flow } : {}),

@@ -55,22 +55,43 @@ export interface Line {
   readonly phase?: number;
 }
 
+/** The length and half the width of an arrowhead, and the share of a depth that the camera shows. */
+const [HEAD, BARB, DEPTH] = [0.26, 0.14, 0.53];
+
+/** The line up to the arrow's tip, and two barbs that look equally long on screen. */
+function arrowOf([start, end]: Stretch, back: number): Stretch[] {
+  const [x, z] = [end.x - start.x, end.z - start.z];
+  const share = Math.max(0.1, 1 - back / Math.hypot(x, z));
+  const tip = { x: start.x + x * share, z: start.z + z * share };
+  const seen = Math.hypot(x, z * DEPTH);
+  const barb = (side: number): Floor => ({
+    x: tip.x - (HEAD * x + side * z * DEPTH) / seen,
+    z: tip.z - (HEAD * z - (side * x) / DEPTH) / seen,
+  });
+  return [start, barb(BARB), barb(-BARB)].map((from) => [from, tip]);
+}
+
 /** An idle link has a line only if it has no road. */
 export function linesOf(link: LinkMark, walls: readonly WallMark[]): Line[] {
-  const { state, flow, phase = 0, weight = 1, trim = LINK.trim } = link;
+  const { state, flow, arrow, phase = 0, weight = 1, trim = LINK.trim } = link;
   if (link.double) return doubled(link).flatMap((each) => linesOf(each, walls));
   // A road is closer to the line colours than the ground is, so lines on it use the stronger text colours.
   const tone = ROLES[link.role][link.road === 0 ? 'line' : 'text'];
   const size = { width: LINK.width * weight, least: LINK.least * Math.min(2, weight) };
-  return stretchesOf(link, walls, trim).flatMap((points): Line[] => {
-    const line = { ...size, points, tone };
-    if (flow)
-      return [
-        { ...line, opacity: 0.3 },
-        { ...line, width: size.width * 1.3, least: size.least * 1.3, phase },
-      ];
-    if (state === 'live') return [line];
-    if (state === 'blocked') return [{ ...line, tone: link.role === 'fail' ? tone : 'muted', phase: 0 }];
-    return link.road === 0 ? [{ ...line, tone: 'link', opacity: LINK.idle }] : [];
-  });
+  const stretches = stretchesOf(link, walls, trim);
+  const isArrow = arrow !== undefined && state === 'live';
+  return (isArrow ? stretches.flatMap((each) => arrowOf(each, arrow - trim)) : stretches).flatMap(
+    (points, at): Line[] => {
+      const line = { ...size, points, tone };
+      if (isArrow && at > 0) return [line];
+      if (flow)
+        return [
+          { ...line, opacity: 0.3 },
+          { ...line, width: size.width * 1.3, least: size.least * 1.3, phase },
+        ];
+      if (state === 'live') return [line];
+      if (state === 'blocked') return [{ ...line, tone: link.role === 'fail' ? tone : 'muted', phase: 0 }];
+      return link.road === 0 ? [{ ...line, tone: 'link', opacity: LINK.idle }] : [];
+    },
+  );
 }

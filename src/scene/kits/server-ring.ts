@@ -1,41 +1,61 @@
-/** Servers on pillars, each with a rail of records in front of it: in a ring, or on the sides of a chasm. */
+/** Servers with their logs: in a ring whose middle is free for links, or on the sides of a chasm. */
 import { crackAt } from './banks.ts';
 import { pitchOf, widthFor } from './log-rail.ts';
-import { pillar as round, terrace } from '../ground/outlines.ts';
-import type { Floor, PictureBuilder, Plate } from '../picture.ts';
+import { pillar, terrace } from '../ground/outlines.ts';
+import type { Floor, NodeMark, PictureBuilder, Plate } from '../picture.ts';
 
-/**
- * The right half of the ring for one to nine servers, clockwise from the back: x in pillar widths, then z. A server
- * hides the floor behind it, so rows are far apart.
- */
+/** A server's foot, and the side of it on which its log lies: left, in front or right. */
+interface Place extends Floor {
+  readonly side: -1 | 0 | 1;
+}
+
+/** The right half of the ring for one to nine servers, clockwise from the back: x in half widths, then z in rows. */
 // prettier-ignore
 const HALVES: readonly (readonly (readonly [x: number, z: number])[])[] = [
   [[0, 0]],
-  [[0.65, 0]],
-  [[0, 0], [0.7, 5.8]],
-  [[0.65, 0], [0.65, 7]],
-  [[0, 0], [1, 1.8], [0.54, 8]],
-  [[0, 0], [1.03, 1.6], [1.03, 8.2], [0, 9.8]],
-  [[0, 0], [1, 0.4], [1.08, 6.6], [0.5, 11.8]],
-  [[0, 0], [1, 0.2], [1.08, 6.1], [1, 12], [0, 12.2]],
-  [[0, 0], [1.05, 0.2], [1.5, 5.8], [1.5, 11.8], [0.5, 12]],
+  [[1, 0]],
+  [[0, 0], [1, 1]],
+  [[0.8, 0], [0.8, 1.4]],
+  [[0, 0], [1, 1], [0.58, 2]],
+  [[0.5, 0], [1, 1], [0.5, 2]],
+  [[0, 0], [0.85, 1], [1, 2], [0.48, 3]],
+  [[0.42, 0], [1, 1], [1, 2], [0.42, 3]],
+  [[0, 0], [0.76, 0.88], [1, 1.92], [0.88, 2.93], [0.34, 3.85]],
 ];
 
-/** Five servers whose rails are too long to stand three abreast on a phone. */
-// prettier-ignore
-const NARROW_FIVE = [[0, 0], [0.7, 3.9], [0.5, 10]] as const;
-
-function ringOf(count: number, isNarrow: boolean): readonly (readonly [x: number, z: number])[] {
-  const half = isNarrow && count === 5 ? NARROW_FIVE : HALVES[count - 1];
+/** Logs lie outside the ring. Up to three servers have none behind them, so theirs can lie in front. */
+function ringOf(count: number, across: number, row: number): Place[] {
   // There are more than nine servers only while joining and leaving ones overlap.
-  if (!half)
-    return Array.from({ length: count }, (_, at) => (2 * Math.PI * at) / count).map((turn) => [
-      0.26 * count * Math.sin(turn),
-      0.8 * count * (1 - Math.cos(turn)),
+  const half =
+    HALVES[count - 1] ??
+    Array.from({ length: Math.ceil(count / 2) }, (_, at) => [
+      0.35 + 0.65 * Math.sin((2 * Math.PI * at) / (count - 2)),
+      at,
     ]);
-  const left = half.filter(([x]) => x > 0).map(([x, z]) => [-x, z] as const);
-  return count === 2 || count === 4 ? [left[0]!, ...half, ...left.slice(1)] : [...half, ...left.reverse()];
+  const right = half.map(([x, z], at): Place => ({
+    x: x! * across,
+    z: z! * row,
+    side: count > 3 || (count === 3 && at === 0) ? 1 : 0,
+  }));
+  const left = right.filter(({ x }) => x > 0).map(({ x, z, side }): Place => ({ x: -x, z, side: side && -1 }));
+  return (count % 2 ? [...right, ...left.reverse()] : [left[0]!, ...right, ...left.slice(1).reverse()]).slice(0, count);
 }
+
+/** Two sides of a partition, as arcs that face each other across a chasm at x = 0. */
+function arcsOf(sides: readonly (readonly string[])[], across: number, row: number) {
+  const most = Math.max(...sides.map(({ length }) => length));
+  const places = sides.flatMap((ids, at) => {
+    const side = at === 0 ? -1 : 1;
+    return ids.map((id, rank): [string, Place] => {
+      const bulge = ids.length > 2 ? Math.sin((Math.PI * rank) / (ids.length - 1)) : rank;
+      return [id, { x: side * across * (0.66 + 0.34 * bulge), z: row * (rank + (most - ids.length) / 2), side }];
+    });
+  });
+  return { places: new Map(places), borders: [0] };
+}
+
+/** Deeper cliffs would hang over the links. */
+const DROP = 0.3;
 
 /** The room for a chasm between two sides. */
 const CHASM = 1;
@@ -43,7 +63,7 @@ const CHASM = 1;
 /** The sides of a partition from left to right, each a block of rows. The borders are the x of each chasm. */
 function blocksOf(sides: readonly (readonly string[])[], column: number, row: number) {
   const rows = sides.flat().length > 6 ? 3 : 2;
-  const places = new Map<string, Floor>();
+  const places = new Map<string, Place>();
   let left = 0;
   const borders = sides.map((side) => {
     const columns = Math.ceil(side.length / rows);
@@ -53,7 +73,7 @@ function blocksOf(sides: readonly (readonly string[])[], column: number, row: nu
     side.forEach((id, at) => {
       const slot = at < columns - spare ? at + spare / 2 : at + spare;
       const z = row * (Math.floor(slot / columns) + rows - used);
-      places.set(id, { x: left + column * ((slot % columns) + 0.5), z });
+      places.set(id, { x: left + column * ((slot % columns) + 0.5), z, side: 0 });
     });
     return (left += columns * column + CHASM) - CHASM / 2;
   });
@@ -65,8 +85,10 @@ export interface Layout {
   /** The feet of the servers, and of the client. */
   readonly places: ReadonlyMap<string, Floor>;
   readonly cracks: readonly (readonly Floor[])[];
-  /** Half the width and depth of a pillar, and how far its centre is in front of its server. */
-  readonly pillar: { readonly x: number; readonly z: number; readonly ahead: number };
+  /** The middle of each server's log. */
+  readonly logs: ReadonlyMap<string, Floor>;
+  /** The length of a log, or 0 if logs are hidden. */
+  readonly length: number;
   /** The number of records in a log, and the width of one. */
   readonly slots: number;
   readonly width: number;
@@ -93,75 +115,97 @@ export interface Needs {
 export function layoutOf(ids: readonly string[], needs: Needs): Layout {
   const { tall, sides = [], client, digits = 1, hasLogs = true, hasAnswers } = needs;
   const count = Math.max(1, ids.length);
-  const scale = count <= 3 ? 1.25 : count <= 5 ? 1.1 : tall && count > 7 ? 0.8 : 0.9;
-  const width = widthFor(digits);
-  // A callout takes some of a phone's height, so a small cluster spreads out instead.
-  const isLow = tall && count <= 3 && hasAnswers;
-  const room = (count > 8 ? 3 : 4) + (!tall || isLow ? 2 : 0);
+  const scale = count <= 3 ? 1.25 : count <= 5 ? 1.15 : count <= 6 ? 1 : 0.85;
+  // On a phone, numbers as wide as their records would run together.
+  const width = widthFor(tall && count > 3 && digits > 1 && !needs.slots ? digits + 0.7 : digits);
+  const room = count <= 3 ? (!tall || hasAnswers ? 6 : 5) : tall ? 4 : 5;
   const length = needs.slots ? needs.slots * pitchOf({ width }) : room * pitchOf({});
-  const pillar = { x: length / 2 + 0.42 * scale, z: 1.45 * scale, ahead: hasLogs ? 0.7 * scale : 0 };
-  const column = 2 * pillar.x + (tall ? 0.05 : 0.4);
-  const stretch = isLow
-    ? { x: 0.84, z: 0.92 }
-    : !tall
-      ? { x: 1, z: 1 }
-      : { x: count === 3 ? 3.75 / column : 1, z: count > 5 ? 1 : 1.12 };
-  const ring = new Map(
-    ringOf(count, tall && length > 3).map(([x, z], at) => [
-      ids[at] ?? '',
-      { x: x * column * stretch.x, z: z * stretch.z },
-    ]),
-  );
+  const column = length + 0.9 * scale;
+  const across = count <= 3 ? column / 2 + (tall ? 0.1 : 1) : (tall ? 2.45 : 3.7) * (count > 6 ? 1.38 : 1);
+  const row = count <= 3 ? 5.2 : count <= 6 ? (tall ? 6.5 : 5.9) : 4.1;
+  const ring = new Map(ringOf(count, across, row).map((place, at) => [ids[at] ?? '', place]));
   // Each server stays as near as it can to its place in the ring.
   const middle = (side: readonly string[]): number => side.reduce((sum, id) => sum + ring.get(id)!.x, 0) / side.length;
   const inOrder = sides
     .map((side) => [...side].sort((a, b) => ring.get(a)!.z - ring.get(b)!.z || ring.get(a)!.x - ring.get(b)!.x))
     .sort((a, b) => middle(a) - middle(b));
   const { places, borders } =
-    sides.length > 1 ? blocksOf(inOrder, column, Math.min(7.5, 2 + 5 * scale)) : { places: ring, borders: [] };
+    sides.length < 2
+      ? { places: ring, borders: [] }
+      : sides.length === 2 && count > 3 && sides.every((side) => side.length <= 5)
+        ? arcsOf(inOrder, across, 4.8 * scale)
+        : blocksOf(inOrder, column, Math.min(7.5, 2.6 + 5 * scale));
+  // A log beside its server leaves room for the name over it. At the back of a large ring, links need that room.
+  const ahead = ({ x, side }: Place): number =>
+    !side ? 1.15 + 0.65 * scale : x === 0 && count > 5 ? 0 : (tall ? 2.5 : 2.2) - 1.4 * scale;
+  const logs = new Map(
+    [...places].map(([id, at]) => [
+      id,
+      { x: at.x + at.side * (0.9 * scale + length / 2), z: at.z + (hasLogs ? ahead(at) : 0) },
+    ]),
+  );
+  const edges = [...places].flatMap(([id, at]) => rimOf(at, logs.get(id)!, length, scale));
   if (client) {
-    const left = Math.min(...[...places.values()].map(({ x }) => x)) - pillar.x;
-    const [alone] = inOrder.filter((side) => borders.length > 0 && count > 2 && side.length === 1).flat();
-    // The client takes an empty corner if there is one: behind a lone server, or beside the first of three.
-    const corner = alone ? { x: places.get(alone)!.x + 0.5, z: 0 } : count === 3 && { x: left + 0.9, z: 0 };
-    places.set(client, corner || { x: left - 1.1, z: 1 });
+    const left = Math.min(...edges.map(({ x }) => x));
+    const [alone] = inOrder.filter((side) => count === 3 && sides.length > 1 && side.length === 1).flat();
+    // The client takes an empty corner if there is one: behind a lone server, or beside the first of a ring.
+    const isBeside = count === 3 || (count % 2 === 1 && count > 1 && sides.length < 2);
+    const x = alone ? places.get(alone)!.x + 0.5 : left + (isBeside ? 0.9 : -1.1);
+    places.set(client, { x, z: alone || isBeside ? 0 : 1, side: 0 });
+    edges.push({ x: x - 1, z: 0 });
   }
-  const xs = [...places].flatMap(([id, { x }]) => [-1, 1].map((way) => x + way * (id === client ? 1 : pillar.x)));
-  const zs = [...places.values()].map(({ z }) => z + pillar.ahead);
-  const [across, deep] = [spanOf(xs), spanOf(zs)];
-  const depth = deep.length + 2 * pillar.z;
+  const [wide, deep] = [spanOf(edges.map(({ x }) => x)), spanOf(edges.map(({ z }) => z))];
+  const centred = (all: ReadonlyMap<string, Floor>): Map<string, Floor> =>
+    new Map([...all].map(([id, { x, z }]) => [id, { x: x - wide.middle, z: z - deep.middle }]));
   return {
     plate: {
       shape: 'rectangle',
-      width: Math.max(6, across.length),
-      depth,
+      width: Math.max(6, wide.length),
+      depth: deep.length,
       radius: 0.9,
-      headroom: (hasLogs ? 1.5 : 1.1) * scale + (hasAnswers ? 0.6 : 0),
+      headroom: 1.4 * scale + (hasAnswers ? 0.6 : 0),
+      // Turned, the logs would slant into the links.
+      frontal: true,
     },
-    places: new Map([...places].map(([id, { x, z }]) => [id, { x: x - across.middle, z: z - deep.middle }])),
-    cracks: borders.map((x) => crackAt(x - across.middle, -depth / 2, depth / 2)),
-    pillar,
+    places: centred(places),
+    logs: centred(logs),
+    cracks: borders.map((x) => crackAt(x - wide.middle, -deep.length / 2, deep.length / 2)),
+    length: hasLogs ? length : 0,
     slots: Math.max(2, Math.floor(length / pitchOf({ width }) + 1e-6)),
     width,
     scale,
   };
 }
 
-/** A pillar for each node, as wide as its rail needs. In a partition, ground joins the servers that are still together. */
-export function drawGround(picture: PictureBuilder, { plate, places, cracks, pillar }: Layout, client?: string): void {
-  const { x, z, ahead } = pillar;
+/** The outline of the ground under a server and its log. */
+function rimOf({ x, z }: Floor, log: Floor, length: number, scale: number): Floor[] {
+  const ends = length > 0 ? [-1, 1].map((way) => ({ x: log.x + way * (length / 2 - 0.4), z: log.z })) : [];
+  const feet = [-1, 1].flatMap((way) => [
+    { x: x + way * (0.95 * scale - 0.65), z },
+    { x, z: z + way * (1.1 * scale - 0.65) },
+  ]);
+  return terrace([...feet, ...ends], 0.65);
+}
+
+/** A slab for each server and its log. In a partition, ground joins the servers that are still together. */
+export function drawGround(picture: PictureBuilder, { plate, places, logs, cracks, length, scale }: Layout): void {
   const rims: Floor[] = [];
   picture.plate(plate);
   for (const [id, at] of places) {
-    const oval = round({ x: 0, z: 0 }, 1).map((way) => ({
-      x: at.x + way.x * (ahead ? x : z),
-      z: at.z + ahead + way.z * z,
-    }));
-    picture.island({ id: `${id}/pillar`, outline: id === client ? round(at, 0.9) : oval });
-    if (id !== client) rims.push(...oval);
+    const log = logs.get(id);
+    const outline = log ? rimOf(at, log, length, scale) : pillar(at, 0.9);
+    picture.island({ id: `${id}/pillar`, outline, drop: DROP });
+    if (log) rims.push(...outline);
   }
-  if (cracks.length > 0) picture.island({ id: 'sides', outline: terrace(rims, 0, 24) });
+  if (cracks.length > 0) picture.island({ id: 'sides', outline: terrace(rims, 0, 24), drop: 1.2 });
   cracks.forEach((points, at) => picture.wall({ id: `cut-${at}`, state: 'open', points }));
+}
+
+/** A name stays outside the ring, where no link crosses it: over or opposite a log at the side, or under one in front. */
+export function nameOf({ places, logs, length, scale }: Layout, id: string): Pick<NodeMark, 'nameSide' | 'nameOffset'> {
+  const [at, log] = [places.get(id)!, logs.get(id)!];
+  if (log.x !== at.x) return { nameSide: log.x < at.x || (length > 0 && log.z === at.z) ? 'left' : 'right' };
+  return { nameOffset: { z: Math.max(1.1 * scale, log.z - at.z + 0.6) } };
 }
 
 function spanOf(values: readonly number[]): { readonly middle: number; readonly length: number } {

@@ -36,6 +36,8 @@ export interface PacketMark {
   readonly falls?: boolean;
   /** Scales its size, for packets that carry nothing new. Defaults to 1. */
   readonly scale?: number;
+  /** It travels just above the floor instead of in an arc, so that it stays on its link. */
+  readonly rides?: boolean;
   /** Omits the trail, for when there are many packets. */
   readonly plain?: boolean;
   /** The text of its label. At most one per kind is shown. */

@@ -18,7 +18,7 @@ export const isQuick = (hopUs: number, { usPerViewingMs }: Pick<Moment<unknown>,
 /** The shape tells kinds of messages apart, even at 8 px. */
 export type PacketLook = Pick<
   PacketMark,
-  'shape' | 'body' | 'tone' | 'text' | 'role' | 'scale' | 'plain' | 'label' | 'cargo'
+  'shape' | 'body' | 'tone' | 'text' | 'role' | 'scale' | 'plain' | 'rides' | 'label' | 'cargo'
 >;
 
 /** How an element draws one message. It is omitted if either endpoint is not in the picture. */
