@@ -58,16 +58,17 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
   const room = sparse ? (tall ? 4.1 : 4.9) : tall ? 4.5 : 7.4;
   const slots = Math.max(3, Math.floor(room / pitch));
   // From the left: the client and the primary, the other servers, their logs, and a label.
-  const [before, between] = [order.length < 3 ? 4.6 : tall ? 5 : 6.6, 0.9 * scale + (isCrowded ? 1.3 : 0)];
+  const [before, between] = [order.length === 1 ? 3.7 : tall || sparse ? 5 : 6.6, 0.9 * scale + (isCrowded ? 1.3 : 0)];
   const whole = before + between + Math.max(room, slots * pitch) + (sparse ? 0.3 : tall ? 1.2 : isCrowded ? 4.5 : 2);
   const x = before - whole / 2;
   const isCut = order.map((id, row) => row > 0 && sideIn(state, id) !== sideIn(state, order[row - 1]!));
-  const step = isCrowded ? 0.3 + 3.2 * scale : (tall && order.length > 2 ? 1.25 : 1.6) + 3 * scale;
+  const step = isCrowded ? 0.3 + 3.2 * scale : (order.length < 3 ? 2.4 : tall ? 1.25 : 1.6) + 3 * scale;
   let depth = -step;
   const zs = isCut.map((cut) => (depth += step + (cut ? CRACK : 0))).map((z) => z - depth / 2);
-  // The client takes the empty corner under the fan, but stays on the primary's side of a chasm.
-  const clientRow = (isCut.includes(true) ? isCut.indexOf(true) : order.length) - 1;
-  const hub = order.length === 1 ? x : (clientRow === 0 ? 3.1 : tall ? 1.3 : 1.7) - whole / 2;
+  // The client takes the empty corner under the fan, but stays on the primary's side of a chasm. In a sparse picture
+  // it stands at the back, where its callout covers no link.
+  const clientRow = sparse ? 0 : (isCut.includes(true) ? isCut.indexOf(true) : order.length) - 1;
+  const hub = order.length === 1 ? x : (clientRow === 0 ? 2.9 : tall ? 1.3 : 1.7) - whole / 2;
   return {
     plate: {
       shape: 'rectangle',

@@ -29,7 +29,7 @@ function ringOf(count: number, across: number, row: number): Place[] {
   const half =
     HALVES[count - 1] ??
     Array.from({ length: Math.ceil(count / 2) }, (_, at) => [
-      0.35 + 0.65 * Math.sin((2 * Math.PI * at) / (count - 2)),
+      0.35 + 0.65 * Math.sin((Math.PI * at) / (Math.ceil(count / 2) - 1)),
       at,
     ]);
   const right = half.map(([x, z], at): Place => ({
