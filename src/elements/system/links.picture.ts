@@ -90,9 +90,9 @@ export function drawLink(
   linesOf(moment, link).forEach(({ role, width, line, heads }, n, { length }) => {
     const own = n === 0 ? id : `${id}/${n}`;
     const path = length === 1 ? points : beside(points, (n - (length - 1) / 2) * apart);
-    // The colour for text stands out from the ground better than the colour for lines, but in a chart the kinds
-    // of link must differ from each other.
-    const tone = isFailing ? 'fail' : layout.cards && role === 'client' ? role : ROLES[role].text;
+    // The colour for text stands out better from the ground, but calls in a chart must also differ from gray lines.
+    const tone = isFailing ? 'fail' : ROLES[role].text;
+    const shaftTone = layout.cards && !isFailing && role === 'client' ? ROLES[role].line : tone;
     const whole = lengthOf(path);
     const pointed = { start: heads === 'start' || heads === 'both', end: heads === 'end' || heads === 'both' };
     // The line ends inside an arrowhead, so that the tip stays sharp.
@@ -100,7 +100,7 @@ export function drawLink(
     const shaft = short(reversed(short(reversed(path), pointed.start)), pointed.end);
     // A chart's lines are as wide in px however small its bodies are.
     const wide = ((line ? width : width + Math.round(2 * load) / 100) * 42) / (layout.plate.scale ?? 42);
-    const stroke = { form: 'line', tone, width: wide } as const;
+    const stroke = { form: 'line', tone: shaftTone, width: wide } as const;
     stretchesOf(shaft, isCut).forEach((stretch, beyond) => {
       const part = beyond ? `${own}/beyond` : own;
       if (line === 'double') {

@@ -147,8 +147,10 @@ function packetOf(
   const way = cards ? roads[link]! : beside(roads[link]!, isAnswer ? aside : -aside);
   const points = isAnswer ? [...way].reverse() : way;
   // A chart's roads bend and lie close together, so there a packet stays on its line instead of flying.
-  const { x, z } = cards ? clearSpot(points, share, cards) : points[0]!;
-  const path = cards
+  // So does a single traced request, which would fly through the rates beside the road.
+  const isOnLine = cards !== undefined || (isFollowed && !follows(moment));
+  const { x, z } = cards ? clearSpot(points, share, cards) : along(points, 0.15 + 0.65 * share);
+  const path = isOnLine
     ? { from: { x, z: z + ahead }, to: { x, z: z + ahead + 0.02 } }
     : lengthened(points[0]!, points[1]!);
   return {
@@ -156,8 +158,8 @@ function packetOf(
     shape: isFollowed ? 'octahedron' : isAnswer ? 'ball' : 'cube',
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
-    share: cards ? 0 : share,
-    scale: cards ? (cards.roomAt({ x, z }) < CLEAR ? 0.4 : 0.55) : 0.85,
+    share: isOnLine ? 0 : share,
+    scale: cards ? (cards.roomAt({ x, z }) < CLEAR ? 0.4 : 0.55) : isOnLine ? 0.7 : 0.85,
     cargo: isFollowed || (isAnswer && !isGood) ? 'none' : isAnswer ? 'response' : 'request',
     plain: true,
     ...(follows(moment) && { label: text(`follow.${!isAnswer ? 'request' : isGood ? 'ok' : 'error'}`) }),

@@ -15,7 +15,7 @@ import type { SystemMoment } from './system.types.ts';
 /** Playback time to cross a road, in ms: a base time, plus a time per unit of length. */
 const crossing = { least: 500, unit: 420 } as const;
 /** The size of a request, the least distance between two, and how far lanes are from the middle of a road. */
-const looks = { road: { size: 0.56, apart: 0.68, aside: 0.19 }, chart: { size: 0.42, apart: 7, aside: 0 } } as const;
+const looks = { road: { size: 0.48, apart: 1, aside: 0.19 }, chart: { size: 0.42, apart: 7, aside: 0 } } as const;
 /** Calls per second for the widest road, unless another link has more. */
 const broad = 120;
 /** Total messages across all lanes of one kind, to stay within a scene's budget of 30,000 triangles. */
@@ -104,15 +104,19 @@ function drawCount(
   const isFork = links.some((link, other) => link.from === from && other !== at);
   // The middle of the part that a pile never covers, or further on, where the roads of a fork are apart.
   const share = isFork ? 0.65 : isDown ? 0.5 : Math.max(0.2, 0.5 - places[to]!.heap.width / lengthOf(road) / 2);
+  const [across, down] = [road[1]!.x - road[0]!.x, road[1]!.z - road[0]!.z];
+  // Outside a fork, where no other part's name is.
+  const isBelow = !isDown && isFork && down > 0.5 * across;
+  const aside = isBelow || Math.abs(down) > 2 * Math.abs(across) ? 0.6 : 0.45;
   picture.label({
     id: `road/${id}/count`,
     link: id,
-    at: { ...roadside(road, share, road[1]!.x < road[0]!.x ? 0.45 : -0.45), y: 0 },
+    at: { ...roadside(road, share, across < 0 || isBelow ? aside : -aside), y: 0 },
     // Two significant digits, because the rest change constantly.
     text: text('system.per-second', { rate: Number(calls.toPrecision(2)) }),
     role: 'muted',
     priority: 8,
-    side: !isDown ? 'above' : road[1]!.x < road[0]!.x ? 'left' : 'right',
+    side: isBelow ? 'below' : !isDown ? 'above' : across < 0 ? 'left' : 'right',
     ground: 'rim',
   });
 }
@@ -145,7 +149,7 @@ function drawTraffic(
     const many = Math.min(0.3 + Math.sqrt(rate / busiest), (rate * crossingMs * usPerViewingMs) / 1_000_000 / places);
     const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37 + (role === 'fail' ? 0.5 / places : 0);
     // Messages stop short of the ends, so that they cover no body or arrowhead.
-    const edge = Math.min(0.4, (cards ? 0.5 : 0.2) / lengthOf(path));
+    const edge = Math.min(0.4, (cards ? 0.5 : 0.4) / lengthOf(path));
     for (let n = 0; n < places; n += 1) {
       if (n > 0 && spread(n) >= many) continue;
       const { x, z } = along(path, edge + ((phase + n / places) % 1) * (1 - 2 * edge));

@@ -176,12 +176,17 @@ export function smallLayout(
   const places = forms.map((form, at): Place => {
     const isSteep = (end: 'from' | 'to'): boolean =>
       config.links.some((link) => link[end] === at && Math.abs(spots[link.to]!.x - spots[link.from]!.x) < 1.5);
+    // A road that climbs to a part would pass through a name below it.
+    const isClimbed = config.links.some(
+      ({ from, to }) => to === at && spots[from]!.z - spots[at]!.z > 0.5 * (spots[at]!.x - spots[from]!.x),
+    );
     const beside = sides[at] === 1 ? 'left' : 'right';
     const [x, z] = [spots[at]!.x - across.middle, (spots[at]!.z - deep.middle) / FORESHORTENING];
     return {
       x,
       z,
       form,
+      ...(!isDown && isClimbed && { nameSide: config.links.some(({ from }) => from === at) ? 'above' : 'right' }),
       ...(isSteep('from') && {
         nameSide: isSteep('to') || !config.links.some(({ to }) => to === at) ? beside : 'above',
       }),
