@@ -52,7 +52,7 @@ export function drawBackend(moment: BalancingMoment, layout: Layout, backend: Ba
     role: roleOf(state, backend),
     ...placeOf(layout, id),
     inlay: name(id),
-    ...standingOf(moment, backend),
+    ...standingOf(moment, layout, backend),
     ...(layout.isDense && { nameSide: 'right' }),
     ...(isFull(state, backend)
       ? { strain: 'overloaded', ...(isSlow && { carries: { body: 'snail', role: 'ok' } }) }
@@ -69,13 +69,39 @@ export function drawBackend(moment: BalancingMoment, layout: Layout, backend: Ba
   });
   if (shows(moment, 'queues')) drawLine(moment, layout, backend, picture);
   if (shows(moment, 'slots')) drawSlots(moment, layout, backend, picture);
-  if (layout.isDense) return;
-  if (shows(moment, 'probes')) drawProbes(moment, layout, backend, picture);
-  if (shows(moment, 'shares') && !isTerse(moment)) drawShare(moment, layout, backend, picture);
+  if (shows(moment, 'probes') && !layout.isDense) drawProbes(moment, layout, backend, picture);
+  if (shows(moment, 'shares') && (layout.isWideTable || (!layout.isDense && (layout.isTable || !isTerse(moment)))))
+    drawShare(moment, layout, backend, picture);
 }
 
-/** The words after a backend's name. A healthy one has only the paths that it serves. */
-function standingOf(moment: BalancingMoment, backend: Backend): Pick<NodeMark, 'caption' | 'badge'> {
+/** Names the columns of a table, above its first row. */
+export function drawHeads(moment: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
+  const [first] = moment.state.backends.keys();
+  if (!first) return;
+  const { x, z } = placeOf(layout, first);
+  const { probesX, lineX, line, benchX, bench, isWideTable, isDense } = layout;
+  const columns = [
+    ['probes', isWideTable && !isDense && probesX + 0.7],
+    ['queues', lineX - line / 2],
+    ['slots', benchX + bench / 2],
+    ['shares', isWideTable && benchX + bench + 0.6],
+  ] as const;
+  for (const [layer, across] of columns)
+    if (across && shows(moment, layer))
+      picture.label({
+        id: `head/${layer}`,
+        at: { x: x + across, y: 0, z: z - (isDense ? 1.2 : 1.5) },
+        text: moment.text(`load-balancer.head.${layer}`),
+        role: 'muted',
+        small: moment.tall,
+        priority: 26,
+        side: 'centre',
+        ground: 'plain',
+      });
+}
+
+/** The words after a backend's name. A healthy one has the paths that it serves or, in a wide table, its state. */
+function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): Pick<NodeMark, 'caption' | 'badge'> {
   const { state, nowUs, text } = moment;
   const { routes, unhealthyAfter } = state.config;
   const { word, ring } = statusOf(state, backend, nowUs);
@@ -95,7 +121,8 @@ function standingOf(moment: BalancingMoment, backend: Backend): Pick<NodeMark, '
     return { caption, badge: `${unhealthyAfter}/${unhealthyAfter}` };
   if (word !== 'up' && word !== 'slow' && word !== 'failing') return { caption };
   if (!backend.up) return { caption: text('load-balancer.unnoticed') };
-  return { caption: routes.flatMap(({ prefix, backends }) => (backends.includes(backend.id) ? prefix : [])).join(' ') };
+  const paths = routes.flatMap(({ prefix, backends }) => (backends.includes(backend.id) ? prefix : [])).join(' ');
+  return paths === '' && word === 'up' && layout.isWideTable && !layout.isDense ? { caption } : { caption: paths };
 }
 
 /** The last three results, oldest first. A crowded phone shows them only if one has failed. */
@@ -104,14 +131,21 @@ function drawProbes(moment: BalancingMoment, layout: Layout, backend: Backend, p
   const { x, z } = placeOf(layout, id);
   const results = viewOf(moment.state, backend)?.history.slice(-3) ?? [];
   if (isTerse(moment) && results.every(({ ok }) => ok)) return;
-  const size = 0.85 * layout.backendScale;
+  const size = (layout.isTable ? 0.8 : 0.85) * layout.backendScale;
+  const behind = layout.isWideTable
+    ? -0.3
+    : layout.isTable
+      ? 1.2
+      : shows(moment, 'slots')
+        ? 0.72 * layout.backendScale
+        : 0;
   results.forEach(({ ok, atUs }, nth) =>
     picture.prop({
       id: `${id}/probe/${atUs}`,
       body: ok ? passed : failed,
       role: ok ? 'ok' : 'fail',
-      x: x + layout.benchX + (nth + 0.5) * 0.64 * size,
-      z: z - (shows(moment, 'slots') ? 0.72 * layout.backendScale : 0),
+      x: x + layout.probesX + (nth + 0.5) * 0.64 * size,
+      z: z - behind,
       size,
       node: id,
     }),
@@ -125,8 +159,23 @@ function drawShare(moment: BalancingMoment, layout: Layout, backend: Backend, pi
   const { x, z } = placeOf(layout, id);
   const isShare = layout.isClose && isSparse(moment);
   const share = isShare ? shareOf(state.stats, id, nowUs) : backend.serving.length / capacityOf(state, backend);
-  if (share === null || (share === 0 && !isShare)) return;
+  if (share === null || (share === 0 && !isShare && !layout.isTable) || (layout.isTable && !backend.up)) return;
   const percent = Math.round(share * 100);
+  if (layout.isTable) {
+    const { benchX, bench, isWideTable } = layout;
+    const brief = text('load-balancer.percent', { percent });
+    return picture.label({
+      id: `${id}/share`,
+      at: isWideTable ? { x: x + benchX + bench + 0.6, y: 0, z } : { x: x + benchX + bench / 2, y: 0, z: z + 1 },
+      text: isWideTable ? brief : text('load-balancer.busy', { percent }),
+      brief,
+      role: 'text',
+      priority: 14,
+      side: 'centre',
+      ground: 'plain',
+      small: !isWideTable,
+    });
+  }
   picture.label({
     id: `${id}/share`,
     node: id,

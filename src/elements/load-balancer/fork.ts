@@ -1,79 +1,62 @@
-/** Draws the ground, which forks at the balancers, and the roads on it. */
+/** Draws the ground, and the links that fan out from the balancers. */
 import { inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
 import { isInRotation } from '../../models/load-balancer/views.ts';
-import { causeway, terrace } from '../../scene/ground/outlines.ts';
-import type { Floor, LinkMark, PictureBuilder } from '../../scene/picture.ts';
+import { terrace } from '../../scene/ground/outlines.ts';
+import type { LinkMark, PictureBuilder } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { LINK } from '../../scene/shapes.ts';
-import { mouthOf, placeOf } from './layout.ts';
+import { mouthOf, placeOf, plugOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
-export function drawGround({ state }: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
-  const { backendScale, clientScale, endX, isDense } = layout;
-  const placesOf = (nodes: ReadonlyMap<string, unknown>): Floor[] => [...nodes.keys()].map((id) => placeOf(layout, id));
-  const [clients, balancers] = [placesOf(state.clients), placesOf(state.balancers)];
-  const hub = { x: balancers[0]!.x, z: 0 };
-  const width = (isDense ? 1.5 : 1.9) * backendScale;
-  const mouths = [...state.backends.keys()].map((id) => mouthOf(layout, id));
-  const entrance = clients.length === 1 ? [...clients, hub] : clients;
-  picture.island({ id: 'entrance', outline: terrace(entrance, 0.2 + 0.45 * clientScale, 8) });
-  picture.island({ id: 'hub', outline: terrace(balancers, 1.2, 8) });
-  // Many branches leave no room for gaps between their roads.
-  const isFan = mouths.length > 2 || balancers.length > 1;
-  if (isFan) picture.island({ id: 'fan', outline: terrace([...balancers, ...mouths], width / 2, 36) });
-  for (const id of state.backends.keys()) {
-    const mouth = mouthOf(layout, id);
-    const path = [...(isFan ? [] : [hub]), mouth, ...[endX - 0.45, endX].map((x) => ({ ...mouth, x }))];
-    const outline = causeway(path, (share) => (share === 1 ? 0.4 * width : width));
-    picture.island({ id: `${id}/branch`, outline, drop: isDense ? 0.8 : 1.6 });
-  }
+/** One level ground, so that no cliff lies under a link or a label. */
+export function drawGround({ plate, isTable }: Layout, picture: PictureBuilder): void {
+  const corners = [-1, 1].flatMap((x) =>
+    [-1, 1].map((z) => ({
+      x: x * (plate.width / 2 - 0.8),
+      z: z * (plate.depth / 2 - 0.5) + (isTable || z < 0 ? 0 : 0.9),
+    })),
+  );
+  picture.island({ id: 'ground', outline: terrace(corners, 0.7, 16), drop: 0.4 });
 }
 
-/** A road stays whole for as long as the balancer uses it, even if the backend at its end has crashed. */
+/** A link stays whole for as long as the balancer uses it, even if the backend at its end has crashed. */
 export function drawRoads(moment: BalancingMoment, layout: Layout, flow: boolean, picture: PictureBuilder): void {
   const { state } = moment;
   const { network } = state;
   const balancers = [...state.balancers.values()];
   const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
-  const draw = (from: string, to: string, isOpen: boolean, look: Pick<LinkMark, 'to' | 'role' | 'road'>): void => {
+  const draw = (from: string, to: string, isOpen: boolean, look: Pick<LinkMark, 'from' | 'to' | 'role'>): void => {
     const count = inFlightBetween(network, from, to).length;
     const cut = isCut(network, from, to) || isCut(network, to, from);
     const rate = flow && !cut ? Math.round(count / hopSeconds) : 0;
     picture.link({
       id: `${from}-${to}`,
-      from: placeOf(layout, from),
       ...look,
-      state: cut || !isOpen ? 'blocked' : look.role === 'backend' || count > 0 ? 'live' : 'idle',
+      state: cut || !isOpen ? 'blocked' : 'live',
+      weight: look.role === 'backend' ? 1.2 : count > 0 ? 1.1 : 0.7,
       ...(cut && { role: 'fail' }),
+      road: 0,
       trim: 0,
       ...(rate > 0 && { flow: rate }),
     });
   };
   [...state.clients.keys()].forEach((id, at) => {
     const { id: to, up } = balancers[at % balancers.length]!;
-    const road = state.clients.size > 8 ? 0 : state.clients.size > 1 ? 0.24 : 0.6;
-    draw(id, to, up, { to: placeOf(layout, to), role: 'client', road });
+    draw(id, to, up, { from: plugOf(layout, id), to: placeOf(layout, to), role: 'client' });
   });
-  const road = 0.55 * layout.backendScale;
   for (const backend of state.backends.values()) {
     const { id } = backend;
     const isUsed = isInRotation(state, backend);
-    const points = [mouthOf(layout, id), placeOf(layout, id)];
+    const [mouth, { x, z }] = [mouthOf(layout, id), placeOf(layout, id)];
     for (const balancer of balancers)
-      draw(balancer.id, id, balancer.up && isUsed, { to: points[0]!, role: 'backend', road });
-    picture.island({
-      id: `${id}/road`,
-      outline: causeway([placeOf(layout, balancers[0]!.id), ...points], road),
-      tone: 'grid',
-      drop: 0.1,
-    });
+      draw(balancer.id, id, balancer.up && isUsed, { from: placeOf(layout, balancer.id), to: mouth, role: 'backend' });
     picture.paint({
       form: 'line',
       id: `${id}/way`,
-      points,
-      width: LINK.width,
-      ...(isUsed ? { tone: ROLES.backend.line } : { tone: 'link', dash: 'dash' }),
+      points: [mouth, { x: x - 0.68 * layout.backendScale, z }],
+      width: 1.2 * LINK.width,
+      ...(isUsed ? { tone: ROLES.backend.line, arrow: true } : { tone: 'link', dash: 'dash' }),
     });
   }
 }

@@ -1,4 +1,4 @@
-/** Positions, left to right in request order: clients, balancers, and a branch of the fork for each row of backends. */
+/** Positions, left to right in request order: clients, balancers, and a row for each backend. */
 import type { LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { Floor, Plate } from '../../scene/picture.ts';
 
@@ -7,11 +7,13 @@ export interface Layout {
   readonly places: ReadonlyMap<string, Floor>;
   readonly clientScale: number;
   readonly backendScale: number;
-  /** The x at which the branches become parallel, and at which they end. */
+  /** The x at which the links to the backends end or become parallel. */
   readonly mouthX: number;
-  readonly endX: number;
-  /** The room for waiting requests, to the left of a backend. */
+  /** The head of a backend's queue relative to it, and the room for waiting requests to the left of that. */
+  readonly lineX: number;
   readonly line: number;
+  /** The start of a backend's probe results, relative to it. */
+  readonly probesX: number;
   /** The start of a backend's slots relative to it, and the room for them. */
   readonly benchX: number;
   readonly bench: number;
@@ -19,6 +21,10 @@ export interface Layout {
   readonly ticket: number;
   /** Whether the backends are so few that each has room for all its labels, at any width. */
   readonly isClose: boolean;
+  /** Whether the details of the backends, their queues too, form columns to their right. */
+  readonly isTable: boolean;
+  /** Whether the probe results and the load have columns of their own. */
+  readonly isWideTable: boolean;
   /** Whether the rows are too close together for text between them. */
   readonly isDense: boolean;
 }
@@ -57,60 +63,84 @@ export function layoutOf(
   const rows = Math.max(1, Math.ceil(backends.size / columns));
   const isClose = rows <= 3 && clients.size <= 4;
   const isDense = rows > 4;
+  const isTable = !isClose && columns === 1;
+  const isWideTable = isTable && !tall;
   const pitch = Math.min(tall && shown.queues ? 7 : 5.6, SPAN / rows);
-  const backendScale = isDense ? pitch / 3.2 : isClose ? 1.15 : tall && rows === 4 ? 0.85 : 0.95;
+  const backendScale = isDense ? pitch / 3.2 : isClose ? 1.15 : tall && rows === 4 ? 0.78 : 0.92;
   const clientColumns = Math.ceil(clients.size / 12);
   const clientRows = Math.ceil(clients.size / clientColumns);
   const depth = Math.max(rows * pitch, Math.min(SPAN, Math.max(clientRows, balancers.size) * ROW));
   const clientPitch = Math.min(ROW, depth / clientRows);
-  const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / 3.1);
+  const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / (clientRows > 4 && clientRows < 9 ? 3.7 : 3.1));
   // The names in a crowd stand to the left of their clients.
   const clientWidth = clientRows > 4 ? 1.45 : 1.2;
 
   const stretch = (tall ? 1 : 1.6) / (columns > 1 ? 1.9 : 1);
-  const bench = Math.min(shown.slots * WIDEST_SLOT, (isDense ? 1.5 : 2.1) * stretch);
-  const line = !shown.queues ? 0.4 : isDense ? 1.7 * stretch : Math.max(2.1 * stretch, (tall ? 3.9 : 5.5) - bench);
-  // In dense rows, the name stands between a backend and its slots.
-  const benchX = 0.8 * backendScale + (isDense ? (columns > 1 ? 1 : 1.6) : 0);
-  const cell = line + 0.7 * backendScale + benchX + Math.max(bench, shown.probes && !isDense ? 1.7 : 0) + 0.2;
-  const toBalancer = clientColumns * clientWidth + (tall ? (clientRows > 8 ? 2.1 : 1.65) : 2.8);
-  const toMouth = toBalancer + (tall ? 1 : 1.9) + 0.35 * balancers.size;
+  const bench = Math.min(shown.slots * WIDEST_SLOT, isWideTable ? 3 : (isDense ? 1.5 : 2.1) * stretch);
+  const queue = isTable
+    ? tall
+      ? 1.3
+      : 2.1
+    : isDense
+      ? 1.7 * stretch
+      : Math.max(2.1 * stretch, (tall ? 3.9 : 5.5) - bench);
+  const line = shown.queues ? queue : isTable ? 0 : 0.4;
+  // In dense rows, the name stands between a backend and its details.
+  const probesX = 0.8 * backendScale + (isDense ? (columns > 1 ? 1 : tall ? 1.2 : 1.6) : isWideTable ? 0.2 : 0);
+  const hasProbes = shown.probes && !isDense;
+  const lineX = isTable ? probesX + (isWideTable && hasProbes ? 1.65 : 0) + line : -0.7 * backendScale;
+  const benchX = isTable ? lineX + 0.25 : probesX;
+  const approach = isTable ? 0.68 * backendScale + (tall ? 0.45 : 0.6) : line - lineX;
+  const cell =
+    approach + Math.max(benchX + bench, hasProbes ? probesX + 1.7 : 0) + (isWideTable ? 1.4 : isTable ? 0.3 : 0.2);
+  const toBalancer = clientColumns * clientWidth + (tall ? (clientRows > 8 || isTable ? 2.1 : 1.65) : 2.8);
+  const toMouth = toBalancer + (tall ? 1 : 1.9) + (isTable ? 0.15 : 0) + 0.35 * balancers.size;
   const width = toMouth + columns * cell + 0.3;
   const left = -width / 2;
   return {
     plate: {
       shape: 'rectangle',
       width,
-      depth: depth - Math.min(pitch / 3, clientPitch - 0.7),
+      depth: depth - (isTable && clientRows <= 8 ? -1 : Math.min(pitch / 3, clientPitch - 0.7)),
       radius: 0,
-      headroom: isClose ? 1.2 : 0.9,
+      headroom: isClose ? 1.2 : isTable ? 0.4 : 0.9,
+      frontal: isTable,
     },
     places: new Map([
       ...grid([...clients.keys()], clientRows, clientPitch, (at) => ({
-        x: left + (at + 1) * clientWidth - 0.25,
+        x: left + (at + 1) * clientWidth - (isTable ? 0.05 : 0.25),
         z: 0,
       })),
       ...grid([...balancers.keys()], balancers.size, ROW, () => ({ x: left + toBalancer, z: 0 })),
       // The road to a second column passes in front of the first.
       ...grid([...backends.keys()], rows, pitch, (at) => ({
-        x: left + toMouth + at * cell + line + 0.7 * backendScale,
+        x: left + toMouth + at * cell + approach,
         z: (at - (columns - 1) / 2) * 0.55,
       })),
     ]),
     clientScale,
     backendScale,
     mouthX: left + toMouth,
-    endX: width / 2,
+    lineX,
     line,
+    probesX,
     benchX,
     bench,
-    ticket: isDense ? backendScale : isClose && (!tall || bench < 1.5) ? 1.3 : tall ? 0.95 : 1.15,
+    ticket: isDense ? backendScale : isClose && (!tall || bench < 1.5) ? 1.3 : isTable ? 0.7 : tall ? 0.95 : 1.15,
     isClose,
+    isTable,
+    isWideTable,
     isDense,
   };
 }
 
 export const placeOf = (layout: Layout, id: string): Floor => layout.places.get(id) ?? { x: 0, z: 0 };
 
-/** Where the road to a backend turns into its branch. */
+/** Where a client's link starts: at its side, so that it is not taken for that of the client in front. */
+export function plugOf(layout: Layout, id: string): Floor {
+  const { x, z } = placeOf(layout, id);
+  return { x: x + 0.35 * layout.clientScale, z: z - 0.6 * layout.clientScale };
+}
+
+/** Where the link to a backend reaches its row. */
 export const mouthOf = (layout: Layout, id: string): Floor => ({ x: layout.mouthX, z: placeOf(layout, id).z });

@@ -151,7 +151,8 @@ describe('The load balancer picture', () => {
     const run = scenario('slow-backend', 5000);
     const picture = pictureOf(run);
     for (const [id, { serving, queue }] of run.state.backends) {
-      const { x } = picture.nodes.find((node) => node.id === id)!;
+      const { places, lineX } = layoutOf(run.state, false);
+      const x = places.get(id)!.x + lineX;
       const tickets = picture.solids.filter(({ node, body }) => node === id && body === 'ticket');
       const onSide = (side: number) =>
         tickets

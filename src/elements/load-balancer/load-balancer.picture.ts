@@ -7,9 +7,9 @@ import { latest } from '../../story/picture/answers.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { drawGround, drawRoads } from './fork.ts';
-import { layoutOf, mouthOf, placeOf } from './layout.ts';
+import { layoutOf, mouthOf, placeOf, plugOf } from './layout.ts';
 import type { Layout } from './layout.ts';
-import { drawBackend } from './backend.picture.ts';
+import { drawBackend, drawHeads } from './backend.picture.ts';
 import { isTerse, shows } from '../../story/picture/layers.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
@@ -24,12 +24,13 @@ export function drawBalancing(moment: BalancingMoment, picture: PictureBuilder):
   });
   picture.plate(layout.plate);
   const flow = isQuick(state.config.latencyUs, moment);
-  drawGround(moment, layout, picture);
+  drawGround(layout, picture);
   drawRoads(moment, layout, flow, picture);
   for (const client of state.clients.values()) drawClient(moment, layout, client, picture);
   for (const balancer of state.balancers.values()) drawBalancer(moment, layout, balancer, picture);
   if (shows(moment, 'algorithm')) drawAlgorithm(moment, layout, picture);
   for (const backend of state.backends.values()) drawBackend(moment, layout, backend, picture);
+  if (layout.isTable) drawHeads(moment, layout, picture);
   // At time 0, every message is still inside its sender.
   if (flow || moment.nowUs === 0) return;
   drawPackets(moment, picture, {
@@ -83,6 +84,7 @@ function drawBalancer(
     ...placeOf(layout, id),
     inlay: name(id),
     caption: isTerse(moment) && up ? '' : text(`role.${role}`),
+    needsCaption: layout.isWideTable,
     spoken: text('load-balancer.spoken-balancer', { open: open.size }),
     ...(selected === id ? { selected: true } : {}),
   });
@@ -93,13 +95,14 @@ function drawAlgorithm({ state, text }: BalancingMoment, layout: Layout, picture
   const node = [...state.balancers.keys()][0]!;
   picture.label({
     id: `${node}/algorithm`,
-    node,
-    at: { ...placeOf(layout, node), y: 0.6 },
+    // In a table it heads the balancers' column, where no link passes.
+    ...(layout.isTable && state.balancers.size === 1
+      ? { at: { x: placeOf(layout, node).x, y: 0, z: 1.3 - layout.plate.depth / 2 }, side: 'centre' }
+      : { node, at: { ...placeOf(layout, node), y: 0.6 }, side: 'above' }),
     text: text(`load-balancer.by.${state.algorithm}`),
     role: 'balancer',
     priority: 22,
-    side: 'above',
-    ground: 'pill',
+    ground: layout.isTable ? 'plain' : 'pill',
     strong: true,
   });
 }
@@ -121,18 +124,29 @@ export function looksOf(kind: Message['kind'], status: number | null): PacketLoo
   }
 }
 
-/** Requests per second at which packets shrink, to avoid clutter. They lose their trails at half of it. */
+/** Requests per second at which packets shrink, to avoid clutter. In a close view, they lose their trails at half of it. */
 const CROWDED = 50;
 
-function packetOf({ state, name, text }: BalancingMoment, { places, isClose }: Layout, message: Message): Packet {
+function packetOf({ state, name, text }: BalancingMoment, layout: Layout, message: Message): Packet {
   const { kind } = message;
+  const { places, isClose } = layout;
+  // Messages keep to the link, which in a table ends just before its backend.
+  const endOf = (id: string) =>
+    !layout.isTable
+      ? places.get(id)
+      : state.backends.has(id)
+        ? mouthOf(layout, id)
+        : state.clients.has(id)
+          ? plugOf(layout, id)
+          : places.get(id);
   return {
     ...looksOf(kind, httpStatusOf(message)),
-    from: places.get(message.from),
-    to: places.get(message.to),
+    from: endOf(message.from),
+    to: endOf(message.to),
     ...((kind === 'request' || kind === 'forward') &&
-      (isClose ? { scale: 1.25, text: message.id.slice(1) } : { scale: 0.72 })),
-    plain: state.config.requestRate >= CROWDED / 2,
+      (isClose ? { scale: 1.25, text: message.id.slice(1) } : { scale: 0.62 })),
+    rides: layout.isTable,
+    plain: !isClose || state.config.requestRate >= CROWDED / 2,
     ...(kind === 'probe-answer' ? { scale: 0.7 } : {}),
     ...(state.config.requestRate >= CROWDED && kind !== 'probe' && { scale: 0.55 }),
     ...(kind === 'forward'

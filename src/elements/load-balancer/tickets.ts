@@ -14,6 +14,8 @@ import type { BalancingMoment } from './load-balancer.types.ts';
 const CROWDED = 0.16;
 /** The narrowest slot. If they do not all fit, each stands for several. */
 const SLOT = 0.25;
+/** The depth of a slot, and of the room for a queue. */
+const DEPTH = 0.7;
 
 export const isFull = (state: LoadBalancerState, backend: Backend): boolean =>
   waitingAt(backend) >= state.config.queue && backend.serving.length >= capacityOf(state, backend);
@@ -29,9 +31,18 @@ function ticketOf(moment: BalancingMoment, node: string, { id }: Ticket) {
 /** The tickets at the head of the line stand apart and show their numbers. The rest close up, as many as fit. */
 export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const { id } = backend;
-  const { line, ticket: size, backendScale, isClose, isDense } = layout;
+  const { line, ticket: size, isClose, isDense, isTable } = layout;
   const { x, z } = placeOf(layout, id);
   const waiting = backend.queue.filter(({ probe }) => !probe);
+  const head = x + layout.lineX;
+  if (isTable)
+    picture.paint({
+      form: 'area',
+      id: `${id}/line`,
+      tone: 'lane',
+      edge: 'link',
+      points: block({ x: head - line / 2, z }, line, DEPTH),
+    });
   if (waiting.length === 0) return;
   const { body } = ticketOf(moment, id, waiting[0]!);
   const [pitch, tight] = [(bodyOf(hasBody(body) ? body : 'ticket').width + 0.04) * size, CROWDED * size];
@@ -41,7 +52,6 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
     room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight),
   );
   const apart = Math.floor((room - (count - 1) * tight) / (pitch - tight));
-  const head = x - 0.7 * backendScale;
   waiting.slice(0, count).forEach((ticket, at) => {
     const close = Math.max(0, at - apart);
     const isLegible = size > 1 && (at < apart || at === count - 1);
@@ -57,11 +67,12 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
     picture.label({
       id: `${id}/queued`,
       node: id,
-      at: { x: head - line / 2 - 0.2, y: 0, z: z + (isClose ? 0.8 : 0.1) },
+      at: { x: head - line / 2 - (isTable ? 0 : 0.2), y: 0, z: z + (isClose ? 0.8 : 0.3) },
       text: moment.text('load-balancer.queued', { count: waiting.length }),
       brief: String(waiting.length),
       role: isFull(moment.state, backend) ? 'fail' : 'text',
       priority: isClose ? 32 : 24,
+      small: isTable && moment.tall,
       side: 'below',
       ground: 'plain',
       strong: isClose,
@@ -76,13 +87,13 @@ export function drawSlots(moment: BalancingMoment, layout: Layout, backend: Back
   const busy = Math.min(slots, Math.ceil((serving.length * slots) / capacity));
   const pitch = Math.min(WIDEST_SLOT, layout.bench / slots);
   for (let slot = 0; slot < slots; slot += 1) {
-    const at = { x: x + layout.benchX + (slot + 0.5) * pitch, z: z + (layout.isDense ? 0 : 0.5) };
+    const at = { x: x + layout.benchX + (slot + 0.5) * pitch, z: z + (layout.isDense || layout.isTable ? 0 : 0.5) };
     picture.paint({
       form: 'area',
       id: `${id}/slot/${slot}`,
       tone: 'lane',
       edge: 'link',
-      points: block(at, 0.8 * pitch, 0.5),
+      points: block(at, 0.8 * pitch, DEPTH),
     });
     const job = serving[slot];
     if (!job || slot >= busy) continue;
