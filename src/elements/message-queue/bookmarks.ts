@@ -3,6 +3,7 @@ import { defineBody } from '../../scene/bodies/body.ts';
 import { at, layers, lying, plate, polygon, rect } from '../../scene/bodies/parts.ts';
 import type { Pair } from '../../scene/bodies/parts.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
+import { ROLES } from '../../scene/roles.ts';
 import { isSparse } from '../../story/picture/layers.ts';
 import { DECK, tileX } from './lane-frame.ts';
 import type { Layout, Row } from './layout.ts';
@@ -55,6 +56,7 @@ export function drawBookmarks(
     const isShown = offset !== undefined && membersOf(state, name).length > 0;
     return isShown ? { name, index, offset, place: shown.placeOf(offset) } : [];
   });
+  const oldest = Math.min(...marks.map(({ offset }) => offset));
   for (const mark of marks) {
     const { name, index, offset, place } = mark;
     const together = marks.filter((other) => other.place === place);
@@ -64,6 +66,30 @@ export function drawBookmarks(
     picture.prop({ id, body, amount: (index % 3) / 2, x, z: row.z, size, role, shadow: false });
     const count = Math.max(0, replica.highWatermark - offset);
     const isWordy = (isSparse(moment) || layout.isClose) && marks.length <= 2 && rows.length <= (moment.tall ? 2 : 4);
+    const end = tileX(layout, shown.placeOf(replica.highWatermark) - 0.5);
+    if (!isWordy && count > 0 && end > x && rows.length <= 4 && state.groups.size <= 3) {
+      // Dashes underline the records that the group has yet to commit.
+      const z = row.z + (DECK + 0.7 + 0.24 * index) * size;
+      const points = [
+        { x, z: row.z + DECK * size },
+        { x, z },
+        { x: end, z },
+      ];
+      const line = { form: 'line', tone: ROLES[role].line, width: 0.06 } as const;
+      picture.paint({ ...line, id: `${id}/stem`, points: points.slice(0, 2) });
+      picture.paint({ ...line, id: `${id}/lag`, points: points.slice(1), dash: 'dash' });
+      if (!moment.tall && place >= 0 && row === rows[0] && mark === marks.find((other) => other.offset === oldest))
+        picture.label({
+          id: `${row.id}/lag`,
+          at: { x: x - 0.3, y: 0, z },
+          text: text('message-queue.lag'),
+          role: 'text',
+          priority: 11,
+          side: 'left',
+          ground: 'plain',
+          small: true,
+        });
+    }
     // The lag of a bookmark whose record is out of view cannot be counted in the picture.
     const isNeeded = place < 0 && size > 1 && together.length === 1 && (!moment.tall || marks.length === 1);
     if (isWordy ? together.find((other) => other.offset === offset) !== mark : !isNeeded) continue;

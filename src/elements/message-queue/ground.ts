@@ -6,7 +6,7 @@ import { pillar, terrace } from '../../scene/ground/outlines.ts';
 import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { shows } from '../../story/picture/layers.ts';
-import { rowOf } from './lane-frame.ts';
+import { rowOf, SLAB } from './lane-frame.ts';
 import { TRACK } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { QueueMoment } from './message-queue.types.ts';
@@ -18,11 +18,15 @@ export function drawGround({ state }: QueueMoment, layout: Layout, picture: Pict
     picture.island({
       id: `${id}/pillar`,
       outline: pillar(placeOf(layout, id), (state.producers.size > 1 ? 0.75 : 1) * layout.producerScale),
-      drop: 1.4,
+      drop: isClose ? 1.4 : SLAB,
     });
   const brokers = [...state.brokers.keys()].map((id) => placeOf(layout, id));
   const heads = rows.map(({ z }) => ({ x: brokers[0]!.x, z }));
-  picture.island({ id: 'brokers/terrace', outline: terrace([...brokers, ...heads], 0.25 + 0.55 * brokerScale, 8) });
+  picture.island({
+    id: 'brokers/terrace',
+    outline: terrace([...brokers, ...heads], 0.25 + 0.55 * brokerScale, 8),
+    drop: isClose ? 2 : SLAB,
+  });
   for (const { name, index } of state.groups.values()) {
     // A terrace also holds what its members work on.
     const corners = membersOf(state, name)
@@ -40,8 +44,7 @@ export function drawGround({ state }: QueueMoment, layout: Layout, picture: Pict
       picture.island({
         id: `terrace/${name}/${at}`,
         outline,
-        drop: 1.3,
-        ...(!isClose && { edge: ROLES[groupRole(index)].line }),
+        drop: isClose ? 1.3 : SLAB,
       });
     });
   }
@@ -63,7 +66,8 @@ export function drawLinks(
       id: `${from}-${to}`,
       from: placeOf(layout, from),
       to: placeOf(layout, to),
-      state: isSevered(from, to) || !up ? 'blocked' : isBusy(from, to) ? 'live' : 'idle',
+      state: isSevered(from, to) || !up ? 'blocked' : isBusy(from, to) || role === 'producer' ? 'live' : 'idle',
+      weight: isBusy(from, to) ? 1.1 : 0.75,
       role: isSevered(from, to) ? 'fail' : role,
       trim: 0.6 * layout.brokerScale,
       road,
@@ -75,7 +79,7 @@ export function drawLinks(
   const pairs = producers.size * brokers.size;
   for (const producer of producers.values())
     for (const { id, up } of brokers.values())
-      if (leads(id)) link(producer.id, id, 'producer', producer.up && up, pairs > 6 ? 0 : pairs > 1 ? 0.2 : 0.6);
+      if (leads(id)) link(producer.id, id, 'producer', producer.up && up, pairs > 1 ? 0 : 0.6);
   if (config.mode === 'queue') return;
   const all = shows(moment, 'replicas') ? [...brokers.values()] : [];
   all.forEach((a, at) =>
@@ -97,7 +101,7 @@ function drawClaims(
   const to = placeOf(layout, id);
   const { endX, memberScale } = layout;
   const track = endX + TRACK * index;
-  const along = to.z - 2.3 * memberScale - 0.5 + TRACK * index;
+  const along = to.z - 2.3 * memberScale - 0.4 - 1.5 * TRACK * (state.groups.size - 1 - index);
   for (const partition of claims.keys()) {
     const row = rowOf(layout, state, partition);
     if (!row) continue;

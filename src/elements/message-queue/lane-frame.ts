@@ -12,6 +12,9 @@ import { placeOf } from './picture-helpers.ts';
 /** Half the depth of a viaduct for records of size 1. */
 export const DECK = 0.5;
 
+/** The thickness of the ground where a cliff would lie behind names and lines. */
+export const SLAB = 0.16;
+
 /** The lane that a partition's consumers read from, which is the leader's. */
 export function rowOf({ rows }: Layout, { controller }: QueueState, partition: number): Row | undefined {
   const leader = controller.parts[partition]?.leader ?? null;
@@ -41,7 +44,7 @@ export function drawViaduct(
     ],
     depth,
   );
-  picture.island({ id: `${id}/viaduct`, outline, arches: true, drop: layout.rows.length > 4 ? 0.9 : 2 });
+  picture.island({ id: `${id}/viaduct`, outline, ...(layout.isClose ? { arches: true } : { drop: SLAB }) });
   if (holder)
     picture.paint({
       form: 'line',

@@ -45,6 +45,9 @@ export const ROW = 4.3;
 /** The distance between the lines that lead to the groups in front. */
 export const TRACK = 0.15;
 
+/** The room for the lag of the last lane, before the groups in front. */
+const GAP = 0.9;
+
 /** Evenly spaced positions around 0, back to front. */
 const spread = (count: number, pitch: number): number[] =>
   Array.from({ length: count }, (_, at) => (at - (count - 1) / 2) * pitch);
@@ -140,12 +143,13 @@ export function layoutOf(state: QueueState, tall: boolean, hasReplicas = true, h
   inFront.forEach((id, at) =>
     places.set(id, {
       x: endX - 0.7 - (Math.min(across, inFront.length) - 1 - (at % across)) * frontPitch,
-      z: depth / 2 + (Math.floor(at / across) + 0.5) * frontDepth + (isClose ? 0.3 : 0),
+      z: depth / 2 + (Math.floor(at / across) + 0.5) * frontDepth + (isClose ? 0.3 : GAP),
     }),
   );
 
   const back = -depth / 2 - (isBehind ? ROW - 0.4 : 0) + 0.9;
-  const front = depth / 2 + Math.ceil(inFront.length / across) * frontDepth - 0.7;
+  const front =
+    depth / 2 + Math.ceil(inFront.length / across) * frontDepth - 0.7 + (isClose || inFront.length === 0 ? 0 : GAP);
   const [dx, dz] = [-width / 2, -(back + front) / 2];
   return {
     plate: { shape: 'rectangle', width, depth: front - back, radius: 0, headroom: isClose && !isBehind ? 2.4 : 1.2 },

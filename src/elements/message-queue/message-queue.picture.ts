@@ -61,6 +61,7 @@ function drawProducer(moment: QueueMoment, layout: Layout, producer: Producer, p
     ...placeOf(layout, id),
     inlay: name(id),
     caption: layout.isClose ? '' : captionOf(moment, id, state.producers.keys(), text('role.producer')),
+    needsCaption: !moment.tall,
     ...(layout.isBehind && { nameSide: 'right' }),
     scale: layout.producerScale,
     spoken: text('message-queue.spoken-producer', { sent: inFlight.size, waiting }),
@@ -99,6 +100,7 @@ function drawBroker(moment: QueueMoment, layout: Layout, broker: Broker, picture
     ...placeOf(layout, id),
     inlay: name(id),
     caption: captionOf(moment, id, state.brokers.keys(), text('role.broker')),
+    needsCaption: !moment.tall,
     scale: layout.brokerScale,
     holds: recordsOn(broker),
     body: ROLES.broker.form,
@@ -135,6 +137,7 @@ function drawMember(moment: QueueMoment, layout: Layout, member: Member, picture
     ...at,
     inlay: name(id),
     caption,
+    needsCaption: !moment.tall,
     scale,
     spoken: text('message-queue.spoken-member', {
       group,
@@ -174,7 +177,7 @@ function drawNames(moment: QueueMoment, layout: Layout, picture: PictureBuilder)
   if (!moment.tall && !isSparse(moment) && lane && !layout.isClose)
     picture.label({
       id: 'way',
-      at: { x: layout.tilesX + 1.2, y: -1.7, z: layout.rows.at(-1)!.z + 0.6 },
+      at: { x: layout.tilesX + 0.9, y: -1.3, z: layout.rows.at(-1)!.z + 0.6 },
       text: text('message-queue.older', { topic: state.config.topic }),
       role: 'muted',
       priority: 10,
