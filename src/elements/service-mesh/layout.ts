@@ -19,7 +19,7 @@ export interface Layout {
   readonly pillars: ReadonlyMap<string, readonly Floor[]>;
   /** The outline of the island of the split service, or of each machine. */
   readonly islands: ReadonlyMap<string, readonly Floor[]>;
-  /** There are so many hosts that padlocks and beams would hide them. */
+  /** There are so many hosts that padlocks and wires would hide them. */
   readonly isCrowded: boolean;
 }
 
@@ -44,11 +44,18 @@ export function layoutOf(state: ServiceMeshState, tall: boolean): Layout {
   return {
     ...plan,
     isCrowded: state.hosts.size > 9,
-    plate: { shape: 'rectangle', width: width! + 0.3, depth: depth!, radius: 1.3, headroom: isAmbient ? 2 : 1.5 },
+    plate: {
+      shape: 'rectangle',
+      width: width! + 0.3,
+      depth: depth!,
+      radius: 1.3,
+      headroom: isAmbient ? 2 : 1.5,
+      frontal: true,
+    },
   };
 }
 
-/** Stands a node on a pillar of its own, with its name on the cliff. */
+/** Stands a node on a pillar of its own, with its name in front. */
 function alone({ places, ends, pillars }: Plan, id: string, place: Place, radius = 0.85): void {
   places.set(id, { nameOffset: { z: radius + 0.2 }, ...place });
   ends.set(id, place);
@@ -64,7 +71,7 @@ function paired({ places, ends, pillars }: Plan, id: string, { x, z }: Floor, sc
   pillars.set(id, pillar({ x, z }, radius));
 }
 
-/** Sidecar layout: calls run from left to right, and every road ends at a proxy. */
+/** Sidecar layout: calls run from left to right, and every link ends at a proxy. */
 function placeSidecars(state: ServiceMeshState, plan: Plan): void {
   const { tall, places, ends, islands } = plan;
   const split = splitService(state);
@@ -93,15 +100,16 @@ function placeSidecars(state: ServiceMeshState, plan: Plan): void {
     const size = tall ? 1 : SIZE;
     paired(plan, entry!, { x: 1.5 - half, z: back + (tall ? -3.3 : 0.7) }, size, 1);
     paired(plan, hub!, { x: tall ? -3 : -1.7, z: back + (tall ? 0.7 : -0.4) }, size, 1);
-    // Its cliff is too close to the service in front of it.
-    const behind = tall ? entry! : hub!;
-    places.set(behind, { ...places.get(behind)!, nameSide: 'above' });
+    // Their names would be too close to the services in front of them.
+    for (const id of tall ? [entry!] : [entry!, hub!]) places.set(id, { ...places.get(id)!, nameSide: 'above' });
     const span = hasRow ? 2 * half : half + (tall ? -0.2 : 0.6);
     const step = Math.min(2.7, span / others.length);
     others.forEach((id, at) => {
       const x =
         (at + 0.5) * step -
-        (hasRow ? (others.length * step) / 2 : half - (others.length === 1 ? half - 2.3 : tall ? 0 : 1.5));
+        (hasRow
+          ? (others.length * step) / 2
+          : half - (others.length === 1 ? half - (tall ? 2.3 : 5.45) : tall ? 0 : 1.5));
       paired(plan, id, { x, z: hasRow ? 6 : 4.6 }, Math.min(size, step / 2.25), x > -2 ? -1 : 1);
     });
   }

@@ -4,11 +4,12 @@ import { progressOf } from '../../models/kernel/progress.ts';
 import type { Message } from '../../models/service-mesh/messages.ts';
 import { retrying } from '../../models/service-mesh/retrying.ts';
 import { retryArc } from '../../scene/kits/mesh-link.ts';
+import { along } from '../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
-import { drawSystem, onBeam } from './service-mesh.picture.ts';
+import { drawSystem, SLAB, wireTo } from './service-mesh.picture.ts';
 import { follows, isTerse, shows } from '../../story/picture/layers.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
@@ -24,7 +25,7 @@ export function drawMesh(moment: MeshMoment, picture: PictureBuilder): void {
   if (flow) return;
   const hasPlane = shows(moment, 'control-plane');
   for (const envelope of moving)
-    if (hasPlane && isControl(envelope.message)) drawOnBeam(moment, layout, envelope, picture);
+    if (hasPlane && isControl(envelope.message)) drawOnWire(moment, layout, envelope, picture);
   drawPackets(moment, picture, {
     packetOf: ({ message }, isLost) =>
       (isLost && hasPlane) || !isControl(message) ? packetOf(moment, layout, message) : null,
@@ -45,7 +46,7 @@ function drawOutsider(moment: MeshMoment, { ends, places, pillars }: Layout, pic
   const answered = moment.last?.('mesh.request', ({ peer }) => peer === id);
   if (!isAsking && !(answered && (follows(moment) || nowUs - answered.timeUs < outsiderMs * usPerViewingMs))) return;
   const at = ends.get(id)!;
-  picture.island({ id: `${id}/pillar`, outline: pillars.get(id)! });
+  picture.island({ id: `${id}/pillar`, outline: pillars.get(id)!, drop: SLAB });
   const to = ends.get(asked?.peer ?? '');
   if (to)
     picture.link({ id: `${id}-${asked!.peer}`, from: at, to, state: 'blocked', role: 'fail', trim: 0.45, road: 0 });
@@ -119,7 +120,9 @@ function packetOf({ name, text }: MeshMoment, { ends }: Layout, message: Message
     ...looksOf(message),
     from: ends.get(message.from),
     to: ends.get(message.to),
-    scale: 0.85,
+    scale: 0.7,
+    rides: true,
+    plain: true,
     ...(label === null ? {} : { label }),
     spoken: text('service-mesh.message', {
       kind: text(`service-mesh.kind.${kind}`),
@@ -129,19 +132,19 @@ function packetOf({ name, text }: MeshMoment, { ends }: Layout, message: Message
   };
 }
 
-/** Messages to and from the control plane travel on its beams. */
-function drawOnBeam({ nowUs }: MeshMoment, layout: Layout, envelope: Envelope<Message>, picture: PictureBuilder): void {
+/** Messages to and from the control plane travel along its wires. */
+function drawOnWire({ nowUs }: MeshMoment, layout: Layout, envelope: Envelope<Message>, picture: PictureBuilder): void {
   const { message } = envelope;
   const share = progressOf(envelope, nowUs);
   const down = message.from === 'p1';
   const end = layout.ends.get(down ? message.to : message.from);
   if (end === undefined) return;
-  const { y, ...at } = onBeam(layout, end, down ? share : 1 - share);
+  const at = along(wireTo(layout, end), down ? share : 1 - share);
   const look =
     message.kind === 'push'
       ? ({ body: 'ticket', size: 0.75, role: 'sidecar', text: String(message.version) } as const)
       : message.kind === 'ack'
         ? ({ body: 'ball', size: 0.4, role: message.ok ? 'ok' : 'fail' } as const)
         : ({ body: 'key', size: 0.7, role: message.kind === 'cert' ? 'ok' : 'sidecar' } as const);
-  picture.prop({ id: `control/${envelope.id}`, ...at, y: y - 0.2, ...look, moves: true, shadow: false });
+  picture.prop({ id: `control/${envelope.id}`, ...at, y: 0.05, ...look, moves: true, shadow: false });
 }

@@ -12,7 +12,7 @@ import { withIds } from '../../story/text/node-ids.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { firstPicture, subtitle } from './service-mesh.first-picture.ts';
 import { layoutOf } from './layout.ts';
-import { onBeam, statusOf } from './service-mesh.picture.ts';
+import { statusOf, wireTo } from './service-mesh.picture.ts';
 import { drawMesh, looksOf } from './live.picture.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
@@ -151,13 +151,19 @@ describe('The service mesh picture', () => {
     assert.deepEqual(hitTest(picture, camera, x, y), { kind: 'node', id: 'h3', distance: 0 });
   });
 
-  it('moves a configuration along the beam from the control plane to its proxy', () => {
+  it('runs a wire from the control plane to a proxy', () => {
     const layout = layoutOf(at('default', 0).state, false);
-    const ends = [layout.places.get('p1')!, layout.ends.get('h3')!];
-    for (const [share, { x, z }] of ends.entries()) {
-      const point = onBeam(layout, ends[1]!, share);
-      assert.ok(Math.hypot(point.x - x, point.z - z) < 1e-9, `at ${share}`);
-    }
+    const [{ x, z }, proxy] = [layout.places.get('p1')!, layout.ends.get('h3')!];
+    const wire = wireTo(layout, proxy);
+    assert.deepEqual([wire[0], wire.at(-1)], [{ x, z }, proxy]);
+  });
+
+  it('puts an exclamation mark on a host that fails calls', () => {
+    const marked = pictureOf(at('default', 520)).nodes.filter(({ carries }) => carries?.body === 'alert');
+    assert.deepEqual(
+      marked.map(({ id }) => id),
+      ['h3'],
+    );
   });
 
   it('labels each proxy with its configuration version', () => {

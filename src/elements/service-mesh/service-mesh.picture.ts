@@ -16,7 +16,7 @@ import {
   wireOf,
 } from '../../models/service-mesh/views.ts';
 import { meshLink } from '../../scene/kits/mesh-link.ts';
-import type { Floor, NodeMark, PictureBuilder, Point, Role } from '../../scene/picture.ts';
+import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { scaleAs } from '../../scene/roles.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
@@ -57,6 +57,9 @@ export function drawSystem(
   return { layout, flow };
 }
 
+/** The thickness of the ground. Cliffs would lie behind the links and names. */
+export const SLAB = 0.22;
+
 function drawGrounds(
   moment: MeshMoment,
   { pillars, islands, places, isCrowded }: Layout,
@@ -64,9 +67,10 @@ function drawGrounds(
 ): void {
   const { state, text } = moment;
   for (const [id, outline] of pillars)
-    if (id !== 'o1' && (id !== 'p1' || shows(moment, 'control-plane'))) picture.island({ id: `${id}/pillar`, outline });
+    if (id !== 'o1' && (id !== 'p1' || shows(moment, 'control-plane')))
+      picture.island({ id: `${id}/pillar`, outline, drop: SLAB });
   for (const [id, outline] of islands) {
-    picture.island({ id: `ground/${id}`, outline });
+    picture.island({ id: `ground/${id}`, outline, drop: SLAB });
     const [xs, zs] = [outline.map(({ x }) => x), outline.map(({ z }) => z)];
     // A row of services in front would hide the cliff.
     const edge =
@@ -79,7 +83,7 @@ function drawGrounds(
       // Like a name, it must not give way to a callout.
       priority: 60,
       side: 'centre',
-      ground: 'pill',
+      ground: 'plain',
       strong: true,
     });
   }
@@ -90,10 +94,10 @@ function drawGrounds(
   picture.paint({ form: 'line', id: `${entry}/ingress`, tone: 'muted', width: 0.06, arrow: true, points });
 }
 
-/** A point on the beam from the top of the control plane (`share` 0) to a proxy (1). */
-export function onBeam({ places }: Layout, to: Floor, share: number): Point {
-  const from = places.get('p1')!;
-  return { x: from.x + (to.x - from.x) * share, z: from.z + (to.z - from.z) * share, y: 1.1 - 0.7 * share };
+/** The wire from the control plane to a proxy: forward to a bus that all share, along it, and on to the proxy. */
+export function wireTo({ places }: Layout, to: Floor): Floor[] {
+  const { x, z } = places.get('p1')!;
+  return [{ x, z }, { x, z: z + 1.45 }, { x: to.x, z: z + 1.45 }, to];
 }
 
 function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
@@ -102,19 +106,25 @@ function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBuilder):
   const done = [...state.proxies.keys()].filter(
     (id) => answers.get(id)?.version === version && answers.get(id)?.ok === true,
   ).length;
-  if (up && !layout.isCrowded)
-    for (const id of state.proxies.keys()) {
-      const points = [0, 1].map((share) => onBeam(layout, layout.ends.get(id)!, share));
-      picture.paint({
-        form: 'line',
-        id: `p1/bus/${id}`,
-        tone: 'leader',
-        width: 0.022,
-        dash: 'dash',
-        opacity: 0.6,
-        points,
-      });
+  if (up && !layout.isCrowded) {
+    const wire = (id: string, points: Floor[]): void =>
+      picture.paint({ form: 'line', id: `p1/bus/${id}`, tone: 'link', width: 0.03, dash: 'dash', points });
+    const ways = [...state.proxies.keys()].map((id) => ({ id, way: wireTo(layout, layout.ends.get(id)!) }));
+    // Shared stretches are drawn once, or their dashes would run together.
+    const [foot, joint] = ways[0]!.way as [Floor, Floor];
+    const xs = [joint.x, ...ways.map(({ way }) => way[2]!.x)];
+    wire('stem', [foot, joint]);
+    wire(
+      'trunk',
+      [Math.min(...xs), Math.max(...xs)].map((x) => ({ ...joint, x })),
+    );
+    const ends = ways.map(({ way }) => way[3]!);
+    for (const { id, way } of ways) {
+      const end = way[3]!;
+      const before = ends.filter(({ x, z }) => x === end.x && z < end.z).at(-1);
+      wire(id, [before ?? way[2]!, end]);
     }
+  }
   picture.node({
     id: 'p1',
     role: !up ? 'crashed' : state.frozen.has('p1') ? 'frozen' : 'control-plane',
@@ -185,6 +195,7 @@ function drawHost(moment: MeshMoment, layout: Layout, host: Host, picture: Pictu
     ...(badge && { badge }),
     ...(timer && { timer }),
     ...(standing === 'slow' && { strain: 'slow' }),
+    ...(standing === 'failing' && { carries: { body: 'alert', role: 'fail', size: 1.3 } }),
   });
   if (state.config.mode === 'ambient') return;
   const at = layout.ends.get(id)!;
@@ -205,7 +216,7 @@ function drawHost(moment: MeshMoment, layout: Layout, host: Host, picture: Pictu
 
 const secondsOf = (ms: number): number => Math.max(0, Math.round(ms / 100) / 10);
 
-/** Draws a road whose width reflects its share of the calls, and which is broken if it is blocked. */
+/** Draws a link whose width reflects its share of the calls, and which is broken if it is blocked. */
 function drawLink(
   moment: MeshMoment,
   layout: Layout,

@@ -26,7 +26,7 @@ export interface MeshLinkSpec {
 /** The gap at each end, to clear the proxy. */
 const TRIM = 0.36;
 
-/** Draws the road, its padlock and its label. */
+/** Draws the link, its padlock and its label. */
 export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
   const { id, from, to, state, role, mtls, label } = spec;
   const weight = Math.max(0, Math.min(1, spec.weight));
@@ -37,8 +37,8 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
     state,
     role,
     trim: TRIM,
-    road: 0.3 + 0.4 * weight,
-    weight: 0.7 + 1.3 * weight,
+    road: 0,
+    weight: 0.9 + 1.1 * weight,
     ...(mtls ? { double: 0.1 + 0.1 * weight } : {}),
     ...(spec.flow ? { flow: spec.flow } : {}),
   });
@@ -49,7 +49,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
   // A routing rule is longer than a percentage, and needs the padlock's place.
   const isLong = label.length > 5;
   if (mtls && spec.locked !== false)
-    picture.prop({ id: `${id}/lock`, body: padlock, ...along(isLong ? 0.22 : 0.45), size: 0.56, role: 'text' });
+    picture.prop({ id: `${id}/lock`, body: padlock, ...along(isLong ? 0.22 : 0.45), size: 0.46, role: 'text' });
   if (label !== '')
     picture.label({
       id: `${id}/label`,
