@@ -123,7 +123,7 @@ describe('The picture of the ring', () => {
       const { nodes, plate } = pictureOf(ring({ servers, vnodes: 4 }));
       assert.equal(nodes.length, servers);
       for (const node of nodes)
-        assert.ok(Math.hypot(node.x, node.z) + nodeRadius(node) < radii.cliff, `${servers}: ${node.id}`);
+        assert.ok(Math.hypot(node.x, node.z) + nodeRadius(node) < radii.inner - 0.06, `${servers}: ${node.id}`);
       const rows = new Map([...new Set(nodes.map(({ z }) => z))].map((at) => [at, nodes.filter(({ z }) => z === at)]));
       for (const row of rows.values())
         row.slice(1).forEach((node, n) => assert.ok(node.x - row[n]!.x > 2 * nodeRadius(node), `${servers} servers`));
@@ -209,7 +209,7 @@ describe('The picture of the ring', () => {
       assert.equal(nodes.length, 2 * (servers + 1));
       assert.equal(new Set(nodes.map(({ id }) => id)).size, nodes.length);
       for (const node of nodes)
-        assert.ok(Math.hypot(node.x, node.z) + nodeRadius(node) < radii.cliff, `${servers}: ${node.id}`);
+        assert.ok(Math.hypot(node.x, node.z) + nodeRadius(node) < radii.inner - 0.06, `${servers}: ${node.id}`);
       for (const letter of ['h', 'c'])
         assert.ok(
           packets.some(({ id }) => id.startsWith(letter)),

@@ -3,19 +3,14 @@ import type { HashRingState } from '../../models/hash-ring/state.ts';
 import { serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import type { ArcMark, Floor, PictureBuilder, Role, SpeckMark } from '../../scene/picture.ts';
 import { drawRacks, rackPlaces, RunMemo, ownerPattern, ownerRole } from './hash-ring.racks.ts';
-import { arcOutline, onCircle } from '../../scene/shapes.ts';
+import { circle, onCircle } from '../../scene/shapes.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
-export const radii = { cliff: 2.76, inner: 2.82, outer: 3.36, rail: 3.6, plate: 3.82, chevrons: 4.15 };
+export const radii = { inner: 2.82, outer: 3.36, rail: 3.6, plate: 3.82, chevrons: 4.15 };
 /** An unowned ring is drawn as a thin line. */
 const bare = { inner: 3.05, outer: 3.13, height: 0.04 };
-/** An outline has no hole, so the ground is two halves. */
-const halves = [0, 0.5].map((from) => ({
-  id: `ring-${from}`,
-  outline: arcOutline(radii.cliff, radii.plate, from, from + 0.5, 64),
-  drop: 1.4,
-}));
+const ground = { id: 'ground', outline: circle(radii.plate, 96), drop: 0.2 };
 /** Maximum number of resting keys drawn. Above this, they are sampled evenly. */
 const shownKeys = 320;
 
@@ -111,15 +106,15 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder): void {
   const { tokens } = schemeOf(state);
   picture.plate({
     shape: 'round',
-    width: radii.plate * 2,
-    depth: radii.plate * 2,
+    width: radii.plate * 2 + 0.2,
+    depth: radii.plate * 2 + 0.2,
     radius: radii.plate,
     // Steeper than usual, so that the far side of the ring shows behind the racks.
     elevation: moment.tall ? 48 : 42,
     headroom: 0.6,
     frontal: true,
   });
-  for (const half of halves) picture.island(half);
+  picture.island(ground);
   // Chevrons show the direction only for algorithms whose lookups walk the ring.
   picture.ring({
     id: 'ring',

@@ -6,7 +6,6 @@ import { serverId } from '../../models/hash-ring/state.ts';
 import { defineBody } from '../../scene/bodies/body.ts';
 import { rack } from '../../scene/bodies/machines.ts';
 import { at, box, disc, lying, rect, times, turned } from '../../scene/bodies/parts.ts';
-import { terrace } from '../../scene/ground/outlines.ts';
 import { signOf } from '../../scene/layout/names.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
@@ -157,7 +156,7 @@ export function loadOf(state: HashRingState, { number }: Server, compared: boole
 
 const racksMade = new RunMemo<readonly NodeMark[]>();
 
-/** Draws one algorithm's racks on their terrace. */
+/** Draws one algorithm's racks. */
 export function drawRacks(
   moment: RingMoment,
   racks: Racks,
@@ -169,8 +168,6 @@ export function drawRacks(
   const make = (): readonly NodeMark[] => makeRacks(moment, racks, compared);
   const nodes = compared ? make() : racksMade.for(state, reasons, make);
   for (const node of nodes) picture.node(node);
-  if (nodes.length > 0)
-    picture.island({ id: compared ?? 'servers', outline: terrace(nodes, 0.2 + 0.68 * racks.scale, 8), drop: 1.1 });
 }
 
 function makeRacks(moment: RingMoment, racks: Racks, compared: Algorithm | null): readonly NodeMark[] {
