@@ -51,17 +51,18 @@ const laidOut = (width: number, height: number, place: (at: number) => Place): L
   places: islands.map((_, at) => place(at)),
 });
 
-/** Two staggered rows. */
+/** Two staggered rows, for a frameless stage. */
 const wide = laidOut(17.2, 8.2, (at) => seenAt((at - 4) * 1.73, at % 2 ? 2 : -2.5));
 
 /** Three rows, which the bridges run through to and fro. */
-const phone: Layout = {
-  ...laidOut(10.6, 8.3, (at) => {
+const rows = (width: number, across: number, scale: number): Layout => ({
+  ...laidOut(width, 8.3, (at) => {
     const row = Math.floor(at / 3) - 1;
-    return seenAt(((at % 3) - 1) * (row ? 3.65 : -3.65), row * 3.2 - 0.05);
+    return seenAt(((at % 3) - 1) * (row ? across : -across), row * 3.2 - 0.05, scale);
   }),
   isLow: true,
-};
+});
+const [phone, grid] = [rows(10.6, 3.65, 1), rows(14.4, 4.7, 1.03)];
 
 /** A frameless phone stage is more than twice as tall as it is wide. */
 const columns = laidOut(7.4, 15.8, (at) => seenAt(at % 2 ? -2 : 2, (at - 4) * 1.72 - 0.2));
@@ -98,9 +99,17 @@ const tallShop = around(
   seenAt(0, 4.1, 1),
 );
 
+/** The course of the bridge from an island to the next. Between rows, it goes round the name under the first. */
+export function bridgeOf({ places, isLow }: Layout, at: number): Floor[] {
+  const [from, to] = [places[at]!, places[at + 1]!];
+  if (!isLow || from.x !== to.x) return [from, to];
+  const x = from.x + Math.sign(from.x) * 1.5 * from.scale;
+  return [from, { x, z: from.z }, { x, z: to.z }, to];
+}
+
 export function layoutOf(tall: boolean, withFrame: boolean, withShop: boolean): Layout {
   if (withShop) return tall ? tallShop : wideShop;
-  return tall ? (withFrame ? phone : columns) : wide;
+  return tall ? (withFrame ? phone : columns) : withFrame ? grid : wide;
 }
 
 /** With more machines than this, each island shows a count. */

@@ -122,7 +122,8 @@ describe('The overview picture', () => {
         [...state.network.inFlight.keys()],
       );
       const reaches = picture.packets.map(({ path }) => (path.kind === 'line' ? Math.abs(path.to.x - path.from.x) : 0));
-      assert.equal(Math.max(...reaches) < 2 * SIDE, latency === 4000);
+      const [first, second] = layoutOf(false, true, false).places;
+      assert.equal(Math.max(...reaches) < second!.x - first!.x + SIDE, latency === 4000);
     }
   });
 

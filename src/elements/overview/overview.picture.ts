@@ -6,7 +6,7 @@ import { causeway } from '../../scene/ground/outlines.ts';
 import type { Floor, NodeMark, PictureBuilder } from '../../scene/picture.ts';
 import { shows } from '../../story/picture/layers.ts';
 import type { Layout } from './islands.ts';
-import { islandOf, islands, layoutOf, MOST_DRAWN, nodesOf } from './islands.ts';
+import { bridgeOf, islandOf, islands, layoutOf, MOST_DRAWN, nodesOf } from './islands.ts';
 import { drawShop } from './lazy-shop.ts';
 import type { OverviewMoment } from './overview.types.ts';
 import { drawPillar, machinesOn } from './pillars.ts';
@@ -34,11 +34,15 @@ export function drawOverview(moment: OverviewMoment, picture: PictureBuilder): v
     crop: { x: 0, z: 0 },
   });
   for (const [at, to] of places.slice(1).entries())
-    picture.island({ id: `bridge-${at}`, outline: causeway([places[at]!, to], 0.5 * to.scale), drop: 0.15 });
+    picture.island({
+      id: `bridge-${at}`,
+      outline: causeway(bridgeOf(layout, at), (layout.isLow ? 0.3 : 0.5) * to.scale),
+      drop: 0.15,
+    });
   const spots = new Map<number, Floor>();
   for (const at of places.keys()) drawIsland(moment, picture, at, layout, spots);
   if (state.shop && shop) drawShop?.(moment, picture, state.shop, shop);
-  drawRequests(moment, picture, places, (id) => spots.get(numberOf(id)) ?? places[islandOf(numberOf(id))]!);
+  drawRequests(moment, picture, layout, (id) => spots.get(numberOf(id)) ?? places[islandOf(numberOf(id))]!);
 }
 
 function drawIsland(
@@ -70,13 +74,20 @@ function drawIsland(
       role: 'text',
       priority: 45,
       side: 'centre',
-      ground: 'pill',
+      ground: 'plain',
+      strong: id === slug && !moment.tall,
       sure: true,
       small: moment.tall || id !== slug,
     });
-  if (shows(moment, 'names')) write(slug, title, 0, isLow ? -0.55 : -0.7);
+  if (shows(moment, 'names')) write(slug, title, 0, isLow ? -0.42 : -0.7);
   // Without room for a second line, the count stands beside the landmark.
-  if (!isEachDrawn && isLow) write(`${slug}/count`, text('{up}/{nodes}', share), -1.4, 2.25);
+  if (!isEachDrawn && isLow)
+    write(
+      `${slug}/count`,
+      text(moment.tall ? '{up}/{nodes}' : 'overview.island-count', share),
+      moment.tall ? -1.4 : 1.75,
+      moment.tall ? 2.25 : 2.7,
+    );
   else if (!isEachDrawn) write(`${slug}/count`, text('overview.island-count', share), 0, -1.3);
   machines.forEach((machine, slot) => {
     const node = mine[slot]!;

@@ -98,7 +98,7 @@ export function drawPillar(
   picture.island({
     id: `${slug}/pillar`,
     outline: block(place, side, side, -TURN),
-    drop: isLow ? 1.1 : 3,
+    drop: isLow ? 0.22 : 3,
     arches: !isLow,
     ...(isSelected && { edge: 'accent' }),
   });

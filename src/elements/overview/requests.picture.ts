@@ -3,23 +3,27 @@ import { progressOf } from '../../models/kernel/progress.ts';
 import { numberOf } from '../../models/overview/topology.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
-import { islandOf } from './islands.ts';
+import { bridgeOf, islandOf } from './islands.ts';
+import type { Layout } from './islands.ts';
 import type { OverviewMoment } from './overview.types.ts';
 
 /** A request hops along the bridges, unless that would be too fast to follow. It then flies straight. */
 export function drawRequests(
   moment: OverviewMoment,
   picture: PictureBuilder,
-  places: readonly Floor[],
+  layout: Layout,
   spotOf: (id: string) => Floor,
 ): void {
   const { state, nowUs, text, name } = moment;
-  const isDirect = isQuick(state.config.latencyUs / (places.length - 1), moment);
+  const isDirect = isQuick(state.config.latencyUs / (layout.places.length - 1), moment);
   for (const envelope of state.network.inFlight.values()) {
     if (envelope.lostUs !== null) continue;
     const { kind, from, to } = envelope.message;
     const [first, last] = [islandOf(numberOf(from)), islandOf(numberOf(to))];
-    const between = isDirect ? [] : places.slice(Math.min(first, last) + 1, Math.max(first, last));
+    const crossed = isDirect ? 0 : Math.abs(last - first);
+    const between = Array.from({ length: crossed }, (_, at) => bridgeOf(layout, Math.min(first, last) + at).slice(1))
+      .flat()
+      .slice(0, -1);
     const stops = [spotOf(from), ...(first < last ? between : between.reverse()), spotOf(to)];
     const travelled = progressOf(envelope, nowUs) * (stops.length - 1);
     const hop = Math.min(Math.floor(travelled), stops.length - 2);
@@ -30,7 +34,7 @@ export function drawRequests(
       role: isRefusal ? 'fail' : 'client',
       path: { kind: 'line', from: stops[hop]!, to: stops[hop + 1]! },
       share: travelled - hop,
-      scale: state.shop ? 0.65 : 0.9,
+      scale: state.shop ? 0.65 : 0.75,
       plain: true,
       spoken: text(isRefusal ? 'overview.refused-spoken' : 'overview.request-spoken', {
         from: name(from),
