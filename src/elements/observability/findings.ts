@@ -167,6 +167,8 @@ export function drawWaterfall(
       role: span === culprit ? 'span' : 'text',
       strong: span === culprit,
       priority: span === culprit ? 33 : 32,
+      // The layout keeps a column free for these names.
+      sure: true,
       side: 'centre',
       ground: 'plain',
       small: true,

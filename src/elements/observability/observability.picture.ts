@@ -8,6 +8,7 @@ import { activeAt, activeSeries, isOverloaded, rootCauseOf } from '../../models/
 import { causeway, pillar } from '../../scene/ground/outlines.ts';
 import type { Floor, PacketMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { scaleAs } from '../../scene/roles.ts';
+import { trimmedLine } from '../../scene/shapes.ts';
 import { bodyOf } from '../../story/picture/bodies.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet } from '../../story/picture/packets.ts';
@@ -278,13 +279,16 @@ function drawMessages(moment: ObservingMoment, layout: Layout, lanes: readonly L
 /** A call is an envelope in the service colour. A response is a smaller one, red for an error. */
 function packetOf({ name, text }: ObservingMoment, layout: Layout, message: Message): Packet {
   const { kind, from, to } = message;
+  // External requests have no start position.
+  const [start, end] = [layout.places.get(from), kind === 'export' ? layout.inlet : placeOf(layout, to)];
+  // An envelope starts and ends beside a service, so that it does not cover it.
+  const way = start && kind !== 'export' ? trimmedLine(start, end, 0.4 * layout.serviceScale) : null;
   return {
     shape: 'cube',
     role: message.kind === 'answer' && message.status !== 200 ? 'fail' : 'service',
-    // External requests have no start position.
-    from: layout.places.get(from),
-    to: kind === 'export' ? layout.inlet : placeOf(layout, to),
-    scale: (kind === 'call' ? 0.9 : 0.65) * Math.min(1, layout.serviceScale),
+    from: way?.from ?? start,
+    to: way?.to ?? end,
+    scale: (kind === 'call' ? 0.7 : 0.55) * Math.min(1, layout.serviceScale),
     plain: layout.plate.frontal === true,
     spoken: text(`observability.message.${kind}`, { from: name(from), to: name(to) }),
   };
