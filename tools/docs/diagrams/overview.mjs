@@ -26,7 +26,7 @@ export const events = {
   'overview.suspect': 'The machine in `by` suspects that `node` has failed. `wrong` is true if it is actually running.',
   'overview.clear': 'The machine in `by` no longer suspects `node`.',
   'overview.request': 'Request `id` ended after visiting the machines in `path`. `ok` is true if it was served.',
-  'overview.order': 'It was the turn of the shop’s `customer`, a number. `ok` is true if they got a mug.',
+  'overview.order': 'It was the turn of `customer`, a number, at the shop `node`. `ok` is true if they got a mug.',
 };
 
 /** The model recognises these only to explain why they do not apply. */
