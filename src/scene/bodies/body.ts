@@ -40,17 +40,23 @@ export interface Body {
 }
 
 const bodies = new Map<string, Body>();
+/** Bodies in their default state, by name. Each frame asks for hundreds, and building their keys would be slow. */
+const plain = new Map<string, Body>();
 
 /** Its state is rounded to a few steps, because each step has its own geometry and symbol. A record stands in for a body that has not loaded. */
 export function bodyOf(wanted: BodyName, { down = 0, amount }: Partial<Variant> = {}): Body {
   const name = hasBody(wanted) ? wanted : 'record';
+  const isPlain = down === 0 && amount === undefined;
+  let body = isPlain ? plain.get(name) : undefined;
+  if (body) return body;
   const variant = {
     down: Math.round(down * 4) / 4,
     amount: amount && Math.round(Math.min(1, Math.max(0, amount)) * 16) / 16,
   };
   const key = `${name}/${variant.down}/${variant.amount}`;
-  let body = bodies.get(key);
+  body = bodies.get(key);
   if (!body) bodies.set(key, (body = build(key, described.get(name)!, variant)));
+  if (isPlain) plain.set(name, body);
   return body;
 }
 

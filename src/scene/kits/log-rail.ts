@@ -42,14 +42,15 @@ export const widthFor = (digits: number): number => Math.max(RECORD.side, 0.06 +
 export function recordBody(look: LogRecord['look'], width: number = RECORD.side): BodyName {
   if (look === 'missing') return look;
   const paper = look === 'solid' ? 0 : look === 'half' ? 0.22 : 0.44;
-  const rounded = Number(width.toFixed(2));
+  const rounded = Math.round(width * 100) / 100;
   return defineBody(`${look === 'wrong' ? 'pale' : look}-record-${rounded}`, () => recordParts(rounded, paper));
 }
 
 export function logRail(picture: PictureBuilder, rail: LogRail): void {
   const { id, z, length, size = 1 } = rail;
   const y = RECORD.rail;
-  const body = defineBody(`rail-${length.toFixed(1)}`, () => box('tone', +length.toFixed(1) + 0.1, y, 0.6));
+  const rounded = length.toFixed(1);
+  const body = defineBody(`rail-${rounded}`, () => box('tone', +rounded + 0.1, y, 0.6));
   // Slightly behind its records, so that the 2D view paints it first.
   picture.prop({
     id: `${id}/rail`,
@@ -61,14 +62,25 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
     opacity: 0.55,
   });
   let left = rail.x;
-  for (const { position, look, width = rail.width ?? RECORD.side, ...record } of rail.records) {
+  for (const { position, look, text, role, tone, width = rail.width ?? RECORD.side } of rail.records) {
     const pitch = pitchOf({ width, size });
     const x = (left += pitch) - pitch / 2;
     const entry = `${id}:${position}`;
-    const common = { ...record, body: recordBody(look, width), x, y, z, size };
     // An outline has its own id, so that the record which replaces it drops into place.
-    if (look === 'missing') picture.prop({ ...common, id: `${id}/${position}/missing` });
-    else picture.prop({ ...common, id: `${id}/${position}`, entry, ...(look === 'wrong' && { roll: 0.2 }) });
+    const isMissing = look === 'missing';
+    picture.prop({
+      id: `${id}/${position}${isMissing ? '/missing' : ''}`,
+      body: recordBody(look, width),
+      text,
+      role,
+      x,
+      y,
+      z,
+      size,
+      ...(tone && { tone }),
+      ...(!isMissing && { entry }),
+      ...(look === 'wrong' && { roll: 0.2 }),
+    });
     if (look === 'wrong')
       picture.prop({
         id: `${id}/${position}/cross`,

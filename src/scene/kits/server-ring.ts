@@ -2,7 +2,7 @@
 import { crackAt } from './banks.ts';
 import { pitchOf, widthFor } from './log-rail.ts';
 import { pillar, terrace } from '../ground/outlines.ts';
-import type { Floor, NodeMark, PictureBuilder, Plate } from '../picture.ts';
+import type { Floor, IslandMark, NodeMark, PictureBuilder, Plate } from '../picture.ts';
 
 /** A server's foot, and the side of it on which its log lies: left, in front or right. */
 interface Place extends Floor {
@@ -87,6 +87,7 @@ export interface Layout {
   readonly cracks: readonly (readonly Floor[])[];
   /** The middle of each server's log. */
   readonly logs: ReadonlyMap<string, Floor>;
+  readonly islands: readonly IslandMark[];
   /** The length of a log, or 0 if logs are hidden. */
   readonly length: number;
   /** The number of records in a log, and the width of one. */
@@ -111,8 +112,18 @@ export interface Needs {
   readonly hasAnswers?: boolean;
 }
 
-/** Larger clusters get smaller servers and shorter logs. Wide stages get longer logs. */
+/** Every frame asks for its layout, which rarely changes. A page may have several diagrams. */
+const recent = new Map<string, Layout>();
+
 export function layoutOf(ids: readonly string[], needs: Needs): Layout {
+  const key = JSON.stringify([ids, needs]);
+  if (recent.size > 20) recent.clear();
+  if (!recent.has(key)) recent.set(key, arrange(ids, needs));
+  return recent.get(key)!;
+}
+
+/** Larger clusters get smaller servers. Wide stages get longer logs. */
+function arrange(ids: readonly string[], needs: Needs): Layout {
   const { tall, sides = [], client, digits = 1, hasLogs = true, hasAnswers } = needs;
   const count = Math.max(1, ids.length);
   const scale = count <= 3 ? 1.25 : count <= 5 ? 1.15 : count <= 6 ? 1 : 0.85;
@@ -157,7 +168,10 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
   const [wide, deep] = [spanOf(edges.map(({ x }) => x)), spanOf(edges.map(({ z }) => z))];
   const centred = (all: ReadonlyMap<string, Floor>): Map<string, Floor> =>
     new Map([...all].map(([id, { x, z }]) => [id, { x: x - wide.middle, z: z - deep.middle }]));
+  const ground = { places: centred(places), logs: centred(logs), length: hasLogs ? length : 0, scale };
   return {
+    ...ground,
+    islands: islandsOf(ground, borders.length > 0),
     plate: {
       shape: 'rectangle',
       width: Math.max(6, wide.length),
@@ -167,13 +181,9 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
       // Turned, the logs would slant into the links.
       frontal: true,
     },
-    places: centred(places),
-    logs: centred(logs),
     cracks: borders.map((x) => crackAt(x - wide.middle, -deep.length / 2, deep.length / 2)),
-    length: hasLogs ? length : 0,
     slots: Math.max(2, Math.floor(length / pitchOf({ width }) + 1e-6)),
     width,
-    scale,
   };
 }
 
@@ -188,16 +198,23 @@ function rimOf({ x, z }: Floor, log: Floor, length: number, scale: number): Floo
 }
 
 /** A slab for each server and its log. In a partition, ground joins the servers that are still together. */
-export function drawGround(picture: PictureBuilder, { plate, places, logs, cracks, length, scale }: Layout): void {
+function islandsOf(
+  { places, logs, length, scale }: Pick<Layout, 'places' | 'logs' | 'length' | 'scale'>,
+  isSplit: boolean,
+): IslandMark[] {
   const rims: Floor[] = [];
-  picture.plate(plate);
-  for (const [id, at] of places) {
+  const slabs = [...places].map(([id, at]) => {
     const log = logs.get(id);
     const outline = log ? rimOf(at, log, length, scale) : pillar(at, 0.9);
-    picture.island({ id: `${id}/pillar`, outline, drop: DROP });
     if (log) rims.push(...outline);
-  }
-  if (cracks.length > 0) picture.island({ id: 'sides', outline: terrace(rims, 0, 24), drop: 1.2 });
+    return { id: `${id}/pillar`, outline, drop: DROP };
+  });
+  return isSplit ? [...slabs, { id: 'sides', outline: terrace(rims, 0, 24), drop: 1.2 }] : slabs;
+}
+
+export function drawGround(picture: PictureBuilder, { plate, islands, cracks }: Layout): void {
+  picture.plate(plate);
+  for (const island of islands) picture.island(island);
   cracks.forEach((points, at) => picture.wall({ id: `cut-${at}`, state: 'open', points }));
 }
 

@@ -200,8 +200,11 @@ describe('the guide', () => {
   it('keeps labels off the logs of the replicas', async () => {
     const [, tag] = scenes.find(([name]) => name === 'copies')!;
     for (const { picture, camera, layout, where } of await restingPictures(tag)) {
-      const slots = picture.solids.filter(({ id }) => /^[pr]\d\/\d/.test(id)).map((slot) => solidBox(camera, slot));
-      assert.ok(slots.length >= 20, where);
+      const parts = (pattern: RegExp) => picture.solids.filter(({ id }) => pattern.test(id));
+      // Four logs of at least five records. A rail also covers the slots that are still empty.
+      const [records, rails] = [parts(/^[pr]\d\/\d/), parts(/^[pr]\d\/rail$/)];
+      assert.ok(records.length >= 20 && rails.length === 4, where);
+      const slots = [...records, ...rails].map((slot) => solidBox(camera, slot));
       const covering = layout.texts.filter(
         (text) => text.kind !== 'digit' && slots.some((slot) => overlaps(text, slot, -1)),
       );
