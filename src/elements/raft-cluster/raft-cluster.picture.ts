@@ -185,7 +185,7 @@ function linkMark(
   const blocked = down || isCut(network, from, to) || isCut(network, to, from);
   const mark = { id, from: placeOf(layout, from), to: placeOf(layout, to), road: 0 };
   if (blocked && (speaker !== null || !down)) return { ...mark, state: 'blocked', role: 'link' };
-  if (speaker === null || blocked) return { ...mark, state: 'idle', role: 'link' };
+  if (speaker === null || blocked) return { ...mark, state: 'idle', role: 'link', trim: 0.5, weight: 1.3 };
   const { role } = speaker.node.volatile;
   const arrow = reachOf(mark, layout.scale);
   return { ...mark, state: 'live', role: role === 'pre-candidate' ? 'follower' : role, trim: 0.5, arrow };

@@ -53,7 +53,9 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
   const isCrowded = order.length > 4;
   const scale = isCrowded ? Math.max(0.55, 4.6 / order.length) : order.length > 3 ? 0.95 : 1.2;
   const size = isCrowded ? 1 : order.length > 3 ? 1.15 : 1.25;
-  const width = widthFor(String(endOf(state.servers.get(state.primary)!.log)).length);
+  const digits = String(endOf(state.servers.get(state.primary)!.log)).length;
+  // On a phone, numbers as wide as their records would run together.
+  const width = widthFor(tall && digits === 2 ? 2.6 : digits);
   const pitch = pitchOf({ width, size });
   const room = sparse ? (tall ? 4.1 : 4.9) : tall ? 4.5 : 7.4;
   const slots = Math.max(3, Math.floor(room / pitch));

@@ -106,18 +106,22 @@ function mergeNotes({ id, up }: Server, problem: string | null, notes: readonly 
 }
 
 function drawNote(
-  { state }: ReplicationMoment,
+  moment: ReplicationMoment,
   layout: Layout,
   server: Server,
   { kind, ...note }: Note,
   picture: PictureBuilder,
 ): void {
+  const { state, tall } = moment;
   const { rail, places, scale, slots } = layout;
   const lost = (lostOn(state, server)[0] ?? 0) - firstShown(state, slots);
-  const x = kind === 'loss' && lost >= 0 && lost < slots ? slotX(layout, lost) : rail.x + 0.6 * rail.length;
+  const isOnRecord = kind === 'loss' && lost >= 0 && lost < slots;
+  const x = isOnRecord ? slotX(layout, lost) : rail.x + 0.6 * rail.length;
+  const { z } = places.get(server.id)!;
   picture.label({
     id: `${server.id}/${kind}`,
-    at: { x, y: 0, z: places.get(server.id)!.z + 0.6 * scale },
+    // A phone has no room for a callout under the log, and a line from above would strike out the record's number.
+    at: isOnRecord && tall && !isSparse(moment) ? { x, y: 1.1 * rail.size, z } : { x, y: 0, z: z + 0.6 * scale },
     ...note,
     priority: 27,
     side: 'below',
