@@ -191,7 +191,8 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
       priority: named ? NAME_PRIORITY : label.priority,
       side: isCallout ? 'above' : side,
       ...aroundLabel(picture, camera, label),
-      ...(isCallout && { gap: 12, soars: callouts.length === 1 }),
+      // In a chart, a long line would look like a link, and end beside another part.
+      ...(isCallout && { gap: 12, soars: callouts.length === 1 && picture.plate.scale === undefined }),
       fixed: ground !== 'pill' && side === 'centre',
       sure: label.sure,
       needed: strong || named,
