@@ -107,16 +107,19 @@ function drawCount(
   const [across, down] = [road[1]!.x - road[0]!.x, road[1]!.z - road[0]!.z];
   // Outside a fork, where no other part's name is.
   const isBelow = !isDown && isFork && down > 0.5 * across;
-  const aside = isBelow || Math.abs(down) > 2 * Math.abs(across) ? 0.6 : 0.45;
+  const isSteep = Math.abs(down) > 2 * Math.abs(across);
+  // Beside a steep road, there is more room towards the middle of the stage.
+  const isLeft = isDown && isSteep ? road[0]!.x > 0 : across < 0;
+  const aside = isBelow || isSteep ? 0.6 : 0.45;
   picture.label({
     id: `road/${id}/count`,
     link: id,
-    at: { ...roadside(road, share, across < 0 || isBelow ? aside : -aside), y: 0 },
+    at: { ...roadside(road, share, isLeft || isBelow ? aside : -aside), y: 0 },
     // Two significant digits, because the rest change constantly.
     text: text('system.per-second', { rate: Number(calls.toPrecision(2)) }),
     role: 'muted',
     priority: 8,
-    side: isBelow ? 'below' : !isDown ? 'above' : across < 0 ? 'left' : 'right',
+    side: isBelow ? 'below' : !isDown ? 'above' : isLeft ? 'left' : 'right',
     ground: 'rim',
   });
 }
