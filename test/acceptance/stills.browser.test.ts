@@ -67,8 +67,8 @@ describe('an exported image', () => {
       const figure = await shown(`<${tag} view="2d" paused time="700ms" loading="eager"></${tag}>`, width);
       const stage = inside(figure).querySelector('.stage')!;
       const words = [...inside(figure).querySelector('.type')!.querySelectorAll('*')]
-        .filter(({ childElementCount }) => childElementCount === 0)
-        .map(({ textContent }) => textContent ?? '')
+        .flatMap(({ childNodes }) => [...childNodes].filter((node) => node instanceof Text))
+        .flatMap(({ data }) => data.split('\n').map((line) => line.trim()))
         .filter((text) => text !== '');
       assert.ok(words.length > 2, words.join());
       const svg = await svgOf(figure, { width: stage.clientWidth, height: stage.clientHeight });

@@ -43,7 +43,7 @@ async function mount(markup, time) {
   await Promise.all(diagrams.map((diagram) => diagram.hasAttribute('time') || diagram.seek(time)));
   // Wait for companions and transitions.
   await new Promise((resolve) => setTimeout(resolve, 2000));
-  return Math.min(innerHeight, document.body.offsetHeight);
+  return Math.min(window.innerHeight, document.body.offsetHeight);
 }
 
 const examples = [...documents().values()].flatMap((text) => {

@@ -111,7 +111,8 @@ describe('ds-presenter', () => {
     // Measures a probe element of known size, because the toy's own labels scale to fill their nodes.
     const words = (): number => {
       const piece = figure('a').shadowRoot!.querySelector('.type')!.appendChild(document.createElement('span'));
-      piece.className = 'pill';
+      piece.style.font = '13px sans-serif';
+      piece.textContent = 'S1';
       const { height } = piece.getBoundingClientRect();
       piece.remove();
       return height;

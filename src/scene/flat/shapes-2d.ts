@@ -1,6 +1,7 @@
 /** Turns a picture into a flat list of paths in paint order: the floor first, then upright objects back to front. */
 import { cameraOf, viewKey, type Camera } from '../camera.ts';
 import type { Picture } from '../picture.ts';
+import { byDepth } from '../depth.ts';
 import type { Shot } from '../view.ts';
 import { drawGround } from './ground.ts';
 import type { FlatMarks } from './marks.ts';
@@ -64,7 +65,7 @@ function drawParts(
   for (const { draw } of floor) for (const { pen, picture } of parts) draw(pen, picture);
   const standing = parts
     .flatMap(({ pen, picture }) => marks.flatMap((kind) => kind.standing?.(pen, picture) ?? []))
-    .sort((a, b) => a.z - b.z);
+    .sort((a, b) => byDepth(a.z, b.z));
   for (const { draw } of standing) draw();
 }
 

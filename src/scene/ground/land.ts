@@ -2,6 +2,7 @@
  * Turns islands and walls into faces in paint order.
  * The view is from above and all ground is level, so deeper faces are always behind: cliffs, then lips, then tops.
  */
+import { byDepth } from '../depth.ts';
 import { channels, colour, contrast, hex, mix, smooth } from '../palette.ts';
 import type { IslandMark, Point, WallMark } from '../picture.ts';
 import type { Colours } from '../view.ts';
@@ -63,7 +64,7 @@ const shadeOf = (edge: Edge, steps: number): number =>
 
 /** The edges that face the camera, from back to front. */
 const seen = (edges: readonly Edge[], { azimuth }: View): Edge[] =>
-  edges.filter((edge) => facing(edge, azimuth) > 0.02).sort((a, b) => a.from.z + a.to.z - b.from.z - b.to.z);
+  edges.filter((edge) => facing(edge, azimuth) > 0.02).sort((a, b) => byDepth(a.from.z + a.to.z, b.from.z + b.to.z));
 
 function grouped(edges: readonly Edge[], keyOf: (edge: Edge) => string): [string, Edge[]][] {
   const groups = new Map<string, Edge[]>();
