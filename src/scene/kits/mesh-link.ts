@@ -39,7 +39,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
     trim: TRIM,
     road: 0,
     weight: 0.9 + 1.1 * weight,
-    ...(mtls ? { double: 0.1 + 0.1 * weight } : {}),
+    ...(mtls ? { double: 0.14 + 0.12 * weight } : {}),
     ...(spec.flow ? { flow: spec.flow } : {}),
   });
   const along = (share: number): Floor => ({
