@@ -22,6 +22,8 @@ export interface Layout extends Banks {
   readonly nameSides: ReadonlyMap<string, NodeMark['nameSide']>;
   /** The z of a place on the first crack that no link crosses. */
   readonly clearing: number;
+  /** Each row has one node of each side, so there is room for words beside them. */
+  readonly isFacing: boolean;
   readonly gap: number;
   /** Scale of the nodes. */
   readonly scale: number;
@@ -58,11 +60,9 @@ function gridOf(sides: readonly (readonly string[])[], rows: number) {
 }
 
 /** The ground and the nodes on it, around the origin. */
-interface Grid extends Pick<Layout, 'yards'> {
+interface Grid extends Pick<Layout, 'yards' | 'places' | 'nameSides'> {
   readonly borders: readonly number[];
   readonly depth: number;
-  readonly places: ReadonlyMap<string, Floor>;
-  readonly nameSides?: Layout['nameSides'];
 }
 
 /** Two small sides face each other row by row, so that each link across the chasm has a row to itself. */
@@ -97,6 +97,7 @@ function inRows(state: PartitionState, sides: readonly (readonly string[])[], ta
   );
   const borders = widths.reduce((all, each) => [...all, all.at(-1)! + each], [-width / 2]);
   const places = new Map<string, Floor>();
+  const nameSides = new Map<string, NodeMark['nameSide']>();
   const ahead = depth / 2 - ROOM.front;
   const yards = sides.map((side, at) => {
     // The first side is mirrored, so that the first node of each is nearest to the chasm.
@@ -109,19 +110,20 @@ function inRows(state: PartitionState, sides: readonly (readonly string[])[], ta
       const [column, row] = [order % count, Math.floor(order / count)];
       const z = ahead - ROOM.clients - row * CELL.depth - (column % 2) * STAGGER;
       places.set(id, { x: from(first + column * CELL.width), z });
+      if (row > 0 && order + count >= side.length) nameSides.set(id, 'above');
     });
     for (const { id, home } of state.clients.values())
       if (side.includes(home)) places.set(id, { x: from(isOuter ? widths[at]! - 1.05 : widths[at]! / 2), z: ahead });
     return { x: from(1.75), z: ahead - 0.1 };
   });
-  return { borders, depth, places, yards };
+  return { borders, depth, places, nameSides, yards };
 }
 
 export function layoutOf(state: PartitionState, tall: boolean): Layout {
   const sides = sidesNow(state);
   const most = Math.max(...sides.map((side) => side.length));
   const isFacing = sides.length === 2 && most > 1 && most <= 3;
-  const { borders, depth, nameSides = new Map(), ...grid } = (isFacing ? facing : inRows)(state, sides, tall);
+  const { borders, depth, nameSides, ...grid } = (isFacing ? facing : inRows)(state, sides, tall);
   const services = servicesOf(state);
   const behind = services.length > 0 ? 2 * PILLAR + (isFacing ? 3.6 : 0.7) : 0;
   const front = (depth + behind) / 2;
@@ -137,7 +139,7 @@ export function layoutOf(state: PartitionState, tall: boolean): Layout {
       width: -2 * borders[0]!,
       depth: depth + behind,
       radius: 0.9,
-      headroom: isFacing && !behind ? 2.7 : 1.5,
+      headroom: nameSides.size === 0 || behind ? 1.5 : isFacing ? 2.7 : 2.1,
       frontal: true,
     },
     places,
@@ -145,7 +147,8 @@ export function layoutOf(state: PartitionState, tall: boolean): Layout {
     yards: grid.yards.map(forward),
     front,
     clearing: isFacing && most === 2 ? behind / 2 + 0.7 : front - 0.9,
-    gap: isFacing ? 0.9 : GAP,
+    isFacing,
+    gap: most > 1 ? 0.9 : GAP,
     scale: most === 1 && sides.length === 2 ? 1.3 : 1.1,
   };
 }

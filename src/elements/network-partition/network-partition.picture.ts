@@ -75,7 +75,7 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
           layout.yards.length > 2
             ? { x, y: -1, z: layout.front }
             : {
-                x: layout.nameSides.size > 0 ? Math.sign(x) * (layout.plate.width / 2 - 1.3) : 1.3 * x,
+                x: layout.isFacing ? Math.sign(x) * (layout.plate.width / 2 - 1.3) : 1.3 * x,
                 y: 0,
                 z: layout.front - 0.9,
               },
@@ -109,7 +109,7 @@ function drawNode(
   const mark = nodeMark(moment, layout, node);
   const note = strip && !terse && mark.role !== 'frozen' && noteOf(moment, node, strip);
   const caption = note && mark.role === 'replica' ? note : [mark.caption, note].filter(Boolean).join(' · ');
-  picture.node({ ...mark, caption, needsCaption: state.nodes.size <= (terse ? 4 : 6) });
+  picture.node({ ...mark, caption, needsCaption: !layout.isFacing || !terse || state.nodes.size <= 4 });
   if (!strip?.versions[0]) return;
   drawCards(picture, node.id, at, strip, layout.scale);
   const { leaseLeft } = nodeView(state, node, nowUs);
@@ -160,8 +160,12 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
     ...placeOf(layout, id),
     inlay: name(id),
     body: isFenced || volatile.role === 'primary' ? 'drums' : 'copy-drums',
-    // A story has other words to show, and the body says the same.
-    caption: isSparse(moment) && (word === text('role.replica') || word === text('role.primary')) ? '' : word,
+    // The body says the same, so a story and a crowded side leave these out.
+    caption:
+      (isSparse(moment) || (!layout.isFacing && state.nodes.size > 2)) &&
+      (word === text('role.replica') || word === text('role.primary'))
+        ? ''
+        : word,
     // A callout needs the top of its node.
     ...(nameSide && !(nameSide === 'above' && follows(moment)) && { nameSide }),
     word,
