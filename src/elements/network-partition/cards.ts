@@ -38,7 +38,7 @@ export function drawCards(
   const { width } = bodyOf(body);
   const beside = Math.min(1.05, (CELL.width * scale) / 1.25 / (versions.length * width));
   const isPiled = beside * width < 0.26 * Math.max(...versions.map(({ text }) => text.length));
-  const size = isPiled ? Math.min(1.03, CELL.width / width) : beside;
+  const size = isPiled ? Math.min(1.15, CELL.width / width) : beside;
   const abreast = isPiled ? Math.max(1, Math.floor(CELL.width / (width * size))) : versions.length;
   for (const [i, { id, text, by }] of versions.entries()) {
     const row = Math.floor(i / abreast);
@@ -86,7 +86,7 @@ export function binOf(
     // A side between two chasms has no room for it.
     if (!loss || (state.wall && yards.length > 2)) continue;
     const { x, z } = yards[side]!;
-    return { loss, top: { x: state.wall ? x : cracks[0]![0]!.x, y: 1.25, z: (state.wall ? z : clearing) - 0.4 } };
+    return { loss, top: { x: state.wall ? x : cracks[0]!.at(-1)!.x, y: 1.25, z: (state.wall ? z : clearing) - 0.4 } };
   }
   return undefined;
 }

@@ -170,7 +170,7 @@ function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode):
     ...(nameSide && !(nameSide === 'above' && follows(moment)) && { nameSide }),
     word,
     ...(role === 'acting-primary' && shows(moment, 'epochs') ? { badge: epoch } : {}),
-    ...(isFenced && isTerse(moment) && { badge: word }),
+    ...(isFenced && isTerse(moment) && { badge: word, caption: '' }),
     spoken: text('network-partition.spoken', { keys: durable.store.keys.size, suspects: volatile.suspects.size }),
     scale: layout.scale,
     ...(selected === id ? { selected: true } : {}),
