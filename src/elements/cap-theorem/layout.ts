@@ -12,8 +12,8 @@ type Place = readonly [x: number, z: number];
 const SIDE: readonly (readonly Place[])[] = [
   [[2.4, 0.9]],
   [
-    [1.45, -1.1],
-    [3, 2.3],
+    [1.4, -1.35],
+    [3.1, 2.5],
   ],
   [
     [1.45, -2.5],
@@ -83,7 +83,7 @@ function sidesOf({
 
 /** With `tall`, the plate is narrower and deeper, for phones. */
 export function layoutOf(state: CapState, tall: boolean): Layout {
-  const stretch = tall ? { x: 0.84, z: 1.12 } : { x: 1.3, z: 1.3 };
+  const stretch = tall ? { x: 0.84, z: 1.19 } : { x: 1.3, z: 1.3 };
   const at = ([x, z]: Place, mirrored = false): Floor => ({
     x: (mirrored ? -x : x) * stretch.x,
     z: (z + FORWARD) * stretch.z,
