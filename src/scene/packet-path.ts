@@ -4,6 +4,8 @@ import { onCircle, trimmedLine } from './shapes.ts';
 
 /** The heights at which a packet leaves its sender, reaches its receiver and lies on the ground, in world units. */
 const [LEAVES, LANDS, LIES] = [0.7, 0.45, 0.25];
+/** The height of a packet that rides on its link. */
+const RIDES = 0.33;
 /** How high an arc rises for each unit of its length, and at most. Any higher, and it would seem to leave its link. */
 const [RISE, MOST_RISE] = [0.13, 0.55];
 /** How far below the ground a packet has fallen into a chasm when it is gone. */
@@ -31,7 +33,7 @@ function pointAt({ path, rides }: PacketMark, share: number): Point {
   const length = Math.hypot(path.to.x - path.from.x, path.to.z - path.from.z);
   const way = trimmedLine(path.from, path.to, Math.min(TRIM, length / 5)) ?? path;
   const at = hopPoint(way.from, way.to, share);
-  return rides ? { ...at, y: LIES } : at;
+  return rides ? { ...at, y: RIDES } : at;
 }
 
 /** Where a lost packet was stopped. */

@@ -77,7 +77,7 @@ export function layoutOf(state: ReplicationState, tall: boolean, sparse = false)
       width: whole,
       depth: depth + 2.2 * scale,
       radius: 0.3,
-      headroom: 1.3 * scale + (sparse ? 0.9 : 0),
+      headroom: 1.3 * scale + (sparse ? 0.9 : tall ? 0 : 0.6),
       frontal: true,
     },
     places: new Map(order.map((id, row) => [id, { x: row === 0 ? hub : x, z: zs[row]! }])),

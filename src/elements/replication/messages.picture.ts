@@ -50,7 +50,7 @@ function looksOf(message: Message, from: Role): PacketLook {
     case 'base-backup':
       return { shape: 'card', role: from };
     case 'status':
-      return { shape: 'ball', role: from, ...(isQuiet(message) ? { scale: 0.7 } : {}) };
+      return { shape: 'ball', role: from, scale: isQuiet(message) ? 0.6 : 0.8 };
     case 'hello':
       return { shape: 'octahedron', role: from };
     default:
@@ -72,7 +72,7 @@ function packetOf(moment: ReplicationMoment, layout: Layout, message: Message): 
   const looks = looksOf(message, sender);
   return {
     ...looks,
-    scale: (looks.scale ?? 1) * (layout.isCrowded ? 0.55 : 0.8),
+    scale: (looks.scale ?? 1) * (layout.isCrowded ? 0.55 : 1),
     ...onLink(layout, message),
     rides: true,
     // The link shows the way.

@@ -114,18 +114,17 @@ function drawNote(
 ): void {
   const { state, tall } = moment;
   const { rail, places, scale, slots } = layout;
+  // Among a phone's close rows, a callout's line would strike out numbers.
+  const isCallout = kind === 'loss' && (!tall || isSparse(moment));
   const lost = (lostOn(state, server)[0] ?? 0) - firstShown(state, slots);
-  const isOnRecord = kind === 'loss' && lost >= 0 && lost < slots;
-  const x = isOnRecord ? slotX(layout, lost) : rail.x + 0.6 * rail.length;
-  const { z } = places.get(server.id)!;
+  const x = kind === 'loss' && lost >= 0 && lost < slots ? slotX(layout, lost) : rail.x + 0.6 * rail.length;
   picture.label({
     id: `${server.id}/${kind}`,
-    // A phone has no room for a callout under the log, and a line from above would strike out the record's number.
-    at: isOnRecord && tall && !isSparse(moment) ? { x, y: 1.1 * rail.size, z } : { x, y: 0, z: z + 0.6 * scale },
+    at: { x, y: 0, z: places.get(server.id)!.z + 0.6 * scale },
     ...note,
     priority: 27,
     side: 'below',
-    ground: note.role === 'fail' && kind !== 'loss' ? 'rim' : 'pill',
+    ground: note.role === 'fail' && !isCallout ? 'rim' : 'pill',
     small: true,
     strong: kind === 'loss',
   });
