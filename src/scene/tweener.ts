@@ -6,9 +6,10 @@ import { sameArcs } from './arcs.ts';
 import { arcsBetween } from './tween-arcs.ts';
 import { islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
 import type { Progress } from './tween-marks.ts';
-import type { ArcMark, LinkMark, NodeMark, Picture, RingMark, Role, WallMark } from './picture.ts';
+import type { ArcMark, LinkMark, NodeMark, Picture, Plate, RingMark, Role, WallMark } from './picture.ts';
 import { shifted } from './crop.ts';
 import { Glide } from './glide.ts';
+import { isSame } from './is-same.ts';
 import { smooth } from './palette.ts';
 import { ROLES } from './roles.ts';
 
@@ -91,6 +92,7 @@ export class Tweener {
   readonly #paints = new MarkTweener(paintTweenRules);
   readonly #islands = new MarkTweener(islandTweenRules);
   #busy = false;
+  #plate: Plate | undefined;
   #fresh = true;
   #lastMs = 0;
   #phase = 0;
@@ -121,7 +123,10 @@ export class Tweener {
   }
 
   #between(target: Picture, nowMs: number, mode: TweenMode): Picture {
-    if (mode === 'cut' || nowMs < this.#lastMs) this.reset();
+    // A chart is laid out anew when its stage is resized, and a resize is not part of the story.
+    const isRefitted = target.plate.scale !== undefined && !isSame(target.plate, this.#plate);
+    this.#plate = target.plate;
+    if (mode === 'cut' || nowMs < this.#lastMs || isRefitted) this.reset();
     const longest = TWEEN.crownDelay + TWEEN.role;
     this.#pace = mode === 'step' ? longest / TWEEN.step : 1;
     if (mode === 'play' && !this.#fresh) this.#phase += (TWEEN.flow * Math.min(100, nowMs - this.#lastMs)) / 1000;

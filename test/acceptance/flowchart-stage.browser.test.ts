@@ -86,7 +86,7 @@ describe('a flowchart on a page', () => {
       const lower = (box('.header').height - HEADER) / 2;
       const live = centres(figure, '.type .block').map((value, at) => (at % 2 ? value - lower : value));
       assert.ok(live.length > 0);
-      live.forEach((value, at) => assert.closeTo(first[at]!, value, 4));
+      live.forEach((value, at) => assert.closeTo(first[at]!, value, 4, `${first} and ${live}`));
       assert.closeTo(height, figure.offsetHeight, 1);
     });
 

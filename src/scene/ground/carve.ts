@@ -37,7 +37,10 @@ interface Edge<Of> {
 /** The sweep line leans a little, because an edge parallel to it would be missing from the boundary. */
 const LEAN = 0.0137;
 const TINY = 1e-7;
-/** Shapes grow by this much, so that two that touch leave no boundary between them. */
+/**
+ * Shapes grow by about this much, so that two that touch leave no boundary between them. Each grows by a different
+ * amount, or rounding errors would decide which one owns a shared edge.
+ */
 const OVERLAP = 1e-4;
 
 const across = ({ x, z }: Floor): number => x + LEAN * z;
@@ -51,7 +54,7 @@ function pointAt(edge: Edge<unknown>, u: number): Floor {
 /** A strip starts a little inside the one before it, or painters would leave a hairline between them. */
 const sealed = ({ x, z }: Floor): Floor => ({ x: x - 0.004, z });
 
-function edgesOf<Of extends Shape>(of: Of): Edge<Of>[] {
+function edgesOf<Of extends Shape>(of: Of, index: number, all: readonly Of[]): Edge<Of>[] {
   const pairs = of.outline.map((to, i) => [of.outline.at(i - 1)!, to] as const);
   const turn = Math.sign(pairs.reduce((area, [a, b]) => area + a.x * b.z - a.z * b.x, 0));
   return pairs.flatMap(([a, b]) => {
@@ -59,7 +62,7 @@ function edgesOf<Of extends Shape>(of: Of): Edge<Of>[] {
     if (Math.abs(to - from) < 10 * TINY) return [];
     const slope = (b.z - a.z) / (to - from);
     const enters = turn * Math.sign(to - from);
-    const offset = a.z - slope * from - enters * OVERLAP;
+    const offset = a.z - slope * from - enters * OVERLAP * (2 - index / all.length);
     return { start: Math.min(from, to), end: Math.max(from, to), slope, offset, enters, of };
   });
 }

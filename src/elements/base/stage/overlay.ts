@@ -127,7 +127,8 @@ function placesOf(picture: Picture, camera: Camera, host: Words): NodePlace[] {
       id: node.id,
       x: (left + right) / 2,
       y: (top + bottom) / 2,
-      width: right - left,
+      // A narrow body, such as a phone, is as easy to hit as a machine.
+      width: Math.max(right - left, 1.1 * (node.scale ?? 1) * camera.scale),
       height: bottom - top,
       name: words.join(', '),
     };

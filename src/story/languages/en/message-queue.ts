@@ -1,5 +1,6 @@
 /** English strings for event streaming. */
 export const firstWords = {
+  'message-queue.lag': 'Consumer lag',
   'message-queue.title': 'Event streaming',
   'message-queue.subtitle': 'topic “{topic}” · {partitions} partitions',
   'message-queue.subtitle-one': 'topic “{topic}” · 1 partition, {replicas} replicas',
@@ -199,7 +200,6 @@ export const panelWords = {
   'message-queue.p50': 'End to end',
   'message-queue.seconds': '{seconds} s',
   'message-queue.delivery': 'Delivery',
-  'message-queue.lag': 'Consumer lag',
   'message-queue.lag-note': 'by partition',
   'message-queue.records': 'records',
   'message-queue.messages': 'Messages',
