@@ -161,9 +161,9 @@ function drawShare(moment: BalancingMoment, layout: Layout, backend: Backend, pi
   const share = isShare ? shareOf(state.stats, id, nowUs) : backend.serving.length / capacityOf(state, backend);
   if (share === null || (share === 0 && !isShare && !layout.isTable) || (layout.isTable && !backend.up)) return;
   const percent = Math.round(share * 100);
+  const brief = text('load-balancer.percent', { percent });
   if (layout.isTable) {
     const { benchX, bench, isWideTable } = layout;
-    const brief = text('load-balancer.percent', { percent });
     return picture.label({
       id: `${id}/share`,
       at: isWideTable ? { x: x + benchX + bench + 0.6, y: 0, z } : { x: x + benchX + bench / 2, y: 0, z: z + 1 },
@@ -176,15 +176,23 @@ function drawShare(moment: BalancingMoment, layout: Layout, backend: Backend, pi
       small: !isWideTable,
     });
   }
+  const hasQueues = shows(moment, 'queues');
+  // At a fork it lies on the backend's own branch, so that it is not taken for that of the one behind.
+  const onGround =
+    layout.bench > 0
+      ? { x: x + layout.benchX + 0.6 * layout.bench, y: 0, z: z + 1 }
+      : layout.isFork && hasQueues && { x: layout.mouthX + 0.48 * layout.line, y: 0, z: z + 0.25 };
+  // A fork on a phone has room to say only once what the percentages are.
+  const isBrief = layout.isFork && moment.tall && hasQueues && [...state.backends.keys()].indexOf(id) > 0;
   picture.label({
     id: `${id}/share`,
     node: id,
-    at: layout.bench > 0 ? { x: x + layout.benchX + 0.6 * layout.bench, y: 0, z: z + 1 } : { x, y: 1.6, z },
-    text: text(isShare ? 'load-balancer.share-of-requests' : 'load-balancer.busy', { percent }),
-    brief: text('load-balancer.percent', { percent }),
+    at: onGround || { x, y: 1.6, z },
+    text: isBrief ? brief : text(isShare ? 'load-balancer.share-of-requests' : 'load-balancer.busy', { percent }),
+    brief,
     role: isShare ? 'backend' : 'text',
     priority: isShare ? 25 : 14,
-    side: layout.bench > 0 ? 'below' : shows(moment, 'queues') ? 'left' : 'above',
+    side: onGround ? 'below' : hasQueues ? 'left' : 'above',
     ground: 'plain',
     strong: isShare,
   });

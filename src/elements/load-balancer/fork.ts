@@ -1,11 +1,11 @@
 /** Draws the ground, and the links that fan out from the balancers. */
 import { inFlightBetween, isCut } from '../../models/kernel/network-state.ts';
 import { isInRotation } from '../../models/load-balancer/views.ts';
-import { terrace } from '../../scene/ground/outlines.ts';
-import type { LinkMark, PictureBuilder } from '../../scene/picture.ts';
+import { causeway, terrace } from '../../scene/ground/outlines.ts';
+import type { Floor, LinkMark, PictureBuilder } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { LINK } from '../../scene/shapes.ts';
-import { mouthOf, placeOf, plugOf } from './layout.ts';
+import { mouthOf, outletOf, placeOf, plugOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
@@ -18,6 +18,40 @@ export function drawGround({ plate, isTable }: Layout, picture: PictureBuilder):
     })),
   );
   picture.island({ id: 'ground', outline: terrace(corners, 0.7, 16), drop: 0.4 });
+}
+
+/** The width of a road, and how far the ground reaches behind and in front of it. The names stand in front. */
+const [ROAD, BACK, FRONT] = [1, 1, 2.4];
+
+/** Ground that forks at the balancers, with a road along each branch. */
+export function drawFork({ state, tall }: BalancingMoment, layout: Layout, picture: PictureBuilder): void {
+  const endX = layout.plate.width / 2;
+  const [clients, balancers] = [[...state.clients.keys()], [...state.balancers.keys()]];
+  const across = ({ x, z }: Floor, margin: number): Floor[] => [
+    { x, z: z - BACK + margin },
+    { x, z: z + FRONT - margin },
+  ];
+  const road = (id: string, path: readonly Floor[]): void =>
+    picture.island({ id: `${id}/road`, outline: causeway(path, ROAD), tone: 'grid', drop: 0.1 });
+  const stands = [
+    ...clients.map((id) => ({ ...placeOf(layout, id), x: 0.35 - endX })),
+    ...balancers.map((id) => outletOf(layout, id)),
+  ];
+  // On a phone, a balancer's name can take two lines.
+  const trunk = stands.flatMap((at) => [...across(at, 0.2), { ...at, z: at.z + FRONT + (tall ? 0.7 : 0) }]);
+  picture.island({ id: 'trunk', outline: terrace(trunk, 0.45, 8), drop: 1.6 });
+  clients.forEach((id, at) => road(id, [placeOf(layout, id), outletOf(layout, balancers[at % balancers.length]!)]));
+  for (const id of state.backends.keys()) {
+    const mouth = mouthOf(layout, id);
+    const arm = [mouth, { ...mouth, x: endX - 0.35 }].flatMap((at) => across(at, 0.5));
+    picture.island({ id: `${id}/branch`, outline: terrace(arm, 0.5, 8), drop: 1.6 });
+    for (const balancer of balancers) {
+      const outlet = outletOf(layout, balancer);
+      const ramp = [{ ...outlet, x: outlet.x - 0.7 }, outlet, mouth].flatMap((at) => across(at, 0.8));
+      picture.island({ id: `${balancer}-${id}/ramp`, outline: terrace(ramp, 0.8, 24), drop: 1.6 });
+      road(`${balancer}-${id}`, [outlet, mouth, placeOf(layout, id)]);
+    }
+  }
 }
 
 /** A link stays whole for as long as the balancer uses it, even if the backend at its end has crashed. */
@@ -50,7 +84,7 @@ export function drawRoads(moment: BalancingMoment, layout: Layout, flow: boolean
     const isUsed = isInRotation(state, backend);
     const [mouth, { x, z }] = [mouthOf(layout, id), placeOf(layout, id)];
     for (const balancer of balancers)
-      draw(balancer.id, id, balancer.up && isUsed, { from: placeOf(layout, balancer.id), to: mouth, role: 'backend' });
+      draw(balancer.id, id, balancer.up && isUsed, { from: outletOf(layout, balancer.id), to: mouth, role: 'backend' });
     picture.paint({
       form: 'line',
       id: `${id}/way`,

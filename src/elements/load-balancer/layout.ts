@@ -21,6 +21,8 @@ export interface Layout {
   readonly ticket: number;
   /** Whether the backends are so few that each has room for all its labels, at any width. */
   readonly isClose: boolean;
+  /** Whether the ground forks into a branch for each backend: a close view that the author has cropped. */
+  readonly isFork: boolean;
   /** Whether the details of the backends, their queues too, form columns to their right. */
   readonly isTable: boolean;
   /** Whether the probe results and the load have columns of their own. */
@@ -58,14 +60,16 @@ export function layoutOf(
   { clients, balancers, backends }: Pick<LoadBalancerState, 'clients' | 'balancers' | 'backends'>,
   tall: boolean,
   shown: Shown = { queues: true, slots: 8, probes: true },
+  isCropped = false,
 ): Layout {
   const columns = backends.size > 8 ? 2 : 1;
   const rows = Math.max(1, Math.ceil(backends.size / columns));
   const isClose = rows <= 3 && clients.size <= 4;
+  const isFork = isCropped && isClose && backends.size > 0;
   const isDense = rows > 4;
   const isTable = !isClose && columns === 1;
   const isWideTable = isTable && !tall;
-  const pitch = Math.min(tall && shown.queues ? 7 : 5.6, SPAN / rows);
+  const pitch = Math.min(tall && shown.queues ? 7 : isFork ? 6.2 : 5.6, SPAN / rows);
   const backendScale = isDense ? pitch / 3.2 : isClose ? 1.15 : tall && rows === 4 ? 0.78 : 0.92;
   const clientColumns = Math.ceil(clients.size / 12);
   const clientRows = Math.ceil(clients.size / clientColumns);
@@ -73,7 +77,7 @@ export function layoutOf(
   const clientPitch = Math.min(ROW, depth / clientRows);
   const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / (clientRows > 4 && clientRows < 9 ? 3.7 : 3.1));
   // The names in a crowd stand to the left of their clients.
-  const clientWidth = clientRows > 4 ? 1.45 : 1.2;
+  const clientWidth = clientRows > 4 ? 1.45 : isFork ? 1.55 : 1.2;
 
   const stretch = (tall ? 1 : 1.6) / (columns > 1 ? 1.9 : 1);
   const bench = Math.min(shown.slots * WIDEST_SLOT, isWideTable ? 3 : (isDense ? 1.5 : 2.1) * stretch);
@@ -83,7 +87,7 @@ export function layoutOf(
       : 2.1
     : isDense
       ? 1.7 * stretch
-      : Math.max(2.1 * stretch, (tall ? 3.9 : 5.5) - bench);
+      : Math.max(2.1 * stretch, (tall ? (isFork ? 3.3 : 3.9) : 5.5) - bench);
   const line = shown.queues ? queue : isTable ? 0 : 0.4;
   // In dense rows, the name stands between a backend and its details.
   const probesX = 0.8 * backendScale + (isDense ? (columns > 1 ? 1 : tall ? 1.2 : 1.6) : isWideTable ? 0.2 : 0);
@@ -92,9 +96,13 @@ export function layoutOf(
   const benchX = isTable ? lineX + 0.25 : probesX;
   const approach = isTable ? 0.68 * backendScale + (tall ? 0.45 : 0.6) : line - lineX;
   const cell =
-    approach + Math.max(benchX + bench, hasProbes ? probesX + 1.7 : 0) + (isWideTable ? 1.4 : isTable ? 0.3 : 0.2);
-  const toBalancer = clientColumns * clientWidth + (tall ? (clientRows > 8 || isTable ? 2.1 : 1.65) : 2.8);
-  const toMouth = toBalancer + (tall ? 1 : 1.9) + (isTable ? 0.15 : 0) + 0.35 * balancers.size;
+    approach +
+    Math.max(benchX + bench, hasProbes ? probesX + 1.7 : 0) +
+    (isWideTable ? 1.4 : isTable ? 0.3 : isFork ? 0.5 : 0.2);
+  const toBalancer =
+    clientColumns * clientWidth +
+    (tall ? (clientRows > 8 || isTable ? 2.1 : isFork ? (shown.queues ? 2.5 : 1.95) : 1.65) : 2.8);
+  const toMouth = toBalancer + (tall ? 1 : 1.9) + (isTable ? 0.15 : isFork ? 0.75 : 0) + 0.35 * balancers.size;
   const width = toMouth + columns * cell + 0.3;
   const left = -width / 2;
   return {
@@ -126,8 +134,20 @@ export function layoutOf(
     probesX,
     benchX,
     bench,
-    ticket: isDense ? backendScale : isClose && (!tall || bench < 1.5) ? 1.3 : isTable ? 0.7 : tall ? 0.95 : 1.15,
+    ticket:
+      isFork && tall && bench === 0
+        ? 1.6
+        : isDense
+          ? backendScale
+          : isClose && (!tall || bench < 1.5)
+            ? 1.3
+            : isTable
+              ? 0.7
+              : tall
+                ? 0.95
+                : 1.15,
     isClose,
+    isFork,
     isTable,
     isWideTable,
     isDense,
@@ -139,7 +159,13 @@ export const placeOf = (layout: Layout, id: string): Floor => layout.places.get(
 /** Where a client's link starts: at its side, so that it is not taken for that of the client in front. */
 export function plugOf(layout: Layout, id: string): Floor {
   const { x, z } = placeOf(layout, id);
-  return { x: x + 0.35 * layout.clientScale, z: z - 0.6 * layout.clientScale };
+  return { x: x + 0.35 * layout.clientScale, z: z - (layout.isFork ? 0 : 0.6 * layout.clientScale) };
+}
+
+/** Where a balancer's links to the backends start. At a fork that is at its side, so that they pass its name. */
+export function outletOf(layout: Layout, id: string): Floor {
+  const { x, z } = placeOf(layout, id);
+  return { x: x + (layout.isFork ? 1.2 : 0), z };
 }
 
 /** Where the link to a backend reaches its row. */

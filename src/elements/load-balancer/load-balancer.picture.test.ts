@@ -174,6 +174,28 @@ describe('The load balancer picture', () => {
     );
   });
 
+  it('forks the ground only in a cropped view of up to three backends', () => {
+    const branches = (backends: number, hide: string) =>
+      pictureOf(scenario('slow-backend', 0, { clients: 1, backends }), { settings: { hide } })
+        .islands.map(({ id }) => id)
+        .filter((id) => id.endsWith('/branch'));
+    assert.deepEqual(branches(3, 'slots'), ['b1/branch', 'b2/branch', 'b3/branch']);
+    assert.deepEqual(branches(3, ''), []);
+    assert.deepEqual(branches(4, 'slots'), []);
+  });
+
+  it('numbers every ticket in line at a fork, and counts the whole queue', () => {
+    const run = scenario('slow-backend', 5000, { clients: 1, backends: 2 });
+    const { solids, labels } = pictureOf(run, { tall: true, settings: { hide: 'slots probes' } });
+    const waiting = run.state.backends.get('b2')!.queue.filter(({ probe }) => !probe);
+    assert.ok(waiting.length > 3);
+    assert.deepEqual(
+      solids.filter(({ id }) => id.startsWith('b2/ticket/')).map(({ text }) => text),
+      waiting.slice(0, 3).map(({ id }) => id.slice(1)),
+    );
+    assert.equal(labels.find(({ id }) => id === 'b2/queued')?.text, `${waiting.length} queued`);
+  });
+
   it('keeps nodes on the plate without overlap, for up to 24 clients and 16 backends', () => {
     for (const tall of [false, true]) {
       for (const [clients, backends, balancers] of [

@@ -6,25 +6,27 @@ import { scaleAs } from '../../scene/roles.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { drawGround, drawRoads } from './fork.ts';
+import { drawFork, drawGround, drawRoads } from './fork.ts';
 import { layoutOf, mouthOf, placeOf, plugOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawBackend, drawHeads } from './backend.picture.ts';
-import { isTerse, shows } from '../../story/picture/layers.ts';
+import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
 export { roleOf, statusOf } from './backend.picture.ts';
 
 export function drawBalancing(moment: BalancingMoment, picture: PictureBuilder): void {
   const { state, tall, text } = moment;
-  const layout = layoutOf(state, tall, {
+  const shown = {
     queues: shows(moment, 'queues'),
     slots: shows(moment, 'slots') ? Math.max(...state.config.capacity) : 0,
     probes: shows(moment, 'probes'),
-  });
+  };
+  const layout = layoutOf(state, tall, shown, isSparse(moment));
   picture.plate(layout.plate);
   const flow = isQuick(state.config.latencyUs, moment);
-  drawGround(layout, picture);
+  if (layout.isFork) drawFork(moment, layout, picture);
+  else drawGround(layout, picture);
   drawRoads(moment, layout, flow, picture);
   for (const client of state.clients.values()) drawClient(moment, layout, client, picture);
   for (const balancer of state.balancers.values()) drawBalancer(moment, layout, balancer, picture);

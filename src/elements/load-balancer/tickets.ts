@@ -6,6 +6,7 @@ import { bodyOf, hasBody } from '../../scene/bodies/body.ts';
 import { block } from '../../scene/ground/outlines.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
 import { cargoOf } from '../../story/picture/bodies.ts';
+import { shows } from '../../story/picture/layers.ts';
 import { placeOf, WIDEST_SLOT } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
@@ -28,10 +29,13 @@ function ticketOf(moment: BalancingMoment, node: string, { id }: Ticket) {
   return { id: `${node}/ticket/${id}`, body: cargoOf(moment, 'request') ?? 'ticket', role: 'client', node } as const;
 }
 
-/** The tickets at the head of the line stand apart and show their numbers. The rest close up, as many as fit. */
+/**
+ * The tickets at the head of the line stand apart and show their numbers. The rest close up, as many as fit.
+ * At a fork, only those that can stand apart are drawn, and the label counts them all.
+ */
 export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const { id } = backend;
-  const { line, ticket: size, isClose, isDense, isTable } = layout;
+  const { line, ticket: size, isClose, isDense, isFork, isTable } = layout;
   const { x, z } = placeOf(layout, id);
   const waiting = backend.queue.filter(({ probe }) => !probe);
   const head = x + layout.lineX;
@@ -47,11 +51,9 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
   const { body } = ticketOf(moment, id, waiting[0]!);
   const [pitch, tight] = [(bodyOf(hasBody(body) ? body : 'ticket').width + 0.04) * size, CROWDED * size];
   const room = Math.max(0, line - pitch);
-  const count = Math.min(
-    waiting.length,
-    room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight),
-  );
-  const apart = Math.floor((room - (count - 1) * tight) / (pitch - tight));
+  const crowd = room < pitch ? 1 + Math.floor(room / tight) : 2 + Math.floor((room - pitch) / tight);
+  const count = Math.min(waiting.length, isFork ? Math.round(line / pitch) : crowd);
+  const apart = isFork ? count : Math.floor((room - (count - 1) * tight) / (pitch - tight));
   waiting.slice(0, count).forEach((ticket, at) => {
     const close = Math.max(0, at - apart);
     const isLegible = size > 1 && (at < apart || at === count - 1);
@@ -63,17 +65,25 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
       ...(isLegible && numberOn(ticket)),
     });
   });
+  // At a fork, a backend's share takes the place in front of its road.
+  const isAbove = isFork && layout.bench === 0 && shows(moment, 'shares');
   if (!isDense)
     picture.label({
       id: `${id}/queued`,
       node: id,
-      at: { x: head - line / 2 - (isTable ? 0 : 0.2), y: 0, z: z + (isClose ? 0.8 : 0.3) },
+      at: isAbove
+        ? { x: head - line / 2, y: 0.85 * size, z }
+        : {
+            x: head - line / 2 - (isTable ? 0 : isFork ? 0.45 : 0.2),
+            y: 0,
+            z: z + (isFork ? 0.25 : isClose ? 0.8 : 0.3),
+          },
       text: moment.text('load-balancer.queued', { count: waiting.length }),
       brief: String(waiting.length),
       role: isFull(moment.state, backend) ? 'fail' : 'text',
       priority: isClose ? 32 : 24,
       small: isTable && moment.tall,
-      side: 'below',
+      side: isAbove ? 'above' : 'below',
       ground: 'plain',
       strong: isClose,
     });
