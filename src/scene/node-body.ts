@@ -64,7 +64,13 @@ function onTop({ role, timer, strain, carries, tween }: NodeMark): (Worn & { rea
       ...(strain === 'slow' ? { body: 'snail', role: 'ok' } : { body: 'flames', role: 'fail' }),
     });
   if (timer)
-    things.push({ id: 'timer', body: 'stopwatch', amount: timer.share, ...(timer.urgent && { role: 'fail' }) });
+    things.push({
+      id: 'timer',
+      body: 'stopwatch',
+      amount: timer.share,
+      size: timer.size ?? 1,
+      ...(timer.urgent && { role: 'fail' }),
+    });
   const shared = things.filter(({ body }) => body !== 'frost');
   const share = 1.15 - 0.15 * Math.max(1, shared.length);
   const widths = shared.map(({ body, size = 1 }) => bodyOf(body).width * size * share);

@@ -4,13 +4,14 @@ import { clientId } from '../../models/raft-cluster/cluster.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { crossing } from '../../scene/cracks.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import type { Layout } from '../../scene/kits/server-ring.ts';
+import type { ClusterLayout } from './pillars.ts';
+import { wayOf } from './pillars.ts';
 import { messageSentence } from './message-sentence.ts';
-import { drawSystem, placeOf, showsClient } from './raft-cluster.picture.ts';
+import { drawSystem, showsClient } from './raft-cluster.picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { tintOf } from './lanes.ts';
-import { showsCommands, toneOfTint } from './logs.picture.ts';
+import { toneOfTint } from './logs.picture.ts';
 import { entryAt } from '../../models/raft-cluster/log.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
@@ -63,11 +64,11 @@ function isRoutine({ state }: RaftMoment, message: Message): boolean {
 }
 
 /** New entries travel as the last of them, which is not committed yet. */
-function recordIn(moment: RaftMoment, layout: Layout, message: Message): Partial<Packet> {
+function recordIn(moment: RaftMoment, layout: ClusterLayout, message: Message): Partial<Packet> {
   const last = message.kind === 'append-entries' && message.entries.at(-1);
   if (!last) return {};
   const record = { body: 'draft', tone: toneOfTint(moment, tintOf(last.term)) } as const;
-  if (showsCommands(moment) || !shows(moment, 'logs')) return record;
+  if (!shows(moment, 'logs')) return record;
   // In a large cluster, a label would lie across several links.
   return layout.scale < 1
     ? { ...record, scale: 0.69, label: '' }
@@ -75,22 +76,22 @@ function recordIn(moment: RaftMoment, layout: Layout, message: Message): Partial
 }
 
 /** Each direction keeps to its right of the link, so that messages pass each other. */
-function laneOf(from: Floor, to: Floor): Pick<Packet, 'from' | 'to'> {
+function laneOf({ from, to }: { from: Floor; to: Floor }, ahead: number): Pick<Packet, 'from' | 'to'> {
   const aside = 0.2 / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
-  // They are above the floor, so they move forwards to appear on the line.
   const moved = ({ x, z }: Floor): Floor => ({
     x: x - aside * (to.z - from.z),
-    z: z + 2 * aside * (to.x - from.x) + 0.4,
+    z: z + 2 * aside * (to.x - from.x) + ahead,
   });
   return { from: moved(from), to: moved(to) };
 }
 
-function packetOf(moment: RaftMoment, layout: Layout, message: Message): Packet | null {
+function packetOf(moment: RaftMoment, layout: ClusterLayout, message: Message): Packet | null {
   if ((message.from === clientId || message.to === clientId) && !showsClient(moment)) return null;
   if (!shows(moment, 'heartbeats') && isRoutine(moment, message)) return null;
   return {
     ...looksOf(message),
-    ...laneOf(placeOf(layout, message.from), placeOf(layout, message.to)),
+    // Messages are above the floor, so they move forwards to appear on the line, unless a log is there.
+    ...laneOf(wayOf(layout, message.from, message.to), layout.pillars ? 0 : 0.4),
     rides: true,
     plain: true,
     ...(isHeartbeat(message) ? { scale: 0.72 } : recordIn(moment, layout, message)),

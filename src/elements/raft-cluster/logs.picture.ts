@@ -7,16 +7,14 @@ import type { PictureBuilder } from '../../scene/picture.ts';
 import { follows, shows } from '../../story/picture/layers.ts';
 import { lanesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
-import type { Layout } from '../../scene/kits/server-ring.ts';
+import type { ClusterLayout } from './pillars.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 const LOOKS = { solid: 'solid', hollow: 'pale', dot: 'pale', conflict: 'wrong' } as const;
-/** The empty entry that starts a term is a thin divider, so that it is not mistaken for a write. */
-const DIVIDER = 0.12;
 const longestCommand = 10;
 
 /** Whether records show their commands instead of their indexes. Only a small cluster has room for that. */
-export const showsCommands = (moment: RaftMoment): boolean => follows(moment) && moment.state.members.size <= 3;
+const showsCommands = (moment: RaftMoment): boolean => follows(moment) && moment.state.members.size <= 3;
 
 export const toneOfTint = (moment: RaftMoment, tint: number): string =>
   tint === 0 ? 'idle' : `term-${shows(moment, 'terms') ? tint : 1}`;
@@ -31,21 +29,29 @@ function recordsOf(moment: RaftMoment, { cells, first }: Lane): LogRecord[] {
   });
 }
 
-/** The latest records that fit on a rail, each as wide as its command. Letters are wider than digits. */
-function withCommands(records: readonly LogRecord[], { member }: Lane, length: number): LogRecord[] {
+/** The latest records that fit on a rail, each as wide as its command. One without a command keeps its index. */
+function withCommands(records: readonly LogRecord[], { member }: Lane, length: number, width: number): LogRecord[] {
   const shown = records.flatMap((record) => {
     const entry = entryAt(member.node.durable.log, record.position);
-    if (!entry) return [];
+    if (!entry?.command) return entry || record.look === 'missing' ? [{ ...record, width }] : [];
     const letters = [...entry.command];
     const text = letters.length > longestCommand ? `${letters.slice(0, longestCommand - 1).join('')}…` : entry.command;
-    return [{ ...record, text, width: text ? widthFor(1.2 * [...text].length) : DIVIDER }];
+    // Letters are wider than digits.
+    return [{ ...record, text, width: widthFor(1.2 * [...text].length) }];
   });
-  while (shown.reduce((sum, record) => sum + pitchOf(record), 0) > length + 0.1) shown.shift();
+  // One gap is enough to show that a server is behind, so further ones go before its entries do.
+  while (shown.reduce((sum, record) => sum + pitchOf(record), 0) > length + 0.1)
+    shown.splice(shown.at(-2)?.look === 'missing' ? -1 : 0, 1);
   return shown;
 }
 
-export function drawLogs(moment: RaftMoment, { logs, slots, width }: Layout, picture: PictureBuilder): void {
-  const length = slots * pitchOf({ width });
+export function drawLogs(
+  moment: RaftMoment,
+  { logs, slots, width, pillars }: ClusterLayout,
+  picture: PictureBuilder,
+): void {
+  const size = pillars?.size ?? 1;
+  const length = slots * pitchOf({ width, size });
   for (const lane of lanesOf(moment.state, slots)) {
     const { id } = lane.member.node;
     const { x, z } = logs.get(id)!;
@@ -56,7 +62,9 @@ export function drawLogs(moment: RaftMoment, { logs, slots, width }: Layout, pic
       z,
       length,
       width,
-      records: showsCommands(moment) ? withCommands(records, lane, length) : records,
+      size,
+      ...(pillars && { node: id }),
+      records: showsCommands(moment) ? withCommands(records, lane, length / size, width) : records,
     });
   }
 }

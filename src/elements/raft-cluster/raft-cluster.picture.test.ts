@@ -13,6 +13,7 @@ import { firstShown, lanesOf } from './lanes.ts';
 import { layoutOf } from '../../scene/kits/server-ring.ts';
 import { crossing } from '../../scene/cracks.ts';
 import { drawCluster } from './live.picture.ts';
+import { pillarsOf, wayOf } from './pillars.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 const ms = 1000;
@@ -241,6 +242,27 @@ describe('The Raft cluster picture', () => {
         const rails = [...logs.values()].map(({ x, z }) => [-1, 1].map((way) => ({ x: x + (way * length) / 2, z })));
         for (const [a, from] of places)
           for (const [b, to] of places) assert.equal(crossing(from, to, rails), null, `${a}-${b} of ${count}`);
+      }
+  });
+
+  it('keeps the links between three servers on pillars off every log, and breaks them only at a chasm', () => {
+    const ids = ['n1', 'n2', 'n3'];
+    const splits = ids.map((alone) => [[alone], ids.filter((id) => id !== alone)]);
+    for (const sides of [[ids], ...splits, ids.map((id) => [id])])
+      for (const tall of [false, true]) {
+        const layout = pillarsOf(ids, { tall, sides });
+        // A record hides about 1.4 of the floor behind it.
+        const rails = [...layout.logs.values()].flatMap(({ x, z }) =>
+          [z, z - 1.4].map((edge) => [-1, 1].map((way) => ({ x: x + (way * layout.length) / 2, z: edge }))),
+        );
+        for (const a of ids)
+          for (const b of ids.filter((id) => id !== a)) {
+            const { from, to } = wayOf(layout, a, b);
+            const what = `${a}-${b} of ${sides.join('|')}`;
+            const isApart = !sides.some((side) => side.includes(a) && side.includes(b));
+            assert.equal(crossing(from, to, rails), null, what);
+            assert.equal(crossing(from, to, layout.cracks) !== null, isApart, what);
+          }
       }
   });
 

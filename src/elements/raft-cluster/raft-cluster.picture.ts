@@ -5,7 +5,8 @@ import { clientId, leaderOf } from '../../models/raft-cluster/cluster.ts';
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import type { Floor, LinkMark, NodeMark, PictureBuilder, Timer } from '../../scene/picture.ts';
 import { isQuick } from '../../story/picture/packets.ts';
-import type { Layout } from '../../scene/kits/server-ring.ts';
+import type { ClusterLayout } from './pillars.ts';
+import { pillarsOf, wayOf } from './pillars.ts';
 import { drawGround, layoutOf, nameOf } from '../../scene/kits/server-ring.ts';
 import { drawLogs } from './logs.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
@@ -37,13 +38,13 @@ export function isDeposed(state: ClusterState, member: Member): boolean {
 export function drawSystem(
   moment: RaftMoment,
   picture: PictureBuilder,
-): { readonly layout: Layout; readonly flow: boolean } {
+): { readonly layout: ClusterLayout; readonly flow: boolean } {
   const { state, tall } = moment;
   const last = Math.max(...[...state.members.values()].map(({ node }) => node.durable.log.lastIndex));
   const hasLogs = shows(moment, 'logs');
   const ids = [...state.members.keys()];
   const hasClient = showsClient(moment);
-  const layout = layoutOf(ids, {
+  const layout = (ids.length > 0 && ids.length <= 3 ? pillarsOf : layoutOf)(ids, {
     tall,
     sides: sidesAmong(state.network, ids),
     client: hasClient ? clientId : undefined,
@@ -63,11 +64,22 @@ export function drawSystem(
 export const showsClient = (moment: RaftMoment): boolean =>
   follows(moment) && shows(moment, 'client') && showsNode(moment, clientId);
 
-function drawClient({ state, name, selected }: RaftMoment, layout: Layout, picture: PictureBuilder): void {
+function drawClient({ state, name, selected }: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
   const { leader } = state.client;
   const to = layout.places.get(leader);
   const from = placeOf(layout, clientId);
-  if (to) picture.link({ id: `${clientId}-${leader}`, from, to, state: 'idle', role: 'link', road: 0 });
+  // A line that passed behind another pillar's server would seem to end there.
+  const isHidden =
+    layout.pillars && to && [...layout.places.values()].some(({ x, z }) => x > from.x && x < to.x && z < from.z + 2);
+  if (to && !isHidden)
+    picture.link({
+      id: `${clientId}-${leader}`,
+      ...wayOf(layout, clientId, leader),
+      state: 'idle',
+      role: 'link',
+      road: 0,
+      ...(layout.pillars && { trim: 0.5 }),
+    });
   picture.node({
     id: clientId,
     role: 'client',
@@ -81,7 +93,7 @@ function drawClient({ state, name, selected }: RaftMoment, layout: Layout, pictu
   });
 }
 
-export function placeOf(layout: Layout, id: string): Floor {
+function placeOf(layout: ClusterLayout, id: string): Floor {
   return layout.places.get(id) ?? { x: 0, z: 0 };
 }
 
@@ -98,7 +110,7 @@ export const nextToTimeOut = ({ members }: ClusterState): Member | undefined =>
     .filter(({ node, up, frozen, electionDeadlineUs }) => up && !frozen && electionDeadlineUs >= 0 && mayCampaign(node))
     .sort((a, b) => a.electionDeadlineUs - b.electionDeadlineUs)[0];
 
-function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark {
+function nodeMark(moment: RaftMoment, member: Member, layout: ClusterLayout): NodeMark {
   const { state, nowUs, name, text, selected } = moment;
   const { node } = member;
   const term = node.durable.currentTerm;
@@ -124,14 +136,14 @@ function nodeMark(moment: RaftMoment, member: Member, layout: Layout): NodeMark 
     ...(isLearner(node) && { body: 'short-rack' }),
     inlay: name(node.id),
     caption: isCrowded && role === 'follower' && !isNext ? '' : word,
-    ...nameOf(layout, node.id),
+    ...(layout.pillars ? { nameOffset: { z: layout.pillars.front } } : nameOf(layout, node.id)),
     ...(hasBadge && { badge: follows(moment) ? text('raft-cluster.term-badge', { term }) : `T${term}` }),
     spoken: text('raft-cluster.spoken', {
       term,
       entries: node.durable.log.lastIndex,
       committed: node.volatile.commitIndex,
     }),
-    ...(timer ? { timer } : {}),
+    ...(timer ? { timer: layout.pillars ? { ...timer, size: 1.35 } : timer } : {}),
     ...((role === 'leader' && !deposed) || isNext ? { pool: true } : {}),
     ...(selected === node.id ? { selected: true } : {}),
     scale: layout.scale,
@@ -146,7 +158,7 @@ function leadersAndCandidates(state: ClusterState): readonly Member[] {
 }
 
 /** Draws spokes from leaders and candidates, and idle links between neighbours. Each pair is drawn once. */
-function drawLinks(moment: RaftMoment, layout: Layout, flow: boolean, picture: PictureBuilder): void {
+function drawLinks(moment: RaftMoment, layout: ClusterLayout, flow: boolean, picture: PictureBuilder): void {
   const { state } = moment;
   const ids = [...state.members.keys()];
   const drawn = new Set<string>();
@@ -174,7 +186,7 @@ function drawLinks(moment: RaftMoment, layout: Layout, flow: boolean, picture: P
 
 function linkMark(
   { state }: RaftMoment,
-  layout: Layout,
+  layout: ClusterLayout,
   id: string,
   from: string,
   to: string,
@@ -183,11 +195,11 @@ function linkMark(
   const { network, members } = state;
   const down = [from, to].some((end) => members.get(end)?.up !== true);
   const blocked = down || isCut(network, from, to) || isCut(network, to, from);
-  const mark = { id, from: placeOf(layout, from), to: placeOf(layout, to), road: 0 };
+  const mark = { id, ...wayOf(layout, from, to), road: 0 };
   if (blocked && (speaker !== null || !down)) return { ...mark, state: 'blocked', role: 'link' };
   if (speaker === null || blocked) return { ...mark, state: 'idle', role: 'link', trim: 0.5, weight: 1.3 };
   const { role } = speaker.node.volatile;
-  const arrow = reachOf(mark, layout.scale);
+  const arrow = layout.pillars ? 0.55 : reachOf(mark, layout.scale);
   return { ...mark, state: 'live', role: role === 'pre-candidate' ? 'follower' : role, trim: 0.5, arrow };
 }
 

@@ -24,6 +24,8 @@ export interface LogRecord {
 export interface LogRail extends Floor {
   readonly id: string;
   readonly length: number;
+  /** The node that it belongs to, whose name may then hang below it. */
+  readonly node?: string;
   /** Scales the records. Defaults to 1. */
   readonly size?: number;
   /** The width of a record at size 1. */
@@ -60,6 +62,7 @@ export function logRail(picture: PictureBuilder, rail: LogRail): void {
     role: 'link',
     tone: 'plate-edge',
     opacity: 0.55,
+    ...(rail.node && { node: rail.node }),
   });
   let left = rail.x;
   for (const { position, look, text, role, tone, width = rail.width ?? RECORD.side } of rail.records) {

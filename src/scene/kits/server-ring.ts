@@ -129,7 +129,7 @@ function arrange(ids: readonly string[], needs: Needs): Layout {
   const scale = count <= 3 ? 1.25 : count <= 5 ? 1.15 : count <= 6 ? 1 : 0.85;
   // On a phone, numbers as wide as their records would run together.
   const width = widthFor(tall && count > 3 && digits > 1 && !needs.slots ? digits + 0.7 : digits);
-  const room = count <= 3 ? (!tall || hasAnswers ? 6 : 5) : tall ? 4 : 5;
+  const room = count <= 3 ? (tall ? 5 : 6) : tall ? 4 : 5;
   const length = needs.slots ? needs.slots * pitchOf({ width }) : room * pitchOf({});
   const column = length + 0.9 * scale;
   const across = count <= 3 ? column / 2 + (tall ? 0.1 : 1) : (tall ? 2.45 : 3.7) * (count > 6 ? 1.38 : 1);
@@ -158,11 +158,10 @@ function arrange(ids: readonly string[], needs: Needs): Layout {
   const edges = [...places].flatMap(([id, at]) => rimOf(at, logs.get(id)!, length, scale));
   if (client) {
     const left = Math.min(...edges.map(({ x }) => x));
-    const [alone] = inOrder.filter((side) => count === 3 && sides.length > 1 && side.length === 1).flat();
-    // The client takes an empty corner if there is one: behind a lone server, or beside the first of a ring.
-    const isBeside = count === 3 || (count % 2 === 1 && count > 1 && sides.length < 2);
-    const x = alone ? places.get(alone)!.x + 0.5 : left + (isBeside ? 0.9 : -1.1);
-    places.set(client, { x, z: alone || isBeside ? 0 : 1, side: 0 });
+    // The client takes an empty corner if there is one: beside the first of a ring.
+    const isBeside = count % 2 === 1 && sides.length < 2;
+    const x = left + (isBeside ? 0.9 : -1.1);
+    places.set(client, { x, z: isBeside ? 0 : 1, side: 0 });
     edges.push({ x: x - 1, z: 0 });
   }
   const [wide, deep] = [spanOf(edges.map(({ x }) => x)), spanOf(edges.map(({ z }) => z))];

@@ -9,6 +9,8 @@ export interface Timer {
   readonly share: number;
   /** True in the last quarter, which is drawn in the failure colour. */
   readonly urgent: boolean;
+  /** Scales the stopwatch. Defaults to 1. */
+  readonly size?: number;
 }
 
 /** A machine or a client. */

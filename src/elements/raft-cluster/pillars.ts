@@ -1,0 +1,106 @@
+/** Up to three servers, each on a round pillar with its log in front. Links run between their tops, clear of the logs. */
+import { crackAt } from '../../scene/kits/banks.ts';
+import { pitchOf, widthFor } from '../../scene/kits/log-rail.ts';
+import { pillar, terrace } from '../../scene/ground/outlines.ts';
+import type { Layout, Needs } from '../../scene/kits/server-ring.ts';
+import type { Floor } from '../../scene/picture.ts';
+
+export interface ClusterLayout extends Layout {
+  /** Set if the servers stand on pillars: the scale of their records, and how far in front of them their names hang. */
+  readonly pillars?: { readonly size: number; readonly front: number };
+}
+
+const SCALE = 1.25;
+/** The distance between the rows, half the depth of a pillar, and the room for a chasm. */
+const [ROW, DEEP, CHASM] = [7, 2.05, 0.9];
+
+/** The servers' feet, and the x of each chasm. `half` is half the width of a pillar. */
+function placesOf(ids: readonly string[], { sides = [], tall }: Needs, half: number) {
+  const across = tall ? Math.max(2.85, half + 0.4) : half + 1.3;
+  const apart = 2 * half + CHASM;
+  const [back = '', right = '', left = ''] = ids;
+  const places = new Map<string, Floor>();
+  if (ids.length < 3 || sides.length > 2) {
+    const row = ids.length < 3 ? ids : [left, back, right];
+    row.forEach((id, at) => places.set(id, { x: at * apart, z: 0 }));
+    return { places, borders: sides.slice(1).map((_, at) => (at + 0.5) * apart) };
+  }
+  const alone = sides.find((side) => side.length === 1)?.[0];
+  if (alone === undefined) {
+    places.set(back, { x: 0, z: 0 }).set(right, { x: across, z: ROW }).set(left, { x: -across, z: ROW });
+    return { places, borders: [] };
+  }
+  // The two that are still together stay staggered, so that the link between them passes the log at the back.
+  const way = alone === left ? -1 : 1;
+  const [first = '', second = ''] = ids.filter((id) => id !== alone);
+  places.set(first, { x: 0, z: 0 }).set(second, { x: -way * across, z: ROW });
+  return { places: places.set(alone, { x: way * apart, z: ROW }), borders: [(way * apart) / 2] };
+}
+
+export function pillarsOf(ids: readonly string[], needs: Needs): ClusterLayout {
+  const { tall, client, digits = 1, hasLogs = true, hasAnswers } = needs;
+  const width = widthFor(digits);
+  // Commands need a long rail, which leaves no room for larger records on a phone.
+  const size = tall && hasAnswers ? 1 : 1.2;
+  const room = (tall && !hasAnswers ? 4 : 6) * pitchOf({});
+  const half = hasLogs ? (room * size) / 2 + 0.45 : DEEP;
+  const ahead = hasLogs ? 1.15 : 0;
+  const { places, borders } = placesOf(ids, needs, half);
+  const servers = [...places.values()];
+  const xs = servers.flatMap(({ x }) => [x - half, x + half]);
+  const last = Math.max(...servers.map(({ z }) => z));
+  // The client takes the corner beside the server at the back, if there is one.
+  const guest = { x: Math.min(...xs) + (last > 0 ? 0.7 : -1.1), z: last > 0 ? -1.5 : 0.2 };
+  if (client) xs.push(guest.x - 0.9);
+  const [low, high] = [Math.min(...xs), Math.max(...xs)];
+  const behind = client && last > 0 ? 1.5 : 0;
+  const depth = behind + last + 2 * DEEP;
+  const centred = ({ x, z }: Floor): Floor => ({ x: x - (low + high) / 2, z: z + (behind - last) / 2 - ahead });
+  const feet = [...places].map(([id, at]) => [id, centred(at)] as const);
+  const islands = feet.map(([id, at]) => ({
+    id: `${id}/pillar`,
+    outline: pillar({ x: 0, z: 0 }, 1).map(({ x, z }) => ({ x: at.x + x * half, z: at.z + ahead + z * DEEP })),
+  }));
+  const cracks = borders.map((x) => crackAt(x - (low + high) / 2, -depth / 2, depth / 2));
+  // The ground reaches the back of each crack, which would otherwise hang in the sky.
+  const rims = [...islands.flatMap(({ outline }) => outline), ...cracks.map(([start]) => start!)];
+  if (borders.length > 0) islands.push({ id: 'sides', outline: terrace(rims, 0, 24) });
+  if (client) islands.push({ id: `${client}/pillar`, outline: pillar(centred(guest), 0.9) });
+  return {
+    plate: {
+      shape: 'rectangle',
+      width: Math.max(6, high - low),
+      depth,
+      radius: 0.9,
+      headroom: (hasAnswers ? 2.7 : 2.3) - 0.4 * behind,
+      frontal: true,
+    },
+    places: new Map(client ? [...feet, [client, centred(guest)]] : feet),
+    logs: new Map(feet.map(([id, { x, z }]) => [id, { x, z: z + 1.3 + 0.7 * size }])),
+    islands,
+    cracks,
+    length: hasLogs ? room * size : 0,
+    slots: Math.max(2, Math.floor(room / pitchOf({ width }) + 1e-6)),
+    width,
+    scale: SCALE,
+    pillars: { size, front: ahead + DEEP },
+  };
+}
+
+/**
+ * The ends of the way between two nodes. A point on the floor behind a pillar's server appears higher up on it, so the
+ * way leads from the side of a server at the back to the top of one in front.
+ */
+export function wayOf({ places, logs, pillars }: ClusterLayout, a: string, b: string): { from: Floor; to: Floor } {
+  const placeOf = (id: string): Floor => places.get(id) ?? { x: 0, z: 0 };
+  const end = (id: string, other: string): Floor => {
+    const [at, far] = [placeOf(id), placeOf(other)];
+    if (!pillars) return at;
+    const way = Math.sign(far.x - at.x);
+    if (!logs.has(id)) return { x: at.x, z: at.z - 0.7 };
+    // Ways within a row are level, even from the client, which stands further back.
+    if (Math.abs(far.z - at.z) < ROW / 2) return { x: at.x + 0.4 * way, z: far.z - 0.7 };
+    return far.z > at.z ? { x: at.x + 0.7 * way, z: at.z - 2 } : { x: at.x - 0.1 * way, z: at.z - 5.3 };
+  };
+  return { from: end(a, b), to: end(b, a) };
+}
