@@ -28,6 +28,8 @@ export interface ViewRequest {
 /** Takes the place of the automatic camera. */
 export interface Viewport {
   readonly moving: boolean;
+  /** The picture does not fit, so its pan buttons are shown. */
+  readonly isActive: boolean;
   /** Whether it is in a close-up, or still leaving one. */
   readonly crops: boolean;
   pose(picture: Picture, frame: Frame, request: ViewRequest): Pose;

@@ -1,4 +1,5 @@
 /** Sizes the stage to fit a picture that has an intrinsic size (`Concept.growth`). */
+import { HEADER } from '../../../story/picture/breakpoints.ts';
 import { freeSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth, Moment } from '../../../story/concept.ts';
@@ -21,10 +22,16 @@ export class GrowingStage {
     this.#repaint = repaint;
   }
 
-  /** The free area of the stage, in px at the default text size. */
+  /**
+   * The free area of the stage, in px at the default text size. It includes the row that pan buttons wrap into, or their
+   * arrival would change the layout that needs them.
+   */
   get room(): Size {
-    const { width, height } = freeSize(this.#size.frame(false));
-    return { width: width / this.#size.unit, height: height / this.#size.unit };
+    const { unit } = this.#size;
+    const frame = this.#size.frame(false);
+    const { width, height } = freeSize(frame);
+    const wrapped = this.viewport?.isActive ? Math.max(0, frame.inset.top / unit - HEADER) : 0;
+    return { width: width / unit, height: height / unit + wrapped };
   }
 
   /** Sets the stage height for the given moment. Returns false while the layout code is loading. */
