@@ -63,17 +63,17 @@ const pages = {
  */
 async function shades(name) {
   const drawn = document.querySelector(name).shadowRoot.querySelector('canvas');
-  const measure = () => {
-    const { width, height } = drawn;
-    const copy = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d');
-    copy.drawImage(drawn, 0, 0);
-    const alphas = copy.getImageData(0, 0, width, height).data.filter((_value, index) => index % 4 === 3);
-    return { corner: alphas.at(-width), solid: alphas.filter((alpha) => alpha === 255).length / alphas.length };
+  await new Promise((resolve) => setTimeout(resolve, 500));
+  const copy = Object.assign(document.createElement('canvas'), { width: drawn.width, height: drawn.height }).getContext(
+    '2d',
+  );
+  // A canvas that shows a bitmap keeps its default size, which would crop the copy to the sky.
+  copy.drawImage(drawn, 0, 0, drawn.width, drawn.height);
+  const alphas = copy.getImageData(0, 0, drawn.width, drawn.height).data.filter((_value, index) => index % 4 === 3);
+  return {
+    corner: alphas[alphas.length - drawn.width],
+    solid: alphas.filter((alpha) => alpha === 255).length / alphas.length,
   };
-  // The ground may still be rising.
-  for (let tries = 0; tries < 40 && measure().solid <= 0.05; tries++)
-    await new Promise((resolve) => setTimeout(resolve, 250));
-  return measure();
 }
 
 /** Returns a page's errors, or null. */
