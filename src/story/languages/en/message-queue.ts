@@ -1,6 +1,5 @@
 /** English strings for event streaming. */
 export const firstWords = {
-  'message-queue.lag': 'Consumer lag',
   'message-queue.title': 'Event streaming',
   'message-queue.subtitle': 'topic “{topic}” · {partitions} partitions',
   'message-queue.subtitle-one': 'topic “{topic}” · 1 partition, {replicas} replicas',
@@ -9,6 +8,7 @@ export const firstWords = {
   'role.broker': 'Broker',
   'role.consumer': 'Consumer',
   'message-queue.group': 'Group {name}',
+  'message-queue.lag': 'Consumer lag',
   'message-queue.rebalancing': '{name} rebalancing',
   'message-queue.waiting': '{count} unsent',
   'message-queue.output': 'out',
