@@ -67,7 +67,7 @@ function prismPaths(part: Prism, colour: string, sight: Sight): Path[] {
     const bevel = up[1] > 0.9 &&
       part.height * sizeOf(part) * sight.scale > 8 && {
         stroke: lit(colour, [-0.35, 0.7, 0.62]),
-        width: 0.025 * sight.scale,
+        width: Math.round(0.25 * sight.scale) / 10,
       };
     return [...walls, { ...cap, ...bevel, isEdge: true }];
   }

@@ -211,4 +211,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '32918598', ring: 'e1a1fdeb' };
+const GOLDEN = { cluster: '2fa6a20d', ring: '19899343' };
