@@ -121,6 +121,17 @@ describe('the sources', () => {
     );
   });
 
+  it('load no command for --version or --help', async () => {
+    const sources = await readSources();
+    const loaded = new Set(['src/cli/main.ts']);
+    for (const path of loaded)
+      for (const to of importsOf(path, sources.get(path)!.replace(/^import type\b/gm, ''))) loaded.add(to);
+    assert.deepEqual(
+      [...loaded],
+      ['src/cli/main.ts', 'src/story/version.ts', 'src/cli/machine.ts', 'src/cli/usage.ts'],
+    );
+  });
+
   it('are followed through static imports, dynamic imports and re-exports, but not type imports', () => {
     const sources = new Map([
       ['src/cli/a.ts', "import { b } from './b.ts';\nimport type { T } from '../elements/base/types.ts';"],

@@ -18,15 +18,6 @@ import type { Machine } from './machine.ts';
 import { encode } from './source/encoding.ts';
 import { oneLine, readPage } from './source/page.ts';
 
-export const usage = `ds-elements build [options] post.md --out post.html
-ds-elements build [options] posts/ --out site/
-
-Checks Markdown, HTML or Mermaid files, and turns them into pages that look like the preview.
-Writes nothing if there is a mistake, and replaces only files that it wrote itself.
-
-  --out PATH      a .html file, which holds its images and code, or a folder for a static host
-  --url URL       where the file or folder will be published; link previews need it for their image`;
-
 const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 
 function sizeOf(files: ReadonlyMap<string, Uint8Array>): string {

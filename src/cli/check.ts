@@ -11,12 +11,6 @@ import { remarkOn } from './source/diagnostics.ts';
 import type { Remark } from './source/diagnostics.ts';
 import { findPages } from './find-pages.ts';
 
-export const usage = `ds-elements check page.html post.md folder …
-
-Runs every story and reports mistakes with file and line, including rejected actions and failed
-expectations. Exits with 1 if there are any. Notes, such as a part that never gets a request, do not
-change the exit code.`;
-
 const count = (n: number, noun: string): string => `${n || 'no'} ${noun}${n === 1 ? '' : 's'}`;
 
 /** In line order, without repeats. */

@@ -7,16 +7,6 @@ import { inContext } from './machine.ts';
 import type { Machine } from './machine.ts';
 import { chooseFigure, readPage } from './source/page.ts';
 
-export const usage = `ds-elements explain [options] system.mmd
-
-Crashes each part of each system in an HTML, Markdown or Mermaid file, and reports the effect. Then
-lists up to five doubtful guesses, with the line that corrects each. Exits with 1 if a system was
-not fully read.
-
-  --all           also print every guess, the assumed numbers and each crash in full
-  --id ID         one diagram, by id or position (default: every <ds-system>)
-  --format F      table or json (default: table)`;
-
 export async function execute(args: Arguments, machine: Machine): Promise<boolean> {
   const [format, id] = [args.choice('format', ['table', 'json']), args.text('id')];
   const report = args.text('all') === null ? shortReport : fullReport;

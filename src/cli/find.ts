@@ -19,22 +19,6 @@ import { inContext, reasonOf } from './machine.ts';
 import type { Machine } from './machine.ts';
 import { chooseFigure, oneLine, readPage } from './source/page.ts';
 
-export const usage = `ds-elements find [options] page.html
-
-Searches for actions that violate a guarantee, and prints them as markup.
-For your own protocol, it also lists the handlers that lead to the violation, on standard error.
-Exits with 1 if it finds a violation, 0 if it finds none, and 2 if it cannot search.
-
-  --id ID           the diagram, by id or position
-  --guarantee NAME  such as no-lost-write (default: those in expect, or else those that the settings promise)
-  --runs N          how many runs to try (default: 10000)
-  --faults KINDS    such as crash,cut,drop, or none (default: those the system should survive)
-  --down N          how many nodes may be crashed or frozen at once
-  --seed SEED       another seed tries other runs (default: 1)
-  --threads N       how many cores to use (default: all); the result is the same
-  --steps N       how many handlers to list (default: 60)
-  --format F        html or json (default: html)`;
-
 /** Most searches end before other processes could have started. */
 const aloneMs = 300;
 

@@ -20,21 +20,6 @@ import type { Machine } from './machine.ts';
 import { chooseFigure, readPage } from './source/page.ts';
 import type { Page } from './source/page.ts';
 
-export const usage = `ds-elements image [options] page.html --out story.gif
-
-Saves one diagram with its captions, the text of its reading steps, headline readouts and time, as an
-image or animation. The page is not changed.
-
-  --out FILE      the file to write: .png, .svg or .gif
-  --id ID         the diagram, chart or sequence diagram, by id or position
-  --width N       width in px, 120 to 4096 (default: 640); up to 460 uses the phone layout
-  --theme T       light or dark, unless the diagram sets a theme (default: light)
-  --time T        the moment of a PNG or SVG (default: the diagram's time, or its key moment)
-  --from T        the start of a GIF (default: 0)
-  --until T       the end of a GIF (default: the end of the story)
-  --chart         adds the diagram's chart below the picture
-  --no-readouts   leaves out the readouts and the time`;
-
 /** How long an open-ended story keeps playing after its last action or caption. */
 const aftermathSeconds = 8;
 

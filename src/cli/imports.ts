@@ -4,8 +4,6 @@ import { protocolTags } from '../story/markup/protocol-tags.ts';
 import { inContext } from './machine.ts';
 import type { Machine } from './machine.ts';
 
-export const importUsage = `  --import FILE   run this module, or this page's inline modules, to define protocols; can be repeated`;
-
 /** By tag. */
 export const importedConcepts = new Map<string, Concept<object, unknown>>();
 

@@ -1,34 +1,36 @@
-/** The `ds-elements` command. Everything that needs Node is in `bin/`. */
+/** The `ds-elements` command. Everything that needs Node is in `bin/`. Each command's code loads when it runs. */
 import { version } from '../story/version.ts';
-import { Arguments, suggestion, UsageError } from './arguments.ts';
-import * as build from './build.ts';
-import * as attempts from './challenge/attempts.ts';
-import * as check from './check.ts';
-import * as explain from './explain.ts';
-import * as find from './find.ts';
-import { expandPatterns } from './find-pages.ts';
-import * as image from './image.ts';
-import { importProtocols, importUsage } from './imports.ts';
+import type * as find from './find.ts';
 import { reasonOf } from './machine.ts';
 import type { Machine } from './machine.ts';
-import * as newPost from './new.ts';
-import * as poster from './poster.ts';
-import * as preview from './preview.ts';
-import * as run from './run.ts';
+import type * as report from './preview/report.ts';
+import { importUsage, usages } from './usage.ts';
 
-export { searchBatch } from './find.ts';
-export { reportOn } from './preview/report.ts';
+export const searchBatch: typeof find.searchBatch = async (job, machine) =>
+  (await import('./find.ts')).searchBatch(job, machine);
 
-const commands = new Map(
-  Object.entries({ new: newPost, preview, check, build, explain, run, attempts, find, poster, image }),
-);
+export const reportOn: typeof report.reportOn = async (job, machine) =>
+  (await import('./preview/report.ts')).reportOn(job, machine);
+
+const commands = {
+  new: () => import('./new.ts'),
+  preview: () => import('./preview.ts'),
+  check: () => import('./check.ts'),
+  build: () => import('./build.ts'),
+  explain: () => import('./explain.ts'),
+  run: () => import('./run.ts'),
+  attempts: () => import('./challenge/attempts.ts'),
+  find: () => import('./find.ts'),
+  poster: () => import('./poster.ts'),
+  image: () => import('./image.ts'),
+} satisfies Record<keyof typeof usages, unknown>;
+
+const isCommand = (name: string): name is keyof typeof commands => Object.hasOwn(commands, name);
 
 /** Returns the exit code. */
 export async function runCommand(given: readonly string[], machine: Machine): Promise<0 | 1 | 2> {
   const [name = '', ...rest] = given;
-  const command = commands.get(name);
-  const own =
-    command?.usage ?? [...[...commands.values()].map((each) => each.usage), 'ds-elements --version'].join('\n\n\n');
+  const own = isCommand(name) ? usages[name] : [...Object.values(usages), 'ds-elements --version'].join('\n\n\n');
   const usage = `${own}\n\nEvery command also takes:\n\n${importUsage}`;
   if (name === '-v' || given.includes('--version')) {
     machine.print(version);
@@ -38,19 +40,25 @@ export async function runCommand(given: readonly string[], machine: Machine): Pr
     machine.print(usage);
     return 0;
   }
+  const { Arguments, suggestion, UsageError } = await import('./arguments.ts');
   try {
-    if (!command)
+    if (!isCommand(name))
       throw new UsageError(
-        name ? `${name} is not a command${suggestion(name, [...commands.keys()])}` : 'no command was given',
+        name ? `${name} is not a command${suggestion(name, Object.keys(commands))}` : 'no command was given',
       );
     const args = new Arguments(rest, usage);
-    if (command !== newPost) args.operands.push(...(await expandPatterns(args.operands.splice(0), machine)));
+    const { execute } = await commands[name]();
+    if (name !== 'new') {
+      const { expandPatterns } = await import('./find-pages.ts');
+      args.operands.push(...(await expandPatterns(args.operands.splice(0), machine)));
+    }
+    const { importProtocols } = await import('./imports.ts');
     await importProtocols(args.all('import'), machine);
-    return (await command.execute(args, machine)) ? 0 : 1;
+    return (await execute(args, machine)) ? 0 : 1;
   } catch (error) {
     machine.progress('');
     machine.complain(error instanceof UsageError ? `ds-elements: ${error.message}\n\n${usage}` : reasonOf(error));
     // For `find`, 1 means a violation.
-    return command === find ? 2 : 1;
+    return name === 'find' ? 2 : 1;
   }
 }

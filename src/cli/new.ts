@@ -10,14 +10,6 @@ const templates = new Map([
   ['protocol', '.html'],
 ]);
 
-export const usage = `ds-elements new outage|lesson|protocol [file]
-
-Writes a complete example to start from. An existing file is never overwritten.
-
-  outage          a postmortem with your own system, a chart and a slider (outage.md)
-  lesson          a lesson whose diagram follows the text (lesson.md)
-  protocol        a page that defines its own algorithm (protocol.html)`;
-
 /** Quotes a path for the suggested next command. */
 const forShell = (path: string): string => (/^[\p{L}\p{N}_./\\:-]+$/u.test(path) ? path : `"${path}"`);
 

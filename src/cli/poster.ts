@@ -12,19 +12,6 @@ import type { Machine } from './machine.ts';
 import { forEachPage, isMermaidFile, printRemarks, readPage, remarkOn } from './source/page.ts';
 import type { Page } from './source/page.ts';
 
-export const usage = `ds-elements poster [options] page.html post.md …
-
-Draws every diagram of a page and inserts the still as fallback content, for feeds and readers
-without JavaScript. Replaces earlier stills and changes nothing else.
-
-  --width N       width in px, 120 to 4096 (default: 640); up to 460 uses the phone layout
-  --theme T       light or dark, unless the diagram sets a theme (default: light)
-  --time T        the moment to show, such as 3s (default: each diagram's own)
-  --files FOLDER  write the stills to a folder next to the page instead of inlining them
-  --base URL      where the site serves that folder, such as /stills/ (default: next to the page)
-  --out FILE      write the page to another file
-  --check         write nothing; fail if a still is missing or out of date`;
-
 interface Options extends DrawOptions {
   readonly folder: string | null;
   /** Ends with a slash. */

@@ -8,18 +8,9 @@ import { Folder, isPublic } from './article/folder.ts';
 import { PreviewServer } from './preview/server.ts';
 import type { Imports } from './preview/session.ts';
 import { isPageFile } from './source/page.ts';
+import { defaultPort } from './usage.ts';
 
-const defaultPort = 4747;
 const portsToTry = 20;
-
-export const usage = `ds-elements preview [options] [post.md]
-
-Shows a Markdown, HTML or Mermaid file with live diagrams, and updates it on every save. Also takes
-a folder, by default the current one. Your files are not changed.
-
-  --port N        the port on localhost (default: the first free one from ${defaultPort})
-  --no-scripts    do not run the post's scripts, which can otherwise read the files in its folder
-  --allow-host H  also answer to this host name, such as that of a tunnel; can be repeated`;
 
 /** The folder to serve, and the page to open in it. */
 async function locate(given: string, host: Host): Promise<{ root: string; page: string | null }> {

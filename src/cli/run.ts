@@ -16,17 +16,6 @@ import type { Machine } from './machine.ts';
 import { chooseFigure, oneLine, readPage } from './source/page.ts';
 import { parseShown, sample } from './sample.ts';
 
-export const usage = `ds-elements run [options] page.html
-
-Runs the stories of a page and prints their milestones and readouts.
-
-  --id ID         one diagram, by id or position (default: all that match --show and --vary)
-  --show NAMES    readouts, such as success,p99 (default: those a chart would show)
-  --every T       time between samples, such as 2s (default: about ten samples)
-  --until T       when to stop (default: the end of the story)
-  --vary S=A,B    one run for each value, such as users.rate=120,280 or seed=1,2,3; repeatable
-  --format F      table, csv or json (default: table)`;
-
 const maxSamples = 100_000;
 const maxRuns = 256;
 

@@ -12,16 +12,8 @@ import { remarkOf, remarkOn } from '../source/diagnostics.ts';
 import { chooseFigure, oneLine, printRemarks, readPage } from '../source/page.ts';
 import { readChallenge } from './challenge.ts';
 import { stoppedAfter } from './check.ts';
-import { maxAttempts, outcomesOf } from './outcomes.ts';
+import { outcomesOf } from './outcomes.ts';
 import type { Outcome } from './outcomes.ts';
-
-export const usage = `ds-elements attempts [options] page.html
-
-Plays the attempts that each challenge allows, up to ${maxAttempts}. Prints each one with the readouts that its
-goal and reasons test, and the reason that the reader gets.
-
-  --id ID         one diagram, by id or position (default: every diagram with a challenge)
-  --show NAMES    more readouts, separated by commas`;
 
 function describe({ words, measured, isWon, reason }: Outcome, names: readonly string[]): string {
   const values = names.map((name) => {

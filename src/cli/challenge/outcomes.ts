@@ -9,9 +9,7 @@ import { moveOf } from '../../story/challenge/solution.ts';
 import type { Measured } from '../../story/checks/readout-conditions.ts';
 import { settingText } from '../../story/run/parameters.ts';
 import type { Challenge } from './challenge.ts';
-
-/** Three buttons and four moves make 120 attempts. */
-export const maxAttempts = 200;
+import { maxAttempts } from '../usage.ts';
 
 interface NamedAttempt extends Attempt {
   /** Each slider's value, then each button's label. */

@@ -2,9 +2,9 @@
 import type { Message } from '../../authoring/preview/messages.ts';
 import { Arguments } from '../arguments.ts';
 import type { Host, Listener } from '../host.ts';
-import { importUsage } from '../imports.ts';
 import type { Machine } from '../machine.ts';
-import { startPreview, usage } from '../preview.ts';
+import { startPreview } from '../preview.ts';
+import { importUsage, usages } from '../usage.ts';
 import { reportOn } from './report.ts';
 import type { Job } from './report.ts';
 
@@ -62,7 +62,7 @@ export class Workspace {
       spawn: () => ({ call: (job) => reportOn(job as Job, this.machine) as never, stop: () => undefined }),
     };
     const listener = await startPreview(
-      new Arguments([`${this.root}/${path}`, ...options], `${usage}\n${importUsage}`),
+      new Arguments([`${this.root}/${path}`, ...options], `${usages.preview}\n${importUsage}`),
       this.machine,
       host,
     );

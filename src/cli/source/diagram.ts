@@ -1,4 +1,6 @@
 /** Builds a diagram's story from the page source, as the element would. */
+// Checks lay out pictures too, so every command needs these bodies.
+import '../../scene/bodies/playful.ts';
 import type { Concept } from '../../story/concept.ts';
 import { parseStep } from '../../story/markup/parse-step.ts';
 import { parseTimedChildren } from '../../story/markup/timed-children.ts';
@@ -11,6 +13,7 @@ import { readSnapshot } from '../../story/run/snapshot.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { commonWords } from '../../story/languages/en/base.ts';
+import { parameterWords } from '../../story/languages/en/parameter.ts';
 import { fetchWords } from '../../story/languages/index.ts';
 import type { FoundFigure } from './figures.ts';
 import { openingTime, storyEnd } from '../../story/times.ts';
@@ -22,7 +25,7 @@ import type { Remark } from './diagnostics.ts';
 import { reportBadSettings, reportConflicts, syncFault } from '../../story/checks/report-bad-input.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 
-addDefaults('en', commonWords);
+addDefaults('en', { ...commonWords, ...parameterWords });
 
 export type AnyConcept = Concept<object, unknown>;
 

@@ -1,5 +1,4 @@
 /** Draws one moment of a diagram as SVG. */
-import '../../scene/bodies/playful.ts';
 import { startRun } from '../../story/story.ts';
 import { grownStillSize, stillRoom, stillSize } from '../../story/still/still-size.ts';
 import type { Moment } from '../../story/concept.ts';

@@ -1,0 +1,115 @@
+/** The help text of each command, which also declares its options. It imports nothing, so that help is quick. */
+
+export const defaultPort = 4747;
+
+/** Three buttons and four moves make 120 attempts. */
+export const maxAttempts = 200;
+
+export const importUsage = `  --import FILE   run this module, or this page's inline modules, to define protocols; can be repeated`;
+
+export const usages = {
+  new: `ds-elements new outage|lesson|protocol [file]
+
+Writes a complete example to start from. An existing file is never overwritten.
+
+  outage          a postmortem with your own system, a chart and a slider (outage.md)
+  lesson          a lesson whose diagram follows the text (lesson.md)
+  protocol        a page that defines its own algorithm (protocol.html)`,
+
+  preview: `ds-elements preview [options] [post.md]
+
+Shows a Markdown, HTML or Mermaid file with live diagrams, and updates it on every save. Also takes
+a folder, by default the current one. Your files are not changed.
+
+  --port N        the port on localhost (default: the first free one from ${defaultPort})
+  --no-scripts    do not run the post's scripts, which can otherwise read the files in its folder
+  --allow-host H  also answer to this host name, such as that of a tunnel; can be repeated`,
+
+  check: `ds-elements check page.html post.md folder …
+
+Runs every story and reports mistakes with file and line, including rejected actions and failed
+expectations. Exits with 1 if there are any. Notes, such as a part that never gets a request, do not
+change the exit code.`,
+
+  build: `ds-elements build [options] post.md --out post.html
+ds-elements build [options] posts/ --out site/
+
+Checks Markdown, HTML or Mermaid files, and turns them into pages that look like the preview.
+Writes nothing if there is a mistake, and replaces only files that it wrote itself.
+
+  --out PATH      a .html file, which holds its images and code, or a folder for a static host
+  --url URL       where the file or folder will be published; link previews need it for their image`,
+
+  explain: `ds-elements explain [options] system.mmd
+
+Crashes each part of each system in an HTML, Markdown or Mermaid file, and reports the effect. Then
+lists up to five doubtful guesses, with the line that corrects each. Exits with 1 if a system was
+not fully read.
+
+  --all           also print every guess, the assumed numbers and each crash in full
+  --id ID         one diagram, by id or position (default: every <ds-system>)
+  --format F      table or json (default: table)`,
+
+  run: `ds-elements run [options] page.html
+
+Runs the stories of a page and prints their milestones and readouts.
+
+  --id ID         one diagram, by id or position (default: all that match --show and --vary)
+  --show NAMES    readouts, such as success,p99 (default: those a chart would show)
+  --every T       time between samples, such as 2s (default: about ten samples)
+  --until T       when to stop (default: the end of the story)
+  --vary S=A,B    one run for each value, such as users.rate=120,280 or seed=1,2,3; repeatable
+  --format F      table, csv or json (default: table)`,
+
+  attempts: `ds-elements attempts [options] page.html
+
+Plays the attempts that each challenge allows, up to ${maxAttempts}. Prints each one with the readouts that its
+goal and reasons test, and the reason that the reader gets.
+
+  --id ID         one diagram, by id or position (default: every diagram with a challenge)
+  --show NAMES    more readouts, separated by commas`,
+
+  find: `ds-elements find [options] page.html
+
+Searches for actions that violate a guarantee, and prints them as markup.
+For your own protocol, it also lists the handlers that lead to the violation, on standard error.
+Exits with 1 if it finds a violation, 0 if it finds none, and 2 if it cannot search.
+
+  --id ID           the diagram, by id or position
+  --guarantee NAME  such as no-lost-write (default: those in expect, or else those that the settings promise)
+  --runs N          how many runs to try (default: 10000)
+  --faults KINDS    such as crash,cut,drop, or none (default: those the system should survive)
+  --down N          how many nodes may be crashed or frozen at once
+  --seed SEED       another seed tries other runs (default: 1)
+  --threads N       how many cores to use (default: all); the result is the same
+  --steps N       how many handlers to list (default: 60)
+  --format F        html or json (default: html)`,
+
+  poster: `ds-elements poster [options] page.html post.md …
+
+Draws every diagram of a page and inserts the still as fallback content, for feeds and readers
+without JavaScript. Replaces earlier stills and changes nothing else.
+
+  --width N       width in px, 120 to 4096 (default: 640); up to 460 uses the phone layout
+  --theme T       light or dark, unless the diagram sets a theme (default: light)
+  --time T        the moment to show, such as 3s (default: each diagram's own)
+  --files FOLDER  write the stills to a folder next to the page instead of inlining them
+  --base URL      where the site serves that folder, such as /stills/ (default: next to the page)
+  --out FILE      write the page to another file
+  --check         write nothing; fail if a still is missing or out of date`,
+
+  image: `ds-elements image [options] page.html --out story.gif
+
+Saves one diagram with its captions, the text of its reading steps, headline readouts and time, as an
+image or animation. The page is not changed.
+
+  --out FILE      the file to write: .png, .svg or .gif
+  --id ID         the diagram, chart or sequence diagram, by id or position
+  --width N       width in px, 120 to 4096 (default: 640); up to 460 uses the phone layout
+  --theme T       light or dark, unless the diagram sets a theme (default: light)
+  --time T        the moment of a PNG or SVG (default: the diagram's time, or its key moment)
+  --from T        the start of a GIF (default: 0)
+  --until T       the end of a GIF (default: the end of the story)
+  --chart         adds the diagram's chart below the picture
+  --no-readouts   leaves out the readouts and the time`,
+};
