@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { withReadableErrors, write, writeAll } from './files.mjs';
-import { rasterize } from './rasterize.mjs';
+import { rasterize, rasterizeFrames } from './rasterize.mjs';
 import { complain, print, progress } from './terminal.mjs';
 
 export const machine = {
@@ -14,5 +14,6 @@ export const machine = {
   complain,
   progress,
   rasterize,
+  rasterizeFrames,
   host: async () => (await import('./host.mjs')).host,
 };

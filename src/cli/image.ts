@@ -95,12 +95,16 @@ async function animate(
   );
   await film.reserveSpace(times);
   const { encodeGif } = await import('../story/still/gif.ts');
+  const size = imageSize(film.lookAt(moment));
+  async function* svgsAt(wanted: readonly number[]): AsyncIterable<string> {
+    for (const ms of wanted) yield rasterizer.drawable(film.frameAt(ms));
+  }
   return encodeGif({
-    ...imageSize(film.lookAt(moment)),
+    ...size,
     times,
     frameMs: FRAME_MS,
     pauses,
-    pixelsAt: async (ms) => (await rasterizer.render(film.frameAt(ms))).pixels,
+    framesAt: (wanted) => machine.rasterizeFrames(svgsAt(wanted), size),
     onProgress: (share) => machine.progress(`Rendering ${times.length} frames: ${Math.floor(share * 100)}%`),
   });
 }

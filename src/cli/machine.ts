@@ -12,6 +12,11 @@ export interface Machine {
   beside(file: string, path: string): string;
   /** Renders SVG text to RGBA pixels. */
   rasterize(svg: string): Promise<{ readonly pixels: Uint8Array; asPng(): Uint8Array }>;
+  /** Like `rasterize()` for many images of one size, but faster. It reads a few ahead, and keeps their order. */
+  rasterizeFrames(
+    svgs: AsyncIterable<string>,
+    size: { readonly width: number; readonly height: number },
+  ): AsyncIterable<Uint8Array>;
   host(): Promise<Host>;
   /** Throws if the output cannot be written. Like `complain()`, it shows control characters as escapes. */
   print(line: string): void;

@@ -9,20 +9,24 @@ interface Ended {
   readonly stderr: string;
 }
 
-export const { process } = globalThis as unknown as { process: { execPath: string; platform: string } };
+export const { process } = globalThis as unknown as { process: { execPath: string; platform: string; env: object } };
 
 // A variable keeps bundlers from resolving it.
 const processesName = 'node:child_process';
 
 /** Runs a module in a process of its own. In the `shell` command, `"$@"` stands for that process. */
-export async function runNode(code: string, cwd: string, shell?: string): Promise<Ended> {
+export async function runNode(code: string, cwd: string, shell?: string, env?: object): Promise<Ended> {
   const { spawnSync } = (await import(processesName)) as {
     spawnSync(command: string, args: readonly string[], options: object): Ended;
   };
   const node = [process.execPath, '--input-type=module', '-e', code];
   const [command, ...args] = shell ? ['sh', '-c', shell, 'sh', ...node] : node;
-  return spawnSync(command!, args, { cwd, encoding: 'utf8' });
+  return spawnSync(command!, args, { cwd, env: { ...process.env, ...env }, encoding: 'utf8' });
 }
+
+export const rendererUrl = new URL('../../bin/rasterize.mjs', import.meta.url).href;
+
+export const realRenderer = () => import(rendererUrl) as Promise<Pick<Machine, 'rasterize' | 'rasterizeFrames'>>;
 
 /** A fake machine with in-memory files that records all output and writes. */
 export class FakeMachine implements Machine {
@@ -77,11 +81,18 @@ export class FakeMachine implements Machine {
 
   async rasterize(svg: string): ReturnType<Machine['rasterize']> {
     this.rasterized.push(svg);
-    const { rasterize } = (await import(new URL('../../bin/rasterize.mjs', import.meta.url).href)) as Pick<
-      Machine,
-      'rasterize'
-    >;
-    return rasterize(svg);
+    return (await realRenderer()).rasterize(svg);
+  }
+
+  async *rasterizeFrames(...[svgs, size]: Parameters<Machine['rasterizeFrames']>): AsyncIterable<Uint8Array> {
+    const { rasterized } = this;
+    async function* recorded(): AsyncIterable<string> {
+      for await (const svg of svgs) {
+        rasterized.push(svg);
+        yield svg;
+      }
+    }
+    yield* (await realRenderer()).rasterizeFrames(recorded(), size);
   }
 
   /** The real host, which does not see `files`. */

@@ -50,6 +50,7 @@ try {
 }
 
 const { width, height } = frames.get(times[0]);
-const gif = await encodeGif({ width, height, times, frameMs: 120, pixelsAt: (time) => frames.get(time).data });
+const framesAt = (wanted) => wanted.map((time) => frames.get(time).data);
+const gif = await encodeGif({ width, height, times, frameMs: 120, framesAt });
 writeFileSync(join(root, 'docs/election.gif'), gif);
 process.exit(0);

@@ -27,11 +27,16 @@ export class Rasterizer {
   }
 
   async render(svg: string): ReturnType<Machine['rasterize']> {
+    return this.#machine.rasterize(await this.drawable(svg));
+  }
+
+  /** The SVG without the missing characters. */
+  async drawable(svg: string): Promise<string> {
     const used = new Set([...(svg.match(textElement) ?? []).join('').matchAll(unusual)].map((match) => match[1]!));
     await this.#probe([...used].filter((each) => !this.#probed.has(each)));
     const withoutMissing = (text: string): string =>
       text.replace(unusual, (all, character: string) => (this.missing.has(character) ? '' : all));
-    return this.#machine.rasterize(svg.replace(textElement, withoutMissing));
+    return svg.replace(textElement, withoutMissing);
   }
 
   async #probe(characters: readonly string[]): Promise<void> {

@@ -11,14 +11,14 @@ type Pixels = Uint8Array | Uint8ClampedArray;
 export interface GifSource {
   readonly width: number;
   readonly height: number;
-  /** The time of each frame, as passed to `pixelsAt`. */
+  /** The time of each frame, as passed to `framesAt`. */
   readonly times: readonly number[];
   /** How long each frame is shown. */
   readonly frameMs: number;
   /** Extra time to show the frame at a time. */
   readonly pauses?: ReadonlyMap<number, number>;
-  /** Opaque RGBA pixels. Some frames are requested twice. */
-  readonly pixelsAt: (time: number) => Pixels | Promise<Pixels>;
+  /** The opaque RGBA pixels at each of these times. It is called for a sample of the frames, and then for all. */
+  readonly framesAt: (times: readonly number[]) => AsyncIterable<Pixels> | Iterable<Pixels>;
   /** Called after each frame with the progress, 0–1. */
   readonly onProgress?: ((share: number) => void) | undefined;
 }
@@ -32,50 +32,67 @@ const EXACT_COLOURS = 80;
 /** Time to read the last caption before the loop restarts. */
 const LAST_FRAME_MS = 2000;
 
-const colourAt = (pixels: Pixels, at: number): number => (pixels[at]! << 16) | (pixels[at + 1]! << 8) | pixels[at + 2]!;
+const viewOf = ({ buffer, byteOffset, byteLength }: Pixels): DataView => new DataView(buffer, byteOffset, byteLength);
+const colourAt = (pixels: DataView, at: number): number => pixels.getUint32(at * 4) >>> 8;
 const channelsOf = (rgb: number): number[] => [rgb >> 16, (rgb >> 8) & 255, rgb & 255];
 
+function countColours(pixels: DataView, counts: Map<number, number>): void {
+  const length = pixels.byteLength / 4;
+  for (let start = 0, end = 0; start < length; start = end) {
+    const rgb = colourAt(pixels, start);
+    while (end < length && colourAt(pixels, end) === rgb) end++;
+    counts.set(rgb, (counts.get(rgb) ?? 0) + end - start);
+  }
+}
+
 /** One palette for all frames: with one each, moving packets would leave trails. */
-async function paletteOf({ times, pixelsAt }: GifSource): Promise<Palette> {
+async function paletteOf({ times, framesAt }: GifSource): Promise<Palette> {
   const counts = new Map<number, number>();
   const stride = Math.ceil(times.length / SAMPLED_FRAMES);
-  for (let frame = (times.length - 1) % stride; frame < times.length; frame += stride) {
-    const pixels = await pixelsAt(times[frame]!);
-    for (let at = 0; at < pixels.length; at += 4) {
-      const rgb = colourAt(pixels, at);
-      counts.set(rgb, (counts.get(rgb) ?? 0) + 1);
-    }
-  }
+  const sample = times.filter((_, frame) => (times.length - 1 - frame) % stride === 0);
+  for await (const pixels of framesAt(sample)) countColours(viewOf(pixels), counts);
   const colours = [...counts].sort((a, b) => b[1] - a[1]).map(([rgb]) => channelsOf(rgb));
   if (colours.length <= UNCHANGED) return colours;
   const rest = Uint8Array.from(colours.slice(EXACT_COLOURS).flatMap((rgb) => [...rgb, 255]));
   return [...colours.slice(0, EXACT_COLOURS), ...quantize(rest, UNCHANGED - EXACT_COLOURS)];
 }
 
-export async function encodeGif(source: GifSource): Promise<Uint8Array<ArrayBuffer>> {
-  const { width, height, times, frameMs, pauses, pixelsAt, onProgress } = source;
-  const palette = await paletteOf(source);
+/** Returns a function that gives the palette indexes of the next frame, which are valid until its next call. */
+function changeFinder(palette: Palette, length: number): (pixels: DataView) => Uint8Array {
   const nearest = new Map<number, number>();
-  const previous = new Int32Array(width * height).fill(-1);
-  const encoder = GIFEncoder();
-  for (const [frame, time] of times.entries()) {
-    const pixels = await pixelsAt(time);
-    const indexes = new Uint8Array(width * height).fill(UNCHANGED);
-    for (let at = 0; at < indexes.length; at++) {
-      const rgb = colourAt(pixels, at * 4);
+  const previous = new Int32Array(length).fill(-1);
+  const shown = new Uint8Array(length).fill(UNCHANGED);
+  const indexes = new Uint8Array(length);
+  return (pixels) => {
+    indexes.fill(UNCHANGED);
+    for (let at = 0; at < length; at++) {
+      const rgb = colourAt(pixels, at);
       if (rgb === previous[at]) continue;
       previous[at] = rgb;
-      if (!nearest.has(rgb)) nearest.set(rgb, nearestColorIndex(palette, channelsOf(rgb)));
-      indexes[at] = nearest.get(rgb)!;
+      let index = nearest.get(rgb);
+      if (index === undefined) nearest.set(rgb, (index = nearestColorIndex(palette, channelsOf(rgb))));
+      if (index !== shown[at]) indexes[at] = shown[at] = index;
     }
-    encoder.writeFrame(indexes, width, height, {
+    return indexes;
+  };
+}
+
+export async function encodeGif(source: GifSource): Promise<Uint8Array<ArrayBuffer>> {
+  const { width, height, times, frameMs, pauses, framesAt, onProgress } = source;
+  const palette = await paletteOf(source);
+  const changesIn = changeFinder(palette, width * height);
+  const encoder = GIFEncoder();
+  let frame = 0;
+  for await (const pixels of framesAt(times)) {
+    encoder.writeFrame(changesIn(viewOf(pixels)), width, height, {
       ...(frame === 0 && { palette: Array.from({ length: 256 }, (_, index) => palette[index] ?? [0, 0, 0]) }),
-      delay: Math.max(frame === times.length - 1 ? LAST_FRAME_MS : 0, frameMs + (pauses?.get(time) ?? 0)),
+      delay: Math.max(frame === times.length - 1 ? LAST_FRAME_MS : 0, frameMs + (pauses?.get(times[frame]!) ?? 0)),
       transparent: frame > 0,
       transparentIndex: UNCHANGED,
       dispose: KEEP_PREVIOUS_FRAME,
     });
-    onProgress?.((frame + 1) / times.length);
+    frame += 1;
+    onProgress?.(frame / times.length);
   }
   encoder.finish();
   return encoder.bytes();

@@ -75,8 +75,10 @@ export async function recordClip<Config extends object, State>(
   if (type === 'webm') return recordWebm(film, canvas, paint, { ...options, from, to });
 
   const { encodeGif } = await loadPart(() => import('../../../story/still/gif.ts'));
-  const pixelsAt = (ms: number) => paint(ms).then(() => context!.getImageData(0, 0, width, height).data);
-  const bytes = await encodeGif({ width, height, times, frameMs: FRAME_MS, pixelsAt, onProgress });
+  async function* framesAt(wanted: readonly number[]): AsyncIterable<Uint8ClampedArray> {
+    for (const ms of wanted) yield paint(ms).then(() => context!.getImageData(0, 0, width, height).data);
+  }
+  const bytes = await encodeGif({ width, height, times, frameMs: FRAME_MS, framesAt, onProgress });
   return new Blob([bytes], { type: 'image/gif' });
 }
 
