@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../paths.mjs';
 import { chartFigures } from './chart.mjs';
+import { commandFigures } from './commands.mjs';
 import { sequenceFigures } from './sequence.mjs';
 import { flowchartFigures } from './flowchart.mjs';
 import { frameFigures } from './frames.mjs';
@@ -68,6 +69,7 @@ for (const [name, figuresOf] of [
   ['frames', frameFigures],
   ['lighthouse', lighthouseFigures],
   ['reading', readingFigures],
+  ['commands', commandFigures],
 ]) {
   if (!isWanted(name)) continue;
   if (built) for (const [title, figures] of await figuresOf()) print(title, figures);
