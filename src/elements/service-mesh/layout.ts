@@ -6,8 +6,16 @@ import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import { pillar, terrace } from '../../scene/ground/outlines.ts';
 import type { Floor, NodeMark, Plate } from '../../scene/picture.ts';
+import { isSparse, shows, showsNode } from '../../story/picture/layers.ts';
+import type { MeshMoment } from './service-mesh.types.ts';
 
 export type Place = Floor & { readonly scale: number } & Pick<NodeMark, 'nameSide' | 'nameOffset'>;
+
+/**
+ * What a pared-down picture of two services has room for: the `results` beside each host, one `connection` between two
+ * hosts, or the `rollout` of a configuration to a row of proxies.
+ */
+export type CloseUp = 'results' | 'connection' | 'rollout';
 
 export interface Layout {
   readonly plate: Plate;
@@ -21,14 +29,12 @@ export interface Layout {
   readonly islands: ReadonlyMap<string, readonly Floor[]>;
   /** There are so many hosts that padlocks and wires would hide them. */
   readonly isCrowded: boolean;
-  /** There is room beside each host for its latest results. */
-  readonly hasResults: boolean;
+  readonly closeUp: CloseUp | undefined;
 }
 
 /** A layout under construction. */
 interface Plan {
   readonly tall: boolean;
-  readonly hasResults: boolean;
   readonly places: Map<string, Place>;
   readonly ends: Map<string, Floor>;
   readonly pillars: Map<string, Floor[]>;
@@ -38,22 +44,38 @@ interface Plan {
 /** The scale of a service if there is enough room. */
 const SIZE = 1.15;
 
-export function layoutOf(state: ServiceMeshState, tall: boolean, wantsResults = false): Layout {
+function closeUpOf(moment: MeshMoment): CloseUp | undefined {
+  const { state } = moment;
+  const { hosts } = splitService(state);
+  if (!isSparse(moment) || state.config.mode === 'ambient' || state.services.size > 2 || hosts.length > 3)
+    return undefined;
+  if (shows(moment, 'control-plane')) {
+    if (!shows(moment, 'calls')) return 'rollout';
+  } else if (hosts.filter((id) => showsNode(moment, id)).length === 1) return 'connection';
+  return shows(moment, 'results') ? 'results' : undefined;
+}
+
+export function layoutOf(moment: MeshMoment): Layout {
+  const { state, tall } = moment;
   const isAmbient = state.config.mode === 'ambient';
-  const hasResults = wantsResults && !isAmbient && state.services.size === 2 && splitService(state).hosts.length < 4;
-  const plan: Plan = { tall, hasResults, places: new Map(), ends: new Map(), pillars: new Map(), islands: new Map() };
-  (isAmbient ? placeAmbient : placeSidecars)(state, plan);
+  const closeUp = closeUpOf(moment);
+  const plan: Plan = { tall, places: new Map(), ends: new Map(), pillars: new Map(), islands: new Map() };
+  if (isAmbient) placeAmbient(state, plan);
+  else if (closeUp === 'connection') placeConnection(state, plan);
+  else if (closeUp === 'rollout') placeRollout(state, plan);
+  else placeSidecars(state, plan, closeUp === 'results');
   const points = [...plan.pillars.values(), ...plan.islands.values()].flat();
   const [width, depth] = (['x', 'z'] as const).map((axis) => 2 * Math.max(...points.map((at) => Math.abs(at[axis]))));
   return {
     ...plan,
+    closeUp,
     isCrowded: state.hosts.size > 9,
     plate: {
       shape: 'rectangle',
       width: width! + 0.3,
       depth: depth!,
       radius: 1.3,
-      headroom: isAmbient ? 2 : 1.5,
+      headroom: closeUp === 'rollout' ? 2.4 : isAmbient || closeUp === 'connection' ? 2 : 1.5,
       frontal: true,
     },
   };
@@ -75,9 +97,32 @@ function paired({ places, ends, pillars }: Plan, id: string, { x, z }: Floor, sc
   pillars.set(id, pillar({ x, z }, radius));
 }
 
+/** The caller faces the one host that is shown, which shares its place with the hidden ones. */
+function placeConnection({ hosts }: ServiceMeshState, plan: Plan): void {
+  for (const { id, service } of hosts.values()) {
+    const side = service === 's1' ? 1 : -1;
+    paired(plan, id, { x: -2.9 * side, z: -2.2 }, 1.3, side);
+    plan.ends.set(id, { x: -1.9 * side, z: -1.9 });
+  }
+  alone(plan, 'p1', { x: 0, z: 0, scale: 1 });
+  alone(plan, 'o1', { x: -0.7, z: 4.9, scale: 1.25, nameSide: 'left' }, 0.7);
+}
+
+/** Every host in one row in front of the control plane, so that each proxy has a wire of its own. */
+function placeRollout({ hosts }: ServiceMeshState, plan: Plan): void {
+  [...hosts.keys()].forEach((id, at) => {
+    const x = 2.9 * (at - (hosts.size - 1) / 2);
+    alone(plan, id, { x, z: 3.4, scale: 1 }, 1.3);
+    plan.places.set(id, { x: x - 0.6, z: 3.4, scale: 0.85, nameOffset: { x: 0.6, z: 1.6 } });
+    plan.ends.set(id, { x: x + 0.5, z: 3.7 });
+  });
+  alone(plan, 'p1', { x: 0.5, z: -4, scale: 1.3, nameSide: 'left' }, 1);
+  alone(plan, 'o1', { x: 1.45 * hosts.size - 0.8, z: -3, scale: 0.9, nameSide: 'above' }, 0.7);
+}
+
 /** Sidecar layout: calls run from left to right, and every link ends at a proxy. */
-function placeSidecars(state: ServiceMeshState, plan: Plan): void {
-  const { tall, hasResults, places, ends, islands } = plan;
+function placeSidecars(state: ServiceMeshState, plan: Plan, hasResults: boolean): void {
+  const { tall, places, ends, islands } = plan;
   const split = splitService(state);
   const [entry, hub, , ...others] = [...state.services.values()].map(({ hosts }) => hosts[0]!);
   const isPair = split.id === 's2';

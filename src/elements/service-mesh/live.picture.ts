@@ -10,8 +10,9 @@ import type { PictureBuilder } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import type { Layout } from './layout.ts';
-import { drawBounce, drawBounces, drawResults } from './results.picture.ts';
-import { drawSystem, hasMissedConfig, SLAB, wireTo } from './service-mesh.picture.ts';
+import { hasMissedConfig, wireTo } from './plane.picture.ts';
+import { drawBounces, drawResults } from './results.picture.ts';
+import { drawSystem, SLAB } from './service-mesh.picture.ts';
 import { follows, isTerse, shows } from '../../story/picture/layers.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
@@ -22,18 +23,20 @@ export function drawMesh(moment: MeshMoment, picture: PictureBuilder): void {
     picture,
     moving.map(({ message }) => message),
   );
-  if (!layout.hasResults) drawRetries(moment, layout, picture);
+  const hasCalls = shows(moment, 'calls');
+  if (hasCalls && layout.closeUp !== 'results') drawRetries(moment, layout, picture);
   drawOutsider(moment, layout, picture);
-  if (layout.hasResults) drawResults(moment, layout, picture);
-  if (shows(moment, 'results')) drawBounces(moment, layout, picture);
+  if (layout.closeUp === 'results') drawResults(moment, layout, picture);
+  if (hasCalls && shows(moment, 'results')) drawBounces(moment, layout, picture);
   const hasPlane = shows(moment, 'control-plane');
-  if (hasPlane) drawStraggler(moment, layout, picture);
+  if (hasPlane && layout.closeUp !== 'rollout') drawStraggler(moment, layout, picture);
   if (flow) return;
   for (const envelope of moving)
     if (hasPlane && isControl(envelope.message)) drawOnWire(moment, layout, envelope, picture);
   drawPackets(moment, picture, {
     packetOf: ({ message }, isLost) => {
       if (isControl(message) && !(isLost && hasPlane)) return null;
+      if (!hasCalls && !isControl(message) && message.from !== 'o1' && message.to !== 'o1') return null;
       const packet = packetOf(moment, layout, message);
       // A handshake looks like a key, which means nothing without the locks.
       return packet.shape === 'key' && !shows(moment, 'locks') ? null : packet;
@@ -64,7 +67,7 @@ function drawStraggler({ state, text }: MeshMoment, { ends }: Layout, picture: P
 /** How long an external caller stays visible after its response, in ms of playback. With `follow`, it stays. */
 const outsiderMs = 4000;
 
-function drawOutsider(moment: MeshMoment, { ends, places, pillars }: Layout, picture: PictureBuilder): void {
+function drawOutsider(moment: MeshMoment, { ends, places, pillars, closeUp }: Layout, picture: PictureBuilder): void {
   const { state, nowUs, usPerViewingMs, name, text, selected } = moment;
   const id = 'o1';
   const isAsking = [...state.network.inFlight.values()].some(({ message }) => message.from === id || message.to === id);
@@ -76,18 +79,35 @@ function drawOutsider(moment: MeshMoment, { ends, places, pillars }: Layout, pic
   const to = ends.get(asked?.peer ?? '');
   // An earlier refusal no longer applies once the caller has been served.
   const isServed = answered && Number(answered.data['status']) < 400 && answered.timeUs > (asked?.timeUs ?? 0);
-  if (to && !isServed) drawBounce(`${id}-${asked!.peer}/bounce`, at, to, picture, true);
-  const served = [...state.results].find(
-    ([host, results]) =>
-      ends.has(host) && results.some(({ from, ok, atUs }) => from === id && ok && atUs === answered?.timeUs),
-  );
+  // It comes from behind a row of proxies, which would hide the end of its way.
+  const reach = closeUp === 'rollout' ? 0.75 : 1;
+  if (to && !isServed) {
+    const stop = along([at, to], 0.72 * reach);
+    const points = [0.25, 0.58].map((share) => along([at, to], share * reach));
+    picture.paint({ form: 'line', id: `${id}-${asked!.peer}/refused`, tone: 'fail', width: 0.11, arrow: true, points });
+    const size = closeUp ? 1.9 : 1;
+    picture.prop({
+      id: `${id}-${asked!.peer}/stop`,
+      ...stop,
+      z: stop.z + 0.3 * size,
+      body: 'no-entry',
+      role: 'fail',
+      size,
+    });
+  }
+  const served =
+    isServed &&
+    [...state.results].find(
+      ([host, results]) =>
+        ends.has(host) && results.some(({ from, ok, atUs }) => from === id && ok && atUs === answered?.timeUs),
+    );
   // A proxy with the latest rules would have refused it.
   const isBreach = served && state.plane.policy.mtls === 'strict' && hasMissedConfig(state, served[0]);
   if (served)
     picture.link({
       id: `${id}-${served[0]}`,
       from: at,
-      to: ends.get(served[0])!,
+      to: along([at, ends.get(served[0])!], reach),
       state: 'live',
       role: isBreach ? 'fail' : 'ok',
       trim: 0.45,
@@ -101,7 +121,7 @@ function drawOutsider(moment: MeshMoment, { ends, places, pillars }: Layout, pic
     role: 'client',
     ...places.get(id)!,
     inlay: name(id),
-    caption: isBreach ? text('service-mesh.let-in') : '',
+    caption: isBreach ? text('service-mesh.let-in') : closeUp === 'connection' ? spoken : '',
     needsCaption: true,
     spoken,
     selected: selected === id,
@@ -153,7 +173,7 @@ export function looksOf(message: Message): PacketLook {
   }
 }
 
-function packetOf({ name, text }: MeshMoment, { ends, hasResults }: Layout, message: Message): Packet {
+function packetOf({ name, text }: MeshMoment, { ends, closeUp }: Layout, message: Message): Packet {
   const { kind } = message;
   const label =
     message.from === 'o1'
@@ -168,8 +188,8 @@ function packetOf({ name, text }: MeshMoment, { ends, hasResults }: Layout, mess
     from: ends.get(message.from),
     to: ends.get(message.to),
     // An error looks like the cross that it becomes.
-    ...(hasResults && 'status' in message && isFailure(message) && { body: 'cross' }),
-    scale: hasResults ? 1 : 0.7,
+    ...(closeUp && 'status' in message && isFailure(message) && { body: 'cross' }),
+    scale: closeUp ? 1 : 0.7,
     rides: true,
     plain: true,
     ...(label === null ? {} : { label }),

@@ -9,22 +9,29 @@ import type { Layout } from './layout.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
 const perRow = 5;
-/** A call counts as waiting once it has taken several times as long as a healthy one. A retry's time was spent elsewhere. */
+/** A host keeps its calls waiting once one has taken several times as long as a healthy one. */
 const waitingUs = 400_000;
 
 const isUnderWay = ({ state }: Call): boolean => state === 'active' || state === 'pending';
 
+/** When a call's current attempt began. A retry's earlier time was spent elsewhere. */
+function attemptStartUs({ last, nowUs }: MeshMoment, { attempt, request, startUs }: Call): number {
+  if (attempt === 1) return startUs;
+  const retry = last?.('mesh.retry', ({ data }) => data['id'] === request);
+  return retry ? retry.timeUs + 1000 * Number(retry.data['delay']) : nowUs;
+}
+
 /** A tick or a cross for each of the latest attempts, and a pile of the calls that the host has kept waiting. */
-export function drawResults({ state, nowUs, text }: MeshMoment, { places }: Layout, picture: PictureBuilder): void {
+export function drawResults(moment: MeshMoment, { places }: Layout, picture: PictureBuilder): void {
+  const { state, nowUs, text } = moment;
   const { hosts } = splitService(state);
-  const calls = [...state.calls.values()].filter(
-    (call) => isUnderWay(call) && call.attempt === 1 && nowUs - call.startUs > waitingUs,
-  );
+  const calls = [...state.calls.values()].filter(isUnderWay);
   latestResults(state, hosts).forEach((results, row) => {
     const id = hosts[row]!;
     const { x, z, scale } = places.get(id)!;
     const left = x + 1.15 * scale;
-    const waiting = calls.filter(({ host }) => host === id).length;
+    const own = calls.filter(({ host }) => host === id);
+    const waiting = own.some((call) => nowUs - attemptStartUs(moment, call) > waitingUs) ? own.length : 0;
     // A pile takes the place of the second row, and a large one that of both.
     const shown = waiting > perRow ? [] : results.slice(waiting > 0 ? -perRow : -2 * perRow);
     if (waiting > 0) {
@@ -60,11 +67,8 @@ export function drawResults({ state, nowUs, text }: MeshMoment, { places }: Layo
   });
 }
 
-/**
- * An arrow that runs up to `to` and turns back.
- * @param isWhole - Starts it at `from`, if no link shows where it comes from.
- */
-export function drawBounce(id: string, from: Floor, to: Floor, picture: PictureBuilder, isWhole = false): void {
+/** An arrow that runs up to `to` and turns back. */
+function drawBounce(id: string, from: Floor, to: Floor, picture: PictureBuilder): void {
   const length = Math.hypot(to.x - from.x, to.z - from.z);
   const before = (distance: number, y: number) => ({
     x: to.x + ((from.x - to.x) * distance) / length,
@@ -72,13 +76,7 @@ export function drawBounce(id: string, from: Floor, to: Floor, picture: PictureB
     y,
   });
   const reach = Math.min(1.9, 0.7 * length);
-  const points = [
-    before(isWhole ? length - 0.3 : reach, 0.1),
-    before(0.85, 0.1),
-    before(0.55, 0.4),
-    before(0.85, 0.75),
-    before(reach, 0.95),
-  ];
+  const points = [before(reach, 0.1), before(0.85, 0.1), before(0.55, 0.4), before(0.85, 0.75), before(reach, 0.95)];
   picture.paint({ form: 'line', id, tone: 'fail', width: 0.08, smooth: true, arrow: true, over: true, points });
 }
 
@@ -86,10 +84,10 @@ export function drawBounce(id: string, from: Floor, to: Floor, picture: PictureB
  * Calls bounce off a crashed host, from the first that it refuses until it is ejected. Beside the results, they also
  * bounce off a failing host, if there is room between the links.
  */
-export function drawBounces({ state }: MeshMoment, { ends, hasResults }: Layout, picture: PictureBuilder): void {
+export function drawBounces({ state }: MeshMoment, { ends, closeUp }: Layout, picture: PictureBuilder): void {
   for (const { id, up, failing } of state.hosts.values()) {
     const last = state.results.get(id)?.at(-1);
-    const isBroken = !up || (hasResults && failing !== null && splitService(state).hosts.length < 3);
+    const isBroken = !up || (closeUp && failing !== null && splitService(state).hosts.length < 3);
     if (isBroken && last?.ok === false && last.from !== 'o1' && ejectionOf(state, id) === null)
       drawBounce(`${last.from}-${id}/bounce`, ends.get(last.from)!, ends.get(id)!, picture);
   }

@@ -88,7 +88,7 @@ export const firstPicture: FirstPictureOf<ServiceMeshConfig, ServiceMeshState, {
   draw: (moment, picture) => {
     drawSystem(moment, picture);
   },
-  layers: ['control-plane', 'versions', 'weights', 'locks', 'results'],
+  layers: ['control-plane', 'versions', 'weights', 'locks', 'results', 'calls'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.hosts.keys(), ...(state.config.mode === 'ambient' ? state.proxies.keys() : []), 'p1'],

@@ -28,7 +28,7 @@ function insideAnswers(moment: MeshMoment): readonly Answer[] {
     return [{ node: request.node, text: text('follow.ok-in', { ms: Math.round(Number(latency)) }), outcome: 'ok' }];
   const retried: Answer = { node: request.node, text: text('service-mesh.follow.retried'), outcome: 'ok' };
   // A cross beside the host says the same.
-  if (layoutOf(moment.state, moment.tall, shows(moment, 'results')).hasResults) return [retried];
+  if (layoutOf(moment).closeUp === 'results') return [retried];
   return [
     { node: retry.peer, text: statusWords(Number(retry.data['status']), moment), outcome: 'fail', side: 'right' },
     retried,
@@ -45,13 +45,16 @@ function outsideAnswers(moment: MeshMoment): readonly Answer[] {
   const refusal = text('follow.refused', { reason: text('service-mesh.outside') });
   if (status < 400) {
     // A proxy with old rules may have the callout. This label then goes under the outsider's name.
-    const { x, z } = layoutOf(moment.state, moment.tall, shows(moment, 'results')).places.get(outsider)!;
-    const place = shows(moment, 'control-plane') && { at: { x, y: 0, z: z + 2.7 } };
+    const { places, closeUp } = layoutOf(moment);
+    const { x, z } = places.get(outsider)!;
+    const place = shows(moment, 'control-plane') && closeUp !== 'rollout' && { at: { x, y: 0, z: z + 2.7 } };
     return [{ node: outsider, ...place, text: text('service-mesh.follow.served'), outcome: 'text' }];
   }
   // If the refusal is lost, the client times out with 504 and never learns the reason.
   const words = status === 503 && isRefused ? refusal : statusWords(status, moment);
-  return [{ node: outsider, text: words, outcome: 'fail' }];
+  // Above, it would seem to belong to the locked line.
+  const isClose = layoutOf(moment).closeUp === 'connection';
+  return [{ node: outsider, text: words, outcome: 'fail', ...(isClose && { side: 'right' }) }];
 }
 
 export const following: Following<MeshMoment, Message> = {

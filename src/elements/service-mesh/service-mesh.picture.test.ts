@@ -12,7 +12,8 @@ import { withIds } from '../../story/text/node-ids.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { firstPicture, subtitle } from './service-mesh.first-picture.ts';
 import { layoutOf } from './layout.ts';
-import { statusOf, wireTo } from './service-mesh.picture.ts';
+import { wireTo } from './plane.picture.ts';
+import { statusOf } from './service-mesh.picture.ts';
 import { drawMesh, looksOf } from './live.picture.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
@@ -152,7 +153,7 @@ describe('The service mesh picture', () => {
   });
 
   it('runs a wire from the control plane to a proxy', () => {
-    const layout = layoutOf(at('default', 0).state, false);
+    const layout = layoutOf(momentOf(at('default', 0)));
     const [{ x, z }, proxy] = [layout.places.get('p1')!, layout.ends.get('h3')!];
     const wire = wireTo(layout, proxy);
     assert.deepEqual([wire[0], wire.at(-1)], [{ x, z }, proxy]);
@@ -179,13 +180,13 @@ describe('The service mesh picture', () => {
     for (const tall of [false, true]) {
       for (const mode of ['sidecar', 'ambient']) {
         for (let count = 2; count <= 10; count += 1) {
-          const { state } = meshOf({
+          const mesh = meshOf({
             services: names.slice(0, count).join(),
             mode,
             split: count % 2 === 0 ? 'v1:1,v2:1,v3:1,v4:1' : 'v1:9,v2:1',
           });
-          const { places, plate } = layoutOf(state, tall);
-          for (const id of state.hosts.keys()) assert.ok(places.has(id), id);
+          const { places, plate } = layoutOf(momentOf(mesh, { tall }));
+          for (const id of mesh.state.hosts.keys()) assert.ok(places.has(id), id);
           const all = [...places];
           for (const [id, { x, z }] of all)
             assert.ok(Math.abs(x) < plate.width / 2 - 0.2 && Math.abs(z) < plate.depth / 2 - 0.2, `${id} at ${x} ${z}`);
@@ -250,6 +251,39 @@ describe('A proxy that is cut off from the control plane', () => {
   });
 });
 
+describe('A close-up of two services', () => {
+  const pair = (): Mesh => meshOf({ services: 'cart,stock', split: 'v1:100', mtls: 'off', requestRate: 0 });
+
+  it('has an arrow to each proxy that the control plane can reach, if the calls are hidden', () => {
+    const mesh = pair();
+    mesh.act({ action: 'cut', target: 'p1-h3' }, 'user');
+    mesh.act({ action: 'push-config' }, 'user');
+    mesh.act({ action: 'request' }, 'user');
+    play(mesh, 500);
+    const { paints, solids, links } = pictureOf(mesh, { settings: { hide: 'calls' } });
+    const seen = ['h1', 'h2', 'h3'].map((host) => [
+      paints.some((paint) => paint.id === `p1/bus/${host}` && paint.form === 'line' && paint.arrow),
+      solids.find(({ id }) => id === `${host}/proxy`)?.text,
+    ]);
+    assert.deepEqual(seen, [
+      [true, '2'],
+      [true, '2'],
+      [false, '1'],
+    ]);
+    assert.deepEqual(links, []);
+  });
+
+  it('shows one connection only if a single host is left to call', () => {
+    const closeUpWith = (hide: string) => layoutOf(momentOf(pair(), { settings: { hide } })).closeUp;
+    assert.deepEqual(['control-plane h3', 'control-plane', 'h3', ''].map(closeUpWith), [
+      'connection',
+      'results',
+      'results',
+      undefined,
+    ]);
+  });
+});
+
 describe('The results beside each host', () => {
   const close = { settings: { hide: 'control-plane' } };
   const pair = (more: object = {}): Mesh =>
@@ -296,6 +330,19 @@ describe('The results beside each host', () => {
     assert.equal(labels.find(({ id }) => id === 'h2/waiting')?.text, 'service-mesh.unanswered 1');
   });
 
+  it('count a retry among the calls that a host keeps waiting', () => {
+    const mesh = pair({ timeout: 30_000 });
+    mesh.act({ action: 'fail', target: 'h2' }, 'user');
+    mesh.act({ action: 'slow', target: 'h3', args: { factor: 1000 } }, 'user');
+    mesh.act({ action: 'request' }, 'user');
+    const piled = (ms: number): number => {
+      play(mesh, ms);
+      const { solids } = pictureOf(mesh, { ...close, last: mesh.last.bind(mesh) });
+      return solids.filter(({ id }) => id.startsWith('h3/waiting')).length;
+    };
+    assert.deepEqual([piled(420), piled(1000), mesh.state.stats.retries], [0, 1, 1]);
+  });
+
   it('show calls bouncing off a crashed host until it is ejected, also in the whole picture', () => {
     const mesh = pair();
     mesh.act({ action: 'crash', target: 'h2' }, 'user');
@@ -309,21 +356,21 @@ describe('The results beside each host', () => {
     assert.deepEqual(bouncesOf(mesh, {}), []);
   });
 
-  it('show the host that serves a caller from outside, and that caller bouncing off once certificates are needed', () => {
+  it('show the host that serves a caller from outside, and that caller being stopped once certificates are needed', () => {
     const mesh = pair();
     const seen = (): unknown[] => {
       const last: MeshMoment['last'] = mesh.last.bind(mesh);
       const { links, solids } = pictureOf(mesh, { ...close, last });
       const certificates = solids.filter(({ id }) => id.endsWith('/certificate')).length;
-      return [links.some(({ id }) => id === 'o1-h3'), bouncesOf(mesh, { ...close, last }), certificates];
+      return [links.some(({ id }) => id === 'o1-h3'), solids.some(({ id }) => id === 'o1-h3/stop'), certificates];
     };
     mesh.act({ action: 'request', target: 'h3', args: { plain: true } }, 'user');
     play(mesh, 300);
-    assert.deepEqual(seen(), [true, [], 0]);
+    assert.deepEqual(seen(), [true, false, 0]);
     mesh.act({ action: 'set', args: { name: 'mtls', value: 'strict' } }, 'user');
     play(mesh, 600);
     mesh.act({ action: 'request', target: 'h3', args: { plain: true } }, 'user');
     play(mesh, 900);
-    assert.deepEqual(seen(), [false, ['o1-h3/bounce'], 3]);
+    assert.deepEqual(seen(), [false, true, 3]);
   });
 });

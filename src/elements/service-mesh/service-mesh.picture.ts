@@ -16,14 +16,14 @@ import {
   wireOf,
 } from '../../models/service-mesh/views.ts';
 import { meshLink } from '../../scene/kits/mesh-link.ts';
-import { along } from '../../scene/kits/road.ts';
-import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
+import type { NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { scaleAs } from '../../scene/roles.ts';
 import { isQuick } from '../../story/picture/packets.ts';
 import { certificateBody } from './certificate-body.ts';
 import type { Layout } from './layout.ts';
 import { layoutOf } from './layout.ts';
-import { isSparse, isTerse, shows } from '../../story/picture/layers.ts';
+import { drawPlane, hasMissedConfig } from './plane.picture.ts';
+import { isTerse, shows } from '../../story/picture/layers.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
 export type HostStatus = 'ok' | 'failing' | 'slow' | 'ejected' | 'crashed' | 'frozen' | 'expired' | 'down';
@@ -39,12 +39,6 @@ export function statusOf(state: ServiceMeshState, host: Host, nowUs: number): Ho
   return host.failing !== null ? 'failing' : host.slow > 1 ? 'slow' : 'ok';
 }
 
-/** Whether a proxy lacks the latest configuration, because it is cut off from the control plane. */
-export function hasMissedConfig({ network, plane, proxies }: ServiceMeshState, id: string): boolean {
-  const { up, version = null } = proxies.get(id) ?? {};
-  return up === true && version !== null && version < plane.version && isCut(network, 'p1', id);
-}
-
 /**
  * Draws the ground, services, links and control plane. `flow` means that the `moving` messages are too quick to draw.
  */
@@ -53,13 +47,14 @@ export function drawSystem(
   picture: PictureBuilder,
   moving: readonly Addressed[] = [],
 ): { readonly layout: Layout; readonly flow: boolean } {
-  const { state, tall } = moment;
-  const layout = layoutOf(state, tall, isSparse(moment) && shows(moment, 'results'));
+  const { state } = moment;
+  const layout = layoutOf(moment);
   picture.plate(layout.plate);
   drawGrounds(moment, layout, picture);
   const flow = isQuick(state.config.latencyUs, moment);
   if (state.config.mode === 'ambient') drawTunnels(moment, layout, flow, moving, picture);
-  else for (const way of waysOf(state)) drawLink(moment, layout, way, flow, moving, picture);
+  else if (shows(moment, 'calls'))
+    for (const way of waysOf(state)) drawLink(moment, layout, way, flow, moving, picture);
   if (shows(moment, 'control-plane')) drawPlane(moment, layout, picture);
   for (const host of state.hosts.values()) drawHost(moment, layout, host, picture);
   return { layout, flow };
@@ -70,7 +65,7 @@ export const SLAB = 0.22;
 
 function drawGrounds(
   moment: MeshMoment,
-  { pillars, islands, places, isCrowded, hasResults }: Layout,
+  { pillars, islands, places, isCrowded, closeUp }: Layout,
   picture: PictureBuilder,
 ): void {
   const { state, text } = moment;
@@ -95,71 +90,11 @@ function drawGrounds(
       strong: true,
     });
   }
-  if (state.config.mode === 'ambient' || hasResults) return;
+  if (state.config.mode === 'ambient' || closeUp) return;
   const entry = state.services.get('s1')!.hosts[0]!;
   const { x, z } = places.get(entry)!;
   const points = [x - 1.05, x + 0.35].map((along) => ({ x: along, z: z + 0.85 }));
   picture.paint({ form: 'line', id: `${entry}/ingress`, tone: 'muted', width: 0.06, arrow: true, points });
-}
-
-/** The wire from the control plane to a proxy: forward to a bus that all share, along it, and on to the proxy. */
-export function wireTo({ places }: Layout, to: Floor): Floor[] {
-  const { x, z } = places.get('p1')!;
-  return [{ x, z }, { x, z: z + 1.45 }, { x: to.x, z: z + 1.45 }, to];
-}
-
-function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
-  const { state, name, text, selected } = moment;
-  const { up, version, answers } = state.plane;
-  const done = [...state.proxies.keys()].filter(
-    (id) => answers.get(id)?.version === version && answers.get(id)?.ok === true,
-  ).length;
-  if (up && !layout.isCrowded) {
-    const wire = (id: string, points: Floor[]): void =>
-      picture.paint({ form: 'line', id: `p1/bus/${id}`, tone: 'link', width: 0.03, dash: 'dash', points });
-    const ways = [...state.proxies.keys()].map((id) => ({ id, way: wireTo(layout, layout.ends.get(id)!) }));
-    // Shared stretches are drawn once, or their dashes would run together.
-    const [foot, joint] = ways[0]!.way as [Floor, Floor];
-    const xs = [joint.x, ...ways.map(({ way }) => way[2]!.x)];
-    wire('stem', [foot, joint]);
-    wire(
-      'trunk',
-      [Math.min(...xs), Math.max(...xs)].map((x) => ({ ...joint, x })),
-    );
-    const ends = ways.map(({ way }) => way[3]!);
-    for (const { id, way } of ways) {
-      const end = way[3]!;
-      const before = ends.filter(({ x, z }) => x === end.x && z < end.z).at(-1);
-      const from = before ?? way[2]!;
-      if (isCut(state.network, 'p1', id)) {
-        // A broken wire runs on its own, or it would seem to come from the proxy before.
-        const start = before ? joint : from;
-        const stop = along([start, end], 0.5);
-        picture.link({ id: `p1-${id}`, from: start, to: stop, state: 'blocked', role: 'fail', trim: 0.1, road: 0 });
-        picture.prop({ id: `p1-${id}/cut`, ...stop, z: stop.z + 0.3, body: 'cross', role: 'fail', shadow: false });
-        // The rest of the wire says whose it is.
-        picture.paint({
-          form: 'line',
-          id: `p1-${id}/rest`,
-          tone: 'muted',
-          width: 0.03,
-          dash: 'dots',
-          points: [stop, end],
-        });
-      } else wire(id, [from, end]);
-    }
-  }
-  picture.node({
-    id: 'p1',
-    role: !up ? 'crashed' : state.frozen.has('p1') ? 'frozen' : 'control-plane',
-    body: 'tower',
-    ...layout.places.get('p1')!,
-    inlay: name('p1'),
-    caption: up ? '' : text('role.crashed'),
-    ...(up && { badge: text('service-mesh.config', { version }) }),
-    spoken: text('service-mesh.spoken-plane', { version, done, all: state.proxies.size }),
-    selected: selected === 'p1',
-  });
 }
 
 /** The author's name for a host, or else its service's name or, in the split service, its version or number. */
@@ -197,7 +132,7 @@ function drawHost(moment: MeshMoment, layout: Layout, host: Host, picture: Pictu
   // On phones a caption may find no room, and no body shows an expired certificate.
   const isBrief = isTerse(moment) && standing === 'expired';
   // Beside the results, the body tells of the fault, and the share of calls keeps off the link.
-  const way = layout.hasResults && waysOf(state).find(({ to }) => to === id);
+  const way = layout.closeUp === 'results' && waysOf(state).find(({ to }) => to === id);
   const badge = way ? percentOf(moment, way) : isBrief ? text('service-mesh.state.expired-short') : short;
   // "Failing 10%" would read as an error rate.
   const isPlain = standing === 'ok' || isBrief || (standing === 'failing' && way && badge);
@@ -234,20 +169,21 @@ function drawHost(moment: MeshMoment, layout: Layout, host: Host, picture: Pictu
     id: `${id}/proxy`,
     body: 'ball',
     ...at,
-    size: 0.95 * place.scale,
+    size: layout.closeUp === 'rollout' ? 1.9 : 0.95 * place.scale,
     role: !isUp ? 'idle' : shows(moment, 'control-plane') && hasMissedConfig(state, id) ? 'fail' : 'sidecar',
     node: id,
     text: isUp && shows(moment, 'control-plane') ? version : '',
   });
   const isCertified = standing !== 'expired' && (state.proxies.get(id)?.policy?.mtls ?? 'off') !== 'off';
-  if (layout.hasResults && isUp && isCertified && certificateOf(state, id, nowUs) && shows(moment, 'locks')) {
-    const x = at.x + 0.15 * Math.sign(at.x - place.x);
+  if (layout.closeUp && isUp && isCertified && certificateOf(state, id, nowUs) && shows(moment, 'locks')) {
+    const x = at.x + (layout.closeUp === 'connection' ? 0.3 : 0.15) * Math.sign(at.x - place.x);
     picture.prop({
       id: `${id}/certificate`,
       body: certificateBody,
       x,
-      y: 0.6 * place.scale,
+      y: (layout.closeUp === 'rollout' ? 1.4 : 0.6) * place.scale,
       z: at.z,
+      size: layout.closeUp === 'connection' ? 1.6 : 1,
       role: 'ok',
       node: id,
       shadow: false,
@@ -299,8 +235,8 @@ function drawLink(
   const blocked = isBlocked(state, way);
   const wire = wireOf(state, from, to);
   // In a close view, links that carry nothing would cross the wires of the control plane.
-  if (wire === 'none' && !blocked && layout.hasResults && shows(moment, 'control-plane')) return;
-  const percent = layout.hasResults ? '' : percentOf(moment, way);
+  if (wire === 'none' && !blocked && layout.closeUp && shows(moment, 'control-plane')) return;
+  const percent = layout.closeUp ? '' : percentOf(moment, way);
   const match = state.proxies.get(from)?.policy?.match;
   const hopSeconds = Math.max(1, state.config.latencyUs) / moment.usPerViewingMs / 1000;
   const count = moving.filter((message) => isBetween(message, from, to)).length;
@@ -313,7 +249,7 @@ function drawLink(
     state: blocked ? 'blocked' : wire === 'mtls' || wire === 'plain' ? 'live' : 'idle',
     role: cut || circuit === 'open' ? 'fail' : 'sidecar',
     mtls: !blocked && wire === 'mtls' && shows(moment, 'locks'),
-    lockSize: layout.isCrowded ? 0 : layout.hasResults ? 0.8 : 0.46,
+    lockSize: layout.isCrowded ? 0 : layout.closeUp === 'connection' ? 1.4 : layout.closeUp ? 0.8 : 0.46,
     weight: host.version === '' || !shows(moment, 'weights') ? 0.2 : share,
     label: [circuit === 'closed' && percent, !tall && words].filter(Boolean).join(' + '),
     ...(flow && count > 0 && !cut ? { flow: Math.round(count / hopSeconds) } : {}),

@@ -49,7 +49,13 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
   // A routing rule is longer than a percentage, and needs the padlock's place.
   const isLong = label.length > 5;
   if (mtls && lockSize > 0)
-    picture.prop({ id: `${id}/lock`, body: padlock, ...along(isLong ? 0.22 : 0.5), size: lockSize, role: 'text' });
+    picture.prop({
+      id: `${id}/lock`,
+      body: padlock,
+      ...along(isLong ? 0.22 : 0.5),
+      size: lockSize,
+      role: lockSize > 1 ? 'ok' : 'text',
+    });
   if (label !== '')
     picture.label({
       id: `${id}/label`,

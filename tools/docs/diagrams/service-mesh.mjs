@@ -21,7 +21,9 @@ export const layers = {
   weights: 'The share of calls on each link.',
   locks: 'The padlocks, double lines and certificates of mutual TLS, and the handshakes that open a connection.',
   results:
-    'Calls that bounce off a crashed host. In a pared-down picture of two services, also a tick or a cross for each of the last ten attempts, and the calls that a host keeps waiting.',
+    'Calls that bounce off a crashed host. In a pared-down picture of two services, also a tick or a cross for each of the last ten attempts, and the calls that a host keeps waiting. If `hide` leaves only one host of the second service, and no control plane, the picture shows that one connection up close instead.',
+  calls:
+    'The calls between services and, with sidecars, their links. Without them, two services with up to four hosts in all stand in one row, with an arrow from the control plane to each proxy.',
 };
 
 export const targets =
