@@ -56,30 +56,30 @@ export function drawLargeKeys(moment: RingMoment, picture: PictureBuilder): void
   const moved = new Set(state.handOvers.map(({ key }) => key));
   const keys = [...positions.keys()].sort((a, b) => positions[a]! - positions[b]!);
   const turns = keys.map((key) => turnOf(positions[key]!));
-  fannedOut(turns).forEach((turn, n) => {
+  const size = keys.length > 8 ? 0.75 : 0.95;
+  fannedOut(turns, keyGap * size).forEach((turn, n) => {
     const key = keys[n]!;
     const role = ownerRole(origins.get(key) || owners[key]!);
     // A key needs more room in front of the ring, and behind the pins on its tokens.
     const { z } = at(turn, 1);
-    const place = at(turn, radii.rail + 0.4 + (z > 0 ? 0.3 * z : hasPins(moment) ? 0.75 * z * z : 0));
-    const isFaded = moved.size > 0 && !moved.has(key);
-    const [size, opacity] = isFaded ? [0.62, 0.45] : [moved.size > 0 ? 0.8 : 0.7, 1];
+    const place = at(turn, radii.rail + 0.6 + (z > 0 ? 0.25 * z : hasPins(moment) ? 0.55 * z * z : 0));
+    const opacity = moved.size > 0 && !moved.has(key) ? 0.7 : 1;
     const points = [at(turns[n]!, radii.outer), place];
     picture.paint({ form: 'line', id: `key/${key}/stem`, tone: ROLES[role].line, width: 0.05, opacity, points });
     picture.prop({ id: `key/${key}`, body: 'key', ...place, size, role, opacity, shadow: false });
   });
 }
 
-/** The least distance between large keys, in turns. */
-const keyGap = 0.034;
+/** The least distance between keys of size 1, in turns. */
+const keyGap = 0.05;
 
 /** Pushes sorted turns apart, so that neighbouring keys do not cover each other. */
-function fannedOut(sorted: readonly number[]): number[] {
+function fannedOut(sorted: readonly number[], gap: number): number[] {
   const turns = [...sorted];
   for (let round = 0; round < 40; round += 1)
     turns.forEach((turn, n) => {
       const next = (n + 1) % turns.length;
-      const push = Math.max(0, keyGap - (turns[next]! + (next === 0 ? 1 : 0) - turn)) / 2;
+      const push = Math.max(0, gap - (turns[next]! + (next === 0 ? 1 : 0) - turn)) / 2;
       turns[n]! -= push;
       turns[next]! += push;
     });
@@ -90,6 +90,7 @@ interface Taken {
   readonly from: number;
   to: number;
   readonly server: number;
+  readonly heir: number;
 }
 
 /** The arcs, in turns, whose owner differs between two rings, each with its earlier owner. */
@@ -97,62 +98,54 @@ function takenArcs(before: Ring, after: Ring): Taken[] {
   const ends = [...new Set([...before.positions, ...after.positions])].sort((a, b) => a - b);
   const taken: Taken[] = [];
   ends.forEach((end, n) => {
-    const server = before.owners[tokenAt(before, end)];
-    if (server === undefined || server === after.owners[tokenAt(after, end)]) return;
+    const [server, heir = 0] = [before, after].map((ring) => ring.owners[tokenAt(ring, end)]);
+    if (server === undefined || server === heir) return;
     const [from, last] = [n === 0 ? turnOf(ends.at(-1)!) - 1 : turnOf(ends[n - 1]!), taken.at(-1)];
-    if (last?.server === server && last.to === from) last.to = turnOf(end);
-    else taken.push({ from, to: turnOf(end), server });
+    if (last?.server === server && last.heir === heir && last.to === from) last.to = turnOf(end);
+    else taken.push({ from, to: turnOf(end), server, heir });
   });
   return taken;
 }
 
 const takenMade = new RunMemo<readonly Taken[]>();
 
-/** Lines each arc that changed hands with its earlier owner's colour. One of them is named. */
-export function drawTaken(moment: RingMoment, picture: PictureBuilder): void {
+/** With more, the names of arcs would crowd the ring. */
+const mostNamed = 3;
+
+/** Lines each arc that changed hands with its earlier owner's colour, and names the longest. */
+export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeKeys: boolean): void {
   const { state, name, text } = moment;
   const { lastChange, placement, config } = state;
   const before = config.algorithm === 'ring' && placementReplaced(state);
   if (!before || before.ring.owners.length > mostTokens) return;
   const taken = takenMade.for(state, [before, placement], () => takenArcs(before.ring, placement.ring));
   // Pale enough for the keys on it to show.
-  const [radius, opacity] = [radii.rail, shows(moment, 'keys') ? 0.45 : 1];
+  const [radius, opacity] = [radii.rail, shows(moment, 'keys') && !hasLargeKeys ? 0.45 : 1];
   for (const { from, to, server } of taken) {
-    const tone = ROLES[ownerRole(server)].line;
+    const tone = ROLES[ownerRole(server)].body;
     picture.paint({ form: 'ring', id: `taken/${to}`, at: { x: 0, z: 0 }, radius, width: 0.4, from, to, tone, opacity });
   }
-  // A name has the most room at the front and the back.
-  const room = ({ from, to }: Taken): number => (to - from) * at((from + to) / 2, 1).z ** 4;
-  const [named] = [...taken].sort((a, b) => room(b) - room(a));
-  if (!named) return;
-  const turn = (named.from + named.to) / 2;
-  const isInside = Math.abs(at(turn, 1).z) > 0.55;
-  const { x, z } = at(turn, radii.plate + 0.7);
-  const place = isInside ? { x: 0.3 * x, z: Math.sign(z) * (radii.inner - 0.55 - 0.1 * Math.abs(x)) } : { x, z };
-  // Among several arcs, a line says which one is meant.
-  if (isInside && taken.length > 1) {
-    const points = [
-      { ...place, z: place.z + 0.45 * Math.sign(z), y: 0 },
-      { ...at(turn, radius), y: 0 },
-    ];
-    picture.paint({
-      form: 'line',
-      id: 'taken/line',
-      tone: ROLES[ownerRole(named.server)].line,
-      width: 0.06,
-      over: true,
-      points,
+  const nameOf = (server: number): string =>
+    (server === lastChange?.server && lastChange.name) || name(serverId(server));
+  const longest = [...taken].sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, mostNamed);
+  longest.forEach(({ from, to, server, heir }, n) => {
+    const turn = (from + to) / 2;
+    // Inside the ring there is room only at the front and the back, and only one arc can be meant.
+    const isInside = taken.length === 1 && Math.abs(at(turn, 1).z) > 0.55;
+    const { x, z } = at(turn, radii.plate + (taken.length === 1 ? 0.7 : 0.3));
+    const place = isInside ? { x: 0.3 * x, z: Math.sign(z) * (radii.inner - 0.55 - 0.1 * Math.abs(x)) } : { x, z };
+    picture.label({
+      id: n === 0 ? 'taken' : `taken/name-${n}`,
+      at: { ...place, y: 0 },
+      text:
+        taken.length === 1
+          ? text('hash-ring.was', { name: nameOf(server) })
+          : text('hash-ring.to', { key: nameOf(server), owner: nameOf(heir) }),
+      role: ownerRole(server),
+      priority: 40 - n,
+      side: isInside ? 'centre' : z > 0 && taken.length > 1 ? 'below' : 'above',
+      ground: 'plain',
+      strong: true,
     });
-  }
-  const hasOwnName = named.server === lastChange?.server && lastChange.name !== undefined;
-  picture.label({
-    id: 'taken',
-    at: { ...place, y: 0 },
-    text: text('hash-ring.was', { name: hasOwnName ? lastChange.name! : name(serverId(named.server)) }),
-    role: ownerRole(named.server),
-    priority: 40,
-    side: isInside ? 'centre' : 'above',
-    ground: 'plain',
-    strong: true,
   });
 }

@@ -270,7 +270,7 @@ export function draw(moment: RingMoment, picture: PictureBuilder): void {
   const { state, nowUs } = moment;
   const { first, second } = rackPlaces(state);
   drawFull(moment, first, picture);
-  if (showsCause(moment)) drawTaken(moment, picture);
+  if (showsCause(moment)) drawTaken(moment, picture, hasLargeKeys);
   if (second) drawCompared(moment, first, second, picture);
   else {
     // The count gives way to the name of an arc that changed hands.

@@ -112,7 +112,7 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder, hasLargeKe
     // Steeper than usual, so that the far side of the ring shows behind the racks.
     elevation: moment.tall ? 48 : 42,
     // Large keys stand behind the ring.
-    headroom: hasLargeKeys ? 1.3 : 0.6,
+    headroom: hasLargeKeys ? 1.6 : 0.6,
     frontal: true,
   });
   picture.island(ground);

@@ -15,7 +15,7 @@ export const layers = {
   keys: 'The keys, and how many have moved so far.',
   direction: 'The position 0, and the arrows that point clockwise.',
   cause:
-    'Without the ring, for `modulo`: each server’s remainder and, with `follow`, the last key’s hash and remainder. On a cropped ring: the arcs that changed hands, up to 16 keys at full size (faded if the last change did not move them) and, with `follow`, an arrow along the last lookup.',
+    'Without the ring, for `modulo`: each server’s remainder and, with `follow`, the last key’s hash and remainder. On a cropped ring: the arcs that changed hands (the three longest are named), up to 16 keys at full size (faded if the last change did not move them) and, with `follow`, an arrow along the last lookup.',
   shares: 'The height and percentage of each server’s rack.',
 };
 
