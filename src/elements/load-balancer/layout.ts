@@ -176,6 +176,12 @@ export function plugOf(layout: Layout, id: string): Floor {
   return { x: x + 0.35 * layout.clientScale, z: z - (layout.isFork ? 0 : 0.6 * layout.clientScale) };
 }
 
+/** Where a client's messages reach a balancer at a fork: at its side, because they would hide where it points. */
+export function inletOf(layout: Layout, id: string): Floor {
+  const { x, z } = placeOf(layout, id);
+  return { x: x - 0.6, z };
+}
+
 /** Where a balancer's links to the backends start. At a fork that is at its side, so that they pass its name. */
 export function outletOf(layout: Layout, id: string): Floor {
   const { x, z } = placeOf(layout, id);

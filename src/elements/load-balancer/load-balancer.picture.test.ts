@@ -16,6 +16,7 @@ import { layoutOf } from './layout.ts';
 import { inspect } from './load-balancer.panels.ts';
 import { drawBalancing, looksOf } from './load-balancer.picture.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
+import { roleOfPath } from './tickets.ts';
 
 const ms = 1000;
 type Run = Timeline<LoadBalancerConfig, LoadBalancerState>;
@@ -54,6 +55,15 @@ function scenario(name: string, untilMs: number, more: LoadBalancerSettings = {}
 }
 
 describe('The load balancer picture', () => {
+  it('colours a request by the route with the longest matching prefix', () => {
+    const config = loadBalancerConfig({ routes: '/a:b1 /a/b:b2' });
+    const { state }: Run = new Timeline({ model: loadBalancer(), config, seed: 1, commands: [] });
+    assert.deepEqual(
+      ['/a/x', '/a/b/x', '/x'].map((path) => roleOfPath(state, path)),
+      ['client', 'owner-4', 'client'],
+    );
+  });
+
   it('offers heal for a cut link, and cut for an intact one', () => {
     const commands = [{ action: 'cut', target: 'm1-b1', timeUs: 0, by: 'scenario' as const }];
     const run: Run = new Timeline({ model: loadBalancer(), config: loadBalancerConfig({}), seed: 1, commands });

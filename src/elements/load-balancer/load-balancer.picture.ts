@@ -12,12 +12,12 @@ import { latest } from '../../story/picture/answers.ts';
 import { drawPackets, isQuick } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
 import { drawFork, drawPiers, drawRoads } from './fork.ts';
-import { layoutOf, mouthOf, outletOf, placeOf, plugOf } from './layout.ts';
+import { inletOf, layoutOf, mouthOf, outletOf, placeOf, plugOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawBackend, drawHeads } from './backend.picture.ts';
 import { follows, isSparse, isTerse, shows } from '../../story/picture/layers.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
-import { tailOf } from './tickets.ts';
+import { roleOfPath, tailOf } from './tickets.ts';
 
 export { roleOf, statusOf } from './backend.picture.ts';
 
@@ -221,9 +221,12 @@ function packetOf(moment: BalancingMoment, layout: Layout, message: Message): Pa
   const joined = kind === 'forward' && layout.isFork && state.backends.get(message.to);
   const { places, isClose } = layout;
   // Messages keep to the link, which in a table ends just before its backend.
+  const isClients = kind === 'request' || kind === 'reply';
   const endOf = (id: string) =>
     !layout.isTable
-      ? places.get(id)
+      ? layout.isFork && isClients && state.balancers.has(id)
+        ? inletOf(layout, id)
+        : places.get(id)
       : state.backends.has(id)
         ? mouthOf(layout, id)
         : state.clients.has(id)
@@ -234,6 +237,7 @@ function packetOf(moment: BalancingMoment, layout: Layout, message: Message): Pa
   const isReturned = layout.shelf > 0 && look.role === 'fail' && (kind === 'answer' || kind === 'reply');
   return {
     ...look,
+    ...((kind === 'request' || kind === 'forward') && { role: roleOfPath(state, message.path) }),
     ...(isReturned && { body: 'ticket', scale: 1.25, text: message.id.slice(1) }),
     from: joined ? outletOf(layout, message.from) : endOf(message.from),
     to: joined ? tailOf(layout, joined) : endOf(message.to),

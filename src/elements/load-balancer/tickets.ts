@@ -2,12 +2,12 @@
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { capacityOf } from '../../models/load-balancer/state.ts';
 import type { Backend, LoadBalancerState, Ticket } from '../../models/load-balancer/state.ts';
-import { waitingAt } from '../../models/load-balancer/views.ts';
+import { routeFor, waitingAt } from '../../models/load-balancer/views.ts';
 import { bodyOf, defineBody, hasBody } from '../../scene/bodies/body.ts';
 import { tick } from '../../scene/bodies/cargo.ts';
 import * as parts from '../../scene/bodies/parts.ts';
 import { block } from '../../scene/ground/outlines.ts';
-import type { Floor, PictureBuilder } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder, Role } from '../../scene/picture.ts';
 import { cargoOf } from '../../story/picture/bodies.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { placeOf, WIDEST_SLOT } from './layout.ts';
@@ -27,9 +27,18 @@ export const isFull = (state: LoadBalancerState, backend: Backend): boolean =>
 /** A ticket has room for three digits. A probe has no number. */
 const numberOn = ({ id, probe }: Ticket) => !probe && id.length <= 4 && { text: id.slice(1) };
 
+const routeRoles = ['client', 'owner-4', 'owner-3'] as const;
+
+/** Requests for different routes differ in colour. */
+export function roleOfPath({ config }: LoadBalancerState, path: string): Role {
+  const route = routeFor(config, path);
+  return routeRoles[route ? config.routes.indexOf(route) % routeRoles.length : 0]!;
+}
+
 /** A ticket keeps its id from the line to its slot, so that it slides there. */
-function ticketOf(moment: BalancingMoment, node: string, { id }: Ticket) {
-  return { id: `${node}/ticket/${id}`, body: cargoOf(moment, 'request') ?? 'ticket', role: 'client', node } as const;
+function ticketOf(moment: BalancingMoment, node: string, { id, path }: Ticket) {
+  const role = roleOfPath(moment.state, path);
+  return { id: `${node}/ticket/${id}`, body: cargoOf(moment, 'request') ?? 'ticket', role, node } as const;
 }
 
 /** Where a request joins a backend's line. */
@@ -53,8 +62,10 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
       edge: 'link',
       points: block({ x: head - line / 2, z }, line, DEPTH),
     });
-  if (waiting.length === 0) return;
-  const { body } = ticketOf(moment, id, waiting[0]!);
+  // Where the shortest line decides, an empty one is the reason for the choice.
+  const isCompared = layout.shelf > 0 && backend.up && moment.state.algorithm === 'least-connections';
+  if (waiting.length === 0 && !isCompared) return;
+  const body = cargoOf(moment, 'request') ?? 'ticket';
   const [pitch, tight] = [
     (bodyOf(hasBody(body) ? body : 'ticket').width + (isFork ? 0.08 : 0.04)) * size,
     CROWDED * size,
@@ -195,13 +206,15 @@ export function drawDone(moment: BalancingMoment, layout: Layout, { id, up }: Ba
   const [left, pitch] = [x + layout.benchX, layout.shelf / 3];
   const done = (up ? doneBy : failedAt)(moment, id, 3);
   const role = up ? 'ok' : 'fail';
+  // Numbers of several digits stand in steps, or they would run together.
+  const step = done.some((request) => request.length > 2) ? 0.5 : 0;
   done.forEach((request, at) =>
     picture.prop({
       id: `${id}/done/${request}`,
       body: up ? slip : failedSlip,
       role,
       x: left + (at + 0.5) * pitch,
-      z,
+      z: z + step * (0.5 - at),
       size: pitch / 0.66,
       text: request.slice(1),
       node: id,
@@ -211,7 +224,7 @@ export function drawDone(moment: BalancingMoment, layout: Layout, { id, up }: Ba
   if (done.length > 0 && (!up || id === moment.state.backends.keys().next().value))
     picture.label({
       id: `${id}/done`,
-      at: { x: left + layout.shelf / 2, ...(up ? { y: 0, z: z + 0.25 } : { y: 1, z }) },
+      at: { x: left + layout.shelf / 2, ...(up ? { y: 0, z: z + 0.25 } : { y: 1 + step / 2, z }) },
       text: moment.text(up ? 'load-balancer.done' : 'load-balancer.failed'),
       role,
       priority: 20,

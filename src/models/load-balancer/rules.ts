@@ -6,6 +6,7 @@ import type { Candidate, Turns } from './algorithms.ts';
 import { hashedOctets, leastConnections, smoothWeighted } from './algorithms.ts';
 import { afterProbe, isHealthy } from './counter.ts';
 import type { Backend, LoadBalancerConfig, Route, View } from './state.ts';
+import { routeFor } from './views.ts';
 
 export interface Rules {
   /** Whether the balancer may send new requests to this backend. */
@@ -30,16 +31,6 @@ export interface Rules {
   readonly hasRoom: (waiting: number, limit: number) => boolean;
   /** Whether the client is still waiting for this request. */
   readonly isPending: (pending: ReadonlyMap<string, unknown>, id: string) => boolean;
-}
-
-/** The route with the longest matching prefix. Null at layer 4, which cannot see paths. */
-function routeFor({ layer, routes }: LoadBalancerConfig, path: string): Route | null {
-  if (layer === 4) return null;
-  return routes.reduce<Route | null>(
-    (best, route) =>
-      path.startsWith(route.prefix) && (best === null || route.prefix.length > best.prefix.length) ? route : best,
-    null,
-  );
 }
 
 export const balancingRules: Rules = {

@@ -1,6 +1,6 @@
 /** Derives what the diagram shows of a site: backends in rotation, queues and messages. */
 import { isHealthy, strikes } from './counter.ts';
-import type { Backend, Balancer, LoadBalancerState, Message, View } from './state.ts';
+import type { Backend, Balancer, LoadBalancerConfig, LoadBalancerState, Message, Route, View } from './state.ts';
 
 /** Scales weights up so that slow start can ramp in small integer steps. */
 const fullRamp = 256;
@@ -9,6 +9,16 @@ const fullRamp = 256;
 export function rampOf(upSinceUs: number | null, slowStartUs: number, nowUs: number): number {
   if (upSinceUs === null || nowUs - upSinceUs >= slowStartUs) return fullRamp;
   return Math.max(1, Math.floor((fullRamp * (nowUs - upSinceUs)) / slowStartUs));
+}
+
+/** The route with the longest matching prefix. Null at layer 4, which cannot see paths. */
+export function routeFor({ layer, routes }: LoadBalancerConfig, path: string): Route | null {
+  if (layer === 4) return null;
+  return routes.reduce<Route | null>(
+    (best, route) =>
+      path.startsWith(route.prefix) && (best === null || route.prefix.length > best.prefix.length) ? route : best,
+    null,
+  );
 }
 
 /** The balancer whose view the diagram shows: the first that is up, or else the first. */

@@ -21,7 +21,7 @@ export const actions = {
 
 export const layers = {
   probes: 'Health probes and their results.',
-  queues: 'Queued requests.',
+  queues: 'Queued requests. With `routes`, requests take three colours in turn, one for each route.',
   slots: 'Requests in service.',
   done: 'The requests that each backend answered while the quickest answered its last three or, at a crashed backend, the last three that failed. They need a cropped picture without `probes` and `slots`, in which single requests are slow enough to follow.',
   shares:
