@@ -113,7 +113,9 @@ export function figuresOf(moment: SystemMoment, part: Part): readonly Figure[] {
     const room = chosen && groups.length === 1 && form.size > 1 ? 1.25 : 1;
     // Those who gave up stand beside a person, at the same size.
     const most = chosen === 'person' && state.config.nodes.length === 2 ? 0.95 : 1.12;
-    const fit = Math.min(most, (room * BODY.width) / width, (room * BODY.depth) / depth, BODY.height / height);
+    // A wreck leans out past its terrace, which in a picture of two parts is at the edge of the stage.
+    const lean = condition === 'crashed' && state.config.nodes.length === 2 && groups.length === 1 ? 0.82 : 1;
+    const fit = lean * Math.min(most, (room * BODY.width) / width, (room * BODY.depth) / depth, BODY.height / height);
     const isBurning = role === own && isOver && (!hot || replicas.includes(hot));
     // A queue's belt has one envelope while messages pass, and one more each time that their number doubles.
     const inside = Math.max(read.inside, read.arrivedPerSecond ? 1 : 0);

@@ -199,7 +199,7 @@ function drawTraffic(
       picture.prop({
         id: `road/${links[link]!.id}/${name}-${n}`,
         body: chosen ?? (isCall ? 'envelope' : 'ball'),
-        size: fit * size * (isCall ? 1 : !chosen ? 0.62 : role === 'fail' ? 1.4 : 1.1),
+        size: fit * size * (isCall ? 1 : !chosen ? 0.62 : role === 'fail' ? (isDown ? 1.8 : 1.4) : 1.1),
         role,
         x,
         // On a line, it is the middle of a message that follows the path.
@@ -210,9 +210,14 @@ function drawTraffic(
     }
   };
   const side = points.at(-1)!.x < points[0]!.x ? -aside : aside;
-  lane('calls', read.calls, 'client', beside(points, -0.7 * side));
+  // The short roads of a cropped top-down picture have room for two lanes, so errors take that of the calls.
+  const isApart = isDown && isSparse(moment) && 'answers' in read && read.answers > 0;
+  if (!isApart || read.refusals + read.failures === 0) lane('calls', read.calls, 'client', beside(points, -0.7 * side));
   if (!('answers' in read)) return;
-  const back = beside(cutShare(state, link, 'calls') === 1 ? points : roads[link]!, 1.5 * side).reverse();
+  const back = beside(
+    cutShare(state, link, 'calls') === 1 ? points : roads[link]!,
+    (isApart ? 1.9 : 1.5) * side,
+  ).reverse();
   const late = cards || isDown ? 0 : lateRate(moment, link, read);
   lane('answers', read.answers, 'backend', back);
   // They stay clear of the callee's name, and of the arrowhead.
@@ -220,8 +225,7 @@ function drawTraffic(
     lane('late', late, 'backend', upTo(upTo(lateWay(moment, layout, link), 0.87).reverse(), 0.72).reverse());
   // A close view of a storm leaves room for the callers that have gone.
   if (late > 0 && isSparse(moment)) return;
-  // The short roads of a cropped top-down picture have no room for a sign between two responses.
-  const isApart = isDown && isSparse(moment) && read.answers > 0;
-  const errors = late > 0 ? beside(points, 1.2 * side).reverse() : isApart ? beside(back, -2.6 * side) : back;
+  const errors =
+    late > 0 ? beside(points, 1.2 * side).reverse() : isApart ? beside(points, -0.7 * side).reverse() : back;
   lane('refusals', read.refusals + read.failures - late, 'fail', errors);
 }

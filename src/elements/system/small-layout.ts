@@ -213,7 +213,7 @@ export function smallLayout(
       depth: deep.size / FORESHORTENING,
       radius: 0.1,
       // Room for the signs on the bodies, and for a callout above them.
-      headroom: isDown ? 1.2 : 2.3,
+      headroom: isDown ? (hasWorkers ? 1.2 : 1.6) : 2.3,
     },
     islands: [
       ...config.nodes.map(({ id }, at) => {

@@ -54,7 +54,7 @@ export function ticketsIn(moment: SystemMoment, layout: Layout): Tickets | undef
 export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Tickets, picture: PictureBuilder): void {
   const { state, nowUs, text } = moment;
   const { nodes, links } = state.config;
-  const { id: link, from, to } = links[0]!;
+  const { id: link, from, to, latencyUs } = links[0]!;
   const { id: node } = nodes[to]!;
   const { replicas, meter, waiting } = state.nodes[to]!;
   const [road, place] = [layout.roads[0]!, layout.places[to]!];
@@ -116,8 +116,13 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
   const taken = tickets.isLine ? Math.max(0, waiting - 0.2) * PITCH : waiting > 0 ? place.heap.width : 0;
   const hasLedge = lateRate(moment, 0, linkReadouts(state, 0, nowUs)) > 0;
   const groups = new Map<string, Envelope<Message>[]>();
+  let burstUs = -Infinity;
   for (const envelope of state.network.inFlight.values()) {
-    const key = `${envelope.sentUs} ${envelope.message.answer}`;
+    const { sentUs, message } = envelope;
+    // The responses to a bundle leave one after another, but too close together to tell apart.
+    const isInBurst = message.answer === 200 && !tickets.isNumbered;
+    if (isInBurst && sentUs - burstUs > latencyUs / 3) burstUs = sentUs;
+    const key = `${isInBurst ? burstUs : sentUs} ${message.answer}`;
     groups.set(key, [...(groups.get(key) ?? []), envelope]);
   }
   let isRefusalNamed = false;

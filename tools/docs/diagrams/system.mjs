@@ -18,7 +18,7 @@ export const layers = {
   rates: 'Calls per second on each link.',
   traced: 'The one traced request that stands out from heavy traffic.',
   tickets:
-    'In a cropped picture of two parts, if the latency takes at least 250 ms of playback and at most six requests start in a second of it: every message, where it is. Those sent at the same instant travel as a bundle, and those that wait to be retried lie beside their sender. Without retries, and with one replica of up to five workers, each request is a numbered ticket that waits in a line.',
+    'In a cropped picture of two parts, if the latency takes at least 250 ms of playback and at most six requests start in a second of it: every message, where it is. Those sent at the same instant travel as a bundle, as does a burst of responses, and those that wait to be retried lie beside their sender. Without retries, and with one replica of up to five workers, each request is a numbered ticket that waits in a line.',
   bounces: 'Attempts that bounce off a part whose replicas are all down.',
   patience:
     'In a cropped picture of two parts: a stopwatch once a call has used half of its timeout, and the clients who gave up or were turned away in the last 2 s.',
