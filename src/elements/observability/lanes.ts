@@ -122,10 +122,9 @@ export function drawLanes(
     ...entryOf(each),
   });
   for (const lane of shown) drawShelf(picture, lane, lanes[lane], words[lane]);
-  // A listing singles out the line itself.
-  const leadsToTrace = (each: Placed): boolean => isTraced(each) && namesTrace(each) && !large.includes('logs');
-  // A listing on its own has the lines, which a row of pages would only repeat in another order.
-  if (shows('logs') && !(large.includes('logs') && shown.length === 1))
+  const leadsToTrace = (each: Placed): boolean => isTraced(each) && namesTrace(each);
+  // A listing has the lines, which a row of pages would only repeat in another order.
+  if (shows('logs') && !large.includes('logs'))
     for (const { at, ...log } of placed.flatMap((each) => tilesOf(each, leadsToTrace(each))))
       drawLog(picture, lanes.logs, { ...log, x: left + at });
   if (shows('metrics') && !large.includes('metrics'))

@@ -101,7 +101,10 @@ export function layoutOf(
   const width = (isBeside ? 12.8 : shown.length === 3 ? 9.1 : 8.2) * crowding;
   const roomy = (shown.length === 0 ? (hasDurations ? 1.1 : 1.3) : isFull ? 0.72 : 0.95) / Math.max(1, lastRow) ** 0.2;
   const serviceScale = Math.min(roomy, width / (deepest + 1) / 1.6);
-  const rowGap = lastRow > 1 ? Math.max(1.1 * line, serviceScale) : (shown.length ? 1.15 : 1.4) * serviceScale;
+  // In two rows of a deeper tree, one service stands right in front of another.
+  const isStacked = lastRow === 1 && deepest > 1 && shown.length < 3;
+  const rowGap =
+    lastRow > 1 ? Math.max(1.1 * line, serviceScale) : (isStacked ? 1.9 : shown.length ? 1.15 : 1.4) * serviceScale;
   const spans = Math.min(rows.size, !tall ? 5 : lastRow > 2 ? 3 : 4);
 
   const backRow = 1.3 * line + 0.95 * serviceScale;
@@ -151,7 +154,7 @@ export function layoutOf(
   });
   const span = Math.min(width - 2.4 * crowding, deepest * 3.4);
   // Of two rows, the front one stands further right, so that it hides no service behind it.
-  const lean = lastRow === 1 ? (deepest === 1 && shown.length > 0 ? 1.8 : 1.1) * serviceScale : 0;
+  const lean = lastRow === 1 && !isStacked ? (deepest === 1 && shown.length > 0 ? 1.8 : 1.1) * serviceScale : 0;
   const road = isBeside ? width / 2 - 1.5 : left + length + 0.3;
   return {
     plate: {

@@ -7,6 +7,7 @@ import type { ReplicationState, Server } from '../../models/replication/state.ts
 import { clientId, isSevered, latencyUs } from '../../models/replication/state.ts';
 import { block, pillar } from '../../scene/ground/outlines.ts';
 import { bodyHeight } from '../../scene/node-body.ts';
+import { along } from '../../scene/kits/road.ts';
 import type { Floor, NodeMark, PictureBuilder, Role, Timer } from '../../scene/picture.ts';
 import { bodyOf } from '../../story/picture/bodies.ts';
 import { isQuick } from '../../story/picture/packets.ts';
@@ -222,11 +223,16 @@ function drawClient(moment: ReplicationMoment, layout: Layout, at: Floor, pictur
 /** Draws an arrow for the latest read that missed the client's own write. */
 function drawStaleRead(moment: ReplicationMoment, layout: Layout, from: Floor, picture: PictureBuilder): void {
   const { state, nowUs, usPerViewingMs, text, tall } = moment;
-  // With `follow`, the client's answer label already shows it.
-  if (follows(moment)) return;
   const read = state.client.reads.filter(({ expected, seen }) => seen < expected).at(-1);
   const to = read && layout.places.get(read.node);
   if (!read || !to || nowUs - read.atUs >= READ_MS * usPerViewingMs) return;
+  // With `follow`, the client's answer label has the words, until the next write replaces it.
+  if (follows(moment)) {
+    if (from.z >= to.z || state.ledger.confirmed > read.expected) return;
+    const shoulder = { x: to.x - 0.62 * layout.scale * Math.sign(to.x - from.x), z: to.z - 1.6 * layout.scale };
+    const points = [along([from, shoulder], 0.4), shoulder];
+    return picture.paint({ form: 'line', id: 'read', tone: 'fail', width: 0.08, arrow: true, points });
+  }
   picture.paint({
     form: 'line',
     id: 'read',

@@ -105,10 +105,11 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame): TrailMark
     }
   for (const { step, number } of routed)
     if (step.node) say(`trail/${number}`, router.beside(step.node, formsOf(step.text, `${number}. `)), roleOf(step));
-  // A last message that has only its number shares it with the result.
+  // On a phone, a last message that has only its number gives it to the result.
   const last = `${steps.length}.`;
-  const isBare = labels.some(({ id, text }) => id === `trail/${steps.length}/0` && text === last);
-  const before = isBare && layoutAt(frame.width) === 'phone' ? `${last} ` : '';
+  const bare = labels.findIndex(({ id, text }) => id === `trail/${steps.length}/0` && text === last);
+  const before = bare >= 0 && layoutAt(frame.width) === 'phone' ? `${last} ` : '';
+  if (before) labels.splice(bare, 1);
   // Not a callout, whose line would pass for one more arc.
   say('trail/result', router.beside(result.node, formsOf(result.text, before), true), 'warn', 'disc');
   return { paints, labels };
