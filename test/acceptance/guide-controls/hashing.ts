@@ -11,7 +11,7 @@ export const claims: ChapterClaims = {
     },
   },
   'ring-5': {
-    claims: { maxShare: (share, { value }) => share < 0.4 === Number(value) >= 4, tokens: [3, 9, 12, 768] },
+    claims: { maxShare: ['59%', '53%', '51%', '50%'], tokens: [2, 4, 8, 512] },
   },
   'ring-all': { claims: { servers: [4, 2], 'lastMove.share': (share) => share > 0 && share < 0.5 } },
 };
