@@ -1,5 +1,5 @@
 /** Renders SVG with resvg. It is a native module, so it is optional and loaded on demand. */
-import { outliner } from './outlines.mjs';
+import { withOutlines } from './outlines.mjs';
 
 /** resvg does not support `system-ui`, and maps `sans-serif` to a font that may not be installed. */
 const fonts = "'Segoe UI', 'Helvetica Neue', Arial, 'Liberation Sans', 'Noto Sans', 'DejaVu Sans'";
@@ -31,30 +31,22 @@ export async function rasterize(svg) {
   return new Resvg(forResvg(svg), withFonts).render();
 }
 
-const batchSize = 16;
-/** Limits the frames that are rendered ahead, to 128 MB. */
-const mostPixels = 32e6;
-
-async function* batchesOf(items) {
-  const batch = [];
-  for await (const item of items) if (batch.push(item) === batchSize) yield batch.splice(0);
-  if (batch.length > 0) yield batch;
-}
+/** How many frames are rendered ahead: enough for every thread, but no more than about 128 MB. */
+const aheadFor = ({ width, height }) => Math.min(8, Math.ceil(32e6 / (width * height)));
 
 /** Node's thread pool renders the frames, while this thread draws the next ones and encodes the finished ones. */
-export async function* rasterizeFrames(svgs, { width, height }) {
+export async function* rasterizeFrames(svgs, size) {
   const { Resvg, renderAsync } = await (loading ??= loadResvg());
-  const withOutlines = outliner((svg) => new Resvg(forResvg(svg), withFonts).toString());
-  const ahead = Math.min(batchSize, Math.ceil(mostPixels / (width * height)));
   const pending = [];
-  for await (const batch of batchesOf(svgs))
-    for (const svg of withOutlines(batch)) {
-      const image = renderAsync(svg, withoutFonts).catch((error) => {
-        throw new Error(`a frame cannot be rendered: ${error.message}`);
-      });
-      // A failure is reported when its frame is due.
-      image.catch(() => undefined);
-      if (pending.push(image) > ahead) yield (await pending.shift()).pixels;
-    }
-  while (pending.length > 0) yield (await pending.shift()).pixels;
+  for await (const svg of withOutlines(svgs, (sheet) => new Resvg(forResvg(sheet), withFonts).toString())) {
+    // Unlike the image, a copy of its pixels counts towards the next garbage collection.
+    const frame = renderAsync(svg, withoutFonts).then(
+      ({ pixels }) => pixels,
+      (error) => Promise.reject(new Error(`a frame cannot be rendered: ${error.message}`)),
+    );
+    // A failure is reported when its frame is due.
+    frame.catch(() => undefined);
+    if (pending.push(frame) > aheadFor(size)) yield pending.shift();
+  }
+  while (pending.length > 0) yield pending.shift();
 }

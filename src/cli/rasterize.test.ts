@@ -71,7 +71,7 @@ describe('the frames of an animation', () => {
       await framesOf(endless(), 1, { width, height: width });
       return count + 1;
     };
-    assert.deepEqual([await readFor(640), await readFor(4096)], [32, 16]);
+    assert.deepEqual([await readFor(640), await readFor(4096)], [40, 34]);
   });
 
   it('report the first one that cannot be rendered', async () => {

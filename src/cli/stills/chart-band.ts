@@ -1,6 +1,7 @@
 /** The chart that `image --chart` puts below a diagram's picture. */
 import { readChart } from '../../elements/chart/chart.poster.ts';
 import { Sampler } from '../../elements/chart/sampler.ts';
+import type { Moment } from '../../story/concept.ts';
 import { fetchWords } from '../../story/languages/index.ts';
 import { group } from '../../story/plot/shapes.ts';
 import type { Band, StillLook } from '../../story/still/still.ts';
@@ -11,15 +12,15 @@ import { diagramsOf, shapeText } from './views.ts';
 const margin = 16;
 
 /**
- * Uses the page's first `<ds-chart>` that plots the diagram, or else the default chart. Returns the band for any time up to
- * `untilMs`.
+ * Uses the page's first `<ds-chart>` that plots the diagram, or else the default chart. Returns the band for
+ * any moment of the diagram up to `untilMs`.
  */
 export async function chartBand(
   diagram: Diagram,
   page: Page,
   { size, colours }: StillLook,
   untilMs: number,
-): Promise<(timeMs: number) => Band> {
+): Promise<(moment: Moment<unknown>) => Band> {
   const { figure, story } = diagram;
   const view = page.views.find((each) => each.slug === 'chart' && diagramsOf(each, page.figures).includes(figure));
   const figures = view ? diagramsOf(view, page.figures) : [figure];
@@ -31,13 +32,15 @@ export async function chartBand(
   const [plot, width] = [chart.view(), size.laid.width - 2 * margin];
   const plotSize = { width, height: chart.naturalHeight(width, false), isStrip: false };
 
-  let samplers: Sampler[] = [];
+  /** Only the chart's other diagrams need a run of their own. */
+  let samplers: (Sampler | null)[] = [];
   let lastMs = Infinity;
-  return (timeMs) => {
+  return (moment) => {
+    const timeMs = moment.nowUs / 1000;
     // A sampler cannot seek backwards.
-    if (timeMs < lastMs) samplers = stories.map((each) => new Sampler(each));
+    if (timeMs < lastMs) samplers = stories.map((each) => (each === story ? null : new Sampler(each)));
     lastMs = timeMs;
-    const readouts = samplers.map((sampler) => () => sampler.readAt(timeMs)!);
+    const readouts = samplers.map((sampler) => () => sampler?.readAt(timeMs) ?? story.concept.readouts(moment));
     const { shapes, height } = plot.draw(plotSize, { timeMs, isMoving: false, readouts });
     const markup = shapeText(group(shapes, { transform: `translate(${margin} 0)` }), colours);
     return { height: Math.ceil(height) + margin / 2, markup };

@@ -30,7 +30,7 @@ export interface FilmSource<Config extends object, State> {
   /** The reading step whose `hide` and `follow` apply at a time. */
   readonly stepAt?: (ms: number) => StepRequest | undefined;
   /** A chart, below the caption. */
-  readonly chartAt?: ((ms: number) => Band) | undefined;
+  readonly chartAt?: ((moment: Moment<State>) => Band) | undefined;
 }
 
 /** The longest film, in ms of playback. */
@@ -87,7 +87,7 @@ export class Film<Config extends object, State> {
     let { look } = this.#source;
     if (hasReadouts) look = withReadouts(look, readoutRow(story.concept, moment, this.#lastMs), this.#rows);
     look = withCaption(look, captionAt(moment), [...this.#captions]);
-    return chartAt ? withBand(look, chartAt(moment.nowUs / 1000)) : look;
+    return chartAt ? withBand(look, chartAt(moment)) : look;
   }
 
   /** An opaque SVG image of one moment. */

@@ -32,16 +32,16 @@ const EXACT_COLOURS = 80;
 /** Time to read the last caption before the loop restarts. */
 const LAST_FRAME_MS = 2000;
 
-const viewOf = ({ buffer, byteOffset, byteLength }: Pixels): DataView => new DataView(buffer, byteOffset, byteLength);
-const colourAt = (pixels: DataView, at: number): number => pixels.getUint32(at * 4) >>> 8;
-const channelsOf = (rgb: number): number[] => [rgb >> 16, (rgb >> 8) & 255, rgb & 255];
+/** One number for each pixel, which is quicker to compare than its channels. */
+const coloursOf = ({ buffer, byteOffset, length }: Pixels): Int32Array =>
+  new Int32Array(buffer, byteOffset, length / 4);
+const channelsOf = (colour: number): number[] => [...new Uint8Array(Int32Array.of(colour).buffer, 0, 3)];
 
-function countColours(pixels: DataView, counts: Map<number, number>): void {
-  const length = pixels.byteLength / 4;
-  for (let start = 0, end = 0; start < length; start = end) {
-    const rgb = colourAt(pixels, start);
-    while (end < length && colourAt(pixels, end) === rgb) end++;
-    counts.set(rgb, (counts.get(rgb) ?? 0) + end - start);
+function countColours(colours: Int32Array, counts: Map<number, number>): void {
+  for (let start = 0, end = 0; start < colours.length; start = end) {
+    const colour = colours[start]!;
+    while (end < colours.length && colours[end] === colour) end++;
+    counts.set(colour, (counts.get(colour) ?? 0) + end - start);
   }
 }
 
@@ -50,29 +50,30 @@ async function paletteOf({ times, framesAt }: GifSource): Promise<Palette> {
   const counts = new Map<number, number>();
   const stride = Math.ceil(times.length / SAMPLED_FRAMES);
   const sample = times.filter((_, frame) => (times.length - 1 - frame) % stride === 0);
-  for await (const pixels of framesAt(sample)) countColours(viewOf(pixels), counts);
-  const colours = [...counts].sort((a, b) => b[1] - a[1]).map(([rgb]) => channelsOf(rgb));
+  for await (const pixels of framesAt(sample)) countColours(coloursOf(pixels), counts);
+  const colours = [...counts].sort((a, b) => b[1] - a[1]).map(([colour]) => channelsOf(colour));
   if (colours.length <= UNCHANGED) return colours;
   const rest = Uint8Array.from(colours.slice(EXACT_COLOURS).flatMap((rgb) => [...rgb, 255]));
   return [...colours.slice(0, EXACT_COLOURS), ...quantize(rest, UNCHANGED - EXACT_COLOURS)];
 }
 
 /** Returns a function that gives the palette indexes of the next frame, which are valid until its next call. */
-function changeFinder(palette: Palette, length: number): (pixels: DataView) => Uint8Array {
+function changeFinder(palette: Palette, length: number): (colours: Int32Array) => Uint8Array {
   const nearest = new Map<number, number>();
-  const previous = new Int32Array(length).fill(-1);
+  // Transparent at first, unlike any frame.
+  const previous = new Int32Array(length);
   const shown = new Uint8Array(length).fill(UNCHANGED);
   const indexes = new Uint8Array(length);
-  return (pixels) => {
+  return (colours) => {
     indexes.fill(UNCHANGED);
-    for (let at = 0; at < length; at++) {
-      const rgb = colourAt(pixels, at);
-      if (rgb === previous[at]) continue;
-      previous[at] = rgb;
-      let index = nearest.get(rgb);
-      if (index === undefined) nearest.set(rgb, (index = nearestColorIndex(palette, channelsOf(rgb))));
+    for (let at = 0; at < colours.length; at++) {
+      const colour = colours[at]!;
+      if (colour === previous[at]) continue;
+      let index = nearest.get(colour);
+      if (index === undefined) nearest.set(colour, (index = nearestColorIndex(palette, channelsOf(colour))));
       if (index !== shown[at]) indexes[at] = shown[at] = index;
     }
+    previous.set(colours);
     return indexes;
   };
 }
@@ -84,7 +85,7 @@ export async function encodeGif(source: GifSource): Promise<Uint8Array<ArrayBuff
   const encoder = GIFEncoder();
   let frame = 0;
   for await (const pixels of framesAt(times)) {
-    encoder.writeFrame(changesIn(viewOf(pixels)), width, height, {
+    encoder.writeFrame(changesIn(coloursOf(pixels)), width, height, {
       ...(frame === 0 && { palette: Array.from({ length: 256 }, (_, index) => palette[index] ?? [0, 0, 0]) }),
       delay: Math.max(frame === times.length - 1 ? LAST_FRAME_MS : 0, frameMs + (pauses?.get(times[frame]!) ?? 0)),
       transparent: frame > 0,
