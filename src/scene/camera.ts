@@ -4,6 +4,7 @@
  * Pure maths, used by both painters, the labels, the node buttons and hit testing so that they all line up.
  */
 import { chartPose } from './chart-view.ts';
+import { isSame } from './is-same.ts';
 import type { Floor, Plate, Point } from './picture.ts';
 import { plateOutline } from './shapes.ts';
 import type { Frame, Pose, Shot } from './view.ts';
@@ -155,12 +156,12 @@ const homePose = (plate: Plate, frame: Frame): Pose =>
     : platePose(plate, frame, { target: { x: 0, z: 0 }, elevation: plate.elevation ?? ELEVATION, azimuth: 0 });
 
 /** The last result of `fitCamera`. The painter, the labels and the camera's moves all ask for the same one. */
-let fitted: { readonly of: string; readonly camera: Camera } | undefined;
+let fitted: { readonly of: unknown; readonly camera: Camera } | undefined;
 
 /** The camera in its home pose. */
 export function fitCamera(plate: Plate, frame: Frame): Camera {
-  const of = JSON.stringify([plate, frame]);
-  if (fitted?.of !== of)
+  const of = [plate, frame];
+  if (!fitted || !isSame(fitted.of, of))
     fitted = {
       of,
       camera: cameraAt(plate, frame, homePose(plate, frame)),
@@ -173,9 +174,16 @@ export function cameraOf({ picture, frame, pose }: Pick<Shot, 'picture' | 'frame
   return pose ? cameraAt(picture.plate, frame, pose) : fitCamera(picture.plate, frame);
 }
 
-/** A cache key that is equal for shots with the same camera. */
-export const viewKey = ({ picture, frame, pose }: Pick<Shot, 'picture' | 'frame' | 'pose'>): string =>
-  JSON.stringify([frame, picture.plate, pose]);
+/** Gives the same camera to consecutive shots with the same view, so that what was projected with it can be kept. */
+export class SteadyCamera {
+  #last: { readonly of: unknown; readonly camera: Camera } | undefined;
+
+  of(shot: Pick<Shot, 'picture' | 'frame' | 'pose'>): Camera {
+    const of = [shot.picture.plate, shot.frame, shot.pose];
+    if (!this.#last || !isSame(this.#last.of, of)) this.#last = { of, camera: cameraOf(shot) };
+    return this.#last.camera;
+  }
+}
 
 function cameraAt(plate: Plate, frame: Frame, pose: Pose): Camera {
   const { target, distance, centre } = pose;

@@ -1,10 +1,12 @@
 /** Draws a ring around the subjects and dims everything else, preserving hues and labels. Pure. */
-import { belonging } from './ownership.ts';
+import { leadingTo, ownedBy } from './ownership.ts';
+import type { Owns } from './ownership.ts';
 import { extentOf } from './focus.ts';
 import type { Extent } from './focus.ts';
 import { dimmed } from './palette.ts';
 import type { Floor, NodeMark, PaintMark, Picture } from './picture.ts';
 import { ROLES } from './roles.ts';
+import { whileStanding } from './standing.ts';
 import type { Colours, Shot } from './view.ts';
 
 export interface Emphasis {
@@ -21,15 +23,23 @@ function split<Mark>(marks: readonly Mark[], isIn: (mark: Mark) => boolean): rea
   return parts;
 }
 
+const ringed = whileStanding((node: NodeMark): NodeMark => ({ ...node, selected: true }));
+
 /**
  * Splits a picture into the subjects and the rest.
  * @param around - The subjects' footprint. Unowned marks inside it count as theirs.
  * @param share - How far the rest has faded, 0–1.
  */
-export function emphasised(picture: Picture, subjects: ReadonlySet<string>, around: Extent, share = 1): Emphasis {
+export function emphasised(
+  picture: Picture,
+  subjects: ReadonlySet<string>,
+  around: Extent,
+  share = 1,
+  owns: Owns = ownedBy(picture, subjects),
+): Emphasis {
   const isMeant = ({ id }: { readonly id: string }): boolean => subjects.has(id);
   const isThere = (at: Floor): boolean => isWithin(at, around, 0.2);
-  const { owns, leads } = belonging(picture, subjects);
+  const leads = leadingTo(picture, subjects);
   const rings = picture.rings.map((ring) =>
     ring.arcs.some(({ node }) => subjects.has(node))
       ? { ...ring, arcs: ring.arcs.map((arc) => (subjects.has(arc.node) ? arc : { ...arc, dim: share })) }
@@ -38,7 +48,7 @@ export function emphasised(picture: Picture, subjects: ReadonlySet<string>, arou
   const [nodes, otherNodes] = split(picture.nodes, isMeant);
   // A ring on most nodes would single out none. A crashed subject always gets one, because it is greyer than the dimmed nodes.
   const marked = (node: NodeMark): NodeMark =>
-    nodes.length <= otherNodes.length || ROLES[node.role].crossed ? { ...node, selected: true } : node;
+    nodes.length <= otherNodes.length || ROLES[node.role].crossed ? ringed(node) : node;
   const [links, otherLinks] = split(picture.links, (link) => owns(link) || leads(link));
   const [packets, otherPackets] = split(
     picture.packets,
@@ -87,9 +97,9 @@ export function spotlighted(shot: Shot, ids: readonly string[]): Shot {
 
 const fadedCache = new WeakMap<Colours, Map<number, Colours>>();
 
-/** Fades colours towards the colour of the ground. Quantised to ten steps, so that drawings can be cached. */
+/** Fades colours towards the colour of the ground. Each step redraws the faded marks, so there are only four. */
 export function faded(colours: Colours, share: number): Colours {
-  const step = Math.round(share * 10) / 10;
+  const step = Math.round(share * 4) / 4;
   const steps = fadedCache.get(colours) ?? new Map<number, Colours>();
   fadedCache.set(colours, steps);
   let found = steps.get(step);

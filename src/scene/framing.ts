@@ -1,5 +1,5 @@
 /** The automatic camera: it turns towards its subjects and moves closer, but keeps the whole system in view. */
-import { cameraOf, fitCamera, poseFor, viewKey } from './camera.ts';
+import { cameraOf, fitCamera, poseFor } from './camera.ts';
 import { cornersOf, extentOf, turnsTowards } from './focus.ts';
 import type { Picture, Point } from './picture.ts';
 import { onCircle } from './shapes.ts';
@@ -29,7 +29,7 @@ function contentOf(picture: Picture, frame: Frame): Point[] {
   for (const { x, z, scale: size = 1, nameOffset } of nodes)
     for (const side of [-1, 1])
       points.push({ x: x + (side * NAME.side) / scale, y, z: z + (nameOffset?.z ?? size / 2) });
-  // This runs every frame for hundreds of solids, so each contributes only its two outer corners.
+  // There may be hundreds of solids, so each contributes only its two outer corners.
   for (const solid of solids) {
     if (solid.moves) continue;
     const [across, deep] = [solid.width / 2, solidDepth(solid) / 2];
@@ -85,7 +85,7 @@ export class SteadyFraming {
   /** @param afresh - Set after a seek, since a moment must look the same however it was reached. */
   pose(picture: Picture, frame: Frame, subjects: readonly string[], afresh: boolean): Pose | null {
     if (subjects.length === 0) return null;
-    const key = viewKey({ picture, frame }) + subjects.join();
+    const key = JSON.stringify([picture.plate, frame, subjects]);
     const held = this.#held;
     if (!afresh && held?.key === key && showsEverything(picture, frame, held.pose, MARGIN.least / 2)) return held.pose;
     const pose = systemPose(picture, frame, subjects);

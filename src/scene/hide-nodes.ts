@@ -1,10 +1,10 @@
 /** Removes nodes from a picture, with everything that belongs to them. */
-import { belonging } from './ownership.ts';
+import { leadingTo, ownedBy } from './ownership.ts';
 import type { PaintMark, Picture } from './picture.ts';
 
 export function without(picture: Picture, ids: ReadonlySet<string>): Picture {
   if (ids.size === 0) return picture;
-  const { owns, leads } = belonging(picture, ids);
+  const [owns, leads] = [ownedBy(picture, ids), leadingTo(picture, ids)];
   const isKept = (mark: { readonly id: string }): boolean => owns(mark) !== true;
   const links = picture.links.filter((link) => !(owns(link) ?? leads(link)));
   const endsAtHidden = (paint: PaintMark): boolean =>

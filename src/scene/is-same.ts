@@ -1,14 +1,4 @@
-/** Equality checks that decide whether a mark's cached output can be reused for this frame. */
-import type { NodeMark } from './picture.ts';
-
-const anyTimer = { share: 1, urgent: false };
-
-/** Clears the timer's progress and the spoken text. They change in most frames, but not the body, shadow or labels. */
-export const steadyPartOf = (node: NodeMark): NodeMark => ({
-  ...node,
-  spoken: '',
-  ...(node.timer && { timer: anyTimer }),
-});
+/** Decides whether the output for a mark can be reused in this frame. */
 
 type Fields = { readonly [key: string]: unknown };
 

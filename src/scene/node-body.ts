@@ -5,6 +5,7 @@ import { solidOf } from './bodies/prop.ts';
 import type { Prop } from './bodies/prop.ts';
 import type { NodeMark, PaintMark, SolidMark } from './picture.ts';
 import { ROLES } from './roles.ts';
+import { whileStanding } from './standing.ts';
 
 /** The radius of a node that has no body. */
 const BARE = 0.55;
@@ -37,10 +38,10 @@ export const nodeHalfDepth = (node: NodeMark): number => ((standing(node)?.depth
 export const bodyHeight = (node: NodeMark): number => (standing(node)?.height ?? 0) * sizeOf(node);
 
 /** The height of the body with everything that stands on it. */
-export function nodeHeight(node: NodeMark): number {
+export const nodeHeight = whileStanding((node: NodeMark): number => {
   const tops = onTop(node).map(({ body, size = 1 }) => bodyOf(body).height * size);
   return formOf(node) === 'none' ? 0 : bodyHeight(node) + Math.max(0, ...tops) * sizeOf(node);
-}
+});
 
 type Worn = Omit<Prop, 'x' | 'z' | 'role'> & Partial<Pick<Prop, 'role'>>;
 
@@ -82,7 +83,7 @@ function onTop({ role, timer, strain, carries, tween }: NodeMark): (Worn & { rea
 }
 
 /** The solids of a node, in paint order. */
-export function nodeSolids(node: NodeMark): SolidMark[] {
+export const nodeSolids = whileStanding((node: NodeMark): readonly SolidMark[] => {
   const form = formOf(node);
   if (form === 'none') return [];
   const { id, role, x, z, tween } = node;
@@ -125,7 +126,7 @@ export function nodeSolids(node: NodeMark): SolidMark[] {
         ]
       : []),
   ];
-}
+});
 
 /** The marks on the floor around a node. */
 export function nodePaints(node: NodeMark): PaintMark[] {

@@ -7,14 +7,14 @@ import type { Floor, Picture } from './picture.ts';
 /** How far from a body's centre a path may end and still count as leading to it, in world units. */
 const REACH = 1.1;
 
-export interface Belonging {
-  /** Undefined for a mark with no owner. */
-  owns(mark: { readonly id: string; readonly node?: string; readonly entry?: string }): boolean | undefined;
-  /** Whether a path starts or ends at a subject. */
-  leads(way: { readonly from: Floor; readonly to: Floor }): boolean;
-}
+/** Whether a mark belongs to a subject. Undefined for a mark with no owner. */
+export type Owns = (mark: {
+  readonly id: string;
+  readonly node?: string;
+  readonly entry?: string;
+}) => boolean | undefined;
 
-export function belonging({ nodes, links, solids }: Picture, subjects: ReadonlySet<string>): Belonging {
+export function ownedBy({ nodes, links, solids }: Picture, subjects: ReadonlySet<string>): Owns {
   // Rows of solids have no node, only a name before the slash.
   const owners = new Set([...nodes, ...links, ...solids].map(({ id }) => id.split('/')[0]));
   // Node ids may contain hyphens, so generate the possible link ids instead of parsing them.
@@ -22,17 +22,22 @@ export function belonging({ nodes, links, solids }: Picture, subjects: ReadonlyS
     nodes.flatMap(({ id }) => ['-', '>'].flatMap((to) => [one + to + id, id + to + one])),
   );
   const meant = new Set([...subjects, ...joined.filter((link) => !nodes.some(({ id }) => id === link))]);
+  return ({ id, node, entry = '' }) => {
+    const names = node === undefined ? id.split('/') : [node];
+    if (subjects.has(id) || subjects.has(entry) || names.some((name) => meant.has(name))) return true;
+    return node !== undefined || names.some((name) => owners.has(name)) ? false : undefined;
+  };
+}
+
+/** Whether a path starts or ends at a subject. */
+export function leadingTo({ nodes }: Picture, subjects: ReadonlySet<string>) {
   const isAtSubject = (end: Floor): boolean => {
-    const away = nodes.map(({ x, z }) => Math.hypot(end.x - x, end.z - z));
-    const nearest = nodes[away.indexOf(Math.min(REACH, ...away))];
-    return nearest !== undefined && subjects.has(nearest.id);
+    let [nearest, least] = ['', REACH ** 2];
+    for (const { id, x, z } of nodes) {
+      const away = (end.x - x) ** 2 + (end.z - z) ** 2;
+      if (away < least || (away === least && nearest === '')) [nearest, least] = [id, away];
+    }
+    return subjects.has(nearest);
   };
-  return {
-    owns({ id, node, entry = '' }) {
-      const names = node === undefined ? id.split('/') : [node];
-      if (subjects.has(id) || subjects.has(entry) || names.some((name) => meant.has(name))) return true;
-      return node !== undefined || names.some((name) => owners.has(name)) ? false : undefined;
-    },
-    leads: ({ from, to }) => isAtSubject(from) || isAtSubject(to),
-  };
+  return ({ from, to }: { readonly from: Floor; readonly to: Floor }): boolean => isAtSubject(from) || isAtSubject(to);
 }

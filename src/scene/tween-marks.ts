@@ -36,6 +36,8 @@ interface TweenRules<Mark> {
 export class MarkTweener<Mark extends { readonly id: string; readonly moves?: boolean }> {
   readonly #tracks = new Map<string, Track<Mark>>();
   readonly #ways: TweenRules<Mark>;
+  /** The last marks, if none of them is in a transition. */
+  #settled: readonly Mark[] | undefined;
 
   constructor(ways: TweenRules<Mark>) {
     this.#ways = ways;
@@ -43,11 +45,12 @@ export class MarkTweener<Mark extends { readonly id: string; readonly moves?: bo
 
   clear(): void {
     this.#tracks.clear();
+    this.#settled = undefined;
   }
 
   /** The marks to show now. If `fresh`, there is no previous picture, so nothing is animated. */
   next(marks: readonly Mark[], nowMs: number, fresh: boolean, progress: Progress): readonly Mark[] {
-    if (marks.length === 0 && this.#tracks.size === 0) return marks;
+    if (marks === this.#settled) return marks;
     const present = new Set<string>();
     const shown = marks.map((mark) => {
       if (mark.moves) return mark;
@@ -61,7 +64,8 @@ export class MarkTweener<Mark extends { readonly id: string; readonly moves?: bo
       if (presence <= 0) this.#tracks.delete(id);
       else shown.push(this.#ways.between(track.mark, track.mark, 1, presence, 0));
     }
-    return shown;
+    this.#settled = shown.every((mark, at) => mark === marks[at]) ? marks : undefined;
+    return this.#settled ?? shown;
   }
 
   #show(mark: Mark, nowMs: number, fresh: boolean, progress: Progress): Mark {

@@ -6,7 +6,7 @@ import { sameArcs } from './arcs.ts';
 import { arcsBetween } from './tween-arcs.ts';
 import { islandTweenRules, MarkTweener, paintTweenRules, solidTweenRules } from './tween-marks.ts';
 import type { Progress } from './tween-marks.ts';
-import type { ArcMark, LinkMark, NodeMark, Picture, Plate, RingMark, Role, WallMark } from './picture.ts';
+import type { ArcMark, Floor, LinkMark, NodeMark, Picture, Plate, RingMark, Role, WallMark } from './picture.ts';
 import { shifted } from './crop.ts';
 import { Glide } from './glide.ts';
 import { isSame } from './is-same.ts';
@@ -93,6 +93,8 @@ export class Tweener {
   readonly #islands = new MarkTweener(islandTweenRules);
   #busy = false;
   #plate: Plate | undefined;
+  /** Marks are tweened in the coordinates of this crop, so that a new one does not animate them. */
+  #origin: Floor = { x: 0, z: 0 };
   #fresh = true;
   #lastMs = 0;
   #phase = 0;
@@ -117,9 +119,12 @@ export class Tweener {
    * @param nowMs The viewing time. Going backwards counts as a cut.
    */
   next(target: Picture, nowMs: number, mode: TweenMode = 'play'): Picture {
-    // Tween in uncropped coordinates, so that a new crop does not animate the marks.
-    const { x, z } = target.plate.crop ?? { x: 0, z: 0 };
-    return shifted(this.#between(shifted(target, x, z), nowMs, mode), -x, -z);
+    const { crop = { x: 0, z: 0 } } = target.plate;
+    if (mode === 'cut' || this.#fresh) this.#origin = crop;
+    const [x, z] = [crop.x - this.#origin.x, crop.z - this.#origin.z];
+    const shown = shifted(this.#between(shifted(target, x, z), nowMs, mode), -x, -z);
+    // Shifting copies every mark, so start again from the new crop once all have arrived.
+    return (x === 0 && z === 0) || this.#busy ? shown : this.next(target, nowMs, 'cut');
   }
 
   #between(target: Picture, nowMs: number, mode: TweenMode): Picture {

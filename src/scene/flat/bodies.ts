@@ -13,7 +13,7 @@ import type { Pen, Primitive } from './pen.ts';
 /** A symbol is drawn for a scale that is a power of this, and stretched to the exact one. */
 const SCALE_STEP = 1.3;
 /** While the camera turns, symbols follow it in steps of this many degrees. */
-const ANGLE_STEP = 2.5;
+const ANGLE_STEP = 5;
 const maxSymbols = 400;
 
 const rounded = (value: number, steps: number): number => Math.round(value * steps) / steps;
@@ -35,7 +35,6 @@ function use(
   const full = `${name} ${scale} ${angles.elevation} ${angles.azimuth}`;
   let symbol = pen.symbols.get(full);
   if (!symbol) {
-    if (pen.hasTime?.() === false) return;
     if (pen.symbols.size > maxSymbols) pen.symbols.clear();
     const primitives = write({ axes: axesOf(angles), scale });
     pen.symbols.set(full, (symbol = { id: contentId(JSON.stringify(primitives)), primitives }));
@@ -55,6 +54,10 @@ function use(
 }
 
 export function drawBody(pen: Pen, key: string, solid: SolidMark): void {
+  pen.memo(key, solid, () => writeBody(pen, key, solid));
+}
+
+function writeBody(pen: Pen, key: string, solid: SolidMark): void {
   const { body, size } = drawnAs(solid);
   const { tween, opacity = 1 } = solid;
   // Each colour needs its own symbol, so a transition has few of them.
@@ -69,6 +72,10 @@ export function drawBody(pen: Pen, key: string, solid: SolidMark): void {
 }
 
 export function drawBodyShadow(pen: Pen, key: string, solid: SolidMark): void {
+  pen.memo(key, solid, () => writeShadow(pen, key, solid));
+}
+
+function writeShadow(pen: Pen, key: string, solid: SolidMark): void {
   const { body, size } = drawnAs(solid);
   use(pen, key, { ...solid, y: 0, roll: 0 }, size, body.key, solid.tween?.presence ?? 1, (sight) => [
     {

@@ -108,9 +108,9 @@ export type Definition = Gradient | FlatSymbol;
 export const definitionId = (definition: Definition): string =>
   'id' in definition ? definition.id : gradientId(definition);
 
-export const definitionTag = (definition: Definition): Tag =>
+export const definitionTag = (definition: Definition, tagOf = pathTag): Tag =>
   'id' in definition
-    ? { name: 'g', attributes: [['id', definition.id]], children: definition.primitives.map(pathTag) }
+    ? { name: 'g', attributes: [['id', definition.id]], children: definition.primitives.map(tagOf) }
     : {
         ...gradientAttributes(definition),
         children: stopAttributes(definition).map((attributes) => ({ name: 'stop', attributes })),
@@ -125,5 +125,5 @@ export function definitions(list: readonly Primitive[]): Tag {
     symbol?.primitives.forEach(add);
   };
   list.forEach(add);
-  return { name: 'defs', attributes: [], children: [...known.values()].map(definitionTag) };
+  return { name: 'defs', attributes: [], children: [...known.values()].map((each) => definitionTag(each)) };
 }

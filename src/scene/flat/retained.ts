@@ -17,6 +17,13 @@ function liveValues(primitive: Primitive): Values {
   return [...values.slice(0, -1), null, ...(stroke ? [null, String(opacity)] : [String(opacity)])];
 }
 
+function liveTag(primitive: Primitive): Tag {
+  const attributes = liveValues(primitive).flatMap((value, i) =>
+    value === null ? [] : [[pathAttributes[i]!, value] as const],
+  );
+  return { name: tagName(primitive), attributes };
+}
+
 /** Creates an SVG element in the same document as `neighbour`. */
 function create(neighbour: Element, { name, attributes, children = [] }: Tag): Element {
   const element = neighbour.ownerDocument.createElementNS(neighbour.namespaceURI, name);
@@ -61,8 +68,9 @@ export class Definitions {
   }
 
   #define(definition: Definition): Defined {
-    const element = this.#parent.appendChild(create(this.#parent, definitionTag(definition)));
-    const defined = { element, paths: 'id' in definition ? definition.primitives : [], users: 0 };
+    const paths = 'id' in definition ? definition.primitives : [];
+    const tag = definitionTag(definition, liveTag);
+    const defined = { element: this.#parent.appendChild(create(this.#parent, tag)), paths, users: 0 };
     this.#defined.set(definitionId(definition), defined);
     for (const path of defined.paths) this.replace({}, path);
     return defined;

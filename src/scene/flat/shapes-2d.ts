@@ -1,5 +1,5 @@
 /** Turns a picture into a flat list of paths in paint order: the floor first, then upright objects back to front. */
-import { cameraOf, viewKey, type Camera } from '../camera.ts';
+import { SteadyCamera } from '../camera.ts';
 import type { Picture } from '../picture.ts';
 import { byDepth } from '../depth.ts';
 import type { Shot } from '../view.ts';
@@ -13,7 +13,7 @@ export class FlatScene {
   #pen: Pen | null = null;
   /** The pen for dimmed marks. */
   #faint: Pen | null = null;
-  #fitted: { readonly key: string; readonly camera: Camera } | null = null;
+  readonly #camera = new SteadyCamera();
 
   /** @param marks - Draw functions for the kinds of marks to show. Other kinds are skipped. */
   constructor(marks: readonly FlatMarks[]) {
@@ -27,13 +27,12 @@ export class FlatScene {
    */
   draw(shot: Shot, hasTime?: () => boolean): readonly Drawn[] {
     const { picture, aside, scheme } = shot;
-    const key = viewKey(shot);
-    if (this.#fitted?.key !== key) this.#fitted = { key, camera: cameraOf(shot) };
+    const camera = this.#camera.of(shot);
     const pen = (this.#pen = penFor(shot.colours, scheme, this.#pen));
     this.#faint = aside ? penFor(aside.colours, scheme, this.#faint) : null;
     const parts = [...(aside ? [{ pen: this.#faint!, picture: aside.picture }] : []), { pen, picture }];
     const drawn: Drawn[] = [];
-    for (const part of parts) part.pen.begin(this.#fitted.camera, shot, drawn);
+    for (const part of parts) part.pen.begin(camera, shot, drawn);
     pen.hasTime = hasTime;
     drawGround(pen, shot);
     drawParts(parts, this.#marks);

@@ -1,7 +1,7 @@
 /** Paints one diagram in 3D. It builds a scene of a few batches, which the renderer draws into the diagram's canvas. */
 import { BufferAttribute, BufferGeometry, Camera as EyeCamera, Mesh, Scene } from 'three';
 import type { RawShaderMaterial } from 'three';
-import { cameraOf, viewKey } from '../camera.ts';
+import { SteadyCamera } from '../camera.ts';
 import type { Camera } from '../camera.ts';
 import { layersOf } from '../ground/layers.ts';
 import type { Frame, Shot } from '../view.ts';
@@ -47,7 +47,8 @@ export class WebglPainter implements Painter {
   readonly #pieces: Pieces;
   /** The body shapes that each pass draws. */
   #passes: readonly { readonly names: ReadonlySet<SolidName>; readonly ends: boolean }[] = [];
-  #fitted: { readonly shot: Shot; readonly camera: Camera; readonly key: string } | null = null;
+  #fitted: { readonly shot: Shot; readonly camera: Camera } | null = null;
+  readonly #camera = new SteadyCamera();
   /** What the cached shapes were built for. */
   #built: RenderContext | null = null;
 
@@ -105,9 +106,8 @@ export class WebglPainter implements Painter {
    */
   #context(shot: Shot): RenderContext {
     const { colours, scheme } = shot;
-    const key = viewKey(shot);
     const known = this.#fitted;
-    const camera = known?.key === key ? known.camera : cameraOf(shot);
+    const camera = this.#camera.of(shot);
     const built = this.#built;
     const isKept =
       built?.colours === colours &&
@@ -119,7 +119,7 @@ export class WebglPainter implements Painter {
     this.#pieces.begin(camera, !isKept);
     for (const { id, inputs, faces } of layersOf(shot, camera))
       this.#pieces.add(id, inputs, ({ floor }) => faces().forEach((face) => drawFace(floor, face)));
-    this.#fitted = { shot, camera, key };
+    this.#fitted = { shot, camera };
     this.#eye.matrixWorldInverse.fromArray([...camera.view]);
     this.#eye.projectionMatrix.fromArray([...camera.projection]);
     return context;

@@ -20,7 +20,7 @@ import type { Cast, offsetsBetween } from '../../../scene/glide.ts';
 export type Transition = 'on' | 'to' | 'cut';
 
 const revealMs = 600;
-const refocusMs = 200;
+const refocusMs = 400;
 /** Nodes from another scene stand still while it fades out, so that they are not seen twice. */
 const crossFadeMs = 150;
 

@@ -6,10 +6,15 @@ import type { Camera } from '../../../scene/camera.ts';
 import { fitCamera } from '../../../scene/camera.ts';
 import { emphasised, faded } from '../../../scene/emphasis.ts';
 import { extentOf, focusPose, poseBetween } from '../../../scene/focus.ts';
+import type { Extent } from '../../../scene/focus.ts';
 import { showsEverything, SteadyFraming } from '../../../scene/framing.ts';
 import { GLIDE_MS } from '../../../scene/glide.ts';
+import { isSame } from '../../../scene/is-same.ts';
+import { ownedBy } from '../../../scene/ownership.ts';
+import type { Owns } from '../../../scene/ownership.ts';
 import { smooth } from '../../../scene/palette.ts';
 import type { Floor, Picture } from '../../../scene/picture.ts';
+import { whileStanding } from '../../../scene/standing.ts';
 import type { Frame, Pose, Shot } from '../../../scene/view.ts';
 import type { Opening } from '../../../story/concept.ts';
 import type { Turn } from '../view-model.ts';
@@ -35,13 +40,15 @@ interface Move {
 export class CameraMoves {
   #move: Move | null = null;
   #pose: Pose | null = null;
-  #seen = '';
+  #seen: unknown;
   /** The home camera of the previous picture, and the centre of its crop. */
   #before: { readonly home: Camera; readonly crop: Floor } | null = null;
   /** Where the camera should be for a focus and a number of nodes. */
   #aim: { readonly focus: Focus; readonly nodes: number; readonly goal: Pose | null } | null = null;
   /** The current subjects, or the previous ones until the camera is home. */
   #subjects: ReadonlySet<string> = new Set();
+  /** Their footprint and their marks, which are found when the camera is aimed. */
+  #owned: { readonly around: Extent; readonly owns: Owns } | null = null;
   /** How far the rest has faded, 0–1. */
   #faded = 0;
   /** When the last move began, and when the last subject was cleared, in wall time. */
@@ -82,7 +89,7 @@ export class CameraMoves {
    */
   next(picture: Picture, frame: Frame, focus: Focus, now: number, cut: boolean): Pose | null {
     const { subjects, asked, crops } = focus;
-    const seen = JSON.stringify([frame, picture.plate]);
+    const seen = isSame(this.#seen, [frame, picture.plate]) ? this.#seen : [frame, picture.plate];
     // Framing visits every mark, so the goal is reused while playback passes the same focus and no node joins.
     const nodes = picture.nodes.length;
     const isSteady = !cut && seen === this.#seen && this.#aim?.focus === focus && this.#aim.nodes === nodes;
@@ -105,9 +112,14 @@ export class CameraMoves {
     const hurried = cut || asked || this.#asked || (this.#crops && !crops && goal !== null);
     const pose = this.#poseAt(picture, frame, goal, now, { cut: cut || outgrown, hurried, seen });
     this.#crops = crops || (this.#crops && (this.#waiting || this.#move !== null));
+    const subjectsBefore = this.#subjects;
     if (!this.#waiting) {
       this.#asked = asked;
-      if (goal) this.#subjects = new Set(subjects);
+      if (goal && !isSame(subjects, [...this.#subjects])) this.#subjects = new Set(subjects);
+    }
+    if (!aim || this.#subjects !== subjectsBefore) {
+      const around = extentOf(picture, this.#subjects);
+      this.#owned = around && { around, owns: whileStanding(ownedBy(picture, this.#subjects)) };
     }
     const goingHome = this.#move?.home === true;
     const share = this.#move ? smooth(0, 1, (now - this.#move.began) / GLIDE_MS) : 1;
@@ -136,9 +148,9 @@ export class CameraMoves {
 
   /** Fades everything in the shot except the subjects. */
   emphasise(shot: Shot): Shot {
-    const around = this.#faded > 0 && extentOf(shot.picture, this.#subjects);
-    if (!around) return shot;
-    const { meant, rest } = emphasised(shot.picture, this.#subjects, around, this.#faded);
+    if (this.#faded === 0 || !this.#owned) return shot;
+    const { around, owns } = this.#owned;
+    const { meant, rest } = emphasised(shot.picture, this.#subjects, around, this.#faded, owns);
     return { ...shot, picture: meant, aside: { picture: rest, colours: faded(shot.colours, this.#faded) } };
   }
 
@@ -147,7 +159,7 @@ export class CameraMoves {
     frame: Frame,
     goal: Pose | null,
     now: number,
-    { cut, hurried, seen }: { readonly cut: boolean; readonly hurried: boolean; readonly seen: string },
+    { cut, hurried, seen }: { readonly cut: boolean; readonly hurried: boolean; readonly seen: unknown },
   ): Pose | null {
     const before = this.#before;
     const { crop = { x: 0, z: 0 } } = picture.plate;
@@ -186,7 +198,7 @@ export class CameraMoves {
     return lingers || (this.#pose !== null && now - this.#began < MIN_MOVE_INTERVAL);
   }
 
-  #stand(pose: Pose | null, seen: string): Pose | null {
+  #stand(pose: Pose | null, seen: unknown): Pose | null {
     this.#move = null;
     this.#waiting = false;
     this.#idleSince = null;

@@ -1,5 +1,5 @@
 /** The layers over the picture: text, node buttons and hit testing. Uses the same camera as the painters. */
-import { cameraOf, viewKey } from '../../../scene/camera.ts';
+import { SteadyCamera } from '../../../scene/camera.ts';
 import type { Camera } from '../../../scene/camera.ts';
 import type * as Hits from '../../../scene/hit.ts';
 import type { Picture } from '../../../scene/picture.ts';
@@ -30,7 +30,7 @@ export class Overlay {
   readonly #nodes: NodeButtons;
   readonly #texts = new TextPlacement();
   #camera: Camera | null = null;
-  #fitted = '';
+  readonly #steady = new SteadyCamera();
   #places: readonly NodePlace[] = [];
   #picture: Picture | null = null;
   /** Loaded after the first render. Hit tests find nothing until then. */
@@ -59,19 +59,16 @@ export class Overlay {
 
   show(shot: Shot, words: Words, { tall, unit }: Look, now: number): void {
     const { picture } = shot;
-    const fitted = viewKey(shot);
-    if (!this.#camera || fitted !== this.#fitted) {
-      this.#fitted = fitted;
-      this.#camera = cameraOf(shot);
-    }
+    const before = this.#camera;
+    this.#camera = this.#steady.of(shot);
     this.#picture = picture;
     const { layouts } = this.#texts;
     this.#type.update(
       this.#texts.place(picture, this.#camera, { unit, badgesOnly: tall, moving: shot.isMoving === true }, now),
       unit,
     );
-    // The buttons depend on the same marks as the labels. During playback, their names may lag by one layout.
-    if (layouts === this.#texts.layouts) return;
+    // The buttons depend on the same marks as the labels. In a moving picture, they may lag by one layout.
+    if (layouts === this.#texts.layouts && this.#camera === before) return;
     this.#places = placesOf(picture, this.#camera, words);
     this.#nodes.update(this.#places);
   }

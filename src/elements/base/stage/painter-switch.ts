@@ -2,7 +2,7 @@
  * Chooses the painter: 2D at first, 3D once it has loaded, and 2D again if 3D fails or pauses. The old surface stays
  * visible until the new one has been painted.
  */
-import { viewKey } from '../../../scene/camera.ts';
+import { isSame } from '../../../scene/is-same.ts';
 import type { Shot } from '../../../scene/view.ts';
 import { PartUnavailable } from '../page/load-part.ts';
 import type { Painter, Renderer } from '../../../scene/painter.ts';
@@ -29,7 +29,7 @@ export class PainterSwitch {
   /** The painter that painted last, and so is visible. */
   #shown: Painter | null = null;
   /** The 2D picture while the 3D one fades in over it, with the same camera. */
-  #fading: { readonly painter: Painter; readonly animation: Animation; readonly view: string } | null = null;
+  #fading: { readonly painter: Painter; readonly animation: Animation; readonly view: unknown } | null = null;
   #asking = false;
   #flatForGood = false;
   /** Why the diagram fell back to 2D, or null if it did not. */
@@ -51,7 +51,7 @@ export class PainterSwitch {
   paint(container: HTMLElement, shot: Shot, { printing, fades }: { printing: boolean; fades: boolean }): Painter {
     const live = printing ? null : this.#live;
     const painter = live && this.#paints(live, shot) ? live : this.#flat(shot);
-    this.#show(painter, container, fades, viewKey(shot));
+    this.#show(painter, container, fades, [shot.picture.plate, shot.frame, shot.pose]);
     return painter;
   }
 
@@ -85,10 +85,10 @@ export class PainterSwitch {
   }
 
   /** Shows a painter's surface on top of the previous one, then removes that one. */
-  #show(painter: Painter, container: HTMLElement, fades: boolean, view: string): void {
+  #show(painter: Painter, container: HTMLElement, fades: boolean, view: unknown): void {
     const before = this.#shown;
     // End the fade if the camera has moved, or it would show a double image.
-    if (this.#fading && this.#fading.view !== view) this.#endFade();
+    if (this.#fading && !isSame(this.#fading.view, view)) this.#endFade();
     if (before === painter) return;
     this.#endFade();
     this.#shown = painter;

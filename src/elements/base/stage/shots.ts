@@ -4,6 +4,7 @@ import type { Cast } from '../../../scene/glide.ts';
 import type { Painter } from '../../../scene/painter.ts';
 import type { Scheme } from '../../../scene/palette.ts';
 import type { Picture } from '../../../scene/picture.ts';
+import { keepStanding } from '../../../scene/standing.ts';
 import type { Colours, Shot } from '../../../scene/view.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import type { Viewport } from '../../../story/picture/viewport.ts';
@@ -48,6 +49,8 @@ export class Shots<Config extends object, State> {
   #transition: Transition = 'cut';
   #colours: Colours | null = null;
   #last: View | null = null;
+  /** The last picture, before it was tweened. */
+  #target: Picture | undefined;
 
   /** @param repaint - Called when the picture's layout code or bodies have loaded, or the reader pans it. */
   constructor(
@@ -139,7 +142,9 @@ export class Shots<Config extends object, State> {
     const isDeferred = lacksBodies(target, this.#session.moment) && this.bodies.defer();
     if (isDeferred && medium.isInteractive && !this.#last) return undefined;
     const viewport = medium.isInteractive ? this.#growing.viewport : undefined;
-    const picture = this.trail?.over(target, !medium.isInteractive) ?? target;
+    // After a cut, equal marks may look different, because their bodies have loaded.
+    const before = this.#transition === 'cut' ? undefined : this.#target;
+    const picture = (this.#target = keepStanding(before, this.trail?.over(target, !medium.isInteractive) ?? target));
     const view = (this.#last = this.#framed(picture, medium, viewport, now));
     stage?.classList.toggle('cropped', view.pose !== undefined && this.#animator.crops);
     stage?.classList.toggle('close', target.plate.crop !== undefined);

@@ -1,31 +1,61 @@
-/** Positions the labels over a picture from frame to frame. */
+/**
+ * Positions the labels over a picture from frame to frame. They are laid out when their words change, and a few times
+ * a second. In the frames between, each is carried along by its mark.
+ */
 import type { Camera, Projected } from '../../../scene/camera.ts';
-import { isSame, steadyPartOf } from '../../../scene/is-same.ts';
+import type { Dot } from '../../../scene/hull.ts';
+import { isSame } from '../../../scene/is-same.ts';
 import { boxAround, nodeBox, overlaps, solidBox } from '../../../scene/layout/boxes.ts';
+import { isThere } from '../../../scene/layout/fixed.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
 import { labelledPackets } from '../../../scene/layout/wishes.ts';
 import { solidTexts } from '../../../scene/layout/solid-text.ts';
 import { packetSolids } from '../../../scene/packet-styles.ts';
 import { packetPoint } from '../../../scene/packet-path.ts';
-import type { LabelMark, Picture } from '../../../scene/picture.ts';
+import type { LabelMark, NodeMark, Picture, Point, SolidMark } from '../../../scene/picture.ts';
+import { solidTextAt } from '../../../scene/solid-shapes.ts';
+import { whileStanding } from '../../../scene/standing.ts';
 import type { PlacedText } from './stage-shell.ts';
 
-/** Layout interval in ms while no text moves. A count may have changed, or a label may be waiting to switch sides. */
+/** The longest time between two layouts, in ms. A count may have changed, or marks may have moved under a label. */
 const relayoutMs = 150;
 
-const withoutCount = (label: LabelMark): LabelMark => ({ ...label, text: label.text.replace(/\d/g, '') });
-
-/** The parts of a picture that have text on them or beside them. */
-function writtenOn({ nodes, rings, labels, packets, solids }: Picture): unknown[] {
-  return [
-    nodes.map(steadyPartOf),
-    rings,
-    labels.map(withoutCount),
-    packets.map(({ id, label, brief, role, lost }) => [id, label, brief, role, lost]),
-    solids.filter(({ text }) => text),
-  ];
+/** The place in the scene that a text belongs to. */
+interface Anchor {
+  readonly key: string;
+  readonly at: Point;
+  /** A change in these needs a new layout. */
+  readonly words: unknown;
 }
+
+const nodeAnchor = whileStanding((node: NodeMark): Anchor => {
+  const { id, x, z, role, inlay, caption, badge, selected, carries } = node;
+  return { key: `node/${id}`, at: { x, y: 0, z }, words: [role, inlay, caption, badge, selected, carries?.text] };
+});
+
+const labelAnchor = whileStanding(({ id, at, text, role, badge }: LabelMark): Anchor => ({
+  key: `label/${id}`,
+  at,
+  words: [text.replace(/\d/g, ''), role, badge],
+}));
+
+const solidAnchor = whileStanding((solid: SolidMark): Anchor => ({
+  key: `solid/${solid.id}`,
+  at: solidTextAt(solid) ?? { y: 0, ...solid },
+  words: solid.text,
+}));
+
+const anchorsOf = ({ nodes, labels, solids, packets }: Picture): Anchor[] => [
+  ...nodes.filter(isThere).map(nodeAnchor),
+  ...labels.map(labelAnchor),
+  ...solids.filter((solid) => solid.text && (solid.tween?.presence ?? 1) >= 0.5).map(solidAnchor),
+  ...packets.map((packet) => ({
+    key: `packet/${packet.id}`,
+    at: packetPoint(packet),
+    words: [packet.label, packet.role, packet.lost === undefined],
+  })),
+];
 
 /** The same camera, measured in multiples of `unit` px. */
 function inUnits(camera: Camera, unit: number): Camera {
@@ -51,25 +81,56 @@ const isWhole = ({ kind, left, top, right, bottom }: LaidText, { frame }: Camera
   kind === 'block' || (left >= 0 && top >= 0 && right <= frame.width && bottom <= frame.height);
 
 interface Layout {
+  /** What it depends on besides the anchors. */
   readonly of: unknown;
   readonly atMs: number;
+  readonly camera: Camera;
+  readonly anchors: readonly Anchor[];
   readonly texts: readonly LaidText[];
-  /** Where each labelled packet was, by the key of its label. */
-  readonly anchors: ReadonlyMap<string, Projected>;
+  /** The index of each text's anchor. */
+  readonly holders: readonly number[];
 }
 
-/** Moves the labels of packets along with them. Returns null if one would run into another text or off the stage. */
-function carriedAlong(layout: Layout, anchors: Layout['anchors'], view: Camera): readonly LaidText[] | null {
-  if (!layout.texts.some(({ key }) => anchors.has(key))) return layout.texts;
-  const texts = layout.texts.map((text) => {
-    const [from, to] = [layout.anchors.get(text.key), anchors.get(text.key)];
-    if (!from || !to) return text;
-    const [x, y] = [text.x + to.x - from.x, text.y + to.y - from.y];
-    return { ...text, ...boxAround(x, y, text.right - text.left, text.bottom - text.top), x, y };
+/** Moves a text with its anchor, at a distance that scales with the picture. */
+function carried(text: LaidText, from: Projected, to: Projected): LaidText {
+  const zoom = to.scale / from.scale;
+  if (zoom === 1 && from.x === to.x && from.y === to.y) return text;
+  const move = ({ x, y }: Dot): Dot => ({ x: to.x + (x - from.x) * zoom, y: to.y + (y - from.y) * zoom });
+  const { x, y } = move(text);
+  const { kind, size, leader } = text;
+  return {
+    ...text,
+    ...boxAround(x, y, text.right - text.left, text.bottom - text.top),
+    x,
+    y,
+    size: kind === 'block' ? Math.round(size * zoom * 10) / 10 : size,
+    leader: leader && { from: move(leader.from), to: move(leader.to) },
+  };
+}
+
+/** The texts of a layout at the anchors' new places. Null if words have changed, or a packet's label runs into something. */
+function carriedAlong(
+  layout: Layout,
+  anchors: readonly Anchor[],
+  camera: Camera,
+  unit: number,
+): readonly LaidText[] | null {
+  const before = layout.anchors;
+  const isAlike = ({ key, words }: Anchor, at: number): boolean =>
+    key === before[at]!.key && isSame(words, before[at]!.words);
+  if (anchors.length !== before.length || !anchors.every(isAlike)) return null;
+  const [then, view] = [inUnits(layout.camera, unit), inUnits(camera, unit)];
+  const texts = layout.texts.map((text, at) => {
+    const [from, to] = [before[layout.holders[at]!], anchors[layout.holders[at]!]];
+    const stands = !from || !to || (from === to && camera === layout.camera);
+    return stands ? text : carried(text, then.project(from.at), view.project(to.at));
   });
+  if (texts.every((text, at) => text === layout.texts[at])) return layout.texts;
   const isFree = (text: LaidText): boolean =>
     isWhole(text, view) && texts.every((other) => other === text || !overlaps(text, other));
-  return texts.every((text) => !anchors.has(text.key) || isFree(text)) ? texts : null;
+  return texts.every((text) => !text.key.startsWith('packet/') || isFree(text))
+    ? texts.filter((text) => isWhole(text, view))
+    : null;
 }
 
 /** Adds the values on packets. They move every frame, so only the values that a packet flies over make way for them. */
@@ -104,7 +165,7 @@ export class TextPlacement {
   #moved = false;
   #last: Layout | null = null;
 
-  /** The number of complete layouts so far. Frames in between only move the labels of packets. */
+  /** The number of complete layouts so far. Frames in between only move labels. */
   layouts = 0;
 
   place(picture: Picture, camera: Camera, look: Look, nowMs: number): readonly PlacedText[] {
@@ -113,17 +174,21 @@ export class TextPlacement {
   }
 
   #placed(picture: Picture, view: Camera, look: Look, nowMs: number, camera: Camera): readonly LaidText[] {
-    const packets = labelledPackets(picture, view);
-    const worded = { ...picture, packets };
-    const of = [camera, look, writtenOn(worded)];
-    const anchors = new Map(packets.map((packet) => [`packet/${packet.id}`, view.project(packetPoint(packet))]));
+    const worded = { ...picture, packets: labelledPackets(picture, view) };
+    const anchors = anchorsOf(worded);
+    // The names on a ring have no anchors, since it may have thousands of arcs.
+    const of = [look, picture.rings, picture.rings.length > 0 && camera];
     const last = this.#last;
     const isRecent = last && look.moving && nowMs - last.atMs < relayoutMs && isSame(last.of, of);
-    const carried = isRecent && carriedAlong(last, anchors, view);
-    if (carried) return carried;
+    const kept = isRecent && carriedAlong(last, anchors, camera, look.unit);
+    if (kept) return kept;
     this.layouts += 1;
-    this.#last = { of, anchors, atMs: nowMs, texts: this.#layOut(worded, view, look, nowMs) };
-    return this.#last.texts;
+    const texts = this.#layOut(worded, view, look, nowMs);
+    const indices = new Map(anchors.map(({ key }, at) => [key, at]));
+    // A value on top of a node is not among the picture's solids.
+    const holders = texts.map(({ key, id }) => indices.get(key) ?? indices.get(`node/${id}`) ?? -1);
+    this.#last = { of, atMs: nowMs, camera, anchors, texts, holders };
+    return texts;
   }
 
   #layOut(picture: Picture, view: Camera, { badgesOnly, moving }: Look, nowMs: number): readonly LaidText[] {
