@@ -250,6 +250,21 @@ describe('the guide', () => {
     for (const id of Object.keys(labelsOf)) assert.ok(ids.includes(id), id);
   });
 
+  it('draws the shop’s stale read only in the step that is about it', async () => {
+    const [, tag] = scenes.find(([name]) => name === 'copies-async')!;
+    const steps = (await restingPictures(tag)).filter(({ picture }) => picture.paints.some(({ id }) => id === 'read'));
+    assert.deepEqual([...new Set(steps.map(({ id }) => id))], ['copies-2']);
+  });
+
+  it('bundles the responses to a crowd, which would otherwise cover each other', async () => {
+    const { story, settings } = await readDiagram(scenes.find(([name]) => name === 'storm-jitter')![1]);
+    const run = startWithIds(story);
+    run.seek(1000);
+    const { solids } = pictureOf(story.concept, momentOf(story, run, { settings }));
+    const mugs = solids.filter(({ body }) => body === 'mug');
+    assert.ok(mugs.length > 4 && mugs.every(({ id }) => id.includes('/bundle-')));
+  });
+
   it('keeps labels off the logs of the replicas', async () => {
     const [, tag] = scenes.find(([name]) => name === 'copies')!;
     for (const { picture, camera, layout, where } of await restingPictures(tag)) {

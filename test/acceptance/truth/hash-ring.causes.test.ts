@@ -72,8 +72,18 @@ describe('a close view of the ring', () => {
           const isMarked = marks.some(({ from = 0, to = 1 }) => [turn, turn - 1].some((at) => at > from && at <= to));
           assert.equal(isMarked, was !== is, `${action.action} with ${vnodes} tokens, at ${turn}`);
         }
-        if (action.target)
-          assert.ok(picture().labels.some(({ text }) => text === `Was ${action.target === 's1' ? 'A' : 'C'}’s`));
+        const names = picture().labels.filter(({ id }) => id.startsWith('taken'));
+        const longest = marks
+          .map(({ from = 0, to = 1 }) => ({ from, to }))
+          .sort((a, b) => b.to - b.from - (a.to - a.from));
+        assert.deepEqual(
+          names.map(({ text }) => text),
+          longest.slice(0, 3).map(({ from, to }) => {
+            const middle = (((from + to) / 2 + 1) % 1) * circle;
+            const [was, is] = [before, after].map((ring) => 'ABCDE'[ring.owners[tokenAt(ring, middle)]! - 1]!);
+            return marks.length === 1 ? `Was ${was}’s` : `${was} → ${is}`;
+          }),
+        );
       }
   });
 });
