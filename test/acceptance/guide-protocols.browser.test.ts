@@ -16,6 +16,6 @@ describe('a protocol in the guide', () => {
     );
     view.location.hash = 'votes-key';
     await until(() => Boolean(one('#pay-key').shadowRoot?.querySelector('.canvas > *')), 'the picture');
-    assert.equal(view.customElements.get('mug-clocks'), undefined);
+    assert.ok(!view.customElements.get('mug-clocks'), 'the protocol of another chapter has loaded');
   });
 });
