@@ -42,6 +42,7 @@ class Watch {
   readonly #stopListening = onRequest(() => this.#fetchRequested());
   readonly #reserve: Reserve;
   #hasStandIns = false;
+  #place: Promise<Place> | undefined;
   /** What reserving the space did to the page, until that is reported. */
   #shift: Parameters<Place['keepPlace']>[0];
 
@@ -153,13 +154,13 @@ class Watch {
     if (!element?.isConnected || customElements.get(element.localName) || this.#waiting.has(element)) return;
     this.#reserve.keepIn(element.getRootNode() as Document | ShadowRoot);
     const isFirst = !this.#waiting.size;
-    (this.#importers.get('keep-place')?.element() as Promise<Place> | undefined)?.then(
+    (this.#place ??= this.#importers.get('keep-place')?.element() as Promise<Place> | undefined)?.then(
       (place) => {
         if (isFirst) place.keepPlace(this.#shift);
         this.#shift = undefined;
         place.prepareToPrint(element, demand);
       },
-      () => undefined,
+      () => (this.#place = undefined),
     );
     this.#waiting.add(element);
     addStubs(element, this.#isDiagram(element.localName.slice(3)));

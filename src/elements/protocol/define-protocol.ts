@@ -1,4 +1,5 @@
 /** Registers a custom element for an author's protocol. */
+import { distantAttribute } from '../base/page/distant.ts';
 import type { Plain } from '../../models/kernel/model.ts';
 import { print, ProtocolError } from '../../models/protocol/data.ts';
 import type { ProtocolConfig, ProtocolState } from '../../models/protocol/state.ts';
@@ -72,6 +73,13 @@ function errorClass(message: string): CustomElementConstructor {
   };
 }
 
+/** The loader does not know this tag. As with its own, the target of a permalink starts at once. */
+function deferLazy(tag: string): void {
+  for (const element of document.querySelectorAll(`${CSS.escape(tag)}[loading=lazy i]`))
+    if (!element.id || !location.href.includes(`ds-${encodeURIComponent(element.id)}`))
+      element.setAttribute(distantAttribute, '');
+}
+
 function register(tag: string, definition: unknown): CustomElementConstructor {
   const call = `defineProtocol(${print(tag)})`;
   checkTag(tag);
@@ -92,6 +100,7 @@ function register(tag: string, definition: unknown): CustomElementConstructor {
     console.error(message);
     element = errorClass(message);
   }
+  deferLazy(tag);
   customElements.define(tag, element);
   return element;
 }

@@ -16,6 +16,8 @@ export abstract class DeferredElement extends StyledElement {
   #resolveDormant: (() => void) | undefined;
   #waiting: AbortController | undefined;
   #hasStarted = false;
+  /** Nothing is waiting for the first render, so it can have a task of its own. */
+  #isUnhurried = false;
 
   protected get hasStarted(): boolean {
     return this.#hasStarted;
@@ -47,7 +49,9 @@ export abstract class DeferredElement extends StyledElement {
     const startSoon = async (): Promise<void> => {
       // Yields first, because all observer callbacks run in the same task.
       await nextTask();
-      if (!signal.aborted) this.wake();
+      if (signal.aborted) return;
+      this.#isUnhurried = true;
+      this.wake();
     };
     signal.onabort = whenNear(this, () => void startSoon(), startMargin);
   }
@@ -60,7 +64,7 @@ export abstract class DeferredElement extends StyledElement {
     this.#waiting?.abort();
     this.#resolveDormant?.();
     this.beforeConnected(wasDormant);
-    this.removeAttribute(distantAttribute);
+    if (!this.#isUnhurried) this.removeAttribute(distantAttribute);
     super.connectedCallback();
     // Some are never displayed, such as a value in a note. Charts and sequences start when they are near.
     this.querySelectorAll(`[${distantAttribute}]:not(ds-chart,ds-sequence)`).forEach(demand);
@@ -68,6 +72,16 @@ export abstract class DeferredElement extends StyledElement {
 
   /** Called before the controllers are connected. A dormant element still has its reserved space. */
   protected beforeConnected(_wasDormant: boolean): void {}
+
+  protected override scheduleUpdate(): void | Promise<unknown> {
+    if (!this.#isUnhurried) return super.scheduleUpdate();
+    this.#isUnhurried = false;
+    return nextTask().then(() => {
+      // The space stays reserved until there is something to fill it.
+      this.removeAttribute(distantAttribute);
+      return super.scheduleUpdate();
+    });
+  }
 
   protected override getUpdateComplete(): Promise<boolean> {
     this.wake();

@@ -3,8 +3,8 @@
  * imports nothing, or every page would load the diagrams' shared code with it.
  */
 
-/** What is on screen comes first. In ms. */
-const firstDelayMs = 2000;
+/** What is on screen comes first, and takes about this long to settle on a phone. In ms. */
+const firstDelayMs = 4000;
 const nextDelayMs = 100;
 
 type Demand = (element: Element) => void;

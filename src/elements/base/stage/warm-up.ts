@@ -34,11 +34,14 @@ export class WarmUp {
       this.#steps.layOut();
       await nextTask();
       const shot = this.#steps.shoot();
-      if (shot) await inSlices((hasTime) => this.#steps.prepare(shot, hasTime));
-      await nextTask();
+      // The picture is waiting for code, whose arrival asks for another paint.
+      if (!shot) this.#state = 'waiting';
+      else await inSlices((hasTime) => this.#steps.prepare(shot, hasTime)).then(() => nextTask());
     } finally {
-      this.#state = 'done';
-      this.#steps.paint();
+      if (this.#state === 'running') {
+        this.#state = 'done';
+        this.#steps.paint();
+      }
     }
   }
 }
