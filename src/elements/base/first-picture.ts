@@ -7,7 +7,7 @@ import { parseSeed } from '../../models/kernel/fnv.ts';
 import { Stream } from '../../models/kernel/random.ts';
 import { freeSize } from '../../scene/chart-view.ts';
 import { definitions } from '../../scene/flat/markup.ts';
-import { primitives } from '../../scene/flat/shapes-2d.ts';
+import { FlatScene } from '../../scene/flat/shapes-2d.ts';
 import { defaults, TOKENS } from '../../scene/palette.ts';
 import type { Scheme } from '../../scene/palette.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
@@ -28,7 +28,7 @@ import { readSettings, specsOf } from '../../story/settings/specs.ts';
 import { openingTime } from '../../story/times.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { momentOf } from '../../story/moment.ts';
-import { nextTask } from '../../story/run/slices.ts';
+import { inSlices, nextTask } from '../../story/run/slices.ts';
 
 /** Height of the readouts and controls below the stage, as reserved by `loader/reserve.ts`. */
 const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
@@ -101,7 +101,6 @@ function coloursOf(element: Element, scheme: Scheme): Colours {
   );
 }
 
-/** The gradients that the paths reference, deduplicated. */
 /** A placeholder panel with title and subtitle, which the element later replaces. */
 function panel(
   width: number,
@@ -179,6 +178,13 @@ export async function showFirstPicture<Config extends object, State>(
     .catch(nothing);
 }
 
+/** Adds at least one mark to the scene's cache. Returns whether it has them all. */
+function drawSome(scene: FlatScene, shot: Shot, hasTime: () => boolean): boolean {
+  let [marks, isComplete] = [0, true];
+  scene.draw(shot, () => (isComplete &&= marks++ === 0 || hasTime()));
+  return isComplete;
+}
+
 const isTaken = (element: Element): boolean => Boolean(element.shadowRoot ?? customElements.get(element.localName));
 
 async function drawFirstPicture<Config extends object, State>(
@@ -233,14 +239,16 @@ async function drawFirstPicture<Config extends object, State>(
   }
   surface.setAttribute('viewBox', `0 0 ${width} ${height}`);
   const frame = { width, height: height - footer, inset };
+  if (!content) await nextTask();
   const picture = pictureOf(firstPicture, { ...moment, room: freeSize(frame) });
   // No picture is better than one whose bodies change a moment later. The element itself retries.
   if (lacksBodies(picture, moment)) await importBodies();
   const pose = content && firstPicture.sizing?.firstPose(picture, frame);
   const shot: Shot = { picture, frame, colours, scheme, ...(pose && { pose }) };
   // This code runs for the first time and is slow, so yield between steps, unless the surface is already showing.
-  if (!content) await nextTask();
-  const list = primitives(shot, firstPicture.marks);
+  const scene = new FlatScene(firstPicture.marks);
+  if (!content) await inSlices((hasTime) => drawSome(scene, shot, hasTime));
+  const list = scene.primitives(shot);
   if (!content) await nextTask();
   const clause = layoutAt(width) === 'wide' ? firstPicture.subtitle(moment) : '';
   const drawing = node('g', []);

@@ -1,4 +1,5 @@
 import { layoutAt } from '../../story/picture/breakpoints.ts';
+import { nextTask } from '../../story/run/slices.ts';
 import { settingsOf, showFirstPicture } from '../base/first-picture.ts';
 import { isDrawn, isUnread, systemOf } from './description.ts';
 import { fitsSmallLayout, hasGraphLayout } from './layout.ts';
@@ -8,8 +9,11 @@ import { firstPicture } from './system.first-picture.ts';
 export async function show(element: HTMLElement): Promise<void> {
   const { values } = settingsOf(element, firstPicture);
   if (isUnread(values)) await Promise.all([import('./system.late.ts'), import('./graph/index.ts')]);
+  const { config } = systemOf(values);
+  // Parsing, layout and drawing all run for the first time, so each gets a task of its own.
+  await nextTask();
   const tall = layoutAt(element.clientWidth) === 'phone';
-  if (!hasGraphLayout() && (isDrawn(values) || !fitsSmallLayout(systemOf(values).config, tall)))
-    await import('./graph/index.ts');
+  if (!hasGraphLayout() && (isDrawn(values) || !fitsSmallLayout(config, tall))) await import('./graph/index.ts');
+  else await nextTask();
   await showFirstPicture(element, firstPicture);
 }
