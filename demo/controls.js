@@ -16,7 +16,12 @@ import { durationText } from './manifest.js';
  * }} Inputs
  */
 
-const counted = new Intl.NumberFormat('en');
+/**
+ * Groups thousands. The first use of `Intl` on a page would be a long task.
+ *
+ * @param {number} value
+ */
+const counted = (value) => String(value).replace(/\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ','));
 
 /**
  * Round slider steps from `min` to `max`: evenly spaced up to a span of 100, otherwise growing with the value.
@@ -60,11 +65,11 @@ const numeric = new Set(['integer', 'number', 'share']);
 export function hintOf({ description, grammar }) {
   const { kind, min, max, never, words, items, item, length } = grammar;
   const between = min !== undefined && max !== undefined;
-  if (kind !== 'share' && numeric.has(kind) && between && description.includes(counted.format(max))) return '';
+  if (kind !== 'share' && numeric.has(kind) && between && description.includes(counted(max))) return '';
   switch (kind) {
     case 'integer':
     case 'number':
-      return between ? `${counted.format(min)}–${counted.format(max)}` : '';
+      return between ? `${counted(min)}–${counted(max)}` : '';
     case 'share':
       return description.includes('0–1') ? 'Percentages also work' : '0–1, or a percentage';
     case 'duration':
@@ -77,12 +82,12 @@ export function hintOf({ description, grammar }) {
       const what = words
         ? `of ${words.join(', ')}`
         : item
-          ? `of numbers ${counted.format(item.min)}–${counted.format(item.max)}`
+          ? `of numbers ${counted(item.min)}–${counted(item.max)}`
           : '';
       return `List ${what} with commas${items ? `, at most ${items}` : ''}`.replace(/ {2,}/g, ' ');
     }
     case 'string':
-      return length ? `Text of at most ${counted.format(length)} characters` : 'Text';
+      return length ? `Text of at most ${counted(length)} characters` : 'Text';
     default:
       return '';
   }

@@ -2,6 +2,7 @@
 import type { Kind } from '../../../models/system/config.ts';
 import { assumedNumbers } from '../../../models/system/configuration/assumed.ts';
 import { strings } from '../../../story/languages/en/what-if.ts';
+import { allOf } from '../../../story/text/lists.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { crashMs, runCrashes } from './crashes.ts';
@@ -57,7 +58,7 @@ const noEffects: Omit<Measurement, 'period'> = {
 export function listOf(names: readonly string[], text: Translate<Id>, most = 4): string {
   const cut = names.length > most + 1;
   const shown = cut ? [...names.slice(0, most), text('what-if.others', { count: names.length - most })] : names;
-  return new Intl.ListFormat(text.words === 'en' ? 'en-GB' : text.tag).format(shown);
+  return allOf(shown, { tag: text.words === 'en' ? 'en' : text.tag });
 }
 
 /** For example, "about 30%". */
