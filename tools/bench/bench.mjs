@@ -10,6 +10,7 @@ import { root } from '../paths.mjs';
 import { chartFigures } from './chart.mjs';
 import { commandFigures } from './commands.mjs';
 import { sequenceFigures } from './sequence.mjs';
+import { stepFigures } from './steps.mjs';
 import { flowchartFigures } from './flowchart.mjs';
 import { frameFigures } from './frames.mjs';
 import { lighthouseFigures } from './lighthouse.mjs';
@@ -69,6 +70,7 @@ for (const [name, figuresOf] of [
   ['frames', frameFigures],
   ['lighthouse', lighthouseFigures],
   ['reading', readingFigures],
+  ['steps', stepFigures],
   ['commands', commandFigures],
 ]) {
   if (!isWanted(name)) continue;

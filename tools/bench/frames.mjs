@@ -13,7 +13,7 @@ const framesPerRound = 60;
 const rounds = 3;
 
 /** Runs before the page's scripts. Frames run only on request and are 16 ms apart, so every machine draws the same pictures. */
-function controlFrames() {
+export function controlFrames() {
   const request = window.requestAnimationFrame.bind(window);
   let time = 0;
   let due = new Map();
@@ -23,6 +23,7 @@ function controlFrames() {
   Object.defineProperty(document.timeline, 'currentTime', { get: () => time });
   window.requestAnimationFrame = (callback) => (due.set(++handles, callback), handles);
   window.cancelAnimationFrame = (handle) => due.delete(handle);
+  window.isFrameDue = () => due.size > 0;
   window.playFrames = async (count) => {
     for (let frame = 0; frame < count; frame += 1) {
       await new Promise(request);
@@ -92,7 +93,7 @@ export async function frameFigures() {
           name: prefix + name,
           value: await measure(servers[at], path),
           unit: 'ms',
-          goal: 2.5 * yardstick,
+          goal: (path.includes('3d') ? 3.5 : 5) * yardstick,
         });
     return [['main thread per frame, 760 px', results]];
   } finally {

@@ -2,16 +2,18 @@
  * Lighthouse's mobile scores for the demo pages, compared with a page with one mermaid flowchart. Lighthouse is
  * installed on demand.
  */
+import { existsSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { launchBrowser } from '../browser/browser.mjs';
 import { install } from '../hosts/workspace.mjs';
+import { root } from '../paths.mjs';
 import { checkouts } from './checkouts.mjs';
 import { flowchart } from './flowchart.mjs';
 import { serveGzipped } from './gzip-server.mjs';
 
-const runs = 2;
+const runs = 3;
 
 const mermaidPage = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Mermaid</title>
 <link rel="icon" href="data:,"><main><h1>A flowchart</h1><p>One flowchart, drawn by mermaid.</p>
@@ -27,7 +29,7 @@ async function loadLighthouse() {
   return (await import(pathToFileURL(entry).href)).default;
 }
 
-/** Returns the report with the best performance score. Accessibility does not vary, so only the first run audits it. */
+/** Accessibility does not vary, so only the first run audits it. */
 async function audit(lighthouse, browser, url) {
   const port = Number(new URL(browser.wsEndpoint()).port);
   const reports = [];
@@ -39,37 +41,46 @@ async function audit(lighthouse, browser, url) {
   }
   const { accessibility } = reports[0].categories;
   const failed = accessibility.auditRefs.filter(({ id, weight }) => weight > 0 && reports[0].audits[id].score === 0);
-  const [best] = reports.sort((a, b) => b.categories.performance.score - a.categories.performance.score);
-  return { ...best, accessibility: accessibility.score, failed: failed.map(({ id }) => id) };
+  return { reports, accessibility: accessibility.score, failed: failed.map(({ id }) => id) };
 }
 
-const resultsOf = ({ categories, audits, accessibility, failed }) => [
-  { name: 'performance', value: categories.performance.score * 100, unit: '', goal: 90, better: 'more' },
-  { name: 'total blocking time', value: audits['total-blocking-time'].numericValue, unit: 'ms' },
-  { name: 'largest contentful paint', value: audits['largest-contentful-paint'].numericValue, unit: 'ms' },
-  { name: 'cumulative layout shift', value: audits['cumulative-layout-shift'].numericValue, unit: '' },
-  { name: 'requests', value: audits['network-requests'].details.items.length, unit: '' },
-  { name: 'transferred', value: audits['total-byte-weight'].numericValue / 1000, unit: 'kB' },
-  { name: ['accessibility', ...failed].join(', '), value: accessibility * 100, unit: '', goal: 100, better: 'more' },
-];
+function resultsOf({ reports, accessibility, failed }, mermaidMs) {
+  const median = (read) => reports.map(read).sort((a, b) => a - b)[runs >> 1];
+  const audited = (id) => median(({ audits }) => audits[id].numericValue);
+  const score = median(({ categories }) => categories.performance.score * 100);
+  return [
+    { name: 'total blocking time', value: audited('total-blocking-time'), unit: 'ms', goal: mermaidMs },
+    { name: 'performance', value: score, unit: '', goal: 90, better: 'more' },
+    { name: 'largest contentful paint', value: audited('largest-contentful-paint'), unit: 'ms' },
+    { name: 'cumulative layout shift', value: audited('cumulative-layout-shift'), unit: '' },
+    { name: 'requests', value: median(({ audits }) => audits['network-requests'].details.items.length), unit: '' },
+    { name: 'transferred', value: audited('total-byte-weight') / 1000, unit: 'kB' },
+    { name: ['accessibility', ...failed].join(', '), value: accessibility * 100, unit: '', goal: 100, better: 'more' },
+  ];
+}
 
 export async function lighthouseFigures() {
   const lighthouse = await loadLighthouse();
+  const servers = await Promise.all(
+    checkouts.map(([, folder]) => serveGzipped(folder, { '/mermaid.html': mermaidPage })),
+  );
   const browser = await launchBrowser({ args: ['--disable-gpu'] });
-  const results = [];
+  const title = (page) => `Lighthouse, median of ${runs}, ${page}`;
   try {
-    for (const [prefix, folder] of checkouts) {
-      const server = await serveGzipped(folder, { '/mermaid.html': mermaidPage });
-      const pages = ['demo/blog-post.html', 'demo/outages.html', 'demo/index.html'];
-      for (const page of prefix ? pages : ['mermaid.html', ...pages])
-        results.push([
-          `${prefix}Lighthouse, ${page}`,
-          resultsOf(await audit(lighthouse, browser, `${server.address}/${page}`)),
-        ]);
-      server.stop();
-    }
+    const yardstick = resultsOf(await audit(lighthouse, browser, `${servers[0].address}/mermaid.html`));
+    const results = [[title('yardstick: one mermaid flowchart'), yardstick]];
+    // The embed page is empty without a diagram in its URL.
+    for (const page of readdirSync(join(root, 'demo')).filter(
+      (name) => name.endsWith('.html') && name !== 'embed.html',
+    ))
+      for (const [at, [prefix, folder]] of checkouts.entries()) {
+        if (!existsSync(join(folder, 'demo', page))) continue;
+        const audited = await audit(lighthouse, browser, `${servers[at].address}/demo/${page}`);
+        results.push([prefix + title(page), resultsOf(audited, yardstick[0].value)]);
+      }
     return results;
   } finally {
     await browser.close();
+    for (const server of servers) server.stop();
   }
 }
