@@ -53,6 +53,20 @@ describe('labels over a picture', () => {
     assert.equal(texts.layouts, 1);
   });
 
+  it('follow a moving node and a moving camera without a new layout, to where a layout would put them', () => {
+    const texts = new TextPlacement();
+    const nameAt = (placement: TextPlacement, x: number, zoom: number, nowMs: number) => {
+      const picture = { ...scene(false), labels: [], nodes: scene(false).nodes.map((node) => ({ ...node, x })) };
+      const moved = cameraOf({ picture, frame, pose: { ...camera.pose, distance: camera.pose.distance / zoom } });
+      return placement.place(picture, moved, { ...look, moving: true }, nowMs)[0]!;
+    };
+    const first = nameAt(texts, 0, 1, 0);
+    const [carried, laid] = [nameAt(texts, 1, 1.05, 16), nameAt(new TextPlacement(), 1, 1.05, 16)];
+    assert.equal(texts.layouts, 1);
+    assert.ok(carried.x > first.x + 30);
+    assert.ok(Math.hypot(carried.x - laid.x, carried.y - laid.y) < 2);
+  });
+
   it('show a changed count within 150 ms during playback, and immediately on pause', () => {
     const texts = new TextPlacement();
     const shown = (count: number, moving: boolean, nowMs: number): string => {
