@@ -3,7 +3,7 @@ import type { QueueState } from '../../models/message-queue/cluster.ts';
 import { defineBody } from '../../scene/bodies/body.ts';
 import { arc, at, layers, lying, plate, polygon, posed, rect } from '../../scene/bodies/parts.ts';
 import type { Pair } from '../../scene/bodies/parts.ts';
-import type { PictureBuilder, Point } from '../../scene/picture.ts';
+import type { PictureBuilder, Point, Role } from '../../scene/picture.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { isSparse } from '../../story/picture/layers.ts';
 import { DECK, tileX } from './lane-frame.ts';
@@ -64,6 +64,36 @@ export function bookmarksOf(state: QueueState, { isClose }: Layout, row: Row) {
   });
 }
 
+/** A bracket on the viaduct's face, from a bookmark at `x` to the end of the pile of later records. */
+function drawLag(
+  { text }: QueueMoment,
+  layout: Layout,
+  row: Row,
+  x: number,
+  role: Role,
+  picture: PictureBuilder,
+): void {
+  const [id, z] = [`${row.id}/lag`, row.z + DECK * layout.size + 0.05];
+  const [from, to] = [x + 0.3, tileX(layout, layout.slots - 0.6)];
+  const points = [
+    { x: from, y: 0, z },
+    { x: from, y: -0.3, z },
+    { x: to, y: -0.3, z },
+    { x: to, y: 0, z },
+  ];
+  picture.paint({ form: 'line', id, tone: ROLES[role].line, width: 0.08, over: true, points });
+  picture.label({
+    id,
+    at: { x: from + 0.28 * (to - from), y: -0.35, z },
+    text: text('message-queue.lag'),
+    role: 'text',
+    priority: 36,
+    side: 'below',
+    ground: 'rim',
+    strong: true,
+  });
+}
+
 export function drawBookmarks(
   moment: QueueMoment,
   layout: Layout,
@@ -119,6 +149,14 @@ export function drawBookmarks(
           small: true,
         });
     }
+    if (
+      layout.isClose &&
+      marks.length === 1 &&
+      place >= 0 &&
+      shown.later > 0 &&
+      replica.highWatermark === shown.endOffset
+    )
+      drawLag(moment, layout, row, x, role, picture);
     // The lag of a bookmark whose record is out of view cannot be counted in the picture.
     const isNeeded = place < 0 && size > 1 && together.length === 1 && (!moment.tall || marks.length === 1);
     // A bookmark in view shows its own offset and lag, so it only needs a name.

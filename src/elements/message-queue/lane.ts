@@ -3,7 +3,7 @@ import { isInput } from '../../models/message-queue/cluster.ts';
 import { defineBody } from '../../scene/bodies/body.ts';
 import type { BodyName } from '../../scene/bodies/body.ts';
 import { record } from '../../scene/bodies/cargo.ts';
-import { at as placed, box, posed } from '../../scene/bodies/parts.ts';
+import { at as placed, box, disc, leaning, posed } from '../../scene/bodies/parts.ts';
 import type { PictureBuilder, Role } from '../../scene/picture.ts';
 import { cargoOf } from '../../story/picture/bodies.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
@@ -31,6 +31,11 @@ const BODIES: { readonly [state in Tile['state']]: BodyName } = {
 const block = defineBody('block-record', () => posed({ turn: SLANT }, record(0.5)));
 const sheet = defineBody('sheet', () => placed(0, 0, 0, box('tone', 0.54, 0.11, 0.42), { turn: SLANT }));
 
+/** Stands for the older records, which have scrolled out of view. */
+const ellipsis = defineBody('earlier-records', () =>
+  leaning([-0.16, 0, 0.16].map((x) => placed(x, 0.06, 0, disc('dark', 0.055)))),
+);
+
 export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture: PictureBuilder): void {
   const { state, selected } = moment;
   const { size } = layout;
@@ -45,17 +50,15 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
     state.brokers.get(row.replica ?? leader ?? '')?.up !== true || (row.replica !== null && !isr.includes(row.replica));
   const stored: Role = isStale ? 'idle' : 'broker';
   drawFrame(moment, layout, row, picture, shown.tiles.length);
-  // The edges of the older records, closed up at the head of the lane.
-  for (let at = 0; at < Math.min(layout.rows.length > 2 ? 2 : 3, shown.earlier); at += 1)
-    picture.solid({
-      id: `${row.id}/earlier/${at}`,
-      shape: 'block',
-      x: layout.tilesX - (layout.isClose ? 0 : 0.3) - 0.1 * at,
+  if (shown.earlier > 0)
+    picture.prop({
+      id: `${row.id}/earlier`,
+      body: ellipsis,
+      x: layout.tilesX - (layout.isClose ? 0.1 : 0.2),
+      y: 0.15 * size,
       z: row.z + 0.06,
-      width: 0.06,
-      depth: 0.42 * size,
-      height: 0.56 * size,
       role: stored,
+      contour: 0,
       shadow: false,
     });
   shown.tiles.forEach((tile, at) => {
