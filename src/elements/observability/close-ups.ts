@@ -41,12 +41,25 @@ export function drawListing(
   }
   lines.forEach(({ service, body, severity, traceId }, row) => {
     const text = [hasIds && traceId && shortId(traceId), moment.name(service), body].filter(Boolean).join(' · ');
+    const isNotable = severity !== 'INFO';
+    // Coloured text alone would be fainter than the lines around it.
+    if (isNotable && !(isSearch && row === 0)) {
+      const points = block({ x: x + width / 2, z: zOf(row) }, width - 0.1, pitch);
+      picture.paint({
+        form: 'area',
+        id: `logs/band-${row}`,
+        tone: `${roleOfLog[severity]!}-body`,
+        opacity: 0.5,
+        edge: roleOfLog[severity]!,
+        points,
+      });
+    }
     picture.label({
       id: `logs/row-${row}`,
       at: { x: x + 0.15, y: 0, z: zOf(row) },
       text: text.length > rowLength ? `${text.slice(0, rowLength - 1)}…` : text,
-      role: severity === 'INFO' ? 'text' : roleOfLog[severity]!,
-      strong: severity !== 'INFO',
+      role: isNotable && isSearch && row === 0 ? roleOfLog[severity]! : 'text',
+      strong: isNotable,
       priority: 32,
       side: 'right',
       ground: 'plain',
@@ -83,7 +96,7 @@ export function drawHistogram(
     { x: end, y: lineHeight },
     { x: limit, y: lineHeight },
   ].map((corner) => ({ ...corner, z: z + 0.3 }));
-  picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.3, edge: 'fail', points: tooSlow });
+  picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.3, points: tooSlow });
   for (const ms of ticksMs) {
     const x = xOf(ms);
     const points = [0.25, 0.65].map((ahead) => ({ x, z: z + ahead * 0.6 }));
@@ -123,7 +136,17 @@ export function drawHistogram(
       });
   });
   const points = [{ ...top, y: 0 }, top];
-  picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.05, points });
+  picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
+  picture.label({
+    id: 'metrics/p95/name',
+    at: { ...top, x: top.x + 0.1, y: lineHeight - 0.35 },
+    text: 'p95',
+    role: 'text',
+    strong: true,
+    priority: 33,
+    side: 'right',
+    ground: 'plain',
+  });
   picture.label({ id: 'metrics/p95', at: top, ...p95Words(moment, p95), priority: 44, side: 'above', ground: 'pill' });
 }
 

@@ -180,7 +180,8 @@ export function drawWaterfall(
       role: span.error ? 'fail' : 'span',
       shadow: false,
       entry: `trace:${followed.traceId}`,
-      ...(span === culprit && { edge: 'text', contour: 1.5 }),
+      // An outline goes around the top face only, so this bar is flat.
+      ...(span === culprit && { edge: 'text', contour: 1.5, z: rowZ, depth: 0.42, height: 0.01 }),
     });
     picture.label({
       id: `traces/span-${row}/text`,

@@ -90,7 +90,8 @@ export function drawTrace(picture: PictureBuilder, form: LaneForm, trace: Signal
   const bar = { ...markOf('traces', form, trace), shape: 'block', width, depth: 0.3 } as const;
   picture.solid(
     kept
-      ? { ...bar, height: trace.traced ? 0.26 : 0.16 }
+      ? // An outline goes around the top face only, so the followed trace is flat.
+        { ...bar, ...(trace.traced ? { y: 0.08, depth: 0.56, height: 0.01 } : { height: 0.16 }) }
       : { ...bar, id: `out/${trace.id}`, height: 0, role: 'link', finish: 'outline' },
   );
 }
