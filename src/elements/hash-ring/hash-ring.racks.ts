@@ -64,6 +64,7 @@ const bodies = patterns.map((pattern) =>
 
 /** Layouts by server count: the number of rows, their width and spacing, and the height of the tallest rack. */
 const rowLayouts = [
+  { upTo: 4, rows: 1, span: 4.1, apart: 0, tallest: 1 },
   { upTo: 6, rows: 1, span: 4.7, apart: 0, tallest: 1 },
   { upTo: 12, rows: 2, span: 4.1, apart: 2.1, tallest: 0.85 },
   { upTo: 24, rows: 3, span: 3.9, apart: 1.45, tallest: 0.9 },

@@ -33,12 +33,19 @@ function clientAnswer({ state, text, name, last }: PartitionMoment, node: string
   if ((state.network.lost[0]?.lostUs ?? 0) > event.timeUs && state.stats.sides.get(node)!.unanswered > 0) return [];
   const { key, value, accepted, reason } = event.data;
   const entry = `${keyName(name, String(key))}=${String(value)}`;
+  // A write to a set changes one element, and does not replace the value.
+  if (accepted && state.config.resolve === 'crdt' && state.config.crdt === 'or-set')
+    return [{ ...at, text: text('network-partition.follow.changed', { value: String(value) }), outcome: 'ok' }];
   if (accepted) return [{ ...at, text: text('network-partition.follow.saved', { entry }), outcome: 'ok' }];
   const brief = text('follow.refused-short');
   const hasNoPrimary = reason === 'no-primary' || reason === 'no-quorum';
   const why = text('follow.refused', { reason: text('network-partition.follow.no-primary') });
   return [{ ...at, text: hasNoPrimary ? why : brief, brief, outcome: 'fail' }];
 }
+
+/** Whether the client has heard that its last write was refused. */
+export const isRefused = (moment: PartitionMoment, client: string): boolean =>
+  clientAnswer(moment, client).some(({ brief }) => brief === moment.text('follow.refused-short'));
 
 /** One answer is a callout. Several are plain text, which goes on the cliff, because the chasm is beside the clients. */
 function clientAnswers(moment: PartitionMoment): Answer[] {

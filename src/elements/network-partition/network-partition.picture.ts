@@ -13,6 +13,7 @@ import { crossing, layoutAt, sidesNow } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { drawMajority } from './majority.ts';
 import { messageSentence } from './message-sentence.ts';
+import { isRefused } from './network-partition.following.ts';
 import { drawServices } from './services.picture.ts';
 import { drawSiblingClocks } from './sibling-clocks.ts';
 import { keyShown, stripOf } from './tiles.ts';
@@ -61,10 +62,35 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
     layout.cracks.forEach((points, at) => {
       picture.wall({ id: `crack-${at}`, points, gap: layout.gap, state: broken ? 'open' : 'healed' });
     });
+  if (isClose && layout.cracks[0] && !isParted(state) && wasPartitioned(state, nowUs))
+    picture.label({
+      id: 'healed',
+      at: { x: layout.cracks[0].at(-1)!.x + 0.2, y: 0, z: layout.front - 0.9 },
+      text: moment.text('network-partition.seam'),
+      role: 'text',
+      priority: 18,
+      side: 'right',
+      ground: 'plain',
+    });
   drawLinks(moment, layout, picture);
   const key = keyShown(state);
   for (const node of state.nodes.values()) drawNode(moment, layout, node, key, picture);
-  for (const client of clients) picture.node(client);
+  for (const client of clients) {
+    picture.node(client);
+    const { id, x, z } = client;
+    if (isClose && follows(moment) && isRefused(moment, id))
+      picture.prop({
+        id: `${id}/refused`,
+        body: 'no-entry',
+        role: 'fail',
+        x: x + 0.42 * Math.sign(x),
+        y: 1.5,
+        z,
+        size: 1.35,
+        shadow: false,
+        node: id,
+      });
+  }
   if (key !== null && shows(moment, 'clocks')) drawSiblingClocks(moment, layout, key, picture);
   drawBin(moment, layout, picture);
   drawMajority(moment, layout, picture);

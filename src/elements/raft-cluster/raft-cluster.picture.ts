@@ -129,6 +129,18 @@ function drawClient(moment: RaftMoment, layout: ClusterLayout, picture: PictureB
       road: 0,
       ...(layout.pillars && { trim: 0.5 }),
     });
+  const answer = moment.state.client.outstanding.size === 0 ? moment.last?.('raft.client')?.data : undefined;
+  if (answer?.['ok'] && answer['op'] === 'write')
+    picture.prop({
+      id: `${clientId}/confirmed`,
+      body: 'tick',
+      role: 'ok',
+      x: from.x + 0.65,
+      y: 0.35,
+      z: from.z + 0.2,
+      size: 1.7,
+      shadow: false,
+    });
   picture.node({
     id: clientId,
     role: 'client',

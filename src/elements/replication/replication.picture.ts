@@ -297,7 +297,7 @@ function drawLinks(moment: ReplicationMoment, layout: Layout, picture: PictureBu
       picture.label({
         id: `${id}/latency`,
         link: id,
-        at: { x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 + 0.5 },
+        at: { x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 + 0.95 },
         text: text('replication.ms', { ms: Math.round(latencyUs(state, upstream.id, standby.id) / 1000) }),
         role: 'muted',
         priority: 15,

@@ -113,16 +113,6 @@ export function drawRetries(moment: SystemMoment, layout: Layout, hasArcs: boole
       const roll = 0.8 * (share - 0.6);
       picture.prop({ id: `${id}/again-${n}`, body, role: 'client', x, y: y - size / 4, z, size, roll, moves: true });
     }
-    // The error that a retry follows.
-    if (isClose(moment, layout) && !isFull && read.failures > 0)
-      picture.prop({
-        ...pointAt(0.04),
-        id: `${id}/again-cause`,
-        body: 'cross',
-        role: 'fail',
-        size: 1.1,
-        shadow: false,
-      });
     const hasRate = shows(moment, 'rates');
     if (isFlat ? hasRate || isClose(moment, layout) : isDown && isSparse(moment))
       picture.label({

@@ -214,12 +214,29 @@ function drawTraffic(
   const isApart = isDown && isSparse(moment) && 'answers' in read && read.answers > 0;
   if (!isApart || read.refusals + read.failures === 0) lane('calls', read.calls, 'client', beside(points, -0.7 * side));
   if (!('answers' in read)) return;
+  const late = cards || isDown ? 0 : lateRate(moment, link, read);
+  const hasArrow = isClose(moment, layout) && read.answers > 0 && late === 0;
   const back = beside(
     cutShare(state, link, 'calls') === 1 ? points : roads[link]!,
-    (isApart ? 1.9 : 1.5) * side,
+    (hasArrow ? 2.4 : isApart ? 1.9 : 1.5) * side,
   ).reverse();
-  const late = cards || isDown ? 0 : lateRate(moment, link, read);
   lane('answers', read.answers, 'backend', back);
+  // Without an arrow of their own, responses seem to follow that of the calls.
+  if (hasArrow) {
+    const id = `road/${links[link]!.id}/back`;
+    const way = upTo(beside(back, -0.1), 0.95);
+    picture.paint({ form: 'line', id, tone: 'text', width: 0.04, arrow: true, points: way });
+    const at = { ...along(way, 0.4), y: -0.1 };
+    picture.label({
+      id,
+      at,
+      text: moment.text('system.answers'),
+      role: 'text',
+      priority: 9,
+      side: 'below',
+      ground: 'rim',
+    });
+  }
   // They stay clear of the callee's name, and of the arrowhead.
   if (late > 0)
     lane('late', late, 'backend', upTo(upTo(lateWay(moment, layout, link), 0.87).reverse(), 0.72).reverse());

@@ -23,7 +23,7 @@ import type { SystemMoment } from './system.types.ts';
 /** The most requests per second of playback that can be followed. */
 const readable = 6;
 /** The size of a ticket, and the distance between two in a line. */
-const [SIZE, PITCH] = [1, 0.64];
+const [SIZE, PITCH] = [1, 0.76];
 /** The longest line. More than that is a pile. */
 const longest = 5;
 /** The fewest messages that travel as one bundle, if they were sent at the same instant. */
@@ -94,7 +94,7 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
     // The slots are taken in turn, so that a ticket stays in its own while requests finish in order.
     served.forEach(({ id }, at) => {
       const slot = slotOf(place, 0, (meter.started - served.length + at) % place.form.slots);
-      picture.prop({ ...ticket(id), x: slot.x, z: slot.z, size: slot.pitch / 0.62, node });
+      picture.prop({ ...ticket(id), x: slot.x, z: slot.z, size: slot.pitch / 0.74, node });
     });
   }
 

@@ -80,6 +80,8 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
   'network-partition': [
     [/^Saved (.*?)=(.*)$/, ({ arrived, got }, key, value) =>
       arrived.some(({ kind, write, request }) => kind === 'client-request' && write.key === key && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
+    [/^Change saved: (.*)$/, ({ state, arrived, got }, value) => state.config.crdt === 'or-set' &&
+      arrived.some(({ kind, write, request }) => kind === 'client-request' && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
     [/^Refused(: no primary)?$/, ({ got }, why) => got('client-reply', ({ accepted, reason }) => !accepted && (!why || /no-/.test(reason)))],
     [/^(.*?)=(.*) is lost$/, (evidence, key, values) => told(evidence, 'partition.merge', (data) => data.key === key && data.lost.join(', ') === values)],
     [/^No answer$/, ({ state, node, events }) =>

@@ -50,6 +50,7 @@ export const strings: SystemWords = {
   'system.legend.call': 'Anfrage',
   'system.legend.answer': 'Antwort',
   'system.legend.refusal': 'Fehler',
+  'system.answers': 'Antworten',
   'system.late': 'Antworten für niemanden',
   'system.retrying': '{rate} Wiederholungen/s',
   'system.retries': 'Wiederholungen',

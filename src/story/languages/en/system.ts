@@ -50,6 +50,7 @@ export const liveWords = {
   'system.legend.call': 'Request',
   'system.legend.answer': 'Response',
   'system.legend.refusal': 'Failure',
+  'system.answers': 'Answers',
   'system.late': 'Answers for nobody',
   'system.retrying': '{rate} retries/s',
   'system.retries': 'Retries',

@@ -50,6 +50,7 @@ export const strings: SystemWords = {
   'system.legend.call': 'Solicitud',
   'system.legend.answer': 'Respuesta',
   'system.legend.refusal': 'Fallo',
+  'system.answers': 'Respuestas',
   'system.late': 'Respuestas para nadie',
   'system.retrying': '{rate} reintentos/s',
   'system.retries': 'Reintentos',
