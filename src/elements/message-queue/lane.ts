@@ -33,7 +33,7 @@ const sheet = defineBody('sheet', () => placed(0, 0, 0, box('tone', 0.54, 0.11, 
 
 /** Stands for the older records, which have scrolled out of view. */
 const ellipsis = defineBody('earlier-records', () =>
-  leaning([-0.16, 0, 0.16].map((x) => placed(x, 0.06, 0, disc('dark', 0.055)))),
+  leaning([-0.16, 0, 0.16].map((x) => placed(x, 0.06, 0, disc('tone', 0.055)))),
 );
 
 export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture: PictureBuilder): void {
@@ -58,6 +58,7 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
       y: 0.15 * size,
       z: row.z + 0.06,
       role: stored,
+      tone: 'text',
       contour: 0,
       shadow: false,
     });

@@ -215,7 +215,9 @@ function drawTraffic(
   if (!isApart || read.refusals + read.failures === 0) lane('calls', read.calls, 'client', beside(points, -0.7 * side));
   if (!('answers' in read)) return;
   const late = cards || isDown ? 0 : lateRate(moment, link, read);
-  const hasArrow = isClose(moment, layout) && read.answers > 0 && late === 0;
+  // Late responses and a bin of shed requests need the arrow's place.
+  const hasArrow =
+    isClose(moment, layout) && read.answers > 0 && late + state.monitor.parts[links[link]!.to]!.shed === 0;
   const back = beside(
     cutShare(state, link, 'calls') === 1 ? points : roads[link]!,
     (hasArrow ? 2.4 : isApart ? 1.9 : 1.5) * side,

@@ -173,6 +173,15 @@ describe('the guide', () => {
       );
     });
 
+  it('puts a stop sign beside the customer who was refused, and not beside the other', async () => {
+    const [, tag] = scenes.find(([name]) => name === 'split-quorum')!;
+    for (const { picture } of await restingPictures(tag))
+      assert.deepEqual(
+        picture.solids.filter(({ body }) => body === 'no-entry').map(({ node }) => node),
+        ['c1'],
+      );
+  });
+
   it('gives each step an expectation, and pauses it at the requested time', async () => {
     for (const [name, tag] of scenes) {
       const { steps, plan, endMs } = await readDiagram(tag);

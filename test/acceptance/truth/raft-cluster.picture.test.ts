@@ -86,6 +86,20 @@ function votersByLog({ members }: ClusterState): readonly string[] {
 }
 
 describe('a close view of a Raft cluster', () => {
+  it('gives the client a tick only after a yes has reached it, and not while it waits', () => {
+    let ticks = 0;
+    for (const { state, arrived, solids, where } of framesOf(1, [at(600, 'write'), ...trouble(1)])) {
+      if (!solids.some(({ id }) => id === 'c1/confirmed')) continue;
+      ticks += 1;
+      assert.equal(state.client.outstanding.size, 0, where);
+      assert.ok(
+        arrived.some((each) => each.kind === 'client-reply' && each.ok),
+        where,
+      );
+    }
+    assert.ok(ticks > 0);
+  });
+
   it('lists the voters of the latest configuration, unless they are the servers that run', () => {
     const changes = [at(800, 'crash', 'n3'), at(1600, 'add'), at(3200, 'remove', 'n3')];
     const listed = new Set<string | undefined>();
