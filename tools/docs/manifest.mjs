@@ -27,6 +27,7 @@ const lifecycle = new Set([
   'createRenderRoot',
   'getUpdateComplete',
   'scheduleUpdate',
+  'scheduleUpdate',
   'shouldUpdate',
   'requestUpdate',
   'settings',
