@@ -149,10 +149,12 @@ export function drawBookmarks(
           small: true,
         });
     }
+    // Further along the lane, the bracket's name would cover the results.
     if (
       layout.isClose &&
       marks.length === 1 &&
       place >= 0 &&
+      place <= 1 &&
       shown.later > 0 &&
       replica.highWatermark === shown.endOffset
     )

@@ -6,7 +6,7 @@ import { nodeView } from '../../models/network-partition/views.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
 import { drawPackets } from '../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../story/picture/packets.ts';
-import { drawBin, drawCards, lossAt } from './cards.ts';
+import { binOf, drawBin, drawCards, lossAt } from './cards.ts';
 import { drawConflict } from './conflict.picture.ts';
 import { rivalsOf } from './conflict.ts';
 import { crossing, layoutAt, sidesNow } from './layout.ts';
@@ -62,7 +62,8 @@ export function drawPartition(moment: PartitionMoment, picture: PictureBuilder):
     layout.cracks.forEach((points, at) => {
       picture.wall({ id: `crack-${at}`, points, gap: layout.gap, state: broken ? 'open' : 'healed' });
     });
-  if (isClose && layout.cracks[0] && !isParted(state) && wasPartitioned(state, nowUs))
+  // A bin stands on the seam, and the word would seem to name it.
+  if (isClose && layout.cracks[0] && !isParted(state) && wasPartitioned(state, nowUs) && !binOf(moment, layout))
     picture.label({
       id: 'healed',
       at: { x: layout.cracks[0].at(-1)!.x + 0.2, y: 0, z: layout.front - 0.9 },
