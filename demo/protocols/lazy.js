@@ -13,7 +13,7 @@ for (const tag of ['mug-clocks', 'mug-order', 'mug-race']) {
   let isNear = false;
   const nearby = new IntersectionObserver(
     async (entries) => {
-      isNear = entries.at(-1).isIntersecting;
+      isNear = entries.at(-1)?.isIntersecting === true;
       if (isNear) await slowedDown();
       if (isNear) await import(`./${tag}.js`);
     },
