@@ -1,6 +1,6 @@
 /** Text with a fixed position on its mark: names on arcs and columns, values on solids. */
 import type { Camera } from '../camera.ts';
-import type { NodeMark, Picture } from '../picture.ts';
+import type { Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { boxAround } from './boxes.ts';
 import { ringTexts } from './ring-text.ts';
@@ -8,9 +8,6 @@ import { nodeSolids } from '../node-body.ts';
 import { solidTexts } from './solid-text.ts';
 import { LINE_HEIGHT, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
-
-/** A node that is entering or leaving shows its text while it is at least half present. */
-export const isThere = ({ tween }: Pick<NodeMark, 'tween'>): boolean => (tween?.presence ?? 1) >= 0.5;
 
 function blockTexts(camera: Camera, { labels, plate }: Picture): LaidText[] {
   const zoom = camera.scale / (plate.scale ?? camera.scale);

@@ -5,13 +5,13 @@ import type { SolidMark } from '../picture.ts';
 import { solidTextAt } from '../solid-shapes.ts';
 import { overlaps } from './boxes.ts';
 import { SMALLEST, valueSizes } from './names.ts';
-import { write, type LaidText } from './text.ts';
+import { isThere, write, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
 
 /** The largest size at which a solid's text fits, if any. */
 function sizeOf(camera: Camera, solid: SolidMark): number | undefined {
   const { text = '' } = solid;
-  const at = text !== '' && (solid.tween?.presence ?? 1) >= 0.5 && solidTextAt(solid);
+  const at = text !== '' && isThere(solid) && solidTextAt(solid);
   if (!at) return undefined;
   const room = at.width * camera.scale;
   // A word is more likely than a number to be wider than estimated.

@@ -1,6 +1,6 @@
 /** Laid-out text, and a helper that centres it on a point in the scene. */
 import type { Camera } from '../camera.ts';
-import type { Point, Role } from '../picture.ts';
+import type { NodeMark, Point, Role, SolidMark } from '../picture.ts';
 import { boxAround, type Box } from './boxes.ts';
 import { textWidth } from './widths.ts';
 
@@ -34,6 +34,9 @@ export interface LaidText extends Box {
 /** Whether a text needs a rim in the ground's colour, because anything may lie under it. Ink is on its own object. */
 export const hasRim = ({ kind, tone, ground }: Pick<LaidText, 'kind' | 'tone' | 'ground'>): boolean =>
   kind !== 'block' && !ground && !tone.endsWith('ink');
+
+/** A mark that is entering or leaving shows its text while it is at least half present. */
+export const isThere = ({ tween }: NodeMark | SolidMark): boolean => (tween?.presence ?? 1) >= 0.5;
 
 /** The content and style of a text, without its position. */
 export type Words = Pick<LaidText, 'key' | 'id' | 'kind' | 'text' | 'role' | 'size' | 'tone'>;

@@ -5,7 +5,7 @@ import { packetPoint } from '../packet-path.ts';
 import type { LabelMark, NodeMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { boxAround, gapBetween, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
-import { isThere } from './fixed.ts';
+import { isThere } from './text.ts';
 import type { Said, Wish } from './measure.ts';
 import { inTwoLines, isName, nameSize, SMALLEST } from './names.ts';
 import type { Seeker } from './sides.ts';

@@ -6,7 +6,7 @@ import type { Camera, Projected } from '../../../scene/camera.ts';
 import type { Dot } from '../../../scene/hull.ts';
 import { isSame } from '../../../scene/is-same.ts';
 import { boxAround, nodeBox, overlaps, solidBox } from '../../../scene/layout/boxes.ts';
-import { isThere } from '../../../scene/layout/fixed.ts';
+import { isThere } from '../../../scene/layout/text.ts';
 import { layoutLabels } from '../../../scene/layout/labels.ts';
 import type { LabelMemory, LaidText } from '../../../scene/layout/labels.ts';
 import { labelledPackets } from '../../../scene/layout/wishes.ts';
@@ -49,7 +49,7 @@ const solidAnchor = whileStanding((solid: SolidMark): Anchor => ({
 const anchorsOf = ({ nodes, labels, solids, packets }: Picture): Anchor[] => [
   ...nodes.filter(isThere).map(nodeAnchor),
   ...labels.map(labelAnchor),
-  ...solids.filter((solid) => solid.text && (solid.tween?.presence ?? 1) >= 0.5).map(solidAnchor),
+  ...solids.filter((solid) => solid.text && isThere(solid)).map(solidAnchor),
   ...packets.map((packet) => ({
     key: `packet/${packet.id}`,
     at: packetPoint(packet),
