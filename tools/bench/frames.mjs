@@ -58,16 +58,21 @@ export async function openPlaying(browser, url) {
   return page;
 }
 
-export async function frameCost(page) {
+/** Returns a function that reads the processor time that a page's main thread has used, in ms. */
+export async function busyTimer(page) {
   const session = await page.createCDPSession();
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const busy = async () =>
-    (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
+  return async () =>
+    1000 * (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
+}
+
+export async function frameCost(page) {
+  const busy = await busyTimer(page);
   const costs = [];
   for (let round = 0; round < rounds; round += 1) {
     const before = await busy();
     await page.evaluate((count) => window.playFrames(count), framesPerRound);
-    costs.push((((await busy()) - before) * 1000) / framesPerRound);
+    costs.push(((await busy()) - before) / framesPerRound);
   }
   return costs.sort((a, b) => a - b)[rounds >> 1];
 }
