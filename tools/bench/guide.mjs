@@ -40,7 +40,7 @@ export async function arriveAt(step) {
   let isReady = false;
   for (let tries = 0; tries < 400; tries += 1) {
     if (!step.hasAttribute('aria-current')) {
-      scrollBy({ top: step.getBoundingClientRect().top - innerHeight / 2, behavior: 'instant' });
+      window.scrollBy({ top: step.getBoundingClientRect().top - window.innerHeight / 2, behavior: 'instant' });
       // The step that the reader settles on is shown after 120 ms.
       await pause(160);
     }

@@ -33,8 +33,8 @@ function alongSlider(slider) {
   if (!input) return [];
   // On a phone, the stage covers the upper half of the window.
   const { top, bottom } = input.getBoundingClientRect();
-  if (top < 0.6 * innerHeight || bottom > innerHeight)
-    scrollBy({ top: bottom + 40 - innerHeight, behavior: 'instant' });
+  if (top < 0.6 * window.innerHeight || bottom > window.innerHeight)
+    window.scrollBy({ top: bottom + 40 - window.innerHeight, behavior: 'instant' });
   const { x, y, width, height } = input.getBoundingClientRect();
   return Array.from({ length: 10 }, (_, at) => [x + 4 + (at * (width - 8)) / 9, y + height / 2]);
 }
@@ -65,7 +65,7 @@ async function drag(page, [start, ...points]) {
 /** Drags each slider on a page, and returns the longest task of each drag that changed a diagram. */
 async function dragAll(page, selector, along) {
   const drags = [];
-  await page.evaluate(() => addEventListener('ds-change', () => (window.hasChanged = true), true));
+  await page.evaluate(() => window.addEventListener('ds-change', () => (window.hasChanged = true), true));
   for (const slider of await page.$$(selector)) {
     const step = (await slider.evaluateHandle((each, steps) => each.closest(steps), stepSelector)).asElement();
     if (step) await step.evaluate(arriveAt);
