@@ -13,7 +13,15 @@ export const isReplay = ({ parts }: Source): boolean => replays.has(parts.sessio
 
 const settingsOf = ({ element }: Source): HasSettings => element as unknown as HasSettings;
 
-function restart(source: Source, parameter: Parameter, value: SettingValue, write: () => void, nowMs: number): void {
+interface Replay {
+  /** Defaults to the playhead. */
+  readonly timeMs?: number | undefined;
+  /** Even a short story is then replayed in slices. */
+  readonly isDragging?: boolean;
+}
+
+function restart(source: Source, parameter: Parameter, value: SettingValue, write: () => void, how: Replay): void {
+  const { timeMs: nowMs = source.nowMs, isDragging } = how;
   const { story } = source;
   const { session } = source.parts;
   const { recipe } = withValue(story, parameter, value);
@@ -30,12 +38,12 @@ function restart(source: Source, parameter: Parameter, value: SettingValue, writ
     const { actions } = session.steps.length > 0 ? fresh : recipe;
     if (isSameStory)
       session.run.restart({ ...fresh, settings: { ...fresh.settings, ...Object.fromEntries(off) }, actions });
-    session.playhead.enter(nowMs, nowMs);
+    session.playhead.enter(nowMs, nowMs, isDragging);
   }
   if (isSameStory) replays.add(session.run);
 }
 
-export function replay(source: Source, parameter: Parameter, value: SettingValue, timeMs = source.nowMs): void {
+export function replay(source: Source, parameter: Parameter, value: SettingValue, how: Replay = {}): void {
   const [name, written] = parameter.write(source.story.recipe.settings, value);
   const { session } = source.parts;
   const { action } = parameter;
@@ -45,7 +53,7 @@ export function replay(source: Source, parameter: Parameter, value: SettingValue
   if (parameter.spec.change === 'view') write();
   else {
     session.edits.set(name, action && ((actions) => action.write(actions, value)));
-    restart(source, parameter, value, write, timeMs);
+    restart(source, parameter, value, write, how);
   }
   fire(source.element, 'ds-change', { name, value: written });
 }

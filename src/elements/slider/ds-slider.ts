@@ -9,6 +9,7 @@ import { loadPart } from '../base/page/load-part.ts';
 import { define } from '../base/page/define.ts';
 import { sliderParameter } from '../../story/run/action-parameter.ts';
 import { settingText, withValue } from '../../story/run/parameters.ts';
+import { nextTask } from '../../story/run/slices.ts';
 import type { Story } from '../../story/story.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
@@ -191,6 +192,8 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
     if (steps && !steps.controls) await steps.loadControls().catch(() => undefined);
     if (session?.clock.underway)
       await Promise.race([session.playhead.seeking.arrived(), new Promise((resolve) => setTimeout(resolve, 250))]);
+    // A pointer's move shares its task with a frame. The thumb should not wait for the new run.
+    else if (this.#wanted!.isDragging) await nextTask();
     const wanted = this.#wanted!;
     this.#wanted = undefined;
     if (this.#control) this.#apply(this.#control.parameters, wanted);
@@ -202,7 +205,8 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
     const varied = this.sources.map((source, at) => [source, parameters[at]!] as const);
     const apply = (timeMs?: number): void => {
       for (const [source, parameter] of varied)
-        if (!this.closest('ds-challenge')?.choose?.(parameter, value)) replay(source, parameter, value, timeMs);
+        if (!this.closest('ds-challenge')?.choose?.(parameter, value))
+          replay(source, parameter, value, { timeMs, isDragging });
     };
     const place = this.#place;
     if (!place?.steps.controls) return apply();

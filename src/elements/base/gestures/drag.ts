@@ -131,7 +131,7 @@ export class Drag<Config extends object, State> {
     const hold = (): void =>
       queueMicrotask(() => {
         clock.pause('author');
-        void playhead.go(atMs);
+        void playhead.go(atMs, undefined, true);
       });
     const goOn = (): void => {
       if (wasPlaying && playhead.destinationMs === atMs) clock.play('author');

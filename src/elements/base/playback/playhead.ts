@@ -81,9 +81,9 @@ export class Playhead {
   }
 
   /** Seeks to the time of a saved run that has just replaced the previous run. */
-  enter(timeMs: number, from: number): void {
+  enter(timeMs: number, from: number, patient?: boolean): void {
     this.isExtended = this.#session.touched || timeMs > this.#session.storyMs;
-    void this.go(timeMs);
+    void this.go(timeMs, undefined, patient);
     this.emitSeek(from);
   }
 
