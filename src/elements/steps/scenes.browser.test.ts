@@ -55,6 +55,16 @@ describe('<ds-steps> with several scenes', () => {
     assert.equal(page.querySelector('figure')!.offsetHeight, offsetHeight);
   });
 
+  it('follows the steps again when the reader returns from far away', async () => {
+    page.style.paddingBottom = '600vh';
+    scrollTo(0, 1e5);
+    await until(() => states().endsWith('current'), 'the last scene');
+    scrollTo(0, 0);
+    await until(() => states().startsWith('current'), 'the first scene');
+    page.querySelectorAll('p')[3]!.scrollIntoView();
+    await until(() => states().endsWith('current'), 'the last scene again');
+  });
+
   it('skips scripted actions after the reader acts, and shows the response', async () => {
     const diagram = scenes()[0]!;
     await until(() => diagram.currentTime === 200 && !diagram.playing, 'the step at rest');

@@ -62,7 +62,7 @@ export class Scenes {
   #request = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #observer = new MutationObserver(() => this.#refresh());
-  readonly #approach = new IntersectionObserver((entries) => entries.at(-1)!.isIntersecting && this.#track(), {
+  readonly #approach = new IntersectionObserver((entries) => this.#follow(entries.at(-1)!.isIntersecting), {
     rootMargin: '150% 0px',
   });
   readonly #onHashChange = () => this.#followHash();
@@ -135,10 +135,14 @@ export class Scenes {
     this.#approach.observe(this.#host);
   }
 
+  #follow(isNear: boolean): void {
+    if (this.#tracker) this.#tracker.isResting = !isNear && this.#steps.every((step) => this.#host.contains(step));
+    else if (isNear) this.#track();
+  }
+
   /** Tracking measures the steps and loads the scene, so it waits until the element is near. */
   #track(): StepTracker | null {
     if (this.#tracker || !this.#holder) return this.#tracker;
-    this.#approach.disconnect();
     const tracker = (this.#tracker = new StepTracker(this.#holder, (step, asked) => this.#show(step, asked)));
     tracker.track(this.#steps);
     this.#shown = undefined;

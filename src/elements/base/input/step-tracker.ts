@@ -25,9 +25,10 @@ export class StepTracker {
   #steps: readonly Element[] = [];
   #current: Element | null = null;
   #driven: Element | null = null;
-  #observers: readonly IntersectionObserver[] = [];
+  #observers: IntersectionObserver[] = [];
   /** The observed line, in px from the bottom of the viewport. */
   #observed = 0;
+  #isResting = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #pinnedUntil = 0;
   /** Scroll position at which keyboard focus or a control selected the current step. It stays current until the page scrolls. */
@@ -76,12 +77,17 @@ export class StepTracker {
     this.#evaluate();
   }
 
+  /** An observer costs time in every frame for each of its steps, so the tracker can rest while they are all far away. */
+  set isResting(isResting: boolean) {
+    this.#isResting = isResting;
+    this.#evaluate();
+  }
+
   #release(): void {
     this.#stopCaret?.();
     removeEventListener('resize', this.#onResize);
     removeEventListener('scroll', this.#onScroll);
-    for (const observer of this.#observers) observer.disconnect();
-    this.#observers = [];
+    this.#unobserve();
     clearTimeout(this.#timer);
     for (const step of this.#steps) {
       step.removeEventListener('click', this.#onClick);
@@ -94,10 +100,15 @@ export class StepTracker {
     this.#pinnedUntil = 0;
   }
 
+  #unobserve(): void {
+    for (const observer of this.#observers.splice(0)) observer.disconnect();
+  }
+
   /** Observes two lines, half the hysteresis above and below the reading line. Crossing either triggers an update. */
   #observe(below: number): void {
+    if (this.#isResting) return this.#unobserve();
     if (this.#observers.length > 0 && below === this.#observed) return;
-    for (const observer of this.#observers) observer.disconnect();
+    this.#unobserve();
     this.#observed = below;
     this.#observers = [-hysteresis / 2, hysteresis / 2].map((offset) => {
       const observer = new IntersectionObserver(() => this.#evaluate(), {
