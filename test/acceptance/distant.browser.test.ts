@@ -41,6 +41,25 @@ async function settled(visit: Visit, selector: string): Promise<void> {
   await frames(10);
 }
 
+describe('a diagram on screen', () => {
+  afterEach(leave);
+
+  it('starts after the task that defines it, and its first picture stays in place until then', async () => {
+    const visit = await open(`<style>:not(:defined) { padding: 24px }</style>${ring}<script type="module">
+      while (!ring.shadowRoot) await new Promise(requestAnimationFrame);
+      await customElements.whenDefined('ds-hash-ring');
+      const { ready } = ring;
+      const picture = ring.shadowRoot.querySelector('.first-picture');
+      const offset = picture.getBoundingClientRect().x - ring.getBoundingClientRect().x;
+      const isDormant = ring.dormant !== null;
+      await ready;
+      document.title = JSON.stringify({ offset, isDormant });</script>`);
+    await until(() => visit.page.title !== '', 'the first frame', 3000);
+    assert.deepEqual(JSON.parse(visit.page.title), { offset: 0, isDormant: true });
+    assert.ok(!visit.one('#ring').hasAttribute('data-ds-distant'));
+  });
+});
+
 describe('an element far from the viewport', () => {
   afterEach(leave);
 

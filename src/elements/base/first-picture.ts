@@ -18,6 +18,7 @@ import type { FirstPicture } from '../../story/concept.ts';
 import { parseDuration } from '../../models/kernel/grammar.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
+import { cancelPadding, expected } from './page/hand-over.ts';
 import { schemeOf } from './page/page-scheme.ts';
 import { isEnglish, isRightToLeft, languageOf, prefersReducedMotion } from './page/preferred.ts';
 import { element as elementOf, node, path, textOver, svgText } from '../../scene/flat/svg-elements.ts';
@@ -168,6 +169,7 @@ export async function showFirstPicture<Config extends object, State>(
   element: HTMLElement,
   firstPicture: FirstPicture<Config, State>,
 ): Promise<void> {
+  if (!customElements.get(element.localName)) expected.add(element);
   const language = languageOf(element);
   if (isEnglish(language)) return drawFirstPicture(element, firstPicture);
   const nothing = (): void => undefined;
@@ -228,8 +230,7 @@ async function drawFirstPicture<Config extends object, State>(
     ['height', content && !compact ? Math.ceil(content.height + inset.top) + footer : height],
     ['font-family', 'Inter, ui-sans-serif, system-ui, sans-serif'],
   ]);
-  // Cancel out padding that is meant for fallback text: `:not(:defined) { padding: 24px }`.
-  surface.style.margin = getComputedStyle(element).padding.replace(/(^| )/g, '$1-');
+  cancelPadding(element, surface);
   surface.style.verticalAlign = 'top';
   const attach = (): void => element.attachShadow({ mode: 'open' }).append(surface);
   if (content) {

@@ -1,5 +1,6 @@
 import { nextTask } from '../../../story/run/slices.ts';
 import { demand, distantAttribute } from './distant.ts';
+import { cancelPadding, expected } from './hand-over.ts';
 import { StyledElement } from './styled-element.ts';
 import { whenNear } from './visibility.ts';
 
@@ -29,9 +30,19 @@ export abstract class DeferredElement extends StyledElement {
   }
 
   override connectedCallback(): void {
-    if (this.#hasStarted || !this.canWait) return this.startUp();
+    if (this.#hasStarted) return this.startUp();
+    const { canWait } = this;
+    if (canWait) expected.delete(this);
+    else if (!expected.has(this)) return this.startUp();
     this.dormant ??= new Promise((resolve) => (this.#resolveDormant = resolve));
-    this.wait((this.#waiting = new AbortController()).signal);
+    const { signal } = (this.#waiting = new AbortController());
+    this.wait(signal);
+    if (canWait) return;
+    // Until the first render, the element must look as it did before it was defined.
+    this.setAttribute(distantAttribute, '');
+    const firstPicture = this.shadowRoot?.querySelector('svg');
+    if (firstPicture) cancelPadding(this, firstPicture);
+    void this.#startSoon(signal);
   }
 
   override disconnectedCallback(): void {
@@ -46,14 +57,15 @@ export abstract class DeferredElement extends StyledElement {
 
   /** Listens for reasons to start, until the signal aborts. */
   protected wait(signal: AbortSignal): void {
-    const startSoon = async (): Promise<void> => {
-      // Yields first, because all observer callbacks run in the same task.
-      await nextTask();
-      if (signal.aborted) return;
-      this.#isUnhurried = true;
-      this.wake();
-    };
-    signal.onabort = whenNear(this, () => void startSoon(), startMargin);
+    signal.onabort = whenNear(this, () => void this.#startSoon(signal), startMargin);
+  }
+
+  /** Yields first, because all observer callbacks run in the same task, as do all upgrades. */
+  async #startSoon(signal: AbortSignal): Promise<void> {
+    await nextTask();
+    if (signal.aborted) return;
+    this.#isUnhurried = true;
+    this.wake();
   }
 
   /** Takes the place of `connectedCallback`. */
@@ -61,6 +73,7 @@ export abstract class DeferredElement extends StyledElement {
     const wasDormant = this.dormant !== null;
     this.#hasStarted = true;
     this.dormant = null;
+    expected.delete(this);
     this.#waiting?.abort();
     this.#resolveDormant?.();
     this.beforeConnected(wasDormant);
@@ -84,6 +97,7 @@ export abstract class DeferredElement extends StyledElement {
   }
 
   protected override getUpdateComplete(): Promise<boolean> {
+    if (this.dormant && expected.has(this)) return this.dormant.then(() => super.getUpdateComplete());
     this.wake();
     return super.getUpdateComplete();
   }

@@ -50,6 +50,7 @@ export class Loading {
     if (!firstPicture || !canvas || firstPicture.parentElement === canvas) return;
     makeRoom();
     firstPicture.querySelector('.panel')?.remove();
+    firstPicture.style.margin = '';
     firstPicture.setAttribute('height', '100%');
     firstPicture.setAttribute('preserveAspectRatio', 'xMinYMin slice');
     firstPicture.setAttribute('aria-hidden', 'true');
