@@ -164,3 +164,6 @@ export function clock(ms) {
   const whole = Math.max(0, Math.round(ms));
   return `${Math.floor(whole / 60_000)}:${String(Math.floor(whole / 1000) % 60).padStart(2, '0')}.${String(whole % 1000).padStart(3, '0')}`;
 }
+
+/** Lets the browser paint and handle input in the middle of long work. */
+export const nextTask = () => new Promise((resolve) => setTimeout(resolve));

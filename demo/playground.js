@@ -1,7 +1,7 @@
 // The playground: one diagram, with controls generated from the manifest. It uses only the public API: elements,
 // attributes, events and methods. Settings are stored in the URL fragment so that they can be shared.
 import { catalogue, entryOf } from './catalogue.js';
-import { glyph, make, messageOf, one, part, tabs, timedChildren } from './dom.js';
+import { glyph, make, messageOf, nextTask, one, part, tabs, timedChildren } from './dom.js';
 import { classOf, readManifest, reconciled } from './manifest.js';
 import { actionsPanel, attributesPanel, eventsPanel, stylePanel } from './panels.js';
 import { seedPanel } from './seeds.js';
@@ -426,6 +426,8 @@ async function open(tag, given) {
   listen(of);
   if (known) applyParameters(of, given, known);
   stage.replaceChildren(figure);
+  await nextTask();
+  if (of !== shown) return;
   if (known) describe(of, known);
   const slow = setTimeout(
     () =>
@@ -553,6 +555,7 @@ try {
   manifest.problem = messageOf(error);
 }
 listElements();
+await nextTask();
 const opened = openAddress();
 listenToControls();
 part('writing').inert = false;

@@ -104,6 +104,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#throttle = new LoadThrottle(context);
     this.#warmUp = new WarmUp({
       layOut: this.#layOut,
+      fit: () => this.shots.fitStage(this.#shell),
       shoot: () => this.shots.take(this.#shell, this.#medium, ticker.now()),
       prepare: (shot, hasTime) => !host.isConnected || painters.warmUp(this.#shell!.canvas!, shot, hasTime),
       paint: () => this.#onFrame(ticker.now()),

@@ -3,6 +3,8 @@ import { inSlices, nextTask } from '../../../story/run/slices.ts';
 
 interface Steps {
   layOut(): void;
+  /** Sizes the stage, which for a system takes its whole layout. */
+  fit(): void;
   shoot(): Shot | undefined;
   /** Returns true when the painter has nothing left to prepare. */
   prepare(shot: Shot, hasTime: () => boolean): boolean;
@@ -32,6 +34,8 @@ export class WarmUp {
     try {
       await nextTask();
       this.#steps.layOut();
+      await nextTask();
+      this.#steps.fit();
       await nextTask();
       const shot = this.#steps.shoot();
       // The picture is waiting for code, whose arrival asks for another paint.

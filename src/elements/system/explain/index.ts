@@ -5,6 +5,7 @@ import type { NodeConfig } from '../../../models/system/config.ts';
 import { strings } from '../../../story/languages/en/explain.ts';
 import { fetchWords } from '../../../story/languages/index.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
+import { nextTask } from '../../../story/run/slices.ts';
 import type { Story } from '../../../story/story.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { crashTable } from './crash-table.ts';
@@ -96,6 +97,8 @@ export async function doubtsOf(story: Story, options: TrialOptions = {}): Promis
 /** All texts are in the language of the story. Rejects if the description was not fully read. */
 export async function explain(story: Story, options: ExplainOptions = {}): Promise<Explanation> {
   await Promise.all(['what-if', 'explain'].map((table) => fetchWords(story.text.tag, table)));
+  // The caller has usually waited for the first frame, whose task is long enough.
+  await nextTask();
   options.signal?.throwIfAborted();
   const subject = subjectOf(story);
   const { config, source, nameOf, text } = subject;
