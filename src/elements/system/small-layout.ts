@@ -27,6 +27,8 @@ const ample = 36;
 const maxParts = 10;
 /** The room in front of a level road, for responses that come too late. */
 const LEDGE = 1.7;
+/** The most that a layout shrinks, in units, when a smaller scale lets names slip past each other. */
+const SHRINKAGE = 1.2;
 
 interface Plan {
   readonly isDown: boolean;
@@ -80,9 +82,13 @@ function placed(sized: Sized, unit: number): Columns {
 
 /** The largest scale, in px per unit, at which everything fits. */
 function largest(sized: Sized, stage: typeof stages.wide | typeof stages.tall): number {
+  let limit = Infinity;
   for (let unit: number = sizes.most; unit > sizes.least; unit *= 0.97) {
+    if (unit > limit) continue;
     const { width, depth } = placed(sized, unit);
     if (width * unit <= stage.width && depth * unit <= stage.height) return unit;
+    // A smaller scale leaves the layout about as many units wide and deep, or more, since names keep their size.
+    limit = SHRINKAGE * Math.min(stage.width / width, stage.height / depth);
   }
   return sizes.least;
 }
