@@ -17,33 +17,39 @@ export interface Spacing extends Size {
   readonly rows: readonly Row[];
 }
 
-/** `right` is at least `distance` to the right of `left`. */
+/** `right` is at least `distance` to the right of `left`. Both are indices of items. */
 interface Constraint {
-  readonly left: Item;
-  readonly right: Item;
+  readonly left: number;
+  readonly right: number;
   readonly distance: number;
 }
 
+const POINT: Size = { width: 0, height: 0 };
+
 const sizeOf = ({ kind, of }: Item, { nodes, labels }: Sizes): Size =>
-  (kind === 'node' ? nodes[of] : kind === 'label' ? labels[of] : undefined) ?? { width: 0, height: 0 };
+  (kind === 'node' ? nodes[of] : kind === 'label' ? labels[of] : undefined) ?? POINT;
+
+const isLine = ({ kind }: Item): boolean => kind === 'bend' || kind === 'label';
 
 /** Ordered by their right item, so that one pass satisfies them all. */
 function constraintsOf({ items, sides }: Skeleton, sizes: Sizes, isTurned: boolean): readonly Constraint[] {
   const constraints: Constraint[] = [];
-  const latest: (Item | undefined)[] = [];
-  for (const right of items) {
-    for (let row = right.first; row <= right.last; row += 1) {
+  const latest: (number | undefined)[] = [];
+  items.forEach((item, right) => {
+    for (let row = item.first; row <= item.last; row += 1) {
       const left = latest[row];
       latest[row] = right;
-      if (!left) continue;
-      const isLine = [left, right].some(({ kind }) => kind === 'bend' || kind === 'label');
-      const title = isTurned && left.kind === 'left' ? sizes.titles[left.of]!.width : 0;
-      const halves = (sizeOf(left, sizes).width + sizeOf(right, sizes).width) / 2;
-      constraints.push({ left, right, distance: halves + title + (isLine ? LINE_GAP : NODE_GAP) });
+      if (left === undefined) continue;
+      const before = items[left]!;
+      const title = isTurned && before.kind === 'left' ? sizes.titles[before.of]!.width : 0;
+      const halves = (sizeOf(before, sizes).width + sizeOf(item, sizes).width) / 2;
+      const gap = isLine(before) || isLine(item) ? LINE_GAP : NODE_GAP;
+      constraints.push({ left, right, distance: halves + title + gap });
     }
-    if (right.kind === 'right')
-      constraints.push({ left: sides[right.of]![0], right, distance: sizes.titles[right.of]!.width + 2 * PADDING });
-  }
+    if (item.kind !== 'right') return;
+    const left = items.indexOf(sides[item.of]![0]);
+    constraints.push({ left, right, distance: sizes.titles[item.of]!.width + 2 * PADDING });
+  });
   return constraints;
 }
 
@@ -55,29 +61,29 @@ function spaceAcross(
 ): Pick<Spacing, 'xs' | 'width'> {
   const { items } = skeleton;
   const constraints = constraintsOf(skeleton, sizes, isTurned);
-  const half = (item: Item): number => sizeOf(item, sizes).width / 2;
-  const each = (x: (item: Item) => number) => new Map(items.map((item) => [item, x(item)]));
-  const pushRight = (xs: Map<Item, number>) =>
-    constraints.reduce(
-      (_, { left, right, distance }) => xs.set(right, Math.max(xs.get(right)!, xs.get(left)! + distance)),
-      xs,
-    );
-  const pushLeft = (xs: Map<Item, number>) =>
-    constraints.reduceRight(
-      (_, { left, right, distance }) => xs.set(left, Math.min(xs.get(left)!, xs.get(right)! - distance)),
-      xs,
-    );
-  const leftmost = pushRight(each(half));
-  const needed = Math.max(0, ...items.map((item) => leftmost.get(item)! + half(item)));
-  const start = Math.min(...items.map((item) => item.x - half(item)));
-  const wanted = Math.max(1, ...items.map((item) => item.x + half(item) - start));
+  const halves = items.map((item) => sizeOf(item, sizes).width / 2);
+  const pushRight = (xs: number[]): number[] =>
+    constraints.reduce((_, { left, right, distance }) => {
+      xs[right] = Math.max(xs[right]!, xs[left]! + distance);
+      return xs;
+    }, xs);
+  const pushLeft = (xs: number[]): number[] =>
+    constraints.reduceRight((_, { left, right, distance }) => {
+      xs[left] = Math.min(xs[left]!, xs[right]! - distance);
+      return xs;
+    }, xs);
+  const leftmost = pushRight([...halves]);
+  const needed = Math.max(0, ...halves.map((half, at) => leftmost[at]! + half));
+  const start = Math.min(...items.map(({ x }, at) => x - halves[at]!));
+  const wanted = Math.max(1, ...items.map(({ x }, at) => x + halves[at]! - start));
   const width = Math.max(needed, Math.min(wanted, available, isTurned ? needed * 1.25 : Infinity));
-  const rightmost = pushLeft(each((item) => width - half(item)));
-  const target = (item: Item): number =>
-    Math.max(leftmost.get(item)!, Math.min(rightmost.get(item)!, ((item.x - start) * width) / wanted));
+  const rightmost = pushLeft(halves.map((half) => width - half));
+  const targets = items.map(({ x }, at) =>
+    Math.max(leftmost[at]!, Math.min(rightmost[at]!, ((x - start) * width) / wanted)),
+  );
   // Both solutions satisfy the constraints, so their mean does too, and it favours neither side.
-  const [one, other] = [pushRight(each(target)), pushLeft(each(target))];
-  return { width, xs: each((item) => (one.get(item)! + other.get(item)!) / 2) };
+  const [one, other] = [pushRight([...targets]), pushLeft(targets)];
+  return { width, xs: new Map(items.map((item, at) => [item, (one[at]! + other[at]!) / 2])) };
 }
 
 function rowHeights({ items, nodes, rowCount }: Skeleton, sizes: Sizes, isTurned: boolean): readonly number[] {

@@ -36,13 +36,14 @@ function fill(pieces: readonly string[], fits: (line: string) => boolean): reado
 /** Keeps all of the text, including its line breaks. A long word may exceed `maxWidth`. */
 export function wrap(text: string, maxWidth: number, size: number, weight = 400): TextBlock {
   const widthOf = (line: string): number => textWidth(line, size, weight) * RESERVE ** (weight > 500 ? 2 : 1);
+  const fits = (line: string): boolean => widthOf(line) <= maxWidth;
   const piecesOf = (line: string): readonly string[] =>
     line
       .split(breaks)
       .flatMap((word) => (widthOf(word) > Math.max(maxWidth, 120) ? word.split(/(?<=\p{Ll}{2})(?=\p{Lu})/u) : word))
-      .flatMap((word) => (widthOf(word) > LONGEST_WORD ? fill([...word], (part) => widthOf(part) <= maxWidth) : word));
+      .flatMap((word) => (widthOf(word) > LONGEST_WORD ? fill([...word], fits) : word));
   const lines = (text === '' ? [] : text.split('\n'))
-    .flatMap((line) => fill(piecesOf(line), (part) => widthOf(part) <= maxWidth))
+    .flatMap((line) => (fits(line) ? line : fill(piecesOf(line), fits)))
     .map((line) => line.trimEnd());
   return {
     text: lines.join('\n'),

@@ -88,11 +88,14 @@ const wrapLabel = (label: string, { measure }: Style): TextBlock =>
 
 export function typeset(content: Content, style: Style): Typeset {
   const { nodes, links, zones, graph } = content;
-  const portsOf = (node: number, side: 'from' | 'to'): number =>
-    graph.edges.filter((edge) => edge[side] === node && !edge.isHidden).length;
+  const ports = nodes.map(() => ({ from: 0, to: 0 }));
+  for (const { from, to } of graph.edges.filter(({ isHidden }) => !isHidden)) {
+    ports[from]!.from += 1;
+    ports[to]!.to += 1;
+  }
   return {
     nodes: nodes.map((node, at) =>
-      cardOf(node, style, scaleOf(content, style), Math.max(portsOf(at, 'from'), portsOf(at, 'to'))),
+      cardOf(node, style, scaleOf(content, style), Math.max(ports[at]!.from, ports[at]!.to)),
     ),
     labels: links.map(({ label }, at) =>
       padded(wrapLabel(style.hasLinkLabels && !graph.edges[at]!.isHidden ? label : '', style)),

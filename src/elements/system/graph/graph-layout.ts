@@ -30,18 +30,21 @@ function placeTitle(title: string, zone: Box, { routes, labels, nodes, groups }:
   const inner = groups.filter(({ top }) => top > zone.top);
   const boxes = [...labels, ...nodes, ...inner].filter((box) => box !== undefined).filter((box) => overlaps(box, zone));
   const longestWord = Math.max(...title.split(' ').map((word) => wrapTitle(word, Infinity).width));
-  const candidates = [whole, wrapTitle(title, Math.max(longestWord + 1, 0.7 * whole.width))].flatMap((block) =>
-    Array.from({ length: 25 }, (_, step) => {
-      const x = zone.left + 7 + block.width / 2 + ((zone.right - zone.left - 14 - block.width) * step) / 24;
-      const y = zone.top + (block === whole ? 4 : 1) + block.height / 2;
+  let best = { covered: Infinity, title: { ...whole, x: 0, y: 0 } };
+  for (const block of [whole, wrapTitle(title, Math.max(longestWord + 1, 0.7 * whole.width))]) {
+    const y = zone.top + (block === whole ? 4 : 1) + block.height / 2;
+    const [first, travel] = [zone.left + 7 + block.width / 2, zone.right - zone.left - 14 - block.width];
+    const track = boxAround(first + travel / 2, y, Math.abs(travel) + block.width + 10, block.height);
+    const near = routes.filter((route) => crosses(route, track));
+    for (let step = 0; step <= 24 && best.covered > 0; step += 1) {
+      const x = first + (travel * step) / 24;
       const box = boxAround(x, y, block.width + 8, block.height);
       const covered =
-        routes.filter((route) => crosses(route, box)).length +
-        100 * boxes.filter((other) => overlaps(other, box)).length;
-      return { covered, title: { ...block, x, y } };
-    }),
-  );
-  return candidates.reduce((best, each) => (each.covered < best.covered ? each : best)).title;
+        near.filter((route) => crosses(route, box)).length + 100 * boxes.filter((other) => overlaps(other, box)).length;
+      if (covered < best.covered) best = { covered, title: { ...block, x, y } };
+    }
+  }
+  return best.title;
 }
 
 function toLayout(content: Content, { style, sizes }: Choice, placed: Placement, room: Size): Layout {

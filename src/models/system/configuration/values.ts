@@ -66,10 +66,11 @@ export function valuesOf(
   place: string,
   tell: (problem: Problem) => void,
 ): Values {
-  const names = new Map([...specs].map(([name, spec]) => [attributeOf(name, spec), name]));
+  const nameOf = (attribute: string): string | undefined =>
+    [...specs].find(([name, spec]) => attributeOf(name, spec) === attribute)?.[0];
   const values: Record<string, SettingValue> = {};
   for (const [attribute, text] of Object.entries(attributes)) {
-    const name = specs.has(attribute) ? attribute : names.get(attribute.toLowerCase());
+    const name = specs.has(attribute) ? attribute : nameOf(attribute.toLowerCase());
     if (name === undefined) {
       tell(unknownAttributeProblem(place, attribute, text));
       continue;
