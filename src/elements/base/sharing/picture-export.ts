@@ -93,10 +93,11 @@ export class PictureExport<Config extends object, State> {
       if (typeof value !== 'number' || !(value >= narrowest && value <= widest))
         throw new RangeError(`${method}({${name}}) must be from ${narrowest} to ${widest}`);
     }
-    const root = this.#context.host.shadowRoot?.querySelector<HTMLElement>('.root');
+    const { host } = this.#context;
+    // Flush pending changes, including colours. This call may have started the diagram.
+    if (host.isConnected || host.shadowRoot) this.#stage.renderNow();
+    const root = host.shadowRoot?.querySelector<HTMLElement>('.root');
     if (!root) throw new Error('the diagram has not rendered yet; await its ready promise first');
-    // Flush pending changes, including colours.
-    this.#stage.renderNow();
     const { scheme, heading, subtitle, language, rightToLeft } = this.#view;
     return {
       size: stillSize(width, height),
