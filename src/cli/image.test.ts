@@ -89,6 +89,14 @@ describe('ds-elements image', () => {
     assert.deepEqual([...new Set(frames.map(heightOf))], [gifHeight]);
   });
 
+  it('draws a frame of a GIF the same whichever frames came before it', async () => {
+    const lastPicture = async (from: string): Promise<string[] | null> =>
+      (await image(`--out a.gif --from ${from} --until 3.5s`, 0, outage())).rasterized
+        .at(-1)!
+        .match(/<(path|use) .*?>/g);
+    assert.deepEqual(await lastPicture('2.8s'), await lastPicture('3.49s'));
+  });
+
   it('warns about characters that no font has, and draws the rest of their label', async () => {
     const desk = new FakeMachine({ 'p.html': '<ds-hash-ring label="🍞 Хлеб"></ds-hash-ring>' });
     // A fake renderer that draws every character except the emoji, regardless of the installed fonts.

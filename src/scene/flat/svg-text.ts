@@ -7,10 +7,12 @@ import { cameraOf } from '../camera.ts';
 import { definitions, pathTag, type Attributes, type Tag } from './markup.ts';
 import type { FlatMarks } from './marks.ts';
 import type { Primitive } from './pen.ts';
-import { primitives } from './shapes-2d.ts';
+import { FlatScene } from './shapes-2d.ts';
 import { rimOf, textPrimitives } from './type.ts';
 
 export interface SvgOptions {
+  /** A scene of the same marks that has drawn similar shots. It only saves time. */
+  readonly scene?: FlatScene | undefined;
   /** For phones: captions get only the room that is left over. */
   readonly badgesOnly?: boolean;
   /** The `font-family` of all text. Defaults to the system sans-serif font. */
@@ -136,7 +138,7 @@ function withFooter(picture: string, { frame }: Shot, { footer, panel, font = FO
  */
 export function svgText(shot: Shot, marks: readonly FlatMarks[], options: SvgOptions = {}): string {
   const frame = { ...shot.frame, height: shot.frame.height + (options.footer?.grows ? options.footer.height : 0) };
-  const list = primitives(shot, marks);
+  const list = (options.scene ?? new FlatScene(marks)).primitives(shot);
   const camera = cameraOf(shot);
   const texts = layoutLabels(shot.picture, camera, { badgesOnly: options.badgesOnly ?? false }).texts;
   const { width, height } = options.size ?? frame;

@@ -1,4 +1,5 @@
 /** Replays a run as SVG frames. No DOM. */
+import { FlatScene } from '../../scene/flat/shapes-2d.ts';
 import { defaults } from '../../scene/palette.ts';
 import { pictureOf } from '../picture/picture-of.ts';
 import type { Moment } from '../concept.ts';
@@ -41,6 +42,8 @@ export const FRAME_MS = 80;
 export class Film<Config extends object, State> {
   readonly #source: FilmSource<Config, State>;
   readonly #run: Run<Config, State>;
+  /** Most marks are the same from frame to frame. */
+  readonly #scene: FlatScene;
   readonly #captions = new Set<string>();
   readonly #rows: ReadoutRow[] = [];
   #lastMs: number | undefined;
@@ -48,6 +51,7 @@ export class Film<Config extends object, State> {
   constructor(source: FilmSource<Config, State>) {
     this.#source = source;
     this.#run = startRun(source.story);
+    this.#scene = new FlatScene(source.story.concept.marks);
   }
 
   /** Simulated ms per ms of playback. */
@@ -95,11 +99,12 @@ export class Film<Config extends object, State> {
     const { story, look } = this.#source;
     const { concept } = story;
     const moment = this.momentAt(ms);
-    return stillSvg(pictureOf(concept, moment), concept.marks, {
+    const whole = {
       ...this.lookAt(moment),
       clause: concept.subtitle(moment),
       background: defaults(look.scheme).surface,
-    });
+    };
+    return stillSvg(pictureOf(concept, moment), concept.marks, whole, this.#scene);
   }
 
   momentAt(ms: number): Moment<State> {

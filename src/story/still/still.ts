@@ -1,5 +1,6 @@
 /** Renders one moment with its heading as SVG text, for files, posters and clip frames. No DOM. */
 import type { FlatMarks } from '../../scene/flat/marks.ts';
+import type { FlatScene } from '../../scene/flat/shapes-2d.ts';
 import { svgText } from '../../scene/flat/svg-text.ts';
 import type { Scheme } from '../../scene/palette.ts';
 import type { Picture } from '../../scene/picture.ts';
@@ -56,11 +57,12 @@ export function imageSize({ size, footer, grows }: StillLook): { readonly width:
  *
  * @param picture - Must be drawn for the size's layout: `tall` on phones.
  */
-export function stillSvg(picture: Picture, marks: readonly FlatMarks[], look: StillLook): string {
+export function stillSvg(picture: Picture, marks: readonly FlatMarks[], look: StillLook, scene?: FlatScene): string {
   const { size, colours, scheme, title, clause, description, language, rightToLeft, background, footer } = look;
   const { grows = false } = look;
   const frame = { ...size.laid, inset: { top: HEADER, right: 0, bottom: 0, left: 0 } };
   return svgText({ picture, frame, colours, scheme }, marks, {
+    scene,
     ...(background !== undefined && { background }),
     ...(footer && {
       footer: { ...footer, grows, markup: movedDown(footer, frame.height - (grows ? 0 : footer.height)) },
