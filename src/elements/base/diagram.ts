@@ -10,7 +10,6 @@ import type { FindViolationOptions, SearchResult } from '../../story/search/type
 import { DiagramSettings } from './diagram-settings.ts';
 import { branchDetailOf, detailOf } from './events.ts';
 import type { BranchDetail, EventWords, ModelEventDetail, NoteDetail, ReadyDetail } from './events.ts';
-import { expected } from './page/hand-over.ts';
 import { Internals } from './page/internals.ts';
 import { loadPart } from './page/load-part.ts';
 import type { Page } from './page/page.ts';
@@ -103,10 +102,8 @@ export abstract class DsDiagram<
 
   /** Resolves when the element has drawn its first frame. Also starts an element that is off screen. */
   get ready(): Promise<ReadyDetail> {
-    if (this.dormant && expected.has(this)) return this.dormant.then(() => this.ready);
-    const { visibility, stage } = this.#parts;
     // Waiting lets a diagram that is on screen know it, and so play, by the time that it is ready.
-    void visibility.known.then(() => stage.paintUnseen());
+    void this.updateComplete.then(() => this.#parts.visibility.known).then(() => this.#parts.stage.paintUnseen());
     return this.firstFrame;
   }
 
