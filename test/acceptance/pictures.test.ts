@@ -12,8 +12,10 @@ import type { PhraseValues, Strings, Translate } from '../../src/story/text/stri
 import { commonWords } from '../../src/story/languages/en/base.ts';
 
 /** Every painter draws the ground, so it needs no renderer. */
-const kindsOf = (marks: readonly FlatMarks[]): ReadonlySet<string> =>
-  new Set(['islands', 'walls', ...marks.flatMap(({ kinds }) => kinds)]);
+function kindsOf(marks: readonly FlatMarks[]): ReadonlySet<string> {
+  assert.equal(new Set(marks).size, marks.length, 'a kind of mark is drawn twice');
+  return new Set(['islands', 'walls', ...marks.flatMap(({ kinds }) => kinds)]);
+}
 
 function drawn({ draw }: Pick<FirstPicture<object, unknown>, 'draw'>, moment: Moment<unknown>): Picture {
   const builder = new PictureBuilder();

@@ -13,7 +13,6 @@ import { drawCluster } from './live.picture.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './raft-cluster.words.ts';
 import { following } from './raft-cluster.following.ts';
-import { paintMarks } from '../../scene/flat/paint.ts';
 import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
 import type { settings } from '../../models/raft-cluster/settings.ts';
 import type { Id, Key, RaftMoment } from './raft-cluster.types.ts';
@@ -135,7 +134,7 @@ export const concept: Own = {
   ...firstPicture,
   draw: drawCluster,
   // The first picture has no messages in flight, so it omits these marks.
-  marks: [...firstPicture.marks, packetMarks, paintMarks],
+  marks: [...firstPicture.marks, packetMarks],
   model: raftCluster(),
   actions,
   events,
