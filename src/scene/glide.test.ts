@@ -69,6 +69,13 @@ describe('a node that the previous scene also has', () => {
     assert.deepEqual(tweener.next(picture, 10 + GLIDE_MS), picture);
   });
 
+  it('stands still if it is already there', () => {
+    const tweener = new Tweener();
+    tweener.next(picture, 0);
+    tweener.glide.arrive(offsetsBetween(after, after), 10);
+    assert.deepEqual([tweener.next(picture, 20), tweener.busy], [picture, false]);
+  });
+
   it('is found by its name, or else by its id and body', () => {
     const found = (...nodes: NodeMark[]) => [...offsetsBetween({ nodes, camera }, after).keys()];
     assert.deepEqual(found(node('n1', 'B', 0)), ['n2']);

@@ -15,6 +15,9 @@ export const GLIDE_MS = 700;
 /** A node that moves less between two frames is animated by its element, in world units. */
 const LEAST_JUMP = 0.1;
 
+/** Less than half a pixel, in world units. */
+const LEAST_OFFSET = 0.005;
+
 interface Place extends Floor {
   readonly scale?: number;
 }
@@ -104,8 +107,9 @@ export class Glide {
     return smooth(0, GLIDE_MS, nowMs - this.sinceMs);
   }
 
-  /** Starts the nodes at the given offsets. */
+  /** Starts the nodes at the given offsets. A move that nobody could see would still redraw every mark in each frame. */
   arrive(offsets: ReadonlyMap<string, Offset>, sinceMs: number): void {
+    if ([...offsets.values()].every(({ x, z, scale }) => Math.hypot(x, z, scale - 1) < LEAST_OFFSET)) return;
     this.sinceMs = sinceMs;
     this.#offsets = offsets;
     this.#isArrival = true;
