@@ -83,6 +83,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
   #reason: Reason | undefined;
   #isHinted = false;
   #rendered = '';
+  #figures: { readonly atMs: number | null; readonly text: string } = { atMs: null, text: '' };
   readonly #commentary = new Commentary(() => this.requestUpdate());
 
   constructor() {
@@ -196,12 +197,10 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
         : null;
     this.#standings = current ?? [];
     this.#judge(current && this.#game);
-    const shown = JSON.stringify([
-      this.#standings,
-      this.#verdict,
-      this.#game?.isOver,
-      this.#game?.attempt.moves.length,
-    ]);
+    // During playback, the figures may change in every frame. They keep the pace of the diagram's own text.
+    const atMs = current && source?.parts.session.clock.running ? source.parts.context.updates.lastMs : null;
+    if (atMs === null || atMs !== this.#figures.atMs) this.#figures = { atMs, text: JSON.stringify(this.#standings) };
+    const shown = [this.#figures.text, this.#verdict, this.#game?.isOver, this.#game?.attempt.moves.length].join();
     if (shown !== this.#rendered) this.requestUpdate();
     this.#rendered = shown;
   }
@@ -318,7 +317,8 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
 
   protected override updated(changed: PropertyValues): void {
     super.updated(changed);
-    for (const element of reasonElements(this)) (element as HTMLElement).hidden = element !== this.#reason?.element;
+    for (const element of reasonElements(this))
+      (element as Element).toggleAttribute('hidden', element !== this.#reason?.element);
   }
 
   #renderConditions(): TemplateResult {

@@ -30,6 +30,11 @@ export class Updates implements ReactiveController {
     this.#now = now;
   }
 
+  /** When the element last rendered. Text that follows it keeps the same pace. */
+  get lastMs(): number {
+    return this.#last;
+  }
+
   /** Requests a render. A request made as a render finishes is deferred to a microtask. */
   ask(): void {
     if (this.#ending) void Promise.resolve().then(() => this.#host.requestUpdate());
