@@ -14,15 +14,34 @@ export interface VisibilityState {
 const nearMargin = '150%';
 const within = (margin: string): IntersectionObserverInit => ({ rootMargin: `${margin} 0px` });
 
+function watchWithin(margin: string) {
+  const waiting = new WeakMap<Element, Set<() => void>>();
+  const observer = new IntersectionObserver((entries) => {
+    for (const { target, isIntersecting } of entries)
+      if (isIntersecting) waiting.get(target)?.forEach((call) => call());
+  }, within(margin));
+  return { observer, waiting };
+}
+
+/** Elements share an observer for each margin, since every observer costs time in every frame. */
+const watches = new Map<string, ReturnType<typeof watchWithin>>();
+
 /** Calls back once, when an element is laid out near the viewport. Returns a function that cancels this. */
 export function whenNear(element: Element, callback: () => void, margin = nearMargin): () => void {
-  const observer = new IntersectionObserver((entries) => {
-    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-    observer.disconnect();
+  const watch = watches.get(margin) ?? watchWithin(margin);
+  watches.set(margin, watch);
+  const { observer, waiting } = watch;
+  const callbacks = waiting.get(element) ?? new Set();
+  const cancel = (): void => {
+    if (callbacks.delete(once) && callbacks.size === 0) observer.unobserve(element);
+  };
+  const once = (): void => {
+    cancel();
     callback();
-  }, within(margin));
+  };
+  waiting.set(element, callbacks.add(once));
   observer.observe(element);
-  return () => observer.disconnect();
+  return cancel;
 }
 
 export class Visibility implements ReactiveController {
