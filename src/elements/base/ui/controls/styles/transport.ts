@@ -190,7 +190,7 @@ export const transportStyles = css`
     .stage {
       anchor-name: --stage;
     }
-    .way {
+    .way.long {
       inset-block: auto calc(anchor(--stage end) + 2px);
     }
   }
