@@ -174,12 +174,19 @@ export function cameraOf({ picture, frame, pose }: Pick<Shot, 'picture' | 'frame
   return pose ? cameraAt(picture.plate, frame, pose) : fitCamera(picture.plate, frame);
 }
 
+/** Everything that a shot's camera depends on. */
+export const viewOf = ({ picture, frame, pose }: Pick<Shot, 'picture' | 'frame' | 'pose'>): unknown => [
+  picture.plate,
+  frame,
+  pose,
+];
+
 /** Gives the same camera to consecutive shots with the same view, so that what was projected with it can be kept. */
 export class SteadyCamera {
   #last: { readonly of: unknown; readonly camera: Camera } | undefined;
 
   of(shot: Pick<Shot, 'picture' | 'frame' | 'pose'>): Camera {
-    const of = [shot.picture.plate, shot.frame, shot.pose];
+    const of = viewOf(shot);
     if (!this.#last || !isSame(this.#last.of, of)) this.#last = { of, camera: cameraOf(shot) };
     return this.#last.camera;
   }

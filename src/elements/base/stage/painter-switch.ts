@@ -2,6 +2,7 @@
  * Chooses the painter: 2D at first, 3D once it has loaded, and 2D again if 3D fails or pauses. The old surface stays
  * visible until the new one has been painted.
  */
+import { viewOf } from '../../../scene/camera.ts';
 import { isSame } from '../../../scene/is-same.ts';
 import type { Shot } from '../../../scene/view.ts';
 import { PartUnavailable } from '../page/load-part.ts';
@@ -51,7 +52,7 @@ export class PainterSwitch {
   paint(container: HTMLElement, shot: Shot, { printing, fades }: { printing: boolean; fades: boolean }): Painter {
     const live = printing ? null : this.#live;
     const painter = live && this.#paints(live, shot) ? live : this.#flat(shot);
-    this.#show(painter, container, fades, [shot.picture.plate, shot.frame, shot.pose]);
+    this.#show(painter, container, fades, viewOf(shot));
     return painter;
   }
 
