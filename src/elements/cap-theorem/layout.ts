@@ -201,10 +201,10 @@ export function closeLayoutOf(state: CapState, isShown: (id: string) => boolean)
   const whole = layoutOf(state, false);
   const places = new Map(whole.places);
   const sideOf = (id: string): number => Math.sign(whole.places.get(id)!.x);
-  for (const id of state.replicas.keys()) places.set(id, { x: 2.3 * sideOf(id), z: -0.6 });
-  for (const { id, anchor } of clients) places.set(id, { x: 3.1 * sideOf(anchor), z: 4.7 });
-  const corners = { p: { x: 0, z: -5.4 }, a: { x: -5.7, z: 3.2 }, c: { x: 5.7, z: 3.2 } };
-  const front = [-3.4, 3.4].map((x) => ({ x, z: 4.9 }));
+  for (const id of state.replicas.keys()) places.set(id, { x: 2.45 * sideOf(id), z: -1 });
+  for (const { id, anchor } of clients) places.set(id, { x: 2.6 * sideOf(anchor), z: 5.6 });
+  const corners = { p: { x: 0, z: -5.4 }, a: { x: -5.5, z: 1.6 }, c: { x: 5.5, z: 1.6 } };
+  const front = [-5.5, 5.5].map((x) => ({ x, z: 5.2 }));
   return {
     plate: { shape: 'rectangle', width: 14.4, depth: 12.4, radius: 1.1, headroom: 1.9 },
     islands: [{ id: 'land', outline: terrace([...Object.values(corners), ...front], 1.1, 24) }],

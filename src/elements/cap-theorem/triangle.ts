@@ -9,7 +9,7 @@ import type { Layout } from './layout.ts';
 
 type Corner = keyof Layout['corners'];
 
-const [LAMP, CLOSE_LAMP] = [1.35, 2.3];
+const [LAMP, CLOSE_LAMP] = [1.35, 2];
 
 /** P is a hazard and not a promise. As a lamp, it would seem to have gone out. */
 const warningSign = defineBody('warning-sign', () =>
@@ -48,8 +48,8 @@ export function drawTriangle(moment: CapMoment, layout: Layout, picture: Picture
       ...at,
       inlay: corner.toUpperCase(),
       caption,
-      ...(corner === 'p' ? { body: warningSign } : { nameOffset: { z: 0.55 } }),
-      ...((corner === 'p' || layout.isClose) && { nameSide: 'above' }),
+      ...(corner === 'p' ? { body: warningSign, nameSide: 'above' } : { nameOffset: { z: 0.55 } }),
+
       spoken: text(`cap-theorem.spoken.${corner}`, { answered: live.answered, asked: live.asked }),
       scale: layout.isClose && corner !== 'p' ? CLOSE_LAMP : LAMP,
       ...(selected === id && { selected: true }),

@@ -275,7 +275,9 @@ export function draw(moment: RingMoment, picture: PictureBuilder): void {
   else {
     // The count gives way to the name of an arc that changed hands.
     const isBackTaken = picture.picture().labels.some(({ id, at: { z } }) => id === 'taken' && z < 0);
-    drawMoved(moment, picture, state.servers.length > 6 ? radii.plate + 0.6 : isBackTaken ? 2.05 : -2.05);
+    // Large keys can be counted by eye.
+    if (!isBackTaken || !hasLargeKeys)
+      drawMoved(moment, picture, state.servers.length > 6 ? radii.plate + 0.6 : isBackTaken ? 2.05 : -2.05);
   }
   const walks = state.walks.filter(({ forgetUs }) => nowUs < forgetUs);
   for (const walk of walks.length === 0 && follows(moment) ? lastWalk(moment) : walks)

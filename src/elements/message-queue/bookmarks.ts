@@ -137,6 +137,17 @@ export function drawBookmarks(
         { x: end, z },
       ];
       picture.paint({ form: 'line', id: `${id}/lag`, tone: ROLES[role].line, width: 0.06, points, dash: 'dash' });
+      if (moment.tall && isSparse(moment) && marks.length === 1 && place >= 0 && row.replica === null)
+        picture.label({
+          id: `${row.id}/lag`,
+          at: { x: x - 0.05, y: -0.1, z },
+          text: text('message-queue.lag-count', { count }),
+          role,
+          priority: 30,
+          side: 'left',
+          ground: 'plain',
+          small: true,
+        });
       if (!moment.tall && place >= 0 && row === rows[0] && mark === marks.find((other) => other.offset === oldest))
         picture.label({
           id: `${row.id}/lag`,

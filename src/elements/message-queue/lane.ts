@@ -154,12 +154,13 @@ function drawWatermark(
 
 /** Labels a replica's lane with its status, such as in sync or how far behind it is. */
 function drawStanding(
-  { state, text, name }: QueueMoment,
+  moment: QueueMoment,
   layout: Layout,
   row: Row,
   shown: ShownRecords,
   picture: PictureBuilder,
 ): void {
+  const { state, text, name } = moment;
   const part = state.controller.parts[row.partition]!;
   const id = row.replica!;
   const broker = state.brokers.get(id);
@@ -181,7 +182,7 @@ function drawStanding(
     ...(diverged > 0
       ? { badge: text('message-queue.to-cut', { count: diverged }) }
       : behind > 0 && broker?.up === true
-        ? { badge: text('message-queue.behind', { count: behind }) }
+        ? { badge: text(isSparse(moment) ? 'message-queue.lag-count' : 'message-queue.behind', { count: behind }) }
         : {}),
   });
 }

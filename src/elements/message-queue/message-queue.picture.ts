@@ -122,12 +122,15 @@ function drawBroker(moment: QueueMoment, layout: Layout, broker: Broker, picture
     .map(({ partition }) => laneName(name, partition))
     .join(text.comma);
   const role = standing(broker, 'broker');
+  // Under a broker, its name would lie on the link to the next.
+  const isStacked = isSparse(moment) && layout.rows.length > 1 && layout.rows[0]!.replica !== null;
   picture.node({
     id,
     role,
     ...placeOf(layout, id),
     inlay: name(id),
-    caption: captionOf(moment, id, state.brokers.keys(), text('role.broker')),
+    caption: isStacked ? '' : captionOf(moment, id, state.brokers.keys(), text('role.broker')),
+    ...(isStacked && { nameSide: 'left' }),
     needsCaption: !moment.tall,
     ...(layout.isClose && { nameOffset: { y: -0.22, z: DECK * layout.size } }),
     scale: layout.brokerScale,

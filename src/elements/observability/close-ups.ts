@@ -88,7 +88,7 @@ export function drawHistogram(
   const { z, height } = histogram;
   const xOf = (ms: number): number => histogram.x + histogram.width * alongAxis(ms * 1000);
   const [limit, end] = [xOf(limits.latencyMs), histogram.x + histogram.width + 0.4];
-  const lineHeight = height + 0.9;
+  const lineHeight = height + 1.3;
   // The zone rises above the bars, so that none of them hides where it starts.
   const tooSlow = [
     { x: limit, y: 0 },
@@ -97,6 +97,16 @@ export function drawHistogram(
     { x: limit, y: lineHeight },
   ].map((corner) => ({ ...corner, z: z + 0.3 }));
   picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.3, points: tooSlow });
+  picture.label({
+    id: 'metrics/too-slow',
+    at: { x: end, y: lineHeight - 0.35, z: z + 0.3 },
+    text: moment.text('observability.too-slow'),
+    role: 'text',
+    priority: 20,
+    side: 'left',
+    ground: 'plain',
+    small: moment.tall,
+  });
   for (const ms of ticksMs) {
     const x = xOf(ms);
     const points = [0.25, 0.65].map((ahead) => ({ x, z: z + ahead * 0.6 }));
@@ -137,15 +147,18 @@ export function drawHistogram(
   });
   const points = [{ ...top, y: 0 }, top];
   picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
+  // Above the counts, an arrow points to the side of the line that holds the 95%.
+  const faster = [0, -1].map((aside) => ({ ...top, x: top.x + aside, y: lineHeight - 0.05 }));
+  picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points: faster });
   picture.label({
-    id: 'metrics/p95/name',
-    at: { ...top, x: top.x + 0.1, y: lineHeight - 0.35 },
-    text: 'p95',
+    id: 'metrics/p95/faster',
+    at: faster[1]!,
+    text: moment.text('observability.p95-share'),
     role: 'text',
-    strong: true,
-    priority: 33,
-    side: 'right',
+    priority: 45,
+    side: 'left',
     ground: 'plain',
+    small: moment.tall,
   });
   picture.label({ id: 'metrics/p95', at: top, ...p95Words(moment, p95), priority: 44, side: 'above', ground: 'pill' });
 }

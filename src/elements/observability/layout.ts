@@ -118,7 +118,7 @@ export function layoutOf(
   const bars = heights.bars * (alone && !hasServices ? 2.6 : hasServices || large.includes('traces') ? 0.85 : 1.6);
   const above = {
     logs: heights.logs,
-    metrics: large.includes('metrics') ? bars + (hasServices ? 3.4 : 2.9) * line : heights.metrics,
+    metrics: large.includes('metrics') ? bars + (hasServices ? 4 : 3.7) * line : heights.metrics,
     traces: large.includes('traces') ? (alone ? 5.5 : 3.6) * heights.traces : heights.traces,
   };
   const below = {

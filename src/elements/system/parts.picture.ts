@@ -50,14 +50,16 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
   // As a tag above its part, it would stand under the name of the part before.
   const isFlaky = config.errors > 0 && layout.isDown && isSparse(moment) && shows(moment, 'faults');
   const errors = isFlaky && text('system.mark.errors', { percent: Number((100 * config.errors).toPrecision(3)) });
+  // In front, the name would seem to belong to the slots, which have their own.
+  const nameSide = place.nameSide ?? (part.tickets?.isNumbered && hasWorkers && form.slots > 1 ? 'above' : undefined);
   picture.node({
     ...own,
     id,
     role,
     inlay: name(id),
     caption: [count, errors].filter(Boolean).join(', '),
-    ...(place.nameSide
-      ? { nameSide: place.nameSide }
+    ...(nameSide
+      ? { nameSide }
       : {
           nameOffset: {
             x: place.x - own.x,

@@ -69,10 +69,10 @@ export function drawRelief(moment: SystemMoment, layout: Layout, picture: Pictur
   }
   if (!hasBin(moment, layout)) return;
   const road = layout.roads[0]!;
-  const spot = roadside(road, 0.72, 1.75);
+  const spot = roadside(road, 0.55, 2.5);
   const body = cargoOf(moment, 'request') ?? 'envelope';
   picture.plate({ ...layout.plate, depth: Math.max(layout.plate.depth, 2 * (spot.z + 1)) });
-  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.6), along(road, 0.85)], 0.75), drop: 0.4 });
+  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.43), along(road, 0.67)], 0.75), drop: 0.4 });
   picture.prop({ ...spot, id: `${id}/bin`, body: bin, role: 'idle', size: 1.05 });
   [-0.22, 0.2, 0].forEach((aside, n) =>
     picture.prop({
@@ -89,11 +89,11 @@ export function drawRelief(moment: SystemMoment, layout: Layout, picture: Pictur
   );
   picture.label({
     id: `${id}/bin`,
-    at: { x: spot.x, y: -0.4, z: spot.z + 0.75 },
+    at: { x: spot.x - 1.15, y: 0, z: spot.z + 0.6 },
     text: text('system.thrown-away', { count: state.monitor.parts[to]!.shed }),
     role: 'fail',
     priority: 40,
-    side: 'below',
+    side: 'left',
     ground: 'rim',
     strong: true,
   });

@@ -13,7 +13,7 @@ import type { Layout } from './layout.ts';
 import { faultAt } from './links.picture.ts';
 import type { Request, Requests } from './moment.ts';
 import { drawRetries, pileCauses } from './retries.picture.ts';
-import { errorBody, isSeenSingly } from './roads.picture.ts';
+import { drawWayBack, errorBody, wayBack, isSeenSingly } from './roads.picture.ts';
 import { follows, shows, showsNode } from '../../story/picture/layers.ts';
 import type { SystemMoment } from './system.types.ts';
 import { drawTickets, ticketsIn } from './tickets.picture.ts';
@@ -95,6 +95,17 @@ export function drawRequests(
       .map((hop, n) => packetOf(moment, layout, request, hop, n, request === followed)),
   );
   for (const packet of packets.slice(0, most)) picture.packet(packet);
+  const answers = all.flatMap(({ hops }) => hops).filter(({ isAnswer }) => isAnswer);
+  for (const link of new Set(answers.map((hop) => hop.link))) {
+    const way = few[link] && isShown(link) && wayBack(moment, layout, link);
+    if (way)
+      drawWayBack(
+        links[link]!.id,
+        way,
+        answers.some((hop) => hop.link === link && !hop.isGood),
+        picture,
+      );
+  }
   if (followed && followed.hops.length === 0) drawWithin(moment, layout, followed, picture);
 }
 
@@ -139,11 +150,12 @@ function packetOf(
   const { text } = moment;
   const { roads, cards } = layout;
   const sign = isAnswer && !isGood && !isFollowed && errorBody(moment, layout);
-  const way = cards ? roads[link]! : beside(roads[link]!, isAnswer ? aside : -aside);
-  const points = isAnswer ? [...way].reverse() : way;
+  const back = !isFollowed && wayBack(moment, layout, link);
+  const way = cards || back ? roads[link]! : beside(roads[link]!, isAnswer ? aside : -aside);
+  const points = isAnswer ? back || [...way].reverse() : way;
   // A chart's roads bend and lie close together, so there a packet stays on its line instead of flying.
-  // So does a single traced request, which would fly through the rates beside the road.
-  const isOnLine = cards !== undefined || (isFollowed && !follows(moment));
+  // So does a single traced request, which would fly through the rates beside the road, and a message that has an arrow of its own.
+  const isOnLine = cards !== undefined || Boolean(back) || (isFollowed && !follows(moment));
   const { x, z } = cards ? clearSpot(points, share, cards) : along(points, 0.15 + 0.65 * share);
   const path = isOnLine
     ? { from: { x, z: z + ahead }, to: { x, z: z + ahead + 0.02 } }

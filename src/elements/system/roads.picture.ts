@@ -156,6 +156,25 @@ function drawCount(
 export const errorBody = (moment: SystemMoment, { cards }: Layout): 'cross' | undefined =>
   !cards && isSparse(moment) ? 'cross' : undefined;
 
+/** In a cropped top-down picture, the way back runs behind a road, because the names stand in front of it. */
+export function wayBack(moment: SystemMoment, { isDown, cards, roads }: Layout, link: number): Floor[] | undefined {
+  if (!isDown || cards || !isSparse(moment)) return undefined;
+  const road = roads[link]!;
+  return beside(road, road.at(-1)!.x < road[0]!.x ? 0.5 : -0.5).reverse();
+}
+
+/** A response has no direction of its own, and would seem to follow the arrow of the calls. */
+export function drawWayBack(link: string, points: readonly Floor[], hasErrors: boolean, picture: PictureBuilder): void {
+  picture.paint({
+    form: 'line',
+    id: `road/${link}/back`,
+    tone: hasErrors ? 'fail' : 'text',
+    width: 0.05,
+    arrow: true,
+    points,
+  });
+}
+
 /** A low-discrepancy sequence: any prefix is spread evenly over 0–1. */
 const spread = (n: number): number => (n * 0.618034) % 1;
 
@@ -216,17 +235,19 @@ function drawTraffic(
   if (!('answers' in read)) return;
   const late = cards || isDown ? 0 : lateRate(moment, link, read);
   // Late responses and a bin of shed requests need the arrow's place.
-  const hasArrow =
-    isClose(moment, layout) && read.answers > 0 && late + state.monitor.parts[links[link]!.to]!.shed === 0;
+  const isShedding = isClose(moment, layout) && state.monitor.parts[links[link]!.to]!.shed > 0;
+  const hasArrow = isClose(moment, layout) && read.answers > 0 && late === 0 && !isShedding;
   const back = beside(
     cutShare(state, link, 'calls') === 1 ? points : roads[link]!,
-    (hasArrow ? 2.4 : isApart ? 1.9 : 1.5) * side,
+    (hasArrow || isShedding ? 2.4 : isApart ? 1.9 : 1.5) * side,
   ).reverse();
-  lane('answers', read.answers, 'backend', back);
+  // They stop short of their arrowhead.
+  const home = hasArrow ? upTo(back, 0.85) : back;
+  lane('answers', read.answers, 'backend', home);
   // Without an arrow of their own, responses seem to follow that of the calls.
   if (hasArrow) {
     const id = `road/${links[link]!.id}/back`;
-    const way = upTo(beside(back, -0.1), 0.95);
+    const way = upTo(beside(back, -0.1), 0.9);
     picture.paint({ form: 'line', id, tone: 'text', width: 0.04, arrow: true, points: way });
     const at = { ...along(way, 0.4), y: -0.1 };
     picture.label({
@@ -244,7 +265,8 @@ function drawTraffic(
     lane('late', late, 'backend', upTo(upTo(lateWay(moment, layout, link), 0.87).reverse(), 0.72).reverse());
   // A close view of a storm leaves room for the callers that have gone.
   if (late > 0 && isSparse(moment)) return;
-  const errors =
-    late > 0 ? beside(points, 1.2 * side).reverse() : isApart ? beside(points, -0.7 * side).reverse() : back;
-  lane('refusals', read.refusals + read.failures - late, 'fail', errors);
+  const errors = read.refusals + read.failures - late;
+  const own = isApart && wayBack(moment, layout, link);
+  if (own && errors > 0) drawWayBack(links[link]!.id, own, true, picture);
+  lane('refusals', errors, 'fail', own || (late > 0 ? beside(points, 1.2 * side).reverse() : home));
 }

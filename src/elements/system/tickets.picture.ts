@@ -96,6 +96,9 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
       const slot = slotOf(place, 0, (meter.started - served.length + at) % place.form.slots);
       picture.prop({ ...ticket(id), x: slot.x, z: slot.z, size: slot.pitch / 0.74, node });
     });
+    const { slots } = place.form;
+    const { x, z } = slotOf(place, 0, (slots - 1) / 2);
+    if (slots > 1) label('slots', { x, z: z + 0.5 }, 0, text('system.slots', { count: slots }), 'text');
   }
 
   // Without them, the road would be empty between two bursts of retries, as if the clients had left.

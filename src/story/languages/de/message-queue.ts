@@ -395,6 +395,7 @@ export const strings: MessageQueueWords = {
   'message-queue.error.no-such-target': '{target} gibt es gerade nicht',
   'message-queue.error.no-disk': '{id} hat keine Platte',
   'message-queue.cursor': 'Offset {offset}',
+  'message-queue.lag-count': '{count} zurück',
   'message-queue.receipts': 'Gesendete Belege',
   'message-queue.bookmark': 'Lesezeichen',
   'message-queue.bookmark-of': 'Lesezeichen von {name}',

@@ -221,5 +221,7 @@ export const strings: ObservabilityWords = {
   'observability.histogram': 'Latenz, {from}–{to} ms',
   'observability.duration': 'Anfrage {number}: {ms}\u00a0ms',
   'observability.trace-kept': 'behalten',
+  'observability.p95-share': '95 % sind schneller',
+  'observability.too-slow': 'Zu langsam',
   'observability.trace-dropped': 'verworfen',
 };

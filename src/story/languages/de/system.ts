@@ -51,6 +51,7 @@ export const strings: SystemWords = {
   'system.legend.answer': 'Antwort',
   'system.legend.refusal': 'Fehler',
   'system.answers': 'Antworten',
+  'system.slots': '{count} Plätze',
   'system.late': 'Antworten für niemanden',
   'system.retrying': '{rate} Wiederholungen/s',
   'system.retries': 'Wiederholungen',

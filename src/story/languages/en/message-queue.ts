@@ -169,6 +169,7 @@ export const liveWords = {
   'message-queue.error.invalid-consumer-groups':
     'expected a list of name:members with unique names, up to 16 members, and optionally @earliest or @latest',
   'message-queue.cursor': 'Offset {offset}',
+  'message-queue.lag-count': '{count} behind',
   'message-queue.receipts': 'Receipts sent',
   'message-queue.bookmark': 'Bookmark',
   'message-queue.bookmark-of': '{name}’s bookmark',

@@ -37,6 +37,8 @@ export const firstWords = {
   'observability.histogram': 'latency, {from}–{to} ms',
   'observability.duration': 'Request {number}: {ms} ms',
   'observability.trace-kept': 'trace kept',
+  'observability.p95-share': '95% are faster',
+  'observability.too-slow': 'Too slow',
   'observability.trace-dropped': 'traces dropped',
 };
 

@@ -51,6 +51,7 @@ export const liveWords = {
   'system.legend.answer': 'Response',
   'system.legend.refusal': 'Failure',
   'system.answers': 'Answers',
+  'system.slots': '{count} slots',
   'system.late': 'Answers for nobody',
   'system.retrying': '{rate} retries/s',
   'system.retries': 'Retries',

@@ -387,6 +387,7 @@ export const strings: MessageQueueWords = {
   'message-queue.error.no-such-target': 'Ahora no existe {target}',
   'message-queue.error.no-disk': '{id} no tiene disco',
   'message-queue.cursor': 'Offset {offset}',
+  'message-queue.lag-count': '{count} por leer',
   'message-queue.receipts': 'Recibos enviados',
   'message-queue.bookmark': 'Marcador',
   'message-queue.bookmark-of': 'Marcador de {name}',

@@ -221,5 +221,7 @@ export const strings: ObservabilityWords = {
   'observability.histogram': 'latencia, {from}–{to} ms',
   'observability.duration': 'Petición {number}: {ms}\u00a0ms',
   'observability.trace-kept': 'conservada',
+  'observability.p95-share': 'el 95 % tarda menos',
+  'observability.too-slow': 'Muy lento',
   'observability.trace-dropped': 'descartada',
 };

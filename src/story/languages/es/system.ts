@@ -51,6 +51,7 @@ export const strings: SystemWords = {
   'system.legend.answer': 'Respuesta',
   'system.legend.refusal': 'Fallo',
   'system.answers': 'Respuestas',
+  'system.slots': '{count} puestos',
   'system.late': 'Respuestas para nadie',
   'system.retrying': '{rate} reintentos/s',
   'system.retries': 'Reintentos',

@@ -332,6 +332,7 @@ export const strings: MessageQueueWords = {
   'message-queue.error.no-such-target': '现在没有 {target}',
   'message-queue.error.no-disk': '{id} 没有磁盘',
   'message-queue.cursor': '偏移量 {offset}',
+  'message-queue.lag-count': '落后 {count}',
   'message-queue.receipts': '已发送的收据',
   'message-queue.bookmark': '书签',
   'message-queue.bookmark-of': '{name} 的书签',

@@ -201,5 +201,7 @@ export const strings: ObservabilityWords = {
   'observability.histogram': '延迟 {from}–{to} ms',
   'observability.duration': '请求 {number}：{ms} ms',
   'observability.trace-kept': '保留',
+  'observability.p95-share': '95% 比这更快',
+  'observability.too-slow': '太慢',
   'observability.trace-dropped': '丢弃',
 };

@@ -51,6 +51,7 @@ export const strings: SystemWords = {
   'system.legend.answer': '响应',
   'system.legend.refusal': '失败',
   'system.answers': '响应',
+  'system.slots': '{count} 个处理位',
   'system.late': '无人接收的响应',
   'system.retrying': '每秒重试 {rate} 次',
   'system.retries': '重试',
