@@ -30,7 +30,8 @@ export function drawWalked({ text }: RingMoment, walk: Walk, share: number, pict
   picture.solid({ id: 'walk/start', shape: 'round', ...start, width: 0.36, height: 0.08, role: 'text' });
   picture.label({
     id: 'walk/start',
-    at: { ...at(walk.from, walkRadius + 0.2), y: 0.2 },
+    // Outwards, where no pin stands.
+    at: { x: 1.22 * start.x, y: 0.1, z: 1.05 * start.z },
     text: text('hash-ring.hash-of', { key: walk.key }),
     role: 'text',
     priority: 40,
@@ -137,10 +138,10 @@ export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeK
     picture.label({
       id: n === 0 ? 'taken' : `taken/name-${n}`,
       at: { ...place, y: 0 },
-      text:
-        taken.length === 1
-          ? text('hash-ring.was', { name: nameOf(server) })
-          : text('hash-ring.to', { key: nameOf(server), owner: nameOf(heir) }),
+      // The ring's own colour shows the heir.
+      text: taken.every((each) => each.server === server)
+        ? text('hash-ring.was', { name: nameOf(server) })
+        : text('hash-ring.to', { key: nameOf(server), owner: nameOf(heir) }),
       role: ownerRole(server),
       priority: 40 - n,
       side: isInside ? 'centre' : z > 0 && taken.length > 1 ? 'below' : 'above',

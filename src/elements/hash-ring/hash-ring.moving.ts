@@ -44,6 +44,10 @@ function drawWalk(moment: RingMoment, walk: Walk, places: Racks, picture: Pictur
   });
   if (isFollowed) {
     drawWalked(moment, walk, share, picture);
+    if (arrived && place) {
+      const top = { ...topOf(picture, walk.owner), z: place.z + 0.1 };
+      picture.prop({ id: 'walk/stored', body: 'key', ...top, size: 1.1, role: 'key', shadow: false });
+    }
     return drawPassed(state, walk, picture);
   }
   if (hops) {

@@ -94,7 +94,7 @@ export function drawLine(moment: BalancingMoment, layout: Layout, backend: Backe
       at: isAbove
         ? { x: head - line / 2, y: 0.85 * size, z }
         : {
-            x: head - line / 2 - (isTable ? 0 : isFork ? 0.35 : 0.2),
+            x: head - line / 2 - (isTable ? 0 : !isFork ? 0.2 : waiting.length > 0 ? 0.35 : -0.25),
             y: 0,
             z: z + (isFork ? 0.25 : isClose ? 0.8 : 0.3),
           },

@@ -17,7 +17,7 @@ import { wordOn } from './picture-helpers.ts';
 import { SLANT } from './slant.ts';
 import { showsTransaction } from './transaction.ts';
 import type { ShownRecords, Tile } from './tiles.ts';
-import { replicaOf, windowOf } from './tiles.ts';
+import { windowOf } from './tiles.ts';
 
 const BODIES: { readonly [state in Tile['state']]: BodyName } = {
   committed: 'record',
@@ -96,7 +96,7 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
     }
   }
   if (row.replica !== null && layout.rows.length > 1) drawStanding(moment, layout, row, shown, picture);
-  const hasBar = row.replica === null || (isRead && isSparse(moment));
+  const hasBar = row.replica === null || (isSparse(moment) && isInput(state.config, row.partition));
   if (hasBar && state.config.replicationFactor > 1 && shows(moment, 'replicas'))
     drawWatermark(moment, layout, row, shown, picture);
 }
@@ -133,13 +133,19 @@ function drawWatermark(
 ): void {
   const { state, text, tall } = moment;
   const isLone = row.replica !== null;
-  const at = shown.placeOf(replicaOf(state, row)?.highWatermark ?? 0);
+  // A follower hears of it later, but it is the leader's that counts.
+  const { leader } = state.controller.parts[row.partition]!;
+  const at = shown.placeOf(state.brokers.get(leader ?? '')?.replicas.get(row.partition)?.highWatermark ?? 0);
   if (at <= 0) return;
   const id = `${row.id}/watermark`;
-  const top = { x: tileX(layout, at - 0.5), y: (isLone ? 1 : 0.72) * layout.size, z: row.z - 0.2 };
+  const top = {
+    x: tileX(layout, at - 0.5),
+    y: (isLone && row.replica === leader ? 1 : 0.72) * layout.size,
+    z: row.z - 0.2,
+  };
   const points = [top, { x: top.x, z: row.z + DECK * layout.size }];
   picture.paint({ form: 'line', id, tone: 'text', width: isLone ? 0.14 : 0.06, over: true, points });
-  if (!isLone && (tall || row !== layout.rows[0])) return;
+  if (isLone ? row.replica !== leader : tall || row !== layout.rows[0]) return;
   picture.label({
     id,
     at: top,

@@ -152,6 +152,21 @@ describe('The message queue picture', () => {
     }
   });
 
+  it('gives the lag of each lane in a close view on a phone', () => {
+    let labelled = 0;
+    for (const untilMs of [4300, 6100, 8300]) {
+      const run = scenario('default', untilMs, { groups: 'A:3', partitions: 3 });
+      const { labels } = pictureOf(run, { tall: true, settings: { hide: 'groups replicas' } });
+      for (const { id, partition } of layoutOf(run.state, true).rows) {
+        const label = labels.find((each) => each.id === `${id}/lag`);
+        if (!label) continue;
+        assert.equal(label.text, `${lagOf(run.state, 'A', partition)} behind`);
+        labelled += 1;
+      }
+    }
+    assert.ok(labelled > 0);
+  });
+
   it('draws a skipped record in red with no result, and a repeated one with two results', () => {
     const after = (settings: QueueSettings): Picture => {
       const script = [

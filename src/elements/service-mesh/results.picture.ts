@@ -21,12 +21,36 @@ function attemptStartUs({ last, nowUs }: MeshMoment, { attempt, request, startUs
   return retry ? retry.timeUs + 1000 * Number(retry.data['delay']) : nowUs;
 }
 
+/** The caller of the last request, if a retry has saved it. */
+function retriedBy({ last }: MeshMoment): string | undefined {
+  const request = last?.('mesh.request');
+  const isSaved =
+    Number(request?.data['status']) < 400 && last?.('mesh.retry', ({ data }) => data['id'] === request?.data['id']);
+  return isSaved ? request?.node : undefined;
+}
+
 /** A tick or a cross for each of the latest attempts, and a pile of the calls that the host has kept waiting. */
 export function drawResults(moment: MeshMoment, { places }: Layout, picture: PictureBuilder): void {
   const { state, nowUs, text } = moment;
   const { hosts } = splitService(state);
   const calls = [...state.calls.values()].filter(isUnderWay);
-  latestResults(state, hosts).forEach((results, row) => {
+  const all = latestResults(state, hosts);
+  const retried = all.flat().length === 2 && all.every(({ length }) => length < 2) && retriedBy(moment);
+  if (retried) {
+    const { x, z, scale } = places.get(retried)!;
+    picture.prop({
+      id: `${retried}/answer`,
+      body: 'tick',
+      role: 'ok',
+      x: x - 0.75 * scale,
+      y: 0.9 * scale,
+      z,
+      size: 1.3,
+      node: retried,
+      shadow: false,
+    });
+  }
+  all.forEach((results, row) => {
     const id = hosts[row]!;
     const { x, z, scale } = places.get(id)!;
     const left = x + 1.15 * scale;
@@ -35,7 +59,7 @@ export function drawResults(moment: MeshMoment, { places }: Layout, picture: Pic
     // A pile takes the place of the second row, and a large one that of both.
     const shown = waiting > perRow ? [] : results.slice(waiting > 0 ? -perRow : -2 * perRow);
     if (waiting > 0) {
-      const spot = { x: left + 1.3, z: z + (shown.length > 0 ? 1.75 : 1.1) };
+      const spot = { x: left + 1.3, z: z + (shown.length > 0 ? 1.75 : 0.7) };
       const look = { body: 'envelope', role: 'sidecar', isStale: false, moves: true } as const;
       heap(picture, {
         ...spot,
@@ -63,6 +87,17 @@ export function drawResults(moment: MeshMoment, { places }: Layout, picture: Pic
       const column = at >= perRow && hosts.length > 2 ? 2 * perRow - 1 - at : at % perRow;
       const place = { x: left + 0.57 * column, z: z + 0.55 + 1.05 * Math.floor(at / perRow) };
       picture.prop({ id: `${id}/result-${at}`, ...mark, ...place, node: id, shadow: false, moves: true });
+      if (retried)
+        picture.label({
+          id: `${id}/attempt`,
+          at: { x: place.x + 0.3, y: 0.3, z: place.z },
+          text: text(ok ? 'service-mesh.follow.retry' : 'service-mesh.first-try'),
+          role: mark.role,
+          priority: 38,
+          side: 'right',
+          ground: 'plain',
+          strong: true,
+        });
     });
   });
 }

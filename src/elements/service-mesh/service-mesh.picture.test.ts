@@ -306,6 +306,23 @@ describe('The results beside each host', () => {
     assert.deepEqual([resultsOf(mesh, 'h2', hidden), bouncesOf(mesh, hidden)], [[], []]);
   });
 
+  it('are named as a first try and a retry only if they belong to one request', () => {
+    const namesAfter = (retries: number, requests: number): string[] => {
+      const mesh = pair({ retries });
+      mesh.act({ action: 'fail', target: 'h2' }, 'user');
+      const events = [];
+      for (let n = 1; n <= requests; n += 1) {
+        mesh.act({ action: 'request' }, 'user');
+        events.push(...play(mesh, 1000 * n));
+      }
+      const newest = events.reverse();
+      const last: MeshMoment['last'] = (type, test) => newest.find((event) => event.type === type && (test?.(event) ?? true)) ?? null;
+      return pictureOf(mesh, { ...close, last }).labels.flatMap(({ id, role }) => (id.endsWith('/attempt') ? `${id} ${role}` : []));
+    };
+    assert.deepEqual(namesAfter(1, 1), ['h2/attempt fail', 'h3/attempt ok']);
+    assert.deepEqual([namesAfter(0, 2), namesAfter(1, 2)], [[], []]);
+  });
+
   it('keep the errors that ejected a host, while the other host takes the calls', () => {
     const mesh = pair({ requestRate: 20 });
     mesh.act({ action: 'fail', target: 'h2' }, 'user');

@@ -32,6 +32,7 @@ describe('the tickets of a system', () => {
       const { waiting, busy } = state.nodes[1]!;
       assert.equal(new Set(tickets.flatMap(({ moves, x, z }) => (moves ? [] : `${x} ${z}`))).size, waiting + busy);
       assert.equal(label('/line'), waiting > 0 ? `${waiting} waiting` : undefined);
+      assert.equal(label('/slots'), '4 slots');
       const red = tickets.filter(({ role }) => role === 'fail').length;
       assert.equal(red, state.nodes[1]!.meter.refused - state.outcomes.refused);
       assert.equal(label('/refused') !== undefined, red > 0);

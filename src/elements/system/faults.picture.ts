@@ -15,6 +15,8 @@ import { absenceFault, drawFleet, loadFault } from './fleet.picture.ts';
 import type { Layout } from './layout.ts';
 import { faultAt } from './links.picture.ts';
 import { hasBin } from './relief.picture.ts';
+import { isKeptFull } from './retries.picture.ts';
+import { hasPlatform } from './roads.picture.ts';
 import { drawLinkTraffic, drawPartTraffic, drawStragglers } from './traffic.picture.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
 import type { Key, SystemMoment } from './system.types.ts';
@@ -74,6 +76,12 @@ function errorFault(moment: SystemMoment, { isDown }: Layout, at: number): Fault
     : undefined;
 }
 
+/** In a close view of a storm, what matters is the fault that is not there. */
+const stormFault = (moment: SystemMoment, layout: Layout, at: number): Fault | undefined =>
+  hasPlatform(moment, layout) && moment.state.config.links[0]!.to === at && isKeptFull(moment, 0)
+    ? { key: 'normal-speed', role: 'muted' }
+    : undefined;
+
 function linkFault(recent: TimeWindow, link: number): Fault | undefined {
   const { inFlight, loss } = recent.state.config.links[link]!;
   const cut = cutShare(recent.state, link);
@@ -121,7 +129,13 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     const stragglers = drawStragglers(recent, at, layout, picture);
     const policy = drawPartTraffic(recent, at, layout, hasBin(moment, layout), picture) ?? stragglers;
     const backlog = backlogFault(recent, at);
-    const fault = partFault(recent, at) ?? loadFault(recent, at) ?? backlog ?? policy ?? errorFault(moment, layout, at);
+    const fault =
+      partFault(recent, at) ??
+      loadFault(recent, at) ??
+      backlog ??
+      policy ??
+      errorFault(moment, layout, at) ??
+      stormFault(moment, layout, at);
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !hasTags) return;
     const figures = figuresOf(moment, partAt(moment, layout, at));

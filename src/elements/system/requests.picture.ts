@@ -156,7 +156,7 @@ function packetOf(
   // A chart's roads bend and lie close together, so there a packet stays on its line instead of flying.
   // So does a single traced request, which would fly through the rates beside the road, and a message that has an arrow of its own.
   const isOnLine = cards !== undefined || Boolean(back) || (isFollowed && !follows(moment));
-  const { x, z } = cards ? clearSpot(points, share, cards) : along(points, 0.15 + 0.65 * share);
+  const { x, z } = cards ? clearSpot(points, share, cards) : along(points, 0.15 + (back ? 0.5 : 0.65) * share);
   const path = isOnLine
     ? { from: { x, z: z + ahead }, to: { x, z: z + ahead + 0.02 } }
     : lengthened(points[0]!, points[1]!);
@@ -166,7 +166,7 @@ function packetOf(
     role: isFollowed ? 'span' : !isAnswer ? 'client' : isGood ? 'backend' : 'fail',
     path: { kind: 'line', ...path },
     share: isOnLine ? 0 : share,
-    scale: cards ? (cards.roomAt({ x, z }) < CLEAR ? 0.4 : 0.55) : isOnLine ? 0.7 : 0.85,
+    scale: cards ? (cards.roomAt({ x, z }) < CLEAR ? 0.4 : 0.55) : back ? 1 : isOnLine ? 0.7 : 0.85,
     ...(sign && { body: sign, scale: 1.25 }),
     cargo: isFollowed || (isAnswer && !isGood) ? 'none' : isAnswer ? 'response' : 'request',
     plain: true,

@@ -34,7 +34,7 @@ const nobody = defineBody('nobody', () => {
 const flightMs = 1800;
 
 /** Whether a link's callee has a pile that is not shrinking, although it serves more than the first attempts alone. */
-function isKeptFull({ state, nowUs }: SystemMoment, link: number): boolean {
+export function isKeptFull({ state, nowUs }: SystemMoment, link: number): boolean {
   const { to } = state.config.links[link]!;
   const { isOver, waiting } = state.nodes[to]!;
   if (!isOver || !isPile(waiting)) return false;
@@ -108,7 +108,7 @@ export function drawRetries(moment: SystemMoment, layout: Layout, hasArcs: boole
       const share = (nowUs / usPerViewingMs / flightMs + (n + 0.5) / count) % 1;
       // They stop short of the arrowhead.
       const { x, y: onArc, z } = pointAt(0.85 * share);
-      const y = onArc - (isSwarm ? 0.55 * (n % 2) : 0);
+      const y = onArc - (isSwarm ? Math.min(0.55, 1.8 * share) * (n % 2) : 0);
       const body = cargoOf(moment, 'request') ?? 'envelope';
       const roll = 0.8 * (share - 0.6);
       picture.prop({ id: `${id}/again-${n}`, body, role: 'client', x, y: y - size / 4, z, size, roll, moves: true });
@@ -117,7 +117,7 @@ export function drawRetries(moment: SystemMoment, layout: Layout, hasArcs: boole
     if (isFlat ? hasRate || isClose(moment, layout) : isDown && isSparse(moment))
       picture.label({
         id: `${id}/again`,
-        at: { ...pointAt(isDown ? 0.6 : isFull ? 0.05 : 0.35), y: pointAt(0.5).y + 0.15 },
+        at: { ...pointAt(isDown ? 0.6 : isFull ? 0 : 0.35), y: pointAt(0.5).y + 0.15 },
         text: hasRate ? text('system.retrying', { rate: Number(read.retries.toPrecision(2)) }) : text('system.retries'),
         role: 'text',
         priority: 12,

@@ -17,7 +17,7 @@ import type { Layout } from './layout.ts';
 import type { Tickets } from './moment.ts';
 import { slotOf } from './parts.picture.ts';
 import { lateWay } from './platform.ts';
-import { lateRate } from './roads.picture.ts';
+import { drawWayBack, lateRate } from './roads.picture.ts';
 import type { SystemMoment } from './system.types.ts';
 
 /** The most requests per second of playback that can be followed. */
@@ -83,6 +83,7 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
   const out = beside(road, -0.3);
   const back = beside(road, 0.85).reverse();
   picture.island({ id: `road/${link}/lanes`, outline: terrace([...out, ...back], 0.45, 8), drop: 1.5 });
+  if (tickets.isNumbered) drawWayBack(link, upTo(beside(back, -0.12), 0.88), false, picture);
   const inLine = (at: number): Floor => along(out, 1 - ((at + 0.2) * PITCH) / lengthOf(out));
   if (tickets.isLine) {
     const { items, head } = replicas[0]!.waiting;

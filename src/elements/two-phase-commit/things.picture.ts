@@ -18,9 +18,22 @@ export function drawDecision(moment: CommitMoment, layout: Layout, coordinator: 
   if (!decision || !shows(moment, 'disks')) return;
   const place = besideOf(layout, id, 'decision');
   const look = { body: disk, role: decision === 'commit' ? 'ok' : 'fail' } as const;
-  // In a row of coordinators, a disk is too small for a word.
-  const word = layout.spread > 0 && !layout.coordinatorScale ? text(`two-phase-commit.disk.${decision}`) : '';
-  picture.prop({ id: `${id}/decision`, node: id, ...place, ...look, text: word });
+  const word = layout.spread > 0 ? text(`two-phase-commit.disk.${decision}`) : '';
+  picture.prop({ id: `${id}/decision`, node: id, ...place, ...look, text: layout.coordinatorScale ? '' : word });
+  // In a row of coordinators, a disk is too small for its word.
+  if (layout.coordinatorScale)
+    picture.label({
+      id: `${id}/decision/word`,
+      at: { x: place.x, y: 0, z: place.z + 1.5 },
+      text: word,
+      role: look.role,
+      priority: 28,
+      side: 'centre',
+      sure: true,
+      ground: 'plain',
+      strong: true,
+      small: true,
+    });
   if (layout.spread > 0 || follows(moment)) return;
   picture.label({
     id: `${id}/decision/label`,

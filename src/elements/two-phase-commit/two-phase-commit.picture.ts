@@ -19,7 +19,7 @@ export function drawCommit(moment: CommitMoment, picture: PictureBuilder): void 
   const { state } = moment;
   const layout = layoutAt(moment);
   // A row of coordinators, or a large disk, leaves no room at the side for the callout of a decision.
-  const sky = follows(moment) && state.coordinators.size > 1 ? 1.6 : layout.spread > 0 ? 0.45 : 0;
+  const sky = follows(moment) && state.coordinators.size > 1 ? 2 : layout.spread > 0 ? 0.45 : 0;
   picture.plate({ ...layout.plate, headroom: 1.5 * layout.scale - 0.3 + sky });
   drawLinks(moment, layout, picture);
   for (const coordinator of state.coordinators.values()) drawCoordinator(moment, layout, coordinator, picture);
@@ -106,7 +106,7 @@ function drawCoordinator(
     // Its bridges leave from the front.
     ...(state.coordinators.size === 1
       ? { nameSide: 'right' }
-      : layout.spread > 0 && { nameOffset: { z: 0, y: moment.tall ? 2.5 : 1.7 } }),
+      : layout.spread > 0 && { nameOffset: { z: 0, y: moment.tall ? 2.6 : 1.8 } }),
     word,
     // In a close row, the crown says it, and a caption would lie on the bridges.
     caption: layout.spread > 0 && state.coordinators.size > 1 && up && !frozen ? '' : word,

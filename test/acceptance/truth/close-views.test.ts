@@ -143,6 +143,13 @@ describe('a close view of a system', () => {
     ]);
   });
 
+  it('says "Normal speed" only in a storm that has outlasted the slowdown', () => {
+    const says = (retries: number): boolean[] =>
+      [1, 5, 12].map((seconds) => seen(seconds, pair(retries, 140)).texts.includes('Normal speed'));
+    assert.deepEqual(says(3), [false, false, true]);
+    assert.deepEqual(says(0), [false, false, false]);
+  });
+
   it('shows a stopwatch and clients who gave up only while requests time out', () => {
     for (const [seconds, isTrouble] of [
       [2, false],

@@ -285,6 +285,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.error.control-plane-healthy': 'Die Control Plane ist in Ordnung',
   'service-mesh.error.no-certificate': '{id} hat kein Zertifikat',
   'service-mesh.follow.retry': 'Neuer Versuch',
+  'service-mesh.first-try': 'Erster Versuch',
   'service-mesh.follow.retried': 'OK nach neuem Versuch',
   'service-mesh.follow.served': 'Bedient, ohne Zertifikat',
   'service-mesh.unanswered': '{count} unbeantwortet',

@@ -68,6 +68,7 @@ export const strings: SystemWords = {
   'system.mark.frozen': 'Eingefroren',
   'system.mark.frozen-part': '{count} von {replicas} eingefroren',
   'system.mark.slow': '{factor}× langsamer',
+  'system.mark.normal-speed': 'Normales Tempo',
   'system.mark.stragglers': '{percent}\u00a0% langsam',
   'system.mark.lag': '{ms} ms Rückstand',
   'system.mark.backlog': 'Älteste {seconds} s',

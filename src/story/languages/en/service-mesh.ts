@@ -130,6 +130,7 @@ export const liveWords = {
   'service-mesh.error.example': 'expected a value such as {example}',
   'service-mesh.error.share-too-large': 'the share of calls cannot exceed 100%',
   'service-mesh.follow.retry': 'Retry',
+  'service-mesh.first-try': 'First try',
   'service-mesh.follow.retried': 'OK after a retry',
   'service-mesh.follow.served': 'Served, with no certificate',
   'service-mesh.unanswered': '{count} unanswered',

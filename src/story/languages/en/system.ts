@@ -68,6 +68,7 @@ export const liveWords = {
   'system.mark.frozen': 'Frozen',
   'system.mark.frozen-part': '{count} of {replicas} frozen',
   'system.mark.slow': '{factor}× slower',
+  'system.mark.normal-speed': 'Normal speed',
   'system.mark.stragglers': '{percent}% slow',
   'system.mark.lag': 'Lag {ms} ms',
   'system.mark.backlog': 'Oldest {seconds} s',

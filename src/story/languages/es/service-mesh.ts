@@ -282,6 +282,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.error.control-plane-healthy': 'El plano de control está bien',
   'service-mesh.error.no-certificate': '{id} no tiene certificado',
   'service-mesh.follow.retry': 'Reintento',
+  'service-mesh.first-try': 'Primer intento',
   'service-mesh.follow.retried': 'OK tras reintentar',
   'service-mesh.follow.served': 'Atendido, sin certificado',
   'service-mesh.unanswered': '{count} sin respuesta',

@@ -68,6 +68,7 @@ export const strings: SystemWords = {
   'system.mark.frozen': 'Congelado',
   'system.mark.frozen-part': '{count} de {replicas} congeladas',
   'system.mark.slow': '{factor}× más lento',
+  'system.mark.normal-speed': 'Velocidad normal',
   'system.mark.stragglers': '{percent}\u00a0% lentas',
   'system.mark.lag': 'Retraso de {ms} ms',
   'system.mark.backlog': 'Más antiguo: {seconds} s',

@@ -247,6 +247,7 @@ export const strings: ServiceMeshWords = {
   'service-mesh.error.control-plane-healthy': '控制平面正常',
   'service-mesh.error.no-certificate': '{id} 没有证书',
   'service-mesh.follow.retry': '重试',
+  'service-mesh.first-try': '第一次尝试',
   'service-mesh.follow.retried': '重试后成功',
   'service-mesh.follow.served': '无证书，仍获响应',
   'service-mesh.unanswered': '{count} 个未应答',

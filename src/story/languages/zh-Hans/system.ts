@@ -68,6 +68,7 @@ export const strings: SystemWords = {
   'system.mark.frozen': '已冻结',
   'system.mark.frozen-part': '{replicas} 个中 {count} 个冻结',
   'system.mark.slow': '慢 {factor} 倍',
+  'system.mark.normal-speed': '速度正常',
   'system.mark.stragglers': '{percent}% 缓慢',
   'system.mark.lag': '滞后 {ms} 毫秒',
   'system.mark.backlog': '最早 {seconds} 秒',
