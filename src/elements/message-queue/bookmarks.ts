@@ -130,21 +130,23 @@ export function drawBookmarks(
     const end = tileX(layout, shown.placeOf(replica.highWatermark) - 0.5);
     if (!isWordy && count > 0 && end > x && rows.length <= 4 && state.groups.size <= 3) {
       // Dashes underline the records that the group has yet to commit.
-      const z = row.z + (DECK + 0.7 + 0.24 * index) * size;
+      const isCounted = moment.tall && isSparse(moment) && marks.length === 1 && place >= 0 && row.replica === null;
+      const z = row.z + (DECK + (isCounted ? 0.4 : 0.7) + 0.24 * index) * size;
       const points = [
         { x, z: row.z + DECK * size },
         { x, z },
         { x: end, z },
       ];
       picture.paint({ form: 'line', id: `${id}/lag`, tone: ROLES[role].line, width: 0.06, points, dash: 'dash' });
-      if (moment.tall && isSparse(moment) && marks.length === 1 && place >= 0 && row.replica === null)
+      if (isCounted)
         picture.label({
           id: `${row.id}/lag`,
-          at: { x: x - 0.05, y: -0.1, z },
+          at: { x: Math.max((x + end) / 2, x + 0.95), y: -0.3, z },
           text: text('message-queue.lag-count', { count }),
           role,
           priority: 30,
-          side: 'left',
+          side: 'centre',
+          sure: true,
           ground: 'plain',
           small: true,
         });

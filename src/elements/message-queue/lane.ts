@@ -1,5 +1,6 @@
 /** Draws one lane: its records, the high watermark, and each group's bookmark. */
 import { isInput } from '../../models/message-queue/cluster.ts';
+import { leadingReplica } from '../../models/message-queue/lanes.ts';
 import { defineBody } from '../../scene/bodies/body.ts';
 import type { BodyName } from '../../scene/bodies/body.ts';
 import { record } from '../../scene/bodies/cargo.ts';
@@ -17,7 +18,7 @@ import { wordOn } from './picture-helpers.ts';
 import { SLANT } from './slant.ts';
 import { showsTransaction } from './transaction.ts';
 import type { ShownRecords, Tile } from './tiles.ts';
-import { windowOf } from './tiles.ts';
+import { replicaOf, windowOf } from './tiles.ts';
 
 const BODIES: { readonly [state in Tile['state']]: BodyName } = {
   committed: 'record',
@@ -62,7 +63,12 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
       contour: 0,
       shadow: false,
     });
-  shown.tiles.forEach((tile, at) => {
+  // A close view shows what is committed, and not what each follower has heard about it.
+  const committed =
+    isSparse(moment) && leader !== null ? (leadingReplica(state, row.partition)?.highWatermark ?? 0) : 0;
+  shown.tiles.forEach((own, at) => {
+    const isSafe = own.state === 'uncommitted' && !own.diverged && own.offset < committed;
+    const tile: Tile = isSafe ? { ...own, state: 'committed' } : own;
     const entry = `${row.id}:${tile.offset}`;
     const isLost = tile.diverged || losses.some(({ offset }) => offset === tile.offset);
     const isMarker = tile.state === 'marker';
@@ -96,7 +102,7 @@ export function drawLane(moment: QueueMoment, layout: Layout, row: Row, picture:
     }
   }
   if (row.replica !== null && layout.rows.length > 1) drawStanding(moment, layout, row, shown, picture);
-  const hasBar = row.replica === null || (isSparse(moment) && isInput(state.config, row.partition));
+  const hasBar = row.replica === null || (isRead && isSparse(moment));
   if (hasBar && state.config.replicationFactor > 1 && shows(moment, 'replicas'))
     drawWatermark(moment, layout, row, shown, picture);
 }
@@ -133,19 +139,15 @@ function drawWatermark(
 ): void {
   const { state, text, tall } = moment;
   const isLone = row.replica !== null;
-  // A follower hears of it later, but it is the leader's that counts.
-  const { leader } = state.controller.parts[row.partition]!;
-  const at = shown.placeOf(state.brokers.get(leader ?? '')?.replicas.get(row.partition)?.highWatermark ?? 0);
+  const at = shown.placeOf(replicaOf(state, row)?.highWatermark ?? 0);
   if (at <= 0) return;
   const id = `${row.id}/watermark`;
-  const top = {
-    x: tileX(layout, at - 0.5),
-    y: (isLone && row.replica === leader ? 1 : 0.72) * layout.size,
-    z: row.z - 0.2,
-  };
-  const points = [top, { x: top.x, z: row.z + DECK * layout.size }];
-  picture.paint({ form: 'line', id, tone: 'text', width: isLone ? 0.14 : 0.06, over: true, points });
-  if (isLone ? row.replica !== leader : tall || row !== layout.rows[0]) return;
+  // It crosses every copy of the lane.
+  const copies = layout.rows.filter(({ partition }) => partition === row.partition);
+  const top = { x: tileX(layout, at - 0.5), y: (isLone ? 1 : 0.72) * layout.size, z: copies[0]!.z - 0.2 };
+  const points = [top, { x: top.x, z: copies.at(-1)!.z + DECK * layout.size }];
+  picture.paint({ form: 'line', id, tone: 'text', width: isLone ? 0.11 : 0.06, over: true, points });
+  if (!isLone && (tall || row !== layout.rows[0])) return;
   picture.label({
     id,
     at: top,
@@ -179,7 +181,12 @@ function drawStanding(
   const role: Role = diverged > 0 || key === 'out-of-sync' ? 'fail' : key === 'down' ? 'idle' : 'broker';
   picture.label({
     id: `${row.id}/standing`,
-    at: { x: (layout.tilesX + layout.endX) / 2, y: -0.1, z: row.z + DECK * layout.size },
+    // In a close view, the high watermark crosses the middle.
+    at: {
+      x: isSparse(moment) ? layout.tilesX + 1 : (layout.tilesX + layout.endX) / 2,
+      y: isSparse(moment) ? 0.1 : -0.1,
+      z: row.z + DECK * layout.size,
+    },
     role,
     priority: 30,
     side: 'below',
@@ -187,7 +194,7 @@ function drawStanding(
     text: text(`message-queue.copy.${key}`, { name: name(id) }),
     ...(diverged > 0
       ? { badge: text('message-queue.to-cut', { count: diverged }) }
-      : behind > 0 && broker?.up === true
+      : behind > 0 && broker?.up === true && !(isSparse(moment) && key === 'in-sync')
         ? { badge: text(isSparse(moment) ? 'message-queue.lag-count' : 'message-queue.behind', { count: behind }) }
         : {}),
   });

@@ -149,7 +149,24 @@ function drawNode(
   const mark = nodeMark(moment, layout, node);
   const note = strip && !terse && mark.role !== 'frozen' && noteOf(moment, node, strip);
   const caption = note && mark.role === 'replica' ? note : [mark.caption, note].filter(Boolean).join(' · ');
-  picture.node({ ...mark, caption, needsCaption: !layout.isFacing || !terse || state.nodes.size <= 4 });
+  const isUnsure = isPair(moment) && shows(moment, 'heartbeats') && hasMissedHeartbeat(moment, node);
+  picture.node({
+    ...mark,
+    caption,
+    needsCaption: !layout.isFacing || !terse || state.nodes.size <= 4,
+    ...(isUnsure && { carries: { body: 'card', text: '?', role: 'warn' } }),
+  });
+  if (isUnsure)
+    picture.label({
+      id: `${node.id}/unsure`,
+      at: { ...at, y: 1.75 * layout.scale },
+      text: text('network-partition.unsure', { name: moment.name(node.volatile.primary!) }),
+      role: 'text',
+      priority: 40,
+      side: 'above',
+      ground: 'plain',
+      strong: true,
+    });
   if (!strip?.versions[0]) return;
   drawCards(picture, node.id, at, strip, layout.scale);
   const { leaseLeft } = nodeView(state, node, nowUs);
@@ -164,6 +181,16 @@ function drawNode(
       side: 'above',
       ground: 'pill',
     });
+}
+
+/** Whether a replica has missed its primary's last heartbeat. It cannot tell why. Four are sent in each timeout. */
+function hasMissedHeartbeat({ state: { config, network }, nowUs }: PartitionMoment, node: PartitionNode): boolean {
+  const { primary, heardPrimaryUs } = node.volatile;
+  if (primary === null || roleOf(node) !== 'replica') return false;
+  const isLost = network.lost.some(
+    ({ message, sentUs }) => message.kind === 'heartbeat' && message.from === primary && sentUs > heardPrimaryUs,
+  );
+  return isLost || nowUs - heardPrimaryUs > config.detectTimeoutUs / 2;
 }
 
 /** What a node's cards need explained: siblings, the value that a merge kept, or a vector clock. */

@@ -88,7 +88,9 @@ export function drawHistogram(
   const { z, height } = histogram;
   const xOf = (ms: number): number => histogram.x + histogram.width * alongAxis(ms * 1000);
   const [limit, end] = [xOf(limits.latencyMs), histogram.x + histogram.width + 0.4];
-  const lineHeight = height + 1.3;
+  // Under the services, the bars need the room of the arrow.
+  const hasArrow = height > 2;
+  const lineHeight = height + (hasArrow ? 1.3 : 0.95);
   // The zone rises above the bars, so that none of them hides where it starts.
   const tooSlow = [
     { x: limit, y: 0 },
@@ -147,6 +149,8 @@ export function drawHistogram(
   });
   const points = [{ ...top, y: 0 }, top];
   picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
+  picture.label({ id: 'metrics/p95', at: top, ...p95Words(moment, p95), priority: 44, side: 'above', ground: 'pill' });
+  if (!hasArrow) return;
   // Above the counts, an arrow points to the side of the line that holds the 95%.
   const faster = [0, -1].map((aside) => ({ ...top, x: top.x + aside, y: lineHeight - 0.05 }));
   picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points: faster });
@@ -160,7 +164,6 @@ export function drawHistogram(
     ground: 'plain',
     small: moment.tall,
   });
-  picture.label({ id: 'metrics/p95', at: top, ...p95Words(moment, p95), priority: 44, side: 'above', ground: 'pill' });
 }
 
 const perRow = 7;

@@ -115,10 +115,10 @@ export function layoutOf(
   const isUnder = !hasCollector && !tall && hasWaterfall;
   const alone = shown.length === 1 ? shown[0]! : null;
   const listedLines = hasServices ? 4 : alone ? 10 : 5;
-  const bars = heights.bars * (alone && !hasServices ? 2.6 : hasServices || large.includes('traces') ? 0.85 : 1.6);
+  const bars = heights.bars * (alone && !hasServices ? 2.6 : large.includes('traces') ? 0.85 : hasServices ? 1.2 : 1.6);
   const above = {
     logs: heights.logs,
-    metrics: large.includes('metrics') ? bars + (hasServices ? 4 : 3.7) * line : heights.metrics,
+    metrics: large.includes('metrics') ? bars + (hasServices ? 3.2 : 3.7) * line : heights.metrics,
     traces: large.includes('traces') ? (alone ? 5.5 : 3.6) * heights.traces : heights.traces,
   };
   const below = {

@@ -200,7 +200,7 @@ describe('The observability picture', () => {
     const xOf = (id: string): number => labels.find((label) => label.id === `metrics/${id}`)!.at.x;
     const p95 = recentMetrics(run.state).p95!;
     for (const ms of [50, 300, 1000]) assert.equal(xOf('p95') > xOf(`tick-${ms}/text`), p95 > ms, `${ms} ms`);
-    assert.ok(xOf('p95/faster') < xOf('p95') && xOf('too-slow') > xOf('tick-300/text'));
+    assert.ok(xOf('too-slow') > xOf('tick-300/text'));
     assert.ok(!labels.some(({ id }) => /^(?:logs|traces)\//.test(id)));
   });
 

@@ -71,11 +71,29 @@ export function drawVotes(moment: RaftMoment, layout: ClusterLayout, picture: Pi
 }
 
 /** Lists the voters, in the corner opposite the client, while they are not simply the servers that run. */
-export function drawVoters(moment: RaftMoment, { plate, pillars }: ClusterLayout, picture: PictureBuilder): void {
+export function drawVoters(
+  moment: RaftMoment,
+  { plate, pillars, places }: ClusterLayout,
+  picture: PictureBuilder,
+): void {
   const { state, text, name } = moment;
   const { voters } = quorumNow(state);
   const isPlain = [...state.members].every(([id, { up }]) => up && voters.includes(id));
   if (isPlain || state.network.groups !== null || !shows(moment, 'voters')) return;
+  // With logs, there is no room, and a crash is not about the list.
+  for (const id of pillars && !shows(moment, 'logs') && !shows(moment, 'votes') ? voters : [])
+    if (state.members.get(id)?.up === false)
+      picture.label({
+        id: `${id}/voter`,
+        at: { x: places.get(id)!.x + 0.9, y: 1, z: places.get(id)!.z },
+        text: text('raft-cluster.follow.still-voter'),
+        role: 'fail',
+        priority: 45,
+        side: 'right',
+        ground: 'rim',
+        strong: true,
+        small: true,
+      });
   picture.label({
     id: 'voters',
     at: { x: 0.34 * plate.width, y: pillars ? 1.6 : 3, z: 0.6 - plate.depth / 2 },

@@ -310,14 +310,15 @@ describe('The results beside each host', () => {
     const namesAfter = (retries: number, requests: number): string[] => {
       const mesh = pair({ retries });
       mesh.act({ action: 'fail', target: 'h2' }, 'user');
-      const events = [];
+
       for (let n = 1; n <= requests; n += 1) {
         mesh.act({ action: 'request' }, 'user');
-        events.push(...play(mesh, 1000 * n));
+        play(mesh, 1000 * n);
       }
-      const newest = events.reverse();
-      const last: MeshMoment['last'] = (type, test) => newest.find((event) => event.type === type && (test?.(event) ?? true)) ?? null;
-      return pictureOf(mesh, { ...close, last }).labels.flatMap(({ id, role }) => (id.endsWith('/attempt') ? `${id} ${role}` : []));
+      const last = mesh.last.bind(mesh);
+      return pictureOf(mesh, { ...close, last }).labels.flatMap(({ id, role }) =>
+        id.endsWith('/attempt') ? `${id} ${role}` : [],
+      );
     };
     assert.deepEqual(namesAfter(1, 1), ['h2/attempt fail', 'h3/attempt ok']);
     assert.deepEqual([namesAfter(0, 2), namesAfter(1, 2)], [[], []]);

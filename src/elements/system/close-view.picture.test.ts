@@ -97,9 +97,13 @@ describe('a pile that has gone', () => {
 
   it('leaves its outline for ten seconds, and a bin with what was shed', () => {
     const { state, label } = drawn(16, shedding);
-    assert.equal(label('/cleared'), 'About 300 waited here');
+    assert.equal(label('/cleared'), undefined);
     assert.equal(label('/bin'), `${state.monitor.parts[1]!.shed} thrown away`);
-    assert.equal(drawn(24, shedding).label('/cleared'), undefined);
+    const calm = { parts: { ...parts, users: 'rate=140 timeout=1s retries=0' }, actions };
+    assert.deepEqual(
+      [14, 24].map((seconds) => drawn(seconds, calm).label('/cleared')),
+      ['About 300 waited here', undefined],
+    );
   });
 
   it('is not drawn while the pile is still there', () => {

@@ -6,7 +6,7 @@ import { defineBody } from '../../scene/bodies/body.ts';
 import { at, disc, drum, lying, sin, times } from '../../scene/bodies/parts.ts';
 import { terrace } from '../../scene/ground/outlines.ts';
 import { along, roadside } from '../../scene/kits/road.ts';
-import type { PictureBuilder, Point } from '../../scene/picture.ts';
+import type { Floor, PictureBuilder, Point } from '../../scene/picture.ts';
 import { cargoOf } from '../../story/picture/bodies.ts';
 import { shows } from '../../story/picture/layers.ts';
 import { isClose } from './layout.ts';
@@ -39,6 +39,9 @@ export const peakOf = ({ marks }: SystemState, part: number): number =>
 export const hasBin = (moment: SystemMoment, layout: Layout): boolean =>
   isClose(moment, layout) && shows(moment, 'relief') && moment.state.monitor.parts.some(({ shed }) => shed > 0);
 
+/** Behind the road, where it hides no traffic. */
+const binSpot = ({ roads }: Layout): Floor => roadside(roads[0]!, 0.17, -1.05);
+
 export function drawRelief(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
   if (!isClose(moment, layout) || !shows(moment, 'relief')) return;
   const { state, nowUs, usPerViewingMs, text } = moment;
@@ -57,22 +60,41 @@ export function drawRelief(moment: SystemMoment, layout: Layout, picture: Pictur
     }));
     const top = points[6]!;
     picture.paint({ form: 'line', id: `${id}/cleared`, tone: 'link', width: 0.06, dash: 'dash', points });
-    picture.label({
-      id: `${id}/cleared`,
-      at: top,
-      text: text('system.cleared', { count: Number(peak.toPrecision(1)) }),
-      role: 'text',
-      priority: 30,
-      side: 'above',
-      ground: 'plain',
-    });
+    // Beside a bin, an arrow shows where the pile went.
+    if (hasBin(moment, layout)) {
+      const mouth = { ...binSpot(layout), y: 1.55 };
+      const way = [
+        { ...top, x: top.x - 0.25, y: top.y + 0.15 },
+        { x: (top.x + mouth.x) / 2, y: top.y + 0.5, z: (z + mouth.z) / 2 },
+        { ...mouth, x: mouth.x + 0.35 },
+      ];
+      picture.paint({
+        form: 'line',
+        id: `${id}/emptied`,
+        tone: 'fail',
+        width: 0.08,
+        smooth: true,
+        arrow: true,
+        points: way,
+      });
+    } else
+      picture.label({
+        id: `${id}/cleared`,
+        at: top,
+        text: text('system.cleared', { count: Number(peak.toPrecision(1)) }),
+        role: 'text',
+        priority: 30,
+        side: 'above',
+        ground: 'plain',
+      });
   }
   if (!hasBin(moment, layout)) return;
   const road = layout.roads[0]!;
-  const spot = roadside(road, 0.55, 2.5);
+  const spot = binSpot(layout);
   const body = cargoOf(moment, 'request') ?? 'envelope';
-  picture.plate({ ...layout.plate, depth: Math.max(layout.plate.depth, 2 * (spot.z + 1)) });
-  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.43), along(road, 0.67)], 0.75), drop: 0.4 });
+
+  picture.plate({ ...layout.plate, depth: Math.max(layout.plate.depth, 2 * (1 - spot.z)) });
+  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.2)], 0.75), drop: 0.4 });
   picture.prop({ ...spot, id: `${id}/bin`, body: bin, role: 'idle', size: 1.05 });
   [-0.22, 0.2, 0].forEach((aside, n) =>
     picture.prop({
@@ -89,11 +111,11 @@ export function drawRelief(moment: SystemMoment, layout: Layout, picture: Pictur
   );
   picture.label({
     id: `${id}/bin`,
-    at: { x: spot.x - 1.15, y: 0, z: spot.z + 0.6 },
+    at: { x: spot.x - 0.9, y: 2, z: spot.z },
     text: text('system.thrown-away', { count: state.monitor.parts[to]!.shed }),
     role: 'fail',
     priority: 40,
-    side: 'left',
+    side: 'above',
     ground: 'rim',
     strong: true,
   });

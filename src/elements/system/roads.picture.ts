@@ -22,6 +22,7 @@ const crossing = { least: 500, unit: 420 } as const;
 const looks = {
   close: { size: 0.66, apart: 1.05, aside: 0.27 },
   cropped: { size: 0.58, apart: 1, aside: 0.25 },
+  twoWay: { size: 0.68, apart: 1.7, aside: 0 },
   road: { size: 0.48, apart: 1, aside: 0.19 },
   chart: { size: 0.42, apart: 7, aside: 0 },
 } as const;
@@ -191,8 +192,9 @@ function drawTraffic(
   const { state, nowUs, usPerViewingMs } = moment;
   const { links } = state.config;
   const { cards, isDown, roads, plate } = layout;
+  const own = wayBack(moment, layout, link);
   const { size, apart, aside } =
-    looks[cards ? 'chart' : isClose(moment, layout) ? 'close' : isSparse(moment) ? 'cropped' : 'road'];
+    looks[cards ? 'chart' : own ? 'twoWay' : isClose(moment, layout) ? 'close' : isSparse(moment) ? 'cropped' : 'road'];
   const length = lengthOf(points);
   const crossingMs = crossing.least + crossing.unit * length;
   const lane = (name: string, rate: number, role: 'client' | 'backend' | 'fail', path: readonly Floor[]): void => {
@@ -207,7 +209,7 @@ function drawTraffic(
     const many = Math.min(dense, (rate * crossingMs * usPerViewingMs) / 1_000_000 / places);
     const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37 + (role === 'fail' ? 0.5 / places : 0);
     // Messages stop short of the ends, so that they cover no body or arrowhead.
-    const edge = Math.min(0.4, (cards ? 0.5 : 0.4) / lengthOf(path));
+    const edge = Math.min(0.4, (cards ? 0.5 : own ? 0.25 : 0.4) / lengthOf(path));
     for (let n = 0; n < places; n += 1) {
       if (n > 0 && spread(n) >= many) continue;
       const { x, z } = along(path, edge + ((phase + n / places) % 1) * (1 - 2 * edge));
@@ -218,7 +220,7 @@ function drawTraffic(
       picture.prop({
         id: `road/${links[link]!.id}/${name}-${n}`,
         body: chosen ?? (isCall ? 'envelope' : 'ball'),
-        size: fit * size * (isCall ? 1 : !chosen ? 0.62 : role === 'fail' ? (isDown ? 1.8 : 1.4) : 1.1),
+        size: fit * size * (isCall ? 1 : !chosen ? 0.62 : role === 'fail' ? (own ? 1.25 : 1.4) : 1.1),
         role,
         x,
         // On a line, it is the middle of a message that follows the path.
@@ -229,17 +231,22 @@ function drawTraffic(
     }
   };
   const side = points.at(-1)!.x < points[0]!.x ? -aside : aside;
-  // The short roads of a cropped top-down picture have room for two lanes, so errors take that of the calls.
-  const isApart = isDown && isSparse(moment) && 'answers' in read && read.answers > 0;
-  if (!isApart || read.refusals + read.failures === 0) lane('calls', read.calls, 'client', beside(points, -0.7 * side));
+  const hasErrors = 'answers' in read && read.refusals + read.failures > 0;
+  // A short road has room for only two messages.
+  if (!own || !hasErrors) lane('calls', read.calls, 'client', own ? upTo(points, 0.8) : beside(points, -0.7 * side));
   if (!('answers' in read)) return;
   const late = cards || isDown ? 0 : lateRate(moment, link, read);
-  // Late responses and a bin of shed requests need the arrow's place.
-  const isShedding = isClose(moment, layout) && state.monitor.parts[links[link]!.to]!.shed > 0;
-  const hasArrow = isClose(moment, layout) && read.answers > 0 && late === 0 && !isShedding;
+  const errors = read.refusals + read.failures - late;
+  if (own) {
+    if (read.answers + errors > 0) drawWayBack(links[link]!.id, own, errors > read.answers, picture);
+    lane('answers', read.answers, 'backend', own);
+    return lane('refusals', errors, 'fail', own);
+  }
+  // Late responses need the arrow's place.
+  const hasArrow = isClose(moment, layout) && read.answers > 0 && late === 0;
   const back = beside(
     cutShare(state, link, 'calls') === 1 ? points : roads[link]!,
-    (hasArrow || isShedding ? 2.4 : isApart ? 1.9 : 1.5) * side,
+    (hasArrow ? 2.4 : 1.5) * side,
   ).reverse();
   // They stop short of their arrowhead.
   const home = hasArrow ? upTo(back, 0.85) : back;
@@ -265,8 +272,5 @@ function drawTraffic(
     lane('late', late, 'backend', upTo(upTo(lateWay(moment, layout, link), 0.87).reverse(), 0.72).reverse());
   // A close view of a storm leaves room for the callers that have gone.
   if (late > 0 && isSparse(moment)) return;
-  const errors = read.refusals + read.failures - late;
-  const own = isApart && wayBack(moment, layout, link);
-  if (own && errors > 0) drawWayBack(links[link]!.id, own, true, picture);
-  lane('refusals', errors, 'fail', own || (late > 0 ? beside(points, 1.2 * side).reverse() : home));
+  lane('refusals', errors, 'fail', late > 0 ? beside(points, 1.2 * side).reverse() : home);
 }

@@ -51,6 +51,33 @@ export function ticketsIn(moment: SystemMoment, layout: Layout): Tickets | undef
   return { isNumbered, isLine: isNumbered && waiting <= longest };
 }
 
+/** Why retries fly together: they were turned away, and their backoff has no jitter. */
+function drawWaveCause({ state, text }: SystemMoment, back: readonly Floor[], picture: PictureBuilder): void {
+  const { id, to, backoffJitterUs, backoffJitter = 'none' } = state.config.links[0]!;
+  if (backoffJitterUs > 0 || backoffJitter !== 'none' || state.nodes[to]!.meter.refused === 0) return;
+  const way = [along(back, 0.12), along(back, 0.72)];
+  const watch = along(back, 0.86);
+  drawWayBack(id, way, true, picture);
+  picture.prop({ ...watch, id: `road/${id}/wait`, body: 'stopwatch', role: 'client', amount: 1, size: 1 });
+  const words = { priority: 37, ground: 'rim', strong: true } as const;
+  picture.label({
+    ...words,
+    id: `road/${id}/before`,
+    at: { ...along(way, 0.45), y: 0 },
+    text: text('system.turned-away'),
+    role: 'fail',
+    side: 'above',
+  });
+  picture.label({
+    ...words,
+    id: `road/${id}/wait`,
+    at: { ...watch, x: watch.x + 0.6, y: -0.25 },
+    text: text('system.same-wait'),
+    role: 'text',
+    side: 'below',
+  });
+}
+
 export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Tickets, picture: PictureBuilder): void {
   const { state, nowUs, text } = moment;
   const { nodes, links } = state.config;
@@ -158,6 +185,7 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
         const points = times(13, (step) => ({ ...along(way, step / 12), y: heightAt(step / 12) }));
         picture.paint({ form: 'line', id: `${id}/arc`, tone: 'link', width: 0.07, dash: 'dots', arrow: true, points });
       }
+      if (isRetry) drawWaveCause(moment, back, picture);
       const lift = isRetry ? heightAt(share) - 0.4 : 0;
       const top = heap(picture, { ...spot, ...look, id, width: 2, side: 1, waiting: group.length, lift });
       const key = isRetry ? 'retry-together' : 'together';

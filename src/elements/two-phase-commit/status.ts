@@ -1,6 +1,9 @@
 /** Where each machine stands in its latest transaction. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { outcomeAt } from '../../models/two-phase-commit/outcomes.ts';
 import type { Coordinator, Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
+import { latest } from '../../story/picture/answers.ts';
+import type { CommitMoment } from './two-phase-commit.types.ts';
 
 export type Status = 'ready' | 'waiting' | 'prepared' | 'in-doubt' | 'commit' | 'abort';
 
@@ -30,4 +33,15 @@ export function decisionAt({ transactions, participants }: TwoPhaseCommitState, 
   const locked = [...participants.values()].flatMap(({ locks }) => [...locks.values()].map((each) => each.transaction));
   const transaction = [[...transactions.keys()].at(-1) ?? '', ...locked].find((id) => disk.decisions.has(id));
   return transaction ? { transaction, decision: disk.decisions.get(transaction)!.decision } : undefined;
+}
+
+/** Whether a leader has the latest decision from its disk after a restart, or from the leader before it. */
+export function howItKnows(moment: CommitMoment, leader: Coordinator): 'restarted' | 'took-over' | undefined {
+  const isOwn = ({ type, node }: ModelEvent): boolean => type === 'tpc.begin' || node === leader.id;
+  const types = ['tpc.begin', moment.state.coordinators.size > 1 ? 'tpc.leader' : 'fault.recover'];
+  const since = latest(moment, types, isOwn);
+  const held = decisionAt(moment.state, leader);
+  // A commit needs the votes, which a new leader has not heard. It may have decided an abort itself.
+  if (!since || since.type === 'tpc.begin' || held?.decision !== 'commit') return undefined;
+  return since.type === 'tpc.leader' ? 'took-over' : 'restarted';
 }

@@ -19,21 +19,7 @@ export function drawDecision(moment: CommitMoment, layout: Layout, coordinator: 
   const place = besideOf(layout, id, 'decision');
   const look = { body: disk, role: decision === 'commit' ? 'ok' : 'fail' } as const;
   const word = layout.spread > 0 ? text(`two-phase-commit.disk.${decision}`) : '';
-  picture.prop({ id: `${id}/decision`, node: id, ...place, ...look, text: layout.coordinatorScale ? '' : word });
-  // In a row of coordinators, a disk is too small for its word.
-  if (layout.coordinatorScale)
-    picture.label({
-      id: `${id}/decision/word`,
-      at: { x: place.x, y: 0, z: place.z + 1.5 },
-      text: word,
-      role: look.role,
-      priority: 28,
-      side: 'centre',
-      sure: true,
-      ground: 'plain',
-      strong: true,
-      small: true,
-    });
+  picture.prop({ id: `${id}/decision`, node: id, ...place, ...look, text: word });
   if (layout.spread > 0 || follows(moment)) return;
   picture.label({
     id: `${id}/decision/label`,

@@ -1,11 +1,11 @@
 /** Labels for `follow`: protocol messages, the last decision, and the participants that hold locks. */
-import type { ModelEvent } from '../../models/kernel/model.ts';
+
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
-import type { Coordinator, Message } from '../../models/two-phase-commit/state.ts';
+import type { Message } from '../../models/two-phase-commit/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { besideOf, layoutAt } from './layout.ts';
-import { decisionAt } from './status.ts';
+import { decisionAt, howItKnows } from './status.ts';
 import { kindOf } from './two-phase-commit.picture.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
@@ -15,17 +15,6 @@ function label(message: Message, moment: CommitMoment): string {
   if (message.kind === 'decision') return say(message.decision);
   if (message.kind === 'ack') return moment.text('follow.ok');
   return message.kind === 'prepare' || message.kind === 'inquiry' ? say(message.kind) : kindOf(message, moment);
-}
-
-/** Whether a leader has the latest decision from its disk after a restart, or from the leader before it. */
-function howItKnows(moment: CommitMoment, leader: Coordinator): 'restarted' | 'took-over' | undefined {
-  const isOwn = ({ type, node }: ModelEvent): boolean => type === 'tpc.begin' || node === leader.id;
-  const types = ['tpc.begin', moment.state.coordinators.size > 1 ? 'tpc.leader' : 'fault.recover'];
-  const since = latest(moment, types, isOwn);
-  const held = decisionAt(moment.state, leader);
-  // A commit needs the votes, which a new leader has not heard. It may have decided an abort itself.
-  if (!since || since.type === 'tpc.begin' || held?.decision !== 'commit') return undefined;
-  return since.type === 'tpc.leader' ? 'took-over' : 'restarted';
 }
 
 function answers(moment: CommitMoment): readonly Answer[] {

@@ -11,7 +11,7 @@ import { follows, isSparse } from '../../story/picture/layers.ts';
 import { besideOf, layoutAt, pillarRadius, placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 import { signs } from './signs.ts';
-import { statusOf } from './status.ts';
+import { howItKnows, statusOf } from './status.ts';
 import { drawDecision, drawHoldings } from './things.picture.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
@@ -19,7 +19,7 @@ export function drawCommit(moment: CommitMoment, picture: PictureBuilder): void 
   const { state } = moment;
   const layout = layoutAt(moment);
   // A row of coordinators, or a large disk, leaves no room at the side for the callout of a decision.
-  const sky = follows(moment) && state.coordinators.size > 1 ? 2 : layout.spread > 0 ? 0.45 : 0;
+  const sky = follows(moment) && state.coordinators.size > 1 ? 1.7 : layout.spread > 0 ? 0.45 : 0;
   picture.plate({ ...layout.plate, headroom: 1.5 * layout.scale - 0.3 + sky });
   drawLinks(moment, layout, picture);
   for (const coordinator of state.coordinators.values()) drawCoordinator(moment, layout, coordinator, picture);
@@ -62,17 +62,14 @@ function standing({ state, name, selected }: CommitMoment, layout: Layout, id: s
   const at = placeOf(layout, id);
   const radius = pillarRadius * scale;
   // The close form widens a pillar under the things beside its machine.
+  const { x, z } = besideOf(layout, id, 'decision');
   const ends = state.coordinators.has(id)
-    ? [besideOf(layout, id, 'decision').x + 0.42, at.x - 0.1]
-    : [at.x - spread + 0.4, at.x + spread - 0.4];
-  const outline =
-    spread > 0
-      ? terrace(
-          ends.map((x) => ({ x, z: at.z })),
-          radius,
-          24,
-        )
-      : pillar(at, radius);
+    ? [
+        { x: x + 0.42, z: z - 0.4 },
+        { ...at, x: at.x - 0.1 },
+      ]
+    : [-1, 1].map((side) => ({ ...at, x: at.x + side * (spread - 0.4) }));
+  const outline = spread > 0 ? terrace(ends, radius, 24) : pillar(at, radius);
   picture.island({ id: `${id}/pillar`, outline, drop: 0.2 });
   return {
     id,
@@ -97,6 +94,7 @@ function drawCoordinator(
     up && !frozen
       ? text(`two-phase-commit.${role === 'leader' ? 'coordinator' : 'standby'}`)
       : text(up ? 'role.frozen' : 'role.crashed');
+  const isBack = up && !frozen && follows(moment) && howItKnows(moment, coordinator) === 'restarted';
   const node = standing(moment, layout, id, picture);
   picture.node({
     ...node,
@@ -106,10 +104,15 @@ function drawCoordinator(
     // Its bridges leave from the front.
     ...(state.coordinators.size === 1
       ? { nameSide: 'right' }
-      : layout.spread > 0 && { nameOffset: { z: 0, y: moment.tall ? 2.6 : 1.8 } }),
+      : layout.spread > 0 && { nameOffset: { z: 0, y: moment.tall ? 2.4 : 1.7 } }),
     word,
     // In a close row, the crown says it, and a caption would lie on the bridges.
-    caption: layout.spread > 0 && state.coordinators.size > 1 && up && !frozen ? '' : word,
+    caption:
+      layout.spread > 0 && state.coordinators.size > 1 && up && !frozen
+        ? ''
+        : isBack
+          ? text('two-phase-commit.restarted')
+          : word,
     needsCaption: state.coordinators.size === 1,
     spoken: text('two-phase-commit.spoken-coordinator', { count: voting.size }),
   });

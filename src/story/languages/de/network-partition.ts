@@ -35,6 +35,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.cause.concurrent': 'Kein Schreibvorgang sah den anderen',
   'network-partition.messages-dropped': 'Nachrichten verworfen',
   'network-partition.seam': 'Wieder verbunden',
+  'network-partition.unsure': 'Ist {name} tot?',
   'network-partition.message-spoken': '{kind} von {from} an {to}',
   'network-partition.message.client-request': 'Schreiben',
   'network-partition.message.client-reply': 'Antwort',

@@ -62,6 +62,7 @@ export const strings: SystemWords = {
   'system.backing-off': '{count} vor der Wiederholung',
   'system.retry-together': '{count} Wiederholungen auf einmal',
   'system.cleared': 'Hier warteten etwa {count}',
+  'system.same-wait': 'Alle warten gleich lang',
   'system.thrown-away': '{count} verworfen',
   'system.mark.down': 'Ausgefallen',
   'system.mark.down-part': '{count} von {replicas} ausgefallen',

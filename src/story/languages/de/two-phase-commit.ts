@@ -7,6 +7,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.subtitle-three': '{participants} Teilnehmer · 3 Koordinatoren',
   'two-phase-commit.coordinator': 'Koordinator',
   'two-phase-commit.standby': 'Reserve',
+  'two-phase-commit.restarted': 'Neu gestartet',
   'two-phase-commit.logged-commit': 'Im Log: festschreiben',
   'two-phase-commit.logged-abort': 'Im Log: abbrechen',
   'two-phase-commit.disk.commit': 'Commit',

@@ -33,6 +33,7 @@ export const firstWords = {
   'network-partition.cause.concurrent': 'Neither write saw the other',
   'network-partition.messages-dropped': 'Messages dropped',
   'network-partition.seam': 'Healed',
+  'network-partition.unsure': 'Is {name} dead?',
   'network-partition.message-spoken': '{kind} from {from} to {to}',
   'network-partition.message.client-request': 'Write',
   'network-partition.message.client-reply': 'Response',

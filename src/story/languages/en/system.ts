@@ -62,6 +62,7 @@ export const liveWords = {
   'system.backing-off': '{count} waiting to retry',
   'system.retry-together': '{count} retry at once',
   'system.cleared': 'About {count} waited here',
+  'system.same-wait': 'Same wait for all',
   'system.thrown-away': '{count} thrown away',
   'system.mark.down': 'Down',
   'system.mark.down-part': '{count} of {replicas} down',

@@ -5,6 +5,7 @@ export const firstWords = {
   'two-phase-commit.subtitle-three': '{participants} {participants|participant|participants} · 3 coordinators',
   'two-phase-commit.coordinator': 'Coordinator',
   'two-phase-commit.standby': 'Standby',
+  'two-phase-commit.restarted': 'Restarted',
   'two-phase-commit.logged-commit': 'Logged: commit',
   'two-phase-commit.logged-abort': 'Logged: abort',
   'two-phase-commit.disk.commit': 'Commit',

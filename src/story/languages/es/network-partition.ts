@@ -36,6 +36,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.cause.concurrent': 'Ninguna escritura vio la otra',
   'network-partition.messages-dropped': 'Mensajes descartados',
   'network-partition.seam': 'Reconectada',
+  'network-partition.unsure': '¿Ha caído {name}?',
   'network-partition.message-spoken': '{kind} de {from} a {to}',
   'network-partition.message.client-request': 'Escritura',
   'network-partition.message.client-reply': 'Respuesta',

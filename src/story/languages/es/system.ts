@@ -62,6 +62,7 @@ export const strings: SystemWords = {
   'system.backing-off': '{count} en espera de reintento',
   'system.retry-together': '{count} reintentos a la vez',
   'system.cleared': 'Aquí esperaban unas {count}',
+  'system.same-wait': 'Todos esperan igual',
   'system.thrown-away': 'Descartadas: {count}',
   'system.mark.down': 'Caído',
   'system.mark.down-part': '{count} de {replicas} caídas',

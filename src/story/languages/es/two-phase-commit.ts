@@ -7,6 +7,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.subtitle-three': '{participants} {participants|participante|participantes} · 3 coordinadores',
   'two-phase-commit.coordinator': 'Coordinador',
   'two-phase-commit.standby': 'Reserva',
+  'two-phase-commit.restarted': 'Reiniciado',
   'two-phase-commit.logged-commit': 'Registrado: confirmar',
   'two-phase-commit.logged-abort': 'Registrado: abortar',
   'two-phase-commit.disk.commit': 'Commit',

@@ -35,6 +35,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.cause.concurrent': '两次写入互不知晓',
   'network-partition.messages-dropped': '消息被丢弃',
   'network-partition.seam': '已恢复',
+  'network-partition.unsure': '{name} 崩溃了吗？',
   'network-partition.message-spoken': '{kind}，从 {from} 到 {to}',
   'network-partition.message.client-request': '写入',
   'network-partition.message.client-reply': '应答',

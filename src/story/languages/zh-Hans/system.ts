@@ -62,6 +62,7 @@ export const strings: SystemWords = {
   'system.backing-off': '{count} 个等待重试',
   'system.retry-together': '{count} 个同时重试',
   'system.cleared': '这里曾有约 {count} 个在等待',
+  'system.same-wait': '等待时间相同',
   'system.thrown-away': '已丢弃 {count} 个',
   'system.mark.down': '已宕机',
   'system.mark.down-part': '{replicas} 个中 {count} 个宕机',

@@ -7,6 +7,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.subtitle-three': '{participants} 个参与者 · 3 个协调者',
   'two-phase-commit.coordinator': '协调者',
   'two-phase-commit.standby': '备用',
+  'two-phase-commit.restarted': '已重启',
   'two-phase-commit.logged-commit': '已记录：提交',
   'two-phase-commit.logged-abort': '已记录：中止',
   'two-phase-commit.disk.commit': '提交',
