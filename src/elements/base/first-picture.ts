@@ -180,13 +180,6 @@ export async function showFirstPicture<Config extends object, State>(
     .catch(nothing);
 }
 
-/** Adds at least one mark to the scene's cache. Returns whether it has them all. */
-function drawSome(scene: FlatScene, shot: Shot, hasTime: () => boolean): boolean {
-  let [marks, isComplete] = [0, true];
-  scene.draw(shot, () => (isComplete &&= marks++ === 0 || hasTime()));
-  return isComplete;
-}
-
 const isTaken = (element: Element): boolean => Boolean(element.shadowRoot ?? customElements.get(element.localName));
 
 async function drawFirstPicture<Config extends object, State>(
@@ -248,7 +241,7 @@ async function drawFirstPicture<Config extends object, State>(
   const shot: Shot = { picture, frame, colours, scheme, ...(pose && { pose }) };
   // This code runs for the first time and is slow, so yield between steps, unless the surface is already showing.
   const scene = new FlatScene(firstPicture.marks);
-  if (!content) await inSlices((hasTime) => drawSome(scene, shot, hasTime));
+  if (!content) await inSlices((hasTime) => scene.drawSome(shot, hasTime).isComplete);
   const list = scene.primitives(shot);
   if (!content) await nextTask();
   const clause = layoutAt(width) === 'wide' ? firstPicture.subtitle(moment) : '';

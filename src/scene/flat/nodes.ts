@@ -12,6 +12,8 @@ export const nodeMarks: FlatMarks = {
       layer: floorLayer.solids,
       draw(pen, { nodes }) {
         for (const node of nodes) {
+          // Finding a node's solids builds its bodies.
+          if (pen.isOutOfTime) return;
           for (const paint of nodePaints(node)) drawPaint(pen, paint);
           const [body] = nodeSolids(node);
           if (body) drawBodyShadow(pen, `node/${node.id}/shadow`, body);

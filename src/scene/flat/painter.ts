@@ -40,12 +40,9 @@ export class FlatPainter implements Painter {
   }
 
   warmUp(shot: Shot, hasTime: () => boolean): boolean {
-    let isComplete = true;
-    let marks = 0;
     this.#fit(shot);
-    // At least one mark per call, or a slow machine would never finish.
-    const goesOn = (): boolean => (isComplete &&= marks++ === 0 || (marks <= marksPerSlice && hasTime()));
-    this.#children.update(this.#scene.draw(shot, goesOn));
+    const { drawn, isComplete } = this.#scene.drawSome(shot, hasTime, marksPerSlice);
+    this.#children.update(drawn);
     return isComplete;
   }
 

@@ -111,6 +111,8 @@ export class Pen {
   drawn: Drawn[] = [];
   /** While this returns false, marks that are not cached are left out. */
   hasTime: (() => boolean) | undefined;
+  /** Whether a mark was left out for lack of time, as all further new marks of this picture will be. */
+  isOutOfTime = false;
   readonly #memos = new Map<string, Memo>();
   /** The symbols for these colours. */
   readonly symbols = new Map<string, FlatSymbol>();
@@ -134,6 +136,7 @@ export class Pen {
     this.plate = picture.plate;
     this.isMoving = isMoving;
     this.drawn = drawn;
+    this.isOutOfTime = false;
   }
 
   colour(token: string): string {
@@ -220,7 +223,7 @@ export class Pen {
   }
 
   #record(key: string, inputs: unknown, write: () => void, probes: readonly Projected[] = []): Memo | undefined {
-    if (this.hasTime?.() === false) return undefined;
+    if ((this.isOutOfTime ||= this.hasTime?.() === false)) return undefined;
     const from = this.drawn.length;
     write();
     const primitives = this.drawn.splice(from) as Primitive[];

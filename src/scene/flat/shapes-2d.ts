@@ -20,12 +20,23 @@ export class FlatScene {
     this.#marks = marks;
   }
 
+  /** The paths and groups of a shot, in paint order. */
+  draw(shot: Shot): readonly Drawn[] {
+    return this.#draw(shot);
+  }
+
   /**
-   * The paths and groups of a shot, in paint order.
+   * Draws what is cached, and new marks while there is time. That is at least one, or a slow machine would never finish.
    *
-   * @param hasTime - Once it returns false the list is incomplete, but what it holds is cached for the next call.
+   * @param most - The most new marks.
    */
-  draw(shot: Shot, hasTime?: () => boolean): readonly Drawn[] {
+  drawSome(shot: Shot, hasTime: () => boolean, most = Infinity): { drawn: readonly Drawn[]; isComplete: boolean } {
+    let marks = 0;
+    const drawn = this.#draw(shot, () => marks++ === 0 || (marks <= most && hasTime()));
+    return { drawn, isComplete: !this.#pen!.isOutOfTime };
+  }
+
+  #draw(shot: Shot, hasTime?: () => boolean): readonly Drawn[] {
     const { picture, aside, scheme } = shot;
     const camera = this.#camera.of(shot);
     const pen = (this.#pen = penFor(shot.colours, scheme, this.#pen));
@@ -61,7 +72,8 @@ function drawParts(
   marks: readonly FlatMarks[],
 ): void {
   const floor = marks.flatMap((kind) => kind.floor ?? []).sort((a, b) => a.layer - b.layer);
-  for (const { draw } of floor) for (const { pen, picture } of parts) draw(pen, picture);
+  for (const { draw } of floor) for (const { pen, picture } of parts) if (!pen.isOutOfTime) draw(pen, picture);
+  if (parts.some(({ pen }) => pen.isOutOfTime)) return;
   const standing = parts
     .flatMap(({ pen, picture }) => marks.flatMap((kind) => kind.standing?.(pen, picture) ?? []))
     .sort((a, b) => byDepth(a.z, b.z));
