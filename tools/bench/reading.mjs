@@ -44,7 +44,7 @@ function alongGesture(slider) {
   const cue = document.getElementById(slider.getAttribute('for')).shadowRoot.querySelector('.cue.drag');
   if (!cue) return [];
   const { x, y } = cue.getBoundingClientRect();
-  const slope = parseFloat(cue.style.getPropertyValue('--slope'));
+  const slope = parseFloat(cue.nextElementSibling.style.getPropertyValue('--slope'));
   return [0, 1, 2, 3, 2, 1, 0, -1, -2, -3].map((at) => [x + 30 * at * Math.cos(slope), y + 30 * at * Math.sin(slope)]);
 }
 
@@ -97,7 +97,6 @@ async function measure(open) {
   for (const [what, path, selector, along] of [
     ['the sliders of the guide', 'index.html', 'ds-slider:not([labels])', alongSlider],
     ['objects in the guide', 'index.html', 'ds-slider[data-ds-gesture^=drag]', alongGesture],
-    ['the sliders of the outages page', 'outages.html', 'ds-slider:not([labels])', alongSlider],
     ['the slider of the blog post', 'blog-post.html', 'ds-slider:not([labels])', alongSlider],
   ]) {
     const page = await open(path);

@@ -17,27 +17,28 @@ const icons: { readonly [kind: string]: string } = { tap: finger, message: finge
 const [iconSize, leastRing] = [20, 26];
 
 /**
- * The layer lies under the labels, so that it covers none. It must not become a stacking context, because each cue's
- * `::after` has to rise above the node buttons to take the pointer. An object that stands still has its ring only under
- * the pointer, because the ring would cut through its neighbours.
+ * The layer lies under the labels, so that it covers none. It must not become a stacking context, because each `.cue`
+ * has to rise above the node buttons to take the pointer. An object that stands still has its `.ring` only under the
+ * pointer, because the ring would cut through its neighbours. Both move by `translate`, which needs no layout.
  */
 const styles = `
 .cues{position:absolute;inset:0;overflow:hidden;overflow:clip;pointer-events:none;direction:ltr;forced-color-adjust:none;color:var(--_accent)}
 .cues svg{position:absolute;fill:none;stroke:currentColor;stroke-width:2;stroke-linecap:round;stroke-linejoin:round}
 .cues>svg{width:100%;height:100%;stroke-width:3;stroke-dasharray:.1 7}
-.cue{position:absolute;left:var(--x);top:var(--y)}
-.cue::before,.cue::after{content:'';position:absolute;translate:-50% -50%}
-.cue::before{width:var(--width);height:var(--height);border:2px solid;border-radius:26px;box-shadow:0 0 0 1px var(--_surface)}
-.cue::after{width:max(${leastSize}px,var(--width));height:max(${leastSize}px,var(--height));z-index:1;pointer-events:auto;cursor:pointer;touch-action:pan-y pinch-zoom}
-:is(.tap,.drag):not(.held,:hover)::before{visibility:hidden}
-.cue.held::before{border-width:3px;background:color-mix(in srgb,currentColor 20%,transparent)}
-.cue svg{left:var(--icon-x);top:var(--icon-y);translate:-50% -50%;rotate:var(--slope);width:${iconSize}px;height:${iconSize}px;padding:2px;border-radius:50%;background:var(--_accent);stroke:var(--_surface);box-shadow:0 0 0 1px var(--_surface)}
-.cue.held svg{scale:1.2}
+.cue,.ring{position:absolute;left:0;top:0;translate:var(--at)}
+.cue::after,.ring::before{content:'';position:absolute;translate:-50% -50%}
+.cue{z-index:1}
+.cue::after{width:max(${leastSize}px,var(--width));height:max(${leastSize}px,var(--height));pointer-events:auto;cursor:pointer;touch-action:pan-y pinch-zoom}
 .cue.drag::after{cursor:grab}
 .cue.drag.held::after{cursor:grabbing}
 .cue.upright::after{touch-action:pinch-zoom}
-.cue.swipe::before{width:42px;height:0;border-width:2px 0 0;border-style:dashed;border-radius:0;box-shadow:none;rotate:var(--slope)}
-.lively .cue:not(.message) svg{animation:cue 1.6s ease-in-out 3}
+.ring::before{width:var(--width);height:var(--height);border:2px solid;border-radius:26px;box-shadow:0 0 0 1px var(--_surface)}
+:is(.tap,.drag):not(.held,:hover)+.ring::before{visibility:hidden}
+.held+.ring::before{border-width:3px;background:color-mix(in srgb,currentColor 20%,transparent)}
+.ring svg{left:var(--icon-x);top:var(--icon-y);translate:-50% -50%;rotate:var(--slope);width:${iconSize}px;height:${iconSize}px;padding:2px;border-radius:50%;background:var(--_accent);stroke:var(--_surface);box-shadow:0 0 0 1px var(--_surface)}
+.held+.ring svg{scale:1.2}
+.cue.swipe+.ring::before{width:42px;height:0;border-width:2px 0 0;border-style:dashed;border-radius:0;box-shadow:none;rotate:var(--slope)}
+.lively .cue:not(.message)+.ring svg{animation:cue 1.6s ease-in-out 3}
 @keyframes cue{50%{box-shadow:0 0 0 6px color-mix(in srgb,currentColor 30%,transparent)}}
 .cues.cued~[part=hint]{display:none}
 @media print{.cues{display:none}}`;
@@ -71,20 +72,14 @@ function cue(handle: Handle, icon: Spot, isHeld: boolean): TemplateResult {
   // Where an object moves up and down, a vertical drag must move it instead of the page.
   const isUpright = kind === 'drag' && Math.abs(slope) > 0.6;
   const px = (length: number): string => `${Math.round(length)}px`;
-  return html`<div
-    class="cue ${kind} ${isHeld ? 'held' : ''} ${isUpright ? 'upright' : ''}"
-    ${vars({
-      '--x': px(x),
-      '--y': px(y),
-      '--width': px(ringOf(handle).x),
-      '--height': px(ringOf(handle).y),
-      '--icon-x': px(icon.x),
-      '--icon-y': px(icon.y),
-      '--slope': `${slope.toFixed(2)}rad`,
-    })}
-  >
-    <svg viewBox="0 0 24 24"><path d=${icons[kind]!}></path></svg>
-  </div>`;
+  const box = { '--at': `${px(x)} ${px(y)}`, '--width': px(ringOf(handle).x), '--height': px(ringOf(handle).y) };
+  return html`<div class="cue ${kind} ${isHeld ? 'held' : ''} ${isUpright ? 'upright' : ''}" ${vars(box)}></div>
+    <div
+      class="ring"
+      ${vars({ ...box, '--icon-x': px(icon.x), '--icon-y': px(icon.y), '--slope': `${slope.toFixed(2)}rad` })}
+    >
+      <svg viewBox="0 0 24 24"><path d=${icons[kind]!}></path></svg>
+    </div>`;
 }
 
 export class Cues {
