@@ -83,7 +83,8 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
   #reason: Reason | undefined;
   #isHinted = false;
   #rendered = '';
-  #figures: { readonly atMs: number | null; readonly text: string } = { atMs: null, text: '' };
+  /** The render of the playing diagram that the figures last followed. */
+  #followedMs: number | null = null;
   readonly #commentary = new Commentary(() => this.requestUpdate());
 
   constructor() {
@@ -178,6 +179,16 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     return reasons;
   }
 
+  /** During playback, the figures may change in every frame. They keep the pace of the diagram's own text. */
+  protected override requestRefresh(): void {
+    const game = this.#game;
+    const parts = game && game.source === this.sources[0] ? game.source.parts : null;
+    const awaitsVerdict = this.#verdict === 'running' && game?.isOver;
+    const atMs = parts?.session.clock.running && !awaitsVerdict ? parts.context.updates.lastMs : null;
+    if (atMs === null || atMs !== this.#followedMs) super.requestRefresh();
+    this.#followedMs = atMs;
+  }
+
   protected override refresh(): void {
     const [source] = this.isConnected ? this.sources : [];
     if (this.#game?.source !== source) this.#stop();
@@ -197,10 +208,12 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
         : null;
     this.#standings = current ?? [];
     this.#judge(current && this.#game);
-    // During playback, the figures may change in every frame. They keep the pace of the diagram's own text.
-    const atMs = current && source?.parts.session.clock.running ? source.parts.context.updates.lastMs : null;
-    if (atMs === null || atMs !== this.#figures.atMs) this.#figures = { atMs, text: JSON.stringify(this.#standings) };
-    const shown = [this.#figures.text, this.#verdict, this.#game?.isOver, this.#game?.attempt.moves.length].join();
+    const shown = JSON.stringify([
+      this.#standings,
+      this.#verdict,
+      this.#game?.isOver,
+      this.#game?.attempt.moves.length,
+    ]);
     if (shown !== this.#rendered) this.requestUpdate();
     this.#rendered = shown;
   }
