@@ -32,36 +32,34 @@ interface Layers {
 
 function drawRing(pen: Pen, ring: RingMark): void {
   const key = `ring/${ring.id}`;
-  pen.memo(
-    key,
-    [versionOf(pen, ring), ring.inner, ring.outer, ring.height, ring.tokens, ring.rail, ring.chevrons],
-    () => {
-      if (ring.rail) drawRail(pen, `${key}/rail`, ring.rail);
-      if (ring.chevrons) drawChevrons(pen, `${key}/chevrons`, ring.chevrons);
-      drawRingShadow(pen, key, ring);
-      const turn = 2 * Math.PI * ring.outer * pen.camera.scale;
-      const runs = runsOf(ring.arcs, turn);
-      const layers = new Map<string, Layers & { role: Role; dim: number }>();
-      for (const run of runs) {
-        const name = `${run.role}${run.dim ? '-dim' : ''}`;
-        const layer = layers.get(name) ?? {
-          role: run.role,
-          dim: run.dim,
-          wall: '',
-          ends: '',
-          top: '',
-          edge: '',
-          stripes: '',
-          dots: '',
-        };
-        layers.set(name, layer);
-        addRun(pen, layer, ring, run, turn);
-      }
-      for (const [name, layer] of layers) paintWalls(pen, `${key}/${name}`, layer);
-      for (const [name, layer] of layers) paintTops(pen, `${key}/${name}`, layer);
-      if (ring.tokens) drawTokens(pen, key, ring, runs, turn);
-    },
-  );
+  pen.memo(`${key}/floor`, [ring.inner, ring.outer, ring.rail, ring.chevrons], () => {
+    if (ring.rail) drawRail(pen, `${key}/rail`, ring.rail);
+    if (ring.chevrons) drawChevrons(pen, `${key}/chevrons`, ring.chevrons);
+    drawRingShadow(pen, key, ring);
+  });
+  pen.memo(key, [versionOf(pen, ring), ring.inner, ring.outer, ring.height, ring.tokens], () => {
+    const turn = 2 * Math.PI * ring.outer * pen.camera.scale;
+    const runs = runsOf(ring.arcs, turn);
+    const layers = new Map<string, Layers & { role: Role; dim: number }>();
+    for (const run of runs) {
+      const name = `${run.role}${run.dim ? '-dim' : ''}`;
+      const layer = layers.get(name) ?? {
+        role: run.role,
+        dim: run.dim,
+        wall: '',
+        ends: '',
+        top: '',
+        edge: '',
+        stripes: '',
+        dots: '',
+      };
+      layers.set(name, layer);
+      addRun(pen, layer, ring, run, turn);
+    }
+    for (const [name, layer] of layers) paintWalls(pen, `${key}/${name}`, layer);
+    for (const [name, layer] of layers) paintTops(pen, `${key}/${name}`, layer);
+    if (ring.tokens) drawTokens(pen, key, ring, runs, turn);
+  });
 }
 
 function drawRingShadow(pen: Pen, key: string, ring: RingMark): void {
