@@ -122,6 +122,16 @@ describe('a control in a reading step', () => {
     await until(() => diagram.playing && diagram.currentTime < 800, 'the replay');
   });
 
+  it('replays after the task that moved the thumb, and only with the last value', async () => {
+    const { diagram, drag, restsAt } = await open('');
+    let changes = 0;
+    diagram.addEventListener('ds-change', () => (changes += 1));
+    for (const ms of [400, 700]) drag(ms);
+    assert.equal(changes, 0);
+    await restsAt(800);
+    assert.deepEqual([changes, diagram.readouts['answered']], [1, 1]);
+  });
+
   it('saves the changed time of an action in the run, and finds it there again', async () => {
     const { diagram, slider, drag, restsAt } = await open(reducedMotion);
     drag(650);
