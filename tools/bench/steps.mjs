@@ -1,6 +1,7 @@
 /**
  * Main-thread time per frame in each step of the guide, on a phone. It measures processor time at full speed, and
  * multiplies it as Lighthouse does. The browser's own throttling keeps a core busy, and takes too long for all steps.
+ * On five steps, throttling to a quarter made frames 3.6 to 4.5 times as long, so the two agree.
  */
 import { busyTimer, controlFrames } from './frames.mjs';
 import { arriveAt, onPhone, slowdown, stepSelector } from './guide.mjs';
