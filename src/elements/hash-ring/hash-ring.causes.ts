@@ -2,8 +2,9 @@
 import type { Ring } from '../../models/hash-ring/ring.ts';
 import { tokenAt } from '../../models/hash-ring/ring.ts';
 import { schemeOf, serverId, turnOf } from '../../models/hash-ring/state.ts';
-import type { Walk } from '../../models/hash-ring/state.ts';
+import type { HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
+import { signOf } from '../../scene/layout/names.ts';
 import { ROLES } from '../../scene/roles.ts';
 import { isSparse, shows } from '../../story/picture/layers.ts';
 import { flightsOf, placementReplaced } from './hash-ring.flights.ts';
@@ -110,21 +111,61 @@ function takenArcs(before: Ring, after: Ring): Taken[] {
 
 const takenMade = new RunMemo<readonly Taken[]>();
 
+function takenIn(state: HashRingState): readonly Taken[] {
+  const { placement, config } = state;
+  const before = config.algorithm === 'ring' && placementReplaced(state);
+  if (!before || before.ring.owners.length > mostTokens) return [];
+  return takenMade.for(state, [before, placement], () => takenArcs(before.ring, placement.ring));
+}
+
+/** The arcs that get an outline and their heir's name, because several would melt into the rest of the ring. */
+export const slicesIn = (moment: RingMoment): readonly Taken[] =>
+  showsCause(moment) && hasPins(moment) && takenIn(moment.state).length > 1 ? takenIn(moment.state) : [];
+
 /** With more, the names of arcs would crowd the ring. */
 const mostNamed = 3;
 
 /** Lines each arc that changed hands with its earlier owner's colour, and names the longest. */
 export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeKeys: boolean): void {
   const { state, name, text } = moment;
-  const { lastChange, placement, config } = state;
-  const before = config.algorithm === 'ring' && placementReplaced(state);
-  if (!before || before.ring.owners.length > mostTokens) return;
-  const taken = takenMade.for(state, [before, placement], () => takenArcs(before.ring, placement.ring));
+  const { lastChange } = state;
+  const taken = takenIn(state);
   // Pale enough for the keys on it to show.
-  const [radius, opacity] = [radii.rail, shows(moment, 'keys') && !hasLargeKeys ? 0.45 : 1];
+  // Large keys need the outside.
+  const [radius, opacity] = [
+    hasLargeKeys ? radii.inner - 0.2 : radii.rail,
+    shows(moment, 'keys') && !hasLargeKeys ? 0.45 : 1,
+  ];
   for (const { from, to, server } of taken) {
     const tone = ROLES[ownerRole(server)].body;
     picture.paint({ form: 'ring', id: `taken/${to}`, at: { x: 0, z: 0 }, radius, width: 0.4, from, to, tone, opacity });
+  }
+  for (const { from, to, heir } of slicesIn(moment)) {
+    const middle = { ...at((from + to) / 2, (radii.inner + radii.outer) / 2), y: 0.21 };
+    picture.label({
+      id: `taken/${to}/heir`,
+      at: middle,
+      text: signOf(name(serverId(heir))),
+      role: 'text',
+      priority: 30,
+      side: 'centre',
+      ground: 'plain',
+      strong: true,
+      small: true,
+      sure: true,
+    });
+    const edge = (away: number) =>
+      Array.from({ length: 25 }, (_, n) => ({ ...at(from + ((to - from) * n) / 24, away), y: 0.21 }));
+    const points = [...edge(radii.inner), ...edge(radii.outer).reverse()];
+    picture.paint({
+      form: 'line',
+      id: `taken/${to}/edge`,
+      tone: 'text',
+      width: 0.07,
+      closed: true,
+      over: true,
+      points,
+    });
   }
   const nameOf = (server: number): string =>
     (server === lastChange?.server && lastChange.name) || name(serverId(server));
@@ -134,14 +175,19 @@ export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeK
     // Inside the ring there is room only at the front and the back, and only one arc can be meant.
     const isInside = taken.length === 1 && Math.abs(at(turn, 1).z) > 0.55;
     const { x, z } = at(turn, radii.plate + (taken.length === 1 ? 0.7 : 0.3));
-    const place = isInside ? { x: 0.3 * x, z: Math.sign(z) * (radii.inner - 0.55 - 0.1 * Math.abs(x)) } : { x, z };
+    const place = isInside
+      ? {
+          x: (hasLargeKeys ? 0.2 : 0.3) * x,
+          z: Math.sign(z) * (radii.inner - (hasLargeKeys ? 0.95 : 0.55) - 0.1 * Math.abs(x)),
+        }
+      : { x, z };
     picture.label({
       id: n === 0 ? 'taken' : `taken/name-${n}`,
       at: { ...place, y: 0 },
-      // The ring's own colour shows the heir.
-      text: taken.every((each) => each.server === server)
-        ? text('hash-ring.was', { name: nameOf(server) })
-        : text('hash-ring.to', { key: nameOf(server), owner: nameOf(heir) }),
+      text:
+        taken.length === 1 || slicesIn(moment).length > 0
+          ? text('hash-ring.was', { name: nameOf(server) })
+          : text('hash-ring.to', { key: nameOf(server), owner: nameOf(heir) }),
       role: ownerRole(server),
       priority: 40 - n,
       side: isInside ? 'centre' : z > 0 && taken.length > 1 ? 'below' : 'above',

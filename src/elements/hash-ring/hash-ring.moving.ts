@@ -15,7 +15,15 @@ import { drawMoved } from './hash-ring.moved.ts';
 import { at, drawRing, radii } from './hash-ring.picture.ts';
 import { follows, isSparse, shows } from '../../story/picture/layers.ts';
 import { drawBins } from './hash-ring.bins.ts';
-import { drawLargeKeys, drawTaken, drawWalked, mostLargeKeys, showsCause, walkRadius } from './hash-ring.causes.ts';
+import {
+  drawLargeKeys,
+  drawTaken,
+  drawWalked,
+  mostLargeKeys,
+  showsCause,
+  slicesIn,
+  walkRadius,
+} from './hash-ring.causes.ts';
 import { shareOf } from './hash-ring.flights.ts';
 import { currentLookup } from './hash-ring.following.ts';
 import { drawTokens } from './hash-ring.tokens.ts';
@@ -268,7 +276,7 @@ export function draw(moment: RingMoment, picture: PictureBuilder): void {
   if (!shows(moment, 'ring')) return drawBins(moment, picture);
   const hasLargeKeys =
     showsCause(moment) && shows(moment, 'keys') && moment.state.placement.owners.length <= mostLargeKeys;
-  drawRing(moment, picture, hasLargeKeys);
+  drawRing(moment, picture, hasLargeKeys, slicesIn(moment));
   if (hasLargeKeys) drawLargeKeys(moment, picture);
   drawTokens(moment, picture);
   const { state, nowUs } = moment;

@@ -99,8 +99,17 @@ function makeSpecks(
   return { id: 'keys', radius: radii.rail, at: shown };
 }
 
-/** Draws the static ring: ownership, key positions and each server's load. */
-export function drawRing(moment: RingMoment, picture: PictureBuilder, hasLargeKeys = false): void {
+/**
+ * Draws the static ring: ownership, key positions and each server's load.
+ *
+ * @param named - The ends of slices that have their own label, in place of that of their arc.
+ */
+export function drawRing(
+  moment: RingMoment,
+  picture: PictureBuilder,
+  hasLargeKeys = false,
+  named: readonly { readonly to: number }[] = [],
+): void {
   const { state } = moment;
   const owned = isOwned(state);
   const { tokens } = schemeOf(state);
@@ -123,7 +132,14 @@ export function drawRing(moment: RingMoment, picture: PictureBuilder, hasLargeKe
     tokens: owned && tokens,
     rail: radii.rail,
     ...(tokens && shows(moment, 'direction') ? { chevrons: radii.chevrons } : {}),
-    arcs: arcs(moment),
+    arcs:
+      named.length === 0
+        ? arcs(moment)
+        : arcs(moment).map((arc) =>
+            named.some(({ to }) => (to - arc.start + 1) % 1 <= arc.end - arc.start && to !== arc.start)
+              ? { ...arc, letter: '' }
+              : arc,
+          ),
   });
   if (shows(moment, 'direction') && !isSparse(moment))
     picture.label({

@@ -32,10 +32,10 @@ export class RunMemo<Made> {
 const owners: readonly Role[] = ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'owner-5'];
 const patterns = ['plain', 'stripes', 'dots'] as const;
 
-/** Hues repeat every five servers and patterns change every four, so the first twelve all look different. */
+/** Hues repeat every five servers, and the pattern changes with them. */
 export const ownerRole = (server: number): Role => (server === 0 ? 'idle' : owners[(server - 1) % owners.length]!);
 export const ownerPattern = (server: number): (typeof patterns)[number] =>
-  patterns[Math.floor((server - 1) / 4) % 3] ?? 'plain';
+  patterns[Math.floor((server - 1) / owners.length) % 3] ?? 'plain';
 
 /** How many servers colour and pattern can distinguish. */
 export const mostTold = 12;

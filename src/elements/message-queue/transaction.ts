@@ -36,15 +36,11 @@ export function drawTransaction(moment: QueueMoment, layout: Layout, picture: Pi
   const room = 0.35 * size;
   const [from, to] = [Math.min(tileX(layout, first - 0.5), x - room), Math.max(tileX(layout, last + 0.5), x) + room];
   const [front, back] = [output.z + (DECK + 0.25) * size, input.z - 2.1 * size];
-  const [slim, middle] = [0.22 * size, output.z - 1.9 * size];
   const points = [
     { x: from, z: front },
     { x: to, z: front },
     { x: to, z: back },
-    // The input is not part of it.
-    { x: x - slim, z: back },
-    { x: x - slim, z: middle },
-    { x: from, z: middle },
+    { x: from, z: back },
   ];
   picture.paint({
     form: 'line',

@@ -1,7 +1,8 @@
 /** Draws each server's log. A record shows its index, and its colour shows its term. */
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { leaderOf } from '../../models/raft-cluster/cluster.ts';
-import { entryAt } from '../../models/raft-cluster/log.ts';
+import type { Member } from '../../models/raft-cluster/cluster.ts';
+import { entriesFrom, entryAt } from '../../models/raft-cluster/log.ts';
 import type { LogEntry } from '../../models/raft-cluster/log.ts';
 import { FORESHORTENING } from '../../scene/chart-view.ts';
 import { logRail, pitchOf, recordBody, widthFor } from '../../scene/kits/log-rail.ts';
@@ -130,6 +131,15 @@ export function withLegibleRecords({ room, tall }: RaftMoment, layout: ClusterLa
   return size > 1 ? { ...layout, size, slots: Math.max(2, Math.floor(length / pitchOf({ width, size }))) } : layout;
 }
 
+/** A snapshot may hold writes that have left the log. */
+function hasNoWrites({
+  node: {
+    durable: { log },
+  },
+}: Member): boolean {
+  return entriesFrom(log, 1, Infinity).filter(({ command }) => !command).length === log.lastIndex;
+}
+
 export function drawLogs(
   moment: RaftMoment,
   { places, logs, slots, width, pillars, size: inRing = 1 }: ClusterLayout,
@@ -160,6 +170,19 @@ export function drawLogs(
       ...(pillars && { node: id, isTray: !showsCommands(moment) }),
       records,
     });
-    if (showsCommands(moment)) drawDiscarded(moment, id, places.get(id)!, size, picture);
+    if (!showsCommands(moment)) continue;
+    drawDiscarded(moment, id, places.get(id)!, size, picture);
+    if (pillars && records.length === 0 && hasNoWrites(moment.state.members.get(id)!))
+      picture.label({
+        id: `${id}/empty`,
+        at: { x, y: 0.15, z },
+        text: moment.text('raft-cluster.follow.no-writes'),
+        role: 'fail',
+        priority: 40,
+        side: 'centre',
+        ground: 'plain',
+        strong: true,
+        sure: true,
+      });
   }
 }

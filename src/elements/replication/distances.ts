@@ -22,7 +22,7 @@ const [NEAR_US, FAR_US] = [25_000, 900_000];
 const ROWS = [
   [0.3, 0],
   [-4.5, 1.2, 1.2],
-  [-5.2, 1.4, -4.4, 3.8],
+  [-5.6, 2, -4.4, 3.8],
 ];
 
 const farness = (us: number): number => Math.min(1, Math.log(Math.max(1, us / NEAR_US)) / Math.log(FAR_US / NEAR_US));

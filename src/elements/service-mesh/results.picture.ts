@@ -1,4 +1,5 @@
 /** What became of the calls to each host: answered, failed, still waiting, or bounced off. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
 import { latestResults } from '../../models/service-mesh/results.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import type { Call } from '../../models/service-mesh/state.ts';
@@ -21,12 +22,12 @@ function attemptStartUs({ last, nowUs }: MeshMoment, { attempt, request, startUs
   return retry ? retry.timeUs + 1000 * Number(retry.data['delay']) : nowUs;
 }
 
-/** The caller of the last request, if a retry has saved it. */
-function retriedBy({ last }: MeshMoment): string | undefined {
+/** The last request, if it succeeded and all `results` are its own: one attempt, or two with a retry. */
+function servedAlone({ last }: MeshMoment, results: number): ModelEvent | undefined {
   const request = last?.('mesh.request');
-  const isSaved =
-    Number(request?.data['status']) < 400 && last?.('mesh.retry', ({ data }) => data['id'] === request?.data['id']);
-  return isSaved ? request?.node : undefined;
+  if (!request || Number(request.data['status']) >= 400) return undefined;
+  const isRetried = Boolean(last?.('mesh.retry', ({ data }) => data['id'] === request.data['id']));
+  return results === (isRetried ? 2 : 1) ? request : undefined;
 }
 
 /** A tick or a cross for each of the latest attempts, and a pile of the calls that the host has kept waiting. */
@@ -35,18 +36,19 @@ export function drawResults(moment: MeshMoment, { places }: Layout, picture: Pic
   const { hosts } = splitService(state);
   const calls = [...state.calls.values()].filter(isUnderWay);
   const all = latestResults(state, hosts);
-  const retried = all.flat().length === 2 && all.every(({ length }) => length < 2) && retriedBy(moment);
-  if (retried) {
-    const { x, z, scale } = places.get(retried)!;
+  const request = servedAlone(moment, all.flat().length);
+  const retried = request && all.flat().length === 2;
+  if (request?.node) {
+    const { x, z, scale } = places.get(request.node)!;
     picture.prop({
-      id: `${retried}/answer`,
+      id: `${request.node}/answer`,
       body: 'tick',
       role: 'ok',
       x: x - 0.75 * scale,
       y: 0.9 * scale,
       z,
       size: 1.3,
-      node: retried,
+      node: request.node,
       shadow: false,
     });
   }

@@ -20,7 +20,7 @@ import type { SystemMoment } from './system.types.ts';
 const crossing = { least: 500, unit: 420 } as const;
 /** The size of a request, the least distance between two, and how far lanes are from the middle of a road. */
 const looks = {
-  close: { size: 0.66, apart: 1.05, aside: 0.27 },
+  close: { size: 0.66, apart: 1.2, aside: 0.27 },
   cropped: { size: 0.58, apart: 1, aside: 0.25 },
   twoWay: { size: 0.68, apart: 1.7, aside: 0 },
   road: { size: 0.48, apart: 1, aside: 0.19 },
@@ -195,23 +195,26 @@ function drawTraffic(
   const own = wayBack(moment, layout, link);
   const { size, apart, aside } =
     looks[cards ? 'chart' : own ? 'twoWay' : isClose(moment, layout) ? 'close' : isSparse(moment) ? 'cropped' : 'road'];
+  const hasErrors = 'answers' in read && read.refusals + read.failures > 0;
+  // A close view shows as many responses as calls, and an error takes the place of one.
+  const isLevel = isClose(moment, layout) && 'answers' in read && read.answers > read.refusals + read.failures;
   const length = lengthOf(points);
   const crossingMs = crossing.least + crossing.unit * length;
   const lane = (name: string, rate: number, role: 'client' | 'backend' | 'fail', path: readonly Floor[]): void => {
     if (rate <= 0) return;
     const isCall = role === 'client';
     const chosen = role === 'fail' ? errorBody(moment, layout) : cargoOf(moment, isCall ? 'request' : 'response');
-    const room = lengthOf(path) / (isCall || name === 'late' ? apart : 1.5 * apart);
+    const room = lengthOf(path) / (isCall || name === 'late' ? apart : (isLevel ? 0.8 : 1.5) * apart);
     const places = Math.max(cards && role === 'backend' ? 0 : 1, Math.floor(Math.min(most / links.length, room + 0.5)));
     // The fraction of positions in use. Existing messages keep their positions as more are added.
     // Signs catch the eye, so they are no more common than the errors.
     const dense = chosen === 'cross' ? rate / Math.max(1, read.calls) : 0.3 + Math.sqrt(rate / busiest);
     const many = Math.min(dense, (rate * crossingMs * usPerViewingMs) / 1_000_000 / places);
-    const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37 + (role === 'fail' ? 0.5 / places : 0);
+    const phase = nowUs / usPerViewingMs / crossingMs + link * 0.37 + (role === 'fail' && !isLevel ? 0.5 / places : 0);
     // Messages stop short of the ends, so that they cover no body or arrowhead.
     const edge = Math.min(0.4, (cards ? 0.5 : own ? 0.25 : 0.4) / lengthOf(path));
     for (let n = 0; n < places; n += 1) {
-      if (n > 0 && spread(n) >= many) continue;
+      if (n > 0 ? spread(n) >= many : isLevel && name === 'answers' && hasErrors && places > 1) continue;
       const { x, z } = along(path, edge + ((phase + n / places) % 1) * (1 - 2 * edge));
       // In a chart, a message shrinks away before it would touch a pad, text or an arrowhead.
       const fit = cards ? Math.min(1, cards.roomAt({ x, z }) / (0.7 * size * plate.scale!)) : 1;
@@ -231,7 +234,7 @@ function drawTraffic(
     }
   };
   const side = points.at(-1)!.x < points[0]!.x ? -aside : aside;
-  const hasErrors = 'answers' in read && read.refusals + read.failures > 0;
+
   // A short road has room for only two messages.
   if (!own || !hasErrors) lane('calls', read.calls, 'client', own ? upTo(points, 0.8) : beside(points, -0.7 * side));
   if (!('answers' in read)) return;

@@ -21,6 +21,7 @@ export interface MeshLinkSpec {
   readonly label: string;
   /** Messages per second of viewing time, for fast runs. */
   readonly flow?: number;
+  readonly hasArrow?: boolean;
 }
 
 /** The gap at each end, to clear the proxy. */
@@ -41,6 +42,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
     weight: 0.9 + 1.1 * weight,
     ...(mtls ? { double: 0.14 + 0.12 * weight } : {}),
     ...(spec.flow ? { flow: spec.flow } : {}),
+    ...(spec.hasArrow && { arrow: 0.62 }),
   });
   const along = (share: number): Floor => ({
     x: from.x + (to.x - from.x) * share,

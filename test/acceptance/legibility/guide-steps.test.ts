@@ -57,6 +57,7 @@ const labelsOf: Readonly<Record<string, readonly RegExp[]>> = {
   'cap-triangle': [/Not available/, /Consistent/],
   'raft-heartbeats': [/refill the countdown/],
   'raft-4': [/term 1/, /term 2/],
+  'raft-complete-log': [/No writes/],
   'raft-5': [/(?:Paris[^]*){3}/, /Tokyo/],
   'split-2': [/Is Europe dead\?/],
   'split-3': [/12/, /8/],

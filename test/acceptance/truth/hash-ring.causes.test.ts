@@ -72,16 +72,21 @@ describe('a close view of the ring', () => {
           const isMarked = marks.some(({ from = 0, to = 1 }) => [turn, turn - 1].some((at) => at > from && at <= to));
           assert.equal(isMarked, was !== is, `${action.action} with ${vnodes} tokens, at ${turn}`);
         }
-        const names = picture().labels.filter(({ id }) => id.startsWith('taken'));
+        const taken = picture().labels.filter(({ id }) => id.startsWith('taken'));
+        const [names, heirs] = [false, true].map((isHeir) => taken.filter(({ id }) => id.endsWith('/heir') === isHeir));
+        for (const { at, text } of heirs!) {
+          const turn = (Math.atan2(at.x, -at.z) / (2 * Math.PI) + 1) % 1;
+          assert.equal(text, 'ABCDE'[after.owners[tokenAt(after, turn * circle)]! - 1]);
+        }
         const longest = marks
           .map(({ from = 0, to = 1 }) => ({ from, to }))
           .sort((a, b) => b.to - b.from - (a.to - a.from));
         assert.deepEqual(
-          names.map(({ text }) => text),
+          names!.map(({ text }) => text),
           longest.slice(0, 3).map(({ from, to }) => {
             const middle = (((from + to) / 2 + 1) % 1) * circle;
             const [was, is] = [before, after].map((ring) => 'ABCDE'[ring.owners[tokenAt(ring, middle)]! - 1]!);
-            return marks.length === 1 ? `Was ${was}’s` : `${was} → ${is}`;
+            return marks.length === 1 || heirs!.length > 0 ? `Was ${was}’s` : `${was} → ${is}`;
           }),
         );
       }

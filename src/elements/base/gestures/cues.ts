@@ -18,7 +18,7 @@ const [iconSize, leastRing] = [20, 26];
 
 /**
  * The layer lies under the labels, so that it covers none. It must not become a stacking context, because each `.cue`
- * has to rise above the node buttons to take the pointer. An object that stands still has its `.ring` only under the
+ * has to rise above the node buttons to take the pointer. An object has its `.ring` only under the
  * pointer, because the ring would cut through its neighbours. Both move by `translate`, which needs no layout.
  */
 const styles = `
@@ -33,7 +33,7 @@ const styles = `
 .cue.drag.held::after{cursor:grabbing}
 .cue.upright::after{touch-action:pinch-zoom}
 .ring::before{width:var(--width);height:var(--height);border:2px solid;border-radius:26px;box-shadow:0 0 0 1px var(--_surface)}
-:is(.tap,.drag):not(.held,:hover)+.ring::before{visibility:hidden}
+:is(.tap,.drag,.message):not(.held,:hover)+.ring::before{visibility:hidden}
 .held+.ring::before{border-width:3px;background:color-mix(in srgb,currentColor 20%,transparent)}
 .ring svg{left:var(--icon-x);top:var(--icon-y);translate:-50% -50%;rotate:var(--slope);width:${iconSize}px;height:${iconSize}px;padding:2px;border-radius:50%;background:var(--_accent);stroke:var(--_surface);box-shadow:0 0 0 1px var(--_surface)}
 .held+.ring svg{scale:1.2}

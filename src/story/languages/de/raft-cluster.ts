@@ -313,6 +313,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.votes': '{votes} von {servers} Stimmen',
   'raft-cluster.follow.says-no': '{name} sagt nein',
   'raft-cluster.follow.voters': 'Stimmberechtigt: {names}',
+  'raft-cluster.follow.no-writes': 'Nichts geschrieben',
   'raft-cluster.follow.still-voter': 'Noch auf der Liste',
   'raft-cluster.follow.discarded': '{count} {count|Eintrag|Einträge} verworfen',
 };

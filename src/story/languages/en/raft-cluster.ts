@@ -91,6 +91,7 @@ export const liveWords = {
   'raft-cluster.follow.votes': '{votes} of {servers} {servers|vote|votes}',
   'raft-cluster.follow.says-no': '{name} says no',
   'raft-cluster.follow.voters': 'May vote: {names}',
+  'raft-cluster.follow.no-writes': 'No writes',
   'raft-cluster.follow.still-voter': 'Still on the list',
   'raft-cluster.follow.discarded': '{count} {count|entry|entries} discarded',
 };

@@ -310,6 +310,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.votes': '{votes} de {servers} votos',
   'raft-cluster.follow.says-no': '{name} dice que no',
   'raft-cluster.follow.voters': 'Pueden votar: {names}',
+  'raft-cluster.follow.no-writes': 'Sin escrituras',
   'raft-cluster.follow.still-voter': 'Sigue en la lista',
   'raft-cluster.follow.discarded': '{count} {count|entrada descartada|entradas descartadas}',
 };

@@ -281,6 +281,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.votes': '{servers} 票中得 {votes} 票',
   'raft-cluster.follow.says-no': '{name} 拒绝',
   'raft-cluster.follow.voters': '可投票：{names}',
+  'raft-cluster.follow.no-writes': '没有写入',
   'raft-cluster.follow.still-voter': '仍在名单上',
   'raft-cluster.follow.discarded': '丢弃 {count} 条',
 };
