@@ -140,16 +140,16 @@ export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeK
     const tone = ROLES[ownerRole(server)].body;
     picture.paint({ form: 'ring', id: `taken/${to}`, at: { x: 0, z: 0 }, radius, width: 0.4, from, to, tone, opacity });
   }
-  for (const { from, to, heir } of slicesIn(moment)) {
+  for (const { from, to, server, heir } of slicesIn(moment)) {
     const middle = { ...at((from + to) / 2, (radii.inner + radii.outer) / 2), y: 0.21 };
     picture.label({
       id: `taken/${to}/heir`,
       at: middle,
       text: signOf(name(serverId(heir))),
-      role: 'text',
+      role: ownerRole(heir),
       priority: 30,
       side: 'centre',
-      ground: 'plain',
+      ground: 'disc',
       strong: true,
       small: true,
       sure: true,
@@ -160,8 +160,8 @@ export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeK
     picture.paint({
       form: 'line',
       id: `taken/${to}/edge`,
-      tone: 'text',
-      width: 0.07,
+      tone: ROLES[ownerRole(server)].line,
+      width: 0.1,
       closed: true,
       over: true,
       points,

@@ -128,7 +128,9 @@ export function drawBookmarks(
     const count = Math.max(0, replica.highWatermark - offset);
     const isWordy = (isSparse(moment) || layout.isClose) && marks.length <= 2 && rows.length <= 2;
     const end = tileX(layout, shown.placeOf(replica.highWatermark) - 0.5);
-    if (!isWordy && count > 0 && end > x && rows.length <= 4 && state.groups.size <= 3) {
+    // Between a close view's copies of a lane, there is no room to name the dashes.
+    const isCopy = isSparse(moment) && row.replica !== null;
+    if (!isWordy && !isCopy && count > 0 && end > x && rows.length <= 4 && state.groups.size <= 3) {
       // Dashes underline the records that the group has yet to commit.
       const isCounted = moment.tall && isSparse(moment) && marks.length === 1 && place >= 0 && row.replica === null;
       const z = row.z + (DECK + (isCounted ? 0.4 : 0.7) + 0.24 * index) * size;

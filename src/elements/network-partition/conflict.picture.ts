@@ -139,6 +139,19 @@ function drawBoard(moment: PartitionMoment, rivals: Rivals, column: number, pict
   const stamp = timeWriter(rivals)(timestamp);
   // A short stamp would be as large as the value.
   const size = Math.min(1.05, 0.17 * stamp.length);
+  const error = errorOf(rival);
+  if (Math.abs(error) >= 1000)
+    picture.label({
+      id: `${id}/error`,
+      at: on(-0.2, -0.26),
+      text: `${error > 0 ? '+' : '−'}${inWords(Math.abs(error), moment.text.tag)}`,
+      role: 'fail',
+      priority: 45,
+      side: 'centre',
+      ground: 'disc',
+      small: true,
+      sure: true,
+    });
   picture.prop({ ...part, id: `${id}/stamp`, body: field, ...on(0.65, 0.66), size, text: stamp });
 }
 

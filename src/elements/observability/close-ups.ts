@@ -90,7 +90,7 @@ export function drawHistogram(
   const [limit, end] = [xOf(limits.latencyMs), histogram.x + histogram.width + 0.4];
   // Under the services, the bars need the room of the arrow.
   const hasArrow = height > 2;
-  const lineHeight = height + (hasArrow ? 1.3 : 0.95);
+  const lineHeight = height + (hasArrow ? 1.6 : 0.95);
   // The zone rises above the bars, so that none of them hides where it starts.
   const tooSlow = [
     { x: limit, y: 0 },
@@ -149,19 +149,28 @@ export function drawHistogram(
   });
   const points = [{ ...top, y: 0 }, top];
   picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
-  picture.label({ id: 'metrics/p95', at: top, ...p95Words(moment, p95), priority: 44, side: 'above', ground: 'pill' });
+  picture.label({
+    id: 'metrics/p95',
+    at: { ...top, y: top.y + (hasArrow ? 0.15 : 0) },
+    ...p95Words(moment, p95),
+    priority: 44,
+    side: 'above',
+    ground: 'pill',
+  });
   if (!hasArrow) return;
-  // Above the counts, an arrow points to the side of the line that holds the 95%.
-  const faster = [0, -1].map((aside) => ({ ...top, x: top.x + aside, y: lineHeight - 0.05 }));
+  // Above the counts, an arrow spans the bars that hold the 95%.
+  const first = histogram.x + pitch * Math.max(0, counts.findIndex(Boolean) - BUCKETS.first);
+  const faster = [top.x, Math.min(first, top.x - 1)].map((x) => ({ ...top, x, y: lineHeight - 0.4 }));
   picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points: faster });
   picture.label({
     id: 'metrics/p95/faster',
-    at: faster[1]!,
+    at: { ...faster[1]!, x: (faster[1]!.x + Math.min(top.x, limit)) / 2, y: lineHeight - 0.05 },
     text: moment.text('observability.p95-share'),
     role: 'text',
     priority: 45,
-    side: 'left',
+    side: 'centre',
     ground: 'plain',
+    sure: true,
     small: moment.tall,
   });
 }

@@ -118,7 +118,7 @@ export function layoutOf(
   const bars = heights.bars * (alone && !hasServices ? 2.6 : large.includes('traces') ? 0.85 : hasServices ? 1.2 : 1.6);
   const above = {
     logs: heights.logs,
-    metrics: large.includes('metrics') ? bars + (hasServices ? 3.2 : 3.7) * line : heights.metrics,
+    metrics: large.includes('metrics') ? bars + (hasServices ? 3.2 : 4.4) * line : heights.metrics,
     traces: large.includes('traces') ? (alone ? 5.5 : 3.6) * heights.traces : heights.traces,
   };
   const below = {

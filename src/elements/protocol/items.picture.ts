@@ -35,7 +35,8 @@ export function drawItems(
     ((width - gap * items.length) * unit.x) / items.reduce((sum, { body }) => sum + bodyOf(body).width, 0);
   // A card is there to be read, so it grows if it has the row to itself.
   const largest = items.length === 1 && items[0]!.body === 'card' ? 1.25 : 0.85;
-  const size = Math.max(0.8, Math.min(largest * scale, fitting - 0.01));
+  // They stay under the sign of a crash.
+  const size = Math.max(0.8, Math.min((up ? largest : 0.6) * scale, fitting - 0.01));
   const slots = items.map((item) => {
     const caption = fitted(withNames(item.caption, name), font, 600, width - 12);
     const ownPx = (bodyOf(item.body).width * size) / unit.x;

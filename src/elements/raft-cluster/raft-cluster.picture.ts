@@ -248,8 +248,8 @@ function drawLinks(moment: RaftMoment, layout: ClusterLayout, flow: boolean, pic
     (a, b) => b.node.durable.currentTerm - a.node.durable.currentTerm,
   );
   for (const speaker of talking) for (const id of ids) draw(speaker.node.id, id, speaker);
-  // In a close view, the arcs are enough.
-  const isQuiet = layout.pillars && isSparse(moment) && talking.length > 0;
+  // In a close view, the spokes are enough.
+  const isQuiet = isSparse(moment) && talking.length > 0;
   if (!isQuiet && ids.length > 2) ids.forEach((id, at) => draw(id, ids[(at + 1) % ids.length] ?? id, null));
   else if (ids.length === 2) draw(ids[0]!, ids[1]!, null);
   // No wall can show individually cut links, so draw each one as blocked.

@@ -104,7 +104,7 @@ export function drawResults(moment: MeshMoment, { places }: Layout, picture: Pic
   });
 }
 
-/** An arrow that runs up to `to` and turns back. */
+/** An arrow that turns back from `to`, above its link. */
 function drawBounce(id: string, from: Floor, to: Floor, picture: PictureBuilder): void {
   const length = Math.hypot(to.x - from.x, to.z - from.z);
   const before = (distance: number, y: number) => ({
@@ -112,8 +112,8 @@ function drawBounce(id: string, from: Floor, to: Floor, picture: PictureBuilder)
     z: to.z + ((from.z - to.z) * distance) / length,
     y,
   });
-  const reach = Math.min(1.9, 0.7 * length);
-  const points = [before(reach, 0.1), before(0.85, 0.1), before(0.55, 0.4), before(0.85, 0.75), before(reach, 0.95)];
+  const reach = Math.min(2.2, 0.75 * length);
+  const points = [before(0.7, 0.4), before(1.1, 0.85), before(reach, 0.95)];
   picture.paint({ form: 'line', id, tone: 'fail', width: 0.08, smooth: true, arrow: true, over: true, points });
 }
 

@@ -252,8 +252,7 @@ function drawLink(
     lockSize: layout.isCrowded ? 0 : layout.closeUp === 'connection' ? 1.4 : layout.closeUp ? 0.8 : 0.46,
     weight: host.version === '' || !shows(moment, 'weights') ? 0.2 : share,
     label: [circuit === 'closed' && percent, !tall && words].filter(Boolean).join(' + '),
-    // Calls bounce off a failing host, on an arrow of their own.
-    hasArrow: layout.closeUp === 'results' && host.failing === null,
+    hasArrow: layout.closeUp === 'results',
     ...(flow && count > 0 && !cut ? { flow: Math.round(count / hopSeconds) } : {}),
   });
   // On a phone a link can be shorter than these words, so they go to the callee.

@@ -143,7 +143,7 @@ export function drawFaults(moment: SystemMoment, layout: Layout, picture: Pictur
     const { x, z, scale, strain, role, carries } = troubled ?? figures.at(-1)!;
     // Clear the smoke, snail or flames on top.
     const isTopped = (troubled && role !== 'down') || strain || carries;
-    const top = { x, y: (strain === 'overloaded' ? 1.85 : isTopped ? 1.5 : 0.85) * scale, z };
+    const top = { x, y: (strain === 'overloaded' ? 2 : isTopped ? 1.5 : 0.85) * scale, z };
     picture.label({ ...labelOf(fault), id: `${id}/fault`, node: id, at: top });
   });
   for (const { id, outline, links } of layout.cards?.zones ?? [])

@@ -50,6 +50,12 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
   // As a tag above its part, it would stand under the name of the part before.
   const isFlaky = config.errors > 0 && layout.isDown && isSparse(moment) && shows(moment, 'faults');
   const errors = isFlaky && text('system.mark.errors', { percent: Number((100 * config.errors).toPrecision(3)) });
+  const hasBench = hasWorkers && isSparse(moment) && Boolean(form.bench) && !part.tickets?.isNumbered;
+  const slots =
+    hasBench &&
+    form.slots > 1 &&
+    form.slots === replicas * config.workers &&
+    text('system.slots', { count: form.slots });
   // In front, the name would seem to belong to the slots, which have their own.
   const nameSide = place.nameSide ?? (part.tickets?.isNumbered && hasWorkers && form.slots > 1 ? 'above' : undefined);
   picture.node({
@@ -57,7 +63,7 @@ export function drawPart(moment: SystemMoment, layout: Layout, part: Part, pictu
     id,
     role,
     inlay: name(id),
-    caption: [count, errors].filter(Boolean).join(', '),
+    caption: [count, errors, slots].filter(Boolean).join(', '),
     ...(nameSide
       ? { nameSide }
       : {

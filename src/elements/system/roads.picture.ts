@@ -157,11 +157,11 @@ function drawCount(
 export const errorBody = (moment: SystemMoment, { cards }: Layout): 'cross' | undefined =>
   !cards && isSparse(moment) ? 'cross' : undefined;
 
-/** In a cropped top-down picture, the way back runs behind a road, because the names stand in front of it. */
-export function wayBack(moment: SystemMoment, { isDown, cards, roads }: Layout, link: number): Floor[] | undefined {
-  if (!isDown || cards || !isSparse(moment)) return undefined;
-  const road = roads[link]!;
-  return beside(road, road.at(-1)!.x < road[0]!.x ? 0.5 : -0.5).reverse();
+/** A cropped picture has room for a separate way back. From top to bottom, it keeps clear of the names in front. */
+export function wayBack(moment: SystemMoment, layout: Layout, link: number): Floor[] | undefined {
+  if (layout.cards || !isSparse(moment) || isClose(moment, layout)) return undefined;
+  const road = layout.roads[link]!;
+  return beside(road, road.at(-1)!.x < road[0]!.x === layout.isDown ? 0.5 : -0.5).reverse();
 }
 
 /** A response has no direction of its own, and would seem to follow the arrow of the calls. */
@@ -192,19 +192,21 @@ function drawTraffic(
   const { state, nowUs, usPerViewingMs } = moment;
   const { links } = state.config;
   const { cards, isDown, roads, plate } = layout;
-  const own = wayBack(moment, layout, link);
+  const own = isDown && wayBack(moment, layout, link);
   const { size, apart, aside } =
     looks[cards ? 'chart' : own ? 'twoWay' : isClose(moment, layout) ? 'close' : isSparse(moment) ? 'cropped' : 'road'];
   const hasErrors = 'answers' in read && read.refusals + read.failures > 0;
-  // A close view shows as many responses as calls, and an error takes the place of one.
-  const isLevel = isClose(moment, layout) && 'answers' in read && read.answers > read.refusals + read.failures;
+  // Among the responses of a cropped picture, an error takes the place of one.
+  const isLevel =
+    !cards && !own && isSparse(moment) && 'answers' in read && read.answers > read.refusals + read.failures;
   const length = lengthOf(points);
   const crossingMs = crossing.least + crossing.unit * length;
   const lane = (name: string, rate: number, role: 'client' | 'backend' | 'fail', path: readonly Floor[]): void => {
     if (rate <= 0) return;
     const isCall = role === 'client';
     const chosen = role === 'fail' ? errorBody(moment, layout) : cargoOf(moment, isCall ? 'request' : 'response');
-    const room = lengthOf(path) / (isCall || name === 'late' ? apart : (isLevel ? 0.8 : 1.5) * apart);
+    const room =
+      lengthOf(path) / (isCall || name === 'late' ? apart : (isLevel && isClose(moment, layout) ? 0.8 : 1.5) * apart);
     const places = Math.max(cards && role === 'backend' ? 0 : 1, Math.floor(Math.min(most / links.length, room + 0.5)));
     // The fraction of positions in use. Existing messages keep their positions as more are added.
     // Signs catch the eye, so they are no more common than the errors.

@@ -11,7 +11,8 @@ export const claims: ChapterClaims = {
   // The writes are 1.6 seconds apart.
   'split-clocks-disagree': {
     claims: {
-      lostUpdates: (lost, { value, run }) => lost === 1 && keptIn(run) === (parseInt(String(value)) >= 2 ? '12' : '8'),
+      lostUpdates: (lost, { value, run }) =>
+        lost === 1 && keptIn(run) === (parseInt(String(value)) >= 2 ? '€12' : '€8'),
     },
   },
   'split-count': { claims: { 'price.Europe': [8, 12], 'price.Asia': [8, 12] } },
