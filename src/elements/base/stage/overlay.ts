@@ -68,7 +68,7 @@ export class Overlay {
       unit,
     );
     // The buttons depend on the same marks as the labels. In a moving picture, they may lag by one layout.
-    if (layouts === this.#texts.layouts && (this.#camera === before || !this.#nodes.isOutlined)) return;
+    if (layouts === this.#texts.layouts && this.#camera === before) return;
     this.#places = placesOf(picture, this.#camera, words);
     this.#nodes.update(this.#places);
   }

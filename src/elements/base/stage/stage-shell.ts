@@ -15,8 +15,6 @@ export interface Labels {
 
 /** The layer of node buttons. */
 export interface NodeButtons {
-  /** Whether a button can be seen, and so has to keep up with the camera. */
-  readonly isOutlined: boolean;
   update(places: readonly NodePlace[]): void;
 }
 

@@ -87,10 +87,6 @@ export class NodeLayer {
     container.addEventListener('focusin', this.#onFocus);
   }
 
-  get isOutlined(): boolean {
-    return this.#container.querySelector(':hover, :focus, [aria-expanded=true]') !== null;
-  }
-
   /** Positions the buttons. Those that would overlap at 24 px ignore the pointer and rely on `pick`. */
   update(places: readonly NodePlace[]): void {
     const { playing, selection } = this.#view;
