@@ -58,6 +58,18 @@ describe('a diagram on screen', () => {
     assert.deepEqual(JSON.parse(visit.page.title), { offset: 0, isDormant: true });
     assert.ok(!visit.one('#ring').hasAttribute('data-ds-distant'));
   });
+
+  it('still starts if a script moves it far away in that time', async () => {
+    const visit = await open(`${ring}<div id="far" style="margin-top: 900vh"></div><script type="module">
+      while (!ring.shadowRoot) await new Promise(requestAnimationFrame);
+      await customElements.whenDefined('ds-hash-ring');
+      const { dormant } = ring;
+      far.append(ring);
+      await dormant;
+      document.title = String(dormant !== null);</script>`);
+    await until(() => visit.page.title !== '', 'the move', 3000);
+    assert.equal(visit.page.title, 'true');
+  });
 });
 
 describe('an element far from the viewport', () => {

@@ -16,12 +16,12 @@ const settingsOf = ({ element }: Source): HasSettings => element as unknown as H
 interface Replay {
   /** Defaults to the playhead. */
   readonly timeMs?: number | undefined;
-  /** Even a short story is then replayed in slices. */
-  readonly isDragging?: boolean;
+  /** Seeks in slices even in a short story, unless the run was restored from a snapshot. */
+  readonly isSliced?: boolean;
 }
 
 function restart(source: Source, parameter: Parameter, value: SettingValue, write: () => void, how: Replay): void {
-  const { timeMs: nowMs = source.nowMs, isDragging } = how;
+  const { timeMs: nowMs = source.nowMs, isSliced } = how;
   const { story } = source;
   const { session } = source.parts;
   const { recipe } = withValue(story, parameter, value);
@@ -38,7 +38,7 @@ function restart(source: Source, parameter: Parameter, value: SettingValue, writ
     const { actions } = session.steps.length > 0 ? fresh : recipe;
     if (isSameStory)
       session.run.restart({ ...fresh, settings: { ...fresh.settings, ...Object.fromEntries(off) }, actions });
-    session.playhead.enter(nowMs, nowMs, isDragging);
+    session.playhead.enter(nowMs, nowMs, isSliced);
   }
   if (isSameStory) replays.add(session.run);
 }

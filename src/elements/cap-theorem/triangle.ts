@@ -49,7 +49,6 @@ export function drawTriangle(moment: CapMoment, layout: Layout, picture: Picture
       inlay: corner.toUpperCase(),
       caption,
       ...(corner === 'p' ? { body: warningSign, nameSide: 'above' } : { nameOffset: { z: 0.55 } }),
-
       spoken: text(`cap-theorem.spoken.${corner}`, { answered: live.answered, asked: live.asked }),
       scale: layout.isClose && corner !== 'p' ? CLOSE_LAMP : LAMP,
       ...(selected === id && { selected: true }),

@@ -10,7 +10,7 @@ import { isSparse, shows } from '../../story/picture/layers.ts';
 import { flightsOf, placementReplaced } from './hash-ring.flights.ts';
 import { at, radii } from './hash-ring.picture.ts';
 import { ownerRole, RunMemo } from './hash-ring.racks.ts';
-import { hasPins } from './hash-ring.tokens.ts';
+import { drawGonePin, hasPins } from './hash-ring.tokens.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
 /** With more tokens, the arcs that changed hands are too thin to see. */
@@ -118,7 +118,7 @@ function takenIn(state: HashRingState): readonly Taken[] {
   return takenMade.for(state, [before, placement], () => takenArcs(before.ring, placement.ring));
 }
 
-/** The arcs that get an outline and their heir's name, because several would melt into the rest of the ring. */
+/** The arcs that get their heir's name, because several would melt into the rest of the ring. */
 export const slicesIn = (moment: RingMoment): readonly Taken[] =>
   showsCause(moment) && hasPins(moment) && takenIn(moment.state).length > 1 ? takenIn(moment.state) : [];
 
@@ -154,18 +154,7 @@ export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeK
       small: true,
       sure: true,
     });
-    const edge = (away: number) =>
-      Array.from({ length: 25 }, (_, n) => ({ ...at(from + ((to - from) * n) / 24, away), y: 0.21 }));
-    const points = [...edge(radii.inner), ...edge(radii.outer).reverse()];
-    picture.paint({
-      form: 'line',
-      id: `taken/${to}/edge`,
-      tone: ROLES[ownerRole(server)].line,
-      width: 0.1,
-      closed: true,
-      over: true,
-      points,
-    });
+    if (!state.placement.ring.owners.includes(server)) drawGonePin(to, picture);
   }
   const nameOf = (server: number): string =>
     (server === lastChange?.server && lastChange.name) || name(serverId(server));

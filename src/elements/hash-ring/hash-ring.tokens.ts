@@ -19,6 +19,19 @@ export function hasPins(moment: RingMoment): boolean {
   return all.length <= 8 && new Set(all.map(({ node }) => node)).size === all.length;
 }
 
+/** A grey pin, where a server that has gone had a token. */
+export function drawGonePin(turn: number, picture: PictureBuilder): void {
+  picture.prop({
+    id: `token/gone/${turn}`,
+    body: pin,
+    ...at(turn, radius),
+    y: 0.2,
+    size: 1.1,
+    role: 'idle',
+    shadow: false,
+  });
+}
+
 /** Stands a pin on each token. The callout names one. */
 export function drawTokens(moment: RingMoment, picture: PictureBuilder): void {
   if (!hasPins(moment)) return;

@@ -64,12 +64,12 @@ const units = [
 ] as const;
 
 /** For example, `25 minutes`. */
-function inWords(ms: number, language: string): string {
+function inWords(ms: number, language: string, unitDisplay: 'long' | 'narrow' = 'long'): string {
   const [unit, size] = units.find(([, each]) => ms >= each) ?? ['millisecond', 1];
   return (ms / size).toLocaleString(language, {
     style: 'unit',
     unit,
-    unitDisplay: 'long',
+    unitDisplay,
     maximumSignificantDigits: 3,
   });
 }
@@ -143,8 +143,8 @@ function drawBoard(moment: PartitionMoment, rivals: Rivals, column: number, pict
   if (Math.abs(error) >= 1000)
     picture.label({
       id: `${id}/error`,
-      at: on(-0.2, -0.26),
-      text: `${error > 0 ? '+' : '−'}${inWords(Math.abs(error), moment.text.tag)}`,
+      at: on(-1, -0.24),
+      text: `${error > 0 ? '+' : '−'}${inWords(Math.abs(error), moment.text.tag, 'narrow')}`,
       role: 'fail',
       priority: 45,
       side: 'centre',

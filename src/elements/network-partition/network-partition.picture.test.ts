@@ -59,6 +59,16 @@ const crowned = (picture: Picture): readonly string[] =>
 const said = (made: Run): string => Object.values(sentence(moment(made))).join(' ');
 
 describe('The network partition picture', () => {
+  it('lets a replica wonder about its primary only while heartbeats are missing', () => {
+    const settings = { nodes: 2, writeRate: 0, partitionAt: 2000, healAt: 6000 };
+    const unsureAt = (untilMs: number): string[] =>
+      pictureOf(run(untilMs, 'none', settings), { settings: { follow: true } }).labels.flatMap(({ id }) =>
+        id.endsWith('/unsure') ? id : [],
+      );
+    for (let untilMs = 100; untilMs < 2000; untilMs += 100) assert.deepEqual(unsureAt(untilMs), [], `${untilMs} ms`);
+    assert.deepEqual([2400, 5000, 9000].map(unsureAt), [['n2/unsure'], [], []]);
+  });
+
   before(() => addDefaults('en', { ...firstWords, ...liveWords, ...panelWords }));
 
   it('crowns both primaries of a split brain, opens a chasm, and leaves a seam after healing', () => {

@@ -147,7 +147,7 @@ function drawNode(
   const at = placeOf(layout, node.id);
   const strip = key === null || !node.up ? null : stripOf(state, node, key, terse, keyName(moment.name, key));
   const mark = nodeMark(moment, layout, node);
-  const note = strip && !terse && mark.role !== 'frozen' && noteOf(moment, node, strip);
+  const note = strip && !terse && mark.role !== 'frozen' && noteOf(moment, node, strip, key!);
   const caption = note && mark.role === 'replica' ? note : [mark.caption, note].filter(Boolean).join(' · ');
   const isUnsure = isPair(moment) && shows(moment, 'heartbeats') && hasMissedHeartbeat(moment, node);
   picture.node({
@@ -194,10 +194,13 @@ function hasMissedHeartbeat({ state: { config, network }, nowUs }: PartitionMome
 }
 
 /** What a node's cards need explained: siblings, the value that a merge kept, or a vector clock. */
-function noteOf(moment: PartitionMoment, node: PartitionNode, { versions, siblings }: Strip): string {
+function noteOf(moment: PartitionMoment, node: PartitionNode, { versions, siblings }: Strip, key: string): string {
   const { text, name } = moment;
   const last = versions.at(-1);
   if (siblings) return text('network-partition.siblings', { count: versions.length });
+  // The cards of a set have no room for its name.
+  if (follows(moment) && moment.state.config.resolve === 'crdt' && moment.state.config.crdt === 'or-set')
+    return keyName(name, key);
   const loss = lossAt(moment, node.id);
   if (loss && last?.text === `${loss.key}=${loss.kept}`) return text('network-partition.kept', { value: loss.kept });
   // A clock explains nothing while every node has the same version.

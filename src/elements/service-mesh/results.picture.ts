@@ -37,7 +37,7 @@ export function drawResults(moment: MeshMoment, { places }: Layout, picture: Pic
   const calls = [...state.calls.values()].filter(isUnderWay);
   const all = latestResults(state, hosts);
   const request = servedAlone(moment, all.flat().length);
-  const retried = request && all.flat().length === 2;
+  const retried = request && all.filter(({ length }) => length === 1).length === 2;
   if (request?.node) {
     const { x, z, scale } = places.get(request.node)!;
     picture.prop({

@@ -203,12 +203,14 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
 
   #apply(parameters: readonly Parameter[], { value, isDragging }: Choice): void {
     const varied = this.sources.map((source, at) => [source, parameters[at]!] as const);
+    const place = this.#place;
+    // Outside a step, a listener of `ds-change` can rely on a short seek having finished.
+    const isSliced = isDragging && Boolean(place);
     const apply = (timeMs?: number): void => {
       for (const [source, parameter] of varied)
         if (!this.closest('ds-challenge')?.choose?.(parameter, value))
-          replay(source, parameter, value, { timeMs, isDragging });
+          replay(source, parameter, value, { timeMs, isSliced });
     };
-    const place = this.#place;
     if (!place?.steps.controls) return apply();
     place.steps.controls.vary(place.step, this, {
       // At the end of a drag, the run already has the value.

@@ -56,6 +56,21 @@ describe('the tickets of a system', () => {
     );
   });
 
+  it('explain a wave of retries only if they were refused and wait equally long', () => {
+    const causeWith = (users: string, api = parts.api) => {
+      const setup = {
+        parts: { ...parts, api, users: `rate=0 retries=1 backoff=1s ${users}` },
+        actions: [at(0.1, 'request', undefined, { count: 30 })],
+      };
+      return [1.35, 1.65].flatMap((seconds) => drawn(seconds, setup, 150).label('/before') ?? []);
+    };
+    assert.deepEqual(causeWith(''), ['Turned away']);
+    assert.deepEqual(
+      [causeWith('jitter=500ms'), causeWith('timeout=500ms', 'replicas=1 workers=4 time=5s queue=40')],
+      [[], []],
+    );
+  });
+
   it('lie beside their sender while they wait to be retried', () => {
     const setup = {
       parts: { ...parts, users: 'rate=0 retries=2 backoff=1s jitter=500ms' },

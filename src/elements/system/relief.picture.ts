@@ -60,8 +60,8 @@ export function drawRelief(moment: SystemMoment, layout: Layout, picture: Pictur
     }));
     const top = points[6]!;
     picture.paint({ form: 'line', id: `${id}/cleared`, tone: 'link', width: 0.06, dash: 'dash', points });
-    // Beside a bin, an arrow shows where the pile went.
-    if (hasBin(moment, layout)) {
+    // If most of the pile was shed, an arrow shows where it went.
+    if (hasBin(moment, layout) && new TimeWindow(state, nowUs, 10_000_000).part(to, 'shed') > peak / 2) {
       const mouth = { ...binSpot(layout), y: 1.55 };
       const way = [
         { ...top, x: top.x - 0.25, y: top.y + 0.15 },

@@ -111,13 +111,32 @@ export function drawRetries(moment: SystemMoment, layout: Layout, hasArcs: boole
       const y = onArc - (isSwarm ? Math.min(0.55, 1.8 * share) * (n % 2) : 0);
       const body = cargoOf(moment, 'request') ?? 'envelope';
       const roll = 0.8 * (share - 0.6);
-      picture.prop({ id: `${id}/again-${n}`, body, role: 'client', x, y: y - size / 4, z, size, roll, moves: true });
+      picture.prop({
+        id: `${id}/again-${n}`,
+        body,
+        role: isClose(moment, layout) ? 'replica' : 'client',
+        x,
+        y: y - size / 4,
+        z,
+        size,
+        roll,
+        moves: true,
+      });
+    }
+    if (isSwarm && lateRate(moment, at, read) > 0 && isKeptFull(moment, at)) {
+      // It closes the loop that the retries begin.
+      const back = [1 - (1.02 * width) / lengthOf(road), 0.17].map((share) => ({ ...along(road, share), y: 0.15 }));
+      picture.paint({ form: 'line', id: `${id}/timeouts`, tone: 'fail', width: 0.11, arrow: true, points: back });
     }
     const hasRate = shows(moment, 'rates');
     if (isFlat ? hasRate || isClose(moment, layout) : isDown && isSparse(moment))
       picture.label({
         id: `${id}/again`,
-        at: { ...pointAt(isDown ? 0.6 : isFull ? 0 : 0.35), y: pointAt(0.5).y + 0.15 },
+        at: {
+          ...pointAt(isDown ? 0.6 : isFull ? 0 : 0.35),
+          ...(isSwarm && { x: road[0]!.x - 0.6 }),
+          y: pointAt(0.5).y + 0.15,
+        },
         text: hasRate ? text('system.retrying', { rate: Number(read.retries.toPrecision(2)) }) : text('system.retries'),
         role: 'text',
         priority: 12,

@@ -89,7 +89,7 @@ export function drawRoads(
     else if (tickets) return;
     else if (!isSent && isSingly && isSeenSingly(read)) {
       // A trace ends when its caller gives up, so it has no late response.
-      if (lateRate(moment, at, read) > 0)
+      if (!layout.isDown && lateRate(moment, at, read) > 0)
         drawTraffic(moment, layout, at, { ...read, calls: 0 }, busiest, points, picture);
       return;
     }
@@ -205,8 +205,8 @@ function drawTraffic(
     if (rate <= 0) return;
     const isCall = role === 'client';
     const chosen = role === 'fail' ? errorBody(moment, layout) : cargoOf(moment, isCall ? 'request' : 'response');
-    const room =
-      lengthOf(path) / (isCall || name === 'late' ? apart : (isLevel && isClose(moment, layout) ? 0.8 : 1.5) * apart);
+    const isTight = name === 'late' || (isLevel && isClose(moment, layout));
+    const room = lengthOf(path) / ((isCall ? 1 : isTight ? 0.85 : 1.5) * apart);
     const places = Math.max(cards && role === 'backend' ? 0 : 1, Math.floor(Math.min(most / links.length, room + 0.5)));
     // The fraction of positions in use. Existing messages keep their positions as more are added.
     // Signs catch the eye, so they are no more common than the errors.

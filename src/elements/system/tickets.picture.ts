@@ -2,6 +2,7 @@
 import { progressOf } from '../../models/kernel/progress.ts';
 import type { Envelope } from '../../models/kernel/network-state.ts';
 import { linkReadouts } from '../../models/system/measures/rates.ts';
+import { TimeWindow } from '../../models/system/measures/window.ts';
 import { cutShare } from '../../models/system/requests/reach.ts';
 import type { Message } from '../../models/system/state.ts';
 import { times } from '../../scene/bodies/parts.ts';
@@ -52,9 +53,11 @@ export function ticketsIn(moment: SystemMoment, layout: Layout): Tickets | undef
 }
 
 /** Why retries fly together: they were turned away, and their backoff has no jitter. */
-function drawWaveCause({ state, text }: SystemMoment, back: readonly Floor[], picture: PictureBuilder): void {
-  const { id, to, backoffJitterUs, backoffJitter = 'none' } = state.config.links[0]!;
-  if (backoffJitterUs > 0 || backoffJitter !== 'none' || state.nodes[to]!.meter.refused === 0) return;
+function drawWaveCause({ state, nowUs, text }: SystemMoment, back: readonly Floor[], picture: PictureBuilder): void {
+  const { id, backoffJitterUs, backoffJitter = 'none' } = state.config.links[0]!;
+  const recent = new TimeWindow(state, nowUs, 10_000_000);
+  const isRefused = recent.traffic(0, 'refusals') > 0 && recent.traffic(0, 'failures') === 0;
+  if (backoffJitterUs > 0 || backoffJitter !== 'none' || !isRefused) return;
   const way = [along(back, 0.12), along(back, 0.72)];
   const watch = along(back, 0.86);
   drawWayBack(id, way, true, picture);
@@ -156,7 +159,7 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
     const key = `${isInBurst ? burstUs : sentUs} ${message.answer}`;
     groups.set(key, [...(groups.get(key) ?? []), envelope]);
   }
-  let isRefusalNamed = false;
+  let [isRefusalNamed, hasWave] = [false, false];
   for (const group of [...groups.values()]
     .flatMap((all) => (all.length < bundle ? all.map((one) => [one]) : [all]))
     .slice(0, most)) {
@@ -185,7 +188,7 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
         const points = times(13, (step) => ({ ...along(way, step / 12), y: heightAt(step / 12) }));
         picture.paint({ form: 'line', id: `${id}/arc`, tone: 'link', width: 0.07, dash: 'dots', arrow: true, points });
       }
-      if (isRetry) drawWaveCause(moment, back, picture);
+      hasWave ||= isRetry;
       const lift = isRetry ? heightAt(share) - 0.4 : 0;
       const top = heap(picture, { ...spot, ...look, id, width: 2, side: 1, waiting: group.length, lift });
       const key = isRetry ? 'retry-together' : 'together';
@@ -198,4 +201,5 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
       answer === 200 ? { size: 0.75, ...(body === 'ball' && number && { text: number }) } : number && { text: number };
     picture.prop({ ...look, ...own, ...spot, body, role, moves: true });
   }
+  if (hasWave && !isRefusalNamed) drawWaveCause(moment, back, picture);
 }

@@ -45,7 +45,7 @@ export function layoutOf({ coordinators, participants }: TwoPhaseCommitState, ta
 function closeLayoutOf({ coordinators, participants }: TwoPhaseCommitState): Layout {
   const isShared = coordinators.size > 1;
   const isRoomy = participants.size < 3;
-  const reach = isShared ? 8.4 : 6.6;
+  const reach = isShared ? 5.2 : 6.6;
   const row = (ids: readonly string[], z: number, apart: number, shift = 0): [string, Floor][] =>
     ids.map((id, at) => [id, { x: (at - (ids.length - 1) / 2) * apart + shift, z }]);
   return {
@@ -58,12 +58,12 @@ function closeLayoutOf({ coordinators, participants }: TwoPhaseCommitState): Lay
       crop: { x: 0, z: 0 },
     },
     places: new Map([
-      ...row([...coordinators.keys()], -reach / 2 - 0.3, 3.6, isShared ? 0.65 : 0),
+      ...row([...coordinators.keys()], -reach / 2 - 0.3, 3.7, isShared ? 0.45 : 0),
       ...row([...participants.keys()], reach / 2 - 0.3, isRoomy ? 5.4 : 3.5),
     ]),
     scale: isRoomy && !isShared ? 1.25 : 1.05,
     spread: isRoomy ? 1.45 : 1,
-    ...(isShared && { coordinatorScale: 0.88 }),
+    ...(isShared && { coordinatorScale: 0.9 }),
   };
 }
 
@@ -87,12 +87,7 @@ export function besideOf(layout: Layout, id: string, thing: 'lock' | 'decision' 
   // With room, a row stands on the outer side, clear of the bridge.
   const side = spread > 1 && x > 0 ? 1 : -1;
   return {
-    // In a row of coordinators, there is room only in front.
-    decision: {
-      x: x - (coordinatorScale ? 1.15 : 0.9 * scale + 0.9),
-      z: z + (coordinatorScale ? 3.7 : 0.4),
-      size: 1.7,
-    },
+    decision: { x: x - (coordinatorScale ? 1.35 : 0.9 * scale + 0.9), z: z + 0.4, size: coordinatorScale ? 0.95 : 1.7 },
     row: { x: x + side * (spread + 0.05), z: z + 0.2, size: 1.25 * size },
     lock: { x: x + side * (spread - 0.5), z: z + 1, size: 0.8 * size },
     vote: { x: x - side * spread, z: z + 0.65, size },

@@ -18,7 +18,8 @@ export function drawDecision(moment: CommitMoment, layout: Layout, coordinator: 
   if (!decision || !shows(moment, 'disks')) return;
   const place = besideOf(layout, id, 'decision');
   const look = { body: disk, role: decision === 'commit' ? 'ok' : 'fail' } as const;
-  const word = layout.spread > 0 ? text(`two-phase-commit.disk.${decision}`) : '';
+  // In a row of coordinators, a disk is too small for a word.
+  const word = layout.spread > 0 && !layout.coordinatorScale ? text(`two-phase-commit.disk.${decision}`) : '';
   picture.prop({ id: `${id}/decision`, node: id, ...place, ...look, text: word });
   if (layout.spread > 0 || follows(moment)) return;
   picture.label({

@@ -1,5 +1,4 @@
 /** Labels for `follow`: protocol messages, the last decision, and the participants that hold locks. */
-
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Message } from '../../models/two-phase-commit/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';

@@ -19,7 +19,7 @@ export function drawCommit(moment: CommitMoment, picture: PictureBuilder): void 
   const { state } = moment;
   const layout = layoutAt(moment);
   // A row of coordinators, or a large disk, leaves no room at the side for the callout of a decision.
-  const sky = follows(moment) && state.coordinators.size > 1 ? 1.7 : layout.spread > 0 ? 0.45 : 0;
+  const sky = follows(moment) && state.coordinators.size > 1 ? 1.6 : layout.spread > 0 ? 0.45 : 0;
   picture.plate({ ...layout.plate, headroom: 1.5 * layout.scale - 0.3 + sky });
   drawLinks(moment, layout, picture);
   for (const coordinator of state.coordinators.values()) drawCoordinator(moment, layout, coordinator, picture);
@@ -62,14 +62,17 @@ function standing({ state, name, selected }: CommitMoment, layout: Layout, id: s
   const at = placeOf(layout, id);
   const radius = pillarRadius * scale;
   // The close form widens a pillar under the things beside its machine.
-  const { x, z } = besideOf(layout, id, 'decision');
   const ends = state.coordinators.has(id)
-    ? [
-        { x: x + 0.42, z: z - 0.4 },
-        { ...at, x: at.x - 0.1 },
-      ]
-    : [-1, 1].map((side) => ({ ...at, x: at.x + side * (spread - 0.4) }));
-  const outline = spread > 0 ? terrace(ends, radius, 24) : pillar(at, radius);
+    ? [besideOf(layout, id, 'decision').x + 0.42, at.x - 0.1]
+    : [at.x - spread + 0.4, at.x + spread - 0.4];
+  const outline =
+    spread > 0
+      ? terrace(
+          ends.map((x) => ({ x, z: at.z })),
+          radius,
+          24,
+        )
+      : pillar(at, radius);
   picture.island({ id: `${id}/pillar`, outline, drop: 0.2 });
   return {
     id,
@@ -104,7 +107,7 @@ function drawCoordinator(
     // Its bridges leave from the front.
     ...(state.coordinators.size === 1
       ? { nameSide: 'right' }
-      : layout.spread > 0 && { nameOffset: { z: 0, y: moment.tall ? 2.4 : 1.7 } }),
+      : layout.spread > 0 && { nameOffset: { z: 0, y: moment.tall ? 2.5 : 1.7 } }),
     word,
     // In a close row, the crown says it, and a caption would lie on the bridges.
     caption:

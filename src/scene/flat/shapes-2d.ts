@@ -26,7 +26,7 @@ export class FlatScene {
   }
 
   /**
-   * Draws what is cached, and new marks while there is time. That is at least one, or a slow machine would never finish.
+   * Draws marks until there is no time for a new one. That is at least one, or a slow machine would never finish.
    *
    * @param most - The most new marks.
    */

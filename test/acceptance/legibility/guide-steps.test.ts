@@ -62,7 +62,7 @@ const labelsOf: Readonly<Record<string, readonly RegExp[]>> = {
   'split-2': [/Is Europe dead\?/],
   'split-3': [/12/, /8/],
   'split-4': [/9:00:02/, /9:00:04/, /Kept/, /Dropped/, /later timestamp/],
-  'split-clocks-disagree': [/9:00:05/, /first, 9:00:02/, /\+3 seconds/, /Kept/, /Dropped/, /3 seconds fast/],
+  'split-clocks-disagree': [/9:00:05/, /first, 9:00:02/, /\+3s/, /Kept/, /Dropped/, /3 seconds fast/],
   'split-count': [/Saw no\. 1/, /no\. 2/, /Kept: new 8/, /Dropped: old 12/],
   'split-5': [/12/, /8/, /Europe 1/, /Asia 0/, /Europe 0/, /Asia 1/],
   'split-votes': [/1 of 3 votes/, /2 of 3 votes/, /Refused/],

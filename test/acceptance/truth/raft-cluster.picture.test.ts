@@ -100,6 +100,24 @@ describe('a close view of a Raft cluster', () => {
     assert.ok(ticks > 0);
   });
 
+  it('says that a server has no writes, or is still a voter, only if its log or the configuration agrees', () => {
+    const said = new Set<string>();
+    for (const hide of ['terms', 'logs votes'])
+      for (const { state, labels, where } of troubledFrames(hide))
+        for (const { id: label } of labels) {
+          const [id = '', kind = ''] = label.split('/');
+          const member = state.members.get(id)!;
+          if (kind === 'empty')
+            assert.ok(
+              logOf(member).every(({ command }) => !command),
+              where,
+            );
+          if (kind === 'voter') assert.ok(!member.up && votersByLog(state).includes(id), where);
+          said.add(kind);
+        }
+    assert.ok(said.has('empty') && said.has('voter'));
+  });
+
   it('lists the voters of the latest configuration, unless they are the servers that run', () => {
     const changes = [at(800, 'crash', 'n3'), at(1600, 'add'), at(3200, 'remove', 'n3')];
     const listed = new Set<string | undefined>();

@@ -175,6 +175,12 @@ const rare: readonly (Setup & { readonly hide?: string })[] = [
     flow: 'flowchart LR\n users --> lb[Load balancer] --> app1 & app2',
     actions: [at(0, 'surge', 'users', { factor: 0.2 }), at(0, 'crash', 'app1')],
   },
+  {
+    flow: 'users > db',
+    parts: { users: 'rate=140 timeout=300ms retries=3', db: 'replicas=1 workers=4 time=20ms queue=200' },
+    hide: 'workers',
+    actions: [at(0, 'slow', 'db', { factor: 8 }), at(1, 'slow', 'db', { factor: 1 })],
+  },
 ];
 
 describe('the system audit', () => {

@@ -380,6 +380,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'mark.frozen': isAllFrozen,
   'mark.frozen-part': counts(isFrozen),
   'mark.slow': isSlowed,
+  'mark.normal-speed': ({ name }, e) => e.replicas(name).every(({ up, slow }) => up && slow <= 1),
   'mark.stragglers': hasStragglers,
   'mark.errors': ({ name, percent }, e) => isPercent(percent, e.part(name).errors, 1),
   'mark.lag': ({ name, ms }, e) =>

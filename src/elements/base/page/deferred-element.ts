@@ -38,7 +38,7 @@ export abstract class DeferredElement extends StyledElement {
     const { signal } = (this.#waiting = new AbortController());
     this.wait(signal);
     if (canWait) return;
-    // Until the first render, the element must look as it did before it was defined.
+    // Until the first render, the element keeps the space that the loader reserved.
     this.setAttribute(distantAttribute, '');
     const firstPicture = this.shadowRoot?.querySelector('svg');
     if (firstPicture) cancelPadding(this, firstPicture);
@@ -47,6 +47,8 @@ export abstract class DeferredElement extends StyledElement {
 
   override disconnectedCallback(): void {
     this.#waiting?.abort();
+    // It was about to start, so it must not wait to be near if it is connected again.
+    if (this.dormant && expected.has(this)) this.removeAttribute(distantAttribute);
     super.disconnectedCallback();
   }
 

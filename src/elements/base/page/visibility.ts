@@ -37,7 +37,12 @@ export function whenNear(element: Element, callback: () => void, margin = nearMa
   };
   const once = (): void => {
     cancel();
-    callback();
+    try {
+      callback();
+    } catch (error) {
+      // The other elements in the observer's report must still be called.
+      reportError(error);
+    }
   };
   waiting.set(element, callbacks.add(once));
   observer.observe(element);
