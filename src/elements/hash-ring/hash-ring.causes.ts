@@ -1,6 +1,6 @@
 /** Why a key belongs where it does, in a close view of the ring: its walk, and the arcs that changed hands. */
 import type { Ring } from '../../models/hash-ring/ring.ts';
-import { tokenAt } from '../../models/hash-ring/ring.ts';
+import { circle, tokenAt } from '../../models/hash-ring/ring.ts';
 import { schemeOf, serverId, turnOf } from '../../models/hash-ring/state.ts';
 import type { HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../scene/picture.ts';
@@ -154,7 +154,12 @@ export function drawTaken(moment: RingMoment, picture: PictureBuilder, hasLargeK
       small: true,
       sure: true,
     });
-    if (!state.placement.ring.owners.includes(server)) drawGonePin(to, picture);
+    const { ring } = state.placement;
+    if (ring.owners.includes(server)) continue;
+    drawGonePin(to, picture);
+    const turns = (turnOf(ring.positions[tokenAt(ring, to * circle)]!) - to + 1) % 1;
+    const points = Array.from({ length: 17 }, (_, n) => at(to + (turns * n) / 16, radii.rail));
+    picture.paint({ form: 'line', id: `taken/${to}/next`, tone: 'text', width: 0.08, arrow: true, over: true, points });
   }
   const nameOf = (server: number): string =>
     (server === lastChange?.server && lastChange.name) || name(serverId(server));

@@ -9,7 +9,7 @@ import { logRail, pitchOf, recordBody, widthFor } from '../../scene/kits/log-rai
 import type { LogRecord } from '../../scene/kits/log-rail.ts';
 import type { Floor, PictureBuilder } from '../../scene/picture.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { follows, isSparse, shows } from '../../story/picture/layers.ts';
+import { follows, shows } from '../../story/picture/layers.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { lanesOf } from './lanes.ts';
 import type { Lane } from './lanes.ts';
@@ -118,24 +118,17 @@ function drawDiscarded(moment: RaftMoment, id: string, foot: Floor, size: number
   picture.prop({ ...at, id: `${id}/discarded/cross`, body: 'cross', role: 'fail', y: 0.85 * size, z: at.z + 0.1 });
 }
 
-/** On a small stage, and in a close view on a phone, a ring shows fewer and larger records, so that their numbers fit. */
-export function withLegibleRecords(moment: RaftMoment, layout: ClusterLayout): ClusterLayout {
-  const { room, tall } = moment;
-  const { plate, length, width, pillars } = layout;
-  const sized = (size: number): ClusterLayout => ({
-    ...layout,
-    size,
-    slots: Math.max(2, Math.floor(length / pitchOf({ width, size }))),
-  });
-  if (tall && !pillars && isSparse(moment)) return sized(1.3);
-  if (!room || tall || pillars) return layout;
+/** On a small stage that is not a phone's, a ring shows fewer and larger records, so that their numbers fit. */
+export function withLegibleRecords({ room, tall }: RaftMoment, layout: ClusterLayout): ClusterLayout {
+  if (!room || tall || layout.pillars) return layout;
+  const { plate, length, width } = layout;
   const scale = Math.min(
     room.width / (plate.width + 1),
     room.height / (FORESHORTENING * plate.depth + (plate.headroom ?? 0) + 1),
   );
   // In steps, so that records do not change with every px of a resize.
   const size = Math.min(2, Math.ceil((4 * legibleScale) / scale) / 4);
-  return size > 1 ? sized(size) : layout;
+  return size > 1 ? { ...layout, size, slots: Math.max(2, Math.floor(length / pitchOf({ width, size }))) } : layout;
 }
 
 /** A snapshot may hold writes that have left the log. */

@@ -253,7 +253,8 @@ function drawLink(
     weight: host.version === '' || !shows(moment, 'weights') ? 0.2 : share,
     label: [circuit === 'closed' && percent, !tall && words].filter(Boolean).join(' + '),
     hasArrow: layout.closeUp === 'results',
-    ...(flow && count > 0 && !cut ? { flow: Math.round(count / hopSeconds) } : {}),
+    // Beside the results, dashes would look like those of an ejected host.
+    ...(flow && count > 0 && !cut && layout.closeUp !== 'results' ? { flow: Math.round(count / hopSeconds) } : {}),
   });
   // On a phone a link can be shorter than these words, so they go to the callee.
   if (tall && words)

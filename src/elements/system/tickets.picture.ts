@@ -181,9 +181,9 @@ export function drawTickets(moment: SystemMoment, layout: Layout, tickets: Ticke
     }
     if (group.length > 1) {
       const id = `road/${link}/bundle-${call.id}`;
-      const look = { body, role, node, isStale: false, moves: true } as const;
       // Retries fly, as they do when there are too many to follow.
       const isRetry = !answer && call.attempt > 1;
+      const look = { body, role: isRetry ? 'replica' : role, node, isStale: false, moves: true } as const;
       if (isRetry) {
         const points = times(13, (step) => ({ ...along(way, step / 12), y: heightAt(step / 12) }));
         picture.paint({ form: 'line', id: `${id}/arc`, tone: 'link', width: 0.07, dash: 'dots', arrow: true, points });
