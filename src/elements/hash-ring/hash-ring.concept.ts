@@ -73,13 +73,14 @@ const events: Own['events'] = new Map<string, EventSpec<HashRingState, HashRingA
 ]);
 
 /** Lists all servers or none, because an omitted server would be mistaken for a listed one of the same colour. */
-function legend({ state, text, name }: RingMoment): ReturnType<Own['legend']> {
+function legend(moment: RingMoment): ReturnType<Own['legend']> {
+  const { state, text, name } = moment;
   const all = state.servers.length > mostTold ? [] : state.servers;
   const servers = all.map(({ number }) => ({
     role: ownerRole(number),
     shape: 'square' as const,
     labelled: true,
-    pattern: ownerPattern(number),
+    pattern: ownerPattern(moment, number),
     label: all.length > 4 ? name(`s${number}`) : text('hash-ring.server', { name: name(`s${number}`) }),
   }));
   return [...servers, { role: 'key', shape: 'key', label: text('hash-ring.key') }];

@@ -21,7 +21,9 @@ const arcsMade = new RunMemo<readonly ArcMark[]>();
 
 /** Apart from the state, server names depend only on the `names` setting. */
 export const arcs = (moment: RingMoment): readonly ArcMark[] =>
-  arcsMade.for(moment.state, [moment.state.placement, moment.settings['names']], () => makeArcs(moment));
+  arcsMade.for(moment.state, [moment.state.placement, moment.settings['names'], isSparse(moment)], () =>
+    makeArcs(moment),
+  );
 
 /** An owned arc of the circle, in turns. */
 interface Stretch {
@@ -65,7 +67,8 @@ function slotArcs({ placement: { table } }: HashRingState): Stretch[] {
 const isOwned = (state: HashRingState): boolean =>
   state.servers.some(({ up }) => up) && (schemeOf(state).tokens || schemeOf(state).of === 'slots');
 
-function makeArcs({ state, name }: RingMoment): readonly ArcMark[] {
+function makeArcs(moment: RingMoment): readonly ArcMark[] {
+  const { state, name } = moment;
   if (!isOwned(state))
     return [{ id: 'all', start: 0, end: 1, role: 'idle', pattern: 'plain', letter: '', node: '', dim: 1 }];
   const letters = new Map(state.servers.map(({ number }) => [number, name(serverId(number))]));
@@ -73,7 +76,7 @@ function makeArcs({ state, name }: RingMoment): readonly ArcMark[] {
   return stretches.map(({ server, ...stretch }): ArcMark => ({
     ...stretch,
     role: ownerRole(server),
-    pattern: ownerPattern(server),
+    pattern: ownerPattern(moment, server),
     letter: letters.get(server) ?? '',
     node: serverId(server),
   }));

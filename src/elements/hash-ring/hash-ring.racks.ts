@@ -9,7 +9,7 @@ import { at, box, disc, lying, rect, times, turned } from '../../scene/bodies/pa
 import { signOf } from '../../scene/layout/names.ts';
 import { textWidth } from '../../scene/layout/widths.ts';
 import type { Floor, NodeMark, PictureBuilder, Role } from '../../scene/picture.ts';
-import { shows } from '../../story/picture/layers.ts';
+import { isSparse, shows } from '../../story/picture/layers.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
 /**
@@ -32,10 +32,13 @@ export class RunMemo<Made> {
 const owners: readonly Role[] = ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'owner-5'];
 const patterns = ['plain', 'stripes', 'dots'] as const;
 
-/** Hues repeat every five servers, and the pattern changes with them. */
+/** Hues repeat every five servers and patterns change every four, so the first twelve all look different. */
 export const ownerRole = (server: number): Role => (server === 0 ? 'idle' : owners[(server - 1) % owners.length]!);
-export const ownerPattern = (server: number): (typeof patterns)[number] =>
-  patterns[Math.floor((server - 1) / owners.length) % 3] ?? 'plain';
+export function ownerPattern(moment: RingMoment, server: number): (typeof patterns)[number] {
+  // Each of a few long arcs has its letter, which stripes would cross.
+  if (isSparse(moment) && server <= owners.length && moment.state.config.vnodes === 1) return 'plain';
+  return patterns[Math.floor((server - 1) / 4) % 3] ?? 'plain';
+}
 
 /** How many servers colour and pattern can distinguish. */
 export const mostTold = 12;
@@ -165,7 +168,16 @@ export function drawRacks(
   compared: Algorithm | null = null,
 ): void {
   const { state, text, selected, tall, settings } = moment;
-  const reasons = [state.placement, state.servers, text, selected, tall, settings['names'], settings['hide']];
+  const reasons = [
+    state.placement,
+    state.servers,
+    text,
+    selected,
+    tall,
+    settings['names'],
+    settings['hide'],
+    isSparse(moment),
+  ];
   const make = (): readonly NodeMark[] => makeRacks(moment, racks, compared);
   const nodes = compared ? make() : racksMade.for(state, reasons, make);
   for (const node of nodes) picture.node(node);
@@ -198,7 +210,7 @@ function makeRacks(moment: RingMoment, racks: Racks, compared: Algorithm | null)
       id,
       ...racks.places.get(server.number)!,
       role: server.up ? ownerRole(server.number) : 'crashed',
-      body: bodies[length > mostTold ? 0 : patterns.indexOf(ownerPattern(server.number))]!,
+      body: bodies[length > mostTold ? 0 : patterns.indexOf(ownerPattern(moment, server.number))]!,
       amount: (server.up && hasShares ? share : 0.6) * racks.tallest,
       carries: hasCards ? { body: 'card', text: shown } : undefined,
       scale: racks.scale,
