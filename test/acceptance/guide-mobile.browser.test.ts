@@ -68,7 +68,9 @@ async function read(visited: Visit, chapter: string): Promise<void> {
       return (
         still > 3 &&
         (figureOf(steps[0]!).shadowRoot?.querySelector('.stage') ?? null) !== null &&
-        section.querySelector('[aria-current]') !== null
+        section.querySelector('[aria-current]') !== null &&
+        // The icons of the words that point at nodes arrive after the diagram, and change the lines.
+        [...steps[0]!.querySelectorAll('[data-ds-point]')].every((word) => word.querySelector('[aria-hidden]'))
       );
     },
     `the diagram of ${chapter}`,
