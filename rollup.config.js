@@ -40,6 +40,7 @@ import {
   fetchTogether,
   integrity,
   licenceBanner,
+  ownNearness,
   sourceMapArchive,
   typescript,
   virtual,
@@ -99,7 +100,7 @@ const modules = bundle({
     protocol: source('src/protocol.ts'),
     ...Object.fromEntries([...concepts, ...companions]),
   },
-  plugins: [cleaned, copied(protocolFiles)],
+  plugins: [cleaned, copied(protocolFiles), ownNearness],
   output: { format: 'es', chunkFileNames: chunkName, manualChunks, plugins: [fetchTogether, compileEagerly] },
 });
 

@@ -1,6 +1,7 @@
 /**
  * Rendering cost of `<ds-system>`: laying out 24 parts, and one frame with 2,000 requests per second through six parts.
  */
+import { drawMarks } from '../src/story/picture/picture-of.ts';
 import { Simulation } from '../src/models/kernel/simulation.ts';
 import { systemOf } from '../src/elements/system/description.ts';
 import { contentOf } from '../src/elements/system/graph/content.ts';
@@ -23,7 +24,7 @@ function frames(): number {
   let frame = 0;
   return median(200, () => {
     frame += 1;
-    concept.draw({ ...moment, nowUs: nowUs + frame * 16 }, new PictureBuilder());
+    drawMarks(concept, { ...moment, nowUs: nowUs + frame * 16 }, new PictureBuilder());
   });
 }
 

@@ -23,8 +23,8 @@ export const catalogue = [
     chapter: 'overview',
     hue: 'gold',
     paths: [hexagon],
-    lede: 'Many machines on nine islands keep failing and recovering while the system continues to serve requests.',
-    text: 'Machines on nine islands keep failing and recovering while the system continues to serve requests.',
+    lede: 'Machines fail and recover while the system continues to serve requests.',
+    text: 'Machines fail and recover while the system continues to serve requests.',
   },
   {
     tag: 'ds-cap-theorem',
@@ -32,8 +32,8 @@ export const catalogue = [
     chapter: 'cap',
     hue: 'green',
     paths: ['M8 1l7.5 13.5H.5zM8 5l-4 7.4h8z'],
-    lede: 'Three replicas of a register and a network partition: risk a stale answer, or give no answer.',
-    text: 'Three purple replicas of a register in a triangle of C, A and P; a red fault line cuts one of them off.',
+    lede: 'A network partition separates the replicas: risk a stale answer, or give no answer.',
+    text: 'A network partition separates the replicas of a value, so a request gets a stale answer or none.',
   },
   {
     tag: 'ds-raft-cluster',
@@ -69,7 +69,7 @@ export const catalogue = [
     hue: 'pink',
     paths: ['M1 2h14v3H1zM1 6.5h10v3H1zM1 11h6v3H1z'],
     lede: 'How logs, metrics and traces lead you to the cause of a problem.',
-    text: 'Blue services call each other; their telemetry flows along three lanes into a gold collector, tied together by trace ids.',
+    text: 'Services call each other, and report what happens as logs, metrics and traces.',
   },
   {
     tag: 'ds-service-mesh',
@@ -78,7 +78,7 @@ export const catalogue = [
     hue: 'blue',
     paths: ['M6.5 1a5.5 5.5 0 1 1 0 11 5.5 5.5 0 0 1 0-11z', 'M12.7 9.7a3 3 0 1 1 0 6 3 3 0 0 1 0-6z'],
     lede: 'A proxy beside every service encrypts, retries and breaks circuits, transparently to the services.',
-    text: 'Blue services call each other through small gold proxies; a control plane above configures them all.',
+    text: 'Services call each other through proxies, which handle failures for them.',
   },
   {
     tag: 'ds-hash-ring',
@@ -87,7 +87,7 @@ export const catalogue = [
     hue: 'cyan',
     paths: ['M8 0a8 8 0 1 1 0 16A8 8 0 0 1 8 0zm0 5a3 3 0 1 0 0 6 3 3 0 0 0 0-6z'],
     lede: 'Keys and servers on one circle: about 1/N of the keys move when a server comes or goes.',
-    text: 'A ring of four servers; each key belongs to the next server clockwise.',
+    text: 'A ring of servers; each key belongs to the next server clockwise.',
   },
   {
     tag: 'ds-load-balancer',
@@ -105,7 +105,7 @@ export const catalogue = [
     hue: 'blue',
     paths: [stack],
     lede: 'Producers append to logs, groups of consumers read at their own pace, and nothing is lost in between.',
-    text: 'Blue producers write to gold brokers; groups of consumers read the lanes of records at their own offsets.',
+    text: 'Producers send records to a broker, and consumers read them at their own pace.',
   },
   {
     tag: 'ds-two-phase-commit',
@@ -124,7 +124,7 @@ export const catalogue = [
     hue: 'blue',
     paths: ['M1 5h4v6H1zM11 1h4v5h-4zM11 10h4v5h-4zM5 7.2h3V3h3v1.6H9.6v6.8H11V13H8V8.8H5z'],
     lede: 'Clients, services, caches and databases of your own, described in a line of text and simulated request by request.',
-    text: 'Requests travel from clients through a service to a cache and a database; workers fill up, and waiting requests queue in front of them.',
+    text: 'Requests travel from clients through the parts of a system, and wait where a part is busy.',
   },
 ];
 

@@ -232,21 +232,20 @@ function inputsFor(attribute) {
 export function controlOf(attribute, write) {
   const id = `attribute-${attribute.name}`;
   const inputs = inputsFor(attribute)(attribute, id, write);
-  const { fallback, grammar } = attribute;
-  const usual = grammar.kind === 'boolean' ? 'off' : fallback || 'none';
+  const { grammar } = attribute;
   const was = make(
     'button',
     {
       type: 'button',
       class: 'was',
       hidden: true,
-      'aria-label': `${attribute.name} was ${usual}: reset`,
+      'aria-label': `${attribute.name}: reset`,
       onclick: () => {
         write(null);
         inputs.input.focus();
       },
     },
-    `was ${usual}`,
+    'reset',
   );
   const hint = hintOf(attribute);
   const about = make(
@@ -280,6 +279,11 @@ export function controlOf(attribute, write) {
      */
     show(given, effective) {
       was.hidden = given === null;
+      // The scenario may replace the manifest's default.
+      if (given === null) {
+        was.textContent = `was ${grammar.kind === 'boolean' ? (effective === 'true' ? 'on' : 'off') : effective || 'none'}`;
+        was.setAttribute('aria-label', `${attribute.name} ${was.textContent}: reset`);
+      }
       // Do not overwrite a field while the user is typing in it.
       if (inputs.input.type === 'text' && document.activeElement === inputs.input) return;
       inputs.show(given === null ? effective : grammar.kind === 'boolean' ? 'true' : given);

@@ -167,3 +167,22 @@ export function clock(ms) {
 
 /** Lets the browser paint and handle input in the middle of long work. */
 export const nextTask = () => new Promise((resolve) => setTimeout(resolve));
+
+/**
+ * Copies text, and reports the result in the page's `#told`.
+ *
+ * @param {string} text
+ * @param {string} done
+ */
+export async function copyText(text, done, shownIn = part('snippet')) {
+  const told = part('told');
+  told.textContent = '';
+  try {
+    await navigator.clipboard.writeText(text);
+    told.textContent = done;
+  } catch {
+    // No clipboard permission: select the text so that the user can copy it.
+    document.getSelection()?.selectAllChildren(shownIn);
+    told.textContent = 'Selected: press Ctrl or ⌘ and C';
+  }
+}

@@ -1,12 +1,12 @@
 // The playground: one diagram, with controls generated from the manifest. It uses only the public API: elements,
 // attributes, events and methods. Settings are stored in the URL fragment so that they can be shared.
 import { catalogue, entryOf } from './catalogue.js';
-import { glyph, make, messageOf, nextTask, one, part, tabs, timedChildren } from './dom.js';
+import { copyText, glyph, make, messageOf, nextTask, one, part, tabs, timedChildren } from './dom.js';
 import { classOf, readManifest, reconciled } from './manifest.js';
 import { actionsPanel, attributesPanel, eventsPanel, stylePanel } from './panels.js';
 import { seedPanel } from './seeds.js';
 import { pieces, snippets } from './snippets.js';
-import { captionForm, recordActions, unwrittenLines, withLines } from './story.js';
+import { captionForm, hasStandaloneMarkup, recordActions, unwrittenLines, withLines } from './story.js';
 
 /** @import { Diagram } from '/cdn/story-lines.js' */
 /** @import { Entry } from './catalogue.js' */
@@ -25,6 +25,7 @@ import { captionForm, recordActions, unwrittenLines, withLines } from './story.j
  * @property {ReturnType<typeof attributesPanel> | null} panel
  * @property {ReturnType<typeof eventsPanel>} events
  * @property {boolean} acted
+ * @property {boolean} isStandalone - Whether the library chose the diagram's story.
  * @property {boolean} restored - Whether the run came from the URL.
  * @property {() => void} [endSearch]
  */
@@ -158,10 +159,33 @@ function refresh() {
   showSnippet();
 }
 
+/**
+ * A diagram that is open keeps its story when it gets a `time` or a live setting, or loses its last line. If the copied
+ * markup would play another one, the diagram is replaced.
+ */
+function matchMarkup() {
+  const { figure: old, tag, attributes, colours, restored, isStandalone } = shown;
+  const isNowStandalone = hasStandaloneMarkup(old);
+  if (restored || !(isStandalone || isNowStandalone)) return;
+  const written = { ...Object.fromEntries(attributes), id: figureId, class: old.className };
+  const fresh = /** @type {Diagram} */ (make(tag, written));
+  if (isStandalone === isNowStandalone && fresh.scenario === old.scenario) return;
+  fresh.append(...old.childNodes);
+  shown.figure = fresh;
+  shown.isStandalone = isNowStandalone;
+  for (const [name, value] of colours) fresh.style.setProperty(name, value);
+  listen(shown);
+  old.replaceWith(fresh);
+}
+
 /** Elements apply changes in their next update, so refresh the controls after it. */
 function refreshSoon() {
   const of = shown;
-  Promise.resolve(of.figure.updateComplete).then(() => of === shown && refresh());
+  Promise.resolve(of.figure.updateComplete).then(() => {
+    if (of !== shown) return;
+    matchMarkup();
+    refresh();
+  });
 }
 
 /**
@@ -172,7 +196,9 @@ function write(attribute, text) {
   const { attributes, figure, panel, problems } = shown;
   const { name, fallback, grammar } = attribute;
   const bare = grammar.kind === 'boolean';
-  const away = text === null || (!bare && (text.trim() === '' || (text === fallback && !attributes.has('scenario'))));
+  // A scenario has defaults of its own.
+  const hasScenario = attributes.has('scenario') || figure.scenario !== 'default';
+  const away = text === null || (!bare && (text.trim() === '' || (text === fallback && !hasScenario)));
   problems.delete(name);
   panel?.controls.get(name)?.say('');
   if (away) {
@@ -264,6 +290,7 @@ function showStory(of, text) {
 async function editStory(text) {
   if (text === shown.story) return;
   showStory(shown, text);
+  refreshSoon();
   if (!shown.restored) return saveAddress();
   // A run from a link ignores its children, so the diagram is opened again without it.
   const { currentTime } = shown.figure;
@@ -273,13 +300,16 @@ async function editStory(text) {
   shown.figure.seek(currentTime);
 }
 
-/**
- * @param {readonly string[]} lines
- * @param {string | null} until
- */
-function addLines(lines, until) {
+/** @type {import('/cdn/story-lines.js').AddLines} */
+function addLines(lines, until, chosen) {
+  const { figure, isStandalone } = shown;
+  const { currentTime } = figure;
+  for (const [name, value] of chosen) writeByName(name, value);
   if (until) writeByName('until', until);
   editStory(withLines(storyField.value, lines));
+  // The diagram notices its first line by itself, and keeps the focus. It may start over, though.
+  shown.isStandalone = hasStandaloneMarkup(figure);
+  if (isStandalone) queueMicrotask(() => figure.currentTime !== currentTime && figure.seek(currentTime));
 }
 
 /**
@@ -301,7 +331,7 @@ function listen(of) {
     of.acted = acting = true;
     queueMicrotask(() => (acting = false));
   });
-  recordActions(figure, (lines, until) => of === shown && addLines(lines, until));
+  recordActions(figure, (...recorded) => of === shown && addLines(...recorded));
   figure.addEventListener('ds-error', ({ detail }) => {
     if (!detail.attribute) return;
     problems.set(detail.attribute, detail);
@@ -336,7 +366,8 @@ function describe(of, described) {
   of.endSearch?.();
   of.endSearch = seedPanel(part('seeds'), described, {
     workers: places.cdn,
-    attributes: () => [...of.attributes],
+    // The search cannot tell whether the diagram is standalone.
+    attributes: () => [...new Map(of.attributes).set('scenario', of.figure.scenario ?? of.attributes.get('scenario'))],
     children: () => of.children,
     pace: () => of.figure.pace ?? 1000,
     use: (seed) => writeByName('seed', seed),
@@ -414,6 +445,7 @@ async function open(tag, given) {
     problems: new Map(),
     panel: null,
     acted: false,
+    isStandalone: false,
     restored: fromAddress().run !== '',
     events: eventsPanel(part('events'), known ?? { events: [] }),
   };
@@ -425,6 +457,7 @@ async function open(tag, given) {
   heading(entry, known?.summary ?? '');
   listen(of);
   if (known) applyParameters(of, given, known);
+  of.isStandalone = hasStandaloneMarkup(figure);
   stage.replaceChildren(figure);
   await nextTask();
   if (of !== shown) return;
@@ -487,23 +520,6 @@ function listElements() {
   elementMenu.replaceChildren(...tags.map((tag) => make('option', { value: tag }, entryOf(tag).name)));
 }
 
-/**
- * @param {string} text
- * @param {string} done
- */
-async function toClipboard(text, done) {
-  const told = part('told');
-  told.textContent = '';
-  try {
-    await navigator.clipboard.writeText(text);
-    told.textContent = done;
-  } catch {
-    // No clipboard permission: select the text so that the user can copy it.
-    document.getSelection()?.selectAllChildren(part('snippet'));
-    told.textContent = 'Selected: press Ctrl or ⌘ and C';
-  }
-}
-
 /** Returns the URL to share, including the run if the user has acted on it. */
 function shared() {
   const run = shown.acted && shown.figure.permalink ? fromAddress(new URL(shown.figure.permalink())).run : '';
@@ -521,6 +537,7 @@ function listenToControls() {
     showStrip(shown, stripMenu.value);
     saveAddress();
     showSnippet();
+    refreshSoon();
   });
   storyField.addEventListener('change', () => editStory(storyField.value));
   storyField.addEventListener('input', () => {
@@ -529,9 +546,9 @@ function listenToControls() {
   });
   part('copy').addEventListener('click', async () => {
     await showSnippet();
-    await toClipboard(await snippetText(), 'Copied');
+    await copyText(await snippetText(), 'Copied');
   });
-  part('link').addEventListener('click', () => toClipboard(shared(), 'Address copied'));
+  part('link').addEventListener('click', () => copyText(shared(), 'Address copied'));
   tabs(part('forms'), (name) => {
     form = /** @type {typeof form} */ (name);
     showSnippet();

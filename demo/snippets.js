@@ -26,7 +26,7 @@ const encoded = (text) => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
  */
 export const escaped = (text) => encoded(text).replace(/>/g, '&gt;');
 /** @param {string} text */
-const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
+export const quoted = (text) => `"${escaped(text).replace(/"/g, '&quot;')}"`;
 /** @param {Pairs} attributes */
 const written = (attributes, prefix = '') =>
   attributes
@@ -77,7 +77,8 @@ const html = (figure) => element(figure) + styleOf(figure);
  *
  * @param {{ cdn: string }} places
  */
-const script = ({ cdn }, more = '') => `<script type="module" src=${quoted(`${cdn}ds-elements.js`)}${more}></script>`;
+export const script = ({ cdn }, more = '') =>
+  `<script type="module" src=${quoted(`${cdn}ds-elements.js`)}${more}></script>`;
 
 /**
  * A script tag pinned to a version, plus the URL to use until that version is on npm.
@@ -89,16 +90,18 @@ const line = ({ cdn, version }, file, type = '') =>
   `<script${type} src="https://cdn.jsdelivr.net/npm/ds-elements@${version}/cdn/${file}"></script>
 <!-- Until version ${version} is published, write src=${quoted(`${cdn}${file}`)} -->`;
 
+/** @param {string} markup */
+export function fenced(markup) {
+  const fence = '`'.repeat(Math.max(2, ...(markup.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
+  return `${fence}ds\n${markup}\n${fence}`;
+}
+
 /** Snippet generators by tab name. */
 export const snippets = {
   /** @type {(figure: Figure, places: { cdn: string }) => string} */
   html: (figure, places) => `${script(places)}\n\n${html(figure)}`,
   /** @type {(figure: Figure, places: { cdn: string }) => string} */
-  markdown(figure, places) {
-    const markup = element(figure);
-    const fence = '`'.repeat(Math.max(2, ...(markup.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-    return `${script(places, ' data-ds-fences')}${styleOf(figure)}\n\n${fence}ds\n${markup}\n${fence}`;
-  },
+  markdown: (figure, places) => `${script(places, ' data-ds-fences')}${styleOf(figure)}\n\n${fenced(element(figure))}`,
   /** @type {(figure: Figure, places: { cdn: string, version: string }) => string} */
   module: (figure, places) => `${line(places, 'ds-elements.js', ' type="module"')}\n\n${html(figure)}`,
   // WordPress strips unknown tags but keeps data attributes.

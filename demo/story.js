@@ -4,7 +4,7 @@ import { clock, make } from './dom.js';
 
 /** @import { AddLines, Recordable } from '/cdn/story-lines.js' */
 
-export { recordActions, unwrittenLines } from '/cdn/story-lines.js';
+export { hasStandaloneMarkup, recordActions, unwrittenLines } from '/cdn/story-lines.js';
 
 /**
  * @param {string} text
@@ -13,7 +13,7 @@ export { recordActions, unwrittenLines } from '/cdn/story-lines.js';
 export const withLines = (text, lines) => [text.trimEnd(), ...lines].filter(Boolean).join('\n');
 
 /**
- * A form that adds a caption at the current time of `figureOf()`, by calling `add(lines, until)`.
+ * A form that adds a caption at the current time of `figureOf()`, by calling `add`.
  *
  * @param {() => Recordable} figureOf
  * @param {AddLines} add
@@ -35,9 +35,9 @@ export function captionForm(figureOf, add) {
     make('button', { class: 'act' }, 'Add caption'),
     status,
   );
-  recordCaptions(input, figureOf, (lines, until) => {
+  recordCaptions(input, figureOf, (...recorded) => {
     status.textContent = `Caption added at ${clock(figureOf().currentTime ?? 0)}.`;
-    add(lines, until);
+    add(...recorded);
   });
   return form;
 }

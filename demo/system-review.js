@@ -1,8 +1,8 @@
-// The review beside the system editor: the crash table and the doubtful guesses, and on request every guess.
+// The review beside the system editor: the crashes and the questions, and on request every guess.
 import { make, messageOf, one, part } from './dom.js';
 
 /** @import { DsSystem } from '../src/elements/system/ds-system.ts' */
-/** @import { Assumptions, Crash, DoubtfulGuess, Explanation, Guess } from '../src/elements/system/explain/index.ts' */
+/** @import { Assumptions, Crash, Explanation, Guess, Question } from '../src/elements/system/explain/index.ts' */
 
 /** @type {Record<Guess['about'], string>} */
 const topics = {
@@ -47,11 +47,11 @@ function disclosure(title, items, render, opened) {
  * @param {Guess['corrections'][number]} correction
  * @param {(line: string) => void} correct
  */
-const correctionButton = (subject, { value, line }, correct, label = value) =>
+const correctionButton = (subject, { value, line }, correct) =>
   make(
     'button',
     { type: 'button', title: line, 'aria-label': `Change ${subject} to ${value}`, onclick: () => correct(line) },
-    label,
+    value,
   );
 
 /**
@@ -69,60 +69,40 @@ function guessItem({ subject, value, reason, corrections }, correct) {
 }
 
 /**
- * @param {DoubtfulGuess} doubt
- * @param {(line: string) => void} correct
+ * @param {Question} question
+ * @param {(...lines: string[]) => void} correct
  */
-function doubtItem({ text, change, subject, correction, similar }, correct) {
-  const others = similar.map((each) => correctionButton(each.subject, each.correction, correct, each.subject));
-  return make(
+const questionItem = ({ text, affects, lines }, correct) =>
+  make(
     'li',
-    {},
-    make('p', {}, make('strong', {}, text), ' ', change),
-    make('p', { class: 'others' }, correctionButton(subject, correction, correct, correction.line)),
-    others.length > 0 ? make('p', { class: 'others' }, make('span', { class: 'why' }, 'Likewise'), ...others) : null,
+    { class: 'question' },
+    make('p', {}, make('strong', {}, text), ' ', make('span', { class: 'why' }, affects)),
+    make(
+      'p',
+      { class: 'others' },
+      make('button', { type: 'button', onclick: () => correct(...lines) }, lines.join('\n')),
+    ),
   );
-}
-
-/**
- * The numbers of the doubtful guesses that would change a part's row.
- *
- * @param {string} id
- * @param {readonly DoubtfulGuess[]} doubts
- */
-function marksOf(id, doubts) {
-  const numbers = doubts.flatMap((doubt, at) =>
-    [doubt, ...doubt.similar].some(({ parts }) => parts.includes(id)) ? at + 1 : [],
-  );
-  return numbers.length > 0 ? ` [${numbers.join()}]` : '';
-}
 
 /**
  * @param {Explanation} explanation
  * @param {(crash: Crash) => void} play
  */
-function crashRows({ rows, crashes, doubtfulGuesses }, play) {
+function crashGroups({ groups, crashes }, play) {
   /** @param {Crash} crash */
   const button = (crash) =>
-    make(
-      'button',
-      {
-        type: 'button',
-        class: 'crash',
-        'data-part': crash.part,
-        title: crash.sentences.join(' '),
-        onclick: () => play(crash),
-      },
-      crash.name,
-      make('span', { class: 'why' }, marksOf(crash.part, doubtfulGuesses)),
+    make('button', { type: 'button', class: 'crash', 'data-part': crash.part, onclick: () => play(crash) }, crash.name);
+  return groups.flatMap(({ title, rows }) => {
+    const items = rows.map(({ statement, parts }) =>
+      make(
+        'li',
+        { class: 'others' },
+        ...crashes.filter((crash) => parts.includes(crash.part)).map(button),
+        make('span', {}, statement),
+      ),
     );
-  return rows.map(({ summary, parts }) =>
-    make(
-      'li',
-      { class: 'others' },
-      ...crashes.filter((crash) => parts.includes(crash.part)).map(button),
-      make('span', {}, summary),
-    ),
-  );
+    return section(title, make('ul', {}, ...items));
+  });
 }
 
 /**
@@ -137,12 +117,12 @@ export function reviewer(figure, { correct, play }) {
   /** @type {Set<string>} */
   const opened = new Set();
 
-  /** @param {string} line */
-  const apply = (line) => {
+  /** @param {string[]} lines */
+  const apply = (...lines) => {
     // The button is about to be replaced.
     part(part('guesses').hidden ? 'crashes' : 'guesses').focus({ preventScroll: true });
-    correct(line);
-    part('reviewed').textContent = `Added ${line}`;
+    for (const line of lines) correct(line);
+    part('reviewed').textContent = `Added ${lines.join(' ')}`;
   };
 
   /** @param {Assumptions} assumptions */
@@ -167,24 +147,35 @@ export function reviewer(figure, { correct, play }) {
 
   /** @param {Explanation} explanation */
   const showCrashes = (explanation) => {
-    const { verdict, senders, method, doubts, doubtfulGuesses } = explanation;
-    const clients = senders.map(
-      ({ id, name, isAdded }) => `${name}${isAdded ? ' (added)' : ''}${marksOf(id, doubtfulGuesses)}`,
-    );
+    const { verdict, senders, doubts, questions, refinements } = explanation;
+    const clients = senders.map(({ name, isAdded }) => `${name}${isAdded ? ' (added)' : ''}`);
     part('crashes').replaceChildren(
       make('div', { class: 'verdict' }, ...verdict.map((line) => make('p', {}, line))),
       clients.length > 0 ? make('p', {}, `Clients: ${clients.join(', ')}`) : '',
-      ...section('Requests after a crash. Select a part to watch it.', make('ul', {}, ...crashRows(explanation, play))),
+      make('p', { class: 'why' }, 'Select a part to watch it crash with all its replicas.'),
+      ...crashGroups(explanation, play),
       ...section(
-        'Doubtful guesses. Select a line to add it.',
-        make('ol', { id: 'doubtful' }, ...doubtfulGuesses.map((doubt) => doubtItem(doubt, apply))),
+        'Questions. Select a guess to add it, then correct it in the text.',
+        make('ol', { id: 'questions' }, ...questions.map((question) => questionItem(question, apply))),
       ),
+      ...disclosure(
+        'Finer questions: all requests, or some?',
+        refinements,
+        (each) => questionItem(each, apply),
+        opened,
+      ),
+      [...questions, ...refinements].some(({ about }) => about === 'needs')
+        ? make(
+            'p',
+            { class: 'why' },
+            'Every request needs the parts in "needs", some need those in "sometimes", and none needs the rest. Write a | b if either will do.',
+          )
+        : '',
       make(
         'ul',
         { class: 'doubts', id: 'doubts', 'aria-label': 'Notes' },
         ...doubts.map(({ text }) => make('li', {}, text)),
       ),
-      make('p', { class: 'why' }, method),
     );
   };
 

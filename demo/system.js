@@ -42,6 +42,11 @@ function diagramIn(text) {
   return { ...rest, children: children.some(isStrip) ? children : [...children, chart] };
 }
 
+/** @param {string} text */
+const overridesIn = (text) => systemIn(text).attributes.find(({ name }) => name === 'overrides')?.value ?? '';
+/** The diagram's own "What if…" can play a reading of the chart that is not in the text. */
+const playsOtherReading = () => figure.matches(':defined') && figure.overrides.trim() !== overridesIn(shown).trim();
+
 /**
  * Updates the existing element in place, so that it keeps its drawing surface.
  *
@@ -61,6 +66,7 @@ function draw(text, { withStory = true } = {}) {
   for (const { name } of [...figure.attributes])
     if (name !== 'id' && name !== 'class' && !given.has(name)) figure.removeAttribute(name);
   for (const [name, value] of given) if (figure.getAttribute(name) !== value) figure.setAttribute(name, value);
+  if (playsOtherReading()) figure.overrides = overridesIn(text);
   figure.replaceChildren(words, ...children.map(elementOf));
   part('charted').hidden = children.some(isStrip);
   figure.classList.toggle('with-strip', children.some(isStrip));
@@ -73,9 +79,10 @@ function draw(text, { withStory = true } = {}) {
  *
  * @param {import('../src/elements/system/explain/index.ts').Crash} crash
  */
-async function play({ part: id, name, time }) {
+async function play({ part: id, name, time, certainty }) {
   draw(shown, { withStory: false });
-  part('trial-text').textContent = `${name} crashes. This is not added to the text.`;
+  const reading = certainty === 'certain' ? '' : ', in one possible reading of the chart';
+  part('trial-text').textContent = `${name} crashes${reading}. This is not added to the text.`;
   await new Promise(requestAnimationFrame);
   figure.reset();
   await figure.seek(time);
@@ -94,7 +101,11 @@ function correct(line) {
   const [, start = '', attributes = ''] = /(<ds-node name="[^"]*")([^>]*)>/.exec(line) ?? [];
   const at = start && (isHtml || !line.startsWith('%%')) ? field.value.toLowerCase().indexOf(start.toLowerCase()) : -1;
   if (at < 0) return addLines([isHtml ? line.replace(/^%% /, '') : line]);
-  field.setRangeText(attributes, at + start.length, at + start.length);
+  // A tag cannot have an attribute twice, so such a line goes into the chart, as a comment.
+  const isTaken = / needs=/.test(attributes) && /^[^>]*\s(?:needs|sometimes)\b/i.test(field.value.slice(at));
+  const end = isTaken ? field.value.search(/\s*<\/(?:pre|div)>/i) : -1;
+  if (end < 0) field.setRangeText(attributes, at + start.length, at + start.length);
+  else field.setRangeText(`\n${line.replace(/</g, '&lt;')}`, end, end);
   follow();
 }
 
@@ -131,6 +142,7 @@ function addLines(lines, until) {
   );
   const end = text.search(/<\/ds-system>|$/i);
   field.value = `${withLines(text.slice(0, end), lines)}\n${text.slice(end)}`;
+  field.scrollTop = field.scrollHeight;
   follow();
 }
 
@@ -157,7 +169,7 @@ async function toClipboard(text, done) {
   }
 }
 
-recordActions(figure, (lines, until) => isTrial || addLines(lines, until));
+recordActions(figure, (lines, until) => isTrial || playsOtherReading() || addLines(lines, until));
 tabs(part('review'), () => {});
 part('back').addEventListener('click', () => {
   draw(shown);

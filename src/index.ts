@@ -21,6 +21,7 @@ export { DsTwoPhaseCommit, type TwoPhaseCommitReadouts } from './elements/two-ph
 export { DsPresenter, type PresentDetail } from './elements/presenter/ds-presenter.ts';
 export { DsSteps } from './elements/steps/ds-steps.ts';
 export { DsTimeline } from './elements/timeline/ds-timeline.ts';
+export { DsCheckout } from './elements/checkout/ds-checkout.ts';
 export { DsScript, type ScriptReadouts } from './elements/script/ds-script.ts';
 export { DsSequence } from './elements/sequence/ds-sequence.ts';
 export { DsChart } from './elements/chart/ds-chart.ts';

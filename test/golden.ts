@@ -9,6 +9,7 @@ import { importers } from '../src/loader/elements.ts';
 import { differenceOf, excerptOf } from './checkpoints.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import { vectors } from './vectors.ts';
+import { scenarioFor } from '../src/models/kernel/scenario.ts';
 
 export const slugs: readonly string[] = [...importers.keys()];
 
@@ -52,7 +53,7 @@ export function runOf(
     settings: settings.values,
     seed,
     scenario,
-    actions: concept.scenarios.get(scenario)?.actions ?? [],
+    actions: scenarioFor(concept, { settings: settings.values, scenario })?.actions ?? [],
   });
 }
 

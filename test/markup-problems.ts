@@ -19,6 +19,7 @@ import { attributeOf } from '../src/models/kernel/settings.ts';
 import type { SettingSpec } from '../src/models/kernel/settings.ts';
 import { findFigures } from '../src/cli/source/figures.ts';
 import { conceptOf } from './golden.ts';
+import { scenarioFor } from '../src/models/kernel/scenario.ts';
 
 /** The first diagram in the markup, as its element would parse it. */
 export interface Read {
@@ -69,7 +70,7 @@ export async function read(markup: string): Promise<Read> {
     const script = parseTimedChildren(figure.children);
     reportBadChildren(problems, script.faults);
     const scenario = String(settings.get('scenario'));
-    const own = concept.scenarios.get(scenario);
+    const own = scenarioFor(concept, { settings: settings.values });
     const actions = [...(own?.actions ?? []), ...script.actions];
     const run = new Run(concept, specs, {
       settings: settings.values,

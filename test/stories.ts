@@ -6,6 +6,7 @@ import { Settings } from '../src/story/settings/settings.ts';
 import { specsOf } from '../src/story/settings/specs.ts';
 import { addDefaults, translator } from '../src/story/text/strings.ts';
 import type { TimedAction } from '../src/models/kernel/scenario.ts';
+import { scenarioFor } from '../src/models/kernel/scenario.ts';
 
 export async function storyOf(
   slug: string,
@@ -22,7 +23,7 @@ export async function storyOf(
   addDefaults('en', concept.strings);
   const text = translator('en');
   const scenario = String(settings.get('scenario'));
-  const actions = [...concept.scenarios.get(scenario)!.actions, ...more];
+  const actions = [...scenarioFor(concept, { settings: settings.values })!.actions, ...more];
   const recipe = { settings: settings.values, seed: String(settings.get('seed')), scenario, actions };
   return { concept, specs, recipe, text, nameOf: (id, state) => concept.defaultName(id, text, state) };
 }

@@ -53,7 +53,8 @@
     const tag = diagram?.localName ?? '';
     const choose = (next) => setAttributes({ content: `<${next}>\n${tags[next].summary ?? ''}\n</${next}>` });
     const setScenario = (scenario) => {
-      diagram.setAttribute('scenario', scenario);
+      if (scenario) diagram.setAttribute('scenario', scenario);
+      else diagram.removeAttribute('scenario');
       setAttributes({ content: diagram.ownerDocument.body.innerHTML });
     };
     const option = (value) => ({ value, label: value.replace(/^ds-/, '').replaceAll('-', ' ') });
@@ -69,8 +70,8 @@
       diagram &&
         h(components.SelectControl, {
           label: __('Scenario', 'ds-elements'),
-          value: diagram.getAttribute('scenario') ?? 'default',
-          options: tags[tag].attributes.scenario.map(option),
+          value: diagram.getAttribute('scenario') ?? '',
+          options: [{ value: '', label: __('Automatic', 'ds-elements') }, ...tags[tag].attributes.scenario.map(option)],
           onChange: setScenario,
         }),
       diagram && h(Preview, { content }),

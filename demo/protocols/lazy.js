@@ -7,7 +7,7 @@ async function slowedDown() {
   for (let before = Infinity; Math.abs(scrollY - before) > innerHeight / 4; await nextFrame()) before = scrollY;
 }
 
-for (const tag of ['mug-clocks', 'mug-order', 'mug-race']) {
+for (const tag of ['mug-clocks', 'mug-race']) {
   // A scene is hidden until its step is near, so watch its chapter.
   const diagram = document.querySelector(tag);
   let isNear = false;

@@ -3,16 +3,22 @@
  * imports this file, and the demo's editors load it as `cdn/story-lines.js`.
  */
 import type { DsDiagram } from '../elements/base/diagram.ts';
+import { isStandalone } from '../story/markup/standalone.ts';
 import { actionLine, duration, noteLine } from '../story/markup/write-markup.ts';
 
 export type Diagram = DsDiagram<object, unknown>;
 
 /** What the recorder uses. Unlike `Diagram`, every element's class is assignable to it. */
 export type Recordable = HTMLElement &
-  Pick<Diagram, 'currentTime' | 'duration' | 'pace' | 'pause' | 'playing' | 'snapshot'>;
+  Pick<Diagram, 'currentTime' | 'duration' | 'pace' | 'pause' | 'picture' | 'playing' | 'scenario' | 'snapshot'>;
 
-/** @param until - A later value for `until` if the story would end too soon after the lines, otherwise null. */
-export type AddLines = (lines: readonly string[], until: string | null) => void;
+type Attributes = readonly (readonly [name: string, value: string])[];
+
+/**
+ * @param until - A later value for `until` if the story would end too soon after the lines, otherwise null.
+ * @param chosen - The attributes that the diagram needs to keep its run and its picture once it has the lines.
+ */
+export type AddLines = (lines: readonly string[], until: string | null, chosen: Attributes) => void;
 
 /** Seconds of playback that a story needs after its last line, to show the effect. */
 const aftermathSeconds = 5;
@@ -23,6 +29,22 @@ const rounded = (ms: number): number => Number(ms.toFixed(3));
 function laterEnd({ currentTime, pace, duration: endMs }: Recordable): string | null {
   const neededMs = currentTime + aftermathSeconds * pace;
   return neededMs > endMs ? duration(Math.ceil(neededMs / 100) * 100) : null;
+}
+
+/** Whether a new diagram with this one's markup would be standalone. */
+export const hasStandaloneMarkup = (diagram: HTMLElement): boolean =>
+  isStandalone(diagram, {
+    textOf: (name) => diagram.getAttribute(name),
+    get: (name) => Reflect.get(diagram, name),
+    values: { hide: diagram.getAttribute('hide') ?? '', follow: diagram.hasAttribute('follow') },
+  });
+
+/** What the library chose for a standalone diagram. It no longer chooses once the diagram has a line. */
+function chosenFor(diagram: Recordable): Attributes {
+  if (!hasStandaloneMarkup(diagram)) return [];
+  return (['scenario', 'picture'] as const)
+    .filter((name) => !diagram.hasAttribute(name) && ![undefined, 'default', 'auto'].includes(diagram[name]))
+    .map((name) => [name, diagram[name]]);
 }
 
 /** Lines for the actions of a run that are not in its markup. */
@@ -41,12 +63,13 @@ export function recordActions(diagram: Recordable, add: AddLines): void {
     isActing = true;
     const before = unwrittenLines(diagram);
     const until = laterEnd(diagram);
+    const chosen = chosenFor(diagram);
     const { playing } = diagram;
     // The event fires before the action, which may still be rejected.
     queueMicrotask(() => {
       const lines = unwrittenLines(diagram).filter((line, index) => line !== before[index]);
       isActing = false;
-      if (lines.length > 0) add(lines, until);
+      if (lines.length > 0) add(lines, until, chosen);
       // Acting at the end of a story resumes it, but the author may want to caption this moment.
       if (!playing) diagram.pause();
     });
@@ -67,6 +90,7 @@ export function recordCaptions(input: HTMLInputElement, diagramOf: () => Recorda
     input.value = '';
     if (text === '') return;
     const diagram = diagramOf();
-    add([noteLine({ fromMs: rounded(diagram.currentTime ?? 0), untilMs: Infinity, text })], laterEnd(diagram));
+    const line = noteLine({ fromMs: rounded(diagram.currentTime ?? 0), untilMs: Infinity, text });
+    add([line], laterEnd(diagram), chosenFor(diagram));
   });
 }

@@ -13,7 +13,7 @@ import { momentOf } from '../story/moment.ts';
 import { namingOf } from '../story/naming.ts';
 import { startRun, storyLength } from '../story/story.ts';
 import type { Phrase } from '../story/text/strings.ts';
-import { advance } from './advance.ts';
+import { advance, assertReachable } from './advance.ts';
 import type { Story } from '../story/story.ts';
 import { translator } from '../story/text/strings.ts';
 import { turnOf } from '../story/markup/turn.ts';
@@ -39,7 +39,8 @@ export async function readSlider(get: (attribute: string) => string, { story, fi
 /** Rejects with the first error. */
 export async function checkSlider(settings: Settings, diagram: Diagram): Promise<void> {
   const { parameter, values } = await readSlider((name) => String(settings.get(name)), diagram);
-  const phrase = parameter.action && (await refusedValue(diagram.story, parameter, values));
+  const phrase =
+    parameter.action && (await refusedValue(diagram.story, parameter, values, () => true, assertReachable));
   if (phrase) throw new BadAttribute('values', phrase);
 }
 
@@ -63,7 +64,11 @@ async function variationsOf(diagram: Diagram) {
 export async function checkSliders(diagram: Diagram): Promise<Remark[]> {
   const { recipe } = diagram.story;
   const mistakesIn = async (story: Story) => {
-    const idle = await dryRun({ ...story, own: [0, recipe.actions.length], endMs: diagram.endMs }, () => true);
+    const idle = await dryRun(
+      { ...story, own: [0, recipe.actions.length], endMs: diagram.endMs },
+      () => true,
+      assertReachable,
+    );
     return idle.filter(({ at, refusal }) => refusal && isMistake(refusal, recipe.actions[at]!));
   };
   const found: Remark[] = [];

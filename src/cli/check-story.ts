@@ -14,7 +14,7 @@ import { parseDuration, parseList } from '../models/kernel/grammar.ts';
 import { readCorrections } from '../models/system/reading/flowchart/corrections.ts';
 import type { FoundFigure, Remark } from './source/figures.ts';
 import type { Diagram, Prepared } from './source/diagram.ts';
-import { advance } from './advance.ts';
+import { assertReachable, advance } from './advance.ts';
 import { checkButtons, checkSliders, checkTurns } from './check-controls.ts';
 import { checkGestures } from './check-gestures.ts';
 import type { Machine } from './machine.ts';
@@ -23,11 +23,13 @@ import type { Page } from './source/page.ts';
 import { momentOf } from '../story/moment.ts';
 import { remarkOf, remarkOnError } from './source/diagnostics.ts';
 import { looksOf } from '../story/markup/looks.ts';
+import { unfitPictures } from '../story/checks/unfit-pictures.ts';
 import { unknownNames } from '../story/checks/unknown-names.ts';
 import { briefNotes } from '../story/markup/brief-notes.ts';
 import { staleText } from '../story/checks/value.ts';
 import { diagramOf, diagramWithId } from '../story/markup/find-diagram.ts';
 import { readValue } from './stills/captions.ts';
+import { scenarioFor } from '../models/kernel/scenario.ts';
 
 const onLine = (line: number, phrases: readonly Phrase[] = []): Remark[] =>
   phrases.map((phrase) => remarkOn({ line }, phrase));
@@ -106,14 +108,11 @@ async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRe
       .slice(0, parseTimedChildren(figure.children).actions.length),
     ...stepsOf(figure).flatMap((step) => planReading([step], () => 0, 0).actions.map(() => step.line)),
   ];
-  const from = concept.scenarios.get(story.recipe.scenario)?.actions.length ?? 0;
+  const from = scenarioFor(concept, story.recipe)?.actions.length ?? 0;
   const input = { ...story, endMs, own: [from, from + lines.length] as const };
-  const run = startRun(story);
-  const { state } = run.timeline;
+  const { state } = startRun(story).timeline;
   const names = concept.nodes(state).flatMap((id) => [id, story.nameOf(id, state)]);
-  // This enforces the event limit, so the dry run does not have to.
-  advance(run, Math.min(endMs, Math.max(0, ...authored.slice(from).map(({ timeMs }) => timeMs))));
-  const idle = await dryRun(input, () => true, Infinity);
+  const idle = await dryRun(input, () => true, assertReachable);
   const messages = idleActionMessages(
     idle,
     authored,
@@ -175,9 +174,12 @@ async function checkLooks({ figure, settings, story, plan, endMs }: Diagram): Pr
   return found.flatMap(({ look, phrase }) => onLine(lines.get(look)!, [phrase]));
 }
 
-async function checkNames({ figure, settings, story }: Diagram): Promise<Remark[]> {
+async function checkNames({ figure, settings, story, plan, endMs }: Diagram): Promise<Remark[]> {
   const steps = stepsOf(figure);
-  const found = await unknownNames(story, settings, steps);
+  const found = [
+    ...(await unknownNames(story, settings, steps)),
+    ...(await unfitPictures(story, { settings, steps, plan, endMs })),
+  ];
   return found.map(({ step, phrase }) => remarkOn(steps[step] ? { line: steps[step].line } : figure, phrase));
 }
 
@@ -188,8 +190,10 @@ export async function checkValues(diagram: Diagram, page: Page): Promise<Remark[
   for (const element of page.root.querySelectorAll('ds-value[time]')) {
     const id = element.getAttribute('for')?.trim();
     if ((id ? diagramWithId(element, id) : diagramOf(element)) !== figure.element) continue;
-    // A time beyond the event limit cannot be checked.
-    const textAt = await readValue(element, diagram, page).catch(() => () => '');
+    const textAt = await readValue(element, diagram, page).catch((error: unknown) => {
+      found.push(remarkOnError(element, error));
+    });
+    if (!textAt) continue;
     const phrase = parseDuration(element.getAttribute('time')!).fault
       ? null
       : staleText(element, textAt(momentOf(story, startRun(story))));
@@ -198,22 +202,37 @@ export async function checkValues(diagram: Diagram, page: Page): Promise<Remark[
   return found;
 }
 
-/** A violation can be transient, so the run is inspected this many times. */
+/** An invariant may depend on the time alone, so the run is also inspected this many times between events. */
 const inspections = 240;
 
-/** Checks the diagram's `expect` attribute, such as `linearizable`. */
-function checkVerdicts({ figure, concept, settings, story }: Diagram): Remark[] {
+/** Checks the diagram's `expect` attribute, such as `linearizable`, at every instant of the story. */
+function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): Remark[] {
   const expected = new Set(parseList(String(settings.get('expect'))).value);
-  const run = startRun(story);
+  if (expected.size === 0) return [];
+  const [run, lengthMs] = [startRun(story), storyLength(story)];
   const found: Remark[] = [];
-  for (let at = 0; at <= inspections && expected.size > 0; at++) {
-    advance(run, (storyLength(story) * at) / inspections, storyLength(story));
+  const inspect = (): void => {
     for (const { verdict, message } of concept.verdicts?.(momentOf(story, run)) ?? [])
       if (expected.delete(verdict)) found.push(remarkOn(figure, story.text('expect.breached', { verdict, message })));
-  }
-  for (const verdict of concept.undecided?.(run.timeline.state) ?? [])
-    if (expected.has(verdict))
-      found.push({ ...remarkOn(figure, story.text('protocol.error.undecided', { verdict })), isNote: true });
+  };
+  const undecided = new Map<string, string>();
+  const noteUndecided = (isEnd: boolean): void => {
+    for (const { verdict, message } of concept.undecided?.(momentOf(story, run), isEnd) ?? [])
+      undecided.set(verdict, message);
+  };
+  run.timeline.watch(() => {
+    inspect();
+    noteUndecided(false);
+  });
+  for (let at = 1; at <= inspections && expected.size > 0; at++) advance(run, (lengthMs * at) / inspections, lengthMs);
+  inspect();
+  noteUndecided(true);
+  for (const [verdict, message] of undecided) if (expected.delete(verdict)) found.push(remarkOn(figure, message));
+  if (expected.size > 0 && endMs > lengthMs)
+    found.push({
+      ...remarkOn(figure, `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`),
+      isNote: true,
+    });
   return found;
 }
 

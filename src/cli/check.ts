@@ -19,11 +19,16 @@ const distinct = (remarks: readonly Remark[]): Remark[] =>
     (a, b) => a.line - b.line,
   );
 
-/** Signs that a system was misread. They may be intentional, so they do not count as problems. */
-async function doubtsOn({ diagrams }: Page): Promise<Remark[]> {
+/** Assumed numbers, and signs that a system was misread. They may be intentional, so they do not count as problems. */
+async function doubtsOn(page: Page): Promise<Remark[]> {
   const remarks: Remark[] = [];
-  for (const [figure, { story, isRecorded }] of diagrams) {
-    if (figure.slug !== 'system' || isRecorded || story.recipe.scenario !== 'none') continue;
+  for (const [figure, diagram] of page.diagrams) {
+    const { story, isRecorded } = diagram;
+    if (figure.slug !== 'system' || isRecorded) continue;
+    const { isOwnSystem } = await import('../elements/system/description.ts');
+    if (!isOwnSystem(story.recipe.settings)) continue;
+    const { checkFigures } = await import('./check-figures.ts');
+    remarks.push(...checkFigures(diagram, page));
     const { doubtsOf } = await import('../elements/system/explain/index.ts');
     for (const { text } of await doubtsOf(story)) remarks.push(remarkOn(figure, text));
   }

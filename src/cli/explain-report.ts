@@ -1,5 +1,5 @@
 /** The text that `ds-elements explain` prints. */
-import type { DoubtfulGuess, Explanation, Guess } from '../elements/system/explain/index.ts';
+import type { Explanation, Guess, Question } from '../elements/system/explain/index.ts';
 import { oneLine } from './source/page.ts';
 
 const headings: Readonly<Record<Guess['about'], string>> = {
@@ -15,7 +15,7 @@ const headings: Readonly<Record<Guess['about'], string>> = {
 const lineWidth = 100;
 /** A cell wider than this pushes the rest of its row to the right. */
 const widestColumn = 40;
-/** The short report has at most this many lines, and two more for each further part. */
+/** The short report aims for this many lines, and two more for each further part. */
 const screen = { lines: 40, parts: 15 };
 
 /** East Asian characters and emoji take two terminal cells. */
@@ -64,96 +64,82 @@ function wrap(text: string, width: number): string[] {
   return lines;
 }
 
-/** Wraps text behind a prefix. If it needs more than `most` lines, an ellipsis replaces the rest. */
-function paragraph(prefix: string, text: string, most = Infinity, indent = widthOf(prefix)): readonly string[] {
-  const width = lineWidth - indent;
-  const whole = wrap(text, width);
-  const lines = whole.length > most ? wrap(text, width - 2).slice(0, most) : whole;
-  if (whole.length > most) lines[most - 1] += ' …';
-  return lines.map((line, at) => (at === 0 ? prefix : ' '.repeat(indent)) + line);
+/** Wraps text behind a prefix. */
+const paragraph = (prefix: string, text: string, indent = widthOf(prefix)): readonly string[] =>
+  wrap(text, lineWidth - indent).map((line, at) => (at === 0 ? prefix : ' '.repeat(indent)) + line);
+
+function rowLines({ crashes }: Explanation, parts: readonly string[], text: string): readonly string[] {
+  const names = crashes.flatMap(({ part, name }) => (parts.includes(part) ? name : []));
+  return paragraph('  ', `${names.join(', ')}: ${text}`, 4);
 }
 
-/** A part's name, with the numbers of the doubtful guesses that would change its row. */
-function marked(part: string, name: string, doubts: readonly DoubtfulGuess[]): string {
-  const numbers = doubts.flatMap((doubt, at) =>
-    [doubt, ...doubt.similar].some(({ parts }) => parts.includes(part)) ? at + 1 : [],
-  );
-  return numbers.length > 0 ? `${name} [${numbers.join()}]` : name;
-}
+/** The markup is not wrapped, so that it can be copied. */
+const questionLines = ({ text, lines }: Question, at: number): readonly string[] => [
+  ...paragraph(`  ${at + 1}. `, text),
+  ...lines.map((line) => `     ${oneLine(line)}`),
+];
 
-function crashRows({ rows, crashes }: Explanation, doubts: readonly DoubtfulGuess[], most: number): readonly string[] {
-  return rows.flatMap(({ summary, parts }) => {
-    const names = crashes.flatMap(({ part, name }) => (parts.includes(part) ? marked(part, name, doubts) : []));
-    return paragraph('  ', `${names.join(', ')}: ${summary}`, most * parts.length, 4);
-  });
-}
-
-function doubtLines({ text, change, correction, similar }: DoubtfulGuess, at: number, most: number): readonly string[] {
-  const others = similar.length > 0 ? ` Likewise: ${similar.map(({ subject }) => subject).join(', ')}.` : '';
-  // The markup is not wrapped, so that it can be copied.
-  return [...paragraph(`  ${at + 1}. `, `${text} ${change}${others}`, most), `     ${oneLine(correction.line)}`];
-}
-
-/** @param most - The number of lines that an item can take. */
-function overview(heading: string, explanation: Explanation, doubts: readonly DoubtfulGuess[], most: number) {
-  const { verdict, senders, crashes, period } = explanation;
-  const clients = senders.map(({ id, name, isAdded }) => marked(id, isAdded ? `${name} (added)` : name, doubts));
-  const [from, until] = [period.from, period.until].map((ms) => (ms - (crashes[0]?.time ?? 0)) / 1000);
-  const restarts = crashes.some(({ restart }) => restart && restart.recovers !== null);
+function overview(heading: string, explanation: Explanation, questions: readonly Question[]): readonly string[] {
+  const { verdict, senders, groups } = explanation;
+  const clients = senders.map(({ name, isAdded }) => (isAdded ? `${name} (added)` : name));
   return [
     oneLine(heading),
-    ...verdict.flatMap((line) => paragraph('', line, most, 2)),
-    ...(clients.length > 0 ? paragraph('', `Clients: ${clients.join(', ')}`, most, 2) : []),
+    ...verdict.flatMap((line) => paragraph('', line, 2)),
+    ...(clients.length > 0 ? paragraph('', `Clients: ${clients.join(', ')}`, 2) : []),
     ...section(
-      `What happens to requests if a part crashes (all its replicas; ${from} to ${until} s later${restarts ? ' or while down' : ''})`,
-      crashRows(explanation, doubts, most),
+      'If a part crashes with all its replicas:',
+      groups.flatMap(({ title, rows }) => [
+        title,
+        ...rows.flatMap(({ parts, statement }) => rowLines(explanation, parts, statement)),
+      ]),
     ),
-    ...section(
-      'Doubtful guesses ([1] marks rows that depend on guess 1). If one is wrong, add its line.',
-      doubts.flatMap((doubt, at) => doubtLines(doubt, at, most)),
-    ),
+    ...section('Questions. Each line is a guess: correct it, and add it to the chart.', [
+      ...(questions.some(({ about }) => about === 'needs')
+        ? ['Every request needs the parts in "needs", some need those in "sometimes", and none needs the rest.']
+        : []),
+      ...questions.flatMap(questionLines),
+    ]),
   ];
 }
 
 const heightOf = (lines: readonly string[]): number =>
   lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / lineWidth)), 0);
 
-/** Fits on a screen. If it has to, it shortens the items, and then leaves out the last doubtful guesses. */
+/** Leaves out the last questions if they do not fit on a screen. */
 export function shortReport(heading: string, explanation: Explanation): string {
-  const { crashes, senders, doubts: notes, doubtfulGuesses } = explanation;
+  const { crashes, senders, doubts: notes, questions, refinements } = explanation;
   const room = screen.lines + 2 * Math.max(0, crashes.length + senders.length - screen.parts);
   // The table already shows idle parts, and databases whose crash changes nothing.
   const overload = notes.filter(({ about }) => about === 'overload');
-  const report = (count: number, most: number): readonly string[] => [
-    ...overview(heading, explanation, doubtfulGuesses.slice(0, count), most),
-    '',
-    ...overload.flatMap(({ text }) => paragraph('Note: ', text, most)),
-    'Add --all for every guess, the assumed numbers and each crash in full.',
-  ];
-  const tries = [
-    [5, Infinity],
-    [5, 4],
-    [5, 3],
-    [5, 2],
-    [4, 2],
-    [3, 2],
-    [5, 1],
-    [3, 1],
-    [0, 1],
-  ] as const;
-  const reports = tries.map(([count, most]) => report(count, most));
-  return (reports.find((lines) => heightOf(lines) <= room) ?? reports.at(-1)!).join('\n');
+  for (let left = 0; ; left += 1) {
+    const count = left + refinements.length;
+    const more = count > 0 ? `${count} finer question${count > 1 ? 's' : ''}, ` : '';
+    const lines = [
+      ...overview(heading, explanation, questions.slice(0, questions.length - left)),
+      '',
+      ...overload.flatMap(({ text }) => paragraph('Note: ', text)),
+      `Add --all for ${more}the simulated reading, its guesses and its assumed numbers.`,
+    ];
+    if (heightOf(lines) <= room || left + 1 >= questions.length) return lines.join('\n');
+  }
 }
 
 export function fullReport(heading: string, explanation: Explanation): string {
-  const { guesses, numbers, doubts, doubtfulGuesses, method, crashes } = explanation;
+  const { guesses, numbers, doubts, questions, refinements, method, crashes, rows } = explanation;
   return [
-    ...overview(heading, explanation, doubtfulGuesses, Infinity),
+    ...overview(heading, explanation, [...questions, ...refinements]),
     ...section(
       'Notes',
       doubts.map(({ text }) => `  ${text}`),
     ),
-    ...section(`Crashes. ${method}`, columns(crashes.map(({ name, sentences }) => [name, sentences.join(' ')]))),
+    ...section(
+      'One possible reading: what the simulation does with the guesses and numbers below',
+      rows.flatMap(({ parts, summary }) => rowLines(explanation, parts, summary)),
+    ),
+    ...section(
+      `That reading in full. ${method}`,
+      columns(crashes.map(({ name, sentences }) => [name, sentences.join(' ')])),
+    ),
     ...(guesses.length > 0 ? ['', 'To correct a guess, add the line under it with the right value.'] : []),
     ...Object.entries(headings).flatMap(([topic, title]) => {
       const own = guesses.filter(({ about }) => about === topic);

@@ -147,17 +147,19 @@ describe('the crash table of a generated system', () => {
 
 describe('the review of a generated flowchart', () => {
   for (const seed of seeds(3)) {
-    it(`says what each correction really does, for seed ${seed}`, async () => {
+    it(`turns every row into a statement that its run confirms, once answered, for seed ${seed}`, async () => {
       const chart = chartOf(seed, 7);
-      const { doubtfulGuesses, crashes } = await explain('s.mmd', chart);
-      for (const { correction, example } of doubtfulGuesses) {
-        const rowOf = (rows: typeof crashes) => rows.find(({ part }) => part === example.part)?.summary ?? null;
-        const after = await explain('s.mmd', `${chart}\n${correction.line}`);
-        assert.equal(rowOf(after.crashes), example.summary, `${chart}\n${correction.line}`);
-        assert.notEqual(rowOf(crashes), example.summary);
-      }
-      const impacts = doubtfulGuesses.map(({ impact }) => impact);
-      assert.deepEqual(impacts, [...impacts].sort((a, b) => b - a).slice(0, 5));
+      const before = await explain('s.mmd', chart);
+      const text = [chart, ...[...before.questions, ...before.refinements].flatMap(({ lines }) => lines)].join('\n');
+      const { questions, crashes } = await explain('s.mmd', text);
+      assert.deepEqual(questions, [], text);
+      assert.ok(
+        crashes.every(({ certainty }) => certainty === 'certain'),
+        text,
+      );
+      for (const { group, clients, part } of [...before.crashes, ...crashes])
+        for (const { failed, requests } of group === 'all' || group === 'none' ? clients : [])
+          assert.equal(failed, group === 'all' ? requests : 0, `${part}\n${text}`);
     });
 
     it(`names each of 15 parts in 40 lines of 100 columns, for seed ${seed}`, async () => {

@@ -105,16 +105,31 @@ describe('ds-elements explain', () => {
     );
   });
 
-  it('states the hit rate that hides a database, and flags that database', async () => {
-    const said = await report(
-      'users --> api --> redis & db[(Payroll)]\n%% <ds-node name="api" replicas="3"></ds-node>',
-    );
+  it('flags a database that a cache hides, once the author says that it does', async () => {
+    const text = 'users --> api --> redis & db[(Payroll)]\n%% <ds-node name="api" replicas="3"></ds-node>';
+    const answer = '%% <ds-node name="api" needs="" sometimes="db"></ds-node>';
+    const open = await report(text);
+    assert.ok(open.includes(answer) && !/cache is empty|\d%/.test(open), open);
+    const said = await report(`${text}\n${answer}`, ' --all');
     assert.match(said.split('\n')[1]!, /^Single points of failure once a cache is empty: Payroll$/);
     assert.match(said.split('\n')[2]!, /^Needed, but with several replicas: api$/);
     const [, failed, hits] = /Payroll.*: about (\d+)% fail; the hit rate of redis is about (\d+)%/.exec(said)!;
     assert.equal(Number(failed) + Number(hits), 100);
-    assert.match(said, /skipped on a cache hit[^]*?<ds-link from="api" to="db" always>/);
   });
+
+  for (const [flow, overrides, statement] of [
+    ['users > api > a 80% | b 20%', '', /^About 20% of requests from users fail\.$/],
+    ['flowchart LR; users --> api; api -->|80%| a; api -->|20%| b', '', /^About 20%/],
+    ['flowchart LR; users --> gateway --> maps & trips', '', /^Requests from users fail if they use it\.$/],
+    ['users > api > db, b', 'api.needs=db; api.sometimes=b', /^Requests from users fail if/],
+    ['users > api > redis, db', '', /^Requests from users fail if/],
+    ['users > api > redis, db', 'users.rate=20; redis.keys=5000', /^About \d+%.*hit rate/],
+    ['users > api > db, redis', 'users.rate=150; db.workers=1; db.queue=5', /^Under the simulated load/],
+  ] as const)
+    it(`states only what the author’s numbers determine, for ${flow} ${overrides}`, async () => {
+      const { crashes } = await explain(`<ds-system flow="${flow}" overrides="${overrides}"></ds-system>`, 's.html');
+      assert.match(crashes.at(-1)!.statement, statement);
+    });
 
   it('says which calls a cache saves', async () => {
     const { guesses } = await explain(
@@ -146,14 +161,25 @@ describe('ds-elements explain', () => {
     assert.match(crashes[1]!.sentences.join(' '), /^About [456]0% of requests from users, visitors and admins fail\.$/);
   });
 
-  it('doubts a weak guess, but not a strong one', async () => {
-    const { doubtfulGuesses } = await explain(
+  it('asks about what the chart leaves open', async () => {
+    const { verdict, crashes, questions, doubtfulGuesses } = await explain(
       'flowchart LR\n%% ds overrides="users.rate=10"\nusers --> api --> Postgres\napi --> Stripe',
     );
+    const line = '%% <ds-node name="api" needs="Postgres, Stripe" sometimes=""></ds-node>';
+    assert.deepEqual(verdict, ['Single points of failure: api']);
     assert.deepEqual(
-      doubtfulGuesses.map(({ about, parts }) => [about, parts]),
-      [['provider', ['stripe']]],
+      crashes.map(({ certainty }) => certainty),
+      ['certain', 'partial', 'unknown'],
     );
+    assert.deepEqual(
+      questions.map(({ lines, parts }) => [lines, parts]),
+      [[[line], ['postgres', 'stripe']]],
+    );
+    assert.equal(doubtfulGuesses[0]!.correction.line, line);
+  });
+
+  it('names the clients that a single point of failure stops, unless it stops all', async () => {
+    assert.match(await report('users --> shop --> db; admins --> db'), /failure: shop \(for users\), db$/m);
   });
 
   it('starts a loop at its client, whichever arrow is written first', async () => {
@@ -171,16 +197,17 @@ describe('ds-elements explain', () => {
   });
 
   it('follows all of a client’s arrows if they are numbered', async () => {
-    assert.match(await report('users -->|1. Look up| a; users -->|2. Fetch| b'), /^Single points of failure: a, b$/m);
-    assert.match(await report('users -->|80| a; users -->|443| b'), /^Single points of failure: none$/m);
+    assert.match(await report('users -->|1. Look up| a; users -->|2. Fetch| b', ' --all'), /needs="a, b"/);
+    assert.match(await report('users -->|80| a; users -->|443| b', ' --all'), /sometimes="a, b"/);
   });
 
   it('gives equal parts the same share with any seed', async () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const text = await report(
         `%% ds seed="${seed}" overrides="users.rate=20"\nusers --> gateway --> maps & trips & mail & shop & news`,
+        ' --all',
       );
-      assert.match(text.replace(/ \[[\d,]+\]/g, ''), /^ {2}maps, trips, mail, shop, news: about 20% fail$/m);
+      assert.match(text, /^ {2}maps, trips, mail, shop, news: about 20% fail$/m);
     }
   });
 
@@ -191,42 +218,6 @@ describe('ds-elements explain', () => {
     assert.deepEqual(
       crashes.map(({ name }) => name),
       ['Commands', 'Store - hot data', 'Store - cold data'],
-    );
-  });
-
-  it('has no doubt that contradicts the table or another doubt', async () => {
-    const doubtsOf = async (text: string) =>
-      (await explain(`flowchart LR\nusers --> api\n${text}`)).doubtfulGuesses.flatMap(({ about, id, similar }) =>
-        [id, ...similar.map((each) => each.id)].map((each) => `${about} ${each}`),
-      );
-    const standby = await doubtsOf('api --> p[(Primary)] & s[(Standby)] & audit');
-    assert.deepEqual(
-      standby.filter((doubt) => doubt.startsWith('needed')),
-      ['needed api>audit'],
-    );
-    const mixed = await doubtsOf('api --> a[Tax Service] & b[Fraud Service] & stripe & openai');
-    assert.deepEqual(
-      mixed.filter((doubt) => doubt.endsWith(' api')),
-      ['mixed api'],
-    );
-  });
-
-  it('does not doubt a response, a client library or a backup', async () => {
-    const text = 'users --> api --> c[Billing Client] --> b[Billing] --> c\napi --> db[(Orders)] --> bak[(Backup)]';
-    const { doubtfulGuesses } = await explain(`flowchart LR\n${text}`);
-    assert.deepEqual(
-      doubtfulGuesses.filter(({ about }) => ['drawn', 'not-clients', 'standby'].includes(about)),
-      [],
-    );
-  });
-
-  it('offers no correction that cuts the clients off', async () => {
-    const text =
-      'guest[Guest] --> meta[Chat API] --> inbox --> context --> brain --> meta\nbrain --> a[Mail Agent] --> b --> c';
-    const { doubtfulGuesses } = await explain(`flowchart LR\n${text}`);
-    assert.deepEqual(
-      doubtfulGuesses.filter(({ about }) => about === 'drawn' || about === 'not-clients'),
-      [],
     );
   });
 

@@ -16,6 +16,7 @@ import { withIds } from '../story/text/node-ids.ts';
 import { importedConcepts } from './imports.ts';
 import type { Diagram } from './source/diagram.ts';
 import { posterClass } from './source/figures.ts';
+import { scenarioFor } from '../models/kernel/scenario.ts';
 
 export const tagOf = ({ figure: { slug } }: Diagram): string => (importedConcepts.has(slug) ? slug : `ds-${slug}`);
 
@@ -80,8 +81,9 @@ export function markupOf(
   const { notes = [], expect } = extras;
   const attributes = new Map(figure.attributes);
   for (const name of ['time', 'src', 'sync', 'until', 'expect']) attributes.delete(name);
-  const scenario = concept.scenarios.get(story.recipe.scenario);
+  const scenario = scenarioFor(concept, story.recipe);
   if (scenario?.actions.length || scenario?.notes?.length) attributes.set('scenario', 'none');
+  if (scenario?.picture && !attributes.has('picture')) attributes.set('picture', scenario.picture);
   // Without its scenario or file, the element needs their settings as attributes.
   const implied = storyOf(concept, attributes).recipe.settings;
   const own = concept.children;

@@ -7,6 +7,15 @@ import type { Story } from '../story/story.ts';
 
 const count = (runs: number): string => runs.toLocaleString('en');
 
+/** Why finding nothing does not count as a pass, or null if it does. */
+export function whyUndecided({ runs, settled, undecided }: SearchResult): string | null {
+  if (undecided > 0)
+    return `could not decide ${count(undecided)} of ${count(runs)} runs, because the linearizability check reached its limit. Write each value only once`;
+  return settled === 0
+    ? 'could not decide, because no run lasted until eventually was judged. Shorten settle, or lower --down'
+    : null;
+}
+
 /** @param isDefault - The search chose the guarantees, so the summary names those that it left out. */
 export function summaryOf(story: Story, plan: Plan, result: SearchResult, isDefault: boolean): string[] {
   const { runs, reached, settled } = result;
@@ -17,7 +26,7 @@ export function summaryOf(story: Story, plan: Plan, result: SearchResult, isDefa
   );
   return [
     `${plan.guarantees.join(', ')}: none found in ${total} (faults: ${faults})`,
-    ...(skipped.length > 0 ? ['what these settings promise held in every run'] : []),
+    ...(skipped.length > 0 ? ['only what these settings promise was searched'] : []),
     ...(settled === null || settled === runs
       ? []
       : [

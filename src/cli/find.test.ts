@@ -73,7 +73,7 @@ describe('ds-elements find', () => {
     assert.equal(code, 0);
     assert.match(
       output,
-      / atomic: none found in 5 runs.*\n.*held in every run\n.*no-blocking is not promised\. A participant/,
+      / atomic: none found in 5 runs.*\n.*promise was searched\n.*no-blocking is not promised\. A participant/,
     );
     const { errors } = await run(page, 'find', '--guarantee=no-blocking', '--threads=1');
     assert.match(errors, /this is expected\. A participant that has voted yes must wait/);

@@ -11,7 +11,7 @@ import { formatTime } from '../story/text/format.ts';
 import type { Arguments } from './arguments.ts';
 import { preflight } from './check-story.ts';
 import { handlersOf } from './find-handlers.ts';
-import { summaryOf } from './find-summary.ts';
+import { summaryOf, whyUndecided } from './find-summary.ts';
 import { markupOf, tagOf } from './find-markup.ts';
 import type { Background } from './host.ts';
 import { importedConcepts, importProtocols } from './imports.ts';
@@ -153,6 +153,8 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
       const isDefault = options.guarantee === undefined;
       for (const line of summaryOf(story, plan, result, isDefault))
         machine[format === 'json' ? 'complain' : 'print'](`${heading} ${line}`);
+      const why = whyUndecided(result);
+      if (why) throw new Error(why);
       return true;
     }
     const time = formatTime(result.time!, 'en');

@@ -6,6 +6,7 @@ const page = `<ds-raft-cluster scenario="none">
 <ds-note time="0">Q&amp;A</ds-note><ds-note time="500ms">Term <ds-value name="term">?</ds-value></ds-note></ds-raft-cluster>`;
 
 const outage = (attributes = '', after = ''): string => `<ds-system id="s" flow="users > api" until="12s" ${attributes}>
+<ds-node name="users" rate="100"></ds-node><ds-node name="api" time="20ms"></ds-node>
 <ds-at time="3s" do="crash" target="api"></ds-at><ds-at time="7s" do="recover" target="api"></ds-at></ds-system>${after}`;
 
 const textsIn = (svg: string): string[] => [...svg.matchAll(/>([^<>]+)<\/text>/g)].map(([, text]) => text!);
@@ -71,6 +72,15 @@ describe('ds-elements image', () => {
     const source = page.replace('</ds-note>', '</ds-note><ds-at time="500ms" do="crash" target="leader"></ds-at>');
     const texts = textsIn((await image('--out a.svg', 0, source)).text('a.svg'));
     assert.match(texts.join('|'), /\|550\u202fms\|Leader\|none\|.*Term 1$/);
+  });
+
+  it('marks example traffic, and shows no figures for it', async () => {
+    const svg = (
+      await image('--out a.svg --width 360', 0, '<ds-system flow="users > api > redis, db"></ds-system>')
+    ).text('a.svg');
+    assert.match(textsIn(svg).join('|'), /Example traffic\|Requests succeed/);
+    assert.ok(!/%|\/s|ms/.test(textsIn(svg).join()));
+    assert.match(svg, /The traffic is an example/);
   });
 
   it('omits the readouts with --no-readouts', async () => {

@@ -19,6 +19,7 @@ import { inContext } from './machine.ts';
 import type { Machine } from './machine.ts';
 import { chooseFigure, readPage } from './source/page.ts';
 import type { Page } from './source/page.ts';
+import { scenarioFor } from '../models/kernel/scenario.ts';
 
 /** How long an open-ended story keeps playing after its last action or caption. */
 const aftermathSeconds = 8;
@@ -31,10 +32,7 @@ const readingMs = (text: string): number => encode(text, 'utf-8').length * 50;
 
 function endOf({ endMs, story, figure, concept, plan }: Diagram, fromMs: number): number {
   if (Number.isFinite(endMs)) return endMs;
-  const notes = [
-    ...parseTimedChildren(figure.children).notes,
-    ...(concept.scenarios.get(story.recipe.scenario)?.notes ?? []),
-  ];
+  const notes = [...parseTimedChildren(figure.children).notes, ...(scenarioFor(concept, story.recipe)?.notes ?? [])];
   const last = Math.max(
     fromMs,
     ...story.recipe.actions.map(({ timeMs }) => timeMs),

@@ -42,11 +42,11 @@ Writes nothing if there is a mistake, and replaces only files that it wrote itse
 
   explain: `ds-elements explain [options] system.mmd
 
-Crashes each part of each system in an HTML, Markdown or Mermaid file, and reports the effect. Then
-lists up to five doubtful guesses, with the line that corrects each. Exits with 1 if a system was
-not fully read.
+Says what the crash of each part does, for each system in an HTML, Markdown or Mermaid file. Where
+a flowchart leaves that open, asks a question and prints the line that answers it. Exits with 1 if
+a system was not fully read.
 
-  --all           also print every guess, the assumed numbers and each crash in full
+  --all           also print the simulated reading, its guesses and its assumed numbers
   --id ID         one diagram, by id or position (default: every <ds-system>)
   --format F      table or json (default: table)`,
 
@@ -73,7 +73,7 @@ goal and reasons test, and the reason that the reader gets.
 
 Searches for actions that violate a guarantee, and prints them as markup.
 For your own protocol, it also lists the handlers that lead to the violation, on standard error.
-Exits with 1 if it finds a violation, 0 if it finds none, and 2 if it cannot search.
+Exits with 1 if it finds a violation, 0 if it finds none, and 2 if it cannot search or decide.
 
   --id ID           the diagram, by id or position
   --guarantee NAME  such as no-lost-write (default: those in expect, or else those that the settings promise)

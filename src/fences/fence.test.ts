@@ -80,6 +80,10 @@ describe('a code fence', () => {
     assert.equal(problemsOf(source), '');
   });
 
+  it('takes a picture, and minimal without a value', () => {
+    assert.match(htmlOf('%% ds picture=whole minimal\na > b'), /^<ds-system [^>]*picture="whole" minimal="">/);
+  });
+
   it('is left to Mermaid unless it has a %% ds line', () => {
     for (const comment of ['', '%% dsl', '%% ds is the data store'])
       assert.equal(readFence('mermaid', `${chart}\n${comment}`), null);

@@ -71,12 +71,13 @@ export const importers: ReadonlyMap<string, Importer> = new Map<string, Importer
   }),
 );
 
-/** Elements that have no first picture: those that accompany diagrams, and `<ds-script>`. */
+/** Elements that have no first picture: those that accompany diagrams, `<ds-script>` and `<ds-checkout>`. */
 export const companions: ReadonlyMap<string, Importer> = new Map<string, Importer>([
   ['steps', { element: () => import('../elements/steps/ds-steps.ts') }],
   ['presenter', { element: () => import('../elements/presenter/ds-presenter.ts') }],
   ['sequence', { element: () => import('../elements/sequence/ds-sequence.ts') }],
   ['script', { element: () => import('../elements/script/ds-script.ts') }],
+  ['checkout', { element: () => import('../elements/checkout/ds-checkout.ts') }],
   ['chart', { element: () => import('../elements/chart/ds-chart.ts') }],
   ['slider', { element: () => import('../elements/slider/ds-slider.ts') }],
   ['challenge', { element: () => import('../elements/challenge/ds-challenge.ts') }],

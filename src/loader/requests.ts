@@ -61,18 +61,26 @@ async function upgrade(element: Members): Promise<Members> {
   return element;
 }
 
+function stubsOf(methods: string): object {
+  const stubs = {
+    __proto__: globalThis.HTMLElement?.prototype,
+    get ready() {
+      return upgrade(this as unknown as Members).then((upgraded) => upgraded['ready']);
+    },
+  } as unknown as Members;
+  for (const name of methods.split(' '))
+    stubs[name] = async function (this: Members, ...args) {
+      return (await upgrade(this))[name]!(...args);
+    };
+  return stubs;
+}
+
+const [diagramStubs, companionStubs] = [stubsOf(diagramMethods), stubsOf(companionMethods)];
+
 /**
  * Adds stubs for `ready` and the methods. Each loads the element first. The upgrade replaces
  * this prototype.
  */
 export function addStubs(element: Element, isDiagram: boolean): void {
-  const stubs = {
-    __proto__: Object.getPrototypeOf(element) as object,
-    get ready() {
-      return upgrade(element as Members).then((upgraded) => upgraded['ready']);
-    },
-  } as unknown as Members;
-  for (const name of (isDiagram ? diagramMethods : companionMethods).split(' '))
-    stubs[name] = async (...args) => (await upgrade(element as Members))[name]!(...args);
-  Object.setPrototypeOf(element, stubs);
+  Object.setPrototypeOf(element, isDiagram ? diagramStubs : companionStubs);
 }

@@ -152,6 +152,18 @@ describe('the loader', () => {
     await until(() => far.fetches === 1, 'the code');
   });
 
+  it('fetches a tag that a script moves out of distant steps', async () => {
+    const far = probe();
+    const steps = place(element('ds-steps', { style: 'display: block; margin-top: 500vh' }));
+    const tag = steps.appendChild(element(far.tag));
+    start(far);
+    await frames(3);
+    assert.equal(far.fetches, 0);
+    steps.before(tag);
+    undo.push(() => tag.remove());
+    await until(() => far.fetches === 1, 'the code');
+  });
+
   it('fetches a distant tag when a script waits for it', async () => {
     const far = probe();
     const spacer = place(document.createElement('div'));

@@ -3,24 +3,20 @@
  * approach the viewport or something needs them. It removes its observers and style sheet once every tag is defined, since
  * the browser then upgrades new tags automatically.
  */
+import { watchWithin, widestMargin } from '../elements/base/page/nearness.ts';
 import { addStubs, demand, distantAttribute, isRequested, onRequest, whenDefined } from './requests.ts';
 import { waitForRetry } from './wait-for-retry.ts';
 import type { Checks, Importer, Place } from './elements.ts';
 import { Reserve } from './reserve.ts';
 import { standIn } from './placeholder.ts';
 
-/** Code is fetched when a tag is less than this far from the viewport, in viewports. */
-const near = '150%';
+/** How many elements one task searches for shadow roots and mistyped tags. */
+const sliceLength = 1000;
 /** Maximum attempts to fetch the code of one tag. */
 const maxAttempts = 40;
 
 /** Retries the import that caused `error`, under a different URL. */
 export type RetryImport = (error: unknown, tries: number, slug: string) => Promise<unknown>;
-
-const observer = (seen: (element: Element) => void, rootMargin?: string): IntersectionObserver =>
-  new IntersectionObserver((entries) => entries.forEach((entry) => entry.isIntersecting && seen(entry.target)), {
-    rootMargin,
-  });
 
 function isOnScreen(element: Element): boolean {
   const { top, bottom, left, right } = element.getBoundingClientRect();
@@ -37,8 +33,8 @@ class Watch {
   /** Third-party element names whose shadow roots may later contain our tags. */
   readonly #components = new Set<string>();
   readonly #mutations = new MutationObserver((records) => this.#changed(records));
-  readonly #onScreen = observer((element) => this.#show(element));
-  readonly #nearby = observer((element) => this.#approach(element), near);
+  /** What stops watching each waiting element and command button. */
+  readonly #observed = new Map<Element, (() => void)[]>();
   readonly #stopListening = onRequest(() => this.#fetchRequested());
   readonly #reserve: Reserve;
   #hasStandIns = false;
@@ -72,17 +68,17 @@ class Watch {
     for (const slug of slugs) void whenDefined(`ds-${slug}`).then(() => this.#defined(`ds-${slug}`));
   }
 
-  /** Every diagram but `<ds-script>` has a first picture. */
+  /** Every diagram but these two has a first picture. */
   #isDiagram(slug: string): boolean {
-    return slug === 'script' || !!this.#importers.get(slug)!.firstPicture;
+    return slug === 'script' || slug === 'checkout' || !!this.#importers.get(slug)!.firstPicture;
   }
 
   stop(): void {
     this.#mutations.disconnect();
-    this.#onScreen.disconnect();
-    this.#nearby.disconnect();
+    this.#forget(() => true);
     this.#stopListening();
     for (const root of this.#roots) this.#reserve.release(root);
+    this.#roots.clear();
   }
 
   /** The observer's first report comes after the next frame, and a diagram in view should not wait for that. */
@@ -103,6 +99,8 @@ class Watch {
 
   #changed(records: readonly MutationRecord[]): void {
     for (const { target, addedNodes, removedNodes } of records) {
+      // An element that has moved may be in other steps now.
+      for (const node of removedNodes) if (node.nodeType === 1) this.#unobserve((element) => node.contains(element));
       for (const node of addedNodes) if (node.nodeType === 1) this.#find(node as Element);
       if (!removedNodes.length) continue;
       this.#forgetGone();
@@ -111,10 +109,29 @@ class Watch {
     }
   }
 
-  /** Scans an element or root and all its descendants. */
+  /** Scans an element or root and all its descendants. Our own tags cannot wait, since a script may be about to use them. */
   #find(top: ParentNode): void {
     this.#look(top as HTMLElement);
-    for (const element of top.querySelectorAll('*')) this.#look(element as HTMLElement);
+    const all = top.querySelectorAll<HTMLElement>('*');
+    const scan = (from: number): void => {
+      const to = Math.min(all.length, from + sliceLength);
+      for (let at = from; at < to && this.#roots.size; at += 1) this.#look(all[at]!);
+      if (to < all.length) setTimeout(() => scan(to));
+    };
+    if (all.length <= sliceLength) return scan(0);
+    const slugs = [...this.#importers.keys()].filter((slug) => slug !== 'at');
+    for (const element of top.querySelectorAll<HTMLElement>(`[data-ds],ds-${slugs.join(',ds-')}`)) this.#look(element);
+    setTimeout(() => scan(0));
+  }
+
+  /** Fetches code when the element is near, and shows it when it is on screen. */
+  #observe(element: Element, isButton?: boolean): void {
+    if (this.#observed.has(element)) return;
+    const when = (margin: string, act: () => void) => watchWithin(element, margin, (isWithin) => isWithin && act());
+    this.#observed.set(element, [
+      ...(isButton ? [] : [when('0px', () => this.#show(element))]),
+      when(widestMargin, () => this.#approach(element)),
+    ]);
   }
 
   /** Registers our own tags, and enters a component's shadow root as soon as it has one. */
@@ -132,7 +149,7 @@ class Watch {
           () => undefined,
         );
     }
-    if (element.hasAttribute?.('commandfor')) this.#nearby.observe(element);
+    if (element.hasAttribute?.('commandfor')) this.#observe(element, true);
     if (shadowRoot) this.#enter(shadowRoot);
     else if (localName.includes('-') && !this.#components.has(localName)) {
       this.#components.add(localName);
@@ -151,7 +168,8 @@ class Watch {
   #add(found: HTMLElement, slug: string | undefined): void {
     this.#hasStandIns ||= !!slug;
     const element = slug ? standIn(found, slug) : found;
-    if (!element?.isConnected || customElements.get(element.localName) || this.#waiting.has(element)) return;
+    if (!element?.isConnected || customElements.get(element.localName)) return;
+    if (this.#waiting.has(element)) return void (element.hasAttribute(distantAttribute) && this.#observe(element));
     this.#reserve.keepIn(element.getRootNode() as Document | ShadowRoot);
     const isFirst = !this.#waiting.size;
     (this.#place ??= this.#importers.get('keep-place')?.element() as Promise<Place> | undefined)?.then(
@@ -171,8 +189,7 @@ class Watch {
     )
       return this.#show(element);
     element.setAttribute(distantAttribute, '');
-    this.#onScreen.observe(element);
-    this.#nearby.observe(element);
+    this.#observe(element);
     if (isRequested(element.localName)) void this.#fetch(element);
   }
 
@@ -183,11 +200,15 @@ class Watch {
   }
 
   #forget(gone: (element: Element) => boolean): void {
-    for (const element of this.#waiting) {
-      if (!gone(element)) continue;
-      this.#waiting.delete(element);
-      this.#onScreen.unobserve(element);
-      this.#nearby.unobserve(element);
+    for (const element of this.#waiting) if (gone(element)) this.#waiting.delete(element);
+    this.#unobserve(gone);
+  }
+
+  #unobserve(matches: (element: Element) => boolean): void {
+    for (const [element, stops] of this.#observed) {
+      if (!matches(element)) continue;
+      for (const stop of stops) stop();
+      this.#observed.delete(element);
     }
   }
 

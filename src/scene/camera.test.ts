@@ -1,5 +1,5 @@
 import { assert } from '../../test/assert.ts';
-import { ELEVATION, fitCamera, type Matrix } from './camera.ts';
+import { ELEVATION, fitCamera, TILT, type Matrix } from './camera.ts';
 import type { Plate, Point } from './picture.ts';
 import { plateOutline } from './shapes.ts';
 import type { Frame } from './view.ts';
@@ -35,6 +35,18 @@ describe('camera', () => {
         assert.closeTo(found.z, point.z, 1e-9);
       }
     }
+  });
+
+  it('looks from higher up at a cropped plate that would leave much of a large frame empty', () => {
+    const inset = { top: 0, right: 0, bottom: 0, left: 0 };
+    const wide: Plate = { ...RECTANGLE, width: 17, depth: 10, crop: { x: 0, z: 0 } };
+    const seen = (plate: Plate, width: number, height: number) =>
+      fitCamera(plate, { width, height, inset }).pose.elevation;
+    assert.equal(seen(wide, 992, 792), TILT.steepest);
+    assert.equal(seen(wide, 992, 450), ELEVATION);
+    assert.equal(seen(wide, 390, 390), ELEVATION);
+    assert.equal(seen({ ...wide, depth: 4.5 }, 992, 792), ELEVATION);
+    assert.equal(seen(RECTANGLE, 992, 792), ELEVATION);
   });
 
   it('projects consistently with its matrices', () => {

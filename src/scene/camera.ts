@@ -27,8 +27,12 @@ const MARGIN: Margin = { side: 0.02, top: 0.02, bottom: 0.02, least: 6 };
 const HEADROOM = 0.9;
 const FOOTROOM = 0.7;
 
-/** A cropped plate counts as a close-up at or above this many px per world unit. */
-const CLOSE = 72;
+/** From any steeper, upright faces are too short for their text. The step is that of the 2D view's drawings of bodies. */
+export const TILT = { steepest: 42, step: 2 } as const;
+/** The share of the free height that a cropped plate should span, in a frame of at least this many px across. */
+const [FILLED, TILTS_FROM] = [0.8, 640];
+/** A shallower plate holds a single row of bodies, which a steeper view would only flatten. */
+const ONE_ROW = 5;
 
 /** A column-major 4 × 4 matrix. */
 export type Matrix = readonly number[];
@@ -57,8 +61,6 @@ export interface Camera {
   unproject(x: number, y: number, height?: number): Floor | null;
   /** Px per world unit. */
   readonly scale: number;
-  /** True for a close-up of a cropped plate, which also gets larger text. */
-  readonly isClose: boolean;
 }
 
 /** The points that must fit in the frame: the plate's rim, with room above and below it. */
@@ -150,10 +152,29 @@ export function poseFor(
 export const platePose = (plate: Plate, frame: Frame, view: Pick<Pose, 'target' | 'elevation' | 'azimuth'>): Pose =>
   poseFor(rim(plate), frame, view, MARGIN, [0, Infinity]);
 
+/** A cropped plate that is too wide to fill the frame's height is seen from higher up, which makes it deeper on screen. */
+function elevationFor(plate: Plate, frame: Frame): number {
+  if (!plate.crop || plate.depth < ONE_ROW || frame.width < TILTS_FROM) return ELEVATION;
+  const room = roomIn(frame, MARGIN);
+  const spanAt = (elevation: number): number => {
+    const { left, right, top, bottom } = boundsOf(rim(plate), { x: 0, z: 0 }, axesOf({ elevation, azimuth: 0 }));
+    return (bottom - top) * (room.width / (right - left));
+  };
+  let elevation = ELEVATION;
+  // Tall bodies may lose more height than the ground gains.
+  while (elevation < TILT.steepest && spanAt(elevation) < Math.min(FILLED * room.height, spanAt(elevation + TILT.step)))
+    elevation += TILT.step;
+  return elevation;
+}
+
 const homePose = (plate: Plate, frame: Frame): Pose =>
   plate.scale
     ? chartPose(plate, frame)
-    : platePose(plate, frame, { target: { x: 0, z: 0 }, elevation: plate.elevation ?? ELEVATION, azimuth: 0 });
+    : platePose(plate, frame, {
+        target: { x: 0, z: 0 },
+        elevation: plate.elevation ?? elevationFor(plate, frame),
+        azimuth: 0,
+      });
 
 /** The last result of `fitCamera`. The painter, the labels and the camera's moves all ask for the same one. */
 let fitted: { readonly of: unknown; readonly camera: Camera } | undefined;
@@ -208,7 +229,6 @@ function cameraAt(plate: Plate, frame: Frame, pose: Pose): Camera {
     focal,
     axes,
     scale,
-    isClose: plate.crop !== undefined && scale >= CLOSE,
     // prettier-ignore
     view: [
       right.x, up.x, back.x, 0,

@@ -23,7 +23,16 @@ function layout(x: number): Picture {
   builder.node(fixed);
   builder.link({ id: 'n1-n2', from: moving, to: fixed, state: 'idle', role: 'follower' });
   const at = { x, y: 0, z: 0 };
-  builder.label({ id: 'note', node: 'n1', at, text: 'x', role: 'client', priority: 1, side: 'above', ground: 'pill' });
+  builder.label({
+    id: 'note',
+    node: 'n1',
+    at,
+    text: 'x',
+    role: 'client',
+    priority: 'hint',
+    side: 'above',
+    ground: 'pill',
+  });
   builder.solid({ id: 'tile', shape: 'block', x, z: 0, y: 1, width: 0.4, height: 0.2, role: 'client' });
   return builder.picture();
 }

@@ -24,6 +24,14 @@ export interface PainterClient {
   repaint(): void;
 }
 
+/** The page's frame loop, as the 3D renderer sees it. */
+export interface FrameClock {
+  /** The number of the current frame. Display frames that the loop skips do not count. */
+  readonly frame: number;
+  /** What the frame before cost, in ms, without any wait for its turn. Null if the loop rested in between. */
+  readonly lastFrameMs: number | null;
+}
+
 /** A page's 3D renderer, as its diagrams see it. */
 export interface Renderer {
   /** Throws with a reason if it cannot draw on this machine. */

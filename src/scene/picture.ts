@@ -27,6 +27,7 @@ export type * from './marks/packet.ts';
 export type * from './marks/paint.ts';
 export type * from './marks/plate.ts';
 export type * from './marks/point.ts';
+export type { Priority } from './marks/priority.ts';
 export type { Role } from './marks/role.ts';
 export type * from './marks/solid.ts';
 
@@ -64,6 +65,8 @@ export interface ArcMark {
   readonly pattern: 'plain' | 'stripes' | 'dots';
   /** The owner's name, drawn in full or abbreviated if it fits. */
   readonly letter: string;
+  /** Its abbreviation, which must tell it from the other owners. */
+  readonly sign?: string | undefined;
   /** The id of the server that clicking this arc selects. */
   readonly node: string;
   /** How far it has faded, 0–1, while its owner is not a subject. */

@@ -1,6 +1,6 @@
 import { assert } from '../../test/assert.ts';
 import { fitCamera } from './camera.ts';
-import { primitives } from './flat/shapes-2d.ts';
+import { primitives } from './testing/primitives.ts';
 import { solidMarks } from './flat/solids.ts';
 import { defaults } from './palette.ts';
 import { PictureBuilder } from './picture.ts';

@@ -25,6 +25,22 @@ describe('the seed search', () => {
     for (let before = 1; before < seed; before += 1) assert.equal(splitVotes(before, 800), 0, `seed ${before}`);
   });
 
+  it('rejects a seed that exceeds “at most” only between two samples', async () => {
+    const concept = await conceptOf('cap-theorem');
+    const attributes = new Map(Object.entries({ scenario: 'none', 'partition-at': '110ms', 'heal-at': '120ms' }));
+    const isFound = (byMs: number): boolean => {
+      const [result] = seeds(concept, attributes, {
+        of: 'readout',
+        name: 'partitionActive',
+        is: 'most',
+        value: 0,
+        byMs,
+      });
+      return result!.found !== null;
+    };
+    assert.deepEqual([isFound(100), isFound(4000)], [true, false]);
+  });
+
   it('counts events, and returns the time of the one that reaches the target', async () => {
     const scenario = 'leader-crash';
     const wish: Wish = { of: 'event', name: 'raft.leader', is: 'least', value: 2, byMs: 1000 };

@@ -27,7 +27,7 @@ export interface Found {
   readonly timeMs: number;
 }
 
-/** Number of samples up to `byMs`. A condition that holds only between samples is missed. */
+/** Number of samples up to `byMs`. A seed that reaches a value only between samples is passed over. */
 const sampleCount = 40;
 
 /** Resolves a dotted path in the readouts. Undefined if it does not exist yet. */
@@ -59,6 +59,16 @@ function fulfilled(story: Story, run: StoryRun, wish: Wish): number | null {
   return null;
 }
 
+/** Whether a readout exceeds its limit at any instant. This is slow, so it only confirms what the samples suggest. */
+function exceeds(story: Story, run: StoryRun, { name, value, byMs }: Wish): boolean {
+  let isOver = false;
+  run.timeline.watch(() => {
+    isOver ||= (read(story.concept.readouts(momentOf(story, run)), name) ?? value) > value;
+  });
+  run.runOn(byMs, () => !isOver);
+  return isOver;
+}
+
 /**
  * Yields the result for each seed, starting at `from`, until the caller stops.
  *
@@ -74,8 +84,9 @@ export function* seeds(
   const story = storyOf(concept, attributes, children);
   const { recipe } = startWithIds(story);
   for (let seed = from; ; seed += 1) {
-    const run = startRun({ ...story, recipe: { ...recipe, seed: String(seed) } });
-    const timeMs = fulfilled(story, run, wish);
-    yield { tried: seed, found: timeMs === null ? null : { seed, timeMs } };
+    const start = () => startRun({ ...story, recipe: { ...recipe, seed: String(seed) } });
+    const timeMs = fulfilled(story, start(), wish);
+    const isMet = timeMs !== null && !(wish.is === 'most' && wish.of === 'readout' && exceeds(story, start(), wish));
+    yield { tried: seed, found: isMet ? { seed, timeMs } : null };
   }
 }

@@ -1,7 +1,10 @@
 /** How the controls offer a concept's actions. */
 import type { ActionArguments } from '../models/kernel/model.ts';
+import type { SettingValue } from '../models/kernel/settings.ts';
 import type { StringId } from './languages/words.ts';
 import type { Literal } from './text/strings.ts';
+
+type SettingValues = { readonly [name: string]: SettingValue };
 
 /** An action as the controls offer it. `Name` is the model's actions, and `Id` the concept's strings. */
 export type ActionSpec<State = unknown, Name extends string = string, Id extends string = StringId> =
@@ -48,9 +51,11 @@ export interface Verb<State = unknown, Id extends string = StringId> {
   /** A role keyword, such as `leader`. */
   readonly target?: string;
   readonly args?: ActionArguments;
+  /** Replaces `target` and `args` where they depend on the settings, such as a part of the author's own system. */
+  presetFor?(settings: SettingValues): Pick<Verb, 'target' | 'args'> | undefined;
   readonly icon?: 'bolt' | 'plus' | 'heal' | 'cut';
   /** Shows the button only while this is true of the model's state. Defaults to always. */
-  when?(state: State): boolean;
+  when?(state: State, settings?: SettingValues): boolean;
   /** Makes it one choice of a switch, whose label is `of`. */
   readonly choice?: { readonly of: Id; inForce(state: State): boolean };
 }
@@ -62,8 +67,29 @@ export const listedActions = (actions: readonly ActionSpec[]): readonly ListedAc
 const verbless = new WeakMap<ListedAction, ListedAction>();
 
 /** An action without its button in the transport bar. Returns the same object each time, so that lists can be compared. */
-export function withoutVerb(spec: ListedAction): ListedAction {
+function withoutVerb(spec: ListedAction): ListedAction {
   const { verb: _verb, ...rest } = spec;
   if (!verbless.has(spec)) verbless.set(spec, rest);
   return verbless.get(spec)!;
 }
+
+const preset = new WeakMap<SettingValues, Map<ActionSpec, ActionSpec>>();
+
+/** Like `withoutVerb`, it returns the same object each time. */
+function withPreset(spec: ActionSpec, settings: SettingValues): ActionSpec {
+  if (!spec.verb?.presetFor) return spec;
+  const known = preset.get(settings) ?? new Map<ActionSpec, ActionSpec>();
+  if (!known.has(spec))
+    preset.set(settings, known.set(spec, { ...spec, verb: { ...spec.verb, ...spec.verb.presetFor(settings) } }));
+  return known.get(spec)!;
+}
+
+/** The actions at a moment, with only the verbs that apply. */
+export const offeredActions = (
+  actions: readonly ActionSpec[],
+  { state, settings }: { readonly state: unknown; readonly settings: SettingValues },
+): readonly ActionSpec[] =>
+  actions.flatMap((spec) => {
+    if (spec.verb?.when?.(state, settings) !== false) return withPreset(spec, settings);
+    return spec.appears === 'bar' ? [] : withoutVerb(spec);
+  });

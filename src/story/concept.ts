@@ -17,7 +17,7 @@ import type {
   Role,
 } from '../scene/picture.ts';
 import type { Frame, Pose } from '../scene/view.ts';
-import type { Scenario } from '../models/kernel/scenario.ts';
+import type { Scenario, ScenarioNote } from '../models/kernel/scenario.ts';
 import type { SettingTable, SettingValue, SettingsOf } from '../models/kernel/settings.ts';
 import type { ActionSpec } from './action-spec.ts';
 import type { StringId } from './languages/words.ts';
@@ -25,6 +25,7 @@ import type { common } from './settings/common-settings.ts';
 import type { Card, Fact, Inspection, Sentence, Table } from './panel-content.ts';
 import type { Notation } from './notation.ts';
 import type { ParameterTargets } from './parameter.ts';
+import type { ImpliedPicture, Pictures } from './picture/picture-spec.ts';
 import type { Viewport, ViewportHost } from './picture/viewport.ts';
 import type { Scripted } from './scripted.ts';
 import type { Hazard, SearchSpace } from './search/space.ts';
@@ -33,6 +34,7 @@ import type { Phrase, Translate } from './text/strings.ts';
 import type { MarkupElement } from './markup/element.ts';
 
 export type * from './panel-content.ts';
+export type * from './picture/picture-spec.ts';
 
 /** Effective settings by camelCase name: numbers, strings and booleans, durations in ms, `never` = Infinity. */
 export type SettingValues = { readonly [name: string]: string | number | boolean };
@@ -92,6 +94,10 @@ export interface Moment<State, Id extends string = StringId, Settings = SettingV
   readonly settings: Settings;
   /** The body that the author chose for a node. `pictureOf` adds it for `draw`. */
   readonly chosenBody?: ((node: Pick<NodeMark, 'id'> & Partial<NodeMark>) => BodyName | undefined) | undefined;
+  /** The layers and nodes that are not part of the chosen picture. `choosePicture` adds it. */
+  readonly omitted?: ReadonlySet<string>;
+  /** The picture that the current reading step names. */
+  readonly stepPicture?: string;
   /** When the current reading step began, if it has a start and an end. `follow` leaves out earlier answers. */
   readonly stepUs?: number;
   /** Returns the latest event of a type, or null, for describing the past. Absent if only the state is available. */
@@ -114,7 +120,12 @@ export interface EventSpec<State = unknown, Action extends string = string, Id e
   /** Makes charts mark the event as a violation, and returns the name of what was violated. */
   readonly violates?: (event: ModelEvent) => string;
   /** Cause and effect in one sentence, for milestones and responses to the reader. */
-  readonly say?: (event: ModelEvent, text: Translate<Id>, name: (id: string) => string) => string;
+  readonly say?: (
+    event: ModelEvent,
+    text: Translate<Id>,
+    name: (id: string) => string,
+    settings?: SettingValues,
+  ) => string;
 }
 
 /** A violation of a guarantee that the author expected. */
@@ -148,9 +159,9 @@ export interface Panels<At, Action extends string = string, Id extends string = 
   readonly inspector?: () => Promise<Pick<Panels<At, Action, Id>, 'inspect' | 'strings'>>;
   /**
    * Conditions for a scenario's captions, by string id. A caption is hidden while its condition is false, and always
-   * shown without one.
+   * shown without one. `names` has the ids of the nodes that it names.
    */
-  readonly captions?: { readonly [Caption in Id]?: (moment: At) => boolean };
+  readonly captions?: { readonly [Caption in Id]?: (moment: At, names?: ScenarioNote['names']) => boolean };
   /** English strings that the first render does not need: panels, actions, events and notes. */
   readonly strings?: { readonly [key: string]: string };
 }
@@ -191,10 +202,12 @@ export interface Answer {
 }
 
 /** What `follow` adds to the picture. */
-export interface Following<At, Message = never> {
+export interface Following<At, Message = never, Layout = never> {
   /** A few words for a message in flight. Undefined keeps the label that the picture gave it. */
-  readonly label?: (message: Message, moment: At) => string | undefined;
-  readonly answers?: (moment: At) => readonly Answer[];
+  readonly label?: (message: Message, moment: At, layout: Layout) => string | undefined;
+  /** As `label`, for a packet that is not one of the network's messages, such as a hop of a traced request. */
+  readonly packetLabel?: (id: string, moment: At, layout: Layout) => string | undefined;
+  readonly answers?: (moment: At, layout: Layout) => readonly Answer[];
 }
 
 export type Opening = (home: Pose, frame: Frame, plate: Plate, ms: number) => Pose | null;
@@ -216,7 +229,10 @@ export interface FirstPictureOf<Config extends object, State, Own extends FirstN
   covers?(settings: ValuesOf<Own['settings']>, tall: boolean): boolean;
   readonly sizing?: Pick<Growth<OwnMoment<State, Own>>, 'size' | 'firstPose'>;
   /** The heading, accessible name and description from the author's content. `label` overrides the first two. */
-  readonly titles?: (settings: SettingValues) => {
+  readonly titles?: (
+    settings: SettingValues,
+    text: Translate<Own['id']>,
+  ) => {
     readonly [text in 'heading' | 'name' | 'description']?: string | undefined;
   };
   /** With `no-controls`, the diagram has neither a frame nor readouts. */
@@ -229,10 +245,14 @@ export interface FirstPictureOf<Config extends object, State, Own extends FirstN
   ): readonly Adjustment<Own['id'], (keyof Own['settings'] & string) | keyof typeof common>[];
   /** Must include `default`. */
   readonly scenarios: ReadonlyMap<string, Scenario<Own['id']>>;
-  readonly draw: (moment: OwnMoment<State, Own>, picture: PictureBuilder) => void;
+  /** The scenario of a standalone diagram that names none. Defaults to `intro` if there is one, or else `default`. */
+  intro?(settings: ValuesOf<Own['settings']>, isWritten: (setting: string) => boolean): string;
+  readonly pictures: Pictures<OwnMoment<State, Own>, Own['id']>;
+  /** Only for elements that were released before `picture`. Without it, such markup gets `whole`. */
+  readonly impliedPicture?: ImpliedPicture<OwnMoment<State, Own>>;
   /** The parts of its picture that `hide` can name, besides nodes and the layers that every diagram has. */
   readonly layers?: readonly string[];
-  /** The 2D renderers for the kinds of marks that `draw` uses. */
+  /** The 2D renderers for the kinds of marks that its pictures use. */
   readonly marks: readonly FlatMarks[];
   /** Muted text after the title, e.g. `5 servers`. */
   readonly subtitle: (moment: OwnMoment<State, Own>) => string;
@@ -242,6 +262,8 @@ export interface FirstPictureOf<Config extends object, State, Own extends FirstN
   readonly zones?: (state: State) => readonly string[];
   /** Display name of an id if the author gave none. */
   readonly defaultName: (id: string, text: Translate<Own['id']>, state?: State) => string;
+  /** Words for a node, key or lane of a standalone diagram, where no text explains a default name such as `S1`. */
+  plainName?(id: string, text: Translate<Own['id']>, state: State, settings: SettingValues): string | undefined;
   /** The name that an action gave a node, e.g. `add name=Zed`, or null. Takes precedence over the author's list. */
   readonly givenName?: (state: State, id: string, text: Translate<Own['id']>) => string | null;
   /** The body that a node's own markup asks for, such as `<ds-node body="shop">`. */
@@ -264,6 +286,8 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   /** The camera pose at a given time after a run first appears in 3D. Returning null ends the flight permanently. */
   readonly opening?: Opening;
   readonly growth?: Growth<OwnMoment<State, Own>>;
+  /** Adds what only a running diagram has, such as messages, so that the first picture does not load that code. */
+  readonly drawLive?: (moment: OwnMoment<State, Own>, picture: PictureBuilder, layout: never) => void;
   readonly following?: Following<OwnMoment<State, Own>>;
   /** Legend entries: a role or packet shape, with the string id of its label. */
   readonly legend: (moment: OwnMoment<State, Own>) => readonly {
@@ -328,8 +352,12 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
    * one that does not apply, such as `one-primary` in a mode that has no primary.
    */
   unpromised?(settings: ValuesOf<Own['settings']>): { readonly [guarantee: string]: Hazard | false | null };
-  /** The guarantees that are neither met nor violated yet. */
-  readonly undecided?: (state: State) => readonly string[];
+  /**
+   * The guarantees that cannot be said to hold, although no violation is known. Each message is a whole sentence.
+   *
+   * @param isEnd - The run ends here, so those that are still waiting to be judged count too.
+   */
+  readonly undecided?: (moment: OwnMoment<State, Own>, isEnd: boolean) => readonly Breach[];
   /** What has gone wrong so far in code that an author supplied. A fatal mistake has stopped the run. */
   readonly mistakes?: (
     state: State,

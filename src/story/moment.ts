@@ -19,8 +19,9 @@ export interface Viewing extends Partial<Pick<Moment<unknown>, 'tall' | 'selecte
   readonly step?: StepView | null | undefined;
 }
 
-/** A reading step's overrides for the diagram's `hide`, `follow` and `trail`. */
+/** A reading step's overrides for the diagram's `picture`, `hide`, `follow` and `trail`. */
 export interface StepView {
+  readonly picture?: string | undefined;
   readonly hide?: string | undefined;
   readonly follow?: boolean | undefined;
   readonly trail?: boolean | undefined;
@@ -59,6 +60,7 @@ export function momentOf<State>(
     text,
     selected,
     ...(stepUs > 0 && stepUs <= nowUs && { stepUs }),
+    ...(step?.picture && { stepPicture: step.picture }),
     settings: step ? withStep(values, step) : values,
     ...(timeline.last && { last: timeline.last.bind(timeline) }),
   };

@@ -7,6 +7,7 @@ import type { Translate } from './text/strings.ts';
 import { foundRunEnd, storyEnd } from './times.ts';
 import type { NameOf } from './text/node-names.ts';
 import { withIds } from './text/node-ids.ts';
+import { scenarioFor } from '../models/kernel/scenario.ts';
 
 export interface Story<Config extends object = object, State = unknown> {
   readonly concept: Concept<Config, State>;
@@ -41,8 +42,8 @@ export function storyLength<Config extends object, State>({
   recipe,
 }: Pick<Story<Config, State>, 'concept' | 'recipe'>): number {
   if (recipe.violation) return foundRunEnd(recipe.violation.timeMs, concept.pace);
-  const { settings, scenario, actions } = recipe;
-  const end = storyEnd(settings, concept.scenarios.get(scenario), concept.scripted?.endMs(settings, actions));
+  const { settings, actions } = recipe;
+  const end = storyEnd(settings, scenarioFor(concept, recipe), concept.scripted?.endMs(settings, actions));
   if (Number.isFinite(end)) return Math.max(1, end);
   const unit = (openSeconds * concept.pace) / 6;
   const last = Math.max(0, ...recipe.actions.map(({ timeMs, by }) => (by === 'user' ? 0 : timeMs)));

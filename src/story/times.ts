@@ -13,12 +13,13 @@ export function storyEnd({ until }: SettingValues, scenario: Scenario | undefine
 }
 
 /**
- * The author's `time`. Without one, a diagram that will not play opens on its scenario's key moment.
+ * The author's `time`. Without one, the scenario's opening, or its key moment if the diagram will not play.
  *
  * @param isStill - True for a still image, and for a reader who prefers reduced motion.
  */
 export function openingTime(settings: Settings, scenario: Scenario | undefined, isStill: boolean): number {
-  return isStill && settings.textOf('time') === null ? (scenario?.stillMs ?? 0) : Number(settings.get('time'));
+  if (settings.textOf('time') !== null) return Number(settings.get('time'));
+  return (isStill ? scenario?.stillMs : scenario?.openMs) ?? 0;
 }
 
 /** A run that a search found ends just after its violation, so that the mark on a time axis is not on its edge. */

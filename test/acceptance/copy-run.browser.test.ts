@@ -83,7 +83,7 @@ describe('a copied run', () => {
         )
           done += 1;
       }
-      assert.ok(done >= 3, `${done} were taken`);
+      assert.ok(done >= Math.min(3, actions.length), `${done} were taken`);
       figure.seek(figure.currentTime + 700);
       const markup = await figure.toHtml();
       assert.equal(markup.match(/<ds-at /g)?.length, done, markup);

@@ -94,6 +94,21 @@ describe('defineProtocol', () => {
     assert.match(await diagram.toHtml(), /script that defines late-ring/);
   });
 
+  it('leaves `picture` and `minimal` to a protocol that has settings of those names', async () => {
+    defineProtocol('own-names', {
+      title: 'Own names',
+      settings: { picture: ['cat', 'dog'], minimal: false },
+      init: () => ({}),
+      readouts: { seen: { unit: 'text', value: ([node]) => `${node!.settings.picture} ${node!.settings.minimal}` } },
+    });
+    box.innerHTML = '<own-names paused view="2d" loading="eager" picture="dog" minimal></own-names>';
+    const diagram = find('own-names');
+    await diagram.ready;
+    assert.equal(diagram.readouts['seen'], 'dog true');
+    await until(() => diagram.shadowRoot!.querySelector('.controls [aria-haspopup]') !== null, 'the menu button');
+    assert.match(diagram.shadowRoot!.querySelector<HTMLElement>('.header')!.innerText, /Own names/);
+  });
+
   it('keeps its legend on a phone, and lists its rules in the menu', async () => {
     defineProtocol('legend-ring', { init: () => ({}), legend: { green: 'Done' }, rules: ['Pass it on.'] });
     box.innerHTML = '<legend-ring paused view="2d" loading="eager" style="width: 360px"></legend-ring>';

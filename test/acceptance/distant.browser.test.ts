@@ -163,6 +163,56 @@ describe('an element far from the viewport', () => {
     await until(() => Boolean(visit.one('#ring').shadowRoot?.querySelector('button')), 'a tab stop', 3000);
   });
 
+  it('starts for printing only once the reader has stopped scrolling', async () => {
+    const visit = await open(`<script>
+      // The reader scrolls without a pause, on a clock that stands still.
+      const { now } = Performance.prototype;
+      performance.now = () => (window.isScrolling ? 0 : now.call(performance) + 1000);
+      window.isScrolling = true;
+      const listen = addEventListener;
+      window.addEventListener = (type, call, options) => (listen(type, call, options), type === 'wheel' && call(new Event(type)));
+      </script>${gap}<ds-hash-ring view="2d" paused></ds-hash-ring>`);
+    await until(() => requested(visit, ['keep-place']).length > 0, 'the code that prepares for printing');
+    await frames(30);
+    assert.deepEqual([requested(visit, ['hash-ring']), started(visit)], [[], []]);
+    Object.assign(visit.view, { isScrolling: false });
+    await settled(visit, 'ds-hash-ring');
+  });
+
+  it('is found in a shadow root at the end of a long page, and has its methods at once outside one', async () => {
+    const visit = await open(`${'<p></p>'.repeat(3000)}${gap}${raft()}
+      <div id="host"></div><script>host.attachShadow({ mode: 'open' }).innerHTML = '${ring}'</script>
+      <script type="module">document.title = typeof document.querySelector('ds-raft-cluster').seek</script>`);
+    await until(() => visit.page.title !== '', 'the script');
+    assert.equal(visit.page.title, 'function');
+    await until(() => 'seek' in visit.one('#host').shadowRoot!.firstElementChild!, 'the scan');
+  });
+
+  it('is not observed while its steps are far away, and a page at rest requests no frames', async () => {
+    const counting = `${withoutDelays} window.observed = new Set(); window.requests = 0;
+      const { prototype } = IntersectionObserver, { observe, unobserve } = prototype, request = requestAnimationFrame;
+      prototype.observe = function (target) { observed.add(target); observe.call(this, target); };
+      prototype.unobserve = function (target) { observed.delete(target); unobserve.call(this, target); };
+      window.requestAnimationFrame = (call) => (requests++, request(call));`;
+    const visit = await visitAfter('/demo/index.html', counting, size);
+    const view = visit.view as Window & { observed: Set<Element>; requests: number };
+    const observedIn = (id: string) =>
+      [...view.observed].filter((each) => each.matches(`#${id} ds-steps :not([data-ds-for])`)).length;
+    await settled(visit, 'ds-overview');
+    assert.equal(observedIn('consensus'), 0);
+    visit.one('#raft-2').scrollIntoView({ behavior: 'instant' });
+    await until(() => observedIn('consensus') > 0, 'the near chapter');
+    assert.equal(observedIn('queues'), 0);
+    visit.one('footer').scrollIntoView({ behavior: 'instant' });
+    await until(() => observedIn('consensus') === 0, 'the chapter that was left');
+    let [before, quiet] = [-1, 0];
+    await until(() => {
+      quiet = view.requests === before ? quiet + 1 : 0;
+      before = view.requests;
+      return quiet === 30;
+    }, 'thirty frames without a request');
+  });
+
   it('is neither requested nor started in the guide, where only the overview starts', async () => {
     const visit = await visitAfter('/demo/index.html', withoutDelays, size);
     await settled(visit, 'ds-overview');

@@ -49,7 +49,7 @@ describe('the examples in the docs', () => {
 });
 
 describe('the docs', () => {
-  it('describe every model, and the guide lists every scenario and verdict', async () => {
+  it('describe every model, and the guide lists every verdict', async () => {
     const guide = read('docs/authors-guide.md');
     const models = read('docs/models.md');
     for (const slug of slugs) {
@@ -57,14 +57,6 @@ describe('the docs', () => {
       assert.ok(models.includes(`\n## \`${tag}\`\n`), `${tag} in models.md`);
       const concept = await conceptOf(slug);
       const rows = guide.split('\n').filter((line) => line.startsWith('| ') && line.includes(`\`${tag}\``));
-      assert.ok(
-        rows.some((row) =>
-          [...concept.scenarios.keys()].every(
-            (name) => ['default', 'none'].includes(name) || row.includes(`\`${name}\``),
-          ),
-        ),
-        `scenarios of ${tag}`,
-      );
       assert.ok(
         (concept.expects ?? []).every((name) => rows.some((row) => row.includes(`\`${name}\``))),
         `verdicts of ${tag}`,

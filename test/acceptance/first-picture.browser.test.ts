@@ -100,6 +100,20 @@ describe('the first picture of an element that is not upgraded yet', () => {
     assert.ok(acted.shadowRoot);
   });
 
+  it('is skipped if only the element has the picture that is asked for', async () => {
+    const { show } = await import('../../src/elements/message-queue/message-queue.loading.ts');
+    const [lag, whole] = [undefinedTag({ picture: 'lag' }), undefinedTag({ picture: 'Whole' })];
+    await Promise.all([show(lag), show(whole)]);
+    assert.deepEqual([lag.shadowRoot !== null, whole.shadowRoot !== null], [false, true]);
+  });
+
+  it('has no heading if the diagram has none', async () => {
+    for (const element of [undefinedTag({ minimal: '' }), undefinedTag({ hide: 'heading' })]) {
+      await showRing(element);
+      assert.ok(!textsOf(element).includes('Consistent hashing'));
+    }
+  });
+
   it('is skipped if the element is too small', async () => {
     const element = undefinedTag({}, 80, 60);
     await showRing(element);

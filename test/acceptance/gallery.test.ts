@@ -4,26 +4,59 @@ import { FakeMachine } from '../../src/cli/testing.ts';
 import { diagramSlugs } from '../../src/story/markup/tags.ts';
 import { assert } from '../assert.ts';
 
-const page = await readFile(new URL('../../demo/elements.html', import.meta.url), 'utf8');
+interface Figure {
+  readonly title: string;
+  readonly markup: string;
+  readonly scenario?: string;
+}
+
+// These have no types. A computed URL stops the compiler from looking for them.
+const root = new URL('../../', import.meta.url);
+const load = (path: string) => import(new URL(path, root).href);
+const { readTopics } = await load('tools/gallery/figures.mjs');
+const { matches } = await load('demo/gallery-search.js');
+const { fenced } = await load('demo/snippets.js');
+const { execFileSync } = await import('node:child_process' as string);
+
+const page = await readFile(new URL('demo/elements.html', root), 'utf8');
+const figures = (readTopics() as { figures: Figure[] }[]).flatMap((topic) => topic.figures);
 
 describe('the gallery, demo/elements.html', () => {
-  it('shows every diagram, with links to its reference page and to the same diagram in the playground', () => {
-    const sections = page.split('<section');
-    for (const tag of diagramSlugs.map((slug) => `ds-${slug}`)) {
-      const section = sections.find((each) => each.includes(`<${tag} id="${tag}"`));
-      assert.ok(section, `a section with <${tag} id="${tag}">`);
-      const written = new RegExp(`<${tag} id="${tag}"((?:\\s+[\\w-]+="[^"]*")*)`).exec(section)![1]!;
-      const attributes = [...written.matchAll(/([\w-]+)="([^"]*)"/g)].map(([, name, value]) => [name, value]);
-      const query = /href="playground\.html#([^"]*)"/.exec(section)?.[1]?.replaceAll('&amp;', '&');
-      assert.deepEqual([...new URLSearchParams(query)], [['element', tag], ...attributes]);
-      assert.ok(section.includes(`href="docs/${tag}.html"`), `a link to the reference of ${tag}`);
-      const heading = /<h2 id="([^"]*)"/.exec(section)![1];
-      assert.ok(page.includes(`<li><a href="#${heading}">`), `${tag} in the list of contents`);
-    }
+  it('has at least 40 figures besides the bare tags', () => {
+    const { length } = figures.filter(({ scenario }) => scenario);
+    assert.ok(length >= 40, `${length} figures`);
   });
 
-  it('passes ds-elements check', async () => {
-    const machine = new FakeMachine({ 'elements.html': page });
-    assert.equal(await runCommand(['check', 'elements.html'], machine), 0, machine.complaints.join('\n'));
+  it('gives each figure a title of its own', () => {
+    const repeated = figures.map(({ title }) => title).filter((title, at, titles) => titles.indexOf(title) !== at);
+    assert.deepEqual(repeated, []);
+  });
+
+  it('has up-to-date cards and stills', () => {
+    const command = ['tools/gallery/gallery.mjs', '--check'];
+    execFileSync(process.execPath, command, { cwd: root, stdio: 'pipe' });
+  });
+
+  it('has every bare tag, and keeps its published anchors', () => {
+    const headings =
+      'overview cap raft replication partition observability mesh ring balancer queue commit system common';
+    const ids = [...headings.split(' ').map((name) => `${name}-title`), ...diagramSlugs.map((slug) => `ds-${slug}`)];
+    for (const id of ids) assert.equal(page.split(` id="${id}"`).length, 2, id);
+  });
+
+  for (const [file, copy] of [
+    ['tags.html', String],
+    ['fences.md', fenced],
+  ] as const)
+    it(`passes ds-elements check with every figure in ${file}`, async () => {
+      const machine = new FakeMachine({ [file]: figures.map(({ markup }) => copy(markup)).join('\n\n') });
+      assert.equal(await runCommand(['check', file], machine), 0, machine.complaints.join('\n'));
+    });
+
+  it('searches regardless of case, punctuation, order and plurals', () => {
+    const text = 'Split brain: two primaries, a retry, failover, crash, cache, CRDT, Little’s law';
+    const found = 'SPLIT-BRAIN,splitbrain,brain split,spl,primary,retries,fail over,crashes,caches,CRDTs,littles law';
+    for (const query of [...found.split(','), 'the cache', '(cache']) assert.ok(matches(text, query), query);
+    for (const query of ['rain', 'split vote', 'the', '脑裂']) assert.ok(!matches(text, query), query);
   });
 });

@@ -1,6 +1,6 @@
 /** The guide's first screen: its still, its plug and its links. */
 import type { DsOverview } from '../../src/elements/overview/ds-overview.ts';
-import { islands, nodesOf } from '../../src/elements/overview/islands.ts';
+import { islands, nodesOf } from '../../src/elements/overview/drawing/islands.ts';
 import { idOf } from '../../src/models/overview/topology.ts';
 import { assert } from '../assert.ts';
 import { until } from '../until.ts';
@@ -85,7 +85,7 @@ describe("the guide's first screen", () => {
 
   it("loads the shop's code only for a diagram with a shop", async () => {
     const loaded = ({ view }: Visit): boolean =>
-      view.performance.getEntriesByType('resource').some(({ name }) => name.includes('shop.picture'));
+      view.performance.getEntriesByType('resource').some(({ name }) => name.includes('shop-front'));
     const edit = (source: string): string => source.replace(/^ +shop$/m, '');
     const record = 'performance.setResourceTimingBufferSize(2000)';
     const visit = await visitAfter('/demo/index.html', record, { ...desktop, edit });

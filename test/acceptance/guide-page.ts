@@ -18,6 +18,7 @@ import { addDefaults, translator } from '../../src/story/text/strings.ts';
 import { commonWords } from '../../src/story/languages/en/base.ts';
 import { conceptOf, slugs } from '../golden.ts';
 import type { Child } from '../../src/story/markup/element.ts';
+import { scenarioFor } from '../../src/models/kernel/scenario.ts';
 
 type Node = DefaultTreeAdapterMap['node'];
 export type Tag = DefaultTreeAdapterMap['element'];
@@ -45,7 +46,9 @@ export const textOf = (node: Node): string => ('value' in node ? node.value : ch
 export const withClass = (node: Node, name: string): Tag[] =>
   tagsIn(node).filter((tag) => attribute(tag, 'class')?.split(' ').includes(name));
 export const diagramsIn = (node: Node): Tag[] =>
-  tagsIn(node).filter(({ tagName }) => importedConcepts.has(tagName) || slugs.some((slug) => tagName === `ds-${slug}`));
+  tagsIn(node).filter(
+    ({ tagName }) => importedConcepts.has(tagName) || [...slugs, 'checkout'].some((slug) => tagName === `ds-${slug}`),
+  );
 const asChild = (tag: Tag): Child => ({ localName: tag.tagName, attributes: tag.attrs, textContent: textOf(tag) });
 
 export const guide = parse(await sourceOf('index.html'));
@@ -63,7 +66,7 @@ export async function readDiagram(tag: Tag) {
   resolveSettings(settings, concept);
   await concept.loadDependencies?.(settings.values);
   const scenario = String(settings.get('scenario'));
-  const { actions = [], untilMs = Infinity } = concept.scenarios.get(scenario) ?? {};
+  const { actions = [], untilMs = Infinity } = scenarioFor(concept, { settings: settings.values }) ?? {};
   const startMs = Number(settings.get('time'));
   const endMs = attribute(tag, 'until') ? Number(settings.get('until')) : untilMs;
   const children = parseTimedChildren(
@@ -79,7 +82,7 @@ export async function readDiagram(tag: Tag) {
     concept,
     specs,
     text,
-    nameOf: nodeNames(concept, text, attribute(tag, 'names') ?? ''),
+    nameOf: nodeNames(concept, text, String(settings.get('names'))),
     recipe: {
       settings: settings.values,
       scenario,

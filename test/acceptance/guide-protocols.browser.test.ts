@@ -14,8 +14,8 @@ describe('a protocol in the guide', () => {
       fetched().filter((url) => /\/(protocol|mug-\w+)\.js/.test(url)),
       [],
     );
-    view.location.hash = 'votes-key';
-    await until(() => Boolean(one('#pay-key').shadowRoot?.querySelector('.canvas > *')), 'the picture');
+    view.location.hash = 'raft-1';
+    await until(() => Boolean(one('#raft-problem').shadowRoot?.querySelector('.canvas > *')), 'the picture');
     assert.ok(!view.customElements.get('mug-clocks'), 'the protocol of another chapter has loaded');
   });
 });

@@ -112,7 +112,7 @@ export const retellings: Readonly<Record<string, Retelling>> = {
     until: '12s',
     children: `
       <ds-node name="users" rate="80" calls="orders"></ds-node>
-      <ds-node name="orders" kind="database" replicas="4" workers="1" queue="50" balance="range"></ds-node>
+      <ds-node name="orders" kind="database" replicas="4" workers="1" time="10ms" keys="5000" queue="50" balance="range"></ds-node>
       <ds-at time="2s" do="surge" factor="2.5"></ds-at>`,
     cure: 'orders.balance=hash',
     readout: 'success',

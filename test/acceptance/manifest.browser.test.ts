@@ -47,7 +47,7 @@ const events = [
 const notSettings = ['id', 'lang', 'dir', 'data-steps-scene'];
 /** Lifecycle methods and members that are internal to the library. */
 const inner =
-  /^(constructor|.*Callback|render|update|updated|willUpdate|createRenderRoot|performUpdate|scheduleUpdate|readSetting|writeSetting|concept|watched|journey|measures|nameOf|idOf|readoutsAt|engine|wake|wait|canWait|startUp|hasStarted|beforeConnected|getUpdateComplete|_.*)$/;
+  /^(constructor|.*Callback|render|update|updated|willUpdate|createRenderRoot|performUpdate|scheduleUpdate|readSetting|writeSetting|concept|watched|journey|measures|nameOf|idOf|readoutsAt|engine|wake|wait|canWait|startUp|hasStarted|beforeConnected|prepareRender|getUpdateComplete|_.*)$/;
 /** Custom properties that are not colours. */
 const plain = ['--ds-font', '--ds-mono', '--ds-radius', '--ds-type'];
 

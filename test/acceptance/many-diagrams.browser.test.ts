@@ -115,11 +115,11 @@ describe('many diagrams', () => {
     assert.equal(figures.length, many);
     await Promise.all(figures.map((figure) => figure.ready));
     const info = await painters();
-    await until(() => info().painters === many, 'a 3D painter for each', 1500);
+    const near = () => figures.filter((figure) => figure.engine.visibility.state.near).length;
+    await until(() => near() > 3 && info().painters >= near(), 'a 3D painter for each near one', 1500);
     await until(() => inside(figures[0]!).querySelector('.canvas canvas') !== null, 'a 3D surface in view');
     assert.equal(contexts.length, 1, 'contexts');
     assert.equal(lost, 0);
-    assert.equal((await painters())().painters, many);
     // They play only from here, because software rendering would slow the start of the others.
     await untilIdle('before playing', 2);
     for (const figure of figures) figure.play();
@@ -129,6 +129,7 @@ describe('many diagrams', () => {
 
     scrollTo(0, document.documentElement.scrollHeight);
     await untilIdle('out of view');
+    assert.ok(info().painters <= near() + 3, `${info().painters} painters`);
     assert.ok(
       figures.every((figure) => figure.playing),
       'they are still meant to run',

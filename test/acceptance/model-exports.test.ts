@@ -46,9 +46,9 @@ describe('docs/model-exports.md', () => {
 
   for (const slug of slugs.filter((each) => each !== 'system'))
     it(`lists the exports that run ${slug} with its defaults`, async () => {
-      const [, name, call, configName] = new RegExp(`\\| \`${slug}\` +\\| \`(\\w+)(\\(\\))?\` +\\| \`(\\w+)`).exec(
-        page,
-      )!;
+      const [, name, call, configName] =
+        new RegExp(`\\| \`${slug}\` +\\| \`(\\w+)(\\(\\))?\` +\\| \`(\\w+)`).exec(page) ??
+        assert.fail(`Add a row for ${slug} to the table of models.`);
       const module = await importModule(slug);
       const model = (call ? (module[name!] as () => unknown)() : module[name!]) as Model<unknown, unknown>;
       const config = (module[configName!] as (settings: object) => unknown)({});

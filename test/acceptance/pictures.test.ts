@@ -6,6 +6,7 @@ import type { FlatMarks } from '../../src/scene/flat/marks.ts';
 import { TOKENS } from '../../src/scene/palette.ts';
 import { PictureBuilder } from '../../src/scene/picture.ts';
 import type { Picture } from '../../src/scene/picture.ts';
+import { drawMarks } from '../../src/story/picture/picture-of.ts';
 import { assert } from '../assert.ts';
 import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../golden.ts';
 import type { PhraseValues, Strings, Translate } from '../../src/story/text/strings.ts';
@@ -17,9 +18,9 @@ function kindsOf(marks: readonly FlatMarks[]): ReadonlySet<string> {
   return new Set(['islands', 'walls', ...marks.flatMap(({ kinds }) => kinds)]);
 }
 
-function drawn({ draw }: Pick<FirstPicture<object, unknown>, 'draw'>, moment: Moment<unknown>): Picture {
+function drawn(concept: FirstPicture<object, unknown>, moment: Moment<unknown>): Picture {
   const builder = new PictureBuilder();
-  draw(moment, builder);
+  drawMarks(concept, moment, builder);
   return builder.picture();
 }
 

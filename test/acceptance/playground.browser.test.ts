@@ -3,7 +3,7 @@ import { assert } from '../assert.ts';
 import { pageViolations } from '../axe.ts';
 import { reachesConcept } from '../base/suite.ts';
 import { isDeep } from '../deep.ts';
-import { elements, frames, isRepresentative, representatives, until } from './support.ts';
+import { elements, firstLike, frames, isRepresentative, representatives, until } from './support.ts';
 import type { Figure } from './support.ts';
 import { leave, visit, visitAfter } from './visit.ts';
 import type { Visit } from './visit.ts';
@@ -149,7 +149,7 @@ describe('the playground, for every element', () => {
       }
       figure().pause();
       bench.one('#side-actions').click();
-      bench.one<HTMLInputElement>('#action-crash-target').value = node;
+      bench.one<HTMLInputElement>('#action-crash-target').value = firstLike(node);
       bench.one('[data-action="crash"]').click();
       assert.match(bench.one('.action:has([data-action="crash"]) .answer').textContent ?? '', /^Done at 0:/);
       bench.one('#side-attributes').click();
@@ -196,18 +196,21 @@ describe('the playground, for every element', () => {
       const bench = await nextOf(`element=${tag}&view=2d&seed=8&paused=`);
       const { figure, one, view } = bench;
       one('#side-actions').click();
-      one<HTMLInputElement>('#action-crash-target').value = node;
+      one<HTMLInputElement>('#action-crash-target').value = firstLike(node);
       one('[data-action="crash"]').click();
       assert.match(one('.action:has([data-action="crash"]) .answer').textContent ?? '', /^Done at 0:0/);
       one('#side-events').click();
       await until(() => /act crash/.test(one('#events .log').textContent ?? ''), 'the event');
       one('#form-run').click();
       const run = await copied(bench);
-      assert.match(run, new RegExp(`<ds-at [^>]*do="crash" target="${node}"`));
+      assert.match(run, new RegExp(`<ds-at [^>]*do="crash" target="${firstLike(node)}"`));
       const { hash } = figure().snapshot();
       one('#link').click();
       const { hash: address } = view.location;
-      assert.match(address, new RegExp(`^#element=${tag}&view=2d&seed=8&paused=&ds-figure=`));
+      assert.match(
+        address,
+        new RegExp(`^#element=${tag}&view=2d&seed=8&paused=(&(scenario|picture)=[a-z-]+)*&ds-figure=`),
+      );
       // Open the link in a fresh page, as its recipient would.
       const again = await benchOf(address.slice(1));
       await until(() => again.figure().snapshot().hash === hash, 'the same run');
@@ -336,7 +339,7 @@ describe('the playground', () => {
       const field = bench.one('[data-attribute="keys"]');
       assert.equal(field.querySelector('[type="range"]'), null, 'nothing is known of it');
       const input = field.querySelector('input')!;
-      assert.equal(input.value, '48', 'what holds is shown');
+      assert.equal(input.value, String(Reflect.get(bench.figure(), 'keys')), 'what holds is shown');
       input.value = '64';
       input.dispatchEvent(new Event('input', { bubbles: true }));
       input.dispatchEvent(new Event('change', { bubbles: true }));
@@ -404,6 +407,7 @@ describe('the playground', () => {
   ] as const) {
     it(`fits ${width} px${isAudited ? ', and an audit objects to nothing' : ''} in any panel`, async function () {
       const bench = await benchOf('element=ds-raft-cluster&view=2d&paused=&nodes=7', { width, height });
+      if (width < 640) assert.ok(bench.figure().getBoundingClientRect().bottom < height, 'it opens on the diagram');
       for (const tab of ['attributes', 'actions', 'events', 'style']) {
         bench.one(`#side-${tab}`).click();
         await frames(3);

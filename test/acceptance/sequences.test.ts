@@ -1,6 +1,7 @@
 /** Sequence diagrams, checked against runs that have no recorder. */
+import { drawMarks } from '../../src/story/picture/picture-of.ts';
 import { assert } from '../assert.ts';
-import { slugs } from '../golden.ts';
+import { conceptOf, slugs } from '../golden.ts';
 import { storyOf } from '../stories.ts';
 import type { Networked } from '../../src/story/notation.ts';
 import { startRun } from '../../src/story/story.ts';
@@ -88,7 +89,7 @@ function checkFaults({ story, recording }: Replay): void {
     const timeUs = Math.floor((step * recording.untilUs) / 8);
     run.timeline.advance(timeUs);
     const builder = new PictureBuilder();
-    story.concept.draw(momentOf(story, run), builder);
+    drawMarks(story.concept, momentOf(story, run), builder);
     for (const { id, role } of builder.picture().nodes) {
       const span = recording.lifelines
         .get(id)
@@ -119,8 +120,10 @@ function checkLayout(sheet: Sheet): void {
   }
 }
 
+const concepts = await Promise.all(slugs.map((slug) => conceptOf(slug)));
+
 describe('sequence diagrams', () => {
-  for (const slug of slugs.filter((each) => each !== 'hash-ring'))
+  for (const { slug } of concepts.filter(({ notation }) => notation))
     for (let seed = 1; seed <= seeds; seed += 1)
       it(`match the run of ${slug} under random faults, seed ${seed}`, async () => {
         const { replay, options } = await sheetOf(await troubledStory(slug, seed), 0);

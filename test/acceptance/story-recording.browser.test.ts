@@ -1,7 +1,7 @@
 /** Writing a story by acting on a diagram, in the playground and the system editor. */
 import { readFence } from '../../src/fences/fence.ts';
 import { assert } from '../assert.ts';
-import { clear, figureIn, put, until } from './support.ts';
+import { clear, figureIn, firstLike, frames, put, representatives, until } from './support.ts';
 import type { Figure } from './support.ts';
 import { leave, visit } from './visit.ts';
 
@@ -69,6 +69,95 @@ describe('story recording', () => {
       again.field.value = field.value.replace(/<ds-at.*/g, '');
       again.field.dispatchEvent(new Event('change'));
       await until(() => again.figure().snapshot().actions.length === 0, 'a run without the deleted lines');
+    });
+  }
+});
+
+describe('a bare tag in the playground', () => {
+  let page: Awaited<ReturnType<typeof open>>;
+  before(async () => void (page = await open('/demo/playground.html#view=2d&paused=')));
+  after(leave);
+  afterEach(clear);
+
+  async function show(tag: string, more = ''): Promise<void> {
+    const before = page.figure();
+    page.view.location.hash = `element=${tag}&view=2d&paused=${more}`;
+    await until(() => page.figure() !== before && page.figure().matches(':defined'), tag);
+    await page.figure().ready;
+    await frames(2);
+  }
+
+  async function paste(markup: string): Promise<Figure> {
+    const pasted = figureIn(put(markup.replace(/<ds-[a-z-]+/, '$& loading="eager"')));
+    await pasted.ready;
+    return pasted;
+  }
+
+  const stateOf = (figure: Figure) => [figure.scenario, figure.picture, figure.currentTime, figure.snapshot().hash];
+
+  async function assertCopyMatches(when: string): Promise<void> {
+    await frames(2);
+    await page.figure().ready;
+    const pasted = await paste(page.one('#snippet').textContent.split('</script>')[1]!);
+    await pasted.seek(page.figure().snapshot().time);
+    assert.deepEqual(stateOf(pasted), stateOf(page.figure()), when);
+    clear();
+  }
+
+  function enter(selector: string, value: string): void {
+    const field = page.one<HTMLInputElement>(selector);
+    field.value = value;
+    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type));
+  }
+
+  it('starts over only for a setting that has another introduction', async () => {
+    await show('ds-hash-ring');
+    const before = page.figure();
+    await before.seek(before.currentTime + 500);
+    enter('#attribute-label', 'Ring');
+    await assertCopyMatches('with a label');
+    assert.ok(page.figure() === before);
+    enter('#attribute-picture', 'whole');
+    await assertCopyMatches('with a picture');
+    page.one('#attributes .plain').click();
+    await frames(2);
+    const bare = page.figure();
+    enter('#attribute-label', '');
+    await frames(2);
+    assert.ok(page.figure() === bare, 'without any attribute');
+  });
+
+  for (const { tag, node } of representatives) {
+    it(`keeps the run of <${tag}> that an action was recorded in, and always plays what it copies`, async () => {
+      const { figure, field } = page;
+      await show(tag);
+      await figure().seek(Math.round(figure().currentTime + figure().pace / 2));
+      assert.ok(figure().act('crash', firstLike(node)).ok);
+      const recorded = stateOf(figure());
+      await until(() => field.value.includes('crash'), 'the line');
+      await assertCopyMatches('with the line');
+      assert.deepEqual(stateOf(figure()), recorded);
+
+      enter('#story', '');
+      page.one('#attributes .plain').click();
+      enter('#attribute-view', '2d');
+      page.one('#attribute-paused').click();
+      await assertCopyMatches('bare again');
+      enter('#attribute-time', '100ms');
+      await assertCopyMatches('with a time');
+      enter('#attribute-time', '');
+      await assertCopyMatches('without the time');
+      enter('#attribute-scenario', 'default');
+      await assertCopyMatches('with the default scenario');
+      assert.equal(figure().scenario, 'default');
+    });
+
+    it(`replays a link to a run of <${tag}> in its default scenario`, async () => {
+      const saved = await paste(`<${tag} id="figure" view="2d" time="100ms" paused></${tag}>`);
+      assert.ok(saved.act('crash', node).ok);
+      await show(tag, `&${new URL(saved.permalink()).hash.slice(1)}`);
+      assert.deepEqual(stateOf(page.figure()), stateOf(saved));
+      await assertCopyMatches('from the link');
     });
   }
 });

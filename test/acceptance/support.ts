@@ -38,6 +38,9 @@ export const elements = await Promise.all(
 export const representatives = elements.filter(({ tag }) => isDeep || tag === 'ds-raft-cluster');
 export const isRepresentative = (tag: string): boolean => representatives.some((element) => element.tag === tag);
 
+/** The first node of the same kind, which the smaller cast of an introduction has too. */
+export const firstLike = (node: string): string => node.replace(/[1-9]\d*/g, '1');
+
 export { frames, until };
 
 const boxes: HTMLElement[] = [];

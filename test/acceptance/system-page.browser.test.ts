@@ -71,23 +71,33 @@ describe('the system editor', () => {
     assert.equal(again.one<HTMLTextAreaElement>('#text').value, chart);
   });
 
-  it('reviews the system, applies a correction with one click, and plays a crash without changing the source', async () => {
+  it('reviews the system, answers a question with one click, and plays a crash without changing the source', async () => {
     const text = 'flowchart LR\n%% ds view="2d" paused overrides="users.rate=10"\nusers --> api -.-> db[(Hints)]';
     const { one, page } = await visit(`/demo/system.html#${new URLSearchParams({ text })}`);
     const effect = (): string => page.querySelector('.crash[data-part=db]')?.parentElement?.textContent ?? '';
-    await until(() => effect().includes('no requests fail'), 'the crash table');
+    await until(() => effect().includes('may or may not'), 'the crash table');
     assert.match(one('#doubts').textContent, /Hints changes nothing/);
 
-    one('[aria-label="Change api → Hints to call"]').click();
-    const corrected = one<HTMLTextAreaElement>('#text').value;
-    assert.match(corrected, /\n\s*%% <ds-link from="api" to="db" kind="call"><\/ds-link>/);
-    await until(() => effect().includes('all fail'), 'the new crash table');
+    one('#questions button').click();
+    const field = one<HTMLTextAreaElement>('#text');
+    assert.match(field.value, /\n\s*%% <ds-node name="api" needs="" sometimes=""><\/ds-node>/);
+    await until(() => effect().includes('No request needs it'), 'the statement');
+    assert.equal(page.querySelector('#questions'), null);
+
+    const corrected = (field.value = field.value.replace('needs=""', 'needs="db"'));
+    field.dispatchEvent(new Event('change'));
+    await until(() => effect().includes('All requests from users fail'), 'the new crash table');
     assert.equal(one('.verdict').textContent, 'Single points of failure: api, Hints');
     assert.equal(one('#doubts').textContent, '');
 
     one('.crash[data-part=db]').click();
     await until(() => one<Figure>('#system').snapshot().actions.length === 1, 'the crash');
     assert.equal(one<HTMLTextAreaElement>('#text').value, corrected);
+  });
+
+  it('opens on a phone with its picture in view', async () => {
+    const { one } = await visit('/demo/system.html', { width: 390, height: 844 });
+    assert.ok(one('#system').getBoundingClientRect().top < 844 / 2);
   });
 
   it('lists every guess only on request, and extends the tag that a part already has', async () => {

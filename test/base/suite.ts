@@ -44,7 +44,7 @@ export const reachesConcept = (name: string): boolean =>
   !Object.hasOwn(common, name) || ['seed', 'scenario', 'names', 'expect'].includes(name);
 
 /** Lists whose items the diagram checks. */
-const commonSamples: { readonly [name: string]: string } = { bodies: 'drums', cargo: 'ticket' };
+const commonSamples: { readonly [name: string]: string } = { bodies: 'drums', cargo: 'ticket', picture: 'whole' };
 
 /** A sample attribute value for a setting, usually not its default. */
 function sample(spec: SettingSpec): string {
@@ -269,7 +269,7 @@ export function describeFigure<Config extends object, State>(
     // test/acceptance/sentences.test.ts checks the descriptions of these events.
     it('reports JSON-serializable events and readouts', async () => {
       const figure = await show();
-      await figure.seek(figure.pace * 5);
+      await figure.seek(figure.pace * 10);
       const events = figure.events();
       assert.ok(events.length > 0, 'something happened');
       for (const { type } of events) assert.match(type, /^[a-z]+(\.[a-z-]+)+$/);

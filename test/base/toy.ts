@@ -87,7 +87,7 @@ const places = (count: number, i: number) => ({
 
 function draw(
   { state, name, selected }: Moment<ToyState>,
-  picture: Parameters<Concept<ToyConfig, ToyState>['draw']>[1],
+  picture: Parameters<Concept<ToyConfig, ToyState>['pictures']['whole']['draw']>[1],
 ): void {
   picture.plate({ shape: 'rectangle', width: 11.6, depth: 7.7, radius: 1.3 });
   state.beacons.forEach(({ id, blinks, down }, i) => {
@@ -161,7 +161,7 @@ const declared: ConceptOf<
     ['fault.recover', { tick: 'ok' }],
   ]),
   legend: () => [{ role: 'follower', label: 'toy.beacon' }],
-  draw,
+  pictures: { whole: { draw } },
   subtitle: ({ state, text }) => text('toy.now', { count: state.beacons.length }),
   facts: ({ state }) => [
     { label: 'Beacons', value: String(state.beacons.length) },

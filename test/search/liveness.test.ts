@@ -88,7 +88,7 @@ describe('eventually', () => {
     assert.deepEqual([clear.guarantee, clear.settled, clear.reached], [null, 60, { 'any-done': 60, no: 0 }]);
   });
 
-  it('gets a note from check if the story ends before it is judged', async () => {
+  it('fails check if the story ends before it is judged', async () => {
     importedConcepts.set('test-asking', protocol(asking(false, never)).concept);
     protocolTags.add('test-asking');
     const check = async (until: string) => {
@@ -97,7 +97,7 @@ describe('eventually', () => {
       return `${code} ${machine.complaints.join()}`;
     };
     try {
-      assert.match(await check('4s'), /^0 .*note: .*The story ends before all-done is judged/);
+      assert.match(await check('4s'), /^1 .*The story ends before all-done is judged/);
       assert.match(await check('5s'), /^1 .*Expected all-done: Still false after 5.00\ss without a new fault. Not so/);
     } finally {
       importedConcepts.delete('test-asking');

@@ -119,6 +119,7 @@ describe('the search for violations', () => {
         runs: 20,
         reached: {},
         settled: null,
+        undecided: 0,
         guarantee: null,
         message: null,
         expected: null,

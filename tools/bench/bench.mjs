@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { root } from '../paths.mjs';
 import { chartFigures } from './chart.mjs';
 import { commandFigures } from './commands.mjs';
+import { distantFigures } from './distant.mjs';
 import { sequenceFigures } from './sequence.mjs';
 import { stepFigures } from './steps.mjs';
 import { flowchartFigures } from './flowchart.mjs';
@@ -71,6 +72,7 @@ for (const [name, figuresOf] of [
   ['lighthouse', lighthouseFigures],
   ['reading', readingFigures],
   ['steps', stepFigures],
+  ['distant', distantFigures],
   ['commands', commandFigures],
 ]) {
   if (!isWanted(name)) continue;

@@ -12,8 +12,8 @@ export const stepSelector = '[data-ds-for]:not([data-ds])';
  *
  * @param measure - Gets a function that opens a demo page, and returns `[title, figures]` for each table.
  */
-export async function onPhone(measure) {
-  const browser = await launchBrowser({ args: ['--disable-gpu'] });
+export async function onPhone(measure, args = ['--disable-gpu']) {
+  const browser = await launchBrowser({ args });
   const tables = [];
   try {
     for (const [prefix, folder] of checkouts) {
@@ -50,4 +50,34 @@ export async function arriveAt(step) {
     await pause(30);
   }
   throw new Error(`The step ${step.id} was never shown.`);
+}
+
+/**
+ * Runs before the page's scripts. The page chooses 3D as if it had a GPU, and its draw calls are dropped, because
+ * rasterizing them in software would starve the main thread.
+ */
+export function pretendGpu() {
+  const gl = window.WebGL2RenderingContext.prototype;
+  const { getParameter } = gl;
+  gl.getParameter = function (name) {
+    return name === this.RENDERER ? 'GPU' : getParameter.call(this, name);
+  };
+  const { getContext } = window.HTMLCanvasElement.prototype;
+  window.HTMLCanvasElement.prototype.getContext = function (type, options) {
+    return getContext.call(this, type, { ...options, failIfMajorPerformanceCaveat: false });
+  };
+  for (const name of Object.keys(gl))
+    if (/^(draw(Arrays|Elements)(Instanced)?|clear|blitFramebuffer)$/.test(name)) gl[name] = () => undefined;
+}
+
+/** The CPU time in ms of each task of the page's main thread during `work`. */
+export async function tasksDuring(page, work) {
+  await page.tracing.start({ categories: ['-*', 'disabled-by-default-devtools.timeline'] });
+  await work(page);
+  const { traceEvents } = JSON.parse(Buffer.from(await page.tracing.stop()).toString());
+  const thread = ({ pid, tid }) => `${pid} ${tid}`;
+  const main = new Set(traceEvents.filter(({ args }) => args?.name === 'CrRendererMain').map(thread));
+  return traceEvents
+    .filter((event) => event.name === 'RunTask' && main.has(thread(event)))
+    .map(({ tdur = 0 }) => tdur / 1000);
 }

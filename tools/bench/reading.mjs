@@ -1,6 +1,6 @@
 /** The longest main-thread tasks, in processor time, while a reader goes through the guide and drags its controls. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { arriveAt, onPhone, slowdown, stepSelector } from './guide.mjs';
+import { arriveAt, onPhone, slowdown, stepSelector, tasksDuring } from './guide.mjs';
 
 const longMs = 50;
 const longDragMs = 100;
@@ -11,18 +11,6 @@ async function readSteps(page) {
     await step.evaluate((each) => each.scrollIntoView({ block: 'center', behavior: 'instant' }));
     await sleep(perStepMs);
   }
-}
-
-/** The CPU time in ms of each task of the page's main thread during `work`. */
-async function tasksDuring(page, work) {
-  await page.tracing.start({ categories: ['-*', 'disabled-by-default-devtools.timeline'] });
-  await work(page);
-  const { traceEvents } = JSON.parse(Buffer.from(await page.tracing.stop()).toString());
-  const thread = ({ pid, tid }) => `${pid} ${tid}`;
-  const main = new Set(traceEvents.filter(({ args }) => args?.name === 'CrRendererMain').map(thread));
-  return traceEvents
-    .filter((event) => event.name === 'RunTask' && main.has(thread(event)))
-    .map(({ tdur = 0 }) => tdur / 1000);
 }
 
 const longest = (tasks) => tasks.reduce((a, b) => Math.max(a, b));

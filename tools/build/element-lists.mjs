@@ -3,7 +3,7 @@
  * are checked in, because bundlers and the compiler need literal import paths. With `--check`, only reports stale lists.
  */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
 import { languageTags, slugs } from './entries.mjs';
@@ -21,6 +21,10 @@ const linesWithoutSystem = (lineOf) =>
     lineOf,
     slugs().filter((slug) => slug !== 'system'),
   );
+
+/** A diagram without a table for a language falls back to English. */
+const translatedInto = (tag) =>
+  slugs().filter((slug) => existsSync(join(root, `src/story/languages/${tag}/${slug}.ts`)));
 
 /** The code for each generated region, by file. */
 const lists = {
@@ -53,7 +57,7 @@ const lists = {
   ...Object.fromEntries(
     languageTags.map((tag) => [
       `src/story/languages/${tag}/index.ts`,
-      [lines((slug) => `'${slug}': () => import('./${slug}.ts'),`)],
+      [lines((slug) => `'${slug}': () => import('./${slug}.ts'),`, translatedInto(tag))],
     ]),
   ),
 };

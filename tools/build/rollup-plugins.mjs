@@ -1,7 +1,7 @@
 /** Plugins for `rollup.config.js`. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { transform } from 'esbuild';
 import { zipSync } from 'fflate';
 import { root, toPosix } from '../paths.mjs';
@@ -51,6 +51,16 @@ export const wordsByPart = {
     map: null,
   }),
   load: (id) => (/\/languages\/en\/.*\?/.test(toPosix(id)) ? readFileSync(id.split('?')[0], 'utf8') : null),
+};
+
+/** The loader and `<ds-steps>` must not wait for the diagrams' shared chunk, so each gets a copy of `nearness.ts`. */
+export const ownNearness = {
+  name: 'own-nearness',
+  resolveId(asked, importer = '') {
+    const [, owner] = /src\/(?:elements\/)?(loader|steps)\/[^/]+$/.exec(toPosix(importer)) ?? [];
+    return owner && asked.endsWith('/nearness.ts') ? `${join(dirname(importer), asked)}?${owner}` : null;
+  },
+  load: (id) => (id.includes('nearness.ts?') ? readFileSync(id.split('?')[0], 'utf8') : null),
 };
 
 /** Resolves an import to generated source. */

@@ -15,6 +15,7 @@ const timeoutMs = 15_000;
 const guideProtocols = readdirSync(join(root, 'demo/protocols')).filter((name) => name.startsWith('mug-'));
 const diagrams = [
   'ds-script',
+  'ds-checkout',
   ...slugs().map((slug) => `ds-${slug}`),
   ...[...protocolFiles, ...guideProtocols].map((file) => basename(file, '.js')),
 ];

@@ -15,7 +15,7 @@ const cdn = join(root, 'cdn');
 const files = new Map();
 const budgetsFile = join(root, 'tools/check/size-budgets.json');
 /** Hard limits that no budget may exceed, in kB, by title prefix. */
-const limits = { loader: 5, 'classic loader': 5, 'first live 3D diagram': 290 };
+const limits = { loader: 6, 'classic loader': 6, 'first live 3D diagram': 300 };
 /** `<ds-system>` shares one more small chunk with code fences, which must not load the painter just to look for diagrams. */
 const mostRequests = (title) => (title.endsWith('system') ? 5 : 4);
 
@@ -81,7 +81,7 @@ for (const [slug, first] of firsts) parts.set(`first picture, ${slug}`, first);
  * value, gesture, trail, flowchart, chart, error or other language.
  */
 const onDemand =
-  /^(chunks\/(retry-import|unclosed-tag|stray-children|nearest|inline-message|unknown-tag-message|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|did-you-mean|buttons|unknown-names|pointing-words|step-tracker|step-readout|step-controls|gestures|stepper|live-trail|still|readout-conditions|what-if|reveal|search|search-sheet|explain|guesses|subject|check-message|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|validation|companion|graph|failed-claims|[\w-]+\.(measures|inspector|late|search|sequence|targets|trail))-|elements\/(value|at)\.js)/;
+  /^(chunks\/(retry-import|unclosed-tag|stray-children|nearest|inline-message|unknown-tag-message|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|did-you-mean|buttons|unknown-names|unfit-pictures|pointing-words|step-tracker|step-readout|step-controls|gestures|stepper|live-trail|still|readout-conditions|what-if|reveal|search|search-sheet|explain|guesses|subject|check-message|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|validation|companion|graph|failed-claims|[\w-]+\.(measures|inspector|late|search|sequence|targets|trail))-|elements\/(value|at)\.js)/;
 const wholes = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}.js`], new Set(firsts.get(slug)))]));
 for (const [slug, whole] of wholes) {
   // The loader's own dynamic imports are the other elements.

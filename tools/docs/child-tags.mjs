@@ -160,7 +160,16 @@ export const childTags = {
     ['label', 'string', 'Display text. Defaults to `name`.'],
     ['body', 'string', 'What it looks like, such as `shop`. See [Bodies and cargo](elements.md#bodies-and-cargo).'],
     ['calls', 'string', 'The parts it calls: `b, c` in sequence, `b + c` in parallel, or `b 90% | c 10%` to pick one.'],
-    ['needs', 'string', 'Parts that a replica must call successfully at start-up, separated by commas.'],
+    [
+      'needs',
+      'string',
+      'Beside `sometimes`, the targets that every request needs: `a, b` for both, or `a | b` for either. Otherwise, the parts that a replica must call successfully at start-up.',
+    ],
+    [
+      'sometimes',
+      'string',
+      'The targets that only some requests need, separated by commas. It may be empty. Requests succeed without the targets that are neither here nor in `needs`.',
+    ],
     [
       'routing',
       "'all' | 'one' | 'pool'",

@@ -19,7 +19,7 @@ function actionsOf(concept, candidates) {
   return [...new Set(candidates)].filter((action) => response(action) !== unknown);
 }
 
-export function compareWithModel({ concept, actions, guarantees, layers, events, rejectedActions = [] }) {
+export function compareWithModel({ concept, actions, guarantees, layers, pictures, events, rejectedActions = [] }) {
   const { slug } = concept;
   const emitted = emittedEvents(slug, 'kernel');
   // The kernel and the shared event table also contain faults that this model does not support.
@@ -43,6 +43,7 @@ export function compareWithModel({ concept, actions, guarantees, layers, events,
     ),
     ...missingFrom(documentedArguments, argumentsRead(slug)).map((name) => `argument ${name} is not documented`),
     ...differences('layer', Object.keys(layers), concept.layers ?? []),
+    ...differences('picture', Object.keys(pictures), Object.keys(concept.pictures)),
     ...differences('guarantee', Object.keys(guarantees), concept.expects ?? []),
   ].map((problem) => `tools/docs/diagrams/${slug}.mjs: ${problem}`);
 }

@@ -14,6 +14,7 @@ async function load(slug) {
     targets,
     guarantees = {},
     layers = {},
+    pictures = {},
     rejectedActions,
     ...described
   } = await import(`./diagrams/${slug}.mjs`);
@@ -28,7 +29,8 @@ async function load(slug) {
     ([type]) => actions.has(type.slice('fault.'.length)) && !(type in described.events),
   );
   const events = new Map([...Object.entries(described.events), ...faults]);
-  return [`ds-${slug}`, { concept, actions, targets, guarantees, layers, events, rejectedActions }];
+  const english = { ...concept.strings, ...(await concept.panels?.())?.strings };
+  return [`ds-${slug}`, { concept, english, actions, targets, guarantees, layers, pictures, events, rejectedActions }];
 }
 
 /** By tag name. */

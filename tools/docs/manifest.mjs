@@ -54,7 +54,7 @@ const htmlAttributes = new Set([
 
 const { version } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 
-/** Each element's actions, targets, scenarios, milestones and readouts, by class name. */
+/** Each element's actions, targets, scenarios, pictures, milestones and readouts, by class name. */
 const concepts = new Map();
 for (const slug of slugs()) {
   const diagram = diagrams.get(`ds-${slug}`);
@@ -62,7 +62,10 @@ for (const slug of slugs()) {
   concepts.set(classOf(slug), {
     actions: actionsOf(diagram),
     targets: codeSpans(diagram.targets),
-    scenarios: [...concept.scenarios.keys()],
+    choices: new Map([
+      ['scenario', [...concept.scenarios.keys()]],
+      ['picture', ['auto', ...Object.keys(concept.pictures)]],
+    ]),
     milestones: [...concept.events].filter(([, { milestone }]) => milestone).map(([type]) => type),
     readouts: await readoutsOf(slug),
   });
@@ -111,8 +114,8 @@ function actionsOf({ concept, actions }) {
 }
 
 /**
- * Adds what the manifest schema lacks, such as actions and targets, and lists the scenarios as their attribute's
- * values.
+ * Adds what the manifest schema lacks, such as actions and targets, and lists the scenarios and pictures as the
+ * values of their attributes.
  */
 const conceptExtensions = {
   name: 'told',
@@ -125,11 +128,11 @@ const conceptExtensions = {
       declaration['x-targets'] = targets;
       declaration['x-milestones'] = concept.milestones;
       declaration['x-readouts'] = concept.readouts;
-      for (const entry of [...(declaration.attributes ?? []), ...(declaration.members ?? [])].filter(
-        ({ name, inheritedFrom }) => name === 'scenario' && inheritedFrom,
-      )) {
-        entry.type = { text: concept.scenarios.map((word) => `'${word}'`).join(' | ') };
-        if (entry['x-grammar']) entry['x-grammar'] = { ...entry['x-grammar'], words: concept.scenarios };
+      for (const entry of [...(declaration.attributes ?? []), ...(declaration.members ?? [])]) {
+        const words = entry.inheritedFrom && concept.choices.get(entry.name);
+        if (!words) continue;
+        entry.type = { text: words.map((word) => `'${word}'`).join(' | ') };
+        if (entry['x-grammar']) entry['x-grammar'] = { ...entry['x-grammar'], words };
       }
     }
     customElementsManifest['x-version'] = version;

@@ -30,6 +30,10 @@ export const examples = new Map([
 <ds-sequence for="failover">S2 times out first and wins the election.</ds-sequence>`,
   ],
   [
+    'ds-checkout',
+    '<ds-checkout scenario="idempotency-key" time="1s" paused>A retry has the same key, so the bank charges once.</ds-checkout>',
+  ],
+  [
     'ds-script',
     `<ds-script time="2.6s" paused>
   <pre>

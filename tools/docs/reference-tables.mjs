@@ -125,6 +125,17 @@ export const namesTable = (head, entries) =>
     entries.map(({ name, description }) => [code(name) || '(default)', description]),
   );
 
+/** @param pictures - The concept's pictures. Those that do not omit a layer are listed beside it. */
+export const layersTable = (layers, pictures) =>
+  table(
+    ['Name', 'Description', 'Pictures'],
+    Object.entries(layers).map(([name, description]) => [
+      code(name),
+      description,
+      codeList(Object.keys(pictures).filter((picture) => !pictures[picture].omits?.includes(name))),
+    ]),
+  );
+
 export const cssPropertiesTable = (properties) =>
   table(
     ['Property', 'Default', 'Description'],
@@ -179,10 +190,10 @@ export function scenariosTable({ tagName, attributes }, scenarios) {
   };
   return table(
     ['Scenario', 'Sets', 'Actions', 'Ends at'],
-    [...scenarios].map(([name, { settings, seed, actions, untilMs }]) => [
+    [...scenarios].map(([name, { settings, seed, picture, actions, untilMs }]) => [
       `[${code(name)}](../../demo/playground.html#element=${tagName}&scenario=${name})`,
       codeList(
-        Object.entries({ ...settings, seed })
+        Object.entries({ ...settings, seed, picture })
           .filter(([, value]) => value !== undefined && value !== false)
           .map(attributeText),
       ),

@@ -28,6 +28,7 @@ const guides = {
   'ds-slider': 'charts.md#sliders',
   'ds-challenge': 'challenges.md',
   'ds-sequence': 'sequence-diagrams.md',
+  'ds-checkout': 'protocols.md#checkout',
   'ds-script': 'mermaid-sequences.md',
   'ds-presenter': 'presenting.md',
   'ds-timeline': 'authors-guide.md#event-lists',
@@ -40,7 +41,8 @@ const stepAttributes = [
   ['data-ds-do', 'Actions to run at the start, such as `crash leader`.'],
   ['data-ds-look', 'What to show in close-up, such as `n1,n2`. If empty, shows everything.'],
   ['data-ds-expect', 'Conditions on readouts that must hold when the step stops, such as `term>=2`.'],
-  ['data-ds-hide', "Layers and nodes to hide. Replaces the diagram's `hide`; `none` shows everything."],
+  ['data-ds-picture', "The [picture](elements.md#pictures) to draw. Replaces the diagram's `picture`."],
+  ['data-ds-hide', "Layers and nodes to hide. Replaces the diagram's `hide`; `none` hides nothing."],
   ['data-ds-follow', 'Labels each message, and keeps the last answer beside its receiver.'],
   [
     'data-ds-trail',
@@ -109,6 +111,30 @@ const apiTables = (declaration, types) => ({
   Types: interfaces(types),
 });
 
+/** Each picture with its limit, its still and the markup of that still. */
+function picturesSection(tagName, { concept, pictures, english }) {
+  const entry = ([name, { description, markup }]) => {
+    const { limit, follows } = concept.pictures[name];
+    const sentences = [
+      description,
+      follows && 'It labels its messages.',
+      limit &&
+        `It can only show ${english[limit.text]}, and otherwise falls back to ${code(limit.otherwise ?? 'whole')}.`,
+    ];
+    return blocks(
+      `### ${code(name)}`,
+      sentences.filter(Boolean).join(' '),
+      `![${description.replaceAll('`', '')}](../images/${tagName}-${name}.webp)`,
+      `\`\`\`html\n${markup.replace(/(?: paused)?(?=>(?:<\/|<ds-|\n))/, ' paused')}\n\`\`\``,
+    );
+  };
+  return section(
+    'Pictures',
+    blocks(...Object.entries(pictures).map(entry)),
+    'Name one in [`picture`](elements.md#pictures), or in the `data-ds-picture` of a reading step.',
+  );
+}
+
 function modelSections(declaration, diagram) {
   const { concept, targets, guarantees, layers } = diagram;
   const rowsOf = (described) => Object.entries(described).map(([name, description]) => ({ name, description }));
@@ -125,7 +151,7 @@ function modelSections(declaration, diagram) {
     ),
     section(
       'Layers',
-      tables.namesTable('Name', rowsOf(layers)),
+      tables.layersTable(layers, concept.pictures),
       'List these in [`hide`](elements.md#hiding-and-following), along with nodes and the layers that every diagram has.',
     ),
     section(
@@ -160,6 +186,7 @@ function elementPage(declaration) {
     tagName in guides && `See [the guide](../${guides[tagName]}) for more examples.`,
     diagram &&
       `This element also has the [common API](elements.md). Try it in the [playground](../../demo/playground.html#element=${tagName}), or see [what the model simplifies](../models.md#${tagName}).`,
+    diagram && picturesSection(tagName, diagram),
     section(
       'Attributes',
       Attributes,

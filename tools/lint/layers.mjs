@@ -39,6 +39,8 @@ export function layerViolation(from, to) {
     return layers[layer].includes(target)
       ? undefined
       : `src/${layer} must not import src/${target}. Pass the value in, or move the code to a lower layer.`;
+  // The checkout is written as a protocol.
+  if (folder === 'checkout' && targetFolder === 'protocol') return undefined;
   return layer in shared && targetFolder !== folder && targetFolder !== shared[layer]
     ? `${layer}/${folder} must not import ${layer}/${targetFolder}. Move what both need to ${layer}/${shared[layer]} or a lower layer.`
     : undefined;

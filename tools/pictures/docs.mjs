@@ -1,6 +1,7 @@
 /**
  * `npm run pictures`: screenshots the pictures of the docs to `docs/images/`, for readers on sites that run no scripts.
  * Each shows the example that follows it in the Markdown. Arguments filter them: `npm run pictures -- ds-chart`.
+ * A tag also selects the images of that element's pictures, such as `ds-hash-ring-whole`.
  */
 import { join } from 'node:path';
 import { marked } from 'marked';
@@ -57,6 +58,7 @@ examples.push([
   '<chord-ring seed="2" time="300ms"><ds-at time="100ms" do="lookup N4 key=9"></ds-at></chord-ring>',
 ]);
 const words = process.argv.slice(2);
+const isAsked = ([name]) => words.length === 0 || words.some((word) => `${name}-`.startsWith(`${word}-`));
 
 const server = await servePages();
 const browser = await launchBrowser({ protocolTimeout: 120_000 });
@@ -64,7 +66,7 @@ try {
   const page = await browser.newPage();
   await page.setViewport({ width: 760, height: 1100 });
   await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }]);
-  for (const [name, markup] of examples.filter(([each]) => words.length === 0 || words.includes(each))) {
+  for (const [name, markup] of examples.filter(isAsked)) {
     await page.goto(`${server.address}/tools/pictures/shots.html`);
     if (name === 'protocols') await page.addScriptTag({ url: '/cdn/protocols/chord-ring.js', type: 'module' });
     const height = await page.evaluate(mount, markup, times[name] ?? 3000);

@@ -25,6 +25,8 @@ export interface Finding {
 export interface DiagramReport {
   readonly line: number;
   readonly tag: string;
+  /** What a flowchart leaves open, with the lines that answer it. */
+  readonly questions: readonly { readonly text: string; readonly lines: readonly string[] }[];
   /** The defaults that a system uses for values the author omitted. */
   readonly assumptions: readonly { readonly subject: string; readonly text: string }[];
 }

@@ -1,7 +1,7 @@
 /** The panel section for one diagram: its clock, new lines to copy, and a system's assumptions. */
 import { formatTime } from '../../story/text/format.ts';
 import { recordActions, recordCaptions } from '../story-lines.ts';
-import type { Diagram } from '../story-lines.ts';
+import type { AddLines, Diagram } from '../story-lines.ts';
 import { byId, setText, stamp } from './dom.ts';
 import type { DiagramReport } from './messages.ts';
 import { isDiagram } from './playheads.ts';
@@ -31,7 +31,7 @@ export class StoryPanel {
     recordCaptions(
       this.#caption,
       () => this.#diagrams[this.#chosen] as Diagram,
-      (lines, until) => void this.#copy(this.#add(lines, until)[0]!),
+      (...recorded) => void this.#copy(this.#add(...recorded)[0]!),
     );
     setInterval(() => this.#showClock(), refreshMs);
   }
@@ -90,7 +90,7 @@ export class StoryPanel {
     for (const diagram of this.#diagrams.filter(isDiagram)) {
       if (this.#recorded.has(diagram)) continue;
       this.#recorded.add(diagram);
-      recordActions(diagram, (lines, until) => this.#add(lines, until));
+      recordActions(diagram, (...recorded) => this.#add(...recorded));
     }
     const names = this.#diagrams.map((each) => {
       const report = this.#reportOn(each);
@@ -117,7 +117,11 @@ export class StoryPanel {
     if (index < 0) return;
     this.#chosen = this.#select.selectedIndex = index;
     const diagram = this.#diagrams[index];
-    const assumptions = (diagram && this.#reportOn(diagram)?.assumptions) ?? [];
+    const { questions = [], assumptions = [] } = (diagram && this.#reportOn(diagram)) ?? {};
+    byId('asked').hidden = questions.length === 0;
+    byId('questions').replaceChildren(
+      ...questions.map(({ text, lines }) => stamp('question', { p: text, code: lines.join('\n') })),
+    );
     byId('assumed').hidden = assumptions.length === 0;
     byId('assumptions').replaceChildren(
       ...assumptions.map(({ subject, text }) => stamp('assumption', { dt: subject, dd: text })),
@@ -130,7 +134,7 @@ export class StoryPanel {
     setText(byId('pause'), this.#current?.playing ? 'Pause' : 'Play');
   }
 
-  #add(lines: readonly string[], until: string | null): HTMLElement[] {
+  #add(...[lines, until, chosen]: Parameters<AddLines>): HTMLElement[] {
     const items = lines.map((line) => {
       const item = stamp('line', { code: line });
       item.querySelector('.copy')!.addEventListener('click', () => void this.#copy(item));
@@ -143,6 +147,9 @@ export class StoryPanel {
     byId('lines').append(...items);
     if (until) setText(byId('until'), `The story ends soon after this. To show what follows, set until="${until}".`);
     byId('until').hidden &&= !until;
+    const attributes = chosen.map(([name, value]) => `${name}="${value}"`).join(' ');
+    if (attributes) setText(byId('chosen'), `To keep what you see now, also add ${attributes} to the diagram.`);
+    byId('chosen').hidden &&= !attributes;
     setText(byId('copied'), 'A line is ready to copy.');
     items.at(-1)!.scrollIntoView({ block: 'nearest' });
     return items;
@@ -151,7 +158,7 @@ export class StoryPanel {
   #remove(item: Element): void {
     item.remove();
     setText(byId('copied'), '');
-    byId('until').hidden ||= byId('lines').children.length === 0;
+    for (const id of ['until', 'chosen']) byId(id).hidden ||= byId('lines').children.length === 0;
   }
 
   async #copy(item: HTMLElement): Promise<void> {

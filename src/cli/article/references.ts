@@ -1,5 +1,5 @@
 /** Finds the URLs in a document, its style sheets and its modules, and the files that they refer to. */
-import { init, parse } from 'es-module-lexer';
+import { init, parse } from 'es-module-lexer/minimal';
 import { attributeOf, hasWord } from './tree.ts';
 import type { Element } from './tree.ts';
 
@@ -91,7 +91,7 @@ export async function mapImports(
   code: string,
   visit: (specifier: string, isDynamic: boolean) => Promise<string>,
 ): Promise<string> {
-  await init;
+  await init();
   let [result, done] = ['', 0];
   for (const { n: specifier, s: start, e: end, d: dynamicAt } of parse(code)[0]) {
     if (specifier === undefined) continue;

@@ -24,19 +24,24 @@ export interface Job {
 const findingsOf = (remarks: readonly Finding[]): Finding[] =>
   remarks.map(({ line, text }) => ({ line, text })).sort((a, b) => a.line - b.line);
 
-/** The guesses and default numbers of a system, one entry for each part or link. */
-function assumptionsOn({ story }: Diagram): DiagramReport['assumptions'] {
-  const { guesses, numbers } = assumptionsOf({ ...story, text: translator('en') });
+/** The questions about a system, and its guesses and default numbers with one entry for each part or link. */
+function reviewOf({ story }: Diagram): Pick<DiagramReport, 'questions' | 'assumptions'> {
+  const { questions, guesses, numbers } = assumptionsOf({ ...story, text: translator('en') });
   const all = [...guesses.map(({ subject, value, reason }) => ({ subject, text: `${value}: ${reason}` })), ...numbers];
-  return [...new Set(all.map(({ subject }) => subject))].map((subject) => ({
+  const assumptions = [...new Set(all.map(({ subject }) => subject))].map((subject) => ({
     subject,
     text: all.flatMap((each) => (each.subject === subject ? each.text : [])).join('\n'),
   }));
+  return { questions, assumptions };
 }
 
 function describe(figure: FoundFigure, { diagrams }: Page): DiagramReport {
   const system = figure.slug === 'system' ? diagrams.get(figure) : undefined;
-  return { line: figure.line, tag: figure.element.localName, assumptions: system ? assumptionsOn(system) : [] };
+  return {
+    line: figure.line,
+    tag: figure.element.localName,
+    ...(system ? reviewOf(system) : { questions: [], assumptions: [] }),
+  };
 }
 
 /** Never rejects. */

@@ -146,6 +146,12 @@ describe('ds-elements preview', () => {
     assert.match(diagrams[0]!.assumptions.find(({ subject }) => subject === 'postgres')!.text, /database[^]*workers/i);
   });
 
+  it('reports the questions about a flowchart', async () => {
+    space.write('site/post.md', '```ds\nflowchart LR\n%% ds until="1s"\nusers --> api --> db & Stripe\n```');
+    const { diagrams } = await (await listen(await space.preview('site')))('report');
+    assert.match(diagrams[0]!.questions[0]!.lines.join(), /name="api" needs="db, Stripe"/);
+  });
+
   it('lists the pages of a folder and opens its index', async () => {
     for (const path of ['a/chart.mmd', 'index.html', 'node_modules/x/README.md', 'notes.txt'])
       space.write(`site/${path}`, 'x');

@@ -24,6 +24,7 @@ import { collect, remarkOn } from './diagnostics.ts';
 import type { Remark } from './diagnostics.ts';
 import { reportBadSettings, reportConflicts, syncFault } from '../../story/checks/report-bad-input.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
+import { isStandalone } from '../../story/markup/standalone.ts';
 
 addDefaults('en', { ...commonWords, ...parameterWords });
 
@@ -57,7 +58,9 @@ export function prepare(figure: FoundFigure, concept: AnyConcept): Prepared {
   const { children } = concept;
   const said = children?.read(figure.element);
   if (children && said) settings.writeText(children.setting, said);
-  const adjustments = resolveSettings(settings, concept);
+  const adjustments = resolveSettings(settings, concept, {
+    isStandalone: figure.children.length + figure.steps.length === 0 && isStandalone(figure.element, settings),
+  });
   const timed = parseTimedChildren(figure.children);
   const faults = collect(figure.element, (problems) => {
     reportBadSettings(problems, settings);
@@ -110,12 +113,12 @@ async function readRecording({ figure, concept, settings }: Prepared, source: st
 export async function openStory(prepared: Prepared, all: readonly Prepared[], source: string | null): Promise<Diagram> {
   const { figure, concept, settings } = prepared;
   const leader = leaderOf(prepared, all);
-  if (leader) resolveSettings(settings, concept, String(leader.settings.get('seed')));
+  if (leader) resolveSettings(settings, concept, { seed: String(leader.settings.get('seed')) });
   addDefaults('en', concept.strings);
   addDefaults('en', (await concept.panels?.())?.strings ?? {});
   await fetchWords(figure.language, concept.slug);
   const text = translator(figure.language);
-  const nameOf = nodeNames(concept, text, String(settings.get('names')));
+  const nameOf = nodeNames(concept, text, String(settings.get('names')), settings.values);
 
   // A follower repeats the actions that reading steps apply to its leader.
   const repeated = leader ? repeatable(planOf(leader).actions, concept) : [];

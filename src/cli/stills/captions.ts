@@ -18,6 +18,7 @@ import { momentOf } from '../../story/moment.ts';
 import { asChild } from '../../story/markup/children.ts';
 import type { MarkupElement } from '../../story/markup/element.ts';
 import { proseOf, renderedStep } from './step-text.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 addDefaults('en', strings);
 
@@ -61,11 +62,8 @@ export async function captionsOf(diagram: Diagram, page: Page, hasScenario = tru
     );
   }
   const notes = [...texts.keys()].sort((a, b) => a.fromMs - b.fromMs);
-  return loadCaptions(
-    concept,
-    hasScenario ? concept.scenarios.get(story.recipe.scenario) : undefined,
-    notes,
-    (note, moment) => texts.get(note)!(moment),
+  return loadCaptions(concept, hasScenario ? scenarioFor(concept, story.recipe) : undefined, notes, (note, moment) =>
+    texts.get(note)!(moment),
   );
 }
 

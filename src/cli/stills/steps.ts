@@ -19,7 +19,7 @@ export function stepMoment({ figure, plan }: Diagram): number | undefined {
   return chosen >= 0 || sceneStepsOf(figure).length > 0 ? plan.steps.at(chosen)?.restMs : undefined;
 }
 
-/** The step whose `hide` and `follow` apply at a time. */
+/** The step whose `picture`, `hide` and `follow` apply at a time. */
 export function stepAt({ figure, plan }: Diagram, timeMs: number): StepRequest | undefined {
   const steps = figure.steps.map(parseStep);
   const begun = steps.filter((_, at) => plan.steps[at]!.atMs <= timeMs);

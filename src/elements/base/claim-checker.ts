@@ -27,12 +27,12 @@ export class ClaimChecker<Config extends object, State> {
   }
 
   async #check(claims: readonly Claim[]): Promise<void> {
-    const { host, problems } = this.#context;
+    const { problems } = this.#context;
     const session = this.#session;
     // Skip runs that come from a permalink, a slider, or actions synced from another diagram.
     const isWanted = (): boolean =>
       claims === this.#claims && !session.restored && !session.varied && session.repeated.length === 0;
-    await whenIdle(host);
+    await whenIdle(this.#context);
     const { failedClaims } = await loadPart(() => import('../../story/checks/failed-claims.ts'));
     if (!isWanted()) return;
     const failed = await failedClaims(claims, session.story, session.storyMs, isWanted);

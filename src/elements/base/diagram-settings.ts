@@ -36,7 +36,7 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) until!: number;
   /** Restarts playback when the story ends. */
   @setting(common) loop!: boolean;
-  /** A built-in story, listed on each element's page. With `none`, only your own timed actions run. */
+  /** A built-in story, listed on each element's page. A diagram with no story of its own plays an introduction instead of `default`. With `none`, only your own timed actions run. */
   @setting(common) scenario!: string;
   /** URL of a run saved with `export('ds-json')`, up to 8 MB. `<ds-observability>` also accepts trace files. */
   @setting(common) src!: string;
@@ -71,6 +71,13 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) bodies!: string;
   /** What answers and stored items look like, such as `mug`. An item such as `request=coin` chooses for one kind. */
   @setting(common) cargo!: string;
+  /**
+   * Which of the element's pictures to draw, such as `whole`. The run does not change. Each element's page shows its
+   * pictures. With `auto`, `hide` and `follow` decide.
+   */
+  @setting(common) picture!: string;
+  /** Leaves out the heading, the legend and the toolbar, like `hide="heading legend controls"`. */
+  @setting(common) minimal!: boolean;
   /** Layers and nodes to leave out of the picture. The run does not change. Each element's page lists its layers. */
   @setting(common) hide!: string;
   /** Labels each message, and keeps the last answer beside its receiver. Best with one request at a time. */
@@ -108,6 +115,7 @@ export abstract class DiagramSettings<Config extends object, State>
   /** @internal */
   abstract readonly engine: {
     readonly stage: { readonly size: { measureHost(): void }; readonly printing: { start(): void } };
+    prepare(): void;
   };
 
   /** A page can have dozens of scenes, so they wait even without the loader. */
@@ -130,5 +138,9 @@ export abstract class DiagramSettings<Config extends object, State>
     this.#early.clear();
     // The layout is up to date now, but not once the shadow root is attached.
     if (wasDormant) this.engine.stage.size.measureHost();
+  }
+
+  protected override prepareRender(): void {
+    this.engine.prepare();
   }
 }

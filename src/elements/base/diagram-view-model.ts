@@ -5,7 +5,7 @@
 import type { ReactiveController } from 'lit';
 import type { ActionArguments, ActionResult, ModelEvent } from '../../models/kernel/model.ts';
 import type { Branch } from '../../models/kernel/timeline.contract.ts';
-import { withoutVerb, type ActionSpec } from '../../story/action-spec.ts';
+import { offeredActions, type ActionSpec } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Moment, Sentence, Table } from '../../story/concept.ts';
 import { reportMissingControls } from '../../story/checks/report-bad-input.ts';
 import { cutArguments } from './cut-arguments.ts';
@@ -237,14 +237,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   /** The actions available to the reader. Transport bar buttons are included only while they apply. */
   get actions() {
     if (this.readonlyMode) return [];
-    return this.#say(
-      ({ state }) =>
-        this.#session.concept.actions.flatMap((spec): ActionSpec | [] => {
-          if (spec.verb?.when?.(state) !== false) return spec;
-          return spec.appears === 'bar' ? [] : withoutVerb(spec);
-        }),
-      [],
-    );
+    return this.#say((moment) => offeredActions(this.#session.concept.actions, moment), []);
   }
   isChosen({ verb }: ActionSpec): boolean {
     return this.#say(({ state }) => verb?.choice?.inForce(state) === true, false);
@@ -301,7 +294,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   summary(): string {
     const { strong, rest } = this.sentence;
-    const spoken = this.#say((moment) => this.#session.concept.spoken?.(moment) ?? '', '');
+    const { concept } = this.#session;
+    const spoken = this.#say((moment) => concept.spoken?.(moment) ?? '', '');
     return `${this.#titles.description} ${strong} ${rest} ${spoken}`.trim();
   }
 

@@ -5,17 +5,20 @@
 import type { RandomStream, World } from '../../models/kernel/model.ts';
 import { parseSeed } from '../../models/kernel/fnv.ts';
 import { Stream } from '../../models/kernel/random.ts';
+import { buildSomeBodies } from '../../scene/bodies/body.ts';
 import { freeSize } from '../../scene/chart-view.ts';
 import { definitions } from '../../scene/flat/markup.ts';
 import { FlatScene } from '../../scene/flat/shapes-2d.ts';
 import { defaults, TOKENS } from '../../scene/palette.ts';
 import type { Scheme } from '../../scene/palette.ts';
+import { pictureWords } from '../../story/picture/choose-picture.ts';
+import { shows } from '../../story/picture/layers.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
 import type { Colours, Shot } from '../../scene/view.ts';
 import { resolveSettings } from '../../story/settings/resolve-settings.ts';
 import type { Settings } from '../../story/settings/settings.ts';
 import type { FirstPicture } from '../../story/concept.ts';
-import { parseDuration } from '../../models/kernel/grammar.ts';
+import { parseDuration, parseKeyword } from '../../models/kernel/grammar.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { cancelPadding, expected } from './page/hand-over.ts';
@@ -30,6 +33,8 @@ import { openingTime } from '../../story/times.ts';
 import { titlesOf } from '../../story/text/titles.ts';
 import { momentOf } from '../../story/moment.ts';
 import { inSlices, nextTask } from '../../story/run/slices.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
+import { isStandalone } from '../../story/markup/standalone.ts';
 
 /** Height of the readouts and controls below the stage, as reserved by `loader/reserve.ts`. */
 const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
@@ -44,27 +49,30 @@ export function settingsOf<Config extends object, State>(
   const settings = readSettings(specsOf(firstPicture), (name) => element.getAttribute(name));
   const { children } = firstPicture;
   if (children) settings.writeText(children.setting, children.read(element) || null);
-  resolveSettings(settings, firstPicture);
+  resolveSettings(settings, firstPicture, { isStandalone: isStandalone(element, settings) });
   return settings;
 }
 
-/** Whether the diagram opens at 0 with no actions applied. Anything else needs the full element. */
+/** Whether the diagram opens before any action, at 0 or after a warm-up. Anything else needs the full element. */
 function opensAtRest<Config extends object, State>(
   element: Element,
   firstPicture: FirstPicture<Config, State>,
   settings: Settings,
   reduced: boolean,
 ): boolean {
-  const scenario = firstPicture.scenarios.get(String(settings.get('scenario')));
+  const scenario = scenarioFor(firstPicture, { settings: settings.values });
   const open = openingTime(settings, scenario, reduced);
   const acted =
-    (scenario?.actions ?? []).some(({ timeMs }) => timeMs <= 0) ||
+    (scenario?.actions ?? []).some(({ timeMs }) => timeMs <= open) ||
     [...element.querySelectorAll('ds-at,[data-ds="at"]')].some(
       (at) => !((parseDuration(at.getAttribute('time') ?? at.getAttribute('data-ds-time') ?? '').value ?? 1) > 0),
     );
+  // Some pictures load only with the element.
+  const picture = element.getAttribute('picture') || scenario?.picture || 'auto';
   return (
+    !parseKeyword(picture, pictureWords(firstPicture.pictures)).fault &&
     (firstPicture.covers?.(settings.values, layoutAt(element.clientWidth) === 'phone') ?? true) &&
-    open === 0 &&
+    (open === 0 || open === scenario?.openMs) &&
     !acted &&
     settings.get('src') === '' &&
     settings.get('sync') === '' &&
@@ -156,7 +164,6 @@ function panel(
         clause,
       ),
     );
-  // A compact diagram has no room for a heading.
   if (title) group.append(heading);
   return group;
 }
@@ -204,7 +211,7 @@ async function drawFirstPicture<Config extends object, State>(
     firstPicture.configure(settings.values),
     opening(parseSeed(String(settings.get('seed')))),
   );
-  const nameOf = nodeNames(firstPicture, text, String(settings.get('names')));
+  const nameOf = nodeNames(firstPicture, text, String(settings.get('names')), settings.values);
   const tall = layoutAt(width) === 'phone';
   const start = { timeline: { state, nowUs: 0 }, pace: firstPicture.pace, settings: settings.values };
   const moment = momentOf({ text, nameOf }, start, { settings, tall });
@@ -233,8 +240,9 @@ async function drawFirstPicture<Config extends object, State>(
   }
   surface.setAttribute('viewBox', `0 0 ${width} ${height}`);
   const frame = { width, height: height - footer, inset };
-  if (!content) await nextTask();
-  const picture = pictureOf(firstPicture, { ...moment, room: freeSize(frame) });
+  const draw = () => pictureOf(firstPicture, { ...moment, room: freeSize(frame) });
+  if (!content) await inSlices((hasTime) => buildSomeBodies(draw, hasTime));
+  const picture = draw();
   // No picture is better than one whose bodies change a moment later. The element itself retries.
   if (lacksBodies(picture, moment)) await importBodies();
   const pose = content && firstPicture.sizing?.firstPose(picture, frame);
@@ -245,12 +253,13 @@ async function drawFirstPicture<Config extends object, State>(
   const list = scene.primitives(shot);
   if (!content) await nextTask();
   const clause = layoutAt(width) === 'wide' ? firstPicture.subtitle(moment) : '';
+  const hasHeading = !compact && settings.get('minimal') !== true && shows(moment, 'heading');
   const drawing = node('g', []);
   drawing.append(...list.map(path), textOver(shot, tall));
   if (pose) drawing.style.clipPath = `inset(${inset.top}px ${inset.right}px ${footer}px ${inset.left}px) view-box`;
   surface.append(
     elementOf(definitions(list)),
-    bare || unboxed ? '' : panel(width, height, colours, compact ? '' : heading, clause, rightToLeft),
+    bare || unboxed ? '' : panel(width, height, colours, hasHeading ? heading : '', clause, rightToLeft),
     drawing,
   );
   if (!content && !isTaken(element)) attach();

@@ -162,6 +162,12 @@ export class DiagramParts<Config extends object, State> {
       host.addController(part);
   }
 
+  /** Builds the run, and reads the page's styles before the first render invalidates them. */
+  prepare(): void {
+    this.session.guard(() => this.session.run);
+    void this.stage.scheme;
+  }
+
   attributeChanged(attribute: string, before: string | null, now: string | null): void {
     const isSceneState = attribute === sceneAttribute;
     if (attribute === 'id' || (isSceneState && (before === null || now === null))) this.readingSteps.start();
@@ -171,10 +177,11 @@ export class DiagramParts<Config extends object, State> {
   /** Goes to a reading step for `<ds-steps>`. Resolves when it is drawn. */
   async showStep(step: Element, asked: boolean): Promise<void> {
     const { host, ticker } = this.context;
-    this.visibility.assumeNear();
+    this.visibility.assumeNear(true);
     this.readingSteps.goTo(step, asked);
     await Promise.all([host.firstFrame, this.session.playhead.seeking.arrived()]);
     await new Promise<unknown>((resolve) => ticker.request(resolve, 'draw'));
+    this.visibility.assumeNear(false);
   }
 
   /** Handles a change in reader or page preferences. */

@@ -24,6 +24,10 @@ function refusing(state: CapState): string {
 const isWhole = (state: CapState): boolean => !isPartitioned(state) && [...state.replicas.values()].every(isRunning);
 const isParted = ({ network }: CapState): boolean => network.groups !== null;
 
+/** The replica that captions name: the first on the first side of the planned partition. */
+const nearOf = ({ config }: CapState): string => config.partition[0]?.[0] ?? 'n1';
+const refusalOfNear = (state: CapState) => refusing(state)[[...state.replicas.keys()].indexOf(nearOf(state))];
+
 function suspectEachOther({ replicas }: CapState): boolean {
   const all = [...replicas.values()].filter(isRunning);
   return all.some((one) => all.some((other) => one.suspects.has(other.id) && other.suspects.has(one.id)));
@@ -77,4 +81,15 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'cap-theorem.note.written-back': ({ state, last }) =>
     held(state, 'x') === '3 2 2' && refusing(state) === '100' && last?.('cap.refused')?.data['op'] === 'read',
   'cap-theorem.note.meets': ({ state }) => refusing(state) === '100' && isParted(state),
+  'cap-theorem.note.single': ({ state }) => state.replicas.size === 1 && isWhole(state),
+  'cap-theorem.note.down': ({ state: { replicas } }) => replicas.size === 1 && !replicas.get('n1')!.up,
+  'cap-theorem.note.cut-off': ({ state }) => isParted(state),
+  'cap-theorem.note.rejects': ({ state }) =>
+    isParted(state) && isRunning(state.replicas.get(nearOf(state))!) && refusalOfNear(state) === '1',
+  'cap-theorem.note.stale': ({ state, last }) =>
+    isParted(state) &&
+    (last?.('cap.response', ({ node, data }) => node === nearOf(state) && data['stale'] === true)?.seq ?? -1) >
+      (last?.('cap.partition')?.seq ?? Infinity),
+  'cap-theorem.note.misses-write': ({ state }) => isParted(state) && held(state, 'mugs') === '1 0',
+  'cap-theorem.note.carries-on': ({ state }) => isParted(state) && refusing(state) === '100',
 };

@@ -11,8 +11,9 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/cap-theorem.ts';
 import { firstPicture } from './cap-theorem.first-picture.ts';
-import { facts, readouts, reasonKey, sentence, verdicts } from './cap-theorem.words.ts';
+import { facts, readouts, reasonKey, sentence, undecided, verdicts } from './cap-theorem.words.ts';
 import { following } from './cap-theorem.following.ts';
+import { drawLive } from './drawing/messages.ts';
 import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
 import type { settings } from '../../models/cap-theorem/settings.ts';
 import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
@@ -24,7 +25,6 @@ type Own = ConceptOf<
 >;
 
 const nodes = (state: CapState): readonly Replica[] => [...state.replicas.values()];
-const cutNow = (state: CapState): boolean => isPartitioned(state);
 
 /** An action that switches to a CAP trade-off. */
 const cornerVerb = (corner: Corner): Own['actions'][number] => ({
@@ -37,30 +37,56 @@ const cornerVerb = (corner: Corner): Own['actions'][number] => ({
   },
 });
 
+/** A phone has no room for the switch. So the intro's main button offers the other choice during a partition, and the way back after it. */
+const switchVerb = (corner: 'cp' | 'ap'): Own['actions'][number] => ({
+  action: 'choose',
+  appears: 'bar',
+  verb: {
+    label: `cap-theorem.switch.${corner}`,
+    target: corner,
+    when: (state, settings) =>
+      String(settings?.['scenario']).startsWith('intro') &&
+      state.corner !== corner &&
+      state.config.choose === (isPartitioned(state) ? state.corner : corner),
+  },
+});
+
 const shownKey = (state: CapState) => ({ key: keyShown(state) });
 
 const actions: Own['actions'] = [
+  switchVerb('cp'),
+  switchVerb('ap'),
   {
     action: 'heal',
     label: 'action.heal',
     needs: 'nothing',
-    verb: { label: 'cap-theorem.heal', icon: 'heal', when: cutNow },
+    verb: { label: 'cap-theorem.heal', icon: 'heal', when: isPartitioned },
   },
-  {
-    action: 'cut',
-    label: 'action.cut',
-    needs: 'groups',
-    verb: { label: 'cap-theorem.cut', icon: 'cut', when: (state) => !cutNow(state) && nodes(state).length > 1 },
-  },
-  cornerVerb('cp'),
-  cornerVerb('ap'),
-  cornerVerb('ca'),
   {
     action: 'recover',
     label: 'action.recover',
     needs: 'node',
     verb: { label: 'cap-theorem.recover', icon: 'heal', when: (state) => nodes(state).some(({ up }) => !up) },
   },
+  {
+    action: 'cut',
+    label: 'action.cut',
+    needs: 'groups',
+    verb: { label: 'cap-theorem.cut', icon: 'cut', when: (state) => !isPartitioned(state) && nodes(state).length > 1 },
+  },
+  {
+    action: 'crash',
+    appears: 'bar',
+    verb: {
+      label: 'cap-theorem.crash',
+      target: 'n1',
+      icon: 'bolt',
+      when: (state) => nodes(state).length === 1 && nodes(state)[0]!.up,
+    },
+  },
+  cornerVerb('cp'),
+  cornerVerb('ap'),
+  cornerVerb('ca'),
   { action: 'read', label: 'action.read', needs: 'node', defaults: shownKey },
   {
     action: 'write',
@@ -142,6 +168,7 @@ export const concept: Own = {
   actions,
   events,
   legend,
+  drawLive,
   following,
   facts,
   sentence,
@@ -165,6 +192,7 @@ export const concept: Own = {
   },
   workload: ['write', 'read'],
   verdicts,
+  undecided,
   panels: () => import('./cap-theorem.panels.ts'),
   strings: { ...firstPicture.strings, ...liveWords },
 };

@@ -12,7 +12,7 @@ import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.t
 import { settings as own } from '../../models/cap-theorem/settings.ts';
 import { wholeSides } from '../../models/kernel/sides.ts';
 import { firstWords } from '../../story/languages/en/cap-theorem.ts';
-import { drawStore } from './cap-theorem.picture.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { CapMoment, Id } from './cap-theorem.types.ts';
 
 /** Caps quorums at the replica count, and drops an invalid partition, such as one that lists a node twice. */
@@ -61,12 +61,21 @@ export const firstPicture: FirstPictureOf<CapConfig, CapState, { settings: typeo
   configure: capConfig,
   reconcile,
   scenarios: capScenarios,
-  draw: drawStore,
+  intro: (_, isWritten) => (['readRate', 'writeRate'].some(isWritten) ? 'intro-custom' : 'intro'),
+  pictures,
+  impliedPicture,
   layers: ['triangle', 'reach', 'cause', 'answers'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.replicas.keys()],
   // A lamp's name is its letter.
   defaultName: (id) => /^corner-([cap])$/.exec(id)?.[1]?.toUpperCase() ?? id,
+  plainName(id, text, state, { picture }) {
+    if (picture !== 'partition' || state.replicas.size > 5 || !/^[nc]\d/.test(id)) return undefined;
+    // This picture shows only c1 and c3, so they are numbered first.
+    return id[0] === 'n'
+      ? text('cap-theorem.server', { number: id[1]! })
+      : text('cap-theorem.client', { number: '1324'.indexOf(id[1]!) + 1 });
+  },
   strings: firstWords,
 };

@@ -1,26 +1,24 @@
 /** Labels for `follow`: the store's messages, and each client's last response. */
 import type { Message } from '../../models/cap-theorem/messages.ts';
-import type { Version } from '../../models/cap-theorem/version.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
+import { showsNode } from '../../story/picture/layers.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { causeOf } from './cause.ts';
-import { hasShortAnswers, lastAnswer, shortAnswer } from './held.ts';
+import { lastAnswer, shortAnswer } from './drawing/held.ts';
+import type { Layout } from './drawing/layout.ts';
 import { kindOf } from './message-sentence.ts';
-import { entry } from './stock.ts';
+import { entry, valueOf } from './drawing/stock.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
-
-const valueOf = (versions: readonly Version[]): string => versions.map(({ value }) => value).join(' | ');
 
 const refusal = ({ text }: CapMoment, reason: unknown): string =>
   reason === 'down'
     ? text('cap-theorem.follow.down')
     : text('follow.refused', { reason: text('cap-theorem.follow.no-quorum') });
 
-function label(message: Message, moment: CapMoment): string | undefined {
+function label(message: Message, moment: CapMoment, { cause }: Layout): string | undefined {
   const { text } = moment;
   // The callout already says what becomes of it.
-  if (isCut(moment.state.network, message.from, message.to) && causeOf(moment)) return undefined;
+  if (isCut(moment.state.network, message.from, message.to) && cause) return undefined;
   switch (message.kind) {
     case 'client-request':
     case 'forward':
@@ -58,10 +56,19 @@ function answerOf(moment: CapMoment, node: string): Answer[] {
     return [{ node, text: reason === 'timed-out' ? brief : refusal(moment, reason), brief, outcome: 'fail' }];
   const words = { entry: entry(moment, key, value) };
   if (stale) return [{ node, text: text('cap-theorem.follow.stale', words), brief, outcome: 'fail' }];
-  return [{ node, text: op === 'write' ? text('cap-theorem.follow.saved', words) : brief, brief, outcome: 'ok' }];
+  if (op === 'write') return [{ node, text: text('cap-theorem.follow.saved', words), brief, outcome: 'ok' }];
+  // A long key is left out where it does not fit.
+  return [{ node, text: brief, brief: brief.includes('=') ? String(value) : brief, outcome: 'ok' }];
 }
 
-const answers = (moment: CapMoment): readonly Answer[] =>
-  hasShortAnswers(moment) ? [] : moment.state.clients.flatMap(({ id }) => answerOf(moment, id));
+function answers(moment: CapMoment, { captionOf, hasOneAnswer }: Layout): readonly Answer[] {
+  const all = captionOf ? [] : moment.state.clients.flatMap(({ id }) => answerOf(moment, id));
+  if (!hasOneAnswer) return all;
+  const seqOf = ({ node }: Answer): number => lastAnswer(moment, node)!.seq;
+  return all
+    .filter(({ node }) => showsNode(moment, node))
+    .sort((a, b) => seqOf(a) - seqOf(b))
+    .slice(-1);
+}
 
-export const following: Following<CapMoment, Message> = { label, answers };
+export const following: Following<CapMoment, Message, Layout> = { label, answers };

@@ -7,7 +7,7 @@ import { reachOf } from '../../models/cap-theorem/service.ts';
 import type { Replica } from '../../models/cap-theorem/state.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { copyWords } from './cap-theorem.picture.ts';
+import { copyWords } from './drawing/replicas.ts';
 import { reasonKey } from './cap-theorem.words.ts';
 import { kindOf } from './message-sentence.ts';
 import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
@@ -131,7 +131,16 @@ function inspectCorner(moment: CapMoment, id: string): Inspection<CapTheoremActi
         title: text('cap-theorem.corner.c'),
         actions: [],
         fields: [
-          field('verdict', text(consistent ? 'cap-theorem.holds.c' : 'cap-theorem.given-up.c')),
+          field(
+            'verdict',
+            text(
+              consistent === null
+                ? 'cap-theorem.undecided'
+                : consistent
+                  ? 'cap-theorem.holds.c'
+                  : 'cap-theorem.given-up.c',
+            ),
+          ),
           field('means', text('cap-theorem.means.c')),
           ...witness.map((each) =>
             field(

@@ -9,9 +9,9 @@ export const measures = unitsOf<typeof readouts>()({
   readQuorum: 'count',
   /** Replicas that must confirm a write. */
   writeQuorum: 'count',
-  /** Whether a single copy of the data could have produced every response so far. It has the limit of `staleReads`. */
+  /** Whether a single copy of the data could have produced every response so far. Null if repeated values leave it undecided. */
   consistent: 'yes-no',
-  /** Responses that violate linearizability. It has the limit of `staleReads`. */
+  /** Responses that violate linearizability. After the first, one that is not a stale read counts only if it conflicts with the last 48 writes to its key. */
   violations: 'count',
   /** Fraction of requests to live nodes that were answered. */
   available: 'share',
@@ -25,10 +25,7 @@ export const measures = unitsOf<typeof readouts>()({
   latencyP50: 'ms',
   /** 99th percentile of the same times. */
   latencyP99: 'ms',
-  /**
-   * Reads that returned an overwritten value. The check remembers 48 writes to each key, including those that may still
-   * take effect. Once about 40 writes to a key have gone unconfirmed, it can miss stale reads of that key.
-   */
+  /** Reads that returned an overwritten value. */
   staleReads: 'count',
   /** Pairs of concurrent writes that met on a node. `cp` orders them, so it has none. */
   conflicts: 'count',

@@ -4,7 +4,7 @@ import { reachOf } from '../../models/cap-theorem/service.ts';
 import type { Card, Table } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { requestWords } from './cap-theorem.inspector.ts';
-import { copyWords } from './cap-theorem.picture.ts';
+import { copyWords } from './drawing/replicas.ts';
 import { facts } from './cap-theorem.words.ts';
 import type { CapMoment, Key } from './cap-theorem.types.ts';
 

@@ -3,7 +3,8 @@ import type { Message } from '../../models/cap-theorem/messages.ts';
 import type { CapState } from '../../models/cap-theorem/state.ts';
 import { clientsLane } from '../../story/notation.ts';
 import type { MessageStyle, Notation } from '../../story/notation.ts';
-import { looksOf, roleOf } from './cap-theorem.picture.ts';
+import { looksOf } from './drawing/messages.ts';
+import { roleOf } from './drawing/replicas.ts';
 
 function styleOf(message: Message): Omit<MessageStyle, 'role'> {
   switch (message.kind) {

@@ -7,7 +7,7 @@ import type { Log, LoggedEvent } from '../../story/trail/log.ts';
 import { arrivedStep, detail, lastOf, lostStep } from '../../story/trail/steps.ts';
 import type { TrailRule } from '../../story/trail/steps.ts';
 import type { CapMoment } from './cap-theorem.types.ts';
-import { entry } from './stock.ts';
+import { entry } from './drawing/stock.ts';
 
 /** The client's request and the reply to it. Undefined if another replica had a say in a read. */
 function exchangeOf({ messages }: Log<Message>, { data }: LoggedEvent) {

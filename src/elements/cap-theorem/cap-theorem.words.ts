@@ -7,8 +7,10 @@ import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import type { CapMoment, Id, Key } from './cap-theorem.types.ts';
+import { consistencyOf } from '../../models/kernel/history-state.ts';
 
 const isConsistent = ({ history }: CapState): boolean => history.first === null;
+const isUndecided = ({ history }: CapState): boolean => consistencyOf(history) === null;
 const isAvailable = ({ stats: { live } }: CapState): boolean => live.answered === live.asked;
 
 export function facts({ state, text }: CapMoment): readonly Fact[] {
@@ -17,13 +19,19 @@ export function facts({ state, text }: CapMoment): readonly Fact[] {
   const lampOf = (is: boolean) => (is ? 'lamp-lit' : 'lamp-dark');
   const { latencyP50, staleReads, lostWrites } = readoutsOf(state);
   return [
-    { label: text('cap-theorem.holds.c'), value: yesNo(isConsistent(state)), role: lampOf(isConsistent(state)) },
-    {
-      label: text('cap-theorem.holds.a'),
-      value: yesNo(isAvailable(state)),
-      role: lampOf(isAvailable(state)),
-      note: live.asked === 0 ? '' : text('cap-theorem.answered-of', { ...live }),
-    },
+    isUndecided(state)
+      ? { label: text('cap-theorem.holds.c'), value: text('cap-theorem.undecided') }
+      : { label: text('cap-theorem.holds.c'), value: yesNo(isConsistent(state)), role: lampOf(isConsistent(state)) },
+    // CAP asks only running nodes to answer, but a "yes" beside a dead store would mislead.
+    ![...state.replicas.values()].some(isRunning)
+      ? { label: text('cap-theorem.holds.a'), value: '–' }
+      : {
+          label: text('cap-theorem.holds.a'),
+          value:
+            isAvailable(state) || isPartitioned(state) ? yesNo(isAvailable(state)) : text('cap-theorem.not-always'),
+          role: lampOf(isAvailable(state)),
+          note: live.asked === 0 ? '' : text('cap-theorem.answered-of', { ...live }),
+        },
     {
       label: text('cap-theorem.latency'),
       value: latencyP50 === null ? '–' : text('cap-theorem.ms', { ms: Math.round(latencyP50) }),
@@ -161,6 +169,7 @@ export function sentence(moment: CapMoment): Sentence {
       ),
       rest: text('cap-theorem.all-down-rest'),
     };
+  if (isUndecided(state)) return { strong: text('cap-theorem.cannot-decide'), rest: '' };
   if (state.replicas.size === 1)
     return {
       strong: text('cap-theorem.one'),
@@ -174,6 +183,17 @@ export function sentence(moment: CapMoment): Sentence {
 export const reasonKey = ({ op, reason }: { readonly op: unknown; readonly reason: unknown }): Id =>
   `cap-theorem.reason.${op === 'read' && reason === 'no-write-quorum' ? 'write-back' : (reason as Key<'reason.'>)}`;
 
+const witnessOf = ({ history }: CapState) =>
+  (history.first?.witness ?? []).map(({ id, client, key, kind, value, invokedUs, answeredUs }) => ({
+    id,
+    client,
+    key,
+    kind,
+    value,
+    invoked: invokedUs / 1000,
+    answered: answeredUs === null ? null : answeredUs / 1000,
+  }));
+
 /**
  * `corner`, `readQuorum`, `writeQuorum`, `consistent`, `witness` (non-linearizable operations), `violations`,
  * `available` (fraction of requests to live nodes that were answered), `asked`, `answered`, `unanswered` (the latest
@@ -181,27 +201,22 @@ export const reasonKey = ({ op, reason }: { readonly op: unknown; readonly reaso
  * `conflicts`, `lostWrites`, `hints`; null = not known yet.
  */
 export function readouts({ state }: Pick<CapMoment, 'state'>) {
-  const { witness, unanswered, sinceCut, ...rest } = readoutsOf(state);
+  const { witness: _, unanswered, sinceCut, ...rest } = readoutsOf(state);
   return {
     ...rest,
-    witness: witness.map(({ id, client, key, kind, value, invokedUs, answeredUs }) => ({
-      id,
-      client,
-      key,
-      kind,
-      value,
-      invoked: invokedUs / 1000,
-      answered: answeredUs === null ? null : answeredUs / 1000,
-    })),
+    witness: witnessOf(state),
     unanswered: unanswered.map((each) => ({ ...each })),
     sinceCut: Object.fromEntries(sinceCut.map(({ node, asked, answered }) => [node, { asked, answered }])),
   };
 }
 
 /** The violations that an author can name in `expect`. */
+export const undecided = ({ state, text }: CapMoment): readonly Breach[] =>
+  isUndecided(state) ? [{ verdict: 'linearizable', message: text('cap-theorem.cannot-decide') }] : [];
+
 export function verdicts({ state, text, name }: CapMoment): readonly Breach[] {
   const { history, stats } = state;
-  const { witness = [], unanswered = [] } = readouts({ state });
+  const witness = witnessOf(state);
   const operations = witness.map(({ client, kind, key, value }) => {
     const shown = keyName(name, key);
     return `${name(client)} ${kind === 'read' ? `read(${shown}) → ${value}` : `${kind}(${shown}=${value})`}`;
@@ -222,7 +237,7 @@ export function verdicts({ state, text, name }: CapMoment): readonly Breach[] {
           {
             verdict: 'available',
             message: text('cap-theorem.verdict.available', { count: stats.live.asked - stats.live.answered }),
-            witness: unanswered,
+            witness: stats.unanswered.map((each) => ({ ...each })),
           },
         ]),
     ...(history.staleReads === 0

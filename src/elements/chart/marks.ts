@@ -56,13 +56,21 @@ function withCrashLoops(crashes: readonly Mark[], nameOf: (id: string) => string
   });
 }
 
+/** An action with the events that it caused. */
+interface Step {
+  readonly timeUs: number;
+  readonly action: Action;
+  readonly effects: readonly ModelEvent[];
+  readonly isShown: boolean;
+  readonly isCasualty: boolean;
+}
+
 export class MarkLog {
   readonly #marks: Mark[] = [];
   readonly #casualties: Mark[] = [];
   /** Active faults, with the nodes they still affect. */
   readonly #open = new Map<Mark, Set<string>>();
   readonly #nameOf: (id: string) => string;
-
   readonly #specs: ReadonlyMap<string, EventSpec>;
 
   constructor(nameOf: (id: string) => string, specs: ReadonlyMap<string, EventSpec>) {
@@ -86,47 +94,40 @@ export class MarkLog {
         this.#marks.push({ action: { action: 'violation' }, name, fromMs: timeMs, untilMs: timeMs, isViolation: true });
     }
     const faults = new Set(events.filter(actionOf));
-    const steps = commands.map((command, at) => {
+    const steps = commands.map((command, at): Step => {
       const { action, timeUs, target } = command;
       const alike = [...faults].filter((event) => event.timeUs === timeUs && actionOf(event) === action);
       const hasTwin = commands.slice(at + 1).some((other) => other.timeUs === timeUs && other.action === action);
       const effects = hasTwin ? alike.filter(({ node }) => target && node?.startsWith(target)) : alike;
       for (const event of effects) faults.delete(event);
-      return { timeUs, action: command as Action, effects, isShown: true, isCasualty: false };
+      return { timeUs, action: command, effects, isShown: true, isCasualty: false };
     });
     // Some events have no command: a fault expires, a setting schedules a partition, or a system kills a replica.
     for (const event of faults) {
-      const action = { action: actionOf(event)! };
-      const isCasualty = action.action === 'crash' && event.type !== 'fault.crash';
-      steps.push({
-        timeUs: event.timeUs,
-        action,
-        effects: [event],
-        isShown: isCasualty || action.action === 'cut',
-        isCasualty,
-      });
+      const action = actionOf(event)!;
+      const isCasualty = action === 'crash' && event.type !== 'fault.crash';
+      const isShown = isCasualty || action === 'cut';
+      steps.push({ timeUs: event.timeUs, action: { action }, effects: [event], isShown, isCasualty });
     }
-    for (const { timeUs, action, effects, isShown, isCasualty } of steps.sort((a, b) => a.timeUs - b.timeUs)) {
-      const nodes = effects.flatMap(({ node }) => node ?? []);
-      const args = { ...action.args, ...effects[0]?.data };
-      const hasEnded = this.#end(action, effects, timeUs / 1000);
-      const lasts = endings.has(action.action) && Number(args['factor']) !== 1;
-      const [list, most] = isCasualty ? [this.#casualties, mostCasualties] : [this.#marks, mostMarks];
-      if (!isShown || (hasEnded && !lasts) || list.length >= most) continue;
-      // Show a role such as `leader` as the node that held it.
-      const { target } = action;
-      const id = nodes.length === 1 && !(target && nodes[0]!.startsWith(target)) ? nodes[0] : target;
-      const fromMs = timeUs / 1000;
-      const mark = {
-        action: { ...action, args },
-        name: id ? this.#namesIn(id, action.action) : '',
-        fromMs,
-        untilMs: lasts ? Infinity : fromMs,
-        ...(isCasualty && { casualty: id ?? '' }),
-      };
-      list.push(mark);
-      if (lasts) this.#open.set(mark, new Set(nodes));
-    }
+    for (const step of steps.sort((a, b) => a.timeUs - b.timeUs)) this.#take(step);
+  }
+
+  #take({ timeUs, action, effects, isShown, isCasualty }: Step): void {
+    const fromMs = timeUs / 1000;
+    const nodes = effects.flatMap(({ node }) => node ?? []);
+    const args = { ...action.args, ...effects[0]?.data };
+    const hasEnded = this.#end(action, effects, nodes, fromMs);
+    const lasts = endings.has(action.action) && Number(args['factor']) !== 1;
+    const [list, most] = isCasualty ? [this.#casualties, mostCasualties] : [this.#marks, mostMarks];
+    if (!isShown || (hasEnded && !lasts) || list.length >= most) return;
+    // Show a role such as `leader` as the node that held it.
+    const { target } = action;
+    const id = nodes.length === 1 && !(target && nodes[0]!.startsWith(target)) ? nodes[0] : target;
+    const name = id ? this.#namesIn(id, action.action) : '';
+    const untilMs = lasts ? Infinity : fromMs;
+    const mark = { action: { ...action, args }, name, fromMs, untilMs, ...(isCasualty && { casualty: id ?? '' }) };
+    list.push(mark);
+    if (lasts) this.#open.set(mark, new Set(nodes));
   }
 
   /** The target of an action on the network can be a link, or the sides of a partition. */
@@ -137,8 +138,7 @@ export class MarkLog {
     return target.replace(/[^,|]+/g, (id) => this.#nameOf(id.trim()));
   }
 
-  #end({ action, target, args: given }: Action, effects: readonly ModelEvent[], timeMs: number): boolean {
-    const nodes = effects.flatMap(({ node }) => node ?? []);
+  #end({ action, target, args: given }: Action, effects: Step['effects'], nodes: string[], timeMs: number): boolean {
     const alsoEnded = effects.flatMap(({ type }) => this.#specs.get(type)?.ends ?? []);
     const isPartition = effects.some(({ data }) => data['groups'] !== undefined);
     // A new partition replaces the current one, unless it is added.
@@ -155,15 +155,19 @@ export class MarkLog {
       hasEnded = true;
       mark.untilMs = timeMs;
       this.#open.delete(mark);
-      if (!isByNode || rest.length === 0 || this.#marks.length >= mostMarks) continue;
-      // Drop recovered nodes from the label.
-      const names = [...rest.slice(0, 2).map((id) => this.#nameOf(id)), ...(rest.length > 2 ? ['…'] : [])];
-      const remainder = { action: mark.action, name: names.join(', '), fromMs: timeMs, untilMs: Infinity };
-      if (mark.fromMs === timeMs) this.#marks.splice(this.#marks.indexOf(mark), 1);
-      this.#marks.push(remainder);
-      this.#open.set(remainder, new Set(rest));
+      if (isByNode) this.#continue(mark, rest, timeMs);
     }
     return hasEnded;
+  }
+
+  /** Continues a fault for the nodes that have not recovered, under a label with only their names. */
+  #continue(mark: Mark, rest: readonly string[], timeMs: number): void {
+    if (rest.length === 0 || this.#marks.length >= mostMarks) return;
+    const names = [...rest.slice(0, 2).map((id) => this.#nameOf(id)), ...(rest.length > 2 ? ['…'] : [])];
+    const remainder = { action: mark.action, name: names.join(', '), fromMs: timeMs, untilMs: Infinity };
+    if (mark.fromMs === timeMs) this.#marks.splice(this.#marks.indexOf(mark), 1);
+    this.#marks.push(remainder);
+    this.#open.set(remainder, new Set(rest));
   }
 }
 
@@ -179,24 +183,31 @@ export const rankOf = ({ action, fromMs, untilMs, isViolation }: Mark): number =
           ? 2
           : 1;
 
-/** A mark's label, and a shorter one for when there is little room. */
-export function markTexts({ action: { action, args = {} }, name }: Mark, story: Story, text: Translate): string[] {
-  const withName = (short: string): string[] => (name ? [`${name}: ${short}`, short] : [short]);
-  if (action === 'set') {
-    const { name: setting = '', value = true } = args;
-    const shown = typeof value === 'boolean' ? text(value ? 'parameter.on' : 'parameter.off') : String(value) || '–';
-    return withName(`${String(setting).replace(/[A-Z]/g, '-$&').toLowerCase()} → ${shown}`);
-  }
-  const [chosen] = Object.entries(args);
-  if (/^(scale|choose)$/.test(action) && chosen) return withName(chosen.join(' → '));
-  if (action.startsWith('set-')) return [`${action.slice('set-'.length)} → ${name || String(chosen?.[1] ?? '…')}`];
-  if (action === 'cut' && args['link'] !== undefined) return withName(text('chart.mark.cut-link'));
+function settingChange({ name = '', value = true }: NonNullable<Action['args']>, text: Translate): string {
+  const shown = typeof value === 'boolean' ? text(value ? 'parameter.on' : 'parameter.off') : String(value) || '–';
+  return `${String(name).replace(/[A-Z]/g, '-$&').toLowerCase()} → ${shown}`;
+}
+
+/** The labels of an action that the chart has its own words for, with and without the name. */
+function ownTexts({ action, args = {} }: Action, name: string, text: Translate): string[] {
   const factor = Number(args['factor']);
   const isFaster = action === 'slow' && factor < 1;
   const key = `chart.mark.${isFaster ? 'fast' : action}${factor >= 0 && /^(slow|surge)$/.test(action) ? '-by' : ''}`;
   const times = isFaster ? Number((1 / factor).toPrecision(3)) : factor;
-  const labels = [name, ''].flatMap((each) => textIfAny(text, key, { name: each, factor: times }) ?? []);
-  if (labels.length > 0) return labels.map((label) => label.replace('  ', ' ').trim());
+  const labelOf = (each: string) => textIfAny(text, key, { name: each, factor: times })?.replace('  ', ' ').trim();
+  return [name, ''].flatMap((each) => labelOf(each) ?? []);
+}
+
+/** A mark's label, and a shorter one for when there is little room. */
+export function markTexts({ action: { action, args = {} }, name }: Mark, story: Story, text: Translate): string[] {
+  const withName = (short: string): string[] => (name ? [`${name}: ${short}`, short] : [short]);
+  if (action === 'set') return withName(settingChange(args, text));
+  const [chosen] = Object.entries(args);
+  if (/^(scale|choose)$/.test(action) && chosen) return withName(chosen.join(' → '));
+  if (action.startsWith('set-')) return [`${action.slice('set-'.length)} → ${name || String(chosen?.[1] ?? '…')}`];
+  if (action === 'cut' && args['link'] !== undefined) return withName(text('chart.mark.cut-link'));
+  const labels = ownTexts({ action, args }, name, text);
+  if (labels.length > 0) return labels;
   // If several buttons do this action, each label describes only one use of it.
   const [spec, other] = story.concept.actions.filter((each) => each.action === action);
   return withName(textIfAny(text, (other ? undefined : spec?.label) ?? action) ?? action.replaceAll('-', ' '));

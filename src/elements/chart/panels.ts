@@ -123,17 +123,19 @@ function panelOf(
   const hasValues = found.filter(({ points }) => points.some(({ y }) => y !== null));
   const shown = new Set([...hasValues].sort((a, b) => peakOf(b.points) - peakOf(a.points)).slice(0, mostLines));
   const free = new Set(hues);
+  const hueFor = ({ subject, column }: (typeof found)[number], isLimit: boolean): string => {
+    if (isComparison) return hues[subject]!;
+    if (isLimit) return 'idle';
+    const meant = nodeHues.get(column.names.join()) ?? hueOf(column.entry);
+    if (found.length === 1 && unit === 'ms' && !meant) return 'text';
+    return pictureHue(column, all[subject]!) ?? (meant && free.has(meant) ? meant : ([...free][0] ?? 'slate'));
+  };
   const lines = found.map((item): Line => {
     const { subject, column, index, points } = item;
     const { entry, path, names } = column;
     const { id, label: run } = all[subject]!.subject;
     const isLimit = entry === 'capacity' && entries.length > 1 && !isComparison;
-    const meant = nodeHues.get(names.join()) ?? hueOf(entry);
-    let hue = meant && free.has(meant) ? meant : ([...free][0] ?? 'slate');
-    if (isComparison) hue = hues[subject]!;
-    else if (isLimit) hue = 'idle';
-    else if (found.length === 1 && unit === 'ms' && !meant) hue = 'text';
-    else hue = pictureHue(column, all[subject]!) ?? hue;
+    const hue = hueFor(item, isLimit);
     if (shown.has(item)) free.delete(hue);
     if (shown.has(item) && names.length > 0) nodeHues.set(names.join(), hue);
     const which = [...names, isComparison ? run : ''].filter(Boolean);

@@ -124,18 +124,47 @@ function drawLine(each: Line, panel: PlacedPanel, axis: Axis, width: number): Sh
   ];
 }
 
-function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis): Shape[] {
-  const { present, capacity, text } = data;
-  const { left, right, hasTitles } = frame;
-  const { top, bottom, lines, unit, max } = panel;
-  const show = (value: number): string => measuredText(value, unit, text.tag);
-  const pointAt = (x: SettingValue, y: number) => [axis.x(x), y > max ? top - 9 : panel.y(y)] as const;
-  const marks = lines.flatMap(({ points }) => points.flatMap(({ x, y }) => (y === null ? [] : [pointAt(x, y)])));
+/** Says how far a line or its band goes above the panel, unless the label of the point `named` does. */
+function overflowOf(each: Line, panel: PlacedPanel, axis: Axis, text: Translate, named: ChartPoint | undefined) {
+  const known = each.points.filter(({ y }) => y !== null);
+  const key = known.some(({ y }) => y! > panel.max) ? 'y' : 'high';
+  const over = known.reduce((a, b) => (b[key]! > a[key]! ? b : a));
+  if (over[key]! <= panel.max || (key === 'y' && over === named)) return undefined;
+  const values = { value: measuredText(over[key]!, panel.unit, text.tag), at: axis.textOf(over.x) };
+  const after = text(key === 'y' ? 'chart.at' : 'chart.up-to', values);
+  return { at: [exitOf(each, over, panel, axis), panel.top - 9] as const, after };
+}
+
+/** The capacity's line, and its label if there is a placer for it. */
+function drawCapacity({ capacity, text }: SweepData, { top, bottom }: PlacedPanel, axis: Axis, placer?: LabelPlacer) {
+  if (!axis.has(capacity)) return [];
+  const x = axis.x(capacity);
+  const after = `${text('chart.readout.capacity')} ${measuredText(capacity, 'per-second', text.tag)}`;
+  const name = placer?.place({ at: [x, bottom - 10], after, anchors: ['end', 'start'], offset: 6 }) ?? [];
+  return [line(x, top, x, bottom, 'idle', { 'stroke-dasharray': '3 3' }), ...name];
+}
+
+const pointIn = (panel: PlacedPanel, axis: Axis, { x, y }: ChartPoint) =>
+  [axis.x(x), y! > panel.max ? panel.top - 9 : panel.y(y!)] as const;
+
+/** Labels avoid the dots, the curves, and the stem under the current setting. */
+function placerFor({ present }: SweepData, { left, right, top }: Frame, panel: PlacedPanel, axis: Axis): LabelPlacer {
+  const { bottom, lines } = panel;
+  const marks = lines.flatMap(({ points }) =>
+    points.filter(({ y }) => y !== null).map((at) => pointIn(panel, axis, at)),
+  );
   const obstacles = marks.map(([x, y]) => ({ left: x - 6, right: x + 6, top: y - 8, bottom: y + 8 }));
   const stem = axis.has(present) && marks.find(([x]) => x === axis.x(present));
   if (stem) obstacles.push({ left: stem[0] - 2, right: stem[0] + 2, top: stem[1], bottom });
   const curves = axis.isContinuous ? lines.map((each) => curveAlong(each, 'y', panel, axis)) : [];
-  const placer = new LabelPlacer({ left, right, top: top - (top === frame.top ? 20 : 6), bottom }, curves, obstacles);
+  return new LabelPlacer({ left, right, top: panel.top - (panel.top === top ? 20 : 6), bottom }, curves, obstacles);
+}
+
+function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis): Shape[] {
+  const { present, text } = data;
+  const { right, hasTitles } = frame;
+  const { top, bottom, lines, unit, max } = panel;
+  const placer = placerFor(data, frame, panel, axis);
   const shapes = lines.flatMap((each) => drawLine(each, panel, axis, right + 1));
   const isAlone = lines.length === 1;
   for (const each of lines) {
@@ -143,47 +172,26 @@ function drawPanel(data: SweepData, frame: Frame, panel: PlacedPanel, axis: Axis
     const name = hasTitles ? each.label : each.fullLabel;
     const own = known.find(({ x }) => x === present);
     const point = own ?? known.at(-1)!;
-    const at = pointAt(point.x, point.y!);
+    const at = pointIn(panel, axis, point);
     const token = own && isAlone ? 'accent' : each.ink;
     if (own) shapes.push(line(at[0], Math.max(top, at[1]), at[0], bottom + 6, 'accent', { 'stroke-width': 1.5 }));
     if (own && own.y! <= max) shapes.push(dot(at, token, 5.75));
     const before = own && isAlone ? `${text('chart.yours')} ${data.presentText} → ` : '';
-    if (own || name)
-      shapes.push(
-        ...placer.place({
-          at,
-          before,
-          value: show(point.y!),
-          after: afterValue(name),
-          token,
-          size: 13,
-          anchors: ['middle', 'end', 'start'],
-        }),
-      );
-    const highest = known.reduce((a, b) => (b.y! > a.y! ? b : a));
-    const widest = known.reduce((a, b) => (b.high! > a.high! ? b : a));
-    const [key, over, value] =
-      highest.y! > max
-        ? (['chart.at', highest, highest.y!] as const)
-        : (['chart.up-to', widest, widest.high!] as const);
-    if (value <= max || (key === 'chart.at' && over === point && (own || name))) continue;
-    const after = text(key, { value: show(value), at: axis.textOf(over.x) });
-    shapes.push(
-      ...placer.place({
-        at: [exitOf(each, over, panel, axis), top - 9],
-        after,
-        size: 13,
-        token: isAlone ? 'muted' : each.ink,
-        anchors: ['end', 'start'],
-      }),
-    );
+    const words = {
+      at,
+      token,
+      size: 13,
+      before,
+      value: measuredText(point.y!, unit, text.tag),
+      after: afterValue(name),
+    };
+    if (own || name) shapes.push(...placer.place({ ...words, anchors: ['middle', 'end', 'start'] }));
+    const overflow = overflowOf(each, panel, axis, text, own || name ? point : undefined);
+    const quiet = isAlone ? 'muted' : each.ink;
+    if (overflow) shapes.push(...placer.place({ ...overflow, size: 13, token: quiet, anchors: ['end', 'start'] }));
   }
-  if (!axis.has(capacity)) return shapes;
-  const x = axis.x(capacity);
-  const after = `${text('chart.readout.capacity')} ${measuredText(capacity, 'per-second', text.tag)}`;
-  const name =
-    top === frame.top ? placer.place({ at: [x, bottom - 10], after, anchors: ['end', 'start'], offset: 6 }) : [];
-  return [line(x, top, x, bottom, 'idle', { 'stroke-dasharray': '3 3' }), ...shapes, ...name];
+  const [rule, ...name] = drawCapacity(data, panel, axis, top === frame.top ? placer : undefined);
+  return rule ? [rule, ...shapes, ...name] : shapes;
 }
 
 /** Keywords that do not fit are slanted rather than dropped, because they cannot be inferred from their neighbours. */

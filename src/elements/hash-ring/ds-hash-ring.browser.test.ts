@@ -41,6 +41,13 @@ describe('ds-hash-ring', () => {
     assert.equal(element.currentTime, 2_000);
   });
 
+  it('keeps its story when a live setting would have chosen another', () => {
+    element = make();
+    element.seek(2_000);
+    element.servers = 10;
+    assert.deepEqual([element.scenario, element.currentTime, element.readouts['servers']], ['intro', 2_000, 10]);
+  });
+
   it('reduces vnodes to fit the token limit, with a warning', () => {
     expectConsole('warn', /vnodes/);
     element = make({ servers: '64', vnodes: '1024' });

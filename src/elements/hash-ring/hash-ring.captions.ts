@@ -29,6 +29,10 @@ const isHot: Holds = ({ state }) => Math.round(hottest(state) * 10) === 4 && sta
 const weighAlike: Holds = ({ state }) =>
   liveServers(state.servers).every(({ weight }, _, [first]) => weight === first!.weight);
 
+/** Whether the last change moved keys between servers that it did not concern. */
+const movedOthers: Holds = ({ state: { lastChange, lastMove } }) =>
+  lastMove?.pairs.some(({ from, to }) => ![from, to].includes(`s${lastChange?.server}`)) === true;
+
 export const captions: { readonly [id in Id]?: Holds } = {
   'hash-ring.note.lookup': ({ state }) => live(state).length > 0,
   'hash-ring.note.join': both(after('join'), ({ state }) => (state.lastMove?.count ?? 0) > 0),
@@ -57,4 +61,20 @@ export const captions: { readonly [id in Id]?: Holds } = {
       (weight, at) => servers[at]?.up === true && servers[at].weight === weight && servers.length === 4,
     ),
   ),
+  'hash-ring.note.by-hash': ({ state }) => live(state).length > 0,
+  'hash-ring.note.clockwise': both(by('ring'), ({ state }) => live(state).length > 0),
+  'hash-ring.note.arcs': both(
+    by('ring'),
+    ({ state }) => state.placement.ring.owners.length === state.servers.length && state.servers.every(({ up }) => up),
+  ),
+  'hash-ring.note.crashes': after('crash', 1),
+  'hash-ring.note.others-stay': (moment) =>
+    (after('crash')(moment) || after('join')(moment)) && live(moment.state).length > 0 && !movedOthers(moment),
+  'hash-ring.note.others-move': both(after('crash'), movedOthers),
+  'hash-ring.note.returns': after('recover', 1),
+  'hash-ring.note.most-move': both(by('modulo'), after('join'), ({ state }) => state.lastMove!.share > 0.5),
+  'hash-ring.note.several-tokens': both(by('ring'), ({ state }) =>
+    state.placement.members.every(({ tokens, pinned }) => tokens > 1 && pinned === null),
+  ),
+  'hash-ring.note.several-heirs': both(by('ring'), after('crash'), ({ state }) => state.lastMove!.pairs.length > 1),
 };

@@ -5,11 +5,12 @@ import { hashRing } from '../../models/hash-ring/model.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
+import { choosePicture } from '../../story/picture/choose-picture.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/hash-ring.ts';
-import { mostTold, ownerPattern, ownerRole } from './hash-ring.racks.ts';
-import { draw } from './hash-ring.moving.ts';
+import { letteredPattern, mostTold, ownerRole, usualPattern } from './drawing/racks.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import { firstPicture } from './hash-ring.first-picture.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
 import { following } from './hash-ring.following.ts';
@@ -26,10 +27,30 @@ type Own = ConceptOf<
 >;
 
 const actions: Own['actions'] = [
+  {
+    action: 'crash',
+    label: 'action.crash',
+    needs: 'node',
+    verb: {
+      label: 'hash-ring.crash-verb',
+      target: 'largest',
+      icon: 'bolt',
+      when: ({ servers }) => servers.length > 1 && servers.every(({ up }) => up),
+    },
+  },
+  {
+    action: 'recover',
+    label: 'action.recover',
+    needs: 'node',
+    verb: {
+      label: 'hash-ring.restart',
+      target: 'crashed',
+      icon: 'heal',
+      when: ({ servers }) => servers.some(({ up }) => !up),
+    },
+  },
   { action: 'add', label: 'hash-ring.add', needs: 'nothing', verb: { label: 'hash-ring.add-verb', icon: 'plus' } },
   { action: 'remove', label: 'hash-ring.remove', needs: 'node' },
-  { action: 'crash', label: 'action.crash', needs: 'node' },
-  { action: 'recover', label: 'action.recover', needs: 'node' },
   { action: 'lookup', label: 'hash-ring.lookup', needs: 'text' },
   { action: 'add-key', label: 'hash-ring.add-key', needs: 'text' },
 ];
@@ -75,21 +96,24 @@ const events: Own['events'] = new Map<string, EventSpec<HashRingState, HashRingA
 /** Lists all servers or none, because an omitted server would be mistaken for a listed one of the same colour. */
 function legend(moment: RingMoment): ReturnType<Own['legend']> {
   const { state, text, name } = moment;
+  const { name: picture } = choosePicture(concept, moment as Moment<HashRingState>);
+  const patternOf = picture === 'whole' ? usualPattern : letteredPattern(moment);
   const all = state.servers.length > mostTold ? [] : state.servers;
   const servers = all.map(({ number }) => ({
     role: ownerRole(number),
     shape: 'square' as const,
     labelled: true,
-    pattern: ownerPattern(moment, number),
+    pattern: patternOf(number),
     label: all.length > 4 ? name(`s${number}`) : text('hash-ring.server', { name: name(`s${number}`) }),
   }));
-  return [...servers, { role: 'key', shape: 'key', label: text('hash-ring.key') }];
+  return [...servers, { role: 'key', shape: 'key', label: text('hash-ring.key'), layer: 'keys' }];
 }
 
 export const concept: Own = {
   ...firstPicture,
   model: hashRing,
-  draw,
+  pictures,
+  impliedPicture,
   marks: [...firstPicture.marks, linkMarks, packetMarks, paintMarks, solidMarks],
   actions,
   events,

@@ -10,10 +10,12 @@ import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.t
 import { settings as own } from '../../models/hash-ring/settings.ts';
 import { hashRingConfig } from '../../models/hash-ring/config.ts';
 import { firstWords } from '../../story/languages/en/hash-ring.ts';
-import { drawRing } from './hash-ring.picture.ts';
+import { letteredPattern } from './drawing/racks.ts';
+import { drawRing, drawSpecks, drawStill, ringLayout } from './drawing/ring.ts';
 import { hashRingScenarios } from './hash-ring.scenarios.ts';
 import { shows } from '../../story/picture/layers.ts';
-import type { RingMoment, Id } from './hash-ring.types.ts';
+import type { Id, RingMoment, RingPicture } from './hash-ring.types.ts';
+import type { pictures } from './pictures/index.ts';
 
 /** Reduces `vnodes` to keep the total within 16,384 tokens. */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
@@ -56,22 +58,52 @@ function subtitle({ state, text }: RingMoment): string {
   return parts.join(' · ');
 }
 
+/** Stands in for the pictures that need the full element. */
+const bare: RingPicture = {
+  draw(moment, picture) {
+    const layout = ringLayout(moment, letteredPattern(moment));
+    drawRing(moment, layout, picture);
+    drawSpecks(moment, picture);
+    return layout;
+  },
+};
+
 export const firstPicture: FirstPictureOf<HashRingConfig, HashRingState, { settings: typeof own; id: Id }> = {
   slug: 'hash-ring',
   pace: 1000,
   model: { create: (config, world) => startRing(config, world, schemes) },
   settings: own,
-  // Other algorithms and hashes load with the full model.
-  covers: ({ algorithm, compare, hash, hide = '' }) =>
-    shows({ settings: { hide } }, 'ring') &&
+  // Other pictures, algorithms and hashes load with the full model.
+  covers: ({ picture = 'auto', algorithm, compare, hash, hide = '' }) =>
+    (picture === 'whole' ||
+      (picture === 'rebalancing' && algorithm === 'ring') ||
+      (picture === 'auto' && shows({ settings: { hide } }, 'ring'))) &&
     ['ring', 'modulo'].includes(String(algorithm)) &&
     compare === 'none' &&
     hash !== 'md5',
   configure: hashRingConfig,
   reconcile,
   scenarios: hashRingScenarios,
-  draw: drawRing,
-  layers: ['ring', 'keys', 'shares', 'direction', 'cause'],
+  // A dozen keys are too few for many servers, or to show a distribution. Their size leaves long names no room.
+  intro: ({ servers, algorithm, names }, isWritten) =>
+    servers > 6 ||
+    /[^,= ]{7}/.test(names) ||
+    algorithm === 'bounded' ||
+    ['vnodes', 'hash', 'weights', 'keySkew', 'compare', 'picture'].some(isWritten)
+      ? 'intro-full'
+      : 'intro',
+  pictures: {
+    whole: { draw: drawStill },
+    tokens: bare,
+    ownership: bare,
+    lookup: bare,
+    rebalancing: { ...bare, omits: ['shares', 'direction'], isCropped: true },
+    placement: bare,
+    remainder: bare,
+    comparison: bare,
+  } satisfies Record<keyof typeof pictures, RingPicture>,
+  impliedPicture: () => 'ownership',
+  layers: ['ring', 'keys', 'shares', 'direction', 'cause', 'changes'],
   marks: [ringMarks, nodeMarks],
   subtitle,
   nodes: (state) => state.servers.map(({ number }) => `s${number}`),

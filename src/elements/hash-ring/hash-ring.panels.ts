@@ -13,7 +13,7 @@ import type { HashRingState, Lookup, Server } from '../../models/hash-ring/state
 import { liveServers, serverId, turnOf, schemeOf } from '../../models/hash-ring/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
-import { ownerRole } from './hash-ring.racks.ts';
+import { ownerRole } from './drawing/racks.ts';
 import { changeShownUs, facts, movedBy, percentOf, position } from './hash-ring.words.ts';
 import type { HashRingAction } from '../../models/hash-ring/model.ts';
 import type { Key, RingMoment } from './hash-ring.types.ts';

@@ -1,5 +1,6 @@
 /** The ring's scenarios. Times are in simulated ms, and the ring plays in real time. */
 import { scenarioMap } from '../../models/kernel/scenario.ts';
+import { stories } from './hash-ring.stories.ts';
 
 const pins = [
   ['s1', 0.15],
@@ -22,7 +23,7 @@ export const hashRingScenarios = scenarioMap([
       notes: [
         { fromMs: 600, untilMs: 3400, text: 'hash-ring.note.lookup' },
         { fromMs: 5000, untilMs: 9500, text: 'hash-ring.note.join' },
-        { fromMs: 11000, untilMs: 15500, text: 'hash-ring.note.leave' },
+        { fromMs: 11000, untilMs: 15500, text: 'hash-ring.note.leave', names: { server: 's2' } },
       ],
     },
   ],
@@ -54,7 +55,7 @@ export const hashRingScenarios = scenarioMap([
     {
       actions: [{ timeMs: 2500, action: 'remove', target: 's2' }],
       stillMs: 3600,
-      notes: [{ fromMs: 2500, untilMs: 8000, text: 'hash-ring.note.leave' }],
+      notes: [{ fromMs: 2500, untilMs: 8000, text: 'hash-ring.note.leave', names: { server: 's2' } }],
     },
   ],
   [
@@ -157,6 +158,7 @@ export const hashRingScenarios = scenarioMap([
       ],
     },
   ],
+  ...stories,
   // No actions, just a ring and its keys.
   ['none', { actions: [], stillMs: 1500 }],
 ]);

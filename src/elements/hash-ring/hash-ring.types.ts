@@ -1,7 +1,7 @@
 /** The types that this diagram's picture and text are checked against. */
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { settings } from '../../models/hash-ring/settings.ts';
-import type { MomentOf } from '../../story/concept.ts';
+import type { MomentOf, PictureSpec } from '../../story/concept.ts';
 import type * as english from '../../story/languages/en/hash-ring.ts';
 import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
 
@@ -11,3 +11,8 @@ export type Id = IdsOf<typeof english>;
 export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `hash-ring.${Prefix}`, Suffix>;
 
 export type RingMoment = MomentOf<HashRingState, Id, typeof settings>;
+
+/** What `follow` needs to know about a layout. */
+export type Drawn = object & { readonly pointsAtOwner?: boolean };
+
+export type RingPicture = PictureSpec<RingMoment, Id, Drawn>;

@@ -11,7 +11,7 @@ import type { HashRingState, Walk } from '../../models/hash-ring/state.ts';
 import { liveServers, serverId, turnOf } from '../../models/hash-ring/state.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
-import { ownerRole } from './hash-ring.racks.ts';
+import { ownerRole } from './drawing/racks.ts';
 import type { RingMoment } from './hash-ring.types.ts';
 
 /** How long the status sentence describes a change. */

@@ -8,6 +8,7 @@ describeFigure('ds-load-balancer', DsLoadBalancer, { routes: '/api:b1' });
 function make(attributes: { readonly [name: string]: string } = {}): DsLoadBalancer {
   const element = document.createElement('ds-load-balancer');
   element.setAttribute('paused', '');
+  element.setAttribute('scenario', 'default');
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
   document.body.append(element);
   return element;

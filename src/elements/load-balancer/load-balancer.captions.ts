@@ -2,11 +2,11 @@
 import type { Algorithm, Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
 import { isInRotation, waitingAt } from '../../models/load-balancer/views.ts';
-import { statusOf } from './load-balancer.picture.ts';
+import { statusOf } from './drawing/backends.ts';
 import { getsRequests } from './load-balancer.words.ts';
 import type { BalancingMoment, Id } from './load-balancer.types.ts';
 
-type Holds = (moment: BalancingMoment) => boolean;
+type Holds = (moment: BalancingMoment, names?: { readonly server?: string }) => boolean;
 
 const all = ({ backends }: LoadBalancerState): readonly Backend[] => [...backends.values()];
 const areAllUsed = (state: LoadBalancerState, count: number): boolean =>
@@ -22,6 +22,10 @@ const on =
     const backend = state.backends.get(id);
     return backend !== undefined && is(backend, state);
   };
+const onNamed =
+  (is: Parameters<typeof on>[1]): Holds =>
+  (moment, names) =>
+    on(names?.server ?? '', is)(moment);
 const both =
   (...holds: readonly Holds[]): Holds =>
   (moment) =>
@@ -34,7 +38,9 @@ const weighs =
   (...weights: readonly number[]): Holds =>
   ({ state }) =>
     areAllUsed(state, weights.filter((weight) => weight > 0).length) &&
-    weights.every((weight, at) => itemFor(state.config.weights, at + 1, 1) === weight);
+    weights.every(
+      (weight, at) => state.backends.has(`b${at + 1}`) && itemFor(state.config.weights, at + 1, 1) === weight,
+    );
 const isWaitingForProbes = (backend: Backend, state: LoadBalancerState): boolean =>
   backend.up &&
   backend.draining === null &&
@@ -42,6 +48,12 @@ const isWaitingForProbes = (backend: Backend, state: LoadBalancerState): boolean
   [...state.balancers.values()].some(({ up }) => up);
 const everyTwoSeconds: Holds = ({ state }) => state.config.healthIntervalUs === 2_000_000;
 const isPlain: Holds = ({ state }) => state.config.routes.length === 0;
+
+const isAvoided = (backend: Backend, state: LoadBalancerState): boolean =>
+  [...state.balancers.values()].every(({ up, views }) => up && views.get(backend.id)!.downBy !== null);
+const isRouted: Holds = ({ state }) =>
+  areAllUsed(state, 2) &&
+  state.config.routes.map(({ prefix, backends }) => `${prefix}:${backends.join()}`).join(' ') === '/cart:b1 /images:b2';
 
 export const captions: { readonly [id in Id]?: Holds } = {
   'load-balancer.note.turns': both(by('round-robin'), isPlain, ({ state }) => areAllUsed(state, state.backends.size)),
@@ -129,4 +141,34 @@ export const captions: { readonly [id in Id]?: Holds } = {
   }),
   'load-balancer.note.again': ({ state: { backends } }) => (backends.get('b3')?.draining ?? null) !== null,
   'load-balancer.note.cold-flooded': ({ state }) => state.config.slowStartUs === 0 && state.warmUpUs > 0,
+  'load-balancer.note.spreads': ({ state }) => all(state).some((backend) => getsRequests(state, backend)),
+  'load-balancer.note.crashes': onNamed(({ up }) => !up),
+  'load-balancer.note.avoided': onNamed(isAvoided),
+  'load-balancer.note.restarts': onNamed(
+    ({ up, startedUs, frozenSinceUs }) => up && startedUs !== null && frozenSinceUs === null,
+  ),
+  'load-balancer.note.used-again': onNamed((backend, state) => backend.up && getsRequests(state, backend)),
+  'load-balancer.note.slow-turns': both(
+    by('round-robin'),
+    isPlain,
+    on('b2', ({ slow }, state) => slow > 1 && areAllUsed(state, 2)),
+  ),
+  'load-balancer.note.fewest-open': both(by('least-connections'), isPlain, weighs(1, 1)),
+  'load-balancer.note.by-path': isRouted,
+  'load-balancer.note.images-wait': on('b2', ({ queue }) => queue.some(({ path }) => path === '/images')),
+  'load-balancer.note.cart-passes': both(
+    isRouted,
+    on('b1', (backend) => backend.up && waitingAt(backend) === 0),
+  ),
+  'load-balancer.note.unnoticed': on('b2', (backend, state) => !backend.up && getsRequests(state, backend)),
+  'load-balancer.note.probing': both(
+    thresholds(3, 2),
+    ({ state }) => state.config.healthIntervalUs < 1e6 && [...state.balancers.values()].some(({ up }) => up),
+  ),
+  'load-balancer.note.too-few': ({ state }) =>
+    state.backends.size === 2 && all(state).every((backend) => waitingAt(backend) > 0),
+  'load-balancer.note.one-more': on(
+    'b3',
+    (backend, state) => backend.up && backend.startedUs !== null && getsRequests(state, backend),
+  ),
 };

@@ -26,7 +26,14 @@ const hasFault = (state: LoadBalancerState): boolean =>
     ({ up, draining, failingProbes }) => !up || draining !== null || failingProbes !== 0,
   ) || [...state.balancers.values()].some(({ up }) => !up);
 
+const hasCrash = ({ backends }: LoadBalancerState): boolean => [...backends.values()].some(({ up }) => !up);
+
 const actions: Own['actions'] = [
+  {
+    action: 'recover',
+    appears: 'bar',
+    verb: { label: 'load-balancer.restart', target: 'crashed', icon: 'heal', when: hasCrash },
+  },
   {
     action: 'crash',
     label: 'action.crash',
@@ -42,7 +49,7 @@ const actions: Own['actions'] = [
     action: 'recover',
     label: 'action.recover',
     needs: 'node',
-    verb: { label: 'load-balancer.recover', icon: 'heal', when: hasFault },
+    verb: { label: 'load-balancer.recover', icon: 'heal', when: (state) => hasFault(state) && !hasCrash(state) },
   },
   {
     action: 'heal',

@@ -9,11 +9,12 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, SettingValues, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/load-balancer/settings.ts';
 import { firstWords } from '../../story/languages/en/load-balancer.ts';
-import { drawBalancing } from './load-balancer.picture.ts';
 import type { BalancingMoment, Id } from './load-balancer.types.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
+import { isSmall } from './drawing/layout.ts';
 
 /** Drops invalid routes, and a backoff that would have no effect. Layer 4 cannot see paths or cookies. */
 function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyof typeof own>[] {
@@ -57,6 +58,15 @@ function subtitle({ state, text }: Pick<BalancingMoment, 'state' | 'text'>): str
   return out === 0 ? all : `${all} · ${text('load-balancer.subtitle-out', { out })}`;
 }
 
+/** Spells out the kind of a node where the picture has room. A table, or a crowd, keeps its short names. */
+function plainName(id: string, text: BalancingMoment['text'], state: LoadBalancerState, { picture }: SettingValues) {
+  const hasRoom = picture === 'rotation' ? state.backends.size <= 8 : isSmall({ state }) && picture !== 'load';
+  const role = ({ b: 'backend', m: 'balancer', c: 'client' } as const)[id[0]!];
+  if (!hasRoom || !role) return undefined;
+  const word = text(`role.${role}`);
+  return role !== 'backend' && state[`${role}s`].size === 1 ? word : `${word} ${id.slice(1)}`;
+}
+
 export const firstPicture: FirstPictureOf<LoadBalancerConfig, LoadBalancerState, { settings: typeof own; id: Id }> = {
   slug: 'load-balancer',
   pace: 250,
@@ -65,12 +75,20 @@ export const firstPicture: FirstPictureOf<LoadBalancerConfig, LoadBalancerState,
   configure: loadBalancerConfig,
   reconcile,
   scenarios: loadBalancerScenarios,
-  draw: drawBalancing,
+  // Some settings refer to the default nodes, and affinity shows only with several clients.
+  intro: ({ algorithm }, isWritten) =>
+    ['ip-hash', 'maglev'].includes(algorithm) ||
+    ['names', 'bodies', 'picture', 'look', 'weights', 'capacity', 'serviceTime', 'routes', 'sticky'].some(isWritten)
+      ? 'intro-full'
+      : 'intro',
+  pictures,
+  impliedPicture,
   layers: ['probes', 'queues', 'slots', 'done', 'shares', 'algorithm'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.balancers.keys(), ...state.backends.keys(), ...state.clients.keys()],
   defaultName: (id) => (id === 'm1' ? 'LB' : id.replace(/^m/, 'LB').toUpperCase()),
+  plainName,
   givenName: (state, id) => state.backends.get(id)?.name ?? null,
   strings: firstWords,
 };

@@ -1,20 +1,24 @@
-/** Labels for `follow`: requests, probes and each client's last response. */
+/** Labels for `follow`: requests, probes and the last response. */
 import type { Message } from '../../models/load-balancer/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest, statusWords } from '../../story/picture/answers.ts';
+import type { Layout } from './drawing/layout.ts';
 import type { BalancingMoment } from './load-balancer.types.ts';
 
-function label(message: Message, moment: BalancingMoment): string {
+function label(message: Message, moment: BalancingMoment, layout: Layout): string | undefined {
+  if (message.kind === 'forward' && layout.namesPaths) return undefined;
   if (message.kind === 'probe') return moment.text('load-balancer.follow.probe');
   if (message.kind === 'probe-answer') return moment.text(message.ok ? 'follow.ok' : 'follow.error');
   if ('status' in message) return statusWords(message.status, moment);
   return message.path.length > 1 ? message.path : moment.text('follow.request');
 }
 
-function answerOf(moment: BalancingMoment, node: string): Answer[] {
+/** Only the last response, because the clients stand too close together to tell whose each label is. */
+function lastAnswer(moment: BalancingMoment): Answer[] {
   const { text, name, last } = moment;
-  const event = latest(moment, ['lb.response', 'lb.drop'], (each) => each.node === node);
-  if (!event) return [];
+  const event = latest(moment, ['lb.response', 'lb.drop']);
+  const node = event?.node;
+  if (!node) return [];
   const { id, status } = event.data;
   if (typeof status !== 'number') return [{ node, text: text('follow.error'), outcome: 'fail' }];
   if (status === 0 || status >= 400) return [{ node, text: statusWords(status, moment), outcome: 'fail' }];
@@ -22,11 +26,16 @@ function answerOf(moment: BalancingMoment, node: string): Answer[] {
   const backend = latest(moment, ['lb.pick', 'lb.retry'], ({ data }) => data['id'] === id)?.peer;
   const what = path.length > 1 ? path : text('follow.ok');
   return [
-    { node, text: backend ? text('load-balancer.follow.served', { what, name: name(backend) }) : what, outcome: 'ok' },
+    {
+      node,
+      text: backend ? text('load-balancer.follow.served', { what, name: name(backend) }) : what,
+      brief: what,
+      outcome: 'ok',
+    },
   ];
 }
 
-export const following: Following<BalancingMoment, Message> = {
+export const following: Following<BalancingMoment, Message, Layout> = {
   label,
-  answers: (moment) => [...moment.state.clients.keys()].flatMap((id) => answerOf(moment, id)),
+  answers: (moment) => lastAnswer(moment).map((answer) => ({ ...answer, side: 'right' })),
 };

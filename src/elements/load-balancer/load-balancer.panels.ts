@@ -4,7 +4,7 @@ import { affinityOf, loadBalancerReadouts, httpStatusOf, viewOf } from '../../mo
 import { capacityOf, itemFor } from '../../models/load-balancer/state.ts';
 import type { Backend, LoadBalancerState } from '../../models/load-balancer/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
-import { statusOf } from './load-balancer.picture.ts';
+import { statusOf } from './drawing/backends.ts';
 import { facts, seconds } from './load-balancer.words.ts';
 import type { LoadBalancerAction } from '../../models/load-balancer/actions.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';

@@ -2,7 +2,7 @@
 import type { LoadBalancerState, Message } from '../../models/load-balancer/state.ts';
 import { clientsLane, responseStyle, roleWhileUp } from '../../story/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
-import { roleOf } from './backend.picture.ts';
+import { roleOf } from './drawing/backends.ts';
 
 function backendLanes(state: LoadBalancerState): readonly Lane[] {
   return [...state.backends].map(([id, backend]) => {

@@ -11,7 +11,7 @@ import {
 } from '../../models/load-balancer/readouts.ts';
 import type { LoadBalancerReadouts } from '../../models/load-balancer/readouts.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
-import { statusOf } from './load-balancer.picture.ts';
+import { statusOf } from './drawing/backends.ts';
 import type { BalancingMoment, Key } from './load-balancer.types.ts';
 
 /** Formats ms as seconds, such as `0.15 s`, or as a dash if unknown. */

@@ -6,6 +6,9 @@ import { leadingReplica } from '../../models/message-queue/lanes.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
 import { lagInAll, membersOf } from './message-queue.words.ts';
 import type { Id, QueueMoment } from './message-queue.types.ts';
+import { FIRST_CONSUMER } from '../../models/message-queue/intro.ts';
+import { isStuck } from './drawing/groups.ts';
+import { partitionOf, redeliveryAfter } from './handover.ts';
 
 type Holds = (moment: QueueMoment) => boolean;
 
@@ -40,24 +43,55 @@ const byKey = set(({ partitioner }) => partitioner === 'key');
 const isUnclean: Holds = ({ state }) => state.ledger.unclean[0]! > 0;
 const readsForC: Holds = ({ state }) => membersOf(state, 'C').length > 0 && state.groups.get('C')!.reset === 'earliest';
 
+const isStream = set(({ mode }) => mode === 'stream');
+const isQueue = set(({ mode }) => mode === 'queue');
+/** A condition on the consumer that the captions name. */
+const consumer =
+  (is: (member: Member, moment: QueueMoment) => boolean): Holds =>
+  (moment) => {
+    const member = moment.state.members.get(FIRST_CONSUMER);
+    return member !== undefined && is(member, moment);
+  };
+const isRunning = consumer(({ up, frozen }) => up && !frozen);
+const hasCrashed = consumer(({ up }) => !up);
+const isBack = both(isRunning, ({ last }) => !!last?.('fault.recover', ({ node }) => node === FIRST_CONSUMER));
+const allRun: Holds = ({ state }) => members(state).every(({ up, frozen }) => up && !frozen);
+const isTransactional = both(
+  isStream,
+  set(({ delivery }) => delivery === 'exactly-once'),
+);
+const isReplicated = both(
+  isStream,
+  first(({ isr, leader }, state) => isr.length > 1 && isUp(state, leader)),
+);
+
 export const captions: { readonly [id in Id]?: Holds } = {
   'message-queue.note.join': both(
+    isStream,
     set(({ partitions }) => partitions === 3),
     ({ state }) => members(state).length > 0,
   ),
-  'message-queue.note.produce': set(({ partitioner, compaction }) => partitioner === 'round-robin' && !compaction),
-  'message-queue.note.groups': ({ state }) => new Set(members(state).map(({ group }) => group)).size === 3,
+  'message-queue.note.produce': both(
+    isStream,
+    set(({ partitioner, compaction }) => partitioner === 'round-robin' && !compaction),
+  ),
+  'message-queue.note.groups': both(
+    isStream,
+    ({ state }) => new Set(members(state).map(({ group }) => group)).size === 3,
+  ),
   'message-queue.note.crash': both(
+    isStream,
     someDown,
     set(({ commit }) => commit !== 'before'),
     ({ state }) => members(state).some(({ up, group }) => !up && membersOf(state, group).some((other) => other.up)),
   ),
-  'message-queue.note.takeover': ({ state }) =>
+  'message-queue.note.takeover': both(isStream, ({ state }) =>
     members(state).some(
       ({ id, up, group }) =>
         !up && state.groups.get(group)?.members.has(id) === false && membersOf(state, group).some((other) => other.up),
     ),
-  'message-queue.note.return': ({ state }) => members(state).every(({ up }) => up),
+  ),
+  'message-queue.note.return': both(isStream, ({ state }) => members(state).every(({ up }) => up)),
   'message-queue.note.working': set(({ commit, delivery }) => commit === 'after' && delivery !== 'exactly-once'),
   'message-queue.note.shared': both(readers(2), ({ state }) =>
     membersOf(state, 'A').every(({ claims }) => claims.size === 3),
@@ -145,9 +179,61 @@ export const captions: { readonly [id in Id]?: Holds } = {
     set(({ partitions }) => partitions === 3),
   ),
   'message-queue.note.order': byKey,
+  'message-queue.note.compete': isQueue,
   'message-queue.note.gone': set((config) => effectiveAcks(config) !== '0'),
   'message-queue.note.redelivered': set((config) => effectiveAcks(config) !== '0'),
   'message-queue.note.poison': ({ state: { queue } }) =>
     [...queue.messages.values()].some(({ payload }) => payload.value === 'poison'),
   'message-queue.note.dead': ({ state: { config, ledger } }) => config.maxDeliveries === 3 && ledger.deadLetters > 0,
+  'message-queue.note.reading': both(isStream, isRunning, allRun),
+  'message-queue.note.consumer-down': both(isStream, hasCrashed),
+  'message-queue.note.taken-over': consumer((member, moment) => partitionOf(moment, member)?.heir !== undefined),
+  'message-queue.note.no-reader': both(
+    isStream,
+    consumer(({ group }, { state }) => membersOf(state, group).every(({ up }) => !up)),
+  ),
+  'message-queue.note.restarted': isBack,
+  'message-queue.note.worker-down': both(isQueue, hasCrashed),
+  'message-queue.note.handed-on': consumer((member, moment) => redeliveryAfter(moment, member) !== undefined),
+  'message-queue.note.waiting': both(isQueue, ({ state }) => members(state).every(({ up }) => !up)),
+  'message-queue.note.dropped': both(
+    isQueue,
+    ({ state: { ledger } }) => ledger.losses > 0 && ledger.latestLoss?.reason === 'committed-before-processing',
+  ),
+  'message-queue.note.drains': both(
+    isQueue,
+    isBack,
+    set((config) => effectiveAcks(config) !== '0'),
+  ),
+  'message-queue.note.offset': both(isStream, isRunning),
+  'message-queue.note.replays': both(
+    isStream,
+    allRun,
+    ({ state }) => membersOf(state, 'B').length > 0 && state.groups.get('B')!.reset === 'earliest' && isWhole(state),
+  ),
+  'message-queue.note.parallel': both(
+    isStream,
+    ({ state }) => membersOf(state, 'A').filter(({ claims }) => claims.size > 0).length > 1,
+  ),
+  'message-queue.note.work-first': both(
+    isStream,
+    set(({ commit, delivery }) => commit !== 'before' && delivery !== 'exactly-once'),
+  ),
+  'message-queue.note.uncommitted': both(
+    isStream,
+    consumer(({ up, group }, { state }) => !up && lagInAll(state, group) > 0),
+  ),
+  'message-queue.note.repeats': both(
+    isStream,
+    ({ state: { ledger } }) => ledger.duplicates > 0 && ledger.latestDuplicate?.reason === 'uncommitted',
+  ),
+  'message-queue.note.together': isTransactional,
+  'message-queue.note.saved-once': both(
+    isTransactional,
+    isBack,
+    ({ state: { ledger } }) => ledger.duplicates + ledger.losses === 0,
+  ),
+  'message-queue.note.blocked': both(isStream, consumer(isStuck)),
+  'message-queue.note.copying': isReplicated,
+  'message-queue.note.watermark': isReplicated,
 };

@@ -6,14 +6,16 @@ import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/message-queue.ts';
-import { drawMessageQueue } from './live.picture.ts';
-import { groupRole, laneValues } from './picture-helpers.ts';
+import { groupRole } from './drawing/groups.ts';
+import { laneValues } from './lane-names.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import { firstPicture } from './message-queue.first-picture.ts';
 import { facts, lossOf, readouts, sentence, verdicts } from './message-queue.words.ts';
 import { following } from './message-queue.following.ts';
 import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
 import type { settings } from '../../models/message-queue/settings.ts';
 import type { Id, Key, QueueMoment } from './message-queue.types.ts';
+import { MOST_LANES } from './drawing/layout.ts';
 
 type Own = ConceptOf<
   QueueConfig,
@@ -23,8 +25,8 @@ type Own = ConceptOf<
 
 const isStream = (state: QueueState): boolean => state.config.mode === 'stream';
 const isCut = (state: QueueState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
-const isDown = (state: QueueState): boolean =>
-  [state.brokers, state.members, state.producers].some((nodes) => [...nodes.values()].some(({ up }) => !up));
+const downCount = (state: QueueState): number =>
+  [...state.brokers.values(), ...state.members.values(), ...state.producers.values()].filter(({ up }) => !up).length;
 const isOffline = (state: QueueState): boolean => isStream(state) && state.controller.parts[0]?.leader === null;
 
 /** An action that switches the delivery guarantee. */
@@ -47,9 +49,14 @@ const actions: Own['actions'] = [
   },
   {
     action: 'recover',
+    appears: 'bar',
+    verb: { label: 'message-queue.restart', icon: 'heal', when: (state) => downCount(state) === 1 },
+  },
+  {
+    action: 'recover',
     label: 'action.recover',
     needs: 'node',
-    verb: { label: 'message-queue.recover', icon: 'heal', when: isDown },
+    verb: { label: 'message-queue.recover', icon: 'heal', when: (state) => downCount(state) > 1 },
   },
   {
     action: 'heal',
@@ -61,7 +68,12 @@ const actions: Own['actions'] = [
     action: 'crash',
     label: 'action.crash',
     needs: 'node',
-    verb: { label: 'message-queue.crash-worker', target: 'member', icon: 'bolt', when: (state) => !isDown(state) },
+    verb: {
+      label: 'message-queue.crash-worker',
+      target: 'member',
+      icon: 'bolt',
+      when: (state) => downCount(state) === 0 && state.members.size > 0,
+    },
   },
   {
     action: 'crash',
@@ -156,12 +168,24 @@ function legend({ state, text }: QueueMoment): ReturnType<Own['legend']> {
       label: text('message-queue.group', { name }),
       layer: 'groups',
     })),
+    ...(isStream(state) && groups[0] && state.config.partitions <= MOST_LANES
+      ? ([
+          {
+            role: groupRole(groups[0].index),
+            shape: 'square',
+            label: text('message-queue.bookmark'),
+            layer: 'cursors',
+            labelled: true,
+          },
+        ] as const)
+      : []),
   ];
 }
 
 export const concept: Own = {
   ...firstPicture,
-  draw: drawMessageQueue,
+  pictures,
+  impliedPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],
   model: messageQueue(),

@@ -8,11 +8,11 @@ import { linkMarks } from '../../scene/flat/links.ts';
 import { nodeMarks } from '../../scene/flat/nodes.ts';
 import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
-import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
+import type { Adjustment, FirstPictureOf, SettingValues, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/message-queue/settings.ts';
 import { firstWords } from '../../story/languages/en/message-queue.ts';
-import { MOST_LANES } from './layout.ts';
-import { drawSystem } from './message-queue.picture.ts';
+import { MOST_LANES } from './drawing/layout.ts';
+import { emptyPictures } from './pictures/empty.ts';
 import type { QueueMoment, Id } from './message-queue.types.ts';
 
 /** Caps replica counts, warning only about non-default values, and drops malformed groups. */
@@ -66,6 +66,39 @@ function defaultName(id: string): string {
   return id.startsWith('p') ? (PRODUCERS[Number(id.slice(1)) - 1] ?? id) : id.startsWith('b') ? `br${id.slice(1)}` : id;
 }
 
+function plainName(id: string, text: QueueMoment['text'], state: QueueState, { picture }: SettingValues) {
+  const { config, brokers, producers, groups } = state;
+  // Beside brokers, a lane has no room for words. Nor do many nodes of a kind.
+  const isWhole = picture === 'whole' || picture === 'auto';
+  if (id.startsWith('P') ? isWhole : id.startsWith('g') && state.members.size > 6) return undefined;
+  const [, kind, number = '', member] = /^([Pbpg])(\d+)(?:-(\d+))?$/.exec(id) ?? [];
+  const numbered = (role: 'broker' | 'producer' | 'consumer', count: number, suffix = number): string =>
+    text(`role.${role}`) + (count > 1 ? ` ${suffix}` : '');
+  if (kind === 'b' && brokers.size <= 3) return numbered('broker', brokers.size);
+  if (kind === 'p' && producers.size <= 2) return numbered('producer', producers.size);
+  if (kind === 'P' && config.mode === 'stream')
+    return Number(number) < config.partitions
+      ? text('message-queue.partition', { number })
+      : text('message-queue.output-lane');
+  if (kind !== 'g') return undefined;
+  if (groups.size === 1) return numbered('consumer', [...groups.values()][0]!.nextMember - 1, member);
+  const isAlone = [...groups.values()].every(({ nextMember }) => nextMember <= 2);
+  return numbered('consumer', groups.size, defaultName(id).slice(0, isAlone ? 1 : undefined));
+}
+
+/** The calmer stories have fewer nodes, so they are for markup that cannot refer to the missing ones. */
+function intro(settings: ValuesOf<typeof own>, isWritten: (setting: string) => boolean): string {
+  const { mode, names, bodies, hide, producers, brokers } = settings;
+  if (isWritten('picture')) return 'intro';
+  if (mode === 'queue')
+    return ['names', 'bodies', 'hide', 'replicationFactor', 'minInsyncReplicas'].some(isWritten)
+      ? 'intro'
+      : 'redelivery';
+  const needsAll = (list: string): boolean =>
+    /g[23]-|consumer-|\b[BC]1\b/i.test(list) || list.split(',').length > producers + brokers + 3;
+  return [names, bodies, hide].some(needsAll) ? 'intro' : 'consumer-failover';
+}
+
 /** The topic and how it is partitioned. */
 function subtitle({ state: { config }, text }: Pick<QueueMoment, 'state' | 'text'>): string {
   const { topic, partitions, replicationFactor: replicas } = config;
@@ -87,16 +120,18 @@ export const firstPicture: FirstPictureOf<QueueConfig, QueueState, { settings: t
   configure: queueConfig,
   reconcile,
   scenarios: queueScenarios,
+  intro,
+  titles: ({ mode }, text) => (mode === 'queue' ? { heading: text('message-queue.title-queue') } : {}),
   // Queues, single-partition replica lanes and partition bands need the full element.
   covers: (settings) => settings['mode'] !== 'queue' && settings.partitions > 1 && settings.partitions <= MOST_LANES,
-  draw: (moment, picture) => {
-    drawSystem(moment, picture);
-  },
+  pictures: emptyPictures,
+  impliedPicture: () => 'partitions',
   layers: ['dead-letters', 'groups', 'replicas', 'cursors', 'results', 'cause'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.producers.keys(), ...state.brokers.keys(), ...state.members.keys()],
   defaultName,
+  plainName,
   // If a group has a one-letter name other than its default letter, its members use that name.
   givenName: (state, id) => {
     const member = state.members.get(id);

@@ -2,6 +2,7 @@
 import type { Message } from '../../models/message-queue/messages.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import type { Key, QueueMoment } from './message-queue.types.ts';
+import { isRebalancing } from './drawing/groups.ts';
 
 const words: { readonly [kind in Message['kind']]?: Key<'follow.'> } = {
   produce: 'record',
@@ -25,17 +26,21 @@ function label(message: Message, { text }: QueueMoment): string | undefined {
   return word && text(`message-queue.follow.${word}`);
 }
 
-function answers({ state, text, last }: QueueMoment): readonly Answer[] {
-  return [...state.members.values()].flatMap(({ id: node, up }): Answer[] => {
+function answers({ state, text, last }: QueueMoment, hasHandover?: boolean): readonly Answer[] {
+  // That callout takes the room beside the consumers.
+  if (hasHandover) return [];
+  return [...state.members.values()].flatMap(({ id: node, up, group }): Answer[] => {
     const data = last?.('mq.processed', (event) => event.node === node)?.data;
-    if (!up || !data) return [];
+    // A rebalance has a label of its own in the same place.
+    if (!up || !data || isRebalancing(state, group)) return [];
     const { offset, effect } = data;
     // Matches the number on the record's tile.
     const number = typeof offset === 'number' ? offset : String(effect).slice(1);
+    const brief = `#${number}`;
     return [
-      { node, text: text('message-queue.follow.processed', { number: `#${number}` }), outcome: 'ok', side: 'above' },
+      { node, text: text('message-queue.follow.processed', { number: brief }), brief, outcome: 'ok', side: 'above' },
     ];
   });
 }
 
-export const following: Following<QueueMoment, Message> = { label, answers };
+export const following: Following<QueueMoment, Message, boolean | undefined> = { label, answers };

@@ -6,7 +6,7 @@ import { leadingReplica, memberState, stateOfRecord } from '../../models/message
 import { recordAt } from '../../models/message-queue/partition-log.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { carried } from './message-sentence.ts';
-import { laneName, laneValues } from './picture-helpers.ts';
+import { laneName, laneValues } from './lane-names.ts';
 import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
 import type { Key, QueueMoment } from './message-queue.types.ts';
 

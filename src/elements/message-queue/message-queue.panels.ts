@@ -1,7 +1,8 @@
 /** The message queue's cards and table. Lazy-loaded after the first render. */
 import { groupReadout, lagOf, partitionReadout, readouts as readoutsOf } from '../../models/message-queue/measures.ts';
 import type { Card, Table } from '../../story/concept.ts';
-import { groupRole, laneName } from './picture-helpers.ts';
+import { groupRole } from './drawing/groups.ts';
+import { laneName } from './lane-names.ts';
 import { facts, lagInAll, membersOf } from './message-queue.words.ts';
 import type { Id, QueueMoment } from './message-queue.types.ts';
 

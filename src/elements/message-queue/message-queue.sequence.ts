@@ -4,8 +4,27 @@ import type { QueueState } from '../../models/message-queue/cluster.ts';
 import type { Message } from '../../models/message-queue/messages.ts';
 import { roleWhileUp } from '../../story/notation.ts';
 import type { MessageStyle, Notation } from '../../story/notation.ts';
-import { groupRole } from './picture-helpers.ts';
-import { looksOf } from './packets.ts';
+import { groupRole } from './drawing/groups.ts';
+import { looksOf } from './drawing/packets.ts';
+
+/** The labels of the messages that look the same whatever they hold: the steps of a rebalance, and routine ones. */
+const story: Labels = { 'join-group': 'join', 'leave-group': 'leave', close: 'leave', 'sync-reply': 'assignment' };
+const routine: Labels = {
+  commit: 'commit',
+  'broker-heartbeat': 'heartbeat',
+  'group-heartbeat': 'heartbeat',
+  fetch: 'fetch',
+  consume: 'fetch',
+  receive: 'fetch',
+  metadata: 'metadata',
+};
+
+type Labels = { readonly [kind in Message['kind']]?: MessageStyle['label'] };
+
+function fixedStyle(kind: Message['kind']): Omit<MessageStyle, 'role'> {
+  const label = story[kind] ?? routine[kind] ?? (kind.endsWith('-reply') ? 'response' : 'request');
+  return { weight: kind in story ? 'story' : 'routine', label };
+}
 
 /** @param hasPacket - Whether the diagram draws the message. It leaves out empty replies. */
 function styleOf(message: Message, hasPacket: boolean): Omit<MessageStyle, 'role'> {
@@ -27,29 +46,11 @@ function styleOf(message: Message, hasPacket: boolean): Omit<MessageStyle, 'role
       return message.ok
         ? { weight: 'routine', label: 'ack', exchange: `${message.message}` }
         : { weight: 'story', label: 'rejected' };
-    case 'join-group':
-      return { weight: 'story', label: 'join' };
-    case 'leave-group':
-    case 'close':
-      return { weight: 'story', label: 'leave' };
-    case 'sync-reply':
-      return { weight: 'story', label: 'assignment' };
-    case 'commit':
-      return { weight: 'routine', label: 'commit' };
     case 'end-transaction':
     case 'write-marker':
       return { weight: 'traffic', label: message.commit ? 'commit' : 'abort' };
-    case 'broker-heartbeat':
-    case 'group-heartbeat':
-      return { weight: 'routine', label: 'heartbeat' };
-    case 'fetch':
-    case 'consume':
-    case 'receive':
-      return { weight: 'routine', label: 'fetch' };
-    case 'metadata':
-      return { weight: 'routine', label: 'metadata' };
     default:
-      return { weight: 'routine', label: message.kind.endsWith('-reply') ? 'response' : 'request' };
+      return fixedStyle(message.kind);
   }
 }
 

@@ -6,7 +6,8 @@ import { memberState } from '../../models/message-queue/lanes.ts';
 import { lagOf, readouts as readoutsOf } from '../../models/message-queue/measures.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
-import { isRebalancing, laneName, laneValues } from './picture-helpers.ts';
+import { isRebalancing } from './drawing/groups.ts';
+import { laneName, laneValues } from './lane-names.ts';
 import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
 
 /** How long a loss or duplicate counts as recent, in µs. */

@@ -1,6 +1,6 @@
 /** One-line descriptions of messages. */
 import type { Message } from '../../models/message-queue/messages.ts';
-import { laneName, laneValues } from './picture-helpers.ts';
+import { laneName, laneValues } from './lane-names.ts';
 import type { QueueMoment } from './message-queue.types.ts';
 
 type Words = Pick<QueueMoment, 'text' | 'name'>;

@@ -19,7 +19,7 @@ describe('ds-network-partition', () => {
   afterEach(() => element?.remove());
 
   it('has two primaries during the partition, and a conflict after it heals', () => {
-    element = make();
+    element = make({ scenario: 'default' });
     element.seek(5_000);
     assert.deepEqual(element.readouts['primaries'], ['n1', 'n3']);
     element.seek(9_000);

@@ -41,6 +41,11 @@ const written = (state: PartitionState, value: string): number =>
       (node) => tilesOf(node).find((tile) => tile.value === value)?.timestamp ?? Number.NEGATIVE_INFINITY,
     ),
   );
+const hasLostOne = (state: PartitionState): boolean =>
+  isWhole(state) &&
+  state.config.resolve === 'lww' &&
+  state.stats.lostUpdates > 0 &&
+  all(state).every(({ durable }) => durable.incarnation === 0);
 
 const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   agree: ({ state }) => isCalm(state) && one(state) && /^1?$/.test(heldAnywhere(state)),
@@ -129,6 +134,25 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   up: ({ state }) => state.flapping !== null && state.wall === null,
   again: ({ state }) => state.flapping !== null && state.stats.conflicts > 0,
   stays: ({ state }) => isCalm(state) && one(state),
+  'one-primary': ({ state }) => isCalm(state) && one(state),
+  silence: ({ state: { wall } }) => wall?.kind === 'full',
+  uneven: ({ state: { wall } }) => wall?.kind === 'one-way' || wall?.kind === 'partial',
+  'two-primaries': ({ state }) =>
+    state.wall?.kind === 'full' && state.wall.sides.every((_, at) => leaders(state, at).length > 0),
+  disagree: ({ state }) =>
+    writableNodes(state).length === 2 && new Set(writableNodes(state).map((node) => held(node, 'price'))).size === 2,
+  'needs-majority': ({ state: { wall, config } }) => wall?.kind === 'full' && config.policy === 'quorum',
+  fenced: ({ state }) => all(state).some(({ up, fencedBy }) => !up && fencedBy !== null),
+  'needs-lock': ({ state: { wall, config } }) => wall !== null && config.policy === 'fencing-token',
+  conflict: ({ state }) => isWhole(state) && state.config.resolve === 'siblings' && state.stats.conflicts > 0,
+  'one-lost': ({ state }) => hasLostOne(state),
+  'older-wins': ({ state, last }) =>
+    hasLostOne(state) &&
+    all(state).every((node) => held(node, 'price') === '€12') &&
+    last?.('partition.write', ({ data }) => data['accepted'] === true)?.data['value'] === '€8',
+  merged: ({ state }) => isCalm(state) && state.config.resolve === 'crdt',
+  heartbeats: ({ state }) => isCalm(state),
+  'dead-or-cut': ({ state: { wall } }) => wall?.kind === 'full',
 };
 
 export const captions: { readonly [text: string]: Holds } = Object.fromEntries(

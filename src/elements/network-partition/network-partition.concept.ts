@@ -9,11 +9,13 @@ import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/network-partition.ts';
-import { isParted } from './network-partition.picture.ts';
+import { isParted } from './drawing/ground.ts';
+import { drawMessages } from './drawing/messages.ts';
+import { rivalsOf } from './drawing/rivals.ts';
 import { firstPicture } from './network-partition.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './network-partition.words.ts';
 import { following } from './network-partition.following.ts';
-import { keyShown } from './tiles.ts';
+import { keyShown } from './drawing/tiles.ts';
 import type { NetworkPartitionAction } from '../../models/network-partition/actions.ts';
 import type { settings } from '../../models/network-partition/settings.ts';
 import type { PartitionMoment, Id } from './network-partition.types.ts';
@@ -25,7 +27,6 @@ type Own = ConceptOf<
 >;
 
 const nodes = (state: PartitionState): readonly PartitionNode[] => [...state.nodes.values()];
-const parted = (state: PartitionState): boolean => isParted(state);
 
 /** An action that starts a partition of this kind between the configured sides. */
 const cutVerb = (kind: Kind): Own['actions'][number] => ({
@@ -35,7 +36,7 @@ const cutVerb = (kind: Kind): Own['actions'][number] => ({
     label: `network-partition.cut.${kind}`,
     args: { kind },
     icon: 'cut',
-    when: (state) => !parted(state) && state.config.partition.length > 1,
+    when: (state) => !isParted(state) && state.config.partition.length > 1,
   },
 });
 
@@ -44,7 +45,7 @@ const actions: Own['actions'] = [
     action: 'heal',
     label: 'action.heal',
     needs: 'nothing',
-    verb: { label: 'network-partition.heal', icon: 'heal', when: parted },
+    verb: { label: 'network-partition.heal', icon: 'heal', when: isParted },
   },
   {
     action: 'fence',
@@ -54,7 +55,7 @@ const actions: Own['actions'] = [
       label: 'network-partition.fence-primary',
       target: 'primary',
       icon: 'bolt',
-      when: (state) => parted(state) && primariesOf(state).length > 1,
+      when: (state) => isParted(state) && primariesOf(state).length > 1,
     },
   },
   {
@@ -77,6 +78,16 @@ const actions: Own['actions'] = [
   cutVerb('one-way'),
   cutVerb('partial'),
   cutVerb('flapping'),
+  {
+    action: 'crash',
+    appears: 'bar',
+    verb: {
+      label: 'network-partition.crash',
+      target: 'n1',
+      icon: 'bolt',
+      when: (state) => state.config.partition.length < 2 && nodes(state)[0]!.up,
+    },
+  },
   { action: 'cut', label: 'action.cut', needs: 'groups' },
   {
     action: 'write',
@@ -154,10 +165,13 @@ const events: Own['events'] = new Map<string, EventSpec<PartitionState, NetworkP
   ...faultEvents(say, ['crash', 'freeze', 'slow']),
 ]);
 
-function legend({ text }: PartitionMoment): ReturnType<Own['legend']> {
+function legend(moment: PartitionMoment): ReturnType<Own['legend']> {
+  const { text } = moment;
+  // While two writes are compared, one store stands for both nodes. Their entries stay, so that the legend holds still.
+  const ofNodes = { labelled: true, ...(rivalsOf(moment) && { layer: 'stamps' }) };
   return [
-    { role: 'acting-primary', label: text('role.primary'), labelled: true },
-    { role: 'replica', label: text('role.replica'), labelled: true },
+    { role: 'acting-primary', label: text('role.primary'), ...ofNodes },
+    { role: 'replica', label: text('role.replica'), ...ofNodes },
     { role: 'client', label: text('role.client') },
     { role: 'version-a', label: text('network-partition.legend.a'), layer: 'sides' },
     { role: 'version-b', label: text('network-partition.legend.b'), layer: 'sides' },
@@ -171,6 +185,7 @@ export const concept: Own = {
   model: networkPartition(),
   actions,
   events,
+  drawLive: drawMessages,
   following,
   legend,
   facts,

@@ -12,7 +12,7 @@ import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/network-partition/settings.ts';
 import { firstWords } from '../../story/languages/en/network-partition.ts';
-import { drawPartition } from './network-partition.picture.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { Id, Key, PartitionMoment } from './network-partition.types.ts';
 
 /** A partition needs two non-empty sides, and `crdt` needs `resolve="crdt"`. */
@@ -62,11 +62,20 @@ export const firstPicture: FirstPictureOf<PartitionConfig, PartitionState, { set
   configure: partitionConfig,
   reconcile,
   scenarios: partitionScenarios,
-  draw: drawPartition,
+  intro: (_, isWritten) =>
+    ['names', 'bodies', 'picture', 'partition', 'kind', 'policy', 'clockSkew'].some(isWritten)
+      ? 'intro-custom'
+      : 'intro',
+  pictures,
+  impliedPicture,
   layers: ['heartbeats', 'epochs', 'clocks', 'stamps', 'majority', 'sides'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.nodes.keys()],
   defaultName: (id, text) => (services.has(id) ? text(`network-partition.${services.get(id)!}`) : id),
+  plainName: (id, text, _, { scenario }) =>
+    /^[nc]\d/.test(id) && String(scenario).startsWith('intro')
+      ? text(`network-partition.${id[0] === 'n' ? 'server' : 'client'}`, { number: id[1]! })
+      : undefined,
   strings: firstWords,
 };

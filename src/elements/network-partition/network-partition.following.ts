@@ -2,11 +2,12 @@
 import type { Message } from '../../models/network-partition/messages.ts';
 import type { PartitionNode } from '../../models/network-partition/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
-import { shows } from '../../story/picture/layers.ts';
+import { shows, showsNode } from '../../story/picture/layers.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { binOf, entryOf, lossAt } from './cards.ts';
-import { settledOf } from './conflict.ts';
-import { layoutAt } from './layout.ts';
+import { clientAnswer } from './drawing/answers.ts';
+import { binOf, entryOf, lossAt } from './drawing/cards.ts';
+import { placeOf } from './drawing/layout.ts';
+import type { Layout } from './drawing/layout.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 
 function label(message: Message, { text, name }: PartitionMoment): string | undefined {
@@ -18,73 +19,60 @@ function label(message: Message, { text, name }: PartitionMoment): string | unde
   return text(`network-partition.message.${message.kind}`);
 }
 
-function clientAnswer({ state, text, name, last }: PartitionMoment, node: string): Answer[] {
-  const event = last?.('partition.write', ({ peer }) => peer === node);
-  if (!event || state.clients.get(node)!.outstanding.size > 0) return [];
-  // The client may have timed out while the reply is still on its way.
-  if ([...state.network.inFlight.values()].some(({ message }) => message.to === node)) return [];
-  const at = { node } as const;
-  // A partition soon pushes the reply out of the network's short list of lost messages.
-  const isLost =
-    state.network.lost.some(({ message, sentUs }) => message.to === node && sentUs >= event.timeUs) ||
-    (last?.('partition.vanished', ({ peer }) => peer === node)?.seq ?? -1) > event.seq;
-  if (isLost) return [{ ...at, text: text('follow.no-answer'), outcome: 'fail' }];
-  // If the list no longer reaches back to the write, only a client that never timed out is sure to have its reply.
-  if ((state.network.lost[0]?.lostUs ?? 0) > event.timeUs && state.stats.sides.get(node)!.unanswered > 0) return [];
-  const { key, value, accepted, reason } = event.data;
-  const entry = `${keyName(name, String(key))}=${String(value)}`;
-  // A write to a set changes one element, and does not replace the value.
-  if (accepted && state.config.resolve === 'crdt' && state.config.crdt === 'or-set')
-    return [{ ...at, text: text('network-partition.follow.changed', { value: String(value) }), outcome: 'ok' }];
-  if (accepted) return [{ ...at, text: text('network-partition.follow.saved', { entry }), outcome: 'ok' }];
-  const brief = text('follow.refused-short');
-  const hasNoPrimary = reason === 'no-primary' || reason === 'no-quorum';
-  const why = text('follow.refused', { reason: text('network-partition.follow.no-primary') });
-  return [{ ...at, text: hasNoPrimary ? why : brief, brief, outcome: 'fail' }];
-}
-
-/** Whether the client has heard that its last write was refused. */
-export const isRefused = (moment: PartitionMoment, client: string): boolean =>
-  clientAnswer(moment, client).some(({ brief }) => brief === moment.text('follow.refused-short'));
-
 /** One answer is a callout. Several are plain text, which goes on the cliff, because the chasm is beside the clients. */
-function clientAnswers(moment: PartitionMoment): Answer[] {
-  const answers = [...moment.state.clients.keys()].flatMap((id) => clientAnswer(moment, id));
-  if (answers.length < 2) return answers;
-  const { isFacing, places, front } = layoutAt(moment);
-  if (isFacing) return answers;
-  // The votes of three nodes leave no room on the cliff, so a refusal goes first.
-  const refusal = moment.state.nodes.size === 3 && answers.find(({ outcome }) => outcome === 'fail');
-  if (refusal) return [refusal];
-  return answers.map((answer) => ({ ...answer, at: { x: 0.85 * places.get(answer.node)!.x, y: -0.95, z: front } }));
+function onCliff(answers: readonly Answer[], layout: Layout): readonly Answer[] {
+  if (answers.length < 2 || layout.isFacing) return answers;
+  return answers.map((answer) => ({
+    ...answer,
+    at: { x: 0.7 * placeOf(layout, answer.node).x, y: -0.95, z: layout.front },
+  }));
 }
 
-function nodeAnswer(moment: PartitionMoment, { id: node, up, fencedBy, volatile }: PartitionNode): Answer[] {
-  const { text, name } = moment;
+function nodeAnswer(
+  moment: PartitionMoment,
+  layout: Layout,
+  { id: node, up, fencedBy, volatile }: PartitionNode,
+): Answer[] {
+  const { state, text, name } = moment;
   if (!up)
-    return fencedBy === null
+    // Among many nodes on a phone, its caption has to say it.
+    return fencedBy === null || (moment.tall && state.nodes.size > 5)
       ? []
       : [{ node, text: text('network-partition.follow.fenced', { name: name(fencedBy) }), outcome: 'fail' }];
   const loss = lossAt(moment, node);
   if (loss) {
     const entry = entryOf(loss);
-    const bin = binOf(moment, layoutAt(moment));
+    const bin = binOf(moment, layout);
     const at = bin && entryOf(bin.loss) === entry ? bin.top : undefined;
     return [{ node, at, text: text('network-partition.follow.discarded', { entry }), outcome: 'fail' }];
   }
   if (volatile.suspects.size === 0 || !shows(moment, 'heartbeats')) return [];
-  const names = [...volatile.suspects].map(name).join(text.comma);
-  return [{ node, text: text('network-partition.follow.silent', { names }), outcome: 'warn' }];
+  const names = [...state.nodes.keys()].flatMap((id) => (volatile.suspects.has(id) ? name(id) : [])).join(text.comma);
+  const brief = text('network-partition.follow.silence');
+  return [{ node, text: text('network-partition.follow.silent', { names }), brief, outcome: 'warn' }];
 }
 
-export const following: Following<PartitionMoment, Message> = {
+/** Of the nodes that would say the same, only the one at the back does. It has the sky above it. */
+function nodeAnswers(moment: PartitionMoment, layout: Layout): readonly Answer[] {
+  const all = [...moment.state.nodes.values()]
+    .filter(({ id }) => showsNode(moment, id))
+    .sort((a, b) => placeOf(layout, a.id).z - placeOf(layout, b.id).z)
+    .flatMap((node) => nodeAnswer(moment, layout, node));
+  const gistOf = ({ text, brief = text }: Answer): string => (moment.tall ? brief : text);
+  return all.filter((answer) => answer === all.find((each) => gistOf(each) === gistOf(answer)));
+}
+
+export const following: Following<PartitionMoment, Message, Layout> = {
   label,
-  answers(moment) {
+  answers(moment, layout) {
     // The comparison has a callout of its own.
-    if (settledOf(moment)) return [];
-    const ofNodes = [...moment.state.nodes.values()].flatMap((node) => nodeAnswer(moment, node));
-    // Only a single answer becomes the callout, so a value in the bin goes first.
-    const binned = ofNodes.find(({ at }) => at);
-    return binned ? [binned] : [...clientAnswers(moment), ...ofNodes];
+    if (layout.rivals) return [];
+    const ofNodes = nodeAnswers(moment, layout);
+    const ofClients = [...moment.state.clients.keys()].flatMap((id) => clientAnswer(moment, id));
+    // The votes of three nodes leave no room on the cliff, and a phone has none beside facing rows.
+    const isCrowded = layout.isFacing ? moment.tall : moment.state.nodes.size === 3;
+    // Only a single answer becomes the callout, so a value in the bin goes first, and then a refusal without room.
+    const first = ofNodes.find(({ at }) => at) ?? ofClients.find(({ outcome }) => isCrowded && outcome === 'fail');
+    return first ? [first] : [...onCliff(ofClients, layout), ...ofNodes];
   },
 };

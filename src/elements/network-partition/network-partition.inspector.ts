@@ -7,7 +7,8 @@ import { lockView, nodeView, tilesOf } from '../../models/network-partition/view
 import type { Inspection } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import { kindOf } from './message-sentence.ts';
-import { roleIdOf, roleOf, sideName } from './network-partition.picture.ts';
+import { sideName } from './drawing/ground.ts';
+import { roleIdOf, roleOf } from './drawing/nodes.ts';
 import type { NetworkPartitionAction } from '../../models/network-partition/actions.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
 

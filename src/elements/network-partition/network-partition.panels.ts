@@ -7,9 +7,10 @@ import { nodeView, tilesOf } from '../../models/network-partition/views.ts';
 import type { Card, Table } from '../../story/concept.ts';
 import { formatNumber } from '../../story/text/format.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { roleIdOf, roleOf, sideName } from './network-partition.picture.ts';
+import { sideName } from './drawing/ground.ts';
+import { roleIdOf, roleOf } from './drawing/nodes.ts';
 import { facts } from './network-partition.words.ts';
-import { keyShown } from './tiles.ts';
+import { keyShown } from './drawing/tiles.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 
 export { captions } from './network-partition.captions.ts';

@@ -3,7 +3,8 @@ import type { Message } from '../../models/network-partition/messages.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { clientsLane, roleWhileUp } from '../../story/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
-import { looksOf, roleOf } from './network-partition.picture.ts';
+import { looksOf } from './drawing/messages.ts';
+import { roleOf } from './drawing/nodes.ts';
 
 function nodeLane(node: PartitionNode): Lane {
   const role = roleOf(node);
@@ -60,7 +61,7 @@ export const notation: Notation<PartitionState, Message> = {
     ...serviceLanes(state),
   ],
   message: (message, { nodes }) => ({
-    role: looksOf(message, nodes.get(message.from)?.volatile.role === 'primary' ? 'primary' : 'replica').role,
+    role: looksOf({ nodes }, message).role,
     ...styleOf(message),
   }),
   // A node's power switch is drawn on the node's own lifeline.

@@ -11,7 +11,7 @@ import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { allOf } from '../../story/text/lists.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { keyShown } from './tiles.ts';
+import { keyShown } from './drawing/tiles.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
 
 const nodesOf = ({ nodes }: PartitionState): readonly PartitionNode[] => [...nodes.values()];

@@ -9,6 +9,7 @@ describeFigure('ds-observability', DsObservability, { labels: 'route:4' });
 function make(attributes: { readonly [name: string]: string } = {}): DsObservability {
   const element = document.createElement('ds-observability');
   element.setAttribute('paused', '');
+  element.setAttribute('scenario', 'default');
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
   document.body.append(element);
   return element;

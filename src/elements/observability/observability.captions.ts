@@ -4,7 +4,7 @@ import { durationOf, slowTraceUs } from '../../models/observability/durations.ts
 import { productOf } from '../../models/observability/series.ts';
 import type { AlertName, ObservabilityState, Service } from '../../models/observability/state.ts';
 import { rootCauseOf } from '../../models/observability/views.ts';
-import { followedIn } from './lanes.ts';
+import { followedIn } from './drawing/columns.ts';
 import type { Id, ObservingMoment } from './observability.types.ts';
 
 type Holds = (moment: ObservingMoment) => boolean;
@@ -24,7 +24,12 @@ const on =
     const service = state.services.get(id);
     return service?.up === true && is(service);
   };
-const isSlowAtTimes = on('s5', ({ slow }) => slow.factor > 1 && slow.share < 1);
+const lastId = ({ services }: ObservabilityState): string => `s${services.size}`;
+const onLast =
+  (is: (service: Service) => boolean): Holds =>
+  (moment) =>
+    on(lastId(moment.state), is)(moment);
+const isSlowAtTimes: Holds = ({ state }) => all(state).some(({ up, slow }) => up && slow.factor > 1 && slow.share < 1);
 const hasUser = ({ config }: ObservabilityState): boolean => config.labels.some(({ name }) => name === 'user');
 const areWhole: Holds = ({ state }) => all(state).every(({ strips }) => !strips);
 
@@ -70,4 +75,20 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'observability.note.read-the-log': leadsToLog(true),
   'observability.note.backpressure': ({ state: { collector } }) => collector.up && collector.slow > 1,
   'observability.note.catches-up': ({ state }) => collects(state) && state.stats.dropped > 0,
+  'observability.note.reports': ({ state }) => collects(state) && state.config.sampling > 0,
+  'observability.note.lines': ({ state }) => collects(state),
+  'observability.note.counts': ({ state }) => collects(state),
+  'observability.note.spans': areWhole,
+  'observability.note.same-id': (moment) => areWhole(moment) && moment.state.config.logFormat === 'json',
+  'observability.note.slows': onLast(({ slow }) => slow.factor > 1),
+  'observability.note.some-slow': onLast(({ slow }) => slow.factor > 1 && slow.share === 0.2),
+  'observability.note.alert': ({ state }) => fires(state, 'HighLatency'),
+  'observability.note.not-where': ({ state }) => fires(state, 'HighLatency'),
+  'observability.note.warning': ({ state }) =>
+    state.stores.logs.some(({ service, severity }) => service === lastId(state) && severity === 'WARN'),
+  'observability.note.slow-span': ({ state }) =>
+    [...state.stores.traces.values()].map(rootCauseOf).some((span) => span?.service === lastId(state) && !span.error),
+  'observability.note.fast-again': ({ state }) => isWell(state),
+  'observability.note.one-in-ten': ({ state }) => state.config.sampling === 0.1,
+  'observability.note.rest-lost': ({ state }) => state.config.sampling < 1,
 };

@@ -3,10 +3,11 @@ import { observabilityExports } from '../../models/observability/exporters/expor
 import { observability } from '../../models/observability/model.ts';
 import type { ObservabilityConfig, ObservabilityState } from '../../models/observability/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/observability.ts';
+import { drawMessages } from './drawing/messages.ts';
 import { firstPicture } from './observability.first-picture.ts';
 import { facts, readouts, sentence } from './observability.words.ts';
 import { shortId } from './short-id.ts';
@@ -14,6 +15,9 @@ import { following } from './observability.following.ts';
 import type { ObservabilityAction } from '../../models/observability/actions.ts';
 import type { settings } from '../../models/observability/settings.ts';
 import type { Id, Key, ObservingMoment } from './observability.types.ts';
+import { choosePicture } from '../../story/picture/choose-picture.ts';
+import { hasCollector, hasServices, lanesInFocus } from './drawing/layout.ts';
+import { roleOfLane } from './drawing/columns.ts';
 
 type Own = ConceptOf<
   ObservabilityConfig,
@@ -35,6 +39,24 @@ const isUnwell = (state: ObservabilityState): boolean => {
 };
 
 const actions: Own['actions'] = [
+  // Without traffic, a slow service would leave no signal.
+  {
+    action: 'request',
+    appears: 'bar',
+    verb: {
+      label: 'observability.request',
+      when: ({ config, recording }) => config.requestRate === 0 && recording.length === 0,
+    },
+  },
+  {
+    action: 'set',
+    appears: 'bar',
+    verb: {
+      label: 'observability.sample-all',
+      args: { name: 'sampling', value: 1 },
+      when: (state) => state.config.sampling < 1,
+    },
+  },
   {
     action: 'slow',
     label: 'action.slow',
@@ -42,7 +64,7 @@ const actions: Own['actions'] = [
     verb: {
       label: 'observability.slow-query',
       target: 'last',
-      args: { factor: 12, share: 0.2 },
+      args: { factor: 20 },
       icon: 'bolt',
       when: (state) => !isUnwell(state),
     },
@@ -66,15 +88,6 @@ const actions: Own['actions'] = [
       label: 'observability.sample-less',
       args: { name: 'sampling', value: 0.1 },
       when: (state) => state.config.sampling === 1,
-    },
-  },
-  {
-    action: 'set',
-    appears: 'bar',
-    verb: {
-      label: 'observability.sample-all',
-      args: { name: 'sampling', value: 1 },
-      when: (state) => state.config.sampling < 1,
     },
   },
   { action: 'fail', label: 'observability.fail', needs: 'node' },
@@ -143,12 +156,14 @@ const events: Own['events'] = new Map<string, EventSpec<ObservabilityState, Obse
   ...faultEvents(say, ['crash'], ['slow']),
 ]);
 
-function legend({ text }: ObservingMoment): ReturnType<Own['legend']> {
-  return (['service', 'collector', 'log', 'metric', 'span'] as const).map((role) => ({
-    role,
-    labelled: role !== 'service',
-    label: text(`role.${role}`),
-  }));
+function legend(given: ObservingMoment): ReturnType<Own['legend']> {
+  const moment = choosePicture(concept, given as Moment<ObservabilityState>).moment as ObservingMoment;
+  const roles = [
+    ...(hasServices(moment) ? (['service'] as const) : []),
+    ...(hasCollector(moment) ? (['collector'] as const) : []),
+    ...lanesInFocus(moment).map((lane) => roleOfLane[lane]),
+  ];
+  return roles.map((role) => ({ role, labelled: role !== 'service', label: moment.text(`role.${role}`) }));
 }
 
 export const concept: Own = {
@@ -158,6 +173,7 @@ export const concept: Own = {
   model: observability(),
   actions,
   events,
+  drawLive: drawMessages,
   following,
   legend,
   facts,

@@ -14,9 +14,10 @@ import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/observability/settings.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
-import { followedIn } from './lanes.ts';
-import { drawObserving } from './observability.picture.ts';
+import { followedIn } from './drawing/columns.ts';
+import { layers } from './drawing/layers.ts';
 import type { ObservingMoment, Id } from './observability.types.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 
 const usual = serviceNames(own.services.fallback);
 
@@ -27,22 +28,11 @@ function reconcile({ labels, services }: ValuesOf<typeof own>): readonly Adjustm
   const found: Adjustment<Id, keyof typeof own>[] = [];
   if ((parseList(String(services)).value?.length ?? 0) < names.length)
     found.push({ name: 'services' as const, used: names.join(','), reason: 'observability.error.too-few-services' });
+  const used = capped(wanted).map(({ name, values }) => `${name}:${values}`);
   if (wanted.length < pieces(String(labels)).length)
-    found.push({
-      name: 'labels' as const,
-      used: capped(wanted)
-        .map(({ name, values }) => `${name}:${values}`)
-        .join(','),
-      reason: 'observability.error.invalid-labels',
-    });
+    found.push({ name: 'labels', used: used.join(','), reason: 'observability.error.invalid-labels' });
   else if (productOf(wanted) > productLimit)
-    found.push({
-      name: 'labels' as const,
-      used: capped(wanted)
-        .map(({ name, values }) => `${name}:${values}`)
-        .join(','),
-      reason: 'observability.error.too-many-series',
-    });
+    found.push({ name: 'labels', used: used.join(','), reason: 'observability.error.too-many-series' });
   return found;
 }
 
@@ -69,8 +59,11 @@ export const firstPicture: FirstPictureOf<ObservabilityConfig, ObservabilityStat
   configure: observabilityConfig,
   reconcile,
   scenarios: observabilityScenarios,
-  draw: drawObserving,
-  layers: ['logs', 'lines', 'metrics', 'histogram', 'traces', 'waterfall', 'durations', 'collector', 'culprit'],
+  // These settings may refer to the default services.
+  intro: (_, isWritten) => (['names', 'bodies', 'picture', 'look'].some(isWritten) ? 'intro-full' : 'intro'),
+  pictures,
+  impliedPicture,
+  layers,
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.services.keys(), collectorId],

@@ -8,7 +8,7 @@ import { isOverloaded } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
 import { foldedServiceOf, requestsIn } from '../../models/observability/span-tree.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
-import { followedIn } from './lanes.ts';
+import { followedIn } from './drawing/columns.ts';
 import { shortId } from './short-id.ts';
 import type { ObservingMoment, SentenceKey } from './observability.types.ts';
 
@@ -24,7 +24,7 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
   const read = observabilityReadouts(state, nowUs);
   const followed = followedIn(state, moment.selected);
   const alert = read.alerts.includes('HighLatency');
-  return [
+  const latencies = [
     { label: text('observability.p50'), value: inMs(read.latencyP50, moment) },
     {
       label: text('observability.p95'),
@@ -32,6 +32,11 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
       ...(alert ? { role: 'warn' as const } : {}),
     },
     { label: text('observability.p99'), value: inMs(read.latencyP99, moment) },
+  ];
+  // That picture shows no trace ids.
+  if (moment.settings.picture === 'signals') return latencies;
+  return [
+    ...latencies,
     followed === null
       ? { label: text('observability.kept'), value: percent(read.tracesKeptShare, moment) }
       : { label: text('observability.followed'), value: shortId(followed.traceId), role: 'span' },

@@ -9,7 +9,7 @@ import { DsDiagram } from '../base/diagram.ts';
 import type { SelectDetail } from '../base/events.ts';
 import { setting } from '../../story/settings/settings.ts';
 import type { SettingProperties } from '../../story/settings/settings.ts';
-import { islandOf, islands } from './islands.ts';
+import { islandOf, islands } from './drawing/islands.ts';
 import { concept } from './overview.concept.ts';
 import { settings as own } from '../../models/overview/settings.ts';
 

@@ -2,9 +2,11 @@
 import type { OverviewState } from '../../models/overview/state.ts';
 import { regionOf } from '../../models/overview/topology.ts';
 import { readoutsOf } from '../../models/overview/readouts.ts';
-import { isCut } from './overview.picture.ts';
+import { isCut } from './drawing/archipelago.ts';
 import { shareWithoutOwner } from './overview.words.ts';
 import type { Id, OverviewMoment } from './overview.types.ts';
+import { isOpen } from '../../models/overview/shop.ts';
+import { followedRequest } from './followed-request.ts';
 
 type Holds = (moment: OverviewMoment) => boolean;
 
@@ -41,4 +43,13 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'overview.note.cascade': ({ state }) =>
     state.capacity > 0 && state.up.some((up, node) => up === 0 && state.served[node]! > state.capacity),
   'overview.note.calm': ({ state }) => state.stats.crashes === 0,
+  'overview.note.routed': ({ state }) => state.upCount > 0,
+  'overview.note.crashed': ({ state }) => state.stats.crashes > 0,
+  'overview.note.survived': (moment) => {
+    const request = followedRequest(moment);
+    return request?.ok === true && request.path.length > 2;
+  },
+  'overview.note.unserved': (moment) => followedRequest(moment)?.ok === false,
+  'overview.note.open': ({ state: { shop } }) => shop !== undefined && isOpen(shop),
+  'overview.note.closed': ({ state: { shop } }) => shop?.up === false,
 };

@@ -8,8 +8,8 @@ import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
-import { isCut } from './overview.picture.ts';
-import { growth } from './lazy-shop.ts';
+import { isCut } from './drawing/archipelago.ts';
+import { growth } from './drawing/lazy-shop.ts';
 import { opening } from './opening.ts';
 import { firstPicture } from './overview.first-picture.ts';
 import { facts, readouts, sentence } from './overview.words.ts';
@@ -17,6 +17,7 @@ import type { OverviewAction } from '../../models/overview/actions.ts';
 import type { settings } from '../../models/overview/settings.ts';
 import type { Id, Key, OverviewMoment } from './overview.types.ts';
 import type { EventSentence } from '../../story/text/event-sentence.ts';
+import { SHOP } from '../../models/overview/shop.ts';
 
 type Own = ConceptOf<
   OverviewConfig,
@@ -25,6 +26,16 @@ type Own = ConceptOf<
 >;
 
 const actions: Own['actions'] = [
+  {
+    action: 'crash',
+    appears: 'bar',
+    verb: { label: 'overview.crash-shop', target: SHOP, icon: 'bolt', when: ({ shop }) => shop?.up === true },
+  },
+  {
+    action: 'recover',
+    appears: 'bar',
+    verb: { label: 'overview.restart', target: SHOP, icon: 'heal', when: ({ shop }) => shop?.up === false },
+  },
   {
     action: 'crash',
     label: 'action.crash',

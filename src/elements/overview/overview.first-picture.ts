@@ -13,7 +13,7 @@ import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.t
 import { settings as own } from '../../models/overview/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
 import { firstWords } from '../../story/languages/en/overview.ts';
-import { drawOverview } from './overview.picture.ts';
+import { pictures } from './pictures/index.ts';
 import type { OverviewMoment, Id } from './overview.types.ts';
 
 /** Caps `degree` at the number of other nodes, and `replicas` at the node count. */
@@ -52,7 +52,12 @@ export const firstPicture: FirstPictureOf<OverviewConfig, OverviewState, { setti
   configure: overviewConfig,
   reconcile,
   scenarios: overviewScenarios,
-  draw: drawOverview,
+  intro({ noControls, shop }, isWritten) {
+    // Without a frame, it is a page's backdrop, and has no captions to tell a story with.
+    if (noControls) return 'default';
+    return shop || ['names', 'bodies', 'hide', 'picture', 'degree'].some(isWritten) ? 'intro' : 'fault-tolerance';
+  },
+  pictures,
   marks: [nodeMarks, solidMarks, paintMarks],
   subtitle,
   nodes: (state) => [
@@ -60,5 +65,6 @@ export const firstPicture: FirstPictureOf<OverviewConfig, OverviewState, { setti
     ...(state.shop ? [SHOP] : []),
   ],
   defaultName: (id, text) => (id === SHOP ? text('overview.shop') : id.toUpperCase()),
+  plainName: (id, text) => (id === SHOP ? undefined : text('overview.machine', { number: id.slice(1) })),
   strings: { ...roleWords, ...firstWords },
 };

@@ -5,7 +5,7 @@ import type { OverviewState } from '../../models/overview/state.ts';
 import { isRunning } from '../../models/overview/state.ts';
 import { ownersOf } from '../../models/overview/topology.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
-import { isCut } from './overview.picture.ts';
+import { isCut } from './drawing/archipelago.ts';
 import type { OverviewMoment } from './overview.types.ts';
 
 /** Formats a fraction, such as `98.4%`, or a dash if unknown. */
@@ -13,7 +13,13 @@ export const percent = ({ text }: Pick<OverviewMoment, 'text'>, share: number | 
   share === null ? '–' : text('overview.percent', { value: Math.round(share * 1000) / 10 });
 
 export function facts(moment: OverviewMoment): readonly Fact[] {
-  const { state, nowUs, text } = moment;
+  const { state, nowUs, text, settings } = moment;
+  // The availability of the machines behind the shop would read as that of the shop.
+  if (state.shop && settings.picture === 'shop')
+    return [
+      { label: text('overview.customers'), value: text('{count}', { count: state.shop.served }) },
+      { label: text('overview.turned-away'), value: text('{count}', { count: state.shop.turnedAway }) },
+    ];
   const { nodesUp, measuredAvailability, predictedAvailability, requestsServed, requestsFailed } = readoutsOf(
     state,
     nowUs,

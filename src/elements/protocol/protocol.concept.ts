@@ -13,17 +13,20 @@ import type { ListedAction } from '../../story/action-spec.ts';
 import type { Card, Concept, Fact } from '../../story/concept.ts';
 import { viewCommands } from '../../story/markup/commands.ts';
 import { isOurs } from '../../story/markup/tags.ts';
+import { choosePicture } from '../../story/picture/choose-picture.ts';
 import type { SearchSpace } from '../../story/search/space.ts';
 import { faultActions } from '../../story/text/faults.ts';
 import { strings } from '../../story/languages/en/protocol.ts';
 import { describeTable, legendOf, titleOf } from './appearance.ts';
-import { sizeOf } from './layout.ts';
+import type { ProtocolMoment } from './appearance.ts';
+import { sizeOf } from './drawing/layout.ts';
 import { following } from './protocol.following.ts';
 import { inspect, table } from './protocol.panels.ts';
-import { draw, layers, marks } from './protocol.picture.ts';
+import { layers, marks } from './drawing/system.ts';
+import { impliedPicture, picturesOf } from './pictures/index.ts';
 import { isReserved } from './reserved-names.ts';
 import { notationOf } from './protocol.sequence.ts';
-import { events, factsOf, measuresOf, mistakes, readoutsOf, sentence, verdicts } from './protocol.words.ts';
+import { events, factsOf, measuresOf, mistakes, readoutsOf, sentence, undecided, verdicts } from './protocol.words.ts';
 import type { StringId } from '../../story/languages/words.ts';
 
 const isAnyRunning = (state: ProtocolState): boolean => presentIn(state).some(isRunning);
@@ -107,6 +110,8 @@ export function protocolConcept(
   const isSetting = (name: string): boolean => isReserved(name) || isInherited(name);
   const protocol = parseDefinition(given, { isSetting, isAction });
   const { settings, definition, guarantees } = protocol;
+  const pictures = picturesOf(protocol);
+  const chosen = (moment: ProtocolMoment) => choosePicture({ pictures, impliedPicture, settings }, moment);
   return {
     protocol,
     slug: 'protocol',
@@ -116,12 +121,16 @@ export function protocolConcept(
     settings,
     configure: (values) => configOf(protocol, values),
     scenarios: new Map(['default', 'none'].map((name) => [name, { actions: [], stillMs: 0 }])),
-    draw: (moment, picture) => draw(protocol, moment, picture),
+    pictures,
+    impliedPicture,
     layers,
     following,
     growth: {
       load: () => null,
-      size: (moment, width) => sizeOf(protocol, moment, width),
+      size(at, width) {
+        const { name, moment } = chosen(at);
+        return sizeOf(protocol, moment, pictures[name as keyof typeof pictures].sizing, width);
+      },
       firstPose: () => undefined,
       viewport: () => undefined,
     },
@@ -142,7 +151,7 @@ export function protocolConcept(
     spoken: describeTable,
     facts: (moment) => factsOf(protocol, moment),
     cards: (moment) => cardsOf(factsOf(protocol, moment)),
-    sentence: (moment) => sentence(protocol, moment),
+    sentence: (moment) => sentence(protocol, chosen(moment).moment),
     table: (moment) => table(protocol, moment),
     inspect: (moment, kind, id) => inspect(protocol, moment, kind, id),
     readouts: (moment) => readoutsOf(protocol, moment),
@@ -151,7 +160,7 @@ export function protocolConcept(
     trail: definition.trail && (async () => (await import('./protocol.trail.ts')).ruleOf(protocol)),
     expects: guarantees.map(kebabCase),
     verdicts: (moment) => verdicts(protocol, moment),
-    undecided: ({ settling }) => (settling?.unmet ?? protocol.eventually).map(kebabCase),
+    undecided: (moment, isEnd) => undecided(protocol, moment, isEnd),
     mistakes,
     searchSpace: async () => (await import('./protocol.search.ts')).searchSpaceOf(protocol) as SearchSpace,
     strings,

@@ -14,6 +14,7 @@ import { presentIn, roleOf } from '../../models/protocol/state.ts';
 import type { ProtocolConfig, ProtocolState } from '../../models/protocol/state.ts';
 import { toleranceOf } from '../../models/protocol/tolerance.ts';
 import type { SearchSpace, Tolerance, Variation } from '../../story/search/space.ts';
+import { isUndecided } from '../../models/protocol/run-view.ts';
 
 /**
  * Picks a value that the declaration allows. Returns undefined to keep the default, or if no sensible value is known.
@@ -99,6 +100,7 @@ export const searchSpaceOf = (protocol: Protocol): SearchSpace<ProtocolConfig, P
     const violations = endUs === undefined ? state.violations : violationsAt(protocol, state, endUs);
     return violations.size === 0 ? [] : [...violations.keys()].map(kebabCase);
   },
+  undecided: (state) => protocol.guarantees.filter((name) => isUndecided(state, name)).map(kebabCase),
   liveness: {
     guarantees: protocol.eventually.map(kebabCase),
     status: (state) => (!state.settling ? 'faulty' : isSettling(state) ? 'settling' : 'judged'),

@@ -19,6 +19,8 @@ import type { ProtocolMoment } from './appearance.ts';
 import { withNames } from '../../story/text/node-names.ts';
 import type { IdsOf } from '../../story/languages/words.ts';
 import type * as english from '../../story/languages/en/protocol.ts';
+import { isUndecided } from '../../models/protocol/run-view.ts';
+import { isSettling } from '../../models/protocol/liveness.ts';
 
 const unitOf: Readonly<Record<Readout['unit'], Unit>> = {
   count: 'count',
@@ -49,7 +51,7 @@ export function readoutsOf(
     ...[...readouts.keys()].map((name) => [name, state.readouts[name] ?? null] as const),
     ['messagesInFlight', state.network.inFlight.size],
     ['messagesSent', state.network.nextId - 1],
-    ...guarantees.map((name) => [name, !violations.has(name)] as const),
+    ...guarantees.map((name) => [name, !violations.has(name) && (isUndecided(state, name) ? null : true)] as const),
   ];
   return Object.fromEntries(entries.map(([name, value]) => [name, state.failure ? null : value]));
 }
@@ -60,6 +62,7 @@ export function factsOf(protocol: Protocol, { state, nowUs, text, name }: Protoc
   const violations = violationsAt(protocol, state, nowUs);
   const verdictOf = (guarantee: string): Pick<Fact, 'value' | 'role'> => {
     if (violations.has(guarantee)) return { value: text('protocol.violated'), role: 'fail' };
+    if (isUndecided(state, guarantee)) return { value: text('protocol.undecided'), role: 'warn' };
     if (protocol.invariants.includes(guarantee)) return { value: text('protocol.holds'), role: 'ok' };
     if (!state.settling) return { value: text('protocol.not-judged'), role: 'idle' };
     if (state.settling.unmet.includes(guarantee)) return { value: text('protocol.not-yet'), role: 'warn' };
@@ -127,6 +130,18 @@ export const verdicts = (protocol: Protocol, moment: ProtocolMoment): Breach[] =
     verdict: kebabCase(guarantee),
     message: explanationOf(moment, violation).replace(/[.。]$/, '') || moment.text('protocol.returned-false'),
   }));
+
+/** The `eventually` properties that need more time, or a repair. */
+function unjudged({ eventually }: Protocol, state: ProtocolState): readonly string[] {
+  if (!state.settling) return eventually;
+  return isSettling(state) ? state.settling.unmet : [];
+}
+
+/** A search that gave up is not listed, because it is among the `mistakes`. */
+export const undecided = (protocol: Protocol, { state, text }: ProtocolMoment, isEnd: boolean): Breach[] =>
+  (isEnd ? unjudged(protocol, state) : [])
+    .map(kebabCase)
+    .map((verdict) => ({ verdict, message: text('protocol.error.undecided', { verdict }) }));
 
 const say = eventSentences<IdsOf<typeof english>>('protocol', {
   word: (field, value, { name }) => (/^(action|invariant)$/.test(field) ? titleOf(value) : withNames(value, name)),

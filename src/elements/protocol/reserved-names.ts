@@ -6,8 +6,8 @@ const diagram = `
   act addController adoptedCallback attributeChangedCallback beforeConnected branch branches canWait concept
   connectedCallback createRenderRoot currentTime describe disconnectedCallback duration enableUpdating engine events
   export findViolation firstUpdated getUpdateComplete hasStarted idOf measures nameOf notes pace pause performUpdate
-  permalink play playing readSetting readouts readoutsAt ready removeController render requestUpdate reset restore
-  scheduleUpdate seek settings shouldUpdate snapshot startUp step summary toClip toHtml toImage update
+  permalink play playing prepareRender readSetting readouts readoutsAt ready removeController render requestUpdate
+  reset restore scheduleUpdate seek settings shouldUpdate snapshot startUp step summary toClip toHtml toImage update
   updateComplete updated wait wake willUpdate writeSetting`;
 
 /** The members of `HTMLElement` that could pass for a setting. */

@@ -3,7 +3,7 @@ import { isCut } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { leaderOf, membershipNow, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
-import { isDeposed } from './raft-cluster.picture.ts';
+import { isDeposed } from './drawing/roles.ts';
 import { canCommit, members, reachedBy } from './raft-cluster.words.ts';
 import type { Id, RaftMoment } from './raft-cluster.types.ts';
 
@@ -30,6 +30,11 @@ const hasQuorum = (state: ClusterState): boolean => {
   const leader = leaderOf(state);
   return leader !== null && canCommit(state, leader);
 };
+
+const countOf = (state: ClusterState, ...roles: readonly string[]): number =>
+  members(state).filter(({ node }) => hasRole(state, node.id, ...roles)).length;
+const isTied = (state: ClusterState): boolean =>
+  state.members.size > 1 && countOf(state, 'candidate') === state.members.size;
 
 /** Whether the latest `type` event came after the latest of `others`. False if none of `others` has occurred. */
 function isSince({ last }: Sight, type: string, ...others: readonly string[]): boolean {
@@ -163,4 +168,32 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.majority-goes-on': ({ state }) => !isWhole(state) && hasQuorum(state),
   'raft-cluster.note.steps-down': isDeposedSinceHeal,
   'raft-cluster.note.healed': (moment) => isDeposedSinceHeal(moment) && isSince(moment, 'raft.truncate', 'fault.heal'),
+  'raft-cluster.note.leads': ({ state }) =>
+    state.members.size > 1 && countOf(state, 'leader') === 1 && !leaderOf(state)!.frozen,
+  'raft-cluster.note.too-few': ({ state }) =>
+    leaderOf(state) === null &&
+    members(state).every(
+      ({
+        node: {
+          membership: { voters },
+        },
+      }) => 2 * voters.filter((id) => isUp(state, id)).length <= voters.length,
+    ),
+  'raft-cluster.note.asks': ({ state }) => leaderOf(state) === null && countOf(state, 'candidate', 'pre-candidate') > 0,
+  'raft-cluster.note.takes-over': ({ state, last }) =>
+    leaderOf(state) !== null && Boolean(last?.('raft.leader', ({ node }) => node !== leaderOf(state)!.node.id)),
+  'raft-cluster.note.counts-down': ({ state }) =>
+    members(state).every((member) => runs(member) && member.electionDeadlineUs >= 0),
+  'raft-cluster.note.elected': ({ state }) => leaderOf(state) !== null,
+  'raft-cluster.note.tied': ({ state }) => isTied(state),
+  'raft-cluster.note.tied-again': ({ state }) =>
+    isTied(state) && state.counters.splitVotes > 0 && new Set(state.config.electionTimeoutUs).size === 1,
+  'raft-cluster.note.commits': ({ state }) => hasQuorum(state),
+  'raft-cluster.note.one-down': ({ state }) => hasQuorum(state) && members(state).filter(({ up }) => !up).length === 1,
+  'raft-cluster.note.isolated': ({ state }) =>
+    !isWhole(state) && members(state).every(runs) && leaderOf(state) !== null && !hasQuorum(state),
+  'raft-cluster.note.two-terms': ({ state }) => countOf(state, 'leader') === 2,
+  'raft-cluster.note.behind': ({ state, last }) =>
+    hasRole(state, 'n3', 'candidate') &&
+    server(state, 'n3')!.node.durable.log.lastIndex < Number(last?.('raft.commit')?.data['index']),
 };

@@ -9,7 +9,8 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/raft-cluster.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { drawCluster } from './live.picture.ts';
+import { drawMessages } from './drawing/messages.ts';
+import { roleOf } from './drawing/roles.ts';
 import { firstPicture } from './raft-cluster.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './raft-cluster.words.ts';
 import { following } from './raft-cluster.following.ts';
@@ -24,8 +25,20 @@ type Own = ConceptOf<
 >;
 
 const isCut = (state: ClusterState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
+const isWaiting = ({ members }: ClusterState): boolean =>
+  [...members.values()].every((member) => /follower|learner/.test(roleOf(member)));
 
 const actions: Own['actions'] = [
+  {
+    action: 'recover',
+    label: 'action.recover',
+    needs: 'node',
+    verb: {
+      label: 'raft-cluster.recover',
+      when: (state) => [...state.members.values()].some(({ up }) => !up),
+    },
+  },
+  { action: 'heal', label: 'action.heal', needs: 'nothing', verb: { label: 'raft-cluster.heal', when: isCut } },
   {
     action: 'crash',
     label: 'action.crash',
@@ -38,22 +51,17 @@ const actions: Own['actions'] = [
     },
   },
   {
-    action: 'recover',
-    label: 'action.recover',
+    action: 'timeout',
+    label: 'action.timeout',
     needs: 'node',
-    verb: {
-      label: 'raft-cluster.recover',
-      when: (state) => [...state.members.values()].some(({ up }) => !up),
-    },
+    verb: { label: 'raft-cluster.elect', target: 'follower', when: isWaiting },
   },
-  { action: 'heal', label: 'action.heal', needs: 'nothing', verb: { label: 'raft-cluster.heal', when: isCut } },
   {
     action: 'cut',
     label: 'action.cut',
     needs: 'groups',
     verb: { label: 'raft-cluster.cut', when: (state) => !isCut(state) && state.members.size > 1 },
   },
-  { action: 'timeout', label: 'action.timeout', needs: 'node' },
   { action: 'transfer', label: 'raft-cluster.transfer', needs: 'node' },
   { action: 'read', label: 'action.read', needs: 'node' },
   ...faultActions('freeze', 'thaw', 'slow', 'skew'),
@@ -132,7 +140,7 @@ function legend({ text }: RaftMoment): ReturnType<Own['legend']> {
 
 export const concept: Own = {
   ...firstPicture,
-  draw: drawCluster,
+  drawLive: drawMessages,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],
   model: raftCluster(),

@@ -14,7 +14,7 @@ import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.t
 import { settings as own } from '../../models/raft-cluster/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
 import { firstWords } from '../../story/languages/en/raft-cluster.ts';
-import { drawSystem } from './raft-cluster.picture.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { RaftMoment, Id } from './raft-cluster.types.ts';
 
 /**
@@ -78,13 +78,18 @@ export const firstPicture: FirstPictureOf<ClusterConfig, ClusterState, { setting
   configure: clusterConfig,
   reconcile,
   scenarios: raftScenarios,
-  draw: (moment, picture) => {
-    drawSystem(moment, picture);
-  },
+  intro: (_, isWritten) => (isWritten('picture') ? 'intro-custom' : 'intro'),
+  pictures,
+  impliedPicture,
   layers: ['logs', 'terms', 'timers', 'heartbeats', 'client', 'cause', 'votes', 'voters'],
   marks: [nodeMarks, linkMarks, solidMarks, paintMarks],
   subtitle,
   nodes: (state) => [...state.members.keys()],
   defaultName: (id, text) => (id === clientId ? text('role.client') : id.replace(/^n/, 'S')),
+  // Logs and large rings leave no room for words.
+  plainName: (id, text, _, { picture, nodes }) =>
+    /^n\d/.test(id) && Number(nodes) <= 5 && !/auto|whole|logs/.test(String(picture))
+      ? text('raft-cluster.server', { number: id.slice(1) })
+      : undefined,
   strings: { ...roleWords, ...firstWords },
 };

@@ -3,9 +3,11 @@ import type { ModelEvent } from '../../models/kernel/model.ts';
 import { clientId, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import type { Member, Message } from '../../models/raft-cluster/cluster.ts';
 import type { Answer, Following } from '../../story/concept.ts';
-import { shows } from '../../story/picture/layers.ts';
-import { lastTruncation, showsCommands } from './logs.picture.ts';
-import { showsTicks, votesOf } from './votes.picture.ts';
+import { includes } from '../../story/picture/layers.ts';
+import { lastTruncation } from './drawing/commands.ts';
+import type { ClusterLayout } from './drawing/layout.ts';
+import { isCrowded } from './drawing/servers.ts';
+import { hasTicks, votesOf } from './drawing/votes.ts';
 import { keyName } from '../../story/text/node-names.ts';
 import type { Key, RaftMoment } from './raft-cluster.types.ts';
 
@@ -16,8 +18,9 @@ const refusal = ({ text }: RaftMoment, reason: unknown): string =>
     ? text('follow.refused', { reason: text(`raft-cluster.follow.${reason as Key<'follow.'>}`) })
     : text('follow.refused-short');
 
-function label(message: Message, moment: RaftMoment): string | undefined {
+function label(message: Message, moment: RaftMoment, { records, isQuiet }: ClusterLayout): string | undefined {
   const { text } = moment;
+  if (isQuiet?.(message)) return undefined;
   switch (message.kind) {
     case 'request-vote':
       return text('raft-cluster.follow.request-vote');
@@ -28,7 +31,7 @@ function label(message: Message, moment: RaftMoment): string | undefined {
       const commands = message.entries.flatMap(({ command }) => command || []);
       if (commands.length === 0) return text('raft-cluster.message.heartbeat');
       // The record that travels has its command on it.
-      if (commands.length === 1 && showsCommands(moment) && shows(moment, 'logs')) return undefined;
+      if (commands.length === 1 && records === 'commands' && includes(moment, 'logs')) return undefined;
       return text('raft-cluster.follow.append', {
         command: keyName(moment.name, commands[0]!) + (commands.length > 1 ? ' …' : ''),
       });
@@ -49,7 +52,7 @@ function clientAnswer({ state, text, name, last }: RaftMoment): Omit<Answer, 'no
   if (waiting)
     return {
       text: text('raft-cluster.follow.waiting', { command: keyName(name, waiting.command) }),
-      brief: `${keyName(name, waiting.command)} …`,
+      brief: text('raft-cluster.follow.waiting-short'),
       outcome: 'warn',
     };
   const data = last?.('raft.client')?.data;
@@ -69,7 +72,7 @@ function clientAnswer({ state, text, name, last }: RaftMoment): Omit<Answer, 'no
     : { text: entry, outcome: 'ok' };
 }
 
-function serverAnswer(moment: RaftMoment, member: Member): Omit<Answer, 'node'> | undefined {
+function serverAnswer(moment: RaftMoment, layout: ClusterLayout, member: Member): Omit<Answer, 'node'> | undefined {
   const { state, text, last } = moment;
   const { id, volatile, durable } = member.node;
   const votes = votesOf(moment, member);
@@ -85,11 +88,11 @@ function serverAnswer(moment: RaftMoment, member: Member): Omit<Answer, 'node'> 
       const { reason } = refused.data;
       // A voter can refuse twice in one term, and the candidate does not record which of the replies has arrived.
       const other = refusalThat(({ node: voter, data }) => voter === refused.node && data['reason'] !== reason);
-      return { text: refusal(moment, other ? null : reason), outcome: 'fail' };
+      return { text: refusal(moment, other || isCrowded(moment) ? null : reason), outcome: 'fail' };
     }
     // Several counts would crowd the ticks that show the same.
     const rivals = [...state.members.values()].filter((each) => votesOf(moment, each) !== undefined);
-    if (votes === undefined || (rivals.length > 1 && showsTicks(moment))) return undefined;
+    if (votes === undefined || (rivals.length > 1 && hasTicks(layout))) return undefined;
     return { text: text('raft-cluster.follow.votes', { votes, servers }), outcome: 'text' };
   }
   if (volatile.role === 'leader') {
@@ -101,13 +104,13 @@ function serverAnswer(moment: RaftMoment, member: Member): Omit<Answer, 'node'> 
   return { text: text('raft-cluster.follow.discarded', { count: Number(event.data['count']) }), outcome: 'fail' };
 }
 
-function answers(moment: RaftMoment): readonly Answer[] {
+function answers(moment: RaftMoment, layout: ClusterLayout): readonly Answer[] {
   const client = clientAnswer(moment);
   const servers = [...moment.state.members.values()].flatMap((member) => {
-    const answer = member.up && serverAnswer(moment, member);
+    const answer = member.up && serverAnswer(moment, layout, member);
     return answer ? [{ ...answer, node: member.node.id, side: 'above' as const }] : [];
   });
   return client ? [{ ...client, node: clientId, side: 'above' }, ...servers] : servers;
 }
 
-export const following: Following<RaftMoment, Message> = { label, answers };
+export const following: Following<RaftMoment, Message, ClusterLayout> = { label, answers };

@@ -6,9 +6,9 @@ import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
 import type { RaftNode } from '../../models/raft-cluster/node.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { lanesOf } from './lanes.ts';
+import { lanesOf } from './drawing/lanes.ts';
 import { inspectMessage } from './messages.words.ts';
-import { isDeposed, roleOf } from './raft-cluster.picture.ts';
+import { isDeposed, roleOf } from './drawing/roles.ts';
 import type { RaftClusterAction } from '../../models/raft-cluster/actions.ts';
 import type { Key, RaftMoment } from './raft-cluster.types.ts';
 

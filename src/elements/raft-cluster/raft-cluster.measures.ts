@@ -27,10 +27,7 @@ export const measures = unitsOf<typeof readouts>()({
   writesFailed: 'count',
   /** Writes whose client timed out. */
   writesUnknown: 'count',
-  /**
-   * Reads that returned an overwritten value. The check remembers 48 writes to each key. It can miss a read of an older
-   * value once about 40 writes to that key have gone unconfirmed, or after `reads` changes.
-   */
+  /** Reads that returned an overwritten value. */
   readsStale: 'count',
   /** Messages between servers for each committed entry. */
   messagesPerEntry: 'ratio',

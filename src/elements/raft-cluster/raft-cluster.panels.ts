@@ -2,9 +2,9 @@
 import { termAt } from '../../models/raft-cluster/log.ts';
 import { quorumNow } from '../../models/raft-cluster/cluster.ts';
 import type { Card, Table } from '../../story/concept.ts';
-import { lanesOf } from './lanes.ts';
-import type { Lane } from './lanes.ts';
-import { isDeposed, roleOf } from './raft-cluster.picture.ts';
+import { lanesOf } from './drawing/lanes.ts';
+import type { Lane } from './drawing/lanes.ts';
+import { isDeposed, roleOf } from './drawing/roles.ts';
 import { facts, inMs, members, progress } from './raft-cluster.words.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 

@@ -6,8 +6,8 @@ import type { ClusterState, Member, Message } from '../../models/raft-cluster/cl
 import { mayCampaign } from '../../models/raft-cluster/node.ts';
 import { clientsLane } from '../../story/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
-import { isHeartbeat, looksOf } from './live.picture.ts';
-import { roleOf } from './raft-cluster.picture.ts';
+import { isHeartbeat, looksOf } from './drawing/messages.ts';
+import { roleOf } from './drawing/roles.ts';
 
 function laneOf(member: Member): Lane {
   const { node, electionDeadlineUs } = member;

@@ -3,7 +3,7 @@ import type { ClusterState, Message } from '../../models/raft-cluster/cluster.ts
 import { arrivedStep, counted, crashOf, crashStep, detail, eventStep } from '../../story/trail/steps.ts';
 import { isOutdated, lastOf, lostStep } from '../../story/trail/steps.ts';
 import type { TrailRule } from '../../story/trail/steps.ts';
-import { isHeartbeat } from './live.picture.ts';
+import { isHeartbeat } from './drawing/messages.ts';
 
 export const rule: TrailRule<ClusterState, Message> = (log, moment) => {
   const { state, text, name } = moment;

@@ -1,7 +1,7 @@
 /** The types that this diagram's picture and text are checked against. */
 import type { ClusterState } from '../../models/raft-cluster/cluster.ts';
 import type { settings } from '../../models/raft-cluster/settings.ts';
-import type { MomentOf } from '../../story/concept.ts';
+import type { MomentOf, PictureSpec } from '../../story/concept.ts';
 import type * as english from '../../story/languages/en/raft-cluster.ts';
 import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
 
@@ -11,3 +11,5 @@ export type Id = IdsOf<typeof english>;
 export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `raft-cluster.${Prefix}`, Suffix>;
 
 export type RaftMoment = MomentOf<ClusterState, Id, typeof settings>;
+
+export type RaftPicture = PictureSpec<RaftMoment, Id>;

@@ -8,7 +8,7 @@ import { jointVote } from '../../models/raft-cluster/quorum.ts';
 import { latencyQuantile } from '../../models/raft-cluster/stats.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
-import { isDeposed, nextToTimeOut } from './raft-cluster.picture.ts';
+import { isDeposed, nextToTimeOut } from './drawing/roles.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 export const members = (state: ClusterState): readonly Member[] => [...state.members.values()];

@@ -14,6 +14,7 @@ const isBehind = (state: PeerState, id: string): boolean =>
 const leads = ({ config }: PeerState): boolean => config.mode === 'multi-leader';
 const versions = (state: PeerState, id: string): number =>
   state.peers.has(id) ? copyOf(state.peers.get(id)!, 'x').length : 0;
+const runningOf = (state: PeerState): number => [...state.peers.keys()].filter((id) => isUp(state, id)).length;
 
 export const captions: { readonly [id in Id]?: Holds } = {
   'replication.note.each-leads': ({ state }) => leads(state),
@@ -43,4 +44,13 @@ export const captions: { readonly [id in Id]?: Holds } = {
     !isUp(state, 'r3') && ['r1', 'r2'].some((id) => state.peers.has(id) && hintsOf(state.peers.get(id)!) > 0),
   'replication.note.handed-over': ({ state, last }) =>
     last?.('replication.handoff')?.peer === 'r3' && isUp(state, 'r3') && !isBehind(state, 'r3'),
+  'replication.note.concurrent': ({ state }) =>
+    leads(state) &&
+    [...state.peers.values()].filter((peer) => copyOf(peer, 'x').some(({ node }) => node === peer.id)).length > 1,
+  'replication.note.no-leader': ({ state }) => !leads(state),
+  'replication.note.quorum-left': ({ state }) =>
+    !leads(state) && [...state.peers.values()].some(({ up }) => !up) && runningOf(state) >= state.config.writeQuorum,
+  'replication.note.no-quorum': ({ state }) => runningOf(state) < state.config.writeQuorum,
+  'replication.note.replica-back': ({ state, last }) =>
+    runningOf(state) === state.peers.size && Boolean(last?.('fault.recover')),
 };

@@ -6,7 +6,7 @@ import type { Peer, PeerState } from '../../models/replication/peers/state.ts';
 import { copyOf, keys } from '../../models/replication/peers/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { copyWords, messageOf, roleOfPeer } from './peers.picture.ts';
+import { copyWords, messageOf, roleOfPeer } from './drawing/peers.ts';
 import { facts } from './peers.words.ts';
 import type { ReplicationAction } from '../../models/replication/actions.ts';
 import type { PeersMoment } from './replication.types.ts';

@@ -33,6 +33,13 @@ const isUp = (state: ReplicationState, id: string): boolean => {
   const server = state.servers.get(id);
   return server !== undefined && isRunning(server);
 };
+const waits = (state: ReplicationState): boolean => leads(state) && rule(state) !== 'none';
+/** How many more standbys can acknowledge than the primary needs. */
+const spareOf = (state: ReplicationState): number =>
+  standbysOf(state, primaryOf(state)).filter((each) => isRunning(each) && !isSevered(state, state.primary, each.id))
+    .length - ruleFor(state, primaryOf(state)).count;
+const isOneDown = (state: ReplicationState): boolean => standbysOf(state, primaryOf(state)).some(({ up }) => !up);
+const lostInFailover = ({ last }: ReplicationMoment): number => Number(last?.('replication.failover')?.data['lost']);
 
 const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   async: ({ state }) => leads(state) && rule(state) === 'none',
@@ -94,6 +101,18 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   cascade: ({ state }) => state.servers.get('r3')?.upstream === 'r1' && state.primary === 'p1' && isUp(state, 'r1'),
   'cascade-stops': ({ state }) => state.servers.get('r3')?.upstream === 'r1' && state.servers.get('r1')?.up === false,
   followed: ({ state }) => state.servers.get('r3')?.upstream === state.primary && leads(state) && isUp(state, 'r3'),
+  'confirms-first': ({ state }) => leads(state) && rule(state) === 'none' && state.servers.size > 1,
+  'copies-first': ({ state }) => waits(state),
+  'only-server': ({ state }) => leads(state) && state.servers.size === 1,
+  'cut-off': ({ state }) => leads(state) && isAway(state) && !isWhole(state),
+  'primary-down': ({ state }) => !primaryOf(state).up,
+  'lost-write': (moment) => leads(moment.state) && lostInFailover(moment) > 0,
+  'nothing-lost': (moment) => leads(moment.state) && lostInFailover(moment) === 0,
+  follows: ({ state }) => state.primary !== 'p1' && isUp(state, 'p1') && state.servers.get('p1')!.role === 'standby',
+  'stale-read': (moment) => isBehind(moment, moment.last?.('replication.stale-read')?.node ?? ''),
+  'round-trip': ({ state }) => waits(state) && atRisk(state) === 0 && state.stats.lost === 0,
+  'must-wait': ({ state }) => waits(state) && isOneDown(state) && spareOf(state) < 0,
+  'other-answers': ({ state }) => waits(state) && isOneDown(state) && spareOf(state) >= 0,
 };
 
 export const captions: { readonly [text: string]: Holds } = Object.fromEntries(

@@ -13,7 +13,8 @@ import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/replication.ts';
 import { byKind } from './kinds.ts';
 import { isDeposed } from './lanes.ts';
-import { drawPeers } from './peers.picture.ts';
+import { drawMessages } from './drawing/messages.ts';
+import { drawPeers } from './drawing/peers.ts';
 import * as peers from './peers.words.ts';
 import { firstPicture, subtitle } from './replication.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './replication.words.ts';
@@ -61,6 +62,30 @@ const modeVerb = (mode: Key<'go.'>): Own['actions'][number] => ({
 
 const actions: Own['actions'] = [
   {
+    action: 'promote',
+    label: 'replication.promote',
+    needs: 'node',
+    verb: { label: 'replication.promote-next', when: canPromote },
+  },
+  {
+    action: 'recover',
+    label: 'action.recover',
+    needs: 'node',
+    verb: { label: 'replication.recover', icon: 'heal', when: (state) => all(state).some(({ up }) => !up) },
+  },
+  {
+    action: 'heal',
+    label: 'action.heal',
+    needs: 'nothing',
+    verb: { label: 'replication.heal', icon: 'heal', when: isCut },
+  },
+  {
+    action: 'rejoin',
+    label: 'replication.rejoin',
+    needs: 'node',
+    verb: { label: 'replication.rejoin', icon: 'heal', when: mustRejoin },
+  },
+  {
     action: 'crash',
     label: 'action.crash',
     needs: 'node',
@@ -75,30 +100,6 @@ const actions: Own['actions'] = [
       icon: 'bolt',
       when: (state) => isPeers(state) && all(state).every(({ up }) => up),
     },
-  },
-  {
-    action: 'promote',
-    label: 'replication.promote',
-    needs: 'node',
-    verb: { label: 'replication.promote', when: canPromote },
-  },
-  {
-    action: 'rejoin',
-    label: 'replication.rejoin',
-    needs: 'node',
-    verb: { label: 'replication.rejoin', icon: 'heal', when: mustRejoin },
-  },
-  {
-    action: 'recover',
-    label: 'action.recover',
-    needs: 'node',
-    verb: { label: 'replication.recover', icon: 'heal', when: (state) => all(state).some(({ up }) => !up) },
-  },
-  {
-    action: 'heal',
-    label: 'action.heal',
-    needs: 'nothing',
-    verb: { label: 'replication.heal', icon: 'heal', when: isCut },
   },
   modeVerb('async'),
   modeVerb('semi-sync'),
@@ -220,7 +221,14 @@ export const concept: Own = {
   model: strategies(),
   configure: strategyConfig,
   following,
-  draw: byKind(firstPicture.draw, drawPeers),
+  // The first picture never shows peers, so it does not load their drawing.
+  pictures: Object.fromEntries(
+    Object.entries(firstPicture.pictures).map(([name, spec]) => [
+      name,
+      { ...spec, draw: byKind(spec.draw, drawPeers) },
+    ]),
+  ) as Own['pictures'],
+  drawLive: byKind(drawMessages, () => {}),
   subtitle: byKind(subtitle, peers.subtitle),
   nodes: (state) => all(state).map(({ id }) => id),
   actions,

@@ -13,7 +13,7 @@ import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/replication/settings.ts';
 import { firstWords } from '../../story/languages/en/replication.ts';
-import { drawReplication } from './replication.picture.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { ReplicationMoment, Id } from './replication.types.ts';
 
 /** Drops invalid `standbys`. An unsatisfiable `acks` is kept with a warning, so writes block. */
@@ -47,6 +47,9 @@ export function subtitle({ state, text }: Pick<ReplicationMoment, 'state' | 'tex
   );
 }
 
+/** The settings that rely on the default number of replicas, or that `intro` would change. */
+const reliant = ['names', 'bodies', 'picture', 'acks', 'standbys', 'latency', 'flushTime', 'applyTime', 'writeRate'];
+
 export const firstPicture = {
   slug: 'replication',
   pace: 100,
@@ -56,11 +59,19 @@ export const firstPicture = {
   configure: replicationConfig,
   reconcile,
   scenarios: replicationScenarios,
-  draw: drawReplication,
+  intro: ({ mode }, isWritten) =>
+    (mode === 'async' || mode === 'sync') && !reliant.some(isWritten) ? 'intro' : 'intro-custom',
+  pictures,
+  impliedPicture,
   layers: ['pins', 'risk', 'lag', 'latency', 'mode', 'timeline', 'heartbeats', 'receipts'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.servers.keys()],
   defaultName: (id, text) => (id === 'c1' ? text('replication.app') : id === 'p1' ? 'P' : id.toUpperCase()),
+  // Not named by role, which changes in a failover.
+  plainName(id, text, state: object, { scenario }) {
+    if (!/^[prl]\d/.test(id) || !String(scenario).startsWith('intro')) return undefined;
+    return text('replication.server', { number: Number(id[1]) + Number(id[0] === 'r' && 'servers' in state) });
+  },
   strings: firstWords,
 } satisfies FirstPictureOf<ReplicationConfig, ReplicationState, { settings: typeof own; id: Id }>;

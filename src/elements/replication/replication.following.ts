@@ -6,7 +6,7 @@ import type { ReplicationState } from '../../models/replication/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { copyWords } from './peers.picture.ts';
+import { copyWords } from './drawing/peers.ts';
 import type { AnyMoment } from './replication.types.ts';
 
 function label(message: Message | PeerMessage, moment: AnyMoment): string | undefined {
@@ -35,7 +35,7 @@ function label(message: Message | PeerMessage, moment: AnyMoment): string | unde
   }
 }
 
-function appAnswer(moment: AnyMoment, state: ReplicationState): Pick<Answer, 'text' | 'outcome'> | undefined {
+function appAnswer(moment: AnyMoment, state: ReplicationState): Pick<Answer, 'text' | 'brief' | 'outcome'> | undefined {
   const { text, name } = moment;
   const waiting = state.servers.get(state.primary)!.waiting.at(-1);
   if (waiting) {
@@ -60,7 +60,8 @@ function appAnswer(moment: AnyMoment, state: ReplicationState): Pick<Answer, 'te
     return { text: text('replication.follow.stale', { lsn, name: name(event.node!) }), outcome: 'fail' };
   if (event.type === 'replication.write') return { text: text('follow.no-answer'), outcome: 'fail' };
   const ms = Math.round(Number(event.data['latency']));
-  return { text: text('replication.follow.confirmed', { lsn, ms }), outcome: 'ok' };
+  const brief = text('replication.confirmed', { count: lsn });
+  return { text: text('replication.follow.confirmed', { lsn, ms }), brief, outcome: 'ok' };
 }
 
 function answers(moment: AnyMoment): readonly Answer[] {

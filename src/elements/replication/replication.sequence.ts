@@ -6,7 +6,7 @@ import type { Server } from '../../models/replication/state.ts';
 import type { StrategyState } from '../../models/replication/strategies.ts';
 import { roleWhileUp } from '../../story/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
-import { roleOf } from './replication.picture.ts';
+import { roleOf } from './drawing/system.ts';
 
 function serverLane(server: Server): Lane {
   const role = roleOf(server);

@@ -2,7 +2,7 @@
 import type { ReplicationState } from '../../models/replication/state.ts';
 import type { PeerState } from '../../models/replication/peers/state.ts';
 import type { settings } from '../../models/replication/settings.ts';
-import type { MomentOf } from '../../story/concept.ts';
+import type { MomentOf, PictureSpec } from '../../story/concept.ts';
 import type * as english from '../../story/languages/en/replication.ts';
 import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
 
@@ -14,3 +14,7 @@ export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `
 export type ReplicationMoment = MomentOf<ReplicationState, Id, typeof settings>;
 export type PeersMoment = MomentOf<PeerState, Id, typeof settings>;
 export type AnyMoment = MomentOf<ReplicationState | PeerState, Id, typeof settings>;
+
+/** It draws a system with one primary, but its limit is asked about any system. */
+export type ReplicationPicture = Omit<PictureSpec<AnyMoment, Id>, 'draw'> &
+  Pick<PictureSpec<ReplicationMoment>, 'draw'>;

@@ -8,10 +8,10 @@ import type { Branch } from '../../models/script/script.ts';
 import { chartPose, freeSize, zoomToFit } from '../../scene/chart-view.ts';
 import type { ModelEventDetail } from '../base/events.ts';
 import type { DiagramParts } from '../base/parts.ts';
-import { layoutOf, panel, questionOf } from './layout.ts';
-import { plateOf } from './script.picture.ts';
+import { layoutOf, panel, questionOf } from './drawing/layout.ts';
+import { plateOf } from './drawing/step.ts';
 import { optionTexts } from './script.words.ts';
-import { pad } from './seating.ts';
+import { pad } from './drawing/seating.ts';
 
 /** The panel grows and shrinks with the picture. */
 const scaled = (px: number) => css`calc(${px}px * var(--_zoom, 1))`;

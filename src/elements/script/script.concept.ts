@@ -7,8 +7,9 @@ import type { Concept } from '../../story/concept.ts';
 import { problemWords, strings } from '../../story/languages/en/script.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { children } from './children.ts';
-import { sizeOf } from './layout.ts';
-import { draw, marks } from './script.picture.ts';
+import { sizeOf } from './drawing/layout.ts';
+import { marks } from './drawing/step.ts';
+import { whole } from './pictures/whole.ts';
 import { sheet } from './script.sequence.ts';
 import { own } from './script.settings.ts';
 import { events, facts, inspect, measures, oneLine, readouts, sentence, summary, table } from './script.words.ts';
@@ -48,7 +49,7 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
     const phrases = problemsIn(source, false);
     return phrases.length > 0 ? Promise.resolve(phrases) : null;
   },
-  draw,
+  pictures: { whole },
   marks,
   growth: { load: () => null, size: sizeOf, firstPose: () => undefined, viewport: () => undefined },
   titles({ source = '' }) {

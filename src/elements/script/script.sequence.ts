@@ -6,11 +6,11 @@ import { LINE_HEIGHT } from '../../scene/layout/text.ts';
 import { colour, group, label, shape } from '../../story/plot/shapes.ts';
 import type { Shape, ShapeAttributes } from '../../story/plot/shapes.ts';
 import type { ScriptSheet, SheetLayout } from '../../story/scripted.ts';
-import { arrowheads } from './arrowheads.ts';
+import { arrowheads } from './drawing/arrowheads.ts';
 import type { ScriptMoment, Spot } from './script.types.ts';
-import { insetAt, lead, planSheet } from './sheet-layout.ts';
-import type { Band, SheetPlan } from './sheet-layout.ts';
-import type { Lines } from './typeset.ts';
+import { insetAt, lead, planSheet } from './drawing/sheet-layout.ts';
+import type { Band, SheetPlan } from './drawing/sheet-layout.ts';
+import type { Lines } from './drawing/typeset.ts';
 
 const stripHeight = 250;
 

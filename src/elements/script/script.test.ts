@@ -11,12 +11,12 @@ import { readSettings, specsOf } from '../../story/settings/specs.ts';
 import { startWithIds, storyLength } from '../../story/story.ts';
 import { nodeNames } from '../../story/text/node-names.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
-import { arrowheads } from './arrowheads.ts';
-import { layoutOf } from './layout.ts';
+import { arrowheads } from './drawing/arrowheads.ts';
+import { layoutOf } from './drawing/layout.ts';
 import { concept } from './script.concept.ts';
-import { envelope, envelopeOn, headSize, wayBetween } from './seating.ts';
-import { planSheet } from './sheet-layout.ts';
-import { typeset } from './typeset.ts';
+import { envelope, envelopeOn, headSize, wayBetween } from './drawing/seating.ts';
+import { planSheet } from './drawing/sheet-layout.ts';
+import { typeset } from './drawing/typeset.ts';
 
 addDefaults('en', concept.strings);
 

@@ -14,6 +14,7 @@ import { own } from './sequence.settings.ts';
 import { Sheet } from './sheet.ts';
 import { toUs } from '../../story/run/time.ts';
 import { storyEnd } from '../../story/times.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 function readValues({ attributes }: PosterRequest): SettingsOf<typeof own> {
   const settings = new Settings(new Map(Object.entries(own)));
@@ -30,7 +31,7 @@ export async function readSheet(request: PosterRequest): Promise<Sheet> {
   const story = stories[0]!;
   const { concept, recipe } = story;
   if (!concept.notation) throw sendsNoMessages(concept.slug);
-  const durationMs = storyEnd(recipe.settings, concept.scenarios.get(recipe.scenario));
+  const durationMs = storyEnd(recipe.settings, scenarioFor(concept, recipe));
   const endUs = endOf(values, Math.max(storyLength(story), nowMs), durationMs, concept.pace);
   const replay = new Replay(story, await concept.notation());
   replay.record(focusOf(values, nowMs), endUs);

@@ -15,6 +15,7 @@ describeFigure('ds-service-mesh', DsServiceMesh, {
 function make(attributes: { readonly [name: string]: string } = {}): DsServiceMesh {
   const element = document.createElement('ds-service-mesh');
   element.setAttribute('paused', '');
+  element.setAttribute('scenario', 'default');
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
   document.body.append(element);
   return element;

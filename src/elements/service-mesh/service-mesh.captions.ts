@@ -2,9 +2,10 @@
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { Policy } from '../../models/service-mesh/config.ts';
-import { isReady } from '../../models/service-mesh/state.ts';
+import { isReady, splitService } from '../../models/service-mesh/state.ts';
 import { othersOf, policiesOf } from './service-mesh.words.ts';
 import type { Id, MeshMoment } from './service-mesh.types.ts';
+import { circuitOf } from '../../models/service-mesh/views.ts';
 
 type Holds = (moment: MeshMoment) => boolean;
 
@@ -30,6 +31,10 @@ const isEncrypted = (state: ServiceMeshState): boolean =>
   all(state, ({ mtls }) => mtls !== 'off') && [...state.connections.values()].every(({ plain }) => !plain);
 const isStrict = (state: ServiceMeshState): boolean => all(state, ({ mtls }) => mtls === 'strict');
 const hasFault = ({ faultAbort, faultDelay }: Policy): boolean => faultAbort !== null || faultDelay !== null;
+
+/** The first host of the service that has several. */
+const firstHost = (state: ServiceMeshState): Host => state.hosts.get(splitService(state).hosts[0]!)!;
+const firstFails: Holds = ({ state }) => failing(state).includes(firstHost(state));
 
 export const captions: { readonly [id in Id]?: Holds } = {
   'service-mesh.note.through-proxies': ({ state }) => state.config.mode === 'sidecar' && isEncrypted(state),
@@ -151,4 +156,27 @@ export const captions: { readonly [id in Id]?: Holds } = {
     proxies.get('w1')?.up === true && [...proxies.values()].filter(({ up }) => !up).length === 1,
   'service-mesh.note.tunnel-back': ({ state: { proxies } }) =>
     [...proxies.values()].every(({ up, version }) => up && version !== null),
+  'service-mesh.note.proxied': ({ state }) => all(state, () => true),
+  'service-mesh.note.sidecars': ({ state }) => state.config.mode === 'sidecar',
+  'service-mesh.note.host-fails': firstFails,
+  'service-mesh.note.host-retried': (moment) =>
+    firstFails(moment) &&
+    all(moment.state, ({ retries, breaker }) => retries > 0 && breaker === 'envoy') &&
+    othersOf(moment.state, firstHost(moment.state)).length > 0,
+  'service-mesh.note.host-ejected': (moment) =>
+    firstFails(moment) && Boolean(moment.last?.('mesh.eject', ({ peer }) => peer === firstHost(moment.state).id)),
+  'service-mesh.note.circuit-opens': ({ state }) =>
+    all(state, ({ breaker }) => breaker === 'classic') &&
+    [...state.proxies.keys()].some((id) => circuitOf(state, id, splitService(state).id) !== 'closed'),
+  'service-mesh.note.host-repaired': ({ state }) =>
+    firstHost(state).up && firstHost(state).failing === null && state.frozen.size === 0,
+  'service-mesh.note.anyone': ({ state }) => all(state, ({ mtls }) => mtls === 'off'),
+  'service-mesh.note.certificates': ({ state }) => isStrict(state),
+  'service-mesh.note.no-entry': ({ state }) => isStrict(state),
+  'service-mesh.note.configures': ({ state }) => state.plane.up,
+  'service-mesh.note.new-rules': ({ state: { plane } }) => plane.up && plane.version > 1,
+  'service-mesh.note.left-behind': ({ state }) =>
+    isCut(state.network, 'p1', 'h3') && (state.proxies.get('h3')?.version ?? Infinity) < state.plane.version,
+  'service-mesh.note.contained': ({ state }) =>
+    gets(state, 'v2', 0.1) && failing(state).some(({ version }) => version === 'v2'),
 };

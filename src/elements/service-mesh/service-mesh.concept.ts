@@ -8,7 +8,7 @@ import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/service-mesh.ts';
-import { drawMesh } from './live.picture.ts';
+import { drawLive } from './drawing/live.ts';
 import { firstPicture } from './service-mesh.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './service-mesh.words.ts';
 import { following } from './service-mesh.following.ts';
@@ -30,6 +30,34 @@ const hasFault = (state: ServiceMeshState): boolean =>
 
 const actions: Own['actions'] = [
   {
+    action: 'recover',
+    label: 'action.recover',
+    needs: 'node',
+    verb: { label: 'service-mesh.recover', icon: 'heal', when: hasFault },
+  },
+  {
+    action: 'heal',
+    label: 'action.heal',
+    needs: 'nothing',
+    verb: { label: 'service-mesh.heal', icon: 'heal', when: isCutNow },
+  },
+  // Without traffic, a broken host would change nothing.
+  {
+    action: 'request',
+    appears: 'bar',
+    verb: {
+      label: 'service-mesh.intrude',
+      target: 'h2',
+      args: { plain: true },
+      when: ({ config }) => config.requestRate === 0 && config.policy.mtls === 'strict',
+    },
+  },
+  {
+    action: 'request',
+    appears: 'bar',
+    verb: { label: 'service-mesh.request-one', when: ({ config }) => config.requestRate === 0 },
+  },
+  {
     action: 'fail',
     label: 'service-mesh.fail',
     needs: 'node',
@@ -42,18 +70,6 @@ const actions: Own['actions'] = [
           ({ id, version, up, failing }) => version !== '' && up && failing === null && !isEjected(state, id),
         ),
     },
-  },
-  {
-    action: 'recover',
-    label: 'action.recover',
-    needs: 'node',
-    verb: { label: 'service-mesh.recover', icon: 'heal', when: hasFault },
-  },
-  {
-    action: 'heal',
-    label: 'action.heal',
-    needs: 'nothing',
-    verb: { label: 'service-mesh.heal', icon: 'heal', when: isCutNow },
   },
   { action: 'push-config', label: 'service-mesh.push', needs: 'nothing', verb: { label: 'service-mesh.push' } },
   { action: 'rotate-cert', label: 'service-mesh.rotate', needs: 'node' },
@@ -102,18 +118,20 @@ const events: Own['events'] = new Map<string, EventSpec<ServiceMeshState, Servic
   ...faultEvents(say),
 ]);
 
-function legend({ text }: MeshMoment): ReturnType<Own['legend']> {
+function legend({ state, text }: MeshMoment): ReturnType<Own['legend']> {
   return [
     { role: 'service', label: text('role.service') },
     { role: 'sidecar', label: text('role.sidecar') },
     { role: 'control-plane', label: text('role.control-plane'), labelled: true, layer: 'control-plane' },
-    { role: 'ejected', label: text('role.ejected'), labelled: true },
+    ...([...state.hosts.keys()].some((id) => isEjected(state, id))
+      ? [{ role: 'ejected' as const, label: text('role.ejected'), labelled: true }]
+      : []),
   ];
 }
 
 export const concept: Own = {
   ...firstPicture,
-  draw: drawMesh,
+  drawLive,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],
   model: serviceMesh(),

@@ -21,7 +21,7 @@ import { solidMarks } from '../../scene/flat/solids.ts';
 import type { Adjustment, FirstPictureOf, ValuesOf } from '../../story/concept.ts';
 import { settings as own } from '../../models/service-mesh/settings.ts';
 import { firstWords } from '../../story/languages/en/service-mesh.ts';
-import { drawSystem } from './service-mesh.picture.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { MeshMoment, Id } from './service-mesh.types.ts';
 
 /** Matches the share at the end of a fault, such as `@10%`. */
@@ -85,9 +85,11 @@ export const firstPicture: FirstPictureOf<ServiceMeshConfig, ServiceMeshState, {
   configure: serviceMeshConfig,
   reconcile,
   scenarios: serviceMeshScenarios,
-  draw: (moment, picture) => {
-    drawSystem(moment, picture);
-  },
+  // These settings refer to the default services and versions, or replace them.
+  intro: (_, isWritten) =>
+    ['services', 'split', 'match', 'names', 'bodies', 'picture', 'look'].some(isWritten) ? 'intro-full' : 'intro',
+  pictures,
+  impliedPicture,
   layers: ['control-plane', 'versions', 'weights', 'locks', 'results', 'calls'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,

@@ -2,8 +2,9 @@
 import type { Message } from '../../models/service-mesh/messages.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { statusWords } from '../../story/picture/answers.ts';
-import { shows } from '../../story/picture/layers.ts';
-import { layoutOf } from './layout.ts';
+import { includes } from '../../story/picture/layers.ts';
+import { statusOf } from './drawing/hosts.ts';
+import type { Layout } from './drawing/layout.ts';
 import type { MeshMoment } from './service-mesh.types.ts';
 
 const outsider = 'o1';
@@ -16,10 +17,10 @@ function label(message: Message, moment: MeshMoment): string | undefined {
 }
 
 /** The response at the entry service, and the host error that caused any retry. */
-function insideAnswers(moment: MeshMoment): readonly Answer[] {
+function insideAnswers(moment: MeshMoment, layout: Layout): readonly Answer[] {
   const { text, last } = moment;
   const request = last?.('mesh.request', ({ peer }) => peer !== outsider);
-  if (!request?.node) return [];
+  if (!request?.node || !includes(moment, 'calls')) return [];
   const { id, status, latency } = request.data;
   if (Number(status) >= 400)
     return [{ node: request.node, text: statusWords(Number(status), moment), outcome: 'fail' }];
@@ -27,15 +28,16 @@ function insideAnswers(moment: MeshMoment): readonly Answer[] {
   if (!retry?.peer)
     return [{ node: request.node, text: text('follow.ok-in', { ms: Math.round(Number(latency)) }), outcome: 'ok' }];
   const retried: Answer = { node: request.node, text: text('service-mesh.follow.retried'), outcome: 'ok' };
-  // A cross beside the host says the same.
-  if (layoutOf(moment).closeUp === 'results') return [retried];
-  return [
-    { node: retry.peer, text: statusWords(Number(retry.data['status']), moment), outcome: 'fail', side: 'right' },
-    retried,
-  ];
+  // A cross beside the host says the same, and so does a host that is marked as failing or ejected.
+  const host = moment.state.hosts.get(retry.peer);
+  const isMarked =
+    host && includes(moment, 'faults') && ['failing', 'ejected'].includes(statusOf(moment.state, host, moment.nowUs));
+  if (layout.retries === 'results' || isMarked) return [retried];
+  const error = statusWords(Number(retry.data['status']), moment);
+  return [{ node: retry.peer, text: error, outcome: 'fail', side: 'right' }, retried];
 }
 
-function outsideAnswers(moment: MeshMoment): readonly Answer[] {
+function outsideAnswers(moment: MeshMoment, layout: Layout): readonly Answer[] {
   const { text, last } = moment;
   const request = last?.('mesh.request', ({ peer }) => peer === outsider);
   if (!request) return [];
@@ -45,22 +47,19 @@ function outsideAnswers(moment: MeshMoment): readonly Answer[] {
   const refusal = text('follow.refused', { reason: text('service-mesh.outside') });
   if (status < 400) {
     // A proxy with old rules may have the callout. This label then goes under the outsider's name.
-    const { places, closeUp } = layoutOf(moment);
-    const { x, z } = places.get(outsider)!;
-    const place = shows(moment, 'control-plane') && closeUp !== 'rollout' && { at: { x, y: 0, z: z + 2.7 } };
+    const { x, z } = layout.places.get(outsider)!;
+    const place = includes(moment, 'control-plane') && layout.wiring === 'bus' && { at: { x, y: 0, z: z + 2.7 } };
     return [{ node: outsider, ...place, text: text('service-mesh.follow.served'), outcome: 'text' }];
   }
   // If the refusal is lost, the client times out with 504 and never learns the reason.
   const words = status === 503 && isRefused ? refusal : statusWords(status, moment);
-  // Above, it would seem to belong to the locked line.
-  const isClose = layoutOf(moment).closeUp === 'connection';
-  return [{ node: outsider, text: words, outcome: 'fail', ...(isClose && { side: 'right' }) }];
+  return [{ node: outsider, text: words, outcome: 'fail' }];
 }
 
-export const following: Following<MeshMoment, Message> = {
+export const following: Following<MeshMoment, Message, Layout> = {
   label,
-  answers: (moment) =>
+  answers: (moment, layout) =>
     moment.last?.('mesh.request')?.peer === outsider
-      ? outsideAnswers(moment)
-      : insideAnswers(moment).map((answer): Answer => ({ side: 'above', ...answer })),
+      ? outsideAnswers(moment, layout)
+      : insideAnswers(moment, layout).map((answer): Answer => ({ side: 'above', ...answer })),
 };

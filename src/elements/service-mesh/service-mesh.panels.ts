@@ -11,9 +11,9 @@ import {
 } from '../../models/service-mesh/readouts.ts';
 import type { Host } from '../../models/service-mesh/state.ts';
 import type { Cluster } from '../../models/service-mesh/cluster.ts';
-import { identityOf, splitService } from '../../models/service-mesh/state.ts';
+import { identityOf, proxyOf, splitService } from '../../models/service-mesh/state.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
-import { statusOf } from './service-mesh.picture.ts';
+import { statusOf, versionAt } from './drawing/hosts.ts';
 import { facts, percentOf } from './service-mesh.words.ts';
 import type { ServiceMeshAction } from '../../models/service-mesh/actions.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
@@ -22,6 +22,7 @@ export { captions } from './service-mesh.captions.ts';
 export { panelWords as strings } from '../../story/languages/en/service-mesh.ts';
 
 type Field = Inspection['fields'][number];
+type Actions = Inspection<ServiceMeshAction>['actions'];
 
 const seconds = (us: number, { text }: MeshMoment): string =>
   text('service-mesh.seconds', {
@@ -71,12 +72,7 @@ export function cards(moment: MeshMoment): readonly Card[] {
           }),
           dim: false,
           cells: versions.map(([, version]) => ({
-            state:
-              version === read.configVersion
-                ? ('solid' as const)
-                : version === null
-                  ? ('free' as const)
-                  : ('hollow' as const),
+            state: version === read.configVersion ? 'solid' : version === null ? 'free' : 'hollow',
             text: version === null ? '' : String(version),
             tint: 2,
           })),
@@ -88,8 +84,6 @@ export function cards(moment: MeshMoment): readonly Card[] {
 
 const stateOf = (moment: MeshMoment, host: Host): string =>
   moment.text(`service-mesh.state.${statusOf(moment.state, host, moment.nowUs)}`);
-const proxyIdOf = ({ state }: MeshMoment, { id, tunnel }: Host): string =>
-  state.config.mode === 'ambient' ? tunnel : id;
 
 /** The fraction of its service's calls that a host currently receives from its first caller. */
 function shareTo({ state }: MeshMoment, { id }: Host): number | null {
@@ -97,13 +91,11 @@ function shareTo({ state }: MeshMoment, { id }: Host): number | null {
   return ways.length === 0 ? null : shareOfCalls(state, ways[0]!);
 }
 
-const errorsAt = ({ state }: MeshMoment, { id }: Host): number =>
-  Math.max(
-    0,
-    ...[...state.proxies.values()].flatMap(({ clusters }) =>
-      [...clusters.values()].map(({ views }) => views.get(id)?.errors ?? 0),
-    ),
-  );
+/** The highest count that any proxy keeps for a host. */
+function mostAt({ state }: MeshMoment, { id }: Host, field: 'errors' | 'multiplier'): number {
+  const all = [...state.proxies.values()].flatMap(({ clusters }) => [...clusters.values()]);
+  return Math.max(0, ...all.map(({ views }) => views.get(id)?.[field] ?? 0));
+}
 
 export function table(moment: MeshMoment): Table {
   const { state, nowUs, name, text } = moment;
@@ -116,10 +108,10 @@ export function table(moment: MeshMoment): Table {
       return [
         name(host.id),
         stateOf(moment, host),
-        String(state.proxies.get(proxyIdOf(moment, host))?.version ?? '–'),
+        versionAt(state, host),
         String(host.serving.size + host.queue.length),
         percentOf(shareTo(moment, host), { text }),
-        String(errorsAt(moment, host)),
+        String(mostAt(moment, host, 'errors')),
         certificate === null ? '–' : seconds(certificate.ageUs, moment),
         certificate === null ? '–' : seconds(certificate.leftUs, moment),
       ];
@@ -137,13 +129,9 @@ export function inspect(
   if (kind === 'link') return inspectLink(moment, id);
   if (kind !== 'node') return null;
   const host = state.hosts.get(id);
-  return host
-    ? inspectHost(moment, host)
-    : id === 'p1'
-      ? inspectPlane(moment)
-      : state.config.mode === 'ambient' && state.proxies.has(id)
-        ? inspectProxy(moment, id)
-        : null;
+  if (host) return inspectHost(moment, host);
+  if (id === 'p1') return inspectPlane(moment);
+  return state.config.mode === 'ambient' && state.proxies.has(id) ? inspectProxy(moment, id) : null;
 }
 
 const fieldsOf = (
@@ -155,23 +143,24 @@ const fieldsOf = (
     value: typeof value === 'number' ? text('{value}', { value }) : value,
   }));
 
-/** Sums one of a proxy's counters across clusters. */
-const sumOf = (clusters: readonly Cluster[], field: 'active' | 'pending' | 'retries'): number =>
-  clusters.reduce((sum, cluster) => sum + cluster[field], 0);
+/** A proxy's counters, summed across clusters. */
+function countersOf(clusters: readonly Cluster[]) {
+  const sum = (field: 'active' | 'pending' | 'retries') => clusters.reduce((all, cluster) => all + cluster[field], 0);
+  return { active: sum('active'), pending: sum('pending'), retries: sum('retries') };
+}
+
+/** What a reader can do to a node. A running one offers `own`. */
+const actionsFor = ({ frozen }: MeshMoment['state'], id: string, up: boolean, own: Actions): Actions =>
+  !up ? ['recover'] : frozen.has(id) ? ['thaw', 'crash'] : own;
 
 function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshAction> {
   const { state, nowUs, name, text } = moment;
   const { id, service, version, up, failing, slow, tunnel } = host;
   const certificate = certificateOf(state, id, nowUs);
   const ejection = ejectionOf(state, id);
-  const proxy = state.proxies.get(proxyIdOf(moment, host));
-  const held = Math.max(
-    0,
-    ...[...state.proxies.values()].flatMap(({ clusters }) =>
-      [...clusters.values()].map(({ views }) => views.get(id)?.multiplier ?? 0),
-    ),
-  );
-  const isEntry = service === 's1';
+  const proxy = proxyOf(state, id);
+  const held = mostAt(moment, host, 'multiplier');
+  const cure = failing === null ? 'fail' : 'recover';
   const read = serviceMeshReadouts(state, nowUs);
   const ms = (value: number | null): string =>
     value === null ? '–' : text('service-mesh.ms', { ms: Math.round(value) });
@@ -179,34 +168,24 @@ function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshActi
   return {
     title: `${name(id)} · ${stateOf(moment, host)}`,
     fields: fieldsOf(text, {
-      ...(isEntry ? { p50: ms(read.latencyP50), p99: ms(read.latencyP99) } : {}),
+      ...(service === 's1' ? { p50: ms(read.latencyP50), p99: ms(read.latencyP99) } : {}),
       ...(version === '' ? {} : { version }),
       config: proxy?.version ?? '–',
       busy: host.serving.size + host.queue.length,
       ...(shareTo(moment, host) === null ? {} : { share: percentOf(shareTo(moment, host), { text }) }),
-      errors: errorsAt(moment, host),
+      errors: mostAt(moment, host, 'errors'),
       ...(held > 0 ? { ejections: held } : {}),
       ...(ejection ? { back: seconds(ejection.untilUs - nowUs, moment) } : {}),
       identity: identityOf(state.services.get(service)!.name),
       certificate: certificate === null ? text('service-mesh.none') : seconds(certificate.ageUs, moment),
       left: certificate === null ? '–' : seconds(certificate.leftUs, moment),
-      ...(clusters.length === 0
-        ? {}
-        : {
-            active: sumOf(clusters, 'active'),
-            pending: sumOf(clusters, 'pending'),
-            retries: sumOf(clusters, 'retries'),
-          }),
+      ...(clusters.length > 0 && countersOf(clusters)),
       ...(failing === null ? {} : { answered: failing.status }),
       ...(slow === 1 ? {} : { state: text('service-mesh.times', { factor: slow }) }),
       ...(state.config.mode === 'ambient' ? { machine: name(tunnel) } : {}),
       real: text('service-mesh.real'),
     }),
-    actions: !up
-      ? ['recover']
-      : state.frozen.has(id)
-        ? ['thaw', 'crash']
-        : [failing === null ? 'fail' : 'recover', 'crash', 'slow', 'freeze', 'expire-cert', 'rotate-cert'],
+    actions: actionsFor(state, id, up, [cure, 'crash', 'slow', 'freeze', 'expire-cert', 'rotate-cert']),
   };
 }
 
@@ -221,26 +200,16 @@ function inspectPlane({ state, name, text }: MeshMoment): Inspection<ServiceMesh
   return {
     title: `${name('p1')} · ${text('service-mesh.config', { version })}`,
     fields: fieldsOf(text, { taken: by(true), rejected: by(false), real: text('service-mesh.real') }),
-    actions: !up
-      ? ['recover']
-      : state.frozen.has('p1')
-        ? ['thaw', 'crash']
-        : ['push-config', 'crash', 'freeze', 'slow'],
+    actions: actionsFor(state, 'p1', up, ['push-config', 'crash', 'freeze', 'slow']),
   };
 }
 
 function inspectProxy({ state, name, text }: MeshMoment, id: string): Inspection<ServiceMeshAction> {
   const { up, version, clusters } = state.proxies.get(id)!;
-  const all = [...clusters.values()];
   return {
     title: name(id),
-    fields: fieldsOf(text, {
-      config: version ?? '–',
-      ...(id === 'w1'
-        ? { active: sumOf(all, 'active'), pending: sumOf(all, 'pending'), retries: sumOf(all, 'retries') }
-        : {}),
-    }),
-    actions: !up ? ['recover'] : state.frozen.has(id) ? ['thaw', 'crash'] : ['crash', 'freeze'],
+    fields: fieldsOf(text, { config: version ?? '–', ...(id === 'w1' && countersOf([...clusters.values()])) }),
+    actions: actionsFor(state, id, up, ['crash', 'freeze']),
   };
 }
 
@@ -275,9 +244,7 @@ function inspectLink({ state, name, text }: MeshMoment, id: string): Inspection<
     fields: fieldsOf(text, {
       connection: text(`service-mesh.wire.${wireOf(state, from, to)}`),
       'in-flight': count,
-      active: cluster?.active ?? 0,
-      pending: cluster?.pending ?? 0,
-      retries: cluster?.retries ?? 0,
+      ...countersOf(cluster ? [cluster] : []),
       ...(state.plane.policy.breaker === 'classic'
         ? { circuit: text(`service-mesh.circuit.${circuitOf(state, from, host.service)}`) }
         : {}),

@@ -4,7 +4,7 @@ import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts'
 import type { Role } from '../../scene/picture.ts';
 import { responseStyle, roleWhileUp } from '../../story/notation.ts';
 import type { Lane, MessageStyle, Notation } from '../../story/notation.ts';
-import { statusOf } from './service-mesh.picture.ts';
+import { statusOf } from './drawing/hosts.ts';
 
 function hostLane(state: ServiceMeshState, host: Host, nowUs: number): Lane {
   const status = statusOf(state, host, nowUs);

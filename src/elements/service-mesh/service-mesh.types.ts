@@ -1,9 +1,10 @@
 /** The types that this diagram's picture and text are checked against. */
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { settings } from '../../models/service-mesh/settings.ts';
-import type { MomentOf } from '../../story/concept.ts';
+import type { MomentOf, PictureSpec } from '../../story/concept.ts';
 import type * as english from '../../story/languages/en/service-mesh.ts';
 import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
+import type { Layout } from './drawing/layout.ts';
 
 export type Id = IdsOf<typeof english>;
 
@@ -11,3 +12,5 @@ export type Id = IdsOf<typeof english>;
 export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `service-mesh.${Prefix}`, Suffix>;
 
 export type MeshMoment = MomentOf<ServiceMeshState, Id, typeof settings>;
+
+export type MeshPicture = PictureSpec<MeshMoment, Id, Layout>;

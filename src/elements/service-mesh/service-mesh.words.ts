@@ -6,7 +6,7 @@ import type { Policy } from '../../models/service-mesh/config.ts';
 import { splitService } from '../../models/service-mesh/state.ts';
 import { recentTotals } from '../../models/service-mesh/stats.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
-import { statusOf } from './service-mesh.picture.ts';
+import { statusOf } from './drawing/hosts.ts';
 import type { Key, MeshMoment } from './service-mesh.types.ts';
 import type { PhraseValues } from '../../story/text/strings.ts';
 

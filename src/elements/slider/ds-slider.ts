@@ -146,7 +146,7 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
     this.complain('values', null, 'refused');
     if (!parameter.action) return;
     const isWanted = (): boolean => this.#tried === offer && this.isConnected;
-    await whenIdle(this.sources[0]!.parts.context.host);
+    await whenIdle(this.sources[0]!.parts.context);
     const { refusedValue } = await loadPart(() => import('../../story/checks/refused-values.ts'));
     const phrase = await refusedValue(story, parameter, offer.values, isWanted);
     if (isWanted()) this.complain('values', phrase, 'refused');

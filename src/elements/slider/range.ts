@@ -27,11 +27,36 @@ export function positionOf({ stops, min, max }: Range, value: number): number {
   return distances.lastIndexOf(Math.min(...distances));
 }
 
+const typicalOf = ({ spec }: Parameter, initial: number): number =>
+  initial > 0 && initial < Infinity ? initial : spec.kind === 'duration' ? 100 : 10;
+
+const within = ({ spec }: Parameter, min: number, max: number, values: readonly number[]): number[] =>
+  values.filter((value) => value >= min && value <= max && (spec.kind !== 'integer' || Number.isInteger(value)));
+
 /** Round numbers that grow by about a third each. */
-function geometric(from: number, to: number): number[] {
-  const stops: number[] = [];
-  for (let stop = roundStep(from); stop < to; stop = roundStep(stop * 1.01, [1, 1.5, 2, 3, 4, 5, 7])) stops.push(stop);
-  return stops;
+function geometricRange(parameter: Parameter, initial: number, min: number, max: number): Range {
+  const stops = [min, initial, max];
+  const first = roundStep(typicalOf(parameter, initial) / 20);
+  for (let stop = first; stop < max; stop = roundStep(stop * 1.01, [1, 1.5, 2, 3, 4, 5, 7])) {
+    const unitMs = parameter.spec.kind === 'duration' ? timeUnit(stop)[1] : 1;
+    stops.push(unitMs > 1000 ? Math.round(stop / unitMs) * unitMs : stop);
+  }
+  return rangeOver([
+    ...within(parameter, min, max, stops),
+    ...(isAutomatic(parameter, initial) ? [initial] : []),
+    ...(('never' in parameter.spec && parameter.spec.never) || initial === Infinity ? [Infinity] : []),
+  ]);
+}
+
+function evenRange(parameter: Parameter, initial: number, min: number, max: number): Range {
+  const isWhole = parameter.spec.kind === 'integer';
+  const coarse = Math.max(isWhole ? 1 : 0, roundStep((max - min) / 100));
+  const divides = (size: number) => (value: number) => Number.isInteger(Number(((value - min) / size).toFixed(6)));
+  const step = [coarse, coarse / 2, coarse / 5].find(
+    (size) => (!isWhole || Number.isInteger(size)) && within(parameter, min, max, [initial, max]).every(divides(size)),
+  );
+  if (step !== undefined) return { min, max, step };
+  return rangeOver(within(parameter, min, max, [min, ...multiples(min, max, coarse), initial, max]));
 }
 
 const advice = defineMessages(sliderMessages);
@@ -48,13 +73,13 @@ export function rangeOf(
   written: { readonly [limit in 'min' | 'max' | 'step']: string },
 ): Range {
   const { spec } = parameter;
-  const limits = spec as { readonly min?: number; readonly max?: number; readonly never?: boolean };
+  const limits = spec as { readonly min?: number; readonly max?: number };
   const read = (name: keyof typeof written, more?: object): number | undefined =>
     written[name].trim() === ''
       ? undefined
       : Number(parseValue({ ...parameter, spec: { ...spec, ...more } }, name, written[name]));
   const finite = { never: false, fallback: 0 };
-  const typical = initial > 0 && initial < Infinity ? initial : spec.kind === 'duration' ? 100 : 10;
+  const typical = typicalOf(parameter, initial);
   const min = read('min', finite) ?? limits.min ?? 0;
   const givenMax = read('max', finite);
   const max = givenMax ?? limits.max ?? (spec.kind === 'share' ? 1 : 10 * typical);
@@ -62,24 +87,7 @@ export function rangeOf(
   if (min >= max) throw mistake('min', 'slider.error.invalid-range', { min, max });
   if (step === 0 || (step ?? 0) > max - min) throw mistake('step', 'slider.error.invalid-step', { most: max - min });
   if (step !== undefined) return { min, max, step };
-  const isWhole = spec.kind === 'integer';
-  const fits = (value: number): boolean => value >= min && value <= max && (!isWhole || Number.isInteger(value));
-  const tidy = (value: number): number => {
-    const unitMs = spec.kind === 'duration' ? timeUnit(value)[1] : 1;
-    return unitMs > 1000 ? Math.round(value / unitMs) * unitMs : value;
-  };
   // On a linear track from 1 ms to an hour, every useful value would be in the first pixel.
-  if (givenMax === undefined && ((max > 200 && max > 20 * typical) || initial === Infinity))
-    return rangeOver([
-      ...[min, ...geometric(typical / 20, max).map(tidy), initial, max].filter(fits),
-      ...(isAutomatic(parameter, initial) ? [initial] : []),
-      ...(limits.never || initial === Infinity ? [Infinity] : []),
-    ]);
-  const coarse = Math.max(isWhole ? 1 : 0, roundStep((max - min) / 100));
-  const divides = (size: number) => (value: number) => Number.isInteger(Number(((value - min) / size).toFixed(6)));
-  const even = [coarse, coarse / 2, coarse / 5].find(
-    (size) => (!isWhole || Number.isInteger(size)) && [initial, max].filter(fits).every(divides(size)),
-  );
-  if (even !== undefined) return { min, max, step: even };
-  return rangeOver([min, ...multiples(min, max, coarse), initial, max].filter(fits));
+  const isVast = givenMax === undefined && ((max > 200 && max > 20 * typical) || initial === Infinity);
+  return (isVast ? geometricRange : evenRange)(parameter, initial, min, max);
 }

@@ -1,5 +1,6 @@
 /** Shows one of several diagrams at a time: the one that the current step names. */
 import { StepTracker } from '../base/input/step-tracker.ts';
+import { watchWithin, widestMargin } from '../base/page/nearness.ts';
 // Import only the type, because the diagram code is large and `<ds-steps>` must work before it loads.
 import type { Scene, sceneAttribute, SceneState } from '../base/page/scene.ts';
 
@@ -62,9 +63,7 @@ export class Scenes {
   #request = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #observer = new MutationObserver(() => this.#refresh());
-  readonly #approach = new IntersectionObserver((entries) => this.#follow(entries.at(-1)!.isIntersecting), {
-    rootMargin: '150% 0px',
-  });
+  #stopApproach: (() => void) | undefined;
   readonly #onHashChange = () => this.#followHash();
 
   constructor(host: HTMLElement) {
@@ -92,7 +91,7 @@ export class Scenes {
   #release(): void {
     this.#request += 1;
     clearTimeout(this.#timer);
-    this.#approach.disconnect();
+    this.#stopApproach?.();
     this.#tracker?.track([]);
     this.#holder?.removeAttribute(holderAttribute);
     for (const wrapper of this.#host.querySelectorAll(`[${wrapperAttribute}]`))
@@ -132,7 +131,8 @@ export class Scenes {
     if (this.#tracker) return this.#tracker.track(steps);
     this.#shown = this.#sceneOf(steps[0]);
     this.#arrange();
-    this.#approach.observe(this.#host);
+    this.#stopApproach?.();
+    this.#stopApproach = watchWithin(this.#host, widestMargin, (isNear) => this.#follow(isNear));
   }
 
   #follow(isNear: boolean): void {

@@ -12,12 +12,16 @@ const drawn = `${diagram}:not(div,figure,p),${diagram}>:first-child`;
 const text = 'ds-steps>:not(:first-child)';
 const step = 'ds-steps [data-ds-for]:where(:not([data-ds]))';
 
-/** Above the text: full width, and a third of the viewport height. */
+/**
+ * Above the text: full width, and a third of the viewport height. The text is isolated, so that the browser does not
+ * paint it again with every frame of the diagram, except while it may show a tooltip or a menu.
+ */
 const above = `
 ds-steps{--_height:clamp(180px,36svh,420px);--_covers:var(--_height);--_gap:36px;--_least:calc((100svh - var(--ds-top,0px) - var(--_height))*.45)}
 ${diagram}{--ds-compact:1;position:sticky;inset-block-start:var(--ds-top,0px);z-index:1;margin:0 0 24px;max-inline-size:none}
 ${diagram}>figcaption{display:none}
 ${drawn}{block-size:var(--_height)}
+${text}:not(:hover,:focus-within){isolation:isolate}
 ${text},${text} :is(a,button,[id]){scroll-margin-block-start:calc(var(--ds-top,0px) + var(--_covers) + 16px)}
 ${step}{box-sizing:content-box;min-block-size:var(--_least);padding-block-end:var(--_gap)}
 ds-steps :where(${step}){border-inline-start:3px solid transparent;padding-inline-start:13px}

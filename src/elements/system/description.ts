@@ -29,6 +29,10 @@ export function setFlowchartParser(read: ReadChart): void {
 export const isDrawn = ({ flow = '', parts = '' }: SettingValues): boolean =>
   String(parts).includes('["chart",') || isFlowchart(String(flow));
 
+/** Whether the system is the author's. Children beside a scenario only adjust that scenario's system. */
+export const isOwnSystem = ({ flow = '', parts = '', scenario }: SettingValues): boolean =>
+  flow !== '' || scenario === 'none' || (scenario === 'intro' && parts !== '');
+
 /** Whether it includes a flowchart but the parser has not loaded yet. */
 export const isUnread = (values: SettingValues): boolean => readChart === undefined && isDrawn(values);
 

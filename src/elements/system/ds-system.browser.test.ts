@@ -50,6 +50,29 @@ describe('ds-system', () => {
     assert.equal(element.snapshot().hash, hash);
   });
 
+  it('crashes and restarts a part with its main button, which ends the default story in a copy too', async () => {
+    const system = (element = make('', { flow: 'users > api > db', overrides: 'users.rate=10', view: '2d' }));
+    for (const [label, ready] of [
+      ['Crash a part', 0],
+      ['Restart it', 1],
+    ] as const) {
+      const button = () => system.shadowRoot?.querySelector<HTMLElement>('.verb');
+      await until(() => button()?.textContent.includes(label) === true, label);
+      button()!.click();
+      assert.equal(system.readouts.ready['db'], ready);
+    }
+    system.pause();
+    await system.seek(5000);
+    assert.equal(system.readouts.ready['db'], 1);
+    const saved = system.snapshot();
+    system.outerHTML = (await system.toHtml()).replace(/^.*\s*/, '');
+    element = document.querySelector('ds-system')!;
+    await element.seek(5000);
+    assert.equal(element.snapshot().hash, saved.hash);
+    await element.restore(saved);
+    assert.equal(element.snapshot().hash, saved.hash);
+  });
+
   it('lists the effect of each crash under "What if…", and plays the chosen one', async () => {
     const system = (element = make('', { flow: 'users > api > db', overrides: 'users.rate=10', view: '2d' }));
     const shown = async (selector: string): Promise<HTMLElement> => {
@@ -66,6 +89,36 @@ describe('ds-system', () => {
       system.snapshot().actions.map(({ time, action, target }) => [time, action, target]),
       [[1000, 'crash', 'db']],
     );
+  });
+
+  it('plays either reading of a crash that a flowchart leaves open, and does not take it for an answer', async () => {
+    const flow = 'flowchart LR\nusers --> api --> db & Stripe';
+    const system = (element = make('', { flow, overrides: 'users.rate=10', view: '2d' }));
+    const choose = async (button: string): Promise<void> => {
+      for (const selector of ['.more-button', '.own', button]) {
+        await until(() => !!system.shadowRoot?.querySelector(selector), selector);
+        if (selector === button) assert.deepEqual(await violations(system.shadowRoot!.querySelector('.what-if')!), []);
+        system.shadowRoot!.querySelector<HTMLElement>(selector)!.click();
+      }
+      await until(() => !system.shadowRoot!.querySelector('.what-if'), 'the closed sheet');
+    };
+    for (const [button, fails] of [
+      [':last-child', false],
+      [':first-child', true],
+    ] as const) {
+      await choose(`.readings > ${button}`);
+      assert.deepEqual(
+        system.snapshot().actions.map(({ target }) => target),
+        ['stripe'],
+      );
+      await system.seek(3000);
+      assert.equal(Number(system.readouts.failed) + Number(system.readouts.refused) > 0, fails);
+    }
+    system.reset();
+    assert.equal(system.overrides, 'users.rate=10');
+    await choose('.readings > *');
+    await choose('.restore');
+    assert.equal(system.overrides, 'users.rate=10');
   });
 
   it('brings the crashed part and the readouts of a tall picture into view', async () => {

@@ -37,7 +37,7 @@ export class DsSystem
   protected override readonly concept = concept;
   /**
    * The call graph. `a > b` means that a calls b, and `;` starts another chain. `b, c` calls both in sequence, `b + c`
-   * calls them in parallel, and `b 90% | c 10%` picks one.
+   * calls them in parallel, and `b 90% | c 10%` picks one. `b x3` has three replicas.
    */
   @setting(own) flow!: string;
   /** The `<ds-node>`, `<ds-link>` and flowchart children, serialized as JSON for saved runs. Write the children instead. */
@@ -67,7 +67,7 @@ export class DsSystem
   }
 
   /**
-   * Crashes each part in a hidden run, and lists what was guessed about the system and how to correct it. Resolves to the
+   * Says what the crash of each part does, and lists the questions that a flowchart leaves open. Resolves to the
    * same data as `ds-elements explain --format json`, and rejects if the description was not fully read. Does not block
    * the page or affect playback.
    */

@@ -5,10 +5,10 @@ import { assumedNumbers } from '../../models/system/configuration/assumed.ts';
 import type { Evidence } from '../../models/system/configuration/description.ts';
 import { poolOf } from '../../models/system/requests/failover.ts';
 import type { Inspection } from '../../story/concept.ts';
-import { systemOf } from './description.ts';
+import { systemOf, isOwnSystem } from './description.ts';
 import { linkGuesses, partGuesses } from './explain/guesses.ts';
 import type { Guess } from './explain/guesses.ts';
-import { kindOf } from './links.picture.ts';
+import { kindOf } from './drawing/links.ts';
 import { roles } from './panel-helpers.ts';
 import { durationOf, rateOf } from './system.words.ts';
 import type { Key, SystemMoment } from './system.types.ts';
@@ -56,7 +56,7 @@ export function partMeaning(moment: SystemMoment, at: number): Fields {
   const { id, kind } = nodes[at]!;
   const system = { ...systemOf(settings), nameOf: name, text };
   const { inferred } = system.source.nodes.get(id) ?? {};
-  const isOwn = inferred !== undefined || settings['scenario'] === 'none';
+  const isOwn = inferred !== undefined || isOwnSystem(settings);
   const guesses = isOwn ? partGuesses(system, at) : [];
   const about = (topic: Guess['about']): Guess | undefined => guesses.find((guess) => guess.about === topic);
   return [

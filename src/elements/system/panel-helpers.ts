@@ -5,8 +5,10 @@ import { isFrozen, replicasOf } from '../../models/system/requests/reach.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/measures/traces.ts';
 import type { Role } from '../../scene/picture.ts';
-import { absenceFault } from './fleet.picture.ts';
-import type { SystemMoment } from './system.types.ts';
+import { absenceFault } from './drawing/fleet.ts';
+import { assumptionsBehind, isFounded } from './figures.ts';
+import type { Figure } from './figures.ts';
+import type { Key, SystemMoment } from './system.types.ts';
 
 export const roles: Readonly<Record<SystemState['config']['nodes'][number]['kind'], Role>> = {
   clients: 'client',
@@ -16,6 +18,30 @@ export const roles: Readonly<Record<SystemState['config']['nodes'][number]['kind
   queue: 'queue',
   external: 'external',
 };
+
+const figures: { readonly [column in Key<'column.'>]?: Figure } = {
+  arrived: 'rate',
+  calls: 'calls',
+  hits: 'calls',
+  fill: 'calls',
+  p50: 'outcome',
+  p99: 'outcome',
+  retries: 'outcome',
+  failures: 'outcome',
+  'hot-shard': 'outcome',
+  busy: 'load',
+  cpu: 'load',
+  wait: 'load',
+  expected: 'load',
+};
+
+/** Whether the table and the inspector show this value of a part. */
+export function showsColumn(moment: SystemMoment, column: Key<'column.'>, at: number): boolean {
+  const figure = figures[column];
+  if (column === 'workers')
+    return !assumptionsBehind(moment, 'load', at).some((each) => each.at === at && each.name === column);
+  return figure === undefined || isFounded(moment, figure, at);
+}
 
 /** Maximum number of calls listed for a request. */
 export const mostSpans = 9;

@@ -2,12 +2,16 @@
 import type { LinkConfig, NodeConfig } from '../../models/system/config.ts';
 import { capacityOf } from '../../models/system/measures/capacity.ts';
 import { diagnose } from '../../models/system/diagnosis/diagnosis.ts';
-import { cutShare, replicasOf } from '../../models/system/requests/reach.ts';
+import { cutShare, replicasOf, isReady } from '../../models/system/requests/reach.ts';
 import { linkReadouts, partFor, partReadouts, systemReadouts } from '../../models/system/measures/readouts.ts';
 import type { PartReadouts } from '../../models/system/measures/readouts.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
+import type { Effect } from '../../models/system/verdicts/index.ts';
 import type { Key, SystemMoment } from './system.types.ts';
+import { isOwnSystem } from './description.ts';
+import { partToCrash } from './intro.ts';
+import { analysisAt, crashedParts } from './outage.ts';
 
 type Holds = (moment: SystemMoment) => boolean;
 
@@ -79,7 +83,54 @@ const canServe =
   ({ state, nowUs }) =>
     (capacityOf(new TimeWindow(state, nowUs)).capacity ?? 0) > rate;
 
+/** Holds if only the part of the default story is down, and its crash has this effect. */
+const isCrashed =
+  (effect: Effect): Holds =>
+  (moment) => {
+    const chosen = partToCrash(moment.settings);
+    return (
+      chosen !== undefined &&
+      crashedParts(moment.state).includes(chosen.at) &&
+      analysisAt(moment).verdictOn(chosen.at).effect === effect
+    );
+  };
+
+/** Holds while a hundred requests, which the database has no room for, retry in step. */
+const isHerd = all(
+  ({ state }) => state.outcomes.asked === 100 && state.open > 50,
+  part('db', ({ config: { replicas, workers, queue } }) => replicas * (workers + queue) < 20),
+  link(
+    'customers>db',
+    ({ retries, backoffJitter, backoffJitterUs, jitterUs }) =>
+      retries > 0 && backoffJitter === 'none' && backoffJitterUs + jitterUs === 0,
+  ),
+);
+const isRejectedHerd = all(
+  isHerd,
+  part('db', ({ node }) => node.meter.full > 50),
+);
+const sheds = part('db', ({ config }) => config.shed === 'codel');
+
 const notes: { readonly [name in Key<'note.'>]?: Holds } = {
+  'all-up': ({ state, nowUs }) => ['steady', 'begins', 'quiet'].includes(diagnose(state, nowUs)[0]!.key),
+  'crash-all': isCrashed('all'),
+  'crash-some': isCrashed('some'),
+  'crash-none': isCrashed('none'),
+  back: ({ state, settings, last }) => {
+    const chosen = partToCrash(settings);
+    const hasCrashed = chosen && last?.('fault.crash', ({ node }) => node === `${chosen.part.id}-1`);
+    return Boolean(hasCrashed) && state.nodes.every((_, at) => replicasOf(state, at).every(isReady));
+  },
+  'piled-up': all(isOver('db'), ({ state, nowUs }) => new TimeWindow(state, nowUs).link(0, 'expired') > 0),
+  shedding: sheds,
+  shed: all(
+    sheds,
+    part('db', ({ node }) => node.waiting < 30),
+    success(0.9, 1),
+  ),
+  crowd: isHerd,
+  'same-wait': isRejectedHerd,
+  wave: isRejectedHerd,
   morning: all(
     asks('shoppers', 90),
     part('redis', ({ read }) => isBetween(read.hitShare, 0.6, 1)),
@@ -195,11 +246,11 @@ const plannedFaults: { readonly [name: string]: string } = {
 };
 
 /** A caption assumes that nothing else is broken. If something is, the status sentence takes its place. */
-function isAsPlanned({ state, nowUs }: SystemMoment, planned: string | undefined): boolean {
+function isAsPlanned({ state, nowUs, settings }: SystemMoment, planned: string | undefined): boolean {
   const { nodes, links } = state.config;
   const arePartsWell = nodes.every(
     ({ id, errors }, at) =>
-      errors === 0 &&
+      (errors === 0 || isOwnSystem(settings)) &&
       replicasOf(state, at).every(({ up, frozenSinceUs, slow }) => {
         const fault = !up ? 'down' : frozenSinceUs !== null ? 'frozen' : slow > 1 ? 'slow' : null;
         return fault === null || planned === `${id} ${fault}`;
@@ -207,7 +258,7 @@ function isAsPlanned({ state, nowUs }: SystemMoment, planned: string | undefined
   );
   return (
     arePartsWell &&
-    links.every(({ loss }, at) => loss === 0 && cutShare(state, at) === 0) &&
+    links.every(({ loss }, at) => (loss === 0 || isOwnSystem(settings)) && cutShare(state, at) === 0) &&
     diagnose(state, nowUs)[0]!.key !== 'limit'
   );
 }
@@ -215,6 +266,11 @@ function isAsPlanned({ state, nowUs }: SystemMoment, planned: string | undefined
 export const captions: { readonly [text: string]: Holds } = Object.fromEntries(
   Object.entries(notes).map(([name, holds]) => [
     `system.note.${name}`,
-    all(holds, (moment) => isAsPlanned(moment, plannedFaults[name])),
+    all(holds, (moment) =>
+      isAsPlanned(
+        moment,
+        name.startsWith('crash-') ? `${partToCrash(moment.settings)?.part.id} down` : plannedFaults[name],
+      ),
+    ),
   ]),
 );

@@ -1,7 +1,5 @@
 /** Extends the system's first picture with the full model, its actions and its narration. */
 import { tracesOf } from '../../models/system/measures/rates.ts';
-import type { ActionArguments } from '../../models/kernel/model.ts';
-import { changeable } from '../../models/system/actions/changes.ts';
 import type { SystemConfig } from '../../models/system/config.ts';
 import { defeatedSettings } from '../../models/system/configuration/ineffective-settings.ts';
 import { fleetProblems, linkProblems } from '../../models/system/fleet/validation.ts';
@@ -11,115 +9,35 @@ import type { SystemState } from '../../models/system/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec, SettingValues } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
-import { faultActions, faultEvents } from '../../story/text/faults.ts';
-import type { Phrase } from '../../story/text/strings.ts';
+import { faultEvents } from '../../story/text/faults.ts';
+import type { Phrase, PhraseValues } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/system.ts';
 import { systemOf } from './description.ts';
-import { drawFaults } from './faults.picture.ts';
 import { machineNames } from '../../scene/bodies/names.ts';
 import { meantBy } from '../../story/text/node-names.ts';
 import { loadDependencies } from './flowcharts.ts';
 import { growth } from './growth.ts';
-import { kindOf, linesOf } from './links.picture.ts';
-import { layoutOf } from './layout.ts';
-import { drawPatience } from './patience.picture.ts';
-import { drawRelief } from './relief.picture.ts';
-import { drawRequests, requestsIn } from './requests.picture.ts';
-import { drawSystem } from './system.picture.ts';
+import { kindOf, linesOf, uncertainLook } from './drawing/links.ts';
+import * as live from './drawing/live.ts';
+import { pictures } from './pictures/index.ts';
 import { firstPicture } from './system.first-picture.ts';
-import { facts, readouts, sentence, verdicts } from './system.words.ts';
+import { facts, readouts, undecided, verdicts } from './system.words.ts';
 import { defineMessages } from '../../story/text/message.ts';
 import { following } from './system.following.ts';
 import type { SystemAction } from '../../models/system/actions/actions.ts';
 import type { settings } from './description.ts';
 import type { Id, Key, SystemMoment } from './system.types.ts';
+import type { SystemPicture } from './drawing/system-picture.ts';
+import { isFounded } from './figures.ts';
+import { affectedLinks } from './outage.ts';
+import { sentence } from './status.ts';
+import { actions } from './system.actions.ts';
 
 type Own = ConceptOf<
   SystemConfig,
   SystemState,
   { settings: typeof settings; readouts: ReturnType<typeof readouts>; action: SystemAction; id: Id }
 >;
-
-const has = (state: SystemState, kind: string): boolean => state.config.nodes.some((node) => node.kind === kind);
-const surges = (state: SystemState): boolean => state.nodes.some(({ surge }) => surge > 1);
-const isUnwell = (state: SystemState): boolean =>
-  state.nodes.some(({ replicas }) =>
-    replicas.some(
-      ({ up, slow, frozenSinceUs, life, isLeaving }) =>
-        (!up && !(life && isLeaving)) || slow > 1 || frozenSinceUs !== null,
-    ),
-  );
-const isCut = (state: SystemState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
-
-/** Parses `workers 8`, `workers=8` or `workers="8"`. */
-function changeIn(text: string): ActionArguments {
-  const [, name = '', value = ''] = /^([\w-]+)[\s=:]*(.*)$/.exec(text) ?? [];
-  return { name, value: value.replace(/["'“”]/g, '') };
-}
-
-const actions: Own['actions'] = [
-  {
-    action: 'flush',
-    label: 'system.flush',
-    needs: 'node',
-    verb: { label: 'system.flush', icon: 'bolt', when: (state) => has(state, 'cache') },
-  },
-  {
-    action: 'surge',
-    label: 'system.surge',
-    needs: 'node',
-    verb: { label: 'system.surge', args: { factor: 3 }, icon: 'plus', when: (state) => !surges(state) },
-  },
-  {
-    action: 'surge',
-    appears: 'bar',
-    verb: { label: 'system.calm', args: { factor: 1 }, icon: 'heal', when: surges },
-  },
-  {
-    action: 'crash',
-    label: 'action.crash',
-    needs: 'node',
-    verb: {
-      label: 'action.crash',
-      target: 'busiest',
-      icon: 'bolt',
-      when: (state) => !has(state, 'cache') && !isUnwell(state),
-    },
-  },
-  {
-    action: 'recover',
-    label: 'action.recover',
-    needs: 'node',
-    verb: { label: 'system.recover', icon: 'heal', when: isUnwell },
-  },
-  {
-    action: 'heal',
-    label: 'action.heal',
-    needs: 'nothing',
-    verb: { label: 'system.heal', icon: 'heal', when: isCut },
-  },
-  ...faultActions('slow', 'freeze', 'thaw'),
-  { action: 'scale', label: 'system.scale', needs: 'node' },
-  { action: 'request', label: 'system.request-one', needs: 'nothing' },
-  {
-    action: 'cut',
-    label: 'action.cut',
-    needs: 'groups',
-    sides: (state) => state.config.nodes.filter(({ kind }) => kind !== 'clients').map(({ id }) => id),
-  },
-  { action: 'cut', label: 'system.cut-off', needs: 'node' },
-  {
-    action: 'set',
-    label: 'system.set',
-    needs: 'node',
-    input: {
-      argument: 'value',
-      example: 'workers 8',
-      read: changeIn,
-      proposals: (state, node) => changeable(state.config, node),
-    },
-  },
-];
 
 /** Shows a factor as the author wrote it, without rounding. */
 const say = eventSentences<Id>('system', {
@@ -153,7 +71,12 @@ const events: Own['events'] = new Map<string, EventSpec<SystemState, SystemActio
     {
       answers: ['request'],
       identify: latestRequest,
-      say: say(({ data }) => (data['status'] === 200 ? 'answered' : 'failed')),
+      say(event, text, name, settings = {}) {
+        const key = event.data['status'] === 200 ? 'answered' : 'failed';
+        return isFounded({ settings }, 'outcome')
+          ? say(key)(event, text, name)
+          : text(`system.plain.say.${key}`, { ...(event.data as PhraseValues), node: name(event.node!) });
+      },
     },
   ],
   ['system.set', { tick: 'idle', say: say('set') }],
@@ -181,6 +104,9 @@ function legend(moment: SystemMoment): ReturnType<Own['legend']> {
     { role: 'backend', shape: 'ball', label: text('system.legend.answer') },
     { role: 'fail', shape: 'ball', label: text('system.legend.refusal') },
     { role: 'span', shape: 'octahedron', layer: 'traced', label: text('system.traced-request') },
+    ...([...affectedLinks(moment).values()].includes('uncertain')
+      ? [{ ...uncertainLook, label: text('system.legend.uncertain') }]
+      : []),
     ...new Map(lines.map((entry) => [entry.label + entry.line, entry])).values(),
   ];
 }
@@ -220,20 +146,18 @@ function validate(values: SettingValues, textOf?: (name: string) => string | nul
       ]);
 }
 
+const running = (spec: SystemPicture): SystemPicture => ({
+  ...spec,
+  draw: (moment, picture) => spec.draw(moment, picture, live),
+});
+
 export const concept: Own = {
   ...firstPicture,
   // The first picture draws no individual requests, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],
-  // The first picture is drawn before any request or action, so it does not load the code for either.
-  draw(moment, picture) {
-    const layout = layoutOf(moment);
-    const requests = requestsIn(moment, layout);
-    drawSystem(moment, picture, requests);
-    drawRequests(moment, layout, requests, picture);
-    drawRelief(moment, layout, picture);
-    drawPatience(moment, layout, picture);
-    drawFaults(moment, layout, picture);
-  },
+  pictures: Object.fromEntries(
+    Object.entries(pictures).map(([name, spec]) => [name, running(spec)]),
+  ) as typeof pictures,
   model: system(),
   loadDependencies,
   validate,
@@ -252,5 +176,6 @@ export const concept: Own = {
   expects: expectations,
   workload: ['request'],
   verdicts,
+  undecided,
   strings: { ...firstPicture.strings, ...liveWords },
 };

@@ -1,6 +1,5 @@
 /** The minimum needed for a system's first render. */
 import { systemScenarios } from '../../models/system/scenarios.ts';
-import { assumedNumbers } from '../../models/system/configuration/assumed.ts';
 import { start } from '../../models/system/start.ts';
 import type { SystemConfig } from '../../models/system/config.ts';
 import type { SystemState } from '../../models/system/state.ts';
@@ -12,19 +11,23 @@ import type { Adjustment, FirstPictureOf, SettingValues } from '../../story/conc
 import { firstWords } from '../../story/languages/en/system.ts';
 import { children } from './children.ts';
 import { isDrawn, settings, systemOf } from './description.ts';
-import { sizing } from './layout.ts';
-import { drawSystem } from './system.picture.ts';
+import { sizing } from './drawing/layout.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { SystemMoment, Id } from './system.types.ts';
+import { isFounded } from './figures.ts';
+import { intro } from './intro.ts';
 
 /** A scenario does not apply to the author's own system, although the author can adjust a scenario's parts. */
 const reconcile = (values: SettingValues): readonly Adjustment<Id, 'scenario'>[] =>
   values['scenario'] !== 'none' &&
+  values['scenario'] !== 'intro' &&
   (values['flow'] !== '' || isDrawn(values) || (values['parts'] !== '' && values['scenario'] === 'default'))
     ? [{ name: 'scenario', used: 'none', reason: 'system.error.default-system-only' }]
     : [];
 
 /** The number of parts, and the offered load. */
 function subtitle({ state, text, settings }: Pick<SystemMoment, 'state' | 'text' | 'settings'>): string {
+  if (!isFounded({ state, settings }, 'rate')) return text('system.subtitle-assumed');
   const { nodes } = state.config;
   const sum = (of: 'rate' | 'users'): number =>
     nodes.reduce(
@@ -33,13 +36,9 @@ function subtitle({ state, text, settings }: Pick<SystemMoment, 'state' | 'text'
     );
   const parts = nodes.length;
   const users = sum('users');
-  const isAssumed = nodes.some((node) => node.rate > 0 && assumedNumbers(systemOf(settings), node).includes('rate'));
   return users > 0
     ? text('system.subtitle-users', { parts, users })
-    : text(isAssumed ? 'system.subtitle-assumed' : 'system.subtitle', {
-        parts,
-        rate: Math.round(sum('rate') * 10) / 10,
-      });
+    : text('system.subtitle', { parts, rate: Math.round(sum('rate') * 10) / 10 });
 }
 
 export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings: typeof settings; id: Id }> = {
@@ -49,14 +48,16 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   settings,
   children,
   sizing,
-  titles(values) {
+  titles(values, text) {
     const { title, accTitle, accDescr } = systemOf(values).source.chart ?? {};
-    return { heading: title ?? accTitle, name: accTitle, description: accDescr };
+    const example = !isFounded({ settings: values }, 'outcome') && text('system.example');
+    return { heading: title ?? accTitle, name: accTitle, description: [accDescr, example].filter(Boolean).join(' ') };
   },
   configure: (values) => systemOf(values).config,
   reconcile,
-  scenarios: systemScenarios,
-  draw: drawSystem,
+  scenarios: new Map([...systemScenarios, ['intro', intro]]),
+  pictures,
+  impliedPicture,
   layers: ['workers', 'rates', 'traced', 'tickets', 'bounces', 'patience', 'relief', 'cause'],
   marks: [nodeMarks, linkMarks, solidMarks, paintMarks],
   subtitle,

@@ -1,10 +1,12 @@
-/** Labels for `follow`: the last response that each client group received. */
+/** Labels for `follow`: what each packet is, and the last response that each client group received. */
 import { tracesOf } from '../../models/system/measures/rates.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { statusWords } from '../../story/picture/answers.ts';
-import { whereabouts } from './request-positions.ts';
-import { hopMs } from './requests.picture.ts';
+import type { Hops } from './drawing/inputs.ts';
+import { whereabouts } from './drawing/request-positions.ts';
+import { hopMs } from './drawing/requests.ts';
 import type { SystemMoment } from './system.types.ts';
+import { isFounded } from './figures.ts';
 
 function answers(moment: SystemMoment): readonly Answer[] {
   const { state, nowUs, usPerViewingMs, text, stepUs = 0 } = moment;
@@ -18,7 +20,9 @@ function answers(moment: SystemMoment): readonly Answer[] {
       return status === 200
         ? {
             node,
-            text: text('follow.ok-in', { ms: Math.round((endedUs! - askedUs) / 1000) }),
+            text: text(isFounded(moment, 'outcome', at) ? 'follow.ok-in' : 'follow.ok', {
+              ms: Math.round((endedUs! - askedUs) / 1000),
+            }),
             outcome: 'ok',
             side: 'above',
           }
@@ -27,4 +31,9 @@ function answers(moment: SystemMoment): readonly Answer[] {
   );
 }
 
-export const following: Following<SystemMoment> = { answers };
+function packetLabel(id: string, { text }: SystemMoment, hops: Hops): string | undefined {
+  const hop = hops.get(id);
+  return hop && text(`follow.${!hop.isAnswer ? 'request' : hop.isGood ? 'ok' : 'error'}`);
+}
+
+export const following: Following<SystemMoment> = { packetLabel, answers };

@@ -15,10 +15,11 @@ import { TimeWindow } from '../../models/system/measures/window.ts';
 import type { Inspection } from '../../story/concept.ts';
 import { linkMeaning, partMeaning } from './inferred-fields.ts';
 import { durationOf, percentOf, rateOf } from './system.words.ts';
-import { followed, mostSpans, roles, stateOf } from './panel-helpers.ts';
+import { followed, mostSpans, roles, stateOf, showsColumn } from './panel-helpers.ts';
 import type { SystemAction } from '../../models/system/actions/actions.ts';
 import type { Key, SystemMoment } from './system.types.ts';
 import { roleWord } from '../../story/text/role-words.ts';
+import { isFounded } from './figures.ts';
 
 type Field = Inspection['fields'][number];
 
@@ -44,22 +45,23 @@ export function inspect(
 }
 
 const fieldsOf = (
-  { text }: SystemMoment,
+  moment: SystemMoment,
+  at: number,
   values: { readonly [column in Key<'column.'>]?: string | number | undefined },
 ): readonly Field[] =>
   Object.entries(values).flatMap(([column, value]) =>
-    value === undefined
+    value === undefined || !showsColumn(moment, column as Key<'column.'>, at)
       ? []
       : [
           {
-            label: text(`system.column.${column as Key<'column.'>}`),
-            value: typeof value === 'number' ? text('{value}', { value }) : value,
+            label: moment.text(`system.column.${column as Key<'column.'>}`),
+            value: typeof value === 'number' ? moment.text('{value}', { value }) : value,
           },
         ],
   );
 
 /** Includes only the mechanisms that a part uses. */
-function fleetValues(moment: SystemMoment, at: number): Parameters<typeof fieldsOf>[1] {
+function fleetValues(moment: SystemMoment, at: number): Parameters<typeof fieldsOf>[2] {
   const { state, nowUs, text } = moment;
   const { replicas, autoscaler } = state.nodes[at]!;
   const { restartUs, minReplicas, maxReplicas } = policyOf(state.config.nodes[at]!);
@@ -84,7 +86,7 @@ function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction 
   if (node.kind === 'clients')
     return {
       title,
-      fields: fieldsOf(moment, {
+      fields: fieldsOf(moment, at, {
         arrived: rateOf(read.arrivedPerSecond, moment),
         ...(node.users > 0 && { users: node.users }),
         p50: durationOf(read.p50, moment),
@@ -98,7 +100,7 @@ function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction 
   const isWell = replicas.every(({ up, slow }) => up && slow === 1);
   return {
     title: `${title} · ${stateOf(moment, at)}`,
-    fields: fieldsOf(moment, {
+    fields: fieldsOf(moment, at, {
       arrived: rateOf(read.arrivedPerSecond, moment),
       busy: percentOf(read.utilisation, moment),
       ...fleetValues(moment, at),
@@ -164,8 +166,9 @@ function inspectRequest(
                 ? text('system.mark.limit')
                 : String(status),
       },
-      { label: text('system.taken'), value: durationOf(((endedUs ?? nowUs) - askedUs) / 1000, moment) },
-      ...calls,
+      ...(isFounded(moment, 'outcome')
+        ? [{ label: text('system.taken'), value: durationOf(((endedUs ?? nowUs) - askedUs) / 1000, moment) }, ...calls]
+        : []),
     ],
     actions: [],
   };
@@ -179,7 +182,7 @@ function inspectLink(moment: SystemMoment, at: number): Inspection<SystemAction 
   const isCut = cutShare(state, at) > 0;
   return {
     title: text('system.link', { from: name(caller!), to: name(callee!) }),
-    fields: fieldsOf(moment, {
+    fields: fieldsOf(moment, from, {
       calls: rateOf(read.calls, moment),
       retries: rateOf(read.retries, moment),
       failures: rateOf(read.refusals + read.failures, moment),

@@ -7,9 +7,10 @@ import { meanWait } from '../../models/system/measures/waits.ts';
 import { share, sumOf, TimeWindow } from '../../models/system/measures/window.ts';
 import type { Card, Table } from '../../story/concept.ts';
 import { durationOf, facts, percentOf, rateOf } from './system.words.ts';
-import { followed, mostSpans, roles, stateOf } from './panel-helpers.ts';
+import { followed, mostSpans, roles, stateOf, showsColumn } from './panel-helpers.ts';
 import type { SystemMoment } from './system.types.ts';
 import { roleWord } from '../../story/text/role-words.ts';
+import { isFounded } from './figures.ts';
 
 export { panelWords as strings } from '../../story/languages/en/system.ts';
 export { captions } from './system.captions.ts';
@@ -111,6 +112,7 @@ export function cards(moment: SystemMoment & Pick<SystemMoment, 'selected'>): re
   const trace = followed(state, moment.selected);
   const read = systemReadouts(state, nowUs);
   const all = facts(moment);
+  if (!isFounded(moment, 'outcome')) return all.map((fact) => ({ kind: 'facts', facts: [fact] }));
   return [
     { kind: 'facts', facts: all.slice(0, -1) },
     ...(trace ? [waterfallCard(moment, trace)] : timeCard(moment)),
@@ -140,26 +142,30 @@ export function table(moment: SystemMoment): Table {
     'p99',
     'hits',
   ] as const;
+  const rows = state.config.nodes.map((node, at) => {
+    const read = partReadouts(state, at, nowUs);
+    const count = (value: number): string => text('{value}', { value });
+    const isClients = node.kind === 'clients';
+    return [
+      name(node.id),
+      text(roleWord(roles[node.kind])),
+      stateOf(moment, at),
+      isClients ? '–' : count(node.replicas),
+      isClients ? '–' : count(read.workers),
+      isClients ? '–' : percentOf(read.utilisation, moment),
+      count(read.waiting),
+      rateOf(read.arrivedPerSecond, moment),
+      durationOf(read.p50, moment),
+      durationOf(read.p99, moment),
+      percentOf(read.hitShare, moment),
+    ].map((value, column) => (showsColumn(moment, columns[column]!, at) ? value : undefined));
+  });
+  // A column in which every value is withheld would be read out as a row of dashes.
+  const isKept = (_: unknown, column: number): boolean =>
+    rows.every((row) => row[column] !== undefined) || rows.some((row) => (row[column] ?? '–') !== '–');
   return {
     caption: text('system.table'),
-    columns: columns.map((column) => text(`system.column.${column}`)),
-    rows: state.config.nodes.map((node, at) => {
-      const read = partReadouts(state, at, nowUs);
-      const count = (value: number): string => text('{value}', { value });
-      const isClients = node.kind === 'clients';
-      return [
-        name(node.id),
-        text(roleWord(roles[node.kind])),
-        stateOf(moment, at),
-        isClients ? '–' : count(node.replicas),
-        isClients ? '–' : count(read.workers),
-        isClients ? '–' : percentOf(read.utilisation, moment),
-        count(read.waiting),
-        rateOf(read.arrivedPerSecond, moment),
-        durationOf(read.p50, moment),
-        durationOf(read.p99, moment),
-        percentOf(read.hitShare, moment),
-      ];
-    }),
+    columns: columns.filter(isKept).map((column) => text(`system.column.${column}`)),
+    rows: rows.map((row) => row.filter(isKept).map((value) => value ?? '–')),
   };
 }

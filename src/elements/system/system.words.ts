@@ -1,8 +1,6 @@
-/** The system's main text: facts, status sentence, readouts and verdicts. */
-import { hasTimesOrRates } from '../../models/system/configuration/assumed.ts';
+/** The system's main text: facts, readouts and verdicts. */
 import { percent, rounded } from '../../models/system/diagnosis/causes.ts';
 import { capacityOf } from '../../models/system/measures/capacity.ts';
-import { diagnose } from '../../models/system/diagnosis/diagnosis.ts';
 import { undelivered, worstBacklog } from '../../models/system/diagnosis/messages.ts';
 import { backlogOf, oldestOf, queuesOf } from '../../models/system/measures/backlog.ts';
 import { fleetReadouts } from '../../models/system/fleet/readouts.ts';
@@ -10,11 +8,15 @@ import { clientReadouts, clientsOf } from '../../models/system/measures/headline
 import { linkReadouts, partReadouts, systemReadouts } from '../../models/system/measures/readouts.ts';
 import type { PartReadouts } from '../../models/system/measures/readouts.ts';
 import { trafficReadouts } from '../../models/system/traffic/findings.ts';
-import { violationsOf } from '../../models/system/diagnosis/violations.ts';
+import { unjudged, violationsOf } from '../../models/system/diagnosis/violations.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
-import type { Breach, Fact, Sentence } from '../../story/concept.ts';
-import { systemOf } from './description.ts';
+import type { Breach, Fact } from '../../story/concept.ts';
 import type { SystemMoment } from './system.types.ts';
+import { awaitedParts } from '../../models/system/measures/demand.ts';
+import { sampleWindow } from '../../models/system/measures/overdue.ts';
+import { isOverloaded } from '../../models/system/measures/rates.ts';
+import { isFounded } from './figures.ts';
+import { analysisAt, crashedParts, doubtfulPart } from './outage.ts';
 
 type Text = Pick<SystemMoment, 'text'>;
 
@@ -44,7 +46,24 @@ function messageFacts({ state, nowUs, text }: SystemMoment): readonly Fact[] {
   ];
 }
 
+/** What becomes of requests, for a system whose figures would be invented. */
+function exampleFact(moment: SystemMoment): Fact {
+  const { state, nowUs, text } = moment;
+  const label = text('system.subtitle-assumed');
+  if (doubtfulPart(moment) !== undefined) return { label, value: text('system.fact.unknown'), role: 'warn' };
+  const { success, overdue } = systemReadouts(state, nowUs);
+  const window = sampleWindow(new TimeWindow(state, nowUs), clientsOf(state), overdue);
+  if (clientsOf(state).some((at) => window.meter(at, 'failed') + window.meter(at, 'refused') > 0)) {
+    const isTotal = success === 0 || analysisAt(moment).verdictOn(...crashedParts(state)).stopsEverything;
+    return { label, value: text(isTotal ? 'system.fact.fail' : 'system.fact.some-fail'), role: 'fail' };
+  }
+  if (overdue > 0 || [...awaitedParts(state.config)].some((at) => isOverloaded(state, at, nowUs)))
+    return { label, value: text('system.fact.wait'), role: 'warn' };
+  return { label, value: success === 1 ? text('system.fact.succeed') : '–' };
+}
+
 export function facts(moment: SystemMoment): readonly Fact[] {
+  if (!isFounded(moment, 'outcome')) return [exampleFact(moment), ...messageFacts(moment)];
   const { state, nowUs, text } = moment;
   const { success, p99, attempts } = systemReadouts(state, nowUs);
   return [
@@ -61,24 +80,6 @@ export function facts(moment: SystemMoment): readonly Fact[] {
       value: attempts === null ? '–' : text('system.times', { count: Math.round(attempts * 10) / 10 }),
     },
   ];
-}
-
-/** Describes the current state and its cause. */
-export function sentence({
-  state,
-  nowUs,
-  name,
-  text,
-  settings,
-}: SystemMoment & Pick<SystemMoment, 'settings'>): Sentence {
-  const findings = diagnose(state, nowUs).filter(
-    ({ key }) => key !== 'steady-busy' || hasTimesOrRates(systemOf(settings)),
-  );
-  const [strong = '', ...rest] = findings.map(({ key, parts = {}, values }) => {
-    const names = Object.entries(parts).map(([place, at]) => [place, name(state.config.nodes[at]!.id)] as const);
-    return text(`system.${key}`, { ...values, ...Object.fromEntries(names) });
-  });
-  return { strong, rest: rest.join(' ') };
 }
 
 /** All readouts. See `system.measures.ts`. */
@@ -136,3 +137,9 @@ export function verdicts({ state, name, text }: SystemMoment): readonly Breach[]
     witness: { node, time: atUs / 1000, count },
   }));
 }
+
+export const undecided = ({ state, nowUs, text }: SystemMoment, isEnd: boolean): readonly Breach[] =>
+  (isEnd ? unjudged(state, nowUs) : []).map((verdict) => ({
+    verdict,
+    message: text('system.verdict.undecided', { verdict }),
+  }));

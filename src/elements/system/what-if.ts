@@ -1,6 +1,8 @@
 /** The "What if…" sheet: the effect of each part's crash, and a button that plays it. */
 import { css, html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
+import type { Case } from '../../models/system/verdicts/failures.ts';
+import { extremeReading } from '../../models/system/verdicts/readings.ts';
 import { fetchWords } from '../../story/languages/index.ts';
 import type { Story } from '../../story/story.ts';
 import { loadPart } from '../base/page/load-part.ts';
@@ -8,8 +10,10 @@ import { adopt } from '../base/ui/controls/adopt-styles.ts';
 import { sheetHead } from '../base/ui/controls/keys.ts';
 import type { OwnSheetContent } from '../base/ui/controls/custom-sheet.ts';
 import type { ViewModel } from '../base/view-model.ts';
+import type { DsSystem } from './ds-system.ts';
 import { crashTable } from './explain/crash-table.ts';
-import type { Crash, CrashTable } from './explain/crash-table.ts';
+import { groupsOf, stated } from './explain/statements.ts';
+import type { Group, StatedCrash } from './explain/statements.ts';
 import { subjectOf } from './explain/subject.ts';
 import { isFullyRead } from './explain/unread.ts';
 import { reveal } from './reveal.ts';
@@ -27,6 +31,23 @@ const styles = css`
   }
   .what-if .quiet {
     margin: 0 0 8px;
+  }
+  .what-if .group {
+    margin: 12px 0 6px;
+    font-weight: 620;
+  }
+  .what-if .readings {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    margin-block-start: 4px;
+  }
+  .what-if .readings .button {
+    flex: 1 1 auto;
+  }
+  .what-if .undecided {
+    border: 1px dashed color-mix(in srgb, currentcolor 35%, transparent);
+    border-radius: 10px;
   }
   .what-if ul {
     margin: 0 0 10px;
@@ -58,6 +79,16 @@ const styles = css`
   }
 `;
 
+/** One way to read a chart that leaves a crash open, as items of `overrides`. */
+interface Reading {
+  readonly id: Case;
+  readonly overrides: readonly string[];
+}
+
+interface Row extends StatedCrash {
+  readonly readings: readonly Reading[];
+}
+
 export class WhatIf implements OwnSheetContent {
   readonly coversPicture = true;
   readonly #view: ViewModel;
@@ -66,7 +97,9 @@ export class WhatIf implements OwnSheetContent {
   readonly #close: () => void;
   /** Identifies the inputs of the current or pending table. */
   #key = '';
-  #table: CrashTable | null = null;
+  #table: { readonly rows: readonly Row[]; readonly groups: readonly Group[] } | null = null;
+  /** The reading that the diagram plays instead of its own, and the sentence that says so. */
+  #assumed: (Reading & { readonly notice: string }) | null = null;
   #progress = 0;
   #isUnread = false;
   #work: AbortController | null = null;
@@ -80,6 +113,19 @@ export class WhatIf implements OwnSheetContent {
     this.#close = close;
     adopt(root, styles);
   }
+
+  get #host(): DsSystem {
+    return this.#root.host as DsSystem;
+  }
+
+  /** A reset or a reading step returns to the author's run, which was not written for the reader's assumption. */
+  readonly #onSeek = (): void => {
+    const host = this.#host;
+    if (!this.#assumed || host.snapshot().actions.some(({ by }) => by === 'user')) return;
+    const { currentTime } = host;
+    this.#assume();
+    void host.seek(currentTime);
+  };
 
   closed(): void {
     this.#work?.abort();
@@ -99,7 +145,17 @@ export class WhatIf implements OwnSheetContent {
     };
     try {
       await fetchWords(story.text.tag, 'what-if', loadPart);
-      this.#table = await crashTable(subject, { signal, onProgress });
+      const { crashes } = await crashTable(subject, { signal, onProgress });
+      const rows = crashes.map((measured): Row => {
+        const crash = stated(measured, subject);
+        const at = subject.config.nodes.findIndex(({ id }) => id === crash.part);
+        const readings = (crash.group === 'unknown' ? (['worst', 'best'] as const) : []).flatMap((id) => {
+          const overrides = extremeReading(subject, at, id);
+          return overrides ? { id, overrides } : [];
+        });
+        return { ...crash, readings };
+      });
+      this.#table = { rows, groups: groupsOf(rows, subject) };
       this.#view.requestUpdate();
     } catch (error) {
       if (signal.aborted) return;
@@ -108,9 +164,28 @@ export class WhatIf implements OwnSheetContent {
     }
   }
 
+  /** The story without the reader's assumption, which must not pass for the author's answer. */
+  #ownStory(): Story {
+    const story = this.#story();
+    const { settings } = story.recipe;
+    const items = String(settings['overrides'] ?? '').split(';');
+    // The page may have replaced `overrides` since.
+    if (this.#assumed?.overrides.some((own) => !items.some((item) => item.trim() === own))) this.#assumed = null;
+    const overrides = items.filter((item) => !this.#assumed?.overrides.includes(item.trim())).join(';');
+    return { ...story, recipe: { ...story.recipe, settings: { ...settings, overrides } } };
+  }
+
+  #assume(reading?: Reading, name = ''): void {
+    this.#host.removeEventListener('ds-seek', this.#onSeek);
+    if (!reading && !this.#assumed) return;
+    const own = String(this.#ownStory().recipe.settings['overrides']);
+    this.#assumed = reading ? { ...reading, notice: this.#view.text(`what-if.playing.${reading.id}`, { name }) } : null;
+    this.#host.overrides = [own, ...(reading?.overrides ?? [])].filter(Boolean).join(';');
+  }
+
   render(): TemplateResult {
     const { text, readonlyMode } = this.#view;
-    const story = this.#story();
+    const story = this.#ownStory();
     const { flow, parts, overrides, scenario, names } = story.recipe.settings;
     const key = JSON.stringify([flow, parts, overrides, scenario, names, story.recipe.seed, text.tag]);
     if (key !== this.#key) void this.#measure(story);
@@ -128,11 +203,22 @@ export class WhatIf implements OwnSheetContent {
       ${sheetHead(title, text, this.#close)}
       <p class="quiet" role="status">${table && readonlyMode ? nothing : text(status)}</p>
       ${
+        this.#assumed
+          ? html`<p class="quiet">${this.#assumed.notice}</p>
+              <button type="button" class="button restore" @click=${() => this.#restore()}>
+                ${text('what-if.restore')}
+              </button>`
+          : nothing
+      }
+      ${
         table
-          ? html`<ul class="column">
-                ${table.crashes.map((crash) => this.#row(crash))}
-              </ul>
-              <p class="quiet">${table.method}</p>`
+          ? table.groups.map(
+              ({ id, title: name }) =>
+                html`<p class="group" id="what-if-${id}">${name}</p>
+                  <ul class="column" aria-labelledby="what-if-${id}">
+                    ${table.rows.filter(({ group }) => group === id).map((row) => this.#row(row))}
+                  </ul>`,
+            )
           : this.#isUnread
             ? nothing
             : html`<progress aria-label=${text('what-if.progress')} .value=${this.#progress}></progress>`
@@ -140,11 +226,21 @@ export class WhatIf implements OwnSheetContent {
     </div>`;
   }
 
-  #row(crash: Crash): TemplateResult {
+  #row(crash: Row): TemplateResult {
     const { text, readonlyMode } = this.#view;
-    const verdict = crash.isSinglePoint ? 'what-if.single-point' : crash.isHiddenByCache && 'what-if.hidden-point';
-    const mark = verdict ? html` <span class="single">${text(verdict)}</span>` : nothing;
-    const content = html`<span class="part"><span>${crash.name}</span>${mark}</span> ${crash.sentences.join(' ')}`;
+    const { name, weakness, statement, readings } = crash;
+    const mark = weakness ? html` <span class="single">${text(`what-if.${weakness}`)}</span>` : nothing;
+    const heading = html`<span class="part"><span>${name}</span>${mark}</span>`;
+    const button = (reading: Reading) =>
+      html`<button type="button" class="button" @click=${() => void this.#play(crash, reading)}>
+        ${text(`what-if.reading.${reading.id}`)}
+      </button>`;
+    if (readings.length > 0 && !readonlyMode)
+      return html`<li class="crash undecided">
+        ${heading}
+        <div class="readings" role="group" aria-label=${name}>${readings.map(button)}</div>
+      </li>`;
+    const content = html`${heading} ${statement}`;
     return readonlyMode
       ? html`<li class="crash">${content}</li>`
       : html`<li>
@@ -152,13 +248,22 @@ export class WhatIf implements OwnSheetContent {
         </li>`;
   }
 
-  async #play({ part, time }: Crash): Promise<void> {
+  #restore(): void {
+    this.#close();
+    this.#assume();
+    this.#view.reset();
+  }
+
+  async #play({ part, name, time }: Row, reading?: Reading): Promise<void> {
     const view = this.#view;
     this.#close();
+    this.#assume(reading, name);
     view.reset();
     view.seek(time);
     view.act('crash', part);
     view.play();
+    if (this.#assumed) view.answer(this.#assumed.notice);
+    this.#host.addEventListener('ds-seek', this.#onSeek);
     // The button that had the focus may now be far out of view.
     (await reveal(this.#root, part))?.focus({ preventScroll: true });
   }

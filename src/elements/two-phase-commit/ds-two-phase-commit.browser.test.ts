@@ -17,7 +17,7 @@ describe('ds-two-phase-commit', () => {
   afterEach(() => element?.remove());
 
   it('leaves all participants in doubt until the coordinator recovers', () => {
-    element = make();
+    element = make({ scenario: 'default', time: '0' });
     element.seek(1000);
     assert.equal(element.readouts['inDoubt'], 3);
     element.seek(2000);

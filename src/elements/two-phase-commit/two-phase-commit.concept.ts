@@ -8,6 +8,7 @@ import type { ConceptOf, EventSpec } from '../../story/concept.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/two-phase-commit.ts';
+import { drawMessages } from './drawing/messages.ts';
 import { firstPicture } from './two-phase-commit.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './two-phase-commit.words.ts';
 import { following } from './two-phase-commit.following.ts';
@@ -22,17 +23,22 @@ type Own = ConceptOf<
 >;
 
 const isLed = (state: TwoPhaseCommitState): boolean => leaderOf(state) !== undefined;
-const isAnyDown = (state: TwoPhaseCommitState): boolean =>
-  [...state.coordinators.values(), ...state.participants.values()].some(({ up }) => !up);
+const downCount = (state: TwoPhaseCommitState): number =>
+  [...state.coordinators.values(), ...state.participants.values()].filter(({ up }) => !up).length;
 const isAnyInDoubt = (state: TwoPhaseCommitState): boolean =>
   [...state.participants.values()].some(({ inDoubt, frozen }) => inDoubt.size > 0 && !frozen);
 
 const actions: Own['actions'] = [
   {
-    action: 'begin',
-    label: 'two-phase-commit.begin',
-    needs: 'nothing',
-    verb: { label: 'two-phase-commit.begin', icon: 'plus', when: isLed },
+    action: 'recover',
+    appears: 'bar',
+    verb: { label: 'two-phase-commit.restart', icon: 'heal', when: (state) => downCount(state) === 1 },
+  },
+  {
+    action: 'recover',
+    label: 'action.recover',
+    needs: 'node',
+    verb: { label: 'two-phase-commit.recover', icon: 'heal', when: (state) => downCount(state) > 1 },
   },
   {
     action: 'crash',
@@ -41,10 +47,10 @@ const actions: Own['actions'] = [
     verb: { label: 'two-phase-commit.crash', target: 'coordinator', icon: 'bolt', when: isLed },
   },
   {
-    action: 'recover',
-    label: 'action.recover',
-    needs: 'node',
-    verb: { label: 'two-phase-commit.recover', icon: 'heal', when: isAnyDown },
+    action: 'begin',
+    label: 'two-phase-commit.begin',
+    needs: 'nothing',
+    verb: { label: 'two-phase-commit.begin', icon: 'plus', when: isLed },
   },
   {
     action: 'resolve',
@@ -89,6 +95,7 @@ const events: Own['events'] = new Map<string, EventSpec<TwoPhaseCommitState, Two
 
 export const concept: Own = {
   ...firstPicture,
+  drawLive: drawMessages,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],
   model: twoPhaseCommit(),

@@ -11,7 +11,7 @@ import { paintMarks } from '../../scene/flat/paint.ts';
 import { solidMarks } from '../../scene/flat/solids.ts';
 import type { FirstPictureOf } from '../../story/concept.ts';
 import { firstWords } from '../../story/languages/en/two-phase-commit.ts';
-import { drawCommit } from './two-phase-commit.picture.ts';
+import { impliedPicture, pictures } from './pictures/index.ts';
 import type { Id } from './two-phase-commit.types.ts';
 
 export const firstPicture: FirstPictureOf<
@@ -25,12 +25,20 @@ export const firstPicture: FirstPictureOf<
   settings,
   configure: twoPhaseCommitConfig,
   scenarios: twoPhaseCommitScenarios,
-  draw: drawCommit,
+  pictures,
+  impliedPicture,
   layers: ['rows', 'disks'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle: ({ state: { coordinators, participants }, text }) =>
     text(`two-phase-commit.subtitle${coordinators.size > 1 ? '-three' : ''}`, { participants: participants.size }),
   nodes: ({ coordinators, participants }) => [...coordinators.keys(), ...participants.keys()],
   defaultName: (id) => id.toUpperCase(),
+  plainName(id, text, { coordinators, participants }) {
+    const number = id.slice(1);
+    if (coordinators.has(id)) return text('two-phase-commit.coordinator') + (coordinators.size > 1 ? ` ${number}` : '');
+    return participants.has(id)
+      ? text(`two-phase-commit.database${participants.size > 3 ? '-short' : ''}`, { number })
+      : undefined;
+  },
   strings: firstWords,
 };

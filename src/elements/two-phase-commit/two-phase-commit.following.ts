@@ -1,11 +1,11 @@
-/** Labels for `follow`: protocol messages, the last decision, and the participants that hold locks. */
+/** Labels for `follow`: protocol messages, no votes and the last decision. */
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Message } from '../../models/two-phase-commit/state.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
-import { besideOf, layoutAt } from './layout.ts';
-import { decisionAt, howItKnows } from './status.ts';
-import { kindOf } from './two-phase-commit.picture.ts';
+import type { Layout } from './drawing/layouts.ts';
+import { decisionAt, howItKnows } from './drawing/status.ts';
+import { kindOf } from './drawing/messages.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 function label(message: Message, moment: CommitMoment): string {
@@ -16,49 +16,51 @@ function label(message: Message, moment: CommitMoment): string {
   return message.kind === 'prepare' || message.kind === 'inquiry' ? say(message.kind) : kindOf(message, moment);
 }
 
-function answers(moment: CommitMoment): readonly Answer[] {
+/** Only a single answer becomes the callout, so the cause goes first: a takeover or a no vote, then the decision. */
+function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
   const { state, text } = moment;
-  const layout = layoutAt(moment);
-  const isClose = layout.spread > 0;
-  const onTopOf = (id: string, thing: 'lock' | 'decision') => {
-    const { x, z, size } = besideOf(layout, id, thing);
+  const onDiskOf = (id: string) => {
+    const { x, z, size } = layout.decisionOf(id);
     return { x, y: 0.75 * size, z };
   };
   const leader = leaderOf(state);
-  const inherited = leader && howItKnows(moment, leader);
-  if (inherited) {
-    const words = text(`two-phase-commit.follow.${inherited}`);
-    return [{ node: leader.id, text: words, outcome: 'ok', at: onTopOf(leader.id, 'decision') }];
+  const how = leader && howItKnows(moment, leader);
+  if (how) {
+    // Many participants leave a phone no room for the sentence.
+    const isCrowded = how === 'took-over' && state.participants.size > 4;
+    const brief = isCrowded ? text('two-phase-commit.follow.took-over-short') : '';
+    return [
+      { node: leader.id, text: text(`two-phase-commit.follow.${how}`), brief, outcome: 'ok', at: onDiskOf(leader.id) },
+    ];
   }
   const event = latest(moment, ['tpc.begin', 'tpc.decide']);
-  const decision = event?.data['decision'];
-  const decider = state.coordinators.get(event?.node ?? '');
-  const onDisk = decider && decisionAt(state, decider);
-  const decided: Answer[] =
-    event?.node && typeof decision === 'string'
-      ? [
-          {
-            node: event.node,
-            text: text(`two-phase-commit.follow.decided-${decision as Key<'follow.decided-'>}`),
-            outcome: decision === 'commit' ? 'ok' : 'fail',
-            at:
-              onDisk && onDisk.transaction === event.data['transaction'] ? onTopOf(event.node, 'decision') : undefined,
-          },
-        ]
-      : [];
-  const participants = [...state.participants.values()].flatMap(({ id: node, locks }): Answer[] => {
-    // In the close form, the padlock is large enough to say it.
-    if (locks.size > 0)
-      return isClose
-        ? []
-        : [{ node, text: text('two-phase-commit.follow.locked'), outcome: 'warn', at: onTopOf(node, 'lock') }];
+  const { transaction, decision } = event?.data ?? {};
+  const refusals = [...state.participants.values()].flatMap(({ id: node, locks }): Answer[] => {
     const vote = moment.last?.('tpc.vote', (each) => each.node === node)?.data;
-    const saidNo = vote?.['vote'] === 'no' && vote['transaction'] === event?.data['transaction'];
+    const saidNo = locks.size === 0 && vote?.['vote'] === 'no' && vote['transaction'] === transaction;
     return saidNo ? [{ node, text: text('two-phase-commit.follow.voted-no'), outcome: 'fail' }] : [];
   });
-  // Only a single answer becomes the callout, so the cause goes first: a no vote, then the decision, then the locks.
-  const refusals = participants.filter(({ outcome }) => outcome === 'fail');
-  return [refusals, decided].find(({ length }) => length > 0) ?? participants;
+  const decider = state.coordinators.get(event?.node ?? '');
+  if (refusals.length > 0 || !decider || (decision !== 'commit' && decision !== 'abort')) return refusals;
+  const at = decisionAt(state, decider)?.transaction === transaction ? onDiskOf(decider.id) : undefined;
+  const outcome = decision === 'commit' ? 'ok' : 'fail';
+  return [{ node: decider.id, text: text(`two-phase-commit.follow.decided-${decision}`), outcome, at }];
 }
 
-export const following: Following<CommitMoment, Message> = { label, answers };
+/** Without a decision to point at, the cause of a wait is the missing coordinator. */
+function blockage({ state, text }: CommitMoment, layout: Layout): readonly Answer[] {
+  const stuck = [...state.participants.values()].find(({ up, inDoubt }) => up && inDoubt.size > 0);
+  if (!stuck || leaderOf(state)) return [];
+  const { x, z, size } = layout.lockOf(stuck.id);
+  return [
+    { node: stuck.id, text: text('two-phase-commit.follow.blocked'), outcome: 'warn', at: { x, y: 0.5 * size, z } },
+  ];
+}
+
+export const following: Following<CommitMoment, Message, Layout> = {
+  label,
+  answers(moment, layout) {
+    const found = answers(moment, layout);
+    return found.length > 0 ? found : blockage(moment, layout);
+  },
+};

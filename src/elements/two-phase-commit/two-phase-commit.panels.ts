@@ -3,8 +3,8 @@ import { resultOf, totalsOf } from '../../models/two-phase-commit/outcomes.ts';
 import type { Participant, TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Card, Inspection, Panels, Table } from '../../story/concept.ts';
-import { statusOf } from './status.ts';
-import { kindOf } from './two-phase-commit.picture.ts';
+import { statusOf } from './drawing/status.ts';
+import { kindOf } from './drawing/messages.ts';
 import { facts } from './two-phase-commit.words.ts';
 import type { TwoPhaseCommitAction } from '../../models/two-phase-commit/actions.ts';
 import type { CommitMoment, Id, Key } from './two-phase-commit.types.ts';
@@ -169,4 +169,11 @@ export const captions: NonNullable<Panels<CommitMoment, TwoPhaseCommitAction, Id
     last?.('tpc.heuristic')?.data['decision'] === 'abort' && totalsOf(state).mixed === 0,
   'two-phase-commit.note.not-atomic': ({ state }) =>
     outcome(state, 't1') === 'commit' && resultOf(state, 't1') === 'split',
+  'two-phase-commit.note.unanimous': ({ state }) => !isAway(state),
+  'two-phase-commit.note.down': ({ state }) => !state.coordinators.get('c1')!.up,
+  'two-phase-commit.note.blocked': ({ state }) =>
+    isAway(state) && !everybody(state, ({ inDoubt }) => inDoubt.size === 0),
+  'two-phase-commit.note.standby': ({ state }) => !isAway(state) && leaderOf(state)?.id !== 'c1',
+  'two-phase-commit.note.back': ({ state, last }) =>
+    leaderOf(state)?.id === 'c1' && !!last?.('fault.recover', ({ node }) => node === 'c1'),
 };

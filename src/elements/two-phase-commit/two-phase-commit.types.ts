@@ -1,7 +1,7 @@
 /** The types that this diagram's picture and text are checked against. */
 import type { TwoPhaseCommitState } from '../../models/two-phase-commit/state.ts';
 import type { settings } from '../../models/two-phase-commit/settings.ts';
-import type { MomentOf } from '../../story/concept.ts';
+import type { MomentOf, PictureSpec } from '../../story/concept.ts';
 import type * as english from '../../story/languages/en/two-phase-commit.ts';
 import type { IdsOf, KeyIn } from '../../story/languages/words.ts';
 
@@ -11,3 +11,5 @@ export type Id = IdsOf<typeof english>;
 export type Key<Prefix extends string, Suffix extends string = ''> = KeyIn<Id, `two-phase-commit.${Prefix}`, Suffix>;
 
 export type CommitMoment = MomentOf<TwoPhaseCommitState, Id, typeof settings>;
+
+export type CommitPicture = PictureSpec<CommitMoment, Id>;

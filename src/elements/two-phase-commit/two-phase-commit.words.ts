@@ -33,9 +33,12 @@ export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
   ];
 }
 
+type Say = (strong: Key<''>, rest: Key<''>, values?: PhraseValues) => Sentence;
+
 /** Describes the current state: any participants in doubt, otherwise what the coordinator is doing. */
-export function sentence({ state, text, name }: CommitMoment): Sentence {
-  const say = (strong: Key<''>, rest: Key<''>, values: PhraseValues = {}): Sentence => ({
+export function sentence(moment: CommitMoment): Sentence {
+  const { state, text, name } = moment;
+  const say: Say = (strong, rest, values = {}) => ({
     strong: text(`two-phase-commit.${strong}`, values),
     rest: text(`two-phase-commit.${rest}`, values),
   });
@@ -45,7 +48,7 @@ export function sentence({ state, text, name }: CommitMoment): Sentence {
     return say('doubt-one', 'doubt-rest', { name: name(first.id), transaction: [...first.inDoubt][0]! });
   if (first) return say('doubt', 'doubt-rest-many', { count: doubtful.length });
   const leader = leaderOf(state);
-  const { committed, aborted, mixed } = totalsOf(state);
+  const { mixed } = totalsOf(state);
   if (leader === undefined) return mixed > 0 ? say('mixed', 'mixed-rest') : say('away', 'away-rest');
   // A deposed leader may not know yet that its successor has decided.
   const voting = [...leader.voting].find(([transaction]) => state.transactions.get(transaction)?.outcome === null);
@@ -58,8 +61,14 @@ export function sentence({ state, text, name }: CommitMoment): Sentence {
   const [telling] = leader.log.decisions;
   if (telling && (resultOf(state, telling[0]) ?? telling[1].decision) === telling[1].decision)
     return say(`telling-${telling[1].decision}`, 'telling-rest', { transaction: telling[0] });
-  if (mixed > 0) return say('mixed', 'mixed-rest');
-  const latest = telling?.[0] ?? `t${state.nextTransaction - 1}`;
+  return mixed > 0
+    ? say('mixed', 'mixed-rest')
+    : aftermath(moment, telling?.[0] ?? `t${state.nextTransaction - 1}`, say);
+}
+
+/** What remains of the latest transaction when the coordinator has nothing more to do for it. */
+function aftermath({ state, name }: CommitMoment, latest: string, say: Say): Sentence {
+  const { committed, aborted } = totalsOf(state);
   const decided = state.transactions.get(latest)?.outcome;
   const result = resultOf(state, latest);
   if (decided && (result === 'commit' || result === 'abort') && result !== decided)

@@ -117,7 +117,7 @@ export function onReply(state: CapState, reply: ClientReply, world: World): void
   const { stale, violation } =
     call.op === 'read'
       ? endRead(state.history, operation, sourceOf(reply.versions))
-      : { stale: false, violation: endWrite(state.history, operation) };
+      : { stale: false, violation: endWrite(state.history, operation, state.outstanding.values()) };
   if (violation !== null || (stale && state.history.first !== null)) state.counters.violations += 1;
   if (call.op === 'write') countAcknowledged(state.stats, call.request);
   state.stats.answered += 1;

@@ -29,6 +29,7 @@ import type { CapConfig } from './config.ts';
 import { copyState } from './state.ts';
 import { check } from './invariants.ts';
 import type { Timers } from './world.ts';
+import { hashedHistory } from '../kernel/history-state.ts';
 
 export { capConfig } from './config.ts';
 
@@ -36,7 +37,7 @@ export { capConfig } from './config.ts';
 export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> {
   return withCounters({
     slug: 'cap-theorem',
-    revision: 3,
+    revision: 4,
     create: startStore,
     handle(state, event, world) {
       handle({ state, world, rules }, event);
@@ -45,6 +46,11 @@ export function capTheorem(rules: Rules = capRules): Model<CapConfig, CapState> 
     act: (state, action, world) => act(state, action, world, rules),
     configure: (state, config, changed, world) => configure(state, config, changed, world),
     copy: copyState,
+    hashed: (state) => ({
+      ...state,
+      history: hashedHistory(state.history),
+      stats: { ...state.stats, ever: undefined },
+    }),
     check: (state) => check(state, rules.overlaps),
   });
 }

@@ -8,6 +8,7 @@ import { conflictRuleOf } from './state.ts';
 import type { Tally, Unanswered } from './stats.ts';
 import { latencyQuantile } from './stats.ts';
 import { newestOf, visibleVersions, versionRules } from './version.ts';
+import { consistencyOf } from '../kernel/history-state.ts';
 
 /** Times are in ms, or null if not known yet. */
 export interface CapReadouts extends Readonly<CapState['counters']> {
@@ -15,8 +16,8 @@ export interface CapReadouts extends Readonly<CapState['counters']> {
   readonly corner: Corner;
   readonly readQuorum: number;
   readonly writeQuorum: number;
-  /** Whether every key's history is linearizable since the corner or quorums last changed. */
-  readonly consistent: boolean;
+  /** Whether every key's history is linearizable since the corner or quorums last changed. Null if undecided. */
+  readonly consistent: boolean | null;
   /** Operations that cannot be linearized. Empty while consistent. */
   readonly witness: readonly Operation[];
   /** Fraction of requests to live nodes that succeeded. */
@@ -50,7 +51,7 @@ export function readoutsOf(state: CapState): CapReadouts {
     corner: state.corner,
     readQuorum: state.readQuorum,
     writeQuorum: state.writeQuorum,
-    consistent: history.first === null,
+    consistent: consistencyOf(history),
     witness: history.first?.witness ?? [],
     available: live.asked === 0 ? null : live.answered / live.asked,
     asked: live.asked,

@@ -4,8 +4,10 @@
  */
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
+import { figures } from './figures.ts';
+import { customIntro, intro } from './intro.ts';
 
-const note = notesOf('cap-theorem');
+const note = notesOf('cap-theorem', ['n1', 'n2', 'n3']);
 
 /** No background traffic and no jitter. */
 const staged = { readRate: 0, writeRate: 0, jitter: 0 } as const;
@@ -199,6 +201,9 @@ export const capScenarios = scenarioMap([
       ],
     },
   ],
+  ['intro', intro],
+  ['intro-custom', customIntro],
+  ...figures,
   // No scripted actions and no partition.
   [
     'none',

@@ -1,4 +1,6 @@
-/** Run statistics. Only totals and fixed-size windows are kept, so memory is bounded. */
+/** Run statistics. Only totals, fixed-size windows and two bits for each request are kept. */
+import { addBit, hasBit } from '../kernel/bit-set.ts';
+import type { BitSet } from '../kernel/bit-set.ts';
 
 /** Counts finished requests whose node stayed alive throughout. */
 export interface Tally {
@@ -25,6 +27,8 @@ export interface Stats {
   pairs: readonly string[];
   dropped: readonly number[];
   acknowledged: readonly number[];
+  /** All discarded and acknowledged writes. A write in both is lost. Saved runs hash the lists above instead. */
+  ever: { readonly dropped: BitSet; readonly acknowledged: BitSet };
   /** The last 8 failed requests to live nodes, oldest first. */
   unanswered: readonly Unanswered[];
   /** The last verdict emitted as `cap.verdict`. */
@@ -60,13 +64,19 @@ export function makeStats(): Stats {
     pairs: [],
     dropped: [],
     acknowledged: [],
+    ever: { dropped: [], acknowledged: [] },
     unanswered: [],
     verdict: { consistent: true, available: true },
   };
 }
 
 export function copyStats(stats: Stats): Stats {
-  return { ...stats, sinceCut: new Map(stats.sinceCut), latenciesUs: stats.latenciesUs.slice() };
+  return {
+    ...stats,
+    sinceCut: new Map(stats.sinceCut),
+    latenciesUs: stats.latenciesUs.slice(),
+    ever: { dropped: stats.ever.dropped.slice(), acknowledged: stats.ever.acknowledged.slice() },
+  };
 }
 
 export function countEnd(stats: Stats, node: string, answered: boolean): void {
@@ -97,12 +107,13 @@ export function countConflict(stats: Stats, pair: string): boolean {
 export function countDropped(stats: Stats, write: number): void {
   if (stats.dropped.includes(write)) return;
   stats.dropped = [...stats.dropped.slice(1 - KEPT), write];
-  if (stats.acknowledged.includes(write)) stats.lostWrites += 1;
+  if (addBit(stats.ever.dropped, write) && hasBit(stats.ever.acknowledged, write)) stats.lostWrites += 1;
 }
 
 export function countAcknowledged(stats: Stats, write: number): void {
   stats.acknowledged = [...stats.acknowledged.slice(1 - KEPT), write];
-  if (stats.dropped.includes(write)) stats.lostWrites += 1;
+  addBit(stats.ever.acknowledged, write);
+  if (hasBit(stats.ever.dropped, write)) stats.lostWrites += 1;
 }
 
 /** Nearest-rank quantile of recent latencies in µs, or null if there are none. */

@@ -1,23 +1,30 @@
 /**
- * An online linearizability checker for registers, in bounded memory. The simulation knows which write produced each
- * value, so every response is checked immediately against the zones of its key, in time linear in the number of
- * retained writes.
+ * An online linearizability checker for registers. The simulation knows which write produced each value, so every
+ * response is checked immediately against the zones of its key.
  *
- * It is sound: every reported violation is real. It is complete for the retained operations, and detects reads of older
- * values as long as the unanswered writes fit in the retained set. If two retained writes have the same value,
- * conflicts between their readers are not reported, because a read could have come from either.
+ * A window of recent writes finds most violations, and chooses their witnesses. Saved runs contain its hash. It misses
+ * conflicts with writes that it has evicted, and between repeated values, so `history-register.ts` judges each read too.
  */
 import type { Zone } from './history.ts';
 import type { Operation, Value } from './operation.ts';
 import { contradict, widen, witnessOf, zoneOf } from './history.ts';
-import type { History, KeyHistory, Violation, ViolationKind } from './history-state.ts';
+import type { History, KeyHistory, Register, Violation, ViolationKind } from './history-state.ts';
 import { makeHistory } from './history-state.ts';
+import {
+  addRead,
+  addWrite,
+  confirmWrite,
+  INITIAL,
+  judgeRead,
+  makeRegister,
+  removeWrite,
+  withoutReads,
+} from './history-register.ts';
 
 export type { History, Violation, ViolationKind } from './history-state.ts';
 export { copyHistory, makeHistory } from './history-state.ts';
+export { INITIAL } from './history-register.ts';
 
-/** The source of a value that predates the history. */
-export const INITIAL = 0;
 /** The source of a response that no single write produced, such as several siblings. */
 export const NO_WRITE = -1;
 
@@ -25,14 +32,24 @@ const KEPT_WRITES = 48;
 const KEPT_OPERATIONS = 64;
 const KEPT_VIOLATIONS = 8;
 
+function registerOf({ registers }: History, key: string): Register {
+  if (!registers.has(key)) registers.set(key, makeRegister());
+  return registers.get(key)!;
+}
+
+const isComplete = ({ sinceUs, hasAllWrites }: History): boolean => sinceUs === null || hasAllWrites === true;
+
+/** Whether an operation began before the window did. It then counts only towards stale reads. */
+const predates = (history: History, { invokedUs }: Operation): boolean =>
+  !isComplete(history) && invokedUs < history.sinceUs!;
+
 function keyHistory(history: History, key: string): KeyHistory {
   let known = history.keys.get(key);
   if (known === undefined) {
-    const isComplete = history.sinceUs === null || history.hasAllWrites === true;
     known = {
-      zones: new Map(isComplete ? [[INITIAL, zoneOf(null)]] : []),
+      zones: new Map(isComplete(history) ? [[INITIAL, zoneOf(null)]] : []),
       floor: null,
-      blurred: !isComplete,
+      blurred: !isComplete(history),
     };
     history.keys.set(key, known);
   }
@@ -49,11 +66,19 @@ export function restartVerdict(history: History, sinceUs: number): History {
     const writes = [...known.zones].filter(([id, { write }]) => write !== null || id === INITIAL);
     restarted.keys.set(key, { ...known, zones: new Map(writes.map(([id, { write }]) => [id, zoneOf(write)])) });
   }
+  for (const [key, register] of history.registers) restarted.registers.set(key, withoutReads(register));
   return restarted;
 }
 
+/** Judges linearizability by the operations from now on. Earlier writes still make a read stale. */
+export const restartWindow = ({ registers }: History, sinceUs: number): History => ({
+  ...makeHistory(sinceUs),
+  registers,
+});
+
 /** Records the start of a write. It can take effect at any time after this. */
 export function beginWrite(history: History, write: Operation): void {
+  addWrite(registerOf(history, write.key), write);
   const known = keyHistory(history, write.key);
   known.zones.set(write.id, zoneOf(write));
   if (known.zones.size > KEPT_WRITES) forgetOne(known);
@@ -90,8 +115,20 @@ function completedAfter(known: KeyHistory, zone: Zone): Operation | null {
   return first;
 }
 
-/** Records an acknowledged write. `write` is the original operation with its response time set. */
-export function endWrite(history: History, write: Operation): Violation | null {
+/**
+ * Records an acknowledged write. `write` is the original operation with its response time set.
+ *
+ * @param open - The requests that may still be answered.
+ */
+export function endWrite(
+  history: History,
+  write: Operation,
+  open: Iterable<{ readonly sentUs: number }>,
+): Violation | null {
+  let openSinceUs = write.answeredUs!;
+  for (const { sentUs } of open) openSinceUs = Math.min(openSinceUs, sentUs);
+  confirmWrite(registerOf(history, write.key), write, openSinceUs);
+  if (predates(history, write)) return null;
   remember(history, write);
   const known = keyHistory(history, write.key);
   const zone = known.zones.get(write.id);
@@ -107,19 +144,29 @@ export function endWrite(history: History, write: Operation): Violation | null {
   );
 }
 
+interface ReadResult {
+  readonly stale: boolean;
+  readonly violation: Violation | null;
+}
+
 /** Records and checks a completed read. `of` is the id of the write it observed, or `INITIAL`, or `NO_WRITE`. */
-export function endRead(
-  history: History,
-  read: Operation,
-  of: number,
-): { readonly stale: boolean; readonly violation: Violation | null } {
+export function endRead(history: History, read: Operation, of: number): ReadResult {
+  const recent = predates(history, read) ? { stale: false, violation: null } : readInWindow(history, read, of);
+  if (of === NO_WRITE) return recent;
+  const register = registerOf(history, read.key);
+  const stale = addRead(register, read, of) || recent.stale;
+  if (stale) history.staleReads += 1;
+  const witness = history.first === null && isComplete(history) && judgeRead(register, read, of);
+  return { stale, violation: witness ? recordViolation(history, 'order', read, witness) : recent.violation };
+}
+
+function readInWindow(history: History, read: Operation, of: number): ReadResult {
   remember(history, read);
   const known = keyHistory(history, read.key);
   if (of === NO_WRITE) return { stale: false, violation: recordViolation(history, 'unwritten', read, [read]) };
   const zone = known.zones.get(of);
   if (zone === undefined) return readOfForgotten(history, known, read, of);
   const stale = isStale(known, zone, read);
-  if (stale) history.staleReads += 1;
   return { stale, violation: settle(history, known, read, widen(zone, read), of, stale) };
 }
 
@@ -141,28 +188,23 @@ function isStale(known: KeyHistory, zone: Zone, read: Operation): boolean {
 /** The zone of an unknown write, which may have started at any time and may never have finished. */
 const unknownZone: Zone = { ...zoneOf(null), endUs: Infinity };
 
-function readOfForgotten(
-  history: History,
-  known: KeyHistory,
-  read: Operation,
-  of: number,
-): { readonly stale: boolean; readonly violation: Violation | null } {
+function readOfForgotten(history: History, known: KeyHistory, read: Operation, of: number): ReadResult {
   const { floor } = known;
   if (known.blurred) return { stale: false, violation: settle(history, known, read, widen(unknownZone, read), of) };
   if (floor === null || (floor.answeredUs ?? 0) >= read.invokedUs || isRepeated(known, read.value))
     return { stale: false, violation: null };
-  history.staleReads += 1;
   return { stale: true, violation: recordViolation(history, 'order', read, [floor, read]) };
 }
 
 /** Records an unanswered or rejected operation, for display only. */
 export function giveUp(history: History, operation: Operation): void {
-  remember(history, operation);
+  if (!predates(history, operation)) remember(history, operation);
 }
 
 /** Records that a rejected write definitely did not take effect. */
 export function neverHappened(history: History, write: Operation): void {
-  keyHistory(history, write.key).zones.delete(write.id);
+  removeWrite(registerOf(history, write.key), write.id);
+  if (!predates(history, write)) keyHistory(history, write.key).zones.delete(write.id);
 }
 
 /** Stores the widened zone. Reports a violation if the operation introduces a conflict or is stale. */

@@ -14,7 +14,7 @@ export interface Violation {
   readonly witness: readonly Operation[];
 }
 
-/** The state needed to check one key. Zones are immutable. */
+/** The window of recent writes to one key. Zones are immutable. */
 export interface KeyHistory {
   /** Keyed by write id, or `INITIAL` for the initial value. */
   readonly zones: Map<number, Zone>;
@@ -24,7 +24,22 @@ export interface KeyHistory {
   blurred: boolean;
 }
 
+/** All that can still matter about one key. See `history-register.ts`. */
+export interface Register {
+  /** By id, the writes that were confirmed or read, until they are certainly overwritten. */
+  readonly current: Map<number, Zone>;
+  /** By id, the other writes that were never confirmed. */
+  readonly unconfirmed: Map<number, Zone>;
+  /** The whole history by id, or null once it is too long to search. */
+  operations: Map<number, Operation> | null;
+  hasForgotten: boolean;
+  /** Zones decide until a conflict involves a repeated value. Then a search does, until it reaches a limit. */
+  mode: 'zones' | 'search' | 'undecided';
+}
+
 export interface History {
+  /** By key. Not hashed. */
+  readonly registers: Map<string, Register>;
   readonly keys: Map<string, KeyHistory>;
   /** When the history starts, or null if it is complete. */
   readonly sinceUs: number | null;
@@ -43,12 +58,38 @@ export interface History {
 
 /** @param sinceUs When to start checking, whatever the registers contain. Null if they are empty and unused. */
 export function makeHistory(sinceUs: number | null = null): History {
-  return { keys: new Map(), sinceUs, first: null, latest: [], violations: 0, staleReads: 0, recent: [] };
+  return {
+    registers: new Map(),
+    keys: new Map(),
+    sinceUs,
+    first: null,
+    latest: [],
+    violations: 0,
+    staleReads: 0,
+    recent: [],
+  };
 }
+
+export const hashedHistory = (history: History): object => ({ ...history, registers: undefined });
+
+/** Whether the history is linearizable, or null if that could not be decided. */
+export function consistencyOf({ first, registers }: History): boolean | null {
+  if (first !== null) return false;
+  for (const { mode } of registers.values()) if (mode === 'undecided') return null;
+  return true;
+}
+
+const copyRegister = (register: Register): Register => ({
+  ...register,
+  current: new Map(register.current),
+  unconfirmed: new Map(register.unconfirmed),
+  operations: register.operations && new Map(register.operations),
+});
 
 export function copyHistory(history: History): History {
   return {
     ...history,
+    registers: new Map([...history.registers].map(([key, register]) => [key, copyRegister(register)])),
     keys: new Map([...history.keys].map(([key, known]) => [key, { ...known, zones: new Map(known.zones) }])),
   };
 }

@@ -13,22 +13,63 @@ export interface ScenarioNote<Id extends string = string> {
   readonly text: Id;
   /** What to highlight if the text alone is misleading. An empty string shows everything. */
   readonly look?: string;
+  /** The id of the node whose name fills each placeholder of the text. */
+  readonly names?: { readonly [placeholder: string]: string };
 }
+
+type Values = { readonly [name: string]: string | number | boolean };
 
 export interface Scenario<Id extends string = string> {
   /** Overrides of the default settings. The author's attributes take precedence. */
   readonly settings?: { readonly [name: string]: Plain };
   readonly actions: readonly TimedAction[];
+  /** Its remaining actions are dropped once a reader or a script acts, so that they do not spoil the experiment. */
+  readonly yields?: true;
   /** The end of the run in ms. By default, it has no end. */
   readonly untilMs?: number;
+  /** The time at which it opens, so that the reader finds a working system. Defaults to 0. */
+  readonly openMs?: number;
   /** The key moment in ms, shown with reduced motion, in print and in posters. */
   readonly stillMs: number;
   /** The default seed, chosen because its run is instructive. */
   readonly seed?: number;
+  /** The default picture, chosen because it tells this story best. */
+  readonly picture?: string;
   readonly notes?: readonly ScenarioNote<Id>[];
   /** Playback rate changes, in simulated ms per second. They do not affect the run. */
   readonly paces?: readonly { readonly fromMs: number; readonly pace: number }[];
+  /** How it is told when the author adds no story. An author's own steps and captions rely on the fields above. */
+  readonly standalone?: Partial<Pick<Scenario<Id>, 'openMs' | 'stillMs' | 'picture' | 'notes' | 'paces'>>;
+  /** The fields that depend on the settings, such as an action on the last server. */
+  fit?(values: Values): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }
+
+/** Marks the settings of a standalone diagram. No setting can have this name. */
+export const standaloneKey = ':standalone';
+
+const fitted = new WeakMap<Values, readonly [given: Scenario, result: Scenario]>();
+
+/** The scenario of a run, fitted to its settings. */
+export function scenarioFor<Id extends string>(
+  { scenarios }: { readonly scenarios: ReadonlyMap<string, Scenario<Id>> },
+  { settings, scenario = String(settings['scenario']) }: { readonly settings: Values; readonly scenario?: string },
+): Scenario<Id> | undefined {
+  const given = scenarios.get(scenario);
+  if (!given?.fit && !given?.standalone) return given;
+  // Every frame asks for the pace and the captions.
+  if (fitted.get(settings)?.[0] !== given) {
+    const fit = { ...given, ...given.fit?.(settings) };
+    fitted.set(settings, [given, settings[standaloneKey] ? { ...fit, ...fit.standalone } : fit]);
+  }
+  return fitted.get(settings)![1] as Scenario<Id>;
+}
+
+/** The value that a scenario gives to each setting that the author leaves out. */
+export const defaultsOf = ({ settings, seed, picture }: Partial<Scenario> = {}): NonNullable<Scenario['settings']> => ({
+  ...settings,
+  ...(seed !== undefined && { seed: String(seed) }),
+  ...(picture && { picture }),
+});
 
 /** Scenarios by name. The type keeps the ids of their notes, so that the compiler can check them against the strings. */
 export const scenarioMap = <const Entries extends readonly (readonly [string, Scenario])[]>(
@@ -37,9 +78,9 @@ export const scenarioMap = <const Entries extends readonly (readonly [string, Sc
 
 export type NoteIdOf<Each> = Each extends { readonly notes: readonly ScenarioNote<infer Id>[] } ? Id : never;
 
-/** Returns a note factory for a concept. Its text keys are `<slug>.note.<name>`. */
+/** Returns a note factory for a concept. Its text keys are `<slug>.note.<name>`, and they can name `ids`, as in `{n1}`. */
 export const notesOf =
-  <Slug extends string>(slug: Slug) =>
+  <Slug extends string>(slug: Slug, ids?: readonly string[]) =>
   <Name extends string>(
     fromMs: number,
     untilMs: number,
@@ -50,6 +91,7 @@ export const notesOf =
     untilMs,
     text: `${slug}.note.${name}`,
     ...(look !== undefined && { look }),
+    ...(ids && { names: Object.fromEntries(ids.map((id) => [id, id])) }),
   });
 
 /** Creates a timed `set` action. */

@@ -88,6 +88,8 @@ export class Simulation<Config, State> {
   #emitted: ModelEvent[] = [];
   /** Also holds the time, which models read too often for a getter. */
   readonly #world: World & { nowUs: number };
+  /** See `TimelineContract.watch`. */
+  watcher: (() => void) | undefined;
 
   constructor(parameters: RunParameters<Config, State>) {
     this.#parameters = parameters;
@@ -160,10 +162,18 @@ export class Simulation<Config, State> {
     return events;
   }
 
+  /** Shows the watcher the last microsecond before a later time, when whatever is waiting has waited longest. */
+  #leaveFor(timeUs: number): void {
+    if (timeUs <= this.#world.nowUs) return;
+    this.#world.nowUs = timeUs - 1;
+    this.watcher!();
+  }
+
   /** Handles the next queued event. Returns false if the queue is empty. */
   step(): boolean {
     const event = this.#queue.pop();
     if (!event) return false;
+    if (this.watcher) this.#leaveFor(event.timeUs);
     this.#world.nowUs = event.timeUs;
     this.#handled += 1;
     this.#parameters.model.handle(this.#state, event, this.#world);
@@ -180,6 +190,7 @@ export class Simulation<Config, State> {
       if (left <= 0) return false;
       this.step();
     }
+    if (this.watcher) this.#leaveFor(timeUs);
     if (timeUs > this.#world.nowUs) this.#world.nowUs = timeUs;
     return true;
   }

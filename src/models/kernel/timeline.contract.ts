@@ -19,6 +19,11 @@ export interface TimelineContract<Config, State> {
   readonly seed: number;
   /** Runs forward to `timeUs`, handling at most `budget` kernel events. Returns the emitted model events in order. */
   advance(timeUs: number, budget?: number): readonly ModelEvent[];
+  /**
+   * Calls `watcher` whenever time is about to move on, so that it sees every state that lasts, however briefly. It may
+   * only read the state and the time. Replaces the previous watcher.
+   */
+  watch(watcher: (() => void) | undefined): void;
   /** Seeks to any time on the current or given branch. The result equals a run from 0. Reports no events. */
   seek(timeUs: number, branch?: string): void;
   /** Moves to the nearest saved state before that time, so that `advance` can cover the rest in chunks. */

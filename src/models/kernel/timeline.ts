@@ -129,6 +129,10 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
     return this.#runTo(wholeUs(timeUs), budget);
   }
 
+  watch(watcher: (() => void) | undefined): void {
+    this.#simulation.watcher = watcher;
+  }
+
   /** Runs events and commands up to a time, recording new model events and keyframes. */
   #runTo(timeUs: number, budget: number): ModelEvent[] {
     const simulation = this.#simulation;
@@ -323,6 +327,8 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
     let count = 0;
     let last = start.nowUs;
     this.#track.keyframes = [...keyframes];
+    const { watcher } = this.#simulation;
+    this.watch(undefined);
     try {
       while (found === null && this.nowUs < limit) {
         const command = this.#track.commands[this.#applied]?.timeUs ?? Infinity;
@@ -343,6 +349,7 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
       this.#track.events = events.slice(0, known);
       this.#simulation.restore(start);
       this.#applied = applied;
+      this.watch(watcher);
     }
     return found;
   }

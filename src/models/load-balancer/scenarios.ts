@@ -4,6 +4,7 @@
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
+import { stories } from './stories.ts';
 
 const note = notesOf('load-balancer');
 
@@ -34,7 +35,12 @@ export const loadBalancerScenarios = scenarioMap([
         { timeMs: 4500, action: 'recover', target: 'b3' },
       ],
       stillMs: 1150,
-      notes: [note(0, 450, 'turns'), note(450, 1500, 'failing'), note(1500, 4500, 'out'), note(4500, 6500, 'back')],
+      notes: [
+        note(0, 450, 'turns'),
+        { ...note(450, 1500, 'failing'), names: { server: 'b3' } },
+        note(1500, 4500, 'out'),
+        note(4500, 6500, 'back'),
+      ],
     },
   ],
   // b2 becomes ten times slower but still gets every fourth request, so its queue fills. Least connections relieves it.
@@ -208,6 +214,7 @@ export const loadBalancerScenarios = scenarioMap([
       ],
     },
   ],
+  ...stories,
   // Background traffic only, with no scripted actions.
   [
     'none',

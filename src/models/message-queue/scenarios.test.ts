@@ -9,6 +9,7 @@ import { groupReadout, lagOf, partitionReadout } from './measures.ts';
 import { messageQueue } from './model.ts';
 import { partitionOfKey } from './partitioner.ts';
 import { queueScenarios } from './scenarios.ts';
+import { scenarioFor, standaloneKey } from '../kernel/scenario.ts';
 
 type Run = Timeline<QueueConfig, QueueState>;
 
@@ -224,10 +225,14 @@ describe('Message queue scenarios', () => {
   });
 
   it('each have a still time after 0, and notes that are in order', () => {
-    for (const [name, { stillMs, notes = [] }] of queueScenarios) {
+    for (const [name, { settings, fit }] of queueScenarios) {
+      const values = { ...settings, scenario: name, [standaloneKey]: true };
+      const { stillMs, notes = [] } = scenarioFor({ scenarios: queueScenarios }, { settings: values })!;
+      // A fitted story has alternative notes for the same time.
+      const after = fit ? 'fromMs' : 'untilMs';
       assert.ok(stillMs > 0 && (notes.length > 0 || name === 'none'), name);
       notes.forEach(({ fromMs, untilMs }, at) =>
-        assert.ok(fromMs < untilMs && fromMs >= (notes[at - 1]?.untilMs ?? 0), `${name}: note ${at}`),
+        assert.ok(fromMs < untilMs && fromMs >= (notes[at - 1]?.[after] ?? 0), `${name}: note ${at}`),
       );
     }
   });

@@ -3,6 +3,8 @@
  * never scripted. They emerge from the model.
  */
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
+import { figures } from './figures.ts';
+import { consumerCrash } from './intro.ts';
 
 const note = notesOf('message-queue');
 /** One group that keeps up with the producers, with a short session timeout. */
@@ -250,6 +252,19 @@ export const queueScenarios = scenarioMap([
       notes: [note(3000, 4500, 'poison'), note(4500, 7500, 'redelivered'), note(7500, 12_000, 'dead')],
     },
   ],
+  // The first consumer of a stream or a queue crashes, and another takes over its work.
+  ['intro', { ...consumerCrash, settings: { sessionTimeout: 4000 } }],
+  // A consumer crashes, and its group gives its partition to another member.
+  ['consumer-failover', { ...consumerCrash, settings: { ...one, produceRate: 2 } }],
+  // A consumer crashes before it acknowledges a message, so the queue delivers that message to another.
+  [
+    'redelivery',
+    {
+      ...consumerCrash,
+      settings: { mode: 'queue', brokers: 1, producers: 1, groups: 'A:2', produceRate: 1, processTime: 1000 },
+    },
+  ],
+  ...figures,
   // Background traffic only, with no scripted actions.
   [
     'none',

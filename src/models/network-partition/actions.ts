@@ -21,7 +21,7 @@ import type { Stamp } from './crdt.ts';
 import { countService, updateAvailability } from './readouts.ts';
 import type { PartitionNode, PartitionState } from './state.ts';
 import { freshVolatile, localClockUs, primariesOf, sideOf, skewOf } from './state.ts';
-import { rememberIn } from './stats.ts';
+import { allAccepted, rememberIn, wasAccepted } from './stats.ts';
 import type { Store } from './stored.ts';
 import { emptyStore, versionsOf } from './stored.ts';
 import { kindOf } from './partition.ts';
@@ -126,11 +126,11 @@ function covers(clock: VectorClock, id: string): boolean {
 /** The accepted writes that a store's values consist of. A register keeps only its latest. */
 function acceptedIn({ config, stats }: PartitionState, { context, keys }: Store): readonly string[] {
   if (config.resolve === 'crdt' && config.crdt !== 'lww-register')
-    return [...stats.accepted].filter((id) => covers(context, id));
+    return allAccepted(stats).filter((id) => covers(context, id));
   return [...keys.values()]
     .flatMap<Stamp>((held) => (held.item.type === 'lww-register' ? [held.item.stamp] : versionsOf(held)))
     .map(({ actor, counter }) => `${actor}:${counter}`)
-    .filter((id) => stats.accepted.has(id));
+    .filter((id) => wasAccepted(stats, id));
 }
 
 function wipe(node: PartitionNode, { state, world, rules }: Call): ActionResult {

@@ -4,7 +4,7 @@ import { clockText, counterOf, descends, withCounter } from './clock.ts';
 import type { Request, StateMessage } from './messages.ts';
 import type { PartitionNode } from './state.ts';
 import { actorOf, localClockUs } from './state.ts';
-import { rememberIn } from './stats.ts';
+import { countAccepted, rememberIn, wasAccepted } from './stats.ts';
 import type { Conflict, Write } from './store.ts';
 import type { StoredKey, Store, Strategy, Version } from './stored.ts';
 import { applyWrite, heldIn, mergeByApplication, mergeStores } from './store.ts';
@@ -73,7 +73,7 @@ function runMergeCode(context: Context, node: PartitionNode): void {
     if (versions.length < 2) continue;
     const value = mergeByApplication(versions.map((version) => version.value));
     const write = makeWrite(context, node, { key, value, remove: false, amount: 0 });
-    rememberIn(state.stats.accepted, `${write.actor}:${write.counter}`);
+    countAccepted(state.stats, write.actor, write.counter);
     world.emit('partition.merge', { node: node.id, key, strategy: 'app', result: [value], lost: [] });
     broadcastStore(context, node);
   }
@@ -102,7 +102,7 @@ function settledVersions(
   const { stats } = state;
   const byId = new Map(before.flatMap((held) => versionsOf(held)).map((version) => [version.id, version]));
   const met = reconcile([...byId.values()], 'siblings').filter(
-    ({ id }) => state.config.policy !== 'quorum' || stats.accepted.has(id),
+    ({ id }) => state.config.policy !== 'quorum' || wasAccepted(stats, id),
   );
   // Further writes on one side do not make it a new conflict.
   if (met.length > 1 && met.filter(({ id }) => rememberIn(stats.reported, `conflict ${id}`)).length > 1) {

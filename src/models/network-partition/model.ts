@@ -38,7 +38,7 @@ export { partitionConfig } from './config.ts';
 export function networkPartition(rules: Rules = partitionRules): Model<PartitionConfig, PartitionState> {
   return withCounters({
     slug: 'network-partition',
-    revision: 3,
+    revision: 4,
     create: startPartition,
     handle(state, event, world) {
       countService(state, world.nowUs);
@@ -58,6 +58,7 @@ export function networkPartition(rules: Rules = partitionRules): Model<Partition
       state.config = { ...config, nodes, policy, resolve, crdt };
       configure({ state, world, rules }, changed, before);
     },
+    hashed: (state) => ({ ...state, stats: { ...state.stats, everAccepted: undefined } }),
     copy: copyState,
     check(state, scope) {
       throwBreach(state.witness);

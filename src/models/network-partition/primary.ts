@@ -5,7 +5,7 @@ import type { ClientReply, Message, RefusalReason, StateAck, StateMessage, Vote,
 import type { Context } from './context.ts';
 import { broadcastStore, mergeFrom } from './merge.ts';
 import type { PartitionNode, PartitionState, Pending } from './state.ts';
-import { rememberIn } from './stats.ts';
+import { countAccepted } from './stats.ts';
 import { recordAcceptance, recordPrimary } from './invariants.ts';
 
 export function post({ state, world }: Context, message: Message): void {
@@ -199,7 +199,7 @@ export function accept(
       : node.durable.incarnation === 0
         ? node.id
         : `${node.id}.${node.durable.incarnation}`;
-  rememberIn(state.stats.accepted, `${actor}:${counter}`);
+  countAccepted(state.stats, actor, counter);
   recordAcceptance(state.witness, node, { key, clock }, state.nodes.values());
   world.emit('partition.write', {
     node: node.id,

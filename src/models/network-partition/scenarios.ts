@@ -4,8 +4,10 @@
  */
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
+import { figures } from './figures.ts';
+import { customIntro, intro } from './intro.ts';
 
-const note = notesOf('network-partition');
+const note = notesOf('network-partition', ['n1', 'n3']);
 
 const write = (timeMs: number, node: string, value: string, key = 'x'): TimedAction => ({
   timeMs,
@@ -206,6 +208,9 @@ export const partitionScenarios = scenarioMap([
       ],
     },
   ],
+  ['intro', intro],
+  ['intro-custom', customIntro],
+  ...figures,
   // No scripted actions and no partition.
   [
     'none',

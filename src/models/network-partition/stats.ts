@@ -1,4 +1,6 @@
-/** Run statistics. Only totals and recent items are kept, so memory is bounded. */
+/** Run statistics. Only totals, recent items and a bit for each write are kept. */
+import { addBit, hasBit } from '../kernel/bit-set.ts';
+import type { BitSet } from '../kernel/bit-set.ts';
 
 /** Statistics for one side's client. */
 export interface SideStats {
@@ -30,6 +32,8 @@ export interface Stats {
   accepted: Set<string>;
   reported: Set<string>;
   lost: Set<string>;
+  /** The counters of all accepted writes, by actor. Saved runs hash `accepted` instead. */
+  everAccepted: Map<string, BitSet>;
 }
 
 const remembered = 512;
@@ -48,6 +52,7 @@ export function makeStats(clients: readonly string[]): Stats {
     accepted: new Set(),
     reported: new Set(),
     lost: new Set(),
+    everAccepted: new Map(),
   };
 }
 
@@ -58,7 +63,29 @@ export function copyStats(stats: Stats): Stats {
     accepted: new Set(stats.accepted),
     reported: new Set(stats.reported),
     lost: new Set(stats.lost),
+    everAccepted: new Map([...stats.everAccepted].map(([actor, counters]) => [actor, counters.slice()])),
   };
+}
+
+export function countAccepted({ accepted, everAccepted }: Stats, actor: string, counter: number): void {
+  rememberIn(accepted, `${actor}:${counter}`);
+  if (!everAccepted.has(actor)) everAccepted.set(actor, []);
+  addBit(everAccepted.get(actor)!, counter);
+}
+
+/** @param id - A write, as `actor:counter`. */
+export function wasAccepted({ everAccepted }: Stats, id: string): boolean {
+  const colon = id.lastIndexOf(':');
+  return hasBit(everAccepted.get(id.slice(0, colon)) ?? [], Number(id.slice(colon + 1)));
+}
+
+/** The ids of all accepted writes. The recent ones come last, in the order of their acceptance. */
+export function allAccepted({ accepted, everAccepted }: Stats): string[] {
+  const older: string[] = [];
+  for (const [actor, counters] of everAccepted)
+    for (let counter = 0; counter < 32 * counters.length; counter++)
+      if (hasBit(counters, counter) && !accepted.has(`${actor}:${counter}`)) older.push(`${actor}:${counter}`);
+  return [...older, ...accepted];
 }
 
 /** Adds to a set that keeps the latest 512 items. Returns false if the item was already present. */

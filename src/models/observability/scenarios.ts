@@ -3,6 +3,7 @@
  * scenario describes what it shows.
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
+import { stories } from './stories.ts';
 
 const note = notesOf('observability');
 
@@ -126,6 +127,7 @@ export const observabilityScenarios = scenarioMap([
       notes: [note(0, 600, 'even'), note(600, 4000, 'backpressure'), note(4000, 6000, 'catches-up')],
     },
   ],
+  ...stories,
   // Background traffic only, with no failing or slow requests.
   [
     'none',

@@ -320,8 +320,11 @@ describe('Overview scenarios', () => {
     return { run, events: run.events(0, untilS * s) };
   }
 
-  it('include four presets and `none`', () => {
-    assert.deepEqual([...overviewScenarios.keys()], ['default', 'region-outage', 'cascade', 'calm', 'none']);
+  it('include the presets and `none`', () => {
+    assert.deepEqual(
+      [...overviewScenarios.keys()],
+      ['default', 'region-outage', 'cascade', 'calm', 'intro', 'fault-tolerance', 'single-point-of-failure', 'none'],
+    );
   });
 
   it('default: crashes a node within 8 s, suspects and recovers nodes, and serves nearly every request', () => {

@@ -7,7 +7,7 @@ import { fail } from './failures.ts';
 import type { Message, OverviewState, Request, Context } from './state.ts';
 import { reportViolation, count, isRunning } from './state.ts';
 import { scheduleRequest } from './timers.ts';
-import { idOf, numberOf, ownersOf } from './topology.ts';
+import { drawRequest, idOf, numberOf, ownersOf } from './topology.ts';
 
 /** The maximum number of requests in flight. Further requests fail immediately. */
 const MAX_REQUESTS_IN_FLIGHT = 512;
@@ -23,9 +23,8 @@ export function onClientTick(context: Context): void {
 export function ask(context: Context): void {
   const { state, world, rules } = context;
   const { nodes, regions, replicas } = state.config;
-  const random = world.random('requests');
-  const slot = random.integer(0, nodes - 1);
-  const entry = runningFrom(state, random.integer(0, nodes - 1));
+  const { slot, start } = drawRequest(world.random('requests'), nodes);
+  const entry = runningFrom(state, start);
   const id = `q${state.nextRequest}`;
   state.nextRequest += 1;
   const owners = rules.order(ownersOf(slot, nodes, regions, replicas), (node) => state.suspectedBy[node]! > 0);

@@ -1,7 +1,18 @@
 /** Named presets with timed actions. Times are in simulated ms, and playback at 1,000 ms per second is real time. */
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
+import { failover } from './intro.ts';
 
 const note = notesOf('overview');
+
+const shopOutage = {
+  openMs: 3500,
+  actions: [
+    { timeMs: 7000, action: 'crash', target: 'shop' },
+    { timeMs: 15_000, action: 'recover', target: 'shop' },
+  ],
+  stillMs: 10_500,
+  notes: [note(0, 20_000, 'open', ''), note(0, 20_000, 'closed', '')],
+};
 
 export const overviewScenarios = scenarioMap([
   // Machines fail and recover constantly, but requests are still served.
@@ -53,6 +64,22 @@ export const overviewScenarios = scenarioMap([
       seed: 1,
       stillMs: 6000,
       notes: [note(0, 8000, 'connected'), note(8000, 16_000, 'calm')],
+    },
+  ],
+  // A machine crashes while a request is on its way to it, and another replica serves the request.
+  [
+    'intro',
+    { ...failover, fit: (values) => (values['shop'] ? { ...shopOutage, picture: 'shop' } : failover.fit(values)) },
+  ],
+  // One of nine machines crashes, and a replica in another region serves its request.
+  ['fault-tolerance', { ...failover, settings: { nodes: 9, requestRate: 0.5 } }],
+  // A shop runs on one machine. While that is down, every customer is turned away.
+  [
+    'single-point-of-failure',
+    {
+      settings: { shop: true, nodes: 27, mttf: 300_000, requestRate: 0.8 },
+      ...shopOutage,
+      picture: 'shop',
     },
   ],
   // No scripted actions or random failures.

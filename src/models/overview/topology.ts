@@ -1,4 +1,5 @@
 /** Neighbours, regions and key ownership. Node indexes start at 0, but ids start at `n1`. */
+import type { RandomStream } from '../kernel/model.ts';
 
 /**
  * Returns the ring offsets of each node's neighbours, both near and far. They come in ± pairs so that links are
@@ -43,6 +44,12 @@ export function ownersOf(slot: number, nodes: number, regions: number, replicas:
   }
   return owners;
 }
+
+/** The slot of a random request's key, and the node that its client tries first. */
+export const drawRequest = (random: RandomStream, nodes: number) => ({
+  slot: random.integer(0, nodes - 1),
+  start: random.integer(0, nodes - 1),
+});
 
 export const idOf = (node: number): string => `n${node + 1}`;
 export const numberOf = (id: string): number => (/^n[1-9]\d{0,2}$/.test(id) ? Number(id.slice(1)) - 1 : -1);

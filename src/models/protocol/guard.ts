@@ -17,6 +17,15 @@ export function warn(text: string, topic = text): void {
   state.warnings = new Map(warnings).set(topic, warning);
 }
 
+/** Records that the result of the running code proves nothing. */
+export function giveUp(why: string): void {
+  if (!current) return;
+  warn(why);
+  const { state } = current.context;
+  const { undecided = [] } = state;
+  if (!undecided.includes(current.place)) state.undecided = [...undecided, current.place];
+}
+
 export const warnOfNaN = (path: string): void =>
   warn(`${path} is NaN. Check for a field that is misspelled, or missing from init()`);
 

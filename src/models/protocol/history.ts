@@ -2,7 +2,7 @@
 import { judgeRegister } from '../kernel/history.ts';
 import type { Operation, Value } from '../kernel/history.ts';
 import { copyData, fail, isRecord, print, shorten } from './data.ts';
-import { warn } from './guard.ts';
+import { giveUp } from './guard.ts';
 import type { Context, Member } from './state.ts';
 import type { ProtocolOperation } from './types.ts';
 import { checkChoice, mustBe, textOf } from './validation.ts';
@@ -104,22 +104,34 @@ function registerOperation({ id, node, name, input, output, startOrder, endOrder
   };
 }
 
-function judge(history: readonly ProtocolOperation[], initial: Value): true | string {
+/** Returns null if it finds no violation, but cannot rule one out. */
+function judge(history: readonly ProtocolOperation[], initial: Value): true | string | null {
+  let isDecided = true;
   const operations = history.map(registerOperation);
   for (const key of new Set(operations.map((operation) => operation.key))) {
     const ofKey = operations.filter((operation) => operation.key === key);
     const { verdict, witness } = judgeRegister(ofKey, initial, searchSteps);
-    if (verdict === 'undecided')
-      warn('linearizable() reached its search limit, so it may miss a violation. Write each value only once');
+    if (verdict === 'undecided') isDecided = false;
     if (verdict !== 'violated') continue;
     const culprits = witness.map(({ id }) => history.find((operation) => operation.id === id)!);
     const list = culprits.map((operation) => `${operation.node} ${describeOperation(operation)}`).join(', then ');
     return culprits.length === 1 ? `No write explains ${list}.` : `No single order explains ${list}.`;
   }
-  return true;
+  return isDecided || null;
 }
 
-const verdicts = new WeakMap<object, { readonly initial: Value; readonly verdict: true | string }>();
+const verdicts = new WeakMap<object, { readonly initial: Value; readonly verdict: true | string | null }>();
+
+/** Invariants run after every event, but the history is replaced only when it changes. */
+function judgeOnce(history: readonly ProtocolOperation[], initial: Value): true | string | null {
+  const known = verdicts.get(history);
+  if (known?.initial === initial) return known.verdict;
+  const isHistory = Array.isArray(history) && history.every((operation) => typeof operation?.name === 'string');
+  mustBe(isHistory, 'the argument of linearizable()', 'the history, as in (nodes, { history }) => …', history);
+  const verdict = judge(history, initial);
+  if (Object.isFrozen(history)) verdicts.set(history, { initial, verdict });
+  return verdict;
+}
 
 /**
  * Checks that a history of `read`, `write` and `cas` operations is linearizable. Return the result from an invariant.
@@ -130,13 +142,8 @@ export function linearizable(
   history: readonly ProtocolOperation[],
   options: { readonly initial?: unknown } = {},
 ): true | string {
-  const initial = valueOf(options.initial);
-  // Invariants run after every event, but the history is replaced only when it changes.
-  const known = verdicts.get(history);
-  if (known?.initial === initial) return known.verdict;
-  const isHistory = Array.isArray(history) && history.every((operation) => typeof operation?.name === 'string');
-  mustBe(isHistory, 'the argument of linearizable()', 'the history, as in (nodes, { history }) => …', history);
-  const verdict = judge(history, initial);
-  if (Object.isFrozen(history)) verdicts.set(history, { initial, verdict });
-  return verdict;
+  const verdict = judgeOnce(history, valueOf(options.initial));
+  if (verdict === null)
+    giveUp('linearizable() reached its search limit, so it may miss a violation. Write each value only once');
+  return verdict ?? true;
 }

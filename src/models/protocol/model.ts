@@ -107,7 +107,7 @@ export const protocolModel = (
     observe(context);
   },
   copy: copyState,
-  hashed: (state) => ({ ...state, warnings: undefined, observedUs: undefined, table: undefined }),
+  hashed: (state) => ({ ...state, warnings: undefined, undecided: undefined, observedUs: undefined, table: undefined }),
   // A violated invariant is often the lesson, so `observe` records it and the run continues.
   check() {},
 });

@@ -3,7 +3,7 @@ import { inSendingOrder } from './channels.ts';
 import { copyData, shorten } from './data.ts';
 import { guard, synchronous } from './guard.ts';
 import { View } from './identity.ts';
-import type { Context, Member } from './state.ts';
+import type { Context, Member, ProtocolState } from './state.ts';
 import type { ProtocolCheckRun, ProtocolRun } from './types.ts';
 import { mustBe } from './validation.ts';
 
@@ -50,6 +50,14 @@ class CheckView extends RunView implements ProtocolCheckRun {
   }
 }
 
+const placeOf = (option: string, name: string): string => `${option}.${name}()`;
+
+/** Whether a guarantee has passed only because its search gave up. */
+export const isUndecided = ({ undecided, violations }: ProtocolState, name: string): boolean =>
+  undecided !== undefined &&
+  !violations.has(name) &&
+  ['invariants', 'eventually'].some((option) => undecided.includes(placeOf(option, name)));
+
 /** Returns undefined if the check is true or has thrown. Otherwise returns its explanation, which may be empty. */
 export function objectionOf(
   context: Context,
@@ -58,7 +66,7 @@ export function objectionOf(
   members: readonly Member[],
 ): string | undefined {
   let objection: string | undefined;
-  guard(context, `${option}.${name}()`, 'observer', () => {
+  guard(context, placeOf(option, name), 'observer', () => {
     const views = members.map((member) => new View(context, member, true));
     const run = new CheckView(context, name);
     const result = synchronous(context.protocol.definition[option]![name]!(views as never, run));

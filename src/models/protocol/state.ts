@@ -151,6 +151,8 @@ export interface ProtocolState {
   failure: TimedText | null;
   /** Mistakes that did not stop the run, by topic. They are not hashed. */
   warnings?: ReadonlyMap<string, TimedText> | undefined;
+  /** The functions, such as `invariants.safe()`, that have called a search that gave up. They are not hashed. */
+  undecided?: readonly string[] | undefined;
   /** Handler calls since `burstFromUs`, to detect a flood. */
   burst: number;
   burstFromUs: number;

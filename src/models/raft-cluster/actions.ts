@@ -8,7 +8,7 @@ import { arrange } from './arrange.ts';
 import { request } from './client.ts';
 import type { ClusterConfig, ClusterState, Member, Operation } from './cluster.ts';
 import { leaderOf, settingsOf } from './cluster.ts';
-import { makeHistory } from '../kernel/history-state.ts';
+import { restartWindow } from '../kernel/history-live.ts';
 import { addServer, toleratesDiskLoss, removeServer, resize } from './operator.ts';
 import { loseDisk, loseVolatileState } from './node.ts';
 import { majority } from './quorum.ts';
@@ -240,7 +240,7 @@ export function configure(
   // Invalidate existing leases, which were granted under the old settings.
   state.settings = settingsOf(config, world.nowUs);
   if (before.reads !== config.reads) {
-    state.history = makeHistory(world.nowUs);
+    state.history = restartWindow(state.history, world.nowUs);
     state.strict = config.reads !== 'stale';
   }
   if (changed === 'nodes' && before.nodes !== config.nodes) resize(state, config.nodes, world, rules);

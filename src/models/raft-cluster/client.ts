@@ -56,7 +56,7 @@ export function request(
   ask(state, outstanding, to, world);
 }
 
-/** Converts a request to a history operation. Returns null if it touches no key or predates the history. */
+/** Converts a request to a history operation. Returns null if it touches no key. */
 function historyOperationOf(
   state: ClusterState,
   { request: id, op, command, sentUs }: Outstanding,
@@ -64,7 +64,7 @@ function historyOperationOf(
   read: string | null = null,
 ): Judged | null {
   const set = op === 'read' ? { key: command, value: read } : assignment(command);
-  if (set === null || sentUs < (state.history.sinceUs ?? 0)) return null;
+  if (set === null) return null;
   return { id, client: state.client.id, key: set.key, kind: op, value: set.value, invokedUs: sentUs, answeredUs };
 }
 
@@ -172,7 +172,8 @@ function recordOutcome(
   if (operation === null) return false;
   if (outcome === 'failed' && outstanding.op === 'write') neverHappened(history, operation);
   else if (outcome !== 'acknowledged') giveUp(history, operation);
-  else if (outstanding.op === 'write') noteViolation(state, endWrite(history, operation));
+  else if (outstanding.op === 'write')
+    noteViolation(state, endWrite(history, operation, state.client.outstanding.values()));
   else {
     const { stale, violation } = endRead(
       history,

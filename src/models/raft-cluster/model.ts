@@ -23,6 +23,7 @@ import { compactIfLong, onElectionTimer, onHeartbeat, Server } from './server.ts
 import { startCluster } from './start.ts';
 import { compareEverything, observe, throwViolation } from './invariants.ts';
 import type { Timers, World } from './world.ts';
+import { hashedHistory } from '../kernel/history-state.ts';
 
 export { clusterConfig } from './config.ts';
 
@@ -30,7 +31,7 @@ export { clusterConfig } from './config.ts';
 export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, ClusterState> {
   return withCounters({
     slug: 'raft-cluster',
-    revision: 3,
+    revision: 4,
     create: startCluster,
     handle: (state, event, world) => handle({ state, world, rules }, event),
     act: (state, action, world) => act(state, action, world, rules),
@@ -40,6 +41,7 @@ export function raftCluster(rules: Rules = raftRules): Model<ClusterConfig, Clus
       configure(state, before, changed, world, rules);
     },
     copy: copyCluster,
+    hashed: (state) => ({ ...state, history: hashedHistory(state.history) }),
     check(state, scope) {
       if (scope === 'event') throwViolation(state.witness);
       else

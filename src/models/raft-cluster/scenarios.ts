@@ -3,8 +3,10 @@
  * Each seed was chosen for what its first seconds show, as described above the scenario.
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
+import { figures } from './figures.ts';
+import { customIntro, intro } from './intro.ts';
 
-const note = notesOf('raft-cluster');
+const note = notesOf('raft-cluster', ['n1', 'n2', 'n3', 'n4', 'n5']);
 
 /** No spontaneous election timeouts, background writes or jitter. */
 const staged = { electionTimeout: '20000ms 20000ms', clientRate: 0, jitter: 0, heartbeat: 100 } as const;
@@ -335,6 +337,9 @@ export const raftScenarios = scenarioMap([
       ],
     },
   ],
+  ['intro', intro],
+  ['intro-custom', customIntro],
+  ...figures,
   // No scripted actions. It starts with the same election as the default.
   [
     'none',

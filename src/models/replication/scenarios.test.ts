@@ -35,7 +35,7 @@ const of = ({ events }: Played, type: string, fromMs = 0, untilMs = 6000): Model
   events.filter((event) => event.type === type && event.timeUs >= fromMs * 1000 && event.timeUs < untilMs * 1000);
 
 describe('Replication scenarios', () => {
-  it('include ten presets and `none`, and rewind a single primary log only after a rejoin or in `primary-crash`', () => {
+  it('include the presets and `none`, and rewind a single primary log only after a rejoin or in `primary-crash`', () => {
     assert.deepEqual(
       [...replicationScenarios.keys()],
       [
@@ -49,6 +49,13 @@ describe('Replication scenarios', () => {
         'cascade',
         'multi-leader',
         'leaderless',
+        'intro',
+        'intro-custom',
+        'replication-lag',
+        'lost-write',
+        'synchronous-replication',
+        'blocked-write',
+        'semi-synchronous',
         'none',
       ],
     );

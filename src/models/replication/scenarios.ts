@@ -3,8 +3,10 @@
  * the behaviour described in the comment above its scenario.
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
+import { figures } from './figures.ts';
+import { customIntro, intro } from './intro.ts';
 
-const note = notesOf('replication');
+const note = notesOf('replication', ['r1', 'r2', 'r3', 'l1', 'l3']);
 export const replicationScenarios = scenarioMap([
   // Async confirms immediately. The primary is cut off, confirms a write that it cannot send, and dies. r1 takes over
   // without it. The old primary returns, discards its tail and follows.
@@ -227,6 +229,9 @@ export const replicationScenarios = scenarioMap([
       ],
     },
   ],
+  ['intro', intro],
+  ['intro-custom', customIntro],
+  ...figures,
   // Background writes only, with no scripted actions.
   [
     'none',

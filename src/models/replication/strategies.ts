@@ -27,7 +27,7 @@ export function strategies(): Model<StrategyConfig, StrategyState> {
     forPeers(config) ? peers.create(config, world) : log.create(config, world);
   return {
     slug: 'replication',
-    revision: 4,
+    revision: 5,
     create,
     handle: (state, event, world) =>
       isPeers(state) ? peers.handle(state, event, world) : log.handle(state, event, world),

@@ -4,6 +4,7 @@ import { serviceMeshReadouts } from './readouts.ts';
 import { serviceMeshScenarios } from './scenarios.ts';
 import { play, scenarioMesh } from './testing.ts';
 import type { Mesh } from './testing.ts';
+import { stories } from './stories.ts';
 
 const all = (mesh: Mesh, type: string, fromMs = 0, toMs = Infinity): readonly ModelEvent[] =>
   mesh
@@ -18,7 +19,7 @@ const failed = (mesh: Mesh, fromMs: number, toMs: number): number =>
   all(mesh, 'mesh.request', fromMs, toMs).filter(({ data }) => Number(data['status']) >= 500).length;
 
 describe('Service mesh scenarios', () => {
-  it('include eleven presets and `none`, each with valid actions and a `stillMs` before its last note ends', () => {
+  it('include eleven presets, the short stories and `none`, each with valid actions and a `stillMs` before its last note ends', () => {
     assert.deepEqual(
       [...serviceMeshScenarios.keys()],
       [
@@ -33,6 +34,7 @@ describe('Service mesh scenarios', () => {
         'chaos',
         'config-push',
         'ambient',
+        ...stories.map(([name]) => name),
         'none',
       ],
     );

@@ -4,6 +4,7 @@
  * and Istio's 24 h, to make them visible.
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
+import { stories } from './stories.ts';
 
 const note = notesOf('service-mesh');
 
@@ -200,6 +201,7 @@ export const serviceMeshScenarios = scenarioMap([
       notes: [note(0, 1800, 'no-sidecars', ''), note(1800, 3200, 'tunnel-gone'), note(3200, 5000, 'tunnel-back')],
     },
   ],
+  ...stories,
   // Background traffic only, with no scripted actions.
   [
     'none',

@@ -32,6 +32,8 @@ export interface Option {
 export interface Step {
   readonly when: 'always' | 'lookup' | 'miss';
   readonly choices: readonly (readonly Option[])[];
+  /** The share of the requests that take this step. Absent if all do. */
+  readonly share?: number;
 }
 
 export interface NodeConfig extends FleetConfig, PartPolicy {

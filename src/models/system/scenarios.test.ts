@@ -15,7 +15,7 @@ const below = (value: number | null, most: number, what: string): void =>
   assert.ok(value !== null && value < most, `${what}: ${value}, not below ${most}`);
 
 describe('System scenarios', () => {
-  it('include nine presets and `none`, and each `stillMs` falls within a note', () => {
+  it('include eleven presets and `none`, and each `stillMs` falls within a note', () => {
     assert.deepEqual(
       [...systemScenarios.keys()],
       [
@@ -28,6 +28,8 @@ describe('System scenarios', () => {
         'rate-limited',
         'breaker',
         'lost-zone',
+        'load-shedding',
+        'thundering-herd',
         'none',
       ],
     );

@@ -4,22 +4,18 @@
  */
 import type { Plain } from '../kernel/model.ts';
 import { notesOf } from '../kernel/scenario.ts';
-import type { NoteIdOf, ScenarioNote, TimedAction } from '../kernel/scenario.ts';
+import type { NoteIdOf, Scenario, TimedAction } from '../kernel/scenario.ts';
 import type { SystemDescription } from './configuration/description.ts';
 import { readFlow } from './reading/flow.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 
-export interface SystemScenario<Id extends string = string> {
+export interface SystemScenario<Id extends string = string> extends Scenario<Id> {
   /** In the syntax of the `flow` attribute. */
   readonly flow: string;
   /** Attributes keyed by part name, and for links by `api > postgres`. */
   readonly parts: Readonly<Record<string, Attributes>>;
   readonly links?: Readonly<Record<string, Attributes>>;
-  readonly actions: readonly TimedAction[];
-  /** The time of the still frame. */
-  readonly stillMs: number;
-  readonly notes?: readonly ScenarioNote<Id>[];
 }
 
 const note = notesOf('system');
@@ -37,6 +33,9 @@ const surge = (timeMs: number, factor: number, target?: string): TimedAction => 
   ...(target !== undefined && { target }),
   args: { factor },
 });
+
+/** The guide's cast for a caller and its callee. */
+const customers = { names: 'customers=Customers, db=Database', bodies: 'customers=person', cargo: 'mug' };
 
 const scenarios = [
   // Traffic triples at lunchtime. Workers fill up and some requests wait, but none is rejected. Then it calms down.
@@ -74,6 +73,7 @@ const scenarios = [
         note(28_000, 30_000, 'coalesce', 'redis'),
         note(30_000, 38_000, 'one-fetch', 'postgres'),
       ],
+      standalone: { openMs: 2700 },
     },
   ],
   // The overload outlasts its five-second trigger, because every request served has already timed out. Disabling
@@ -100,6 +100,19 @@ const scenarios = [
         note(13_000, 40_000, 'storm', ''),
         note(40_000, 54_000, 'no-retries', ''),
       ],
+      standalone: {
+        openMs: 5000,
+        paces: [
+          { fromMs: 8000, pace: 1600 },
+          { fromMs: 13_000, pace: 2000 },
+        ],
+        notes: [
+          note(0, 8000, 'calm'),
+          note(8000, 13_000, 'slowed'),
+          note(13_000, 40_000, 'storm'),
+          note(40_000, 54_000, 'no-retries'),
+        ],
+      },
     },
   ],
   // One request in ten needs a slow dependency. Those hold all the workers, and the other nine queue behind them.
@@ -123,6 +136,7 @@ const scenarios = [
         note(7000, 24_000, 'all-workers', 'web'),
         note(24_000, 34_000, 'bulkhead', 'web'),
       ],
+      standalone: { openMs: 3000 },
     },
   ],
   // One call in a hundred is slow. That rarely affects a request with one call, but hits 63% of those with a hundred.
@@ -167,6 +181,7 @@ const scenarios = [
         note(6500, 10_000, 'burst', 'packing'),
         note(10_000, 24_000, 'later', 'orders, packing later'),
       ],
+      standalone: { openMs: 2500 },
     },
   ],
   // A partner admits 30 requests per second and returns 429 for the rest. Retries do not get any more through.
@@ -188,6 +203,7 @@ const scenarios = [
         note(20_000, 30_000, 'no-retries-429', ''),
         note(30_000, 36_000, 'below-again', ''),
       ],
+      standalone: { openMs: 5000 },
     },
   ],
   // A part freezes. A circuit breaker opens after five errors, which keeps its callers' workers free for other
@@ -215,6 +231,13 @@ const scenarios = [
         note(16_000, 28_000, 'open', 'advice'),
         note(28_500, 36_000, 'closed', 'advice'),
       ],
+      standalone: {
+        openMs: 2500,
+        paces: [
+          { fromMs: 5000, pace: 2500 },
+          { fromMs: 16_000, pace: 1000 },
+        ],
+      },
     },
   ],
   // Two zones each run at 60% utilization. One is lost, and the other cannot run at 120%.
@@ -236,16 +259,82 @@ const scenarios = [
         note(8000, 22_000, 'one-zone', 'api'),
         note(22_000, 30_000, 'two-again', ''),
       ],
+      standalone: { openMs: 5000 },
+    },
+  ],
+  // A retry storm ends when the database starts to drop the requests that have waited too long.
+  [
+    'load-shedding',
+    {
+      flow: 'customers > db',
+      parts: {
+        customers: { rate: '140', timeout: '1s', retries: '3', backoff: '50ms', jitter: '50ms' },
+        db: { workers: '4', time: '20ms', queue: '300' },
+      },
+      settings: customers,
+      seed: 3,
+      picture: 'overload',
+      actions: [
+        { timeMs: 0, action: 'slow', target: 'db', args: { factor: 4 } },
+        { timeMs: 2500, action: 'slow', target: 'db', args: { factor: 1 } },
+        setOf(4000, 'db', 'shed', 'codel'),
+      ],
+      stillMs: 7000,
+      standalone: {
+        openMs: 2800,
+        paces: [
+          { fromMs: 0, pace: 400 },
+          { fromMs: 4000, pace: 800 },
+        ],
+        notes: [note(0, 4000, 'piled-up'), note(4000, 7000, 'shedding'), note(7000, 12_000, 'shed')],
+      },
+    },
+  ],
+  // A hundred requests arrive at once. Without jitter, the rejected ones come back in waves.
+  [
+    'thundering-herd',
+    {
+      flow: 'customers > db',
+      parts: {
+        customers: { rate: '0', timeout: '1s', retries: '3', backoff: '1s' },
+        db: { workers: '4', time: '20ms', queue: '10' },
+      },
+      links: { 'customers > db': { latency: '300ms', 'backoff-jitter': 'none' } },
+      settings: customers,
+      picture: 'retries',
+      actions: [{ timeMs: 500, action: 'request', args: { count: 100 } }],
+      stillMs: 2250,
+      standalone: {
+        openMs: 520,
+        paces: [
+          { fromMs: 0, pace: 110 },
+          { fromMs: 800, pace: 200 },
+          { fromMs: 1100, pace: 400 },
+          { fromMs: 2100, pace: 150 },
+          { fromMs: 2700, pace: 600 },
+        ],
+        notes: [note(500, 810, 'crowd'), note(810, 2100, 'same-wait'), note(2100, 5500, 'wave')],
+      },
     },
   ],
   // No scripted actions: just clients, a service and its database.
   ['none', { flow: 'clients > service > database', parts: {}, actions: [], stillMs: 3000 }],
 ] as const satisfies readonly (readonly [string, SystemScenario])[];
 
-export const systemScenarios: ReadonlyMap<string, SystemScenario<NoteIdOf<(typeof scenarios)[number][1]>>> = new Map<
-  string,
-  (typeof scenarios)[number][1]
->(scenarios);
+type Listed = (typeof scenarios)[number][1];
+type NoteId = NoteIdOf<Listed | Extract<Listed, { standalone: object }>['standalone']>;
+
+/** On its own, a scenario has the calm picture and keeps all of it in view. */
+function withStandalone(scenario: SystemScenario<NoteId>): SystemScenario<NoteId> {
+  const { standalone, picture = 'calls', notes = [] } = scenario;
+  if (!standalone) return scenario;
+  const unfocused = (standalone.notes ?? notes).map((each) => ({ ...each, look: '' }));
+  return { ...scenario, standalone: { ...standalone, picture, notes: unfocused } };
+}
+
+export const systemScenarios: ReadonlyMap<string, SystemScenario<NoteId>> = new Map(
+  scenarios.map(([name, scenario]) => [name, withStandalone(scenario)]),
+);
 
 /** Converts a scenario to a system description. */
 export function described({ flow, parts, links = {} }: SystemScenario): SystemDescription {

@@ -228,7 +228,10 @@ describe('Two-phase commit scenarios', () => {
   it('end with the expected decisions, atomicity and blocking', () => {
     assert.deepEqual(
       Object.fromEntries(
-        [...twoPhaseCommitScenarios.keys()].filter((name) => name !== 'none').map((name) => [name, endOf(name)]),
+        // Background transactions never end.
+        [...twoPhaseCommitScenarios]
+          .filter(([, { settings }]) => settings?.['transactionRate'] === 0)
+          .map(([name]) => [name, endOf(name)]),
       ),
       {
         default: ['t1 commit', 't2 abort', 't3 commit', true, false, 0],
@@ -237,6 +240,7 @@ describe('Two-phase commit scenarios', () => {
         'participant-crash': ['t1 commit', true, false, 0],
         'replicated-coordinator': ['t1 commit', 't2 commit', true, true, 0],
         'heuristic-decision': ['t1 commit', false, false, 0],
+        'atomic-commit': ['t1 commit', true, true, 0],
       },
     );
   });

@@ -5,7 +5,7 @@ import { hull } from '../hull.ts';
 import { nodeHeight, nodeSolids } from '../node-body.ts';
 import { solidTop } from '../solid-shapes.ts';
 import { bodyGeometry } from '../webgl/body-geometry.ts';
-import { bodyOf, hasBody } from './body.ts';
+import { bodyOf, buildSomeBodies, defineBody, hasBody } from './body.ts';
 import type { BodyName } from './body.ts';
 import type { Dot } from '../hull.ts';
 import type { NodeMark, Role } from '../picture.ts';
@@ -178,5 +178,20 @@ describe('bodies', () => {
 
   it("fall back to the role's body until a body has loaded", () => {
     assert.deepEqual(bodiesOf({ role: 'client', body: 'not-loaded' as BodyName }), ['phone']);
+  });
+});
+
+describe('building bodies in slices', () => {
+  it('builds one in each slice that has no time, also if it is made of another', () => {
+    const inner = defineBody('inner-test', () => bodyOf('record').parts);
+    const outer = defineBody('outer-test', () => bodyOf(inner).parts);
+    bodyOf('record');
+    const slice = () =>
+      buildSomeBodies(
+        () => [bodyOf(outer), bodyOf(outer, { down: 1 })],
+        () => false,
+      );
+    assert.deepEqual([slice(), slice(), slice()].indexOf(true), 1);
+    assert.ok(bodyOf(outer, { amount: 0.5 }));
   });
 });

@@ -43,6 +43,28 @@ const bodies = new Map<string, Body>();
 /** Bodies in their default state, by name. Each frame asks for hundreds, and building their keys would be slow. */
 const plain = new Map<string, Body>();
 
+const outOfTime = new Error('No time to build a body');
+let mayBuild: (() => boolean) | undefined;
+
+/**
+ * Builds the bodies that `draw` asks for, at least one and then until there is no time. Returns true when none is left.
+ * It interrupts `draw`, because a layout would remember the size of a stand-in.
+ */
+export function buildSomeBodies(draw: () => unknown, hasTime: () => boolean): boolean {
+  // Counts finished bodies, since one may be described in terms of another.
+  const before = bodies.size;
+  mayBuild = () => bodies.size === before || hasTime();
+  try {
+    draw();
+    return true;
+  } catch (error) {
+    // The caller meets any other error again when it draws.
+    return error !== outOfTime;
+  } finally {
+    mayBuild = undefined;
+  }
+}
+
 /** An amount is rounded to a few steps, because each step has its own geometry and symbol. */
 export const stepOf = (amount: number): number => Math.round(Math.min(1, Math.max(0, amount)) * 16) / 16;
 
@@ -58,6 +80,7 @@ export function bodyOf(wanted: BodyName, { down = 0, amount }: Partial<Variant> 
   };
   const key = `${name}/${variant.down}/${variant.amount}`;
   body = bodies.get(key);
+  if (!body && mayBuild?.() === false) throw outOfTime;
   if (!body) bodies.set(key, (body = build(key, described.get(name)!, variant)));
   if (isPlain) plain.set(name, body);
   return body;

@@ -1,6 +1,6 @@
 /** Draws bodies and their shadows as symbols, so that each copy is one element and moving it changes one attribute. */
 import { drawnAs } from '../bodies/prop.ts';
-import { axesOf } from '../camera.ts';
+import { axesOf, TILT } from '../camera.ts';
 import { CONTOUR, SHADOW_OPACITY } from '../light.ts';
 import type { SolidMark } from '../picture.ts';
 import { solidColours } from '../solid-shapes.ts';
@@ -31,7 +31,7 @@ function use(
   const { pose, scale: perUnit } = pen.camera;
   if (opacity < 0.02 || size <= 0) return;
   const scale = SCALE_STEP ** Math.round(Math.log(perUnit * size) / Math.log(SCALE_STEP));
-  const angles = { elevation: rounded(pose.elevation, 0.5), azimuth: rounded(pose.azimuth, 1 / ANGLE_STEP) };
+  const angles = { elevation: rounded(pose.elevation, 1 / TILT.step), azimuth: rounded(pose.azimuth, 1 / ANGLE_STEP) };
   const full = `${name} ${scale} ${angles.elevation} ${angles.azimuth}`;
   let symbol = pen.symbols.get(full);
   if (!symbol) {

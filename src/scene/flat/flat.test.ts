@@ -8,7 +8,8 @@ import { hull } from './pen.ts';
 import type { Primitive } from './pen.ts';
 import { runsOf } from '../arcs.ts';
 import { allMarks } from '../testing/all-marks.ts';
-import { FlatScene, primitives } from './shapes-2d.ts';
+import { primitives } from '../testing/primitives.ts';
+import { FlatScene } from './shapes-2d.ts';
 import { svgText } from './svg-text.ts';
 
 function shot(picture: Picture, scheme: Scheme = 'dark'): Shot {
@@ -58,7 +59,7 @@ describe('flat picture', () => {
 
   it("paints a label's outline beneath its glyphs", () => {
     const builder = new PictureBuilder();
-    const label = { at: { x: 0, y: 0, z: 0 }, role: 'text', priority: 40, side: 'below' } as const;
+    const label = { at: { x: 0, y: 0, z: 0 }, role: 'text', priority: 'fact', side: 'below' } as const;
     builder.label({ ...label, id: 'over', text: 'on a road', ground: 'rim' });
     builder.label({ ...label, id: 'bare', text: 'on a plate', ground: 'plain' });
     const texts = svgText(shot(builder.picture()), allMarks).match(/<text[^]*?<\/text>/g) ?? [];
@@ -188,7 +189,7 @@ describe('flat picture', () => {
       at: { x: 0, y: 0, z: 0 },
       text: '<script>&"',
       role: 'text',
-      priority: 10,
+      priority: 'hint',
       side: 'centre',
       ground: 'plain',
     });
@@ -211,4 +212,4 @@ describe('flat picture', () => {
 });
 
 /** Hashes of the two fixtures. Update them only for an intended visual change. */
-const GOLDEN = { cluster: '72f12812', ring: '42b33d79' };
+const GOLDEN = { cluster: '786d8de8', ring: 'e7ea8298' };

@@ -6,7 +6,7 @@ import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Shot } from '../view.ts';
 import { allMarks } from '../testing/all-marks.ts';
 import { FlatPainter } from './painter.ts';
-import { primitives } from './shapes-2d.ts';
+import { primitives } from '../testing/primitives.ts';
 
 function shot(picture: Picture): Shot {
   return {

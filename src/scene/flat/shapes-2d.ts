@@ -79,8 +79,3 @@ function drawParts(
     .sort((a, b) => byDepth(a.z, b.z));
   for (const { draw } of standing) draw();
 }
-
-/** The paths of a single shot, without caching. */
-export function primitives(shot: Shot, marks: readonly FlatMarks[]): readonly Primitive[] {
-  return new FlatScene(marks).primitives(shot);
-}

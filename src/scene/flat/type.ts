@@ -1,6 +1,6 @@
 /** Converts laid-out labels to SVG paths and text: the callout's box and line, the badge, and the position of each line. */
 import type { LaidText } from '../layout/labels.ts';
-import { badgeSize, badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
+import { badgeWidth, CAPTION_WEIGHT, linesOf } from '../layout/measure.ts';
 import { hasRim, LINE_HEIGHT } from '../layout/text.ts';
 import { colour, mix, type Scheme } from '../palette.ts';
 import { ROLES } from '../roles.ts';
@@ -57,7 +57,7 @@ export function textPrimitives(
   const paths: Primitive[] = [];
   const words: Word[] = [];
   const of = (token: string): string => colour(colours, token);
-  const { key, leader, ground, badge, size, weight } = item;
+  const { key, leader, ground, badge, size, badgeSize = size, weight } = item;
   if (leader && ground) {
     const [x, y] = [rounded(leader.to.x), rounded(leader.to.y)];
     const d = `M${rounded(leader.from.x)} ${rounded(leader.from.y)}L${x} ${y}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0`;
@@ -83,7 +83,7 @@ export function textPrimitives(
       // In a font that is wider than estimated, a callout's light text would vanish where it leaves its box.
       ...(leader && ground && { rim: of(ground) }),
     };
-    const chip = badge && at === lines.length - 1 ? badgeWidth(badge, size) : 0;
+    const chip = badge && at === lines.length - 1 ? badgeWidth(badge, badgeSize) : 0;
     // Widths are estimates, so parts that share a line are anchored where they meet.
     const joint = item.x - line.width / 2 + line.own;
     const isAlone = line.own === line.width;
@@ -107,7 +107,7 @@ export function textPrimitives(
       });
     }
     if (!badge || !chip) continue;
-    const [right, half] = [item.x + line.width / 2, badgeSize(size) / 2 + 2.5];
+    const [right, half] = [item.x + line.width / 2, badgeSize / 2 + 2.5];
     paths.push({
       key: `${key}/badge`,
       d: plaque(right - chip, middle - half, right, middle + half, 5.5),
@@ -116,9 +116,9 @@ export function textPrimitives(
     words.push({
       text: badge,
       x: rounded(right - chip / 2),
-      y: rounded(middle + badgeSize(size) * 0.355),
+      y: rounded(middle + badgeSize * 0.355),
       fill: of(ROLES[item.role].text),
-      size: badgeSize(size),
+      size: badgeSize,
       weight: 600,
       anchor: 'middle',
     });

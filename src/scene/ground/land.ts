@@ -17,7 +17,7 @@ import { causeway } from './outlines.ts';
 export interface View {
   readonly colours: Colours;
   /** Whether the picture is cropped to a few bodies, and so has room for stronger cliffs. */
-  readonly isClose?: boolean;
+  readonly isCropped?: boolean;
   /** The camera's azimuth in degrees, which decides the cliffs that face it. */
   readonly azimuth: number;
   /** The z of the scene's front edge. Cliffs near it are shorter, so that they fade out within the frame. */
@@ -35,7 +35,7 @@ interface Level extends View {
   readonly opacity: number;
 }
 
-const [DROP, CLOSE_DROP] = [1.6, 2.2];
+const [DROP, CROPPED_DROP] = [1.6, 2.2];
 const CHASM_WALL = 1.6;
 /** The azimuth that the light comes from. */
 const LIGHT = -43;
@@ -124,14 +124,14 @@ function cliffsOf(level: Level, edges: readonly Edge[]): Face[] {
   const high = lands.filter(({ height }) => height > 0);
   return seen(high.length < lands.length ? carve(high).shores : edges, level).flatMap((edge) => {
     const { cuts, arches } = edge.of;
-    const shade = shadeOf(edge, level.isClose ? 24 : 8);
+    const shade = shadeOf(edge, level.isCropped ? 24 : 8);
     const key = cuts ? shade + 2 : shade;
     if (!fades.has(key)) {
       const wall = shaded(colours, cuts ? fault : rock, shade);
       fades.set(key, fadeOf(wall, shaded(colours, wall, 0.7)));
     }
     // Cliffs are scenery, and names often stand on them.
-    const cliff = curtainOf(edge, y, fades.get(key)!, opacity * (cuts || level.isClose ? 1 : 0.7));
+    const cliff = curtainOf(edge, y, fades.get(key)!, opacity * (cuts || level.isCropped ? 1 : 0.7));
     return arches ? [cliff, ...archesOf(cliff, shaded(colours, rock, 1.4 + 0.3 * shade))] : cliff;
   });
 }
@@ -181,7 +181,7 @@ function faultOf({ points, open = 1 }: WallMark, islands: readonly IslandMark[],
 export function facesOf(islands: readonly IslandMark[], walls: readonly WallMark[], view: View): [Face[], Face[]] {
   const chasms = chasmsOf(walls).map((outline) => ({ outline, cuts: true, height: CHASM_WALL }));
   const landOf = (island: IslandMark): Land => {
-    const { outline, drop = view.isClose ? CLOSE_DROP : DROP } = island;
+    const { outline, drop = view.isCropped ? CROPPED_DROP : DROP } = island;
     const room = 1.35 + 0.62 * Math.max(0, view.front - Math.max(...outline.map(({ z }) => z)));
     return { ...island, height: drop < 0.5 ? 0 : Math.min(drop, room) - LIP };
   };

@@ -54,9 +54,14 @@ const decksOf = (roads: readonly Strip[], colours: Colours): Face => ({
 
 export function layersOf({ picture, aside, colours: given }: Shot, { pose }: Camera): Layer[] {
   const { islands, walls, plate } = picture;
-  const isClose = plate.crop !== undefined;
-  const colours = isClose ? richGround(given) : given;
-  const view = { colours, isClose, azimuth: 5 * Math.round(pose.azimuth / 5), front: Math.round(plate.depth * 2) / 4 };
+  const isCropped = plate.crop !== undefined;
+  const colours = isCropped ? richGround(given) : given;
+  const view = {
+    colours,
+    isCropped,
+    azimuth: 5 * Math.round(pose.azimuth / 5),
+    front: Math.round(plate.depth * 2) / 4,
+  };
   const inputs: Parameters<typeof facesOf> = [islands, walls, view];
   const land = (): ReturnType<typeof facesOf> =>
     (last = last && isSame(last.inputs, inputs) ? last : { inputs, faces: facesOf(...inputs) }).faces;
@@ -66,8 +71,8 @@ export function layersOf({ picture, aside, colours: given }: Shot, { pose }: Cam
   });
   return [
     { id: 'cliffs', inputs, faces: () => land()[0] },
-    { id: 'bridges', inputs: [roads, isClose], faces: () => [decksOf(roads, colours)] },
+    { id: 'bridges', inputs: [roads, isCropped], faces: () => [decksOf(roads, colours)] },
     { id: 'tops', inputs, faces: () => [...land()[1], ...seamsOf(picture, colours)] },
-    { id: 'roads', inputs: [roads, isClose], faces: () => [fill(roads, pavingOf(colours, 'grid'))] },
+    { id: 'roads', inputs: [roads, isCropped], faces: () => [fill(roads, pavingOf(colours, 'grid'))] },
   ];
 }

@@ -66,7 +66,7 @@ export function meshLink(picture: PictureBuilder, spec: MeshLinkSpec): void {
       at: { ...along(isLong ? 0.64 : 0.72), y: 0.02 },
       text: label,
       role: 'text',
-      priority: isLong ? 39 : 26,
+      priority: isLong ? 'fact' : 'detail',
       side: 'centre',
       ground: 'pill',
     });
@@ -98,7 +98,7 @@ export function retryArc(picture: PictureBuilder, { id, from, to, label, opacity
       at: { ...at(0.5), y: height + 0.6 },
       text: label,
       role: 'text',
-      priority: 24,
+      priority: 'detail',
       side: 'above',
       ground: 'pill',
     });

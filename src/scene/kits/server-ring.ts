@@ -110,8 +110,8 @@ export interface Needs {
   /** A fixed number of records. By default it depends on the room. */
   readonly slots?: number;
   readonly hasLogs?: boolean;
-  /** Room in the sky for a callout. */
-  readonly hasAnswers?: boolean;
+  /** More room over the servers, for a callout. */
+  readonly sky?: number;
 }
 
 /** Every frame asks for its layout, which rarely changes. A page may have several diagrams. */
@@ -124,16 +124,20 @@ export function layoutOf(ids: readonly string[], needs: Needs): Layout {
   return recent.get(key)!;
 }
 
-/** Larger clusters get smaller servers. Wide stages get longer logs. */
-function arrange(ids: readonly string[], needs: Needs): Layout {
-  const { tall, sides = [], client, contact = '', digits = 1, hasLogs = true, hasAnswers } = needs;
-  const count = Math.max(1, ids.length);
-  const scale = count <= 3 ? 1.25 : count <= 5 ? 1.15 : count <= 6 ? 1 : 0.85;
+/** Larger clusters get smaller servers. */
+const scaleOf = (count: number): number => (count <= 3 ? 1.25 : count <= 5 ? 1.15 : count <= 6 ? 1 : 0.85);
+
+/** The width of a record and the length of a log. Wide stages get longer logs. */
+function railOf(count: number, { tall, digits = 1, slots }: Needs) {
   // On a phone, numbers as wide as their records would run together.
-  const width = widthFor(tall && count > 3 && digits > 1 && !needs.slots ? digits + 0.7 : digits);
+  const width = widthFor(tall && count > 3 && digits > 1 && !slots ? digits + 0.7 : digits);
   const room = count <= 3 ? (tall ? 5 : 6) : tall ? 4 : 5;
-  const length = needs.slots ? needs.slots * pitchOf({ width }) : room * pitchOf({});
-  const column = length + 0.9 * scale;
+  return { width, length: slots ? slots * pitchOf({ width }) : room * pitchOf({}) };
+}
+
+/** The servers' feet, and the x of each chasm. `column` is the width of a server with its log. */
+function placesOf(ids: readonly string[], { tall, sides = [] }: Needs, column: number, scale: number) {
+  const count = Math.max(1, ids.length);
   const across = count <= 3 ? column / 2 + (tall ? 0.1 : 1) : (tall ? 2.45 : 3.7) * (count > 6 ? 1.38 : 1);
   const row = count <= 3 ? 5.2 : count <= 6 ? (tall ? 6.5 : 5.9) : 4.1;
   const ring = new Map(ringOf(count, across, row).map((place, at) => [ids[at] ?? '', place]));
@@ -142,12 +146,18 @@ function arrange(ids: readonly string[], needs: Needs): Layout {
   const inOrder = sides
     .map((side) => [...side].sort((a, b) => ring.get(a)!.z - ring.get(b)!.z || ring.get(a)!.x - ring.get(b)!.x))
     .sort((a, b) => middle(a) - middle(b));
-  const { places, borders } =
-    sides.length < 2
-      ? { places: ring, borders: [] }
-      : sides.length === 2 && count > 3 && sides.every((side) => side.length <= 5)
-        ? arcsOf(inOrder, across, 4.8 * scale)
-        : blocksOf(inOrder, column, Math.min(7.5, 2.6 + 5 * scale));
+  if (sides.length < 2) return { places: ring, borders: [] };
+  return sides.length === 2 && count > 3 && sides.every((side) => side.length <= 5)
+    ? arcsOf(inOrder, across, 4.8 * scale)
+    : blocksOf(inOrder, column, Math.min(7.5, 2.6 + 5 * scale));
+}
+
+function arrange(ids: readonly string[], needs: Needs): Layout {
+  const { tall, client, contact = '', hasLogs = true, sky = 0 } = needs;
+  const count = Math.max(1, ids.length);
+  const scale = scaleOf(count);
+  const { width, length } = railOf(count, needs);
+  const { places, borders } = placesOf(ids, needs, length + 0.9 * scale, scale);
   // A log beside its server leaves room for the name over it. At the back of a large ring, links need that room.
   const ahead = ({ x, side }: Place): number =>
     !side ? 1.15 + 0.65 * scale : x === 0 && count > 5 ? 0 : (tall ? 2.5 : 2.2) - 1.4 * scale;
@@ -162,7 +172,7 @@ function arrange(ids: readonly string[], needs: Needs): Layout {
     const way = (places.get(contact)?.x ?? 0) > (borders.at(-1) ?? Infinity) ? 1 : -1;
     const edge = way * Math.max(...edges.map(({ x }) => way * x));
     // The client takes an empty corner if there is one: beside the first of a ring.
-    const isBeside = count % 2 === 1 && sides.length < 2;
+    const isBeside = count % 2 === 1 && borders.length === 0;
     const x = edge + way * (isBeside ? -0.9 : 1.1);
     places.set(client, { x, z: isBeside ? 0 : 1, side: 0 });
     edges.push({ x: x + way, z: 0 });
@@ -179,7 +189,7 @@ function arrange(ids: readonly string[], needs: Needs): Layout {
       width: Math.max(6, wide.length),
       depth: deep.length,
       radius: 0.9,
-      headroom: 1.4 * scale + (hasAnswers ? 0.6 : 0),
+      headroom: 1.4 * scale + sky,
       // Turned, the logs would slant into the links.
       frontal: true,
     },

@@ -1,13 +1,13 @@
 import { assert } from '../../../test/assert.ts';
 import { logRail } from '../kits/log-rail.ts';
 import { fitCamera } from '../camera.ts';
-import { PictureBuilder, type Picture } from '../picture.ts';
+import { PictureBuilder, type Picture, type Priority } from '../picture.ts';
 import { clusterPicture, ringPicture } from '../testing/fixtures.ts';
 import type { Frame } from '../view.ts';
 import { gapBetween, nodeBox, obstacles, overlaps, solidBox } from './boxes.ts';
 import { layoutLabels, type LaidText } from './labels.ts';
 import { awayFrom, waysOf } from './link-paths.ts';
-import { inTwoLines, signOf } from './names.ts';
+import { inTwoLines, signAmong, signOf } from './names.ts';
 import { fitted, textWidth } from './widths.ts';
 
 const WIDE: Frame = { width: 1246, height: 584, inset: { top: 0, right: 286, bottom: 0, left: 0 } };
@@ -28,7 +28,7 @@ function laidOut(frame: Frame, draw: (picture: PictureBuilder) => void, badgesOn
 }
 
 const B2 = { id: 'b2', role: 'backend', x: 0, z: 0, inlay: 'B2', caption: 'slow', badge: '×3', spoken: '' } as const;
-const verdict = (id: string, x: number, priority = 49) =>
+const verdict = (id: string, x: number, priority: Priority = 'answer') =>
   ({
     id,
     at: { x, y: 0, z: 0 },
@@ -65,7 +65,7 @@ function crowd(seed: number): Picture {
       at: { x: at.x, y: 0, z: at.z },
       text: 'a hint',
       role: 'text',
-      priority: 10,
+      priority: 'hint',
       side: 'right',
       ground: 'pill',
     });
@@ -112,8 +112,8 @@ describe('label layout', () => {
     assert.ok(hidden.length > 0);
     const builder = new PictureBuilder();
     for (const [id, priority] of [
-      ['low', 10],
-      ['high', 40],
+      ['low', 'hint'],
+      ['high', 'fact'],
     ] as const)
       builder.label({
         id,
@@ -136,7 +136,7 @@ describe('label layout', () => {
       const wall = { shape: 'block', role: 'idle', height: 3, depth: 20, z: 0, width: 8 } as const;
       if (crowded) for (const x of [-4.6, 4.6]) builder.solid({ ...wall, id: `${x}`, x });
       const at = { x: 0, y: 0, z: 0 };
-      const looks = { role: 'text', priority: 38, side: 'below', ground: 'pill' } as const;
+      const looks = { role: 'text', priority: 'note', side: 'below', ground: 'pill' } as const;
       builder.label({ ...looks, id: 'pile', node: 'own', at, text: '120 are waiting', ...(brief && { brief }) });
       const picture = builder.picture();
       return layoutLabels(picture, fitCamera(picture.plate, WIDE)).texts.map(({ text }) => text);
@@ -158,7 +158,7 @@ describe('label layout', () => {
           at: { x, y: 0, z: 0 },
           text: id,
           role: 'text',
-          priority: 20,
+          priority: 'detail',
           side: 'centre',
           ground: 'plain',
           ...(group && { group }),
@@ -168,7 +168,7 @@ describe('label layout', () => {
         at: { x: 3, y: 0, z: 0 },
         text: 'first',
         role: 'text',
-        priority: 30,
+        priority: 'note',
         side: 'centre',
         ground: 'plain',
       });
@@ -283,7 +283,7 @@ describe('label layout', () => {
   it('drops the caption before the badge, and never the name for a label', () => {
     const { at } = laidOut(PHONE, (picture) => {
       picture.node({ ...B2, caption: 'a caption that is far too long to fit anywhere on the stage of a phone' });
-      picture.label({ ...verdict('hint', 0, 60), strong: false, node: 'b2' });
+      picture.label({ ...verdict('hint', 0, 'cause'), strong: false, node: 'b2' });
     });
     const { text, caption, badge } = at('node/b2');
     assert.deepEqual([text, caption, badge], ['B2', undefined, '×3']);
@@ -320,12 +320,25 @@ describe('label layout', () => {
     assert.deepEqual(sizes, [13, 18]);
   });
 
+  it('enlarges names, badges and small labels with the stage', () => {
+    const sizesAt = (width: number, height: number) => {
+      const { at } = laidOut({ ...PHONE, width, height }, (picture) => {
+        picture.node(B2);
+        picture.label({ ...verdict('tick', 3), strong: false, small: true });
+      });
+      return [at('node/b2').size, at('node/b2').badgeSize, at('label/tick').size];
+    };
+    assert.deepEqual(sizesAt(360, 360), [13, 12, 12]);
+    assert.deepEqual(sizesAt(992, 792), [20, 17, 17]);
+    assert.deepEqual(sizesAt(1456, 972), [25, 22, 22]);
+  });
+
   it('makes the most important strong label a callout above all bodies, with a line to its cause', () => {
     const { at, bodies } = laidOut(WIDE, (picture) => {
       picture.node({ ...B2, z: 1 });
       picture.node({ ...B2, id: 'far', x: 3, z: -1 });
       picture.label({ ...verdict('first', 0), at: { x: 0, y: 0, z: 1 }, node: 'b2' });
-      picture.label(verdict('second', -3, 40));
+      picture.label(verdict('second', -3, 'fact'));
     });
     const { kind, bottom, leader } = at('label/first');
     assert.deepEqual([kind, at('label/second').kind], ['callout', 'plain']);
@@ -338,7 +351,7 @@ describe('label layout', () => {
     const { at, camera } = laidOut(PHONE, (picture) => {
       picture.solid(ring);
       picture.label({ ...verdict('first', 0), node: 'b2' });
-      picture.label({ ...verdict('lid', 0, 60), at: { x: 0, y: 1, z: -1.5 }, side: 'centre', sure: true });
+      picture.label({ ...verdict('lid', 0, 'cause'), at: { x: 0, y: 1, z: -1.5 }, side: 'centre', sure: true });
     });
     assert.ok(at('label/first').leader);
     assert.ok(!overlaps(at('label/first'), solidBox(camera, ring)));
@@ -365,6 +378,14 @@ describe('label layout', () => {
     assert.deepEqual(['database-', 'Payments Inc.', 'db-a.', '--'].map(signOf), ['d', 'P', 'a', '--']);
   });
 
+  it('shortens names with the same initial to their shortest unique prefix', () => {
+    const names = ['Paris', 'Perth', 'Porto', 'Port', 'Oslo', 'eu-1', 'us-1', 'us-2'];
+    assert.deepEqual(
+      names.map((name) => signAmong(name, names)),
+      ['Pa', 'Pe', 'Porto', 'Port', 'O', 'e', 'us-1', '2'],
+    );
+  });
+
   it('keeps labels closer to their own node or link than to a neighbouring one', () => {
     const builder = new PictureBuilder();
     const node = (id: string, x: number, caption: string): void =>
@@ -380,7 +401,7 @@ describe('label layout', () => {
         at: { x: 2.5, y: 0, z: to.z * 0.8 },
         text: '45%',
         role: 'text',
-        priority: 26,
+        priority: 'detail',
         side: 'above',
         ground: 'pill',
       });

@@ -4,6 +4,7 @@
  * use the result.
  */
 import type { Camera } from '../camera.ts';
+import { PRIORITIES } from '../marks/priority.ts';
 import type { Picture } from '../picture.ts';
 import { boxAround, isInView, obstacles, overlaps, overRing } from './boxes.ts';
 import type { Box } from './boxes.ts';
@@ -12,9 +13,10 @@ import { fixedTexts } from './fixed.ts';
 import { crosses, waysOf } from './link-paths.ts';
 import { clamp, measure } from './measure.ts';
 import type { Measured, Wish } from './measure.ts';
+import { growthOf, sizesDown } from './names.ts';
 import { findPlace, type Ground, type Place, type Side } from './sides.ts';
 import { laid, type LaidText } from './text.ts';
-import { labelWishes, NAME_PRIORITY, nodeWishes, packetWishes } from './wishes.ts';
+import { labelWishes, nodeWishes, packetWishes } from './wishes.ts';
 
 export interface LayoutOptions {
   /** For phones: captions get only the room that is left over, unless the picture is cropped. */
@@ -50,29 +52,40 @@ function standing({ around }: Wish, { width, height }: Measured, stage: Box): Pl
   return { side: 'centre', box: boxAround(Math.round(x), Math.round(y), width, height) };
 }
 
+type Search = ((size: Measured) => Place | null) | false | undefined;
+
+/** The ways to look for a place, in rounds. A label gives up its growth before it goes on to the next round. */
+function searchesFor(wish: Wish, ground: Ground, last?: Side, held = false, own?: Side): Search[][] {
+  if (wish.sure) return [[(size) => standing(wish, size, ground.stage)]];
+  const near: Search[] = [
+    // A name stays where it is if any form of its caption fits there.
+    own && ((size) => findPlace(wish, size, ground, own, true)),
+    !(own && wish.fixed) &&
+      ((size) =>
+        (wish.look.kind === 'callout' && placeAbove(wish, size, ground)) || findPlace(wish, size, ground, last, held)),
+  ];
+  const astray: Search = wish.needed && ((size) => findPlace({ ...wish, node: undefined }, size, ground, last, false));
+  // A callout has its line, so it may stand anywhere.
+  return wish.look.kind === 'callout'
+    ? [[...near, astray, (size) => placeAnywhere(wish, size, ground)]]
+    : [near, [astray]];
+}
+
 /** Finds a place for the first of a wish's texts that fits. `own` is the side of the text that it would replace. */
 function fulfil(wish: Wish, ground: Ground, last?: Side, held = false, own?: Side): [Measured, Place] | null {
-  const { stage } = ground;
-  const sizes: Measured[] = [];
-  const searches: (((size: Measured) => Place | null) | false | undefined)[] = wish.sure
-    ? [(size) => standing(wish, size, stage)]
-    : [
-        // A name stays where it is if any form of its caption fits there.
-        own && ((size) => findPlace(wish, size, ground, own, true)),
-        !(own && wish.fixed) &&
-          ((size) =>
-            (wish.look.kind === 'callout' && placeAbove(wish, size, ground)) ||
-            findPlace(wish, size, ground, last, held)),
-        wish.needed && ((size) => findPlace({ ...wish, node: undefined }, size, ground, last, false)),
-        // A callout has its line, so it may stand anywhere.
-        wish.look.kind === 'callout' && ((size) => placeAnywhere(wish, size, ground)),
-      ];
-  for (const search of searches)
-    for (const [at, said] of wish.says.entries()) {
-      const size = (sizes[at] ??= measure(wish, said, stage.right - stage.left));
-      const place = search && size.width > 0 && search(size);
-      if (place) return [size, place];
-    }
+  const { stage, growth } = ground;
+  const { look, says } = wish;
+  // Texts that state their sizes have made their own choice.
+  const sizes = sizesDown(look.size, look.size - (says[0]?.size ? 0 : growth));
+  const measured: Measured[][] = [];
+  for (const searches of searchesFor(wish, ground, last, held, own))
+    for (const size of sizes)
+      for (const search of searches)
+        for (const [at, said] of search ? says.entries() : []) {
+          const box = ((measured[size] ??= [])[at] ??= measure(wish, said, size, stage.right - stage.left, growth));
+          const place = search && box.width > 0 && search(box);
+          if (place) return [box, place];
+        }
   return null;
 }
 
@@ -144,10 +157,12 @@ export function layoutLabels(picture: Picture, camera: Camera, options: LayoutOp
     bodies,
     texts: fixedTexts(picture, camera),
     ways: waysOf(picture, camera),
+    growth: growthOf(camera),
     dear: (box: Box) => overRing(picture, camera, box),
   };
   const first = place(wishes, ground, options);
-  const isLeftOut = ({ priority, look }: Wish): boolean => priority === NAME_PRIORITY && first.hidden.includes(look.id);
+  const isLeftOut = ({ priority, look }: Wish): boolean =>
+    priority === PRIORITIES.name && first.hidden.includes(look.id);
   if (!wishes.some(isLeftOut)) return first;
   // A name that found no room may have lost its only free side to a neighbour that has others.
   const isUrgent = (wish: Wish): boolean => wish.sure || isLeftOut(wish);

@@ -30,44 +30,55 @@ export interface Wish extends Seeker {
 
 export interface Measured extends Said {
   readonly size: number;
+  readonly badgeSize?: number;
   readonly width: number;
   readonly height: number;
 }
 
-/** The font size of a badge beside text of this size. Its chip is 5 px higher. */
-export const badgeSize = (size: number): number => Math.max(SMALLEST, size - 3);
-export const badgeWidth = (badge: string, size: number): number =>
-  badgeTextWidth(badge, badgeSize(size)) + 2 * BADGE.pad;
+export const badgeWidth = (badge: string, badgeSize: number): number =>
+  badgeTextWidth(badge, badgeSize) + 2 * BADGE.pad;
 
 /** The lines of a label, with the widths of their parts in px. The caption and the badge are on the last line. */
-export function linesOf({ text, caption = '', badge, size, weight }: Said & Pick<LaidText, 'size' | 'weight'>) {
+export function linesOf(said: Said & Pick<LaidText, 'size' | 'badgeSize' | 'weight'>) {
+  const { text, caption = '', badge, size, badgeSize = size, weight } = said;
   const lines = (caption.startsWith('\n') ? `${text}\n` : text).split('\n');
   return lines.map((words, at) => {
     const isLast = at === lines.length - 1;
     const soft = isLast ? caption.replace('\n', '') : '';
     const own = textWidth(words, size, weight);
     const both = own + textWidth(soft, size, CAPTION_WEIGHT);
-    return { words, soft, own, width: both + (isLast && badge ? badgeWidth(badge, size) + (both && BADGE.gap) : 0) };
+    return {
+      words,
+      soft,
+      own,
+      width: both + (isLast && badge ? badgeWidth(badge, badgeSize) + (both && BADGE.gap) : 0),
+    };
   });
 }
 
-/** Measures a label. A line that is wider than `most` px is truncated. */
-export function measure({ look }: Wish, said: Said, most: number): Measured {
-  const { size = look.size, caption, badge } = said;
+/**
+ * Measures a label. A line that is wider than `most` px is truncated.
+ *
+ * @param usual - Its font size, unless the text has its own.
+ * @param growth - The px of its size that it owes to a large stage.
+ */
+export function measure({ look }: Wish, said: Said, usual: number, most: number, growth: number): Measured {
+  const { size = usual, caption, badge } = said;
   const { weight } = look;
+  const badgeSize = clamp(size - 3, Math.min(size, SMALLEST + growth), size);
   const pad = look.kind === 'callout' ? 2 * size : 0;
   const text = said.text
     .split('\n')
     .map((line) => fitted(line, size, weight, most - pad * CALLOUT.across))
     .join('\n');
-  const lines = linesOf({ text, caption, badge, size, weight });
+  const lines = linesOf({ text, caption, badge, badgeSize, size, weight });
   if (look.kind === 'disc') {
     const across = text.length > 1 ? Math.max(...lines.map((line) => line.width)) + size : DISC * size;
     return { text, size, width: across, height: (DISC + (lines.length - 1) * LINE_HEIGHT) * size };
   }
   const width = Math.max(...lines.map((line) => line.width)) + pad * CALLOUT.across;
   const height = (lines.length * LINE_HEIGHT - 0.1) * size + pad * CALLOUT.down;
-  return { text, caption, badge, size, width, height: badge ? Math.max(height + 2, badgeSize(size) + 5) : height };
+  return { text, caption, badge, badgeSize, size, width, height: badge ? Math.max(height + 2, badgeSize + 5) : height };
 }
 
 export function clamp(value: number, least: number, most: number): number {

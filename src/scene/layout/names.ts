@@ -5,27 +5,65 @@ import type { LabelMark } from '../picture.ts';
 /** Smaller text is not drawn. In px. */
 export const SMALLEST = 12;
 
-const SIZES = [26, 24, 22, 21, 20, 19, 18, 17, 16, 15, 14, 13, SMALLEST];
+const SIZES = [34, 31, 28, 26, 24, 22, 21, 20, 19, 18, 17, 16, 15, 14, 13, SMALLEST];
 
-/** The size of names in px. It grows with the stage, unless the scene is so large that its bodies are small. */
-export function nameSize({ frame: { width }, scale, isClose }: Camera): number {
-  if (width < 330) return SMALLEST;
-  return Math.max(isClose ? 15 : 13, Math.round(Math.min(18, 11 + width / 170, 8 + scale / 7)));
+/**
+ * The px that all text gains over its size on a phone: one for every 70 px by which the stage's mean side exceeds a
+ * phone's. That makes the smallest text 17 px beside the guide's steps in a window of 1440 px. A scene so large that its
+ * bodies are small gains less.
+ */
+export function growthOf({ frame: { width, height, inset }, scale }: Camera): number {
+  const free = width - inset.left - inset.right;
+  const side = Math.sqrt(free * Math.min(free, height));
+  return Math.max(0, Math.floor(Math.min((side - 470) / 70, (scale - 20) / 6, 12)));
 }
+
+/** The size of small labels in px. Text is smaller only where it would not fit otherwise. */
+export const smallSize = (camera: Camera): number => SMALLEST + growthOf(camera);
+
+/** The size of names and callouts: 1 to 3 px more, depending on the size of the bodies. */
+export function nameSize(camera: Camera): number {
+  const { frame, scale } = camera;
+  if (frame.width < 330) return SMALLEST;
+  const small = smallSize(camera);
+  // A phone has room for more only around a few large bodies.
+  const most = frame.width < 470 && scale < 72 ? 1 : 3;
+  return Math.max(small + 1, Math.min(small + most, Math.round(8 + scale / 7)));
+}
+
+export const labelSize = (camera: Camera): number =>
+  Math.min(nameSize(camera), Math.max(13, smallSize(camera), nameSize(camera) - 2));
+
+/** Every size from one down to another. */
+export const sizesDown = (from: number, to: number): number[] =>
+  Array.from({ length: from - to + 1 }, (_, less) => from - less);
 
 /** The sizes to try for a value on an object, largest first. A tall object, in world units, may have larger ones. */
 export function valueSizes(camera: Camera, height = 0): number[] {
-  const largest = Math.max(nameSize(camera) + 3, 0.52 * height * camera.scale);
+  const largest = Math.max(nameSize(camera) + 3, Math.min(26 + growthOf(camera), 0.52 * height * camera.scale));
   return SIZES.filter((size) => size <= largest);
 }
 
 /**
  * Abbreviates a name to its trailing number or last segment, which distinguishes `br1` from `br2` and `replica-a` from
- * `replica-b`, or else to its initial. Never to a prefix: "we" would read as a different name.
+ * `replica-b`, or else to its initial. A prefix such as "we" could read as a different name.
  */
 export function signOf(name: string): string {
   const last = /\d+$/.exec(name)?.[0] ?? /[^-_.:/ ]+(?=[-_.:/ ]*$)/.exec(name)?.[0] ?? name;
   return [...last].length <= 2 ? last : [...name].slice(0, 1).join('');
+}
+
+/** A name's sign or, if another name has the same one, the shortest prefix that no other name has. */
+export function signAmong(name: string, names: readonly string[]): string {
+  const others = names.filter((other) => other !== name);
+  const sign = signOf(name);
+  if (others.every((other) => signOf(other) !== sign)) return sign;
+  let prefix = '';
+  for (const letter of name) {
+    prefix += letter;
+    if (!others.some((other) => other.startsWith(prefix))) break;
+  }
+  return prefix;
 }
 
 /** Whether a label stands in for the name of its node. */

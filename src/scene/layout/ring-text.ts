@@ -2,7 +2,7 @@
 import type { Camera } from '../camera.ts';
 import type { ArcMark, RingMark } from '../picture.ts';
 import { onCircle, tokenSpan } from '../shapes.ts';
-import { signOf, SMALLEST } from './names.ts';
+import { growthOf, signOf, sizesDown, SMALLEST } from './names.ts';
 import { write, type LaidText } from './text.ts';
 import { textWidth } from './widths.ts';
 
@@ -33,10 +33,12 @@ export function ringTexts(camera: Camera, ring: RingMark): LaidText[] {
     const middle = seen < 90 ? (start + end - dot) / 2 : (start + end) / 2;
     // Where the ring runs vertically on screen, the text has to fit across the band.
     const across = Math.abs(Math.cos(2 * Math.PI * middle)) > 0.8 ? along : (ring.outer - ring.inner) * camera.scale;
-    const short = signOf(letter);
+    const short = arc.sign ?? signOf(letter);
     const text = textWidth(letter, SMALLEST, 600) <= Math.min(along, across) ? letter : short;
-    const size = text.length > 2 ? SMALLEST : 13;
-    if (seen < MIN_ARC_PX || textWidth(text, size, 600) > along) return [];
+    const least = text.length > 2 ? SMALLEST : 13;
+    if (seen < MIN_ARC_PX || textWidth(text, least, 600) > along) return [];
+    const fits = (size: number): boolean => size <= along && textWidth(text, size, 600) <= Math.min(along, across);
+    const size = sizesDown(least + growthOf(camera), least).find(fits) ?? least;
     const at = { ...onCircle(radius, middle), y: ring.height };
     return [write(camera, at, { key: `arc/${id}`, id: node, kind: 'arc', text, role, size, tone: 'ink' })];
   });

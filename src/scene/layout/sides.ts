@@ -53,6 +53,8 @@ export interface Ground {
   readonly bodies: readonly Body[];
   readonly texts: readonly Box[];
   readonly ways: readonly Way[];
+  /** The px that text gains on this stage. */
+  readonly growth: number;
   /** Whether a position should be avoided if possible. */
   readonly dear: (box: Box) => boolean;
 }

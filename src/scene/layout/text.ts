@@ -20,6 +20,8 @@ export interface LaidText extends Box {
   /** Follows the text in a lighter weight. It starts with the space or line break between them. */
   readonly caption?: string | undefined;
   readonly badge?: string | undefined;
+  /** The font size of the badge. Its chip is 5 px higher. */
+  readonly badgeSize?: number | undefined;
   readonly role: Role;
   readonly size: number;
   readonly weight: number;
@@ -52,11 +54,13 @@ export function laid(
     tone,
     ground,
   }: Pick<LaidText, 'key' | 'id' | 'kind' | 'role' | 'weight' | 'tone' | 'ground'>,
-  { text, caption, badge, size }: Pick<LaidText, 'text' | 'caption' | 'badge' | 'size'>,
+  words: Pick<LaidText, 'text' | 'caption' | 'badge' | 'badgeSize' | 'size'>,
   { left, top, right, bottom }: Box,
 ): LaidText {
   const [x, y] = [(left + right) / 2, (top + bottom) / 2];
-  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, ground, text, caption, badge, size };
+  const { text, caption, badge, badgeSize, size } = words;
+  // prettier-ignore
+  return { left, top, right, bottom, x, y, key, id, kind, role, weight, tone, ground, text, caption, badge, badgeSize, size };
 }
 
 export function write(camera: Camera, at: Point, words: Words, down = 0): LaidText {

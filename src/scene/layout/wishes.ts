@@ -1,26 +1,23 @@
 /** Decides what each node, packet and label wants to say, how it looks, and how much it matters. */
 import type { Camera } from '../camera.ts';
 import { LIP } from '../ground/face.ts';
+import { PRIORITIES } from '../marks/priority.ts';
 import { packetPoint } from '../packet-path.ts';
 import type { LabelMark, NodeMark, Picture } from '../picture.ts';
 import { ROLES } from '../roles.ts';
 import { boxAround, gapBetween, nodeBox, overlaps, solidBox, type Body, type Box } from './boxes.ts';
 import { isThere } from './text.ts';
 import type { Said, Wish } from './measure.ts';
-import { inTwoLines, isName, nameSize, SMALLEST } from './names.ts';
+import { inTwoLines, isName, labelSize, nameSize, sizesDown, SMALLEST, smallSize } from './names.ts';
 import type { Seeker } from './sides.ts';
 import { textWidth } from './widths.ts';
 
-/** Names are placed before anything else. */
-export const NAME_PRIORITY = 100;
 /** Below this stage width, only followed packets get labels. The legend explains the other shapes. */
 const PACKET_LABELS_FROM = 700;
 /** A label within this many px of a node counts as adjacent to it. */
 const BESIDE = 12;
 /** A longer caption, in characters, would push the name out from under its body, so it prefers a second line. */
 const SHORT_CAPTION = 12;
-
-const labelSize = (camera: Camera): number => Math.min(nameSize(camera), Math.max(13, nameSize(camera) - 2));
 
 /** A disc's font size. It grows with a close picture, where it would otherwise be lost among the bodies. */
 export const discSize = (camera: Camera): number =>
@@ -66,8 +63,19 @@ function offRim({ islands }: Picture, camera: Camera, { x }: NodeMark, under: Bo
   return under;
 }
 
+/** A name that lacks room shrinks by a px at a time. It breaks into two lines before it gets smaller than other text. */
+function formsOfName(name: string, camera: Camera): Said[] {
+  const small = smallSize(camera);
+  return sizesDown(nameSize(camera), SMALLEST).flatMap((size) =>
+    [...new Set([name, size > small ? name : inTwoLines(name)])].map((text) => ({ text, size })),
+  );
+}
+
+const captionPriority = ({ selected, role }: NodeMark, isMinor: boolean): number =>
+  PRIORITIES[selected ? 'selectedCaption' : isMinor ? 'minorCaption' : role === 'leader' ? 'leaderCaption' : 'caption'];
+
 /** A node's name, then the name with its badge, then with its caption too. Each replaces the one before if it fits. */
-export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Body[], isTerse: boolean): Wish[] {
+export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Body[], isTight: boolean): Wish[] {
   const { nodes, labels } = picture;
   return nodes.filter(isThere).flatMap((node) => {
     const { id, inlay, role, badge, selected } = node;
@@ -95,7 +103,7 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
       says,
       fixed,
       group,
-      needed: priority === NAME_PRIORITY,
+      needed: priority === PRIORITIES.name,
     });
     const beside = (words: string): Said[] => {
       const forms = (name ? [words && ` ${words}`, `\n${words}`] : [words]).map((each) => ({
@@ -109,16 +117,15 @@ export function nodeWishes(picture: Picture, camera: Camera, bodies: readonly Bo
     // Under only some of them, it would suggest a difference.
     const isOptional = !selected && !node.needsCaption;
     const isCommon = isOptional && nodes.filter((other) => other.caption === caption).length > 2;
-    const isMinor = isCommon || (isTerse && isOptional);
-    const shortest = [name, inTwoLines(name)].map((text) => ({ text, size: SMALLEST }));
+    const isMinor = isCommon || (isTight && isOptional);
     const worded = beside(name && caption.startsWith(`${name} `) ? caption.slice(name.length + 1) : caption);
     return [
-      name && wish(NAME_PRIORITY, [{ text: name }, ...shortest]),
-      badge && wish(selected ? 51 : 45, beside('')),
+      name && wish(PRIORITIES.name, formsOfName(name, camera)),
+      badge && wish(PRIORITIES[selected ? 'selectedBadge' : 'badge'], beside('')),
       caption &&
-        !(isCommon && isTerse) &&
+        !(isCommon && isTight) &&
         wish(
-          selected ? 50 : isMinor ? 9 : role === 'leader' ? 40 : 30,
+          captionPriority(node, isMinor),
           worded,
           isMinor && name !== '',
           isCommon ? `caption/${caption}` : undefined,
@@ -144,7 +151,7 @@ export function packetWishes(picture: Picture, camera: Camera): Wish[] {
     wishes.push({
       look: { key: `packet/${id}`, id, kind: 'plain', role, size: labelSize(camera), weight: 500, tone: 'text' },
       says: [{ text: label }, ...(brief ? [{ text: brief }] : [])],
-      priority: followed ? 29 : 20,
+      priority: PRIORITIES[followed ? 'followedMessage' : 'message'],
       side: packet.labelSide ?? 'right',
       // A body stands on its point, so a label above it needs more room.
       around: boxAround(x, y, side, packet.labelSide === 'above' ? 2.7 * side : side),
@@ -181,7 +188,7 @@ function aroundLabel(
 function calloutOf(labels: readonly LabelMark[]): LabelMark | undefined {
   const [first, second] = labels
     .filter(({ strong, ground, side }) => strong && ground === 'pill' && side !== 'centre')
-    .sort((a, b) => b.priority - a.priority);
+    .sort((a, b) => PRIORITIES[b.priority] - PRIORITIES[a.priority]);
   return first?.priority === second?.priority ? undefined : first;
 }
 
@@ -191,11 +198,7 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
   return labels.map((label) => {
     const { id, role, text, badge, brief, side, strong, ground } = label;
     const [named, isCallout] = [isName(label), label === callout];
-    const size = label.small
-      ? Math.max(SMALLEST, nameSize(camera) - 4)
-      : named || strong
-        ? nameSize(camera)
-        : labelSize(camera);
+    const size = label.small ? smallSize(camera) : named || strong ? nameSize(camera) : labelSize(camera);
     const tone = ground !== 'pill' || strong ? ROLES[role].text : 'text';
     const look = { key: `label/${id}`, id, role, size, weight: strong || named ? 650 : 500 };
     const broken = strong ? [{ text: inTwoLines(text), badge }] : [];
@@ -219,7 +222,7 @@ export function labelWishes(picture: Picture, camera: Camera): Wish[] {
         ...broken,
         ...(badge || brief ? [{ text: brief ?? text }] : []),
       ],
-      priority: named ? NAME_PRIORITY : label.priority,
+      priority: named ? PRIORITIES.name : PRIORITIES[label.priority],
       side: isCallout ? 'above' : side,
       ...aroundLabel(picture, camera, label),
       // In a chart, a long line would look like a link, and end beside another part.

@@ -1,5 +1,6 @@
 /** Text in a scene. */
 import type { Point } from './point.ts';
+import type { Priority } from './priority.ts';
 import type { Role } from './role.ts';
 
 /** Text anchored to a point in the scene and laid out in screen space. */
@@ -11,8 +12,8 @@ export interface LabelMark {
   readonly brief?: string;
   readonly badge?: string;
   readonly role: Role;
-  /** Higher priorities are placed first: answer 49, badge 45, caption 30, packet 20, hint 10. Names precede all. */
-  readonly priority: number;
+  /** Decides which labels are dropped when there is no room for all. Names precede them. */
+  readonly priority: Priority;
   readonly side: 'above' | 'below' | 'left' | 'right' | 'centre';
   /** A `pill` is in the text colour, and may leave the side `centre`. The others are in the colour of their role. A `disc` is a filled circle around a digit, or a capsule around more text. */
   readonly ground: 'pill' | 'plain' | 'rim' | 'disc';

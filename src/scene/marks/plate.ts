@@ -12,7 +12,7 @@ export interface Plate {
   readonly radius: number;
   /** Px per world unit, for a picture laid out in px. Such a plate uses the camera in `chart-view.ts`. */
   readonly scale?: number;
-  /** The camera's angle above the floor in degrees, for a scene that needs a steeper view than the default. */
+  /** The camera's angle above the floor in degrees, for a scene that needs a particular one at every size. */
   readonly elevation?: number;
   /** The picture is read like a chart, so the camera turns only half as far. */
   readonly frontal?: boolean;

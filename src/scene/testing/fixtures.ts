@@ -151,7 +151,7 @@ export function ringPicture(tokens = 8, servers = 4): Picture {
       at: { ...onCircle(3.3, from + (to - from) * share), y: 0.2 },
       text: label,
       role: 'key',
-      priority: 20,
+      priority: 'detail',
       side: from > 0.5 ? 'left' : 'right',
       ground: 'pill',
     });
@@ -164,7 +164,7 @@ export function ringPicture(tokens = 8, servers = 4): Picture {
     at: { x: 0, y: 0, z: -3.6 },
     text: '0',
     role: 'muted',
-    priority: 10,
+    priority: 'hint',
     side: 'centre',
     ground: 'plain',
   });

@@ -180,6 +180,9 @@ export class WebglPainter implements Painter {
     for (const instances of this.#instanceBatches.values()) instances.dispose();
     this.#instanceBatches.clear();
     this.#renderer.release(this);
+    // Free the pixels now, instead of waiting for garbage collection.
+    this.#canvas.getContext('bitmaprenderer')?.transferFromImageBitmap(null);
+    this.#canvas.width = this.#canvas.height = 0;
   }
 }
 

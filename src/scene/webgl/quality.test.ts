@@ -1,9 +1,11 @@
 import { assert } from '../../../test/assert.ts';
 import { Pace, WARM_UP } from './quality.ts';
 
-/** Counts frames `gap` ms apart until quality must drop. Infinity if it has not after `most` frames. */
+const frameOf = (frame: number, lastFrameMs: number | null) => ({ frame, lastFrameMs });
+
+/** Counts frames that cost `gap` ms until quality must drop. Infinity if it has not after `most` frames. */
 function framesUntilSlow(pace: Pace, gap: number, follows = true, most = 500): number {
-  for (let i = 1; i <= most; i += 1) if (pace.note(i * gap, follows)) return i;
+  for (let i = 1; i <= most; i += 1) if (pace.note(frameOf(follows ? i : 2 * i, gap))) return i;
   return Infinity;
 }
 
@@ -25,11 +27,7 @@ describe('Pace', () => {
 
   it('tolerates occasional slow frames', () => {
     const pace = new Pace();
-    let now = 0;
-    for (let i = 0; i < 400; i += 1) {
-      now += i % 8 === 0 ? 200 : 16.7;
-      assert.ok(!pace.note(now, true), `frame ${i}`);
-    }
+    for (let i = 0; i < 400; i += 1) assert.ok(!pace.note(frameOf(i, i % 8 === 0 ? 200 : 16.7)), `frame ${i}`);
   });
 
   it('ignores frames that are not consecutive', () => {
@@ -40,12 +38,12 @@ describe('Pace', () => {
     const pace = new Pace();
     let verdicts = 0;
     for (let i = 1; i <= 14; i += 1)
-      for (let figure = 0; figure < 20; figure += 1) if (pace.note(i * 60, true)) verdicts += 1;
+      for (let figure = 0; figure < 20; figure += 1) if (pace.note(frameOf(i, 60))) verdicts += 1;
     assert.equal(verdicts, 0);
   });
 
   it('does not count a long sleep as a slow frame', () => {
     const pace = new Pace();
-    for (let i = 1; i <= 40; i += 1) assert.ok(!pace.note(i * 3_600_000, true));
+    for (let i = 1; i <= 40; i += 1) assert.ok(!pace.note(frameOf(i, 3_600_000)));
   });
 });

@@ -2,6 +2,7 @@
  * Quality levels, and detecting when rendering is too slow. Only consecutive frames are measured: a single frame after
  * a pause, or ten per second while the user drags a slider, says nothing about the machine's speed.
  */
+import type { FrameClock } from '../painter.ts';
 
 /** A quality level. */
 export interface QualityLevel {
@@ -27,7 +28,7 @@ export function ladder(): readonly QualityLevel[] {
   ];
 }
 
-/** A longer gap between frames counts as slow, weighted by its length. */
+/** A frame that costs more counts as slow, weighted by its length. */
 export const SLOW_MS = 42;
 /** The number of frames to ignore at the start of a run, while shaders and code are still compiling. */
 export const WARM_UP = 12;
@@ -37,7 +38,7 @@ const LIMIT = 24;
 const CREDIT = 2;
 /** The maximum debt from one frame, so that a single hiccup does not lower quality. */
 const MAX_FRAME_DEBT = 4;
-/** A longer gap means that the tab or machine was asleep. */
+/** A longer frame means that the tab or machine was asleep. */
 const ASLEEP_MS = 3000;
 
 export class Pace {
@@ -47,22 +48,19 @@ export class Pace {
 
   /**
    * Records a frame. Several diagrams drawn in the same frame count once.
-   * @param now - The frame's time, in ms.
-   * @param follows - Whether the previous frame was drawn too.
    * @returns Whether quality must drop. If so, the count restarts.
    */
-  note(now: number, follows: boolean): boolean {
-    const gap = now - this.#last;
-    if (gap <= 0) return false;
-    this.#last = now;
-    if (!follows || gap > ASLEEP_MS) {
+  note({ frame, lastFrameMs: ms }: FrameClock): boolean {
+    if (frame === this.#last) return false;
+    const follows = frame === this.#last + 1;
+    this.#last = frame;
+    if (!follows || ms === null || ms > ASLEEP_MS) {
       this.#run = 0;
       return false;
     }
     this.#run += 1;
     if (this.#run <= WARM_UP) return false;
-    this.#debt =
-      gap > SLOW_MS ? this.#debt + Math.min(MAX_FRAME_DEBT, gap / SLOW_MS) : Math.max(0, this.#debt - CREDIT);
+    this.#debt = ms > SLOW_MS ? this.#debt + Math.min(MAX_FRAME_DEBT, ms / SLOW_MS) : Math.max(0, this.#debt - CREDIT);
     if (this.#debt < LIMIT) return false;
     this.#debt = 0;
     this.#run = 0;

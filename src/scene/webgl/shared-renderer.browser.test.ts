@@ -18,6 +18,8 @@ import type { WebglPainter } from './index.ts';
 const frame: Frame = { width: 480, height: 300, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
 const viewport = { width: innerWidth, height: innerHeight, deviceScaleFactor: 1 };
 const zoomed = { width: innerWidth / 2, height: innerHeight / 2, deviceScaleFactor: 2 };
+/** It stands still, so that a busy machine does not lower the quality. */
+const stillClock = { frame: 0, lastFrameMs: null };
 const colours = { dark: defaults('dark'), light: defaults('light') };
 const shotOf = (picture: Picture, scheme: Scheme = 'dark'): Shot => ({
   picture,
@@ -150,8 +152,7 @@ describe('the 3D renderer', () => {
   /** A new context takes a second to compile its shaders, so only the tests that lose theirs have their own. */
   let shared: SharedRenderer;
   before(() => {
-    // Its clock stands still, so that a busy machine does not lower the quality.
-    shared = new SharedRenderer(slowDocument(() => 0));
+    shared = new SharedRenderer(document, stillClock);
   });
   after(() => shared.dispose());
   beforeEach(() => {
@@ -217,7 +218,7 @@ describe('the 3D renderer', () => {
   });
 
   it('requests a repaint when a lost context is restored', async () => {
-    renderer = new SharedRenderer(document);
+    renderer = new SharedRenderer(document, stillClock);
     let repaints = 0;
     const painter = renderer.createPainter(document, {
       ...quiet,
@@ -243,7 +244,7 @@ describe('the 3D renderer', () => {
   });
 
   it('paints nothing if a frame precedes the context-lost event, and resumes after the restore', async () => {
-    renderer = new SharedRenderer(document);
+    renderer = new SharedRenderer(document, stillClock);
     let repaints = 0;
     const painter = renderer.createPainter(document, {
       lost: (reason) => assert.fail(reason),
@@ -269,7 +270,7 @@ describe('the 3D renderer', () => {
 
   it('reports a failed paint if transferToImageBitmap throws, and recovers once a painter is added', async function () {
     await needs(this, 'offscreen WebGL');
-    renderer = new SharedRenderer(document);
+    renderer = new SharedRenderer(document, stillClock);
     const painter = renderer.createPainter(document, quiet);
     const { transferToImageBitmap } = OffscreenCanvas.prototype;
     OffscreenCanvas.prototype.transferToImageBitmap = () => {
@@ -314,7 +315,7 @@ describe('the 3D renderer', () => {
   });
 
   it('creates a new context for a diagram added after a context loss, and repaints the others', async () => {
-    renderer = new SharedRenderer(document);
+    renderer = new SharedRenderer(document, stillClock);
     let repaints = 0;
     const first = renderer.createPainter(document, {
       ...quiet,
@@ -427,11 +428,11 @@ describe('the 3D renderer', () => {
   });
 
   it('falls back to 2D after sustained late frames, and rejects new painters', () => {
-    let now = 1000;
-    const slow = new SharedRenderer(slowDocument(() => now));
+    const clock = { frame: 0, lastFrameMs: 300 };
+    const slow = new SharedRenderer(document, clock);
     const reasons: string[] = [];
     const painter = slow.createPainter(document, { lost: (reason) => reasons.push(reason), repaint: () => undefined });
-    for (let i = 0; i < 400 && reasons.length === 0; i += 1, now += 300) painter.paint(shotOf(cluster(i % 2)));
+    for (let i = 0; i < 400 && reasons.length === 0; i += 1, clock.frame += 1) painter.paint(shotOf(cluster(i % 2)));
     assert.deepEqual(reasons, ['slow']);
     assert.equal(slow.info.contexts, 1);
     assert.equal(slow.info.pixelRatio, 1);
@@ -446,18 +447,4 @@ async function plateShows(painter: WebglPainter): Promise<boolean> {
   const camera = fitCamera(new PictureBuilder().picture().plate, frame);
   const { x, y } = camera.project({ x: -4.6, y: 0, z: 3.4 });
   return at(await pixels(painter), x, y)[3] === 255;
-}
-
-/** A document whose frame times are controlled by the test. No frame is ever skipped. */
-function slowDocument(now: () => number): Document {
-  const view = { requestAnimationFrame: () => 0 };
-  return {
-    createElement: (name: string) => document.createElement(name),
-    defaultView: view,
-    timeline: {
-      get currentTime() {
-        return now();
-      },
-    },
-  } as unknown as Document;
 }

@@ -5,7 +5,7 @@
  * diagram's canvas, which its container clips.
  */
 import { WebGLRenderer } from 'three';
-import type { PainterClient, Renderer } from '../painter.ts';
+import type { FrameClock, PainterClient, Renderer } from '../painter.ts';
 import type { Frame } from '../view.ts';
 import { FramebufferCache, type Area } from './framebuffer-cache.ts';
 import { makeMaterials, makeSharedUniforms } from './materials.ts';
@@ -57,10 +57,7 @@ export class SharedRenderer implements Renderer {
   #retry = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #pace = new Pace();
-  /** The number of pending animation frame callbacks, and the time of the last one that ran. */
-  #awaited = 0;
-  #next = -1;
-  #drawn = -1;
+  readonly #clock: FrameClock;
   #tooSlow = false;
   readonly #onLost = (event: Event): void => this.#contextLost(event);
   readonly #onRestored = (): void => this.#contextRestored();
@@ -72,7 +69,8 @@ export class SharedRenderer implements Renderer {
   };
 
   /** Throws if WebGL 2 is unavailable. */
-  constructor(document: Document) {
+  constructor(document: Document, clock: FrameClock) {
+    this.#clock = clock;
     this.#document = document;
     this.#offscreen = typeof OffscreenCanvas === 'function' && typeof ImageBitmapRenderingContext === 'function';
     [this.#buffer, this.#renderer] = this.#open();
@@ -194,7 +192,7 @@ export class SharedRenderer implements Renderer {
     }
     this.#frames += 1;
     this.#retry = 0;
-    this.#watch();
+    if (this.#pace.note(this.#clock)) this.#stepDown();
     return true;
   }
 
@@ -250,26 +248,7 @@ export class SharedRenderer implements Renderer {
     return true;
   }
 
-  /** Lowers quality if animation frames are repeatedly late, and eventually falls back to 2D. */
-  #watch(): void {
-    const now = this.#frameTime;
-    if (now === this.#drawn) return;
-    this.#drawn = now;
-    // This frame directly follows the last one drawn if that one's callback is still pending or ran in this frame.
-    const late = this.#pace.note(now, this.#awaited > 0 || this.#next === now);
-    this.#awaited += 1;
-    this.#document.defaultView?.requestAnimationFrame(() => {
-      this.#awaited -= 1;
-      this.#next = this.#frameTime;
-    });
-    if (late) this.#stepDown();
-  }
-
-  /** Constant for the duration of a frame. */
-  get #frameTime(): number {
-    return Number(this.#document.timeline.currentTime ?? 0);
-  }
-
+  /** Lowers the quality, and eventually falls back to 2D. */
   #stepDown(): void {
     const before = this.#ladder[this.#rung]!;
     const lower = this.#ladder.findIndex(

@@ -10,6 +10,7 @@ import { withValue } from '../run/parameters.ts';
 import { paceAt } from '../run/run.ts';
 import type { Story } from '../story.ts';
 import { advice } from './goal.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 /** One of the challenge's buttons. */
 export interface Move {
@@ -56,7 +57,7 @@ export function rulesOf(
   if (time > 0 && time <= openMs) throw new BadAttribute('time', advice('challenge.error.too-early', { time: openMs }));
   if (time > 0) return { openMs, startMs: openMs, turnMs: 0, endMs: time };
   if (!Number.isFinite(endMs)) throw new BadAttribute('time', advice('challenge.error.missing-time'));
-  const pace = paceAt(endMs, concept.pace, concept.scenarios.get(recipe.scenario), recipe.actions);
+  const pace = paceAt(endMs, concept.pace, scenarioFor(concept, recipe), recipe.actions);
   return { openMs: Math.min(openMs, endMs), startMs: endMs, turnMs: turn || turnSeconds * pace, endMs };
 }
 

@@ -3,6 +3,7 @@ import type { SettingValue } from '../../models/kernel/settings.ts';
 import { sliderMessages } from '../languages/en/slider.ts';
 import type { Parameter } from '../parameter.ts';
 import { dryRun } from '../run/dry-run.ts';
+import type { Limit } from '../run/dry-run.ts';
 import { settingText, withValue } from '../run/parameters.ts';
 import type { Story } from '../story.ts';
 import { defineMessages } from '../text/message.ts';
@@ -15,12 +16,13 @@ export async function refusedValue(
   parameter: Parameter,
   values: readonly SettingValue[],
   goesOn: () => boolean = () => true,
+  limit?: Limit,
 ): Promise<Phrase | null> {
   for (const value of extremesOf(values)) {
     const { recipe } = withValue(story, parameter, value);
     const changed = recipe.actions.flatMap((action, at) => (action === story.recipe.actions[at] ? [] : at));
     const own = [changed[0]!, changed.at(-1)! + 1] as const;
-    const idle = await dryRun({ ...story, recipe, own, endMs: Infinity }, goesOn);
+    const idle = await dryRun({ ...story, recipe, own, endMs: Infinity }, goesOn, limit);
     const refusal = idle.find((each) => each.refusal && changed.includes(each.at))?.refusal;
     if (!refusal) continue;
     const why = {

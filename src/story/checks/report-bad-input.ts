@@ -7,7 +7,7 @@ import type { Settings } from '../settings/settings.ts';
 import type { Phrase, Strings } from '../text/strings.ts';
 import { joinMessages, inEnglish, message, errorMessage } from '../text/message.ts';
 import { toMs } from '../run/time.ts';
-import type { Finding, ProblemSink } from './finding.ts';
+import type { Finding, Problem, ProblemSink } from './finding.ts';
 import { parseNames } from '../text/node-names.ts';
 import type { NameOf } from '../text/node-names.ts';
 
@@ -120,6 +120,25 @@ export function reportBadChildren(
     recoverable: true,
     phrase: joinFaults(faults),
     quiet,
+  });
+}
+
+/** Reports the pictures that were asked for and are not drawn. */
+export function reportBadPictures(
+  problems: ProblemSink,
+  found: readonly Required<Pick<Problem, 'attribute' | 'value' | 'used' | 'phrase'>>[],
+): void {
+  if (!found[0]) return problems.clear('picture');
+  const { attribute, value, used } = found[0];
+  const phrase = joinFaults(found.map((each) => each.phrase));
+  problems.report('picture', {
+    code: 'bad-attribute',
+    topic: inEnglish(phrase),
+    recoverable: true,
+    attribute,
+    value,
+    used,
+    phrase,
   });
 }
 

@@ -8,7 +8,6 @@ import { checkMessage } from './check-message.ts';
 import { attribute, withMeant } from './did-you-mean.ts';
 import type { Finding } from './finding.ts';
 
-const maxSteps = 200;
 const step = '[data-ds-for]:not([data-ds])';
 
 function unknownDiagram(element: MarkupElement): Phrase | null {
@@ -51,7 +50,7 @@ const rules: readonly (readonly [string, (element: MarkupElement) => Phrase | nu
 
 export const lostSteps = (page: MarkupParent): Finding[] =>
   rules.flatMap(([selector, rule]) =>
-    [...page.querySelectorAll(selector)].slice(0, maxSteps).flatMap((element) => {
+    [...page.querySelectorAll(selector)].flatMap((element) => {
       const phrase = rule(element);
       return phrase ? { element, phrase } : [];
     }),

@@ -7,6 +7,8 @@ import type { Naming, WrittenLook } from '../picture/camera-focus.ts';
 import type { Phrase } from '../text/strings.ts';
 import { nearest } from './nearest.ts';
 import { checkMessage } from './check-message.ts';
+import type { Pictured } from '../picture/choose-picture.ts';
+import { drawMarks } from '../picture/picture-of.ts';
 import { idsNamed } from '../picture/subjects.ts';
 import { momentOf } from '../moment.ts';
 import type { Viewing } from '../moment.ts';
@@ -21,23 +23,23 @@ export interface UnknownLook {
 
 const mostNames = 40;
 
-type Draw<State> = Pick<Concept<object, State>, 'draw' | 'nodes'>;
+type Draw<State> = Pictured<State> & Pick<Concept<object, State>, 'drawLive' | 'nodes'>;
 
 /** Messages for names that match nothing in the picture at a given moment. */
 export function unknownIn<State>(
   { look, attribute }: WrittenLook,
   moment: Moment<State>,
-  { draw, nodes }: Draw<State>,
+  concept: Draw<State>,
   naming: Naming,
 ): readonly Phrase[] {
   const builder = new PictureBuilder();
-  draw(moment, builder);
+  drawMarks(concept, moment, builder);
   const picture = builder.picture();
   return idsNamed(look, picture, naming).unknown.map((name) => {
     const unknown = checkMessage('markup.unknown-look', { attribute, value: excerpt(look), name: excerpt(name) });
     const names = [...new Set(picture.nodes.map(({ id }) => id))].slice(0, mostNames).join(', ');
     const why = attribute === 'data-ds-point' ? checkMessage('markup.choices', { why: unknown, names }) : unknown;
-    const ids = nodes(moment.state);
+    const ids = concept.nodes(moment.state);
     // `n9` is equally close to every node id.
     const other = name.length > 2 ? nearest(name, [...ids, ...ids.map((id) => naming.nameOf(id))]) : undefined;
     return other === undefined ? why : message('error.did-you-mean', { why, other });

@@ -65,7 +65,7 @@ export async function unknownNames<Config extends object, State>(
   const run = startRun(story);
   for (let at = 0; at <= inspections && unknown().length > 0; at += 1) {
     if (!(await runWhenIdle(run, (storyLength(story) * at) / inspections, goesOn))) return [];
-    const moment = momentOf(story, run, { settings, step: { hide: '', follow: true } });
+    const moment = momentOf(story, run, { settings, step: { picture: 'auto', hide: '', follow: true } });
     const drawn = pictureOf(concept, moment).nodes;
     for (const id of [...concept.nodes(moment.state), ...drawn.map((node) => node.id)]) nodes.set(id, moment.name(id));
     for (const key of concept.keys?.(moment.state) ?? []) keys.add(key);

@@ -7,7 +7,8 @@ import type { StepReadout, StepRequest } from './reading-plan.ts';
 import type { Child, MarkupElement } from './element.ts';
 
 /** Attributes that a step may have. */
-const known = /^data-ds-(?:for|time|until|do|target|look|expect|hide|follow|trail|readout|still|steps|files|island)$/;
+const known =
+  /^data-ds-(?:for|time|until|do|target|look|expect|picture|hide|follow|trail|readout|still|steps|files|island)$/;
 
 /** `staleReads: Wrong answers`. The label is optional. */
 function parseReadout(written: string): StepReadout {
@@ -83,6 +84,7 @@ export function parseStep(step: WrittenStep): StepRequest {
         used: hidden.value?.join(', ') ?? message('attribute.none'),
       }),
     );
+  const picture = attributes.get('data-ds-picture')?.trim().slice(0, 256);
   const follow = attributes.get('data-ds-follow');
   const trail = attributes.get('data-ds-trail');
   const readout = attributes.get('data-ds-readout');
@@ -92,6 +94,7 @@ export function parseStep(step: WrittenStep): StepRequest {
     text: (step.textContent ?? '').slice(0, 4096),
     ...(look !== undefined && { look }),
     ...(expect !== undefined && { expect }),
+    ...(picture && { picture }),
     ...(hide !== undefined && { hide }),
     ...(follow !== undefined && { follow: isOn(follow) }),
     ...(trail !== undefined && { trail: isOn(trail) }),

@@ -26,6 +26,8 @@ export interface StepRequest {
   readonly look?: string;
   /** Conditions on the readouts at the moment where the step rests. */
   readonly expect?: string;
+  /** Replaces the diagram's `picture`. */
+  readonly picture?: string;
   /** Layers and nodes to hide. Replaces the diagram's `hide`, even when it is empty. */
   readonly hide?: string;
   /** Labels every message, and keeps the last answer beside its receiver. */

@@ -9,6 +9,7 @@ import { planReading } from './reading-plan.ts';
 import type { ReadingPlan, StepRequest } from './reading-plan.ts';
 import type { TimedChildren } from './timed-children.ts';
 import type { StringId } from '../languages/words.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 /** The parsed markup of one diagram. */
 export interface Markup {
@@ -23,7 +24,7 @@ export const scenarioOf = ({
   concept,
   settings,
 }: Pick<Markup, 'concept' | 'settings'>): Scenario<StringId> | undefined =>
-  concept.scenarios.get(String(settings.get('scenario')));
+  scenarioFor(concept, { settings: settings.values });
 
 const timedActions = (markup: Markup): readonly TimedAction[] => [
   ...(scenarioOf(markup)?.actions ?? []),

@@ -19,8 +19,8 @@ export const diagramSlugs = [
   'two-phase-commit',
   // End of generated code.
 ];
-/** `<ds-script>` is a diagram too, but simulates nothing. */
-export const playedSlugs = [...diagramSlugs, 'script'];
+/** These are diagrams too, but `<ds-script>` simulates nothing, and `<ds-checkout>` is a protocol. */
+export const playedSlugs = [...diagramSlugs, 'script', 'checkout'];
 const slugs = [...playedSlugs, 'steps', 'presenter', 'sequence', 'value', 'timeline', 'chart', 'slider', 'challenge'];
 /** Whether this tag is one of our elements, even if it has not loaded yet. */
 export const isOurs = (tag: string): boolean => slugs.some((slug) => tag === `ds-${slug}`);
@@ -35,6 +35,7 @@ const subjects: readonly (readonly [RegExp, string])[] = [
   [/trac(?:e|ing)|metrics|telemetry/, 'observability'],
   [/istio|envoy|sidecar|mesh/, 'service-mesh'],
   [/2pc|two-?phase|atomic-?commit|transaction/, 'two-phase-commit'],
+  [/idempoten|outbox|saga/, 'checkout'],
   [/balanc|nginx|haproxy/, 'load-balancer'],
 ];
 

@@ -1,10 +1,13 @@
-/** Applies an author's `hide`. Hiding changes the picture, never the run. */
+/** Which layers and nodes are drawn: those of the chosen picture, minus the author's `hide`. */
 import { parseList } from '../../models/kernel/grammar.ts';
 import type { Moment, FirstPicture } from '../concept.ts';
 import { meantBy } from '../text/node-names.ts';
 
 /** The layers that surround the picture. */
-const frameLayers: readonly string[] = ['heading', 'legend', 'strip', 'future', 'controls'];
+export const frameLayers: readonly string[] = ['heading', 'legend', 'strip', 'future', 'controls'];
+
+/** The layers that `minimal` hides. */
+export const minimalLayers: readonly string[] = ['heading', 'legend', 'controls'];
 
 /** The layers that every diagram has. */
 export const commonLayers = [...frameLayers, 'faults'];
@@ -14,7 +17,7 @@ export const layersOf = ({ layers = [] }: Pick<FirstPicture<object, unknown>, 'l
   ...commonLayers,
 ];
 
-/** The names in a `hide` list, as written. `none` lets a step show everything. */
+/** The names in a `hide` list, as written. `none` lets a step hide nothing. */
 export const namesIn = (hide: string): readonly string[] =>
   (parseList(hide).value ?? []).filter((name) => meantBy(name) !== 'none');
 
@@ -27,27 +30,39 @@ export function hiddenAt({ settings }: Pick<Moment<unknown>, 'settings'>): Reado
   return latest.names;
 }
 
-export const shows = (moment: Pick<Moment<unknown>, 'settings'>, layer: string): boolean =>
-  !hiddenAt(moment).has(layer);
+/** Whether `hide` and `follow` choose the picture of markup that names none. */
+export const impliesPicture = (settings: Moment<unknown>['settings']): boolean =>
+  settings['follow'] === true || [...hiddenAt({ settings })].some((name) => !frameLayers.includes(name));
 
-/** Whether messages are labelled, and the last answer stays beside its receiver. */
-export const follows = ({ settings }: Pick<Moment<unknown>, 'settings'>): boolean => settings['follow'] === true;
+/** Changes whenever the markup asks for another picture, or for other layers of it. */
+export const viewKeyOf = ({ stepPicture, settings }: Pick<Moment<unknown>, 'stepPicture' | 'settings'>): string =>
+  [stepPicture, settings['picture'], settings['hide']].join('\n');
+
+type Layered = Pick<Moment<unknown>, 'settings' | 'omitted'>;
+
+/** Whether a layer is part of the chosen picture. Layouts ask this, so that `hide` moves nothing. */
+export const includes = ({ omitted }: Pick<Layered, 'omitted'>, layer: string): boolean => !omitted?.has(layer);
+
+/** Whether a layer is drawn. Only the code that draws this layer asks. */
+export const shows = (moment: Layered, layer: string): boolean =>
+  includes(moment, layer) && !hiddenAt(moment).has(layer);
 
 /** Whether a paused picture shows what led to it. */
 export const showsTrail = ({ settings }: Pick<Moment<unknown>, 'settings'>): boolean => settings['trail'] === true;
 
-/** False if `hide` has the node's id or name. For layouts that close up around a hidden node. */
-export function showsNode(moment: Pick<Moment<unknown>, 'settings' | 'name'>, id: string): boolean {
+type NodeMoment = Layered & Pick<Moment<unknown>, 'name'>;
+
+function isHidden(moment: NodeMoment, id: string): boolean {
   const hidden = hiddenAt(moment);
-  return hidden.size === 0 || !(hidden.has(meantBy(id)) || hidden.has(meantBy(moment.name(id))));
+  return hidden.size > 0 && (hidden.has(meantBy(id)) || hidden.has(meantBy(moment.name(id))));
 }
 
-/**
- * Whether the author has pared the picture down. It is then cropped to what remains, which leaves room for more labels.
- */
-export const isSparse = (moment: Pick<Moment<unknown>, 'settings'>): boolean =>
-  follows(moment) || [...hiddenAt(moment)].some((name) => !frameLayers.includes(name));
+/** As `includes`, for a node. A picture omits nodes by id, but one that `hide` implies also omits them by name. */
+export function includesNode(moment: NodeMoment, id: string): boolean {
+  const { omitted } = moment;
+  if (!omitted?.size) return true;
+  return !(omitted.has(meantBy(id)) || (omitted.has(meantBy(moment.name(id))) && isHidden(moment, id)));
+}
 
-/** Whether there is room only for badges and numbers: a whole picture on a phone. */
-export const isTerse = (moment: Pick<Moment<unknown>, 'settings' | 'tall'>): boolean =>
-  moment.tall && !isSparse(moment);
+/** As `shows`, for marks that depend on a node without belonging to it. `pictureOf` removes those that belong to it. */
+export const showsNode = (moment: NodeMoment, id: string): boolean => includesNode(moment, id) && !isHidden(moment, id);

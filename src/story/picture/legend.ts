@@ -1,20 +1,23 @@
 import type { Concept, Moment } from '../concept.ts';
 import { bodyChooser } from './bodies.ts';
-import { isSparse, shows } from './layers.ts';
+import { choosePicture } from './choose-picture.ts';
+import { frameLayers, hiddenAt, shows } from './layers.ts';
 import { pictureOf } from './picture-of.ts';
 
-/** The legend's entries, without those for hidden layers and for roles that only hidden nodes have. */
-export function legendOf<Config extends object, State>(concept: Concept<Config, State>, moment: Moment<State>) {
-  const entries = concept.legend(moment);
+/** The legend's entries, without those for layers that are not drawn, and for roles that only such nodes have. */
+export function legendOf<Config extends object, State>(concept: Concept<Config, State>, given: Moment<State>) {
+  const { moment } = choosePicture(concept, given);
   const chosen = bodyChooser(concept, moment);
+  const entries = concept.legend(moment);
   const withBody = (entry: (typeof entries)[number]): typeof entry => {
     const shape = !entry.shape && chosen?.({ id: '', role: entry.role });
     return shape ? { ...entry, shape } : entry;
   };
-  if (!isSparse(moment)) return entries.map(withBody);
-  const rolesWith = (hide: string) =>
-    new Set(pictureOf(concept, { ...moment, settings: { ...moment.settings, hide } }).nodes.map(({ role }) => role));
-  const [all, shown] = [rolesWith(''), rolesWith(String(moment.settings['hide']))];
+  if ([...hiddenAt(moment), ...moment.omitted!].every((name) => frameLayers.includes(name)))
+    return entries.map(withBody);
+  const rolesAt = (at: Moment<State>) => new Set(pictureOf(concept, at).nodes.map(({ role }) => role));
+  const all = rolesAt({ ...given, stepPicture: 'whole', settings: { ...given.settings, hide: '' } });
+  const shown = rolesAt(given);
   return entries
     .filter(({ role, shape, line, layer }) =>
       layer ? shows(moment, layer) : Boolean(shape ?? line) || shown.has(role) || !all.has(role),

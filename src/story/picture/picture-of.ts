@@ -1,6 +1,6 @@
 /**
- * Turns a moment into its picture: what the concept draws, with the author's bodies, minus the items in `hide`, plus the
- * labels of `follow`.
+ * Turns a moment into its picture: what the chosen picture draws, with the author's bodies, minus the nodes in `hide`,
+ * plus the labels of `follow`.
  */
 import { findEnvelope } from '../../models/kernel/network-state.ts';
 import type { Addressed, NetworkState } from '../../models/kernel/network-state.ts';
@@ -11,22 +11,42 @@ import type { LabelMark, Picture } from '../../scene/picture.ts';
 import { without } from '../../scene/hide-nodes.ts';
 import type { Answer, Concept, Moment } from '../concept.ts';
 import { bodyChooser, cargoIn, cargoOf, isClient, personAt } from './bodies.ts';
-import { follows, hiddenAt, isSparse, layersOf } from './layers.ts';
+import { choosePicture } from './choose-picture.ts';
+import type { Chosen, Pictured } from './choose-picture.ts';
+import { hiddenAt, layersOf } from './layers.ts';
 import { meantBy } from '../text/node-names.ts';
 
-type Drawing<State> = Pick<Concept<object, State>, 'draw' | 'layers' | 'following' | 'nodes' | 'givenBody'>;
+type Drawing<State> = Pictured<State> &
+  Pick<Concept<object, State>, 'drawLive' | 'layers' | 'following' | 'nodes' | 'givenBody'>;
 
 /** With more messages in flight, their labels would hide the picture. */
 const maxLabelled = 8;
 
+/** Adds the marks of the chosen picture as its element draws them, before anything is removed, labelled or cropped. */
+export function drawMarks<State>(
+  concept: Pictured<State> & Pick<Drawing<State>, 'drawLive'>,
+  moment: Moment<State>,
+  builder: PictureBuilder,
+): Drawn<State> {
+  const chosen = choosePicture(concept, moment);
+  // Only the element knows the type of its layouts.
+  const layout = chosen.draw(chosen.moment, builder) as never;
+  concept.drawLive?.(chosen.moment, builder, layout);
+  return { ...chosen, layout };
+}
+
+interface Drawn<State> extends Chosen<State> {
+  readonly layout: never;
+}
+
 export function pictureOf<State>(concept: Drawing<State>, moment: Moment<State>): Picture {
   const builder = new PictureBuilder();
   const chosenBody = bodyChooser(concept, moment);
-  concept.draw(chosenBody ? { ...moment, chosenBody } : moment, builder);
-  const whole = withRoads(withBodies(withCargo(builder.picture(), moment), chosenBody));
-  if (!isSparse(moment)) return whole;
-  const picture = withoutHidden(whole, concept, moment);
-  return cropped(follows(moment) ? withAnswers(withLabels(picture, concept, moment), concept, moment) : picture);
+  const drawn = drawMarks(concept, chosenBody ? { ...moment, chosenBody } : moment, builder);
+  const all = withRoads(withBodies(withCargo(builder.picture(), moment), chosenBody));
+  const shown = withoutHidden(all, concept, drawn.moment);
+  const picture = drawn.follows ? withAnswers(withLabels(shown, concept, drawn), concept, drawn) : shown;
+  return drawn.isCropped ? cropped(picture) : picture;
 }
 
 function messageOf({ state }: Moment<unknown>, id: string): Addressed | undefined {
@@ -58,14 +78,15 @@ function withCargo(picture: Picture, moment: Moment<unknown>): Picture {
 
 function withoutHidden<State>(picture: Picture, concept: Drawing<State>, moment: Moment<State>): Picture {
   const all = picture.nodes.map(({ id }) => id);
-  // A word matches a layer first, then an id, then a name: the broker `b1` is not the consumer B1.
+  const hidden = hiddenAt(moment);
+  // A word matches a layer first, then an id, then a name: the broker `b1` is not the consumer B1. Only authors use names.
+  const named = (word: string) => (hidden.has(word) ? all.filter((id) => meantBy(moment.name(id)) === word) : []);
   const ids = new Set(
-    [...hiddenAt(moment)]
+    [...hidden, ...(moment.omitted ?? [])]
       .filter((word) => !layersOf(concept).includes(word))
-      .flatMap(
-        (word) => all.find((id) => meantBy(id) === word) ?? all.filter((id) => meantBy(moment.name(id)) === word),
-      ),
+      .flatMap((word) => all.find((id) => meantBy(id) === word) ?? named(word)),
   );
+  if (ids.size === 0) return picture;
   const packets = picture.packets.filter(({ id }) => {
     const message = messageOf(moment, id);
     return !message || !(ids.has(message.from) || ids.has(message.to));
@@ -73,15 +94,16 @@ function withoutHidden<State>(picture: Picture, concept: Drawing<State>, moment:
   return without({ ...picture, packets }, ids);
 }
 
-function withLabels<State>(picture: Picture, { following }: Drawing<State>, moment: Moment<State>): Picture {
+function withLabels<State>(picture: Picture, { following }: Drawing<State>, { moment, layout }: Drawn<State>): Picture {
   const packets = picture.packets.map((packet) => {
     const message = messageOf(moment, packet.id);
-    const own = message && following?.label?.(message as never, moment);
-    const label = packet.lost === undefined ? (own ?? packet.label) : own && moment.text('follow.lost', { label: own });
+    const own = message && following?.label?.(message as never, moment, layout);
+    const given = packet.label ?? following?.packetLabel?.(packet.id, moment, layout);
+    const label = packet.lost === undefined ? (own ?? given) : own && moment.text('follow.lost', { label: own });
     if (!label) return packet;
     const spoken = packet.spoken.includes(label) ? packet.spoken : `${packet.spoken}: ${label}`;
     const followed = picture.packets.length > maxLabelled ? 'kind' : 'each';
-    return { ...packet, label, brief: packet.label, spoken, followed } as const;
+    return { ...packet, label, brief: given, spoken, followed } as const;
   });
   // Lost messages pile up in one place, where one label is enough.
   const lost = new Map(packets.flatMap(({ id, label, lost }) => (lost === undefined ? [] : [[label, id] as const])));
@@ -103,9 +125,13 @@ function withinStep<State>(moment: Moment<State>): Moment<State> {
   };
 }
 
-function withAnswers<State>(picture: Picture, { following }: Drawing<State>, moment: Moment<State>): Picture {
+function withAnswers<State>(
+  picture: Picture,
+  { following }: Drawing<State>,
+  { moment, layout }: Drawn<State>,
+): Picture {
   const answers = new Map(
-    (following?.answers?.(withinStep(moment)) ?? []).map((answer): [string, Answer] => [answer.node, answer]),
+    (following?.answers?.(withinStep(moment), layout) ?? []).map((answer): [string, Answer] => [answer.node, answer]),
   );
   const labels = picture.nodes.flatMap(({ id, x, z }): LabelMark[] => {
     const answer = answers.get(id);
@@ -113,7 +139,7 @@ function withAnswers<State>(picture: Picture, { following }: Drawing<State>, mom
     const { text, outcome: role, side = 'below', brief } = answer;
     const anchor = answer.at ? { at: answer.at } : { node: id, at: { x, y: 0, z } };
     const words = { text, ...(brief && { brief }) };
-    return [{ id: `${id}/answer`, ...anchor, ...words, role, side, priority: 49, ground: 'pill', strong: true }];
+    return [{ id: `${id}/answer`, ...anchor, ...words, role, side, priority: 'answer', ground: 'pill', strong: true }];
   });
   const told = <Mark extends { readonly id: string; readonly spoken: string }>(mark: Mark): Mark => {
     const answer = answers.get(mark.id)?.text;

@@ -15,6 +15,7 @@ import { startWithIds, storyLength } from '../story.ts';
 import type { Story } from '../story.ts';
 import { defineMessages } from '../text/message.ts';
 import { findParameter, keyOf } from './parameters.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 const advice = defineMessages(sliderMessages);
 const change = 'restart';
@@ -83,10 +84,7 @@ function actionParameter(
 ): Parameter {
   const { concept, recipe } = story;
   const count = actionsOf(child).length;
-  const scripted = [
-    ...[child, ...siblings].flatMap(actionsOf),
-    ...(concept.scenarios.get(recipe.scenario)?.actions ?? []),
-  ];
+  const scripted = [...[child, ...siblings].flatMap(actionsOf), ...(scenarioFor(concept, recipe)?.actions ?? [])];
   const withIds = startWithIds({ ...story, recipe: { ...recipe, actions: scripted } }).recipe.actions;
   const names = ['time', ...withIds.slice(0, count).flatMap((action) => argumentsOf(action).map(([each]) => each))];
   const name = names.find((each) => keyOf(each) === keyOf(written)) ?? '';

@@ -27,8 +27,16 @@ interface DryRunInput<Config extends object, State> {
   readonly endMs: number;
 }
 
-/** Maximum number of kernel events to run. */
-const most = 50_000;
+export interface Progress {
+  readonly nowMs: number;
+  readonly timeline: { readonly handled: number };
+}
+
+/** Whether a run may continue towards a time. */
+export type Limit = (run: Progress, untilMs: number) => boolean;
+
+/** A page only warns, so it stops early to spare the reader's device. `check` passes a limit that throws. */
+const pageLimit: Limit = ({ timeline }) => timeline.handled < 50_000;
 
 /** Explains a `drop` or `delay` on a link that is still waiting for its first message at the end of the story. */
 function unmatched({ action, target = '', args = {} }: Action, rules: readonly MessageRule[]): ActionResult | null {
@@ -53,7 +61,7 @@ function unmatched({ action, target = '', args = {} }: Action, rules: readonly M
 export async function dryRun<Config extends object, State>(
   { concept, specs, recipe, own: [from, to], endMs }: DryRunInput<Config, State>,
   goesOn: () => boolean,
-  maxEvents = most,
+  isWithinLimit = pageLimit,
 ): Promise<readonly IdleAction[]> {
   const found = new Map<number, IdleAction>();
   /** Each action's index and the argument names that were read, keyed by its arguments object. */
@@ -81,13 +89,12 @@ export async function dryRun<Config extends object, State>(
     const at = watched.get(args)?.at;
     if (at !== undefined && !refusal.ok) found.set(at, { at, refusal });
   });
-  await runWhenIdle(run, lastMs, () => goesOn() && run.timeline.handled < maxEvents);
+  await runWhenIdle(run, lastMs, () => goesOn() && isWithinLimit(run, lastMs));
   const rules = () => (run.timeline.state as Partial<Networked>).network?.rules ?? [];
-  const limit = Math.min(maxEvents, run.timeline.handled + most);
   const untilMs = Math.min(endMs, Math.max(lastMs, storyLength({ concept, recipe })));
   const isAtEnd =
     rules().length > 0 &&
-    (await runWhenIdle(run, untilMs, () => goesOn() && rules().length > 0 && run.timeline.handled < limit));
+    (await runWhenIdle(run, untilMs, () => goesOn() && rules().length > 0 && isWithinLimit(run, untilMs)));
   for (const { at, names } of watched.values()) {
     const refusal = isAtEnd && !found.has(at) && unmatched(recipe.actions[at]!, rules());
     if (refusal && !refusal.ok) found.set(at, { at, refusal });

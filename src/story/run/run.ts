@@ -23,6 +23,7 @@ import { coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
 import { toMs, toUs } from './time.ts';
 import type { StringId } from '../languages/words.ts';
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 /** Everything a run is made from; what `snapshot()` saves. */
 export interface Recipe {
@@ -57,6 +58,7 @@ export class Run<Config extends object, State> {
   #timeline: TimelineContract<Config, State>;
   #cues: readonly Cue[] = [];
   /** The commands that the run was built with. Any others were added later. */
+  #watcher: (() => void) | undefined;
   #made: readonly Command[] = [];
   /** The settings behind each configuration, from which `set` actions derive new ones. */
   readonly #origin = new WeakMap<Config, SettingValues>();
@@ -115,6 +117,12 @@ export class Run<Config extends object, State> {
   restart(recipe: Recipe = this.#recipe): void {
     this.#recipe = recipe;
     this.#timeline = this.#build(recipe);
+    this.#timeline.watch(this.#watcher);
+  }
+
+  /** Watches the timeline, also after a restart. */
+  watch(watcher: () => void): void {
+    this.#timeline.watch((this.#watcher = watcher));
   }
 
   /** Resolves display names in timed actions to ids, using the state at time 0. Call before the run advances. */
@@ -129,7 +137,7 @@ export class Run<Config extends object, State> {
   }
 
   get scenario(): Scenario<StringId> | undefined {
-    return this.#concept.scenarios.get(this.#recipe.scenario);
+    return scenarioFor(this.#concept, this.#recipe);
   }
 
   get timeline(): TimelineContract<Config, State> {
@@ -149,10 +157,13 @@ export class Run<Config extends object, State> {
     return this.#origin.get(this.#timeline.config) ?? this.#recipe.settings;
   }
 
-  /** True once something has happened that changing a setting must not undo. */
+  /** True once something has happened that changing a setting must not undo. The warm-up before the opening does not count. */
   get begun(): boolean {
     const { endUs, commands } = this.#timeline;
-    return endUs > 0 || commands.some((command) => command.by === 'user' || !this.#made.includes(command));
+    return (
+      endUs > toUs(this.scenario?.openMs ?? 0) ||
+      commands.some((command) => command.by === 'user' || !this.#made.includes(command))
+    );
   }
 
   get branch(): string {
@@ -208,7 +219,9 @@ export class Run<Config extends object, State> {
 
   /** @param apart - Acts on a new branch, without the remaining timed actions. */
   act(action: Action, by: ActedBy, apart = false): ActionResult & { readonly events: readonly ModelEvent[] } {
-    return this.#timeline.act(action, by, apart);
+    const { commands, nowUs } = this.#timeline;
+    const yields = this.scenario?.yields && commands.some((each) => each.by === 'scenario' && each.timeUs > nowUs);
+    return this.#timeline.act(action, by, apart || yields);
   }
 
   /**

@@ -18,11 +18,14 @@ const warmUpRuns = 20;
 export interface Tally {
   readonly reached: Record<string, number>;
   settled: number;
+  /** The runs in which a check gave up. */
+  undecided: number;
 }
 
 export const emptyTally = ({ space }: Plan): Tally => ({
   reached: Object.fromEntries((space.goals?.names ?? []).map((name) => [name, 0])),
   settled: 0,
+  undecided: 0,
 });
 
 export const batchCount = ({ runs }: Pick<Plan, 'runs'>): number => Math.ceil(runs / batchRuns);
@@ -65,6 +68,7 @@ export function* runsOf(
     const hit = yield* adversary.run(novelty);
     for (const goal of plan.space.goals?.reached(trial.simulation.state) ?? []) tally.reached[goal]! += 1;
     if (adversary.isSettled) tally.settled += 1;
+    if (!hit && plan.isUndecided(trial.simulation.state, trial.simulation.nowUs)) tally.undecided += 1;
     yield hit;
   }
 }
@@ -94,4 +98,5 @@ export const withBatch = (before: BatchResult | undefined, next: BatchResult): B
     Object.entries(next.reached).map(([goal, runs]) => [goal, runs + (before?.reached[goal] ?? 0)]),
   ),
   settled: next.settled + (before?.settled ?? 0),
+  undecided: next.undecided + (before?.undecided ?? 0),
 });

@@ -65,10 +65,10 @@ export async function resultOf(
   story: Story,
   tag: string,
   plan: Plan,
-  { runs, hit, reached, settled }: BatchResult,
+  { runs, hit, reached, settled, undecided }: BatchResult,
   { signal, onProgress }: FindViolationOptions = {},
 ): Promise<SearchResult> {
-  const tally = { runs, reached, settled: plan.settles ? settled : null };
+  const tally = { runs, reached, settled: plan.settles ? settled : null, undecided };
   if (!hit)
     return { ...tally, guarantee: null, message: null, expected: null, time: null, actions: [], snapshot: null };
   onProgress?.({ runs, total: plan.runs, shrinking: true });

@@ -35,6 +35,8 @@ export interface Plan extends Subject {
   readonly guarantees: readonly string[];
   /** Whether one of the guarantees is judged only after the system has settled. */
   readonly settles: boolean;
+  /** Whether the check of one of the guarantees has given up. */
+  isUndecided(state: unknown, nowUs: number): boolean;
   readonly tolerance: Tolerance;
   /** The nodes at the start that only send requests, and the others. */
   readonly clients: readonly string[];
@@ -212,6 +214,12 @@ export function* planSearch(story: Story, space: SearchSpace, options: FindViola
     space,
     recipe,
     guarantees,
+    isUndecided(current, nowUs) {
+      const names =
+        space.undecided?.(current) ??
+        concept.undecided?.({ ...moment, state: current, nowUs }, false).map(({ verdict }) => verdict);
+      return guarantees.some((name) => names?.includes(name));
+    },
     settles: guarantees.some((name) => space.liveness?.guarantees.includes(name)),
     tolerance,
     clients,

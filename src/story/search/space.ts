@@ -68,6 +68,8 @@ export interface SearchSpace<Config = object, State = unknown> {
    * @param endUs - Given where a run may end, to judge the time since the last event too.
    */
   violated?(state: State, endUs?: number): readonly string[];
+  /** The guarantees whose check has given up. Defaults to the concept's. */
+  undecided?(state: State): readonly string[];
   /** The guarantees that the model judges only after faults have ended, and how far it is with that. */
   readonly liveness?: {
     readonly guarantees: readonly string[];

@@ -39,6 +39,8 @@ export interface SearchResult {
   readonly reached: Readonly<Record<string, number>>;
   /** How many of the runs lasted until `eventually` was judged, or null if the search did not include it. */
   readonly settled: number | null;
+  /** How many of the runs could not be judged, because a linearizability check reached its limit. */
+  readonly undecided: number;
   /** The guarantee that was violated. */
   readonly guarantee: string | null;
   /** A localized explanation of the violation. */

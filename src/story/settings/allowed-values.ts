@@ -1,5 +1,6 @@
 /** Messages that describe a setting's allowed values, and why a value was not accepted. */
 import type { BadValue } from './settings.ts';
+import { nearest } from '../../models/kernel/nearest.ts';
 import { wordsOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec } from '../../models/kernel/settings.ts';
 import type { Phrase } from '../text/strings.ts';
@@ -53,14 +54,10 @@ const causes: { readonly [fault in BadValue['fault']]?: Parameters<typeof messag
 /** The message for an invalid value. */
 export function faultOf({ attribute, value, fault }: BadValue, spec: SettingSpec, used: Phrase | string): Phrase {
   const cause = causes[fault];
-  return cause === undefined
-    ? message('attribute.invalid', {
-        attribute,
-        value,
-        allowed: allowedOf(spec),
-        used,
-      })
-    : message('attribute.replaced', { attribute, value, why: message(cause), used });
+  if (cause) return message('attribute.replaced', { attribute, value, why: message(cause), used });
+  const why = message('attribute.invalid', { attribute, value, allowed: allowedOf(spec), used });
+  const meant = spec.kind === 'enum' && nearest(value, wordsOf(spec));
+  return meant ? message('error.did-you-mean', { why, other: `${attribute}="${meant}"` }) : why;
 }
 
 function rangeOf(min: number | undefined, max: number | undefined, unit = ''): Phrase {

@@ -27,6 +27,8 @@ export const common = {
   names: { kind: 'list', fallback: '', items: 64, gaps: true, change: 'view' },
   bodies: { kind: 'list', fallback: '', items: 64, gaps: true, change: 'view' },
   cargo: { kind: 'list', fallback: '', items: 4, change: 'view' },
+  picture: { kind: 'enum', fallback: 'auto', words: [], change: 'view' },
+  minimal: { kind: 'boolean', change: 'view' },
   hide: { kind: 'list', fallback: '', items: 64, change: 'view' },
   follow: { kind: 'boolean', change: 'view' },
   trail: { kind: 'boolean', change: 'view' },
@@ -35,4 +37,4 @@ export const common = {
 } as const satisfies SettingTable;
 
 /** A protocol may define settings of its own with these names, which override the diagram's. */
-export const overridable: readonly string[] = ['hide', 'follow', 'trail', 'bodies', 'cargo'];
+export const overridable: readonly string[] = ['picture', 'minimal', 'hide', 'follow', 'trail', 'bodies', 'cargo'];

@@ -1,29 +1,41 @@
 /** Computes the effective settings from the scenario and concept. Shared by the first picture and the live diagram. */
+import { defaultsOf, scenarioFor } from '../../models/kernel/scenario.ts';
 import type { Adjustment, FirstPicture } from '../concept.ts';
 import { sidesByIds } from '../text/node-names.ts';
 import type { Settings } from './settings.ts';
 
-/**
- * Applies the scenario's values and lets the concept resolve conflicts. Returns the concept's adjustments.
- *
- * @param seed - Seed of the diagram that this one follows, or null.
- */
+interface Surroundings {
+  /** The seed of the diagram that this one follows. */
+  readonly seed?: string | undefined;
+  readonly isStandalone?: boolean;
+  /** The scenario that a standalone diagram is in the middle of, and keeps. */
+  readonly playing?: string | undefined;
+}
+
+/** Applies the scenario's values and lets the concept resolve conflicts. Returns the concept's adjustments. */
 export function resolveSettings<Config extends object, State>(
   settings: Settings,
-  concept: Pick<FirstPicture<Config, State>, 'scenarios' | 'reconcile'>,
-  seed: string | null = null,
+  concept: Pick<FirstPicture<Config, State>, 'scenarios' | 'intro' | 'reconcile'>,
+  { seed, isStandalone = false, playing }: Surroundings = {},
 ): readonly Adjustment[] {
-  const scenario = concept.scenarios.get(String(settings.get('scenario')));
-  settings.useScenario({ ...scenario?.settings, ...(scenario?.seed !== undefined && { seed: String(scenario.seed) }) });
+  settings.useScenario({});
   settings.unadjust();
+  const isWritten = (name: string): boolean => settings.textOf(name) !== null;
+  const intro =
+    isStandalone && !isWritten('scenario') && (playing ?? concept.intro?.(settings.values, isWritten) ?? 'intro');
+  const scenario = intro && concept.scenarios.has(intro) ? intro : String(settings.get('scenario'));
+  settings.useScenario({ ...defaultsOf(concept.scenarios.get(scenario)), scenario }, isStandalone);
   for (const [name, { kind }] of settings.specs)
     if (kind === 'groups') {
       const written = String(settings.get(name));
       const sides = sidesByIds(written, String(settings.get('names')));
       if (sides !== written) settings.adjust(name, sides);
     }
-  if (seed !== null) settings.adjust('seed', seed);
+  if (seed !== undefined) settings.adjust('seed', seed);
   const adjustments = concept.reconcile?.(settings.values) ?? [];
   for (const { name, used } of adjustments) settings.adjust(name, used);
+  // The picture can depend on all of the above.
+  const picture = scenarioFor(concept, { settings: settings.values })?.picture;
+  if (picture && !isWritten('picture')) settings.adjust('picture', picture);
   return adjustments;
 }

@@ -16,6 +16,7 @@ import type {
   SettingsOf,
 } from '../../models/kernel/settings.ts';
 import type { SettingValues } from '../concept.ts';
+import { standaloneKey } from '../../models/kernel/scenario.ts';
 
 /** An invalid value, and why it is invalid. */
 export interface BadValue {
@@ -97,6 +98,7 @@ export class Settings {
   readonly #scenario = new Map<string, SettingValue>();
   /** Values that the concept changed to resolve conflicts. */
   readonly #adjusted = new Map<string, SettingValue>();
+  #isStandalone = false;
   #values: SettingValues | null = null;
 
   constructor(specs: SettingSpecs) {
@@ -149,7 +151,8 @@ export class Settings {
   }
 
   /** Applies a scenario's settings, replacing the previous scenario's. Values are parsed like properties. */
-  useScenario(values: { readonly [name: string]: Plain }): void {
+  useScenario(values: { readonly [name: string]: Plain }, isStandalone = false): void {
+    this.#isStandalone = isStandalone;
     this.#scenario.clear();
     for (const [name, spec] of this.#specs) {
       const parsed = Object.hasOwn(values, name) ? coerceSetting(values[name], spec) : null;
@@ -185,7 +188,10 @@ export class Settings {
 
   /** All effective values by property name; the same object until one changes. */
   get values(): SettingValues {
-    this.#values ??= Object.freeze(Object.fromEntries([...this.#specs.keys()].map((name) => [name, this.get(name)])));
+    this.#values ??= Object.freeze({
+      ...Object.fromEntries([...this.#specs.keys()].map((name) => [name, this.get(name)])),
+      ...(this.#isStandalone && { [standaloneKey]: true }),
+    });
     return this.#values;
   }
 

@@ -2,19 +2,22 @@
 import { attributeOf } from '../../models/kernel/settings.ts';
 import type { SettingSpec, SettingSpecs } from '../../models/kernel/settings.ts';
 import type { Concept } from '../concept.ts';
+import { pictureWords } from '../picture/choose-picture.ts';
 import { common } from './common-settings.ts';
 import { Settings } from './settings.ts';
 
-type Choices = Pick<Concept<object, unknown>, 'scenarios' | 'expects'>;
+type Choices = Pick<Concept<object, unknown>, 'scenarios' | 'expects'> & { readonly pictures: object };
 
 /**
- * Limits `scenario` and `expect` to the values that a concept offers.
+ * Limits `scenario`, `expect` and `picture` to the values that a concept offers.
  *
  * @param concept - Called on demand, because an element builds its table before its `concept` field is set.
  */
 export function withChoices(specs: SettingSpecs, concept: () => Choices): SettingSpecs {
+  const picture = { ...common.picture, words: () => pictureWords(concept().pictures) };
   return new Map<string, SettingSpec>([
-    ...specs,
+    // A protocol may have a setting of its own with that name.
+    ...[...specs].map(([name, spec]) => [name, spec === common.picture ? picture : spec] as const),
     ['scenario', { ...common.scenario, words: () => [...concept().scenarios.keys()] }],
     ['expect', { ...common.expect, words: () => concept().expects ?? [] }],
   ]);

@@ -9,6 +9,7 @@ import { withBand } from './still.ts';
 import type { StillLook } from './still.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import type { StringId } from '../languages/words.ts';
+import { noteAt, noteText } from '../text/scenario-captions.ts';
 
 /** The caption of a moment, or an empty string. */
 export type CaptionAt<State> = (moment: Moment<State>) => string;
@@ -31,8 +32,8 @@ export async function loadCaptions<Config extends object, State>(
     const applies = ({ fromMs, untilMs }: Caption): boolean => fromMs <= nowMs && nowMs < untilMs;
     const own = notes.filter(applies).at(-1);
     if (own) return textOf(own, moment);
-    const key = scenario?.notes?.filter(applies).at(-1)?.text;
-    return key !== undefined && (panels?.captions?.[key]?.(moment) ?? true) ? moment.text(key) : '';
+    const note = noteAt(scenario, panels?.captions, moment);
+    return note ? noteText(note, moment) : '';
   };
 }
 

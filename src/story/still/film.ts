@@ -28,7 +28,7 @@ export interface FilmSource<Config extends object, State> {
   readonly captionAt: CaptionAt<State>;
   /** Shows the headline readouts and the time. */
   readonly hasReadouts?: boolean;
-  /** The reading step whose `hide` and `follow` apply at a time. */
+  /** The reading step whose `picture`, `hide` and `follow` apply at a time. */
   readonly stepAt?: (ms: number) => StepRequest | undefined;
   /** A chart, below the caption. */
   readonly chartAt?: ((moment: Moment<State>) => Band) | undefined;

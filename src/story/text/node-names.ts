@@ -1,6 +1,7 @@
 /** Display names of nodes, keys and lanes: the author's if given, or else the concept's. Ids never change. */
 import { distinct, groupsText, parseGroups, parseList, plain } from '../../models/kernel/grammar.ts';
-import type { FirstPicture } from '../concept.ts';
+import { standaloneKey } from '../../models/kernel/scenario.ts';
+import type { FirstPicture, SettingValues } from '../concept.ts';
 import type { Translate } from './strings.ts';
 
 /** The 1-based number in an id such as `n3`, or 0 if there is none. */
@@ -61,6 +62,9 @@ export function keyName(name: (id: string) => string, entry: string): string {
   return shown.startsWith(keyMark) ? shown.slice(keyMark.length) + entry.slice(key.length) : entry;
 }
 
+/** Marks a request for the name that a node has without `plainName`, which scripts may still use as a target. */
+export const codeMark = 'code:';
+
 /** Returns the display name of a node in a state of the model. */
 export type NameOf<State> = (id: string, state: State) => string;
 
@@ -68,23 +72,33 @@ export type NameOf<State> = (id: string, state: State) => string;
  * Precedence: the author's name for that id, a name given by an action, the author's list, then the concept's default.
  *
  * @param names - The value of the `names` setting. An empty item keeps that node's default name.
+ * @param settings - Those of a standalone diagram turn on the concept's plain names.
  */
 export function nodeNames<State>(
-  concept: Pick<FirstPicture<object, State>, 'givenName' | 'defaultName' | 'nodes'>,
+  concept: Pick<FirstPicture<object, State>, 'givenName' | 'plainName' | 'defaultName' | 'nodes'>,
   text: Translate,
   names: string,
+  settings: SettingValues = {},
 ): NameOf<State> {
   const { inOrder: written, byId } = parseNames(names);
   const authorsName = (id: string, state: State) => written.length > 0 && itemFor(written, id, concept.nodes(state));
-  return (id, state) => {
+  const mentioned = `${settings['hide']},${settings['bodies']}`.split(/[,=\s]+/).map(meantBy);
+  /** A default name that the markup refers to must stay. */
+  const inWords = (id: string, state: State, code: string): string =>
+    (settings[standaloneKey] && !mentioned.includes(meantBy(code)) && concept.plainName?.(id, text, state, settings)) ||
+    code;
+  return (asked, state) => {
+    const id = asked.startsWith(codeMark) ? asked.slice(codeMark.length) : asked;
     // Nodes count from 1, so `p0` can only mean a lane. `p1` is a producer.
     if (id.startsWith(keyMark))
-      return id.replace(/\w+$/, (key) => byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? key);
-    return (
-      byId.get(id) ??
-      concept.givenName?.(state, id, text) ??
-      (authorsName(id, state) || concept.defaultName(id, text, state))
-    );
+      return id.replace(
+        /\w+$/,
+        (key) => byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? inWords(key, state, key),
+      );
+    const given = byId.get(id) ?? concept.givenName?.(state, id, text) ?? (authorsName(id, state) || undefined);
+    if (given !== undefined) return given;
+    const code = concept.defaultName(id, text, state);
+    return id === asked ? inWords(id, state, code) : code;
   };
 }
 

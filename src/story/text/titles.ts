@@ -9,7 +9,7 @@ export function titlesOf(
   text: Translate,
 ): { readonly heading: string; readonly name: string; readonly description: string } {
   const label = String(settings['label']);
-  const own = concept.titles?.(settings);
+  const own = concept.titles?.(settings, text);
   const heading = label || own?.heading || text(`${concept.slug}.title` as StringId);
   return { heading, name: label || own?.name || heading, description: own?.description ?? '' };
 }

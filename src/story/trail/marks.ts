@@ -75,7 +75,7 @@ export function marksOf(trail: Trail, picture: Picture, frame: Frame): TrailMark
   const labels: LabelMark[] = [];
   const say = (id: string, { text, spot }: Placed, role: Role, ground: 'plain' | 'disc' = 'plain'): void => {
     const at = router.pointAt(spot);
-    labels.push({ id, text, role, at, ground, side: 'centre', strong: true, sure: true, priority: 90 });
+    labels.push({ id, text, role, at, ground, side: 'centre', strong: true, sure: true, priority: 'fact' });
   };
   // The missing message gets the straightest way, and the best place for its words.
   const routed = steps

@@ -2,6 +2,7 @@
 import type { Moment } from '../concept.ts';
 import { strings } from '../languages/en/trail.ts';
 import { fetchWords } from '../languages/index.ts';
+import { choosePicture } from '../picture/choose-picture.ts';
 import { toMs } from '../run/time.ts';
 import type { Story } from '../story.ts';
 import { addDefaults } from '../text/strings.ts';
@@ -36,7 +37,8 @@ export class Tracer {
     if (!this.#replay || this.#replay.run.nowMs > nowMs) this.#replay = new Replay(this.#story);
     const replay = this.#replay;
     yield* replay.runTo(nowMs);
-    const draft = this.#rule(replay as Log as Log<never>, { ...moment, state: replay.run.timeline.state } as never);
+    const seen = choosePicture(this.#story.concept, { ...moment, state: replay.run.timeline.state }).moment;
+    const draft = this.#rule(replay as Log as Log<never>, seen as never);
     if (!draft) return undefined;
     const unsent = draft.unsent && (yield* this.#unsentStep(draft.unsent, replay, moment));
     if (draft.unsent && !unsent) return undefined;

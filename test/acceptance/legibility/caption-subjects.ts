@@ -1,4 +1,5 @@
 /** Computes the subjects and camera pose for each scenario caption, without a DOM. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
 import { withIds } from '../../../src/story/text/node-ids.ts';
 import { subjectsOf } from '../../../src/story/picture/subjects.ts';
@@ -63,7 +64,7 @@ export async function* captionsOf(
     for (const width of at) {
       const moment = { ...momentOf(concept, run), text, name: nameOf, last, tall: layoutAt(width) === 'phone' };
       const builder = new PictureBuilder();
-      concept.draw(moment, builder);
+      drawMarks(concept, moment, builder);
       const picture = builder.picture();
       const frame = stageAt(width);
       const words = text(key);

@@ -1,6 +1,6 @@
 /** Checks that a 2D picture is painted back to front. */
 import type { FlatMarks } from '../../../src/scene/flat/marks.ts';
-import { primitives } from '../../../src/scene/flat/shapes-2d.ts';
+import { primitives } from '../../../src/scene/testing/primitives.ts';
 import { nodeBox, overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
 import type { Box } from '../../../src/scene/layout/boxes.ts';
 import { formOf, nodeHalfDepth } from '../../../src/scene/node-body.ts';

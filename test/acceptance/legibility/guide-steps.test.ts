@@ -6,45 +6,17 @@ import { failedClaims } from '../../../src/story/checks/failed-claims.ts';
 import { inEnglish } from '../../../src/story/text/message.ts';
 import { dryRun } from '../../../src/story/run/dry-run.ts';
 import { startWithIds } from '../../../src/story/story.ts';
-import { idsNamed, subjectsOf } from '../../../src/story/picture/subjects.ts';
-import { cameraOf } from '../../../src/scene/camera.ts';
-import { systemPose } from '../../../src/scene/framing.ts';
 import { overlaps, solidBox } from '../../../src/scene/layout/boxes.ts';
-import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import type { Layout } from '../../../src/scene/layout/labels.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
-import {
-  attribute,
-  diagramsIn,
-  examples,
-  guide,
-  readDiagram,
-  sourceOf,
-  tagsIn,
-  textOf,
-  withClass,
-} from '../guide-page.ts';
-import type { Tag } from '../guide-page.ts';
+import { attribute, examples, guide, readDiagram, sourceOf, tagsIn, textOf, withClass } from '../guide-page.ts';
 import { cropped } from './cropped.ts';
+import { chapters, desktopFaults, restingPictures, scenes } from './guide-pictures.ts';
 import { collisionsOf } from './label-defects.ts';
 import { seenAt } from './moments.ts';
-import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { momentOf } from '../../../src/story/moment.ts';
-import { fits, marksOf, withTrail } from '../../../src/story/trail/marks.ts';
-import { finish, loadRule, Tracer } from '../../../src/story/trail/trace.ts';
-
-const inset = { top: 0, right: 0, bottom: 0, left: 0 };
-/** Stage sizes on a phone and in a 1440 × 900 px window. */
-const frames = [
-  { width: 344, height: 304, inset },
-  { width: 992, height: 520, inset },
-];
-
-const trailListHeight = 46;
-
-const chapters = withClass(guide, 'chapter');
-const scenes = chapters.flatMap(diagramsIn).map((tag) => [attribute(tag, 'id')!, tag] as const);
 
 /** Labels that a step's text depends on. A label that does not fit is dropped silently, most often on a phone. */
 const labelsOf: Readonly<Record<string, readonly RegExp[]>> = {
@@ -64,7 +36,7 @@ const labelsOf: Readonly<Record<string, readonly RegExp[]>> = {
   'split-4': [/9:00:02/, /9:00:04/, /Kept/, /Dropped/, /later timestamp/],
   'split-clocks-disagree': [/9:00:05/, /first, 9:00:02/, /\+3s/, /Kept/, /Dropped/, /3 seconds fast/],
   'split-count': [/Saw no\. 1/, /no\. 2/, /Kept: new 8/, /Dropped: old 12/],
-  'split-5': [/12/, /8/, /Europe 1/, /Asia 0/, /Europe 0/, /Asia 1/],
+  'split-5': [/12/, /8/, /Europe: 1/, /Asia: 0/, /Europe: 0/, /Asia: 1/],
   'split-votes': [/1 of 3 votes/, /2 of 3 votes/, /Refused/],
   'split-merge': [/Change saved: mug/, /Change saved: tea/, /Healed/],
   'signals-3': [/95% are faster/, /Too slow/],
@@ -125,42 +97,6 @@ const exampleLabels: Readonly<Record<string, readonly RegExp[]>> = {
 
 const textsOf = ({ texts }: Layout): string =>
   texts.map(({ text, caption = '', badge = '' }) => `${text}${caption} ${badge}`.replaceAll('\n', ' ')).join('\n');
-
-/** Lays out the picture at the end of each step of a diagram, at each stage size. */
-async function drawRestingPictures(tag: Tag) {
-  const { story, steps, plan, settings } = await readDiagram(tag);
-  const ids = tagsIn(guide)
-    .filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'))
-    .map((step) => attribute(step, 'id')!);
-  const run = startWithIds(story);
-  const rule = await loadRule(story);
-  return steps.flatMap((step, at) => {
-    run.seek(plan.steps[at]!.restMs);
-    const moment = momentOf(story, run, { step, settings });
-    const naming = { text: story.text, nameOf: moment.name, idOf: (id: string) => id };
-    const trail = step.trail && rule && finish(new Tracer({ ...story, recipe: run.recipe }, rule).trace(moment));
-    return frames.map((whole) => {
-      const tall = whole.width < 480;
-      const frame = trail && !tall ? { ...whole, inset: { ...inset, bottom: trailListHeight } } : whole;
-      const plain = pictureOf(story.concept, { ...moment, tall });
-      assert.ok(!step.trail || (trail && fits(trail, plain)), `${ids[at]} has a trail`);
-      const picture = trail ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
-      const pose = systemPose(picture, frame, subjectsOf([step], picture, naming));
-      const camera = cameraOf({ picture, frame, ...(pose && { pose }) });
-      return {
-        id: ids[at]!,
-        where: `step ${at + 1} at ${frame.width} px`,
-        picture,
-        camera,
-        layout: layoutLabels(picture, camera, { badgesOnly: tall }),
-        unknown: idsNamed(step.look ?? '', picture, naming).unknown,
-      };
-    });
-  });
-}
-
-const drawn = new Map<Tag, ReturnType<typeof drawRestingPictures>>();
-const restingPictures = (tag: Tag) => drawn.get(tag) ?? drawn.set(tag, drawRestingPictures(tag)).get(tag)!;
 
 describe('the guide', () => {
   for (const [name, tag] of examples)
@@ -244,6 +180,10 @@ describe('the guide', () => {
       assert.deepEqual(defects, []);
     });
 
+    it(`fills a desktop's stage with ${name}, in text as large as the body text`, async () => {
+      assert.deepEqual(await desktopFaults(tag), []);
+    });
+
     it(`shows the labels that the steps of ${name} refer to`, async () => {
       for (const { id, layout, where } of await restingPictures(tag))
         for (const label of labelsOf[id] ?? []) assert.match(textsOf(layout), label, where);
@@ -257,7 +197,7 @@ describe('the guide', () => {
       run.seek(endMs);
       for (const width of [358, 824]) {
         const builder = new PictureBuilder();
-        story.concept.draw({ ...momentOf(story, run), tall: width < 480 }, builder);
+        drawMarks(story.concept, { ...momentOf(story, run), tall: width < 480 }, builder);
         const { layout, where } = seenAt(builder.picture(), width, name);
         for (const label of labels) assert.match(textsOf(layout), label, where);
       }

@@ -4,6 +4,7 @@ import { boxAround, nodeBox, overlaps, solidBox } from '../../../src/scene/layou
 import type { Box } from '../../../src/scene/layout/boxes.ts';
 import type { LaidText } from '../../../src/scene/layout/labels.ts';
 import { awayFrom, waysOf } from '../../../src/scene/layout/link-paths.ts';
+import { PRIORITIES } from '../../../src/scene/marks/priority.ts';
 import { ROLES } from '../../../src/scene/roles.ts';
 import type { Seen } from './moments.ts';
 
@@ -103,7 +104,7 @@ function nameless({ picture, layout: { texts } }: Seen): Fault[] {
     }));
 }
 
-/** Truncated names on a ring. A trailing number, a last segment or an initial is acceptable there. */
+/** Truncated names on a ring. A trailing number, a last segment, an initial or a unique prefix is acceptable there. */
 function clipped({ picture, layout: { texts } }: Seen): Fault[] {
   const names = new Map([
     ...picture.rings.flatMap(({ arcs }) => arcs.map(({ id, letter }): [string, string] => [`arc/${id}`, letter])),
@@ -112,7 +113,8 @@ function clipped({ picture, layout: { texts } }: Seen): Fault[] {
     text === name ||
     (/^\d+$/.test(text) && name.endsWith(text)) ||
     /[-_.:/ ]/.test(name.at(-text.length - 1) ?? '') ||
-    [...text].length === 1;
+    [...text].length === 1 ||
+    (name.startsWith(text) && [...names.values()].every((other) => other === name || !other.startsWith(text)));
   return texts.flatMap((text): Fault[] => {
     const name = names.get(text.key);
     return name === undefined || isWhole(text, name) ? [] : [{ kind: 'clipped', what: `${say(text)} of ${name}` }];
@@ -134,12 +136,9 @@ function tiles({ picture, camera, layout: { texts } }: Seen): Fault[] {
   });
 }
 
-/** Labels with at least this priority carry information that nothing else in the picture shows. */
-const NEEDED = 40;
-
 const missing = ({ picture, layout: { hidden } }: Seen): Fault[] =>
   picture.labels
-    .filter(({ id, priority }) => priority >= NEEDED && hidden.includes(id))
+    .filter(({ id, priority }) => PRIORITIES[priority] >= PRIORITIES.fact && hidden.includes(id))
     .map(({ id, text }) => ({ kind: 'missing', what: `“${text}” (${id})` }));
 
 /** Labels on a node. Values belong there. */

@@ -1,8 +1,8 @@
 /** Tests moments at which a picture could misrepresent its model. */
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { assert } from '../../assert.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
 import { boxAround, overlaps } from '../../../src/scene/layout/boxes.ts';
-import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { linePoints } from '../../../src/scene/solid-shapes.ts';
 import { conceptOf, momentOf, runOf } from '../../golden.ts';
 import { seenAt } from './moments.ts';
@@ -13,9 +13,7 @@ async function at(slug: string, scenario: string, ms: number, attributes = {}) {
   const run = runOf(concept, { scenario, seed: String(concept.scenarios.get(scenario)!.seed ?? 1) }, attributes);
   run.advance(ms, () => false);
   const moment = { ...momentOf(concept, run), text: translator('en') };
-  const builder = new PictureBuilder();
-  concept.draw(moment, builder);
-  return { ...seenAt(builder.picture(), 1200, slug), sentence: concept.sentence(moment) };
+  return { ...seenAt(pictureOf(concept, moment), 1200, slug), sentence: concept.sentence(moment) };
 }
 
 describe('a picture', () => {

@@ -1,4 +1,5 @@
 /** Computes pictures, cameras and text layouts for a scenario at several times and widths, without a DOM. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import type { Concept, Moment } from '../../../src/story/concept.ts';
 import { nodeNames } from '../../../src/story/text/node-names.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
@@ -9,6 +10,7 @@ import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import type { Layout } from '../../../src/scene/layout/labels.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Picture } from '../../../src/scene/picture.ts';
+import { without } from '../../../src/scene/hide-nodes.ts';
 import type { Frame } from '../../../src/scene/view.ts';
 import { sharedRunOf } from '../../golden.ts';
 
@@ -72,8 +74,12 @@ export function* moments(
         settings: run.settings,
       };
       const builder = new PictureBuilder();
-      concept.draw(moment, builder);
-      yield seenAt(builder.picture(), width, `${concept.slug} ${scenario}, seed ${seed}, ${Math.round(run.nowMs)} ms`);
+      const { omitted } = drawMarks(concept, moment, builder).moment;
+      yield seenAt(
+        without(builder.picture(), omitted!),
+        width,
+        `${concept.slug} ${scenario}, seed ${seed}, ${Math.round(run.nowMs)} ms`,
+      );
     }
   }
 }

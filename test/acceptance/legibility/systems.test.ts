@@ -9,6 +9,8 @@ import { concept } from '../../../src/elements/system/system.concept.ts';
 import { Timeline } from '../../../src/models/kernel/timeline.ts';
 import { chartSize, freeSize } from '../../../src/scene/chart-view.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
+import { momentAt } from '../../../src/elements/system/testing.ts';
+import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { faultsOf } from './label-defects.ts';
 import { seenAt, stageAt, widths } from './moments.ts';
 import type { Seen } from './moments.ts';
@@ -54,7 +56,11 @@ function seen(
     const name = (id: string): string => concept.defaultName(id, text, state);
     const stage = stageAt(width);
     const room = { ...freeSize(stage), height: Infinity };
-    concept.draw({ state, nowUs, tall, room, usPerViewingMs: 1000, name, text, selected: null, settings }, builder);
+    drawMarks(
+      concept,
+      { state, nowUs, tall, room, usPerViewingMs: 1000, name, text, selected: null, settings },
+      builder,
+    );
     const picture = builder.picture();
     const height = Math.max(stage.height, stage.inset.top + chartSize(picture.plate).height);
     return seenAt(picture, width, flow, { ...stage, height });
@@ -90,7 +96,11 @@ describe('custom systems', () => {
 
   it('keep link rate labels in place as nearby queues change', () => {
     const places = [1000, 2000, 2600, 4600].map((ms) => {
-      const [{ layout }] = seen({ flow: 'users > api > postgres' }, [760], ms) as [Seen];
+      const [{ layout }] = seen(
+        { flow: 'users > api > postgres', parts: JSON.stringify([['node', { name: 'users', rate: '100' }]]) },
+        [760],
+        ms,
+      ) as [Seen];
       return layout.texts.filter(({ key }) => key.endsWith('/count')).map(({ y }) => y);
     });
     for (const heights of places) {
@@ -125,4 +135,23 @@ describe('custom systems', () => {
       }
     }
   });
+});
+
+describe('a chain of calls', () => {
+  const stage = { width: 992, height: 744, inset: { top: 0, right: 0, bottom: 0, left: 0 } };
+  const parts = { users: 'rate=300 timeout=1s retries=2', db: 'replicas=1 workers=4 time=20ms errors=10%' };
+
+  for (const flow of ['users > db', 'users > api > db', 'users > web > api > db'])
+    it(`rises across a nearly square stage, and stays legible: ${flow}`, () => {
+      const moment = momentAt(4, { flow, parts });
+      const drawn = (height: number) =>
+        pictureOf(concept, {
+          ...moment,
+          room: { ...stage, height },
+          settings: { ...moment.settings, picture: 'calls' },
+        } as never);
+      const rises = (height: number): boolean => drawn(height).links.every(({ from, to }) => from.z - to.z > 1);
+      assert.deepEqual([rises(500), rises(stage.height), rises(Infinity)], [false, true, false]);
+      assert.deepEqual(faultsOf(seenAt(drawn(stage.height), stage.width, flow, stage)), []);
+    });
 });

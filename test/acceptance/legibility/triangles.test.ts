@@ -1,6 +1,7 @@
 /**
  * Counts the triangles in a 3D picture without a GPU. Small devices and office laptops can draw 30,000 within a frame.
  */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { assert } from '../../assert.ts';
 import { layersOf } from '../../../src/scene/ground/layers.ts';
 import { drawFace } from '../../../src/scene/webgl/land.ts';
@@ -65,7 +66,7 @@ describe('3D pictures', () => {
       actions: [{ ...at(0, 'surge'), args: { factor: 12 } }],
     });
     const builder = new PictureBuilder();
-    system.draw({ ...moment, room: { width: 880, height: Infinity } }, builder);
+    drawMarks(system, { ...moment, room: { width: 880, height: Infinity } } as never, builder);
     const picture = builder.picture();
     assert.equal(picture.nodes.length, 48);
     const stage = stageAt(1200);

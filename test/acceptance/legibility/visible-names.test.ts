@@ -1,4 +1,5 @@
 /** The picture itself must show what the default stories refer to, since the stage and phones have no cards. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { assert } from '../../assert.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
 import { impactPoint, packetPoint } from '../../../src/scene/packet-path.ts';
@@ -26,7 +27,7 @@ async function pictureAt(slug: string, ms: number, tall = false): Promise<Pictur
   const { state } = run.timeline;
   const name = (id: string): string => concept.givenName?.(state, id, text) ?? concept.defaultName(id, text, state);
   const builder = new PictureBuilder();
-  concept.draw({ ...momentOf(concept, run), usPerViewingMs: concept.pace, text, name, tall }, builder);
+  drawMarks(concept, { ...momentOf(concept, run), usPerViewingMs: concept.pace, text, name, tall }, builder);
   return builder.picture();
 }
 

@@ -5,6 +5,7 @@
 import type { ModelEvent } from '../../../src/models/kernel/model.ts';
 import type { Answer, Concept, Moment } from '../../../src/story/concept.ts';
 import { ungrouped } from './tally.ts';
+import { answersOf } from './following.ts';
 
 /** Untyped, because the rows cover many models and read only a field or two of each. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
@@ -39,6 +40,10 @@ const wasAnswered = ({ arrived, got }: Evidence, command: string, matches: (repl
 // prettier-ignore
 const rows: { readonly [slug: string]: readonly Row[] } = {
   'cap-theorem': [
+    [/^Saved: (\d+) left$/, ({ got }, value) => got('client-reply', ({ ok, call }) => ok && call.value === value)],
+    [/^(\d+) left( \(stale\))?$/, ({ got, arrived }, value, stale) =>
+      got('client-reply', (reply) => reply.ok && valuesOf(reply) === value) &&
+      (!stale || arrived.some(({ kind, ok, call }) => kind === 'client-reply' && ok && call.op === 'write' && call.value !== value))],
     [/^Saved: (.*?)=(.*)$/, ({ got }, key, value) => got('client-reply', ({ ok, call }) => ok && call.key === key && call.value === value)],
     [/^OK$/, ({ got }) => got('client-reply', ({ ok, call }) => ok && call.op === 'write')],
     [/^Refused$/, ({ got }) => got('client-reply', ({ ok }) => !ok)],
@@ -115,10 +120,11 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^Decided: (\w+)$/, (evidence, decision) => told(evidence, 'tpc.decide', (data) => data.decision === decision)],
     [/^Restarted, with its decision on disk$/, (evidence) => told(evidence, 'fault.recover', () => true) && hasCommitOnDisk(evidence)],
     [/^Took over, with a copy of the decision$/, (evidence) => told(evidence, 'tpc.leader', () => true) && hasCommitOnDisk(evidence)],
-    [/^Locked$/, ({ state, node }) => state.participants.get(node).locks.size > 0],
+    [/^Locked, waiting for a decision$/, ({ state, node }) => state.participants.get(node).locks.size > 0 && [...state.participants.get(node).log.values()].some(({ isDecided }: Loose) => !isDecided)],
     [/^Voted no$/, (evidence) => told(evidence, 'tpc.vote', ({ vote }) => vote === 'no')],
   ],
   system: [
+    [/^OK$/, ({ state, node }) => state.traces.done.some((trace: Loose) => state.config.nodes[trace.node].id === node && trace.status === 200)],
     [/^OK in (\d+) ms$/, ({ state, node }, ms) =>
       state.traces.done.some((trace: Loose) => state.config.nodes[trace.node].id === node && trace.status === 200 && Math.abs((trace.endedUs - trace.askedUs) / 1000 - Number(ms)) <= 0.5)],
     [/^Error ?(\d*)$/, ({ state, node }, status) => state.traces.done.some((trace: Loose) => state.config.nodes[trace.node].id === node && (trace.status ?? 0) === Number(status))],
@@ -126,16 +132,16 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
 };
 
 export function untrueAnswer(
-  { slug, following }: Concept<object, unknown>,
+  concept: Concept<object, unknown>,
   moment: Moment<unknown>,
   arrived: readonly Loose[],
   events: readonly ModelEvent[],
 ): Answer | undefined {
-  return following?.answers?.(moment).find(({ node, text: shown }) => {
+  return answersOf(concept, moment, events.length).find(({ node, text: shown }) => {
     const text = ungrouped(shown);
     const got: Evidence['got'] = (kind, matches) =>
       arrived.some((message) => message.kind === kind && message.to === node && matches(message));
-    const [pattern, isTrue] = rows[slug]?.find(([each]) => each.test(text)) ?? [];
+    const [pattern, isTrue] = rows[concept.slug]?.find(([each]) => each.test(text)) ?? [];
     return !isTrue?.({ node, state: moment.state, arrived, events, got }, ...pattern!.exec(text)!.slice(1));
   });
 }

@@ -1,4 +1,4 @@
-/** The callouts and objects in close views of CAP, Raft and replication agree with what their runs do. */
+/** The callouts and objects in the pictures of CAP, Raft and replication agree with what their runs do. */
 import { concept as cap } from '../../../src/elements/cap-theorem/cap-theorem.concept.ts';
 import { concept as raft } from '../../../src/elements/raft-cluster/raft-cluster.concept.ts';
 import { concept as replication } from '../../../src/elements/replication/replication.concept.ts';
@@ -10,7 +10,7 @@ import { replicationConfig } from '../../../src/models/replication/config.ts';
 import '../../../src/scene/bodies/playful.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Concept } from '../../../src/story/concept.ts';
-import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 
@@ -18,11 +18,11 @@ const STEP_US = 4000;
 
 /** The picture and its callout at each step of a run. */
 function* calloutsOf<Config extends object, State>(
-  concept: Pick<Concept<Config, State>, 'model' | 'draw' | 'strings'>,
+  concept: Pick<Concept<Config, State>, 'model' | 'pictures' | 'settings' | 'strings'>,
   config: Config,
   seed: number,
   actions: readonly TimedAction[],
-  hide: string,
+  settings: Readonly<Record<string, string>>,
 ) {
   addStrings('en', concept.strings);
   const commands = actions.map(({ timeMs, ...action }) => ({
@@ -35,17 +35,19 @@ function* calloutsOf<Config extends object, State>(
   for (let nowUs = 0; nowUs < 2_000_000; nowUs += STEP_US) {
     run.advance(nowUs);
     const builder = new PictureBuilder();
-    concept.draw({ ...view, state: run.state, nowUs, settings: { hide } }, builder);
+    drawMarks(concept, { ...view, state: run.state, nowUs, settings }, builder);
     const picture = builder.picture();
     yield { state: run.state, nowUs, picture, callout: picture.labels.find(({ id }) => id.endsWith('/cause')) };
   }
 }
 
-describe('the callout of a close view', () => {
+describe('the callout of a picture', () => {
   it('says that no news gets across only while none does, and names a replica that has missed a write', () => {
     const said = new Set<string>();
     for (const [seed, choose] of ['ap', 'cp', 'ca', 'ap'].entries())
-      for (const { state, callout } of calloutsOf(cap, capConfig({ choose, writeRate: 12 }), seed, [], 'triangle')) {
+      for (const { state, callout } of calloutsOf(cap, capConfig({ choose, writeRate: 12 }), seed, [], {
+        picture: 'quorums',
+      })) {
         if (!callout) continue;
         const sideOf = (id: string): number => state.network.groups!.findIndex((side) => side.includes(id));
         for (const { message, lostUs } of state.network.inFlight.values())
@@ -71,13 +73,9 @@ describe('the callout of a close view', () => {
     let refills = 0;
     for (const seed of [1, 2, 3]) {
       let due: string | undefined;
-      for (const { state, nowUs, picture, callout } of calloutsOf(
-        raft,
-        clusterConfig({ nodes: 3 }),
-        seed,
-        faults,
-        'terms',
-      )) {
+      for (const { state, nowUs, picture, callout } of calloutsOf(raft, clusterConfig({ nodes: 3 }), seed, faults, {
+        picture: 'heartbeats',
+      })) {
         if (due) {
           assert.ok(picture.nodes.find(({ id }) => id === due)!.timer!.share > 0.97, `${due} at ${nowUs} µs`);
           refills += 1;
@@ -96,13 +94,17 @@ describe('the callout of a close view', () => {
   });
 
   it('is a layer that `hide` removes', () => {
-    for (const { callout } of calloutsOf(cap, capConfig({}), 1, [], 'triangle cause')) assert.equal(callout, undefined);
-    for (const { callout } of calloutsOf(raft, clusterConfig({ nodes: 3 }), 1, [], 'terms cause'))
+    for (const { callout } of calloutsOf(cap, capConfig({}), 1, [], { picture: 'quorums', hide: 'cause' }))
+      assert.equal(callout, undefined);
+    for (const { callout } of calloutsOf(raft, clusterConfig({ nodes: 3 }), 1, [], {
+      picture: 'heartbeats',
+      hide: 'cause',
+    }))
       assert.equal(callout, undefined);
   });
 });
 
-/** The solids at each step of a run with `follow`, and all events so far. */
+/** The solids at each step of a run, and all events so far. */
 function* objectsOf<Config extends object, State>(
   concept: Parameters<typeof pictureOf<State>>[0] & Pick<Concept<Config, State>, 'model' | 'strings'>,
   config: Config,
@@ -124,16 +126,16 @@ function* objectsOf<Config extends object, State>(
       ...view,
       state: run.state,
       nowUs,
-      settings: { ...settings, follow: true },
+      settings,
       last: run.last.bind(run),
     };
     yield { state: run.state, events, solids: pictureOf(concept, moment).solids };
   }
 }
 
-describe('the objects of a close view', () => {
+describe('the objects of a picture', () => {
   it('give a customer only the answer that she last got', () => {
-    const settings = { hide: 'triangle', bodies: 'client=person', cargo: 'item=mug' };
+    const settings = { picture: 'partition', bodies: 'client=person', cargo: 'item=mug' };
     const actions = [40, 700].flatMap((timeMs, at) => [
       { timeMs, action: 'write', args: { node: `n${at + 1}`, key: 'x', value: String(1 - at) } },
       { timeMs: timeMs + 300, action: 'read', args: { node: 'n1', key: 'x' } },
@@ -166,7 +168,7 @@ describe('the objects of a close view', () => {
     ];
     const leaders = new Set<string>();
     for (const { state, events, solids } of objectsOf(raft, clusterConfig({ nodes: 3, clientRate: 0 }), faults, {
-      hide: 'logs',
+      picture: 'election',
     }))
       for (const [id, { up, node }] of state.members) {
         const ticks = solids.filter((solid) => solid.id.startsWith(`${id}/vote-`)).length;
@@ -189,7 +191,7 @@ describe('the objects of a close view', () => {
   it('give the client a receipt for the last confirmed write, and none for a write that waits', () => {
     let waits = 0;
     const config = replicationConfig({ replicas: 1, mode: 'sync' });
-    for (const { events, solids } of objectsOf(replication, config, [], {})) {
+    for (const { events, solids } of objectsOf(replication, config, [], { picture: 'confirmation' })) {
       const confirmed = events.filter(({ type }) => type === 'replication.confirm').map(({ data }) => data['lsn']);
       const receipts = solids.filter(({ id }) => /^c1\/\d+$/.test(id)).map(({ text }) => Number(text));
       assert.equal(receipts.at(-1), confirmed.at(-1));

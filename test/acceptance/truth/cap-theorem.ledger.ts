@@ -8,9 +8,6 @@ import { ReplicaLog } from './cap-theorem.replicas.ts';
 import type { Step } from './oracle.ts';
 import { StaleReads } from './stale-reads.ts';
 
-/** The diagram remembers 48 writes to a key. This many unconfirmed ones leave too little room for the others. */
-const CROWD = 40;
-
 /** A request and its outcome as seen by the client. */
 export interface Asked {
   readonly id: number;
@@ -29,8 +26,6 @@ export interface Asked {
   writes: readonly number[];
   /** Whether the node was running throughout the request, so the client could expect a response. */
   counts: boolean;
-  /** Whether it ended while its key was in `crowded`. */
-  mayBeMissed: boolean;
 }
 
 export interface Ledger {
@@ -52,13 +47,9 @@ export interface Ledger {
   readonly cuts: Set<string>;
   /** Whether two writes had the same key and value. */
   hasRepeats: boolean;
-  /** The keys that have had so many unconfirmed writes that the diagram may miss stale reads, as its reference says. */
-  readonly crowded: Set<string>;
   /** Caches the verdict until the next request ends. */
-  consistency: 'kept' | 'violated' | 'either' | null;
+  consistency: 'kept' | 'violated' | null;
   readonly staleReads: StaleReads;
-  /** How many of the stale reads the diagram may have missed. */
-  missable: number;
   readonly replicas: ReplicaLog;
 }
 
@@ -111,7 +102,7 @@ function noteChoice(ledger: Ledger, step: Step<CapState>): void {
   const choice = chosenBy(ledger, step);
   ledger.config = step.state.config;
   if (choice === null) return;
-  Object.assign(ledger, { choice, ended: [], consistency: null, missable: 0 });
+  Object.assign(ledger, { choice, ended: [], consistency: null });
   ledger.endedBeforeCut &&= 0;
   ledger.staleReads.restart();
 }
@@ -138,10 +129,8 @@ export const begin = ({ replicas, config }: CapState): Ledger => ({
   endedBeforeCut: null,
   cuts: new Set(),
   hasRepeats: false,
-  crowded: new Set(),
   consistency: null,
   staleReads: new StaleReads(),
-  missable: 0,
   replicas: new ReplicaLog(),
 });
 
@@ -156,7 +145,6 @@ export function note(ledger: Ledger, step: Step<CapState>): void {
   ledger.wasCut ||= state.network.groups !== null || state.network.cutLinks.size > 0;
   const end = (asked: Asked, how: Partial<Asked>): void => {
     Object.assign(asked, { endedUs: nowUs, counts: ledger.runsSinceUs.get(asked.node)! <= asked.sentUs, ...how });
-    asked.mayBeMissed = ledger.crowded.has(asked.key);
     ledger.ended.push(asked);
     ledger.consistency = null;
   };
@@ -166,11 +154,9 @@ export function note(ledger: Ledger, step: Step<CapState>): void {
     if (op === 'write') {
       const earlier = [...ledger.asked.values()].filter((other) => other.op === op && other.key === key);
       ledger.hasRepeats ||= earlier.some((other) => other.value === value);
-      if (earlier.filter(({ outcome }) => outcome === null || outcome === 'unknown').length >= CROWD)
-        ledger.crowded.add(key);
       ledger.staleReads.begin(id, key, value, nowUs);
     }
-    const open = { endedUs: null, outcome: null, reason: null, writes: [], counts: false, mayBeMissed: false };
+    const open = { endedUs: null, outcome: null, reason: null, writes: [], counts: false };
     ledger.asked.set(id, { id, node: message.to, client, op, key, value, sentUs: nowUs, ...open });
   }
   for (const message of arrived as readonly Message[]) {
@@ -187,8 +173,7 @@ export function note(ledger: Ledger, step: Step<CapState>): void {
       if (versions.length === 0) ledger.replicas.unwritten += 1;
     } else {
       end(asked, { outcome: 'ok', writes, value: versions.map(({ value }) => value).join(' | ') || null });
-      const isStale = writes.length <= 1 && ledger.staleReads.read(call.key, writes[0] ?? null, asked.sentUs, nowUs);
-      if (isStale && asked.mayBeMissed) ledger.missable += 1;
+      if (writes.length <= 1) ledger.staleReads.read(call.key, writes[0] ?? null, asked.sentUs, nowUs);
     }
   }
   for (const event of events) {

@@ -2,7 +2,7 @@
 
 import type { CapState } from '../../../src/models/cap-theorem/state.ts';
 
-import type { Action, ModelEvent } from '../../../src/models/kernel/model.ts';
+import type { Action } from '../../../src/models/kernel/model.ts';
 import { isCut } from '../../../src/models/kernel/network-state.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import { begin, note } from './cap-theorem.ledger.ts';
@@ -37,8 +37,12 @@ const reach = (seen: Sight, id: string): number =>
  * that no client reaches.
  */
 function answers(seen: Sight, ids: readonly string[], op: 'read' | 'write'): readonly boolean[] {
-  // Claims about reads refer to key x, or to the only key in use.
-  const asked = new Set([...seen.ledger.asked.values()].map((each) => each.key));
+  // Claims about reads refer to key x, or to the only key in use. A failed read puts no key in use.
+  const asked = new Set(
+    [...seen.ledger.asked.values()]
+      .filter((each) => each.op === 'write' || each.outcome === 'ok')
+      .map((each) => each.key),
+  );
   const key = asked.size === 0 || asked.has('x') ? 'x' : [...asked][0]!;
   const set = (name: string, value: string | number): Action => ({ action: 'set', args: { name, value } });
   const events = seen.tryOut(
@@ -72,8 +76,8 @@ const wasTold: Checked = (_, { ledger }, event) => {
 };
 
 /** Whether the value read was overwritten by a write that was confirmed before the read began. */
-const isStale = ({ ledger }: Sight, event: ModelEvent | null): boolean => {
-  const read = ledger.asked.get(Number(event?.data['request']));
+const isStale = ({ ledger }: Sight, request: unknown): boolean => {
+  const read = ledger.asked.get(Number(request));
   const source = ledger.asked.get(read?.writes[0] ?? -1);
   return [...ledger.asked.values()].some(
     ({ op, key, outcome, endedUs, sentUs, id }) =>
@@ -128,9 +132,11 @@ export const oracle: Oracle<CapState, Ledger> = {
   claims: {
     'cap-theorem.yes': part,
     'cap-theorem.no': part,
+    'cap-theorem.not-always': part,
     'cap-theorem.all-down': (_, seen) => nodes(seen).every(({ up }) => !up),
     'cap-theorem.none-runs': (_, seen) => running(seen).length === 0,
     'cap-theorem.all-down-rest': (_, seen) => running(seen).length === 0,
+    'cap-theorem.cannot-decide': (_, { ledger }) => ledger.hasRepeats,
     'cap-theorem.one': (_, seen) => nodes(seen).length === 1 && running(seen).length === 1,
     'cap-theorem.one-rest': (_, seen) =>
       isConsistent(seen) !== false && ended(seen).every(({ outcome, counts }) => outcome === 'ok' || !counts),
@@ -211,7 +217,7 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.say.request-write': part,
     'cap-theorem.say.written': wasTold,
     'cap-theorem.say.read': wasTold,
-    'cap-theorem.say.read-stale': both(wasTold, (_, seen, event) => isStale(seen, event)),
+    'cap-theorem.say.read-stale': both(wasTold, (_, seen, event) => isStale(seen, event?.data['request'])),
     'cap-theorem.say.refused-read': (_, { ledger }, event) =>
       ledger.asked.get(Number(event?.data['request']))?.outcome !== 'ok',
     'cap-theorem.say.refused-write': (_, { ledger }, event) =>
@@ -258,6 +264,19 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.note.seen': holds('x', '2 1 1'),
     'cap-theorem.note.unseen': (_, seen) => isConsistent(seen) !== true,
     'cap-theorem.note.written-back': both(isolated('n1'), holds('x', '3 2 2')),
+    'cap-theorem.note.single': (_, seen) => nodes(seen).length === 1,
+    'cap-theorem.note.down': both((_, seen) => nodes(seen).length === 1, isolated('n1')),
+    'cap-theorem.note.cut-off': cut,
+    'cap-theorem.note.rejects': both(corner('cp'), ({ replica }, seen) =>
+      allRefuse(seen, [String(replica)], ['read', 'write']),
+    ),
+    'cap-theorem.note.stale': ({ replica }, seen) =>
+      [...seen.ledger.asked.values()].some(
+        ({ id, node, op, outcome }) => node === replica && op === 'read' && outcome === 'ok' && isStale(seen, id),
+      ),
+    'cap-theorem.note.misses-write': both(cut, holds('mugs', '1 0')),
+    'cap-theorem.note.carries-on': (_, seen) =>
+      nodes(seen).length === 3 && allAnswer(seen, ['n2', 'n3'], ['read', 'write']),
   },
   verdicts: {
     available: (seen) => ended(seen).some(({ outcome, counts }) => outcome !== 'ok' && counts),
@@ -269,7 +288,11 @@ export const oracle: Oracle<CapState, Ledger> = {
       const consistent = isConsistent(seen);
       return consistent === null || value === (consistent ? 'yes' : 'no');
     },
-    Available: ({ value }, seen) => value === (counted(seen).every(({ outcome }) => outcome === 'ok') ? 'yes' : 'no'),
+    Available: ({ value }, seen) =>
+      running(seen).length === 0
+        ? value === '–'
+        : value ===
+          (counted(seen).every(({ outcome }) => outcome === 'ok') ? 'yes' : isParted(seen) ? 'no' : 'not always'),
   },
   settings: { partition: ['n1|n2,n3', 'n1,n2|n3'] },
   actions: (state, random) => [

@@ -26,18 +26,14 @@ const isViolated = (requests: readonly Asked[]): boolean =>
 function consistencyOf({ asked, ended }: Ledger): Ledger['consistency'] {
   const writes = [...asked.values()].filter(({ op, outcome }) => op === 'write' && outcome !== 'never');
   const reads = ended.filter(({ op, outcome }) => op === 'read' && outcome === 'ok');
-  if (isViolated([...writes, ...reads.filter(({ mayBeMissed }) => !mayBeMissed)])) return 'violated';
-  return reads.some(({ mayBeMissed }) => mayBeMissed) && isViolated([...writes, ...reads]) ? 'either' : 'kept';
+  return isViolated([...writes, ...reads]) ? 'violated' : 'kept';
 }
 
-/**
- * Returns null if either answer is right: a value was written twice, so a read's source is ambiguous, or every
- * violation is one that the diagram may miss.
- */
+/** Returns null if a value was written twice, so that a read's source is ambiguous. */
 export function isConsistent({ ledger }: Sight): boolean | null {
   if (ledger.hasRepeats) return null;
   ledger.consistency ??= consistencyOf(ledger);
-  return ledger.consistency === 'either' ? null : ledger.consistency === 'kept';
+  return ledger.consistency === 'kept';
 }
 
 export const counted = ({ ledger }: Sight): readonly Asked[] => ledger.ended.filter(({ counts }) => counts);
@@ -65,10 +61,10 @@ const violatedUs = ({ state }: Sight): number => state.history.first?.timeUs ?? 
  * which of the responses that contradict each other is blamed.
  */
 function isViolationCount(value: Plain, seen: Sight): boolean {
-  const { ended, staleReads, missable } = seen.ledger;
+  const { ended, staleReads } = seen.ledger;
   const consistent = isConsistent(seen);
   const merged = ended.filter(({ op, writes }) => op === 'read' && writes.length > 1).length;
-  const least = consistent === null ? merged : Math.max(consistent ? 0 : 1, staleReads.count - missable + merged);
+  const least = consistent === null ? merged : Math.max(consistent ? 0 : 1, staleReads.count + merged);
   const suspects = answered(ended).filter(({ op, endedUs }) => op === 'read' && endedUs! >= violatedUs(seen));
   return isWithin(value, least, consistent ? 0 : suspects.length);
 }
@@ -110,8 +106,7 @@ export const readouts: NonNullable<Oracle<CapState, Ledger>['readouts']> = {
   partitionActive: is(({ ledger }) => ledger.cuts.size > 0),
   latencyP50: latency(50),
   latencyP99: latency(99),
-  staleReads: (value, { ledger: { staleReads, missable } }) =>
-    isWithin(value, staleReads.count - missable, staleReads.count),
+  staleReads: is(({ ledger }) => ledger.staleReads.count),
   conflicts: is(({ ledger: { replicas } }) => replicas.falseConflict ?? replicas.reported.size),
   lostWrites: (value, { ledger: { replicas } }) => replicas.writes.counts(Number(value) - replicas.unwritten),
   hints: (value, { ledger: { replicas } }) =>

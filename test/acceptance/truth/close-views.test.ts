@@ -1,4 +1,5 @@
-/** What the close views of a load balancer and a system say and show agrees with what their runs do. */
+/** What the pictures of a load balancer and a system say and show agrees with what their runs do. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { concept as balancer } from '../../../src/elements/load-balancer/load-balancer.concept.ts';
 import { concept as system } from '../../../src/elements/system/system.concept.ts';
 import { at, momentAt } from '../../../src/elements/system/testing.ts';
@@ -12,7 +13,7 @@ import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 
 /** A run of a balancer with a slow backend, another that crashes and returns, and its picture every 20 ms. */
-function* framesOf(settings: LoadBalancerSettings, seed: number, hide = 'probes slots') {
+function* framesOf(settings: LoadBalancerSettings, seed: number, hide = '') {
   addStrings('en', balancer.strings);
   const run = new Timeline({
     model: balancer.model,
@@ -29,13 +30,17 @@ function* framesOf(settings: LoadBalancerSettings, seed: number, hide = 'probes 
     const { state, nowUs } = run;
     const builder = new PictureBuilder();
     const view = { tall: true, usPerViewingMs: 250, name: String, text: translator('en'), selected: null };
-    balancer.draw({ ...view, state, nowUs, settings: { hide }, last: run.last.bind(run) }, builder);
+    drawMarks(
+      balancer,
+      { ...view, state, nowUs, settings: { picture: 'requests', hide }, last: run.last.bind(run) },
+      builder,
+    );
     const picture = builder.picture();
     yield { run, events, picture, callout: picture.labels.find(({ id }) => id === 'm1/algorithm')!.text };
   }
 }
 
-describe('a close view of a load balancer', () => {
+describe('the picture of a load balancer’s requests', () => {
   it('says "One each" only while no backend gets a second request before all have had one', () => {
     const said = new Set<string>();
     for (const backends of [2, 3]) {
@@ -97,7 +102,7 @@ describe('a close view of a load balancer', () => {
     assert.ok(shown.size > 20 && [...shown.values()].includes(false));
     for (const [id, isDone] of shown)
       assert.equal(last!.last('lb.response', ({ data }) => data['id'] === id)?.data['status'], isDone ? 200 : 502);
-    for (const { picture } of framesOf({ backends: 2 }, 1, 'probes slots done'))
+    for (const { picture } of framesOf({ backends: 2 }, 1, 'done'))
       assert.ok(picture.solids.every(({ id }) => !id.includes('/done/')));
   });
 });
@@ -108,10 +113,10 @@ const pair = (retries: number, rate: number, ...more: TimedAction[]): Setup => (
   actions: [at(2, 'slow', 'db', { factor: 4 }), at(6, 'slow', 'db', { factor: 1 }), ...more],
 });
 
-function seen(seconds: number, setup: Setup, hide = 'workers') {
+function seen(seconds: number, setup: Setup, view: object = { picture: 'overload' }) {
   const moment = momentAt(seconds, setup);
   const builder = new PictureBuilder();
-  system.draw({ ...moment, settings: { ...moment.settings, hide } }, builder);
+  drawMarks(system, { ...moment, settings: { ...moment.settings, ...view } } as never, builder);
   const { labels, solids } = builder.picture();
   return {
     waiting: moment.state.nodes[1]!.waiting,
@@ -121,7 +126,7 @@ function seen(seconds: number, setup: Setup, hide = 'workers') {
   };
 }
 
-describe('a close view of a system', () => {
+describe('the picture of an overloaded system', () => {
   const blame = 'Retries keep the pile from shrinking';
 
   it('blames retries only for a pile that stays with them, and goes without them', () => {
@@ -163,8 +168,8 @@ describe('a close view of a system', () => {
   });
 
   it('leaves all that out of the whole picture, and if `hide` lists it', () => {
-    for (const hide of ['', 'patience cause']) {
-      const { texts, hasStopwatch } = seen(12, pair(3, 140), hide);
+    for (const view of [{}, { picture: 'overload', hide: 'patience cause' }]) {
+      const { texts, hasStopwatch } = seen(12, pair(3, 140), view);
       assert.deepEqual([texts.includes(blame), texts.includes('Gave up'), hasStopwatch], [false, false, false]);
     }
   });

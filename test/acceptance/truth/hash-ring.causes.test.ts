@@ -1,4 +1,4 @@
-/** Checks what close views of the ring say about keys and arcs against the placements before and after a change. */
+/** Checks what the ring's pictures say about keys and arcs against the placements before and after a change. */
 import { parse } from 'parse5';
 import { hash32 } from '../../../src/models/hash-ring/hashes.ts';
 import { circle, tokenAt } from '../../../src/models/hash-ring/ring.ts';
@@ -17,9 +17,9 @@ async function closeUp(attributes: string) {
   return { run, placement, picture: () => pictureOf(story.concept, momentOf(story, run)) };
 }
 
-describe('a close view of hash mod N', () => {
+describe('the pictures of hash mod N', () => {
   it('shows a key’s hash, and a remainder that matches the card on its owner', async () => {
-    const { run, placement, picture } = await closeUp('algorithm="modulo" servers="5" keys="12" hide="ring" follow');
+    const { run, placement, picture } = await closeUp('algorithm="modulo" servers="5" keys="12" picture="remainder"');
     run.act({ action: 'crash', target: 's2' }, 'user');
     for (const [rank, key] of placement().keys.names.entries()) {
       run.act({ action: 'lookup', args: { key } }, 'user');
@@ -34,7 +34,9 @@ describe('a close view of hash mod N', () => {
 
   for (const keys of [16, 64])
     it(`counts each of ${keys} keys as moved only once it has landed`, async () => {
-      const { run, placement, picture } = await closeUp(`algorithm="modulo" servers="3" keys="${keys}" hide="ring"`);
+      const { run, placement, picture } = await closeUp(
+        `algorithm="modulo" servers="3" keys="${keys}" picture="placement"`,
+      );
       const before = placement().owners;
       run.act({ action: 'add' }, 'user');
       const moved = [...before.keys()].filter((key) => before[key] !== placement().owners[key]);
@@ -58,11 +60,11 @@ describe('a close view of hash mod N', () => {
     });
 });
 
-describe('a close view of the ring', () => {
+describe('the picture of rebalancing', () => {
   it('marks exactly the arcs that changed hands', async () => {
     for (const vnodes of [1, 3, 20])
       for (const action of [{ action: 'add' }, { action: 'remove', target: 's1' }, { action: 'crash', target: 's3' }]) {
-        const { run, placement, picture } = await closeUp(`vnodes="${vnodes}" hide="direction"`);
+        const { run, placement, picture } = await closeUp(`vnodes="${vnodes}" picture="rebalancing"`);
         const before = placement().ring;
         run.act(action, 'user');
         const after = placement().ring;

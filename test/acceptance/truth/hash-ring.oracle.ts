@@ -178,6 +178,19 @@ const captions: { readonly [key: string]: Says } = {
     alive(state)
       .map(({ weight }) => weight)
       .join() === '1,1,2,4',
+  'by-hash': (_, { state }) => alive(state).length > 0,
+  clockwise: (_, { state }) =>
+    state.placement.owners
+      .slice(0, 12)
+      .every((owner, key) => owner === clockwise(state, state.placement.positions[key]! / 2 ** 32).owner),
+  arcs: (_, { state }) => state.placement.ring.positions.length === alive(state).length,
+  crashes: ({ server: id }, seen) => server(seen, id)?.up === false,
+  'others-stay': (_, { ledger }) => ledger.several || ledger.moved.every((pair) => pair.includes(ledger.server)),
+  'others-move': (_, { ledger }) => ledger.moved.some((pair) => !pair.includes(ledger.server)),
+  returns: ({ server: id }, seen) => server(seen, id)?.up === true && id === `s${seen.ledger.server}`,
+  'most-move': (_, { ledger }) => ledger.several || ledger.moved.length > ledger.keys / 2,
+  'several-tokens': (_, { state }) => [...countsOf(state.placement.ring.owners).values()].every((count) => count > 1),
+  'several-heirs': (_, { ledger }) => new Set(ledger.moved.map(([, to]) => to)).size > 1,
 };
 
 const changed: Says = ({ moved }, { ledger }) => ledger.several || moved === ledger.moved.length;

@@ -5,6 +5,7 @@
 import type { Concept, Moment } from '../../../src/story/concept.ts';
 import type { Loose } from './answers.ts';
 import { ungrouped } from './tally.ts';
+import { viewOf } from './following.ts';
 
 type Row = readonly [pattern: RegExp, kinds: string, isTrue?: (message: Loose, ...groups: string[]) => boolean];
 
@@ -24,6 +25,9 @@ const http = (kinds: string): readonly Row[] => [
 // prettier-ignore
 const rows: { readonly [slug: string]: readonly Row[] } = {
   'cap-theorem': [
+    [/^Copy (\d+) left$/, 'update', (message, value) => valuesOf(message) === value],
+    [/^Saved: (\d+) left$/, 'client-reply forward-reply', ({ ok, call }, value) => ok !== false && call.op === 'write' && call.value === value],
+    [/^(\d+) left$/, 'client-reply forward-reply query-reply', (message, value) => message.ok !== false && valuesOf(message) === value],
     [/^Are you there\?$/, 'update', ({ versions }) => versions.length === 0],
     [/^(?:yes|Stored)$/i, 'update-ack'],
     [/^(.*)\?$/, 'client-request forward query', (message, key) => keyOf(message) === key && message.call?.op !== 'write'],
@@ -119,9 +123,15 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
 };
 
 /** Returns the first label that does not match its message, with the kind of that message. */
-export function untrueLabel({ slug, following }: Concept<object, unknown>, moment: Moment<Loose>): string | undefined {
+export function untrueLabel(
+  concept: Concept<object, unknown>,
+  moment: Moment<Loose>,
+  turn: number,
+): string | undefined {
+  const { slug, following } = concept;
+  const view = viewOf(concept, moment, turn);
   for (const { message } of following?.label ? moment.state.network.inFlight.values() : []) {
-    const label = following!.label!(message as never, moment);
+    const label = following!.label!(message as never, ...view);
     const fits = ([pattern, kinds, isTrue]: Row): boolean => {
       const found = kinds.split(' ').includes(message.kind) && pattern.exec(ungrouped(label!));
       return Boolean(found) && (isTrue?.(message, ...(found as string[]).slice(1)) ?? true);

@@ -308,6 +308,21 @@ const captions: { readonly [key: string]: Says } = {
   'cold-slow': at('b3', ({ startedUs, up }) => up && startedUs !== null),
   again: at('b3', ({ draining }) => draining !== null),
   'cold-flooded': (_, { state }) => state.config.slowStartUs === 0,
+  spreads: (_, seen) => used(seen).length > 0,
+  crashes: ({ server }, seen) => !backend(seen, server).up,
+  avoided: ({ server }, seen) => isOut(seen, server),
+  restarts: ({ server }, seen) => backend(seen, server).up,
+  'used-again': ({ server }, seen) => isUsed(seen, String(server)),
+  'slow-turns': ({ server }, seen) =>
+    backend(seen, server).slow > 1 && seen.ledger.algorithm === 'round-robin' && used(seen).length === 2,
+  'fewest-open': isBy('least-connections'),
+  'by-path': (_, { state }) => state.config.layer === 7 && state.config.routes.length > 0,
+  'images-wait': at('b2', (each) => waiting(each) > 0),
+  'cart-passes': at('b1', (each, seen) => waiting(each) === 0 && isUsed(seen, 'b1')),
+  unnoticed: ({ server }, seen) => !backend(seen, server).up && isUsed(seen, String(server)),
+  probing: (_, seen) => rises(seen, 2, 3) && balancers(seen).length > 0,
+  'too-few': (_, { state }) => [...state.backends.values()].filter(waiting).length === 2,
+  'one-more': ({ server }, seen) => isUsed(seen, String(server)),
 };
 
 const events: { readonly [key: string]: Says } = {

@@ -61,7 +61,7 @@ describe('a close-up stream', () => {
   it('outlines only results that were saved with the bookmark, in random runs', async () => {
     let outlined = 0;
     for (let seed = 1; seed <= 8; seed += 1) {
-      const { run, moment, picture } = await closeUp(`delivery="exactly-once" hide="replicas" seed="${seed}"`);
+      const { run, moment, picture } = await closeUp(`delivery="exactly-once" picture="transaction" seed="${seed}"`);
       const random = Stream.named(seed, 'reader');
       for (let step = 1; step <= 60; step += 1) {
         run.seek(step * 410);
@@ -87,7 +87,7 @@ describe('a close-up stream', () => {
   });
 
   it('counts the attempts at a record that keeps failing, and stops once it is skipped', async () => {
-    const { run, moment, picture } = await closeUp('hide="replicas" max-deliveries="1000"');
+    const { run, moment, picture } = await closeUp('picture="delivery" max-deliveries="1000"');
     const said = () => picture().labels.find(({ id }) => id === 'g1-1/attempts')?.text;
     run.seek(4000);
     assert.equal(said(), undefined);

@@ -35,7 +35,7 @@ export interface Ledger {
   /** Events by type. */
   readonly events: Tally;
   /** `repeats` are certainly duplicates, and `possibleRepeats` may be. `found` may have been reported as lost before. */
-  readonly counts: Tally<'fenced' | 'repeats' | 'possibleRepeats' | 'found'>;
+  readonly counts: Tally<'fenced' | 'repeats' | 'redeliveries' | 'possibleRepeats' | 'found'>;
   /** When each record was created, by id. */
   readonly createdUs: Map<string, number>;
   readonly stored: Set<string>;
@@ -100,6 +100,7 @@ function noteRecords(ledger: Ledger, { state, nowUs, events, action }: Step<Queu
     if (type === 'mq.duplicate') ledger.repeated.add(id);
     if (type === 'mq.produced' && stored.has(id)) counts.add('possibleRepeats');
     if (type === 'mq.produced') stored.add(id);
+    if (type === 'mq.delivered' && Number(data['attempt']) > 1) counts.add('redeliveries');
     if (type === 'mq.delivered') groupOf(ledger, data['group']).delivered.set(placeOf(event), id);
     if (type === 'mq.processed') {
       // A queue's consumers compete, whatever their group. A transaction's output names its input by its place.

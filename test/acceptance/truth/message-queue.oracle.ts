@@ -170,7 +170,18 @@ const setting =
   (_, { state }) =>
     is(state.config);
 
-const captions: { readonly [key: string]: Says } = {
+const inMode = (mode: string, claims: { readonly [key: string]: Says }): { readonly [key: string]: Says } =>
+  Object.fromEntries(
+    Object.entries(claims).map(([key, claim]): [string, Says] => [
+      key,
+      (values, seen, event) => seen.state.config.mode === mode && claim(values, seen, event),
+    ]),
+  );
+const groupOf = ({ state }: Sight, id: unknown): string => state.members.get(String(id))!.group;
+const hasCrashed: Says = ({ consumer }, seen) => isDown(seen, consumer);
+const isBack: Says = ({ consumer }, seen) => !isDown(seen, consumer) && seen.ledger.events.of('fault.recover') > 0;
+
+const streamCaptions: { readonly [key: string]: Says } = {
   join: setting(({ partitions }) => partitions === 3),
   produce: setting(({ partitioner }) => partitioner === 'round-robin'),
   groups: (_, seen) => [...seen.state.groups.keys()].filter((name) => of(seen, name).length > 0).length === 3,
@@ -178,6 +189,34 @@ const captions: { readonly [key: string]: Says } = {
   takeover: (_, { state }) =>
     [...state.members.values()].some(({ id, up, group }) => !up && !state.groups.get(group)!.members.has(id)),
   return: (_, { state }) => [...state.members.values()].every(({ up }) => up),
+  reading: allUp,
+  'consumer-down': hasCrashed,
+  'taken-over': ({ consumer }, seen) =>
+    isDown(seen, consumer) && of(seen, groupOf(seen, consumer)).some(({ up, claims }) => up && claims.size > 0),
+  'no-reader': ({ consumer }, seen) => !of(seen, groupOf(seen, consumer)).some(({ up }) => up),
+  offset: ({ consumer }, seen) => !isDown(seen, consumer),
+  replays: (_, seen) => of(seen, 'B').length > 0 && leader(seen, partition(seen, 0))?.log.startOffset === 0,
+  parallel: (_, seen) => of(seen, 'A').filter(({ up }) => up).length > 1,
+  'work-first': commits('after', 'auto'),
+  uncommitted: ({ consumer }, seen) => isDown(seen, consumer) && lag(seen, groupOf(seen, consumer)) > 0,
+  repeats: causedBy('mq.duplicate', 'uncommitted'),
+  together: setting(({ delivery }) => delivery === 'exactly-once'),
+  'saved-once': (values, seen) => seen.ledger.repeated.size + seen.ledger.lost.size === 0 && isBack(values, seen, null),
+  blocked: ({ consumer }, { state }) => state.members.get(String(consumer))!.working?.record.value === 'poison',
+  copying: (_, seen) => partition(seen, 0).replicas.length > 1 && !isDown(seen, partition(seen, 0).leader),
+  watermark: rule,
+};
+
+const captions: { readonly [key: string]: Says } = {
+  ...inMode('stream', streamCaptions),
+  ...inMode('queue', {
+    'worker-down': hasCrashed,
+    'handed-on': (_, { ledger }) => ledger.counts.of('redeliveries') > 0,
+    waiting: (_, { state }) => ![...state.members.values()].some(({ up }) => up),
+    dropped: because('committed-before-processing'),
+    drains: (values, seen) => acks(seen) !== '0' && isBack(values, seen, null),
+  }),
+  restarted: isBack,
   working: commits('after'),
   shared: (_, seen) => of(seen, 'A').length === 2 && of(seen, 'A').every(({ claims }) => claims.size === 3),
   revoke: isFull(3),

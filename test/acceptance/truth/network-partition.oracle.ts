@@ -19,6 +19,7 @@ interface Ledger {
   /** The version ids that each node held after the previous step, by node and key. */
   readonly before: Map<string, readonly string[]>;
   wasCut: boolean;
+  hadSiblings: boolean;
   /** The highest fencing token that storage has accepted. */
   token: number;
   readonly totals: Totals;
@@ -130,6 +131,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     gone: new Set(),
     before: new Map(),
     wasCut: false,
+    hadSiblings: false,
     token: 1,
     totals: beginTotals(state),
   }),
@@ -149,6 +151,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
       if (dot !== undefined) ledger.done.add(dot);
     }
     noteGone(ledger, state);
+    ledger.hadSiblings ||= [...ledger.before.values()].some((ids) => ids.length > 1);
     const seen = { state, ledger };
     const able = takers(seen);
     noteTotals(ledger.totals, step, (client) => able.some((id) => !apart(seen, client, id)));
@@ -183,10 +186,7 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.one-side-rest.stonith': both(policy('stonith'), (_, seen) => isParted(seen), one),
     'network-partition.undecided': (_, seen) => !isGone(seen, 1),
     'network-partition.undecided-now': (_, seen) =>
-      nodes(seen).some(
-        (node) =>
-          valuesOf(node, 'x').includes(' ') || valuesOf(node, 'y').includes(' ') || valuesOf(node, 'z').includes(' '),
-      ),
+      nodes(seen).some((node) => [...node.durable.store.keys.keys()].some((key) => valuesOf(node, key).includes(' '))),
     'network-partition.undecided-rest': ({ count, key }, seen) =>
       nodes(seen).some(({ durable }) => {
         const item = durable.store.keys.get(String(key))?.item;
@@ -341,6 +341,25 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.note.up': both(flaps, (_, { state }) => state.wall === null),
     'network-partition.note.again': flaps,
     'network-partition.note.stays': both(calm, one),
+    'network-partition.note.one-primary': both(calm, one),
+    'network-partition.note.silence': cutAs('full'),
+    'network-partition.note.uneven': cutAs('one-way', 'partial'),
+    'network-partition.note.two-primaries': both(several, cutAs('full')),
+    'network-partition.note.disagree': (_, seen) =>
+      new Set(takers(seen).map((id) => valuesOf(seen.state.nodes.get(id)!, 'price'))).size === 2,
+    'network-partition.note.needs-majority': both(
+      policy('quorum'),
+      cutAs('full'),
+      (_, seen) => takers(seen).length < 2,
+    ),
+    'network-partition.note.fenced': (_, seen) => nodes(seen).some(({ up }) => !up),
+    'network-partition.note.needs-lock': policy('fencing-token'),
+    'network-partition.note.conflict': both(whole, (_, { ledger }) => ledger.hadSiblings),
+    'network-partition.note.one-lost': both(whole, (_, seen) => seen.state.config.resolve === 'lww' && isGone(seen, 1)),
+    'network-partition.note.older-wins': both(allHold('€12', 'price'), (_, seen) => isGone(seen, 1)),
+    'network-partition.note.merged': both(calm, (_, { state }) => state.config.resolve === 'crdt'),
+    'network-partition.note.heartbeats': calm,
+    'network-partition.note.dead-or-cut': cutAs('full'),
   },
   verdicts: {
     'one-primary': (seen) => takers(seen).length > 1,

@@ -132,7 +132,7 @@ const whole: Says = (_, { state }) => [...state.services.values()].every(({ stri
 
 const captions: { readonly [key: string]: Says } = {
   'three-signals': (_, { state }) => state.collector.up && state.config.sampling === 1,
-  tail: (_, seen) => fires(seen, 'HighLatency') && service(seen, 's5').slow.share < 1,
+  tail: (_, seen) => fires(seen, 'HighLatency') && [...seen.state.services.values()].some(({ slow }) => slow.share < 1),
   'one-trace': (_, seen) => traces(seen).some(isSlow) && seen.state.config.logFormat === 'json',
   repaired: isWell,
   even: (values, seen, event) => isWell(values, seen, event) === true && !fires(seen),
@@ -151,6 +151,25 @@ const captions: { readonly [key: string]: Says } = {
   'read-the-log': (_, seen) => origins(seen).some((span) => linesOf(seen, span).length > 0),
   backpressure: (_, { state }) => state.collector.slow > 1,
   'catches-up': (_, { state }) => state.collector.up && state.collector.slow === 1,
+  reports: (_, { state }) => state.collector.up && state.config.sampling > 0,
+  lines: (_, { state }) => state.collector.up,
+  counts: (_, { state }) => state.collector.up,
+  spans: whole,
+  'same-id': (values, seen, event) => whole(values, seen, event) && seen.state.config.logFormat === 'json',
+  slows: ({ service: id }, seen) => service(seen, id).slow.factor > 1,
+  'some-slow': ({ service: id }, seen) => service(seen, id).slow.share === 0.2,
+  alert: (_, seen) => fires(seen, 'HighLatency'),
+  'not-where': (_, seen) => fires(seen, 'HighLatency'),
+  warning: ({ service: id }, { state }) =>
+    state.stores.logs.some((line) => line.service === id && line.body.includes('slow')),
+  'slow-span': ({ service: id }, seen) =>
+    traces(seen).some(
+      (trace) =>
+        isSlow(trace) && trace.spans.every((span) => spentBy(span.service, trace) <= spentBy(String(id), trace)),
+    ),
+  'fast-again': isWell,
+  'one-in-ten': (_, { state }) => state.config.sampling === 0.1,
+  'rest-lost': (_, { state }) => state.config.sampling < 1,
 };
 
 const events: { readonly [key: string]: Says } = {

@@ -9,6 +9,8 @@ import { is } from './tally.ts';
 interface Ledger {
   served: number;
   failed: number;
+  /** Requests that were served after trying more than one owner. */
+  detours: number;
   crashes: number;
   /** The nodes that crashed at each time, in µs. */
   readonly together: Map<number, number[]>;
@@ -67,8 +69,10 @@ function note(ledger: Ledger, { type, node = '', data, timeUs }: ModelEvent): vo
   const by = String(data['by']);
   if (type === 'overview.order') ledger[isOpen(ledger) ? 'mugs' : 'turnedAway'] += 1;
   else if (node === 'shop') ledger.shop = type;
-  else if (type === 'overview.request') ledger[data['ok'] === true ? 'served' : 'failed'] += 1;
-  else if (type === 'overview.crash') {
+  else if (type === 'overview.request') {
+    ledger[data['ok'] === true ? 'served' : 'failed'] += 1;
+    if (data['ok'] === true && (data['path'] as readonly string[]).length > 2) ledger.detours += 1;
+  } else if (type === 'overview.crash') {
     ledger.crashes += 1;
     ledger.together.set(timeUs, [...(ledger.together.get(timeUs) ?? []), numberOf(node)]);
     downSinceUs.set(node, timeUs);
@@ -87,6 +91,7 @@ export const oracle: Oracle<OverviewState, Ledger> = {
   begin: () => ({
     served: 0,
     failed: 0,
+    detours: 0,
     crashes: 0,
     together: new Map(),
     downSinceUs: new Map(),
@@ -148,6 +153,12 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'overview.note.near-capacity': (_, { state }) => state.capacity > 0,
     'overview.note.cascade': (_, seen) => down(seen).some((node) => seen.state.served[node]! > seen.state.capacity),
     'overview.note.calm': (_, { ledger }) => ledger.crashes === 0,
+    'overview.note.routed': (_, seen) => down(seen).length < seen.state.config.nodes,
+    'overview.note.crashed': (_, { ledger }) => ledger.crashes > 0,
+    'overview.note.survived': (_, { ledger }) => ledger.detours > 0,
+    'overview.note.unserved': (_, { ledger }) => ledger.failed > 0,
+    'overview.note.open': (_, { state, ledger }) => state.config.shop === true && isOpen(ledger),
+    'overview.note.closed': (_, { ledger }) => ledger.shop === 'fault.crash',
     'overview.say.crash': isUp(0),
     'overview.say.recover': isUp(1),
     'overview.say.suspect': isUp(0),
@@ -179,6 +190,8 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     customersTurnedAway: is(({ ledger }) => ledger.turnedAway),
   },
   facts: {
+    'Customers served': ({ value }, { ledger }) => Number(value) === ledger.mugs,
+    'Turned away': ({ value }, { ledger }) => Number(value) === ledger.turnedAway,
     'Machines up': ({ value }, seen) => Number(value) === seen.state.config.nodes - down(seen).length,
     'Requests served': ({ value, note }, { ledger }) =>
       Number(value) === ledger.served && note === `${ledger.failed} failed`,

@@ -143,11 +143,8 @@ const plants: { readonly [fault: string]: Plant } = {
   'that every request is answered, though some were not': {
     slug: 'system',
     of: 'system.steady',
-    from: 104,
     spoil: saying<SystemState>(({ state: { outcomes }, text }) =>
-      outcomes.asked > 0 && outcomes.answered === 0 && outcomes.refused + outcomes.timedOut > 0
-        ? { strong: text('system.steady'), rest: '' }
-        : null,
+      outcomes.refused + outcomes.failed + outcomes.timedOut > 0 ? { strong: text('system.steady'), rest: '' } : null,
     ),
   },
 };

@@ -98,18 +98,20 @@ function lacks(seen: Sight): number {
   return Math.max(missing(voters), missing(outgoing));
 }
 
+const tied: Checked = (_, seen) => all(seen).every(({ node }) => node.durable.votedFor === node.id) && !chief(seen);
+
 const known = (seen: Sight, value: unknown): boolean | null =>
   seen.ledger.repeated.has(String(value)) ? null : seen.ledger.stored.has(String(value));
 
 export const oracle: Oracle<ClusterState, Ledger> = {
-  begin: (state) => ({
+  begin: () => ({
     stored: new Set(),
     repeated: new Set(),
     leaders: new Map(),
     confirmed: [],
     disturbed: false,
     lastCrashed: '',
-    totals: beginTotals(state),
+    totals: beginTotals(),
   }),
   note(ledger, step) {
     const { state, nowUs, events, action } = step;
@@ -335,11 +337,50 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.majority-goes-on': (_, seen) => canCommit(seen, chief(seen)) && !isWhole(seen),
     'raft-cluster.note.steps-down': isWholeClaim,
     'raft-cluster.note.healed': isWholeClaim,
+    'raft-cluster.note.leads': (_, seen) => runs(chief(seen)!) && all(seen).length > 1,
+    'raft-cluster.note.too-few': both(noLeader, (_, seen) => {
+      const up = all(seen).flatMap((member) => (member.up ? member.node.id : []));
+      return all(seen).every((member) => member.node.membership.voters.length === 0 || !decides(member, up));
+    }),
+    'raft-cluster.note.asks': (_, seen) =>
+      all(seen).some(({ up, node }) => up && node.volatile.role.endsWith('candidate')),
+    'raft-cluster.note.takes-over': (_, seen) => chief(seen) !== undefined && seen.ledger.leaders.size > 1,
+    'raft-cluster.note.counts-down': both(noLeader, (_, seen) => all(seen).every(runs)),
+    'raft-cluster.note.elected': (_, seen) => seen.ledger.leaders.get(termOf(chief(seen)!)) === chief(seen)!.node.id,
+    'raft-cluster.note.tied': tied,
+    'raft-cluster.note.tied-again': both(tied, (_, seen) => all(seen).some((member) => termOf(member) > 1)),
+    'raft-cluster.note.commits': (_, seen) => canCommit(seen, chief(seen)),
+    'raft-cluster.note.one-down': (_, seen) =>
+      canCommit(seen, chief(seen)) && all(seen).filter(({ up }) => !up).length === 1,
+    'raft-cluster.note.isolated': (_, seen) => !isWhole(seen) && !decides(chief(seen)!, partners(seen, chief(seen)!)),
+    'raft-cluster.note.two-terms': (_, seen) =>
+      all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length === 2,
+    'raft-cluster.note.behind': ({ server }, seen) => {
+      const { volatile, durable } = of(seen, server).node;
+      return (
+        volatile.role === 'candidate' &&
+        (seen.ledger.disturbed || all(seen).some(({ node }) => node.durable.log.lastIndex > durable.log.lastIndex))
+      );
+    },
   },
   verdicts: {
     'one-leader': (seen) => all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length > 1,
   },
   readouts,
+  scripts: [
+    {
+      settings: { nodes: '3', reads: 'stale', clientRate: '0' },
+      actions: [
+        { timeMs: 1, action: 'timeout', target: 'n1' },
+        { timeMs: 100, action: 'write', args: { command: 'x=1', node: 'n1' } },
+        { timeMs: 250, action: 'cut', target: 'n1' },
+        { timeMs: 280, action: 'timeout', target: 'n2' },
+        { timeMs: 400, action: 'write', args: { command: 'x=2', node: 'n2' } },
+        { timeMs: 550, action: 'read', target: 'n1' },
+      ],
+      untilMs: 650,
+    },
+  ],
   settings: { electionTimeout: ['150ms 300ms', '50ms 60ms', '500ms 900ms'] },
   actions: ({ members }) => [
     { action: 'crash', target: 'leader' },

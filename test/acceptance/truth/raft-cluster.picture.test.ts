@@ -1,4 +1,5 @@
-/** What a close view of a Raft cluster shows agrees with the servers' logs and with the messages that reached them. */
+/** What the pictures of a Raft cluster show agrees with the servers' logs and with the messages that reached them. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { concept } from '../../../src/elements/raft-cluster/raft-cluster.concept.ts';
 import { Stream } from '../../../src/models/kernel/random.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
@@ -8,6 +9,7 @@ import { clusterConfig } from '../../../src/models/raft-cluster/config.ts';
 import { entriesFrom } from '../../../src/models/raft-cluster/log.ts';
 import type { LogEntry } from '../../../src/models/raft-cluster/log.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
+import type { Moment } from '../../../src/story/concept.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
 import { at } from './scripts.ts';
@@ -33,7 +35,7 @@ function trouble(seed: number): Timed[] {
 }
 
 /** A run's picture every 10 ms, with the messages that have arrived and the entries that each log has ever held. */
-function* framesOf(seed: number, actions: readonly Timed[], hide = '') {
+function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unknown>['settings']) {
   addStrings('en', concept.strings);
   const run = new Timeline({
     model: concept.model,
@@ -55,13 +57,13 @@ function* framesOf(seed: number, actions: readonly Timed[], hide = '') {
     }
     const builder = new PictureBuilder();
     const view = { tall: true, usPerViewingMs: 25, name: String, text: translator('en'), selected: null };
-    concept.draw({ ...view, state, nowUs, settings: { follow: true, hide }, last: run.last.bind(run) }, builder);
+    drawMarks(concept, { ...view, state, nowUs, settings, last: run.last.bind(run) }, builder);
     yield { state, arrived, held, ...builder.picture(), where: `seed ${seed}, ${ms} ms` };
   }
 }
 
-function* troubledFrames(hide = '') {
-  for (let seed = 1; seed <= 8; seed += 1) yield* framesOf(seed, trouble(seed), hide);
+function* troubledFrames(picture: string) {
+  for (let seed = 1; seed <= 8; seed += 1) yield* framesOf(seed, trouble(seed), { picture });
 }
 
 /** The servers whose vote or refusal has reached a server in its current term. */
@@ -85,10 +87,12 @@ function votersByLog({ members }: ClusterState): readonly string[] {
   return latest ? [...new Set([...latest.membership!.voters, ...latest.membership!.outgoing])].sort() : ids;
 }
 
-describe('a close view of a Raft cluster', () => {
+describe('a picture of a Raft cluster', () => {
   it('gives the client a tick only after a yes has reached it, and not while it waits', () => {
     let ticks = 0;
-    for (const { state, arrived, solids, where } of framesOf(1, [at(600, 'write'), ...trouble(1)])) {
+    for (const { state, arrived, solids, where } of framesOf(1, [at(600, 'write'), ...trouble(1)], {
+      picture: 'writes',
+    })) {
       if (!solids.some(({ id }) => id === 'c1/confirmed')) continue;
       ticks += 1;
       assert.equal(state.client.outstanding.size, 0, where);
@@ -102,8 +106,8 @@ describe('a close view of a Raft cluster', () => {
 
   it('says that a server has no writes, or is still a voter, only if its log or the configuration agrees', () => {
     const said = new Set<string>();
-    for (const hide of ['terms', 'logs votes'])
-      for (const { state, labels, where } of troubledFrames(hide))
+    for (const picture of ['writes', 'membership'])
+      for (const { state, labels, where } of troubledFrames(picture))
         for (const { id: label } of labels) {
           const [id = '', kind = ''] = label.split('/');
           const member = state.members.get(id)!;
@@ -118,24 +122,26 @@ describe('a close view of a Raft cluster', () => {
     assert.ok(said.has('empty') && said.has('voter'));
   });
 
-  it('lists the voters of the latest configuration, unless they are the servers that run', () => {
+  it('lists the voters of the latest configuration, but beside logs only if they are not the servers that run', () => {
     const changes = [at(800, 'crash', 'n3'), at(1600, 'add'), at(3200, 'remove', 'n3')];
     const listed = new Set<string | undefined>();
-    for (const { state, labels, where } of framesOf(1, changes)) {
-      const voters = votersByLog(state);
-      const isPlain = [...state.members].every(([id, { up }]) => up && voters.includes(id));
-      const label = labels.find(({ id }) => id === 'voters');
-      const said = label?.text.replace('May vote: ', '').split(', ').sort().join(', ');
-      assert.equal(said, isPlain ? undefined : voters.join(', '), where);
-      listed.add(said);
-    }
+    for (const settings of [{ picture: 'membership' }, { follow: true }] as Moment<unknown>['settings'][])
+      for (const { state, labels, where } of framesOf(1, changes, settings)) {
+        const voters = votersByLog(state);
+        const isPlain = [...state.members].every(([id, { up }]) => up && voters.includes(id));
+        const label = labels.find(({ id }) => id === 'voters');
+        const said = label?.text.replace('May vote: ', '').split(', ').sort().join(', ');
+        assert.equal(said, isPlain && 'follow' in settings ? undefined : voters.join(', '), where);
+        listed.add(said);
+      }
     for (const voters of ['n1, n2, n3', 'n1, n2, n3, n4', 'n1, n2, n4']) assert.ok(listed.has(voters));
-    for (const { labels } of framesOf(1, changes, 'voters')) assert.ok(labels.every(({ id }) => id !== 'voters'));
+    for (const { labels } of framesOf(1, changes, { picture: 'membership', hide: 'voters' }))
+      assert.ok(labels.every(({ id }) => id !== 'voters'));
   });
 
   it('shows a cross, and names who says no, exactly while a candidate has received a refusal', () => {
     let shown = 0;
-    for (const { state, arrived, labels, solids, where } of troubledFrames())
+    for (const { state, arrived, labels, solids, where } of troubledFrames('writes'))
       for (const [id, member] of state.members) {
         const isCandidate = member.up && member.node.volatile.role === 'candidate';
         const refusers = isCandidate ? [...repliesTo(member, arrived, false)] : [];
@@ -154,7 +160,7 @@ describe('a close view of a Raft cluster', () => {
 
   it('gives a candidate a tick for its own vote and each one received, and a cross for each refusal', () => {
     let crosses = 0;
-    for (const { state, arrived, solids, where } of troubledFrames('logs'))
+    for (const { state, arrived, solids, where } of troubledFrames('election'))
       for (const [id, member] of state.members) {
         if (!member.up || member.node.volatile.role !== 'candidate') continue;
         const count = (kind: string): number => solids.filter((each) => each.id.startsWith(`${id}/${kind}-`)).length;
@@ -167,7 +173,7 @@ describe('a close view of a Raft cluster', () => {
 
   it('crosses out only a command that the server held, no longer holds, and that nobody has committed', () => {
     let shown = 0;
-    for (const { state, held, solids, where } of troubledFrames())
+    for (const { state, held, solids, where } of troubledFrames('terms'))
       for (const { node, text } of solids.filter(({ id }) => id.endsWith('/discarded'))) {
         const entries = [...held.get(node!)!.values()].filter(({ command }) => command === text);
         const isGone = ({ index, term }: LogEntry): boolean =>

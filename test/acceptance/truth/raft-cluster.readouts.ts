@@ -3,7 +3,7 @@ import type { ClusterState, Member, Message } from '../../../src/models/raft-clu
 import type { Membership } from '../../../src/models/raft-cluster/membership-state.ts';
 import type { Oracle, Seen, Step } from './oracle.ts';
 import { StaleReads } from './stale-reads.ts';
-import { is, isWithin, percentileMs, Tally } from './tally.ts';
+import { is, percentileMs } from './tally.ts';
 
 interface Request {
   readonly op: string;
@@ -35,35 +35,12 @@ export interface Totals {
   readonly open: Map<number, Request>;
   readonly writes: { failed: number; unknown: number; readonly latenciesUs: number[] };
   reads: number;
-  readMode: string;
-  history: StaleReads;
-  /** Requests sent before this time are not in `history`. */
-  historySinceUs: number;
-  /** By key, the writes in `history`, and those of them that may still take effect. */
-  written: Tally;
-  unsettled: Tally;
-  /** The keys of which the diagram may have forgotten a write without knowing that it was overwritten. */
-  crowded: Set<string>;
-  staleReads: number;
-  /** The stale reads that the diagram's bounded check may miss. */
-  missable: number;
+  readonly history: StaleReads;
 }
-
-/** The number of writes to a key from which the check, which remembers 48, may forget one. */
-const CROWD = 40;
-
-const beginHistory = (readMode: string, historySinceUs: number) => ({
-  readMode,
-  history: new StaleReads(),
-  historySinceUs,
-  written: new Tally(),
-  unsettled: new Tally(),
-  crowded: new Set<string>(),
-});
 
 type Sight = Seen<ClusterState, { readonly totals: Totals }>;
 
-export const beginTotals = ({ config }: ClusterState): Totals => ({
+export const beginTotals = (): Totals => ({
   leading: new Map(),
   elections: [],
   campaigns: new Map(),
@@ -75,9 +52,7 @@ export const beginTotals = ({ config }: ClusterState): Totals => ({
   open: new Map(),
   writes: { failed: 0, unknown: 0, latenciesUs: [] },
   reads: 0,
-  ...beginHistory(config.reads, 0),
-  staleReads: 0,
-  missable: 0,
+  history: new StaleReads(),
 });
 
 function noteServers(totals: Totals, { state, events, action }: Step<ClusterState>): void {
@@ -119,7 +94,6 @@ function noteServers(totals: Totals, { state, events, action }: Step<ClusterStat
 /** An event says only that a request has ended. The reply that arrived with it, if any, says how. */
 function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Step<ClusterState>): void {
   const { open, writes } = totals;
-  if (state.config.reads !== totals.readMode) Object.assign(totals, beginHistory(state.config.reads, nowUs));
   for (const message of sent as readonly Message[]) {
     if (message.from !== 'c1' && message.to !== 'c1') totals.messages += 1;
     if (message.kind !== 'client-request' || open.has(message.request)) continue;
@@ -128,9 +102,6 @@ function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Ste
     const [key = '', value] = command.split('=');
     if (op !== 'write' || value === undefined) continue;
     totals.history.begin(request, key, value, nowUs);
-    totals.written.add(key);
-    totals.unsettled.add(key);
-    if ((totals.historySinceUs > 0 ? totals.written : totals.unsettled).of(key) >= CROWD) totals.crowded.add(key);
   }
   const ended = events.find(({ type }) => type === 'raft.client');
   if (ended === undefined) return;
@@ -138,8 +109,6 @@ function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Ste
   const id = reply?.request ?? [...open.keys()].find((request) => !state.client.outstanding.has(request));
   const request = open.get(id ?? -1);
   open.delete(id ?? -1);
-  if (reply && request?.op === 'write' && request.command.includes('='))
-    totals.unsettled.add(request.command.split('=')[0]!, -1);
   if (request === undefined) writes.failed += Number(ended.data['op'] === 'write');
   else if (reply?.ok !== true) writes[reply ? 'failed' : 'unknown'] += Number(request.op === 'write');
   else if (request.op === 'write') {
@@ -149,9 +118,7 @@ function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Ste
     totals.reads += 1;
     const { command: key, sentUs } = request;
     const source = reply.held?.request || null;
-    if (sentUs < totals.historySinceUs || !totals.history.read(key, source, sentUs, nowUs)) return;
-    totals.staleReads += 1;
-    if (totals.crowded.has(key) || (source === null && totals.historySinceUs > 0)) totals.missable += 1;
+    totals.history.read(key, source, sentUs, nowUs);
   }
 }
 
@@ -223,14 +190,7 @@ export const readouts: NonNullable<Oracle<ClusterState, { readonly totals: Total
   writesAcknowledged: is(({ ledger }) => ledger.totals.writes.latenciesUs.length),
   writesFailed: is(({ ledger }) => ledger.totals.writes.failed),
   writesUnknown: is(({ ledger }) => ledger.totals.writes.unknown),
-  readsStale: (
-    value,
-    {
-      ledger: {
-        totals: { reads, staleReads, missable },
-      },
-    },
-  ) => (reads === 0 ? value === null : isWithin(value, staleReads - missable, staleReads)),
+  readsStale: is(({ ledger: { totals } }) => (totals.reads === 0 ? null : totals.history.count)),
   messagesPerEntry: is(({ ledger: { totals } }) =>
     totals.committed === 0 ? null : totals.messages / totals.committed,
   ),

@@ -59,6 +59,8 @@ const alone: Checked = (_, seen) =>
     chief(seen).degraded ||
     seen.state.config.acks === 0 ||
     seen.state.config.standbys?.count === 0);
+const waits: Checked = (_, seen) =>
+  leads(seen) && !chief(seen).degraded && (seen.state.config.acks ?? Number(seen.state.config.mode !== 'async')) > 0;
 const named: Checked = ({ name }, { state }) => state.primary === name;
 const most: Checked = ({ name }, seen) => {
   const heir = seen.state.servers.get(String(name))!;
@@ -286,6 +288,24 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.note.cascade-stops': (_, { state }) =>
       !state.servers.get('r1')!.up && state.servers.get('r3')!.upstream === 'r1',
     'replication.note.followed': (_, { state }) => state.servers.get('r3')!.upstream === state.primary,
+    'replication.note.confirms-first': alone,
+    'replication.note.copies-first': waits,
+    'replication.note.only-server': (_, seen) => servers(seen).length === 1,
+    'replication.note.cut-off': (_, seen) =>
+      !whole(seen) && followers(seen).every((server) => !runs(server) || !reached(seen, server)),
+    'replication.note.primary-down': (_, seen) => !chief(seen).up,
+    'replication.note.lost-write': (_, { ledger }) => ledger.lost > 0,
+    'replication.note.nothing-lost': (_, { ledger }) => ledger.heir !== null && ledger.lost === 0,
+    'replication.note.follows': (_, seen) => standbys(seen).some((server) => server.id === 'p1' && runs(server)),
+    'replication.note.stale-read': (_, { ledger }) => ledger.totals.staleReads > 0,
+    'replication.note.round-trip': both(waits, (_, seen) => risk(seen) === 0),
+    'replication.note.must-wait': both(waits, (_, seen) => followers(seen).some(({ up }) => !up)),
+    'replication.note.other-answers': both(
+      waits,
+      (_, seen) =>
+        followers(seen).some(({ up }) => !up) &&
+        followers(seen).some((server) => runs(server) && reached(seen, server)),
+    ),
   },
   verdicts: {
     'one-primary': (seen) => servers(seen).filter(({ up, role }) => up && role === 'primary').length > 1,

@@ -181,6 +181,12 @@ export const peersOracle: Oracle<PeerState, PeersLedger> = {
     'replication.note.repaired': isUp('r3', true),
     'replication.note.hint': (_, seen) => !runs(of(seen, 'r3')),
     'replication.note.handed-over': isUp('r3', true),
+    'replication.note.concurrent': (_, seen) => new Set(all(seen).flatMap((peer) => valuesOn(peer, 'x'))).size > 1,
+    'replication.note.no-leader': mode('leaderless'),
+    'replication.note.quorum-left': (_, seen) =>
+      all(seen).some(({ up }) => !up) && all(seen).filter(runs).length >= seen.state.config.writeQuorum,
+    'replication.note.no-quorum': (_, seen) => all(seen).filter(runs).length < seen.state.config.writeQuorum,
+    'replication.note.replica-back': (_, seen) => all(seen).every(runs),
   },
   readouts: { ...readouts, lostInAll: isLossCount, writesConfirmed: is(({ ledger }) => ledger.confirmed.size) },
   actions: ({ peers }) => [

@@ -4,6 +4,7 @@ import { drawFault, pick } from '../../../src/models/kernel/testing.ts';
 import { playScript } from './verify.ts';
 import type { Script } from './oracle.ts';
 import { loadOracle } from './oracles.ts';
+import { answersOf } from './following.ts';
 
 export type Timed = Script['actions'][number];
 
@@ -26,7 +27,7 @@ export async function play<State>(slug: string, script: Script, seed = 1) {
     state: moment.state as State,
     sentence: `${strong} ${rest}`,
     readouts: concept.readouts(moment),
-    answers: concept.following?.answers?.(moment) ?? [],
+    answers: answersOf(concept, moment),
   };
 }
 

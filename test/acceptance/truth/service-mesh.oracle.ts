@@ -199,6 +199,26 @@ const captions: { readonly [key: string]: Says } = {
   'no-sidecars': (_, { state }) => state.config.mode === 'ambient' && !state.proxies.has('h1'),
   'tunnel-gone': (_, seen) => [...seen.state.hosts.keys()].some((id) => !tunnelOf(seen, id).up),
   'tunnel-back': (_, seen) => [...seen.state.hosts.keys()].every((id) => tunnelOf(seen, id).policy !== null),
+  proxied: (_, seen) => policies(seen).length === proxies(seen).length,
+  sidecars: (_, { state }) => [...state.hosts.keys()].every((id) => state.proxies.has(id)),
+  'host-fails': ({ host: id }, seen) => failing(seen).includes(host(seen, id)),
+  'host-retried': ({ host: id }, seen) =>
+    failing(seen).includes(host(seen, id)) &&
+    helpers(seen, id).length > 0 &&
+    everywhere(seen, ({ retries }) => retries > 0),
+  'host-ejected': ({ host: id }, { ledger }) => ledger.ejections.some((each) => each.host === id),
+  'circuit-opens': (_, seen) =>
+    proxies(seen).some(({ clusters }) => [...clusters.values()].some(({ circuit }) => circuit.state !== 'closed')),
+  'host-repaired': ({ host: id }, seen) => host(seen, id).up && host(seen, id).failing === null,
+  anyone: (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'off'),
+  certificates: (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'strict'),
+  'no-entry': (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'strict'),
+  configures: (_, { state }) => state.plane.up,
+  'new-rules': (_, { ledger }) => ledger.configVersion > 1,
+  'left-behind': (_, { ledger }) => [...ledger.proxies.values()].some(({ version }) => version < ledger.configVersion),
+  contained: (_, seen) =>
+    failing(seen).some(({ version }) => version === 'v2') &&
+    everywhere(seen, (policy) => close(10, share(policy, 'v2'))),
 };
 
 const events: { readonly [key: string]: Says } = {

@@ -111,6 +111,11 @@ const probed = 'replicas=2 health-interval=200ms health-timeout=100ms';
 /** Scripted setups for statements that random systems rarely produce, so that every condition is exercised. */
 const rare: readonly (Setup & { readonly hide?: string })[] = [
   { flow: short, parts: { users: 'rate=5' }, actions: [at(1, 'scale', 'api', { replicas: 1 })] },
+  {
+    flow: 'users > api, search; api > db, redis, stripe',
+    parts: { users: 'rate=40 needs=api sometimes=search', api: 'needs=db sometimes=stripe' },
+    actions: [at(1, 'crash', 'stripe'), at(2, 'crash', 'search')],
+  },
   { parts: { users: 'rate=20', api: 'errors=10%' }, hide: 'rates workers' },
   { flow: 'users > db', parts: { users: 'rate=100', db: 'replicas=3 workers=1 time=20ms balance=range' } },
   { flow: short, parts: { users: 'rate=100', api: 'replicas=1 workers=1 order=lifo' } },
@@ -153,6 +158,23 @@ const rare: readonly (Setup & { readonly hide?: string })[] = [
     ],
   },
   { flow: short, parts: { users: 'rate=20', api: 'slow-share=5% slow-time=100ms' } },
+  {
+    flow: 'flowchart LR\n users --> api[Library App] --> loans; api -->|event| fines',
+    parts: { users: 'rate=10' },
+    actions: [at(0, 'crash', 'fines')],
+  },
+  { flow: 'users > api > redis, db', parts: { users: 'rate=20', redis: 'keys=50' } },
+  {
+    flow: 'users > api > redis, db',
+    parts: { users: 'rate=20' },
+    actions: [at(0, 'crash', 'redis'), at(1, 'recover'), at(1, 'crash', 'db')],
+  },
+  {
+    parts: { users: 'rate=20', api: 'workers=99', postgres: 'workers=99', 'api > postgres': 'timeout=1s' },
+    actions: [at(0.5, 'slow', 'postgres', { factor: 900 })],
+  },
+  { flow: short, parts: { users: 'rate=20' }, actions: [at(0.5, 'cut', 'api-1')] },
+  { flow: short, parts: { users: 'rate=20', 'users > api': 'loss=30%' } },
   { flow: 'users > stripe', parts: { users: 'rate=30', stripe: 'limit=10' } },
   { flow: 'users > db', parts: { users: 'rate=100', db: 'replicas=3 workers=1 time=15ms writes=90% lag=1s' } },
   { flow: 'users > db', parts: { users: 'rate=20', db: 'replicas=3 balance=hash' }, actions: [at(0, 'crash', 'db-1')] },
@@ -186,9 +208,12 @@ const rare: readonly (Setup & { readonly hide?: string })[] = [
 describe('the system audit', () => {
   it('has a condition for every sentence, label, event and verdict, and no unused conditions', () => {
     const statements = Object.entries({ ...firstWords, ...liveWords, ...panelWords }).flatMap(([id, text]) => {
-      const key = id.replace('system.', '');
+      const key = id.replace(/^system\.(?:plain\.)?/, '');
       const isLive = id in liveWords && !key.startsWith('error.');
-      return /^(?:mark|say|verdict|note)\.|^subtitle/.test(key) || (isLive && text.endsWith('.')) ? key : [];
+      return /^(?:mark|say|verdict|note)\.|^subtitle|^fact\.(?!backlog|undelivered)/.test(key) ||
+        (isLive && text.endsWith('.'))
+        ? key
+        : [];
     });
     const checked = [...claims, ...Object.keys(notes).map((key) => `note.${key}`)];
     assert.deepEqual(

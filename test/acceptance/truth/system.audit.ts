@@ -1,6 +1,5 @@
 /** Runs a system and checks everything that it shows against its raw log. */
-import { drawFaults } from '../../../src/elements/system/faults.picture.ts';
-import { layoutOf } from '../../../src/elements/system/layout.ts';
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
 import type { Action } from '../../../src/models/kernel/model.ts';
 import { Stream } from '../../../src/models/kernel/random.ts';
@@ -8,7 +7,7 @@ import { pick } from '../../../src/models/kernel/testing.ts';
 import { run } from '../../../src/models/system/testing/systems.ts';
 import type { SystemState } from '../../../src/models/system/state.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
-import type { Moment, Readouts, SettingValues } from '../../../src/story/concept.ts';
+import type { Fact, Moment, Readouts, SettingValues } from '../../../src/story/concept.ts';
 import type { PhraseValues, Translate } from '../../../src/story/text/strings.ts';
 import type { Claim } from './system.claims.ts';
 import { claimsInTurn, sentenceClaims } from './system.claims.ts';
@@ -21,9 +20,12 @@ import { drawAction, drawSystem } from './system.schema.ts';
 export type Subject = Pick<typeof concept, 'readouts' | 'sentence' | 'facts'>;
 type Said = readonly [key: string, values: PhraseValues];
 
-/** Translates each text to its id and values as JSON, so that it can be parsed back. */
+/**
+ * Translates each text to its id and values as JSON, so that it can be parsed back. A wording without its figure gets
+ * the same values, and must meet the same condition.
+ */
 const text: Translate = Object.assign(
-  (key: string, values: PhraseValues = {}) => JSON.stringify([key.replace('system.', ''), values]),
+  (key: string, values: PhraseValues = {}) => JSON.stringify([key.replace(/^system\.(?:plain\.)?/, ''), values]),
   { tag: 'en', words: 'en', comma: ', ' },
 );
 const read = (texts: string): Said[] => JSON.parse(`[${texts.trim().replaceAll('] [', '],[')}]`) as Said[];
@@ -86,6 +88,9 @@ export class Audit {
     for (const { message } of concept.verdicts!(moment))
       for (const [key, values] of read(message))
         this.#verify(key, values, verdictClaims[key.replace('verdict.', '')], evidence);
+    const [{ value }] = this.#subject.facts(moment) as [Fact];
+    for (const [key] of value.includes('fact.') ? read(value) : [])
+      this.#verify(key, {}, sentenceClaims[key], evidence);
     this.#checkLabels(moment, evidence);
     this.#checkConsumers(moment, said, evidence);
     this.#checkFaults(said, evidence);
@@ -110,7 +115,7 @@ export class Audit {
     const events = this.simulation.takeEvents();
     this.#log.update(this.simulation.nowUs, events, hasActed);
     for (const event of events.filter(({ type }) => type.startsWith('system.')))
-      for (const [key, values] of read(concept.events.get(event.type)!.say!(event, text, String)))
+      for (const [key, values] of read(concept.events.get(event.type)!.say!(event, text, String, this.#settings)))
         this.#verify(key, values, eventClaims[key.replace('say.', '')], this.#evidence());
   }
 
@@ -146,8 +151,8 @@ export class Audit {
 
   #checkLabels(moment: Moment<SystemState>, evidence: Evidence): void {
     const builder = new PictureBuilder();
-    drawFaults(moment, layoutOf(moment), builder);
-    for (const label of builder.picture().labels) {
+    drawMarks(concept, moment, builder);
+    for (const label of builder.picture().labels.filter(({ id }) => /\/(?:fault|lost)$/.test(id))) {
       const [name = '', from] = label.id.split('/')[0]!.split('>').reverse();
       for (const [key, values] of read(label.text))
         this.#verify(key, { ...values, name, ...(from && { from }) }, sentenceClaims[key], evidence);

@@ -205,10 +205,44 @@ const isAtLimit: Claim = (_, e) =>
 const isSending = ({ state }: Evidence): boolean =>
   state.config.nodes.some(({ rate, users }, at) => (rate + users) * state.nodes[at]!.surge > 0);
 
+const hasFailures: Claim = (_, e) =>
+  e.requests().some(({ ended, isAnswered }) => isSince(ended, e.longUs) && !isAnswered);
+
+const clientsIn = ({ clients }: PhraseValues, e: Evidence): number[] =>
+  String(clients)
+    .split(', ')
+    .map((id) => e.at(id));
+
+function mayCall(caller: number, callee: unknown, e: Evidence): boolean {
+  const reached = new Set([caller]);
+  for (const part of reached) for (const { from, to } of e.state.config.links) if (from === part) reached.add(to);
+  return reached.has(e.at(callee));
+}
+
+/** No request that the clients have sent since the part went down was answered. */
+export const stopsClients: Claim = (values, e) => {
+  const crashes = e.replicas(values['name']).map(({ id }) => e.last('system.kill fault.crash', id)?.timeUs ?? 0);
+  const sinceUs = Math.max(e.log.changedUs, ...crashes);
+  const clients = clientsIn(values, e);
+  return (
+    isDown(values, e) &&
+    !e.requests().some(({ node, asked, isAnswered }) => clients.includes(node) && asked.atUs > sinceUs && isAnswered)
+  );
+};
+
 /** Keyed by message id, without the `system.` prefix. */
 export const sentenceClaims: Readonly<Record<string, Claim>> = {
   down: isDown,
   'down-rest': isDown,
+  'effect-all': stopsClients,
+  'effect-some': (values, e) => isDown(values, e) && clientsIn(values, e).every((at) => mayCall(at, values['name'], e)),
+  // The analysis has its own test against every reading.
+  'effect-unknown': ({ name }, e) => e.faultyParts().includes(String(name)),
+  'fact.unknown': (_, e) => e.faultyParts().length > 0,
+  'fact.succeed': (values, e) => sentenceClaims['steady']!(values, e),
+  'fact.wait': (_, e) => e.openAges().length > 0 || e.state.config.nodes.some(({ id }) => e.waiting(id) > 0),
+  'fact.some-fail': hasFailures,
+  'fact.fail': hasFailures,
   'down-part': counts(({ up, life }) => !up && !(life?.cause === null && /booting|connecting/.test(life.phase))),
   'down-part-rest': ({ name, count }, e) =>
     e.replicas(name).filter(isInRotation).length === count &&
@@ -416,7 +450,7 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
       rate,
       sum([...state.config.nodes.entries()], ([at, node]) => node.rate * state.nodes[at]!.surge),
     ),
-  'subtitle-assumed': (values, e) => sentenceClaims['subtitle']!(values, e),
+  'subtitle-assumed': (_, e) => e.clients.length > 0,
   'subtitle-users': ({ parts, users }, { state }) =>
     state.config.nodes.length === parts &&
     users === sum([...state.config.nodes.entries()], ([at, node]) => Math.round(node.users * state.nodes[at]!.surge)),

@@ -1,4 +1,5 @@
 /** Random fleets under random faults, and how they are displayed. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { runSwarm } from '../../../src/models/system/fleet/swarm.ts';
 import { fleetProblems } from '../../../src/models/system/fleet/validation.ts';
 import { systemOf } from '../../../src/elements/system/description.ts';
@@ -22,7 +23,7 @@ describe('the keys of a lost shard', () => {
   const after = (api: string, ...actions: ReturnType<typeof at>[]) =>
     momentAt(3, {
       flow: 'users > api',
-      parts: { api: `replicas=4 workers=1 time=25ms balance=range skew=0 ${api}`, users: 'rate=120' },
+      parts: { api: `replicas=4 workers=1 time=25ms balance=range keys=5000 skew=0 ${api}`, users: 'rate=120' },
       actions,
     });
   const percent = (...setup: Parameters<typeof after>): number | null => {
@@ -47,7 +48,7 @@ describe('the keys of a lost shard', () => {
     const moment = after('', crash);
     assert.match(concept.sentence(moment).rest, /Shard 1 of api owns the keys for 50%/);
     const builder = new PictureBuilder();
-    concept.draw(moment, builder);
+    drawMarks(concept, moment as never, builder);
     const bars = builder.picture().paints.filter(({ id }) => id.startsWith('api/fleet/shard-'));
     assert.deepEqual(
       bars.map(({ tone }) => tone),
@@ -69,7 +70,7 @@ describe('the status sentence', () => {
     ],
     'a dead replica that is still in rotation': [
       { parts: { api: 'health-interval=10s' }, actions: [crash('api-1')] },
-      /^\d+% of the requests fail\. api keeps 1 dead replica in rotation until health checks notice\.$/,
+      /^Requests are failing\. api keeps 1 dead replica in rotation until health checks notice\.$/,
     ],
     'a dead consumer and its backlog': [
       { ...consumers, actions: [crash('worker-1')] },
@@ -127,7 +128,7 @@ it("draws each replica's status, the hot shard and contention", () => {
     at(3.1, 'crash', 'api-3'),
     at(3.9, 'crash', 'api-5'),
   ];
-  concept.draw(momentAt(4, { parts, actions }), builder);
+  drawMarks(concept, momentAt(4, { parts, actions }) as never, builder);
   const tones = new Map(builder.picture().paints.map(({ id, tone }) => [id, tone]));
   for (const lamp of ['0/starting', '1/impaired', '2/cross1', '3/ready', '4/unnoticed'])
     assert.ok(tones.has(`api/fleet/replica-${lamp}`), lamp);

@@ -1,4 +1,5 @@
 /** Interactions between mechanisms, which must have the same results as in real systems. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { Timeline } from '../../../src/models/kernel/timeline.ts';
 import { balances } from '../../../src/models/system/config.ts';
 import { concept } from '../../../src/elements/system/system.concept.ts';
@@ -236,7 +237,7 @@ describe('a queue', () => {
     it(`does not look healthy when its consumer ${death}`, () => {
       const { says, moment } = look(5, flow, {}, action);
       const builder = new PictureBuilder();
-      concept.draw(moment, builder);
+      drawMarks(concept, moment as never, builder);
       assert.match(says, sentence);
       assert.equal(concept.facts(moment)[1]!.label, fact);
       assert.match(builder.picture().labels.find(({ id }) => id === 'sqs/fault')!.text, /^Oldest [\d.]+ s$/);
@@ -367,24 +368,32 @@ describe('a sentence', () => {
   });
 
   it('does not round a rare failure up to 1%', () => {
-    const { says } = look(3, short, { users: 'rate=5000', api: 'workers=100 errors=0.05%' });
+    const { says } = look(3, short, { users: 'rate=5000', api: 'workers=100 time=20ms errors=0.05%' });
     assert.match(says, /^0\.0\d% of the requests fail\. api answers 0\.0\d%/);
   });
 
   it('names the CPU-bound part as the busiest', () => {
-    const { says, read } = look(6, deep, { users: 'rate=80', api: 'workers=100 cores=1' });
+    const { says, read } = look(6, deep, { users: 'rate=80', api: 'workers=100 time=20ms cores=1', db: 'time=10ms' });
     assert.match(says, new RegExp(`api is the busiest part, at ${Math.round(100 * read('cpu.api'))}%`));
   });
 
   it('names no busiest part when a mean hides a hot shard', () => {
-    assert.ok(!/busiest/.test(look(4, deep, { users: 'rate=80', db: 'replicas=8 workers=1 balance=range' }).says));
+    assert.ok(
+      !/busiest/.test(
+        look(4, deep, {
+          users: 'rate=80',
+          api: 'time=20ms workers=4',
+          db: 'replicas=8 workers=1 time=10ms keys=5000 balance=range',
+        }).says,
+      ),
+    );
   });
 
   it('reports a shed share within two points of the readout', () => {
     const parts = {
       users: 'rate=300',
       admins: 'rate=200',
-      api: 'queue=12 shed=codel shed-target=8ms',
+      api: 'workers=4 time=20ms queue=12 shed=codel shed-target=8ms',
       'admins > api': 'priority=high',
     };
     const { says, read } = look(6, 'users > api; admins > api', parts);

@@ -17,7 +17,7 @@ export type Says = Claim<SystemState, Ledger>;
 
 export const beginLedger = (state: SystemState): Ledger => ({ log: new RequestLog(state), claim: claimsInTurn() });
 
-const evidenceOf = ({ state, nowUs, ledger }: Sight): Evidence => new Evidence(state, nowUs, ledger.log);
+export const evidenceOf = ({ state, nowUs, ledger }: Sight): Evidence => new Evidence(state, nowUs, ledger.log);
 
 export const nodeAt = ({ state }: Sight, name: string): Node | undefined => state.nodes[partFor(state, name)];
 export const configAt = ({ state }: Sight, name: string): NodeConfig | undefined =>

@@ -207,7 +207,8 @@ export class RequestLog {
     else if (logged.started) logged.worked ??= { ...this.#now, part };
     if (part.kind !== 'clients') return;
     if (!known) this.requests.set(job.id, { node: job.node, asked: this.#now, calls: [], steps: [] });
-    this.requests.get(job.id)!.steps[job.step] ??= links;
+    // A new request is at step 0 even if it goes on to skip that step.
+    if (known || part.steps[0]?.share === undefined) this.requests.get(job.id)!.steps[job.step] ??= links;
   }
 
   #jobEnded({ id, node }: Job): void {
@@ -224,8 +225,10 @@ export class RequestLog {
       return policy !== undefined && (policy.kind === 'optional' || successes.length >= policy.fanOut);
     };
     request.ended = this.#now;
-    request.isAnswered = nodes[node]!.steps.every(({ choices }, step) =>
-      choices.every((options) => options.some((option) => isDone(option, step))),
+    request.isAnswered = nodes[node]!.steps.every(({ choices, share }, step) =>
+      choices.every(
+        (options) => (share !== undefined && !request.steps[step]) || options.some((option) => isDone(option, step)),
+      ),
     );
   }
 

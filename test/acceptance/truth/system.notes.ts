@@ -1,7 +1,20 @@
 /** Checks the captions of system scenarios against the actual state. */
 import type { LinkConfig } from '../../../src/models/system/config.ts';
-import { answered, configAt, failing, heldAt, isOpen, jobsAt, nodeAt, replicasAt, waitingAt } from './system.ledger.ts';
+import {
+  answered,
+  configAt,
+  failing,
+  heldAt,
+  isOpen,
+  jobsAt,
+  nodeAt,
+  replicasAt,
+  waitingAt,
+  evidenceOf,
+} from './system.ledger.ts';
 import type { Says, Sight } from './system.ledger.ts';
+import { sentenceClaims, stopsClients } from './system.claims.ts';
+import { isInRotation } from './system.evidence.ts';
 
 const linkAt = ({ state }: Sight, id: string): LinkConfig => state.config.links.find((each) => each.id === id)!;
 /** The clients' current request rate, per second. */
@@ -25,7 +38,24 @@ const slowShare = (calls: number, share: number): number => {
   return 1 - fast;
 };
 
+const isHerd: Says = (_, seen) =>
+  linkAt(seen, 'customers>db').backoffJitter === 'none' &&
+  (answered(seen, 'db', 10, ({ status }) => status === 503) ?? 0) > 0.5;
+
 export const notes: { readonly [key: string]: Says } = {
+  'all-up': (_, seen) =>
+    seen.state.config.nodes.every(({ id }) => replicasAt(seen, id).every(({ up }) => up)) && isFine(seen),
+  'crash-all': (values, seen) => stopsClients(values, evidenceOf(seen)),
+  'crash-some': (values, seen) => sentenceClaims['effect-some']!(values, evidenceOf(seen)),
+  'crash-none': (values, seen) => sentenceClaims['down']!(values, evidenceOf(seen)),
+  back: ({ name }, seen) => replicasAt(seen, String(name)).every(isInRotation),
+  'piled-up': (_, seen) => waitingAt(seen, 'db') > 0 && jobsAt(seen, 'db').some(({ id }) => !seen.state.calls.has(id)),
+  shedding: (_, seen) => configAt(seen, 'db')!.shed === 'codel',
+  shed: (_, seen) => waitingAt(seen, 'db') < 30 && (failing(seen, 2) ?? 0) < 0.15,
+  crowd: (_, { ledger: { log } }) =>
+    log.requests.size === 100 && new Set([...log.requests.values()].map(({ asked }) => asked.atUs)).size === 1,
+  'same-wait': isHerd,
+  wave: isHerd,
   morning: (_, seen) => hits(seen, 0.5) === true && configAt(seen, 'visits')!.kind === 'queue',
   lunch: (_, seen) => nodeAt(seen, 'shoppers')!.surge === 3,
   afternoon: (_, seen) => nodeAt(seen, 'shoppers')!.surge === 1 && (heldAt(seen, 'shop') ?? 0) < 0.75,

@@ -15,13 +15,15 @@ import { readoutTruths } from './system.readouts.ts';
 
 function named(prefix: string, claims: Readonly<Record<string, Claim>>): Record<string, Says> {
   return Object.fromEntries(
-    Object.keys(claims).map((key): [string, Says] => [
-      `system.${prefix}${key}`,
-      (values, { state, nowUs, ledger }) => {
-        const evidence = new Evidence(state, nowUs, ledger.log);
-        return prefix === '' ? ledger.claim(key, values, evidence) : claims[key]!(values, evidence);
-      },
-    ]),
+    Object.keys(claims).flatMap((key) =>
+      ['', 'plain.'].map((wording): [string, Says] => [
+        `system.${wording}${prefix}${key}`,
+        (values, { state, nowUs, ledger }) => {
+          const evidence = new Evidence(state, nowUs, ledger.log);
+          return prefix === '' ? ledger.claim(key, values, evidence) : claims[key]!(values, evidence);
+        },
+      ]),
+    ),
   );
 }
 

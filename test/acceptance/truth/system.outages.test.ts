@@ -1,4 +1,5 @@
 /** Numbers and sentences stay true when a system breaks. */
+import { drawMarks } from '../../../src/story/picture/picture-of.ts';
 import { nodeSolids } from '../../../src/scene/node-body.ts';
 import { PictureBuilder } from '../../../src/scene/picture.ts';
 import { assert } from '../../assert.ts';
@@ -148,7 +149,7 @@ describe('the status sentence of a system', () => {
     ],
     'the origin of errors': [
       5,
-      { flow: deep, parts: { postgres: 'errors=30%' } },
+      { flow: deep, parts: { users: 'rate=50', postgres: 'time=10ms errors=30%' } },
       /postgres answers \d+% of its calls with an error/,
     ],
     'an in-flight limit': [5, { parts: { 'api > postgres': 'in-flight=1' } }, /api to postgres.*in-flight limit of 1/],
@@ -164,13 +165,24 @@ describe('the status sentence of a system', () => {
     ],
     'the errors that outnumber a few overdue requests': [
       5,
-      { parts: { api: 'workers=50', postgres: 'errors=100%', 'api > postgres': 'loss=1%' } },
+      {
+        parts: {
+          users: 'rate=100',
+          api: 'time=20ms workers=50',
+          postgres: 'time=10ms errors=100%',
+          'api > postgres': 'loss=1%',
+        },
+      },
       /^100% of the requests fail.*postgres answers/,
     ],
     'the failures that outnumber a few rejections': [
       5,
       {
-        parts: { users: 'rate=200', api: 'queue=0', postgres: 'replicas=2 balance=range time=1ms' },
+        parts: {
+          users: 'rate=200',
+          api: 'time=20ms workers=4 queue=0',
+          postgres: 'replicas=2 keys=5000 balance=range time=1ms',
+        },
         actions: [at(1, 'crash', 'postgres-1')],
       },
       /^9\d% of the requests fail.*shard that is unavailable/,
@@ -263,7 +275,7 @@ describe('the picture of a system', () => {
   const flow = 'users > api > redis, postgres; api > kafka';
   const faultMarks = (setup: Setup): readonly [labels: readonly string[], signs: readonly unknown[]] => {
     const builder = new PictureBuilder();
-    concept.draw(momentAt(2, { flow, ...setup }), builder);
+    drawMarks(concept, momentAt(2, { flow, ...setup }) as never, builder);
     const { labels, nodes, solids } = builder.picture();
     return [
       labels.filter(({ id }) => id.endsWith('/fault')).map(({ text }) => text),

@@ -10,6 +10,7 @@ import { linkSpecs } from '../../../src/models/system/configuration/links.ts';
 import { nodeSettings } from '../../../src/models/system/configuration/settings.ts';
 import { kinds, linkKinds } from '../../../src/models/system/kinds.ts';
 import type { SystemState } from '../../../src/models/system/state.ts';
+import { listedActions } from '../../../src/story/action-spec.ts';
 
 type Specs = ReadonlyMap<string, SettingSpec>;
 type Attributes = Record<string, string>;
@@ -140,7 +141,7 @@ export function drawAction({ config, nodes }: SystemState, random: RandomStream)
     request: () => ({ args: { count: pick(random, [1, 40]) } }),
     set: () => (random.chance(0.6) ? change(part.id, nodeSettings(part.kind)) : change(link.id, linkSpecs)),
   };
-  const action = random.chance(0.3) ? 'set' : pick(random, concept.actions).action;
+  const action = random.chance(0.3) ? 'set' : pick(random, listedActions(concept.actions)).action;
   if (!drawers[action]) throw new Error(`random systems cannot draw the action ${action}`);
   return { action, ...drawers[action]() };
 }

@@ -218,6 +218,17 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.note.taken-over': both(first('t1', 'commit'), (_, seen) => isLed(seen)),
     'two-phase-commit.note.operator-aborts': (_, { ledger }) =>
       [...ledger.transactions.values()].some(({ byHand }) => [...byHand.values()].includes('abort')),
+    'two-phase-commit.note.unanimous': (_, seen) =>
+      [...seen.ledger.transactions.values()].every(
+        ({ decision, yes }) => decision !== 'commit' || yes.size === participants(seen).length,
+      ),
+    'two-phase-commit.note.down': ({ coordinator }, { state }) =>
+      state.coordinators.get(idOf(coordinator))?.up === false,
+    'two-phase-commit.note.blocked': (_, seen) => !isLed(seen) && waits(seen).some(({ locks }) => locks.size > 0),
+    'two-phase-commit.note.standby': (_, { state }) =>
+      [...state.coordinators.values()].slice(1).some(({ up, role }) => up && role === 'leader'),
+    'two-phase-commit.note.back': ({ coordinator }, seen) =>
+      isLed(seen) && seen.state.coordinators.get(idOf(coordinator))!.up,
     'two-phase-commit.note.not-atomic': (_, seen) => differ(seen),
   },
   verdicts: {

@@ -25,6 +25,8 @@ import { untrueLabel } from './labels.ts';
 import { readoutChecker } from './readouts.ts';
 import type { Sensitivity } from './readouts.ts';
 import { ungrouped } from './tally.ts';
+import { scenarioFor } from '../../../src/models/kernel/scenario.ts';
+import { noteAt, noteText } from '../../../src/story/text/scenario-captions.ts';
 
 export type AnyConcept = Concept<object, unknown>;
 export type AnyOracle = Oracle<unknown, unknown>;
@@ -64,6 +66,8 @@ export async function learnWords(concept: AnyConcept): Promise<AnyConcept> {
 }
 
 class Verifier {
+  /** The scenario with an author's story, and without. */
+  readonly tellings: readonly NonNullable<ReturnType<AnyConcept['scenarios']['get']>>[];
   readonly #concept: AnyConcept;
   readonly #oracle: AnyOracle;
   readonly #seed: number;
@@ -106,7 +110,9 @@ class Verifier {
     if (alone === undefined) writeSettings(settings, concept, oracle, this.#random);
     for (const [name, text] of Object.entries(script?.settings ?? {})) settings.writeText(name, text);
     resolveSettings(settings, concept);
-    this.#plan = (script?.actions ?? concept.scenarios.get(this.#scenario)?.actions ?? [])
+    const fitted = scenarioFor(concept, { settings: settings.values, scenario: this.#scenario });
+    this.tellings = fitted ? [fitted, { ...fitted, ...fitted.standalone }] : [];
+    this.#plan = (script?.actions ?? fitted?.actions ?? [])
       .filter(({ action }) => action !== 'pace')
       .sort((a, b) => a.timeMs - b.timeMs);
     const own = Object.keys(concept.settings).map((name) => `${name}=${String(settings.values[name])}`);
@@ -294,7 +300,7 @@ class Verifier {
     this.#checkCaption(moment);
     const untrue = untrueAnswer(this.#concept, this.#moment(this.#english), this.#arrived, this.#events);
     if (untrue) this.#fail(`answer to ${untrue.node}`, untrue.text, false);
-    const label = untrueLabel(this.#concept, this.#moment(this.#english));
+    const label = untrueLabel(this.#concept, this.#moment(this.#english), this.#events.length);
     if (label) this.#fail('label in flight', label, false);
     const seen = this.#seen();
     const told = new Set((this.#concept.verdicts?.(this.#moment(this.#english)) ?? []).map(({ verdict }) => verdict));
@@ -313,12 +319,8 @@ class Verifier {
   }
 
   #checkCaption(moment: Moment<unknown>): void {
-    const nowMs = this.#simulation.nowUs / 1000;
-    const note = this.#concept.scenarios
-      .get(this.#scenario)
-      ?.notes?.filter(({ fromMs, untilMs }) => fromMs <= nowMs && nowMs < untilMs)
-      .at(-1);
-    if (note !== undefined && this.#concept.captions?.[note.text]?.(moment) !== false) moment.text(note.text);
+    for (const note of new Set(this.tellings.map((each) => noteAt(each, this.#concept.captions, moment))))
+      if (note) noteText(note, moment);
   }
 
   #fail(of: string, said: string, why: boolean | string): never {
@@ -353,8 +355,11 @@ export const verifyRun = (
 
 /** Verifies an unmodified scenario to the end of its last caption. Returns the first false statement, or null. */
 export function verifyScenario(concept: AnyConcept, oracle: AnyOracle, scenario: string, seed: number): Untruth | null {
-  const untilMs = Math.max(0, ...(concept.scenarios.get(scenario)?.notes ?? []).map((note) => note.untilMs));
-  return untruthOf(() => new Verifier(concept, oracle, seed, { alone: scenario }).watch(untilMs, 250));
+  return untruthOf(() => {
+    const verifier = new Verifier(concept, oracle, seed, { alone: scenario });
+    const ends = verifier.tellings.flatMap(({ notes = [] }) => notes.map((note) => note.untilMs));
+    verifier.watch(Math.max(0, ...ends), 250);
+  });
 }
 
 /**

@@ -13,12 +13,50 @@ export const actions = {
 };
 
 export const layers = {
-  triangle:
-    'The three corners, their edges and the chosen pair. With `follow` and two replicas, only the corners. Then, or without this layer, the clients stand in front of the replicas.',
-  reach: 'The arcs and label that show how many replicas each one reaches.',
-  cause: 'The callout on a partition, which is drawn only without the triangle.',
+  triangle: 'The corners C, A and P, their edges and the chosen pair.',
+  reach: 'The arcs and caption that show how many replicas each one reaches.',
+  cause: 'The callout on a partition.',
   answers:
-    'What a `person` holds after an answer, if `cargo` has an `item`: the item after a write of 0, a bubble after a read of 0 or 1, or a sign after a refusal.',
+    'What a `person` holds after an answer about the `item` in `cargo`: the item after a write of 0, a bubble after a read of 0 or 1, or a sign after a refusal.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'The replicas and all their clients, inside the triangle of C, A and P.',
+    markup: '<ds-cap-theorem picture="whole" time="1400ms"></ds-cap-theorem>',
+  },
+  'single-copy': {
+    description: 'A store with no second copy fails when its one machine does.',
+    markup:
+      '<ds-cap-theorem picture="single-copy" replicas="1" scenario="none" read-rate="0" write-rate="0" time="700ms">\n  <ds-at time="0s" do="write n1 value=1"></ds-at>\n  <ds-at time="300ms" do="crash n1"></ds-at>\n  <ds-at time="400ms" do="read n1"></ds-at>\n</ds-cap-theorem>',
+  },
+  partition: {
+    description: 'A write does not reach the other side of a partition, where a replica falls behind.',
+    markup:
+      '<ds-cap-theorem picture="partition" replicas="2" choose="ap" scenario="none" read-rate="0" write-rate="0" time="660ms">\n  <ds-at time="0s" do="write n1 value=1"></ds-at>\n  <ds-at time="400ms" do="cut"></ds-at>\n  <ds-at time="500ms" do="write n2 value=2"></ds-at>\n</ds-cap-theorem>',
+  },
+  'stale-read': {
+    description: 'A replica that has missed a write answers with the old value.',
+    markup:
+      '<ds-cap-theorem picture="stale-read" replicas="2" choose="ap" scenario="none" read-rate="0" write-rate="0" time="1100ms">\n  <ds-at time="0s" do="write n1 value=1"></ds-at>\n  <ds-at time="400ms" do="cut"></ds-at>\n  <ds-at time="500ms" do="write n2 value=2"></ds-at>\n  <ds-at time="900ms" do="read n1"></ds-at>\n</ds-cap-theorem>',
+  },
+  quorums: {
+    description: 'How many replicas each side of a partition still reaches.',
+    markup: '<ds-cap-theorem picture="quorums" time="1400ms"></ds-cap-theorem>',
+  },
+  availability: {
+    description: 'Lamp A goes out, because a replica reaches too few others to answer.',
+    markup: '<ds-cap-theorem picture="availability" time="1400ms"></ds-cap-theorem>',
+  },
+  'trade-off': {
+    description: 'Which promise a partition breaks, beside the answers that the clients get.',
+    markup:
+      '<ds-cap-theorem picture="trade-off" replicas="2" scenario="none" read-rate="0" write-rate="0" time="1500ms">\n  <ds-at time="0s" do="write n1 value=1"></ds-at>\n  <ds-at time="400ms" do="cut"></ds-at>\n  <ds-at time="500ms" do="write n2 value=2"></ds-at>\n  <ds-at time="500ms" do="read n1"></ds-at>\n</ds-cap-theorem>',
+  },
+  responses: {
+    description: 'What each of the four clients was last told, inside the triangle.',
+    markup: '<ds-cap-theorem picture="responses" replicas="2" choose="ap" time="1400ms"></ds-cap-theorem>',
+  },
 };
 
 export const targets = 'A target is a replica (`n1`, …), `crashed` or `random`.';

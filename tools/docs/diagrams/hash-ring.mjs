@@ -11,12 +11,53 @@ export const actions = {
 };
 
 export const layers = {
-  ring: 'The ring. Without it, each server has its keys in front of it, and moved keys fly to a dashed box, in the colour of their old server.',
+  ring: 'The ring, with its arcs and tokens.',
   keys: 'The keys, and how many have moved so far.',
   direction: 'The position 0, and the arrows that point clockwise.',
   cause:
-    'Without the ring, for `modulo`: each server’s remainder and, with `follow`, the last key’s hash and remainder. On a cropped ring: the arcs that changed hands (the three longest are named), up to 16 keys at full size (faded if the last change did not move them) and, with `follow`, an arrow along the last lookup.',
-  shares: 'The height and percentage of each server’s rack.',
+    'Why a key belongs where it does: the remainders of `modulo`, the arrow along a lookup, and the arcs that changed hands.',
+  changes: 'The arcs that changed hands when a server last joined or left. The three longest are named.',
+  shares: 'The percentage on each server’s rack.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'The ring with its keys and lookups, and each server’s share, for any algorithm.',
+    markup: '<ds-hash-ring picture="whole" time="1500ms"></ds-hash-ring>',
+  },
+  tokens: {
+    description: 'How tokens divide the circle into arcs, and what share of it each server gets.',
+    markup: '<ds-hash-ring picture="tokens" scenario="none" vnodes="1" lookup-rate="0" time="1s"></ds-hash-ring>',
+  },
+  ownership: {
+    description: 'Which server owns each key. Up to 16 keys are drawn at full size.',
+    markup:
+      '<ds-hash-ring picture="ownership" scenario="none" servers="3" vnodes="2" keys="8" lookup-rate="0" time="1s"></ds-hash-ring>',
+  },
+  lookup: {
+    description: 'How a key finds its owner, starting from its hash.',
+    markup:
+      '<ds-hash-ring picture="lookup" scenario="none" vnodes="1" lookup-rate="0" time="2s"><ds-at time="0s" do="lookup key=cart:17"></ds-at></ds-hash-ring>',
+  },
+  rebalancing: {
+    description: 'Which arcs and keys change hands when a server joins or leaves.',
+    markup:
+      '<ds-hash-ring picture="rebalancing" scenario="none" servers="3" vnodes="1" keys="12" lookup-rate="0" time="4s"><ds-at time="1s" do="add at=0.3"></ds-at></ds-hash-ring>',
+  },
+  placement: {
+    description:
+      'The keys that each server holds. Those that had to move stand in a dashed box, in the colour of their old server.',
+    markup:
+      '<ds-hash-ring picture="placement" scenario="none" algorithm="modulo" servers="3" keys="12" time="4s"><ds-at time="1s" do="add"></ds-at></ds-hash-ring>',
+  },
+  remainder: {
+    description: 'How hash mod N picks a server, worked out for the latest key.',
+    markup: '<ds-hash-ring picture="remainder" algorithm="modulo" servers="3" time="1500ms"></ds-hash-ring>',
+  },
+  comparison: {
+    description: 'How many keys the same change moves with `algorithm` and with `compare`.',
+    markup: '<ds-hash-ring picture="comparison" scenario="server-joins" compare="modulo" time="5s"></ds-hash-ring>',
+  },
 };
 
 export const targets =

@@ -23,11 +23,49 @@ export const layers = {
   probes: 'Health probes and their results.',
   queues: 'Queued requests. With `routes`, requests take three colours in turn, one for each route.',
   slots: 'Requests in service.',
-  done: 'The requests that each backend answered while the quickest answered its last three or, at a crashed backend, the last three that failed. They need a cropped picture without `probes` and `slots`, in which single requests are slow enough to follow.',
+  done: 'The requests that each backend answered while the quickest answered its last three or, at a crashed backend, the last three that failed.',
   shares:
-    'How busy each backend is, as a percentage, if there is room. A cropped picture with up to three backends and four clients shows its share of the requests instead.',
-  algorithm:
-    'The name of the algorithm. A cropped picture says what round robin or least connections does instead, while no other setting affects the choice.',
+    'Each backend’s load as a percentage: how busy it is or, in the picture `shares`, its share of the recent requests.',
+  algorithm: 'The name of the algorithm, or the rule that it follows.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'Every client, balancer and backend, with the backends’ health, queues and slots.',
+    markup: '<ds-load-balancer picture="whole" time="3s"></ds-load-balancer>',
+  },
+  load: {
+    description: 'How many requests wait and are served at each backend, in a pool of any size.',
+    markup: '<ds-load-balancer picture="load" scenario="slow-backend" time="3750ms"></ds-load-balancer>',
+  },
+  requests: {
+    description: 'Which backend each request goes to and why, and which requests each has finished.',
+    markup:
+      '<ds-load-balancer picture="requests" scenario="none" backends="2" clients="1" capacity="1" request-rate="8" time="3s"><ds-at time="500ms" do="slow b2"></ds-at></ds-load-balancer>',
+  },
+  queues: {
+    description: 'How a queue grows at a backend that gets more than it can serve.',
+    markup:
+      '<ds-load-balancer picture="queues" scenario="slow-backend" backends="2" clients="1" time="2500ms"></ds-load-balancer>',
+  },
+  shares: {
+    description: 'How the algorithm and the weights divide the requests between the backends.',
+    markup:
+      '<ds-load-balancer picture="shares" scenario="none" backends="3" clients="1" algorithm="weighted-round-robin" weights="3 2 1" time="5s"></ds-load-balancer>',
+  },
+  'health-checks': {
+    description: 'How failed probes take a backend out of rotation, and good ones bring it back.',
+    markup: '<ds-load-balancer picture="health-checks" backends="3" clients="1" time="2750ms"></ds-load-balancer>',
+  },
+  failover: {
+    description: 'How the other backends take over the requests of one that has failed, and queue them.',
+    markup:
+      '<ds-load-balancer picture="failover" backends="3" clients="1" capacity="1" health-timeout="1s" request-rate="12" time="3s"></ds-load-balancer>',
+  },
+  rotation: {
+    description: 'Which backends get requests, in a pool of any size. A small pool also shows its health checks.',
+    markup: '<ds-load-balancer picture="rotation" scenario="intro" backends="5" time="4s"></ds-load-balancer>',
+  },
 };
 
 export const targets =

@@ -23,9 +23,69 @@ export const layers = {
   groups: 'The names of consumer groups.',
   replicas: 'Follower replicas, their traffic and whether they are in sync.',
   cursors: 'The bookmarks at committed offsets, and their labels.',
-  results: 'What a consumer has processed, where a queue or a single lane leaves room to show it.',
+  results: 'What a consumer has processed, in front of a lone log or queue.',
   cause:
-    'Why a record was skipped or repeated, or is being tried again, in a stream with one broker, one partition and one consumer for each of up to two groups. With `exactly-once`, one partition and one group: an outline around the last transaction’s results and bookmark.',
+    'Why a record of a lone log was skipped or repeated, or is being tried again, who took over from a crashed consumer, and the box around a transaction’s results and bookmark.',
+};
+
+const log = 'partitions="1" brokers="1"';
+
+export const pictures = {
+  whole: {
+    description: 'How records get from producers through brokers to every group of consumers.',
+    markup: '<ds-message-queue picture="whole" time="6s"></ds-message-queue>',
+  },
+  queue: {
+    description: 'Messages wait in a queue, and each goes to one consumer.',
+    markup:
+      '<ds-message-queue picture="queue" scenario="none" mode="queue" brokers="1" producers="1" groups="A:2" time="4s"></ds-message-queue>',
+  },
+  offsets: {
+    description: 'A log keeps its records, and a consumer’s offset says how far it has read and how far it lags.',
+    markup: `<ds-message-queue picture="offsets" scenario="none" ${log} producers="1" groups="A:1@earliest" process-time="600ms" time="12s"></ds-message-queue>`,
+  },
+  replay: {
+    description: 'Each group has its own offset, so one can read the log again without affecting the other.',
+    markup: `<ds-message-queue picture="replay" scenario="none" ${log} groups="A:1@earliest,B:1@earliest" produce-rate="0" time="6200ms">
+  <ds-at time="1s" do="produce; produce; produce"></ds-at>
+  <ds-at time="6s" do="seek-offset group=B offset=0"></ds-at>
+</ds-message-queue>`,
+  },
+  partitions: {
+    description: 'The consumers of a group share the partitions, and each partition has its own offset.',
+    markup: '<ds-message-queue picture="partitions" groups="A:3" time="6s"></ds-message-queue>',
+  },
+  lag: {
+    description: 'Which broker leads each of many partitions, and in which of them the first group is behind.',
+    markup:
+      '<ds-message-queue picture="lag" partitions="24" groups="A:3" produce-rate="20" time="10s"></ds-message-queue>',
+  },
+  delivery: {
+    description: 'A crash loses or repeats a record, depending on when its offset is committed.',
+    markup: `<ds-message-queue picture="delivery" scenario="none" ${log} groups="A:1@earliest" delivery="at-most-once" produce-rate="0" process-time="1s" time="5s">
+  <ds-at time="2s" do="produce; produce"></ds-at>
+  <ds-at time="4600ms" do="crash g1-1"></ds-at>
+</ds-message-queue>`,
+  },
+  transaction: {
+    description: 'A consumer saves its results and its offset in one transaction, so each record counts exactly once.',
+    markup: `<ds-message-queue picture="transaction" scenario="none" ${log} groups="A:1@earliest" delivery="exactly-once" produce-rate="0" time="8s">
+  <ds-at time="100ms" do="produce; produce"></ds-at>
+</ds-message-queue>`,
+  },
+  replicas: {
+    description: 'Followers copy the leader’s log, and consumers may read only up to the high watermark.',
+    markup:
+      '<ds-message-queue picture="replicas" partitions="1" groups="A:1" produce-rate="1" time="7250ms"></ds-message-queue>',
+  },
+  takeover: {
+    description: 'When a consumer crashes, another member of its group takes over its partition.',
+    markup: '<ds-message-queue picture="takeover" scenario="consumer-failover" time="15s"></ds-message-queue>',
+  },
+  redelivery: {
+    description: 'When a consumer crashes, the queue delivers its unacknowledged message to another.',
+    markup: '<ds-message-queue picture="redelivery" scenario="redelivery" time="2500ms"></ds-message-queue>',
+  },
 };
 
 export const targets =

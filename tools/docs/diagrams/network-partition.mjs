@@ -14,14 +14,50 @@ export const actions = {
 };
 
 export const layers = {
-  heartbeats:
-    'Heartbeats and, with `follow`, whom a node no longer hears. With `follow` and two nodes, only those of a primary are drawn.',
+  heartbeats: 'Heartbeats, and the labels that say whom a node no longer hears.',
   epochs: 'The epoch or fencing token of each primary.',
   clocks: 'Vector clocks.',
-  stamps:
-    'With `follow`, two nodes and `write-rate="0"`: once a conflict is settled, its two writes side by side, with their timestamps or vector clocks. One database under the kept write stands for both nodes. The run starts at 9:00:00.',
-  majority: 'With `follow`, three nodes and `policy="quorum"`: the votes that each side of a partition can gather.',
+  stamps: 'The timestamps or vector clocks on two writes that are compared. The run starts at 9:00:00.',
+  majority: 'The votes that each side of a partition can gather.',
   sides: 'The names of the sides.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'Every node with its role, epoch and vector clock, and the messages between them.',
+    markup: '<ds-network-partition picture="whole" time="4700ms"></ds-network-partition>',
+  },
+  primaries: {
+    description: 'Which nodes act as a primary, and which value each one holds.',
+    markup: '<ds-network-partition picture="primaries" time="4700ms"></ds-network-partition>',
+  },
+  'failure-detection': {
+    description: 'A replica stops hearing its primary, and cannot tell a partition from a crash.',
+    markup: '<ds-network-partition picture="failure-detection" nodes="2" time="2400ms"></ds-network-partition>',
+  },
+  'split-brain': {
+    description: 'Both sides take writes, and both clients are told that theirs is saved.',
+    markup: '<ds-network-partition picture="split-brain" nodes="2" time="5500ms"></ds-network-partition>',
+  },
+  'last-write-wins': {
+    description:
+      'After a split brain, the write with the later timestamp stays, and the other is lost. One database stands for both nodes.',
+    markup:
+      '<ds-network-partition picture="last-write-wins" nodes="2" resolve="lww" time="7200ms"></ds-network-partition>',
+  },
+  siblings: {
+    description: 'After a split brain, vector clocks show that neither write saw the other, so both stay.',
+    markup: '<ds-network-partition picture="siblings" nodes="2" time="7200ms"></ds-network-partition>',
+  },
+  fencing: {
+    description: 'A node has the other switched off before it acts alone.',
+    markup: '<ds-network-partition picture="fencing" nodes="2" policy="stonith" time="4s"></ds-network-partition>',
+  },
+  majority: {
+    description: 'Only the side with most of the votes has a primary.',
+    markup:
+      '<ds-network-partition picture="majority" nodes="3" policy="quorum" partition="1|2" time="5500ms"></ds-network-partition>',
+  },
 };
 
 export const targets =

@@ -13,15 +13,55 @@ export const actions = {
 
 export const layers = {
   logs: 'The lane of log lines.',
-  lines:
-    'The text of the latest log lines, which appears if logs are the only lane, or one of two when the services and the collector are hidden.',
+  lines: 'The text of the latest log lines.',
   metrics: 'The lane of measurements, the p95, its histogram and alerts.',
-  histogram: 'The histogram. Under the same conditions as `lines`, it fills its lane and has an axis.',
+  histogram: 'The histogram of latencies.',
   traces: 'The lane of traces and the waterfall.',
   waterfall: 'The spans of the followed trace, under the lane of traces.',
-  durations: 'A bar for each of the last two requests, which appears if all lanes and the collector are hidden.',
-  collector: 'The collector and the telemetry on its way there. Without it, the remaining lanes close up.',
+  durations: 'A bar for each of the last two requests.',
+  collector: 'The collector and the telemetry on its way there.',
   culprit: 'What gives the root cause away: its ring, its time, its outlined span and its log line.',
+};
+
+export const pictures = {
+  whole: {
+    description:
+      'Each request leaves logs, metrics and a trace, which a collector gathers and the trace’s id ties together.',
+    markup: '<ds-observability picture="whole" time="1200ms"></ds-observability>',
+  },
+  requests: {
+    description: 'From outside, you see how long each request takes, but not why.',
+    markup:
+      '<ds-observability picture="requests" services="shop,payment,stock" scenario="none" request-rate="0" time="1s"><ds-at time="0s" do="request"></ds-at><ds-at time="400ms" do="slow stock factor=12"></ds-at><ds-at time="420ms" do="request"></ds-at></ds-observability>',
+  },
+  metrics: {
+    description: 'A histogram counts quick and slow requests, and an alert fires when the p95 passes its threshold.',
+    markup: '<ds-observability picture="metrics" time="1500ms"></ds-observability>',
+  },
+  logs: {
+    description: 'Most log lines say that all is well, and the one that matters scrolls by among them.',
+    markup: '<ds-observability picture="logs" time="900ms"></ds-observability>',
+  },
+  traces: {
+    description: 'The spans of one trace show in which service a request spent its time.',
+    markup: '<ds-observability picture="traces" time="1200ms"></ds-observability>',
+  },
+  correlation: {
+    description: 'A search for the id of a slow trace finds the log line that gives the cause.',
+    markup: '<ds-observability picture="correlation" time="1200ms"></ds-observability>',
+  },
+  sampling: {
+    description: 'Sampling keeps some traces, and drops the rest.',
+    markup: '<ds-observability picture="sampling" sampling="0.25" scenario="none" time="1900ms"></ds-observability>',
+  },
+  diagnosis: {
+    description: 'The services and the signals in `focus`, with the root cause left for the reader to find.',
+    markup: '<ds-observability picture="diagnosis" focus="metrics" time="1200ms"></ds-observability>',
+  },
+  signals: {
+    description: 'A fault in one service, and how each signal in `focus` reveals it.',
+    markup: '<ds-observability picture="signals" scenario="intro" time="2500ms"></ds-observability>',
+  },
 };
 
 export const targets =

@@ -17,6 +17,25 @@ export const layers = {
   heartbeats: 'The rings around machines: a pulse for each heartbeat, and a dashed ring for a suspected crash.',
 };
 
+export const pictures = {
+  whole: {
+    description: 'One island of machines for each topic, with its name.',
+    markup: '<ds-overview picture="whole" time="20s"></ds-overview>',
+  },
+  failures: {
+    description: 'With enough machines, some are always down, and their neighbours notice the missing heartbeats.',
+    markup: '<ds-overview picture="failures" nodes="27" mttf="30s" time="20s"></ds-overview>',
+  },
+  shop: {
+    description: 'A shop that depends on one machine, in front of a system that outlives its failures.',
+    markup: '<ds-overview picture="shop" shop nodes="27" time="10s"></ds-overview>',
+  },
+  regions: {
+    description: 'The machines of each region, and how one request gets past a crash.',
+    markup: '<ds-overview picture="regions" scenario="fault-tolerance" time="1300ms"></ds-overview>',
+  },
+};
+
 export const targets =
   'A target is a machine (`n1`, …), `random`, `crashed` or `suspected`. With `shop`, the shop’s machine is `shop`: it can crash, recover, freeze and thaw.';
 

@@ -19,16 +19,57 @@ export const actions = {
 };
 
 export const layers = {
-  logs: 'The logs. Entries show their index. With `follow` and up to three servers, they show their command, or the term that they open, and a discarded command lies beside its server.',
-  terms: 'Term numbers and colours. Where logs show commands, also the entries that open a term.',
+  logs: 'Each server’s log, with the gaps that the leader has yet to fill.',
+  terms: 'Term numbers and colours, and the number on the entry that opens a term.',
   timers: 'Election timers.',
   heartbeats: 'AppendEntries without a command, and their replies.',
-  client: 'The client (`c1`), which is drawn only with `follow`.',
-  cause:
-    'The callout on a follower’s timer. It is drawn when `hide` or `follow` leaves up to three servers and no client.',
-  votes:
-    'The count of votes that `follow` adds to a candidate or new leader. Up to three servers also show a cross for a refusal and, without logs, a tick for each vote.',
-  voters: 'The list of voters. It is drawn with the client, while a server is down or has no vote.',
+  client: 'The client (`c1`), with its requests and the last answer.',
+  cause: 'The callout on a follower’s timer.',
+  votes: 'The votes and refusals that a candidate or a new leader has received.',
+  voters: 'The list of the servers that may vote.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'Every server with its timer, term and log, and all messages between servers.',
+    markup: '<ds-raft-cluster picture="whole" time="400ms"></ds-raft-cluster>',
+  },
+  election: {
+    description: 'A countdown runs out, and its server becomes the leader once a majority has voted for it.',
+    markup: '<ds-raft-cluster picture="election" nodes="3" time="190ms"></ds-raft-cluster>',
+  },
+  heartbeats: {
+    description: 'Each message from the leader refills a follower’s countdown, which prevents an election.',
+    markup: '<ds-raft-cluster picture="heartbeats" nodes="3" client-rate="0" time="246ms"></ds-raft-cluster>',
+  },
+  failover: {
+    description: 'Who leads a cluster of any size, and how a crashed leader is replaced.',
+    markup: '<ds-raft-cluster picture="failover" scenario="intro" time="1240ms"></ds-raft-cluster>',
+  },
+  logs: {
+    description: 'The leader copies numbered entries to its followers, so that every log grows in the same order.',
+    markup: '<ds-raft-cluster picture="logs" time="393ms"></ds-raft-cluster>',
+  },
+  writes: {
+    description: 'A client’s write goes to the leader, and is confirmed once a majority has it.',
+    markup: `<ds-raft-cluster picture="writes" nodes="3" client-rate="0" time="400ms">
+  <ds-at time="260ms" do="write command=x=1"></ds-at>
+</ds-raft-cluster>`,
+  },
+  terms: {
+    description: 'Each leader opens its term with an entry, and a newer term overrules an older one.',
+    markup: `<ds-raft-cluster picture="terms" nodes="3" scenario="none" client-rate="0" time="900ms">
+  <ds-at time="260ms" do="write command=x=1"></ds-at>
+  <ds-at time="400ms" do="cut leader"></ds-at>
+  <ds-at time="400ms" do="write command=x=2"></ds-at>
+</ds-raft-cluster>`,
+  },
+  membership: {
+    description: 'A majority is counted over the list of voters, whether they run or not.',
+    markup: `<ds-raft-cluster picture="membership" nodes="3" scenario="none" client-rate="0" time="400ms">
+  <ds-at time="300ms" do="crash follower"></ds-at>
+</ds-raft-cluster>`,
+  },
 };
 
 export const targets = 'A target is a server (`n1`, …), `leader`, `follower`, `candidate`, `crashed` or `random`.';

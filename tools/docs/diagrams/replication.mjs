@@ -19,16 +19,45 @@ export const actions = {
 };
 
 export const layers = {
-  pins: 'The key to received, flushed and applied records. Phones leave it out.',
+  pins: 'The key to received, flushed and applied records, except on phones.',
   risk: 'The bracket and count of writes that only the primary has.',
   lag: 'The dot and label of a replica that is behind.',
-  latency:
-    'The latency under a link. It is shown when `hide` or `follow` leaves up to three servers, which then stand as far apart as their latency is long.',
+  latency: 'The latency under a link.',
   mode: 'The `async`, `sync` or `semi-sync` badge.',
   timeline: 'The timeline number after a failover.',
   heartbeats: 'Keepalives, their replies and connection resets.',
-  receipts:
-    'The latest confirmed writes, in green in front of the client, and an outline for each one that waits. They are drawn with `follow` and up to three servers.',
+  receipts: 'The latest confirmed writes, in green in front of the client, and an outline for each one that waits.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'Every server with its log, its status and the messages between them.',
+    markup: '<ds-replication picture="whole" time="500ms"></ds-replication>',
+  },
+  confirmation: {
+    description: 'When the client is told that a write is safe, and which copies exist by then.',
+    markup: `<ds-replication picture="confirmation" replicas="1" mode="sync" latency="150ms" write-rate="0" scenario="none" time="600ms">
+  <ds-at time="0s" do="write"></ds-at>
+  <ds-at time="350ms" do="write"></ds-at>
+</ds-replication>`,
+  },
+  lag: {
+    description: 'How far each replica is behind, and which writes that puts at risk, with latency drawn as distance.',
+    markup:
+      '<ds-replication picture="lag" replicas="2" latency="60ms 400ms" write-rate="4" scenario="none" time="1s"></ds-replication>',
+  },
+  shipping: {
+    description: 'How writes travel to any number of replicas, and what the client is told meanwhile.',
+    markup: '<ds-replication picture="shipping" time="500ms"></ds-replication>',
+  },
+  logs: {
+    description: 'Where the logs differ, and which records a failover loses or discards.',
+    markup: '<ds-replication picture="logs" time="1s"></ds-replication>',
+  },
+  versions: {
+    description: 'Which version of each key every server holds, and how a conflict or a stale copy arises.',
+    markup: '<ds-replication picture="versions" scenario="multi-leader" time="1100ms"></ds-replication>',
+  },
 };
 
 export const targets =

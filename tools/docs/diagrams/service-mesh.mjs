@@ -17,13 +17,48 @@ export const actions = {
 
 export const layers = {
   'control-plane': 'The control plane, its lines to the proxies, and the configuration number on each proxy.',
-  versions: 'Version names. Hosts are numbered instead.',
-  weights: 'The share of calls on each link.',
+  versions: 'Version names. Without them, hosts are numbered.',
+  weights: 'Each host’s share of the calls.',
   locks: 'The padlocks, double lines and certificates of mutual TLS, and the handshakes that open a connection.',
   results:
-    'Calls that bounce off a crashed host. In a pared-down picture of two services, also a tick or a cross for each of the last ten attempts, and the calls that a host keeps waiting. If `hide` leaves only one host of the second service, and no control plane, the picture shows that one connection up close instead.',
-  calls:
-    'The calls between services and, with sidecars, their links. Without them, two services with up to four hosts in all stand in one row, with an arrow from the control plane to each proxy.',
+    'What became of the calls to a host: ticks and crosses, the calls that it keeps waiting, and those that bounce off it.',
+  calls: 'The calls between services and, with sidecars, their links.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'Proxies carry every call between services, and a control plane configures them.',
+    markup: '<ds-service-mesh picture="whole" time="520ms"></ds-service-mesh>',
+  },
+  'data-plane': {
+    description: 'The proxies share the calls among the hosts, and route around one that fails.',
+    markup: '<ds-service-mesh picture="data-plane" time="720ms"></ds-service-mesh>',
+  },
+  requests: {
+    description: 'A request goes from proxy to proxy, and its answer comes back the same way.',
+    markup:
+      '<ds-service-mesh picture="requests" scenario="none" request-rate="0" mtls="off" time="210ms"><ds-at time="100ms" do="request"></ds-at></ds-service-mesh>',
+  },
+  retries: {
+    description: 'The caller’s proxy tries a failed call again on another host, and ejects a host that keeps failing.',
+    markup:
+      '<ds-service-mesh picture="retries" services="cart,stock" split="v1:100" scenario="none" time="2s"><ds-at time="0s" do="fail h2"></ds-at></ds-service-mesh>',
+  },
+  canary: {
+    description: 'A new version gets a small share of the calls, so few of them meet its bug.',
+    markup:
+      '<ds-service-mesh picture="canary" services="cart,stock" scenario="none" request-rate="40" retries="0" time="1s"><ds-at time="0s" do="fail v2"></ds-at></ds-service-mesh>',
+  },
+  mtls: {
+    description: 'Both ends of a connection show a certificate, and a caller without one is refused.',
+    markup:
+      '<ds-service-mesh picture="mtls" services="cart,stock" scenario="none" request-rate="0" time="900ms"><ds-at time="0s" do="request"></ds-at><ds-at time="500ms" do="request h2 plain=true"></ds-at></ds-service-mesh>',
+  },
+  configuration: {
+    description: 'The control plane sends its rules to every proxy, and one that is cut off keeps the old ones.',
+    markup:
+      '<ds-service-mesh picture="configuration" services="cart,stock" split="v1:100" scenario="none" time="600ms"><ds-at time="0s" do="cut p1-h3"></ds-at><ds-at time="100ms" do="push-config"></ds-at></ds-service-mesh>',
+  },
 };
 
 export const targets =

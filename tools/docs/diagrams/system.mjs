@@ -18,13 +18,59 @@ export const layers = {
   rates: 'Calls per second on each link.',
   traced: 'The one traced request that stands out from heavy traffic.',
   tickets:
-    'In a cropped picture of two parts, if the latency takes at least 250 ms of playback and at most six requests start in a second of it: every message, where it is. Those sent at the same instant travel as a bundle, as does a burst of responses, and those that wait to be retried lie beside their sender. Without retries, and with one replica of up to five workers, each request is a numbered ticket that waits in a line.',
+    'Every message, where it is, if the latency takes at least 250 ms of playback and at most six requests start in a second of it. Those sent at the same instant travel as a bundle, as does a burst of responses, and those that wait to be retried lie beside their sender. Without retries, and with one replica of up to five workers, each request is a numbered ticket that waits in a line.',
   bounces: 'Attempts that bounce off a part whose replicas are all down.',
   patience:
-    'In a cropped picture of two parts: a stopwatch once a call has used half of its timeout, and the clients who gave up or were turned away in the last 2 s.',
+    'A stopwatch once a call has used half of its timeout, and the clients who gave up or were turned away in the last 2 s.',
   relief:
-    'In a cropped picture of two parts: the outline of a pile of 50 or more that was cleared in the last 10 s, and a bin with the requests that were shed.',
-  cause: 'In a cropped picture: the callout that appears when only retries keep a queue from shrinking.',
+    'The outline of a pile of 50 or more that was cleared in the last 10 s, and a bin with the requests that were shed.',
+  cause: 'The callout on a queue that only retries keep from shrinking.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'How load spreads through any system: busy workers, queues and the calls on each link.',
+    markup: '<ds-system picture="whole" time="15s"></ds-system>',
+  },
+  calls: {
+    description: 'Who calls whom, and how an error travels back to the clients.',
+    markup: `<ds-system picture="calls" flow="users &gt; api &gt; db" time="5s">
+  <ds-node name="db" replicas="1" errors="30%"></ds-node>
+</ds-system>`,
+  },
+  capacity: {
+    description: 'How many requests arrive, and how many workers they keep busy.',
+    markup: `<ds-system picture="capacity" flow="users &gt; db" time="5s">
+  <ds-node name="users" rate="140"></ds-node>
+  <ds-node name="db" replicas="1" workers="4" time="20ms"></ds-node>
+</ds-system>`,
+  },
+  queueing: {
+    description: 'How each request takes a free slot, waits in line or is turned away.',
+    markup: `<ds-system picture="queueing" flow="users &gt; api" time="6s">
+  <ds-node name="users" rate="2"></ds-node>
+  <ds-node name="api" replicas="1" workers="3" time="1s" queue="4"></ds-node>
+  <ds-link from="users" to="api" latency="500ms"></ds-link>
+  <ds-at time="0s" do="surge"></ds-at>
+</ds-system>`,
+  },
+  overload: {
+    description: 'How requests pile up until their callers give up, and where a pile goes when it is shed.',
+    markup: `<ds-system picture="overload" flow="users &gt; db" time="8s">
+  <ds-node name="users" rate="100" timeout="1s"></ds-node>
+  <ds-node name="db" replicas="1" workers="4" time="20ms" queue="300"></ds-node>
+  <ds-at time="1s" do="surge"></ds-at>
+</ds-system>`,
+  },
+  retries: {
+    description: 'How retries multiply the load, and keep an overload going after its cause has gone.',
+    markup: `<ds-system picture="retries" flow="users &gt; db" time="12s">
+  <ds-node name="users" rate="140" timeout="1s" retries="3"></ds-node>
+  <ds-node name="db" replicas="1" workers="4" time="20ms" queue="300"></ds-node>
+  <ds-at time="1s" do="slow db"></ds-at>
+  <ds-at time="5s" do="slow db factor=1"></ds-at>
+</ds-system>`,
+  },
 };
 
 export const targets =

@@ -9,8 +9,38 @@ export const actions = {
 };
 
 export const layers = {
-  rows: 'With `follow` and up to three participants: what each one changes, locked, committed or undone. `cargo="coin, mug"` chooses a body for each participant in turn.',
-  disks: 'The decision on a coordinator’s disk. With `follow` and up to three participants, also their votes.',
+  rows: 'What each participant changes: locked, committed or undone. `cargo="coin, mug"` chooses a body for each participant in turn.',
+  disks: 'What the machines have logged: a coordinator’s decision, and the vote beside a participant.',
+};
+
+export const pictures = {
+  whole: {
+    description: 'Every machine, with the transaction that it is in.',
+    markup: '<ds-two-phase-commit picture="whole" time="135ms"></ds-two-phase-commit>',
+  },
+  votes: {
+    description: 'Each participant writes its yes to disk before it sends it, and one no is enough to abort.',
+    markup:
+      '<ds-two-phase-commit picture="votes" participants="2" scenario="one-votes-no" time="135ms"></ds-two-phase-commit>',
+  },
+  locks: {
+    description: 'Each participant locks what it changes, from its vote until the decision arrives.',
+    markup:
+      '<ds-two-phase-commit picture="locks" participants="2" scenario="coordinator-crash" time="800ms"></ds-two-phase-commit>',
+  },
+  outcomes: {
+    description: 'However many participants there are, the coordinator’s one decision settles the outcome for all.',
+    markup: '<ds-two-phase-commit picture="outcomes" participants="5" time="300ms"></ds-two-phase-commit>',
+  },
+  states: {
+    description: 'The state of each participant in the latest transaction, and what the coordinator has logged.',
+    markup: '<ds-two-phase-commit picture="states" scenario="coordinator-crash" time="800ms"></ds-two-phase-commit>',
+  },
+  durability: {
+    description: 'The votes and the decision are on disk, where they outlast a crash.',
+    markup:
+      '<ds-two-phase-commit picture="durability" participants="2" scenario="participant-crash" time="300ms"></ds-two-phase-commit>',
+  },
 };
 
 export const targets =

@@ -1,6 +1,6 @@
 /** Text about a run: node names, event descriptions and rejection reasons. */
 import type { Action, ActionResult, ModelEvent } from '../../../models/kernel/model.ts';
-import type { Concept, Moment, Panels } from '../../../story/concept.ts';
+import type { Concept, Moment, Panels, SettingValues } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
 import type { EventWords, ModelEventDetail } from '../events.ts';
 import { withIds } from '../../../story/text/node-ids.ts';
@@ -17,6 +17,7 @@ type Refusal = Exclude<ActionResult, { readonly ok: true }>;
 interface DescribedRun<State> {
   /** The system at the current time. */
   readonly state: State;
+  readonly run: { readonly settings: SettingValues };
   /** Keeps errors thrown by a concept's text functions from reaching the page. */
   guard<Result>(work: () => Result): Result | undefined;
 }
@@ -26,7 +27,7 @@ export class Descriptions<Config extends object, State> {
   readonly #run: DescribedRun<State>;
   readonly #context: Pick<DiagramContext, 'language' | 'announcer' | 'settings'>;
   readonly #panels: LatePanels<State>;
-  #names: { readonly text: Translate; readonly written: string; readonly of: NameOf<State> } | null = null;
+  #names: { readonly text: Translate; readonly values: object; readonly of: NameOf<State> } | null = null;
 
   constructor(concept: Concept<Config, State>, run: DescribedRun<State>, context: DiagramContext) {
     this.#concept = concept;
@@ -58,9 +59,9 @@ export class Descriptions<Config extends object, State> {
   /** The display name of a node in the given state, by default the current one. */
   nameOf(id: string, state: State = this.#run.state): string {
     const text = this.#text;
-    const written = String(this.#context.settings.get('names'));
-    if (this.#names?.text !== text || this.#names.written !== written)
-      this.#names = { text, written, of: nodeNames(this.#concept, text, written) };
+    const { values } = this.#context.settings;
+    if (this.#names?.text !== text || this.#names.values !== values)
+      this.#names = { text, values, of: nodeNames(this.#concept, text, String(values['names']), values) };
     return this.#names.of(id, state);
   }
 
@@ -137,6 +138,8 @@ export class Descriptions<Config extends object, State> {
   }
 
   #sentence(event: ModelEvent): string | undefined {
-    return this.#concept.events.get(event.type)?.say?.(event, this.#text, (id) => this.nameOf(id));
+    return this.#concept.events
+      .get(event.type)
+      ?.say?.(event, this.#text, (id) => this.nameOf(id), this.#run.run.settings);
   }
 }

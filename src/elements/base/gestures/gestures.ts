@@ -4,6 +4,7 @@ import type { Camera } from '../../../scene/camera.ts';
 import { controlFault, gestureFault } from '../../../story/checks/gestures.ts';
 import { gestureAttribute, gestureControls, isInOtherStep, isSlider, stepOf } from '../../../story/gestures/gesture.ts';
 import { inEnglish, joinMessages } from '../../../story/text/message.ts';
+import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -80,8 +81,8 @@ export class Gestures<Config extends object, State> {
   }
 
   async #check(controls: readonly HTMLElement[]): Promise<void> {
-    const { host, problems, settings } = this.#context;
-    await host.firstFrame;
+    const { problems, settings } = this.#context;
+    await whenIdle(this.#context);
     const faults = await Promise.all(controls.map((each) => gestureFault(each, this.#session.story, settings)));
     if (controls !== this.#controls) return;
     const phrases = faults.filter((fault) => fault !== null);

@@ -7,6 +7,7 @@ import type { DiagramContext } from '../context.ts';
 import { checkAttributes } from '../checks/unknown-attributes.ts';
 import { loadPart } from '../page/load-part.ts';
 import { elementWithId, idOfDiagram, writtenAs } from '../../../story/markup/find-diagram.ts';
+import { nextTask } from '../../../story/run/slices.ts';
 import { checkPlace } from '../children/child-elements.ts';
 
 export class PageChecks implements ReactiveController {
@@ -42,12 +43,18 @@ export class PageChecks implements ReactiveController {
   #look(page: Document): void {
     const { host, settings, problems } = this.#context;
     checkAttributes(host, settings.specs, problems);
-    page.querySelectorAll('[data-ds=at],[data-ds=note],[data-ds=node],[data-ds=link]').forEach(checkPlace);
     if (host.querySelector(`:scope>:not(${this.#known})`) || host.textContent.includes('<ds-'))
       Promise.all([loadPart(() => import('../checks/unclosed-tag.ts')), host.updateComplete]).then(
         ([{ checkContent }]) => checkContent(host, problems),
         () => undefined,
       );
+    // These search the whole page.
+    void nextTask('background').then(() => host.isConnected && this.#lookAround(page));
+  }
+
+  #lookAround(page: Document): void {
+    const { host, problems } = this.#context;
+    page.querySelectorAll('[data-ds=at],[data-ds=note],[data-ds=node],[data-ds=link]').forEach(checkPlace);
     this.#lookAtReferences(page);
     if (page.querySelector('[data-ds-for]:not([data-ds]),ds-steps,[data-ds=steps]'))
       loadPart(() => import('../checks/steps-without-diagram.ts')).then(

@@ -5,7 +5,7 @@ import { StyledElement } from './styled-element.ts';
 import { whenNear } from './visibility.ts';
 
 /** A dormant element starts at this distance from the viewport, in viewports. */
-const startMargin = '50%';
+const startMargin = '50% 0px';
 
 /**
  * An element that stays dormant until the reader approaches it or a script uses it. Until then it has no shadow root, does no
@@ -53,8 +53,10 @@ export abstract class DeferredElement extends StyledElement {
   }
 
   /** @internal */
-  wake(): void {
-    if (this.dormant && this.isConnected) this.startUp();
+  wake(isUnhurried = false): void {
+    if (!this.dormant || !this.isConnected) return;
+    this.#isUnhurried = isUnhurried;
+    this.startUp();
   }
 
   /** Listens for reasons to start, until the signal aborts. */
@@ -65,9 +67,7 @@ export abstract class DeferredElement extends StyledElement {
   /** Yields first, because all observer callbacks run in the same task, as do all upgrades. */
   async #startSoon(signal: AbortSignal): Promise<void> {
     await nextTask();
-    if (signal.aborted) return;
-    this.#isUnhurried = true;
-    this.wake();
+    if (!signal.aborted) this.wake(true);
   }
 
   /** Takes the place of `connectedCallback`. */
@@ -91,12 +91,21 @@ export abstract class DeferredElement extends StyledElement {
   protected override scheduleUpdate(): void | Promise<unknown> {
     if (!this.#isUnhurried) return super.scheduleUpdate();
     this.#isUnhurried = false;
-    return nextTask().then(() => {
+    return this.#prepareSoon().then(() => {
       // The space stays reserved until there is something to fill it.
       this.removeAttribute(distantAttribute);
       return super.scheduleUpdate();
     });
   }
+
+  async #prepareSoon(): Promise<void> {
+    await nextTask();
+    if (this.isConnected) this.prepareRender();
+    await nextTask();
+  }
+
+  /** Does some of the first render's work ahead of it, in a task of its own. */
+  protected prepareRender(): void {}
 
   protected override getUpdateComplete(): Promise<boolean> {
     if (this.dormant && expected.has(this)) return this.dormant.then(() => super.getUpdateComplete());

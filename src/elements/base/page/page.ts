@@ -1,5 +1,5 @@
-/** Services shared by a page's diagrams: the frame loop, the 3D renderer, and one listener for command buttons. */
-import type { Renderer } from '../../../scene/painter.ts';
+/** Services shared by a page's diagrams: the frame loop, the 3D renderer and its canvases, and one listener for command buttons. */
+import type { FrameClock, Renderer } from '../../../scene/painter.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import { diagramWithId } from './find-diagram.ts';
 import { Ticker } from './frame-loop.ts';
@@ -52,18 +52,26 @@ class CommandButtons {
   }
 }
 
+/**
+ * Where the browser cannot tell that a diagram is near, as in a scrolling box or on a slide, one that has just left the screen
+ * counts as far away. So this many keep their canvas.
+ */
+const mostDistantCanvases = 3;
+
 export class Page {
   readonly ticker: Ticker;
   readonly buttons: CommandButtons;
-  readonly #load: () => Promise<Renderer>;
+  readonly #load: (clock: FrameClock) => Promise<Renderer>;
   readonly #objection: () => string | null;
+  /** What releases each distant diagram's canvas, from the one that left first. */
+  readonly #distant = new Set<() => void>();
   #renderer: Promise<Renderer> | null = null;
   #objects: Promise<string | null> | undefined;
 
   /** @param objection - Returns a reason to avoid 3D on this machine, or null. */
   constructor(
     document: Document,
-    load: () => Promise<Renderer>,
+    load: (clock: FrameClock) => Promise<Renderer>,
     frames?: FrameSource,
     objection: () => string | null = () => null,
   ) {
@@ -71,6 +79,16 @@ export class Page {
     this.buttons = new CommandButtons(document);
     this.#load = load;
     this.#objection = objection;
+  }
+
+  /** Records whether a diagram holds a canvas while it is far away, and releases the oldest beyond the limit. */
+  trackCanvas(release: () => void, isDistant: boolean): void {
+    this.#distant[isDistant ? 'add' : 'delete'](release);
+    for (const oldest of this.#distant) {
+      if (this.#distant.size <= mostDistantCanvases) return;
+      this.#distant.delete(oldest);
+      oldest();
+    }
   }
 
   /**
@@ -82,7 +100,7 @@ export class Page {
     // The probe creates a WebGL context, which would make the first render a long task.
     const objection = insists ? null : await (this.#objects ??= nextTask().then(this.#objection));
     if (objection !== null) throw new Error(objection);
-    this.#renderer ??= this.#load().catch((error: unknown) => {
+    this.#renderer ??= this.#load(this.ticker).catch((error: unknown) => {
       this.#renderer = null;
       throw error;
     });

@@ -7,7 +7,7 @@ const textIntervalMs = 125;
 /** Minimum frames between text updates. On a slow machine, they would otherwise cost as much as the picture. */
 const textIntervalFrames = 4;
 /** Requests further apart than this are not treated as consecutive frames. */
-const longestFrameMs = 200;
+const longestFrameMs = 300;
 
 export class Updates implements ReactiveController {
   readonly #host: ReactiveControllerHost;

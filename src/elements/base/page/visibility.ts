@@ -3,6 +3,7 @@
  * skipped by `content-visibility`.
  */
 import type { ReactiveController } from 'lit';
+import { watchWithin } from './nearness.ts';
 import { isHiddenScene } from './scene.ts';
 
 export interface VisibilityState {
@@ -11,41 +12,15 @@ export interface VisibilityState {
   readonly visible: boolean;
 }
 
-const nearMargin = '150%';
-const within = (margin: string): IntersectionObserverInit => ({ rootMargin: `${margin} 0px` });
-
-function watchWithin(margin: string) {
-  const waiting = new WeakMap<Element, Set<() => void>>();
-  const observer = new IntersectionObserver((entries) => {
-    for (const { target, isIntersecting } of entries)
-      if (isIntersecting) waiting.get(target)?.forEach((call) => call());
-  }, within(margin));
-  return { observer, waiting };
-}
-
-/** Elements share an observer for each margin, since every observer costs time in every frame. */
-const watches = new Map<string, ReturnType<typeof watchWithin>>();
+const nearMargin = '150% 0px';
 
 /** Calls back once, when an element is laid out near the viewport. Returns a function that cancels this. */
 export function whenNear(element: Element, callback: () => void, margin = nearMargin): () => void {
-  const watch = watches.get(margin) ?? watchWithin(margin);
-  watches.set(margin, watch);
-  const { observer, waiting } = watch;
-  const callbacks = waiting.get(element) ?? new Set();
-  const cancel = (): void => {
-    if (callbacks.delete(once) && callbacks.size === 0) observer.unobserve(element);
-  };
-  const once = (): void => {
+  const cancel = watchWithin(element, margin, (isWithin) => {
+    if (!isWithin) return;
     cancel();
-    try {
-      callback();
-    } catch (error) {
-      // The other elements in the observer's report must still be called.
-      reportError(error);
-    }
-  };
-  waiting.set(element, callbacks.add(once));
-  observer.observe(element);
+    callback();
+  });
   return cancel;
 }
 
@@ -53,6 +28,7 @@ export class Visibility implements ReactiveController {
   readonly #element: Element;
   readonly #changed: (sight: VisibilityState) => void;
   #near = false;
+  #isAssumedNear = false;
   #onScreen = false;
   #skipped = false;
   #stop: (() => void) | null = null;
@@ -74,16 +50,16 @@ export class Visibility implements ReactiveController {
     if (this.#stop) return;
     const element = this.#element;
     const page = element.ownerDocument;
-    const latest = (entries: readonly IntersectionObserverEntry[]) => entries.at(-1)?.isIntersecting ?? false;
-    const screen = new IntersectionObserver((entries) => {
-      this.#onScreen = latest(entries);
+    const stopScreen = watchWithin(element, '0px', (isWithin) => {
+      this.#onScreen = isWithin;
       this.update();
     });
-    const around = new IntersectionObserver((entries) => {
-      this.#near = latest(entries);
+    const stopAround = watchWithin(element, nearMargin, (isWithin) => {
+      this.#near = isWithin;
+      this.#isAssumedNear = false;
       this.update();
       this.#resolveKnown();
-    }, within(nearMargin));
+    });
     const shown = () => this.update();
     // The callback retries failed loads, so call it on reconnection.
     const online = () => this.#changed(this.#last);
@@ -91,14 +67,12 @@ export class Visibility implements ReactiveController {
       this.#skipped = (event as Event & { readonly skipped?: boolean }).skipped ?? false;
       this.update();
     };
-    screen.observe(element);
-    around.observe(element);
     page.addEventListener('visibilitychange', shown);
     page.defaultView?.addEventListener('online', online);
     element.addEventListener('contentvisibilityautostatechange', skip);
     this.#stop = () => {
-      screen.disconnect();
-      around.disconnect();
+      stopScreen();
+      stopAround();
       page.removeEventListener('visibilitychange', shown);
       page.defaultView?.removeEventListener('online', online);
       element.removeEventListener('contentvisibilityautostatechange', skip);
@@ -108,22 +82,22 @@ export class Visibility implements ReactiveController {
   hostDisconnected(): void {
     this.#stop?.();
     this.#stop = null;
-    this.#near = false;
+    this.#near = this.#isAssumedNear = false;
     this.#onScreen = false;
     this.#skipped = false;
     this.update();
   }
 
-  /** Marks the element as near, a frame before the observers would report it. */
-  assumeNear(): void {
-    this.#near = true;
+  /** Marks the element as near, a frame before the observers would report it. They report nothing if it is not. */
+  assumeNear(isAssumed: boolean): void {
+    this.#isAssumedNear = isAssumed;
     this.update();
   }
 
   update(): void {
     const isHidden = this.#element.ownerDocument.visibilityState === 'hidden' || isHiddenScene(this.#element);
     const visible = this.#onScreen && !this.#skipped && !isHidden;
-    const near = this.#near || this.#onScreen;
+    const near = this.#near || this.#isAssumedNear || this.#onScreen;
     if (visible === this.#last.visible && near === this.#last.near) return;
     this.#last = { near, visible };
     this.#changed(this.#last);

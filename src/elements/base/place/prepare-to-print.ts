@@ -1,16 +1,23 @@
 /**
- * Printing does not wait for downloads, so the figures that have no still to print start soon after the page. This
- * imports nothing, or every page would load the diagrams' shared code with it.
+ * Printing does not wait for downloads, so the figures that have no still to print start soon after the page, one at a
+ * time and only while the reader is not scrolling. This imports nothing of the diagrams, or every page would load their
+ * shared code with it.
  */
+import { listening } from './scrolling.ts';
 
 /** What is on screen comes first, and takes about this long to settle on a phone. In ms. */
 const firstDelayMs = 4000;
-const nextDelayMs = 100;
+/** How long the reader must have left the page alone, in ms. */
+const restMs = 500;
+/** A figure that cannot load or draw holds up the next for this long, in ms. */
+const mostWaitMs = 2000;
 
 type Demand = (element: Element) => void;
-type Figure = Element & { readonly ready?: unknown };
+type Figure = Element & { readonly ready?: unknown; wake?(isUnhurried: boolean): void };
 
-let queue: Promise<void> | undefined;
+let loading: Promise<unknown> | undefined;
+let starting: Promise<unknown> | undefined;
+let stirredAt = -Infinity;
 
 const otherThanFigures = 'ds-steps,ds-value,ds-slider,ds-challenge,ds-presenter,ds-timeline';
 
@@ -20,17 +27,34 @@ const hasStill = (figure: Element): boolean =>
 
 const after = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-async function start(figure: Figure, demand: Demand): Promise<void> {
-  if (!figure.isConnected || hasStill(figure)) return;
-  demand(figure);
+/** Does one piece of work for a figure that needs it, once the page is at rest. */
+async function atRest(figure: Figure, work: () => unknown): Promise<void> {
+  if (hasStill(figure)) return;
+  do await after(Math.max(0, stirredAt + restMs - performance.now()));
+  while (performance.now() < stirredAt + restMs);
+  if (figure.isConnected) await Promise.race([work(), after(mostWaitMs)]);
+}
+
+function start(figure: Figure, demand: Demand): unknown {
+  if (figure.wake) figure.wake(true);
+  else demand(figure);
   // The first frame loads all that a picture needs. A chart can be computed when printing starts.
-  if (figure.localName !== 'ds-chart') void figure.ready;
-  await after(nextDelayMs);
+  return figure.localName !== 'ds-chart' && figure.ready;
+}
+
+function begin(): Promise<void> {
+  const stir = (): number => (stirredAt = performance.now());
+  // Not the scrolling of other boxes, since a ticker or a log may never stop.
+  addEventListener('scroll', stir);
+  for (const type of ['wheel', 'touchmove', 'pointerdown']) addEventListener(type, stir, listening);
+  return after(firstDelayMs);
 }
 
 /** Adds an element to the figures that start one by one, unless the reader wants to save data. */
-export function prepareToPrint(element: Element, demand: Demand): void {
-  if (element.matches(otherThanFigures) || (navigator as { connection?: { saveData: boolean } }).connection?.saveData)
+export function prepareToPrint(figure: Element, demand: Demand): void {
+  if (figure.matches(otherThanFigures) || (navigator as { connection?: { saveData: boolean } }).connection?.saveData)
     return;
-  queue = (queue ?? after(firstDelayMs)).then(() => start(element, demand));
+  // The code runs ahead, because a diagram that has it can also start when printing does.
+  loading = (loading ?? begin()).then(() => atRest(figure, () => customElements.whenDefined(figure.localName)));
+  starting = Promise.all([starting, loading]).then(() => atRest(figure, () => start(figure, demand)));
 }

@@ -7,6 +7,8 @@ export function checkNames<Config extends object, State>(
   session: SessionState<Config, State>,
 ): void {
   if (session.varied) return;
+  // Reading the state would build the run in the task that starts the diagram.
+  if (settings.get('names') === '') return problems.clear('names');
   const { concept, descriptions } = session;
   const nameOf = (id: string): string => descriptions.nameOf(id);
   session.guard(() => reportUnusedNames(problems, settings, { concept, nameOf }, session.state));

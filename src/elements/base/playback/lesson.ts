@@ -1,7 +1,7 @@
 /** What a reading step adds to its diagram: one readout, and a hint or the outcome of the reader's action. */
 import type { Fact } from '../../../story/concept.ts';
 import type { StepReadout, StepRequest } from '../../../story/markup/reading-plan.ts';
-import { shows } from '../../../story/picture/layers.ts';
+import { minimalLayers, shows } from '../../../story/picture/layers.ts';
 import { reportMissingControls } from '../../../story/checks/report-bad-input.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
@@ -31,6 +31,9 @@ export class Lesson<Config extends object, State> implements LessonView {
 
   shows(layer: string): boolean {
     const { step, settings } = this.#session;
+    // A protocol may have a setting of its own with the same name.
+    const isMinimal = settings.get('minimal') === true && !('minimal' in this.#session.concept.settings);
+    if (isMinimal && minimalLayers.includes(layer)) return false;
     return shows({ settings: { hide: step?.hide ?? settings.get('hide') } }, layer);
   }
 

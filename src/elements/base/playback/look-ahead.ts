@@ -1,5 +1,6 @@
 /** After the first render, checks the author's timed markup for actions with no effect and names that match nothing. */
-import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
+import { isSame } from '../../../scene/is-same.ts';
+import { reportBadChildren, reportBadPictures } from '../../../story/checks/report-bad-input.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
@@ -14,6 +15,8 @@ export class LookAhead<Config extends object, State> {
   readonly #session: Session<Config, State>;
   /** The lists of names that were checked last. */
   #lists = '';
+  /** The settings and the steps' pictures that were checked last. */
+  #pictured: readonly unknown[] = [];
 
   constructor(context: DiagramContext, session: Session<Config, State>) {
     this.#context = context;
@@ -22,8 +25,9 @@ export class LookAhead<Config extends object, State> {
       // A reader's value is not the author's mistake.
       if (session.varied) return;
       if (change === 'restart') this.#look();
-      if (change !== 'frame' && change !== 'events')
-        void this.#reportNames(change === 'restart').catch(() => undefined);
+      if (change === 'frame' || change === 'events') return;
+      void this.#reportNames(change === 'restart').catch(() => undefined);
+      void this.#reportPictures(change === 'restart').catch(() => undefined);
     });
   }
 
@@ -62,7 +66,7 @@ export class LookAhead<Config extends object, State> {
   async #reportBriefNotes(): Promise<void> {
     const { host, problems, settings } = this.#context;
     const session = this.#session;
-    await whenIdle(host);
+    await whenIdle(this.#context);
     const speed = Number(settings.get('speed'));
     const brief = briefNotes(session.children.notes, session.steps, (ms) => session.run.paceAt(ms) * speed);
     const words = brief.length > 0 ? await loadPart(() => import('../../../story/checks/suggestions.ts')) : null;
@@ -70,12 +74,12 @@ export class LookAhead<Config extends object, State> {
   }
 
   async #reportIdle(from: number, to: number, isShort: boolean): Promise<void> {
-    const { host, problems, settings } = this.#context;
+    const { problems, settings } = this.#context;
     const { concept, descriptions, recipe: authored, state, children, pace } = this.#session;
     const { input, goesOn } = this.#ahead;
     const own = { ...input, own: [from, to] } as const;
     const names = concept.nodes(state).flatMap((id) => [id, descriptions.nameOf(id, state)]);
-    await whenIdle(host);
+    await whenIdle(this.#context);
     const idle =
       goesOn() && from < to
         ? await (await loadPart(() => import('../../../story/run/dry-run.ts'))).dryRun(own, goesOn)
@@ -92,7 +96,7 @@ export class LookAhead<Config extends object, State> {
   }
 
   async #reportNames(isNewRun: boolean): Promise<void> {
-    const { host, problems, settings } = this.#context;
+    const { problems, settings } = this.#context;
     const written = [
       /=.*/.exec(String(settings.get('names'))),
       ...['hide', 'bodies', 'cargo'].map((name) => settings.get(name)),
@@ -103,7 +107,7 @@ export class LookAhead<Config extends object, State> {
     if (lists === this.#lists && !isNewRun) return;
     this.#lists = lists;
     if (lists === '') return problems.clear('hide');
-    await whenIdle(host);
+    await whenIdle(this.#context);
     const { unknownNames } = await loadPart(() => import('../../../story/checks/unknown-names.ts'));
     const { goesOn } = this.#ahead;
     const found = await unknownNames(this.#session.story, settings, this.#session.steps, goesOn);
@@ -111,10 +115,26 @@ export class LookAhead<Config extends object, State> {
     if (goesOn() && lists === this.#lists) reportBadChildren(problems, phrases, 'hide');
   }
 
-  async #reportLooks(looks: readonly WrittenLook[]): Promise<void> {
-    const { host, problems } = this.#context;
+  async #reportPictures(isNewRun: boolean): Promise<void> {
+    const { problems, settings } = this.#context;
+    const session = this.#session;
+    const named = session.steps.map(({ picture }) => picture);
+    if (settings.textOf('picture') === null && !named.some(Boolean)) return problems.clear('picture');
+    if (!isNewRun && isSame(this.#pictured, [settings.values, named])) return;
+    const checked = (this.#pictured = [settings.values, named]);
+    await whenIdle(this.#context);
+    const { unfitPictures } = await loadPart(() => import('../../../story/checks/unfit-pictures.ts'));
     const { input, goesOn } = this.#ahead;
-    await whenIdle(host);
+    // A live attribute changes the run in place, so only the markup's own recipe has its new value.
+    const story = { ...session.story, ...(!session.restored && { recipe: session.recipe }) };
+    const found = await unfitPictures(story, { settings, steps: session.steps, plan: session.plan, ...input }, goesOn);
+    if (goesOn() && checked === this.#pictured) reportBadPictures(problems, found);
+  }
+
+  async #reportLooks(looks: readonly WrittenLook[]): Promise<void> {
+    const { problems } = this.#context;
+    const { input, goesOn } = this.#ahead;
+    await whenIdle(this.#context);
     const { unknownLooks } = await loadPart(() => import('../../../story/checks/unknown-looks.ts'));
     if (!goesOn()) return;
     const { story, settings, naming } = this.#session;

@@ -7,6 +7,7 @@ import type { CameraLooks } from './camera-targets.ts';
 import { toUs } from '../../../story/run/time.ts';
 import type { Caption } from '../../../story/markup/timed-children.ts';
 import type { SessionState } from './session.contract.ts';
+import { noteAt, noteText } from '../../../story/text/scenario-captions.ts';
 
 /** Limits on recent events: seconds of playback to look back, and number of events. */
 const recentSeconds = 60;
@@ -33,9 +34,10 @@ export class Narration<Config extends object, State> {
   /** All captions: the author's, or else the scenario's. */
   get notes(): readonly NoteDetail[] {
     const { scenario } = this.#session;
-    const { text } = this.#context.language;
     const shown =
-      this.#own.length > 0 ? this.#own : (scenario?.notes ?? []).map((note) => ({ ...note, text: text(note.text) }));
+      this.#own.length > 0
+        ? this.#own
+        : (scenario?.notes ?? []).map((note) => ({ ...note, text: noteText(note, this.#session.moment) }));
     return shown.map((note) => ({ time: note.fromMs, until: note.untilMs, text: note.text }));
   }
 
@@ -48,16 +50,14 @@ export class Narration<Config extends object, State> {
   get caption(): Caption | null {
     if (this.narrated || this.#session.isScriptSuspended) return null;
     const { scenario, descriptions, nowMs } = this.#session;
-    const holds = ({ fromMs, untilMs }: { readonly fromMs: number; readonly untilMs: number }) =>
-      fromMs <= nowMs && nowMs < untilMs;
-    const own = this.#own.filter(holds).at(-1);
-    if (own) return own;
-    const note = scenario?.notes?.filter(holds).at(-1);
+    const own = this.#own.filter(({ fromMs, untilMs }) => fromMs <= nowMs && nowMs < untilMs).at(-1);
+    if (own || !scenario?.notes) return own ?? null;
+    const { moment } = this.#session;
+    const note = this.#session.guard(() => noteAt(scenario, descriptions.panels.captions, moment));
+    if (!note) return null;
+    const text = noteText(note, moment);
     // Caption strings load with the panels, after the first render.
-    const text = note && this.#context.language.text(note.text);
-    if (!note || text === undefined || text === note.text) return null;
-    const isTrue = descriptions.panels.captions?.[note.text];
-    return this.#session.guard(() => isTrue?.(this.#session.moment) ?? true) ? { ...note, text, builtIn: true } : null;
+    return text === note.text ? null : { ...note, text, builtIn: true };
   }
 
   /** Recent events, oldest first. */

@@ -49,11 +49,17 @@ export class Player implements Clock, Playable {
     return this.#playhead.isExtended;
   }
 
+  /** Where a replay begins. The author's `until` may come before the scenario's opening. */
+  get #startMs(): number {
+    const openMs = this.#session.scenario?.openMs ?? 0;
+    return openMs < this.#playhead.durationMs ? openMs : 0;
+  }
+
   play(by: PlayedBy): void {
     const { host, changes } = this.#context;
     const playhead = this.#playhead;
     if (this.playing || this.halted) return;
-    if (playhead.destinationMs >= playhead.durationMs) void this.seek(0);
+    if (playhead.destinationMs >= playhead.durationMs) void this.seek(this.#startMs);
     if (playhead.destinationMs >= this.#steps.holdMs) this.#steps.leave();
     const { violation } = this.#session;
     this.#passed = violation && playhead.destinationMs >= violation.timeMs ? violation : undefined;
@@ -181,7 +187,8 @@ export class Player implements Clock, Playable {
     const playhead = this.#playhead;
     const isEnd = this.nowMs >= playhead.durationMs;
     if (isEnd) playhead.emitEnd();
-    if (isEnd && this.#context.settings.get('loop') === true && playhead.durationMs > 0) void playhead.go(0);
+    if (isEnd && this.#context.settings.get('loop') === true && playhead.durationMs > 0)
+      void playhead.go(this.#startMs);
     else this.pause('author');
   }
 }

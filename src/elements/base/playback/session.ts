@@ -37,6 +37,7 @@ import type { HandlerStepping, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { readTimedChildren } from '../children/child-elements.ts';
 import type { StringId } from '../../../story/languages/words.ts';
+import { scenarioFor } from '../../../models/kernel/scenario.ts';
 
 /** A model-independent view of a session, for syncing diagrams. */
 export type AnySession = Pick<
@@ -65,6 +66,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
   #clock: Clock;
   #leader: AnySession | null = null;
   #run: Run<Config, State> | null = null;
+  /** Called for every state that the run passes through. */
+  onInstant: (() => void) | undefined;
   #restored = false;
   halted = false;
   /** What readers have changed with sliders, by name. A timed action has a function that makes the change in a new run. */
@@ -141,7 +144,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get scenario(): Scenario<StringId> | undefined {
-    return this.concept.scenarios.get(this.#run?.recipe.scenario ?? String(this.#context.settings.get('scenario')));
+    return scenarioFor(this.concept, this.#run?.recipe ?? { settings: this.settings.values });
   }
 
   get violation(): Recipe['violation'] {
@@ -204,6 +207,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   #build(): Run<Config, State> {
     const run = startWithIds(this.#storyOf(this.recipe));
     for (const edit of this.edits.values()) if (edit) run.restart({ ...run.recipe, actions: edit(run.recipe.actions) });
+    run.watch(() => this.onInstant?.());
     return run;
   }
 
@@ -274,6 +278,12 @@ export class Session<Config extends object, State> implements SessionState<Confi
     return (verdicts && this.guard(() => verdicts(this.#runMoment))) ?? [];
   }
 
+  /** The guarantees whose check has given up. */
+  get undecided(): readonly Breach[] {
+    const { undecided } = this.concept;
+    return (undecided && this.guard(() => undecided(this.#runMoment, false))) ?? [];
+  }
+
   // ---- Children and reading steps
 
   /** Re-reads the children. If their actions changed, rebuilds the run and keeps the playhead. */
@@ -283,6 +293,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const children = readTimedChildren(host);
     if (JSON.stringify(children) === JSON.stringify(before)) return;
     this.children = children;
+    this.settingChanges.noticeStory();
     const page = host.ownerDocument;
     // The parser may be in the middle of a child.
     if (page.readyState !== 'loading') reportBadChildren(problems, children.faults);
@@ -296,6 +307,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   useSteps(steps: readonly StepRequest[]): void {
     const before = JSON.stringify(this.plan.actions);
     this.steps = steps;
+    this.settingChanges.noticeStory();
     const faults = steps.flatMap((step) => step.faults ?? []);
     reportBadChildren(this.#context.problems, faults, 'reading');
     if (JSON.stringify(this.plan.actions) !== before) this.#rebuild();
@@ -327,9 +339,9 @@ export class Session<Config extends object, State> implements SessionState<Confi
   /** Replaces the current run with a saved one. */
   restore(recipe: Recipe, timeMs: number): void {
     const from = this.hasRun ? this.nowMs : 0;
-    this.#run = new Run(this.concept, this.settings.specs, recipe);
+    this.#run = new Run(this.concept, this.settings.specs, this.settingChanges.adopt(recipe));
+    this.#run.watch(() => this.onInstant?.());
     this.#restored = true;
-    this.settingChanges.opened = true;
     this.playhead.enter(timeMs, from);
   }
 

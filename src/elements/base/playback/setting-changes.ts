@@ -5,6 +5,7 @@ import { reportBadChildren, reportBadSettings, reportConflicts } from '../../../
 import type { Adjustment, SettingValues } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
 import { resolveSettings } from '../../../story/settings/resolve-settings.ts';
+import type { Recipe } from '../../../story/run/run.ts';
 import type { Actions } from './actions.ts';
 import type { Pacer } from './pacer.ts';
 import type { Playhead } from './playhead.ts';
@@ -12,6 +13,8 @@ import { checkNames } from './check-names.ts';
 import { storyLength } from '../../../story/story.ts';
 import { openingTime } from '../../../story/times.ts';
 import type { SessionState } from './session.contract.ts';
+import { standaloneKey } from '../../../models/kernel/scenario.ts';
+import { hasOwnStory, isStandalone } from '../../../story/markup/standalone.ts';
 
 interface Changed {
   readonly name: string;
@@ -20,8 +23,6 @@ interface Changed {
 }
 
 export class SettingChanges<Config extends object, State> implements ReactiveController {
-  /** The diagram has chosen its opening time and play state. */
-  opened = false;
   readonly #context: DiagramContext;
   readonly #session: SessionState<Config, State>;
   readonly #playhead: Playhead;
@@ -32,8 +33,11 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #adjustments: readonly Adjustment[] = [];
   /** The settings that the concept last validated. */
   #doubted: SettingValues | null = null;
-  /** Whether a setting has restarted the run since the last render. It then starts at 0, regardless of write order. */
+  /** Whether a setting has restarted the run since the last render. It then starts over, regardless of write order. */
   #restarted = false;
+  /** The diagram has chosen its opening time and play state. */
+  #opened = false;
+  #isStandalone = false;
 
   constructor(
     context: DiagramContext,
@@ -57,16 +61,41 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
 
   /** On first connection, chooses the opening time and whether to play. */
   hostConnected(): void {
-    const { settings, preferences, changes } = this.#context;
+    const { host, settings, preferences, changes } = this.#context;
     this.#pacer.reduced = preferences.reduced;
     this.#playhead.seeking.wake();
-    if (this.opened) return;
-    this.opened = true;
+    if (this.#opened) return;
+    this.noticeStory();
+    this.#opened = true;
+    // What refers to the diagram may come later in the page.
+    if (host.ownerDocument.readyState === 'loading')
+      host.ownerDocument.addEventListener('DOMContentLoaded', () => this.noticeStory(), { once: true });
     this.#awaits('');
     const openMs = this.#restMs() ?? openingTime(settings, this.#session.scenario, preferences.reduced);
     changes.emit('restart');
     if (openMs > 0) void this.#playhead.go(openMs);
     if (!preferences.reduced && settings.get('paused') !== true) this.#pacer.play();
+  }
+
+  /** Call when the author may have added a story, which then replaces the one that the library chose. */
+  noticeStory(): void {
+    if (this.#isStandalone !== this.#standsAlone() && !this.#session.restored) this.take('');
+  }
+
+  /** Once the diagram is open, `time` only seeks and `hide` only hides. */
+  #standsAlone(): boolean {
+    const { host, settings } = this.#context;
+    return this.#opened ? this.#isStandalone && !hasOwnStory(host, settings) : isStandalone(host, settings);
+  }
+
+  /** Prepares for a saved run. One of another scenario gets neither the picture nor the pace that the library chose. */
+  adopt(recipe: Recipe): Recipe {
+    this.#opened = true;
+    if (!this.#isStandalone || recipe.scenario === this.#applied['scenario']) return recipe;
+    this.#isStandalone = false;
+    this.refresh();
+    const { [standaloneKey]: _, ...settings } = recipe.settings;
+    return { ...recipe, settings: { ...settings, picture: this.#applied['picture']! } };
   }
 
   /** With reduced motion, where a story rests that would otherwise show only its empty start. */
@@ -104,9 +133,17 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   }
 
   /** Applies the scenario's values and lets the concept resolve conflicts. */
-  #resolve(): SettingValues {
+  #resolve(restarts = false): SettingValues {
     const { settings } = this.#context;
-    this.#adjustments = resolveSettings(settings, this.#session.concept, this.#session.leader?.seed ?? null);
+    const { concept, leader } = this.#session;
+    this.#isStandalone = this.#standsAlone();
+    const playing =
+      !restarts && this.#session.hasRun && this.#session.run.begun ? String(this.#applied['scenario']) : undefined;
+    this.#adjustments = resolveSettings(settings, concept, {
+      seed: leader?.seed,
+      isStandalone: this.#isStandalone,
+      playing,
+    });
     const { values } = settings;
     this.#pacer.speed = Number(values['speed'] ?? 1);
     return values;
@@ -137,7 +174,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     if (this.#awaits(written)) return false;
     const { specs } = this.#context.settings;
     const before = this.#applied;
-    const now = (this.#applied = this.#resolve());
+    const now = (this.#applied = this.#resolve(specs.get(written)?.change === 'restart'));
     const changed = [...specs]
       .filter(([name, { change }]) =>
         change === 'live' && name === written
@@ -145,9 +182,12 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
           : !Object.is(before[name], now[name]),
       )
       .map(([name, { change }]): Changed => ({ name, change, value: now[name] ?? '' }));
+    // The same scenario may now have another pace and other captions.
+    if (before[standaloneKey] !== now[standaloneKey] && this.#session.scenario?.standalone)
+      changed.push({ name: 'scenario', change: 'restart', value: now['scenario']! });
     if (changed.length === 0) return false;
     if (this.#session.hasRun) this.#applyToRun(changed);
-    if (!this.opened) return true;
+    if (!this.#opened) return true;
     for (const { name, value } of changed) {
       if (name === 'time' && !this.#restarted) void this.#session.clock.seek(Number(value));
       if (name === 'paused' && value === true) this.#session.clock.pause('author');
@@ -177,8 +217,12 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     const { begun, nowMs } = this.#session.run;
     this.#restarted = true;
     this.#session.restart();
-    const { leader } = this.#session;
-    const toMs = leader ? leader.playhead.destinationMs : this.opened ? this.#restMs() : undefined;
+    const { leader, scenario } = this.#session;
+    const toMs = leader
+      ? leader.playhead.destinationMs
+      : this.#opened
+        ? (this.#restMs() ?? scenario?.openMs)
+        : undefined;
     if (toMs !== undefined) void this.#playhead.go(toMs);
     if (begun) this.#playhead.emitSeek(nowMs);
   }

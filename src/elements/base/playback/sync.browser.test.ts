@@ -356,6 +356,21 @@ describe('the expect attribute', () => {
     assert.equal(told.length, 1, 'once a run');
   });
 
+  it('fires ds-violation for a violation that a seek passes over', async () => {
+    const story = '<ds-at time="500ms" do="crash n1"></ds-at><ds-at time="501ms" do="recover n1"></ds-at>';
+    const figure = (await show(`<ds-paired id="a" ${still} beacons="1" expect="available">${story}</ds-paired>`))('a');
+    const told: ViolationDetail[] = [];
+    figure.addEventListener('ds-violation', ({ detail }) => told.push(detail));
+    figure.seek(800);
+    frames.pass(20, 20);
+    await until(() => told.length > 0, 'the event');
+    assert.deepEqual(
+      told.map(({ verdict, time }) => [verdict, Math.floor(time)]),
+      [['available', 500]],
+    );
+    assert.deepEqual(messages(figure), []);
+  });
+
   it('lists the valid guarantees for an unknown one, and still checks the rest', async () => {
     expectConsole('warn', /expect="available, no-ghosts" is not a list of available, one-leader; using available/);
     const figure = (await show(`<ds-paired id="a" ${still} beacons="1" expect="available, no-ghosts"></ds-paired>`))(

@@ -2,6 +2,7 @@
 import { htmlAttributes } from '../../../story/markup/timed-children.ts';
 import { actionLine, decimal, duration, escapeText, noteLine, quoted } from '../../../story/markup/write-markup.ts';
 import type { OwnChildren, SettingValues } from '../../../story/concept.ts';
+import { defaultsOf, scenarioFor, standaloneKey } from '../../../models/kernel/scenario.ts';
 import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
@@ -26,6 +27,8 @@ export interface MarkupSource {
   /** Serializes the concept-specific children. */
   readonly ownChildren?: OwnChildren | undefined;
   readonly timeMs: number;
+  /** Without `time`, even 0, the copy could open later or play another story. */
+  readonly needsTime?: boolean;
   readonly playing: boolean;
   /** Fallback text for readers without JavaScript. */
   readonly text: string;
@@ -53,12 +56,11 @@ function settingText(value: SettingValue, spec: SettingSpec): string {
 }
 
 /** The attributes whose values differ from the scenario's or the default. */
-function attributes({ specs, settings, scenario, timeMs, playing, ownChildren }: MarkupSource): string[] {
+function attributes({ specs, settings, scenario, timeMs, needsTime, playing, ownChildren }: MarkupSource): string[] {
   const written: string[] = [];
   for (const [name, spec] of specs) {
     const value = settings[name];
-    const given = name === 'seed' ? scenario?.seed : scenario?.settings?.[name];
-    const usual = given === undefined ? fallbackOf(spec) : given;
+    const usual = defaultsOf(scenario)[name] ?? fallbackOf(spec);
     if (
       omittedSettings.has(name) ||
       name === ownChildren?.setting ||
@@ -70,7 +72,7 @@ function attributes({ specs, settings, scenario, timeMs, playing, ownChildren }:
     if (spec.kind !== 'boolean') written.push(`${attributeOf(name, spec)}=${quoted(settingText(value, spec))}`);
     else if (value === true) written.push(attributeOf(name, spec));
   }
-  if (timeMs > 0) written.push(`time=${quoted(duration(timeMs))}`);
+  if (timeMs > 0 || needsTime) written.push(`time=${quoted(duration(timeMs))}`);
   if (!playing) written.push('paused');
   return written;
 }
@@ -173,8 +175,13 @@ export async function markupOf<Config extends object, State>(
   { host, settings: written }: DiagramContext,
   { run, clock, concept, children, descriptions }: Session<Config, State>,
 ): Promise<string> {
-  const { recipe, scenario } = run;
+  // A scenario that has yielded would bring back the actions that it dropped.
+  const hasYielded = run.scenario?.yields && run.actions.some(({ by }) => by !== 'scenario');
+  const recipe = hasYielded ? { ...run.recipe, scenario: 'none' } : run.recipe;
+  // The copy has a `time`, so it is not standalone.
+  const scenario = scenarioFor(concept, { ...recipe, settings: { ...recipe.settings, [standaloneKey]: false } });
   const settings = settingsAt(written, recipe.settings);
+  const hasIntro = concept.intro !== undefined || concept.scenarios.has('intro');
   const tag = host.localName;
   const markup = elementMarkup({
     tag,
@@ -183,6 +190,7 @@ export async function markupOf<Config extends object, State>(
     notes: children.notes,
     playing: clock.playing,
     timeMs: run.nowMs,
+    needsTime: Boolean(scenario?.openMs || scenario?.standalone || (recipe.scenario === 'default' && hasIntro)),
     actions: run.actions,
     text: fallbackText(host, concept.children?.selector),
     ownChildren: concept.children,

@@ -34,8 +34,8 @@ interface NamedTopic extends Naming {
 export class Animator {
   #tweener: Tweener | null = null;
   #camera: CameraMoves | null = null;
-  /** What is hidden, the current reading step, and when either last changed. */
-  #reading: { readonly hidden: string; readonly step: string | undefined } | null = null;
+  /** The picture and what it hides, the current reading step, and when either last changed. */
+  #reading: { readonly view: string; readonly step: string | undefined } | null = null;
   #revealedMs = -Infinity;
   #find: {
     readonly extentOf: typeof extentOf;
@@ -72,11 +72,11 @@ export class Animator {
   }
 
   /** A reading step seeks and changes the view together. The seek must not cut, or the picture would jump. */
-  revealing(hidden: string, step: Topic | null, now: number, transition: Transition): Transition {
+  revealing(view: string, step: Topic | null, now: number, transition: Transition): Transition {
     const before = this.#reading;
     // Scrubbing clears the step, and must cut.
-    if (before && (hidden !== before.hidden || (step && step.text !== before.step))) this.#revealedMs = now;
-    this.#reading = { hidden, step: step?.text };
+    if (before && (view !== before.view || (step && step.text !== before.step))) this.#revealedMs = now;
+    this.#reading = { view, step: step?.text };
     return transition === 'cut' && now - this.#revealedMs < revealMs ? 'to' : transition;
   }
 

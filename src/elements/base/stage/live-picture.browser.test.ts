@@ -11,7 +11,7 @@ import { DsToy } from '../../../../test/base/toy.ts';
 const frames = new HandFrames();
 const page = new Page(
   document,
-  () => import('../../../scene/webgl/index.ts').then((webgl) => new webgl.SharedRenderer(document)),
+  (clock) => import('../../../scene/webgl/index.ts').then((webgl) => new webgl.SharedRenderer(document, clock)),
   frames,
 );
 
@@ -87,5 +87,69 @@ describe('the 3D view', () => {
     }, '3D after the last');
     assert.ok(!seen.includes('nothing'));
     assert.equal(figure.matches(':state(fallback)'), false);
+  });
+
+  it('keeps only three distant canvases, prints the others, and draws them again before they are in view', async () => {
+    const figure = await show('<ds-played paused style="position: absolute; width: 240px"></ds-played>'.repeat(5));
+    const box = figure.parentElement!;
+    const figures = [...box.children] as DsToy[];
+    const renderer = (await page.renderer()) as SharedRenderer;
+    const hasCanvases = async (top: string, count: number) => {
+      box.style.cssText = `position: absolute; top: ${top}`;
+      await until(() => (frames.pass(1), figures.filter(isLive).length === count), `${count} canvases at ${top}`);
+    };
+    await hasCanvases('0', 5);
+    const canvases = figures.map(({ shadowRoot }) => shadowRoot!.querySelector('canvas')!);
+    let events = 0;
+    box.addEventListener('ds-ready', () => (events += 1));
+    await hasCanvases('400vh', 3);
+    assert.deepEqual([canvases.filter(({ width }) => width === 0).length, renderer.info.painters], [2, 3]);
+    await hasCanvases('200vh', 5);
+    await hasCanvases('400vh', 3);
+    dispatchEvent(new Event('beforeprint'));
+    for (const { shadowRoot } of figures) assert.ok(shadowRoot!.querySelector('.canvas svg path'));
+    dispatchEvent(new Event('afterprint'));
+    await hasCanvases('0', 5);
+    assert.equal(events, 0);
+  });
+
+  it('keeps its canvas when a script moves it', async () => {
+    const figure = await show('<ds-played paused></ds-played>');
+    await until(() => (frames.pass(1), isLive(figure)), '3D');
+    const canvas = figure.shadowRoot!.querySelector('canvas');
+    figure.parentElement!.append(figure);
+    await until(() => figure.engine.visibility.state.visible, 'the report');
+    assert.ok(figure.shadowRoot!.querySelector('canvas') === canvas);
+  });
+
+  it('falls back to 2D if its frames are slow, but not if they are only paced', async () => {
+    const slowFrames = new HandFrames();
+    const { SharedRenderer } = await import('../../../scene/webgl/index.ts');
+    const slowPage = new Page(document, async (clock) => new SharedRenderer(document, clock), slowFrames);
+    define(
+      'ds-paced',
+      class extends DsToy {
+        static override page = () => slowPage;
+      },
+    );
+    const figure = await show('<ds-paced style="width: 240px"></ds-paced>');
+    await until(() => (slowFrames.pass(1), isLive(figure)), '3D');
+    const renderer = (await slowPage.renderer()) as SharedRenderer;
+    const { ticker } = slowPage;
+    const play = (count: number, ms: number) => {
+      for (let at = 0; at < count && isLive(figure); at += 1) {
+        // New colours give every frame something to draw.
+        figure.engine.stage.looksChanged();
+        slowFrames.pass(1, ms);
+      }
+    };
+    // Late enough for the lowest rate, but not slow.
+    play(36, 41.5);
+    const [drawn, rendered] = [ticker.frame, renderer.info.frames];
+    play(180, 1000 / 60);
+    assert.deepEqual([ticker.frame - drawn, renderer.info.frames - rendered, isLive(figure)], [60, 60, true]);
+    play(200, 300);
+    await until(() => (slowFrames.pass(1), figure.matches(':state(fallback)')), 'the fallback');
+    renderer.dispose();
   });
 });

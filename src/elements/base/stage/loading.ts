@@ -19,15 +19,21 @@ export class Loading {
   /** The picture drawn before this code loaded, kept until the first paint. */
   firstPicture: SVGElement | null = null;
   readonly #context: DiagramContext;
-  readonly #page: Pick<Page, 'renderer'>;
+  readonly #page: Pick<Page, 'renderer' | 'trackCanvas'>;
   readonly #painters: PainterSwitch;
   readonly #requests: Requests;
+  readonly #release = () => this.#painters.release();
   #isReady = false;
   #controlsAsked = false;
   /** Whether the author explicitly requested 3D. */
   #insisted = false;
 
-  constructor(context: DiagramContext, page: Pick<Page, 'renderer'>, painters: PainterSwitch, requests: Requests) {
+  constructor(
+    context: DiagramContext,
+    page: Pick<Page, 'renderer' | 'trackCanvas'>,
+    painters: PainterSwitch,
+    requests: Requests,
+  ) {
     this.#context = context;
     this.#page = page;
     this.#painters = painters;
@@ -92,19 +98,16 @@ export class Loading {
 
   // ---- 3D and its fallback
 
-  get #wants2d(): boolean {
-    return this.#context.settings.get('view') === '2d';
-  }
-
-  /** Gives up the 3D painter if the `view` setting no longer allows it. */
-  applyView(): void {
-    this.#painters.wanted = !this.#wants2d;
-    if (this.#wants2d) this.#painters.dropLive();
-  }
-
-  askFor3d(): void {
+  /** Asks for a 3D painter when the diagram is near. Gives it up if `view` does not allow it, or in time if it is far. */
+  applyView(isNear: boolean): void {
     const { settings, host } = this.#context;
-    if (!host.isConnected || this.#wants2d) return;
+    const wants2d = settings.get('view') === '2d';
+    const painters = this.#painters;
+    painters.wanted = host.isConnected && !wants2d;
+    if (wants2d) painters.dropLive();
+    this.#page.trackCanvas(this.#release, host.isConnected && !isNear && painters.holdsCanvas);
+    const isEager = !this.#isReady && settings.get('loading') === 'eager';
+    if (!painters.wanted || !(isNear || isEager)) return;
     const insists = settings.textOf('view') !== null;
     // A newly explicit request for 3D overrides an earlier fallback.
     if (insists && !this.#insisted) this.#painters.reconsider();

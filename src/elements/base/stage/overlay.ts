@@ -11,7 +11,7 @@ import type { Translate } from '../../../story/text/strings.ts';
 import { TextPlacement } from './text-placement.ts';
 import { loadPart } from '../page/load-part.ts';
 import { nodeLabel } from '../../../story/text/node-label.ts';
-import type { Labels, NodeButtons } from './stage-shell.ts';
+import type { Labels, NodeButtons, PlacedText } from './stage-shell.ts';
 
 interface Words {
   readonly text: Translate;
@@ -57,16 +57,19 @@ export class Overlay {
     );
   }
 
-  show(shot: Shot, words: Words, { tall, unit }: Look, now: number): void {
+  /** Lays out a shot's labels without showing them. The first time, most of the work is compiling the code. */
+  place(shot: Shot, { tall, unit }: Look, now: number): readonly PlacedText[] {
+    const options = { unit, badgesOnly: tall, moving: shot.isMoving === true };
+    return this.#texts.place(shot.picture, this.#steady.of(shot), options, now);
+  }
+
+  show(shot: Shot, words: Words, look: Look, now: number): void {
     const { picture } = shot;
     const before = this.#camera;
     this.#camera = this.#steady.of(shot);
     this.#picture = picture;
     const { layouts } = this.#texts;
-    this.#type.update(
-      this.#texts.place(picture, this.#camera, { unit, badgesOnly: tall, moving: shot.isMoving === true }, now),
-      unit,
-    );
+    this.#type.update(this.place(shot, look, now), look.unit);
     // The buttons depend on the same marks as the labels. In a moving picture, they may lag by one layout.
     if (layouts === this.#texts.layouts && this.#camera === before) return;
     this.#places = placesOf(picture, this.#camera, words);

@@ -174,6 +174,21 @@ export class PainterSwitch {
     if (live !== this.#shown) drop(live);
   }
 
+  /** Gives up 3D and its canvas. A 2D picture takes little memory, and stays. */
+  release(): void {
+    if (this.#shown?.view === '3d') this.clear();
+    else this.dropLive();
+  }
+
+  get holdsCanvas(): boolean {
+    return this.#live !== null || this.#shown?.view === '3d';
+  }
+
+  /** Whether nothing is shown. */
+  get isBlank(): boolean {
+    return this.#shown === null;
+  }
+
   /** Disposes of all painters. */
   clear(): void {
     this.#endFade();

@@ -4,7 +4,7 @@ import { FlatPainter } from '../../../scene/flat/painter.ts';
 import { loadPart } from '../page/load-part.ts';
 import { Page } from '../page/page.ts';
 import { withoutGpu } from './webgl-support.ts';
-import type { Painter, Renderer } from '../../../scene/painter.ts';
+import type { FrameClock, Painter, Renderer } from '../../../scene/painter.ts';
 
 const pages = new WeakMap<Document, Page>();
 
@@ -14,7 +14,7 @@ export function pageOf(document: Document): Page {
   if (known) return known;
   const page = new Page(
     document,
-    () => loadRenderer(document),
+    (clock) => loadRenderer(document, clock),
     undefined,
     () => withoutGpu(document),
   );
@@ -22,9 +22,9 @@ export function pageOf(document: Document): Page {
   return page;
 }
 
-async function loadRenderer(document: Document): Promise<Renderer> {
+async function loadRenderer(document: Document, clock: FrameClock): Promise<Renderer> {
   const { SharedRenderer } = await loadPart(() => import('../../../scene/webgl/index.ts'));
-  return new SharedRenderer(document);
+  return new SharedRenderer(document, clock);
 }
 
 export function flatPainter(document: Document, marks: readonly FlatMarks[]): Painter {

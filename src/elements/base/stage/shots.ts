@@ -1,4 +1,5 @@
 /** Decides what to paint: gets the picture from the concept, fits the stage to it, and adds the camera and colours. */
+import { buildSomeBodies } from '../../../scene/bodies/body.ts';
 import { cameraOf } from '../../../scene/camera.ts';
 import type { Cast } from '../../../scene/glide.ts';
 import type { Painter } from '../../../scene/painter.ts';
@@ -6,6 +7,7 @@ import type { Scheme } from '../../../scene/palette.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { keepStanding } from '../../../scene/standing.ts';
 import type { Colours, Shot } from '../../../scene/view.ts';
+import { viewKeyOf } from '../../../story/picture/layers.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import type { Viewport } from '../../../story/picture/viewport.ts';
 import type { DiagramContext } from '../context.ts';
@@ -68,11 +70,6 @@ export class Shots<Config extends object, State> {
     this.bodies = new BodyLoader(repaint);
   }
 
-  /** Whether only time has passed since the last paint. */
-  get isContinuous(): boolean {
-    return this.#transition === 'on';
-  }
-
   /** Of the changes between two paints, the most abrupt one decides the transition. */
   changed(transition: Transition): void {
     if (transition !== 'on' && this.#transition !== 'cut') this.#transition = transition;
@@ -112,6 +109,13 @@ export class Shots<Config extends object, State> {
   picture(tall = this.#size.tall, room = this.#growing.room): Picture | null {
     const session = this.#session;
     return session.guard(() => pictureOf(session.concept, { ...session.moment, tall, room })) ?? null;
+  }
+
+  /** Builds some of the current picture's bodies. Returns true when none is left. */
+  buildBodies(hasTime: () => boolean): boolean {
+    const session = this.#session;
+    const { room } = this.#growing;
+    return buildSomeBodies(() => pictureOf(session.concept, { ...session.moment, room }), hasTime);
   }
 
   /** Gives the stage the height of its picture. Returns false while that cannot be laid out. */
@@ -161,7 +165,7 @@ export class Shots<Config extends object, State> {
     const focusInput = session.narration.now;
     const transition =
       isInteractive && !preferences.reduced
-        ? animator.revealing(String(session.moment.settings['hide']), focusInput.looks.step, now, this.#transition)
+        ? animator.revealing(viewKeyOf(session.moment), focusInput.looks.step, now, this.#transition)
         : 'cut';
     const cut = transition === 'cut';
     const isPlaying = session.pacer.running;

@@ -5,7 +5,20 @@ import type { NodePlace } from '../view-model.ts';
 /** A label and its position on the stage, as returned by `layoutLabels`. */
 export type PlacedText = Pick<
   LaidText,
-  'key' | 'kind' | 'x' | 'y' | 'text' | 'badge' | 'role' | 'size' | 'weight' | 'tone' | 'caption' | 'ground' | 'leader'
+  | 'key'
+  | 'kind'
+  | 'x'
+  | 'y'
+  | 'text'
+  | 'badge'
+  | 'badgeSize'
+  | 'role'
+  | 'size'
+  | 'weight'
+  | 'tone'
+  | 'caption'
+  | 'ground'
+  | 'leader'
 >;
 
 /** The layer of text over the picture. */

@@ -16,7 +16,6 @@ import type { Session } from '../playback/session.ts';
 import type { NodePlace, Turn } from '../view-model.ts';
 import { Animator } from './animator.ts';
 import type { Transition } from './animator.ts';
-import { LoadThrottle } from './load-throttle.ts';
 import { Loading } from './loading.ts';
 import { Overlay } from './overlay.ts';
 import { PainterSwitch } from './painter-switch.ts';
@@ -53,7 +52,6 @@ export class Stage<Config extends object, State> implements ReactiveController {
   readonly #painters: PainterSwitch;
   readonly #screen: Medium;
   readonly #warmUp: WarmUp;
-  readonly #throttle: LoadThrottle;
   readonly #frame = (now: number) => this.#onFrame(now);
   readonly #layOut = () => this.#shell?.tick();
   readonly #cameraChosen = () => this.#changed('on');
@@ -101,12 +99,13 @@ export class Stage<Config extends object, State> implements ReactiveController {
         Promise.all([this.#shell!.loadControls(session.descriptions.loadPanels()), this.#animator.load()]),
       resolveReady,
     });
-    this.#throttle = new LoadThrottle(context);
     this.#warmUp = new WarmUp({
       layOut: this.#layOut,
       fit: () => this.shots.fitStage(this.#shell),
+      build: (hasTime) => this.shots.buildBodies(hasTime),
       shoot: () => this.shots.take(this.#shell, this.#medium, ticker.now()),
       prepare: (shot, hasTime) => !host.isConnected || painters.warmUp(this.#shell!.canvas!, shot, hasTime),
+      placeLabels: (shot) => this.#openOverlay()?.place(shot, this.size, ticker.now()),
       paint: () => this.#onFrame(ticker.now()),
     });
     changes.listen((change) => this.#changed(transitions[change]));
@@ -125,7 +124,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     // Page colours may have changed unobserved in the meantime.
     if (appeared) this.looksChanged();
     if (appeared) this.shots.bodies.forgetFailure();
-    if (sight.near) this.loading.askFor3d();
+    this.loading.applyView(sight.near);
     this.loading.askForControls();
     this.#overlay?.ask();
     this.#request();
@@ -146,6 +145,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   /** Applies the reader's manual turn. Null releases it. */
   turn(by: Turn | null): void {
     this.#animator.turn(by);
+    this.#context.ticker.hurry();
     this.#changed('on');
   }
 
@@ -199,6 +199,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     setTimeout(() => {
       if (host.isConnected) return;
       this.#painters.clear();
+      this.loading.applyView(false);
       this.shots.dispose();
       this.#overlay?.dispose();
       this.#overlay = null;
@@ -214,8 +215,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.size.observe(shell);
     loading.showFirstPicture(shell.canvas, () => this.#session.concept.growth && this.shots.fitStage(shell));
     this.#dirty = true;
-    loading.applyView();
-    if (this.#isNear) loading.askFor3d();
+    loading.applyView(this.#sight.near);
     // Start painting during the first render, not a frame later.
     if (!loading.isReady && this.#mayPaint) this.#paint(ticker.now());
     else {
@@ -237,13 +237,17 @@ export class Stage<Config extends object, State> implements ReactiveController {
   }
 
   get #mayPaint(): boolean {
-    const needsFirstFrame = !this.loading.isReady && (this.#isNear || this.#paintsUnseen);
-    return this.#context.host.isConnected && (this.#sight.visible || needsFirstFrame);
+    const { host } = this.#context;
+    if (!host.isConnected || this.#sight.visible) return host.isConnected;
+    if (!this.loading.isReady) return this.#isNear || this.#paintsUnseen;
+    // It gave up its canvas while it was far away.
+    return this.#sight.near && this.#painters.isBlank && !isHiddenScene(host);
   }
 
   #changed(transition: Transition): void {
     this.#dirty = true;
     this.shots.changed(transition);
+    if (transition !== 'on' && this.#sight.visible) this.#context.ticker.hurry();
     this.#request();
   }
 
@@ -286,9 +290,14 @@ export class Stage<Config extends object, State> implements ReactiveController {
     if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#animator.moving)) return;
     // Keep the old picture until a seek ends or shows its progress. One from half-way would flicker, and be wasted.
     const { underway, progress } = this.#session.playhead.seeking;
+    if (underway) this.#context.ticker.hurry();
     if (this.loading.isReady && underway && !progress) this.#request();
-    else if (!this.shots.isContinuous || this.#painters.isLive) this.#paint(now);
-    else if (!this.#throttle.run(() => this.#paint(now))) this.#request();
+    else this.#paint(now);
+  }
+
+  #openOverlay(): Overlay | null {
+    const { type, nodes } = this.#shell ?? {};
+    return type && nodes ? (this.#overlay ??= new Overlay(type, nodes)) : null;
   }
 
   #paint(now: number): void {
@@ -296,13 +305,12 @@ export class Stage<Config extends object, State> implements ReactiveController {
     const medium = this.#medium;
     if (!this.loading.isReady && medium.isInteractive && ticker.isReal && this.#warmUp.defer()) return;
     const shot = this.shots.take(this.#shell, medium, now);
-    const { canvas, type, nodes } = this.#shell ?? {};
+    const canvas = this.#shell?.canvas;
     if (!shot || !canvas) return;
     this.#dirty = false;
     this.shots.painted();
     const painter = medium.paint(canvas, shot);
-    if (type && nodes) this.#overlay ??= new Overlay(type, nodes);
-    this.#overlay?.show(shot, this.#session.naming, this.size, now);
+    this.#openOverlay()?.show(shot, this.#session.naming, this.size, now);
     this.#shell?.tick();
     this.onPaint?.();
     this.loading.painted(painter.view);

@@ -10,7 +10,7 @@ const frame = { width: 900, height: 560, inset: { top: 0, right: 0, bottom: 0, l
 function scene(blocked: boolean): Picture {
   const builder = new PictureBuilder();
   builder.node({ id: 'n1', role: 'follower', x: 0, z: 0, inlay: 'S1', caption: 'Follower', spoken: '' });
-  const look = { role: 'text', priority: 30, side: 'above', ground: 'pill' } as const;
+  const look = { role: 'text', priority: 'note', side: 'above', ground: 'pill' } as const;
   builder.label({ ...look, id: 'hint', node: 'n1', at: { x: 0, y: 0, z: 0 }, text: 'waiting' });
   if (blocked) builder.node({ id: 'n2', role: 'follower', x: 0, z: -2, inlay: '', caption: '', spoken: '' });
   return builder.picture();
@@ -78,7 +78,7 @@ describe('labels over a picture', () => {
           text: `${count} waiting`,
           role: 'text',
           side: 'above',
-          priority: 1,
+          priority: 'hint',
           ground: 'pill',
         } as const,
       ];

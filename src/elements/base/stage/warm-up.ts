@@ -3,11 +3,14 @@ import { inSlices, nextTask } from '../../../story/run/slices.ts';
 
 interface Steps {
   layOut(): void;
-  /** Sizes the stage, which for a system takes its whole layout. */
-  fit(): void;
+  /** Sizes the stage, which for a system takes its whole layout. Returns false if that is not ready. */
+  fit(): boolean;
+  /** Returns true when the picture has all its bodies. */
+  build(hasTime: () => boolean): boolean;
   shoot(): Shot | undefined;
   /** Returns true when the painter has nothing left to prepare. */
   prepare(shot: Shot, hasTime: () => boolean): boolean;
+  placeLabels(shot: Shot): void;
   paint(): void;
 }
 
@@ -35,12 +38,18 @@ export class WarmUp {
       await nextTask();
       this.#steps.layOut();
       await nextTask();
-      this.#steps.fit();
+      if (this.#steps.fit()) await inSlices((hasTime) => this.#steps.build(hasTime));
       await nextTask();
       const shot = this.#steps.shoot();
       // The picture is waiting for code, whose arrival asks for another paint.
-      if (!shot) this.#state = 'waiting';
-      else await inSlices((hasTime) => this.#steps.prepare(shot, hasTime)).then(() => nextTask());
+      if (!shot) {
+        this.#state = 'waiting';
+        return;
+      }
+      await inSlices((hasTime) => this.#steps.prepare(shot, hasTime));
+      await nextTask();
+      this.#steps.placeLabels(shot);
+      await nextTask();
     } finally {
       if (this.#state === 'running') {
         this.#state = 'done';

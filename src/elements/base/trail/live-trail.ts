@@ -5,7 +5,7 @@ import type { Picture } from '../../../scene/picture.ts';
 import type { Shot } from '../../../scene/view.ts';
 import type { Moment } from '../../../story/concept.ts';
 import { layoutAt } from '../../../story/picture/breakpoints.ts';
-import { showsTrail } from '../../../story/picture/layers.ts';
+import { showsTrail, viewKeyOf } from '../../../story/picture/layers.ts';
 import { inSlices, sliceMs } from '../../../story/run/slices.ts';
 import type { Story } from '../../../story/story.ts';
 import { fits, marksOf, nodesOf, stepsAt, withTrail } from '../../../story/trail/marks.ts';
@@ -100,7 +100,7 @@ export class LiveTrail<Config extends object, State> implements TrailLayer {
     const { run } = session;
     const actions = run.actions;
     const runKey = [run.timeline, JSON.stringify(actions)];
-    const key = [...runKey, moment.nowUs, moment.text, moment.settings['names'], moment.settings['hide']];
+    const key = [...runKey, moment.nowUs, moment.text, moment.settings['names'], viewKeyOf(moment)];
     if (!this.#rule) return undefined;
     if (!this.#tracer || !isSame(runKey, this.#tracer.key)) {
       const story = { ...session.story, recipe: { ...run.recipe, actions } } as Story;

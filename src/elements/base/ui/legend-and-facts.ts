@@ -99,10 +99,26 @@ export function keptSentence(
   return isShown && !isQuoted ? html`<span class="kept ${className}"> ${kept.text}</span>` : nothing;
 }
 
+/** Without room for it, the legend opens from a button. A compact diagram has it only in the menu. */
+function legendOf(view: ViewModel, hasRoom: boolean): TemplateResult | typeof nothing {
+  if (!hasRoom && view.compact) return nothing;
+  const label = view.text('ui.legend');
+  const entries = view.legend.filter(({ labelled }) => !(view.unboxed && labelled));
+  const list = html`<ul class="legend ${view.keepsLegend ? 'needed' : ''}" part="legend" aria-label=${label}>
+    ${legendItems(entries)}
+  </ul>`;
+  if (hasRoom) return list;
+  return entries.length > 0
+    ? html`<details class="legend-menu">
+        <summary>${label}</summary>
+        ${list}
+      </details>`
+    : nothing;
+}
+
 /** Heading, legend and, if there is no line or card for them, the readouts. Overlays the top of the stage. */
-export function header(view: ViewModel, hasLegend: boolean, facts: TemplateResult | typeof nothing): TemplateResult {
-  const { lesson, unboxed } = view;
-  const legend = hasLegend && view.showsPanel('legend') && lesson.shows('legend');
+export function header(view: ViewModel, hasRoom: boolean, facts: TemplateResult | typeof nothing): TemplateResult {
+  const { lesson } = view;
   return html`<div
     class="header ${lesson.shows('heading') ? '' : 'untitled'} ${facts === nothing ? '' : 'with-facts'}"
     part="header"
@@ -110,17 +126,7 @@ export function header(view: ViewModel, hasLegend: boolean, facts: TemplateResul
     <p class="title">${view.heading}</p>
     <span class="subtitle">${view.subtitle}</span>
     ${facts} ${view.badge ? html`<span class="badge2d">${view.badge}</span>` : nothing}
-    ${
-      legend
-        ? html`<ul
-            class="legend ${view.keepsLegend ? 'needed' : ''}"
-            part="legend"
-            aria-label=${view.text('ui.legend')}
-          >
-            ${legendItems(view.legend.filter(({ labelled }) => !(unboxed && labelled)))}
-          </ul>`
-        : nothing
-    }
+    ${view.showsPanel('legend') && lesson.shows('legend') ? legendOf(view, hasRoom) : nothing}
     <div class="tools"></div>
   </div>`;
 }

@@ -5,11 +5,13 @@
 import { html, nothing } from 'lit';
 import type { TemplateResult } from 'lit';
 import { shellWords } from '../../../story/languages/en/base.ts';
+import { nextTask } from '../../../story/run/slices.ts';
 import type { Table } from '../../../story/concept.ts';
 import type { StageShell } from '../stage/stage-shell.ts';
 import type { ViewModel } from '../view-model.ts';
 import { loadPart } from '../page/load-part.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
+import type { Controls } from './controls/controls.ts';
 import { CLOSE, icon, PAUSE, PLAY } from './icons.ts';
 import { layoutAt } from '../../../story/picture/breakpoints.ts';
 import { NodeLayer } from './node-layer.ts';
@@ -21,25 +23,6 @@ import { description, factLine, footnote, header } from './legend-and-facts.ts';
 
 addDefaults('en', shellWords);
 
-/** What the controls chunk provides to the shell. */
-export interface ControlsPart {
-  /** Everything in the transport bar after the play button. */
-  bar(): TemplateResult;
-  /** The readout column. */
-  cards(): TemplateResult;
-  /** Sheets and dialogs over the diagram. */
-  sheets(): TemplateResult;
-  /** Updates the time and scrubber without rendering the shell. Cheap enough for every frame. */
-  tick(): void;
-  /** Handles a diagram-wide shortcut. Returns false if it is not one of the controls'. */
-  key(key: string): boolean;
-  /** Closes whatever is open. Returns false if nothing was. */
-  close(): boolean;
-  /** Closes the open sheet without moving focus. */
-  dismiss(): void;
-  dispose(): void;
-}
-
 /** Fields that consume every key. */
 const TYPED = 'input[type="text"], select, textarea';
 /** Minimum interval between updates of an open table during playback, in ms. */
@@ -48,9 +31,11 @@ const TABLE_EVERY = 1_000;
 export class Shell implements StageShell {
   readonly #view: ViewModel;
   readonly #root: () => ParentNode;
-  #controls: ControlsPart | null = null;
+  #controls: Controls | null = null;
   #loading: Promise<void> | null = null;
   #failed = false;
+  /** The controls have loaded, and have not been measured yet. */
+  #isFresh = false;
   #nodes: NodeLayer | null = null;
   #type: TextLayer | null = null;
   #tableOpen = false;
@@ -125,11 +110,12 @@ export class Shell implements StageShell {
    */
   loadControls(words?: Promise<void>): Promise<void> {
     this.#loading ??= Promise.all([loadPart(() => import('./controls/controls.ts')), words])
-      .then(([{ Controls }]) => {
-        this.#controls = new Controls(this.#view, this.#root, {
+      .then(([part]) => {
+        this.#controls = new part.Controls(this.#view, this.#root, {
           openTable: () => this.#openTable(),
           returnFocus: () => this.#returnFocus(),
         });
+        this.#isFresh = true;
         this.#view.requestUpdate();
       })
       .catch((error: unknown) => {
@@ -143,6 +129,11 @@ export class Shell implements StageShell {
 
   /** Updates the time and scrubber. Called after each render, and for frames in which no text changed. */
   tick(): void {
+    if (this.#isFresh) {
+      this.#isFresh = false;
+      // Their first render and their first layout are both slow.
+      return void nextTask().then(() => this.tick());
+    }
     if (this.#rendered) {
       const grown = this.#line.settle(this.#root().querySelector('.line'), this.#view.width);
       // The stage shrinks as the line grows, so that the content below the diagram does not move.

@@ -68,13 +68,14 @@ export class TextLayer implements Labels {
 
   #show(kept: LabelElement, text: PlacedText): void {
     const { element } = kept;
-    const look = `${text.kind} r-${text.role} ${text.tone} ${text.size} ${text.weight} ${text.ground}`;
+    const look = `${text.kind} r-${text.role} ${text.tone} ${text.size} ${text.badgeSize} ${text.weight} ${text.ground}`;
     if (look !== kept.look) {
       kept.look = look;
       element.className = `${text.kind} r-${text.role} ${hasRim(text) ? 'rimmed' : text.ground === 'pill' ? 'boxed' : ''}`;
       element.style.color = `var(--_${text.tone})`;
       element.style.background = text.ground ? `var(--_${text.ground})` : '';
       element.style.fontSize = `${text.size}px`;
+      element.style.setProperty('--_badge', `${text.badgeSize ?? text.size}px`);
       element.style.fontWeight = String(text.weight);
     }
     if (kept.words.data !== text.text) {
@@ -86,7 +87,10 @@ export class TextLayer implements Labels {
     this.#showPart(kept, 'em', text.caption);
     this.#showLine(kept, text);
     // Rounding to half a px keeps text crisp, and stops centred labels of odd width from jittering.
-    const moved = `translate(${Math.round(text.x * 2) / 2}px, ${Math.round(text.y * 2) / 2}px) translate(-50%, -50%)`;
+    const [x, y] = [Math.round(text.x * 2) / 2, Math.round(text.y * 2) / 2];
+    // In a font that is wider than estimated, a long callout would run off the stage.
+    const across = text.kind === 'callout' ? `clamp(${-x}px, -50%, 100cqw - ${x}px - 100%)` : '-50%';
+    const moved = `translate(${x}px, ${y}px) translate(${across}, -50%)`;
     if (moved !== kept.moved) element.style.transform = kept.moved = moved;
   }
 

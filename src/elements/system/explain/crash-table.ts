@@ -1,13 +1,14 @@
-/** Describes the effect of each part's crash in the reader's language. */
+/** Describes each part's crash in the one reading that the simulation runs. */
 import type { Kind } from '../../../models/system/config.ts';
 import { assumedNumbers } from '../../../models/system/configuration/assumed.ts';
+import { sendersOf } from '../../../models/system/verdicts/traffic.ts';
 import { strings } from '../../../story/languages/en/what-if.ts';
 import { allOf } from '../../../story/text/lists.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import type { Translate } from '../../../story/text/strings.ts';
 import { crashMs, runCrashes } from './crashes.ts';
 import type { CrashRuns, Measurement } from './crashes.ts';
-import { dependenceOn, sendersOf } from './dependence.ts';
+import { dependenceOn } from './dependence.ts';
 import type { Pool } from './effects.ts';
 import type { Period } from './observation.ts';
 import { percentageOf, shareOf } from './shares.ts';
@@ -87,7 +88,7 @@ export const receiversOf = ({ undelivered }: Measurement, { config }: Subject): 
 
 const someFail = { about: 'what-if.some-fail', under: 'what-if.hardly-any-fail', over: 'what-if.most-fail' } as const;
 
-function shareSentences(pool: Pool, { text, nameOf }: Subject): readonly string[] {
+export function shareSentences(pool: Pool, { text, nameOf }: Subject): readonly string[] {
   const { outcome, failed, requests, usual } = pool;
   const name = listOf(pool.clients.map(nameOf), text);
   if (outcome === 'few') return [text('what-if.few', { name, failed, requests })];
@@ -99,7 +100,7 @@ function shareSentences(pool: Pool, { text, nameOf }: Subject): readonly string[
   ];
 }
 
-function restartSentences({ restart, pools }: Measurement, text: Translate<Id>): readonly string[] {
+export function restartSentences({ restart, pools }: Measurement, text: Translate<Id>): readonly string[] {
   if (!restart) return [];
   const seconds = restart.after / 1000;
   if (restart.recovers === false) return [text('what-if.restart.no-recovery', { seconds })];
@@ -144,7 +145,7 @@ function sentencesOf(effects: Measurement, subject: Subject): readonly string[] 
 }
 
 /** The row of the table for one part. */
-export function crashOf(subject: Subject, at: number, { effects, period }: CrashRuns): Crash {
+function crashOf(subject: Subject, at: number, { effects, period }: CrashRuns): Crash {
   const { config, text, nameOf } = subject;
   const node = config.nodes[at]!;
   const found = effects.get(at);

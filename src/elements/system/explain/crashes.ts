@@ -38,8 +38,6 @@ export interface CrashRuns {
   readonly period: Period;
   /** Keyed by part index. Null if no request can reach the part. */
   readonly effects: ReadonlyMap<number, Measurement | null>;
-  /** The number of simulated events. */
-  readonly cost: number;
 }
 
 /** The longest time that probes need to notice a crash, among the parts that others would replace, in ms. */
@@ -70,7 +68,6 @@ function timeToWatch({ config, handled }: Trial, runs: number): number {
 
 /** Replays one run from the moment of the crash. */
 class Replays {
-  cost = 0;
   readonly #trial: Trial;
   readonly #start: ReturnType<Trial['snapshot']>;
   readonly #signal: AbortSignal | undefined;
@@ -82,12 +79,9 @@ class Replays {
   }
 
   /** @param crashed - The part to crash, if any. */
-  async observe(period: Period, crashed?: number): Promise<Observation> {
+  observe(period: Period, crashed?: number): Promise<Observation> {
     this.#rewind(crashed);
-    const { handled } = this.#trial;
-    const observation = await observe(this.#trial, period, this.#signal);
-    this.cost += this.#trial.handled - handled;
-    return observation;
+    return observe(this.#trial, period, this.#signal);
   }
 
   /** When a crashed part serves again, or null if it is still down at the given time. */
@@ -162,5 +156,5 @@ export async function runCrashes(
     effects.set(at, reachable.has(at) ? await measure(config, at, replays, { period, calm }) : null);
   }
   onProgress?.(1);
-  return { period, effects, cost: replays.cost };
+  return { period, effects };
 }

@@ -3,27 +3,6 @@ import { isOneWay } from '../../../models/system/config.ts';
 import type { LinkConfig, Option, SystemConfig } from '../../../models/system/config.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
 
-function closure(
-  { links }: SystemConfig,
-  starts: Iterable<number>,
-  [near, far]: readonly ['from', 'to'] | readonly ['to', 'from'],
-  follows: (link: LinkConfig) => boolean,
-): ReadonlySet<number> {
-  const parts = new Set(starts);
-  for (const at of parts) for (const link of links) if (link[near] === at && follows(link)) parts.add(link[far]);
-  return parts;
-}
-
-const isUsed = ({ closesCycle, kind }: LinkConfig): boolean => !closesCycle || kind === 'startup';
-
-/** The parts and everything that they send to, directly or not. */
-export const downstreamOf = (config: SystemConfig, parts: Iterable<number>, follows = isUsed): ReadonlySet<number> =>
-  closure(config, parts, ['from', 'to'], follows);
-
-/** The parts and everything that sends to them, directly or not. */
-export const upstreamOf = (config: SystemConfig, parts: Iterable<number>, follows = isUsed): ReadonlySet<number> =>
-  closure(config, parts, ['to', 'from'], follows);
-
 /** Whether a request waits for this link. A producer waits for a queue, but not for its consumers. */
 export const isAwaited = ({ nodes }: SystemConfig, link: LinkConfig): boolean =>
   !link.closesCycle && link.kind !== 'startup' && !isOneWay(link) && nodes[link.from]!.kind !== 'queue';
@@ -31,9 +10,6 @@ export const isAwaited = ({ nodes }: SystemConfig, link: LinkConfig): boolean =>
 /** Whether a request fails when this link does. */
 export const isRequired = (config: SystemConfig, link: LinkConfig): boolean =>
   isAwaited(config, link) && link.kind !== 'optional' && !link.isBeside;
-
-export const sendersOf = ({ nodes }: SystemConfig): readonly number[] =>
-  nodes.flatMap(({ rate, users }, at) => (rate + users > 0 ? at : []));
 
 export interface Dependence {
   /** The share of a part's requests that need the crashed one. */
@@ -63,8 +39,9 @@ export function dependenceOn(config: SystemConfig, crashed: number, hitRateOf: (
     const { kind, steps, writing } = nodes[at]!;
     if (known.has(at) || kind === 'queue') return known.get(at) ?? 0;
     const passes = { always: 1, miss: 1, lookup: 1 };
-    for (const { when, choices } of steps)
-      for (const options of choices) passes[when] *= 1 - (when === 'lookup' ? hitsOf(options) : ofChoice(options));
+    for (const { when, choices, share: taken = 1 } of steps)
+      for (const options of choices)
+        passes[when] *= 1 - (when === 'lookup' ? hitsOf(options) : taken * ofChoice(options));
     const missed = writing + (1 - writing) * passes.lookup;
     const share = (1 - passes.always * (1 - missed * (1 - passes.miss))) * (kind === 'cache' ? 1 - hitRateOf(at) : 1);
     // Three shares of a third must add up to 1.

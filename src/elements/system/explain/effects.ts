@@ -4,7 +4,8 @@
  */
 import type { SystemConfig } from '../../../models/system/config.ts';
 import { sumOf } from '../../../models/system/measures/window.ts';
-import { dependenceOn, downstreamOf, isAwaited, isRequired, sendersOf, upstreamOf } from './dependence.ts';
+import { downstreamOf, sendersOf, upstreamOf } from '../../../models/system/verdicts/traffic.ts';
+import { dependenceOn, isAwaited, isRequired } from './dependence.ts';
 import type { Observation } from './observation.ts';
 import { estimateOf, exceeds, excessOf, shareOf } from './shares.ts';
 import type { Sample } from './shares.ts';

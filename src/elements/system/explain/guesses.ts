@@ -41,18 +41,20 @@ type Attributes = Readonly<Record<string, string>>;
 const quoted = (value: string): string =>
   `"${value.replace(/&/g, '&amp;').replace(/"/g, '&quot;').replace(/</g, '&lt;')}"`;
 
-function lineOf({ source }: Configured, tag: 'node' | 'link', attributes: Attributes): string {
-  const written = Object.entries(attributes).map(([name, value]) => (value ? ` ${name}=${quoted(value)}` : ` ${name}`));
+export function lineOf({ source }: Configured, tag: 'node' | 'link', attributes: Attributes): string {
+  const written = Object.entries(attributes).map(([name, value]) =>
+    value || tag === 'node' ? ` ${name}=${quoted(value)}` : ` ${name}`,
+  );
   return `${source.chart ? '%% ' : ''}<ds-${tag}${written.join('')}></ds-${tag}>`;
 }
 
-export const onPart = (system: Named, { name }: NodeConfig, value: string, attributes: Attributes): Correction => ({
+const onPart = (system: Named, { name }: NodeConfig, value: string, attributes: Attributes): Correction => ({
   value,
   line: lineOf(system, 'node', { name, ...attributes }),
 });
 
 /** Names the link as it was drawn, and preserves an inferred direction when its kind is corrected. */
-export function onLink(system: Named, link: LinkConfig, value: string, attributes: Attributes): Correction {
+function onLink(system: Named, link: LinkConfig, value: string, attributes: Attributes): Correction {
   const { inferred, attributes: stated = {} } = system.source.links.get(link.id) ?? {};
   const [from, to] = (inferred?.isReversed ? [link.to, link.from] : [link.from, link.to]).map(
     (at) => system.config.nodes[at]!.name,
@@ -64,9 +66,9 @@ export function onLink(system: Named, link: LinkConfig, value: string, attribute
   };
 }
 
-export const aboutPart = ({ nameOf }: Named, { id }: NodeConfig) => ({ id, subject: nameOf(id) });
+const aboutPart = ({ nameOf }: Named, { id }: NodeConfig) => ({ id, subject: nameOf(id) });
 
-export const aboutLink = ({ config, nameOf }: Named, { id, from, to }: LinkConfig) => ({
+const aboutLink = ({ config, nameOf }: Named, { id, from, to }: LinkConfig) => ({
   id,
   subject: `${nameOf(config.nodes[from]!.id)} → ${nameOf(config.nodes[to]!.id)}`,
 });
@@ -141,7 +143,7 @@ function routingGuess(
       return { form: choice.length > 1 ? form : null, options };
     });
   const [steps, choices] = [stepsIn(calls), choicesIn(calls)];
-  if (!inferred?.routing || choices.flat().length < 2) return [];
+  if (!inferred?.routing || parts[at]!.occasional || choices.flat().length < 2) return [];
   const single = choices[0]!.every(({ fallbacks, share }) => fallbacks || share === 0) ? 'pool' : 'one';
   const value = choices.every(({ length }) => length === 1) ? 'all' : choices.length > 1 ? 'mixed' : single;
   const others = routings.filter(

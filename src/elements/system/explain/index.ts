@@ -2,6 +2,7 @@
 import { assumedNumbers } from '../../../models/system/configuration/assumed.ts';
 import type { AssumedNumber } from '../../../models/system/configuration/assumed.ts';
 import type { NodeConfig } from '../../../models/system/config.ts';
+import { sendersOf } from '../../../models/system/verdicts/traffic.ts';
 import { strings } from '../../../story/languages/en/explain.ts';
 import { fetchWords } from '../../../story/languages/index.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
@@ -9,16 +10,17 @@ import { nextTask } from '../../../story/run/slices.ts';
 import type { Story } from '../../../story/story.ts';
 import { addDefaults, translator } from '../../../story/text/strings.ts';
 import { crashTable } from './crash-table.ts';
-import type { Crash as MeasuredCrash, CrashTable } from './crash-table.ts';
-import { sendersOf } from './dependence.ts';
-import { doubtfulGuesses } from './doubtful.ts';
-import type { DoubtfulGuess } from './doubtful.ts';
+import type { CrashTable } from './crash-table.ts';
 import { findDoubts } from './warnings.ts';
 import type { Doubt } from './warnings.ts';
 import { linkGuesses, partGuesses } from './guesses.ts';
 import type { Guess } from './guesses.ts';
 import { rowsOf, verdictOf } from './overview.ts';
 import type { Row } from './overview.ts';
+import { asDoubtfulGuess, questionsOf } from './questions.ts';
+import type { DoubtfulGuess, Question } from './questions.ts';
+import { groupsOf, stated } from './statements.ts';
+import type { Group, StatedCrash } from './statements.ts';
 import { subjectOf } from './subject.ts';
 import { summaryOf } from './summary.ts';
 import type { TrialOptions } from './trial.ts';
@@ -26,10 +28,10 @@ import { isFullyRead } from './unread.ts';
 
 addDefaults('en', strings);
 
-export type { Doubt, DoubtfulGuess, Guess };
+export type { Doubt, DoubtfulGuess, Guess, Question };
 
-export interface Crash extends MeasuredCrash {
-  /** The effect in a few words. Parts with the same effect have the same summary. */
+export interface Crash extends StatedCrash {
+  /** The effect in the simulated reading, in a few words. Parts with the same effect have the same summary. */
   readonly summary: string;
 }
 
@@ -39,27 +41,30 @@ export interface ExplainOptions extends TrialOptions {
 }
 
 export interface Assumptions {
+  /** What a flowchart leaves open, the most important first. */
+  readonly questions: readonly Question[];
+  /** Further questions, which only decide whether a crash fails all requests or some. */
+  readonly refinements: readonly Question[];
   readonly guesses: readonly Guess[];
   /** For each part, the values that use defaults. */
   readonly numbers: readonly { readonly id: string; readonly subject: string; readonly text: string }[];
 }
 
 export interface Explanation extends Assumptions, CrashTable {
-  /** The single points of failure, in a line or a few. */
+  /** The parts that are single points of failure in every reading, in a line or a few. */
   readonly verdict: readonly string[];
-  /** The crashes by their effect, the worst first. */
+  /** The crashes by what holds in every reading. */
+  readonly groups: readonly Group[];
+  /** The crashes by their effect in the simulated reading, the worst first. */
   readonly rows: readonly Row[];
   /** The groups of clients that send requests. `isAdded`: the author described none there. */
   readonly senders: readonly { readonly id: string; readonly name: string; readonly isAdded: boolean }[];
   readonly crashes: readonly Crash[];
-  /** At most five guesses with weak evidence, by how much their correction would change the crash table. */
+  /** The first five questions, in an older form. Prefer `questions`. */
   readonly doubtfulGuesses: readonly DoubtfulGuess[];
   /** Signs of a mistake, which `check` also prints as notes. */
   readonly doubts: readonly Doubt[];
 }
-
-/** The share of the progress that the crash table takes. */
-const tableShare = 0.7;
 
 const topics: readonly Guess['about'][] = ['traffic', 'part', 'link', 'direction', 'routing', 'cache', 'standby'];
 
@@ -74,7 +79,10 @@ export function assumptionsOf(story: Story): Assumptions {
     ...nodes.flatMap((_, at) => partGuesses(subject, at)),
     ...links.flatMap((_, at) => linkGuesses(subject, at)),
   ];
+  const asked = isFullyRead(subject) ? questionsOf(subject) : [];
   return {
+    questions: asked.filter(({ isRefinement }) => !isRefinement),
+    refinements: asked.filter(({ isRefinement }) => isRefinement),
     guesses: topics.flatMap((topic) => guesses.filter(({ about }) => about === topic)),
     numbers: nodes.flatMap((node) => {
       const text = assumedNumbers(subject, node)
@@ -105,12 +113,8 @@ export async function explain(story: Story, options: ExplainOptions = {}): Promi
   if (!isFullyRead(subject)) throw new Error(text('what-if.unread'));
   const assumptions = assumptionsOf(story);
   options.onAssumptions?.(assumptions);
-  const phase = (from: number, to: number): TrialOptions => ({
-    ...options,
-    onProgress: (share) => options.onProgress?.(from + share * (to - from)),
-  });
-  const table = await crashTable(subject, phase(0, tableShare));
-  const crashes = table.crashes.map((crash) => ({ ...crash, summary: summaryOf(crash, subject) }));
+  const table = await crashTable(subject, options);
+  const crashes = table.crashes.map((crash) => ({ ...stated(crash, subject), summary: summaryOf(crash, subject) }));
   const known = new Map(crashes.map((crash) => [crash.part, crash]));
   const doubts = await findDoubts(subject, firstActionMs(story), options, known);
   const summaries = new Map(crashes.map(({ part, summary }) => [part, summary]));
@@ -120,11 +124,12 @@ export async function explain(story: Story, options: ExplainOptions = {}): Promi
     ...table,
     crashes,
     verdict: verdictOf(crashes, subject),
+    groups: groupsOf(crashes, subject),
     rows: rowsOf(crashes),
     senders: sendersOf(config).map((at) => {
       const { id } = config.nodes[at]!;
       return { id, name: nameOf(id), isAdded: source.nodes.get(id)!.isAdded === true };
     }),
-    doubtfulGuesses: await doubtfulGuesses(story, summaries, phase(tableShare, 1)),
+    doubtfulGuesses: assumptions.questions.slice(0, 5).map((question) => asDoubtfulGuess(question, summaries)),
   };
 }

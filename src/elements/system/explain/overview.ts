@@ -1,7 +1,8 @@
 /** The crash table at a glance: its verdict, and one row for each effect. */
 import { sumOf } from '../../../models/system/measures/window.ts';
-import type { Crash } from './crash-table.ts';
-import { sendersOf } from './dependence.ts';
+import { sendersOf } from '../../../models/system/verdicts/traffic.ts';
+import { listOf } from './crash-table.ts';
+import type { StatedCrash as Crash } from './statements.ts';
 import type { Subject } from './subject.ts';
 
 export interface Row {
@@ -10,28 +11,41 @@ export interface Row {
   readonly parts: readonly string[];
 }
 
-/** Says "none" only if no part is a single point of failure, with or without its cache. */
-export function verdictOf(crashes: readonly Crash[], { config, text, nameOf: labelOf }: Subject): readonly string[] {
+/** Says "none" only if no part is a single point of failure in any reading, with or without its cache. */
+export function verdictOf(
+  crashes: readonly Crash[],
+  { config, source, text, nameOf: labelOf }: Subject,
+): readonly string[] {
   if (sendersOf(config).length === 0) return [text('explain.verdict.no-traffic')];
-  const nameOf = ({ name, restart, isSinglePoint }: Crash): string =>
-    isSinglePoint && restart?.recovers
+  const nameOf = ({ name: own, restart, isSinglePoint, group, outcomes }: Crash): string => {
+    const stopped = outcomes.flatMap(({ id, effect }) => (effect === 'all' ? labelOf(id) : []));
+    const name =
+      group === 'all' || stopped.length === 0
+        ? own
+        : text('explain.verdict.for', { name: own, names: listOf(stopped, text, 2) });
+    return isSinglePoint && restart?.recovers
       ? text('explain.verdict.lasting', { name, seconds: restart.after / 1000 })
       : name;
+  };
   const say = (key: 'single' | 'cold' | 'undecided' | 'replicated' | 'hidden', matches: (crash: Crash) => boolean) => {
-    const names = crashes.filter(matches).map(nameOf).join(text.comma);
+    const names = crashes
+      .filter((crash) => crash.certainty === 'certain' && matches(crash))
+      .map(nameOf)
+      .join(text.comma);
     return names === '' ? [] : [text(`explain.verdict.${key}`, { names })];
   };
   const found = [
-    ...say('single', ({ isSinglePoint }) => isSinglePoint),
-    ...say('cold', ({ isHiddenByCache }) => isHiddenByCache),
+    ...say('single', ({ weakness }) => weakness === 'single-point'),
+    ...say('cold', ({ weakness }) => weakness === 'hidden-point'),
     ...say('undecided', ({ isUndecided }) => isUndecided),
   ];
   const hasIdle = crashes.some(({ clients }) => clients.length === 0);
+  const isOpen = crashes.some(({ certainty }) => certainty !== 'certain');
   const silent = config.nodes.flatMap(({ id, kind }, at) =>
     kind === 'clients' && !sendersOf(config).includes(at) ? labelOf(id) : [],
   );
   return [
-    ...(found.length > 0 ? found : [text(hasIdle ? 'explain.verdict.none-in-use' : 'explain.verdict.none')]),
+    ...(found.length > 0 ? found : [text(`explain.verdict.${isOpen ? 'open' : hasIdle ? 'none-in-use' : 'none'}`)]),
     ...say(
       'replicated',
       ({ pools, isSinglePoint }) => !isSinglePoint && pools.some(({ outcome }) => outcome === 'all-fail'),
@@ -39,7 +53,7 @@ export function verdictOf(crashes: readonly Crash[], { config, text, nameOf: lab
     ...say(
       'hidden',
       ({ kind, caches, isHiddenByCache, isSinglePoint }) =>
-        kind === 'database' && caches.length > 0 && !isHiddenByCache && !isSinglePoint,
+        !source.chart && kind === 'database' && caches.length > 0 && !isHiddenByCache && !isSinglePoint,
     ),
     ...(silent.length > 0 ? [text('explain.verdict.silent', { names: silent.join(text.comma) })] : []),
   ];

@@ -3,8 +3,8 @@ import { FORESHORTENING } from '../../../scene/chart-view.ts';
 import type { Size, Sizes, Spot } from '../../../scene/graph/graph.ts';
 import { wrap } from '../../../scene/graph/wrap.ts';
 import type { TextBlock } from '../../../scene/graph/wrap.ts';
-import { BODY } from '../footprints.ts';
-import type { Form } from '../footprints.ts';
+import { BODY } from '../drawing/footprints.ts';
+import type { Form } from '../drawing/footprints.ts';
 import type { Content, NodeContent } from './content.ts';
 
 export interface Style {

@@ -3,8 +3,8 @@ import type { Kind, SystemConfig } from '../../../models/system/config.ts';
 import type { Source } from '../../../models/system/configuration/index.ts';
 import type { Zone } from '../../../models/system/configuration/description.ts';
 import type { Edge, Graph } from '../../../scene/graph/graph.ts';
-import { formOf, isCrowd } from '../footprints.ts';
-import type { Form } from '../footprints.ts';
+import { formOf, isCrowd } from '../drawing/footprints.ts';
+import type { Form } from '../drawing/footprints.ts';
 
 export interface NodeContent {
   readonly id: string;

@@ -7,8 +7,8 @@ import type { TextBlock } from '../../../scene/graph/wrap.ts';
 import { boxAround, gapBetween, overlaps } from '../../../scene/layout/boxes.ts';
 import type { Box } from '../../../scene/layout/boxes.ts';
 import type { AreaPaint, Floor, IslandMark, LabelMark, Role } from '../../../scene/picture.ts';
-import { terraceOf } from '../ground.ts';
-import type { Layout } from '../layout.ts';
+import { terraceOf } from '../drawing/ground.ts';
+import type { Layout } from '../drawing/layout.ts';
 import { scaleOf, wrapTitle } from './cards.ts';
 import { choose } from './choose.ts';
 import type { Choice } from './choose.ts';
@@ -66,7 +66,7 @@ function toLayout(content: Content, { style, sizes }: Choice, placed: Placement,
     at: { ...at, y: 0 },
     text,
     role,
-    priority: 44,
+    priority: 'fact',
     side: 'centre',
     ground: 'plain',
     block: { size, weight, ground },

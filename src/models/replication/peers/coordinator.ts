@@ -5,11 +5,12 @@
  */
 import { send } from '../../kernel/network.ts';
 import { compareClocks, increment, mergeClocks } from '../../kernel/vector-clock.ts';
-import { actorFor, isConfirmed } from './losses.ts';
+import { actorFor, discard, isConfirmed } from './losses.ts';
 import { mergeVersions, covers, peerRules } from './versions.ts';
 import type { MergedVersions, Version } from './versions.ts';
 import type { Hint, Peer, PeerMessage, PeerContext, Request } from './state.ts';
 import { copyOf, KEPT, peerLatencyUs } from './state.ts';
+import { addBit, hasBit } from '../../kernel/bit-set.ts';
 
 /** How long a client waits for a quorum. */
 export const QUORUM_TIMEOUT_US = 1_000_000;
@@ -119,7 +120,8 @@ function confirm({ state, world }: PeerContext, { id }: Peer, { key, version, an
     mergeVersions(state.confirmed.get(key) ?? [], [made], state.config.resolve, peerRules).versions,
   );
   state.told = [...state.told, made.write].slice(-KEPT);
-  if (state.discarded.includes(made.write)) state.stats.lost += 1;
+  addBit(state.ever.told, made.write);
+  if (hasBit(state.ever.discarded, made.write)) state.stats.lost += 1;
   state.stats.writesConfirmed += 1;
   state.stats.latenciesUs = [...state.stats.latenciesUs, world.nowUs - sinceUs].slice(-64);
   const latency = (world.nowUs - sinceUs) / 1000;
@@ -158,7 +160,7 @@ function repair(context: PeerContext, peer: Peer, request: Request): void {
   const { key } = request;
   const { versions: newest, discarded } = found(context, request);
   // Store both sides of a conflict first, or the merged version would replace them without reporting the loss.
-  if (discarded.some(({ write }) => !state.discarded.includes(write)))
+  if (discarded.some(({ write }) => !hasBit(state.ever.discarded, write)))
     store(
       context,
       peer,
@@ -275,9 +277,7 @@ export function store(
   for (const version of discarded) {
     const { write, value, stampUs } = version;
     const confirmed = isConfirmed(state, version);
-    const isNew = !state.discarded.includes(write);
-    if (isNew) state.discarded = [...state.discarded, write].slice(-KEPT);
-    if (isNew && confirmed) state.stats.lost += 1;
+    if (discard(state, write) && confirmed) state.stats.lost += 1;
     const kept = versions.map((each) => each.value).join(' | ');
     const tie = versions[0]?.stampUs === stampUs;
     world.emit('replication.discarded', { node: peer.id, key, kept, value, confirmed, ...(tie && { tie }) });

@@ -4,6 +4,7 @@ import type { Peer, PeerState } from './state.ts';
 import { copyOf, KEPT, keys } from './state.ts';
 import type { Version } from './versions.ts';
 import { hasSeen } from './versions.ts';
+import { addBit, hasBit } from '../../kernel/bit-set.ts';
 
 const storedVersions = ({ peers }: PeerState, key: string): readonly Version[] =>
   [...peers.values()].flatMap((peer) => copyOf(peer, key));
@@ -20,9 +21,15 @@ function survivingVersions(state: PeerState, key: string): readonly Version[] {
   return [...storedVersions(state, key), ...carriers.flatMap(({ versions }) => versions)];
 }
 
-/** In `multi-leader`, every write is confirmed, even if it is too old to be in `told`. */
-export const isConfirmed = ({ config, told }: PeerState, { write }: Version): boolean =>
-  config.mode === 'multi-leader' || told.includes(write);
+/** In `multi-leader`, every write is confirmed. */
+export const isConfirmed = ({ config, ever }: PeerState, { write }: Version): boolean =>
+  config.mode === 'multi-leader' || hasBit(ever.told, write);
+
+/** Records a discarded or wiped write. Returns false if it was already known. */
+export function discard(state: PeerState, write: number): boolean {
+  if (!state.discarded.includes(write)) state.discarded = [...state.discarded, write].slice(-KEPT);
+  return addBit(state.ever.discarded, write);
+}
 
 /** Confirmed versions of a key that still exist somewhere. May contain duplicates. */
 export function confirmedVersions(state: PeerState, key: string): readonly Version[] {
@@ -51,8 +58,7 @@ export function countLosses(state: PeerState): void {
     const includes = (copy: Version): boolean => hasSeen(copy, version);
     if (state.discarded.includes(write) || storedVersions(state, key).some(includes)) return false;
     if (survivingVersions(state, key).some(includes)) return true;
-    state.discarded = [...state.discarded, write].slice(-KEPT);
-    state.stats.lost += 1;
+    if (discard(state, write)) state.stats.lost += 1;
     return false;
   });
   if (undecided.length > 0) state.atRisk = new Map(undecided);

@@ -4,6 +4,7 @@ import { copyNetwork, createNetwork } from '../../kernel/network-state.ts';
 import type { PeerConfig } from './config.ts';
 import type { PeerRules, Version } from './versions.ts';
 import type { World } from './world.ts';
+import type { BitSet } from '../../kernel/bit-set.ts';
 
 export const keys = ['x', 'y', 'z'] as const;
 /** Length of the lists of recent writes. */
@@ -105,9 +106,11 @@ export interface PeerState {
   client: { tickUs: number; asked: number; reads: PeerRead[] };
   /** Newest confirmed versions, by key. */
   confirmed: Map<string, readonly Version[]>;
-  /** Recently confirmed writes, and recently discarded or wiped ones. A write in both lists is lost. */
+  /** Recently confirmed writes, and recently discarded or wiped ones. */
   told: number[];
   discarded: number[];
+  /** All such writes. A write in both sets is lost. Saved runs hash the lists above instead. */
+  ever: { readonly told: BitSet; readonly discarded: BitSet };
   /** Confirmed writes that exist only in messages after a wipe, by write id. Replaced, never mutated. */
   atRisk?: ReadonlyMap<number, { readonly key: string; readonly version: Version }>;
   /** Recent pairs of conflicting writes. */
@@ -159,6 +162,7 @@ export function makePeers(config: PeerConfig): PeerState {
     confirmed: new Map(),
     told: [],
     discarded: [],
+    ever: { told: [], discarded: [] },
     met: [],
     stats: {
       writesConfirmed: 0,
@@ -199,6 +203,7 @@ export function copyPeers(state: PeerState): PeerState {
     confirmed: new Map(state.confirmed),
     told: state.told.slice(),
     discarded: state.discarded.slice(),
+    ever: { told: state.ever.told.slice(), discarded: state.ever.discarded.slice() },
     met: state.met.slice(),
     stats: { ...state.stats, latenciesUs: state.stats.latenciesUs.slice() },
   };

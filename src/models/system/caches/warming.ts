@@ -91,7 +91,7 @@ function flowOn(history: History, link: number): Flow {
   const step = steps.findIndex(({ choices }) => choices.flat().some((option) => option.link === link));
   if (step >= 0 && steps[step]!.when === 'always') {
     const passed = nodes[from]!.kind === 'cache' ? missed(history, from, received) : received;
-    flows.push(scaled(passed, shareIn(steps.flatMap(({ choices }) => choices))));
+    flows.push(scaled(passed, (steps[step]!.share ?? 1) * shareIn(steps.flatMap(({ choices }) => choices))));
   } else if (step >= 0) {
     let reads = scaled(received, 1 - writing);
     for (const { when, choices } of steps.slice(0, step)) {

@@ -20,6 +20,9 @@ export const cures = {
   'unknown-part': 'There is no part {name}.',
   uncalled: '{from} does not call {to}. Add it to the calls attribute.',
   reversed: '{to} calls {from}, not the other way round. Swap from and to.',
+  'not-a-target':
+    '{from} has no arrow to {name}, so needs and sometimes are ignored. Draw or turn that arrow, or choose from: {targets}.',
+  'listed-twice': '{name} is listed twice, so needs and sometimes are ignored. Keep it in one of them.',
 } as const satisfies Readonly<Record<Fault, string>>;
 
 export const problemMessage = ({ fault, values = {} }: Problem): string =>

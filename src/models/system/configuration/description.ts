@@ -76,6 +76,8 @@ export interface InferredNode {
   readonly detail: string;
   /** Requests enter here, but the chart does not draw their senders. */
   readonly needsClients: boolean;
+  /** Its name says that it serves requests, or that it works apart from them, as a cron job or a monitor does. */
+  readonly duty?: 'server' | 'background' | 'operations' | undefined;
 }
 
 export type Heads = 'end' | 'start' | 'both' | 'none';
@@ -133,7 +135,19 @@ export type Evidence =
   | 'notifier'
   | 'opposite';
 
+/** What an arrow leaves open about the requests of its caller. */
+export interface ArrowDoubt {
+  /** At least some of them need the target. Otherwise, anything from none to all of them may. */
+  readonly isNeeded: boolean;
+  /** Each of them needs one of the caller's `main` or `side` arrows, if it has a `main` one. */
+  readonly route: 'main' | 'side' | undefined;
+  /** Targets that look interchangeable may not be. */
+  readonly mayLackFailover: boolean;
+}
+
 export interface InferredLink extends ArrowStyle {
+  /** Undefined if the arrow has only one reasonable reading. */
+  readonly doubt?: ArrowDoubt | undefined;
   readonly kind: LinkKind;
   readonly evidence: Evidence | undefined;
   /** Why the call is made whether or not a cache has the answer. */
@@ -169,6 +183,8 @@ export interface NodeDescription {
   readonly calls: Calls;
   /** The names of the parts that it calls at start-up. They also appear in `calls`. */
   readonly needs?: readonly string[];
+  /** Present once `sometimes` is applied: the targets that a request may skip. */
+  readonly occasional?: readonly string[];
   /** Clients that were added because the author described none. */
   readonly isAdded?: boolean;
   /** The default rate of clients, fixed before any override changed the capacity that it is derived from. */

@@ -13,7 +13,7 @@ import type { Edge, Parts } from './parts.ts';
 import type { Problem } from './problems.ts';
 import { rewired } from './rewiring.ts';
 import { withOwnKeys } from './shared-caches.ts';
-import { optionsOf, stepsOf } from './steps.ts';
+import { optionsOf, stepsOf, withShares } from './steps.ts';
 import { filled, valuesOf } from './values.ts';
 import type { Values } from './values.ts';
 
@@ -79,10 +79,11 @@ function connect(
         ? at
         : [],
     );
+    const occasional = parts[from]!.occasional?.flatMap((name) => callees.linkTo(name) ?? []) ?? [];
     return {
       ...node,
       ...(needs.length > 0 && { needs }),
-      steps: stepsOf(parts[from]!.calls, callees, node.kind),
+      steps: withShares(stepsOf(parts[from]!.calls, callees, node.kind), occasional),
       ...(sends.length > 0 && { sends }),
     };
   });

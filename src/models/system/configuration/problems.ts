@@ -29,7 +29,10 @@ export type Fault =
   | 'unknown-part'
   | 'uncalled'
   /** The call goes the other way. */
-  | 'reversed';
+  | 'reversed'
+  /** A name in `needs` or `sometimes` that the part does not call, or that is repeated. */
+  | 'not-a-target'
+  | 'listed-twice';
 
 export interface Problem {
   /** The part, or the link as `api > postgres`. */

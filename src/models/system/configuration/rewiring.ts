@@ -1,8 +1,9 @@
-/** Applies `routing` and `standby-for`, which change who calls whom. */
+/** Applies `sometimes`, `routing` and `standby-for`, which change who calls whom. */
 import { cycleClosingEdges } from './cycles.ts';
 import type { Calls, LinkDescription, NodeDescription } from './description.ts';
 import { kindOfLink } from './links.ts';
 import { keyOf } from './naming.ts';
+import { withNeeds } from './needs.ts';
 import { mostLinks } from './parts.ts';
 import type { Parts } from './parts.ts';
 import type { Problem } from './problems.ts';
@@ -69,7 +70,17 @@ function primaryOf(parts: readonly NodeDescription[], standby: NodeDescription, 
 
 export function rewired(known: Parts, described: readonly LinkDescription[], tell: ReportProblem): Wiring {
   const links = [...described];
-  const parts = known.parts.map((part, at) => withRouting(part, targetsOf({ ...known, links }, at), tell));
+  const parts = known.parts.map((written, at) => {
+    const targets = targetsOf({ ...known, links }, at);
+    const statedKindOf = (to: string) => linkBetween(links, written.name, to)?.attributes['kind'];
+    const { part, links: implied } = withNeeds(written, { ...targets, parts: known.parts, statedKindOf }, tell);
+    for (const [to, attributes] of implied) {
+      const own = linkBetween(links, part.name, to);
+      const link = { from: part.name, to, ...own, attributes: { ...attributes, ...own?.attributes } };
+      links[own ? links.indexOf(own) : links.length] = link;
+    }
+    return withRouting(part, targets, tell);
+  });
   const edges = [...known.edges];
   const primaries = new Set<number>();
   const kindOf = ({ from, to }: Parts['edges'][number]) =>

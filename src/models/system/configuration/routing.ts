@@ -46,7 +46,7 @@ function poolsOf(callees: readonly Callee[]): readonly Choice[] {
 }
 
 /** Gives each pool an equal share of the requests. */
-const split = (pools: readonly Choice[]): Choice =>
+export const split = (pools: readonly Choice[]): Choice =>
   pools.flatMap((pool) => {
     const sum = pool.reduce((total, { share }) => total + share, 0);
     return pool.map((each) => ({ ...each, share: (sum > 0 ? each.share / sum : 1 / pool.length) / pools.length }));

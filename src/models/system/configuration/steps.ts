@@ -51,3 +51,11 @@ export function stepsOf(calls: Calls, callees: Callees, kind: Kind): readonly St
   });
   return steps;
 }
+
+/** `sometimes` gives no share, so this one is an example. A query after a cache miss is occasional already. */
+export const withShares = (steps: readonly Step[], occasional: readonly number[]): readonly Step[] =>
+  steps.map((step) =>
+    step.when === 'always' && step.choices.flat().some(({ link }) => occasional.includes(link))
+      ? { ...step, share: 1 / Math.max(2, occasional.length) }
+      : step,
+  );

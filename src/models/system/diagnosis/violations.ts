@@ -13,6 +13,16 @@ export const violationsOf = ({ breaches, monitor }: SystemState): readonly Breac
     ...[...breaches.values()].filter((late) => !monitor.breaches.some(({ verdict }) => verdict === late.verdict)),
   ].sort((a, b) => a.atUs - b.atUs);
 
+/** The claims that look violated now. They are judged at each whole second, so a run that ends here leaves them open. */
+export function unjudged(state: SystemState, nowUs: number): readonly Verdict[] {
+  if (nowUs % 1_000_000 === 0) return [];
+  const monitor = { ...state.monitor };
+  findViolations({ ...state, monitor }, nowUs);
+  const claims = monitor.breaches.slice(state.monitor.breaches.length).map(({ verdict }) => verdict);
+  const isBehind = state.nodes.some(({ able, waiting }) => able > 0 && waiting >= able);
+  return isBehind ? [...claims, 'no-overload'] : claims;
+}
+
 export function findViolations(state: SystemState, nowUs: number): void {
   const { monitor, breaches, config } = state;
   const recent = new TimeWindow(state, nowUs);

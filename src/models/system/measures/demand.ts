@@ -43,8 +43,8 @@ function stepShares(window: TimeWindow, at: number): readonly number[] {
   const fetched = missShare(window, at);
   const missedOn = ({ to, fanOut }: LinkConfig): number => anyMiss(missShare(window, to), fanOut);
   let unanswered = 1 - writing;
-  return steps.map(({ when, choices }) => {
-    const taken = { always: 1, lookup: unanswered, miss: unanswered + writing }[when];
+  return steps.map(({ when, choices, share: always = 1 }) => {
+    const taken = { always, lookup: unanswered, miss: unanswered + writing }[when];
     if (when === 'lookup')
       for (const options of choices)
         unanswered *= sumOf(options, (option) => option.share * missedOn(links[option.link]!));

@@ -56,6 +56,7 @@ const known = {
     'label',
     'calls',
     'needs',
+    'sometimes',
     'routing',
     'standby-for',
     'zone',
@@ -119,7 +120,8 @@ class Reader {
       const key = this.keyOf(node.name);
       const before = this.parts.get(key);
       this.#drawn.add(key);
-      this.parts.set(key, before ? { ...before, calls: [...before.calls, ...node.calls] } : node);
+      const attributes = { ...node.attributes, ...before?.attributes };
+      this.parts.set(key, before ? { ...before, attributes, calls: [...before.calls, ...node.calls] } : node);
       if (node.label !== undefined && !this.#labels.has(keyOf(node.label))) this.#labels.set(keyOf(node.label), key);
     }
   }
@@ -155,6 +157,9 @@ class Reader {
       return this.slip('node', 'unknown-node', piece, { name }, { word: name, among });
     }
     const { name: _name, label, zone, body, calls, needs, ...attributes } = this.#attributes('node', piece, fields);
+    // Beside `sometimes`, `needs` is about requests. On its own, it is about start-up.
+    const isAboutRequests = 'sometimes' in attributes;
+    if (isAboutRequests) attributes['needs'] = needs ?? '';
     if (/[<>]/.test(name)) this.slip('node', 'path', piece);
     if (label && !this.#labels.has(keyOf(label))) this.#labels.set(keyOf(label), key);
     const { kind } = attributes;
@@ -171,11 +176,12 @@ class Reader {
       ...(body && { body }),
       ...(zone !== undefined && { zones: parseList(zone).value ?? [] }),
       ...(calls !== undefined && { calls: this.#calls(name, calls) }),
-      ...(needs && {
-        needs: this.#calls(name, needs)
-          .flat(2)
-          .map(({ to }) => to),
-      }),
+      ...(needs &&
+        !isAboutRequests && {
+          needs: this.#calls(name, needs)
+            .flat(2)
+            .map(({ to }) => to),
+        }),
       attributes: { ...before?.attributes, ...attributes },
       isDescribed: !isCorrection,
     });
@@ -185,7 +191,7 @@ class Reader {
     const { nodes, slips } = readFlow(calls, name);
     this.slips.push(...slips.map((slip) => ({ ...slip, source: 'calls' as const, name })));
     // `calls="b > c"` also describes b's calls.
-    this.add(nodes.slice(1).filter((node) => node.calls.length > 0));
+    this.add(nodes.slice(1).filter((node) => node.calls.length > 0 || 'replicas' in node.attributes));
     return nodes[0]?.calls ?? [];
   }
 

@@ -80,7 +80,7 @@ describe('flow', () => {
     ]);
     assert.deepEqual(slips('a > b & c'), ['ampersand 1:5 b & c']);
     assert.deepEqual(slips('users api postgres'), ['single-part 1:1 users api postgres']);
-    assert.deepEqual(slips('users > api x3'), ['replica-count 1:9 api x3']);
+    assert.deepEqual(slips('users > api x3; jobs > api x2'), ['replica-count 1:24 api x2']);
     assert.deepEqual(slips('users > "api x3" > linux3'), []);
     assert.deepEqual(slips('a > "b & c", Web (EU)'), []);
   });

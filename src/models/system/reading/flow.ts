@@ -96,6 +96,9 @@ const unwrapped = (name: string): string =>
 const shareLast = /[ :=(@-]{0,3}(?:(\d{1,9}(?:\.\d{1,9})?) ?%|(?: |^)(0?\.\d{1,9}))\)?$/;
 const shareFirst = /^(\d{1,9}(?:\.\d{1,9})?) ?%/;
 
+/** `api x3` and `api × 3`. */
+const replicaCount = /^(.*\S)(?: x| ?× ?)(\d\d?)$/i;
+
 interface Named {
   readonly name: string;
   readonly share?: number;
@@ -130,6 +133,7 @@ function normalizeShares(choice: readonly Named[]): { readonly choice: Choice; r
 interface Written {
   readonly name: string;
   readonly calls: Together[];
+  readonly attributes: Record<string, string>;
   /** The same calls, serialized for deduplication. */
   readonly said: Set<string>;
 }
@@ -172,7 +176,7 @@ class Reader {
     const key = keyOf(name);
     const known = this.nodes.get(key);
     if (known) return known.name;
-    if (this.nodes.size < mostNames) this.nodes.set(key, { name, calls: [], said: new Set() });
+    if (this.nodes.size < mostNames) this.nodes.set(key, { name, calls: [], attributes: {}, said: new Set() });
     return name;
   }
 
@@ -189,7 +193,8 @@ class Reader {
       this.#slip('special-characters', from, to);
       named = { ...named, name: bare };
     } else if (piece.quoted === undefined && / & /.test(bare)) this.#slip('ampersand', from, to);
-    else if (piece.quoted === undefined && /\S(?: x| ?× ?)\d\d?$/i.test(bare)) this.#slip('replica-count', from, to);
+    const [, counted, replicas] = (piece.quoted === undefined && replicaCount.exec(bare)) || [];
+    if (counted) named = { ...named, name: counted };
     const letters = [...named.name.slice(0, 2 * longestName + 1)];
     if (letters.length > longestName) {
       this.#slip('length', from, to);
@@ -199,10 +204,16 @@ class Reader {
     if (this.#choice.length === 0) this.#choiceFrom = from;
     if (named.name) this.#choice.push({ ...named, name: this.#nameOf(named.name) });
     else if (!isBlankLine || this.#callers !== this.#owner) this.#slip('missing', this.#lineFrom, to);
+    if (replicas) this.#count(named.name, replicas, piece);
     if (sign !== '|') this.#closeChoice(to);
     if (sign !== '|' && sign !== '+') this.#closeTogether();
     if (sign === '>' || sign === '<' || sign === ';') this.#closeGroup(sign);
     if (sign === ';') this.#lineFrom = to;
+  }
+
+  #count(name: string, replicas: string, { from, to }: Piece): void {
+    const node = this.nodes.get(keyOf(name));
+    if (node && (node.attributes['replicas'] ??= replicas) !== replicas) this.#slip('replica-count', from, to);
   }
 
   #closeChoice(to: number): void {
@@ -264,6 +275,11 @@ export function readFlow(written: string, owner?: string): FlowRead {
   if (owner === undefined && !/[<>]/.test(text) && first && /[\s:]/.test(first.name))
     slips.push({ fault: 'single-part', line: 1, column: 1, piece: first.name });
   if (reader.nodes.size === 0) slips.push({ fault: 'empty', line: 1, column: 1, piece: '' });
-  const nodes = [...reader.nodes.values()].map(({ name, calls }) => ({ name, calls, zones: [], attributes: {} }));
+  const nodes = [...reader.nodes.values()].map(({ name, calls, attributes }) => ({
+    name,
+    calls,
+    zones: [],
+    attributes,
+  }));
   return { nodes, slips };
 }

@@ -19,7 +19,7 @@ export const faults = {
   'special-characters': 'Brackets and numbers are not allowed next to a name. Use <ds-node> to configure a part.',
   ampersand: 'This is read as one part. Separate parts with + or a comma, and quote names with special characters.',
   'single-part': 'This is read as one part. Write > between caller and callee.',
-  'replica-count': 'The count is read as part of the name. Set replicas on a ds-node instead, or quote the name.',
+  'replica-count': 'This part already has another number of replicas. Write the count once, or quote the name.',
   shares: 'The shares add up to {sum}%. They are scaled to 100%.',
   share: 'A percentage needs alternatives, such as b 90% | c 10%. It is ignored.',
   attribute: 'Unknown attribute {attribute}.',

@@ -63,7 +63,7 @@ function takeStep(context: Context, job: Job, { step: from, status, hit, writes 
   const { state, world } = context;
   const { steps } = state.config.nodes[job.node]!;
   let at = from;
-  while (at < steps.length && !applies(steps[at]!, hit, writes)) at += 1;
+  while (at < steps.length && (!applies(steps[at]!, hit, writes) || skips(context, steps[at]!))) at += 1;
   const step = steps[at];
   if (step === undefined || status !== 200) {
     if (state.traffic && hit && status === 200) commitAfterHit(context, job);
@@ -99,6 +99,9 @@ function takeStep(context: Context, job: Job, { step: from, status, hit, writes 
 function applies({ when }: Step, hit: boolean, writes: boolean): boolean {
   return when === 'always' || (!hit && !(writes && when === 'lookup'));
 }
+
+const skips = ({ world }: Context, { share }: Step): boolean =>
+  share !== undefined && !world.random('sometimes').chance(share);
 
 function withMiss(job: Job, rank: number): Job {
   const copy = copyJob(job);

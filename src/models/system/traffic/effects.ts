@@ -31,7 +31,8 @@ function requiredBy(config: SystemConfig, at: number, draw: number): readonly nu
   const { steps, sends = [], kind, writes, writing } = part;
   const isRead = writes > 0 && !isWrite(writes);
   const certain = steps.filter(
-    ({ when }) => kind !== 'cache' && (when === 'always' || (when === 'miss' && isWrite(writing))),
+    ({ when, share }) =>
+      kind !== 'cache' && share === undefined && (when === 'always' || (when === 'miss' && isWrite(writing))),
   );
   const behind = ({ link }: Option): readonly number[] => {
     const { to, outbox, fanOut, hasOwnKeys } = config.links[link]!;

@@ -352,6 +352,10 @@ export const strings: BaseWords = {
   'markup.unknown-body': '{attribute}: Es gibt keine Figur „{name}“ (Figuren: {names})',
   'markup.no-trail':
     '{attribute}: Dieses Diagramm hat keine Spur, entferne also das Attribut. Spuren gibt es für {tags} und für Protokolle mit der Option trail',
+  'markup.unfit-picture':
+    '{attribute}="{value}" zeigt nur {limit}, daher wird stattdessen „{used}“ gezeichnet. Ändere das System, oder wähle ein anderes Bild',
+  'markup.outgrown-picture':
+    '{attribute}="{value}" zeigt nur {limit}, daher wird bei {time} ms stattdessen „{used}“ gezeichnet. Ändere den Ablauf, oder wähle ein anderes Bild',
   'markup.unknown-cargo-kind': '{attribute}: Es gibt keine Frachtart „{name}“ (Arten: {names})',
   'markup.unknown-look': '{attribute}="{value}": Das Bild zeigt nichts mit dem Namen {name}',
   'markup.choices': '{why}; es gibt {names}',

@@ -3,6 +3,8 @@ import type { CapTheoremWords } from '../words.ts';
 
 export const strings: CapTheoremWords = {
   'cap-theorem.title': 'CAP-Theorem',
+  'cap-theorem.client': 'Client {number}',
+  'cap-theorem.server': 'Kopie {number}',
   'cap-theorem.subtitle-one': 'eine Kopie · {corner} gewählt',
   'cap-theorem.subtitle': '{copies} Kopien · {corner} gewählt',
   'cap-theorem.subtitle-cut': '{copies} Kopien · {corner} während einer Trennung',
@@ -10,8 +12,12 @@ export const strings: CapTheoremWords = {
   'cap-theorem.no-stale-read': 'Bisher nichts Altes gelesen',
   'cap-theorem.holds.c': 'Konsistent',
   'cap-theorem.holds.a': 'Verfügbar',
+  'cap-theorem.undecided': 'Unentschieden',
+  'cap-theorem.cannot-decide':
+    'Die Konsistenz ließ sich nicht entscheiden, weil derselbe Wert mehrmals geschrieben wurde.',
   'cap-theorem.given-up.c': 'Nicht konsistent',
   'cap-theorem.given-up.a': 'Nicht verfügbar',
+  'cap-theorem.was-unavailable': 'War nicht verfügbar',
   'cap-theorem.partition.now': 'Partition jetzt',
   'cap-theorem.partition.none': 'Keine Partition',
   'cap-theorem.spoken.c': 'Urteil über das, was Clients erfahren haben',
@@ -41,6 +47,7 @@ export const strings: CapTheoremWords = {
 
   'cap-theorem.yes': 'ja',
   'cap-theorem.no': 'nein',
+  'cap-theorem.not-always': 'nicht immer',
   'cap-theorem.answered-of': '{answered} von {asked}',
   'cap-theorem.latency': 'Latenz',
   'cap-theorem.ms': '{ms}\u00a0ms',
@@ -128,13 +135,19 @@ export const strings: CapTheoremWords = {
   'cap-theorem.error.invalid-partition':
     'eine Partition nennt zwei oder mehr Seiten aus n1 bis n{replicas}, jeden Knoten einmal',
 
-  'cap-theorem.cut': 'Trennen',
-  'cap-theorem.heal': 'Verbinden',
-  'cap-theorem.recover': 'Wiederherstellen',
+  'cap-theorem.cut': 'Netz trennen',
+  'cap-theorem.crash': 'Server stoppen',
+  'cap-theorem.heal': 'Wieder verbinden',
+  'cap-theorem.limit.one': 'eine Kopie',
+  'cap-theorem.limit.two': 'zwei Kopien',
+  'cap-theorem.limit.stale': 'einen Speicher, der veraltet antworten kann (choose="ap")',
+  'cap-theorem.recover': 'Neu starten',
   'cap-theorem.go': 'Wahl',
   'cap-theorem.go.cp': 'CP',
   'cap-theorem.go.ap': 'AP',
   'cap-theorem.go.ca': 'CA',
+  'cap-theorem.switch.ap': 'Zu AP wechseln',
+  'cap-theorem.switch.cp': 'Zu CP wechseln',
   'cap-theorem.write-example': '5',
   'cap-theorem.read-quorum': 'Lese-Quorum',
   'cap-theorem.write-quorum': 'Schreib-Quorum',
@@ -237,15 +250,15 @@ export const strings: CapTheoremWords = {
   'cap-theorem.note.healed': 'Nachrichten kommen wieder an, und jede Seite erfährt, was sie verpasst hat.',
   'cap-theorem.note.balance': 'Auf dem Konto sind 100. Jede Kopie weiß es.',
   'cap-theorem.note.withdrawn':
-    'Hinter der Trennung werden 80 abgehoben: n2 und n3 haben 20. n1 hat von nichts gehört.',
+    'Hinter der Trennung werden 80 abgehoben: {n2} und {n3} haben 20. {n1} hat von nichts gehört.',
   'cap-theorem.note.error-not-old':
-    'Nach dem Kontostand gefragt, gibt n1 lieber einen Fehler als 100. Auch eine zweite Abhebung nimmt er nicht an.',
+    'Nach dem Kontostand gefragt, gibt {n1} lieber einen Fehler als 100. Auch eine zweite Abhebung nimmt er nicht an.',
   'cap-theorem.note.balance-healed': 'Wieder ganz: Jede Kopie hat 20.',
   'cap-theorem.note.address': 'Ein Name zeigt auf 192.0.2.1. Jede Kopie weiß es.',
   'cap-theorem.note.address-moves': 'Auf der anderen Seite der Trennung ändert sich die Adresse.',
   'cap-theorem.note.old-but-answered':
-    'n1 antwortet weiter, mit der alten Adresse. Für einen Namensdienst ist das besser als nichts.',
-  'cap-theorem.note.address-healed': 'Der für n1 aufbewahrte Hint kommt an, und mit ihm die neue Adresse.',
+    '{n1} antwortet weiter, mit der alten Adresse. Für einen Namensdienst ist das besser als nichts.',
+  'cap-theorem.note.address-healed': 'Der für {n1} aufbewahrte Hint kommt an, und mit ihm die neue Adresse.',
   'cap-theorem.note.minority': 'Zwei von fünf sind abgeschnitten. Clients dort bekommen Fehler.',
   'cap-theorem.note.majority': 'Clients der anderen drei merken nichts.',
   'cap-theorem.note.quorum-waits':
@@ -259,17 +272,24 @@ export const strings: CapTheoremWords = {
     'Schweigen gilt als Tod. Jede Seite macht allein weiter, und sie antworten verschieden.',
   'cap-theorem.note.one-is-lost': 'Danach wird einer der beiden Werte aufgegeben, obwohl beide bestätigt waren.',
   'cap-theorem.note.one-of-three': 'R = W = 1 von 3: Eine Kopie genügt zum Lesen, und eine zum Schreiben.',
-  'cap-theorem.note.misses': 'x=2 liegt nur auf n1. Wer n3 fragt, verfehlt es.',
+  'cap-theorem.note.misses': 'x=2 liegt nur auf {n1}. Wer {n3} fragt, verfehlt es.',
   'cap-theorem.note.two-of-three': 'R = W = 2: Unter zwei gelesenen Kopien ist immer eine geschriebene.',
   'cap-theorem.note.meets':
-    'n1 allein kann jetzt nichts bestätigen. Wer die anderen liest, findet das letzte Schreiben.',
+    '{n1} allein kann jetzt nichts bestätigen. Wer die anderen liest, findet das letzte Schreiben.',
   'cap-theorem.note.unfinished':
-    'R = W = 2 von 3, ohne Write-back, wie in Dynamo. Der Schreibvorgang x=2 hat nur n1 erreicht.',
-  'cap-theorem.note.seen': 'Ein Client fragt n1 und bekommt 2.',
+    'R = W = 2 von 3, ohne Write-back, wie in Dynamo. Der Schreibvorgang x=2 hat nur {n1} erreicht.',
+  'cap-theorem.note.seen': 'Ein Client fragt {n1} und bekommt 2.',
   'cap-theorem.note.unseen':
-    'Der nächste Client fragt n2 und bekommt 1. Zeit läuft nicht rückwärts: So antwortet kein einzelnes Register.',
+    'Der nächste Client fragt {n2} und bekommt 1. Zeit läuft nicht rückwärts: So antwortet kein einzelnes Register.',
   'cap-theorem.note.written-back':
-    'Mit Write-back muss n1 die 3 zuerst auf eine zweite Kopie bringen. Es erreicht keine und lehnt das Lesen ab.',
+    'Mit Write-back muss {n1} die 3 zuerst auf eine zweite Kopie bringen. Es erreicht keine und lehnt das Lesen ab.',
+  'cap-theorem.note.single': 'Ein Server hält die einzige Kopie der Daten.',
+  'cap-theorem.note.down': 'Der einzige Server ist ausgefallen: Jede Anfrage scheitert.',
+  'cap-theorem.note.cut-off': 'Das Netz zwischen den Kopien reißt.',
+  'cap-theorem.note.rejects': '{replica} lehnt Anfragen ab, statt falsch zu antworten (CP).',
+  'cap-theorem.note.stale': '{replica} hat trotzdem geantwortet, mit einem veralteten Wert.',
+  'cap-theorem.note.misses-write': 'Die letzte Tasse ist verkauft, doch {replica} erfährt es nicht.',
+  'cap-theorem.note.carries-on': 'Zwei von drei Kopien sind die Mehrheit und arbeiten weiter.',
 
   'cap-theorem.error.invalid-corner': 'Eine Ecke ist cp, ap oder ca',
   'cap-theorem.error.unknown-action': 'Ein replizierter Speicher hat keine Aktion {action}',

@@ -3,6 +3,7 @@ import type { RaftClusterWords } from '../words.ts';
 
 export const strings: RaftClusterWords = {
   'raft-cluster.title': 'Raft-Cluster',
+  'raft-cluster.server': 'Server {number}',
   'raft-cluster.subtitle': '{servers} Server',
   'raft-cluster.subtitle-one': 'ein Server',
   'raft-cluster.subtitle-even': '{servers} Server · nicht sicherer als {fewer}',
@@ -79,10 +80,11 @@ export const strings: RaftClusterWords = {
     'eine Partition nennt zwei oder mehr Seiten aus n1 bis n{servers}, jeden Server einmal',
   'raft-cluster.error.slow-heartbeat': 'ein Heartbeat muss kommen, bevor der kürzeste Election Timeout abläuft',
 
-  'raft-cluster.crash-leader': 'Leader abstürzen lassen',
-  'raft-cluster.recover': 'Wiederherstellen',
-  'raft-cluster.cut': 'Trennen',
-  'raft-cluster.heal': 'Verbinden',
+  'raft-cluster.crash-leader': 'Leader stoppen',
+  'raft-cluster.recover': 'Neu starten',
+  'raft-cluster.cut': 'Netz trennen',
+  'raft-cluster.elect': 'Wahl starten',
+  'raft-cluster.heal': 'Wieder verbinden',
   'raft-cluster.align': 'Timer angleichen',
   'raft-cluster.spread': 'Timer streuen',
   'raft-cluster.write': 'Schreiben',
@@ -234,18 +236,18 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.figure-7':
     'Abbildung 7 des Raft-Papers: sieben Logs nach vielen Abstürzen. Nur die ersten drei Einträge sind überall committet.',
   'raft-cluster.note.figure-7-vote':
-    'S1 stellt sich zur Wahl. Server mit neueren Logs lehnen ab; vier von sieben Stimmen genügen.',
+    '{n1} stellt sich zur Wahl. Server mit neueren Logs lehnen ab; vier von sieben Stimmen genügen.',
   'raft-cluster.note.figure-7-repair':
     'Der Leader geht in jedem Log bis dorthin zurück, wo es mit seinem übereinstimmt, und ersetzt, was folgt.',
-  'raft-cluster.note.figure-8-a': 'Abbildung 8 des Raft-Papers. S1 führt Term 2; sein Eintrag erreicht nur S2.',
+  'raft-cluster.note.figure-8-a': 'Abbildung 8 des Raft-Papers. {n1} führt Term 2; sein Eintrag erreicht nur {n2}.',
   'raft-cluster.note.figure-8-b':
-    'S1 ist abgestürzt. S5 gewinnt Term 3 mit S3 und S4 und schreibt einen anderen Eintrag 2.',
+    '{n1} ist abgestürzt. {n5} gewinnt Term 3 mit {n3} und {n4} und schreibt einen anderen Eintrag 2.',
   'raft-cluster.note.figure-8-c':
-    'S5 ist abgestürzt. S1 ist zurück, gewinnt Term 4 und kopiert seinen alten Eintrag auf S3.',
+    '{n5} ist abgestürzt. {n1} ist zurück, gewinnt Term 4 und kopiert seinen alten Eintrag auf {n3}.',
   'raft-cluster.note.figure-8-majority':
     'Eintrag 2 liegt jetzt auf drei von fünf und ist doch nicht committet: Er stammt aus einem älteren Term.',
   'raft-cluster.note.figure-8-d':
-    'S1 stürzt wieder ab. S5 kann gewinnen: Sein letzter Eintrag, aus Term 3, schlägt die von S3 und S4.',
+    '{n1} stürzt wieder ab. {n5} kann gewinnen: Sein letzter Eintrag, aus Term 3, schlägt die von {n3} und {n4}.',
   'raft-cluster.note.figure-8-end':
     'Eintrag 2 wird überschrieben. Hätte er als committet gegolten, ginge ein bestätigter Schreibvorgang verloren.',
   'raft-cluster.note.x-is-1': 'Der Client setzt x auf 1.',
@@ -255,28 +257,30 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.read-index':
     'Mit ReadIndex fragt er zuerst eine Mehrheit, ob er noch Leader ist. Niemand antwortet, also antwortet auch er nicht.',
   'raft-cluster.note.alone':
-    'S5 ist abgeschnitten. Er hört keinen Leader, stellt sich zur Wahl und bekommt nur die eigene Stimme.',
+    '{n5} ist abgeschnitten. Er hört keinen Leader, stellt sich zur Wahl und bekommt nur die eigene Stimme.',
   'raft-cluster.note.term-ahead': 'Jeder Versuch erhöht seinen Term. Die vier anderen machen im alten weiter.',
-  'raft-cluster.note.disrupted': 'S5 ist zurück, und sein höherer Term stürzt einen Leader, den niemand vermisst hat.',
+  'raft-cluster.note.disrupted':
+    '{n5} ist zurück, und sein höherer Term stürzt einen Leader, den niemand vermisst hat.',
   'raft-cluster.note.pre-vote': 'Mit Pre-Vote hätte er erst gefragt und seinen Term nie erhöht.',
   'raft-cluster.note.newcomers': 'Zwei Server kommen hinzu. Sie erhalten erst das Log und keine Stimme.',
   'raft-cluster.note.joint': 'Joint Consensus: Eine Mehrheit der alten drei und eine der neuen fünf müssen zustimmen.',
   'raft-cluster.note.five': 'Die neue Konfiguration ist committet: Drei von fünf entscheiden.',
   'raft-cluster.note.leader-leaves': 'Der Leader wird entfernt. Er führt, bis das committet ist, und geht dann.',
-  'raft-cluster.note.falls-behind': 'S3 ist ausgefallen und verpasst Einträge.',
+  'raft-cluster.note.falls-behind': '{n3} ist ausgefallen und verpasst Einträge.',
   'raft-cluster.note.compacted': 'Nach acht ausgeführten Einträgen behält jeder Server an ihrer Stelle einen Snapshot.',
   'raft-cluster.note.installed':
-    'S3 braucht Einträge, die der Leader nicht mehr hat. Er erhält den Snapshot, dann den Rest.',
-  'raft-cluster.note.one-way': 'Nachrichten von S1 an S4 gehen verloren, die von S4 kommen an. S4 hört keinen Leader.',
+    '{n3} braucht Einträge, die der Leader nicht mehr hat. Er erhält den Snapshot, dann den Rest.',
+  'raft-cluster.note.one-way':
+    'Nachrichten von {n1} an {n4} gehen verloren, die von {n4} kommen an. {n4} hört keinen Leader.',
   'raft-cluster.note.deposed':
-    'S4 stellt sich mit höherem Term zur Wahl, und ein Leader, der gut arbeitet, muss gehen.',
-  'raft-cluster.note.check-quorum': 'Jetzt sind Check-Quorum und Pre-Vote an, und S1 ist wieder Leader.',
+    '{n4} stellt sich mit höherem Term zur Wahl, und ein Leader, der gut arbeitet, muss gehen.',
+  'raft-cluster.note.check-quorum': 'Jetzt sind Check-Quorum und Pre-Vote an, und {n1} ist wieder Leader.',
   'raft-cluster.note.left-alone':
-    'Server, die einen Leader hören, stimmen nicht für S4. S1 führt weiter, und S4 hinkt nach.',
+    'Server, die einen Leader hören, stimmen nicht für {n4}. {n1} führt weiter, und {n4} hinkt nach.',
   'raft-cluster.note.hands-over':
-    'S1 nimmt keine Schreibvorgänge mehr an, bringt S4 auf den neuesten Stand und lässt ihn zur Wahl antreten.',
-  'raft-cluster.note.no-gap': 'S4 wartet keinen Timeout ab. Der Cluster ist für eine Hin- und Rückreise ohne Leader.',
-  'raft-cluster.note.taken-down': 'S1 geht in die Wartung, und niemand merkt es.',
+    '{n1} nimmt keine Schreibvorgänge mehr an, bringt {n4} auf den neuesten Stand und lässt ihn zur Wahl antreten.',
+  'raft-cluster.note.no-gap': '{n4} wartet keinen Timeout ab. Der Cluster ist für eine Hin- und Rückreise ohne Leader.',
+  'raft-cluster.note.taken-down': '{n1} geht in die Wartung, und niemand merkt es.',
   'raft-cluster.note.cut': 'Der Leader ist mit einem Follower abgeschnitten. Er merkt es nicht.',
   'raft-cluster.note.two-leaders':
     'Drei Server hören keinen Leader und wählen einen. Der alte nimmt noch Schreibvorgänge an, kann sie aber nicht committen.',
@@ -284,6 +288,19 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.steps-down': 'Der alte Leader sieht einen neueren Term und tritt zurück.',
   'raft-cluster.note.healed':
     'Der alte Leader sieht einen neueren Term, tritt zurück und verwirft, was nie committet wurde.',
+  'raft-cluster.note.leads': 'Ein Server führt. Seine Heartbeats zeigen, dass er lebt.',
+  'raft-cluster.note.too-few': 'Für eine Wahl laufen zu wenige Server.',
+  'raft-cluster.note.asks': 'Ein Timer läuft ab: Sein Server bittet um Stimmen.',
+  'raft-cluster.note.takes-over': 'Eine Mehrheit hat gewählt: Es gibt wieder einen Leader.',
+  'raft-cluster.note.counts-down': 'Es gibt keinen Leader, also läuft bei jedem Server ein Timer.',
+  'raft-cluster.note.elected': 'Die Mehrheit der Stimmen macht den Kandidaten zum Leader.',
+  'raft-cluster.note.tied': 'Jeder Server wählt sich selbst, also hat keiner die Mehrheit.',
+  'raft-cluster.note.tied-again': 'Gleiche Timeouts führen wieder zum Patt. Darum wählt Raft sie zufällig.',
+  'raft-cluster.note.commits': 'Der Leader bestätigt, sobald eine Mehrheit den Eintrag gespeichert hat.',
+  'raft-cluster.note.one-down': 'Ein Server ist ausgefallen, doch die übrige Mehrheit genügt.',
+  'raft-cluster.note.isolated': 'Der Leader ist von der Mehrheit getrennt und kann nichts bestätigen.',
+  'raft-cluster.note.two-terms': 'Die Mehrheit wählt einen neuen Leader, doch der alte weiß es nicht.',
+  'raft-cluster.note.behind': '{server} bittet um Stimmen, kann aber nicht gewinnen: Ein bestätigter Eintrag fehlt.',
 
   'raft-cluster.error.unknown-action': 'Ein Raft-Cluster hat keine Aktion {action}',
   'raft-cluster.error.majority-wiped': 'Eine Mehrheit der Platten ginge verloren, und damit, was committet war',
@@ -308,12 +325,15 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.log-behind': 'Log im Rückstand',
   'raft-cluster.follow.append': '{command} anhängen',
   'raft-cluster.follow.waiting': 'Wartet: {command}',
+  'raft-cluster.follow.waiting-short': 'Wartet',
   'raft-cluster.follow.confirmed': 'Bestätigt: {command}',
   'raft-cluster.follow.stale': '{entry} (veraltet)',
   'raft-cluster.follow.votes': '{votes} von {servers} Stimmen',
   'raft-cluster.follow.says-no': '{name} sagt nein',
   'raft-cluster.follow.voters': 'Stimmberechtigt: {names}',
+  'raft-cluster.follow.voters-short': '{count} mit Stimmrecht',
   'raft-cluster.follow.no-writes': 'Nichts geschrieben',
   'raft-cluster.follow.still-voter': 'Noch auf der Liste',
   'raft-cluster.follow.discarded': '{count} {count|Eintrag|Einträge} verworfen',
+  'raft-cluster.limit.three': 'bis zu drei Server (nodes="3")',
 };

@@ -3,6 +3,7 @@ import type { ReplicationWords } from '../words.ts';
 
 export const strings: ReplicationWords = {
   'replication.title': 'Replikation',
+  'replication.server': 'Server {number}',
   'replication.subtitle': '1 Primary · {replicas} Replikate · {mode}',
   'replication.subtitle-one': '1 Primary · 1 Replikat · {mode}',
   'replication.subtitle-none': '1 Primary · kein Replikat · {mode}',
@@ -182,11 +183,16 @@ export const strings: ReplicationWords = {
   'replication.error.too-many-acks':
     'Schreiben blockiert: {acks} Bestätigungen sind verlangt, und es gibt {replicas} Replikate',
 
-  'replication.crash-primary': 'Primary abstürzen lassen',
+  'replication.limit.one-primary': 'ein System mit einem Primary (mode="async", "semi-sync" oder "sync")',
+  'replication.limit.two-replicas':
+    'einen Primary mit bis zu zwei Replikaten (replicas="2"), die keine Partition voneinander trennt',
+  'replication.limit.peers': 'ein System ohne einzelnen Primary (mode="multi-leader" oder "leaderless")',
+  'replication.crash-primary': 'Primary stoppen',
   'replication.promote': 'Befördern',
+  'replication.promote-next': 'Replikat befördern',
   'replication.rejoin': 'Wieder eingliedern',
-  'replication.recover': 'Wiederherstellen',
-  'replication.heal': 'Verbinden',
+  'replication.recover': 'Neu starten',
+  'replication.heal': 'Wieder verbinden',
   'replication.cut': 'Primary abtrennen',
   'replication.go': 'Modus',
   'replication.go.async': 'Async',
@@ -292,22 +298,22 @@ export const strings: ReplicationWords = {
   'replication.note.async':
     'Der Primary bestätigt jeden Schreibvorgang sofort und gibt ihn weiter. Jede Spalte ist eine Position des Logs.',
   'replication.note.lagging':
-    'R3 ist weit weg: Es bekommt alles, nur später. Wer dort liest, sieht einen älteren Stand.',
+    '{r3} ist weit weg: Es bekommt alles, nur später. Wer dort liest, sieht einen älteren Stand.',
   'replication.note.crash': 'Der Primary ist weg, und mit ihm, was er bestätigt und sonst niemand empfangen hatte.',
   'replication.note.lost':
     'Das Replikat, das am meisten hat, übernimmt. Was dem Client bestätigt war und kein Replikat empfing, ist verloren.',
   'replication.note.deposed': 'Der alte Primary kommt zurück, mit einem Ende, das das neue Log nicht hat.',
   'replication.note.rewound': 'Er wird bis dorthin zurückgesetzt, wo sich die Logs trennten, und folgt.',
-  'replication.note.slower': 'Der Weg zu R3 dauert dreimal so lange. Nichts geht verloren, und der Rückstand wächst.',
+  'replication.note.slower': 'Der Weg zu {r3} dauert dreimal so lange. Nichts geht verloren, und der Rückstand wächst.',
   'replication.note.stale':
     'Wer auf einem Replikat im Rückstand liest, sieht nicht, was er eben selbst geschrieben hat.',
-  'replication.note.caught-up': 'Die Verbindung ist wieder schnell; R3 arbeitet ab, was sich gestaut hat.',
+  'replication.note.caught-up': 'Die Verbindung ist wieder schnell; {r3} arbeitet ab, was sich gestaut hat.',
   'replication.note.at-risk': 'Die Klammer zeigt bestätigte Schreibvorgänge, die ein Failover jetzt verlieren würde.',
   'replication.note.silence': 'Der Primary schweigt. Replikate warten eine Sekunde, bevor sie ihn für tot halten.',
   'replication.note.sync':
     'Bestätigt wird, wenn alle drei Replikate es auf Platte haben. Das langsamste gibt den Takt vor.',
   'replication.note.blocked':
-    'R2 ist ausgefallen, und alle sind verlangt: Nichts wird bestätigt. Der Nutzer wartet, die Daten sind sicher.',
+    '{r2} ist ausgefallen, und alle sind verlangt: Nichts wird bestätigt. Der Nutzer wartet, die Daten sind sicher.',
   'replication.note.any-two': 'Von jetzt an genügen zwei beliebige von drei: Was wartete, ist bestätigt.',
   'replication.note.return': 'Das ausgefallene ist zurück und erhält, was es verpasst hat.',
   'replication.note.semi-sync': 'Eine Bestätigung genügt: Das nächste Replikat gibt den Takt vor.',
@@ -320,16 +326,16 @@ export const strings: ReplicationWords = {
   'replication.note.remote-apply':
     'Bestätigt erst, wenn alle Replikate es zeigen: Lesen ist überall aktuell, Schreiben wartet am längsten.',
   'replication.note.cut': 'Der Primary ist von allen Replikaten abgetrennt. Er merkt es nicht und bestätigt weiter.',
-  'replication.note.two-primaries': 'R1 wurde befördert, der alte Primary macht weiter: zwei Primaries, zwei Logs.',
+  'replication.note.two-primaries': '{r1} wurde befördert, der alte Primary macht weiter: zwei Primaries, zwei Logs.',
   'replication.note.diverged': 'Sie erreichen sich wieder. Die Positionen sind gleich, die Datensätze nicht.',
   'replication.note.cascade':
-    'R3 folgt R1, nicht dem Primary: ein Strom weniger zu senden, ein Schritt mehr zu warten.',
-  'replication.note.cascade-stops': 'R1 ist ausgefallen, und R3 steht mit still.',
-  'replication.note.followed': 'R3 wird auf den Primary gerichtet und holt auf.',
+    '{r3} folgt {r1}, nicht dem Primary: ein Strom weniger zu senden, ein Schritt mehr zu warten.',
+  'replication.note.cascade-stops': '{r1} ist ausgefallen, und {r3} steht mit still.',
+  'replication.note.followed': '{r3} wird auf den Primary gerichtet und holt auf.',
 
   'replication.go.multi-leader': 'Multi-Leader',
   'replication.go.leaderless': 'Ohne Leader',
-  'replication.crash-one': 'Server abstürzen lassen',
+  'replication.crash-one': 'Server stoppen',
   'replication.column.reaches': 'Erreicht',
   'replication.column.key': 'Kopie von {key}',
   'replication.column.hints': 'Aufbewahrt für andere',
@@ -352,7 +358,8 @@ export const strings: ReplicationWords = {
   'replication.say.handoff': '{peer} hat jetzt, was {node} für ihn aufbewahrt hat.',
   'replication.note.each-leads':
     'Jeder Leader nimmt Schreibvorgänge an und bestätigt sie sofort. Die anderen bekommen sie später.',
-  'replication.note.both-write': 'L1 und L3 nehmen beide einen Schreibvorgang auf x an, bevor sie voneinander hören.',
+  'replication.note.both-write':
+    '{l1} und {l3} nehmen beide einen Schreibvorgang auf x an, bevor sie voneinander hören.',
   'replication.note.both-stay':
     'Die Versionsvektoren zeigen, dass keiner der Schreibvorgänge den anderen gesehen hatte. Beide Versionen bleiben.',
   'replication.note.one-again':
@@ -360,14 +367,31 @@ export const strings: ReplicationWords = {
   'replication.note.last-wins':
     'Der letzte Schreibvorgang gewinnt: Der spätere Zeitstempel bleibt. Der andere Schreibvorgang ist verloren, obwohl er bestätigt war.',
   'replication.note.two-of-three':
-    'R1 sendet den Schreibvorgang an alle Replikate. Zwei von drei genügen, um ihn zu bestätigen.',
+    '{r1} sendet den Schreibvorgang an alle Replikate. Zwei von drei genügen, um ihn zu bestätigen.',
   'replication.note.without-third':
-    'R3 ist ausgefallen, aber zwei von drei Replikaten haben den Schreibvorgang, also ist er bestätigt.',
-  'replication.note.third-stale': 'R3 ist zurück, aber sein x ist veraltet.',
-  'replication.note.repaired': 'Ein Lesevorgang fand R3 veraltet und sandte ihm die neueste Version: Read Repair.',
+    '{r3} ist ausgefallen, aber zwei von drei Replikaten haben den Schreibvorgang, also ist er bestätigt.',
+  'replication.note.third-stale': '{r3} ist zurück, aber sein x ist veraltet.',
+  'replication.note.repaired': 'Ein Lesevorgang fand {r3} veraltet und sandte ihm die neueste Version: Read Repair.',
   'replication.note.hint':
-    'R3 ist wieder ausgefallen. Das Replikat, das den Schreibvorgang angenommen hat, bewahrt ihn für R3 auf, als Hint.',
-  'replication.note.handed-over': 'R3 ist zurück und bekommt, was ihm fehlt: Hinted Handoff.',
+    '{r3} ist wieder ausgefallen. Das Replikat, das den Schreibvorgang angenommen hat, bewahrt ihn für {r3} auf, als Hint.',
+  'replication.note.handed-over': '{r3} ist zurück und bekommt, was ihm fehlt: Hinted Handoff.',
+  'replication.note.confirms-first': 'Der Primary bestätigt zuerst und kopiert danach.',
+  'replication.note.copies-first': 'Der Primary kopiert zuerst und bestätigt danach.',
+  'replication.note.only-server': 'Ohne Replikat liegt alles auf einer Platte.',
+  'replication.note.cut-off': 'Das Netz reißt: Nichts Neues erreicht ein Replikat.',
+  'replication.note.primary-down': 'Der Primary stürzt ab.',
+  'replication.note.lost-write': 'Ein Replikat übernimmt. Bestätigtes, das es nie erhielt, ist verloren.',
+  'replication.note.nothing-lost': 'Ein Replikat übernimmt, ohne Bestätigtes zu verlieren.',
+  'replication.note.follows': 'Der alte Primary kehrt als Replikat zurück.',
+  'replication.note.stale-read': 'Der Client liest auf einem nachhinkenden Replikat und vermisst seinen Eintrag.',
+  'replication.note.round-trip': 'Bestätigtes ist so sicher, doch jedes Schreiben wartet einen Roundtrip.',
+  'replication.note.must-wait': 'Ein nötiges Replikat ist ausgefallen, also ist das Schreiben blockiert.',
+  'replication.note.other-answers': 'Ein Replikat ist ausgefallen, doch ein anderes quittiert: Es geht weiter.',
+  'replication.note.concurrent': 'Zwei Leader nehmen verschiedene Werte für einen Schlüssel an.',
+  'replication.note.no-leader': 'Es gibt keinen Leader. Ein Wert gilt, sobald ein Quorum ihn hat.',
+  'replication.note.quorum-left': 'Ein Replikat ist ausgefallen, doch die übrigen genügen zum Schreiben.',
+  'replication.note.no-quorum': 'Zum Bestätigen laufen zu wenige Replikate.',
+  'replication.note.replica-back': 'Das Replikat ist zurück und kann aufholen.',
 
   'replication.error.invalid-skew': 'Eine Uhr geht höchstens eine Stunde falsch',
   'replication.error.no-standby': 'Kein Standby kann befördert werden',

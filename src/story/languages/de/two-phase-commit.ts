@@ -6,6 +6,8 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.subtitle': '{participants} Teilnehmer',
   'two-phase-commit.subtitle-three': '{participants} Teilnehmer · 3 Koordinatoren',
   'two-phase-commit.coordinator': 'Koordinator',
+  'two-phase-commit.database': 'Datenbank {number}',
+  'two-phase-commit.database-short': 'DB {number}',
   'two-phase-commit.standby': 'Reserve',
   'two-phase-commit.restarted': 'Neu gestartet',
   'two-phase-commit.logged-commit': 'Im Log: festschreiben',
@@ -91,8 +93,9 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.verdict.no-blocking': 'Teilnehmer waren {count}-mal in der Schwebe',
 
   'two-phase-commit.begin': 'Transaktion beginnen',
-  'two-phase-commit.crash': 'Koordinator abstürzen lassen',
+  'two-phase-commit.crash': 'Koordinator beenden',
   'two-phase-commit.recover': 'Alle wiederherstellen',
+  'two-phase-commit.restart': 'Neu starten',
   'two-phase-commit.vote-no': 'Nächstes Mal Nein',
   'two-phase-commit.resolve': 'Von Hand abbrechen',
 
@@ -143,6 +146,12 @@ export const strings: TwoPhaseCommitWords = {
     'Ein Operator bricht bei einem Teilnehmer von Hand ab, um dessen Sperre zu lösen.',
   'two-phase-commit.note.not-atomic':
     'Der Koordinator hatte den Commit entschieden. Jetzt unterscheiden sich die Datenbanken.',
+  'two-phase-commit.note.unanimous': 'Festgeschrieben wird nur, wenn alle Teilnehmer mit Ja stimmen.',
+  'two-phase-commit.note.down': '{coordinator} ist abgestürzt und kann keine Entscheidung mitteilen.',
+  'two-phase-commit.note.blocked':
+    'Wer mit Ja gestimmt hat, darf nicht allein entscheiden, behält die Sperre und wartet.',
+  'two-phase-commit.note.standby': 'Ein Ersatz hat übernommen. Kein Teilnehmer muss auf einen Neustart warten.',
+  'two-phase-commit.note.back': '{coordinator} ist zurück. Ohne gespeicherte Entscheidung wird abgebrochen.',
 
   'two-phase-commit.table': 'Teilnehmer und was sie halten',
   'two-phase-commit.column.node': 'Teilnehmer',
@@ -173,8 +182,10 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.follow.inquiry': 'Was wurde entschieden?',
   'two-phase-commit.follow.decided-commit': 'Entschieden: festschreiben',
   'two-phase-commit.follow.decided-abort': 'Entschieden: abbrechen',
-  'two-phase-commit.follow.locked': 'Gesperrt',
   'two-phase-commit.follow.voted-no': 'Hat abgelehnt',
+  'two-phase-commit.follow.blocked': 'Gesperrt bis zur Entscheidung',
   'two-phase-commit.follow.restarted': 'Neustart: Die Entscheidung ist gespeichert',
   'two-phase-commit.follow.took-over': 'Übernimmt, mit einer Kopie der Entscheidung',
+  'two-phase-commit.follow.took-over-short': 'Übernimmt',
+  'two-phase-commit.limit.three': 'bis zu drei Teilnehmer',
 };

@@ -41,4 +41,18 @@ export const strings: WhatIfWords = {
   'what-if.restart.unnoticed': 'Nach etwa {seconds} s läuft der Teil wieder.',
   'what-if.restart.no-recovery':
     'Nach etwa {seconds} s läuft der Teil wieder, aber eine Sekunde später schlagen noch Anfragen fehl.',
+  'what-if.group.all': 'Stoppt alles',
+  'what-if.group.some': 'Stoppt, was darauf zugreift',
+  'what-if.group.none': 'Anfragen laufen weiter',
+  'what-if.group.unknown': 'Das Diagramm lässt es offen',
+  'what-if.users-fail': 'Anfragen von {names} schlagen fehl, wenn sie darauf zugreifen.',
+  'what-if.open-for': 'Das Diagramm lässt offen, ob Anfragen von {names} diesen Teil brauchen.',
+  'what-if.open': 'Ob Anfragen diesen Teil brauchen, ist offen.',
+  'what-if.not-needed': 'Keine Anfrage braucht diesen Teil.',
+  'what-if.under-load': 'Unter der simulierten Last schlagen ohne diesen Teil Anfragen von {names} fehl.',
+  'what-if.reading.worst': 'Falls Anfragen ihn brauchen',
+  'what-if.reading.best': 'Falls keine ihn braucht',
+  'what-if.playing.worst': 'Dieser Lauf nimmt an, dass Anfragen {name} brauchen.',
+  'what-if.playing.best': 'Dieser Lauf nimmt an, dass keine Anfrage {name} braucht.',
+  'what-if.restore': 'Annahme verwerfen',
 };

@@ -1,6 +1,8 @@
 /** English strings for the CAP theorem. */
 export const firstWords = {
   'cap-theorem.title': 'CAP theorem',
+  'cap-theorem.client': 'Client {number}',
+  'cap-theorem.server': 'Replica {number}',
   'cap-theorem.subtitle-one': 'one replica · {corner} chosen',
   'cap-theorem.subtitle': '{copies} replicas · {corner} chosen',
   'cap-theorem.subtitle-cut': '{copies} replicas · {corner} during a partition',
@@ -8,8 +10,11 @@ export const firstWords = {
   'cap-theorem.no-stale-read': 'No stale read so far',
   'cap-theorem.holds.c': 'Consistent',
   'cap-theorem.holds.a': 'Available',
+  'cap-theorem.undecided': 'Undecided',
+  'cap-theorem.cannot-decide': 'Consistency could not be decided, because the same value was written more than once.',
   'cap-theorem.given-up.c': 'Not consistent',
   'cap-theorem.given-up.a': 'Not available',
+  'cap-theorem.was-unavailable': 'Was unavailable',
   'cap-theorem.partition.now': 'Partition now',
   'cap-theorem.partition.none': 'No partition',
   'cap-theorem.spoken.c': 'verdict on the responses that clients received',
@@ -44,6 +49,7 @@ export const firstWords = {
 export const liveWords = {
   'cap-theorem.yes': 'yes',
   'cap-theorem.no': 'no',
+  'cap-theorem.not-always': 'not always',
   'cap-theorem.answered-of': '{answered} of {asked}',
   'cap-theorem.latency': 'Latency',
   'cap-theorem.ms': '{ms} ms',
@@ -133,13 +139,19 @@ export const liveWords = {
 };
 
 export const panelWords = {
-  'cap-theorem.cut': 'Cut',
-  'cap-theorem.heal': 'Heal',
-  'cap-theorem.recover': 'Recover',
+  'cap-theorem.cut': 'Cut the network',
+  'cap-theorem.crash': 'Crash the server',
+  'cap-theorem.heal': 'Reconnect',
+  'cap-theorem.limit.one': 'one replica',
+  'cap-theorem.limit.two': 'two replicas',
+  'cap-theorem.limit.stale': 'a store that can give stale answers (choose="ap")',
+  'cap-theorem.recover': 'Restart it',
   'cap-theorem.go': 'Choice',
   'cap-theorem.go.cp': 'CP',
   'cap-theorem.go.ap': 'AP',
   'cap-theorem.go.ca': 'CA',
+  'cap-theorem.switch.ap': 'Switch to AP',
+  'cap-theorem.switch.cp': 'Switch to CP',
   'cap-theorem.write-example': '5',
   'cap-theorem.read-quorum': 'Read quorum',
   'cap-theorem.write-quorum': 'Write quorum',
@@ -239,15 +251,15 @@ export const panelWords = {
   'cap-theorem.note.choice': 'A node that gets a request now can reject it, or answer from the replicas it reaches.',
   'cap-theorem.note.healed': 'Messages arrive again, and each side learns what it missed.',
   'cap-theorem.note.balance': 'The account holds 100. Every replica has it.',
-  'cap-theorem.note.withdrawn': 'On the other side, a client withdraws 80: n2 and n3 hold 20. n1 does not know.',
+  'cap-theorem.note.withdrawn': 'On the other side, a client withdraws 80: {n2} and {n3} hold 20. {n1} does not know.',
   'cap-theorem.note.error-not-old':
-    'Asked for the balance, n1 returns an error rather than 100. It also rejects a second withdrawal.',
+    'Asked for the balance, {n1} returns an error rather than 100. It also rejects a second withdrawal.',
   'cap-theorem.note.balance-healed': 'Healed: every replica holds 20.',
   'cap-theorem.note.address': 'A name points to 192.0.2.1. Every replica has it.',
   'cap-theorem.note.address-moves': 'The address changes on the other side of the partition.',
   'cap-theorem.note.old-but-answered':
-    'n1 keeps answering with the stale address. For a name service, that is better than nothing.',
-  'cap-theorem.note.address-healed': 'The hint stored for n1 arrives, so n1 now has the new address.',
+    '{n1} keeps answering with the stale address. For a name service, that is better than nothing.',
+  'cap-theorem.note.address-healed': 'The hint stored for {n1} arrives, so {n1} now has the new address.',
   'cap-theorem.note.minority': 'Two of five are cut off. Clients there get errors.',
   'cap-theorem.note.majority': 'Clients of the other three notice nothing.',
   'cap-theorem.note.quorum-waits':
@@ -261,14 +273,21 @@ export const panelWords = {
   'cap-theorem.note.one-is-lost':
     'After the partition heals, one of the two writes is discarded, though both were confirmed.',
   'cap-theorem.note.one-of-three': 'R = W = 1 of 3: one replica is enough for a read, and for a write.',
-  'cap-theorem.note.misses': 'x=2 is on n1 alone. A read that asks n3 misses it.',
+  'cap-theorem.note.misses': 'x=2 is on {n1} alone. A read that asks {n3} misses it.',
   'cap-theorem.note.two-of-three': 'R = W = 2: any two replicas that are read include one that was written.',
-  'cap-theorem.note.meets': 'n1 cannot confirm a write alone now. A read from the others finds the latest write.',
+  'cap-theorem.note.meets': '{n1} cannot confirm a write alone now. A read from the others finds the latest write.',
   'cap-theorem.note.unfinished':
-    'R = W = 2 of 3, without write-back, as in Dynamo. The write x=2 has reached n1 alone.',
-  'cap-theorem.note.seen': 'A client asks n1 and gets 2.',
+    'R = W = 2 of 3, without write-back, as in Dynamo. The write x=2 has reached {n1} alone.',
+  'cap-theorem.note.seen': 'A client asks {n1} and gets 2.',
   'cap-theorem.note.unseen':
-    'The next client asks n2 and gets 1. A single register could never go back to an older value.',
+    'The next client asks {n2} and gets 1. A single register could never go back to an older value.',
   'cap-theorem.note.written-back':
-    'With write-back, n1 must first store 3 on a second replica. It reaches none, so it rejects the read.',
+    'With write-back, {n1} must first store 3 on a second replica. It reaches none, so it rejects the read.',
+  'cap-theorem.note.single': 'One server holds the only copy of the data.',
+  'cap-theorem.note.down': 'The only server is down, so every request fails.',
+  'cap-theorem.note.cut-off': 'The network breaks between the replicas.',
+  'cap-theorem.note.rejects': '{replica} rejects requests rather than risk a wrong answer (CP).',
+  'cap-theorem.note.stale': '{replica} answered anyway, with an outdated value: a stale read.',
+  'cap-theorem.note.misses-write': 'The last mug is sold, but {replica} does not hear of it.',
+  'cap-theorem.note.carries-on': 'Two of three replicas are a majority, so they keep working.',
 };

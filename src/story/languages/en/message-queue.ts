@@ -1,6 +1,9 @@
 /** English strings for event streaming. */
 export const firstWords = {
   'message-queue.title': 'Event streaming',
+  'message-queue.title-queue': 'Message queue',
+  'message-queue.partition': 'Partition {number}',
+  'message-queue.output-lane': 'Results',
   'message-queue.subtitle': 'topic “{topic}” · {partitions} partitions',
   'message-queue.subtitle-one': 'topic “{topic}” · 1 partition, {replicas} {replicas|replica|replicas}',
   'message-queue.subtitle-queue': 'queue “{topic}”',
@@ -180,6 +183,9 @@ export const liveWords = {
   'message-queue.cause.skipped': 'Moved past {offset}, then {name} crashed',
   'message-queue.cause.repeated': '{name} crashed before moving past {offset}',
   'message-queue.cause.rewound': '{name}’s bookmark went back to {offset}',
+  'message-queue.handover.crashed': '{name} crashed',
+  'message-queue.handover.reads': '{name} now reads {lane}',
+  'message-queue.handover.redelivered': 'Message {number} redelivered to {name}',
   'message-queue.watermark': 'High watermark',
   'message-queue.cursor-behind': 'Offset {offset}, {count} behind',
   'message-queue.losses': '{count} lost',
@@ -195,9 +201,17 @@ export const liveWords = {
 };
 
 export const panelWords = {
-  'message-queue.crash-worker': 'Kill consumer',
+  'message-queue.limit.queue': 'a queue (mode="queue")',
+  'message-queue.limit.stream': 'a stream (mode="stream")',
+  'message-queue.limit.lanes': 'a stream (mode="stream") with up to 12 partitions',
+  'message-queue.limit.log':
+    'a stream with one partition, one broker, up to two groups of one consumer each, and no transactions',
+  'message-queue.limit.transaction': 'a stream with one partition, one group and delivery="exactly-once"',
+  'message-queue.limit.replicas': 'a stream with one partition (partitions="1") and no transactions',
+  'message-queue.crash-worker': 'Crash a consumer',
   'message-queue.crash-leader': 'Crash leader',
   'message-queue.recover': 'Recover',
+  'message-queue.restart': 'Restart it',
   'message-queue.heal': 'Heal',
   'message-queue.elect-unclean': 'Elect unclean',
   'message-queue.add-member': 'Add consumer',
@@ -328,6 +342,27 @@ export const panelWords = {
   'message-queue.note.redelivered': 'Unacknowledged messages are redelivered, up to the delivery limit.',
   'message-queue.note.poison': 'One message fails on every consumer that receives it.',
   'message-queue.note.dead': 'After three failed deliveries it is dead-lettered, and the other messages continue.',
+  'message-queue.note.reading': 'In a group, each partition of the log is read by one consumer.',
+  'message-queue.note.consumer-down': '{consumer} has crashed. Unread records stay in the log.',
+  'message-queue.note.taken-over': 'Another consumer takes over, and resumes from the group’s bookmark.',
+  'message-queue.note.no-reader': 'No other consumer in the group can take over, so new records pile up.',
+  'message-queue.note.restarted': '{consumer} has restarted, and asks for work again.',
+  'message-queue.note.worker-down': '{consumer} has crashed, so it cannot finish any message.',
+  'message-queue.note.handed-on': 'A message was not acknowledged, so the broker delivered it again.',
+  'message-queue.note.waiting': 'No consumer is running, so new messages wait in the queue.',
+  'message-queue.note.dropped': 'A message counted as done before it was processed, so it is lost.',
+  'message-queue.note.drains': '{consumer} is back. The broker deletes each message once it is handled.',
+  'message-queue.note.offset': 'Reading deletes nothing. {consumer} only moves a bookmark: its offset.',
+  'message-queue.note.replays': 'A new consumer gets its own bookmark, and reads the log from the start.',
+  'message-queue.note.parallel': 'The consumers work in parallel, so order holds only within a partition.',
+  'message-queue.note.work-first': '{consumer} processes records first, and moves its bookmark later.',
+  'message-queue.note.uncommitted': '{consumer} crashes before it advances its bookmark.',
+  'message-queue.note.repeats': 'Reading resumed at the old bookmark, so a record was processed twice.',
+  'message-queue.note.together': '{consumer} saves its results and its bookmark in one transaction.',
+  'message-queue.note.saved-once': '{consumer} restarts at its bookmark. No result is lost or saved twice.',
+  'message-queue.note.blocked': 'One record fails every time, so the records behind it must wait.',
+  'message-queue.note.copying': 'One broker leads the partition, and its followers copy each record.',
+  'message-queue.note.watermark': 'Consumers read only what all in-sync replicas have: up to the high watermark.',
 };
 
 export const inspectorWords = {

@@ -131,6 +131,10 @@ export const checkMessages = {
   'markup.unknown-body': '{attribute}: there is no body “{name}” (bodies: {names})',
   'markup.no-trail':
     '{attribute}: this diagram has no trail, so remove the attribute. Trails exist for {tags}, and for a protocol with the trail option',
+  'markup.unfit-picture':
+    '{attribute}="{value}" can only show {limit}, so “{used}” is drawn instead. Change the system, or choose another picture',
+  'markup.outgrown-picture':
+    '{attribute}="{value}" can only show {limit}, so at {time} ms “{used}” is drawn instead. Change the story, or choose another picture',
   'markup.unknown-cargo-kind': '{attribute}: there is no kind of cargo “{name}” (kinds: {names})',
   'markup.unknown-look': '{attribute}="{value}": the diagram does not show {name}',
   'markup.choices': '{why}. Choose from: {names}',

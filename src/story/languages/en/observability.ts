@@ -106,8 +106,8 @@ export const liveWords = {
 };
 
 export const panelWords = {
-  'observability.slow-query': 'Slow query',
-  'observability.recover': 'Recover',
+  'observability.slow-query': 'Slow a service',
+  'observability.recover': 'Repair it',
   'observability.heal': 'Heal',
   'observability.sample-less': 'Sample 10%',
   'observability.sample-all': 'Sample all',
@@ -214,4 +214,18 @@ export const panelWords = {
   'observability.note.backpressure':
     'The collector is too slow and rejects batches when full. Services retry later, buffer what they can, and drop the rest.',
   'observability.note.catches-up': 'It catches up, but the dropped telemetry is lost.',
+  'observability.note.reports': 'The services report logs, metrics and traces.',
+  'observability.note.lines': 'Each service logs what it does.',
+  'observability.note.counts': 'A histogram counts requests by their duration.',
+  'observability.note.spans': 'A trace times one request in each service.',
+  'observability.note.same-id': 'The spans and log lines of a request share one id.',
+  'observability.note.slows': 'Now {service} becomes slow.',
+  'observability.note.some-slow': 'Now {service} is slow for one request in five.',
+  'observability.note.alert': 'The metrics raise an alert: requests are slow.',
+  'observability.note.not-where': 'The histogram shows that requests are slow, but not why.',
+  'observability.note.warning': 'A warning in the logs of {service} reports the slow work.',
+  'observability.note.slow-span': 'A trace shows that {service} takes the most time.',
+  'observability.note.fast-again': 'Now {service} is fast again. The signals take a moment to follow.',
+  'observability.note.one-in-ten': 'To cut costs, sampling records only about one trace in ten.',
+  'observability.note.rest-lost': 'Sampling picks requests at random, so a slow one may have no trace.',
 };

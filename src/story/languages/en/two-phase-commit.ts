@@ -4,6 +4,8 @@ export const firstWords = {
   'two-phase-commit.subtitle': '{participants} {participants|participant|participants}',
   'two-phase-commit.subtitle-three': '{participants} {participants|participant|participants} · 3 coordinators',
   'two-phase-commit.coordinator': 'Coordinator',
+  'two-phase-commit.database': 'Database {number}',
+  'two-phase-commit.database-short': 'DB {number}',
   'two-phase-commit.standby': 'Standby',
   'two-phase-commit.restarted': 'Restarted',
   'two-phase-commit.logged-commit': 'Logged: commit',
@@ -25,6 +27,9 @@ export const firstWords = {
   'two-phase-commit.short.abort': 'Aborted',
   'two-phase-commit.spoken-participant': 'participant, holds {locks} {locks|lock|locks}',
   'two-phase-commit.spoken-coordinator': 'collecting votes for {count} {count|transaction|transactions}',
+};
+
+export const liveWords = {
   'two-phase-commit.message-spoken': '{kind} from {from} to {to}',
   'two-phase-commit.kind.prepare': 'Prepare {transaction}',
   'two-phase-commit.kind.vote-yes': 'Yes to {transaction}',
@@ -37,9 +42,6 @@ export const firstWords = {
   'two-phase-commit.kind.stored': 'Log stored',
   'two-phase-commit.kind.campaign': 'Request to lead',
   'two-phase-commit.kind.promise': 'Promise to follow',
-};
-
-export const liveWords = {
   'two-phase-commit.committed': 'Committed',
   'two-phase-commit.aborted-count': '{count} aborted',
   'two-phase-commit.doubtful': 'In doubt',
@@ -96,16 +98,18 @@ export const liveWords = {
   'two-phase-commit.follow.inquiry': 'What was decided?',
   'two-phase-commit.follow.decided-commit': 'Decided: commit',
   'two-phase-commit.follow.decided-abort': 'Decided: abort',
-  'two-phase-commit.follow.locked': 'Locked',
   'two-phase-commit.follow.voted-no': 'Voted no',
+  'two-phase-commit.follow.blocked': 'Locked, waiting for a decision',
   'two-phase-commit.follow.restarted': 'Restarted, with its decision on disk',
   'two-phase-commit.follow.took-over': 'Took over, with a copy of the decision',
+  'two-phase-commit.follow.took-over-short': 'Took over',
 };
 
 export const panelWords = {
   'two-phase-commit.begin': 'Begin transaction',
   'two-phase-commit.crash': 'Crash coordinator',
   'two-phase-commit.recover': 'Recover all',
+  'two-phase-commit.restart': 'Restart it',
   'two-phase-commit.vote-no': 'Vote no next',
   'two-phase-commit.resolve': 'Abort manually',
 
@@ -152,6 +156,11 @@ export const panelWords = {
   'two-phase-commit.note.taken-over': 'Another coordinator took over, and told the participants to commit.',
   'two-phase-commit.note.operator-aborts': 'An operator aborts manually at one participant, to free its lock.',
   'two-phase-commit.note.not-atomic': 'The coordinator had decided to commit. Now the databases differ.',
+  'two-phase-commit.note.unanimous': 'A transaction commits only if every participant votes yes.',
+  'two-phase-commit.note.down': '{coordinator} has crashed, so it cannot announce a decision.',
+  'two-phase-commit.note.blocked': 'A participant that voted yes cannot decide alone. It keeps its lock, and waits.',
+  'two-phase-commit.note.standby': 'A standby has taken over, so no participant has to wait for a restart.',
+  'two-phase-commit.note.back': '{coordinator} is back. A transaction with no decision on its disk aborts.',
 
   'two-phase-commit.table': 'Participants and their locks',
   'two-phase-commit.column.node': 'Participant',
@@ -167,4 +176,5 @@ export const panelWords = {
   'two-phase-commit.field.from': 'From',
   'two-phase-commit.field.to': 'To',
   'two-phase-commit.field.arrives': 'Arrives in',
+  'two-phase-commit.limit.three': 'up to three participants',
 };

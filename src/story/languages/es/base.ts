@@ -352,6 +352,10 @@ export const strings: BaseWords = {
   'markup.unknown-body': '{attribute}: no hay ninguna figura «{name}» (figuras: {names})',
   'markup.no-trail':
     '{attribute}: este diagrama no tiene rastro, así que quita el atributo. Hay rastros en {tags} y en los protocolos con la opción trail',
+  'markup.unfit-picture':
+    '{attribute}="{value}" solo puede mostrar {limit}, así que se dibuja «{used}». Cambia el sistema o elige otra imagen',
+  'markup.outgrown-picture':
+    '{attribute}="{value}" solo puede mostrar {limit}, así que a los {time} ms se dibuja «{used}». Cambia la historia o elige otra imagen',
   'markup.unknown-cargo-kind': '{attribute}: no hay ningún tipo de carga «{name}» (tipos: {names})',
   'markup.unknown-look': '{attribute}="{value}": la imagen no muestra nada llamado {name}',
   'markup.choices': '{why}; hay {names}',

@@ -3,6 +3,7 @@ import type { RaftClusterWords } from '../words.ts';
 
 export const strings: RaftClusterWords = {
   'raft-cluster.title': 'Clúster Raft',
+  'raft-cluster.server': 'Servidor {number}',
   'raft-cluster.subtitle': '{servers} servidores',
   'raft-cluster.subtitle-one': 'un servidor',
   'raft-cluster.subtitle-even': '{servers} servidores · no más seguros que {fewer}',
@@ -82,9 +83,10 @@ export const strings: RaftClusterWords = {
   'raft-cluster.error.slow-heartbeat': 'un latido debe llegar antes de que acabe el plazo de elección más corto',
 
   'raft-cluster.crash-leader': 'Hacer caer al líder',
-  'raft-cluster.recover': 'Recuperar',
-  'raft-cluster.cut': 'Cortar',
-  'raft-cluster.heal': 'Reparar',
+  'raft-cluster.recover': 'Reiniciarlo',
+  'raft-cluster.cut': 'Cortar la red',
+  'raft-cluster.elect': 'Iniciar elección',
+  'raft-cluster.heal': 'Reconectar',
   'raft-cluster.align': 'Igualar plazos',
   'raft-cluster.spread': 'Dispersar plazos',
   'raft-cluster.write': 'Escribir',
@@ -236,16 +238,18 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.figure-7':
     'Figura 7 del artículo de Raft: siete registros tras muchas caídas. Solo las tres primeras entradas están confirmadas en todos.',
   'raft-cluster.note.figure-7-vote':
-    'S1 se presenta. Los servidores con registros más recientes se niegan; bastan cuatro votos de siete.',
+    '{n1} se presenta. Los servidores con registros más recientes se niegan; bastan cuatro votos de siete.',
   'raft-cluster.note.figure-7-repair':
     'El líder retrocede en cada registro hasta donde coincide con el suyo y sustituye lo que sigue.',
-  'raft-cluster.note.figure-8-a': 'Figura 8 del artículo de Raft. S1 dirige el mandato 2; su entrada solo llega a S2.',
-  'raft-cluster.note.figure-8-b': 'S1 ha caído. S5 gana el mandato 3 con S3 y S4 y escribe otra entrada 2.',
-  'raft-cluster.note.figure-8-c': 'S5 ha caído. S1 ha vuelto, gana el mandato 4 y copia su antigua entrada en S3.',
+  'raft-cluster.note.figure-8-a':
+    'Figura 8 del artículo de Raft. {n1} dirige el mandato 2; su entrada solo llega a {n2}.',
+  'raft-cluster.note.figure-8-b': '{n1} ha caído. {n5} gana el mandato 3 con {n3} y {n4} y escribe otra entrada 2.',
+  'raft-cluster.note.figure-8-c':
+    '{n5} ha caído. {n1} ha vuelto, gana el mandato 4 y copia su antigua entrada en {n3}.',
   'raft-cluster.note.figure-8-majority':
     'La entrada 2 está ya en tres de cinco y aún no está confirmada: es de un mandato anterior.',
   'raft-cluster.note.figure-8-d':
-    'S1 vuelve a caer. S5 puede ganar: su última entrada, del mandato 3, supera las de S3 y S4.',
+    '{n1} vuelve a caer. {n5} puede ganar: su última entrada, del mandato 3, supera las de {n3} y {n4}.',
   'raft-cluster.note.figure-8-end':
     'La entrada 2 se sobrescribe. Si hubiera contado como confirmada, se perdería una escritura confirmada.',
   'raft-cluster.note.x-is-1': 'El cliente pone x a 1.',
@@ -253,27 +257,29 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.stale': 'Se pregunta x al antiguo líder y dice 1, pues no sabe más: una lectura obsoleta.',
   'raft-cluster.note.read-index':
     'Con ReadIndex pregunta antes a una mayoría si aún es líder. Nadie responde, así que él tampoco.',
-  'raft-cluster.note.alone': 'S5 está aislado. No oye a ningún líder, se presenta y solo obtiene su propio voto.',
+  'raft-cluster.note.alone': '{n5} está aislado. No oye a ningún líder, se presenta y solo obtiene su propio voto.',
   'raft-cluster.note.term-ahead': 'Cada intento aumenta su mandato. Los otros cuatro siguen en el antiguo.',
-  'raft-cluster.note.disrupted': 'S5 ha vuelto, y su mandato mayor depone a un líder que nadie echaba en falta.',
+  'raft-cluster.note.disrupted': '{n5} ha vuelto, y su mandato mayor depone a un líder que nadie echaba en falta.',
   'raft-cluster.note.pre-vote': 'Con pre-vote habría preguntado antes y nunca habría aumentado su mandato.',
   'raft-cluster.note.newcomers': 'Se incorporan dos servidores. Primero reciben el registro, sin voto.',
   'raft-cluster.note.joint':
     'Consenso conjunto: deben estar de acuerdo una mayoría de los tres antiguos y otra de los cinco nuevos.',
   'raft-cluster.note.five': 'La nueva configuración está confirmada: deciden tres de cinco.',
   'raft-cluster.note.leader-leaves': 'Se quita al líder. Dirige hasta que eso se confirma, y entonces se va.',
-  'raft-cluster.note.falls-behind': 'S3 está caído y se pierde entradas.',
+  'raft-cluster.note.falls-behind': '{n3} está caído y se pierde entradas.',
   'raft-cluster.note.compacted': 'Tras ocho entradas aplicadas, cada servidor guarda en su lugar una instantánea.',
   'raft-cluster.note.installed':
-    'S3 necesita entradas que el líder ya no tiene. Recibe la instantánea y después el resto.',
-  'raft-cluster.note.one-way': 'Los mensajes de S1 a S4 se pierden, los de S4 llegan. S4 no oye a ningún líder.',
-  'raft-cluster.note.deposed': 'S4 se presenta con un mandato mayor, y un líder que funciona tiene que irse.',
-  'raft-cluster.note.check-quorum': 'Ahora check-quorum y pre-vote están activos, y S1 vuelve a ser líder.',
+    '{n3} necesita entradas que el líder ya no tiene. Recibe la instantánea y después el resto.',
+  'raft-cluster.note.one-way':
+    'Los mensajes de {n1} a {n4} se pierden, los de {n4} llegan. {n4} no oye a ningún líder.',
+  'raft-cluster.note.deposed': '{n4} se presenta con un mandato mayor, y un líder que funciona tiene que irse.',
+  'raft-cluster.note.check-quorum': 'Ahora check-quorum y pre-vote están activos, y {n1} vuelve a ser líder.',
   'raft-cluster.note.left-alone':
-    'Los servidores que oyen a un líder no votan a S4. S1 sigue dirigiendo y S4 se queda atrás.',
-  'raft-cluster.note.hands-over': 'S1 ya no acepta escrituras, pone al día a S4 y le dice que se presente.',
-  'raft-cluster.note.no-gap': 'S4 no espera ningún plazo. El clúster está sin líder durante un viaje de ida y vuelta.',
-  'raft-cluster.note.taken-down': 'S1 se detiene por mantenimiento, y nadie lo nota.',
+    'Los servidores que oyen a un líder no votan a {n4}. {n1} sigue dirigiendo y {n4} se queda atrás.',
+  'raft-cluster.note.hands-over': '{n1} ya no acepta escrituras, pone al día a {n4} y le dice que se presente.',
+  'raft-cluster.note.no-gap':
+    '{n4} no espera ningún plazo. El clúster está sin líder durante un viaje de ida y vuelta.',
+  'raft-cluster.note.taken-down': '{n1} se detiene por mantenimiento, y nadie lo nota.',
   'raft-cluster.note.cut': 'El líder queda aislado con un seguidor. No lo nota.',
   'raft-cluster.note.two-leaders':
     'Tres servidores no oyen a ningún líder y eligen uno. El antiguo aún acepta escrituras, pero no puede confirmarlas.',
@@ -281,6 +287,19 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.steps-down': 'El antiguo líder ve un mandato más nuevo y renuncia.',
   'raft-cluster.note.healed':
     'El antiguo líder ve un mandato más reciente, renuncia y descarta lo que nunca se confirmó.',
+  'raft-cluster.note.leads': 'Un servidor lidera. Sus latidos indican que sigue vivo.',
+  'raft-cluster.note.too-few': 'Quedan muy pocos servidores para elegir un líder.',
+  'raft-cluster.note.asks': 'Un servidor agota su plazo y pide votos.',
+  'raft-cluster.note.takes-over': 'Una mayoría ha votado, así que vuelve a haber líder.',
+  'raft-cluster.note.counts-down': 'No hay líder, así que cada servidor inicia su cuenta atrás.',
+  'raft-cluster.note.elected': 'La mayoría de los votos convierte al candidato en líder.',
+  'raft-cluster.note.tied': 'Cada servidor se vota a sí mismo, y ninguno logra la mayoría.',
+  'raft-cluster.note.tied-again': 'Los plazos iguales repiten el empate. Por eso Raft los hace aleatorios.',
+  'raft-cluster.note.commits': 'El líder confirma una escritura cuando la ha guardado una mayoría.',
+  'raft-cluster.note.one-down': 'Un servidor ha caído, pero el resto es mayoría y puede confirmar.',
+  'raft-cluster.note.isolated': 'El líder queda aislado de la mayoría y no puede confirmar.',
+  'raft-cluster.note.two-terms': 'La mayoría elige un nuevo líder, pero el antiguo no lo sabe.',
+  'raft-cluster.note.behind': '{server} pide votos, pero no puede ganar: le falta una escritura confirmada.',
 
   'raft-cluster.error.unknown-action': 'Un clúster Raft no tiene la acción {action}',
   'raft-cluster.error.majority-wiped': 'Se perdería una mayoría de los discos y, con ella, lo confirmado',
@@ -305,12 +324,15 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.log-behind': 'registro atrasado',
   'raft-cluster.follow.append': 'Añadir {command}',
   'raft-cluster.follow.waiting': 'Esperando: {command}',
+  'raft-cluster.follow.waiting-short': 'Esperando',
   'raft-cluster.follow.confirmed': 'Confirmado: {command}',
   'raft-cluster.follow.stale': '{entry} (obsoleto)',
   'raft-cluster.follow.votes': '{votes} de {servers} votos',
   'raft-cluster.follow.says-no': '{name} dice que no',
   'raft-cluster.follow.voters': 'Pueden votar: {names}',
+  'raft-cluster.follow.voters-short': '{count} con voto',
   'raft-cluster.follow.no-writes': 'Sin escrituras',
   'raft-cluster.follow.still-voter': 'Sigue en la lista',
   'raft-cluster.follow.discarded': '{count} {count|entrada descartada|entradas descartadas}',
+  'raft-cluster.limit.three': 'hasta tres servidores (nodes="3")',
 };

@@ -336,6 +336,9 @@ export const strings: BaseWords = {
   'markup.unknown-role': '{attribute}：没有名为“{name}”的节点或角色（节点：{nodes}；角色：{roles}）',
   'markup.unknown-body': '{attribute}：没有名为“{name}”的造型（造型：{names}）',
   'markup.no-trail': '{attribute}：此图没有轨迹，请删除该属性。{tags} 以及带有 trail 选项的协议才有轨迹',
+  'markup.unfit-picture': '{attribute}="{value}" 只能显示{limit}，因此改为绘制“{used}”。请修改系统，或选择其他画面',
+  'markup.outgrown-picture':
+    '{attribute}="{value}" 只能显示{limit}，因此在 {time} ms 时改为绘制“{used}”。请修改故事，或选择其他画面',
   'markup.unknown-cargo-kind': '{attribute}：没有名为“{name}”的货物类别（类别：{names}）',
   'markup.unknown-look': '{attribute}="{value}"：图中没有 {name}',
   'markup.choices': '{why}；现有 {names}',

@@ -21,7 +21,9 @@ interface Switch {
 type Offer = WithVerb | Switch;
 
 export interface Verbs {
-  /** The bar's candidates, in priority order. */
+  /** The first verb that applies now. The bar shows it at every width. */
+  readonly main: WithVerb | undefined;
+  /** The bar's other candidates, in priority order. */
   readonly bar: readonly Offer[];
   /** All switches, then all verbs. */
   readonly all: readonly Offer[];
@@ -30,7 +32,7 @@ export interface Verbs {
 /** A switch whose labels total more characters than this comes after the verbs. */
 const mostLetters = 20;
 
-const isSwitch = (offer: Offer): offer is Switch => 'choices' in offer;
+export const isSwitch = (offer: Offer): offer is Switch => 'choices' in offer;
 
 export function verbsOf(view: ViewModel): Verbs {
   const all = view.readonlyMode ? [] : view.actions.filter((spec): spec is WithVerb => spec.verb !== undefined);
@@ -45,7 +47,8 @@ export function verbsOf(view: ViewModel): Verbs {
   });
   const short = switches.filter(({ long }) => !long);
   return {
-    bar: [...short, ...verbs.slice(0, short.length > 0 ? 1 : 2), ...switches.filter(({ long }) => long)],
+    main: verbs[0],
+    bar: [...short, ...verbs.slice(1, short.length > 0 ? 1 : 2), ...switches.filter(({ long }) => long)],
     all: [...switches, ...verbs],
   };
 }

@@ -4,7 +4,7 @@
  */
 
 /** Width reserved to keep the time slider usable: a fraction of the bar, and a minimum in px. */
-const SLIDER = { share: 0.25, least: 130 } as const;
+const SLIDER = { share: 0.18, least: 110 } as const;
 
 const isOffered = (part: HTMLElement): boolean => part.classList.contains('in-bar');
 

@@ -159,7 +159,7 @@ describe('the controls', () => {
     ] as const) {
       const figure = await mount(view, width);
       assert.equal(shows(figure, 'CP'), there, `${width} px`);
-      assert.equal(shows(figure, 'Crash leader'), false);
+      assert.ok(shows(figure, 'Crash leader'), 'the main button');
       button(figure, 'More actions').click();
       assert.ok(shows(figure, 'CP') && shows(figure, 'Crash leader'), `${width} px, everything`);
       figure.element.remove();

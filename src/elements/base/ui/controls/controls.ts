@@ -4,7 +4,6 @@ import type { TemplateResult } from 'lit';
 import { controlWords } from '../../../../story/languages/en/base.ts';
 import type { ViewModel } from '../../view-model.ts';
 import { addDefaults } from '../../../../story/text/strings.ts';
-import type { ControlsPart } from '../shell.ts';
 import { SteadyHeight } from '../steady-height.ts';
 import { adopt } from './adopt-styles.ts';
 import { fitBar } from './bar-overflow.ts';
@@ -29,7 +28,7 @@ export interface ShellRequests {
 /** Keys that cycle through items of a kind. Upper case cycles backwards. */
 const KINDS: { readonly [key: string]: ItemKind } = { m: 'message', e: 'entry', l: 'link' };
 
-export class Controls implements ControlsPart {
+export class Controls {
   readonly #view: ViewModel;
   readonly #root: () => ParentNode;
   readonly #shell: ShellRequests;
@@ -132,7 +131,7 @@ export class Controls implements ControlsPart {
     (sheet ?? root.querySelector<HTMLElement>('.more-button'))?.focus({ preventScroll: true });
   }
 
-  /** Handles the shortcuts that the shell does not. */
+  /** Handles the shortcuts that the shell does not. Returns false for any other key. */
   key(key: string): boolean {
     const letter = key.toLowerCase();
     const kind = KINDS[letter];
@@ -143,7 +142,7 @@ export class Controls implements ControlsPart {
     return true;
   }
 
-  /** Closes the open sheet and returns focus to its opener. */
+  /** Closes the open sheet and returns focus to its opener. Returns false if nothing was open. */
   close(): boolean {
     if (this.#late.now?.cancel() || this.#way.end()) return true;
     if (this.#open === null) return false;

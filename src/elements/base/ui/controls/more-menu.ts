@@ -107,7 +107,7 @@ export class MoreSheet {
       ${view.compact ? html`<div class="wrap time-row">${this.#requests.time()}</div>` : nothing}
       <div class="wrap phone-row">
         <button type="button" class="button" @click=${() => view.step(-1)}>${icon(ICONS.back)}${text('ui.back')}</button
-        >${speedSelect(view, '')}
+        >${view.compact ? nothing : html`<button type="button" class="button" @click=${() => view.step(1)}>${icon(ICONS.forward)}${text('ui.forward')}</button>`}${speedSelect(view, '')}
       </div>
       ${view.compact ? html`<div class="line">${factLine(view)}</div>` : nothing}
       ${
@@ -179,8 +179,8 @@ export class MoreSheet {
   #faults(): TemplateResult | typeof nothing {
     const view = this.#view;
     if (view.actions.length === 0) return nothing;
-    const { all, bar } = verbsOf(view);
-    const shown = bar.slice(0, this.#requests.inBar);
+    const { all, main, bar } = verbsOf(view);
+    const shown = view.compact ? [] : [main, ...bar.slice(0, this.#requests.inBar)];
     const rest = all.filter((each) => !shown.includes(each));
     const plain = this.#needing('nothing').filter(({ verb }) => !verb);
     return html`<div class="faults" role="group" aria-label=${view.text('ui.faults')}>

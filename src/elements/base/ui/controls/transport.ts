@@ -7,7 +7,7 @@ import { formatNumber } from '../../../../story/text/format.ts';
 import { icon } from '../icons.ts';
 import { vars } from '../../style/vars.ts';
 import { ICONS } from './icons.ts';
-import { offerOf, verbsOf } from './action-buttons.ts';
+import { isSwitch, offerOf, verbsOf } from './action-buttons.ts';
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16] as const;
 
@@ -69,11 +69,13 @@ export class Transport {
   /** A compact diagram shows only the More button. Everything else is in the sheet. */
   render(moreOpen: boolean): TemplateResult {
     const view = this.#view;
+    const { main, bar } = verbsOf(view);
+    const spare = main ? `spare ${bar[0] && isSwitch(bar[0]) ? 'beside-switch' : ''}` : '';
     return html`${
         view.compact
           ? nothing
-          : html`${this.time()} ${speedSelect(view, 'wide-only')}
-            ${verbsOf(view).bar.map((each) => offerOf(view, each, 'in-bar away'))}`
+          : html`${this.time(spare)} ${speedSelect(view, `wide-only ${spare}`)}
+            ${main ? offerOf(view, main, 'main') : nothing} ${bar.map((each) => offerOf(view, each, 'in-bar away'))}`
       }
       <button
         type="button"
@@ -87,26 +89,30 @@ export class Transport {
       </button>`;
   }
 
-  /** Step buttons, scrubber and time. Render these in only one place at a time. */
-  time(): TemplateResult {
+  /**
+   * Step buttons, scrubber and time. Render these in only one place at a time.
+   *
+   * @param spare - The class of the parts that give way to the main button.
+   */
+  time(spare = ''): TemplateResult {
     const view = this.#view;
     const { text } = view;
     return html`<button
         type="button"
-        class="button step-back"
+        class="button step-back ${spare}"
         aria-label=${text('ui.back')}
         @click=${() => view.step(-1)}
       >
         ${icon(ICONS.back)}
       </button>
-      <button type="button" class="button" aria-label=${text('ui.forward')} @click=${() => view.step(1)}>
+      <button type="button" class="button ${spare}" aria-label=${text('ui.forward')} @click=${() => view.step(1)}>
         ${icon(ICONS.forward)}
       </button>
-      ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber()}
+      ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber(spare)}
       ${view.lagging ? html`<span class="lagging" role="img" title=${text('ui.lagging')} aria-label=${text('ui.lagging')}>!</span>` : nothing}`;
   }
 
-  #renderScrubber(): TemplateResult {
+  #renderScrubber(spare: string): TemplateResult {
     const view = this.#view;
     const end = Math.max(view.scrubberEnd, 1);
     const widest = view.timeText(end, end).length;
@@ -128,7 +134,7 @@ export class Transport {
           ></i
         ></span>
       </div>
-      <span class="time" aria-hidden="true" ${vars({ '--w': Math.max(widest, 6) })}
+      <span class="time ${spare}" aria-hidden="true" ${vars({ '--w': Math.max(widest, 6) })}
         ><span ${ref(this.#time)}></span
       ></span>`;
   }

@@ -52,7 +52,7 @@ export const layoutStyles = css`
     .stage {
       --usual: calc(100cqi - var(--grown, 0px));
     }
-    .header .legend:not(.needed) {
+    .header > .legend:not(.needed) {
       display: none;
     }
     .legend.needed {
@@ -212,6 +212,7 @@ export const layoutStyles = css`
     .base::after,
     .controls,
     .badge2d,
+    .legend-menu,
     .footnote,
     .type,
     .nodes,

@@ -169,6 +169,7 @@ export const stageStyles = css`
     counter-increment: none;
   }
   .type {
+    container-type: inline-size;
     transform-origin: 0 0;
     pointer-events: none;
     user-select: none;
@@ -211,7 +212,7 @@ export const stageStyles = css`
     display: inline-block;
     margin-inline: 4px -2px;
     vertical-align: 0.08em;
-    font: 600 max(12px, 1em - 3px) / 1.2 var(--_mono);
+    font: 600 var(--_badge) / 1.2 var(--_mono);
     padding: 1px 5px;
     border-radius: 5.5px;
     color: var(--ct);
@@ -328,6 +329,28 @@ export const stageStyles = css`
     list-style: none;
     color: var(--_muted);
     font-size: calc(12.5 * var(--u));
+  }
+  .legend-menu {
+    margin-inline-start: auto;
+    pointer-events: auto;
+  }
+  /* A target for a finger that adds nothing to the header's height. */
+  .legend-menu summary {
+    margin: -10px -8px;
+    padding: 11px 8px;
+    border-radius: 11px;
+    color: var(--_muted);
+    font-size: calc(12.5 * var(--u));
+    cursor: pointer;
+  }
+  .legend-menu .legend {
+    position: absolute;
+    inset-block-start: calc(100% - 4px);
+    inset-inline: 8px;
+    padding: 8px;
+    border: 1px solid var(--_hairline);
+    border-radius: 11px;
+    background: var(--_raised);
   }
   .legend li {
     display: flex;

@@ -11,12 +11,12 @@ import { arrowSays, nodeIs, wordsIn } from './vocabulary.ts';
 type Pool = readonly Link[];
 
 /** `90%` on an arrow is a share. */
-function shareIn({ label }: Link): number | undefined {
+export function shareIn({ label }: Link): number | undefined {
   const [, number] = /^\s*(\d{1,3}(?:[.,]\d{1,9})?)\s*%(?: (?:of )?traffic)?\s*$/i.exec(label) ?? [];
   return number === undefined ? undefined : Number(number.replace(',', '.')) / 100;
 }
 
-const isStandby = ({ label, to }: Link): boolean => arrowSays.standby(label) || isStandbyNode(to);
+export const isStandby = ({ label, to }: Link): boolean => arrowSays.standby(label) || isStandbyNode(to);
 
 function groupBy(links: readonly Link[], keyOf: (link: Link) => string): readonly Pool[] {
   const groups = new Map<string, Pool>();

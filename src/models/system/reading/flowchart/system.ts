@@ -13,6 +13,7 @@ import { callsOf } from './calls.ts';
 import { readChart } from './chart.ts';
 import { readCorrections } from './corrections.ts';
 import { dataFlowOf } from './data-flow.ts';
+import { doubtOf, dutyOf } from './doubts.ts';
 import { distancesFrom, graphOf, withoutLoops } from './graph.ts';
 import type { Arrow, Box, Graph } from './graph.ts';
 import { inferLinks, isAwaited, leadsToStandby } from './link-kinds.ts';
@@ -125,7 +126,17 @@ function describeLink(link: Link, links: readonly Link[], kinds: Kinds): LinkDes
     to: to.name,
     ...(caption !== '' && { label: caption }),
     attributes: {},
-    inferred: { kind, evidence, always, heads, lines, isReversed, fromZone, toZone },
+    inferred: {
+      kind,
+      evidence,
+      doubt: doubtOf(link, links, kinds),
+      always,
+      heads,
+      lines,
+      isReversed,
+      fromZone,
+      toZone,
+    },
   };
 }
 
@@ -174,6 +185,7 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
     const isInstance = pooled.has(name) || hasTwin || /(?:[ #_-]|\p{Ll}{2})0?\d$/u.test(subjectOf(box));
     const [guessed, evidence] = guesses.get(box)!;
     const kind = kinds.get(box)!;
+    const duty = dutyOf(box);
     // A node is set aside before it is known which arrows are reversed and where clients are added.
     const isUsed = entries.includes(box) || links.some((link) => link.to === box && link.kind !== 'drawn');
     return {
@@ -192,6 +204,7 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
         heading,
         detail,
         needsClients: entries.includes(box),
+        ...(duty && { duty }),
       },
     };
   });

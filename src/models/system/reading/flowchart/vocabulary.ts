@@ -79,7 +79,6 @@ export const nodeIs = {
   scheduled: contains('airflow beat cron cron-job migration monitor quartz scheduled scheduler timer 定时'),
   worker: contains('background-job celery consumer job-runner listener processor sidekiq subscriber worker 消费者'),
   replica: contains('backup follower replica secondary slave snapshot standby 从库 备份'),
-  archive: contains('archive backup dump snapshot 备份'),
   shard: contains('partition shard'),
   balancer: contains('alb balancer elb glb haproxy lb load-balanc* nlb traffic-manager 负载均衡'),
   router: contains(`api-management apim caddy cdn cloud-front cloudflare dns envoy front-door gateway gw ingress kong
@@ -99,7 +98,7 @@ export const arrowSays = {
   event: contains('emit event notif* publish* trigger* webhook'),
   push: contains('alert broadcast* live notif* push* realtime real-time sse web-socket ws 推送'),
   upload: contains('sync upload*'),
-  failure: contains('dead-letter dlq dlt error exhausted fail* poison reject* retries retry 失败'),
+  failure: contains('dead-letter dlq dlt error exhausted fail* poison reject* retries retry 失败 失敗'),
   check: contains(`authenticate authorise authorize introspect* rate-limit
     (?:check|validate|verify|verifie)-(?:api-key|auth|jwt|session|token) (?:auth|jwt|token)-(?:check|validation|verification)`),
   supply: contains(

@@ -14,6 +14,22 @@ export const controlLayoutStyles = css`
       display: none;
     }
   }
+  /* The main button comes first. What gives way to it is in the menu. */
+  @container (max-width: 780px) {
+    .beside-switch:is(.step-back, .speed) {
+      display: none;
+    }
+  }
+  @container (max-width: 620px) {
+    .spare:is(.step-back, .speed) {
+      display: none;
+    }
+  }
+  @container (max-width: 520px) {
+    .controls > .spare {
+      display: none;
+    }
+  }
   @container (max-width: 460px) {
     .step-back,
     .button.wide-only {
@@ -23,7 +39,15 @@ export const controlLayoutStyles = css`
       white-space: normal;
     }
     .scrubber {
+      flex-basis: 24px;
+      min-inline-size: 24px;
       block-size: 40px;
+    }
+    .button.main {
+      inline-size: min(140 * var(--u), 42%);
+    }
+    .main svg {
+      display: none;
     }
   }
   @media (forced-colors: active) {

@@ -323,6 +323,11 @@ export const sheetStyles = css`
     border-radius: 6px;
     font: 500 calc(12 * var(--u))/1.4 var(--_mono);
   }
+  @container (max-width: 780px) {
+    .sheet .phone-row {
+      display: flex;
+    }
+  }
   @container (max-width: 460px) {
     .sheet,
     .inspector {
@@ -332,9 +337,6 @@ export const sheetStyles = css`
       max-block-size: calc(100% - 70px);
     }
     .sheet .legend {
-      display: flex;
-    }
-    .sheet .phone-row {
       display: flex;
     }
     .sheet .button {

@@ -119,6 +119,16 @@ export const transportStyles = css`
     color: var(--_pill);
     background: var(--_warn);
   }
+  /* Its label changes as the story goes on. With a fixed width, the scrubber stays under the reader's finger. */
+  .button.main {
+    inline-size: calc(160 * var(--u));
+    min-inline-size: min-content;
+    gap: 5px;
+    padding-inline: 6px;
+    border-color: var(--_accent);
+    line-height: 1.1;
+    white-space: normal;
+  }
   /* Keeps its width, so that it can be measured to see if it fits again. */
   .in-bar.away {
     position: absolute;

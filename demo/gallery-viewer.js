@@ -1,0 +1,60 @@
+// The gallery's dialog. It plays one figure, and shows the markup to copy.
+import { catalogue } from './catalogue.js';
+import { copyText, make, one, part, tabs } from './dom.js';
+import { fenced, script } from './snippets.js';
+
+/** @typedef {{ card: HTMLElement, tag: string, title: string, summary: string, markup: string }} Figure */
+
+export const dialog = one('#viewer', HTMLDialogElement);
+const cdn = new URL('./', one('script[src$="/ds-elements.js"]', HTMLScriptElement).src).href;
+let markup = '';
+let isMarkdown = false;
+
+function showMarkup() {
+  part('markup').textContent = isMarkdown ? fenced(markup) : markup;
+  part('copy-markup').textContent = isMarkdown ? 'Copy fence' : 'Copy tag';
+  part('script').textContent = script({ cdn }, isMarkdown ? ' data-ds-fences' : '');
+  part('told').textContent = '';
+}
+
+/**
+ * @param {Figure} figure
+ * @param {string} [id] - The diagram's id, if a saved run in the URL refers to it.
+ */
+export function openViewer(figure, id) {
+  const { card, tag, title, summary } = figure;
+  const { scenario } = card.dataset;
+  part('viewer-title').textContent = title;
+  part('viewer-summary').textContent = summary;
+  const playground = one('#playground', HTMLAnchorElement);
+  playground.href = `playground.html#${new URLSearchParams({ element: tag, ...(scenario && { scenario }) })}`;
+  playground.hidden = !catalogue.some((entry) => entry.tag === tag);
+  one('#reference', HTMLAnchorElement).href = `docs/${tag}.html`;
+  markup = figure.markup;
+  showMarkup();
+  if (!dialog.open) dialog.showModal();
+  dialog.scrollTop = 0;
+  part('live').replaceChildren(make(tag, { scenario, id }), one('picture', HTMLElement, card).cloneNode(true));
+}
+
+export function closeViewer() {
+  dialog.close();
+  part('live').replaceChildren();
+}
+
+tabs(part('forms'), (name) => {
+  isMarkdown = name === 'markdown';
+  showMarkup();
+});
+for (const id of ['markup', 'script'])
+  part(`copy-${id}`).addEventListener('click', () => copyText(part(id).textContent, 'Copied', part(id)));
+part('close').addEventListener('click', () => dialog.close());
+// A page that opens with a figure goes to its card while it loads, which takes the focus away.
+addEventListener('load', () => dialog.open && !dialog.contains(document.activeElement) && part('close').focus());
+// A drag that starts in the diagram and ends on the backdrop is also a click on the dialog.
+let isOnBackdrop = false;
+dialog.addEventListener('pointerdown', ({ target, offsetX }) => {
+  const isOnScrollbar = offsetX >= dialog.clientWidth && offsetX < dialog.offsetWidth;
+  isOnBackdrop = target === dialog && !isOnScrollbar;
+});
+dialog.addEventListener('click', ({ target }) => isOnBackdrop && target === dialog && dialog.close());

@@ -1,0 +1,109 @@
+// The gallery. Its cards are in the markup. The URL holds the search in `?q=`, and the open figure in the fragment.
+import { one, part } from './dom.js';
+import { matches } from './gallery-search.js';
+import { closeViewer, dialog, openViewer } from './gallery-viewer.js';
+
+const field = one('#search', HTMLInputElement);
+const topics = [...document.querySelectorAll('section')].filter(({ dataset }) => dataset.tag);
+
+/**
+ * @param {HTMLElement} parent
+ * @param {string} selector
+ */
+const textIn = (parent, selector) => one(selector, HTMLElement, parent).textContent.replace(/\s+/g, ' ').trim();
+
+const figures = topics.flatMap((topic) =>
+  [...topic.querySelectorAll('li')].map((card) => {
+    const { tag = '' } = topic.dataset;
+    const { scenario, terms } = card.dataset;
+    const [title, summary, markup] = [textIn(card, 'h3'), textIn(card, 'p'), textIn(card, 'code')];
+    const text = [title, terms, summary, scenario, textIn(topic, 'h2'), tag].join(' ');
+    return { id: card.id, card, link: one('a', HTMLAnchorElement, card), tag, title, summary, markup, text };
+  }),
+);
+/** Each topic's list, with its cards in their original order. */
+const lists = topics.map((topic) => ({
+  list: one('ul', HTMLElement, topic),
+  cards: [...topic.querySelectorAll('li')],
+}));
+/** @type {(typeof figures)[number] | undefined} */
+let selected;
+
+/** Moves the matching cards to one list, with those first whose title matches. */
+function search() {
+  const query = field.value.trim();
+  /** @param {{ title: string }} figure */
+  const rank = ({ title }) => Number(matches(title, query));
+  const found = query ? figures.filter(({ text }) => matches(text, query)).sort((a, b) => rank(b) - rank(a)) : [];
+  for (const { list, cards } of lists) if (list.children.length < cards.length) list.append(...cards);
+  part('found').append(...found.map(({ card }) => card));
+  part('all').hidden = query !== '';
+  part('results').hidden = query === '';
+  part('nothing').hidden = found.length > 0;
+  part('count').textContent = `${query && `${found.length} of `}${figures.length} figures`;
+}
+
+function saveSearch() {
+  const url = new URL(location.href);
+  if (field.value) url.searchParams.set('q', field.value);
+  else url.searchParams.delete('q');
+  history.replaceState(history.state, '', url);
+}
+
+function openAddress() {
+  // The permalink of a run is `#ds-ID=RUN`.
+  const runId = /^#ds-([\w-]+)=/.exec(location.hash)?.[1];
+  const before = selected;
+  selected = figures.find(({ id }) => id === (runId ?? location.hash.slice(1)));
+  if (before) before.card.id = before.id;
+  // The diagram needs the card's id.
+  if (runId) selected?.card.removeAttribute('id');
+  if (selected) return openViewer(selected, runId);
+  closeViewer();
+  before?.link.focus();
+}
+
+for (const { link } of figures) {
+  link.setAttribute('aria-haspopup', 'dialog');
+  link.addEventListener('click', (event) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    // Following the link would scroll the page.
+    event.preventDefault();
+    history.pushState({ isFromCard: true }, '', link.href);
+    openAddress();
+  });
+}
+dialog.addEventListener('close', () => {
+  if (dialog.open || !selected) return;
+  if (history.state?.isFromCard) return history.back();
+  history.replaceState(null, '', location.pathname + location.search);
+  openAddress();
+});
+addEventListener('hashchange', openAddress);
+
+field.addEventListener('input', () => {
+  search();
+  if (part('figures').getBoundingClientRect().top < 0) scrollTo(0, 0);
+});
+// Not on each key, because browsers rate-limit `history.replaceState()`.
+field.addEventListener('change', saveSearch);
+part('show-all').addEventListener('click', () => {
+  field.value = '';
+  search();
+  saveSearch();
+  field.focus();
+});
+
+// A `<picture>` follows the system's theme, but not the page's switch.
+const root = document.documentElement;
+function followTheme() {
+  if (!root.dataset.theme) return;
+  for (const source of document.querySelectorAll('source'))
+    source.media = root.dataset.theme === 'dark' ? 'screen' : 'not all';
+}
+new MutationObserver(followTheme).observe(root, { attributeFilter: ['data-theme'] });
+
+field.value ||= new URLSearchParams(location.search).get('q') ?? '';
+followTheme();
+search();
+openAddress();

@@ -1,0 +1,124 @@
+/** The layouts in which each client stands in front of its replica. */
+import { terrace } from '../../../scene/ground/outlines.ts';
+import { banksOf, crackAt } from '../../../scene/kits/banks.ts';
+import type { Floor } from '../../../scene/picture.ts';
+import { cargoOf } from '../../../story/picture/bodies.ts';
+import { includesNode } from '../../../story/picture/layers.ts';
+import type { CapMoment } from '../cap-theorem.types.ts';
+import { sidesOf, triangleLayout } from './layout.ts';
+import type { Corners, Layout } from './layout.ts';
+import { reachCount } from './reach.ts';
+import { inFull } from './stock.ts';
+
+/** @param nameAhead - How far in front of a client its name is. */
+function inFront(moment: CapMoment, scale: number, nameAhead: number) {
+  const ids = [...moment.state.replicas.keys()];
+  const isPair = ids.length === 2 && ids.every((id) => includesNode(moment, id));
+  return {
+    scale,
+    wording: inFull,
+    noteOf: (id: string) => reachCount(moment, id),
+    client: { scale: 0.9 * Math.max(1.25, scale), nameOffset: { z: nameAhead } },
+    // The road is enough until she asks.
+    clientLink: { weight: 0, road: 0.7 },
+    fall: { ahead: 4.4, scale: 1.6 },
+    ...(isPair && { cable: [ids[0]!, ids[1]!] as const }),
+  };
+}
+
+/** Links leave from the front of a replica that stands alone behind two others. */
+function nameSidesOf({ state }: CapMoment, places: ReadonlyMap<string, Floor>): Map<string, 'left' | 'right'> {
+  const [last, next] = [...places].filter(([id]) => state.replicas.has(id)).sort(([, a], [, b]) => a.z - b.z);
+  const isAlone = state.replicas.size === 3 && last![1].z < next![1].z;
+  return new Map(isAlone ? [[last![0], last![1].x < 0 ? 'left' : 'right']] : []);
+}
+
+/** The distance between two replicas side by side, and between two rows of them. */
+const [COLUMN, ROW] = [2.9, 5];
+
+/** Two banks, without the triangle. */
+export function banksLayout(moment: CapMoment, nameAhead: number): Layout {
+  const { state } = moment;
+  const isShown = (id: string): boolean => includesNode(moment, id);
+  const hasItems = cargoOf(moment, 'item') !== undefined;
+  const places = new Map(triangleLayout({ state, tall: false }).places);
+  const clients = state.clients.filter(({ id }) => isShown(id));
+  const banks = sidesOf(state).map((side) => {
+    const ids = side.filter(isShown);
+    const own = clients.filter(({ anchor }) => side.includes(anchor));
+    const served = ids.filter((id) => own.some(({ anchor }) => anchor === id));
+    // Beside two others in a row, a link would pass through the one in the middle.
+    const first = served.length > 0 || (clients.length > 0 && state.replicas.size > 2) ? served : ids.slice(0, 1);
+    return { own, first, others: ids.filter((id) => !first.includes(id)) };
+  });
+  const rows = Math.ceil(Math.max(...banks.map(({ others }) => others.length)) / 2);
+  const depth = rows > 0 ? 6.6 + rows * ROW : 7.8;
+  const front = depth / 2;
+  // Until a chasm opens there, a single replica at the back stands in the middle.
+  const inner = state.network.groups === null && banks.flatMap(({ others }) => others).length === 1 ? 0 : 1.8;
+  const [left, right] = banks.map(({ own, first, others }, side) => {
+    const sign = side === 0 ? -1 : 1;
+    // The first row makes way for the links to those behind it.
+    const start = rows > 0 && first.length < 2 ? 4 : 2.4;
+    first.forEach((id, order) => {
+      const column = side === 0 ? first.length - 1 - order : order;
+      places.set(id, { x: sign * (start + COLUMN * column), z: front - (rows > 0 ? 5.4 : 5.75) });
+    });
+    others.forEach((id, order) =>
+      places.set(id, { x: sign * (inner + COLUMN * (order % 2)), z: front - 5.4 - ROW * (1 + Math.floor(order / 2)) }),
+    );
+    const outer = Math.max(
+      start + COLUMN * (first.length - 1) + (rows > 0 ? 1.9 : 2.3),
+      others.length > 1 ? 5.9 : 4 * others.length,
+      1.5 * own.length + 1.2,
+    );
+    const pitch = Math.min(COLUMN + 1.4, (outer - 2.6) / Math.max(1, own.length - 1));
+    (side === 0 ? own : [...own].reverse()).forEach(({ id }, order) =>
+      places.set(id, { x: sign * (outer - 0.9 - pitch * order), z: front - 0.6 }),
+    );
+    return first.length + others.length > 0 ? outer : 0;
+  }) as [number, number];
+  const borders = left > 0 && right > 0 ? [-left, 0, right] : [-left - 0.2, right + 0.2];
+  return {
+    // A card is wider than its replica, and would leave no room for labels.
+    ...inFront(moment, rows > 1 ? 1.15 : hasItems ? 1.5 : 1.2, nameAhead),
+    plate: {
+      shape: 'rectangle',
+      width: 2 * Math.max(left, right) + 0.4,
+      depth,
+      radius: 0.9,
+      headroom: rows === 0 ? 2.2 : hasItems ? 3.1 : 2.6,
+    },
+    islands: [{ id: 'land/banks', outline: banksOf(borders, -front, front).outline }],
+    places,
+    nameSides: nameSidesOf(moment, places),
+    crack: crackAt(0, 0.65 - front, front - 0.65),
+    gap: 1.5,
+  };
+}
+
+/** The corners of the triangle around two large replicas. */
+export function pairLayout(moment: CapMoment): Layout & { corners: Corners } {
+  const { state } = moment;
+  const places = new Map(triangleLayout({ state, tall: false }).places);
+  sidesOf(state).forEach(([replica], side) => {
+    const sign = side === 0 ? -1 : 1;
+    places.set(replica!, { x: 2.45 * sign, z: -1 });
+    state.clients
+      .filter(({ id, anchor }) => anchor === replica && includesNode(moment, id))
+      .forEach(({ id }, order, { length }) =>
+        places.set(id, { x: (2.6 + 2.2 * order - 1.1 * (length - 1)) * sign, z: 5.6 }),
+      );
+  });
+  const corners = { p: { x: 0, z: -5.4 }, a: { x: -5.5, z: 1.6 }, c: { x: 5.5, z: 1.6 } };
+  const front = [-5.5, 5.5].map((x) => ({ x, z: 5.2 }));
+  return {
+    ...inFront(moment, 1.45, 0.45),
+    plate: { shape: 'rectangle', width: 14.4, depth: 12.4, radius: 1.1, headroom: 1.9 },
+    islands: [{ id: 'land', outline: terrace([...Object.values(corners), ...front], 1.1, 24) }],
+    corners,
+    places,
+    crack: crackAt(0, -4, 5.6),
+    gap: 1.1,
+  };
+}

@@ -1,0 +1,85 @@
+/** What only a running store has: messages, and a value that was just discarded. */
+import type { Message } from '../../../models/cap-theorem/messages.ts';
+import { keyShown } from '../../../models/cap-theorem/service.ts';
+import type { Envelope } from '../../../models/kernel/network-state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { drawPackets } from '../../../story/picture/packets.ts';
+import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
+import { keyName } from '../../../story/text/node-names.ts';
+import type { CapMoment } from '../cap-theorem.types.ts';
+import { messageSentence } from '../message-sentence.ts';
+import { drawFall } from './cable.ts';
+import { crossing, placeOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+
+/** How long a discarded value is shown, in ms of playback. */
+const DISCARDED_MS = 3000;
+
+export function drawLive(moment: CapMoment, picture: PictureBuilder, layout: Layout): void {
+  drawDiscarded(moment, layout, picture);
+  drawPackets(moment, picture, {
+    packetOf: (envelope, isLost) => ({
+      ...packetOf(moment, layout, envelope),
+      ...(isLost && layout.cable && { plain: true }),
+    }),
+    wallAt: crossing,
+    ...(!layout.cause && { lostLabel: moment.text('cap-theorem.dropped') }),
+    maxLost: layout.fall ? 1 : 2,
+  });
+  const falling = layout.cable && picture.picture().packets.find(({ falls }) => falls);
+  if (falling && moment.state.network.groups !== null) drawFall(falling, picture);
+}
+
+/** Names the value that has just lost a conflict, because no replica shows it any more. */
+function drawDiscarded(moment: CapMoment, { crack }: Layout, picture: PictureBuilder): void {
+  const { state, nowUs, usPerViewingMs, text } = moment;
+  const resolved = moment.last?.('cap.resolved');
+  if (!resolved || nowUs - resolved.timeUs >= DISCARDED_MS * usPerViewingMs) return;
+  const { key, lost } = resolved.data;
+  if (key !== keyShown(state) || typeof lost !== 'string' || lost === '') return;
+  picture.label({
+    id: 'discarded',
+    at: { x: 0, y: 0, z: crack.at(-1)!.z - 0.4 },
+    text: text('cap-theorem.discarded', { write: `${keyName(moment.name, key)}=${lost}` }),
+    role: 'fail',
+    priority: 'fact',
+    side: 'centre',
+    ground: 'pill',
+  });
+}
+
+/** The shape shows the kind of message, even at 8 px. The colour shows the sender, or a rejection. */
+export function looksOf(message: Message): PacketLook {
+  switch (message.kind) {
+    case 'client-request':
+      // A read hands nothing over.
+      return message.call.op === 'write'
+        ? { shape: 'cube', role: 'client' }
+        : { shape: 'octahedron', role: 'client', cargo: 'none' };
+    case 'client-reply':
+      return { shape: 'ball', role: message.ok ? 'replica' : 'idle' };
+    case 'query':
+      return { shape: 'octahedron', role: 'replica', scale: 0.8 };
+    case 'update':
+      return { shape: 'cube', role: 'replica', ...(message.versions.length === 0 ? { scale: 0.6 } : {}) };
+    case 'forward':
+      return { shape: 'cube', role: 'client' };
+    case 'forward-reply':
+      return { shape: 'ball', role: 'replica' };
+    default:
+      return { shape: 'ball', role: 'replica', scale: 0.7 };
+  }
+}
+
+function packetOf(moment: CapMoment, layout: Layout, { message, reason }: Envelope<Message>): Packet {
+  const to = placeOf(layout, message.to);
+  const fall = reason === 'cut' && layout.fall;
+  const refusal = message.kind === 'client-reply' ? message.reason : null;
+  return {
+    ...looksOf(message),
+    from: placeOf(layout, message.from),
+    ...(fall ? { to: { ...to, z: to.z + fall.ahead }, scale: fall.scale } : { to }),
+    ...(refusal === null ? {} : { label: moment.text(`cap-theorem.refused.${refusal}`) }),
+    spoken: messageSentence(message, moment),
+  };
+}

@@ -1,0 +1,71 @@
+/** What every picture has: the ground, the links, the replicas and the clients. */
+import { isCut } from '../../../models/kernel/network-state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { CapMoment } from '../cap-theorem.types.ts';
+import { drawCable } from './cable.ts';
+import { placeOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+import { drawReach, reaches } from './reach.ts';
+import { drawReplicas } from './replicas.ts';
+
+export function drawStore(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
+  picture.plate(layout.plate);
+  for (const island of layout.islands) picture.island(island);
+  if (moment.state.network.groups !== null)
+    picture.wall({ id: 'cut', state: 'open', points: layout.crack, gap: layout.gap });
+  drawLinks(moment, layout, picture);
+  drawCable(moment, layout, picture);
+  drawReach(moment, layout, picture);
+  drawReplicas(moment, layout, picture);
+  drawClients(moment, layout, picture);
+}
+
+function drawLinks({ state }: CapMoment, layout: Layout, picture: PictureBuilder): void {
+  const ids = [...state.replicas.keys()];
+  const look = ids.length > 4 ? { weight: 1, road: 0.25 } : { weight: 1.4, road: 0.45 };
+  ids.forEach((from, at) => {
+    for (const [order, to] of ids.slice(at + 1).entries()) {
+      // With more than four replicas, reduce clutter by drawing only a ring, plus any cut links.
+      const neighbours = order === 0 || (at === 0 && to === ids.at(-1));
+      if (ids.length > 4 && !neighbours && !state.network.cutLinks.has(`${from}>${to}`)) continue;
+      picture.link({
+        id: `${from}-${to}`,
+        from: placeOf(layout, from),
+        to: placeOf(layout, to),
+        state: reaches(state, from, to) ? 'live' : 'blocked',
+        role: isCut(state.network, from, to) ? 'fail' : 'link',
+        ...(layout.cable ? { weight: 0, road: 0 } : look),
+        trim: 0.72 * layout.scale,
+      });
+    }
+  });
+}
+
+/** Each client has a link to its nearest replica. */
+function drawClients(moment: CapMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, text, name, selected } = moment;
+  for (const { id, anchor } of state.clients) {
+    const calls = [...state.outstanding.values()].filter(({ call }) => call.client === id);
+    picture.link({
+      id: `${id}-${anchor}`,
+      from: placeOf(layout, id),
+      to: placeOf(layout, anchor),
+      state: 'live',
+      role: 'client',
+      ...layout.clientLink,
+      ...(calls.some(({ node }) => node === anchor) && { weight: 1.8 }),
+      trim: 0.7,
+    });
+    picture.node({
+      id,
+      role: 'client',
+      ...placeOf(layout, id),
+      inlay: name(id),
+      caption: layout.captionOf?.(moment, id) ?? '',
+      needsCaption: true,
+      spoken: text('cap-theorem.spoken-client', { count: calls.length }),
+      ...layout.client,
+      ...(selected === id && { selected: true }),
+    });
+  }
+}

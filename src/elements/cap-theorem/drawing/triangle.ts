@@ -1,0 +1,118 @@
+/** The CAP triangle: lamps for C and A, a sign for P, and the chosen edge. A lamp that is out is never red, since it is a choice. */
+import { copiesOf, isPartitioned } from '../../../models/cap-theorem/readouts.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { at as moved, box, disc, layers, leaning, plate, polygon, rect } from '../../../scene/bodies/parts.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { trimmedLine } from '../../../scene/shapes.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { CapMoment } from '../cap-theorem.types.ts';
+import type { Corners, Layout } from './layout.ts';
+import { drawStore } from './store.ts';
+import { consistencyOf } from '../../../models/kernel/history-state.ts';
+
+type Corner = keyof Corners;
+type Cornered = Layout & { readonly corners: Corners };
+
+const SCALE = 1.35;
+
+/** P is a hazard and not a promise. As a lamp, it would seem to have gone out. */
+const warningSign = defineBody('warning-sign', () =>
+  leaning(
+    box('grey', 0.09, 0.5, 0.09),
+    moved(
+      0,
+      0.66,
+      0.06,
+      layers(
+        plate('dark', polygon(0.54, 3, 90), 0.04),
+        moved(
+          0,
+          0,
+          0.02,
+          layers(plate('gold', polygon(0.43, 3, 90)), [
+            moved(0, 0.09, 0, rect('dark', 0.07, 0.22)),
+            moved(0, -0.11, 0, disc('dark', 0.045)),
+          ]),
+        ),
+      ),
+    ),
+  ),
+);
+
+/** Draws the triangle, and the store inside it. */
+export function drawInTriangle(moment: CapMoment, layout: Cornered, picture: PictureBuilder): Layout {
+  if (shows(moment, 'triangle'))
+    for (const pair of ['cp', 'ap', 'ca'] as const) drawEdge(moment, layout, pair, picture);
+  drawCorners(moment, layout, SCALE, picture);
+  drawStore(moment, layout, picture);
+  return layout;
+}
+
+export function drawCorners(moment: CapMoment, layout: Cornered, lampScale: number, picture: PictureBuilder): void {
+  if (!shows(moment, 'triangle')) return;
+  const { state, text, selected } = moment;
+  const { live } = state.stats;
+  const lamp = (corner: Corner, holds: boolean | null, caption: string): void => {
+    const id = `corner-${corner}`;
+    const at = layout.corners[corner];
+    if (holds) picture.paint({ form: 'glow', id: `${id}/pool`, tone: 'ok', at, radius: 1.1 });
+    picture.node({
+      id,
+      role: holds === null ? 'lamp-neutral' : holds ? 'lamp-lit' : 'lamp-dark',
+      ...at,
+      inlay: corner.toUpperCase(),
+      caption,
+      ...(corner === 'p' ? { body: warningSign, nameSide: 'above' } : { nameOffset: { z: 0.55 } }),
+      spoken: text(`cap-theorem.spoken.${corner}`, { answered: live.answered, asked: live.asked }),
+      scale: corner === 'p' ? SCALE : lampScale,
+      ...(selected === id && { selected: true }),
+    });
+  };
+  const verdict = (corner: 'c' | 'a', holds: boolean): string =>
+    text(`cap-theorem.${holds ? 'holds' : 'given-up'}.${corner}`);
+  const cut = isPartitioned(state);
+  const consistent = consistencyOf(state.history);
+  const available = live.answered === live.asked;
+  // The lamp reflects responses, not replicas. If a stale value exists but was never read, explain why the lamp is still lit.
+  const unread = consistent && cut && state.corner !== 'cp' && copiesOf(state).some(({ old }) => old);
+  lamp('p', null, text(`cap-theorem.partition.${cut ? 'now' : 'none'}`));
+  // The verdict covers the whole run, so it outlasts the partition.
+  lamp('a', available, available || cut ? verdict('a', available) : text('cap-theorem.was-unavailable'));
+  if (consistent === null) lamp('c', false, text('cap-theorem.undecided'));
+  else lamp('c', consistent, unread ? text('cap-theorem.no-stale-read') : verdict('c', consistent));
+}
+
+function drawEdge(
+  { state, text, tall }: CapMoment,
+  { corners, gap }: Cornered,
+  pair: `${Corner}${Corner}`,
+  picture: PictureBuilder,
+): void {
+  const { from, to } = trimmedLine(corners[pair[0] as Corner], corners[pair[1] as Corner], 0.7)!;
+  const name = pair.toUpperCase();
+  const id = `triangle/${name}`;
+  const isChosen = pair === state.corner;
+  const look = isChosen ? { tone: 'text', width: 0.11 } : { tone: 'link', width: 0.05 };
+  const line = (key: string, ...points: Floor[]): void => picture.paint({ form: 'line', id: key, ...look, points });
+  if (pair === 'ca') {
+    // The chasm breaks this edge.
+    const bank = state.network.groups === null ? 0 : 0.75 * gap;
+    line(id, from, { ...from, x: bank });
+    line(`${id}/left`, to, { ...to, x: -bank });
+  } else line(id, from, to);
+  if (!isChosen) return;
+
+  const [x, z] = [from.x + (to.x - from.x) * 0.3, from.z + (to.z - from.z) * 0.3];
+  picture.label({
+    id: `${id}/label`,
+    at: pair === 'ca' ? { x, y: 0, z: z + 0.6 } : { x: x + 1.3 * Math.sign(x), y: 0, z: z - 0.5 },
+    text: text('cap-theorem.chosen', { corner: name }),
+    brief: name,
+    role: 'text',
+    priority: 'fact',
+    side: 'centre',
+    ground: 'pill',
+    strong: true,
+    small: tall,
+  });
+}

@@ -1,0 +1,20 @@
+import type { CapPicture } from '../drawing/layout.ts';
+import { causeOf, drawCause } from '../drawing/cause.ts';
+import { banksLayout } from '../drawing/front-layouts.ts';
+import { drawHeld, shortAnswer } from '../drawing/held.ts';
+import { drawStore } from '../drawing/store.ts';
+
+/** What one client on each side is told while no news gets across. */
+export const partition: CapPicture = {
+  omits: ['triangle', 'reach', 'c2', 'c4'],
+  isCropped: true,
+  follows: true,
+  draw(moment, picture) {
+    const cause = causeOf(moment);
+    const layout = { ...banksLayout(moment, 0.45), ...(cause && { cause, captionOf: shortAnswer }) };
+    drawCause(moment, layout, picture);
+    drawStore(moment, layout, picture);
+    drawHeld(moment, layout, picture);
+    return layout;
+  },
+};

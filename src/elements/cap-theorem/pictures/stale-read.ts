@@ -1,0 +1,14 @@
+import type { CapPicture } from '../drawing/layout.ts';
+import { partition } from './partition.ts';
+
+/** Without the callout on the chasm, there is room for the latest answer in full. */
+export const staleRead: CapPicture = {
+  ...partition,
+  omits: [...partition.omits!, 'cause'],
+  draw: (moment, picture) => ({ ...partition.draw(moment, picture), hasOneAnswer: true }),
+  limit: {
+    fits: ({ state }) => state.corner !== 'cp' || state.readQuorum + state.writeQuorum <= state.replicas.size,
+    text: 'cap-theorem.limit.stale',
+    otherwise: 'partition',
+  },
+};

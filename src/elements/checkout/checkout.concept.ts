@@ -1,0 +1,86 @@
+/** The checkout is a protocol like an author's, with scenarios and translated words added. */
+import { checkout, SHOP } from '../../models/checkout/protocol.ts';
+import type { Message } from '../../models/checkout/protocol.ts';
+import { checkoutScenarios } from '../../models/checkout/scenarios.ts';
+import { isRunning } from '../../models/protocol/state.ts';
+import type { ProtocolState } from '../../models/protocol/state.ts';
+import type { ProtocolNodeView } from '../../models/protocol/types.ts';
+import type { Fact } from '../../story/concept.ts';
+import { checkoutWords } from '../../story/languages/en/protocol.ts';
+import { choosePicture } from '../../story/picture/choose-picture.ts';
+import type { ProtocolMoment } from '../protocol/appearance.ts';
+import { protocolConcept } from '../protocol/protocol.concept.ts';
+import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
+import { captions } from './checkout.captions.ts';
+import { dataOf, messageText, withArrows, withItems } from './labels.ts';
+
+const definition = {
+  ...checkout,
+  layout: ({ role }: ProtocolNodeView) => [['bank', 'shop', 'stock'].indexOf(role), 0],
+  label: ({ id }: ProtocolNodeView) => (id === SHOP ? { body: 'shop' } : {}),
+  messageLabel: ({ type }: Message) => ({
+    text: type,
+    body: type === 'paid' ? 'receipt' : 'envelope',
+    color: type === 'declined' ? 'red' : type === 'release' ? 'purple' : undefined,
+  }),
+};
+
+const plain = protocolConcept('ds-checkout', definition);
+/** Its layouts leave room for arrows. */
+const linked = protocolConcept('ds-checkout', { ...definition, links: () => [] });
+
+type Picture = ProtocolConcept['pictures'][string];
+
+const labelled = (spec: Picture, label = withItems): Picture => ({
+  ...spec,
+  draw: (moment, picture) => spec.draw(label(moment), picture),
+});
+
+const pictures = {
+  ...plain.pictures,
+  ...Object.fromEntries(Object.entries(plain.pictures).map(([name, spec]) => [name, labelled(spec)])),
+  saga: labelled(linked.pictures['messages']!, withArrows),
+};
+
+function facts({ state, text }: ProtocolMoment): Fact[] {
+  const { shop, bank } = dataOf(state);
+  return [
+    { label: text('checkout.orders'), value: text('{count}', { count: shop.orders.length }) },
+    { label: text('checkout.charges'), value: text('{count}', { count: bank.charges.length }) },
+  ];
+}
+
+const order: ProtocolConcept['actions'][number] = {
+  action: 'order',
+  label: 'checkout.order',
+  needs: 'nothing',
+  verb: { label: 'checkout.order', icon: 'plus', when: ({ members }: ProtocolState) => isRunning(members.get(SHOP)!) },
+};
+const [, recover, ...faults] = plain.actions;
+const nameIds = { n1: 'checkout.shop', n2: 'checkout.bank', n3: 'checkout.stock' } as const;
+
+export const concept: ProtocolConcept = {
+  ...plain,
+  scenarios: checkoutScenarios,
+  captions,
+  pictures,
+  growth: {
+    ...plain.growth!,
+    size: (moment, width) =>
+      choosePicture(concept, moment).name === 'saga'
+        ? linked.growth!.size({ ...withArrows(moment), stepPicture: 'messages' }, width)
+        : plain.growth!.size(withItems(moment), width),
+  },
+  following: { label: messageText },
+  titles: (_, text) => ({ heading: text('checkout.title') }),
+  subtitle: () => '',
+  defaultName: (id, text) => (Object.hasOwn(nameIds, id) ? text(nameIds[id as keyof typeof nameIds]) : id),
+  actions: [recover!, order, ...faults],
+  // Everything in the picture has a label.
+  legend: () => [],
+  facts,
+  cards: (moment) => [{ kind: 'facts', facts: facts(moment) }],
+  table: (moment) => plain.table!(withItems(moment)),
+  inspect: (moment, kind, id) => plain.inspect!(withItems(moment), kind, id),
+  strings: { ...plain.strings, ...checkoutWords },
+};

@@ -1,0 +1,128 @@
+/** What the nodes and messages show. A protocol's own labels are part of its run, so they could not be translated. */
+import { BANK, heldIn, SHOP, STOCK } from '../../models/checkout/protocol.ts';
+import type { Bank, Message, Shop, Status, Stock } from '../../models/checkout/protocol.ts';
+import type { Arrow, Label, Member, Packet, ProtocolState } from '../../models/protocol/state.ts';
+import type { ProtocolColor } from '../../models/protocol/types.ts';
+import type { ProtocolMoment } from '../protocol/appearance.ts';
+
+type Item = NonNullable<Label['items']>[number];
+
+export function dataOf({ members }: ProtocolState) {
+  const [shop, bank, stock] = [SHOP, BANK, STOCK].map((id): unknown => members.get(id)!.data);
+  return { shop: shop as Shop, bank: bank as Bank, stock: stock as Stock };
+}
+
+const item = (body: Item['body'], caption: string, color?: ProtocolColor, text = ''): Item => ({
+  body,
+  caption,
+  color,
+  text,
+});
+const colors: { readonly [status in Status]?: ProtocolColor } = {
+  paid: 'green',
+  unknown: 'yellow',
+  refused: 'red',
+  'no-mug': 'red',
+};
+
+function shopCallout({ state, text }: ProtocolMoment): string | undefined {
+  const {
+    shop: { orders, outbox, found },
+    bank,
+    stock,
+  } = dataOf(state);
+  const status = orders.at(-1)?.status;
+  if (status === 'unknown') return text('checkout.callout.unknown');
+  if (status === 'no-mug' && bank.charges.length > heldIn(stock)) return text('checkout.callout.no-mug');
+  const isOwed = orders.some((each) => each.status === 'unpaid');
+  const survivors = state.members.get(SHOP)!.up ? found : isOwed ? Object.keys(outbox).length : null;
+  return survivors === null ? undefined : text(`checkout.callout.${survivors > 0 ? 'survived' : 'wiped'}`);
+}
+
+function shopLabel(moment: ProtocolMoment): Partial<Label> {
+  const { state, text } = moment;
+  const { orders, outbox, memory } = dataOf(state).shop;
+  // A note in memory matters only until its first request has left.
+  const unsent = Object.values(memory).filter(({ tries }) => tries === 0);
+  return {
+    callout: shopCallout(moment),
+    // The sign of a crash stands on the right, where it would seem to strike out a note.
+    items: [
+      ...Object.values(outbox).map(() => item('envelope', text('checkout.outbox-note'), 'purple')),
+      ...unsent.map(() => item('envelope', text('checkout.memory-note'), 'purple')),
+      ...orders.map(({ name, status }) => item('ticket', text(`checkout.status.${status}`), colors[status], name)),
+    ],
+  };
+}
+
+function bankLabel({ state, text }: ProtocolMoment): Partial<Label> {
+  const { charges, repeats } = dataOf(state).bank;
+  const isDoubled = charges.filter(({ key }) => key === null).length > 1;
+  const repeat = repeats.at(-1);
+  return {
+    text: charges.length > 0 ? '' : text('checkout.no-charge'),
+    callout: repeat || isDoubled ? text(`checkout.callout.${repeat ? 'known' : 'doubled'}`) : undefined,
+    items: [
+      ...charges.map(({ key, tries }) => item('coin', key ?? (isDoubled ? text('checkout.try', { tries }) : '€12'))),
+      // Two coins leave no room for it.
+      ...(repeat && charges.length === 1
+        ? [item('ticket', text('checkout.repeat'), 'purple', repeat.split(' ').at(-1))]
+        : []),
+    ],
+  };
+}
+
+function stockLabel({ state, text }: ProtocolMoment): Partial<Label> {
+  const { stock } = dataOf(state);
+  if (heldIn(stock) > 0) return { items: [item('mug', text('checkout.on-hold'), 'yellow')] };
+  const caption = text(Object.keys(stock.holds).length > 0 ? 'checkout.for-sale-again' : 'checkout.for-sale');
+  return { items: [item('mug', caption, state.members.get(STOCK)!.up ? 'green' : 'gray')] };
+}
+
+export function messageText({ body }: Packet, { state, text }: ProtocolMoment): string {
+  const { type, key, tries } = body as unknown as Message;
+  const word = text(`checkout.message.${type}`);
+  if (type === 'charge' && key) return word + text.comma + key;
+  return type === 'paid' && Number(state.config['retries']) > 0 ? `${word} ${tries}` : word;
+}
+
+type Look = Pick<Member, 'place' | 'arrows'> & { readonly label?: Partial<Label> };
+
+function withLooks(moment: ProtocolMoment, looks: Readonly<Record<string, Look>>): ProtocolMoment {
+  const { state } = moment;
+  const worded = <Sent extends { readonly message: Packet }>(sent: Sent): Sent => ({
+    ...sent,
+    message: { ...sent.message, label: messageText(sent.message, moment) },
+  });
+  const members = new Map(
+    [...state.members].map(([id, member]) => [
+      id,
+      { ...member, ...looks[id], label: { ...member.label, ...looks[id]!.label } },
+    ]),
+  );
+  const inFlight = new Map([...state.network.inFlight].map(([id, sent]) => [id, worded(sent)]));
+  const network = { ...state.network, inFlight, lost: state.network.lost.map(worded) };
+  return { ...moment, state: { ...state, members, network } };
+}
+
+/** The nodes in a row, each with what it holds. */
+export const withItems = (moment: ProtocolMoment): ProtocolMoment =>
+  withLooks(moment, {
+    [BANK]: { label: bankLabel(moment) },
+    [SHOP]: { label: shopLabel(moment) },
+    [STOCK]: { label: stockLabel(moment) },
+  });
+
+/** The nodes in a triangle, with an arrow for a refusal and one for its undo. */
+export function withArrows(moment: ProtocolMoment): ProtocolMoment {
+  const { state, text } = moment;
+  const status = dataOf(state).shop.orders.at(-1)?.status;
+  const line = { dashed: false, background: false };
+  const refusal: Arrow = { ...line, from: BANK, to: SHOP, text: text('checkout.status.refused'), color: 'red' };
+  const undo: Arrow = { ...line, from: SHOP, to: STOCK, text: text('checkout.undo-hold'), color: 'purple' };
+  return withLooks(moment, {
+    [BANK]: { place: [0, 1], label: { text: bankLabel(moment).text! } },
+    [SHOP]: { arrows: status === 'undone' ? [refusal, undo] : status === 'refused' ? [refusal] : [] },
+    [STOCK]: { place: [2, 1], label: stockLabel(moment) },
+  });
+}

@@ -1,0 +1,143 @@
+/** A row of servers, each on a pier with its keys in front of it. */
+import { serverId } from '../../../models/hash-ring/state.ts';
+import { block } from '../../../scene/ground/outlines.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { flightsOf, shareOf } from './flights.ts';
+import { loadOf, ownerRole } from './racks.ts';
+import { drawCount } from './moved.ts';
+import type { RingMoment } from '../hash-ring.types.ts';
+
+/** In world units. */
+const size = { row: 7.6, server: 2.4, keysBack: 0.1, keysDepth: 3.9, back: -2.9, front: 4.1 } as const;
+const serverZ = -1.9;
+/** Above the first count, keys are plain blocks. Above the second, they are sampled evenly. */
+const [maxShaped, maxKeys] = [64, 200];
+
+/** Keys that stayed keep their places. The others fly to a tray at the front, and keep their old server's colour. */
+function drawKeys(
+  { state, nowUs }: RingMoment,
+  places: ReadonlyMap<number, Floor>,
+  width: number,
+  picture: PictureBuilder,
+) {
+  const { owners } = state.placement;
+  const every = Math.max(1, Math.ceil(owners.length / maxKeys));
+  const flights = new Map(flightsOf(state).map((flight) => [flight.key, flight]));
+  const [held, gained] = [new Map<number, number>(), new Map<number, number>()];
+  const take = (counts: Map<number, number>, server: number): number =>
+    counts.set(server, (counts.get(server) ?? 0) + 1).get(server)! - 1;
+  const keys = Array.from({ length: Math.ceil(owners.length / every) }, (_, n) => {
+    const [key, flight] = [n * every, flights.get(n * every)];
+    const from = flight?.from ?? owners[key]!;
+    return { key, flight, from, slot: take(held, from), newSlot: flight ? take(gained, flight.to) : 0 };
+  });
+  const [mostHeld, mostGained] = [Math.max(1, ...held.values()), Math.max(0, ...gained.values())];
+  const fitting = Math.ceil(Math.sqrt(((mostHeld + mostGained) * width * 0.85) / size.keysDepth));
+  const columns = Math.max(Math.round(width / 0.8), fitting);
+  const pitch = width / columns;
+  const firstNew = Math.ceil(mostHeld / columns) + 0.4;
+  const rowPitch = Math.min(1.25 * pitch, size.keysDepth / (firstNew + Math.ceil(mostGained / columns)));
+  const placeOf = (server: number, slot: number, row: number): Floor => ({
+    x: (places.get(server)?.x ?? 0) + ((slot % columns) + 0.5) * pitch - width / 2,
+    z: size.keysBack + (row + Math.floor(slot / columns) + 0.7) * rowPitch,
+  });
+  if (mostGained > 0) {
+    const [x, back] = [(width / 0.84) * (places.size / 2), size.keysBack + (firstNew - 0.5) * rowPitch];
+    const points = [-x, x, x, -x].map((each, n) => ({ x: each, z: n < 2 ? back : size.front }));
+    picture.paint({ form: 'line', id: 'moved/tray', tone: 'text', width: 0.04, dash: 'dash', closed: true, points });
+  }
+  for (const { key, flight, from, slot, newSlot } of keys) {
+    const share = flight ? shareOf(nowUs, flight) : 0;
+    const server = flight && share > 0 ? flight.to : from;
+    if (!places.has(server)) continue;
+    const start = placeOf(from, slot, 0);
+    const end = flight ? placeOf(flight.to, newSlot, firstNew) : start;
+    const mark = {
+      id: `key/${key}`,
+      node: serverId(server),
+      x: start.x + (end.x - start.x) * share,
+      y: 3 * share * (1 - share),
+      z: start.z + (end.z - start.z) * share,
+      role: ownerRole(from || server),
+      shadow: false,
+      ...(share > 0 && share < 1 && { moves: true }),
+    };
+    if (owners.length <= maxShaped) picture.prop({ ...mark, body: 'key', size: pitch * 0.84 });
+    else picture.solid({ ...mark, shape: 'block', width: pitch * 0.76, height: pitch * 0.4 });
+  }
+}
+
+export interface BinsLayout {
+  readonly pitch: number;
+  readonly places: ReadonlyMap<number, Floor>;
+  /** The z at which the piers end. */
+  readonly front: number;
+  readonly depth: number;
+}
+
+/** @param apron - The room in front of the piers. */
+export function binsLayout(moment: RingMoment, apron: number): BinsLayout {
+  const { servers } = moment.state;
+  const pitch = Math.min(size.server, size.row / servers.length);
+  const front = includes(moment, 'keys') ? size.front : size.keysBack;
+  const places = new Map(
+    servers.map(({ number }, at) => [number, { x: (at - (servers.length - 1) / 2) * pitch, z: serverZ }]),
+  );
+  return { pitch, places, front, depth: 2 * Math.max(-size.back, front + apron) };
+}
+
+export function drawBins(
+  moment: RingMoment,
+  { pitch, places, front, depth }: BinsLayout,
+  picture: PictureBuilder,
+): void {
+  const { state, name, text, selected } = moment;
+  const hasRemainders = state.config.algorithm === 'modulo' && shows(moment, 'cause');
+  const crop = { x: 0, z: 0 };
+  picture.plate({ shape: 'rectangle', width: size.row + 0.2, depth, radius: 0.3, headroom: 0.6, crop });
+  for (const [n, server] of state.servers.entries()) {
+    const [id, at] = [serverId(server.number), places.get(server.number)!];
+    const percent = Math.round(loadOf(state, server, false).part * 100);
+    const remainder = state.placement.members.findIndex(({ number }) => number === server.number);
+    picture.node({
+      id,
+      role: server.up ? ownerRole(server.number) : 'crashed',
+      ...at,
+      inlay: name(id),
+      // In a crowd, every other name hangs lower.
+      ...(pitch < 0.5 && n % 2 === 1 && { nameOffset: { z: 0.9 } }),
+      caption: server.up && shows(moment, 'shares') ? text('hash-ring.percent', { percent }) : '',
+      ...(hasRemainders && server.up && { carries: { body: 'card', text: String(remainder) } }),
+      spoken: server.up ? text('hash-ring.spoken-keys', { percent }) : text('hash-ring.spoken-down'),
+      scale: Math.min(1, pitch / 1.6),
+      selected: selected === id,
+    });
+    const outline = block({ x: at.x, z: (size.back + front) / 2 }, pitch * 0.9, front - size.back);
+    picture.island({ id: `${id}/pier`, outline, drop: 0.3 });
+  }
+  if (shows(moment, 'keys')) drawKeys(moment, places, pitch * 0.84, picture);
+  drawCount(moment, front + 0.9, picture);
+}
+
+/** Each key that is being looked up flies to its owner. */
+export function drawLookups(
+  { state, nowUs, name, text }: RingMoment,
+  { places, front }: BinsLayout,
+  picture: PictureBuilder,
+): void {
+  for (const walk of state.walks) {
+    const { id, key, owner, endUs } = walk;
+    const to = places.get(owner);
+    if (!to || nowUs >= endUs) continue;
+    picture.packet({
+      id,
+      shape: 'key',
+      role: 'key',
+      path: { kind: 'line', from: { x: 0, z: front }, to },
+      share: shareOf(nowUs, walk),
+      label: key,
+      spoken: text('hash-ring.key-spoken', { key, owner: name(serverId(owner)) }),
+    });
+  }
+}

@@ -1,0 +1,73 @@
+/** Marks the arcs that changed hands when a server last joined or left. */
+import { circle, tokenAt } from '../../../models/hash-ring/ring.ts';
+import { serverId, turnOf } from '../../../models/hash-ring/state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { RingMoment } from '../hash-ring.types.ts';
+import type { OwnersLayout } from './owners-layout.ts';
+import { ownerRole, signOf } from './racks.ts';
+import { at, radii } from './ring.ts';
+import { drawPin, tokenRadius } from './tokens.ts';
+
+const showsTaken = (moment: RingMoment): boolean => shows(moment, 'cause') && shows(moment, 'changes');
+
+/** A slice's own label takes the place of that of its arc. */
+export function letteredArcs(moment: RingMoment, { arcs, slices }: OwnersLayout): OwnersLayout['arcs'] {
+  if (slices.length === 0 || !showsTaken(moment)) return arcs;
+  return arcs.map((arc) =>
+    slices.some(({ to }) => (to - arc.start + 1) % 1 <= arc.end - arc.start && to !== arc.start)
+      ? { ...arc, letter: '' }
+      : arc,
+  );
+}
+
+/** Lines each arc that changed hands with its earlier owner's colour, and names the longest. */
+export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: PictureBuilder): void {
+  const { state, name, text } = moment;
+  const { lastChange } = state;
+  const { taken, slices, names, rim } = layout;
+  if (!showsTaken(moment)) return;
+  for (const { from, to, server } of taken) {
+    const tone = ROLES[ownerRole(server)].body;
+    picture.paint({ form: 'ring', id: `taken/${to}`, at: { x: 0, z: 0 }, width: 0.4, from, to, tone, ...rim });
+  }
+  for (const { from, to, server, heir } of slices) {
+    picture.label({
+      id: `taken/${to}/heir`,
+      at: { ...at((from + to) / 2, tokenRadius), y: 0.21 },
+      text: signOf(moment, heir),
+      role: ownerRole(heir),
+      priority: 'note',
+      side: 'centre',
+      ground: 'disc',
+      strong: true,
+      small: true,
+      sure: true,
+    });
+    const { ring } = state.placement;
+    if (ring.owners.includes(server)) continue;
+    // A grey pin, where a server that has gone had a token.
+    drawPin(`gone/${to}`, to, 'idle', picture);
+    const turns = (turnOf(ring.positions[tokenAt(ring, to * circle)]!) - to + 1) % 1;
+    const points = Array.from({ length: 17 }, (_, n) => at(to + (turns * n) / 16, radii.rail));
+    picture.paint({ form: 'line', id: `taken/${to}/next`, tone: 'text', width: 0.08, arrow: true, over: true, points });
+  }
+  const nameOf = (server: number): string =>
+    (server === lastChange?.server && lastChange.name) || name(serverId(server));
+  names.forEach(({ server, heir, place, side }, n) =>
+    picture.label({
+      id: n === 0 ? 'taken' : `taken/name-${n}`,
+      at: { ...place, y: 0 },
+      text:
+        taken.length === 1 || slices.length > 0
+          ? text('hash-ring.was', { name: nameOf(server) })
+          : text('hash-ring.to', { key: nameOf(server), owner: nameOf(heir) }),
+      role: ownerRole(server),
+      priority: n === 0 ? layout.nameRank : 'note',
+      side,
+      ground: 'plain',
+      strong: true,
+    }),
+  );
+}

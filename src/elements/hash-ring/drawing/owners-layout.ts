@@ -1,0 +1,76 @@
+/** The layout of a ring that shows why each server owns what it does. */
+import { schemeOf } from '../../../models/hash-ring/state.ts';
+import type { ArcMark, Floor, LabelMark, Priority } from '../../../scene/picture.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import type { RingMoment } from '../hash-ring.types.ts';
+import { countZ } from './moved.ts';
+import { letteredPattern } from './racks.ts';
+import { at, radii, ringLayout } from './ring.ts';
+import type { RingLayout } from './ring.ts';
+import { takenIn } from './taken.ts';
+import type { Taken } from './taken.ts';
+import { pinned } from './tokens.ts';
+
+/** With more, keys are dots, tokens have no pins, and the names of arcs would crowd the ring. */
+const most = { largeKeys: 16, pins: 12, names: 3 };
+
+interface Named extends Taken {
+  readonly place: Floor;
+  readonly side: LabelMark['side'];
+}
+
+export interface OwnersLayout extends RingLayout {
+  /** Whether the ring explains where keys go. Only one with tokens can. */
+  readonly hasCauses: boolean;
+  readonly hasLargeKeys: boolean;
+  readonly pins: readonly ArcMark[];
+  /** The arcs that changed hands, and the band that marks them. */
+  readonly taken: readonly Taken[];
+  readonly rim: { readonly radius: number; readonly opacity: number };
+  /** Those that get their heir's name, because several would melt into the rest of the ring. */
+  readonly slices: readonly Taken[];
+  /** The longest, which get their earlier owner's name. */
+  readonly names: readonly Named[];
+  readonly nameRank: Priority;
+  /** Where the number of moved keys stands, if anywhere. */
+  readonly countZ: number | undefined;
+}
+
+function namesOf(taken: readonly Taken[], hasLargeKeys: boolean): Named[] {
+  const longest = [...taken].sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, most.names);
+  return longest.map((arc) => {
+    const turn = (arc.from + arc.to) / 2;
+    const { x, z } = at(turn, radii.plate + (taken.length === 1 ? 0.7 : 0.3));
+    if (taken.length > 1) return { ...arc, place: { x, z }, side: z > 0 ? 'below' : 'above' };
+    // Inside the ring there is room only at the front and the back, and only one arc can be meant.
+    if (Math.abs(at(turn, 1).z) <= 0.55) return { ...arc, place: { x, z }, side: 'above' };
+    const [across, inset] = hasLargeKeys ? [0.2, 0.95] : [0.3, 0.55];
+    const place = { x: across * x, z: Math.sign(z) * (radii.inner - inset - 0.1 * Math.abs(x)) };
+    return { ...arc, place, side: 'centre' };
+  });
+}
+
+export function ownersLayout(moment: RingMoment): OwnersLayout {
+  const { state } = moment;
+  const ring = ringLayout(moment, letteredPattern(moment));
+  const [hasKeys, hasCauses] = [includes(moment, 'keys'), includes(moment, 'cause') && schemeOf(state).tokens];
+  const hasLargeKeys = hasCauses && hasKeys && state.placement.owners.length <= most.largeKeys;
+  const pins = pinned(moment, ring.arcs, most.pins);
+  const taken = hasCauses && includes(moment, 'changes') ? takenIn(state) : [];
+  const slices = pins.length > 0 && taken.length > 1 ? taken : [];
+  const names = namesOf(taken, hasLargeKeys);
+  // The count gives way to the name of an arc that changed hands.
+  const isBackTaken = names[0] !== undefined && names[0].place.z < 0;
+  // Among many arcs, the named ones are only examples. The servers' own names come first, if they need the room.
+  const nameRank: Priority =
+    taken.length > most.names || ring.first.nodes.some(({ nameOffset }) => nameOffset) ? 'note' : 'fact';
+  const shared = { ...ring, hasCauses, hasLargeKeys, pins, taken, slices, names, nameRank };
+  if (!hasLargeKeys)
+    // The rim is pale enough for the keys on it to show.
+    return { ...shared, rim: { radius: radii.rail, opacity: hasKeys ? 0.45 : 1 }, countZ: countZ(moment, isBackTaken) };
+  // Large keys need the outside, and can be counted by eye.
+  const rim = { radius: radii.inner - 0.2, opacity: 1 };
+  // The callout of a crash has the count.
+  const hasCount = !isBackTaken && state.lastChange?.kind !== 'crash';
+  return { ...shared, headroom: 1.6, rim, countZ: hasCount ? countZ(moment) : undefined };
+}

@@ -1,0 +1,230 @@
+/** The servers inside the ring: racks whose height shows their load, and a second row for a compared algorithm. */
+import type { Algorithm } from '../../../models/hash-ring/algorithms/index.ts';
+import { comparedMeasures, loads, measures } from '../../../models/hash-ring/measures.ts';
+import type { HashRingState, Server } from '../../../models/hash-ring/state.ts';
+import { serverId } from '../../../models/hash-ring/state.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { rack } from '../../../scene/bodies/machines.ts';
+import { at, box, disc, lying, rect, times, turned } from '../../../scene/bodies/parts.ts';
+import { signAmong } from '../../../scene/layout/names.ts';
+import { textWidth } from '../../../scene/layout/widths.ts';
+import type { Floor, NodeMark, PictureBuilder, Role } from '../../../scene/picture.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import type { RingMoment } from '../hash-ring.types.ts';
+
+/**
+ * Memoizes the last result per run, so up to 16,384 arcs and 64 racks are reused across frames but not retained for
+ * every stored placement. A run is identified by its unique `keys` object.
+ */
+export class RunMemo<Made> {
+  readonly #of = new WeakMap<object, { readonly reasons: readonly unknown[]; readonly made: Made }>();
+
+  for({ placement: { keys } }: HashRingState, reasons: readonly unknown[], make: () => Made): Made {
+    const kept = this.#of.get(keys);
+    if (kept && reasons.every((reason, n) => reason === kept.reasons[n])) return kept.made;
+    const made = make();
+    this.#of.set(keys, { reasons, made });
+    return made;
+  }
+}
+
+/** Short arcs have no room for a pattern, so a server that joins the default four has its own colour, as in charts. */
+const owners: readonly Role[] = ['owner-1', 'owner-2', 'owner-3', 'owner-4', 'owner-5'];
+const patterns = ['plain', 'stripes', 'dots'] as const;
+
+/** Hues repeat every five servers and patterns change every four, so the first twelve all look different. */
+export const ownerRole = (server: number): Role => (server === 0 ? 'idle' : owners[(server - 1) % owners.length]!);
+
+export type PatternOf = (server: number) => (typeof patterns)[number];
+export const usualPattern: PatternOf = (server) => patterns[Math.floor((server - 1) / 4) % 3] ?? 'plain';
+const plainPattern: PatternOf = (server) => (server <= owners.length ? 'plain' : usualPattern(server));
+
+/** Each of a few long arcs has its letter, which stripes would cross. */
+export const letteredPattern = ({ state }: RingMoment): PatternOf =>
+  state.config.vnodes === 1 ? plainPattern : usualPattern;
+
+/** A server's abbreviation. Crashed servers count too, so that a crash renames no other. */
+export const signOf = ({ state, name }: RingMoment, server: number): string =>
+  signAmong(
+    name(serverId(server)),
+    state.servers.map(({ number }) => name(serverId(number))),
+  );
+
+/** How many servers colour and pattern can distinguish. */
+export const mostTold = 12;
+
+/** The number of units in the tallest rack, and the height of one. */
+const [mostUnits, unitHeight] = [5, 0.39];
+
+const lids = {
+  plain: [],
+  stripes: times(3, (i) => at(0.28 * i - 0.28, 0, 0, rect('dark', 0.1, 0.7))),
+  dots: times(4, (i) => at(i % 2 ? 0.2 : -0.2, i < 2 ? 0.18 : -0.18, 0, disc('dark', 0.09))),
+};
+
+/** A rack that is `amount` of the tallest, with the pattern of its arcs on top. It keeps one unit, to be recognised. */
+const bodies = patterns.map((pattern) =>
+  defineBody(`${pattern}-load`, ({ down, amount = 0.6 }) => {
+    const units = down ? 3 : Math.max(1, amount * mostUnits);
+    const plinth = (units % 1) * unitHeight;
+    return [
+      plinth > 0 && turned(box('tone', 0.96, plinth * 0.9, 0.84)),
+      at(0, plinth, 0, rack(down, Math.floor(units))),
+      !down && turned(lying(units * unitHeight, lids[pattern])),
+    ];
+  }),
+);
+
+/** Layouts by server count: the number of rows, their width and spacing, and the height of the tallest rack. */
+const rowLayouts = [
+  { upTo: 4, rows: 1, span: 4.1, apart: 0, tallest: 1 },
+  { upTo: 6, rows: 1, span: 4.7, apart: 0, tallest: 1 },
+  { upTo: 12, rows: 2, span: 4.1, apart: 2.1, tallest: 0.85 },
+  { upTo: 24, rows: 3, span: 3.9, apart: 1.45, tallest: 0.9 },
+  { upTo: 40, rows: 4, span: 3.7, apart: 0.95, tallest: 1 },
+  { upTo: Infinity, rows: 6, span: 3.6, apart: 0.62, tallest: 0.75 },
+] as const;
+
+/** Layouts for a comparison: one row per algorithm, or two with many servers. */
+const comparisonLayouts = [
+  { upTo: 12, rows: 2, span: 3.5, apart: 2.4, tallest: 0.75 },
+  { upTo: 24, rows: 4, span: 3.5, apart: 0.75, tallest: 0.75 },
+] as const;
+
+interface Places {
+  readonly rows: number;
+  readonly pitch: number;
+  readonly scale: number;
+  /** Height of the tallest rack, as a fraction of the maximum. */
+  readonly tallest: number;
+  readonly places: ReadonlyMap<number, Floor>;
+}
+
+export interface Racks extends Places {
+  readonly nodes: readonly NodeMark[];
+}
+
+/** The main algorithm's racks and, if there is room, the compared algorithm's. */
+export interface RackRows {
+  readonly first: Racks;
+  readonly second: Racks | null;
+}
+
+const racksMade = new RunMemo<RackRows>();
+
+export function rackRows(moment: RingMoment, patternOf: PatternOf): RackRows {
+  const { state, text, selected, tall, settings } = moment;
+  const looks = [text, selected, tall, settings['names'], includes(moment, 'shares'), patternOf];
+  return racksMade.for(state, [state.placement, state.servers, state.config.compare, ...looks], () =>
+    placeRacks(moment, patternOf),
+  );
+}
+
+/** Positions the racks inside the ring, in as many rows as their number requires. */
+function placeRacks(moment: RingMoment, patternOf: PatternOf): RackRows {
+  const { servers, config } = moment.state;
+  const compared = config.compare === 'none' ? null : config.compare;
+  const pairs = compared !== null && servers.length <= comparisonLayouts[1].upTo;
+  const { rows, span, apart, tallest } = (pairs ? comparisonLayouts : rowLayouts).find(
+    ({ upTo }) => servers.length <= upTo,
+  )!;
+  const perRow = Math.max(1, Math.ceil((servers.length * (pairs ? 2 : 1)) / rows));
+  const pitch = Math.min(1.3, span / perRow);
+  // The two halves of a comparison leave room for a title between them.
+  const between = pairs && rows > 2 ? 0.3 : 0;
+  const place = (n: number, firstRow: number): Floor => {
+    const row = Math.floor(n / perRow);
+    const inRow = Math.min(perRow, servers.length - row * perRow);
+    return {
+      x: (n - row * perRow - (inRow - 1) / 2) * pitch,
+      z:
+        (rows === 1 ? 0.35 : pairs ? 0.25 : 0.1) +
+        (firstRow + row - (rows - 1) / 2) * apart +
+        (firstRow ? between : -between),
+    };
+  };
+  const racksFrom = (firstRow: number, compared: Algorithm | null): Racks => {
+    const scale = Math.min(rows === 1 ? 0.8 : 0.5, pitch * 0.7);
+    const places = new Map(servers.map(({ number }, n) => [number, place(n, firstRow)]));
+    const racks = { rows, pitch, scale, tallest, places };
+    return { ...racks, nodes: makeRacks(moment, racks, patternOf, compared) };
+  };
+  return { first: racksFrom(0, null), second: pairs ? racksFrom(rows / 2, compared) : null };
+}
+
+interface Load {
+  readonly part: number;
+  readonly share: number;
+  readonly room: number | null;
+  readonly keys: number;
+}
+
+/** A rack's value: its share of the load or, with bounded loads, its keys relative to capacity. */
+export function loadOf(state: HashRingState, { number }: Server, compared: boolean): Load {
+  const { of, shares } = loads(state);
+  const beside = comparedMeasures(state);
+  const { members, room: rooms } = compared ? state.placement.compared! : state.placement;
+  const own = compared ? beside!.keyShares : shares;
+  const keys = (compared ? beside! : measures(state)).keys.get(number) ?? 0;
+  const room = of === 'keys' ? (rooms[members.findIndex((each) => each.number === number)] ?? null) : null;
+  const part = own.get(number) ?? 0;
+  if (room !== null && !beside) return { part, room, keys, share: keys / Math.max(1, ...rooms) };
+  // Full height is 25% above the mean share. A larger share scales the others down, equally in both rows.
+  const tallest = Math.max(
+    1.25 / Math.max(1, state.servers.length),
+    ...shares.values(),
+    ...(beside?.keyShares.values() ?? []),
+  );
+  return { part, room, keys, share: part / tallest };
+}
+
+export function drawRacks(moment: RingMoment, { nodes }: Racks, picture: PictureBuilder): void {
+  for (const node of nodes) picture.node(shows(moment, 'shares') ? node : { ...node, carries: undefined });
+}
+
+function makeRacks(moment: RingMoment, racks: Places, patternOf: PatternOf, compared: Algorithm | null): NodeMark[] {
+  const { state, name, text, selected, tall } = moment;
+  const { tokens } = measures(state);
+  const { length } = state.servers;
+  const hasShares = includes(moment, 'shares');
+  const hasCards = hasShares && length <= (tall ? 5 : 7) && racks.scale >= (tall ? 0.6 : 0.36);
+  // Names that are wider than their racks hang at several heights, so that each stays under its own.
+  const widest = Math.max(...state.servers.map(({ number }) => textWidth(name(serverId(number)), 13, 650)));
+  const levels = Math.ceil((widest + 6) / (racks.pitch * (tall ? 44 : 58)));
+  const isShortened = levels > (racks.rows === 1 ? 3 : 1);
+  const { of } = loads(state);
+  return state.servers.map((server, n): NodeMark => {
+    const own = serverId(server.number);
+    const { part, share, room, keys } = loadOf(state, server, compared !== null);
+    const percent = Math.round(part * 100);
+    const id = compared ? `${compared}/${own}` : own;
+    const spoken = text(`hash-ring.spoken-${of}`, { percent, tokens: tokens.get(server.number) ?? 0 });
+    const shown =
+      room === null
+        ? text('hash-ring.percent', { percent })
+        : tall || length > 4
+          ? text('{count}', { count: keys })
+          : text('hash-ring.of-room', { keys, room });
+    return {
+      id,
+      ...racks.places.get(server.number)!,
+      role: server.up ? ownerRole(server.number) : 'crashed',
+      body: bodies[length > mostTold ? 0 : patterns.indexOf(patternOf(server.number))]!,
+      amount: (server.up && hasShares ? share : 0.6) * racks.tallest,
+      carries: hasCards ? { body: 'card', text: shown } : undefined,
+      scale: racks.scale,
+      inlay:
+        racks.rows > 3 || (tall && racks.pitch < 0.3) ? '' : isShortened ? signOf(moment, server.number) : name(own),
+      ...(!isShortened && n % levels > 0 && { nameOffset: { z: 0.5 * racks.scale + 0.6 * (n % levels) } }),
+      caption: '',
+      spoken: !server.up
+        ? text('hash-ring.spoken-down')
+        : room !== null
+          ? text('hash-ring.spoken-room', { keys, room })
+          : compared
+            ? `${text(`hash-ring.by-${compared}`)}: ${spoken}`
+            : spoken,
+      selected: selected === id,
+    };
+  });
+}

@@ -1,0 +1,163 @@
+/** Draws the static ring: arcs with their tokens, keys on the rail, and one rack per server in the middle. */
+import type { HashRingState } from '../../../models/hash-ring/state.ts';
+import { serverId, turnOf, schemeOf } from '../../../models/hash-ring/state.ts';
+import type { ArcMark, Floor, PictureBuilder, Role, SpeckMark } from '../../../scene/picture.ts';
+import { drawRacks, ownerRole, rackRows, RunMemo, usualPattern, signOf } from './racks.ts';
+import type { PatternOf, RackRows } from './racks.ts';
+import { circle, onCircle } from '../../../scene/shapes.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { RingMoment } from '../hash-ring.types.ts';
+
+export const radii = { inner: 2.82, outer: 3.36, rail: 3.6, plate: 3.82, chevrons: 4.15 };
+/** An unowned ring is drawn as a thin line. */
+const bare = { inner: 3.05, outer: 3.13, height: 0.04 };
+const ground = { id: 'ground', outline: circle(radii.plate, 96), drop: 0.2 };
+/** Maximum number of resting keys drawn. Above this, they are sampled evenly. */
+const shownKeys = 320;
+
+/** The floor position at `turn`, measured clockwise from the top. */
+export const at = (turn: number, radius: number): Floor => onCircle(radius, turn);
+
+const arcsMade = new RunMemo<readonly ArcMark[]>();
+
+export interface RingLayout extends RackRows {
+  readonly arcs: readonly ArcMark[];
+  readonly headroom: number;
+}
+
+export function ringLayout(moment: RingMoment, patternOf: PatternOf): RingLayout {
+  const { state, settings } = moment;
+  // Apart from the state, server names depend only on the `names` setting.
+  const arcs = arcsMade.for(state, [state.placement, settings['names'], patternOf], () => makeArcs(moment, patternOf));
+  return { ...rackRows(moment, patternOf), arcs, headroom: 0.6 };
+}
+
+/** An owned arc of the circle, in turns. */
+interface Stretch {
+  readonly id: string;
+  readonly start: number;
+  readonly end: number;
+  readonly server: number;
+}
+
+function tokenArcs({
+  placement: {
+    ring: { positions, owners },
+  },
+}: HashRingState): Stretch[] {
+  const last = turnOf(positions.at(-1) ?? 0);
+  return Array.from(positions, (position, n) => ({
+    id: `t${position}-${owners[n]!}`,
+    start: n === 0 ? last : turnOf(positions[n - 1]!),
+    end: turnOf(position) + (n === 0 ? 1 : 0),
+    server: owners[n]!,
+  }));
+}
+
+/** Runs of slots with one owner. */
+function slotArcs({ placement: { table } }: HashRingState): Stretch[] {
+  const made: Stretch[] = [];
+  for (let start = 0, slot = 1; slot <= table.length; slot += 1) {
+    if (table[slot] === table[start]) continue;
+    made.push({
+      id: `slot${start}-${table[start]!}`,
+      start: start / table.length,
+      end: slot / table.length,
+      server: table[start]!,
+    });
+    start = slot;
+  }
+  return made;
+}
+
+/** Whether servers own arcs of the circle. If not, keys go straight to their rack. */
+const isOwned = (state: HashRingState): boolean =>
+  state.servers.some(({ up }) => up) && (schemeOf(state).tokens || schemeOf(state).of === 'slots');
+
+function makeArcs(moment: RingMoment, patternOf: PatternOf): readonly ArcMark[] {
+  const { state, name } = moment;
+  if (!isOwned(state))
+    return [{ id: 'all', start: 0, end: 1, role: 'idle', pattern: 'plain', letter: '', node: '', dim: 1 }];
+  const letters = new Map(
+    state.servers.map(({ number }) => [number, { letter: name(serverId(number)), sign: signOf(moment, number) }]),
+  );
+  const stretches = schemeOf(state).tokens ? tokenArcs(state) : slotArcs(state);
+  return stretches.map(({ server, ...stretch }): ArcMark => ({
+    ...stretch,
+    role: ownerRole(server),
+    pattern: patternOf(server),
+    ...letters.get(server)!,
+    node: serverId(server),
+  }));
+}
+
+const specksMade = new RunMemo<SpeckMark>();
+
+/** Resting keys on the rail, in their owner's colour. A moving key keeps its old colour until it arrives. */
+function specks({ state, nowUs }: RingMoment): SpeckMark {
+  const pending = state.handOvers.filter(({ endUs }) => endUs > nowUs);
+  if (pending.length > 0) return makeSpecks(state, new Map(pending.map(({ key, from }) => [key, from])));
+  return specksMade.for(state, [state.placement], () => makeSpecks(state, new Map()));
+}
+
+function makeSpecks(
+  { placement: { positions, owners: keyOwners } }: HashRingState,
+  pending: ReadonlyMap<number, number>,
+): SpeckMark {
+  const every = Math.max(1, Math.ceil(positions.length / shownKeys));
+  const shown: { turn: number; role: Role }[] = [];
+  for (let key = 0; key < positions.length; key += every)
+    shown.push({ turn: turnOf(positions[key]!), role: ownerRole(pending.get(key) ?? keyOwners[key]!) });
+  return { id: 'keys', radius: radii.rail, at: shown };
+}
+
+export function drawSpecks(moment: RingMoment, picture: PictureBuilder): void {
+  if (shows(moment, 'keys')) picture.speck(specks(moment));
+}
+
+/** Draws who owns what: the arcs, and each server's rack. */
+export function drawRing(moment: RingMoment, { arcs, first, headroom }: RingLayout, picture: PictureBuilder): void {
+  const { state } = moment;
+  const owned = isOwned(state);
+  const { tokens } = schemeOf(state);
+  picture.plate({
+    shape: 'round',
+    width: radii.plate * 2 + 0.2,
+    depth: radii.plate * 2 + 0.2,
+    radius: radii.plate,
+    // Steeper than usual, so that the far side of the ring shows behind the racks.
+    elevation: moment.tall ? 48 : 42,
+    headroom,
+    frontal: true,
+  });
+  picture.island(ground);
+  drawRacks(moment, first, picture);
+  if (!shows(moment, 'ring')) return;
+  // Chevrons show the direction only for algorithms whose lookups walk the ring.
+  picture.ring({
+    id: 'ring',
+    ...(owned ? { inner: radii.inner, outer: radii.outer, height: 0.2 } : bare),
+    tokens: owned && tokens,
+    rail: radii.rail,
+    ...(tokens && shows(moment, 'direction') ? { chevrons: radii.chevrons } : {}),
+    arcs,
+  });
+}
+
+/** The whole ring at rest, which is also its first picture. */
+export function drawStill(moment: RingMoment, picture: PictureBuilder): RingLayout {
+  const layout = ringLayout(moment, usualPattern);
+  drawRing(moment, layout, picture);
+  drawSpecks(moment, picture);
+  if (shows(moment, 'direction'))
+    picture.label({
+      id: 'zero',
+      at: { ...at(0, radii.plate + 0.2), y: 0 },
+      text: '0',
+      role: 'muted',
+      priority: 'hint',
+      side: 'centre',
+      ground: 'plain',
+    });
+  return layout;
+}

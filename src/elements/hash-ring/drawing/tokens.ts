@@ -1,0 +1,46 @@
+/** Marks the tokens of a ring that has only a few. */
+import { schemeOf } from '../../../models/hash-ring/state.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { at as placed, ball, drum } from '../../../scene/bodies/parts.ts';
+import type { ArcMark, PictureBuilder, Role } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { RingMoment } from '../hash-ring.types.ts';
+import { at, radii } from './ring.ts';
+
+const pin = defineBody('pin', () => [drum('dark', 0.05, 0.5), placed(0, 0.66, 0, ball('tone', 0.24))]);
+
+/** The middle of the band, where the tokens are. */
+export const tokenRadius = (radii.inner + radii.outer) / 2;
+
+/** The arcs if they end in tokens, and there are no more than `most`. */
+export const pinned = ({ state }: RingMoment, arcs: readonly ArcMark[], most: number): readonly ArcMark[] =>
+  schemeOf(state).tokens && arcs[0]?.node !== '' && arcs.length <= most ? arcs : [];
+
+export function drawPin(id: string, turn: number, role: Role, picture: PictureBuilder): void {
+  picture.prop({ id: `token/${id}`, body: pin, ...at(turn, tokenRadius), y: 0.2, size: 1.1, role, shadow: false });
+}
+
+/** Stands a pin on the token of each arc. A server's first pin keeps its id while it is dragged past others. */
+export function drawPins(moment: RingMoment, pins: readonly ArcMark[], picture: PictureBuilder): void {
+  if (!shows(moment, 'ring')) return;
+  for (const [n, { node, end, role }] of pins.entries())
+    drawPin(pins.findIndex((arc) => arc.node === node) === n ? node : `${node}/${n}`, end, role, picture);
+}
+
+/** The callout names one of a few pins, until an arc that changed hands needs its room. */
+export function namePin(moment: RingMoment, pins: readonly ArcMark[], picture: PictureBuilder): void {
+  const { lastChange } = moment.state;
+  const [farthest] = pins.map((arc) => ({ ...arc, ...at(arc.end, tokenRadius) })).sort((a, b) => a.z - b.z);
+  if (!farthest || pins.length > 4 || (lastChange && lastChange.kind !== 'rebuild') || !shows(moment, 'ring')) return;
+  const { node, x, z, letter, role } = farthest;
+  picture.label({
+    id: `${node}/token`,
+    at: { x, y: 1.1, z },
+    text: moment.text('hash-ring.token', { name: letter }),
+    role,
+    priority: 'cause',
+    side: 'above',
+    ground: 'pill',
+    strong: true,
+  });
+}

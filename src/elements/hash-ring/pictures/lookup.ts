@@ -1,0 +1,23 @@
+/** The latest key's way from its hash to its owner, which stays in view until the next lookup. */
+import { drawWalk, explainWalk, lastWalk, walksAt } from '../drawing/lookups.ts';
+import { ownersLayout } from '../drawing/owners-layout.ts';
+import type { RingPicture } from '../hash-ring.types.ts';
+import { drawOwners } from './ownership.ts';
+
+export const lookup: RingPicture = {
+  draw(moment, picture) {
+    // Arcs that changed hands keep their coloured rims, but leave the room and the arrows to the walk.
+    const layout = { ...ownersLayout(moment), slices: [], nameRank: 'note' } as const;
+    const walks = walksAt(moment);
+    drawOwners(moment, layout, picture, () => {
+      for (const walk of walks.length > 0 ? walks : lastWalk(moment)) {
+        const isLatest = walk.key === (moment.state.walks.at(-1) ?? walk).key;
+        (isLatest && layout.hasCauses ? explainWalk : drawWalk)(moment, walk, layout, picture);
+      }
+    });
+    return layout;
+  },
+  omits: ['keys', 'shares', 'direction', 'changes'],
+  isCropped: true,
+  follows: true,
+};

@@ -1,0 +1,49 @@
+/** Which server owns each arc and each key, and which arcs last changed hands. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { drawTaken, letteredArcs } from '../drawing/causes.ts';
+import { drawLargeKeys } from '../drawing/large-keys.ts';
+import { drawWalk, walksAt } from '../drawing/lookups.ts';
+import { circleMoved, drawCount } from '../drawing/moved.ts';
+import { ownersLayout } from '../drawing/owners-layout.ts';
+import type { OwnersLayout } from '../drawing/owners-layout.ts';
+import { drawCompared, drawFull, drawHandOvers, drawReplicas, drawScores, nameCrash } from '../drawing/rack-marks.ts';
+import { drawRing, drawSpecks } from '../drawing/ring.ts';
+import { drawPins, namePin } from '../drawing/tokens.ts';
+import type { RingMoment, RingPicture } from '../hash-ring.types.ts';
+
+/** @param drawLookups - Its marks lie on the ring's, and under those of the keys that change racks. */
+export function drawOwners(
+  moment: RingMoment,
+  layout: OwnersLayout,
+  picture: PictureBuilder,
+  drawLookups: () => void,
+): void {
+  const { first, second, countZ } = layout;
+  drawRing(moment, { ...layout, arcs: letteredArcs(moment, layout) }, picture);
+  if (layout.hasLargeKeys) drawLargeKeys(moment, layout, picture);
+  else drawSpecks(moment, picture);
+  drawPins(moment, layout.pins, picture);
+  drawFull(moment, first, picture);
+  drawTaken(moment, layout, picture);
+  drawCompared(moment, layout, picture);
+  if (!second && !layout.hasCauses) circleMoved(moment, picture);
+  if (!second && countZ !== undefined) drawCount(moment, countZ, picture);
+  drawLookups();
+  drawScores(moment, first, picture);
+  drawReplicas(moment, first, picture);
+  drawHandOvers(moment, layout, 0.9, picture);
+}
+
+export const ownership: RingPicture = {
+  draw(moment, picture) {
+    const layout = ownersLayout(moment);
+    namePin(moment, layout.pins, picture);
+    if (layout.hasLargeKeys) nameCrash(moment, layout.first, picture);
+    drawOwners(moment, layout, picture, () => {
+      for (const walk of walksAt(moment)) drawWalk(moment, walk, layout, picture);
+    });
+    return layout;
+  },
+  omits: ['direction'],
+  isCropped: true,
+};

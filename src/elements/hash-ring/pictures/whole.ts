@@ -1,0 +1,31 @@
+/** The ring with its keys, its lookups and the latest change, at any size. */
+import { drawWalk, walksAt } from '../drawing/lookups.ts';
+import { circleMoved, drawComparedCount } from '../drawing/moved.ts';
+import { drawCompared, drawFull, drawHandOvers, drawReplicas, drawScores } from '../drawing/rack-marks.ts';
+import { drawStill } from '../drawing/ring.ts';
+import { drawPins, pinned } from '../drawing/tokens.ts';
+import type { RingPicture } from '../hash-ring.types.ts';
+import { changeShownUs } from '../hash-ring.words.ts';
+
+export const whole: RingPicture = {
+  draw(moment, picture) {
+    const { state, nowUs } = moment;
+    const layout = drawStill(moment, picture);
+    const { arcs, first, second } = layout;
+    const pins = pinned(moment, arcs, 8);
+    // Only if each server has one token.
+    if (new Set(pins.map(({ node }) => node)).size === pins.length) drawPins(moment, pins, picture);
+    drawFull(moment, first, picture);
+    drawCompared(moment, layout, picture);
+    if (!second && state.lastChange && nowUs - state.lastChange.atUs <= changeShownUs) {
+      circleMoved(moment, picture);
+      drawComparedCount(moment, picture);
+    }
+    for (const walk of walksAt(moment)) drawWalk(moment, walk, layout, picture);
+    drawScores(moment, first, picture);
+    drawReplicas(moment, first, picture);
+    drawHandOvers(moment, layout, 0.55, picture);
+    return layout;
+  },
+  omits: ['cause', 'changes'],
+};

@@ -1,0 +1,187 @@
+/** Draws a backend with its state, its latest probes and its load. */
+import { capacityOf, historyLength } from '../../../models/load-balancer/state.ts';
+import type { Backend, LoadBalancerState } from '../../../models/load-balancer/state.ts';
+import { shareOf } from '../../../models/load-balancer/stats.ts';
+import { floorRing, isInRotation, viewOf, waitingAt } from '../../../models/load-balancer/views.ts';
+import type { FloorRing } from '../../../models/load-balancer/views.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { tick } from '../../../scene/bodies/cargo.ts';
+import { at, layers, leaning, posed, rect } from '../../../scene/bodies/parts.ts';
+import type { Parts } from '../../../scene/bodies/parts.ts';
+import type { NodeMark, PictureBuilder, Role } from '../../../scene/picture.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { besideOf, placeOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+import type { BalancingMoment } from '../load-balancer.types.ts';
+import type { PoolLayout } from './pool-layouts.ts';
+import { isFirst, isFull } from './tickets.ts';
+
+/** The result of a probe. It is square, because a round cross means a crash. */
+const result = (mark: Parts): Parts =>
+  leaning(at(0, 0.28, 0, [rect('tone', 0.56, 0.56, 0.08), at(0, 0, 0.04, layers(rect('paper', 0.48, 0.48), mark))]));
+const passed = defineBody('probe-passed', () => result(posed({ size: 0.9 }, tick('tone'))));
+const failed = defineBody('probe-failed', () =>
+  result([45, -45].map((roll) => posed({ roll }, rect('tone', 0.46, 0.11)))),
+);
+
+/** A backend's display role. Process faults take precedence over the balancer's view of it. */
+export function roleOf(state: LoadBalancerState, backend: Backend): Role {
+  if (!backend.up) return 'crashed';
+  if (backend.frozenSinceUs !== null) return 'frozen';
+  if (backend.draining !== null) return 'draining';
+  return isInRotation(state, backend) ? 'backend' : 'down';
+}
+
+/** A backend's status as a text key, and its progress towards the next one. */
+export function statusOf(
+  state: LoadBalancerState,
+  backend: Backend,
+  nowUs: number,
+): { readonly word: FloorRing['kind'] | 'slow' | 'frozen'; readonly ring: FloorRing } {
+  const ring = floorRing(state, backend, nowUs);
+  if (ring.kind !== 'up') return { word: ring.kind, ring };
+  return { word: backend.frozenSinceUs !== null ? 'frozen' : backend.slow > 1 ? 'slow' : 'up', ring };
+}
+
+export function drawBackend(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
+  const { state, nowUs, name, text, selected } = moment;
+  const { id, draining } = backend;
+  const { word, ring } = statusOf(state, backend, nowUs);
+  const isSlow = backend.slow > 1 && shows(moment, 'faults');
+  picture.node({
+    id,
+    role: roleOf(state, backend),
+    ...placeOf(layout, id),
+    inlay: name(id),
+    ...standingOf(moment, layout, backend),
+    ...(layout.nameSide && { nameSide: layout.nameSide }),
+    ...(isFull(state, backend)
+      ? { strain: 'overloaded', ...(isSlow && { carries: { body: 'snail', role: 'ok' } }) }
+      : isSlow && { strain: 'slow' }),
+    ...(draining?.untilUs && { timer: { share: ring.done, urgent: ring.done < 0.25 } }),
+    scale: layout.backendScale,
+    spoken: text('load-balancer.spoken', {
+      state: text(`load-balancer.state.${word}`),
+      busy: backend.serving.length,
+      capacity: capacityOf(state, backend),
+      queued: waitingAt(backend),
+    }),
+    ...(selected === id ? { selected: true } : {}),
+  });
+}
+
+/** Names the columns of a table, above its first row. */
+export function drawHeads(moment: BalancingMoment, layout: PoolLayout, picture: PictureBuilder): void {
+  const [first] = moment.state.backends.keys();
+  if (!first || !layout.table) return;
+  const { heads, headZ: z } = layout.table;
+  for (const [layer, x] of heads.filter(([each]) => shows(moment, each)))
+    picture.label({
+      id: `head/${layer}`,
+      ...besideOf(layout, first, { at: { x, y: 0, z }, side: 'centre', priority: 'detail', small: moment.tall }),
+      text: moment.text(`load-balancer.head.${layer}`),
+      role: 'muted',
+    });
+}
+
+/** The probes in a row that have failed or passed, out of those that change a backend's state. */
+function probeCount({ state, nowUs }: BalancingMoment, backend: Backend): string | undefined {
+  const { unhealthyAfter } = state.config;
+  const { word, ring } = statusOf(state, backend, nowUs);
+  if (word === 'failing' || word === 'rising') return `${ring.done}/${ring.of}`;
+  // Passive checks can eject a backend without any failed probes to count.
+  const failures = (viewOf(state, backend)?.history ?? []).slice(-unhealthyAfter).filter(({ ok }) => !ok).length;
+  const isCounted = word === 'down' && failures >= Math.min(unhealthyAfter, historyLength);
+  return isCounted ? `${unhealthyAfter}/${unhealthyAfter}` : undefined;
+}
+
+/** The words after a backend's name. A healthy one has the paths that it serves. */
+function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): Pick<NodeMark, 'caption' | 'badge'> {
+  const { state, nowUs, text } = moment;
+  const { word, ring } = statusOf(state, backend, nowUs);
+  const caption = text(`load-balancer.state.${word}`);
+  if (word === 'slow' && backend.up && shows(moment, 'faults')) {
+    const badge = text('load-balancer.short.slow', { factor: backend.slow });
+    return layout.badges.includes('slow') ? { caption, badge } : { caption };
+  }
+  if (word === 'starting')
+    return { caption, badge: text('load-balancer.percent', { percent: Math.round(ring.done * 100) }) };
+  const badge = layout.badges.includes('probed') && shows(moment, 'probes') && probeCount(moment, backend);
+  if (badge) return { caption, badge };
+  if (!['up', 'slow', 'failing'].includes(word)) return { caption };
+  if (!backend.up) return { caption: text('load-balancer.unnoticed') };
+  const paths = state.config.routes.flatMap(({ prefix, backends }) => (backends.includes(backend.id) ? prefix : []));
+  return { caption: paths.length === 0 && word === 'up' && layout.saysUp ? caption : paths.join(' ') };
+}
+
+/** The last three results, oldest first. */
+const resultsOf = ({ state }: BalancingMoment, backend: Backend) => viewOf(state, backend)?.history.slice(-3) ?? [];
+
+export function drawProbes(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
+  if (!layout.probes || !shows(moment, 'probes')) return;
+  const { id } = backend;
+  const { x, z, size } = layout.probes;
+  const results = resultsOf(moment, backend);
+  if (layout.onlyFailures && results.every(({ ok }) => ok)) return;
+  results.forEach(({ ok, atUs }, nth) =>
+    picture.prop({
+      id: `${id}/probe/${atUs}`,
+      body: ok ? passed : failed,
+      role: ok ? 'ok' : 'fail',
+      ...placeOf(layout, id, { x: x + (nth + 0.5) * 0.64 * size, z }),
+      size,
+      node: id,
+    }),
+  );
+}
+
+/** Says once what the probe results are. */
+export function nameProbes(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
+  const { id } = backend;
+  if (!layout.probes || !shows(moment, 'probes') || !isFirst(moment, id) || resultsOf(moment, backend).length === 0)
+    return;
+  const { x, z, size } = layout.probes;
+  picture.label({
+    id: `${id}/probes`,
+    ...besideOf(layout, id, { at: { x: x + 0.96 * size, y: 0.6 * size, z }, side: 'above', priority: 'detail' }),
+    text: moment.text('load-balancer.probes'),
+    role: 'text',
+  });
+}
+
+/** Labels how many of a backend's slots are taken. A table has an entry for every running backend. */
+export function drawBusy(moment: BalancingMoment, layout: PoolLayout, backend: Backend, picture: PictureBuilder): void {
+  const { state, text, tall } = moment;
+  const { id, up, serving } = backend;
+  const { busy, table } = layout;
+  if (!busy || !shows(moment, 'shares') || (table ? !up : serving.length === 0)) return;
+  const percent = Math.round((serving.length / capacityOf(state, backend)) * 100);
+  const brief = text('load-balancer.percent', { percent });
+  picture.label({
+    id: `${id}/share`,
+    ...(!table && { node: id }),
+    ...besideOf(layout, id, busy),
+    text: table && !tall ? brief : text('load-balancer.busy', { percent }),
+    brief,
+    role: 'text',
+  });
+}
+
+/** Labels a backend's share of the recent requests. */
+export function drawShare(moment: BalancingMoment, layout: Layout, { id }: Backend, picture: PictureBuilder): void {
+  const { state, nowUs, text, tall } = moment;
+  const share = shows(moment, 'shares') ? shareOf(state.stats, id, nowUs) : null;
+  if (share === null || !layout.busy) return;
+  const percent = Math.round(share * 100);
+  const brief = text('load-balancer.percent', { percent });
+  // Beside queues, a phone has room to say only once what the percentages are.
+  const isBrief = tall && includes(moment, 'queues') && !isFirst(moment, id);
+  picture.label({
+    id: `${id}/share`,
+    node: id,
+    ...besideOf(layout, id, layout.busy),
+    text: isBrief ? brief : text('load-balancer.share-of-requests', { percent }),
+    brief,
+    role: 'backend',
+  });
+}

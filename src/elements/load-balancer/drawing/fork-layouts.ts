@@ -1,0 +1,83 @@
+/** The layouts in which the ground forks into a branch for each backend. */
+import type { PictureLimit } from '../../../story/concept.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import type { BalancingMoment, Id } from '../load-balancer.types.ts';
+import { arrange, isSmall, pitchOf, placeOf, reachOf } from './layout.ts';
+import type { Beside, Layout, Row } from './layout.ts';
+import { largeRow } from './pool-layouts.ts';
+
+export const forkLimit: PictureLimit<BalancingMoment, Id> = {
+  fits: (moment) => isSmall(moment) && moment.state.backends.size > 0,
+  text: 'load-balancer.limit.few',
+  otherwise: 'load',
+};
+
+export interface ForkLayout extends Layout {
+  /** The room for finished requests, which starts at `benchX`. */
+  readonly shelf: number;
+}
+
+/** The label of a backend's share lies on its own branch, so that it is not taken for that of the one behind. */
+function shareBeside(moment: BalancingMoment, { benchX, bench, lineX, line }: Row): Beside {
+  const look = { side: 'below', priority: 'detail', strong: true } as const;
+  if (bench > 0) return { ...look, at: { x: benchX + 0.6 * bench, y: 0, z: 1 } };
+  if (includes(moment, 'queues')) return { ...look, at: { x: lineX - 0.52 * line, y: 0, z: 0.25 } };
+  return { ...look, at: { x: 0, y: 1.6, z: 0 }, side: 'above' };
+}
+
+function forkRow(moment: BalancingMoment): Row {
+  const scale = moment.state.backends.size < 3 ? 1.3 : 1.15;
+  // The details keep clear of a crashed backend, which leans towards them.
+  const row = largeRow(moment, scale, 1.02 * scale, moment.tall ? 3.5 : 4.5);
+  const ticket = moment.tall && row.bench === 0 ? 1.14 : row.ticket;
+  const x = row.lineX - row.line / 2;
+  // The backend's share takes the place in front of the road.
+  const isAbove = row.bench === 0 && includes(moment, 'shares');
+  // The count keeps clear of the requests that fly over the queue, and on a phone of the backend's name.
+  const inFront = (waiting: number) =>
+    moment.tall ? { x: x + (waiting > 0 ? -0.35 : 0.25), y: 0, z: 0.25 } : { x: x + 0.8, y: 0, z: 0.75 };
+  return {
+    ...row,
+    // The smoke of a crashed backend must stay clear of the name behind it.
+    pitch: pitchOf(moment, 7.8),
+    ticket,
+    count: (waiting) => ({
+      at: isAbove ? { x, y: 0.85 * ticket, z: 0 } : inFront(waiting),
+      side: isAbove ? 'above' : 'below',
+      priority: 'note',
+      strong: true,
+    }),
+    busy: shareBeside(moment, row),
+  };
+}
+
+function fork(moment: BalancingMoment, shelf: number, room: { margin: number; phoneLead: number; fan: number }) {
+  const row = forkRow(moment);
+  const [before, after] = [row.line - row.lineX, reachOf(moment, row) + shelf + room.margin];
+  const layout = arrange(moment, row, { ...room, before, after, headroom: 1.2, clientWidth: 1.25 });
+  // The links start at a balancer's side, so that they pass its name.
+  const outlet = Math.min(1.2, (layout.mouthX - placeOf(layout, 'm1').x) / 2);
+  return { ...layout, shelf, outlet, plug: 0, ticketGap: 0.08 };
+}
+
+/** Messages ride on the roads. Probe results are large enough to count, and need no badge. */
+export const roadLayout = (moment: BalancingMoment): ForkLayout => ({
+  ...fork(moment, 0, { margin: 0.5, phoneLead: includes(moment, 'queues') ? 2.5 : 2, fan: 0.75 }),
+  badges: ['slow'],
+});
+
+/** Each backend's share stands beside it, where probes would be. */
+export function shareLayout(moment: BalancingMoment): ForkLayout {
+  const layout = fork(moment, 0, { margin: 3.4, phoneLead: 2, fan: 0.75 });
+  const busy = { at: { x: layout.benchX, y: 0.4, z: 0 }, side: 'right', priority: 'fact', strong: true } as const;
+  return { ...layout, busy, badges: ['slow'] };
+}
+
+/** Each request flies to its backend, and ends on a shelf beside it, where slots and probes would be. */
+export const shelfLayout = (moment: BalancingMoment): ForkLayout => ({
+  ...fork(moment, 2.25, { margin: 0.2, phoneLead: 2.15, fan: moment.tall ? 0 : -0.3 }),
+  balancerScale: 1.2,
+  badges: [],
+  // With routes, the path decides where a request lands.
+  namesPaths: moment.state.config.routes.length > 0,
+});

@@ -1,0 +1,164 @@
+/** What every layout shares. Left to right in request order: clients, balancers, and a row for each backend. */
+import type { Floor, LabelMark, Plate } from '../../../scene/picture.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import type { PictureSpec } from '../../../story/concept.ts';
+import type { BalancingMoment, Id } from '../load-balancer.types.ts';
+
+/** A label whose place is relative to its backend. */
+export type Beside = Pick<LabelMark, 'at' | 'side' | 'priority' | 'small' | 'strong'>;
+
+/** A backend's row. Places are relative to the backend. */
+export interface Row {
+  readonly backendScale: number;
+  /** The distance between rows. */
+  readonly pitch: number;
+  readonly nameSide?: 'right';
+  /** The head of the queue, and the room for waiting requests to the left of it. */
+  readonly lineX: number;
+  readonly line: number;
+  /** Scales the waiting requests. */
+  readonly ticket: number;
+  /** The label of a queue of this length. */
+  readonly count?: (waiting: number) => Beside;
+  /** The start of the slots, and the room for them. */
+  readonly benchX: number;
+  readonly benchZ: number;
+  readonly bench: number;
+  /** The start of the probe results. */
+  readonly probes?: Floor & { readonly size: number };
+  /** The label of the backend's load. */
+  readonly busy?: Beside;
+  /** Requests are large enough to show their numbers outside the queue too. */
+  readonly hasNumbers?: boolean;
+}
+
+/** The distances that place the nodes. */
+interface Room {
+  /** The room to the left and to the right of a backend. */
+  readonly before: number;
+  readonly after: number;
+  readonly headroom: number;
+  readonly clientWidth?: number;
+  /** The distance from the clients to the balancers on a phone. */
+  readonly phoneLead?: number;
+  /** Lengthens the stretch in which the links to the backends fan out. */
+  readonly fan?: number;
+  /** The picture is read like a table, with headings above its first row. */
+  readonly frontal?: boolean;
+}
+
+export interface Layout extends Row {
+  readonly plate: Plate;
+  readonly places: ReadonlyMap<string, Floor>;
+  readonly clientScale: number;
+  readonly balancerScale: number;
+  /** The caption of a running balancer. By default it is shown if it fits. */
+  readonly balancerCaption?: 'none' | 'needed';
+  /** The x at which the links to the backends end or become parallel. */
+  readonly mouthX: number;
+  /** How far behind a client its link starts, so that it is not taken for that of the client in front. */
+  readonly plug: number;
+  /** How far to the right of a balancer its links to the backends start. */
+  readonly outlet: number;
+  /** The space between waiting requests of size 1. */
+  readonly ticketGap: number;
+  /** The states of a backend whose numbers appear in a badge. */
+  readonly badges: readonly ('slow' | 'probed')[];
+  /** A healthy backend has its state as a caption too. */
+  readonly saysUp?: boolean;
+  /** Leaves out a backend's probe results while all of them are good. */
+  readonly onlyFailures?: boolean;
+  /** A request on its way to a backend is labelled with its path. */
+  readonly namesPaths?: boolean;
+}
+
+export type BalancingPicture = PictureSpec<BalancingMoment, Id, Layout>;
+
+export const WIDEST_SLOT = 0.54;
+/** The depth that the rows may take, and the depth of a backend with its name. */
+const [SPAN, ROW] = [16, 4];
+
+export const columnsOf = ({ state }: BalancingMoment): number => (state.backends.size > 8 ? 2 : 1);
+export const rowsOf = (moment: BalancingMoment): number =>
+  Math.max(1, Math.ceil(moment.state.backends.size / columnsOf(moment)));
+
+/** Whether the nodes are so few that each backend has room for all its labels, at any width. */
+export const isSmall = ({ state }: Pick<BalancingMoment, 'state'>): boolean =>
+  state.backends.size <= 3 && state.clients.size <= 4;
+
+export const pitchOf = (moment: BalancingMoment, widest = 5.6): number =>
+  Math.min(moment.tall && includes(moment, 'queues') ? 7 : widest, SPAN / rowsOf(moment));
+
+export const benchOf = (moment: BalancingMoment, longest: number): number =>
+  includes(moment, 'slots') ? Math.min(Math.max(...moment.state.config.capacity) * WIDEST_SLOT, longest) : 0;
+
+/** The room to the right of a backend that its slots and its probe results take. */
+export const reachOf = (moment: BalancingMoment, { benchX, bench, probes }: Row): number =>
+  Math.max(benchX + bench, probes && includes(moment, 'probes') ? probes.x + 1.7 : 0);
+
+/** Lays out ids in columns, each centred on z = 0. */
+function grid(nodes: ReadonlyMap<string, unknown>, rows: number, pitch: number, origin: (column: number) => Floor) {
+  return [...nodes.keys()].map((id, at): [string, Floor] => {
+    const { x, z } = origin(Math.floor(at / rows));
+    return [id, { x, z: z + ((at % rows) - (rows - 1) / 2) * pitch }];
+  });
+}
+
+export function arrange(moment: BalancingMoment, row: Row, room: Room): Layout {
+  const { state, tall } = moment;
+  const { clients, balancers, backends } = state;
+  const { before, after, headroom, phoneLead = 1.65, fan = 0, frontal = false } = room;
+  const [columns, rows] = [columnsOf(moment), rowsOf(moment)];
+  const clientColumns = Math.ceil(clients.size / 12);
+  const clientRows = Math.ceil(clients.size / clientColumns);
+  const depth = Math.max(rows * row.pitch, Math.min(SPAN, Math.max(clientRows, balancers.size) * ROW));
+  const clientPitch = Math.min(ROW, depth / clientRows);
+  const clientScale = Math.min(clientRows > 1 ? 1 : 1.15, clientPitch / (clientRows > 4 && clientRows < 9 ? 3.7 : 3.1));
+  // The names in a crowd stand to the left of their clients.
+  const clientWidth = clientRows > 4 ? 1.45 : (room.clientWidth ?? 1.2);
+  const toBalancer = clientColumns * clientWidth + (tall ? (clientRows > 8 ? 2.1 : phoneLead) : 2.8);
+  const toMouth = toBalancer + (tall ? 1 : 1.9) + fan + 0.35 * balancers.size;
+  const width = toMouth + columns * (before + after) + 0.3;
+  const left = -width / 2;
+  const margin = frontal && clientRows <= 8 ? 1 : -Math.min(row.pitch / 3, clientPitch - 0.7);
+  const inset = frontal ? 0.05 : 0.25;
+  return {
+    ...row,
+    plate: { shape: 'rectangle', width, depth: depth + margin, radius: 0, headroom, frontal },
+    places: new Map([
+      ...grid(clients, clientRows, clientPitch, (at) => ({ x: left + (at + 1) * clientWidth - inset, z: 0 })),
+      ...grid(balancers, balancers.size, ROW, () => ({ x: left + toBalancer, z: 0 })),
+      // The road to a second column passes in front of the first.
+      ...grid(backends, rows, row.pitch, (at) => ({
+        x: left + toMouth + at * (before + after) + before,
+        z: (at - (columns - 1) / 2) * 0.55,
+      })),
+    ]),
+    clientScale,
+    balancerScale: 1,
+    mouthX: left + toMouth,
+    plug: 0.6 * clientScale,
+    outlet: 0,
+    ticketGap: 0.04,
+    badges: ['slow', 'probed'],
+  };
+}
+
+/** The place of a node, or of something at an offset from it. */
+export function placeOf(layout: Layout, id: string, offset: Floor = { x: 0, z: 0 }): Floor {
+  const { x, z } = layout.places.get(id) ?? { x: 0, z: 0 };
+  return { x: x + offset.x, z: z + offset.z };
+}
+
+export const besideOf = (layout: Layout, id: string, label: Beside) =>
+  ({ ...label, at: { ...label.at, ...placeOf(layout, id, label.at) }, ground: 'plain' }) as const;
+
+/** Where a client's link starts. */
+export const plugOf = (layout: Layout, id: string): Floor =>
+  placeOf(layout, id, { x: 0.35 * layout.clientScale, z: -layout.plug });
+
+/** Where a balancer's links to the backends start. */
+export const outletOf = (layout: Layout, id: string): Floor => placeOf(layout, id, { x: layout.outlet, z: 0 });
+
+/** Where the link to a backend reaches its row. */
+export const mouthOf = (layout: Layout, id: string): Floor => ({ x: layout.mouthX, z: placeOf(layout, id).z });

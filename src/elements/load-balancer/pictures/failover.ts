@@ -1,0 +1,31 @@
+/** The queues and the probe results of a few backends, with the roads that are open to them. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { drawBackend, drawProbes, drawShare, nameProbes } from '../drawing/backends.ts';
+import { drawAlgorithm, drawBalancers, drawClients, ruleOf } from '../drawing/balancers.ts';
+import { forkLimit, roadLayout } from '../drawing/fork-layouts.ts';
+import type { ForkLayout } from '../drawing/fork-layouts.ts';
+import { drawFork, drawLinks } from '../drawing/ground.ts';
+import { drawMessages, onRoad } from '../drawing/messages.ts';
+import { drawLine, drawSlots } from '../drawing/tickets.ts';
+import type { BalancingMoment } from '../load-balancer.types.ts';
+import type { BalancingPicture } from '../drawing/layout.ts';
+
+export function drawBranches(moment: BalancingMoment, layout: ForkLayout, picture: PictureBuilder): ForkLayout {
+  drawFork(moment, layout, picture);
+  drawLinks(moment, layout, 'live', picture);
+  drawClients(moment, layout, picture);
+  drawBalancers(moment, layout, picture);
+  drawAlgorithm(moment, layout, picture, ruleOf(moment.state));
+  for (const backend of moment.state.backends.values())
+    for (const draw of [drawBackend, drawLine, drawSlots, drawProbes, nameProbes, drawShare])
+      draw(moment, layout, backend, picture);
+  drawMessages(moment, layout, onRoad, picture);
+  return layout;
+}
+
+export const failover: BalancingPicture = {
+  draw: (moment, picture) => drawBranches(moment, roadLayout(moment), picture),
+  omits: ['slots', 'done', 'shares', 'algorithm'],
+  isCropped: true,
+  limit: { ...forkLimit, otherwise: 'whole' },
+};

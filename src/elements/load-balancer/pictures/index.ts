@@ -1,0 +1,36 @@
+/** The load balancer's pictures. */
+import type { ImpliedPicture } from '../../../story/concept.ts';
+import { forkLimit, shareLayout } from '../drawing/fork-layouts.ts';
+import { isSmall } from '../drawing/layout.ts';
+import { isReadable } from '../drawing/messages.ts';
+import type { BalancingMoment } from '../load-balancer.types.ts';
+import type { BalancingPicture } from '../drawing/layout.ts';
+import { drawBranches, failover } from './failover.ts';
+import { load } from './load.ts';
+import { requests } from './requests.ts';
+import { whole } from './whole.ts';
+import { rotation } from './rotation.ts';
+
+const shares: BalancingPicture = {
+  draw: (moment, picture) => drawBranches(moment, shareLayout(moment), picture),
+  omits: ['probes', 'queues', 'slots', 'done'],
+  isCropped: true,
+  limit: forkLimit,
+};
+
+export const pictures = {
+  whole,
+  load,
+  requests,
+  queues: { ...failover, omits: ['probes', 'slots', 'done', 'shares', 'algorithm'], limit: forkLimit },
+  shares,
+  'health-checks': { ...failover, omits: ['queues', 'slots', 'done', 'shares', 'algorithm'] },
+  failover,
+  rotation,
+};
+
+export const impliedPicture: ImpliedPicture<BalancingMoment> = ({ hidden }, moment) => {
+  if (!isSmall(moment)) return 'load';
+  const hasShelf = hidden.has('probes') && hidden.has('slots') && !hidden.has('done') && isReadable(moment);
+  return hasShelf ? 'requests' : 'failover';
+};

@@ -1,0 +1,33 @@
+/** Each request on its way from the balancer to a backend's queue, and on to those that are done. */
+import { waitingAt } from '../../../models/load-balancer/views.ts';
+import { drawBackend, drawShare } from '../drawing/backends.ts';
+import { drawAlgorithm, drawBalancers, drawClients, ruleOf } from '../drawing/balancers.ts';
+import { forkLimit, shelfLayout } from '../drawing/fork-layouts.ts';
+import { drawFork, drawLinks } from '../drawing/ground.ts';
+import { dealt, drawFlights, drawMessages, isFlow } from '../drawing/messages.ts';
+import { drawCount, drawDone, drawLine } from '../drawing/tickets.ts';
+import type { BalancingPicture } from '../drawing/layout.ts';
+
+export const requests: BalancingPicture = {
+  draw(moment, picture) {
+    const { state } = moment;
+    const layout = shelfLayout(moment);
+    drawFork(moment, layout, picture);
+    drawLinks(moment, layout, isFlow(moment) ? 'live' : 'idle', picture);
+    drawClients(moment, layout, picture);
+    drawBalancers(moment, layout, picture);
+    drawAlgorithm(moment, layout, picture, ruleOf(state));
+    for (const backend of state.backends.values()) {
+      // Where the shortest line decides, an empty one is the reason for the choice.
+      const isShortest = state.algorithm === 'least-connections' && backend.up && waitingAt(backend) === 0;
+      for (const draw of [drawBackend, isShortest ? drawCount : drawLine, drawDone, drawShare])
+        draw(moment, layout, backend, picture);
+    }
+    drawFlights(moment, layout, picture);
+    drawMessages(moment, layout, dealt, picture);
+    return layout;
+  },
+  omits: ['probes', 'slots', 'shares'],
+  isCropped: true,
+  limit: forkLimit,
+};

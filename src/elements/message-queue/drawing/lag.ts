@@ -1,0 +1,62 @@
+/** Ways to show the records that a group has yet to commit. */
+import type { LabelMark, Point } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
+import type { Bookmark } from './bookmarks.ts';
+import { DECK, tileX } from './layout.ts';
+import type { Scene } from './layout.ts';
+
+/** Dashes under those records, `gap` in front of the lane. Returns where they end, if there is room for them. */
+function underline({ state, layout, picture }: Scene, mark: Bookmark, gap: number) {
+  const { id, lane, x, index, lag, role } = mark;
+  const end = {
+    x: tileX(layout, lane.placeOf(lane.highWatermark) - 0.5),
+    z: lane.z + (DECK + gap + 0.24 * index) * layout.size,
+  };
+  if (lag === 0 || end.x <= x || layout.rows.length > 4 || state.groups.size > 3) return undefined;
+  const points = [{ x, z: lane.z + DECK * layout.size }, { x, z: end.z }, end];
+  picture.paint({ form: 'line', id: `${id}/lag`, tone: ROLES[role].line, width: 0.06, points, dash: 'dash' });
+  return end;
+}
+
+const labelOf = ({ lane }: Bookmark, at: Point, text: string, side: LabelMark['side']) =>
+  ({ id: `${lane.id}/lag`, at, text, role: 'text', side, ground: 'plain' }) as const;
+
+/** Underlines each group's lag. The first lane names the longest line. */
+export function drawLagLines(scene: Scene, marks: readonly Bookmark[]): void {
+  const { text, tall, layout, picture } = scene;
+  const [oldest] = [...marks].sort((a, b) => a.offset - b.offset);
+  for (const mark of marks) {
+    const end = underline(scene, mark, 0.7);
+    if (!end || tall || mark !== oldest || mark.place < 0 || mark.lane.id !== layout.rows[0]!.id) continue;
+    const at = { x: mark.x - 0.3, y: 0, z: end.z };
+    picture.label({ ...labelOf(mark, at, text('message-queue.lag'), 'left'), priority: 'hint', small: true });
+  }
+}
+
+/** Underlines the lag of a lane's only group, and counts it. */
+export function drawLagCount(scene: Scene, mark: Bookmark): void {
+  const { text, picture } = scene;
+  const end = underline(scene, mark, 0.4);
+  if (!end) return;
+  const at = { x: Math.max((mark.x + end.x) / 2, mark.x + 0.95), y: -0.3, z: end.z };
+  const label = labelOf(mark, at, text('message-queue.lag-count', { count: mark.lag }), 'centre');
+  picture.label({ ...label, role: mark.role, priority: 'note', sure: true, small: true });
+}
+
+/** A bracket on the shelf's face, from a lone bookmark to the end of the pile of later records. */
+export function drawLagBracket({ text, layout, picture }: Scene, [mark, other]: readonly Bookmark[]): void {
+  // Further along the lane, the bracket's name would cover the results.
+  if (!mark || other || mark.place < 0 || mark.place > 1) return;
+  const { lane, x, role } = mark;
+  if (lane.later === 0 || lane.highWatermark !== lane.endOffset) return;
+  const [from, to, z] = [x + 0.3, tileX(layout, layout.slots - 0.6), lane.z + DECK * layout.size + 0.05];
+  const points = [
+    { x: from, y: 0, z },
+    { x: from, y: -0.3, z },
+    { x: to, y: -0.3, z },
+    { x: to, y: 0, z },
+  ];
+  const label = labelOf(mark, { x: from + 0.28 * (to - from), y: -0.35, z }, text('message-queue.lag'), 'below');
+  picture.paint({ form: 'line', id: label.id, tone: ROLES[role].line, width: 0.08, over: true, points });
+  picture.label({ ...label, priority: 'note', ground: 'rim', strong: true });
+}

@@ -1,0 +1,106 @@
+/** The frame of a partition's lane: its viaduct, and its name with a disc for each replica. */
+import { isInput } from '../../../models/message-queue/cluster.ts';
+import { causeway } from '../../../scene/ground/outlines.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { laneName, laneValues } from '../lane-names.ts';
+import { DECK, placeOf, SLAB, tileX } from './layout.ts';
+import type { Layout, Row, Scene } from './layout.ts';
+
+/** Draws a viaduct from the brokers to the end of the lanes, and a line to it from the broker that holds it. */
+export function drawViaduct(
+  layout: Layout,
+  { id, z }: Pick<Row, 'id' | 'z'>,
+  holder: string | null | undefined,
+  picture: PictureBuilder,
+  { tone = ROLES.broker.line, depth = 2 * DECK * layout.size } = {},
+): void {
+  const head = { x: layout.tilesX - 0.5, z };
+  const ends = [head.x - (layout.hasBrokers ? 0.5 : 1.9 + (layout.nameRoom ?? 0)), layout.endX].map((x) => ({ x, z }));
+  picture.island({ id: `${id}/viaduct`, outline: causeway(ends, depth), drop: SLAB });
+  if (!holder || !layout.hasBrokers) return;
+  const from = placeOf(layout, holder);
+  // A lone broker's lines branch beside it, and so keep clear of its name.
+  const bends = layout.places.has('b2') ? [] : [from.z, z].map((each) => ({ x: head.x - 0.1, z: each }));
+  picture.paint({ form: 'line', id: `lead/${id}`, tone, width: 0.1 * layout.size, points: [from, ...bends, head] });
+}
+
+/** A lane's viaduct. Its line is grey if it leads to a follower. */
+export function drawDeck({ state, layout, picture }: Scene, row: Row): void {
+  const { leader } = state.controller.parts[row.partition]!;
+  const holder = row.replica ?? leader;
+  drawViaduct(layout, row, holder, picture, holder === leader ? {} : { tone: 'link' });
+}
+
+/** Says that a partition has no leader, above its first lane. */
+export function drawOffline({ state, text, name, layout, picture }: Scene, row: Row): void {
+  const { leader, replicas } = state.controller.parts[row.partition]!;
+  if (leader !== null || !isInput(state.config, row.partition) || (row.replica ?? replicas[0]) !== replicas[0]) return;
+  picture.label({
+    id: `${row.id}/offline`,
+    at: { x: (layout.tilesX + tileX(layout, layout.slots - 1)) / 2, y: 0.6 * layout.size, z: row.z },
+    text: text('message-queue.offline', laneValues(name, row.partition)),
+    role: 'fail',
+    priority: 'cause',
+    side: 'above',
+    ground: 'pill',
+    strong: true,
+  });
+}
+
+/** `filled` is the number of slots, from the left, that hold records. The name takes the last ones if they are free. */
+export function drawFrame(scene: Scene, row: Row, filled = 0): void {
+  const { state, text, name, tall, layout, picture } = scene;
+  const x = tileX(layout, layout.slots - 1) + 0.08;
+  const lane = laneName(name, row.partition);
+  const hasPips = row.replica === null && layout.size > 0.9 && includes(scene, 'replicas');
+  const needed = Math.ceil(lane.length / (tall ? 5 : 6));
+  drawDeck(scene, row);
+  if (filled + needed <= layout.slots || !layout.hasBrokers)
+    picture.label({
+      id: `${row.id}/name`,
+      at: layout.hasBrokers
+        ? { x: x - ((needed - 1) * layout.slotPitch) / 2, y: hasPips ? 0.4 : 0, z: row.z }
+        : { x: layout.tilesX - 1.5 - (layout.nameRoom ?? 0) / 2, y: 0, z: row.z },
+      side: 'centre',
+      sure: true,
+      ground: 'rim',
+      priority: 'note',
+      role: state.controller.parts[row.partition]!.leader === null ? 'fail' : 'text',
+      text: !isInput(state.config, row.partition) && lane === `P${row.partition}` ? text('message-queue.output') : lane,
+    });
+  drawOffline(scene, row);
+  if (hasPips && shows(scene, 'replicas')) drawPips(scene, row, x);
+}
+
+function drawPips({ state, picture }: Scene, row: Row, x: number): void {
+  const part = state.controller.parts[row.partition]!;
+  const apart = Math.min(0.22, 0.7 / part.replicas.length);
+  part.replicas.forEach((id, nth) => {
+    const inSync = part.isr.includes(id) && state.brokers.get(id)?.up === true;
+    picture.solid({
+      id: `${row.id}/pip/${id}`,
+      shape: 'round',
+      x: x + (nth - (part.replicas.length - 1) / 2) * apart,
+      z: row.z + 0.3,
+      width: 0.85 * apart,
+      height: 0.14,
+      shadow: false,
+      ...(inSync ? { role: 'broker' } : { role: 'fail', finish: 'outline' }),
+    });
+  });
+}
+
+/** Says which way the records go. */
+export function drawDirection({ state, text, layout, picture }: Scene): void {
+  picture.label({
+    id: 'way',
+    at: { x: layout.tilesX + 0.9, y: -1.3, z: layout.rows.at(-1)!.z + 0.6 },
+    text: text('message-queue.older', { topic: state.config.topic }),
+    role: 'muted',
+    priority: 'hint',
+    side: 'centre',
+    ground: 'plain',
+  });
+}

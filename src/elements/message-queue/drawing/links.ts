@@ -1,0 +1,76 @@
+/** Draws the lines between nodes, and from lanes to their readers. */
+import { isCut } from '../../../models/kernel/network-state.ts';
+import type { Member } from '../../../models/message-queue/cluster.ts';
+import { isInput } from '../../../models/message-queue/cluster.ts';
+import type { Floor, Role } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import { groupRole } from './groups.ts';
+import { TRACK } from './lanes-layout.ts';
+import { placeOf, rowOf } from './layout.ts';
+import type { Scene } from './layout.ts';
+
+/** Draws links from producers to brokers, and between brokers. `busy` has those with a message, as `from>to`. */
+export function drawLinks(scene: Scene, busy = new Set<string>()): void {
+  const { state, layout, picture } = scene;
+  const { brokers, producers, network, controller, config } = state;
+  const isSevered = (a: string, b: string): boolean => isCut(network, a, b) || isCut(network, b, a);
+  const isBusy = (a: string, b: string): boolean => busy.has(`${a}>${b}`) || busy.has(`${b}>${a}`);
+  const link = (from: string, to: string, role: Role, up: boolean, road: number): void =>
+    picture.link({
+      id: `${from}-${to}`,
+      from: placeOf(layout, from),
+      to: placeOf(layout, to),
+      state: isSevered(from, to) || !up ? 'blocked' : isBusy(from, to) || role === 'producer' ? 'live' : 'idle',
+      weight: 0.8,
+      role: isSevered(from, to) ? 'fail' : role,
+      trim: 0.6 * layout.brokerScale,
+      road,
+    });
+  const leads = (id: string): boolean =>
+    config.mode === 'queue'
+      ? id === [...brokers.keys()].find((each) => !controller.fenced.has(each))
+      : controller.parts.some(({ leader, partition }) => leader === id && isInput(config, partition));
+  const pairs = producers.size * brokers.size;
+  for (const producer of producers.values())
+    for (const { id, up } of brokers.values())
+      if (leads(id) && layout.places.has(producer.id))
+        link(producer.id, id, 'producer', producer.up && up, pairs > 1 ? 0 : 0.6);
+  if (config.mode === 'queue') return;
+  const all = shows(scene, 'replicas') ? [...brokers.values()] : [];
+  all.forEach((a, at) =>
+    all.slice(at + 1).forEach((b, next) => {
+      if (next === 0 || isSevered(a.id, b.id) || isBusy(a.id, b.id)) link(a.id, b.id, 'broker', a.up && b.up, 0);
+    }),
+  );
+}
+
+export function drawClaims(scene: Scene): void {
+  for (const member of scene.state.members.values()) drawClaimsOf(scene, member);
+}
+
+/** Connects a member to the lanes that it owns. Each group in front has its own track past the ends of the lanes. */
+function drawClaimsOf({ state, layout, picture }: Scene, { id, group, claims, up }: Member): void {
+  const index = state.groups.get(group)?.index ?? 0;
+  const to = placeOf(layout, id);
+  const { endX, memberScale } = layout;
+  const track = endX + TRACK * index;
+  const along = to.z - 2.3 * memberScale - 0.4 - 1.5 * TRACK * (state.groups.size - 1 - index);
+  for (const partition of claims.keys()) {
+    const row = rowOf(layout, state, partition);
+    if (!row) continue;
+    const z = row.z + (index === 0 ? 0 : (0.45 - 0.2 * Math.min(index, 4)) * layout.size);
+    const way: Floor[] = [
+      { x: track, z },
+      { x: track, z: along },
+      { x: to.x, z: along },
+    ];
+    picture.paint({
+      form: 'line',
+      id: `claim/${id}/${partition}`,
+      tone: up ? ROLES[groupRole(index)].line : 'link',
+      width: layout.rows.length > 6 ? 0.035 : 0.06,
+      points: [{ x: endX, z }, ...(index === 0 ? [] : way), to],
+    });
+  }
+}

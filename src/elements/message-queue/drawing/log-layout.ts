@@ -1,0 +1,85 @@
+/** One log on a shelf, with its broker. Each consumer stands on a terrace in front of it, beside its results. */
+import type { Floor } from '../../../scene/picture.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import type { QueueMoment } from '../message-queue.types.ts';
+import { membersOf } from './groups.ts';
+import {
+  cached,
+  columnsOf,
+  DECK,
+  finished,
+  GAP,
+  hasOneLog,
+  included,
+  pillarsOf,
+  placeOf,
+  ROW,
+  rowsOf,
+  sourcesOf,
+} from './layout.ts';
+import type { Draft, Layout } from './layout.ts';
+import { shelf } from './slant.ts';
+
+const SIZE = 1.55;
+
+export function fitsLog(moment: QueueMoment): boolean {
+  const { state } = moment;
+  const groups = [...state.groups.keys()];
+  const hasRoom = groups.length <= 2 && groups.every((name) => membersOf(state, name).length <= 1);
+  return hasOneLog(moment) && state.brokers.size === 1 && hasRoom;
+}
+
+export function logLayout(moment: QueueMoment): Layout {
+  const { state } = moment;
+  const hasResults = includes(moment, 'results');
+  return cached(moment, [hasResults, rowsOf(moment), included(moment, 'producers')], () =>
+    finished(arrange(moment, hasResults ? 1 : 2), (layout) => [
+      ...pillarsOf(state, layout, 1.4),
+      ...[...state.members.keys()].map((id) => {
+        const { x, z } = placeOf(layout, id);
+        const [left, right] = hasResults ? [layout.tilesX - 0.5, layout.plate.width / 2 - 0.1] : [x - 2, x + 1.15];
+        return { id: `${id}/terrace`, outline: shelf(left, right, z, 2.2), drop: 1.3 };
+      }),
+      ...layout.rows.map(({ id, z }) => {
+        const outline = shelf(-layout.plate.width / 2, layout.plate.width / 2, z, 2 * DECK * SIZE);
+        return { id: `${id}/viaduct`, outline, arches: true, drop: 2.6 };
+      }),
+    ]),
+  );
+}
+
+/** @param across - The number of consumers that share a row. */
+function arrange(moment: QueueMoment, across: number): Draft {
+  const { state, tall } = moment;
+  const members = [...state.groups.keys()].flatMap((name) => membersOf(state, name));
+  const producers = included(moment, 'producers').length;
+  const isBehind = tall && producers === 1;
+  const columns = columnsOf(Math.max(1, producers), 1, members.length);
+  const half = columns.depth / 2;
+  const { places, looks, rightX } = sourcesOf(moment, columns, isBehind ? -half - ROW / 2 : undefined);
+  const tilesX = rightX + 0.4;
+  const endX = tilesX + (tall ? 7.1 : 7.4);
+  // The first group stays where it is when another joins.
+  const standing = members.map((id, at): [string, Floor] => [
+    id,
+    { x: endX - (tall ? 0.95 : 1.1) - 4.2 * (at % across), z: half + (Math.floor(at / across) + 0.5) * ROW + 0.5 },
+  ]);
+  const back = -half - (isBehind ? ROW - 0.4 : 0.3) + 0.9;
+  const front = half + Math.ceil(members.length / across) * ROW - 0.7 + (members.length === 0 ? 0 : GAP);
+  return {
+    ...looks,
+    extent: { width: endX + 0.2 + 0.3, back, front, headroom: isBehind ? 1.2 : 2.7 },
+    places: new Map([...places, ...standing]),
+    rows: rowsOf(moment).map((row) => ({ ...row, z: 0 })),
+    size: SIZE,
+    letters: 2 * SIZE,
+    earlierX: tilesX - 0.1,
+    tilesX,
+    endX,
+    slots: 5,
+    memberScale: columns.scaleOf(1),
+    brokerName: { nameOffset: { y: -0.22, z: DECK * SIZE } },
+    reach: 0.88,
+    hasBrokers: true,
+  };
+}

@@ -1,0 +1,184 @@
+/** Draws a queue: ready messages (oldest on the right), unacknowledged deliveries and dead letters. */
+import type { Queued } from '../../../models/message-queue/cluster.ts';
+import { POISON } from '../../../models/message-queue/queue-rules.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { at, layers, leaning, plate, rect, text as face } from '../../../scene/bodies/parts.ts';
+import { block } from '../../../scene/ground/outlines.ts';
+import type { Floor } from '../../../scene/picture.ts';
+import { cargoOf } from '../../../story/picture/bodies.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import type { QueueMoment } from '../message-queue.types.ts';
+import { drawViaduct } from './lane-frame.ts';
+import { lanesLayout } from './lanes-layout.ts';
+import { DECK, placeOf, ROW, tileX, wordOn } from './layout.ts';
+import type { Layout, Scene } from './layout.ts';
+import { resultsName } from './results.ts';
+
+/** Dead letters take a row behind the queue. Without them, there is room for results in front of its consumer. */
+export function queueLayout(moment: QueueMoment): Layout {
+  if (includes(moment, 'dead-letters')) return lanesLayout(moment, { rows: [], least: 3 });
+  const isShort = !moment.tall && moment.state.members.size === 1;
+  return lanesLayout(moment, { rows: [], apron: 3.7, isNarrow: true, ...(isShort && { length: 5.5 }) });
+}
+
+/** An envelope with room for its number. */
+const letter = defineBody('letter', () =>
+  leaning(
+    at(0, 0.31, 0, [
+      rect('tone', 0.72, 0.62, 0.06),
+      at(
+        0,
+        0,
+        0.03,
+        layers(rect('paper', 0.62, 0.52), [
+          plate('tone', [
+            [-0.34, 0.28],
+            [0, 0.08],
+            [0.34, 0.28],
+          ]),
+          at(0, -0.09, 0, face(0.6)),
+        ]),
+      ),
+    ]),
+  ),
+);
+
+function letterOf(
+  moment: QueueMoment,
+  layout: Layout,
+  { id, value }: Queued['payload'],
+  place: Floor,
+  size = layout.size,
+) {
+  const text = wordOn(layout, { key: id.slice(1), offset: 0 }, size);
+  // A mug cannot turn red.
+  return { body: (value !== POISON && cargoOf(moment, 'item')) || letter, ...place, size, text };
+}
+
+/** A message keeps its id on its way to a consumer and back, so that it slides. */
+const marksOf = ({ id, payload }: Queued) =>
+  ({ id: `queue/${id}`, entry: `queue:${id}`, role: payload.value === POISON ? 'fail' : 'broker' }) as const;
+
+/** @param isQuiet - Leaves the room beside the consumers to a callout about redelivery. */
+export function drawQueue(scene: Scene, isQuiet = false): void {
+  const { state, text, layout, picture } = scene;
+  const { slots, tilesX, endX, middle: z, size } = layout;
+  const { ready, messages } = state.queue;
+  const hasDead = includes(scene, 'dead-letters');
+  const host = [...state.brokers.keys()].find((id) => !state.controller.fenced.has(id));
+  drawViaduct(layout, { id: 'queue', z }, host, picture);
+  picture.paint({
+    form: 'line',
+    id: 'queue/way',
+    tone: 'link',
+    width: 0.07,
+    dash: 'dash',
+    arrow: true,
+    points: [tilesX, endX - 0.1].map((x) => ({ x, z: z + 0.25 * size })),
+  });
+  ready.slice(0, slots).forEach((id, nth) => {
+    const message = messages.get(id)!;
+    const place = { x: tileX(layout, slots - 1 - nth), z };
+    picture.prop({ ...letterOf(scene, layout, message.payload, place), ...marksOf(message) });
+  });
+  picture.label({
+    id: 'queue/ready',
+    at: hasDead
+      ? { x: (tilesX + endX) / 2, y: -0.1, z: z + DECK * size }
+      : { x: isQuiet ? tileX(layout, 1) : endX - 0.5 * layout.slotPitch, y: 0.6 * size, z },
+    text: text(hasDead ? 'message-queue.ready' : 'message-queue.queued', { count: ready.length }),
+    role: 'broker',
+    priority: 'note',
+    side: hasDead ? 'below' : 'above',
+    ground: 'pill',
+    strong: !hasDead && !isQuiet && ready.length > 0,
+  });
+  drawUnacknowledged(scene, isQuiet);
+  if (hasDead) drawDead(scene);
+  else drawDone(scene);
+}
+
+/** The latest results of a lone consumer, on a ledge in front of the queue, if the author has given them a body. */
+function drawDone(scene: Scene): void {
+  const { state, layout, picture } = scene;
+  const body = cargoOf(scene, 'response');
+  const [member, other] = state.members.keys();
+  if (!body || !member || other || !shows(scene, 'results')) return;
+  const done: string[] = [];
+  scene.last?.('mq.processed', ({ data }) => done.push(String(data['effect']).slice(1)) === 3);
+  const { x, z } = placeOf(layout, member);
+  const middle = { x: x - 1.1, z: z + 4.4 };
+  picture.island({ id: `${member}/ledge`, outline: block(middle, 3.7, 1.3), drop: 0.3 });
+  done.reverse().forEach((key, nth) => {
+    const place = { x: middle.x + (nth - 1) * 1.15, z: middle.z, size: 1.35 };
+    const text = wordOn(layout, { key, offset: 0 }, place.size);
+    picture.prop({ ...place, id: `${member}/result/${nth}`, body, role: 'consumer-a', text });
+  });
+  picture.label({ ...resultsName(scene, member), at: { x: middle.x - 2.1, y: 0, z: middle.z }, side: 'left' });
+}
+
+/** Draws up to three unacknowledged messages beside their consumer, with the first one's attempt and visibility timeout. */
+function drawUnacknowledged(scene: Scene, isQuiet: boolean): void {
+  const { text, state, layout, picture } = scene;
+  const held = new Map<string, number>();
+  const size = Math.min(1.05, 1.3 * layout.memberScale);
+  for (const message of state.queue.messages.values()) {
+    const holder = layout.places.get(message.member ?? '');
+    if (message.member === null || !holder) continue;
+    const nth = held.get(message.member) ?? 0;
+    held.set(message.member, nth + 1);
+    if (nth > 2) continue;
+    const place = { x: holder.x - 0.6 * layout.memberScale - 0.36 * size, z: holder.z + 0.4 - 0.4 * nth };
+    picture.prop({
+      ...letterOf(scene, layout, message.payload, place, size),
+      ...marksOf(message),
+      ...(nth > 0 && { text: '' }),
+    });
+    if (nth > 0) continue;
+    const amount = Math.max(0, (message.untilUs - scene.nowUs) / state.config.visibilityTimeoutUs);
+    const role = amount < 0.25 ? 'fail' : 'broker';
+    picture.prop({
+      id: `${message.member}/lease`,
+      body: 'stopwatch',
+      ...place,
+      y: 0.62 * size,
+      size: 0.85 * size,
+      amount,
+      role,
+      shadow: false,
+    });
+    if (message.attempts > 1 && !isQuiet)
+      picture.label({
+        id: `${message.id}/attempt`,
+        at: { ...place, x: place.x - 0.25 * size, y: 1.55 * size },
+        text: text('message-queue.attempt', { attempt: message.attempts }),
+        role: 'warn',
+        priority: 'fact',
+        side: 'above',
+        ground: 'plain',
+        strong: true,
+      });
+  }
+}
+
+/** The latest dead letters, on a ledge behind the queue. */
+function drawDead(scene: Scene): void {
+  const { text, state, layout, picture } = scene;
+  if (!shows(scene, 'dead-letters')) return;
+  const { queue, ledger } = state;
+  const middle = { x: tileX(layout, 2), z: layout.middle - ROW };
+  picture.island({ id: 'dead/ledge', outline: block(middle, 3 * layout.slotPitch, 2 * DECK * layout.size), drop: 0.3 });
+  queue.dead.slice(-3).forEach((payload, nth) => {
+    const place = { x: tileX(layout, nth + 1), z: middle.z };
+    picture.prop({ ...letterOf(scene, layout, payload, place), id: `dead/${payload.id}`, body: letter, role: 'fail' });
+  });
+  picture.label({
+    id: 'dead/name',
+    at: { ...middle, y: -0.1, z: middle.z + DECK * layout.size },
+    text: text('message-queue.dead', { count: ledger.deadLetters }),
+    role: ledger.deadLetters > 0 ? 'fail' : 'muted',
+    priority: 'note',
+    side: 'below',
+    ground: 'plain',
+  });
+}

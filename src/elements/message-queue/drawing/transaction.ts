@@ -1,0 +1,71 @@
+/** Ties the results of a group's latest transaction to the bookmark that was saved with them. */
+import { shows } from '../../../story/picture/layers.ts';
+import { bookmarkTop } from './bookmarks.ts';
+import { laneOf } from './lane.ts';
+import type { Lane } from './lane.ts';
+import { DECK, tileX } from './layout.ts';
+import type { Scene } from './layout.ts';
+import type { QueueMoment } from '../message-queue.types.ts';
+import { windowOf } from './tiles.ts';
+import type { Tile } from './tiles.ts';
+
+/** Whether there is only one lane of input, and one of output in front of it. */
+export const fitsTransaction = ({ state: { config } }: QueueMoment): boolean =>
+  config.mode === 'stream' &&
+  config.delivery === 'exactly-once' &&
+  config.partitions === 1 &&
+  config.groups.length === 1;
+
+/** A result's id is its transaction's name, then the partition and offset of its input. */
+const partsOf = (id: string): readonly string[] => id.split(/\/\d+:/);
+
+const lastResult = (tiles: readonly Tile[]): number => tiles.map(({ state }) => state).lastIndexOf('committed');
+
+/** The lane of output. Its last saved results stay in view while the next transaction is open. */
+export function outputOf({ layout, ...moment }: Scene): Lane {
+  const row = layout.rows[1]!;
+  const { tiles } = windowOf(moment.state, row, Infinity);
+  const keep = tiles[Math.max(0, lastResult(tiles) - 1)]?.offset;
+  return laneOf(moment, row, windowOf(moment.state, row, layout.slots, keep), []);
+}
+
+export function drawTransaction(scene: Scene, [input, output]: readonly Lane[]): void {
+  const { state, text, layout, picture } = scene;
+  if (!input || !output || !shows(scene, 'cause')) return;
+  const { tiles } = output;
+  const last = lastResult(tiles);
+  if (last < 0) return;
+  const [name, offset] = partsOf(tiles[last]!.id);
+  const committed = [...state.groups.values()][0]!.committed.get(input.partition);
+  const place = input.placeOf(committed ?? 0);
+  // The bookmark may have been moved by hand since.
+  if (committed !== Number(offset) + 1 || place < 0) return;
+  const first = tiles.findIndex(({ id }) => partsOf(id)[0] === name);
+  const { size } = layout;
+  const x = tileX(layout, place - 0.5);
+  const room = 0.2 * size;
+  const [from, to] = [Math.min(tileX(layout, first - 0.5), x - room), Math.max(tileX(layout, last + 0.5), x) + room];
+  // The box leans from under the results to over the bookmark, so that it holds both from any elevation.
+  const [front, back] = [
+    { y: -0.5, z: output.z + DECK * size },
+    { ...bookmarkTop(layout, input, x), y: 1.3 * size },
+  ];
+  const points = [
+    { ...front, x: from },
+    { ...front, x: to },
+    { ...back, x: to },
+    { ...back, x: from },
+  ];
+  const line = { form: 'line', tone: 'text', width: 0.08, over: true, closed: true, avoided: true } as const;
+  picture.paint({ ...line, id: 'transaction/outline', points });
+  picture.label({
+    id: 'transaction',
+    at: { ...front, x: (from + to) / 2, y: front.y - 0.2 },
+    text: text('message-queue.transaction'),
+    role: 'text',
+    priority: 'fact',
+    side: 'below',
+    ground: 'plain',
+    strong: true,
+  });
+}

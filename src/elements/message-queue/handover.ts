@@ -1,0 +1,31 @@
+/** What has become of the work of a consumer that is down. */
+import type { ModelEvent } from '../../models/kernel/model.ts';
+import type { Member } from '../../models/message-queue/cluster.ts';
+import type { QueueMoment } from './message-queue.types.ts';
+
+const crashOf = ({ last }: QueueMoment, { id, up }: Member) =>
+  up ? null : last?.('fault.crash', ({ node }) => node === id);
+
+/** A partition that it was given, and the member of its group that reads it now, if any. */
+export function partitionOf(moment: QueueMoment, member: Member) {
+  const crash = crashOf(moment, member);
+  if (!crash || moment.state.config.mode !== 'stream') return undefined;
+  const pairIn = ({ data }: ModelEvent) =>
+    (data['assigned'] as readonly string[]).find((pair) => pair.startsWith(`${member.id}:`));
+  const given = moment.last!('mq.rebalance', (event) => pairIn(event) !== undefined);
+  if (!given) return undefined;
+  const partition = Number(pairIn(given)!.split(':')[1]);
+  const heir = [...moment.state.members.values()].find(
+    ({ group, claims }) => group === member.group && claims.has(partition),
+  );
+  return { partition, heir: heir?.id };
+}
+
+/** The latest delivery, since its crash, of a message to another consumer after an earlier one went unacknowledged. */
+export function redeliveryAfter(moment: QueueMoment, member: Member) {
+  const crash = crashOf(moment, member);
+  if (!crash || moment.state.config.mode !== 'queue') return undefined;
+  // Stopping at the crash keeps this from scanning the whole log in every frame.
+  const event = moment.last!('mq.delivered', ({ seq, data }) => seq < crash.seq || Number(data['attempt']) > 1);
+  return event && event.seq > crash.seq ? { message: String(event.data['id']), heir: event.node! } : undefined;
+}

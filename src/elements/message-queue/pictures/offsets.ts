@@ -1,0 +1,58 @@
+/** One log, each consumer's bookmark in it, and what the consumer has made of the records. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { above, bookmarkTop, drawBookmarks, nameBookmarks, SLANTED } from '../drawing/bookmarks.ts';
+import type { Bookmark, Lettering } from '../drawing/bookmarks.ts';
+import { drawCauses } from '../drawing/causes.ts';
+import { drawLagBracket } from '../drawing/lag.ts';
+import { drawOffline } from '../drawing/lane-frame.ts';
+import { block, BODIES, drawBacklog, drawRecords, logOf } from '../drawing/lane.ts';
+import type { Layout } from '../drawing/layout.ts';
+import { sceneOf } from '../drawing/layout.ts';
+import { fitsLog, logLayout } from '../drawing/log-layout.ts';
+import { drawNodes } from '../drawing/nodes.ts';
+import type { Captions } from '../drawing/nodes.ts';
+import { drawOutcomes } from '../drawing/outcomes.ts';
+import { drawTraffic } from '../drawing/packets.ts';
+import { drawResults } from '../drawing/results.ts';
+import { drawSlanted } from '../drawing/slant.ts';
+import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
+
+const letteringOf =
+  ({ tall, text }: QueueMoment, layout: Layout, marks: readonly Bookmark[]): Lettering =>
+  (mark) => {
+    const { lane, x, place, index } = mark;
+    // To the right of it, another bookmark or the pile of later records would be in the name's way.
+    const isAbove = lane.later > 0 || marks.some((other) => (other.place - place || other.index - index) > 0);
+    const beside = { ...bookmarkTop(layout, lane, x + 0.2), y: 0.95 * layout.size };
+    return {
+      ...(isAbove ? above(layout)(mark) : { at: beside }),
+      // Near the end of a phone's lane, the whole name would go to the left, across the bookmark's jump.
+      ...(tall && marks.length === 1 && place > 3 && { text: text('message-queue.bookmark'), small: false }),
+    };
+  };
+
+export function drawLog(moment: QueueMoment, slanted: PictureBuilder, captions: Captions = ['broker', 'group']): void {
+  const layout = logLayout(moment);
+  const lane = logOf(moment, layout);
+  drawSlanted(slanted, (picture) => {
+    const scene = sceneOf(moment, layout, picture);
+    drawOffline(scene, lane);
+    drawRecords(scene, lane, { ...BODIES, committed: block });
+    const bookmarks = drawBookmarks(scene, lane, SLANTED);
+    drawLagBracket(scene, bookmarks);
+    nameBookmarks(scene, bookmarks, letteringOf(moment, layout, bookmarks));
+    const results = lane.isRead ? drawResults(scene, lane) : [];
+    if (lane.isRead) drawBacklog(scene, lane);
+    const hasCause = drawCauses(scene, lane);
+    drawNodes(scene, captions);
+    drawTraffic(scene);
+    if (!hasCause) drawOutcomes(scene, results);
+  });
+}
+
+export const offsets = {
+  draw: drawLog,
+  omits: ['dead-letters', 'groups', 'replicas'],
+  isCropped: true,
+  limit: { fits: fitsLog, text: 'message-queue.limit.log', otherwise: 'transaction' },
+} satisfies QueuePicture;

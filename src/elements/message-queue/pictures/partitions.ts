@@ -1,0 +1,46 @@
+/** A lane for each partition, the consumer that reads it, and how far behind that is. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { canName, countHiddenLag, drawBookmarks, nameBookmarks } from '../drawing/bookmarks.ts';
+import type { Bookmark } from '../drawing/bookmarks.ts';
+import { drawLagCount, drawLagLines } from '../drawing/lag.ts';
+import { drawFrame } from '../drawing/lane-frame.ts';
+import { drawRecords, lanesOf } from '../drawing/lane.ts';
+import { spacedLayout } from '../drawing/lanes-layout.ts';
+import type { Scene } from '../drawing/layout.ts';
+import { sceneOf } from '../drawing/layout.ts';
+import { drawClaims } from '../drawing/links.ts';
+import { drawNodes } from '../drawing/nodes.ts';
+import { drawOutcomes } from '../drawing/outcomes.ts';
+import { drawTraffic } from '../drawing/packets.ts';
+import { drawLaneWatermark } from '../drawing/replicas.ts';
+import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
+import { emptyPictures } from './empty.ts';
+
+function drawLag(scene: Scene, marks: readonly Bookmark[]): void {
+  const [only, other] = marks;
+  if (scene.tall && only && !other && only.place >= 0) drawLagCount(scene, only);
+  else drawLagLines(scene, marks);
+  countHiddenLag(scene, marks);
+}
+
+export function drawPartitions(moment: QueueMoment, picture: PictureBuilder): Scene {
+  const layout = spacedLayout(moment);
+  const scene = sceneOf(moment, layout, picture);
+  drawClaims(scene);
+  for (const lane of lanesOf(moment, layout)) {
+    drawFrame(scene, lane, lane.tiles.length);
+    drawRecords(scene, lane);
+    const bookmarks = drawBookmarks(scene, lane);
+    (canName(layout, lane) ? nameBookmarks : drawLag)(scene, bookmarks);
+    drawLaneWatermark(scene, lane);
+  }
+  drawNodes(scene);
+  drawTraffic(scene);
+  return scene;
+}
+
+export const partitions: QueuePicture = {
+  ...emptyPictures.partitions,
+  limit: { ...emptyPictures.partitions.limit, otherwise: 'lag' },
+  draw: (moment, picture) => drawOutcomes(drawPartitions(moment, picture)),
+};

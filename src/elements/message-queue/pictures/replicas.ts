@@ -1,0 +1,55 @@
+/** Each broker's copy of one partition, and the high watermark across them. */
+import { canName, countHiddenLag, drawBookmarks, nameBookmarks } from '../drawing/bookmarks.ts';
+import { drawDeck, drawOffline } from '../drawing/lane-frame.ts';
+import { drawRecords, lanesOf } from '../drawing/lane.ts';
+import type { Lane } from '../drawing/lane.ts';
+import { spacedLayout } from '../drawing/lanes-layout.ts';
+import { hasOneLog, sceneOf } from '../drawing/layout.ts';
+import { drawClaims } from '../drawing/links.ts';
+import { drawNodes } from '../drawing/nodes.ts';
+import { drawOutcomes } from '../drawing/outcomes.ts';
+import { drawTraffic } from '../drawing/packets.ts';
+import { drawStanding, drawWatermark, watermarkName } from '../drawing/replicas.ts';
+import type { QueuePicture } from '../message-queue.types.ts';
+import { PRODUCERS } from './empty.ts';
+
+/** Shows what is committed, and not what a follower has heard about it. */
+const committedUpTo = (highWatermark: number, lane: Lane): Lane => ({
+  ...lane,
+  tiles: lane.tiles.map((tile) =>
+    tile.state === 'uncommitted' && !tile.diverged && tile.offset < highWatermark
+      ? { ...tile, state: 'committed' }
+      : tile,
+  ),
+});
+
+export const replicas: QueuePicture = {
+  draw(moment, picture) {
+    const layout = spacedLayout(moment);
+    const scene = sceneOf(moment, layout, picture);
+    const lanes = lanesOf(moment, layout);
+    const committed = lanes.find(({ isRead }) => isRead)?.highWatermark ?? 0;
+    const behind = (count: number, status: string) =>
+      status === 'in-sync' ? undefined : moment.text('message-queue.lag-count', { count });
+    drawClaims(scene);
+    for (const lane of lanes) {
+      drawDeck(scene, lane);
+      drawOffline(scene, lane);
+      drawRecords(scene, committedUpTo(committed, lane));
+      const bookmarks = drawBookmarks(scene, lane);
+      (canName(layout, lane) ? nameBookmarks : countHiddenLag)(scene, bookmarks);
+      // The high watermark crosses the middle.
+      drawStanding(scene, lane, { x: layout.tilesX + 1, y: moment.tall ? 0.1 : -0.2, behind });
+      const top = lane.isRead && drawWatermark(scene, lane, { height: 1, width: 0.11 });
+      if (top) picture.label({ ...watermarkName(moment, lane, top), priority: 'note' });
+    }
+    // Under a broker, its name would lie on the link to the next.
+    if (layout.rows.length === 1) drawNodes(scene);
+    else drawNodes({ ...scene, layout: { ...layout, brokerName: { nameSide: 'left' } } }, ['producer', 'group']);
+    drawTraffic(scene);
+    drawOutcomes(scene);
+  },
+  omits: ['dead-letters', 'groups', 'results', 'cause', ...PRODUCERS],
+  isCropped: true,
+  limit: { fits: hasOneLog, text: 'message-queue.limit.replicas' },
+};

@@ -1,0 +1,18 @@
+/** Which consumer has crashed, and which one reads its partition now. */
+import { drawHandover } from '../drawing/handover.ts';
+import { drawOutcomes } from '../drawing/outcomes.ts';
+import type { QueuePicture } from '../message-queue.types.ts';
+import { drawPartitions, partitions } from './partitions.ts';
+
+export const takeover: QueuePicture = {
+  ...partitions,
+  omits: partitions.omits!.filter((name) => name !== 'cause'),
+  draw(moment, picture) {
+    const scene = drawPartitions(moment, picture);
+    // Many lanes fill the stage, and would leave the callout no room above them.
+    if (scene.layout.rows.length > 3) picture.plate({ ...scene.layout.plate, headroom: 3 });
+    const hasHandover = drawHandover(scene);
+    if (!hasHandover) drawOutcomes(scene);
+    return hasHandover;
+  },
+};

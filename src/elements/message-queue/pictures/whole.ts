@@ -1,0 +1,58 @@
+/** Every part of the system, as a queue, a lone log, lanes, or bands of many partitions. */
+import { bandsLayout, drawBands } from '../drawing/bands.ts';
+import { above, countHiddenLag, drawBookmarks } from '../drawing/bookmarks.ts';
+import { drawLagLines } from '../drawing/lag.ts';
+import { drawDirection, drawFrame } from '../drawing/lane-frame.ts';
+import { drawRecords, lanesOf } from '../drawing/lane.ts';
+import { lanesLayout } from '../drawing/lanes-layout.ts';
+import { MOST_LANES, sceneOf } from '../drawing/layout.ts';
+import type { Scene } from '../drawing/layout.ts';
+import { drawClaims } from '../drawing/links.ts';
+import { fitsLog } from '../drawing/log-layout.ts';
+import { drawNodes } from '../drawing/nodes.ts';
+import { drawFreshOutcomes } from '../drawing/outcomes.ts';
+import { drawTraffic } from '../drawing/packets.ts';
+import { drawQueue, queueLayout } from '../drawing/queue.ts';
+import { drawLaneWatermark, drawStanding } from '../drawing/replicas.ts';
+import { drawTransaction, fitsTransaction } from '../drawing/transaction.ts';
+import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
+import { wholeCaptions } from './empty.ts';
+import { drawLog } from './offsets.ts';
+
+function drawLanes(scene: Scene): void {
+  const { text, layout } = scene;
+  const behind = (count: number): string => text('message-queue.behind', { count });
+  const hasTransaction = fitsTransaction(scene);
+  drawClaims(scene);
+  const lanes = lanesOf(scene, layout);
+  for (const lane of lanes) {
+    drawFrame(scene, lane, lane.tiles.length);
+    drawRecords(scene, lane);
+    const bookmarks = drawBookmarks(scene, lane);
+    drawLagLines(scene, bookmarks);
+    countHiddenLag(scene, bookmarks, hasTransaction ? above(layout) : undefined);
+    if (lane.replica === null) drawLaneWatermark(scene, lane);
+    else drawStanding(scene, lane, { x: (layout.tilesX + layout.endX) / 2, y: -0.1, behind });
+  }
+  if (hasTransaction) drawTransaction(scene, lanes);
+}
+
+function middleOf(moment: QueueMoment) {
+  const { mode, partitions } = moment.state.config;
+  if (mode === 'queue') return { layout: queueLayout(moment), drawMiddle: drawQueue };
+  if (partitions > MOST_LANES) return { layout: bandsLayout(moment), drawMiddle: drawBands };
+  return { layout: lanesLayout(moment), drawMiddle: drawLanes };
+}
+
+export const whole: QueuePicture = {
+  draw(moment, picture) {
+    if (fitsLog(moment)) return drawLog(moment, picture, wholeCaptions(moment));
+    const { layout, drawMiddle } = middleOf(moment);
+    const scene = sceneOf(moment, layout, picture);
+    drawMiddle(scene);
+    drawNodes(scene, wholeCaptions(moment));
+    if (!moment.tall && layout.rows.length > 0) drawDirection(scene);
+    drawTraffic(scene);
+    drawFreshOutcomes(scene);
+  },
+};

@@ -1,0 +1,41 @@
+/** What a client has heard about its last write. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { Answer } from '../../../story/concept.ts';
+import { keyName } from '../../../story/text/node-names.ts';
+import type { PartitionMoment } from '../network-partition.types.ts';
+import { placeOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+
+export function clientAnswer({ state, text, name, last }: PartitionMoment, node: string): Answer[] {
+  const event = last?.('partition.write', ({ peer }) => peer === node);
+  if (!event || state.clients.get(node)!.outstanding.size > 0) return [];
+  // The client may have timed out while the reply is still on its way.
+  if ([...state.network.inFlight.values()].some(({ message }) => message.to === node)) return [];
+  // A partition soon pushes the reply out of the network's short list of lost messages.
+  const isLost =
+    state.network.lost.some(({ message, sentUs }) => message.to === node && sentUs >= event.timeUs) ||
+    (last?.('partition.vanished', ({ peer }) => peer === node)?.seq ?? -1) > event.seq;
+  if (isLost) return [{ node, text: text('follow.no-answer'), outcome: 'fail' }];
+  // If the list no longer reaches back to the write, only a client that never timed out is sure to have its reply.
+  if ((state.network.lost[0]?.lostUs ?? 0) > event.timeUs && state.stats.sides.get(node)!.unanswered > 0) return [];
+  const { key, value, accepted, reason } = event.data;
+  const entry = `${keyName(name, String(key))}=${String(value)}`;
+  // A write to a set changes one element, and does not replace the value.
+  const isSet = state.config.resolve === 'crdt' && state.config.crdt === 'or-set';
+  const saved = text(`network-partition.follow.${isSet ? 'changed' : 'saved'}`, { entry, value: String(value) });
+  if (accepted) return [{ node, text: saved, brief: text('follow.ok'), outcome: 'ok' }];
+  const brief = text('follow.refused-short');
+  const hasNoPrimary = reason === 'no-primary' || reason === 'no-quorum';
+  const why = text('follow.refused', { reason: text('network-partition.follow.no-primary') });
+  return [{ node, text: hasNoPrimary ? why : brief, brief, outcome: 'fail' }];
+}
+
+/** A sign beside each client whose last write was refused. */
+export function drawRefusals(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
+  const sign = { body: 'no-entry', role: 'fail', size: 1.35, shadow: false } as const;
+  for (const node of moment.state.clients.keys()) {
+    const { x, z } = placeOf(layout, node);
+    if (clientAnswer(moment, node).some(({ brief }) => brief === moment.text('follow.refused-short')))
+      picture.prop({ id: `${node}/refused`, node, ...sign, x: x + 0.42 * Math.sign(x), y: 1.5, z });
+  }
+}

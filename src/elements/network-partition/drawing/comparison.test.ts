@@ -1,0 +1,157 @@
+import { assert } from '../../../../test/assert.ts';
+import { momentOf } from '../../../story/moment.ts';
+import { pictureOf } from '../../../story/picture/picture-of.ts';
+import { specsOf } from '../../../story/settings/specs.ts';
+import { startRun } from '../../../story/story.ts';
+import type { Story } from '../../../story/story.ts';
+import { nodeNames } from '../../../story/text/node-names.ts';
+import { addDefaults, translator } from '../../../story/text/strings.ts';
+import { concept } from '../network-partition.concept.ts';
+
+/** Each side writes once during a partition from 2 s to 9 s. Its node accepts the write 200 ms later. */
+function conflict(settings: object, times = [4000, 6000], more: readonly object[] = []) {
+  addDefaults('en', concept.strings);
+  const text = translator('en');
+  const actions = times.map((timeMs, side) => ({
+    timeMs,
+    action: 'write',
+    target: `side-${side + 1}`,
+    args: { key: 'x', value: 'ab'[side]! },
+  }));
+  const all = {
+    nodes: 2,
+    writeRate: 0,
+    partitionAt: 2000,
+    healAt: 9000,
+    resolve: 'lww',
+    picture: 'last-write-wins',
+    ...settings,
+  };
+  const recipe = { settings: all, seed: '1', scenario: 'none', actions: [...actions, ...more] };
+  const story = { concept, specs: specsOf(concept), recipe, text, nameOf: nodeNames(concept, text, '') };
+  const run = startRun(story as unknown as Story);
+  return (timeMs = 12_000, stepUs?: number) => {
+    run.seek(timeMs);
+    const { labels, solids, nodes } = pictureOf((story as unknown as Story).concept, {
+      ...momentOf(story as never, run),
+      ...(stepUs && { stepUs }),
+    });
+    const textOf = (id: string) => solids.find((solid) => solid.id === id)?.text;
+    return {
+      callouts: labels.filter(({ strong, ground }) => strong && ground === 'pill').map((label) => label.text),
+      isCompared: labels.some(({ id }) => id === 'cause'),
+      kept: [0, 1].filter((at) => solids.some(({ id, role }) => id === `write-${at}/board` && role === 'client')),
+      values: [0, 1].map((at) => textOf(`write-${at}/board`)),
+      stamps: [0, 1].map((at) => textOf(`write-${at}/stamp`)),
+      counts: solids.filter(({ id }) => id.startsWith('counts/')).map((solid) => solid.text),
+      votes: [0, 1].map((side) =>
+        [
+          solids.filter(({ id, body }) => id.startsWith(`votes-${side}/`) && body === 'tick').length,
+          labels.find(({ id }) => id === `votes-${side}/count`)?.text,
+        ].join(': '),
+      ),
+      order: nodes
+        .filter(({ role }) => role === 'client')
+        .sort((a, b) => a.x - b.x)
+        .map(({ id }) => id),
+    };
+  };
+}
+
+describe('The comparison of two conflicting writes', () => {
+  it('keeps the higher stamp, and blames a clock only if the older write wins, for either order and any skews', () => {
+    const skews = [-7, -1, 0, 3, 20];
+    for (const times of [
+      [4000, 6000],
+      [6000, 4000],
+    ])
+      for (const clockSkew of skews.flatMap((a) => skews.map((b) => [a, b]))) {
+        const seen = conflict({ clockSkew: clockSkew.map((each) => `${each}s`).join(' ') }, times)();
+        const sides = times[0]! < times[1]! ? [0, 1] : [1, 0];
+        const [first, second] = sides.map((side) => times[side]! / 1000 + clockSkew[side]!) as [number, number];
+        const where = `${times} with ${clockSkew}`;
+        assert.equal(seen.isCompared, first !== second, where);
+        if (first === second) continue;
+        assert.deepEqual(
+          seen.order,
+          sides.map((side) => `c${side + 1}`),
+          where,
+        );
+        assert.deepEqual(
+          seen.values,
+          sides.map((side) => 'ab'[side]),
+          where,
+        );
+        assert.deepEqual(seen.kept, [first > second ? 0 : 1], where);
+        const secondsOf = (stamp = ''): number => stamp.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+        assert.deepEqual(
+          seen.stamps.map(secondsOf),
+          [first, second].map((each) => 9 * 3600 + each),
+          where,
+        );
+        assert.equal(seen.callouts.length, 1, where);
+        const [, node, seconds, way] =
+          /^c(\d)’s server clock was (\d+) seconds? (fast|slow)$/.exec(seen.callouts[0]!) ?? [];
+        if (first < second) assert.equal(seen.callouts[0], 'The later timestamp wins', where);
+        else assert.equal(clockSkew[Number(node) - 1], way === 'fast' ? Number(seconds) : -Number(seconds), where);
+        if (first > second) assert.equal(way, sides[0] === Number(node) - 1 ? 'fast' : 'slow', where);
+      }
+  });
+
+  it('shows the vector clocks of siblings', () => {
+    const { kept, counts, callouts } = conflict({ resolve: 'siblings', picture: 'siblings' })();
+    assert.deepEqual(kept, [0, 1]);
+    assert.deepEqual(counts, ['n1: 1', 'n2: 0', 'n1: 0', 'n2: 1']);
+    assert.deepEqual(callouts, ['Neither write saw the other']);
+  });
+
+  it('appears once the nodes agree, and gives way to a later write, crash or cut', () => {
+    assert.equal(conflict({})(9100).isCompared, false);
+    for (const later of [{ action: 'write', target: 'side-1' }, { action: 'crash', target: 'n1' }, { action: 'cut' }]) {
+      const at = conflict({}, undefined, [{ timeMs: 13_000, ...later }]);
+      assert.deepEqual(
+        [12_000, 13_050, 15_000].map((ms) => at(ms).isCompared),
+        [true, false, false],
+        later.action,
+      );
+    }
+  });
+
+  it('leaves the answers in place until it appears', () => {
+    const at = conflict({});
+    for (let ms = 9000; ms <= 11_000; ms += 50) assert.ok(at(ms).callouts.length > 0, `${ms} ms`);
+  });
+
+  it('has the only callout, in a reading step that starts after the writes', () => {
+    assert.deepEqual(conflict({})(12_000, 8_000_000).callouts, ['The later timestamp wins']);
+  });
+
+  it('needs follow where no picture is named, and can be hidden there', () => {
+    const isCompared = (settings: object) => conflict({ picture: 'auto', follow: true, ...settings })().isCompared;
+    assert.equal(isCompared({}), true);
+    for (const settings of [{ follow: false }, { hide: 'stamps' }, { hide: 'clocks', resolve: 'siblings' }])
+      assert.equal(isCompared(settings), false, JSON.stringify(settings));
+  });
+
+  it('stays when its stamps are hidden from a named picture', () => {
+    const { values, stamps } = conflict({ hide: 'stamps' })();
+    assert.deepEqual([...values, ...stamps], ['a', 'b', undefined, undefined]);
+  });
+});
+
+describe('The votes of a partition’s sides', () => {
+  const three = { nodes: 3, partition: '1|2', policy: 'quorum', picture: 'majority' };
+  const none = ['0: ', '0: '];
+
+  it('count the running nodes, while the partition lasts', () => {
+    const at = conflict(three, [], [{ timeMs: 5000, action: 'crash', target: 'n3' }]);
+    assert.deepEqual(
+      [1000, 4000, 6000, 10_000].map((ms) => at(ms).votes),
+      [none, ['1: 1 of 3 votes', '2: 2 of 3 votes'], ['1: 1 of 3 votes', '1: 1 of 3 votes'], none],
+    );
+  });
+
+  it('are left out where a primary needs none', () => {
+    assert.deepEqual(conflict({ ...three, policy: 'dual-primary' }, [])(4000).votes, none);
+  });
+});

@@ -1,0 +1,71 @@
+/** The ground with its chasms or seams, and the words on it. */
+import type { PartitionState } from '../../../models/network-partition/state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { PartitionMoment } from '../network-partition.types.ts';
+import { binOf } from './cards.ts';
+import type { Layout } from './layout.ts';
+
+/** Whether there is a partition, a flapping one or any cut link. */
+export const isParted = ({ wall, flapping, links }: PartitionState): boolean =>
+  wall !== null || flapping !== null || links.size > 0;
+
+/** Whether the network was partitioned earlier, which leaves a seam. */
+const wasPartitioned = ({ state: { config, flapping, stats }, nowUs }: PartitionMoment): boolean =>
+  flapping !== null ||
+  stats.vanished > 0 ||
+  (config.partition.length > 1 && nowUs > (config.partitionAtUs ?? Infinity));
+
+export function drawGround(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
+  const { wall } = moment.state;
+  picture.plate(layout.plate);
+  picture.island({ id: 'land', outline: layout.outline });
+  if (wall || wasPartitioned(moment))
+    layout.cracks.forEach((points, at) => {
+      picture.wall({ id: `crack-${at}`, points, gap: layout.gap, state: wall ? 'open' : 'healed' });
+    });
+  // A bin stands on the seam, and the word would seem to name it.
+  if (layout.seam && !isParted(moment.state) && wasPartitioned(moment) && !binOf(moment, layout))
+    picture.label({
+      id: 'healed',
+      at: { ...layout.seam, y: 0 },
+      text: moment.text('network-partition.seam'),
+      role: 'text',
+      priority: 'hint',
+      side: 'right',
+      ground: 'plain',
+    });
+}
+
+export function drawChasmName({ state, text }: PartitionMoment, { cracks }: Layout, picture: PictureBuilder): void {
+  if (!state.wall || state.stats.vanished === 0) return;
+  picture.label({
+    id: 'dropped',
+    at: { ...cracks[0]![0]!, y: 1.3 },
+    text: text('network-partition.messages-dropped'),
+    role: 'fail',
+    priority: 'detail',
+    side: 'above',
+    ground: 'rim',
+  });
+}
+
+/** `A`, `B`, … */
+export const sideName = (side: number): string => 'ABCDEFGHI'[side] ?? String(side + 1);
+
+export function drawSideNames(moment: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
+  const { yards, front, isFacing, plate } = layout;
+  if (!shows(moment, 'sides')) return;
+  yards.forEach(({ x }, at) => {
+    const beside = isFacing ? Math.sign(x) * (plate.width / 2 - 1.3) : 1.3 * x;
+    picture.label({
+      id: `side-${at}`,
+      at: yards.length > 2 ? { x, y: -1, z: front } : { x: beside, y: 0, z: front - 0.9 },
+      text: moment.text('network-partition.side', { side: sideName(at) }),
+      role: 'muted',
+      priority: 'hint',
+      side: 'centre',
+      ground: 'plain',
+    });
+  });
+}

@@ -1,0 +1,72 @@
+/** The links between nodes, and from each client to its node. */
+import { isCut } from '../../../models/kernel/network-state.ts';
+import type { PartitionNode, PartitionState } from '../../../models/network-partition/state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { PartitionMoment } from '../network-partition.types.ts';
+import { placeOf, sidesNow } from './layout.ts';
+import type { Layout } from './layout.ts';
+
+/** The node pairs to link: each node with its side's primary, and with the opposite node on the next side. */
+export function pairsOf(state: PartitionState): readonly (readonly [string, string])[] {
+  const sides = sidesNow(state);
+  const within = sides.flatMap((side) => {
+    const hub = side.find((id) => state.nodes.get(id)?.volatile.role === 'primary') ?? side[0] ?? '';
+    return side.filter((id) => id !== hub).map((id): readonly [string, string] => [hub, id]);
+  });
+  const across = sides.slice(1).flatMap((side, at) => {
+    const before = sides[at] ?? [];
+    return Array.from({ length: Math.max(side.length, before.length) }, (_, order): readonly [string, string] => [
+      before[Math.min(order, before.length - 1)] ?? '',
+      side[Math.min(order, side.length - 1)] ?? '',
+    ]);
+  });
+  return [...within, ...across];
+}
+
+function isBehindOther({ places }: Layout, from: string, to: string): boolean {
+  const [a, b] = [places.get(from)!.x, places.get(to)!.x];
+  return [...places].some(([id, { x }]) => id.startsWith('n') && (x - a) * (x - b) < 0);
+}
+
+export const isSevered = ({ network }: PartitionState, a: string, b: string): boolean =>
+  isCut(network, a, b) || isCut(network, b, a);
+
+const isLedBy = (one: PartitionNode, other: PartitionNode): boolean =>
+  other.volatile.role === 'primary' && one.volatile.primary === other.id;
+
+export function drawLinks({ state }: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
+  for (const [from, to] of pairsOf(state)) {
+    const [a, b] = [state.nodes.get(from), state.nodes.get(to)];
+    if (!a || !b) continue;
+    // Across a chasm, a second link would run behind the nearer node of a row.
+    if (state.wall && !layout.isFacing && state.nodes.size === 3 && isBehindOther(layout, from, to)) continue;
+    const severed = isSevered(state, from, to);
+    const blocked = !a.up || !b.up || severed;
+    const live = !blocked && (isLedBy(a, b) || isLedBy(b, a));
+    picture.link({
+      id: `${from}-${to}`,
+      from: placeOf(layout, from),
+      to: placeOf(layout, to),
+      state: blocked ? 'blocked' : 'live',
+      role: severed ? 'fail' : live ? 'primary' : 'link',
+      weight: severed || live ? 1.6 : 1,
+      trim: 0.6 * layout.scale,
+    });
+  }
+}
+
+export function drawClientLinks({ state }: PartitionMoment, layout: Layout, picture: PictureBuilder): void {
+  for (const { id, target, outstanding } of state.clients.values()) {
+    if (!state.nodes.has(target)) continue;
+    const blocked = isSevered(state, id, target);
+    picture.link({
+      id: `${id}-${target}`,
+      from: placeOf(layout, id),
+      to: placeOf(layout, target),
+      state: blocked ? 'blocked' : 'live',
+      role: blocked ? 'fail' : 'client',
+      weight: outstanding.size > 0 ? 1.8 : 1.1,
+      trim: 0.5 * layout.scale,
+    });
+  }
+}

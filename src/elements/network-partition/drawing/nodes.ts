@@ -1,0 +1,91 @@
+/** The nodes with their cards, and the clients. */
+import type { PartitionNode } from '../../../models/network-partition/state.ts';
+import { nodeView } from '../../../models/network-partition/views.ts';
+import type { NodeMark, PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import { keyName } from '../../../story/text/node-names.ts';
+import type { Id, PartitionMoment } from '../network-partition.types.ts';
+import { drawCards } from './cards.ts';
+import { placeOf } from './layout.ts';
+import type { Layout } from './layout.ts';
+import { keyShown, stripOf } from './tiles.ts';
+import type { Wording } from './wording.contract.ts';
+
+export const roleIdOf = (role: ReturnType<typeof roleOf>): Id =>
+  role === 'acting-primary' ? 'role.primary' : `role.${role}`;
+
+export function roleOf({ up, frozen, volatile }: PartitionNode): 'crashed' | 'frozen' | 'acting-primary' | 'replica' {
+  if (!up) return 'crashed';
+  if (frozen) return 'frozen';
+  return volatile.role === 'primary' ? 'acting-primary' : 'replica';
+}
+
+/** A fenced node was powered off on purpose, so it is not crossed out. */
+export const isFenced = ({ fencedBy, up }: PartitionNode): boolean => fencedBy !== null && !up;
+
+/** A node, without the caption that a picture's wording gives it. */
+export function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode): NodeMark {
+  const { state, name, text, selected } = moment;
+  const { id, fencedBy, volatile, durable } = node;
+  const role = isFenced(node) ? 'down' : roleOf(node);
+  const isCandidate = volatile.role === 'candidate' && role === 'replica';
+  const epoch = text(state.config.policy === 'fencing-token' ? 'network-partition.token' : 'network-partition.epoch', {
+    epoch: volatile.epoch,
+  });
+  const nameSide = layout.nameSides.get(id);
+  return {
+    id,
+    role,
+    ...placeOf(layout, id),
+    inlay: name(id),
+    body: isFenced(node) || volatile.role === 'primary' ? 'drums' : 'copy-drums',
+    caption: '',
+    ...(nameSide && { nameSide }),
+    word: text(
+      fencedBy !== null ? 'network-partition.fenced' : isCandidate ? 'role.candidate' : roleIdOf(roleOf(node)),
+    ),
+    ...(role === 'acting-primary' && shows(moment, 'epochs') && { badge: epoch }),
+    spoken: text('network-partition.spoken', { keys: durable.store.keys.size, suspects: volatile.suspects.size }),
+    scale: layout.scale,
+    ...(selected === id && { selected: true }),
+  };
+}
+
+export const clientMarks = ({ state, text, name, selected }: PartitionMoment, layout: Layout): NodeMark[] =>
+  [...state.clients.values()].map(({ id, outstanding }) => ({
+    id,
+    role: 'client',
+    ...placeOf(layout, id),
+    inlay: name(id),
+    caption: '',
+    spoken: text('network-partition.spoken-client', { count: outstanding.size }),
+    scale: layout.scale * 0.92,
+    ...(selected === id && { selected: true }),
+  }));
+
+export function drawNodes(moment: PartitionMoment, layout: Layout, wording: Wording, picture: PictureBuilder): void {
+  const { state, nowUs, text, name } = moment;
+  const key = keyShown(state);
+  for (const node of state.nodes.values()) {
+    const at = placeOf(layout, node.id);
+    const strip =
+      key === null || !node.up ? null : stripOf(state, node, key, wording.onCards(keyName(name, key), moment));
+    const mark = nodeMark(moment, layout, node);
+    picture.node({ ...mark, needsCaption: true, ...wording.beside(moment, { node, mark, strip }, layout) });
+    if (!strip?.versions[0]) continue;
+    drawCards(picture, node.id, at, strip, layout.scale);
+    const { leaseLeft } = nodeView(state, node, nowUs);
+    if (leaseLeft !== null && leaseLeft < 0)
+      picture.label({
+        id: `${node.id}/lease`,
+        node: node.id,
+        at: { x: at.x, y: 0, z: at.z - 0.9 },
+        text: text('network-partition.lease-over'),
+        role: 'fail',
+        priority: 'detail',
+        side: 'above',
+        ground: 'pill',
+      });
+  }
+  for (const client of clientMarks(moment, layout)) picture.node(client);
+}

@@ -1,0 +1,86 @@
+/** The two writes of a settled conflict. */
+import type { ModelEvent } from '../../../models/kernel/model.ts';
+import { primariesOf } from '../../../models/network-partition/state.ts';
+import { versionsOf } from '../../../models/network-partition/stored.ts';
+import { latest } from '../../../story/picture/answers.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import type { PartitionMoment } from '../network-partition.types.ts';
+
+/** A version as the event `partition.conflict` describes it. The timestamp is in ms. */
+type Described = Readonly<{ id: string; value: string; clock: string; timestamp: number; node: string }>;
+
+export interface Rival extends Described {
+  readonly client: string;
+  /** When its node accepted it, in true time. */
+  readonly acceptedMs: number;
+  readonly isKept: boolean;
+}
+
+/** In the order in which they were accepted. */
+export type Rivals = readonly [first: Rival, second: Rival];
+
+/** Whether the settings lead to conflicts between two writes that stay the latest long enough to compare them. */
+export const canCompare = ({ state: { nodes, config } }: PartitionMoment, resolve: 'lww' | 'siblings'): boolean =>
+  nodes.size === 2 && config.writeRate === 0 && config.policy === 'dual-primary' && config.resolve === resolve;
+
+/** The comparison replaces the network, so it waits until two nodes agree and nothing else is going on. */
+function isCalm({ state }: PartitionMoment): boolean {
+  const { nodes, clients, wall, flapping, links } = state;
+  return (
+    !wall &&
+    !flapping &&
+    links.size === 0 &&
+    primariesOf(state).length === 1 &&
+    [...nodes.values()].every(({ up, frozen }) => up && !frozen) &&
+    [...clients.values()].every(({ outstanding }) => outstanding.size === 0)
+  );
+}
+
+/** The latest conflict, if it is to be compared and no write has followed it. */
+function conflictOf(moment: PartitionMoment): ModelEvent | undefined {
+  if (!includes(moment, 'stamps') || !isCalm(moment)) return undefined;
+  const event = latest(moment, ['partition.conflict', 'partition.write']);
+  if (event?.type !== 'partition.conflict') return undefined;
+  const [first, second, third] = event.data['versions'] as readonly Described[];
+  return !third && first?.timestamp !== second?.timestamp ? event : undefined;
+}
+
+/** The conflict's key and versions, once both nodes hold its outcome. */
+function settledOf(moment: PartitionMoment) {
+  const { state } = moment;
+  const conflict = conflictOf(moment);
+  if (!conflict) return undefined;
+  const key = String(conflict.data['key']);
+  const [held = [], other = []] = [...state.nodes.values()].map(({ durable }) =>
+    versionsOf(durable.store.keys.get(key)).map(({ id }) => id),
+  );
+  const versions = (conflict.data['versions'] as readonly Described[]).map((version) => ({
+    ...version,
+    isKept: held.includes(version.id),
+  }));
+  const kept = versions.filter(({ isKept }) => isKept).length;
+  const agree = held.length === other.length && held.every((id) => other.includes(id));
+  const isSettled = agree && held.length === kept && kept === (state.config.resolve === 'lww' ? 1 : 2);
+  return isSettled ? { key, versions } : undefined;
+}
+
+export function rivalsOf(moment: PartitionMoment): Rivals | undefined {
+  const { key, versions = [] } = settledOf(moment) ?? {};
+  const rivals = versions.flatMap((version): Rival[] => {
+    const write = moment.last!('partition.write', ({ data }) => data['key'] === key && data['clock'] === version.clock);
+    return write?.peer ? [{ ...version, client: write.peer, acceptedMs: write.timeUs / 1000 }] : [];
+  });
+  const [first, second] = rivals.sort((a, b) => a.acceptedMs - b.acceptedMs);
+  if (!first || !second) return undefined;
+  // With a tie there is no order to show.
+  return (['client', 'acceptedMs'] as const).every((part) => first[part] !== second[part])
+    ? [first, second]
+    : undefined;
+}
+
+/** How far ahead its node's clock was, in ms. */
+export const errorOf = ({ timestamp, acceptedMs }: Rival): number => timestamp - acceptedMs;
+
+/** The write whose stamp explains the outcome: the winner or, if the older write won, the one with the worse clock. */
+export const causeOf = ([first, second]: Rivals): Rival =>
+  first.isKept && Math.abs(errorOf(first)) >= Math.abs(errorOf(second)) ? first : second;

@@ -1,0 +1,72 @@
+/** The ways in which pictures caption a node. */
+import { shows } from '../../../story/picture/layers.ts';
+import { keyName, withNames } from '../../../story/text/node-names.ts';
+import type { PartitionMoment } from '../network-partition.types.ts';
+import { lossAt } from './cards.ts';
+import { isUnsure } from './doubts.ts';
+import type { Layout } from './layout.ts';
+import { isFenced } from './nodes.ts';
+import type { Shown, Wording } from './wording.contract.ts';
+
+/** The node's role, unless its body says the same. */
+const unusualRole = ({ text }: PartitionMoment, { mark: { word = '' } }: Shown): string =>
+  word === text('role.replica') || word === text('role.primary') ? '' : word;
+
+/** The node's role, unless its side is too crowded for the usual ones. */
+const anyRole = (moment: PartitionMoment, shown: Shown, { isFacing }: Layout): string =>
+  isFacing || moment.state.nodes.size <= 2 ? shown.mark.word! : unusualRole(moment, shown);
+
+/** What a node's cards need explained: siblings, the value that a merge kept, or a vector clock. */
+function noteOf(moment: PartitionMoment, { node, strip }: Shown): string {
+  const { text, name } = moment;
+  const last = strip?.versions.at(-1);
+  if (strip?.siblings) return text('network-partition.siblings', { count: strip.versions.length });
+  const loss = lossAt(moment, node.id);
+  if (loss && last?.text === `${loss.key}=${loss.kept}`) return text('network-partition.kept', { value: loss.kept });
+  // A clock explains nothing while every node has the same version.
+  const hasClock = last && last.by !== 'ancestor' && node.volatile.role === 'primary' && shows(moment, 'clocks');
+  return hasClock && last.clock ? `[${withNames(last.clock, name)}]` : '';
+}
+
+function captionOf({ mark }: Shown, role: string, note: string): string {
+  if (!note || mark.role === 'frozen') return role;
+  return !role || mark.role === 'replica' ? note : `${role} · ${note}`;
+}
+
+/** Roles, and notes on the cards. */
+export const inFull: Wording = {
+  // On a phone, the cards of a large network are too small for it.
+  onCards: (key, { tall, state }) => (tall && state.nodes.size > 6 ? undefined : key),
+  beside: (moment, shown, layout) => ({
+    caption: captionOf(shown, anyRole(moment, shown, layout), noteOf(moment, shown)),
+  }),
+};
+
+/** Roles alone, for a whole network on a phone. */
+export const inBrief: Wording = {
+  onCards: () => undefined,
+  beside: (moment, shown, layout) => ({
+    ...(isFenced(shown.node) ? { badge: shown.mark.word! } : { caption: anyRole(moment, shown, layout) }),
+    needsCaption: !layout.isFacing || moment.state.nodes.size <= 4,
+  }),
+};
+
+/** Only what the bodies do not say. */
+export const inNotes: Wording = {
+  ...inFull,
+  beside: (moment, shown) => ({ caption: captionOf(shown, unusualRole(moment, shown), noteOf(moment, shown)) }),
+};
+
+/** As `inNotes`, with the name of a set, for which its cards have no room, and a replica's doubt. */
+export const inStory: Wording = {
+  ...inFull,
+  beside(moment, shown) {
+    const { resolve, crdt } = moment.state.config;
+    const isSet = resolve === 'crdt' && crdt === 'or-set';
+    const note = isSet && shown.strip ? keyName(moment.name, shown.strip.key) : noteOf(moment, shown);
+    return {
+      caption: captionOf(shown, unusualRole(moment, shown), note),
+      ...(isUnsure(moment, shown.node) && { carries: { body: 'card', text: '?', role: 'warn' } }),
+    };
+  },
+};

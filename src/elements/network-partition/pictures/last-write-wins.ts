@@ -1,0 +1,16 @@
+import { drawComparison } from '../drawing/comparison.ts';
+import { storyLayout } from '../drawing/layout.ts';
+import { canCompare, rivalsOf } from '../drawing/rivals.ts';
+import type { PartitionPicture } from '../drawing/layout.ts';
+import { splitBrain } from './split-brain.ts';
+
+/** A split brain until its conflict is settled, and then the two writes side by side, with their timestamps. */
+export const lastWriteWins: PartitionPicture = {
+  ...splitBrain,
+  omits: ['heartbeats', 'epochs', 'clocks', 'majority', 'sides'],
+  limit: { fits: (moment) => canCompare(moment, 'lww'), text: 'network-partition.limit.lww', otherwise: 'split-brain' },
+  draw(moment, picture) {
+    const rivals = rivalsOf(moment);
+    return rivals ? drawComparison(moment, storyLayout(moment), rivals, picture) : splitBrain.draw(moment, picture);
+  },
+};

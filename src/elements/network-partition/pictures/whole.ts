@@ -1,0 +1,18 @@
+import { drawChasmName, drawSideNames } from '../drawing/ground.ts';
+import { sidesLayout } from '../drawing/layout.ts';
+import { drawNetwork } from '../drawing/network.ts';
+import { inBrief, inFull } from '../drawing/wording.ts';
+import type { PartitionPicture } from '../drawing/layout.ts';
+
+/** Every node with its role, epoch and clock, and all the messages between them. */
+export const whole: PartitionPicture = {
+  omits: ['stamps', 'majority'],
+  draw(moment, picture) {
+    const layout = sidesLayout(moment);
+    drawNetwork(moment, layout, moment.tall ? inBrief : inFull, picture);
+    if (moment.tall) return layout;
+    drawChasmName(moment, layout, picture);
+    drawSideNames(moment, layout, picture);
+    return layout;
+  },
+};

@@ -1,0 +1,63 @@
+/** Each request is a column across the lanes: its log lines, its latency and, if sampled, its trace. */
+import type { ObservabilityState } from '../../../models/observability/state.ts';
+import { columnsOf, isWorthFollowing } from '../../../models/observability/views.ts';
+import type { Column } from '../../../models/observability/views.ts';
+import { block } from '../../../scene/ground/outlines.ts';
+import type { Lane, Layout, Strip } from './layout.ts';
+
+/** A column and its offset from the lane's left edge. */
+export interface Placed {
+  readonly column: Column;
+  readonly at: number;
+  readonly width: number;
+}
+
+export const tile = 0.4;
+export const gap = 0.12;
+/** Drawn length of a span, per ms. */
+const perMs = 0.0036;
+
+/** The room for columns in the narrowest layout. */
+const room = 6.05;
+
+/** Places as many columns as fit, from right to left, newest first. Every layout shows the same ones. */
+export function placedIn(state: ObservabilityState, { word, end }: Pick<Layout, 'word' | 'end'>): readonly Placed[] {
+  const stretch = (end - word) / room;
+  const placed: Placed[] = [];
+  let right = room;
+  for (const column of columnsOf(state)) {
+    const width = Math.max(tile, Math.min(2.6, (column.durationUs / 1000) * perMs));
+    if (right < width) break;
+    placed.push({ column, at: word + (right - width) * stretch, width: width * stretch });
+    right -= width + gap;
+  }
+  return placed;
+}
+
+/** The request to follow: the selected one, or else the most interesting one that fits in the lanes. */
+export function followedIn(state: ObservabilityState, selected: string | null): Column | null {
+  const columns = placedIn(state, { word: 0, end: room }).map(({ column }) => column);
+  return (
+    columns.find(({ traceId, trace }) => trace !== null && `trace:${traceId}` === selected) ?? isWorthFollowing(columns)
+  );
+}
+
+export const roleOfLane = { logs: 'log', metrics: 'metric', traces: 'span' } as const;
+
+/** An item in a column. Clicking it selects its trace. One that belongs to the followed trace is outlined. */
+export const itemOf = ({ lanes }: Layout, lane: Lane, { column, at, width }: Placed, isTraced: boolean) => ({
+  id: `${lane}/${column.request}`,
+  x: lanes[lane].x + at + width / 2,
+  z: lanes[lane].z,
+  role: roleOfLane[lane],
+  shadow: false,
+  ...(column.trace && { entry: `trace:${column.traceId}` }),
+  ...(isTraced && { edge: 'text', contour: 1.5 }),
+});
+
+/** The outline of a strip, with some more depth. */
+export const outlineOf = ({ x, z, width, depth }: Strip, more = 0) =>
+  block({ x: x + width / 2, z }, width, depth + more);
+
+/** The look of most text here: it is written on the ground, at a place that the layout keeps free. */
+export const written = { role: 'text', side: 'centre', ground: 'plain' } as const;

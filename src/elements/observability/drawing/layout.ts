@@ -1,0 +1,200 @@
+/** Stacks the services, a shelf for each lane and the collector from back to front. Telemetry flows forward. */
+import { collectorId } from '../../../models/observability/state.ts';
+import type { Column } from '../../../models/observability/views.ts';
+import { ELEVATION } from '../../../scene/camera.ts';
+import type { Floor, PictureBuilder, Plate } from '../../../scene/picture.ts';
+import { includes, includesNode } from '../../../story/picture/layers.ts';
+import type { PictureSpec } from '../../../story/concept.ts';
+import type { ObservingMoment, Id } from '../observability.types.ts';
+import { rowsOf, treeLayout } from './tree-layout.ts';
+
+export const lanesInOrder = ['logs', 'metrics', 'traces'] as const;
+export type Lane = (typeof lanesInOrder)[number];
+
+export type Part = (moment: ObservingMoment, layout: Layout, followed: Column | null, picture: PictureBuilder) => void;
+
+/** One way to show a signal. */
+export interface LaneView {
+  readonly lane: Lane;
+  /** The heights on screen that it needs above the middle of its shelf, and below the shelf's front edge. */
+  readonly room: (measures: Measures) => { readonly above?: number; readonly below?: number };
+  /** Draws an item for each request, in that request's column. */
+  readonly drawColumns?: Part;
+  /** Draws what the signal reveals. */
+  readonly drawFinding: Part;
+}
+
+/** What a picture asks of the layout. */
+export interface Plan {
+  readonly views: readonly LaneView[];
+  /** The lanes that have more than an empty shelf. Defaults to all. */
+  readonly filled?: readonly Lane[];
+  /** Defaults to `above`, which is also where an answer goes. */
+  readonly entryNameSide?: 'above' | 'below';
+  /** Whether the thread and the log line say which trace they belong to. Defaults to true. */
+  readonly namesTrace?: boolean;
+  /** Whether a wide stage makes room for a small histogram under the metrics. Defaults to true. */
+  readonly hasInset?: boolean;
+  /** Defaults to true. The layout crops its own plate, since the usual crop would push the last rows together. */
+  readonly isCropped?: boolean;
+}
+
+interface Measures {
+  /** The height of a line of text. */
+  readonly line: number;
+  /** The rows of the waterfall, or 0 without one. */
+  readonly spans: number;
+  /** The height that a small histogram takes under its shelf, or 0 if it is not there. */
+  readonly inset: number;
+}
+
+/** `x` is the left edge, and `z` the centre line. */
+export interface Strip extends Floor {
+  readonly width: number;
+  readonly depth: number;
+}
+
+/** `x` is the left edge, and `height` is the height of the tallest bar. */
+export type Chart = Floor & { readonly width: number; readonly height: number };
+
+export interface Layout extends Required<Plan>, Measures {
+  readonly plate: Plate;
+  readonly places: ReadonlyMap<string, Floor>;
+  readonly serviceScale: number;
+  /** `inlet` is where telemetry lands on the road to it. */
+  readonly collector: (Floor & { readonly scale: number; readonly inlet: Floor }) | null;
+  readonly lanes: { readonly [lane in Lane]: Strip };
+  /** How far in front of a lane its finding is written. */
+  readonly note: number;
+  /** The small histogram. Null if there is no room. */
+  readonly histogram: Chart | null;
+  /** Two rows for the latest requests, if the services have the stage to themselves. */
+  readonly durations: Strip | null;
+  /** The board for some rows of text in front of a lane. */
+  readonly boardOf: (lane: Lane, rows: number) => Strip;
+  /** Telemetry lies between these distances from a lane's left edge. Its name comes first. */
+  readonly word: number;
+  readonly end: number;
+}
+
+export type ObservingPicture = PictureSpec<ObservingMoment, Id, Layout>;
+
+/** The depth of floor that takes one unit of height on screen. Text needs such heights, so the layout is built from them. */
+const deep = 1 / Math.sin((ELEVATION * Math.PI) / 180);
+
+/** Heights on screen: of the things on each lane, and of half a shelf. */
+const heights = { logs: 0.62, metrics: 0.74, traces: 0.46, shelf: 0.2 } as const;
+
+export const hasServices = (moment: ObservingMoment): boolean =>
+  [...moment.state.services.keys()].some((id) => includesNode(moment, id));
+
+export const hasCollector = (moment: ObservingMoment): boolean =>
+  includes(moment, 'collector') && includesNode(moment, collectorId);
+
+/** The lanes that the picture has and `focus` selects. */
+export const lanesInFocus = (moment: ObservingMoment): readonly Lane[] =>
+  lanesInOrder.filter(
+    (lane) => includes(moment, lane) && ['all', lane].includes(`${moment.settings.signals ?? 'all'}`),
+  );
+
+/** The sizes that follow from the number of services and lanes. */
+function measure(moment: ObservingMoment, lanes: number, collects: boolean, hasInset: boolean) {
+  const { state, tall } = moment;
+  const lastRow = Math.max(...rowsOf(state.callers).values());
+  // A larger tree makes the whole picture smaller, but not its text.
+  const crowding = 1 + 0.06 * Math.max(0, lastRow - 1);
+  const line = (tall ? 0.44 : 0.36) * crowding;
+  const width = (collects && !tall ? 12.8 : lanes === 3 ? 9.1 : 8.2) * crowding;
+  const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
+  const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.72 : 0.95;
+  const tree = treeLayout(state.callers, { width, line, margin: 2.4 * crowding, size, lanes });
+  const hasWaterfall = includes(moment, 'waterfall');
+  const spans = hasWaterfall ? Math.min(state.services.size, !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
+  const inset = hasInset && hasWaterfall && !collects && !tall ? 1.9 - 0.25 * lanes : 0;
+  return { line, spans, inset, width, tree, hasDurations };
+}
+
+/** The distance on screen from the back of the plate to the middle of each shelf, and to the end of the last lane. */
+function stackLanes(views: readonly LaneView[], measures: Measures, top: number) {
+  const feet = { logs: 0, metrics: 0, traces: 0 };
+  let bottom = top;
+  for (const lane of lanesInOrder) {
+    const room = views.find((view) => view.lane === lane)?.room(measures);
+    feet[lane] = bottom + (room?.above ?? heights[lane]);
+    if (room) bottom = feet[lane] + heights.shelf + (room.below ?? 1.1 * measures.line);
+  }
+  return { feet, bottom };
+}
+
+/** Where the lanes end, and what stands beyond them. `zOf` converts a distance on screen to a place on the floor. */
+type Ending = (at: {
+  readonly width: number;
+  readonly inset: number;
+  readonly feet: { readonly [lane in Lane]: number };
+  readonly bottom: number;
+  readonly zOf: (height: number) => number;
+}) => Pick<Layout, 'collector' | 'histogram'> & { readonly length: number; readonly boardWidth?: number };
+
+const collectorBeside: Ending = ({ width, feet, bottom, zOf }) => {
+  const x = width / 2 - 1.5;
+  return {
+    length: width - 3.5,
+    collector: { x, z: zOf(Math.min(feet.metrics, bottom - 1)), scale: 1.05, inlet: { x, z: zOf(feet.logs) } },
+    histogram: { x: x - 1.1, z: zOf(bottom - 0.75), width: 2.2, height: 0.9 },
+  };
+};
+
+const collectorInFront: Ending = ({ width, feet, bottom, zOf }) => {
+  const inlet = { x: width / 2 - 0.4, z: zOf(feet.logs) };
+  const collector = { x: width / 2 - 0.95, z: zOf(bottom - 0.6), scale: 0.72, inlet };
+  return { length: width - 0.8, boardWidth: width - 1.9, collector, histogram: null };
+};
+
+const noCollector: Ending = ({ width, inset, feet, zOf }) => {
+  const histogram = { x: width / 2 - 2.9, z: zOf(feet.metrics + inset - 0.3), width: 2.6, height: inset - 0.6 };
+  return { length: width - 0.2, collector: null, histogram: inset > 0 ? histogram : null };
+};
+
+export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
+  const { views, isCropped = true, hasInset = true } = plan;
+  const collects = hasCollector(moment);
+  const { width, tree, hasDurations, ...measures } = measure(moment, views.length, collects, hasInset);
+  const { line, inset } = measures;
+  const top = hasServices(moment) ? tree.height : line;
+  const { feet, bottom: end } = stackLanes(views, measures, hasDurations ? top + 0.5 + 3 * line : top);
+  const alone = views.length === 1 && collects && views[0]!.lane;
+  const bottom = collects ? Math.max(end, alone ? feet[alone] + 2.1 : feet.traces + 1.7) : end;
+  const frontal = views.length > 0 || hasDurations;
+  // The camera adds room for a cliff in front of the plate, which the last rows can use.
+  const depth = (bottom - (frontal && !alone ? 0.5 : 0)) * deep;
+  const zOf = (height: number): number => height * deep - depth / 2;
+  const ending = !collects ? noCollector : moment.tall ? collectorInFront : collectorBeside;
+  const { length, boardWidth = length, ...beyond } = ending({ width, inset, feet, bottom, zOf });
+  const strip = (middle: number, height: number, across: number): Strip => ({
+    x: 0.1 - width / 2,
+    z: zOf(middle),
+    width: across,
+    depth: height * deep,
+  });
+  const shelf = (lane: Lane): Strip => strip(feet[lane], 2 * heights.shelf, length);
+  const crop = isCropped && { crop: { x: 0, z: 0 } };
+  return {
+    filled: lanesInOrder,
+    entryNameSide: 'above',
+    namesTrace: true,
+    isCropped,
+    hasInset,
+    ...plan,
+    ...measures,
+    ...beyond,
+    plate: { shape: 'rectangle', width, depth, radius: 0.1, headroom: 0, frontal, elevation: ELEVATION, ...crop },
+    places: new Map(tree.places.map(({ id, x, top: height }) => [id, { x, z: zOf(height) }])),
+    serviceScale: tree.scale,
+    lanes: { logs: shelf('logs'), metrics: shelf('metrics'), traces: shelf('traces') },
+    note: (heights.shelf + 0.1 + line / 2) * deep,
+    durations: hasDurations ? strip(top + 0.5 + 1.5 * line, 3 * line, width - 1.1) : null,
+    boardOf: (lane, rows) => strip(feet[lane] + heights.shelf + (rows / 2 + 0.15) * line, rows * line, boardWidth),
+    word: 0.2 + 3.6 * line,
+    end: length - 0.2,
+  };
+}

@@ -1,0 +1,161 @@
+/** The lane of logs: a page for each line, or the lines written out. */
+import type { Column } from '../../../models/observability/views.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { at, fine, layers, leaning, rect, times } from '../../../scene/bodies/parts.ts';
+import { block } from '../../../scene/ground/outlines.ts';
+import type { PictureBuilder, Role } from '../../../scene/picture.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import type { ObservingMoment } from '../observability.types.ts';
+import { shortId } from '../short-id.ts';
+import { gap, itemOf, outlineOf, placedIn, tile, written } from './columns.ts';
+import type { Placed } from './columns.ts';
+import type { LaneView, Part, Strip } from './layout.ts';
+
+type Line = Column['logs'][number];
+
+/** A sheet of text, with a heading in the colour of its severity. */
+export const page = defineBody('page', () =>
+  leaning(
+    at(0, 0.33, 0, [
+      rect('tone', 0.5, 0.66, 0.05),
+      at(
+        0,
+        -0.07,
+        0.025,
+        layers(rect('paper', 0.42, 0.44), [
+          times(2, (i) => at(0, 0.13 - 0.26 * i, 0, rect('dark', 0.3, 0.045))),
+          fine(at(-0.04, 0, 0, rect('dark', 0.22, 0.045))),
+        ]),
+      ),
+    ]),
+  ),
+);
+
+const roleOfLog: Readonly<Record<string, Role>> = { ERROR: 'fail', WARN: 'warn', INFO: 'log' };
+
+/** Where a column's log lines stand: as many as fit above its span, most severe first. */
+export function pagesOf({ column, at: left, width }: Placed, isTraced: boolean): readonly number[] {
+  const count = Math.min(column.logs.length, Math.max(1, Math.floor((width + gap) / tile)));
+  const slots = Array.from({ length: count }, (_, slot) => left + (width - count * tile) / 2 + (slot + 0.5) * tile);
+  // Put the log line where the thread starts in the middle.
+  if (isTraced) slots.unshift(...slots.splice(Math.floor(count / 2), 1));
+  return slots;
+}
+
+/** The most severe line of the followed request, if it carries the id of the trace. */
+export const causeIn = (followed: Column | null): Line | undefined =>
+  followed?.logs[0]?.traceId ? followed.logs[0] : undefined;
+
+const drawPages: Part = ({ state }, layout, followed, picture) => {
+  for (const placed of placedIn(state, layout)) {
+    const { request, logs } = placed.column;
+    const leadsToTrace = request === followed?.request && causeIn(followed) !== undefined;
+    pagesOf(placed, leadsToTrace).forEach((offset, index) => {
+      const isTraced = leadsToTrace && index === 0;
+      picture.prop({
+        ...itemOf(layout, 'logs', placed, isTraced),
+        id: `logs/${request}-${index}`,
+        x: layout.lanes.logs.x + offset,
+        role: roleOfLog[logs[index]!.severity]!,
+        body: page,
+        size: isTraced ? 0.92 : 0.7,
+      });
+    });
+  }
+};
+
+/** The text of the largest page. */
+const drawCause: Part = (moment, { lanes: { logs }, note, collector, namesTrace }, followed, picture) => {
+  const line = causeIn(followed);
+  if (!line || !shows(moment, 'culprit')) return;
+  picture.label({
+    id: 'logs/line',
+    at: { x: logs.x + logs.width * (moment.tall && collector ? 0.4 : 0.5), y: 0, z: logs.z + note },
+    text: `${moment.name(line.service)} · ${line.body}`,
+    badge: namesTrace ? `${line.severity} ${shortId(line.traceId!)}` : line.severity,
+    role: roleOfLog[line.severity]!,
+    priority: 'fact',
+    side: 'centre',
+    ground: 'pill',
+    sure: true,
+    small: true,
+  });
+};
+
+export const logPages: LaneView = { lane: 'logs', room: () => ({}), drawColumns: drawPages, drawFinding: drawCause };
+
+/** As many characters as fit in a row on a phone. */
+const rowLength = 48;
+
+interface Listing {
+  readonly board: Strip;
+  readonly rows: number;
+  readonly lines: readonly Line[];
+  /** The root cause's line, which takes the first row. */
+  readonly cause: Line | undefined;
+  /** The line that a search has found. */
+  readonly found?: Line | undefined;
+  readonly idOf?: (line: Line) => string | null;
+}
+
+function drawListing(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
+  const { board, rows, lines, cause, found, idOf } = listing;
+  if (!shows(moment, 'lines')) return;
+  picture.island({ id: 'logs/listing', outline: outlineOf(board, 0.3), drop: 0.8 });
+  const pitch = board.depth / rows;
+  [...(cause ? [cause] : []), ...lines].forEach((line, row) => {
+    if (line === cause && !shows(moment, 'culprit')) return;
+    const z = board.z - board.depth / 2 + (row + 0.5) * pitch;
+    const text = [idOf?.(line), moment.name(line.service), line.body].filter(Boolean).join(' · ');
+    const role = roleOfLog[line.severity]!;
+    const isNotable = line.severity !== 'INFO';
+    // Coloured text alone would be fainter than the lines around it.
+    const [share, band] =
+      line === found
+        ? [0.9, { id: 'logs/found', tone: 'pill', edge: 'text' }]
+        : [1, { id: `logs/band-${row}`, tone: `${role}-body`, opacity: 0.5, edge: role }];
+    const points = block({ x: board.x + board.width / 2, z }, board.width - 0.1, share * pitch);
+    if (isNotable) picture.paint({ form: 'area', ...band, points });
+    picture.label({
+      ...written,
+      id: `logs/row-${row}`,
+      at: { x: board.x + 0.15, y: 0, z },
+      text: text.length > rowLength ? `${text.slice(0, rowLength - 1)}…` : text,
+      role: isNotable && line === found ? role : 'text',
+      strong: isNotable,
+      priority: 'fact',
+      side: 'right',
+      small: moment.tall,
+    });
+  });
+}
+
+/** The root cause's line, and after it as many of the latest `lines` as fit. */
+function latestOf(moment: ObservingMoment, followed: Column | null, lines: readonly Line[], rows: number) {
+  const cause = includes(moment, 'culprit') ? causeIn(followed) : undefined;
+  return { cause, rows, lines: lines.filter((line) => line !== cause).slice((cause ? 1 : 0) - rows) };
+}
+
+/** The lines that the collector stored last, newest at the bottom. */
+export const logLines = (rows: number): LaneView => ({
+  lane: 'logs',
+  room: ({ line }) => ({ below: (rows + 0.3) * line }),
+  drawFinding(moment, { boardOf }, followed, picture) {
+    const latest = latestOf(moment, followed, moment.state.stores.logs, rows);
+    drawListing(moment, { ...latest, board: boardOf('logs', rows) }, picture);
+  },
+});
+
+/** A search of the logs for the id of the followed trace. Until there is one, it lists the latest lines. */
+export const logSearch: LaneView = {
+  lane: 'logs',
+  room: ({ line }) => ({ below: 5.9 * line }),
+  drawFinding(moment, { boardOf }, followed, picture) {
+    const { logs } = moment.state.stores;
+    const found = followed?.trace && includes(moment, 'culprit') ? causeIn(followed) : undefined;
+    const latest = latestOf(moment, followed, found ? logs.filter((line) => line.traceId === found.traceId) : logs, 5);
+    const rows = found ? Math.max(latest.lines.length + 1, 3) : 5;
+    const idOf = ({ traceId }: Line) => (followed?.trace && traceId ? shortId(traceId) : null);
+    drawListing(moment, { ...latest, board: boardOf('logs', 5), rows, found, idOf }, picture);
+  },
+};

@@ -1,0 +1,77 @@
+/** Draws calls and responses between the services, and telemetry on its way to the collector. */
+import { progressOf } from '../../../models/kernel/progress.ts';
+import { collectorId } from '../../../models/observability/state.ts';
+import type { Batch, Message } from '../../../models/observability/state.ts';
+import type { PacketMark, PictureBuilder } from '../../../scene/picture.ts';
+import { trimmedLine } from '../../../scene/shapes.ts';
+import { shows, showsNode } from '../../../story/picture/layers.ts';
+import { drawPackets, isQuick } from '../../../story/picture/packets.ts';
+import type { Packet } from '../../../story/picture/packets.ts';
+import type { ObservingMoment } from '../observability.types.ts';
+import type { Lane, Layout } from './layout.ts';
+import { page } from './logs.ts';
+
+const signals: { readonly [lane in Lane]: Pick<PacketMark, 'role' | 'shape' | 'body' | 'scale'> } = {
+  logs: { role: 'log', shape: 'card', body: page, scale: 0.7 },
+  metrics: { role: 'metric', shape: 'ball' },
+  traces: { role: 'span', shape: 'bar' },
+};
+
+const carries = ({ logs, point, spans }: Batch): Readonly<Record<Lane, boolean>> => ({
+  logs: logs.length > 0,
+  metrics: point !== null,
+  traces: spans.length > 0,
+});
+
+/** Telemetry moves in single file from its service to the road, and along that to the collector. */
+function drawTelemetry(moment: ObservingMoment, layout: Layout, lanes: readonly Lane[], picture: PictureBuilder): void {
+  const { name, text } = moment;
+  const { x, z, inlet } = layout.collector!;
+  for (const envelope of moment.state.network.inFlight.values()) {
+    const { id, message } = envelope;
+    if (message.kind !== 'export') continue;
+    const has = carries(message.batch);
+    const spoken = text('observability.message.export', { from: name(message.from), to: name(message.to) });
+    for (const [index, lane] of lanes.filter((each) => has[each]).entries()) {
+      const way = 2 * progressOf(envelope, moment.nowUs) ** (1 + 0.3 * index);
+      const [from, to] = way < 1 ? [layout.places.get(message.from)!, inlet] : [inlet, { x, z }];
+      const place = { path: { kind: 'line', from, to }, share: way < 1 ? way : way - 1 } as const;
+      // The first packet uses the message's id, so that it can be dropped or delayed.
+      const own = index === 0 ? id : `${id}/${lane}`;
+      if (shows(moment, lane)) picture.packet({ ...signals[lane], id: own, spoken, plain: true, ...place });
+    }
+  }
+}
+
+export function drawMessages(moment: ObservingMoment, picture: PictureBuilder, layout: Layout): void {
+  const { latencyUs, jitterUs } = moment.state.config;
+  if (isQuick(latencyUs + jitterUs, moment)) return;
+  const lanes = layout.views.map(({ lane }) => lane).filter((lane) => layout.filled.includes(lane));
+  const hasTelemetry = lanes.length > 0 && shows(moment, 'collector') && showsNode(moment, collectorId);
+  if (hasTelemetry) drawTelemetry(moment, layout, lanes, picture);
+  drawPackets(moment, picture, {
+    packetOf: ({ message }, isLost) =>
+      message.kind === 'export-answer' || (message.kind === 'export' && !(isLost && hasTelemetry))
+        ? null
+        : packetOf(moment, layout, message),
+    lostLabel: moment.text('observability.lost'),
+  });
+}
+
+/** A call is an envelope in the service colour. A response is a smaller one, red for an error. */
+function packetOf({ name, text }: ObservingMoment, layout: Layout, message: Message): Packet {
+  const { kind, from, to } = message;
+  // External requests have no start position.
+  const [start, end] = [layout.places.get(from), kind === 'export' ? layout.collector?.inlet : layout.places.get(to)];
+  // An envelope starts and ends beside a service, so that it does not cover it.
+  const way = start && end && kind !== 'export' ? trimmedLine(start, end, 0.4 * layout.serviceScale) : null;
+  return {
+    shape: 'cube',
+    role: message.kind === 'answer' && message.status !== 200 ? 'fail' : 'service',
+    from: way?.from ?? start,
+    to: way?.to ?? end,
+    scale: (kind === 'call' ? 0.7 : 0.55) * Math.min(1, layout.serviceScale),
+    plain: layout.plate.frontal === true,
+    spoken: text(`observability.message.${kind}`, { from: name(from), to: name(to) }),
+  };
+}

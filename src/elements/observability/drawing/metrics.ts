@@ -1,0 +1,222 @@
+/** The lane of metrics: a pin for each request's latency, or a histogram of them, with the p95 and the alerts. */
+import { limits, recentMetrics } from '../../../models/observability/alerts.ts';
+import { boundsUs } from '../../../models/observability/histogram.ts';
+import type { ObservabilityState } from '../../../models/observability/state.ts';
+import { activeSeries } from '../../../models/observability/views.ts';
+import type { Column } from '../../../models/observability/views.ts';
+import { block } from '../../../scene/ground/outlines.ts';
+import type { LabelMark, PictureBuilder } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { ObservingMoment } from '../observability.types.ts';
+import { itemOf, placedIn, written } from './columns.ts';
+import type { Chart, LaneView, Layout, Part } from './layout.ts';
+
+/** The histogram buckets that are shown: nearly all requests take between 25 ms and 2.5 s. */
+export const BUCKETS = { first: 3, last: 11 } as const;
+
+/** The bucket whose exemplar is the followed request; -1 if there is none. */
+export const exemplarBucket = ({ config }: ObservabilityState, followed: Column | null): number =>
+  followed?.trace && config.exemplars ? boundsUs.findIndex((bound) => followed.durationUs <= bound) : -1;
+
+/** The p95 against its alert threshold. */
+function p95Words({ state, text }: ObservingMoment, p95: number): Pick<LabelMark, 'text' | 'badge' | 'role'> {
+  const fires = state.alerts.some(({ name, firing }) => name === 'HighLatency' && firing);
+  const [value, limit] = [p95, limits.latencyMs].map((ms) => text('observability.ms', { ms: Math.round(ms) }));
+  return {
+    text: `p95 ${value} ${Math.round(p95) === limits.latencyMs ? '≈' : p95 > limits.latencyMs ? '>' : '<'} ${limit}`,
+    ...(fires && { badge: text('observability.firing') }),
+    role: fires ? 'warn' : 'metric',
+  };
+}
+
+/** A bar for each bucket that is not empty, and a ball on the bucket `exemplar`. */
+function drawBars(histogram: Chart, counts: readonly number[], exemplar: number, picture: PictureBuilder): void {
+  const pitch = histogram.width / (BUCKETS.last - BUCKETS.first);
+  const { z } = histogram;
+  for (let bucket = BUCKETS.first; bucket < BUCKETS.last; bucket += 1) {
+    const x = histogram.x + (bucket - BUCKETS.first + 0.5) * pitch;
+    const height = 0.02 + (histogram.height * (counts[bucket] ?? 0)) / Math.max(...counts);
+    const bar = { x, z, width: pitch * 0.8, depth: Math.min(0.4, pitch * 0.8), shadow: false };
+    // Seen from above, even a flat bar looks like a count.
+    if (counts[bucket])
+      picture.solid({ ...bar, id: `metrics/bucket-${bucket}`, shape: 'block', height, role: 'metric' });
+    const ball = { body: 'ball', size: bar.depth / 0.6, role: 'span', edge: 'text', contour: 1.5 } as const;
+    if (bucket === exemplar) picture.prop({ ...ball, id: 'metrics/exemplar', x, y: height, z, shadow: false });
+  }
+}
+
+/** The pins' heights range from the shortest duration shown to the longest. */
+const drawPins: Part = ({ state }, layout, followed, picture) => {
+  const placed = placedIn(state, layout);
+  const all = placed.map(({ column }) => column.durationUs);
+  const least = Math.min(...all);
+  const range = Math.max(...all, least + 150_000) - least;
+  const pins = placed.map((each) => {
+    const isTraced = state.config.exemplars && each.column.request === followed?.request;
+    const item = itemOf(layout, 'metrics', each, isTraced);
+    const y = 0.148 + (0.384 * (each.column.durationUs - least)) / range;
+    return { item, head: { x: item.x, y, z: item.z }, size: isTraced ? 0.52 : 0.36 };
+  });
+  const line = { form: 'line', tone: ROLES.metric.line } as const;
+  if (pins.length > 1)
+    picture.paint({ ...line, id: 'metrics/chart', width: 0.05, points: pins.map(({ head }) => head) });
+  for (const { item, head, size } of pins) {
+    picture.paint({ ...line, id: `${item.id}/pin`, width: 0.025, points: [{ ...head, y: 0 }, head] });
+    picture.prop({ ...item, body: 'ball', y: head.y - 0.3 * size, size });
+  }
+};
+
+/** Draws the p95, and the histogram that it is estimated from. */
+const drawLatency: Part = (moment, { lanes: { metrics }, note, histogram, collector }, followed, picture) => {
+  const { state, text } = moment;
+  const { counts, p95 } = recentMetrics(state);
+  if (p95 === null) return;
+  const at = { x: metrics.x + 2.5, y: 0, z: metrics.z + note };
+  const look = { ...written, small: true };
+  picture.label({ ...look, id: 'metrics/p95', at, ...p95Words(moment, p95), priority: 'fact', ground: 'pill' });
+  if (!histogram || !shows(moment, 'histogram')) return;
+  drawBars(histogram, counts, exemplarBucket(state, followed), picture);
+  const middle = { x: histogram.x + histogram.width / 2, z: histogram.z };
+  picture.island({ id: 'metrics/histogram', outline: block(middle, histogram.width + 0.4, 0.75), drop: 0.12 });
+  // Under its shelf, it has the next lane right in front of it.
+  if (!collector) return;
+  const [from, to] = [BUCKETS.first, BUCKETS.last].map((bucket) => boundsUs[bucket - 1]! / 1000);
+  const axis = {
+    at: { ...middle, y: 0, z: middle.z + note },
+    text: text('observability.histogram', { from: from!, to: to! }),
+  };
+  picture.label({ ...look, id: 'metrics/axis', ...axis, role: 'muted', priority: 'hint' });
+};
+
+export const metricPins: LaneView = {
+  lane: 'metrics',
+  room: ({ inset }) => (inset > 0 ? { below: inset - 0.2 } : {}),
+  drawColumns: drawPins,
+  drawFinding: drawLatency,
+};
+
+/** A duration's position on the axis, from 0 to 1. Each bucket is equally wide, and linear inside, as the p95 assumes. */
+function alongAxis(us: number): number {
+  const bucket = boundsUs.findIndex((bound, at) => at >= BUCKETS.first && (us <= bound || at === BUCKETS.last - 1));
+  const [from, to] = [boundsUs[bucket - 1]!, boundsUs[bucket]!];
+  const inside = Math.max(0, Math.min(1, (us - from) / (to - from)));
+  return (bucket - BUCKETS.first + inside) / (BUCKETS.last - BUCKETS.first);
+}
+
+/** A histogram that fills its lane. `top` is the height of the p95's line. */
+type Plot = Chart & { readonly top: number };
+
+const xOf = ({ x, width }: Plot, ms: number): number => x + width * alongAxis(ms * 1000);
+
+/** Draws the axis, and the zone beyond the alert's threshold. It rises above the bars, so that none hides its start. */
+function drawAxis({ text, tall }: ObservingMoment, plot: Plot, note: number, picture: PictureBuilder): void {
+  const { z, top } = plot;
+  const [limit, end] = [xOf(plot, limits.latencyMs), plot.x + plot.width + 0.4];
+  const corner = (x: number, y: number) => ({ x, y, z: z + 0.3 });
+  const zone = [corner(limit, 0), corner(end, 0), corner(end, top), corner(limit, top)];
+  picture.paint({ form: 'area', id: 'metrics/too-slow', tone: 'fail', opacity: 0.3, points: zone });
+  const look = { ...written, small: tall };
+  const words = { at: corner(end, top - 0.35), text: text('observability.too-slow') };
+  picture.label({ ...look, id: 'metrics/too-slow', ...words, priority: 'detail', side: 'left' });
+  for (const ms of [50, limits.latencyMs, 1000]) {
+    const x = xOf(plot, ms);
+    const points = [0.15, 0.39].map((ahead) => ({ x, z: z + ahead }));
+    picture.paint({ form: 'line', id: `metrics/tick-${ms}`, tone: 'text', width: 0.03, points });
+    const tick = {
+      id: `metrics/tick-${ms}/text`,
+      at: { x, y: 0, z: z + note },
+      text: text('observability.ms', { ms }),
+    };
+    picture.label({ ...look, ...tick, role: ms === limits.latencyMs ? 'fail' : 'text', priority: 'note' });
+  }
+}
+
+/** Draws the bars with their counts, and the p95 as a line. Its label stands `lift` above the line. */
+function drawCounts(moment: ObservingMoment, plot: Plot, lift: number, picture: PictureBuilder): void {
+  const { counts, p95 } = recentMetrics(moment.state);
+  if (p95 === null) return;
+  drawBars(plot, counts, -1, picture);
+  const top = { x: xOf(plot, p95), y: plot.top, z: plot.z + 0.3 };
+  const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
+  const look = { ...written, small: moment.tall, sure: true };
+  counts.slice(BUCKETS.first, BUCKETS.last).forEach((count, bar) => {
+    const offset = plot.x + (bar + 0.5) * pitch - top.x;
+    // A count steps aside for the line.
+    const x = top.x + (offset < 0 ? Math.min(offset, -0.3) : Math.max(offset, 0.3));
+    const at = { x, y: (plot.height * count) / Math.max(...counts) + 0.45, z: plot.z };
+    if (count > 0) picture.label({ ...look, id: `metrics/count-${bar}`, at, text: String(count), priority: 'note' });
+  });
+  const points = [{ ...top, y: 0 }, top];
+  picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
+  const at = { ...top, y: top.y + lift };
+  picture.label({
+    id: 'metrics/p95',
+    at,
+    ...p95Words(moment, p95),
+    priority: 'fact',
+    side: 'above',
+    ground: 'plain',
+    strong: true,
+  });
+}
+
+/** Above the counts, an arrow spans the bars that hold the 95%. */
+function drawShare({ state, text, tall }: ObservingMoment, plot: Plot, picture: PictureBuilder): void {
+  const { counts, p95 } = recentMetrics(state);
+  if (p95 === null) return;
+  const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
+  const [from, z] = [xOf(plot, p95), plot.z + 0.3];
+  const to = Math.min(from - 1, plot.x + pitch * Math.max(0, counts.findIndex(Boolean) - BUCKETS.first));
+  const points = [from, to].map((x) => ({ x, y: plot.top - 0.4, z }));
+  picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points });
+  const at = { x: (to + Math.min(from, xOf(plot, limits.latencyMs))) / 2, y: plot.top - 0.05, z };
+  const words = { at, text: text('observability.p95-share') };
+  picture.label({ ...written, id: 'metrics/p95/faster', ...words, priority: 'fact', sure: true, small: tall });
+}
+
+function plotOf({ lanes: { metrics }, line }: Layout, height: number, top: number): Plot {
+  return { x: metrics.x + 3.8 * line, z: metrics.z, width: metrics.width - 3.8 * line - 0.4, height, top };
+}
+
+/** A histogram that leaves room for the services. */
+export const lowHistogram: LaneView = {
+  lane: 'metrics',
+  room: ({ line }) => ({ above: 1.38 + 3.2 * line }),
+  drawFinding(moment, layout, _, picture) {
+    if (!shows(moment, 'histogram')) return;
+    const plot = plotOf(layout, 1.38, 2.33);
+    drawAxis(moment, plot, layout.note, picture);
+    drawCounts(moment, plot, 0, picture);
+  },
+};
+
+/** A histogram that fills the stage, and explains the p95. */
+export const fullHistogram: LaneView = {
+  lane: 'metrics',
+  room: ({ line }) => ({ above: 2.99 + 4.4 * line }),
+  drawFinding(moment, layout, _, picture) {
+    if (!shows(moment, 'histogram')) return;
+    const plot = plotOf(layout, 2.99, 4.59);
+    drawAxis(moment, plot, layout.note, picture);
+    drawCounts(moment, plot, 0.15, picture);
+    drawShare(moment, plot, picture);
+  },
+};
+
+/** Alerts are evaluated on metrics, so they appear under that lane. The p95 has its own badge. */
+export function drawAlert({ state, text }: ObservingMoment, { lanes, note }: Layout, picture: PictureBuilder): void {
+  const firing = state.alerts.filter(({ name, firing }) => firing && name !== 'HighLatency');
+  if (firing.length === 0) return;
+  const isSeries = firing.some(({ name }) => name === 'TooManySeries');
+  const { x, z, width } = lanes.metrics;
+  picture.label({
+    id: 'series',
+    at: { x: x + Math.min(width - 1.2, 6), y: 0, z: z + note },
+    text: isSeries ? text('observability.series-now', { count: activeSeries(state) }) : text('observability.firing'),
+    role: 'warn',
+    priority: 'fact',
+    side: 'centre',
+    ground: 'pill',
+  });
+}

@@ -1,0 +1,129 @@
+/** Draws the services, their calls, and the collector with the roads that lead to it. */
+import { isCut } from '../../../models/kernel/network-state.ts';
+import { collectorId } from '../../../models/observability/state.ts';
+import type { Service, Span } from '../../../models/observability/state.ts';
+import { callerOf } from '../../../models/observability/topology.ts';
+import { activeAt, isOverloaded } from '../../../models/observability/views.ts';
+import { causeway, pillar } from '../../../scene/ground/outlines.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { scaleAs } from '../../../scene/roles.ts';
+import { bodyOf } from '../../../story/picture/bodies.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { ObservingMoment } from '../observability.types.ts';
+import type { Lane, Layout } from './layout.ts';
+
+export const roleOf = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>): 'crashed' | 'frozen' | 'service' =>
+  !up ? 'crashed' : frozen ? 'frozen' : 'service';
+
+/** A short description of a service's fault, or null if there is none. */
+function faultLabelOf({ text }: ObservingMoment, { strips, failShare, slow }: Service): string | null {
+  if (strips) return text('observability.no-context');
+  if (failShare !== null) return text('observability.fails', { percent: Math.round(failShare * 100) });
+  return slow.factor === 1 || slow.share < 1 ? null : text('observability.slow', { factor: slow.factor });
+}
+
+export function drawService(
+  moment: ObservingMoment,
+  layout: Layout,
+  service: Service,
+  culprit: Span | null,
+  picture: PictureBuilder,
+): void {
+  const { name, text, selected } = moment;
+  const { id, slow, up } = service;
+  const at = layout.places.get(id)!;
+  const scale = layout.serviceScale;
+  picture.island({
+    id: `${id}/pillar`,
+    outline: pillar(at, (bodyOf(moment, id, 'service') ? 1 : 0.8) * scale),
+    drop: layout.plate.frontal ? 0.7 : 2,
+  });
+  if (culprit !== null) {
+    const tone = culprit.error ? 'fail' : 'owner-4';
+    picture.paint({ form: 'glow', id: `${id}/glow`, tone, at, radius: 1.35 * scale });
+    picture.paint({ form: 'ring', id: `${id}/culprit`, tone, at, radius: 0.62 * scale, width: 0.07 });
+  }
+  const badge =
+    culprit !== null
+      ? text(culprit.error ? 'observability.error' : 'observability.ms', {
+          ms: Math.round((culprit.endUs - culprit.startUs) / 1000),
+        })
+      : shows(moment, 'faults')
+        ? faultLabelOf(moment, service)
+        : null;
+  const isBehind = [...layout.places.values()].every(({ z }) => z >= at.z);
+  const isLeaf = !moment.state.callers.includes(service.number);
+  const values = { open: activeAt(moment.state, service, moment.nowUs), factor: slow.factor };
+  picture.node({
+    id,
+    role: roleOf(service),
+    ...at,
+    body: 'orb',
+    inlay: name(id),
+    caption: '',
+    scale,
+    strain: shows(moment, 'faults') && slow.factor > 1 && slow.share === 1 ? 'slow' : undefined,
+    selected: selected === id,
+    ...(badge === null || !up ? {} : { badge }),
+    // The lanes are in front. Above a front-row service, the name would cover the calls behind it.
+    nameSide: isLeaf && !isBehind ? 'right' : id === 's1' ? layout.entryNameSide : 'above',
+    spoken: text(
+      slow.factor === 1 || !shows(moment, 'faults') ? 'observability.spoken' : 'observability.spoken-slow',
+      values,
+    ),
+  });
+}
+
+export function drawCollector(moment: ObservingMoment, { collector }: Layout, picture: PictureBuilder): void {
+  const { state, name, text, selected, tall } = moment;
+  const { x, z, scale } = collector!;
+  const { up, frozen, queue, working } = state.collector;
+  const waiting = queue.length + (working === null ? 0 : 1);
+  const role = !up ? 'crashed' : frozen ? 'frozen' : 'collector';
+  picture.node({
+    id: collectorId,
+    role,
+    x,
+    z,
+    body: 'funnel',
+    strain: isOverloaded(state) ? 'overloaded' : undefined,
+    inlay: name(collectorId),
+    caption: tall && up ? '' : text(`role.${role}`),
+    spoken: text('observability.spoken-collector', { count: waiting }),
+    scale: scale * scaleAs('collector', role),
+    ...(waiting > 6 && { badge: text('observability.queue', { count: waiting }) }),
+    selected: selected === collectorId,
+  });
+}
+
+/** Draws calls as arrows from caller to callee, or as blocked links if cut. */
+export function drawCalls({ state }: ObservingMoment, { places, serviceScale }: Layout, picture: PictureBuilder): void {
+  for (const { id: callee, number, up } of state.services.values()) {
+    if (number === 1) continue;
+    const caller = `s${callerOf(number, state.callers)}`;
+    const [id, from, to] = [`${caller}-${callee}`, places.get(caller)!, places.get(callee)!];
+    if (isCut(state.network, caller, callee) || isCut(state.network, callee, caller)) {
+      picture.link({ id, from, to, state: 'blocked', role: 'fail', trim: 0.72 * serviceScale });
+      continue;
+    }
+    picture.island({ id: `${id}/road`, outline: causeway([from, to], 0.6 * serviceScale), drop: 0.12 });
+    const trim = Math.min(0.4, (0.72 * serviceScale) / Math.hypot(to.x - from.x, to.z - from.z));
+    const points = [trim, 1 - trim].map((s) => ({ x: from.x + (to.x - from.x) * s, z: from.z + (to.z - from.z) * s }));
+    const look = up ? { tone: 'client' } : ({ tone: 'link', dash: 'dash' } as const);
+    picture.paint({ form: 'line', id: `${id}/call`, ...look, width: 0.05, arrow: true, points });
+  }
+}
+
+/** The collector's pillar, and the roads that join the lanes to it. */
+export function drawRoads({ collector, lanes, views }: Layout, shown: readonly Lane[], picture: PictureBuilder): void {
+  const { scale, inlet, ...at } = collector!;
+  picture.island({ id: `${collectorId}/pillar`, outline: pillar(at, 1.15 * scale), drop: 1.2 });
+  const road = (id: string, ...path: Floor[]): void =>
+    picture.island({ id, outline: causeway(path, 0.6), drop: 0.12, tone: 'grid' });
+  if (views.length > 0)
+    road('road', { ...inlet, z: inlet.z - 0.3 }, { ...inlet, z: Math.max(at.z, lanes.traces.z + 0.3) });
+  for (const lane of shown) {
+    const { x, z, width } = lanes[lane];
+    road(`${lane}/feed`, { x: x + width, z }, { x: inlet.x, z });
+  }
+}

@@ -1,0 +1,76 @@
+/** Draws the views that a picture lists, with the services behind them, and the collector if the picture has it. */
+import { collectorId } from '../../../models/observability/state.ts';
+import { rootCauseOf } from '../../../models/observability/views.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { shows, showsNode } from '../../../story/picture/layers.ts';
+import type { ObservingMoment } from '../observability.types.ts';
+import { shortId } from '../short-id.ts';
+import { followedIn, itemOf, outlineOf, placedIn, roleOfLane } from './columns.ts';
+import { drawDurations } from './durations.ts';
+import { layoutOf } from './layout.ts';
+import type { Lane, Layout, Part, Plan } from './layout.ts';
+import { causeIn, pagesOf } from './logs.ts';
+import { drawAlert } from './metrics.ts';
+import { drawCalls, drawCollector, drawRoads, drawService } from './services.ts';
+
+/** A lane's ground, with its name at the left end. */
+function drawShelf({ text }: ObservingMoment, { lanes }: Layout, lane: Lane, picture: PictureBuilder): void {
+  const outline = outlineOf(lanes[lane]);
+  picture.island({ id: `${lane}/shelf`, outline, drop: 0.12 });
+  picture.paint({ form: 'area', id: `${lane}/tray`, points: outline, tone: 'lane' });
+  const at = { x: lanes[lane].x + 0.8, y: 0.1, z: lanes[lane].z };
+  const look = {
+    role: roleOfLane[lane],
+    priority: 'fact',
+    side: 'centre',
+    ground: 'pill',
+    strong: true,
+    sure: true,
+  } as const;
+  picture.label({ id: `${lane}/word`, at, text: text(`observability.${lane}`), ...look });
+}
+
+/** Joins the followed trace to whatever references it: a log line with its id, and the latency sample as an exemplar. */
+const drawThread: Part = (moment, layout, followed, picture) => {
+  const { lanes, views, collector } = layout;
+  const traced = placedIn(moment.state, layout).find(({ column }) => column.request === followed?.request);
+  const refers = { logs: causeIn(followed), metrics: moment.state.config.exemplars, traces: true };
+  const joined = views.flatMap(({ lane, drawColumns }) => (drawColumns && refers[lane] ? [lane] : []));
+  if (!traced || joined.length < 2 || !joined.includes('traces') || joined.some((lane) => !shows(moment, lane))) return;
+  const { x, z } = itemOf(layout, 'traces', traced, true);
+  const points = joined.map((lane) => ({
+    x: lane === 'logs' ? lanes.logs.x + pagesOf(traced, true)[0]! : x,
+    z: lanes[lane].z,
+  }));
+  picture.paint({ form: 'line', id: 'thread', tone: 'text', width: 0.06, dash: 'dots', points });
+  // Without the collector, the lanes close up. The id then matters only as the link to a log line.
+  if (!layout.namesTrace || (!collector && views[0]!.lane !== 'logs')) return;
+  const id = shortId(traced.column.traceId);
+  const words =
+    !collector && traced.width > 1
+      ? ({ at: { x, y: 0.2, z }, text: id, side: 'centre', sure: true } as const)
+      : ({ at: { x, y: 0, z: z - 1.1 }, text: moment.text('observability.trace', { id }), side: 'right' } as const);
+  picture.label({ id: 'thread/label', ...words, role: 'span', priority: 'detail', ground: 'pill', small: true });
+};
+
+export function drawStack(moment: ObservingMoment, picture: PictureBuilder, plan: Plan): Layout {
+  const layout = layoutOf(moment, plan);
+  const followed = followedIn(moment.state, moment.selected);
+  const shown = layout.views.map(({ lane }) => lane).filter((lane) => shows(moment, lane));
+  const filled = layout.views.filter(({ lane }) => shown.includes(lane) && layout.filled.includes(lane));
+  const hasCollector = shows(moment, 'collector') && showsNode(moment, collectorId);
+  const culprit = followed?.trace && shows(moment, 'culprit') ? rootCauseOf(followed.trace) : null;
+  picture.plate(layout.plate);
+  for (const lane of shown) drawShelf(moment, layout, lane, picture);
+  for (const { drawColumns } of filled) drawColumns?.(moment, layout, followed, picture);
+  drawThread(moment, layout, followed, picture);
+  for (const { drawFinding } of filled) drawFinding(moment, layout, followed, picture);
+  drawDurations(moment, layout, picture);
+  if (hasCollector) drawRoads(layout, shown, picture);
+  drawCalls(moment, layout, picture);
+  for (const service of moment.state.services.values())
+    drawService(moment, layout, service, culprit?.service === service.id ? culprit : null, picture);
+  if (shown.includes('metrics')) drawAlert(moment, layout, picture);
+  if (hasCollector) drawCollector(moment, layout, picture);
+  return layout;
+}

@@ -1,0 +1,151 @@
+/** The lane of traces: a bar for each, with one opened as a waterfall, or a record for each that sampling kept. */
+import { durationOf } from '../../../models/observability/durations.ts';
+import type { Span, StoredTrace } from '../../../models/observability/state.ts';
+import { nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { shortId } from '../short-id.ts';
+import { itemOf, outlineOf, placedIn, written } from './columns.ts';
+import type { LaneView, Part } from './layout.ts';
+
+export interface WaterfallRow {
+  readonly span: Span;
+  readonly depth: number;
+  /** Start and length, as fractions of the whole trace. */
+  readonly from: number;
+  readonly share: number;
+  readonly ms: number;
+}
+
+/** Lists each span below its caller. With more than `most` spans, keeps the root cause and the longest others. */
+export function waterfallOf(trace: StoredTrace, most: number): readonly WaterfallRow[] {
+  const { spans } = trace;
+  const startUs = Math.min(...spans.map((span) => span.startUs));
+  const wholeUs = Math.max(1, ...spans.map((span) => span.endUs - startUs));
+  const culprit = rootCauseOf(trace);
+  const weight = (span: Span): number => (span === culprit ? Infinity : span.endUs - span.startUs);
+  const shown = new Set([...spans].sort((a, b) => weight(b) - weight(a)).slice(0, most));
+  return nestedSpans(spans)
+    .filter(({ span }) => shown.has(span))
+    .map(({ span, depth }) => ({
+      span,
+      depth,
+      from: (span.startUs - startUs) / wholeUs,
+      share: Math.max(0.02, (span.endUs - span.startUs) / wholeUs),
+      ms: Math.round((span.endUs - span.startUs) / 1000),
+    }));
+}
+
+/** A trace is as long as its duration. One that was not kept is only an outline. */
+const drawBars: Part = ({ state }, layout, followed, picture) => {
+  for (const placed of placedIn(state, layout)) {
+    const { column, width } = placed;
+    const isTraced = column.request === followed?.request;
+    const bar = { ...itemOf(layout, 'traces', placed, isTraced), shape: 'block', width, depth: 0.3 } as const;
+    picture.solid(
+      column.trace
+        ? // An outline goes around the top face only, so the followed trace is flat.
+          { ...bar, ...(isTraced ? { y: 0.08, depth: 0.56, height: 0.01 } : { height: 0.16 }) }
+        : { ...bar, id: `out/${column.request}`, height: 0, role: 'link', finish: 'outline' },
+    );
+    // An orphaned fragment lies in front of its trace, unconnected.
+    const [piece] = column.torn;
+    if (!piece) continue;
+    const length = Math.max(0.2, width * Math.min(1, durationOf(piece) / column.durationUs));
+    const torn = { x: bar.x + (width - length) / 2, z: bar.z + 0.34, width: length, depth: 0.15, height: 0.1 };
+    picture.solid({ id: `torn/${column.request}`, shape: 'block', ...torn, role: 'span', shadow: false });
+  }
+};
+
+interface Waterfall {
+  /** Starts each row with the id of the trace, which leads from the spans to the log lines. */
+  readonly hasIds?: boolean;
+  /** Keeps the empty board while there is no trace to open. */
+  readonly keepsBoard?: boolean;
+}
+
+/** The followed trace, one named row for each span, with the root cause outlined. */
+const waterfall =
+  ({ hasIds, keepsBoard }: Waterfall): Part =>
+  (moment, { boardOf, spans, line, views }, followed, picture) => {
+    const { name, text } = moment;
+    if (!shows(moment, 'waterfall')) return;
+    const board = boardOf('traces', spans);
+    if (followed?.trace || keepsBoard)
+      picture.island({ id: 'traces/waterfall', outline: outlineOf(board, 0.3), drop: 0.8 });
+    if (!followed?.trace) return;
+    const culprit = includes(moment, 'culprit') ? rootCauseOf(followed.trace) : null;
+    const [id, names] = hasIds ? [`${shortId(followed.traceId)} · `, 9 * line] : ['', 7.2 * line];
+    const length = board.width - names - 0.2;
+    waterfallOf(followed.trace, spans).forEach(({ span, from, share, ms }, row) => {
+      const z = board.z + board.depth * ((row + 0.5) / spans - 0.5);
+      const isMarked = span === culprit && shows(moment, 'culprit');
+      picture.solid({
+        id: `traces/span-${row}`,
+        shape: 'block',
+        x: board.x + names + (from + share / 2) * length,
+        width: Math.max(0.1, share * length),
+        // An outline goes around the top face only, so that bar is flat.
+        ...(span === culprit ? { z, depth: 0.42, height: 0.01 } : { z: z + 0.1, depth: 0.26, height: 0.13 }),
+        ...(isMarked && { edge: 'text', contour: 1.5 }),
+        role: span.error ? 'fail' : 'span',
+        shadow: false,
+        entry: `trace:${followed.traceId}`,
+      });
+      picture.label({
+        ...written,
+        id: `traces/span-${row}/text`,
+        at: { x: board.x + names / 2, y: 0, z },
+        text: `${id}${name(span.service)} ${text('observability.ms', { ms })}`,
+        brief: name(span.service),
+        ...(isMarked && { role: 'span', strong: true }),
+        priority: 'fact',
+        // The layout keeps a column free for these names.
+        sure: true,
+        small: moment.tall || views.length > 2,
+      });
+    });
+  };
+
+export const traceBars = (options: Waterfall = {}): LaneView => ({
+  lane: 'traces',
+  room: ({ spans, line }) => (spans > 0 ? { below: (spans + 0.3) * line } : {}),
+  drawColumns: drawBars,
+  drawFinding: waterfall(options),
+});
+
+const perRow = 5;
+
+/** A record for each of the latest requests: solid if its trace was kept, and an outline if not. The newest is last. */
+const drawSample: Part = ({ state, text, tall }, { lanes: { traces }, word, end, note }, _, picture) => {
+  const { finished, stores } = state;
+  const pitch = (end - word) / perRow;
+  // The row on the shelf is always full, if there are enough requests.
+  const first = Math.max(0, finished.length - perRow);
+  const xOf = (column: number): number => traces.x + word + (column + 0.5) * pitch;
+  const place = { z: traces.z, size: Math.min(1.9, pitch / 0.66), shadow: false };
+  finished.forEach(({ traceId }, at) => {
+    const look = stores.traces.has(traceId)
+      ? ({ body: 'record', role: 'span', entry: `trace:${traceId}` } as const)
+      : ({ body: 'missing', role: 'muted' } as const);
+    const row = Math.ceil((first - at) / perRow);
+    picture.prop({ id: `traces/sample-${at}`, ...look, ...place, x: xOf(at - first + row * perRow), y: 1.65 * row });
+  });
+  const shelved = finished.slice(first);
+  const firstKept = shelved.findIndex(({ traceId }) => stores.traces.has(traceId));
+  // Only the head's decision is final at once. The two words need room between them.
+  const firstDropped = shelved.findIndex(
+    ({ sampled }, at) => !sampled && (firstKept < 0 || Math.abs(at - firstKept) > 1),
+  );
+  const explain = (key: 'kept' | 'dropped', column: number, role: 'span' | 'text'): void => {
+    const words = { at: { x: xOf(column), y: 0, z: traces.z + note }, text: text(`observability.trace-${key}`) };
+    if (column >= 0) picture.label({ ...written, id: `traces/${key}`, ...words, role, priority: 'note', small: tall });
+  };
+  explain('kept', firstKept, 'span');
+  explain('dropped', firstDropped, 'text');
+};
+
+export const traceSample: LaneView = {
+  lane: 'traces',
+  room: () => ({ above: 4.2 }),
+  drawFinding: drawSample,
+};

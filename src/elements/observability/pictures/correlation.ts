@@ -1,0 +1,12 @@
+/** The id of a trace leads from its spans to the log line that gives the cause. */
+import { allBut } from '../drawing/layers.ts';
+import { logSearch } from '../drawing/logs.ts';
+import { drawStack } from '../drawing/stack.ts';
+import { traceBars } from '../drawing/traces.ts';
+import type { ObservingPicture } from '../drawing/layout.ts';
+
+export const correlation: ObservingPicture = {
+  draw: (moment, picture) => drawStack(moment, picture, { views: [logSearch, traceBars({ hasIds: true })] }),
+  omits: allBut('logs', 'lines', 'traces', 'waterfall', 'culprit'),
+  isCropped: true,
+};

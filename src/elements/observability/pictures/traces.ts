@@ -1,0 +1,11 @@
+/** The services, and one trace opened into their spans. */
+import { allBut } from '../drawing/layers.ts';
+import { drawStack } from '../drawing/stack.ts';
+import { traceBars } from '../drawing/traces.ts';
+import type { ObservingPicture } from '../drawing/layout.ts';
+
+export const traces: ObservingPicture = {
+  draw: (moment, picture) => drawStack(moment, picture, { views: [traceBars()] }),
+  omits: allBut('services', 'traces', 'waterfall', 'culprit'),
+  isCropped: true,
+};

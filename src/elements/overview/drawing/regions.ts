@@ -1,0 +1,154 @@
+/** Draws the machines region by region, and the route of one request between them. */
+import { progressOf } from '../../../models/kernel/progress.ts';
+import { idOf, numberOf, regionOf } from '../../../models/overview/topology.ts';
+import { block } from '../../../scene/ground/outlines.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import { followedRequest } from '../followed-request.ts';
+import type { FollowedRequest } from '../followed-request.ts';
+import type { OverviewMoment } from '../overview.types.ts';
+import { drawHeartbeat, spokenOf, statusOf } from './archipelago.ts';
+
+const [WIDTH, DEPTH] = [12, 16];
+/** However many machines there are, those on the route are drawn at this scale or more. */
+const ROUTE_SCALE = 0.6;
+
+/** The centre of the nth of `count` cells, which fill an area row by row. A short last row is centred. */
+function cellOf(nth: number, count: number, columns: number, width: number, depth: number): Floor {
+  const [row, rows] = [Math.floor(nth / columns), Math.ceil(count / columns)];
+  const inRow = Math.min(columns, count - row * columns);
+  return { x: (((nth % columns) - (inRow - 1) / 2) * width) / columns, z: ((row - (rows - 1) / 2) * depth) / rows };
+}
+
+/** Draws an island for each region, and returns the place of each machine. */
+function drawGround(moment: OverviewMoment, picture: PictureBuilder) {
+  const { nodes, regions } = moment.state.config;
+  const across = Math.ceil(Math.sqrt(regions));
+  const [width, room] = [WIDTH / across - 0.9, DEPTH / Math.ceil(regions / across) - 1.8];
+  const most = Math.ceil(nodes / regions);
+  const columns = Math.min(most, Math.ceil(Math.sqrt((1.7 * most * width) / room)));
+  const rows = Math.ceil(most / columns);
+  const scale = Math.min(0.9, (0.5 * width) / columns, (0.36 * room) / rows);
+  const depth = Math.min(room, (3.6 * rows - 1) * scale);
+  const all = Array.from({ length: nodes }, (_, node) => node);
+  return Array.from({ length: regions }, (_, region) => {
+    const { x, z } = cellOf(region, regions, across, WIDTH, DEPTH);
+    const mine = all.filter((node) => regionOf(node, nodes, regions) === region);
+    if (mine.length === 0) return [];
+    picture.island({ id: `region-${region + 1}`, outline: block({ x, z }, width, depth), drop: 0.25 });
+    if (shows(moment, 'names'))
+      picture.label({
+        id: `region-${region + 1}/name`,
+        at: { x, y: -0.3, z: z + depth / 2 },
+        text: moment.text('overview.region', { region: region + 1 }),
+        role: 'muted',
+        priority: 'note',
+        side: 'below',
+        ground: 'plain',
+      });
+    return mine.map((_node, nth) => {
+      const cell = cellOf(nth, mine.length, columns, width, depth);
+      return { x: x + cell.x, z: z + cell.z, scale };
+    });
+  }).flat();
+}
+
+/** An arrow to each owner that the request has tried, and its message in flight. */
+function drawRoute(
+  moment: OverviewMoment,
+  picture: PictureBuilder,
+  request: FollowedRequest,
+  places: readonly Floor[],
+): void {
+  const { state, nowUs, text, name } = moment;
+  const [entry, ...owners] = request.path.map((node) => places[node]!) as [Floor, ...Floor[]];
+  owners.forEach((to, nth) => {
+    const hasFailed = nth < owners.length - 1 || request.ok === false;
+    const trim = Math.min(0.35, 0.9 / Math.hypot(to.x - entry.x, to.z - entry.z));
+    picture.paint({
+      form: 'line',
+      id: `route/${request.id}/${nth}`,
+      tone: hasFailed ? 'fail' : request.ok ? 'ok' : 'client',
+      ...(hasFailed && { dash: 'dash' }),
+      width: 0.1,
+      arrow: true,
+      over: true,
+      points: [trim, 1 - trim].map((share) => ({
+        x: entry.x + share * (to.x - entry.x),
+        y: 0.3,
+        z: entry.z + share * (to.z - entry.z),
+      })),
+    });
+  });
+  for (const envelope of state.network.inFlight.values()) {
+    const { kind, from, to, request: id } = envelope.message;
+    if (envelope.lostUs !== null) continue;
+    picture.packet({
+      id: envelope.id,
+      ...(kind === 'refused' ? { shape: 'octahedron', role: 'fail' } : { shape: 'cube', role: 'client' }),
+      path: { kind: 'line', from: places[numberOf(from)]!, to: places[numberOf(to)]! },
+      share: progressOf(envelope, nowUs),
+      ...(id === request.id
+        ? { scale: 1.3, label: text(`overview.kind.${kind}`), followed: 'each' }
+        : { scale: 0.6, plain: true }),
+      spoken: text(`overview.${kind}-spoken`, { from: name(from), to: name(to) }),
+    });
+  }
+}
+
+/** The end of a request that met a failure, or else the crash on its route, or else the latest crash. */
+function calloutOf({ state, text, name }: OverviewMoment, request: FollowedRequest | undefined) {
+  const { path = [], ok } = request ?? {};
+  if (ok === false) return { node: path[0]!, role: 'fail', text: text('overview.callout.failed') } as const;
+  if (ok && path.length > 2) return { node: path.at(-1)!, role: 'ok', text: text('overview.callout.served') } as const;
+  const newestFirst = [...state.up.keys()].sort((a, b) => state.sinceUs[b]! - state.sinceUs[a]!);
+  const node = [...path, ...newestFirst].find((each) => state.up[each] === 0);
+  if (node === undefined) return undefined;
+  return { node, role: 'fail', text: text('overview.callout.crashed', { name: name(idOf(node)) }) } as const;
+}
+
+export function drawRegions(moment: OverviewMoment, picture: PictureBuilder): void {
+  const { state, text, selected } = moment;
+  picture.plate({ shape: 'rectangle', width: WIDTH, depth: DEPTH - 2, radius: 0, headroom: 1.2, crop: { x: 0, z: 0 } });
+  const places = drawGround(moment, picture);
+  const request = followedRequest(moment);
+  const callout = calloutOf(moment, request);
+  places.forEach((place, node) => {
+    const [id, status] = [idOf(node), statusOf(state, node)];
+    const isLarge = request?.path.includes(node) || callout?.node === node;
+    const machine = {
+      ...place,
+      scale: Math.max(place.scale, isLarge ? ROUTE_SCALE : 0),
+      role: status === 'down' ? 'crashed' : status === 'frozen' ? 'frozen' : 'server',
+      body: 'rack',
+    } as const;
+    const spoken = spokenOf(moment, node);
+    picture.node({
+      ...machine,
+      id,
+      inlay: '',
+      caption:
+        status === 'down' && isLarge && place.scale >= ROUTE_SCALE && callout?.node !== node
+          ? text('role.crashed')
+          : '',
+      nameSide: 'above',
+      word: text('role.server'),
+      spoken,
+      selected: selected === id,
+    });
+    drawHeartbeat(moment, picture, node, machine);
+    if (callout?.node !== node) return;
+    const at = { x: place.x, y: 1.2 * machine.scale, z: place.z };
+    picture.label({
+      ...callout,
+      id: 'cause',
+      node: id,
+      at,
+      priority: 'cause',
+      side: 'above',
+      ground: 'pill',
+      strong: true,
+    });
+  });
+  if (request) drawRoute(moment, picture, request, places);
+}

@@ -1,0 +1,6 @@
+import { failures } from './failures.ts';
+import { regions } from './regions.ts';
+import { shop } from './shop.ts';
+import { whole } from './whole.ts';
+
+export const pictures = { whole, failures, shop, regions };

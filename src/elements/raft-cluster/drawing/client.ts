@@ -1,0 +1,70 @@
+/** Draws the client, with a line to the server that it talks to. */
+import { clientId } from '../../../models/raft-cluster/cluster.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { includes, includesNode, shows, showsNode } from '../../../story/picture/layers.ts';
+import type { RaftMoment } from '../raft-cluster.types.ts';
+import { placeOf } from './layout.ts';
+import type { ClusterLayout, Guest } from './layout.ts';
+
+export const guestOf = (moment: RaftMoment): Guest =>
+  includes(moment, 'client') && includesNode(moment, clientId) ? { client: clientId, contact: contactOf(moment) } : {};
+
+export const showsClient = (moment: RaftMoment): boolean => shows(moment, 'client') && showsNode(moment, clientId);
+
+/** A hidden client takes its pillar with it. */
+export const groundOf = (moment: RaftMoment, layout: ClusterLayout): ClusterLayout =>
+  showsClient(moment) ? layout : { ...layout, islands: layout.islands.filter(({ id }) => id !== `${clientId}/pillar`) };
+
+/** The server that has the client's latest request, or that will get its next. */
+function contactOf({ state: { client, network }, last }: RaftMoment): string {
+  for (const { message } of network.inFlight.values())
+    if (message.from === clientId || message.to === clientId)
+      return message.to === clientId ? message.from : message.to;
+  const waiting = [...client.outstanding.values()].at(-1);
+  const taken = waiting && last?.('raft.append', ({ peer, data }) => !peer && data['command'] === waiting.command);
+  return taken?.node ?? client.leader;
+}
+
+export function drawClient(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
+  if (!layout.places.has(clientId) || !showsClient(moment)) return;
+  const { name, selected } = moment;
+  const leader = contactOf(moment);
+  const to = layout.places.get(leader);
+  const from = placeOf(layout, clientId);
+  const isOnPillar = layout.form === 'pillars';
+  // A line that passed behind another pillar's server would seem to end there.
+  const isHidden =
+    isOnPillar && to && [...layout.places.values()].some(({ x, z }) => x > from.x && x < to.x && z < from.z + 2);
+  if (to && !isHidden)
+    picture.link({
+      id: `${clientId}-${leader}`,
+      ...layout.wayOf(clientId, leader),
+      state: 'idle',
+      role: 'link',
+      road: 0,
+      ...(isOnPillar && { trim: 0.5 }),
+    });
+  const answer = moment.state.client.outstanding.size === 0 ? moment.last?.('raft.client')?.data : undefined;
+  if (answer?.['ok'] && answer['op'] === 'write')
+    picture.prop({
+      id: `${clientId}/confirmed`,
+      body: 'tick',
+      role: 'ok',
+      x: from.x + 0.65,
+      y: 0.35,
+      z: from.z + 0.2,
+      size: 1.7,
+      shadow: false,
+    });
+  picture.node({
+    id: clientId,
+    role: 'client',
+    ...from,
+    inlay: name(clientId),
+    caption: '',
+    spoken: '',
+    scale: 1.15,
+    nameOffset: { z: 0.95 },
+    ...(selected === clientId && { selected: true }),
+  });
+}

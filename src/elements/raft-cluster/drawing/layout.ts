@@ -1,0 +1,43 @@
+/** What a layout tells the parts of a picture, and what it needs to know. */
+import { sidesAmong } from '../../../models/kernel/network-state.ts';
+import type { Layout, Needs } from '../../../scene/kits/server-ring.ts';
+import type { Floor, NodeMark, Point } from '../../../scene/picture.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import type { RaftMoment } from '../raft-cluster.types.ts';
+
+export interface Way {
+  readonly from: Floor;
+  readonly to: Floor;
+}
+
+export interface ClusterLayout extends Layout {
+  /** In a ring, messages ride along straight links. Between pillars, they fly in arcs. */
+  readonly form: 'ring' | 'pillars';
+  /** What a record has written on it, in a log or on its way there. */
+  readonly records: 'indexes' | 'commands';
+  /** The scale of the records. */
+  readonly size: number;
+  /** The scale of the stopwatches, if they are enlarged. */
+  readonly timerSize?: number;
+  /** The label of a message that carries a numbered record, if there is room for one. */
+  readonly entriesLabel?: string;
+  /** Whether a message goes without a label, because another says the same. */
+  readonly isQuiet?: (message: { readonly from: string; readonly to: string }) => boolean;
+  /** A free place for the list of voters. */
+  readonly listAt: Point;
+  readonly wayOf: (from: string, to: string) => Way;
+  /** @param isPassed - Other servers talk to each other. */
+  readonly nameOf: (id: string, isPassed: boolean) => Pick<NodeMark, 'nameSide' | 'nameOffset'>;
+}
+
+/** The client, and the server that it talks to. Empty in a picture without a client. */
+export type Guest = Pick<Needs, 'client' | 'contact'>;
+
+export const placeOf = ({ places }: Pick<Layout, 'places'>, id: string): Floor => places.get(id) ?? { x: 0, z: 0 };
+
+export function needsOf(moment: RaftMoment) {
+  const { members, network } = moment.state;
+  const ids = [...members.keys()];
+  const last = Math.max(...[...members.values()].map(({ node }) => node.durable.log.lastIndex));
+  return { ids, sides: sidesAmong(network, ids), digits: String(last).length, hasLogs: includes(moment, 'logs') };
+}

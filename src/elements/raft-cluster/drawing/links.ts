@@ -1,0 +1,98 @@
+/** Draws the links between servers. */
+import { isCut } from '../../../models/kernel/network-state.ts';
+import type { ClusterState, Member } from '../../../models/raft-cluster/cluster.ts';
+import type { LinkMark, PictureBuilder } from '../../../scene/picture.ts';
+import { isQuick } from '../../../story/picture/packets.ts';
+import type { RaftMoment } from '../raft-cluster.types.ts';
+import { drawArc } from './arc.ts';
+import type { ClusterLayout, Way } from './layout.ts';
+import { leadersAndCandidates } from './roles.ts';
+
+/** Two servers, and the first of them again if it leads or asks for votes. */
+type Pair = readonly [from: string, to: string, speaker?: Member];
+
+const spokesOf = (state: ClusterState): Pair[] =>
+  [...leadersAndCandidates(state)]
+    .sort((a, b) => b.node.durable.currentTerm - a.node.durable.currentTerm)
+    .flatMap((speaker) => [...state.members.keys()].map((id): Pair => [speaker.node.id, id, speaker]));
+
+const neighboursOf = ({ members }: ClusterState): Pair[] =>
+  [...members.keys()].map((id, at, ids) => [id, ids[(at + 1) % ids.length]!]);
+
+/** The first pair for each link, by its id. No wall can show individually cut links, so those are always added. */
+function linksOf({ members, network }: ClusterState, pairs: readonly Pair[]): ReadonlyMap<string, Pair> {
+  const ids = [...members.keys()];
+  const cuts = [...network.cutLinks].map((direction) => direction.split('>') as [string, string]);
+  const links = new Map<string, Pair>();
+  for (const pair of [...pairs, ...cuts]) {
+    const [from, to] = pair;
+    const id = ids.indexOf(from) < ids.indexOf(to) ? `${from}-${to}` : `${to}-${from}`;
+    if (from !== to && members.has(from) && members.has(to) && !links.has(id)) links.set(id, pair);
+  }
+  return links;
+}
+
+/** Draws spokes from leaders and candidates, and idle links between neighbours. */
+export function drawLinks(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
+  const { state } = moment;
+  for (const [id, pair] of linksOf(state, [...spokesOf(state), ...neighboursOf(state)]))
+    drawLink(moment, layout, linkMark(state, layout, id, pair), pair, picture);
+}
+
+/** Draws only the spokes, if there are any. */
+export function drawSpokes(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
+  const { state } = moment;
+  const spokes = spokesOf(state);
+  for (const [id, pair] of linksOf(state, spokes.length > 0 ? spokes : neighboursOf(state))) {
+    const mark = linkMark(state, layout, id, pair);
+    const ends = [pair[0], pair[1]].map((end) => state.members.get(end)!);
+    const areRivals = mark.state === 'live' && ends.every(({ node }) => node.volatile.role === 'candidate');
+    // Between pillars a chasm or a wreck says enough, and rivals' arrows would each tell only half of their exchange.
+    if (layout.form === 'pillars' && (layout.cracks.length > 0 || ends.some(({ up }) => !up) || areRivals))
+      picture.link({ ...mark, weight: 0 });
+    else drawLink(moment, layout, mark, pair, picture);
+  }
+}
+
+function drawLink(
+  moment: RaftMoment,
+  layout: ClusterLayout,
+  mark: LinkMark,
+  [from, to]: Pair,
+  picture: PictureBuilder,
+) {
+  if (mark.state !== 'live') return picture.link(mark);
+  if (!isQuick(moment.state.config.latencyUs, moment))
+    return layout.form === 'pillars' ? drawArc(mark, picture) : picture.link(mark);
+  const flow = flowOf(moment, from, to);
+  picture.link(flow > 0 ? { ...mark, flow } : mark);
+}
+
+function linkMark({ network, members }: ClusterState, layout: ClusterLayout, id: string, pair: Pair): LinkMark {
+  const [from, to, speaker] = pair;
+  const down = [from, to].some((end) => members.get(end)?.up !== true);
+  const blocked = down || isCut(network, from, to) || isCut(network, to, from);
+  const mark = { id, ...layout.wayOf(from, to), road: 0 };
+  if (blocked && (speaker || !down)) return { ...mark, state: 'blocked', role: 'link' };
+  if (!speaker) return { ...mark, state: 'idle', role: 'link', trim: 0.5, weight: 1.3 };
+  const { role } = speaker.node.volatile;
+  const arrow = layout.form === 'pillars' ? 0.55 : reachOf(mark, layout.scale);
+  return { ...mark, state: 'live', role: role === 'pre-candidate' ? 'follower' : role, trim: 0.5, arrow };
+}
+
+/** How far before its end a link disappears behind the server or its stopwatch. */
+function reachOf({ from, to }: Way, scale: number): number {
+  const [x, z] = [Math.abs(to.x - from.x), to.z - from.z];
+  const hidden = z < 0 ? 1 : z > 6 * x ? 3.3 : 2.2;
+  return Math.hypot(x, z) * scale * Math.min(0.76 / x, hidden / Math.abs(z));
+}
+
+/** Messages between two servers per second of playback, estimated from those in flight. */
+function flowOf({ state, usPerViewingMs }: RaftMoment, a: string, b: string): number {
+  let count = 0;
+  for (const { message } of state.network.inFlight.values()) {
+    if ((message.from === a && message.to === b) || (message.from === b && message.to === a)) count += 1;
+  }
+  const hopSeconds = Math.max(1, state.config.latencyUs + state.config.jitterUs / 2) / usPerViewingMs / 1000;
+  return Math.round(count / hopSeconds);
+}

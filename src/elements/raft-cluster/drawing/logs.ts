@@ -1,0 +1,44 @@
+/** Draws each server's log. A record shows its index, and its colour shows its term. */
+import { leaderOf } from '../../../models/raft-cluster/cluster.ts';
+import { logRail, pitchOf } from '../../../scene/kits/log-rail.ts';
+import type { LogRecord } from '../../../scene/kits/log-rail.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { RaftMoment } from '../raft-cluster.types.ts';
+import { lanesOf } from './lanes.ts';
+import type { Lane } from './lanes.ts';
+import type { ClusterLayout } from './layout.ts';
+
+const LOOKS = { solid: 'solid', hollow: 'pale', dot: 'pale', conflict: 'wrong' } as const;
+
+export const toneOfTint = (moment: RaftMoment, tint: number): string =>
+  tint === 0 ? 'idle' : `term-${shows(moment, 'terms') ? tint : 1}`;
+
+/** The entries in a lane, then the gaps that the leader has yet to fill. */
+export function recordsOf(moment: RaftMoment, { cells, first }: Lane): LogRecord[] {
+  const end = leaderOf(moment.state)?.node.durable.log.lastIndex ?? 0;
+  return cells.flatMap(({ state, tint }, at): LogRecord[] => {
+    const position = first + at;
+    if (state === 'free') return position > end ? [] : [{ position, look: 'missing', text: '', role: 'muted' }];
+    return [{ position, look: LOOKS[state], text: String(position), role: 'leader', tone: toneOfTint(moment, tint) }];
+  });
+}
+
+/** On a pillar, a rail is only as long as the longest log. */
+export const longestOf = (logs: readonly (readonly LogRecord[])[], { width, size }: ClusterLayout): number =>
+  Math.max(
+    pitchOf({ width, size }),
+    ...logs.map((records) => records.reduce((sum, each) => sum + pitchOf({ width, ...each, size }), 0)),
+  );
+
+export function drawLogs(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
+  if (!shows(moment, 'logs')) return;
+  const { slots, width, size } = layout;
+  const logs = new Map(lanesOf(moment.state, slots).map((lane) => [lane.member.node.id, recordsOf(moment, lane)]));
+  const isTray = layout.form === 'pillars';
+  const length = isTray ? longestOf([...logs.values()], layout) : slots * pitchOf({ width, size });
+  for (const [id, records] of logs) {
+    const { x, z } = layout.logs.get(id)!;
+    logRail(picture, { id, x: x - length / 2, z, length, width, size, isTray, ...(isTray && { node: id }), records });
+  }
+}

@@ -1,0 +1,138 @@
+/** Draws the messages in flight, which only a live diagram has. */
+import type { Message } from '../../../models/raft-cluster/cluster.ts';
+import { clientId } from '../../../models/raft-cluster/cluster.ts';
+import { entryAt } from '../../../models/raft-cluster/log.ts';
+import { crossing } from '../../../scene/cracks.ts';
+import { recordBody } from '../../../scene/kits/log-rail.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { drawPackets, isQuick } from '../../../story/picture/packets.ts';
+import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
+import { messageSentence } from '../message-sentence.ts';
+import type { RaftMoment } from '../raft-cluster.types.ts';
+import { showsClient } from './client.ts';
+import { commandOn, termOn } from './commands.ts';
+import { tintOf } from './lanes.ts';
+import type { ClusterLayout, Way } from './layout.ts';
+import { toneOfTint } from './logs.ts';
+
+export function drawMessages(moment: RaftMoment, picture: PictureBuilder, layout: ClusterLayout): void {
+  // The links show a flow instead.
+  if (isQuick(moment.state.config.latencyUs, moment)) return;
+  drawPackets(moment, picture, {
+    packetOf: ({ message }) => packetOf(moment, layout, message),
+    wallAt: (from, to) => crossing(from, to, layout.cracks),
+    lostLabel: moment.text('raft-cluster.dropped'),
+    maxLost: 4,
+  });
+}
+
+/** The shape shows the kind of message, even at 8 px. The colour shows the sender, or a rejection. */
+export function looksOf(message: Message): PacketLook {
+  switch (message.kind) {
+    case 'request-vote':
+      return { shape: 'octahedron', role: 'candidate', label: 'RequestVote' };
+    case 'pre-vote':
+      return { shape: 'octahedron', role: 'follower', label: 'PreVote' };
+    case 'vote-reply':
+    case 'pre-vote-reply':
+      return { shape: 'ball', role: message.granted ? 'candidate' : 'idle' };
+    case 'append-entries':
+      return { shape: 'cube', role: 'leader', ...(message.entries.length > 0 ? { label: 'AppendEntries' } : {}) };
+    case 'append-reply':
+      return { shape: 'ball', role: message.success ? 'follower' : 'idle' };
+    case 'timeout-now':
+      return { shape: 'octahedron', role: 'leader', label: 'TimeoutNow' };
+    case 'install-snapshot':
+      return { shape: 'card', role: 'leader', label: 'InstallSnapshot' };
+    default:
+      return { shape: 'ball', role: 'client' };
+  }
+}
+
+/** A heartbeat is an AppendEntries message with no entries. */
+export function isHeartbeat(message: Message): boolean {
+  return message.kind === 'append-entries' && message.entries.length === 0;
+}
+
+/** Whether a message carries no command, or only acknowledges empty or already committed entries. */
+function isRoutine({ state }: RaftMoment, message: Message): boolean {
+  if (message.kind === 'append-entries') return message.entries.every(({ command }) => command === '');
+  if (message.kind !== 'append-reply') return false;
+  const { up, node: leader } = state.members.get(message.to) ?? {};
+  if (!message.success || !leader) return false;
+  // A crash has reset its commit index.
+  if (!up) return true;
+  return message.matchIndex <= leader.volatile.commitIndex || !entryAt(leader.durable.log, message.matchIndex)?.command;
+}
+
+/** New entries travel as the last of them, which is not committed yet. */
+function recordIn(moment: RaftMoment, layout: ClusterLayout, message: Message): Partial<Packet> {
+  const last = message.kind === 'append-entries' && message.entries.at(-1);
+  if (!last) return {};
+  const record = { body: 'draft', tone: toneOfTint(moment, tintOf(last.term)) } as const;
+  if (!includes(moment, 'logs')) return record;
+  // In a large cluster, a label would lie across several links.
+  if (layout.scale < 1) return { ...record, scale: 0.69, label: '' };
+  if (last.command && layout.records === 'commands') {
+    const { text, width } = commandOn(moment, last.command);
+    return { ...record, body: recordBody('pale', width), scale: 1.15, text, label: '' };
+  }
+  return {
+    ...record,
+    scale: layout.form === 'pillars' ? 1.3 : 1.15,
+    text: layout.records === 'commands' ? termOn(moment, last) : String(last.index),
+    label: layout.entriesLabel ?? '',
+  };
+}
+
+/** Each direction keeps to its right of the link, so that messages pass each other. */
+function laneOf({ from, to }: Way, gap: number, ahead: number): Way {
+  const aside = gap / (Math.hypot(to.x - from.x, to.z - from.z) || 1);
+  const moved = ({ x, z }: Floor): Floor => ({
+    x: x - aside * (to.z - from.z),
+    z: z + 2 * aside * (to.x - from.x) + ahead,
+  });
+  return { from: moved(from), to: moved(to) };
+}
+
+/** A message to a crashed server ends short of it, so that it does not cover the cross. */
+function shortOf({ from, to }: Way, gap: number): Way {
+  const share = Math.max(0.5, 1 - gap / Math.hypot(to.x - from.x, to.z - from.z));
+  return { from, to: { x: from.x + share * (to.x - from.x), z: from.z + share * (to.z - from.z) } };
+}
+
+/** Messages are above the floor, so they move forwards to appear on the line. */
+function alongLink(message: Message, way: Way) {
+  return { ...laneOf(way, 0.2, 0.4), rides: true, ...(isHeartbeat(message) && { scale: 0.72 }) };
+}
+
+/** Requests follow the dots of their arc. Replies pass beside it, as a tick or a cross. */
+function alongArc(message: Message, way: Way): Way & Partial<Packet> {
+  const lane = laneOf(way, message.kind.endsWith('reply') ? 0.2 : 0, 0);
+  if (message.kind === 'vote-reply')
+    return {
+      ...lane,
+      scale: 1.5,
+      ...(message.granted ? { body: 'tick', role: 'ok' } : { body: 'cross', role: 'fail' }),
+    };
+  if (message.kind === 'append-reply' && message.success) return { ...lane, body: 'tick', scale: 1.3 };
+  return isHeartbeat(message) ? { ...lane, scale: 1 } : lane;
+}
+
+function packetOf(moment: RaftMoment, layout: ClusterLayout, message: Message): Packet | null {
+  const { from, to } = message;
+  if ([from, to].includes(clientId) && !(layout.places.has(clientId) && showsClient(moment))) return null;
+  if (!shows(moment, 'heartbeats') && isRoutine(moment, message)) return null;
+  const way = layout.wayOf(from, to);
+  const isDown = moment.state.members.get(to)?.up === false;
+  const along = layout.form === 'pillars' ? alongArc : alongLink;
+  return {
+    ...looksOf(message),
+    ...along(message, isDown ? shortOf(way, 1.2 * layout.scale) : way),
+    ...recordIn(moment, layout, message),
+    ...(layout.isQuiet?.(message) && { label: '' }),
+    plain: true,
+    spoken: messageSentence(message, moment),
+  };
+}

@@ -1,0 +1,102 @@
+/** Draws the servers, with their roles, terms and timers. */
+import { isCut } from '../../../models/kernel/network-state.ts';
+import type { Member } from '../../../models/raft-cluster/cluster.ts';
+import { clientId, leaderOf } from '../../../models/raft-cluster/cluster.ts';
+import type { PictureBuilder, Timer } from '../../../scene/picture.ts';
+import { includesNode, shows } from '../../../story/picture/layers.ts';
+import type { RaftMoment } from '../raft-cluster.types.ts';
+import { placeOf } from './layout.ts';
+import type { ClusterLayout } from './layout.ts';
+import { isDeposed, isLearner, leadersAndCandidates, nextToTimeOut, roleOf } from './roles.ts';
+
+function timerOf({ node, up, frozen, electionDeadlineUs, electionWaitUs }: Member, nowUs: number): Timer | undefined {
+  if (!up || frozen || node.volatile.role === 'leader' || electionDeadlineUs < 0 || electionWaitUs <= 0)
+    return undefined;
+  const share = Math.max(0, Math.min(1, (electionDeadlineUs - nowUs) / electionWaitUs));
+  return { share, urgent: share < 0.25 };
+}
+
+/** With no leader or candidate, the server that the status sentence names is highlighted. */
+const timesOutFirst = (moment: RaftMoment, member: Member): boolean =>
+  shows(moment, 'timers') &&
+  member.node.durable.currentTerm > 0 &&
+  leadersAndCandidates(moment.state).length === 0 &&
+  member === nextToTimeOut(moment.state);
+
+/** A large ring on a phone has room for few words. */
+export const isCrowded = ({ state, tall }: RaftMoment): boolean => tall && state.members.size > 5;
+
+function textOf(moment: RaftMoment, member: Member, badgeOf: (term: number) => string) {
+  const { state, text } = moment;
+  const { durable, volatile } = member.node;
+  const term = durable.currentTerm;
+  const role = roleOf(member);
+  const isInCrowd = isCrowded(moment) && role === 'follower';
+  // In a crowd, the leader's badge stands for the followers in its term.
+  const isInStep = isInCrowd && term === leaderOf(state)?.node.durable.currentTerm;
+  const word = isInCrowd ? '' : text(isDeposed(state, member) ? 'raft-cluster.deposed' : `role.${role}`);
+  return {
+    caption: timesOutFirst(moment, member) ? text('raft-cluster.times-out-first') : word,
+    ...(shows(moment, 'terms') && !isInStep && { badge: badgeOf(term) }),
+    spoken: text('raft-cluster.spoken', { term, entries: durable.log.lastIndex, committed: volatile.commitIndex }),
+  };
+}
+
+export function drawServers(
+  moment: RaftMoment,
+  layout: ClusterLayout,
+  picture: PictureBuilder,
+  badgeOf = (term: number): string => `T${term}`,
+): void {
+  const { state, nowUs, name, selected } = moment;
+  const talking = leadersAndCandidates(state);
+  for (const [id, member] of state.members) {
+    const role = roleOf(member);
+    const timer = shows(moment, 'timers') && timerOf(member, nowUs);
+    const isLit = (role === 'leader' && !isDeposed(state, member)) || timesOutFirst(moment, member);
+    picture.node({
+      id,
+      role,
+      ...placeOf(layout, id),
+      scale: layout.scale,
+      inlay: name(id),
+      ...textOf(moment, member, badgeOf),
+      ...layout.nameOf(id, talking.length > 0 && !talking.includes(member)),
+      ...(isLearner(member.node) && { body: 'short-rack' }),
+      ...(timer && { timer: { ...timer, ...(layout.timerSize && { size: layout.timerSize }) } }),
+      ...(isLit && { pool: true }),
+      ...(selected === id && { selected: true }),
+    });
+  }
+}
+
+/** Points at the countdown of the leftmost server that follows the leader. */
+export function drawCause(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
+  const { state, nowUs, text } = moment;
+  const leader = leaderOf(state);
+  // Only pillars leave room for the callout, and then only in the client's corner.
+  if (layout.form !== 'pillars' || layout.places.has(clientId)) return;
+  if (!leader?.up || leader.frozen || !shows(moment, 'cause') || !shows(moment, 'timers')) return;
+  const [id] = [...state.members.values()]
+    .filter(
+      (member) =>
+        timerOf(member, nowUs) &&
+        member.node.durable.currentTerm === leader.node.durable.currentTerm &&
+        member.node.volatile.role === 'follower',
+    )
+    .map(({ node }) => node.id)
+    .filter((each) => includesNode(moment, each) && !isCut(state.network, leader.node.id, each))
+    .sort((a, b) => placeOf(layout, a).x - placeOf(layout, b).x);
+  if (id === undefined) return;
+  picture.label({
+    id: `${id}/cause`,
+    node: id,
+    at: { ...placeOf(layout, id), y: 0 },
+    text: text('raft-cluster.cause'),
+    role: 'text',
+    priority: 'cause',
+    side: 'above',
+    ground: 'pill',
+    strong: true,
+  });
+}

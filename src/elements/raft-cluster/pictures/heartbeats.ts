@@ -1,0 +1,10 @@
+import { upToThree } from '../drawing/pillar-layout.ts';
+import type { RaftPicture } from '../raft-cluster.types.ts';
+import { writes } from './writes.ts';
+
+/** Each message from the leader refills a follower's countdown. */
+export const heartbeats: RaftPicture = {
+  ...writes,
+  omits: ['logs', 'terms', 'client', 'votes', 'voters'],
+  limit: upToThree,
+};

@@ -1,0 +1,22 @@
+import { drawGround } from '../../../scene/kits/server-ring.ts';
+import { drawLinks } from '../drawing/links.ts';
+import { drawLogs } from '../drawing/logs.ts';
+import { fitsPillars, pillarLayout, roomForLinks } from '../drawing/pillar-layout.ts';
+import { ringLayout } from '../drawing/ring-layout.ts';
+import { drawServers } from '../drawing/servers.ts';
+import type { RaftPicture } from '../raft-cluster.types.ts';
+
+/** Every server with its timer, term and log, and all messages between servers. */
+export const whole: RaftPicture = {
+  omits: ['client', 'cause', 'voters'],
+  draw(moment, picture) {
+    const layout = fitsPillars(moment)
+      ? pillarLayout(moment, { records: 'indexes', size: 1.28, count: moment.tall ? 4 : 6, spacing: roomForLinks })
+      : ringLayout(moment);
+    drawGround(picture, layout);
+    drawLinks(moment, layout, picture);
+    drawLogs(moment, layout, picture);
+    drawServers(moment, layout, picture);
+    return { ...layout, entriesLabel: 'AppendEntries' };
+  },
+};

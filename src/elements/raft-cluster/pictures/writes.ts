@@ -1,0 +1,44 @@
+import { drawGround } from '../../../scene/kits/server-ring.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import { drawClient, groundOf, guestOf } from '../drawing/client.ts';
+import { drawCommands } from '../drawing/commands.ts';
+import { needsOf } from '../drawing/layout.ts';
+import { drawSpokes } from '../drawing/links.ts';
+import { drawLogs } from '../drawing/logs.ts';
+import { fitsPillars, pillarLayout, roomForSpokes } from '../drawing/pillar-layout.ts';
+import { ringLayout } from '../drawing/ring-layout.ts';
+import { drawCause, drawServers } from '../drawing/servers.ts';
+import { drawVoters, drawVotes } from '../drawing/votes.ts';
+import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
+
+function railOf(moment: RaftMoment) {
+  if (!moment.tall) return { size: 1.35, count: 6 };
+  // Commands need a long rail, which leaves no room for larger records on a phone.
+  // A chasm makes the scene smaller still, so commands then take the room of the terms, if there are none.
+  const isShort = needsOf(moment).sides.length > 1 && !includes(moment, 'terms');
+  return isShort ? { size: 1.3, count: 5 } : { size: 1.05, count: 6 };
+}
+
+/** A client's write goes to the leader, and is confirmed once a majority has it. */
+export const writes = {
+  omits: ['terms', 'timers', 'heartbeats', 'cause', 'voters'],
+  isCropped: true,
+  follows: true,
+  draw(moment, picture) {
+    const guest = guestOf(moment);
+    const layout = fitsPillars(moment)
+      ? pillarLayout(moment, { records: 'commands', ...railOf(moment), spacing: roomForSpokes, ...guest })
+      : ringLayout(moment, { sky: 0.6, ...guest });
+    drawGround(picture, groundOf(moment, layout));
+    drawSpokes(moment, layout, picture);
+    if (layout.records === 'commands') {
+      drawCommands(moment, layout, picture);
+      drawVotes(moment, layout, picture);
+    } else drawLogs(moment, layout, picture);
+    drawVoters(moment, layout, picture);
+    drawClient(moment, layout, picture);
+    drawCause(moment, layout, picture);
+    drawServers(moment, layout, picture, (term) => moment.text('raft-cluster.term-badge', { term }));
+    return layout;
+  },
+} satisfies RaftPicture;

@@ -1,0 +1,84 @@
+/** Draws the links between servers. */
+import { inFlightBetween } from '../../../models/kernel/network-state.ts';
+import type { ReplicationState } from '../../../models/replication/state.ts';
+import { isSevered, latencyUs } from '../../../models/replication/state.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import { isQuick } from '../../../story/picture/packets.ts';
+import type { ReplicationMoment } from '../replication.types.ts';
+import type { Layout } from './layout.ts';
+
+const linksOf = (state: ReplicationState) =>
+  [...state.servers.values()].flatMap((standby) => {
+    const upstream = state.servers.get(standby.upstream ?? '');
+    if (standby.role !== 'standby' || !upstream) return [];
+    const live = standby.up && upstream.up && standby.connected && !isSevered(state, upstream.id, standby.id);
+    return { id: linkId(upstream.id, standby.id), upstream, standby, live };
+  });
+
+/** Whether a link carries only the acknowledgement that a write is waiting for. */
+export function isAnswering({ servers, network }: ReplicationState, upstream: string, standby: string): boolean {
+  const [awaited] = servers.get(upstream)!.waiting;
+  if (!awaited) return false;
+  const messages = [...inFlightBetween(network, upstream, standby)].map(({ message }) => message);
+  return (
+    messages.every(({ kind }) => kind !== 'ship') &&
+    messages.some((message) => message.kind === 'status' && message.positions.received >= awaited.lsn)
+  );
+}
+
+/** Draws an arrow to each standby from its upstream, or the other way while it `turnsRound`. */
+export function drawLinks(
+  { state, usPerViewingMs }: ReplicationMoment,
+  layout: Layout,
+  picture: PictureBuilder,
+  turnsRound?: typeof isAnswering,
+): void {
+  for (const { id, upstream, standby, live } of linksOf(state)) {
+    const flow = live ? flowOf(state, upstream.id, standby.id, usPerViewingMs) : 0;
+    const isBack = live && turnsRound?.(state, upstream.id, standby.id);
+    const [sender, receiver] = isBack ? [standby, upstream] : [upstream, standby];
+    picture.link({
+      id,
+      ...layout.wayOf(sender.id, receiver.id),
+      trim: 0,
+      road: layout.road,
+      arrow: 0,
+      state: live ? 'live' : 'blocked',
+      role: live ? (sender.role === 'primary' ? 'primary' : 'replica') : 'link',
+      ...(flow > 0 ? { flow } : {}),
+    });
+  }
+}
+
+export function drawLatencies(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, text } = moment;
+  if (!shows(moment, 'latency')) return;
+  for (const { id, upstream, standby } of linksOf(state).filter(({ live }) => live)) {
+    const { from, to } = layout.wayOf(upstream.id, standby.id);
+    picture.label({
+      id: `${id}/latency`,
+      link: id,
+      at: { x: (from.x + to.x) / 2, y: 0, z: (from.z + to.z) / 2 + 0.95 },
+      text: text('replication.ms', { ms: Math.round(latencyUs(state, upstream.id, standby.id) / 1000) }),
+      role: 'muted',
+      priority: 'hint',
+      side: 'below',
+      ground: 'plain',
+      small: true,
+    });
+  }
+}
+
+const order = (id: string): number => (id.startsWith('p') ? 0 : Number(id.slice(1)));
+/** A link id such as `p1-r2`, with the lower id first. */
+const linkId = (a: string, b: string): string => (order(a) < order(b) ? `${a}-${b}` : `${b}-${a}`);
+
+/** Messages between two servers per second of playback, counting only those too quick to draw individually. */
+function flowOf({ network }: ReplicationState, a: string, b: string, usPerViewingMs: number): number {
+  let rate = 0;
+  for (const { sentUs, dueUs } of inFlightBetween(network, a, b))
+    if (isQuick(dueUs - sentUs, { usPerViewingMs }))
+      rate += ((1_000_000 / Math.max(1, dueUs - sentUs)) * usPerViewingMs) / 1000;
+  return Math.round(rate);
+}

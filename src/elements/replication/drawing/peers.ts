@@ -1,0 +1,172 @@
+/** Draws multi-leader and leaderless systems: fully connected servers, each with three keys, and their messages. */
+import { isCut, sidesAmong } from '../../../models/kernel/network-state.ts';
+import { behindOf, hintsOf } from '../../../models/replication/peers/readouts.ts';
+import type { Peer, PeerMessage, PeerState } from '../../../models/replication/peers/state.ts';
+import { copyOf, keys } from '../../../models/replication/peers/state.ts';
+import { crossing } from '../../../scene/cracks.ts';
+import { logRail } from '../../../scene/kits/log-rail.ts';
+import type { LogRecord } from '../../../scene/kits/log-rail.ts';
+import { drawGround, layoutOf, nameOf } from '../../../scene/kits/server-ring.ts';
+import type { Layout } from '../../../scene/kits/server-ring.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import { drawPackets, isQuick } from '../../../story/picture/packets.ts';
+import type { Packet } from '../../../story/picture/packets.ts';
+import { keyName } from '../../../story/text/node-names.ts';
+import type { PeersMoment } from '../replication.types.ts';
+
+type Sight = Pick<PeersMoment, 'text' | 'name'>;
+
+export const roleOfPeer = ({ config }: PeerState, { up, frozen }: Peer): 'crashed' | 'frozen' | 'primary' | 'replica' =>
+  !up ? 'crashed' : frozen ? 'frozen' : config.mode === 'multi-leader' ? 'primary' : 'replica';
+
+/** `x=3`, or `x=3|4` for concurrent versions. */
+export const copyWords = ({ name }: Sight, key: string, versions: readonly { readonly value: number }[]): string =>
+  `${keyName(name, key)}=${versions.map(({ value }) => value).join('|')}`;
+
+/** With more messages in flight, they shrink and lose their trails. */
+const ROOM = 10;
+
+/** On a phone, many servers or long values leave room only for the values, which are in the order of the keys. */
+function showsKeys({ state: { peers }, tall }: PeersMoment): boolean {
+  if (!tall || peers.size <= 3) return true;
+  const versions = [...peers.values()].flatMap((peer) => keys.flatMap((key) => copyOf(peer, key)));
+  return peers.size <= 5 && versions.every(({ value }) => value < 10);
+}
+
+export function drawPeers(moment: PeersMoment, picture: PictureBuilder): void {
+  const { state, tall } = moment;
+  const ids = [...state.peers.keys()];
+  const digits = showsKeys(moment)
+    ? 3 + Math.min(6, Math.max(...keys.map((key) => keyName(moment.name, key).length)))
+    : 3;
+  const layout = layoutOf(ids, { tall, sides: sidesAmong(state.network, ids), slots: keys.length, digits });
+  drawGround(picture, layout);
+  drawLinks(state, layout.places, picture);
+  for (const peer of state.peers.values()) drawPeer(moment, peer, layout, picture);
+  drawPackets(moment, picture, {
+    packetOf: ({ message, sentUs, dueUs }) =>
+      isQuick(dueUs - sentUs, moment) ? null : packetOf(moment, layout.places, message),
+    wallAt: (from, to) => crossing(from, to, layout.cracks),
+    lostLabel: moment.text('replication.dropped'),
+    maxLost: 4,
+  });
+}
+
+function drawLinks(state: PeerState, places: ReadonlyMap<string, Floor>, picture: PictureBuilder): void {
+  const all = [...state.peers.values()];
+  for (const [at, one] of all.entries())
+    for (const other of all.slice(at + 1)) {
+      const live =
+        one.up && other.up && !isCut(state.network, one.id, other.id) && !isCut(state.network, other.id, one.id);
+      picture.link({
+        id: `${one.id}-${other.id}`,
+        from: places.get(one.id)!,
+        to: places.get(other.id)!,
+        road: 0,
+        // A large mesh would be a thicket if all its links were bright.
+        state: !live ? 'blocked' : all.length > 3 ? 'idle' : 'live',
+        role: live ? roleOfPeer(state, one) : 'link',
+      });
+    }
+}
+
+function drawPeer(moment: PeersMoment, peer: Peer, layout: Layout, picture: PictureBuilder): void {
+  const { state, text, name, selected } = moment;
+  const { places, logs, length, width, scale } = layout;
+  const { id, up } = peer;
+  const role = roleOfPeer(state, peer);
+  const at = places.get(id)!;
+  const behind = behindOf(state, peer);
+  const conflicts = keys.filter((key) => copyOf(peer, key).length > 1);
+  const log = logs.get(id)!;
+  const records = keys.map((key, slot): LogRecord => {
+    const copy = copyOf(peer, key);
+    const position = slot + 1;
+    if (copy.length === 0) return { position, look: 'missing', text: keyName(moment.name, key), role: 'muted' };
+    const look = behind.includes(key) ? 'pale' : 'solid';
+    const isConflict = copy.length > 1;
+    // The note names the key of a conflict.
+    const words =
+      showsKeys(moment) && !isConflict ? copyWords(moment, key, copy) : copy.map(({ value }) => value).join('|');
+    return { position, look, text: words, role: isConflict ? 'fail' : up ? role : 'idle' };
+  });
+  logRail(picture, { id, x: log.x - length / 2, z: log.z, length, width, records });
+  const copies = keys
+    .filter((key) => copyOf(peer, key).length > 0)
+    .map((key) => copyWords(moment, key, copyOf(peer, key)));
+  const word = text(role === 'primary' ? 'replication.leader' : `role.${role}`);
+  picture.node({
+    id,
+    role,
+    ...at,
+    scale,
+    inlay: name(id),
+    body: state.config.mode === 'multi-leader' ? 'drums' : 'copy-drums',
+    caption: word,
+    ...nameOf(layout, id),
+    spoken: text('replication.peer.spoken', {
+      standing: word,
+      copies: copies.join(text.comma) || text('replication.peer.empty'),
+    }),
+    ...(selected === id ? { selected: true } : {}),
+  });
+  const note = noteOf(moment, peer, behind, conflicts);
+  if (note !== '')
+    picture.label({
+      id: `${id}/note`,
+      node: id,
+      at: { ...at, y: 0.6 },
+      text: note,
+      role: conflicts.length > 0 && up ? 'fail' : 'text',
+      priority: 'note',
+      side: 'right',
+      strong: conflicts.length > 0,
+      ground: 'pill',
+    });
+}
+
+/** The most important note about a server: conflicts, then hints, then stale keys. */
+function noteOf(
+  { state, text, name }: Pick<PeersMoment, 'state' | 'text' | 'name'>,
+  peer: Peer,
+  behind: readonly string[],
+  conflicts: readonly string[],
+): string {
+  if (!peer.up) return '';
+  const listed = (all: readonly string[]) => ({ keys: all.map((key) => keyName(name, key)).join(text.comma) });
+  if (conflicts.length > 0) return text('replication.peer.conflict', listed(conflicts));
+  const hints = hintsOf(peer);
+  if (hints > 0)
+    return text(state.config.mode === 'leaderless' ? 'replication.peer.hints' : 'replication.peer.to-send', {
+      count: hints,
+    });
+  return behind.length > 0 ? text('replication.peer.behind', listed(behind)) : '';
+}
+
+const SHAPES = { store: 'cube', stored: 'ball', query: 'octahedron', copy: 'card' } as const;
+
+function packetOf(moment: PeersMoment, places: ReadonlyMap<string, Floor>, message: PeerMessage): Packet {
+  return {
+    shape: SHAPES[message.kind],
+    ...(message.kind === 'store' && { cargo: 'item' }),
+    role: message.kind === 'stored' || message.kind === 'copy' ? 'replica' : 'primary',
+    ...(moment.state.network.inFlight.size > ROOM && { scale: 0.6, plain: true }),
+    from: places.get(message.from),
+    to: places.get(message.to),
+    spoken: messageOf(message, moment),
+  };
+}
+
+/** Describes a message in one line. */
+export function messageOf(message: PeerMessage, { text, name }: Sight): string {
+  const key = keyName(name, message.key);
+  const copies =
+    'versions' in message && message.versions.length > 0
+      ? copyWords({ text, name }, message.key, message.versions)
+      : `${key}: ${text('replication.peer.empty')}`;
+  return text('replication.message-spoken', {
+    what: text(`replication.message.${message.kind}`, { copies, key }),
+    from: name(message.from),
+    to: name(message.to),
+  });
+}

@@ -1,0 +1,113 @@
+/**
+ * Up to three servers, each on a pillar with its log in front. A replica stands as far to the right as its latency is
+ * long, and every server keeps its place after a failover. Pure geometry.
+ */
+import { endOf } from '../../../models/replication/log.ts';
+import { latencyUs } from '../../../models/replication/state.ts';
+import type { ReplicationState } from '../../../models/replication/state.ts';
+import { pillar, terrace } from '../../../scene/ground/outlines.ts';
+import { crackAt } from '../../../scene/kits/banks.ts';
+import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
+import type { Floor, IslandMark } from '../../../scene/picture.ts';
+import { sideIn } from './layout.ts';
+import type { Layout, NamePlace, Way } from './layout.ts';
+
+/** Half the width and depth of a pillar, and how far its middle and its log are in front of the server. */
+const PILLAR = { half: 1.7, deep: 2, ahead: 1.05, log: 2.1 } as const;
+/** The room for a chasm, and how much further the farthest replica stands than the nearest. */
+const [CHASM, RANGE] = [0.7, 4.6];
+/** The latencies at the ends of that range. The scale is logarithmic, so that a region and an ocean both fit. */
+const [NEAR_US, FAR_US] = [25_000, 900_000];
+/** The z of the client and of each server, by the number of servers. */
+const ROWS = [
+  [0.3, 0],
+  [-4.5, 1.2, 1.2],
+  [-5.6, 2, -4.4, 3.8],
+];
+
+const farness = (us: number): number => Math.min(1, Math.log(Math.max(1, us / NEAR_US)) / Math.log(FAR_US / NEAR_US));
+
+/** Whether there are up to three servers, and no partition separates the replicas from each other. */
+export function fitsPillars(state: ReplicationState): boolean {
+  const replicas = [...state.servers.keys()].slice(1);
+  return replicas.length < ROWS.length && new Set(replicas.map((id) => sideIn(state, id))).size <= 1;
+}
+
+export function pillarsOf(state: ReplicationState, tall: boolean): Layout {
+  const ids = [...state.servers.keys()];
+  const [first = '', ...replicas] = ids;
+  const [clientZ = 0, ...rows] = ROWS[replicas.length]!;
+  const isAlone = replicas.length === 0;
+  const whole = isAlone ? 8.6 : 4 * PILLAR.half + CHASM + RANGE;
+  const home = (isAlone ? 1 : -1) * (whole / 2 - PILLAR.half);
+  const away = (id: string): number => 2 * PILLAR.half + CHASM + RANGE * farness(latencyUs(state, first, id));
+  const [back, front] = [clientZ - 1.1, Math.max(...rows) + PILLAR.ahead + PILLAR.deep];
+  const middle = (back + front) / 2;
+  const feet = ids.map((id, row): Floor => ({ x: home + (row && away(id)), z: rows[row]! - middle }));
+  const client = { x: isAlone ? -2.6 : home + (replicas.length > 1 ? 0.6 : 3.4), z: clientZ - middle };
+  const islands: IslandMark[] = feet.map((at, row) => ({
+    id: `${ids[row]}/pillar`,
+    outline: pillar({ x: 0, z: 0 }, 1).map(({ x, z }) => ({
+      x: at.x + x * PILLAR.half,
+      z: at.z + PILLAR.ahead + z * PILLAR.deep,
+    })),
+  }));
+  const cracks: Floor[][] = [];
+  if (!isAlone && sideIn(state, first) !== sideIn(state, replicas[0]!)) {
+    const x = home + Math.min(...replicas.map(away)) / 2;
+    const crack = crackAt(x, Math.min(...rows) - middle - 1, front - middle);
+    const rims = [...islands.flatMap(({ outline }) => outline), crack[0]!];
+    islands.push({ id: 'cut-0/banks', outline: terrace(rims, 0, 24) });
+    cracks.push(crack);
+  }
+  const width = widthFor(String(endOf(state.servers.get(state.primary)!.log)).length);
+  const pitch = pitchOf({ width, size: 1.18 });
+  const slots = Math.max(3, Math.floor(3.05 / pitch));
+  const places = new Map(ids.map((id, row) => [id, feet[row]!]));
+  const scale = replicas.length > 1 ? 1.3 : 1.5;
+  const name: NamePlace = isAlone ? {} : { nameSide: replicas.length > 1 ? 'left' : 'right' };
+  return {
+    // The plate is never cropped, because the camera would follow a replica that moves.
+    plate: {
+      shape: 'rectangle',
+      width: whole,
+      depth: front - back,
+      radius: 0.9,
+      headroom: 2.4,
+      frontal: true,
+      crop: { x: 0, z: 0 },
+    },
+    islands,
+    cracks,
+    gap: 0.6 * scale,
+    places,
+    scale,
+    nameOf: () => ({ nameOffset: { z: PILLAR.ahead + PILLAR.deep } }),
+    client: { at: client, ground: pillar(client, 1.1), name },
+    logOf: (id) => ({ x: places.get(id)!.x - (slots * pitch) / 2, z: places.get(id)!.z + PILLAR.log, node: id }),
+    rail: { length: slots * pitch, size: 1.18, width },
+    slots,
+    key: { x: (0.4 - slots / 2) * pitch, z: feet[0]!.z - 1.9 - 0.5 * scale, length: slots * pitch },
+    // The server's own cross is right above the record.
+    lostLook: 'solid',
+    note: { along: 0.5, ahead: 2.2 },
+    wayOf: (from, to) => besideOf(places.get(from)!, places.get(to)!, scale),
+    road: 0.8,
+    packets: {
+      isOutward: ({ from, to }) => to.x > from.x,
+      scale: 1,
+      recordScale: 1.15,
+      // A tick goes against its link, so it needs a trail.
+      ack: { body: 'tick', scale: 1.5, plain: false, labelSide: tall ? 'right' : 'above' },
+    },
+  };
+}
+
+/** The way between the facing sides of two servers. Within a column, it passes to the right of the log at the back. */
+function besideOf(a: Floor, b: Floor, scale: number): Way {
+  const end = (at: Floor, far: Floor): Floor => ({
+    x: at.x + (Math.abs(far.x - at.x) < 2 * scale ? 1.4 : 0.66 * Math.sign(far.x - at.x)) * scale,
+    z: at.z - 0.2,
+  });
+  return { from: end(a, b), to: end(b, a) };
+}

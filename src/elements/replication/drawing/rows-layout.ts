@@ -1,0 +1,148 @@
+/**
+ * Where the servers stand: one terrace each, with the current primary at the back. Logs run to the right. The primary
+ * stands further left, so that its links fan out to the others. Pure geometry.
+ */
+import { endOf } from '../../../models/replication/log.ts';
+import type { ReplicationState } from '../../../models/replication/state.ts';
+import { block, pillar } from '../../../scene/ground/outlines.ts';
+import { pitchOf, widthFor } from '../../../scene/kits/log-rail.ts';
+import type { Floor, IslandMark } from '../../../scene/picture.ts';
+import { sideIn } from './layout.ts';
+import type { Layout, Way } from './layout.ts';
+
+export interface Rows extends Layout {
+  /** Names stand between the servers and their logs, because the rows are too close for them. */
+  readonly isCrowded: boolean;
+}
+
+/** The extra distance between two rows with a crack between them. */
+const CRACK = 1.3;
+
+/**
+ * Row order: a depth-first walk from the current primary, then unattached servers, grouped by side of the partition.
+ */
+function orderOf(state: ReplicationState): readonly string[] {
+  const order: string[] = [];
+  const visit = (id: string): void => {
+    if (order.includes(id)) return;
+    order.push(id);
+    for (const server of state.servers.values())
+      if (server.role === 'standby' && server.upstream === id) visit(server.id);
+  };
+  visit(state.primary);
+  for (const id of state.servers.keys()) visit(id);
+  const own = sideIn(state, state.primary);
+  const rank = (id: string): number => (sideIn(state, id) === own ? -1 : sideIn(state, id));
+  return order.sort((a, b) => rank(a) - rank(b));
+}
+
+/** The scale of the servers and of their records, and the distance between two rows. */
+function sizesOf(rows: number, tall: boolean) {
+  if (rows > 4) {
+    const scale = Math.max(0.55, 4.6 / rows);
+    return { scale, size: 1, step: 0.3 + 3.2 * scale, isCrowded: true };
+  }
+  const [scale, size] = rows > 3 ? [0.95, 1.15] : [1.2, 1.25];
+  return { scale, size, step: (rows < 3 ? 2.4 : tall ? 1.25 : 1.6) + 3 * scale, isCrowded: false };
+}
+
+/** @param lastRow - The last row that the client may stand in. */
+export function rowsOf(state: ReplicationState, tall: boolean, lastRow = Infinity): Rows {
+  const order = orderOf(state);
+  const { scale, size, step, isCrowded } = sizesOf(order.length, tall);
+  const digits = String(endOf(state.servers.get(state.primary)!.log)).length;
+  // On a phone, numbers as wide as their records would run together.
+  const width = widthFor(tall && digits === 2 ? 2.6 : digits);
+  const pitch = pitchOf({ width, size });
+  const room = tall ? 4.5 : 7.4;
+  const slots = Math.max(3, Math.floor(room / pitch));
+  // From the left: the client and the primary, the other servers, their logs, and a label.
+  const [before, between] = [order.length === 1 ? 3.7 : tall ? 5 : 6.6, 0.9 * scale + (isCrowded ? 1.3 : 0)];
+  const whole = before + between + Math.max(room, slots * pitch) + (tall ? 1.2 : isCrowded ? 4.5 : 2);
+  const x = before - whole / 2;
+  const end = x + between + slots * pitch;
+  const isCut = order.map((id, row) => row > 0 && sideIn(state, id) !== sideIn(state, order[row - 1]!));
+  let depth = -step;
+  const zs = isCut.map((cut) => (depth += step + (cut ? CRACK : 0))).map((z) => z - depth / 2);
+  const cuts = [...isCut.keys()].filter((row) => isCut[row]);
+  // The client takes the empty corner under the fan, but stays on the primary's side of a chasm.
+  const clientRow = Math.min(lastRow, (cuts[0] ?? order.length) - 1);
+  const client = { x: 0.8 - whole / 2, z: zs[clientRow]! };
+  const hub = order.length === 1 ? x : (clientRow === 0 ? 2.9 : tall ? 1.3 : 1.7) - whole / 2;
+  const places = new Map(order.map((id, row) => [id, { x: row === 0 ? hub : x, z: zs[row]! }]));
+  const headroom = 1.3 * scale + (tall ? 0 : 0.6);
+  return {
+    plate: { shape: 'rectangle', width: whole, depth: depth + 2.2 * scale, radius: 0.3, headroom, frontal: true },
+    islands: terracesOf(places, cuts, scale, 0.1 - whole / 2, end + 0.3),
+    cracks: cuts.map((row) => crackAt(zs[row]! - 0.43 * (step + CRACK), -whole / 2, end + 0.4)),
+    gap: 1.1 * scale,
+    places,
+    scale,
+    isCrowded,
+    nameOf: (id) =>
+      isCrowded || (id === state.primary && order.length > 1)
+        ? { nameSide: 'right' }
+        : { nameOffset: { x: tall ? 0 : 0.4, z: 0.7 * scale } },
+    // On a phone, the room under the client is for a stale read.
+    client: { at: client, ground: pillar(client, 0.75), name: tall && clientRow > 0 ? { nameSide: 'right' } : {} },
+    // Equal positions line up in columns.
+    logOf: (id) => ({ x: x + between, z: places.get(id)!.z }),
+    rail: { length: slots * pitch, size, width },
+    slots,
+    key: { x: x + between + 0.4 * pitch, z: zs[0]! - 1.9 - 0.5 * scale, length: slots * pitch },
+    lostLook: 'wrong',
+    note: { along: 0.6, ahead: 0.6 * scale },
+    wayOf: (from, to) => wayOf(places, scale, from, to),
+    road: 0,
+    packets: {
+      isOutward: ({ from, to }) => to.z > from.z,
+      ...(isCrowded ? { scale: 0.55, recordScale: 0.5 } : { scale: 1, recordScale: 0.8 }),
+    },
+  };
+}
+
+/** A slab under each server and its log. Those on both sides of a crack reach out to it, so that it opens a chasm. */
+function terracesOf(
+  places: Layout['places'],
+  cuts: readonly number[],
+  scale: number,
+  edge: number,
+  right: number,
+): IslandMark[] {
+  const slab = (left: number, z: number, depth: number) => block({ x: (left + right) / 2, z }, right - left, depth);
+  const zs = [...places.values()].map(({ z }) => z);
+  return [
+    ...cuts.map((row, at) => ({
+      id: `cut-${at}/banks`,
+      outline: slab(edge, (zs[row - 1]! + zs[row]!) / 2, zs[row]! - zs[row - 1]!),
+      drop: 1.3 * scale,
+    })),
+    // Deeper cliffs would hang over the names and links.
+    ...[...places].map(([id, { x, z }]) => ({
+      id: `${id}/terrace`,
+      outline: slab(x - 0.9 * scale, z, 1.7 * scale),
+      drop: 0.3,
+    })),
+  ];
+}
+
+/** A jagged line from left to right. */
+const crackAt = (z: number, left: number, right: number): Floor[] =>
+  Array.from({ length: 13 }, (_, at) => ({ x: left + ((right - left) * at) / 12, z: z + (at % 2 ? 0.22 : -0.22) }));
+
+/**
+ * The ends of the link between two servers. The primary's links leave from points spread around its foot, so that their
+ * messages are apart from the start. Other links run to the left of the column.
+ */
+function wayOf(places: Layout['places'], scale: number, from: string, to: string): Way {
+  const ids = [...places.keys()];
+  const rows = Math.abs(ids.indexOf(from) - ids.indexOf(to));
+  const isFan = from === ids[0] || to === ids[0];
+  const turn = ids.length > 2 ? 0.15 + (1.5 * (rows - 1)) / (ids.length - 2) : 0.7;
+  const end = (id: string): Floor => {
+    const { x, z } = places.get(id)!;
+    if (id === ids[0]) return { x: x + 0.62 * scale * Math.cos(turn), z: z + 0.7 * scale * Math.sin(turn) };
+    return { x: x - scale * (isFan ? 0.68 : 0.45 + 0.3 * rows), z: z - (isFan ? 0.7 * scale : 0) };
+  };
+  return { from: end(from), to: end(to) };
+}

@@ -1,0 +1,28 @@
+/** How far each replica is behind, and the writes that this puts at risk. */
+import { isPeers } from '../../../models/replication/peers/state.ts';
+import { drawStaleRead, drawTally } from '../drawing/client.ts';
+import { drawLatencies, drawLinks } from '../drawing/links.ts';
+import { drawPillarNotes } from '../drawing/notes.ts';
+import { fitsPillars, pillarsOf } from '../drawing/pillars-layout.ts';
+import { drawSystem } from '../drawing/system.ts';
+import type { ReplicationPicture } from '../replication.types.ts';
+
+export const lag = {
+  draw(moment, picture) {
+    const layout = pillarsOf(moment.state, moment.tall);
+    drawLinks(moment, layout, picture);
+    drawLatencies(moment, layout, picture);
+    drawSystem(moment, layout, picture);
+    drawPillarNotes(moment, layout, picture);
+    drawStaleRead(moment, layout, picture);
+    drawTally(moment, layout, picture);
+    return layout;
+  },
+  omits: ['pins', 'timeline', 'heartbeats', 'receipts'],
+  isCropped: true,
+  limit: {
+    fits: ({ state }) => !isPeers(state) && fitsPillars(state),
+    text: 'replication.limit.two-replicas',
+    otherwise: 'logs',
+  },
+} satisfies ReplicationPicture;

@@ -1,0 +1,21 @@
+/** A row for each server, with its log and its status. */
+import { drawStaleRead, drawTally } from '../drawing/client.ts';
+import { drawLinks } from '../drawing/links.ts';
+import { drawStatuses } from '../drawing/notes.ts';
+import { rowsOf } from '../drawing/rows-layout.ts';
+import { drawSystem } from '../drawing/system.ts';
+import type { ReplicationPicture } from '../replication.types.ts';
+
+export const whole: ReplicationPicture = {
+  draw(moment, picture) {
+    const { state, tall, text } = moment;
+    const layout = rowsOf(state, tall);
+    drawLinks(moment, layout, picture);
+    drawSystem(moment, layout, picture, tall ? '' : text('role.replica'));
+    drawStatuses(moment, layout, picture);
+    drawStaleRead(moment, layout, picture);
+    if (!tall) drawTally(moment, layout, picture);
+    return layout;
+  },
+  omits: ['latency', 'receipts'],
+};

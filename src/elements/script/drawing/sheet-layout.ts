@@ -1,0 +1,167 @@
+/**
+ * Lays a script out as a sequence diagram that never needs more than the given width. Each row has the whole width for
+ * its text. Where the names do not fit side by side, they take two tiers, and each row names its participants.
+ */
+import { idOf } from '../../../models/script/script.ts';
+import type { Row } from '../../../models/script/script.ts';
+import type { ScriptMoment, Spot } from '../script.types.ts';
+import { branchText, nameLines, numbered, whoOf } from '../script.words.ts';
+import { typeset } from './typeset.ts';
+import type { Lines } from './typeset.ts';
+
+export interface Band {
+  readonly row: Row;
+  /** The participants' names, if the header lacks them, and the row's text. */
+  readonly texts: readonly Lines[];
+  /** The box of the texts. */
+  readonly left: number;
+  readonly right: number;
+  readonly textHeight: number;
+  readonly height: number;
+}
+
+export interface SheetPlan {
+  readonly width: number;
+  /** The x of each lifeline, and the distance between neighbours. */
+  readonly lanes: readonly number[];
+  readonly gap: number;
+  /** The centre and the top of each name. */
+  readonly names: readonly (Lines & Spot)[];
+  readonly hasTiers: boolean;
+  readonly boxes: readonly {
+    readonly left: number;
+    readonly right: number;
+    readonly colour: string;
+    readonly title: Lines;
+  }[];
+  readonly titleHeight: number;
+  readonly headerHeight: number;
+  readonly bands: readonly Band[];
+}
+
+/** The space above a row's text. */
+export const lead = 6;
+/** The x of a block's frame. */
+export const insetAt = (depth: number): number => 1 + 3 * depth;
+
+const isWhole = ({ isBroken, lines }: Lines, most = 2): boolean => !isBroken && lines.length <= most;
+
+/** The starts of a text, longest first, with an ellipsis. One that another text shares would not tell them apart. */
+function startsOf(text: string, ends: RegExp, others: readonly string[] = []): string[] {
+  return [...text.matchAll(ends)]
+    .map(({ index, 0: last }) => text.slice(0, index + last.length))
+    .filter((start) => start.length > 1 && start !== text && !others.some((other) => other.startsWith(start)))
+    .map((start) => `${start}…`)
+    .reverse();
+}
+const wordEnds = /[\p{L}\d](?![\p{L}\d\p{M}])|\p{Ll}(?=\p{Lu})/gu;
+const letterEnds = /[\p{L}\d]\p{M}*/gu;
+
+/** What fits of a name: all of it, its first words, the author's id, its first letters, or its last word. */
+function shortName(moment: ScriptMoment, at: number, width: number): Lines {
+  const { participants } = moment.state.script;
+  const others = participants.map((_, each) => moment.name(idOf(each)));
+  const [name] = others.splice(at, 1) as [string];
+  const { key } = participants[at]!;
+  const last = name.split(' ').at(-1)!;
+  const forms = [
+    name,
+    ...startsOf(name, wordEnds, others).filter(({ length }) => length > 3),
+    ...(key.length > 2 ? [key] : []),
+    ...startsOf(name, letterEnds, others),
+    ...(others.some((other) => other.endsWith(last)) ? [] : [`…${last}`]),
+    key,
+    // The order of the lifelines and the rows' full names tell these apart.
+    ...startsOf(name, wordEnds),
+    ...startsOf(name, letterEnds),
+  ];
+  const form = forms.find((each) => isWhole(typeset(each, width, 12, 500)));
+  return typeset(form ?? String(at + 1), width, 12, 500);
+}
+
+function bandOf(
+  moment: ScriptMoment,
+  row: Row,
+  { width, lanes, gap }: Pick<SheetPlan, 'width' | 'lanes' | 'gap'>,
+  isNamed: boolean,
+): Band {
+  const edge = insetAt(row.within.length) + (row.kind === 'message' ? 4 : 8);
+  const room = width - 2 * edge;
+  if (row.kind === 'end') return { row, texts: [], left: 0, right: 0, textHeight: 0, height: 8 };
+  if (row.kind === 'branch') {
+    const label = typeset(branchText(row, moment.text), room, 12, 600);
+    return {
+      row,
+      texts: [label],
+      left: edge,
+      right: edge + label.width,
+      textHeight: label.height,
+      height: Math.ceil(label.height) + lead + 3,
+    };
+  }
+  const [from, to] = [lanes[row.from]!, lanes[row.to]!];
+  const side = row.kind === 'note' && row.side !== 'over' ? (row.side === 'left' ? -1 : 1) : 0;
+  // A note stays on its side of the lifeline, unless that is too narrow to read.
+  const beside = (side < 0 ? from : width - to) - edge - 12;
+  const measure = Math.min(
+    room,
+    Math.max(380, Math.abs(to - from) - 16),
+    side !== 0 && beside >= 120 ? beside : Infinity,
+  );
+  const [first, second] = [row.from, row.to].map((end) => moment.name(idOf(end)));
+  const ends =
+    row.kind === 'note'
+      ? whoOf(row, moment)
+      : row.from === row.to
+        ? first!
+        : `${first} ${row.isTwoWay ? '↔' : '→'} ${second}`;
+  const texts = [typeset(isNamed ? ends : '', measure, 12), typeset(numbered(row), measure, 13)];
+  const isSpread = row.kind === 'note' && row.side === 'over';
+  const wide = Math.min(
+    room,
+    Math.max(...texts.map((each) => each.width), isSpread ? to - from + Math.min(24, gap / 2) : 0),
+  );
+  const left = Math.max(edge, Math.min(width - edge - wide, (from + to - wide) / 2 + side * (wide / 2 + 12)));
+  const textHeight = texts[0]!.height + texts[1]!.height;
+  const under = row.kind === 'note' ? 10 : row.from === row.to ? 27 : 15;
+  return { row, texts, left, right: left + wide, textHeight, height: Math.ceil(lead + textHeight + under) };
+}
+
+export function planSheet(moment: ScriptMoment, width: number): SheetPlan {
+  const { participants, rows, boxes: written } = moment.state.script;
+  const gap = Math.min(240, (width - 8) / Math.max(1, participants.length));
+  const lanes = participants.map((_, at) => Math.round(width / 2 + (at + 0.5 - participants.length / 2) * gap));
+  const full = participants.map((_, at) => typeset(nameLines(moment, at), gap - 2, 12, 500));
+  const hasTiers = !full.every((name) => isWhole(name, 3));
+  // In two tiers, a name reaches to the lifelines on either side.
+  const spans = lanes.map((x) => [Math.max(0, x - gap + 3), Math.min(width, x + gap - 3)] as const);
+  const names = hasTiers ? spans.map(([left, right], at) => shortName(moment, at, right - left)) : full;
+  const boxes = written.flatMap(({ title, colour }, box) => {
+    const own = lanes.filter((_, at) => participants[at]!.box === box);
+    if (own.length === 0) return [];
+    const [left, right] = [own[0]! - gap / 2 + 1, own.at(-1)! + gap / 2 - 1];
+    const forms = [title, ...startsOf(title, wordEnds), ...startsOf(title, letterEnds), ''];
+    const set = (form: string): Lines => typeset(form, right - left - 2, 12);
+    return { left, right, colour, title: set(forms.find((form) => isWhole(set(form)))!) };
+  });
+  const titleHeight = Math.max(0, ...boxes.map(({ title }) => title.height && title.height + 4));
+  const tierOf = (at: number): number => (hasTiers ? at % 2 : 0);
+  const [upper, lower] = [0, 1].map((tier) =>
+    Math.max(0, ...names.map(({ height }, at) => (tierOf(at) === tier ? height + 2 : 0))),
+  ) as [number, number];
+  const headerHeight = Math.ceil(titleHeight + upper + lower) + 8;
+  const frame = { width, lanes, gap };
+  return {
+    ...frame,
+    hasTiers,
+    names: names.map((name, at) => ({
+      ...name,
+      x: Math.max(name.width / 2, Math.min(width - name.width / 2, lanes[at]!)),
+      y: titleHeight + 2 + upper + tierOf(at) * lower - name.height,
+    })),
+    boxes,
+    titleHeight,
+    headerHeight,
+    bands: rows.map((row) => bandOf(moment, row, frame, hasTiers)),
+  };
+}

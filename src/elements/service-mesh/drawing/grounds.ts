@@ -1,0 +1,42 @@
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { MeshMoment } from '../service-mesh.types.ts';
+import type { Layout } from './layout.ts';
+
+/** The thickness of the ground. Cliffs would lie behind the links and names. */
+export const SLAB = 0.22;
+
+/** Draws the plate, the pillars, and the islands with their names. */
+export function drawGrounds(
+  moment: MeshMoment,
+  { plate, pillars, islands, places }: Layout,
+  picture: PictureBuilder,
+): void {
+  const { state, text } = moment;
+  picture.plate(plate);
+  for (const [id, outline] of pillars)
+    if (id !== 'o1' && (id !== 'p1' || shows(moment, 'control-plane')))
+      picture.island({ id: `${id}/pillar`, outline, drop: SLAB });
+  for (const [id, outline] of islands) {
+    picture.island({ id: `ground/${id}`, outline, drop: SLAB });
+    const [xs, zs] = [outline.map(({ x }) => x), outline.map(({ z }) => z)];
+    // A row of services in front would hide the cliff.
+    const place =
+      state.services.has(id) && [...places.values()].some(({ x, z }) => z > Math.max(...zs) && x > Math.min(...xs) - 1)
+        ? ({ at: { x: Math.max(...xs) - 0.9, y: 0, z: Math.max(...zs) - 0.3 }, side: 'below' } as const)
+        : ({
+            at: { x: (Math.min(...xs) + Math.max(...xs)) / 2, y: -0.55, z: Math.max(...zs) },
+            side: 'centre',
+          } as const);
+    picture.label({
+      id: `ground/${id}/name`,
+      ...place,
+      text: state.services.get(id)?.name ?? text('service-mesh.machine', { number: id.slice(1) }),
+      role: 'text',
+      // Like a name, it must not give way to a callout.
+      priority: 'cause',
+      ground: 'plain',
+      strong: true,
+    });
+  }
+}

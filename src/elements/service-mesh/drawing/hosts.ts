@@ -1,0 +1,132 @@
+/** Draws each host of a service, and its sidecar. */
+import { isReady, proxyOf } from '../../../models/service-mesh/state.ts';
+import type { Host, ServiceMeshState } from '../../../models/service-mesh/state.ts';
+import { certificateOf, ejectionOf, failingAt, hostName, isFrozen } from '../../../models/service-mesh/views.ts';
+import type { PictureBuilder, Role } from '../../../scene/picture.ts';
+import { includes, includesNode, shows } from '../../../story/picture/layers.ts';
+import type { MeshMoment } from '../service-mesh.types.ts';
+import { certificateBody } from './certificate-body.ts';
+import { hasMissedConfig } from './control-plane.ts';
+import type { Layout } from './layout.ts';
+
+export type HostStatus = 'ok' | 'failing' | 'slow' | 'ejected' | 'crashed' | 'frozen' | 'expired' | 'down';
+
+/** A host's status. Process faults take precedence over the proxies' view of it. */
+export function statusOf(state: ServiceMeshState, host: Host, nowUs: number): HostStatus {
+  if (!host.up) return 'crashed';
+  if (isFrozen(state, host.id)) return 'frozen';
+  if (!isReady(state, host.id)) return 'down';
+  if (ejectionOf(state, host.id) !== null) return 'ejected';
+  const certificate = certificateOf(state, host.id, nowUs);
+  if (state.plane.policy.mtls !== 'off' && (certificate === null || certificate.leftUs <= 0)) return 'expired';
+  return host.failing !== null ? 'failing' : host.slow > 1 ? 'slow' : 'ok';
+}
+
+/** The author's name for a host, or else its service's name or, in the split service, its version or number. */
+function nameOf(moment: MeshMoment, { islands }: Layout, host: Host): string {
+  const { name, hosts } = moment.state.services.get(host.service)!;
+  if (moment.name(host.id) !== hostName(moment.state, host)) return moment.name(host.id);
+  if (host.version === '') return name;
+  if (shows(moment, 'versions')) return hostName(moment.state, host).slice(name.length + 1);
+  const number = String(hosts.indexOf(host.id) + 1);
+  // An island names the service for all of its hosts.
+  if (islands.size > 0) return number;
+  return hosts.filter((id) => includesNode(moment, id)).length === 1 ? name : `${name} ${number}`;
+}
+
+const roles: { readonly [status in HostStatus]?: Role } = {
+  crashed: 'crashed',
+  frozen: 'frozen',
+  down: 'down',
+  ejected: 'ejected',
+  failing: 'fail',
+};
+
+/** The words beside a host's name. */
+export type Tag = (moment: MeshMoment, host: Host, status: HostStatus) => { badge: string; caption: string };
+
+/** Its status, with the number that belongs to it. */
+export const statusTag: Tag = ({ state, nowUs, text }, host, status) => {
+  const caption = status === 'ok' ? '' : text(`service-mesh.state.${status}`);
+  if (status === 'failing') return { caption, badge: String(host.failing!.status) };
+  if (status === 'slow') return { caption, badge: text('service-mesh.times', { factor: host.slow }) };
+  if (status !== 'ejected') return { caption, badge: '' };
+  const seconds = Math.max(0, Math.round((ejectionOf(state, host.id)!.untilUs - nowUs) / 100_000) / 10);
+  return { caption, badge: text('service-mesh.seconds', { seconds }) };
+};
+
+/** The number of the configuration that a host's proxy uses. */
+export const versionAt = (state: ServiceMeshState, { id }: Host): string => String(proxyOf(state, id)?.version ?? '–');
+
+function drawSidecar(
+  moment: MeshMoment,
+  layout: Layout,
+  host: Host,
+  status: HostStatus,
+  picture: PictureBuilder,
+): void {
+  const { state, nowUs } = moment;
+  const { id } = host;
+  const [at, { x, scale }] = [layout.ends.get(id)!, layout.places.get(id)!];
+  const isUp = status !== 'crashed' && status !== 'down';
+  const hasVersion = isUp && shows(moment, 'control-plane');
+  const role = !isUp ? 'idle' : hasVersion && hasMissedConfig(state, id) ? 'fail' : 'sidecar';
+  const [size, text] = [layout.proxySize ?? 0.95 * scale, hasVersion ? versionAt(state, host) : ''];
+  picture.prop({ id: `${id}/proxy`, body: 'ball', ...at, size, role, node: id, text });
+  const { mtls = 'off' } = state.proxies.get(id)!.policy ?? {};
+  const isCertified = isUp && status !== 'expired' && mtls !== 'off' && certificateOf(state, id, nowUs);
+  const { certificate } = layout;
+  if (certificate && isCertified && shows(moment, 'locks')) {
+    const place = { x: at.x + certificate.aside * Math.sign(at.x - x), y: certificate.y * scale, z: at.z };
+    const look = { body: certificateBody, size: certificate.size, role: 'ok', shadow: false } as const;
+    picture.prop({ id: `${id}/certificate`, ...place, ...look, node: id });
+  }
+}
+
+function drawHost(
+  moment: MeshMoment,
+  layout: Layout,
+  host: Host,
+  status: HostStatus,
+  tag: Tag,
+  picture: PictureBuilder,
+): void {
+  const { state, nowUs, text, selected } = moment;
+  const { id } = host;
+  const { badge, caption } = tag(moment, host, status);
+  const [version, busy] = [versionAt(state, host), host.serving.size + host.queue.length];
+  const ejection = status === 'ejected' && ejectionOf(state, id);
+  const share = ejection && Math.max(0, ejection.untilUs - nowUs) / (ejection.untilUs - ejection.sinceUs);
+  // A large sign would cover the host behind.
+  const size = state.services.get(host.service)!.hosts.length > 2 ? 0.8 : 1.3;
+  picture.node({
+    id,
+    role: roles[status] ?? 'service',
+    body: 'orb',
+    ...layout.places.get(id)!,
+    inlay: nameOf(moment, layout, host),
+    caption,
+    spoken: text('service-mesh.spoken', { state: text(`service-mesh.state.${status}`), version, busy }),
+    selected: selected === id,
+    ...(badge && { badge }),
+    ...(typeof share === 'number' && { timer: { share, urgent: false } }),
+    ...(status === 'slow' && { strain: 'slow' }),
+    ...(status === 'failing' && { carries: { body: 'alert', role: 'fail', size } }),
+  });
+}
+
+export function drawHosts(moment: MeshMoment, layout: Layout, picture: PictureBuilder, tag = statusTag): void {
+  const { state, nowUs } = moment;
+  for (const host of state.hosts.values()) {
+    const { id } = host;
+    const actual = statusOf(state, host, nowUs);
+    const status = (actual === 'failing' || actual === 'slow') && !shows(moment, 'faults') ? 'ok' : actual;
+    drawHost(moment, layout, host, status, tag, picture);
+    if (state.config.mode === 'ambient') continue;
+    drawSidecar(moment, layout, host, status, picture);
+    // The proxy of a host whose own body tells of its trouble needs no ring.
+    const ring = { at: layout.ends.get(id)!, radius: 0.42 * layout.places.get(id)!.scale, width: 0.07 };
+    if (status === 'expired' || (!roles[includes(moment, 'faults') ? actual : status] && failingAt(state, id)))
+      picture.paint({ form: 'ring', id: `${id}/failed`, tone: 'fail', ...ring });
+  }
+}

@@ -1,0 +1,144 @@
+/** Draws the links between proxies: from sidecar to sidecar, or through ztunnels and the waypoint. */
+import { isBetween, isCut } from '../../../models/kernel/network-state.ts';
+import type { Addressed } from '../../../models/kernel/network-state.ts';
+import type { ServiceMeshState } from '../../../models/service-mesh/state.ts';
+import { circuitOf, ejectionOf, shareOfCalls, wireOf } from '../../../models/service-mesh/views.ts';
+import type { Way } from '../../../models/service-mesh/views.ts';
+import { meshLink } from '../../../scene/kits/mesh-link.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { scaleAs } from '../../../scene/roles.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import { isQuick } from '../../../story/picture/packets.ts';
+import type { MeshMoment } from '../service-mesh.types.ts';
+import type { Layout } from './layout.ts';
+
+const isCutOff = ({ network }: ServiceMeshState, { from, to }: Way): boolean =>
+  isCut(network, from, to) || isCut(network, to, from);
+
+export function isBlocked(state: ServiceMeshState, way: Way): boolean {
+  const { id, service, up } = state.hosts.get(way.to)!;
+  return (
+    isCutOff(state, way) || circuitOf(state, way.from, service) === 'open' || !up || ejectionOf(state, id) !== null
+  );
+}
+
+/** A link's share of the calls, or nothing if it has none to show. */
+export function percentOf(moment: MeshMoment, way: Way): string {
+  const { state, text } = moment;
+  return state.hosts.get(way.to)!.version === '' ||
+    way.weight === 0 ||
+    isBlocked(state, way) ||
+    !shows(moment, 'weights')
+    ? ''
+    : text('service-mesh.percent', { percent: Math.round(shareOfCalls(state, way) * 100) });
+}
+
+/** The matching messages per second of playback, if they are too quick to draw. Otherwise 0. */
+function flowOf(moment: MeshMoment, matches: (message: Addressed) => boolean): number {
+  const { config, network } = moment.state;
+  if (!isQuick(config.latencyUs, moment)) return 0;
+  const { length } = [...network.inFlight.values()].filter(({ message }) => matches(message));
+  return Math.round((length * moment.usPerViewingMs * 1000) / Math.max(1, config.latencyUs));
+}
+
+export const flowOn = (moment: MeshMoment, way: Way): number =>
+  isCutOff(moment.state, way) ? 0 : flowOf(moment, (message) => isBetween(message, way.from, way.to));
+
+/** A link, and what its picture adds to it. */
+type Link = Way & { readonly percent?: string; readonly flow?: number; readonly hasArrow?: boolean };
+
+/** The header rule that sends calls along a link, or nothing. */
+function ruleOf(state: ServiceMeshState, way: Way): string {
+  const match = state.proxies.get(way.from)?.policy?.match;
+  const applies = match?.version === state.hosts.get(way.to)!.version && !isBlocked(state, way);
+  return applies ? `${match.header}=${match.value}` : '';
+}
+
+/** Draws a link whose width reflects its share of the calls, and which is broken if it is blocked. */
+export function drawLink(moment: MeshMoment, layout: Layout, link: Link, picture: PictureBuilder): void {
+  if (!shows(moment, 'calls')) return;
+  const { state, text, tall } = moment;
+  const { from, to, percent, weight: _, ...look } = link;
+  const host = state.hosts.get(to)!;
+  const circuit = circuitOf(state, from, host.service);
+  const wire = isBlocked(state, link) ? 'blocked' : wireOf(state, from, to);
+  const [kind, role, share, words] =
+    circuit === 'closed'
+      ? (['rule', 'text', percent, ruleOf(state, link)] as const)
+      : (['circuit', 'fail', '', text(`service-mesh.circuit.${circuit}`)] as const);
+  meshLink(picture, {
+    ...look,
+    id: `${from}-${to}`,
+    from: layout.ends.get(from)!,
+    to: layout.ends.get(to)!,
+    state: wire === 'blocked' ? wire : wire === 'mtls' || wire === 'plain' ? 'live' : 'idle',
+    role: isCutOff(state, link) || circuit === 'open' ? 'fail' : 'sidecar',
+    mtls: wire === 'mtls' && shows(moment, 'locks'),
+    lockSize: layout.isCrowded ? 0 : layout.lockSize,
+    weight: host.version === '' || !shows(moment, 'weights') ? 0.2 : shareOfCalls(state, link),
+    label: [share, !tall && words].filter(Boolean).join(' + '),
+  });
+  // On a phone a link can be shorter than these words, so they go to the callee.
+  const place = { node: to, at: { ...layout.ends.get(to)!, y: 0 }, side: 'below' } as const;
+  // The hosts of a version share a circuit, so one label is enough.
+  const isFirst =
+    state.services.get(host.service)!.hosts.find((id) => state.hosts.get(id)!.version === host.version) === to;
+  if (tall && words && (kind === 'rule' || isFirst))
+    picture.label({
+      id: `${from}-${to}/${kind}`,
+      ...place,
+      text: words,
+      role,
+      priority: 'fact',
+      ground: 'pill',
+      small: true,
+    });
+}
+
+/** The link from a machine's ztunnel to the waypoint, which carries the calls of all its hosts. */
+function drawTunnel(moment: MeshMoment, { ends }: Layout, id: string, picture: PictureBuilder): void {
+  const { state } = moment;
+  const { up } = state.proxies.get(id)!;
+  const hosts = [...state.hosts.values()].filter(({ tunnel }) => tunnel === id).map((host) => host.id);
+  const wires = hosts.flatMap((host) => [wireOf(state, host, 'w1'), wireOf(state, 'w1', host)]);
+  const cut = hosts.every((host) => isCut(state.network, host, 'w1'));
+  const live = wires.includes('mtls') || wires.includes('plain');
+  meshLink(picture, {
+    id: `${id}-w1`,
+    from: ends.get(id)!,
+    to: ends.get('w1')!,
+    state: cut || !up || !state.proxies.get('w1')!.up ? 'blocked' : live ? 'live' : 'idle',
+    role: cut ? 'fail' : 'sidecar',
+    mtls: up && wires.includes('mtls') && shows(moment, 'locks'),
+    weight: 0.3,
+    label: '',
+    flow: flowOf(moment, ({ from, to }) => hosts.includes(from) || hosts.includes(to)),
+  });
+}
+
+/** In ambient mode, hosts link to their machine's ztunnel, and ztunnels link to the waypoint. */
+export function drawTunnels(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, name, text, selected } = moment;
+  for (const { id, tunnel } of state.hosts.values()) {
+    const way = { id: `${id}-${tunnel}`, from: layout.places.get(id)!, to: layout.ends.get(id)! };
+    const look = { role: 'service', trim: 0.4, road: 0, weight: 0.7 } as const;
+    picture.link({ ...way, state: state.proxies.get(tunnel)!.up ? 'live' : 'blocked', ...look });
+  }
+  for (const { id, up, version } of state.proxies.values()) {
+    if (id !== 'w1') drawTunnel(moment, layout, id, picture);
+    const role = !up ? 'crashed' : state.frozen.has(id) ? 'frozen' : 'sidecar';
+    const place = layout.places.get(id)!;
+    picture.node({
+      id,
+      role,
+      body: 'ball',
+      ...place,
+      scale: place.scale * scaleAs('sidecar', role),
+      inlay: name(id),
+      caption: up ? '' : text('role.crashed'),
+      ...(up && shows(moment, 'control-plane') && { badge: String(version ?? '–') }),
+      spoken: text('service-mesh.spoken-proxy', { version: version ?? '–' }),
+      selected: selected === id,
+    });
+  }
+}

@@ -1,0 +1,125 @@
+/** Layouts for a mesh of any size. With sidecars, calls run from left to right, and every link ends at a proxy. */
+import { splitService } from '../../../models/service-mesh/state.ts';
+import type { ServiceMeshState } from '../../../models/service-mesh/state.ts';
+import { terrace } from '../../../scene/ground/outlines.ts';
+import type { Floor } from '../../../scene/picture.ts';
+import type { MeshMoment } from '../service-mesh.types.ts';
+import { alone, layoutOf, paired, Plan, SIZE } from './layout.ts';
+import type { Layout, Look } from './layout.ts';
+
+/** The middle of a column of hosts. */
+interface Column extends Floor {
+  readonly scale: number;
+  readonly pitch: number;
+  /** The points, relative to each host, that the island must also cover. */
+  readonly covers: readonly Floor[];
+}
+
+/** Stands the hosts of the split service in a column on one island. */
+export function placeSplit(state: ServiceMeshState, plan: Plan, { x, z, scale, pitch, covers }: Column): void {
+  const { id: service, hosts } = splitService(state);
+  const corners = hosts.flatMap((id, at) => {
+    const row = z + (at - (hosts.length - 1) / 2) * pitch;
+    plan.places.set(id, { x, z: row, scale, nameSide: 'right' });
+    plan.ends.set(id, { x: x - 0.82 * scale, z: row + 0.4 * scale });
+    return [plan.ends.get(id)!, ...covers.map((point) => ({ x: x + point.x, z: row + point.z }))];
+  });
+  plan.islands.set(service, terrace(corners, 0.8, 8));
+}
+
+function columnAt(state: ServiceMeshState, middle: Floor, right: number): Column {
+  const { length } = splitService(state).hosts;
+  const pitch = length < 3 ? 3.7 : Math.min(3, 7.2 / (length - 1));
+  return { ...middle, scale: length > 3 ? 0.8 : SIZE, pitch, covers: [{ x: right, z: -0.2 }] };
+}
+
+/** Two services: the caller faces the hosts of the other. */
+function placePair({ state }: MeshMoment, plan: Plan): void {
+  placeSplit(state, plan, columnAt(state, { x: 2.1, z: 0.3 }, 0.9));
+  paired(plan, 'h1', { x: -2.4, z: 0 }, SIZE, 1);
+  alone(plan, 'p1', { x: -0.9, z: -4, scale: 1, nameSide: 'right' });
+  alone(plan, 'o1', { x: -0.9, z: 4.9, scale: 0.9 }, 0.7);
+}
+
+/**
+ * The entry service calls a hub, which calls all others. `beside` says how many of those fit beside the island, the room
+ * that they have, and where they start: one alone, or several. On a phone, the hub stands in front of the entry.
+ */
+const chains = {
+  wide: {
+    half: 6.6,
+    size: SIZE,
+    entryZ: 0.7,
+    hub: { x: -1.7, z: -0.4 },
+    planeX: -0.2,
+    rowZ: 6,
+    beside: { most: 3, span: 7.2, one: -5.45, several: -5.1 },
+  },
+  tall: {
+    half: 5.3,
+    size: 1,
+    entryZ: -3.3,
+    hub: { x: -3, z: 0.7 },
+    planeX: -0.7,
+    rowZ: 6.8,
+    beside: { most: 2, span: 5.1, one: -2.3, several: -5.3 },
+  },
+} as const;
+
+function placeChain({ state, tall }: MeshMoment, plan: Plan): void {
+  const { size, beside, ...chain } = chains[tall ? 'tall' : 'wide'];
+  const [entry, hub, , ...others] = [...state.services.values()].map(({ hosts }) => hosts[0]!);
+  // More services than fit beside the island get a row in front of it.
+  const hasRow = others.length > beside.most;
+  const [half, back] = hasRow ? [chain.half + 0.5, -1.3] : [chain.half, 0];
+  placeSplit(state, plan, columnAt(state, { x: half - 2, z: back + 0.3 }, 1.1));
+  paired(plan, entry!, { x: 1.5 - half, z: back + chain.entryZ }, size, 1);
+  paired(plan, hub!, { x: chain.hub.x, z: back + chain.hub.z }, size, 1);
+  // Their names would be too close to the services in front of them.
+  for (const id of tall ? [entry!] : [entry!, hub!])
+    plan.places.set(id, { ...plan.places.get(id)!, nameSide: 'above' });
+  const step = Math.min(2.7, (hasRow ? 2 * half : beside.span) / others.length);
+  const start = hasRow ? (-others.length * step) / 2 : others.length === 1 ? beside.one : beside.several;
+  others.forEach((id, at) => {
+    const x = start + (at + 0.5) * step;
+    paired(plan, id, { x, z: hasRow ? chain.rowZ : 4.6 }, Math.min(size, step / 2.25), x > -2 ? -1 : 1);
+  });
+  alone(plan, 'p1', { x: chain.planeX, z: back - 4.9, scale: 1, nameSide: 'right' });
+  alone(plan, 'o1', { x: half - 0.8, z: back - 5.6, scale: 0.9 }, 0.7);
+}
+
+/** Ambient layout: an island for each machine with its ztunnel at the back, and the waypoint behind them. */
+function placeAmbient({ state, tall }: MeshMoment, plan: Plan): void {
+  const { places, ends, islands } = plan;
+  const tunnels = [...state.proxies.keys()].filter((id) => id !== 'w1');
+  const isDeep = state.hosts.size > 4 * tunnels.length;
+  const width = ((tall ? 10 : 13.2) + (isDeep ? 2 : 0)) / tunnels.length;
+  tunnels.forEach((id, at) => {
+    const tunnel = { x: (at - (tunnels.length - 1) / 2) * width, z: -0.9 };
+    places.set(id, { ...tunnel, scale: 1.3, nameSide: tall ? 'below' : tunnel.x < 0 ? 'left' : 'right' });
+    ends.set(id, tunnel);
+    const hosts = [...state.hosts.values()].filter(({ tunnel: on }) => on === id);
+    const rows = Math.ceil(hosts.length / 2);
+    const scale = Math.min(tall ? 0.9 : SIZE, 1.9 / rows);
+    hosts.forEach((host, number) => {
+      const column = number === hosts.length - 1 && number % 2 === 0 ? 0 : (number % 2) - 0.5;
+      const z = rows === 1 ? 3.2 : 1.6 + (rows > 2 ? 2.35 : 2.9) * Math.floor(number / 2);
+      places.set(host.id, { x: tunnel.x + column * 0.45 * width, z, scale });
+      ends.set(host.id, tunnel);
+    });
+    const side = width / 2 - 0.95;
+    const corners = [-side, side].flatMap((x) => [-1, isDeep ? 7.5 : 5.2].map((z) => ({ x: tunnel.x + x, z })));
+    islands.set(id, terrace(corners, 0.75, 8));
+  });
+  alone(plan, 'w1', { x: 0, z: -4.6, scale: 1.7, nameSide: 'above' });
+  alone(plan, 'p1', { x: tall ? -3.1 : -4.4, z: -5, scale: 1, nameSide: 'above' });
+  alone(plan, 'o1', { x: tall ? 3.1 : 4.4, z: -5, scale: 0.9 }, 0.7);
+}
+
+export function meshLayout(moment: MeshMoment, look: Partial<Look>): Layout {
+  const { config, services } = moment.state;
+  const plan = new Plan();
+  const place = config.mode === 'ambient' ? placeAmbient : services.size > 2 ? placeChain : placePair;
+  place(moment, plan);
+  return layoutOf(moment.state, plan, { headroom: place === placeAmbient ? 2 : 1.5, ...look });
+}

@@ -1,0 +1,58 @@
+/** Draws a caller from outside the mesh, and whether a proxy stopped it or let it in. */
+import { along } from '../../../scene/kits/road.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { MeshMoment } from '../service-mesh.types.ts';
+import { hasMissedConfig } from './control-plane.ts';
+import { SLAB } from './grounds.ts';
+import type { Layout } from './layout.ts';
+
+const id = 'o1';
+/** How long it stays visible after its response, in ms of playback. */
+const lingerMs = 4000;
+
+/** Whether it is in the picture, and the host that served or refused it last. */
+function visitOf({ state, nowUs, usPerViewingMs, last }: MeshMoment, { outsider }: Layout) {
+  const isAsking = [...state.network.inFlight.values()].some(({ message }) => message.from === id || message.to === id);
+  const asked = last?.('mesh.handshake', ({ node }) => node === id);
+  const answered = last?.('mesh.request', ({ peer }) => peer === id);
+  if (!answered) return { isThere: isAsking, refusedBy: asked?.peer };
+  const isThere = isAsking || outsider.stays || nowUs - answered.timeUs < lingerMs * usPerViewingMs;
+  // An earlier refusal no longer applies once the caller has been served.
+  const isServed = Number(answered.data['status']) < 400 && answered.timeUs > (asked?.timeUs ?? 0);
+  if (!isServed) return { isThere, refusedBy: asked?.peer };
+  const servedBy = [...state.hosts.keys()].find((host) =>
+    state.results.get(host)?.some(({ from, ok, atUs }) => from === id && ok && atUs === answered.timeUs),
+  );
+  return { isThere, servedBy };
+}
+
+export function drawOutsider(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, name, text, selected } = moment;
+  const { isThere, refusedBy, servedBy } = visitOf(moment, layout);
+  if (!isThere) return;
+  const { signSize: size, reach = 1, caption = '' } = layout.outsider;
+  const at = layout.ends.get(id)!;
+  const towards = (host: string, share: number) => along([at, layout.ends.get(host)!], share * reach);
+  picture.island({ id: `${id}/pillar`, outline: layout.pillars.get(id)!, drop: SLAB });
+  if (refusedBy && layout.ends.has(refusedBy)) {
+    const { x, z } = towards(refusedBy, 0.72);
+    const points = [0.25, 0.58].map((share) => towards(refusedBy, share));
+    picture.paint({ form: 'line', id: `${id}-${refusedBy}/refused`, tone: 'fail', width: 0.11, arrow: true, points });
+    picture.prop({ id: `${id}-${refusedBy}/stop`, x, z: z + 0.3 * size, body: 'no-entry', role: 'fail', size });
+  }
+  // A proxy with the latest rules would have refused it.
+  const isBreach = servedBy && state.plane.policy.mtls === 'strict' && hasMissedConfig(state, servedBy);
+  const look = { state: 'live', role: isBreach ? 'fail' : 'ok', trim: 0.45, arrow: 0.45, road: 0, weight: 2 } as const;
+  if (servedBy) picture.link({ id: `${id}-${servedBy}`, from: at, to: towards(servedBy, 1), ...look });
+  picture.node({
+    id,
+    role: 'client',
+    ...layout.places.get(id)!,
+    inlay: name(id),
+    caption: isBreach ? text('service-mesh.let-in') : caption,
+    needsCaption: true,
+    spoken: text('service-mesh.outside'),
+    selected: selected === id,
+    ...(servedBy && !isBreach && { carries: { body: 'tick', role: 'ok', size: 1.3 } }),
+  });
+}

@@ -1,0 +1,143 @@
+/** What became of the calls to each host: answered, failed, still waiting, or bounced off. */
+import type { ModelEvent } from '../../../models/kernel/model.ts';
+import { latestResults } from '../../../models/service-mesh/results.ts';
+import { splitService } from '../../../models/service-mesh/state.ts';
+import type { Call } from '../../../models/service-mesh/state.ts';
+import { ejectionOf } from '../../../models/service-mesh/views.ts';
+import { heap } from '../../../scene/kits/heap.ts';
+import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
+import type { MeshMoment } from '../service-mesh.types.ts';
+import type { Layout } from './layout.ts';
+
+const perRow = 5;
+/** A host keeps its calls waiting once one has taken several times as long as a healthy one. */
+const waitingUs = 400_000;
+
+const isUnderWay = ({ state }: Call): boolean => state === 'active' || state === 'pending';
+
+/** When a call's current attempt began. A retry's earlier time was spent elsewhere. */
+function attemptStartUs({ last, nowUs }: MeshMoment, { attempt, request, startUs }: Call): number {
+  if (attempt === 1) return startUs;
+  const retry = last?.('mesh.retry', ({ data }) => data['id'] === request);
+  return retry ? retry.timeUs + 1000 * Number(retry.data['delay']) : nowUs;
+}
+
+/** The last request, if it succeeded and all `results` are its own: one attempt, or two with a retry. */
+function servedAlone({ last }: MeshMoment, results: number): ModelEvent | undefined {
+  const request = last?.('mesh.request');
+  if (!request || Number(request.data['status']) >= 400) return undefined;
+  const isRetried = Boolean(last?.('mesh.retry', ({ data }) => data['id'] === request.data['id']));
+  return results === (isRetried ? 2 : 1) ? request : undefined;
+}
+
+/** A tick or a cross for each of the latest attempts, and a pile of the calls that the host has kept waiting. */
+export function drawResults(moment: MeshMoment, { places }: Layout, picture: PictureBuilder): void {
+  const { state, nowUs, text } = moment;
+  const { hosts } = splitService(state);
+  const calls = [...state.calls.values()].filter(isUnderWay);
+  const all = latestResults(state, hosts);
+  const request = servedAlone(moment, all.flat().length);
+  const retried = request && all.filter(({ length }) => length === 1).length === 2;
+  if (request?.node) {
+    const { x, z, scale } = places.get(request.node)!;
+    const tick = {
+      body: 'tick',
+      role: 'ok',
+      x: x - 0.75 * scale,
+      y: 0.9 * scale,
+      z,
+      size: 1.3,
+      shadow: false,
+    } as const;
+    picture.prop({ id: `${request.node}/answer`, ...tick, node: request.node });
+  }
+  all.forEach((results, row) => {
+    const id = hosts[row]!;
+    const { x, z, scale } = places.get(id)!;
+    const left = x + 1.15 * scale;
+    const own = calls.filter(({ host }) => host === id);
+    const waiting = own.some((call) => nowUs - attemptStartUs(moment, call) > waitingUs) ? own.length : 0;
+    // A pile takes the place of the second row, and a large one that of both.
+    const shown = waiting > perRow ? [] : results.slice(waiting > 0 ? -perRow : -2 * perRow);
+    if (waiting > 0) {
+      const spot = { x: left + 1.3, z: z + (shown.length > 0 ? 1.75 : 0.7) };
+      const look = { body: 'envelope', role: 'sidecar', isStale: false, moves: true } as const;
+      const width = shown.length > 0 ? 1.2 : 2;
+      heap(picture, { ...spot, ...look, id: `${id}/waiting`, node: id, width, side: 1, waiting });
+      picture.label({
+        id: `${id}/waiting`,
+        at: { ...spot, y: 0 },
+        text: text('service-mesh.unanswered', { count: waiting }),
+        role: 'text',
+        priority: 'note',
+        side: 'below',
+        ground: 'rim',
+        strong: true,
+      });
+    }
+    shown.forEach((ok, at) => {
+      const mark = { body: ok ? 'tick' : 'cross', role: ok ? 'ok' : 'fail', size: 1.05 } as const;
+      // Among three hosts, a second row starts at the far end, clear of the next host's name.
+      const column = at >= perRow && hosts.length > 2 ? 2 * perRow - 1 - at : at % perRow;
+      const place = { x: left + 0.57 * column, z: z + 0.55 + 1.05 * Math.floor(at / perRow) };
+      picture.prop({ id: `${id}/result-${at}`, ...mark, ...place, node: id, shadow: false, moves: true });
+      if (retried)
+        picture.label({
+          id: `${id}/attempt`,
+          at: { x: place.x + 0.3, y: 0.3, z: place.z },
+          text: text(ok ? 'service-mesh.follow.retry' : 'service-mesh.first-try'),
+          role: mark.role,
+          priority: 'note',
+          side: 'right',
+          ground: 'plain',
+          strong: true,
+        });
+    });
+  });
+}
+
+/** An arrow that turns back from `to`, above its link. */
+function drawBounce(id: string, from: Floor, to: Floor, picture: PictureBuilder): void {
+  const length = Math.hypot(to.x - from.x, to.z - from.z);
+  const before = (distance: number, y: number) => ({
+    x: to.x + ((from.x - to.x) * distance) / length,
+    z: to.z + ((from.z - to.z) * distance) / length,
+    y,
+  });
+  const reach = Math.min(2.2, 0.75 * length);
+  const points = [before(0.7, 0.4), before(1.1, 0.85), before(reach, 0.95)];
+  picture.paint({ form: 'line', id, tone: 'fail', width: 0.08, smooth: true, arrow: true, over: true, points });
+}
+
+/** Calls bounce off a broken host, from the first that it refuses until it is ejected. */
+export function drawBounces({ state }: MeshMoment, { ends, hasBounceRoom }: Layout, picture: PictureBuilder): void {
+  for (const { id, up, failing } of state.hosts.values()) {
+    const last = state.results.get(id)?.at(-1);
+    const isBroken = !up || (hasBounceRoom && failing !== null);
+    if (isBroken && last?.ok === false && last.from !== 'o1' && ejectionOf(state, id) === null)
+      drawBounce(`${last.from}-${id}/bounce`, ends.get(last.from)!, ends.get(id)!, picture);
+  }
+}
+
+/** Says what the ball beside the caller is, and what it does about a failing host. */
+export function nameProxy({ state, last, text }: MeshMoment, { ends }: Layout, picture: PictureBuilder): void {
+  const host = last?.('mesh.retry')?.peer ?? '';
+  const { policy } = state.proxies.get('h1')!;
+  const retries =
+    policy?.retries &&
+    policy.breaker === 'envoy' &&
+    state.results.get(host)?.at(-1)?.ok === false &&
+    Boolean(state.hosts.get(host)?.failing) &&
+    !ejectionOf(state, host);
+  const avoids = splitService(state).hosts.filter((id) => ejectionOf(state, id)).length === 1;
+  picture.label({
+    id: 'proxy',
+    at: { ...ends.get('h1')!, y: 0.6 },
+    text: text(retries ? 'service-mesh.proxy-retries' : avoids ? 'service-mesh.proxy-avoids' : 'service-mesh.proxy'),
+    role: 'text',
+    priority: 'cause',
+    side: 'above',
+    ground: 'pill',
+    strong: true,
+  });
+}

@@ -1,0 +1,78 @@
+/** A layout, with the sizes and wording that a picture gives to the shared parts. */
+import type { Floor } from '../../../scene/picture.ts';
+import type { SystemMoment } from '../system.types.ts';
+import { MARGIN } from './ground.ts';
+import type { Layout } from './layout.ts';
+import { ledgeWay } from './platform.ts';
+
+interface Lanes {
+  /** The size of a request, and the least distance between two. */
+  readonly size: number;
+  readonly apart: number;
+  /** How far lanes are from the middle of a road, and how far messages stay from its ends. */
+  readonly aside: number;
+  readonly edge: number;
+  /** Errors are signs, which need no legend. Where they take the place of responses, all are `gap` requests apart. */
+  readonly sign?: { readonly size: number; readonly gap: number };
+  /** Responses have a labelled arrow, this many times `aside` from the road. */
+  readonly arrowAside?: number;
+}
+
+export interface Look {
+  readonly lanes: Lanes;
+  /** Responses have a way of their own, at this distance from the road. */
+  readonly wayBack?: number;
+  /** The way of the responses that nobody waits for. */
+  readonly lateWay: (moment: SystemMoment, layout: Layout, link: number) => Floor[];
+  /** The heights of the arc that retries follow. */
+  readonly arc: { readonly from: number; readonly to: number; readonly rise: number };
+  /** `isNamed` labels the arc even without its rate. `swarm` is how many fly if they outnumber the first attempts. */
+  readonly retries: { readonly role: 'client' | 'replica'; readonly isNamed?: true; readonly swarm?: number };
+  readonly pile: {
+    /** A pile changes colour once a request has waited this many service times. */
+    readonly staleAfter: number;
+    /** Its label may shrink to a bare number, which needs a legend. */
+    readonly isBrief?: true;
+    /** Its label may give the reason for it. */
+    readonly isExplained?: true;
+  };
+  /** Where a part's configured error rate is written. */
+  readonly errorRate?: 'tag' | 'caption';
+  /** A part with a bench has the number of its slots in its caption. */
+  readonly countsSlots?: true;
+  /** The distance from a part to the name in front of it. */
+  readonly nameGap: number;
+}
+
+export type Design = Layout & Look;
+
+/** A look for each kind of layout: from left to right, from top to bottom, and as a chart. */
+export type Looks = Readonly<Record<'across' | 'down' | 'chart', Look>>;
+
+export const designOf = (layout: Layout, looks: Looks): Design => ({
+  ...layout,
+  ...looks[layout.cards ? 'chart' : layout.isDown ? 'down' : 'across'],
+});
+
+const across: Look = {
+  lanes: { size: 0.48, apart: 1, aside: 0.19, edge: 0.4 },
+  lateWay: ledgeWay,
+  arc: { from: 1.2, to: 1.2, rise: 0.7 },
+  retries: { role: 'client' },
+  pile: { staleAfter: 3, isBrief: true },
+  nameGap: MARGIN.z + 0.2,
+};
+
+/** Small marks, which leave room for every layer and rely on the legend. */
+export const compact: Looks = {
+  across,
+  down: { ...across, arc: { from: 0.3, to: 0.3, rise: 0.7 } },
+  chart: { ...across, lanes: { size: 0.42, apart: 7, aside: 0, edge: 0.5 }, arc: { from: 0.3, to: 0.3, rise: 0.3 } },
+};
+
+/** Words and signs that take the place of the legend. */
+export const captions = {
+  pile: { staleAfter: Infinity, isExplained: true },
+  errorRate: 'tag',
+  countsSlots: true,
+} as const satisfies Partial<Look>;

@@ -1,0 +1,222 @@
+/** Draws a system's faults. Each has a shape as well as a label, because labels are dropped if space is tight. */
+import { outageOn, percent, rounded } from '../../../models/system/diagnosis/causes.ts';
+import { isSharded } from '../../../models/system/fleet/shards.ts';
+import { laggingConsumer, oldestOf } from '../../../models/system/measures/backlog.ts';
+import { cutShare, isFrozen, replicasOf } from '../../../models/system/requests/reach.ts';
+import type { Replica } from '../../../models/system/state.ts';
+import { TimeWindow } from '../../../models/system/measures/window.ts';
+import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { figuresOf, isTroubled } from './bodies.ts';
+import type { Design } from './design.ts';
+import { partAt } from './inputs.ts';
+import type { Road } from './inputs.ts';
+import type { Fault } from './fault-marks.ts';
+import { drawSign } from './fault-marks.ts';
+import { absenceFault, drawFleet, loadFault } from './fleet.ts';
+import type { Layout } from './layout.ts';
+import { faultAt } from './links.ts';
+import { isKeptFull } from './retries.ts';
+import { drawLinkTraffic, drawPartTraffic, drawStragglers } from './policies.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { Key, SystemMoment } from '../system.types.ts';
+import { isFounded } from '../figures.ts';
+
+/** The most serious fault of a part. */
+function partFault(recent: TimeWindow, at: number): Fault | undefined {
+  const replicas = replicasOf(recent.state, at);
+  const affecting = (
+    key: Key<'mark.'> & Key<'mark.', '-part'>,
+    role: Fault['role'],
+    { length: count }: readonly Replica[],
+  ): Fault | undefined =>
+    count === 0
+      ? undefined
+      : { key: count === replicas.length ? key : `${key}-part`, role, values: { count, replicas: replicas.length } };
+  const stopped =
+    absenceFault(recent, at) ??
+    affecting(
+      'down',
+      'fail',
+      replicas.filter(({ up }) => !up),
+    ) ??
+    affecting('frozen', 'warn', replicas.filter(isFrozen));
+  if (stopped) return stopped;
+  if (
+    (['requestLimit', 'messageLimit', 'fanOutLimit', 'paceLimit'] as const).some((limit) => recent.part(at, limit) > 0)
+  )
+    return { key: 'limit', role: 'muted' };
+  const factor = Math.max(1, ...replicas.map(({ slow }) => slow));
+  if (factor > 1) return { key: 'slow', role: 'warn', values: { factor: rounded(factor) } };
+  const part = recent.state.config.nodes[at]!;
+  const { lagUs } = part;
+  // Shards do not replicate each other.
+  return lagUs > 0 && replicas.length > 1 && !isSharded(part)
+    ? { key: 'lag', role: 'warn', values: { ms: rounded(lagUs / 1000) } }
+    : undefined;
+}
+
+function backlogFault({ state, nowUs }: TimeWindow, at: number): Fault | undefined {
+  if (laggingConsumer(state, at) === undefined) return undefined;
+  return { key: 'backlog', role: 'warn', values: { seconds: rounded(oldestOf(state, at, nowUs) / 1000) } };
+}
+
+/** The label for a link whose sender is giving up on messages. */
+function undeliveredFault(recent: TimeWindow, link: number): Fault | undefined {
+  const { config, monitor } = recent.state;
+  return recent.link(link, 'undelivered') > 0 && config.links[link]!.kind !== 'telemetry'
+    ? { key: 'undelivered', role: 'fail', values: { count: monitor.links[link]!.undelivered } }
+    : undefined;
+}
+
+function errorFault({ state }: SystemMoment, { errorRate }: Design, at: number): Fault | undefined {
+  const { errors } = state.config.nodes[at]!;
+  return errors > 0 && errorRate === 'tag'
+    ? { key: 'errors', role: 'fail', values: { percent: percent(errors) } }
+    : undefined;
+}
+
+/** In a storm, what matters is the fault that is not there. */
+export const stormFault = (moment: SystemMoment, road: Road, at: number): Fault | undefined =>
+  road.late > 0 && road.link.to === at && isKeptFull(moment, road.at)
+    ? { key: 'normal-speed', role: 'muted' }
+    : undefined;
+
+function linkFault(recent: TimeWindow, link: number): Fault | undefined {
+  const { inFlight, loss } = recent.state.config.links[link]!;
+  const cut = cutShare(recent.state, link);
+  if (cut > 0) return cut === 1 ? { key: 'cut', role: 'fail' } : { key: 'cut-part', role: 'warn' };
+  if (outageOn(recent, link)?.key === 'open') return { key: 'open', role: 'fail' };
+  if (inFlight > 0 && recent.link(link, 'capped') > 0)
+    return { key: 'capped', role: 'fail', values: { limit: inFlight } };
+  return loss > 0 ? { key: 'loss', role: 'warn', values: { percent: percent(loss) } } : undefined;
+}
+
+/** Labels the outlines of lost writes when the part's only tag shows something else, such as that it is down. */
+function drawLostWrites({ state, text }: SystemMoment, at: number, layout: Layout, picture: PictureBuilder): void {
+  const count = state.monitor.parts[at]!.lostWrites;
+  if (!state.traffic || count === 0) return;
+  const { id } = state.config.nodes[at]!;
+  const { x, z, form } = layout.places[at]!;
+  picture.label({
+    id: `${id}/lost`,
+    node: id,
+    at: { x: x + form.width / 2, y: 0.5, z },
+    text: text('system.mark.lost', { count }),
+    role: 'fail',
+    priority: 'fact',
+    side: 'right',
+    ground: 'rim',
+  });
+}
+
+const tagOf = ({ text }: SystemMoment, { cards }: Layout, { key, role, values }: Fault) =>
+  ({
+    text: text(`system.mark.${key}`, values),
+    role,
+    priority: key === 'lag' || role === 'muted' ? 'note' : 'fact',
+    strong: key !== 'lag' && role !== 'muted',
+    side: 'above',
+    ground: 'pill',
+    small: cards !== undefined,
+  }) as const;
+
+interface Additions {
+  /** A bin replaces the sign and the tag of a part that sheds load. */
+  readonly hasBin?: boolean;
+  /** The tag of a part that has no other. */
+  readonly otherwise?: (at: number) => Fault | undefined;
+}
+
+export function drawPartFaults(
+  moment: SystemMoment,
+  layout: Design,
+  picture: PictureBuilder,
+  { hasBin = false, otherwise }: Additions = {},
+): void {
+  const { state, nowUs } = moment;
+  const recent = new TimeWindow(state, nowUs);
+  state.config.nodes.forEach(({ id }, at) => {
+    drawFleet(recent, at, layout, picture);
+    const stragglers = drawStragglers(recent, at, layout, picture);
+    const policy = drawPartTraffic(recent, at, layout, hasBin, picture) ?? stragglers;
+    const backlog = backlogFault(recent, at);
+    const fault =
+      partFault(recent, at) ??
+      loadFault(recent, at) ??
+      backlog ??
+      policy ??
+      errorFault(moment, layout, at) ??
+      otherwise?.(at);
+    if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
+    if (fault === undefined || !shows(moment, 'faults')) return;
+    const figures = figuresOf(moment, layout, partAt(moment, layout, at));
+    // The middle one, or the one further from the pile, leaves the most room for a tag.
+    const all = figures.filter(isTroubled);
+    const troubled = all[Math.floor(all.length / 2)];
+    const { x, z, scale, strain, role, carries } = troubled ?? figures.at(-1)!;
+    // Clear the smoke, snail or flames on top. Over a row of bodies a tag cannot step aside, but only a top-down layout
+    // lacks the room to go higher.
+    const clear = figures.length > 1 && !layout.isDown ? 2 : 1.5;
+    const isTopped = (troubled && role !== 'down') || strain || carries;
+    const top = {
+      x,
+      y: (strain === 'overloaded' ? 2 : isTopped ? clear : 0.85) * scale,
+      z,
+    };
+    picture.label({ ...tagOf(moment, layout, fault), id: `${id}/fault`, node: id, at: top });
+  });
+}
+
+export function drawQuestionMark({ id, link, points }: Road, picture: PictureBuilder): void {
+  picture.label({
+    id: `${id}/uncertain`,
+    link: link.id,
+    at: { ...along(points, faultAt), y: 0 },
+    text: '?',
+    role: 'warn',
+    priority: 'note',
+    side: 'centre',
+    ground: 'pill',
+    strong: true,
+    sure: true,
+  });
+}
+
+export function drawLinkFaults(moment: SystemMoment, layout: Layout, picture: PictureBuilder): void {
+  const { state, nowUs } = moment;
+  const recent = new TimeWindow(state, nowUs);
+  for (const { id, outline, links } of layout.cards?.zones ?? [])
+    if (links.length > 0 && links.every((link) => cutShare(state, link) === 1))
+      picture.paint({ form: 'line', id: `${id}/fault`, tone: 'fail', width: 0.1, closed: true, points: outline });
+  state.config.links.forEach(({ id, to }, link) => {
+    const policy = drawLinkTraffic(recent, link, layout, picture) ?? undeliveredFault(recent, link);
+    const fault = linkFault(recent, link) ?? policy;
+    if (fault === undefined) return;
+    const road = layout.roads[link]!;
+    const at = along(road, faultAt);
+    if (fault.key === 'cut') {
+      // Among the roads of a chart, there is room only for a straight crack.
+      const points = layout.cards
+        ? [-0.05, 0.05].map((aside) => roadside(road, faultAt, aside))
+        : [-2, -1, 0, 1, 2].map((step) =>
+            roadside(road, faultAt + (step % 2 ? 0.06 : -0.06) / lengthOf(road), 0.3 * step),
+          );
+      points.sort((a, b) => a.z - b.z);
+      picture.wall({ id: `${id}/fault`, state: 'open', gap: layout.cards ? 0.26 : 0.6, points });
+    }
+    const isBarred = fault.key === 'open' || fault.key === 'capped' || fault.key === 'throttled';
+    if (isBarred || fault !== policy)
+      drawSign(`${id}/fault/sign`, isBarred ? 'no-entry' : 'cross', fault.role, at, picture);
+    // A fault of the network is a cause, so it outranks what it does to a part.
+    if (shows(moment, 'faults'))
+      picture.label({
+        ...tagOf(moment, layout, fault),
+        ...(fault.key === 'hedged' &&
+          !isFounded(moment, 'outcome', to) && { text: moment.text('system.plain.mark.hedged', fault.values) }),
+        ...(fault !== policy && { priority: 'cause' }),
+        id: `${id}/fault`,
+        at: { ...at, y: 0.1 },
+      });
+  });
+}

@@ -1,0 +1,76 @@
+/** Positions of parts, zones and roads. Small systems use a built-in layout; others load dagre and grow the stage. */
+import type { SystemConfig } from '../../../models/system/config.ts';
+import { chartSize } from '../../../scene/chart-view.ts';
+import type { Size } from '../../../scene/chart-view.ts';
+import type { Growth } from '../../../story/concept.ts';
+import { includes } from '../../../story/picture/layers.ts';
+import { systemOf } from '../description.ts';
+import type { Cards, Layout, Place } from './layout.contract.ts';
+import { isSimple, smallLayout } from './small-layout.ts';
+import type { Options } from './small-layout.ts';
+import type { SystemMoment } from '../system.types.ts';
+
+export type { Cards, Layout, Place };
+
+interface GraphLayout extends Pick<Growth<SystemMoment>, 'firstPose' | 'viewport'> {
+  layOut(moment: SystemMoment, room: Size): Layout;
+}
+
+let graphLayout: GraphLayout | undefined;
+
+export function useGraphLayout(layout: GraphLayout): void {
+  graphLayout = layout;
+}
+
+export const hasGraphLayout = (): boolean => graphLayout !== undefined;
+
+const known = new WeakMap<SystemConfig, Map<string, ReturnType<typeof smallLayout>>>();
+
+function smallLayoutOf(config: SystemConfig, options: Options) {
+  const layouts = known.get(config) ?? new Map<string, ReturnType<typeof smallLayout>>();
+  const key = [options.isTall, options.hasWorkers, options.staysAcross, options.slope ?? 0].join();
+  const layout = layouts.get(key) ?? smallLayout(config, options);
+  known.set(config, layouts.set(key, layout));
+  return layout;
+}
+
+export const fitsSmallLayout = (config: SystemConfig, isTall: boolean): boolean =>
+  isSimple(config) && smallLayoutOf(config, { isTall, hasWorkers: true }).isReadable;
+
+const optionsOf = (moment: SystemMoment): Options => ({ isTall: moment.tall, hasWorkers: includes(moment, 'workers') });
+
+export function needsGraphLayout(moment: SystemMoment): boolean {
+  const { config } = moment.state;
+  if (config.nodes.length === 0) return false;
+  return systemOf(moment.settings).source.chart !== undefined || !fitsSmallLayout(config, moment.tall);
+}
+
+/** Falls back to the small layout if the graph layout has not loaded. */
+export function layoutOf(moment: SystemMoment, slope = 0): Layout {
+  const { room = { width: moment.tall ? 360 : 760, height: Infinity } } = moment;
+  return graphLayout && needsGraphLayout(moment)
+    ? graphLayout.layOut(moment, room)
+    : smallLayoutOf(moment.state.config, { ...optionsOf(moment), slope });
+}
+
+/** Whether a system is one caller and its callee, and is not drawn as a chart on any stage. */
+export function isPair(moment: SystemMoment): boolean {
+  const { nodes, links } = moment.state.config;
+  return (
+    nodes.length === 2 && links.length === 1 && ![false, true].some((tall) => needsGraphLayout({ ...moment, tall }))
+  );
+}
+
+/** Puts two parts side by side, even on a phone. */
+export const pairLayout = (moment: SystemMoment): Layout =>
+  smallLayoutOf(moment.state.config, { ...optionsOf(moment), staysAcross: true });
+
+/** Determines the stage's height, and which part of the picture to show. */
+export const sizing: Omit<Growth<SystemMoment>, 'load'> = {
+  size(moment, width) {
+    const { plate } = layoutOf({ ...moment, room: { width, height: Infinity } });
+    return plate.scale === undefined ? undefined : chartSize(plate);
+  },
+  firstPose: (picture, frame) => graphLayout?.firstPose(picture, frame),
+  viewport: (host) => graphLayout?.viewport(host),
+};

@@ -1,0 +1,68 @@
+/** The parts that make up the picture of a running system. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import type { SystemMoment } from '../system.types.ts';
+import type { Design } from './design.ts';
+import { drawLinkFaults, drawPartFaults, stormFault, drawQuestionMark } from './faults.ts';
+import { drawGround } from './idle.ts';
+import type { Hops } from './inputs.ts';
+import { drawParts } from './parts.ts';
+import { drawPatience } from './patience.ts';
+import { drawLedge } from './platform.ts';
+import { drawRelief, hasBin } from './relief.ts';
+import { drawRequests, requestsIn } from './requests.ts';
+import { drawLateWay, drawRetries, drawTimeouts } from './retries.ts';
+import { drawRoad, roadsIn } from './roads.ts';
+import { drawTickets, ticketsIn } from './tickets.ts';
+import { drawTraffic } from './traffic.ts';
+import { affectedLinks } from '../outage.ts';
+
+export function drawSystem(moment: SystemMoment, design: Design, picture: PictureBuilder): Hops {
+  const requests = requestsIn(moment, design);
+  const affected = affectedLinks(moment);
+  const roads = roadsIn(moment, design).map((road) => {
+    const effect = affected.get(road.at);
+    return effect ? { ...road, isFailing: effect === 'certain', isUncertain: effect === 'uncertain' } : road;
+  });
+  drawGround(design, picture);
+  for (const road of roads) {
+    drawRoad(moment, design, road, picture);
+    if (road.isUncertain) drawQuestionMark(road, picture);
+    drawTraffic(moment, design, road, requests, picture);
+  }
+  drawParts(moment, design, requests, picture);
+  for (const road of roads) {
+    if (road.late > 0 && !design.cards) {
+      drawLedge(moment, design, road.at, picture);
+      drawLateWay(moment, design, road, -0.6, picture);
+    }
+    drawRetries(moment, design, road, picture);
+  }
+  const hops = drawRequests(moment, design, requests, picture);
+  drawPartFaults(moment, design, picture);
+  drawLinkFaults(moment, design, picture);
+  return hops;
+}
+
+/** Draws a caller and its callee, with room for what becomes of each request and of its sender. */
+export function drawPair(moment: SystemMoment, design: Design, picture: PictureBuilder): Hops {
+  const tickets = ticketsIn(moment, design);
+  const requests = requestsIn(moment, design, tickets);
+  const plain = roadsIn(moment, design, tickets)[0]!;
+  const isStorm = plain.late > 0;
+  // The failures themselves are drawn, so the line keeps its colour.
+  const road = { ...plain, isFailing: false, isOverhead: isStorm && !tickets && plain.isMostlyRetries };
+  drawGround(design, picture);
+  if (!road.isOverhead) drawRoad(moment, design, road, picture);
+  drawTraffic(moment, design, road, requests, picture);
+  drawParts(moment, design, requests, picture);
+  if (isStorm) drawLateWay(moment, design, road, -0.8, picture);
+  if (tickets) drawTickets(moment, design, road, tickets, picture);
+  else drawRetries(moment, design, road, picture);
+  if (road.isOverhead) drawTimeouts(moment, design, road, picture);
+  const hops = drawRequests(moment, design, requests, picture);
+  drawRelief(moment, design, road, picture);
+  drawPatience(moment, design, road, picture);
+  drawPartFaults(moment, design, picture, { hasBin: hasBin(moment), otherwise: (at) => stormFault(moment, road, at) });
+  drawLinkFaults(moment, design, picture);
+  return hops;
+}

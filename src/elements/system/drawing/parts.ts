@@ -1,0 +1,255 @@
+/** Draws a system's parts: a body for each replica, workers as slots that fill, and waiting requests as a pile. */
+import { heap } from '../../../scene/kits/heap.ts';
+import { nodeSolids } from '../../../scene/node-body.ts';
+import type { Floor, NodeMark, PictureBuilder } from '../../../scene/picture.ts';
+import { ROLES } from '../../../scene/roles.ts';
+import { cargoOf } from '../../../story/picture/bodies.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { figuresOf, roleOfKind } from './bodies.ts';
+import type { Figure } from './bodies.ts';
+import type { Design } from './design.ts';
+import { BODY, isPile, SLOTS_DEPTH } from './footprints.ts';
+import { terraceOf } from './ground.ts';
+import { partAt } from './inputs.ts';
+import type { Part, Requests } from './inputs.ts';
+import type { Place } from './layout.ts';
+import type { SystemMoment } from '../system.types.ts';
+import { isFounded } from '../figures.ts';
+
+/** With more parts, detailed bodies would exceed a scene's budget of 30,000 triangles. */
+const mostInDetail = 24;
+
+/** The live value beside a part's name. */
+function badgeOf(moment: SystemMoment, { at, config, read }: Part): string {
+  const { text } = moment;
+  if (read.hitShare !== null && isFounded(moment, 'calls', at))
+    return text('system.hits', { percent: Math.round(read.hitShare * 100) });
+  return config.kind === 'queue' && read.inside > 1 ? text('system.inside', { count: read.inside }) : '';
+}
+
+function spokenOf(moment: SystemMoment, { at, read: { busy, workers, waiting } }: Part): string {
+  if (workers > 0 && isFounded(moment, 'load', at)) return moment.text('system.spoken', { busy, workers, waiting });
+  return isPile(waiting) ? moment.text('system.waiting', { count: waiting }) : '';
+}
+
+function captionOf(moment: SystemMoment, design: Design, { config, place, tickets }: Part, bodies: number): string {
+  const { text } = moment;
+  const { replicas, workers, errors } = config;
+  const { slots, bench } = place.form;
+  const hasErrors = errors > 0 && design.errorRate === 'caption' && shows(moment, 'faults');
+  const hasBench = design.countsSlots && bench && !tickets?.isNumbered && shows(moment, 'workers');
+  return [
+    replicas > bodies && !design.cards && `×\u00a0${replicas}`,
+    hasErrors && text('system.mark.errors', { percent: Number((100 * errors).toPrecision(3)) }),
+    hasBench && slots > 1 && slots === replicas * workers && text('system.slots', { count: slots }),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Where a part's name is, relative to its node. */
+function namePlace(moment: SystemMoment, { nameGap }: Design, { place, tickets }: Part, node: Floor) {
+  const { x, z, form, nameSide } = place;
+  if (nameSide) return { nameSide };
+  // In front, the name would seem to belong to the slots, which have their own.
+  if (tickets?.isNumbered && form.slots > 1 && includes(moment, 'workers')) return { nameSide: 'above' } as const;
+  return { nameOffset: { x: x - node.x, z: z + form.depth / 2 + nameGap - node.z } };
+}
+
+export function drawParts(
+  moment: SystemMoment,
+  design: Design,
+  requests: Requests | undefined,
+  picture: PictureBuilder,
+): void {
+  for (const at of design.places.keys()) drawPart(moment, design, partAt(moment, design, at, requests), picture);
+}
+
+function drawPart(moment: SystemMoment, layout: Design, part: Part, picture: PictureBuilder): void {
+  const { text, selected, name } = moment;
+  const { at, config, place } = part;
+  const { id } = config;
+  const { form } = place;
+  const figures = figuresOf(moment, layout, part);
+  const hasWorkers = shows(moment, 'workers');
+  const isPair = figures.length > form.feet.length;
+  const marks = figures.map((figure, n): NodeMark => {
+    const { replicas: _replicas, isLagging: _isLagging, ...look } = figure;
+    return {
+      ...look,
+      coarse: layout.places.length > mostInDetail,
+      id: `${id}/replica-${n}`,
+      inlay: '',
+      caption: '',
+      spoken: '',
+    };
+  });
+  const role = marks.every((mark) => mark.role === marks[0]!.role) ? marks[0]!.role : roleOfKind(config);
+  const whole = { x: place.x, z: place.z, body: 'none', scale: form.width / 1.25 / ROLES[role].size } as const;
+  const own = marks.length === 1 ? marks[0]! : whole;
+  const badge = badgeOf(moment, part);
+  picture.node({
+    ...own,
+    id,
+    role,
+    inlay: name(id),
+    caption: captionOf(moment, layout, part, marks.length),
+    ...namePlace(moment, layout, part, own),
+    spoken: spokenOf(moment, part),
+    ...(role === 'sidecar' && { word: text('role.service') }),
+    ...(badge && !layout.cards && { badge }),
+    ...(selected === id && { selected: true }),
+  });
+  const line = badge && layout.cards?.badges[at];
+  if (line) picture.label({ ...line, text: badge });
+  if (config.zones.length > 1 && !layout.cards) drawZones(part, figures, picture);
+  marks.forEach((mark, n) => {
+    // One node stands for all replicas, so that a part is selected and read out once.
+    if (own === whole) for (const solid of nodeSolids(mark)) picture.solid({ ...solid, node: id });
+    const size = mark.scale!;
+    if (figures[n]!.isLagging)
+      picture.prop({
+        id: `${mark.id}/lag`,
+        body: 'ball',
+        role: 'fail',
+        x: mark.x + 0.42 * size,
+        y: 1.05 * size,
+        z: mark.z + 0.2 * size,
+        size: 0.55 * size,
+        node: id,
+      });
+    if (hasWorkers && form.slots > 0 && !isPair) drawSlots(moment, part, figures[n]!, n, picture);
+  });
+  if (hasWorkers && layout.isCrowded) drawBusy(part, picture);
+  if (config.kind !== 'clients' && !part.tickets?.isLine) drawWaiting(moment, layout, part, picture);
+}
+
+/** Marks the ground of each zone that a part spans, if every body stands for one zone. */
+function drawZones({ config, place: { form } }: Part, figures: readonly Figure[], picture: PictureBuilder): void {
+  if (figures.some(({ replicas }) => replicas.some(({ zone }) => zone !== replicas[0]!.zone))) return;
+  const runs: Figure[][] = [];
+  for (const figure of figures) {
+    const last = runs.at(-1)?.[0];
+    if (last?.z === figure.z && last.replicas[0]?.zone === figure.replicas[0]?.zone) runs.at(-1)!.push(figure);
+    else runs.push([figure]);
+  }
+  const half = (BODY.width * form.size) / 2;
+  runs.forEach((run, n) => {
+    const { x, z, replicas } = run[0]!;
+    const id = `${config.id}/zone-${n}`;
+    const [left, right, front] = [x - half, run.at(-1)!.x + half, z + half + SLOTS_DEPTH + 0.1];
+    const edge = run.every(({ role }) => role === 'crashed') ? 'fail' : 'link';
+    picture.paint({ form: 'area', id, tone: 'lane', edge, points: terraceOf(left, right, z - half - 0.1, front, 0.1) });
+    picture.label({
+      id,
+      node: config.id,
+      at: { x: (left + right) / 2, y: 0, z: front + 0.3 },
+      text: replicas[0]?.zone ?? '',
+      role: 'text',
+      priority: 'detail',
+      side: 'centre',
+      sure: true,
+      ground: 'rim',
+      small: true,
+    });
+  });
+}
+
+/** The middle and the width of a slot in front of one of a part's bodies. */
+export function slotOf({ x, z, form }: Place, body: number, slot: number): Floor & { readonly pitch: number } {
+  const { size, slots, feet, bench = 0 } = form;
+  const pitch = (bench > 0 ? form.width : 0.92 * BODY.width * size) / Math.max(4, slots);
+  return {
+    x: x + feet[body]!.x + (slot + 0.5 - slots / 2) * pitch,
+    z: z + feet[body]!.z + (BODY.depth * size + SLOTS_DEPTH) / 2 + 0.12 + 0.85 * bench,
+    pitch,
+  };
+}
+
+/** A bench in front of a body, with a request in each slot whose share of the workers is busy. */
+function drawSlots(
+  moment: SystemMoment,
+  { config, place, held, tickets }: Part,
+  { replicas }: Figure,
+  body: number,
+  picture: PictureBuilder,
+): void {
+  const { form } = place;
+  const id = `${config.id}/replica-${body}`;
+  // An individually drawn request appears to stay longer than it really did.
+  const busy = replicas.reduce((sum, replica) => sum + Math.max(replica.busy, held[replica.at] ?? 0), 0);
+  const share = busy / Math.max(1, replicas.length * config.workers);
+  const taken = Math.round(share * form.slots + (busy > 0 ? 0.35 : 0));
+  const isFull = busy > 0 && replicas.every((replica) => replica.busy >= config.workers);
+  const deep = form.bench ? 0.38 : 0.2;
+  for (let slot = 0; slot < form.slots; slot += 1) {
+    const { x, z, pitch } = slotOf(place, body, slot);
+    const points = terraceOf(x - pitch / 2 + 0.02, x + pitch / 2 - 0.02, z - deep, z + deep, 0.03);
+    picture.paint({
+      form: 'area',
+      id: `${id}/slot-${slot}`,
+      tone: isFull ? 'warn-body' : 'lane',
+      edge: 'link',
+      points,
+    });
+    if (slot < taken && !tickets?.isNumbered)
+      picture.prop({
+        id: `${id}/busy-${slot}`,
+        body: cargoOf(moment, 'request') ?? 'envelope',
+        role: 'client',
+        x,
+        z,
+        size: 1.2 * pitch,
+        shadow: false,
+        // Workers change too often for transitions.
+        moves: true,
+        node: config.id,
+      });
+  }
+}
+
+/** Where there is no room for slots, a ring shows the busy workers once they are the majority. */
+function drawBusy({ config, read, place }: Part, picture: PictureBuilder): void {
+  const share = Math.round(20 * (read.utilisation ?? 0)) / 20;
+  if (share < 0.5 || config.kind === 'clients') return;
+  const ring = {
+    form: 'ring',
+    at: { x: place.x, z: place.z + place.form.feet[0]!.z },
+    radius: 0.66,
+    width: 0.12,
+  } as const;
+  const tone = share > 0.9 ? 'warn' : 'client';
+  picture.paint({ ...ring, id: `${config.id}/busy`, tone, from: 0.5 - share / 2, to: 0.5 + share / 2 });
+}
+
+/** Draws the pile of requests that wait for a part, or of the messages that no longer fit on a queue's belt. */
+function drawWaiting(moment: SystemMoment, layout: Design, part: Part, picture: PictureBuilder): void {
+  const { config, place, read, node, cause } = part;
+  const isQueue = config.kind === 'queue';
+  const waiting = isQueue ? read.inside - 8 : read.waiting;
+  if (waiting < 1) return;
+  const id = `${config.id}/waiting`;
+  const top = heap(picture, {
+    ...place.heap,
+    id,
+    waiting,
+    isStale: (read.longestWait ?? 0) > layout.pile.staleAfter * (config.timeUs / 1000),
+    body: cargoOf(moment, isQueue ? 'item' : 'request') ?? (part.tickets?.isNumbered ? 'ticket' : 'envelope'),
+    node: config.id,
+  });
+  if (!isPile(waiting) || (isQueue && !layout.isCrowded)) return;
+  const count = isQueue ? read.inside : waiting;
+  picture.label({
+    id,
+    node: config.id,
+    at: top,
+    text: cause ?? moment.text(isQueue ? 'system.inside' : 'system.waiting', { count }),
+    ...(layout.pile.isBrief && { brief: String(count) }),
+    role: 'text',
+    priority: cause ? 'cause' : 'note',
+    side: 'above',
+    ground: 'pill',
+    strong: node.isOver,
+    small: layout.cards !== undefined,
+  });
+}

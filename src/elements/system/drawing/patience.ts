@@ -1,0 +1,62 @@
+/** Draws the clients' side of two parts: how long they will still wait, and those who have left. */
+import type { PictureBuilder } from '../../../scene/picture.ts';
+import { TimeWindow } from '../../../models/system/measures/window.ts';
+import { bodyOf } from '../../../story/picture/bodies.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import type { Road } from './inputs.ts';
+import type { Layout } from './layout.ts';
+import { drawStairs } from './platform.ts';
+import type { SystemMoment } from '../system.types.ts';
+
+/** The share of its timeout that is left to the call that has waited longest. */
+function timeLeft({ state, nowUs }: SystemMoment): number {
+  const [oldest] = state.calls.values();
+  return oldest ? 1 - (nowUs - oldest.sentUs) / state.config.links[0]!.timeoutUs : 1;
+}
+
+export function drawPatience(moment: SystemMoment, layout: Layout, road: Road, picture: PictureBuilder): void {
+  const { state, nowUs, text } = moment;
+  if (!shows(moment, 'patience')) return;
+  const { from, retries } = road.link;
+  const { id } = state.config.nodes[from]!;
+  const { x, z } = layout.places[from]!;
+  const left = timeLeft(moment);
+  if (left < 0.5)
+    picture.prop({
+      id: `${id}/stopwatch`,
+      body: 'stopwatch',
+      role: left < 0.25 ? 'fail' : 'client',
+      amount: Math.max(1, Math.ceil(12 * left)) / 12,
+      x: x + 1.05,
+      z: z + 0.1,
+      size: 0.9,
+      node: id,
+    });
+  const recent = new TimeWindow(state, nowUs);
+  const [timedOut, refused] = [recent.outcome('timedOut'), recent.outcome('refused')];
+  const body = bodyOf(moment, id, 'client') ?? 'phone';
+  // A shop or a server stays where it is when a call fails.
+  if (timedOut + refused === 0 || (body !== 'person' && body !== 'phone')) return;
+  const count = timedOut + refused > Math.max(1, recent.outcome('answered') / 4) ? 2 : 1;
+  const steps = drawStairs(id, { x, z }, picture);
+  for (let at = 1; at <= count; at += 1)
+    picture.prop({
+      ...steps[2 * at - 1]!,
+      id: `${id}/left-${at}`,
+      body,
+      role: 'idle',
+      size: 0.82,
+      ...(body === 'person' && { amount: (at + 2) / 8 }),
+    });
+  picture.label({
+    id: `${id}/left`,
+    at: { x: steps[1]!.x + 0.5, y: -0.35, z: steps[2]!.z },
+    // With retries, the clients decide when to stop.
+    text: text(timedOut === 0 && retries === 0 ? 'system.turned-away' : 'system.gave-up'),
+    role: 'text',
+    priority: 'note',
+    side: 'below',
+    ground: 'plain',
+    strong: true,
+  });
+}

@@ -1,0 +1,133 @@
+/** Draws where a pile went: the outline of one that has been cleared, and a bin of shed requests. */
+import { TimeWindow } from '../../../models/system/measures/window.ts';
+import type { SystemState } from '../../../models/system/state.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { at, disc, drum, lying, sin, times } from '../../../scene/bodies/parts.ts';
+import { terrace } from '../../../scene/ground/outlines.ts';
+import { along, roadside } from '../../../scene/kits/road.ts';
+import type { Floor, PictureBuilder, Point } from '../../../scene/picture.ts';
+import { cargoOf } from '../../../story/picture/bodies.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import type { Road } from './inputs.ts';
+import type { Layout } from './layout.ts';
+import { hasRetries } from './retries.ts';
+import type { SystemMoment } from '../system.types.ts';
+
+const bin = defineBody('shed-bin', () => [
+  drum('tone', 0.36, 0.8, 0.46),
+  at(0, 0.8, 0, drum('paper', 0.5, 0.07)),
+  lying(0.88, disc('dark', 0.42)),
+]);
+
+/** Playback time of a request's fall into the bin, in ms. */
+const fallMs = 900;
+/** The smallest pile that leaves an outline. */
+const large = 50;
+
+/** The highest mean queue length of a part between two marks, over the last 10 s. */
+export const peakOf = ({ marks }: SystemState, part: number): number =>
+  Math.max(
+    0,
+    ...marks.slice(1).map(({ meters, atUs }, n) => {
+      const before = marks[n]!;
+      return (meters[part]!.waiting - before.meters[part]!.waiting) / Math.max(1, atUs - before.atUs);
+    }),
+  );
+
+export const hasBin = (moment: SystemMoment): boolean =>
+  includes(moment, 'relief') && moment.state.monitor.parts.some(({ shed }) => shed > 0);
+
+/** Behind the road, where it hides no traffic. */
+const binSpot = ({ roads }: Layout): Floor => roadside(roads[0]!, 0.17, -1.05);
+
+export function drawRelief(
+  moment: SystemMoment,
+  layout: Layout,
+  { link: { to }, read }: Road,
+  picture: PictureBuilder,
+): void {
+  if (!shows(moment, 'relief')) return;
+  const { state, nowUs, usPerViewingMs, text } = moment;
+  const { id } = state.config.nodes[to]!;
+  const { x, z, width } = layout.places[to]!.heap;
+  const spot = binSpot(layout);
+  const peak = peakOf(state, to);
+  // It waits until the room is free of the last of the pile, and of the arc of retries.
+  const isClear = state.nodes[to]!.waiting < peak / 25 && !hasRetries(read);
+  if (peak >= large && isClear) {
+    // It starts above the traffic on the road.
+    const points = times(13, (n) => ({
+      x: x + (n / 12 - 0.5) * width,
+      y: 0.6 + 0.45 * width * Math.abs(sin(15 * n)) ** 1.5,
+      z,
+    }));
+    const top = points[6]!;
+    picture.paint({ form: 'line', id: `${id}/cleared`, tone: 'link', width: 0.06, dash: 'dash', points });
+    // If most of the pile was shed, an arrow shows where it went.
+    if (hasBin(moment) && new TimeWindow(state, nowUs).long.part(to, 'shed') > peak / 2) {
+      const mouth = { ...spot, y: 1.55 };
+      const way = [
+        { ...top, x: top.x - 0.25, y: top.y + 0.15 },
+        { x: (top.x + mouth.x) / 2, y: top.y + 0.5, z: (z + mouth.z) / 2 },
+        { ...mouth, x: mouth.x + 0.35 },
+      ];
+      picture.paint({
+        form: 'line',
+        id: `${id}/emptied`,
+        tone: 'fail',
+        width: 0.08,
+        smooth: true,
+        arrow: true,
+        points: way,
+      });
+    } else
+      picture.label({
+        id: `${id}/cleared`,
+        at: top,
+        text: text('system.cleared', { count: Number(peak.toPrecision(1)) }),
+        role: 'text',
+        priority: 'note',
+        side: 'above',
+        ground: 'plain',
+      });
+  }
+  if (!hasBin(moment)) return;
+  const road = layout.roads[0]!;
+  const body = cargoOf(moment, 'request') ?? 'envelope';
+  picture.island({ id: `${id}/yard`, outline: terrace([spot, along(road, 0.2)], 0.75), drop: 0.4 });
+  picture.prop({ ...spot, id: `${id}/bin`, body: bin, role: 'idle', size: 1.05 });
+  [-0.22, 0.2, 0].forEach((aside, n) =>
+    picture.prop({
+      id: `${id}/bin/${n}`,
+      body,
+      role: 'fail',
+      x: spot.x + aside,
+      y: 0.9,
+      z: spot.z + 0.1 * (n + 1),
+      size: 0.72,
+      roll: -2.6 * aside,
+      shadow: false,
+    }),
+  );
+  picture.label({
+    id: `${id}/bin`,
+    // Retries fly in front of the bin.
+    at: hasRetries(read) ? { x: spot.x + 0.6, y: 2.2, z: spot.z } : { x: spot.x - 0.9, y: 2, z: spot.z },
+    text: text('system.thrown-away', { count: state.monitor.parts[to]!.shed }),
+    role: 'fail',
+    priority: 'fact',
+    side: 'above',
+    ground: 'rim',
+    strong: true,
+  });
+  if (new TimeWindow(state, nowUs, 500_000).part(to, 'shed') === 0) return;
+  const fall = (share: number): Point => ({
+    x: x + (spot.x - x) * share,
+    y: 0.9 * share + 4 * share * (1 - share),
+    z: z + (spot.z - z) * share,
+  });
+  times(2, (n) => {
+    const share = (nowUs / usPerViewingMs / fallMs + n / 2) % 1;
+    picture.prop({ ...fall(share), id: `${id}/falling-${n}`, body, role: 'fail', size: 0.6, roll: share, moves: true });
+  });
+}

@@ -1,0 +1,154 @@
+/** Draws what keeps a retry storm going: retries that fly over the road, and responses that nobody waits for. */
+import type { LinkReadouts } from '../../../models/system/measures/rates.ts';
+import { TimeWindow } from '../../../models/system/measures/window.ts';
+import { defineBody } from '../../../scene/bodies/body.ts';
+import { arc, times, tube } from '../../../scene/bodies/parts.ts';
+import type { Pair } from '../../../scene/bodies/parts.ts';
+import { causeway } from '../../../scene/ground/outlines.ts';
+import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
+import type { PictureBuilder, Point } from '../../../scene/picture.ts';
+import { cargoOf } from '../../../story/picture/bodies.ts';
+import { shows } from '../../../story/picture/layers.ts';
+import { isPile } from './footprints.ts';
+import type { Design } from './design.ts';
+import type { Road } from './inputs.ts';
+import { faultAt } from './links.ts';
+import type { SystemMoment } from '../system.types.ts';
+import { isFounded } from '../figures.ts';
+
+/** The dashed outline of a caller that has left. */
+const nobody = defineBody('nobody', () => {
+  const dash = (points: readonly Pair[]) => tube('tone', 0.024, points);
+  return [
+    times(5, (i) => dash(arc(0.2, i * 72, i * 72 + 42, 2).map(([x, y]) => [x, y + 1]))),
+    [-1, 1].map((side) => [
+      times(3, (i) => dash([i, i + 0.6].map((step) => [side * (0.33 - 0.075 * step), 0.27 * step]))),
+      dash([0.07, 0.22].map((x) => [side * x, 0])),
+    ]),
+  ];
+});
+
+/** Playback time of a retry's flight, in ms. */
+const flightMs = 1800;
+
+/** Whether a link's callee has a pile that is not shrinking, although it serves more than the first attempts alone. */
+export function isKeptFull({ state, nowUs }: SystemMoment, link: number): boolean {
+  const { to } = state.config.links[link]!;
+  const { isOver, waiting } = state.nodes[to]!;
+  if (!isOver || !isPile(waiting)) return false;
+  const recent = new TimeWindow(state, nowUs);
+  const [arrived, served] = [recent.meter(to, 'arrived'), recent.meter(to, 'started')];
+  const dropped = recent.part(to, 'shed') + recent.part(to, 'displaced') + recent.part(to, 'cancelled');
+  // The margins keep it from flickering, since a full queue loses and gains a few requests all the time.
+  const isSteady = dropped === 0 && arrived - recent.meter(to, 'refused') > 0.97 * served;
+  return isSteady && arrived - recent.traffic(link, 'retries') < 0.9 * served;
+}
+
+/** The sentence that replaces the count on each part's pile, if retries are the reason for that pile. */
+export function pileCauses(moment: SystemMoment, { pile }: Design): readonly (string | undefined)[] {
+  const causes: string[] = [];
+  if (pile.isExplained && shows(moment, 'cause'))
+    moment.state.config.links.forEach(({ to }, link) => {
+      if (isKeptFull(moment, link)) causes[to] = moment.text('system.kept-full');
+    });
+  return causes;
+}
+
+/** Whether a link has enough retries to draw their arc. */
+export const hasRetries = ({ retries, calls }: LinkReadouts): boolean => retries > 0.02 * calls;
+
+/**
+ * Draws the way of late responses as a broad arrow, which stops short of the caller that has left.
+ * @param y - The height of its label.
+ */
+export function drawLateWay(
+  moment: SystemMoment,
+  design: Design,
+  { at, id }: Road,
+  y: number,
+  picture: PictureBuilder,
+): void {
+  const way = design.lateWay(moment, design, at);
+  const before = (distance: number) => upTo(way, 1 - distance / lengthOf(way));
+  const [shaft, tip] = [before(1.05), before(0.45).at(-1)!];
+  const [outline, head] = [causeway(shaft, 0.62), causeway([shaft.at(-1)!, tip], 1.35)];
+  outline.splice(shaft.length, 0, head[0]!, tip, head[3]!);
+  picture.island({ id: `${id}/late`, outline, tone: 'grid', drop: 0.1 });
+  picture.prop({ ...way.at(-1)!, id: `${id}/nobody`, body: nobody, role: 'fail', size: 0.98, shadow: false });
+  picture.label({
+    id: `${id}/nobody`,
+    at: { ...along(way, 0.68), y },
+    text: moment.text('system.late'),
+    role: 'text',
+    priority: 'note',
+    side: 'below',
+    ground: 'plain',
+    strong: true,
+  });
+}
+
+/** The arc over a road. From left to right, it ends on the pile, if there is one. */
+function arcOver({ state }: SystemMoment, design: Design, { at, link, isCut }: Road) {
+  const road = design.roads[at]!;
+  const { width } = design.places[link.to]!.heap;
+  const isFlat = !design.cards && !design.isDown;
+  const isFull = isFlat && isPile(state.nodes[link.to]!.waiting);
+  const end = isCut ? faultAt : isFull ? 1 - (0.64 * width) / lengthOf(road) : 1;
+  const path = isFlat ? road : beside(road, road.at(-1)!.x < road[0]!.x ? 0.15 : -0.15);
+  const { from, rise } = design.arc;
+  const to = isFull ? 0.74 * width : design.arc.to;
+  const pointAt = (share: number): Point => ({
+    ...along(path, share * end),
+    y: from + (to - from) * share + 4 * rise * share * (1 - share),
+  });
+  const labelAt = { ...pointAt(design.isDown ? 0.6 : isFull ? 0 : 0.35), y: pointAt(0.5).y + 0.15 };
+  return { pointAt, labelAt, length: lengthOf(road) * end, isFlat };
+}
+
+export function drawRetries(moment: SystemMoment, design: Design, road: Road, picture: PictureBuilder): void {
+  const { nowUs, usPerViewingMs, text } = moment;
+  const { read } = road;
+  if (!hasRetries(read)) return;
+  const id = `${road.id}/again`;
+  const { pointAt, labelAt, length, isFlat } = arcOver(moment, design, road);
+  const points = times(13, (step) => pointAt(step / 12));
+  picture.paint({ form: 'line', id, tone: 'link', width: 0.07, dash: 'dots', arrow: isFlat, points });
+  const { role, isNamed } = design.retries;
+  const swarm = road.isMostlyRetries ? design.retries.swarm : undefined;
+  const count = swarm ?? Math.ceil(Math.min(3, (4 * read.retries) / read.calls, length));
+  const size = isFlat ? 0.7 : 0.5;
+  const body = cargoOf(moment, 'request') ?? 'envelope';
+  for (let n = 0; n < count; n += 1) {
+    const share = (nowUs / usPerViewingMs / flightMs + (n + 0.5) / count) % 1;
+    // They stop short of the arrowhead.
+    const { x, y: onArc, z } = pointAt(0.85 * share);
+    const y = onArc - (swarm ? Math.min(0.55, 1.8 * share) * (n % 2) : 0) - size / 4;
+    picture.prop({ id: `${id}-${n}`, body, role, x, y, z, size, roll: 0.8 * (share - 0.6), moves: true });
+  }
+  const hasRate = shows(moment, 'rates') && isFounded(moment, 'outcome', road.link.from);
+  if (isNamed || (isFlat && hasRate))
+    picture.label({
+      id,
+      at: swarm ? { ...labelAt, x: design.roads[road.at]![0]!.x - 0.6 } : labelAt,
+      text: hasRate ? text('system.retrying', { rate: Number(read.retries.toPrecision(2)) }) : text('system.retries'),
+      role: 'text',
+      priority: 'detail',
+      side: 'above',
+      ground: 'rim',
+      strong: !hasRate,
+    });
+}
+
+/** An arrow from the pile back to the caller closes the loop that the retries begin. */
+export function drawTimeouts(
+  moment: SystemMoment,
+  design: Design,
+  { at, id, link }: Road,
+  picture: PictureBuilder,
+): void {
+  if (!isKeptFull(moment, at)) return;
+  const road = design.roads[at]!;
+  const start = 1 - (1.02 * design.places[link.to]!.heap.width) / lengthOf(road);
+  const points = [start, 0.17].map((share) => ({ ...along(road, share), y: 0.15 }));
+  picture.paint({ form: 'line', id: `${id}/timeouts`, tone: 'fail', width: 0.11, arrow: true, points });
+}

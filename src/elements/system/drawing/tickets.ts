@@ -1,0 +1,259 @@
+/** Draws every message between two parts, if they are slow enough to follow: on the road, in the line and in a slot. */
+import { progressOf } from '../../../models/kernel/progress.ts';
+import type { Envelope } from '../../../models/kernel/network-state.ts';
+import { TimeWindow } from '../../../models/system/measures/window.ts';
+import { cutShare } from '../../../models/system/requests/reach.ts';
+import type { Message } from '../../../models/system/state.ts';
+import type { BodyName } from '../../../scene/bodies/body.ts';
+import { times } from '../../../scene/bodies/parts.ts';
+import { heap } from '../../../scene/kits/heap.ts';
+import { along, beside, lengthOf, upTo } from '../../../scene/kits/road.ts';
+import type { Floor, LabelMark, PictureBuilder, Role } from '../../../scene/picture.ts';
+import { cargoOf } from '../../../story/picture/bodies.ts';
+import { includes, shows } from '../../../story/picture/layers.ts';
+import { isQuick } from '../../../story/picture/packets.ts';
+import type { Design } from './design.ts';
+import type { Layout } from './layout.ts';
+import type { Road, Tickets } from './inputs.ts';
+import { slotOf } from './parts.ts';
+import { drawWayBack } from './streams.ts';
+import type { SystemMoment } from '../system.types.ts';
+
+/** The most requests per second of playback that can be followed. */
+const readable = 6;
+/** The size of a ticket, and the distance between two in a line. */
+const [SIZE, PITCH] = [1, 0.76];
+/** The longest line. More than that is a pile. */
+const longest = 5;
+/** The fewest messages that travel as one bundle, if they were sent at the same instant. */
+const bundle = 4;
+/** Maximum number of messages or bundles at a time. */
+const most = 40;
+/** The height of the arc that a bundle of retries follows. */
+const heightAt = (share: number): number => 1.2 + 3.6 * share * (1 - share);
+
+export function ticketsIn(moment: SystemMoment, layout: Layout): Tickets | undefined {
+  if (!includes(moment, 'tickets')) return undefined;
+  const { state, usPerViewingMs } = moment;
+  const { from, to, latencyUs, retries } = state.config.links[0]!;
+  const { rate, users, kind } = state.config.nodes[from]!;
+  const watched = (rate * state.nodes[from]!.surge * usPerViewingMs) / 1000;
+  if (kind !== 'clients' || users > 0 || watched > readable || isQuick(latencyUs, moment)) return undefined;
+  if (cutShare(state, 0) > 0) return undefined;
+  const { replicas, waiting } = state.nodes[to]!;
+  // A request and its call take one id each, so the id gives its number for as long as nothing else has taken one.
+  const isNumbered =
+    retries === 0 &&
+    state.nextId === 2 * state.outcomes.asked + 1 &&
+    replicas.length === 1 &&
+    state.config.nodes[to]!.workers === layout.places[to]!.form.slots;
+  return { isNumbered, isLine: isNumbered && waiting <= longest };
+}
+
+/** Why retries fly together: they were turned away, and their backoff has no jitter. */
+function drawWaveCause({ state, nowUs, text }: SystemMoment, back: readonly Floor[], picture: PictureBuilder): void {
+  const { id, backoffJitterUs, backoffJitter = 'none' } = state.config.links[0]!;
+  const recent = new TimeWindow(state, nowUs).long;
+  const isRefused = recent.traffic(0, 'refusals') > 0 && recent.traffic(0, 'failures') === 0;
+  if (backoffJitterUs > 0 || backoffJitter !== 'none' || !isRefused) return;
+  const way = [along(back, 0.12), along(back, 0.72)];
+  const watch = along(back, 0.86);
+  drawWayBack(id, way, true, picture);
+  picture.prop({ ...watch, id: `road/${id}/wait`, body: 'stopwatch', role: 'client', amount: 1, size: 1 });
+  const words = { priority: 'note', ground: 'rim', strong: true } as const;
+  picture.label({
+    ...words,
+    id: `road/${id}/before`,
+    at: { ...along(way, 0.45), y: 0 },
+    text: text('system.turned-away'),
+    role: 'fail',
+    side: 'above',
+  });
+  picture.label({
+    ...words,
+    id: `road/${id}/wait`,
+    at: { ...watch, x: watch.x + 0.6, y: -0.25 },
+    text: text('system.same-wait'),
+    role: 'text',
+    side: 'below',
+  });
+}
+
+/** It keeps its id all the way, so that it slides from one place to the next. A slot has room for two digits. */
+const ticketOf = (moment: SystemMoment, { id }: Road, { isNumbered }: Tickets, call: number) =>
+  ({
+    id: `${id}/ticket-${call}`,
+    body: cargoOf(moment, 'request') ?? (isNumbered ? 'ticket' : 'envelope'),
+    role: 'client',
+    size: isNumbered ? SIZE : 0.7,
+    ...(isNumbered && { text: String(((call / 2 - 1) % 99) + 1) }),
+  }) as const;
+
+const labelOf = (id: string, { x, z }: Floor, y: number, text: string, role: 'text' | 'fail' = 'text'): LabelMark => ({
+  id,
+  at: { x, y, z },
+  text,
+  role,
+  priority: 'note',
+  side: y > 0 ? 'above' : 'below',
+  ground: 'rim',
+  strong: true,
+});
+
+/** The lanes of calls and of responses. */
+const lanesOf = ({ roads }: Layout) => ({
+  out: beside(roads[0]!, -0.3),
+  back: upTo(beside(roads[0]!, 1.25).reverse(), 0.86),
+});
+
+export function drawTickets(
+  moment: SystemMoment,
+  design: Design,
+  road: Road,
+  tickets: Tickets,
+  picture: PictureBuilder,
+): void {
+  if (!shows(moment, 'tickets')) return;
+  const { state, text } = moment;
+  const { to } = road.link;
+  const { id: node } = state.config.nodes[to]!;
+  const { replicas, meter, waiting } = state.nodes[to]!;
+  const place = design.places[to]!;
+  const ticket = (call: number) => ticketOf(moment, road, tickets, call);
+  const { out, back } = lanesOf(design);
+  if (tickets.isNumbered) drawWayBack(road.link.id, upTo(beside(back, -0.12), 0.96), false, picture);
+  const inLine = (at: number): Floor => along(out, 1 - ((at + 0.2) * PITCH) / lengthOf(out));
+  if (tickets.isLine && waiting > 0) {
+    const { items, head } = replicas[0]!.waiting;
+    items.slice(head).forEach((call, at) => picture.prop({ ...ticket(call), ...inLine(at), node }));
+    picture.label(
+      labelOf(`${road.id}/line`, inLine((waiting - 1) / 2), 0.9, text('system.waiting', { count: waiting })),
+    );
+  }
+  if (tickets.isNumbered && shows(moment, 'workers')) {
+    const { slots } = place.form;
+    const served = [...state.jobs.values()].filter((job) => job.node === to && job.phase === 'working');
+    // The slots are taken in turn, so that a ticket stays in its own while requests finish in order.
+    served.forEach(({ id }, at) => {
+      const slot = slotOf(place, 0, (meter.started - served.length + at) % slots);
+      picture.prop({ ...ticket(id), x: slot.x, z: slot.z, size: slot.pitch / 0.74, node });
+    });
+    const { x, z } = slotOf(place, 0, (slots - 1) / 2);
+    if (slots > 1)
+      picture.label(labelOf(`${road.id}/slots`, { x, z: z + 0.5 }, 0, text('system.slots', { count: slots })));
+  }
+  drawBackoff(moment, road, along(out, 0.9 / lengthOf(out)), picture);
+  drawInFlight(moment, design, road, tickets, picture);
+}
+
+/** Without those that wait to retry, the road would be empty between two bursts, as if the clients had left. */
+function drawBackoff(moment: SystemMoment, road: Road, spot: Floor, picture: PictureBuilder): void {
+  const { state, text } = moment;
+  const count = state.links[0]!.retrying - [...state.calls.values()].filter(({ attempt }) => attempt > 1).length;
+  if (count <= 0) return;
+  const id = `${road.id}/backoff`;
+  const look = {
+    body: cargoOf(moment, 'request') ?? 'envelope',
+    role: 'idle',
+    isStale: false,
+    width: 2,
+    side: 1,
+  } as const;
+  const top = heap(picture, { ...spot, ...look, id, node: state.config.nodes[road.link.from]!.id, waiting: count });
+  picture.label(labelOf(id, spot, top.y, text('system.backing-off', { count })));
+}
+
+type Group = readonly Envelope<Message>[];
+
+/** The messages in flight, each alone or in a bundle. */
+function groupsOf({ state }: SystemMoment, { link }: Road, { isNumbered }: Tickets): readonly Group[] {
+  const groups = new Map<string, Group>();
+  let burstUs = -Infinity;
+  for (const envelope of state.network.inFlight.values()) {
+    const { sentUs, message } = envelope;
+    // The responses to a bundle leave one after another, but too close together to tell apart.
+    const isInBurst = message.answer === 200 && !isNumbered;
+    if (isInBurst && sentUs - burstUs > link.latencyUs / 3) burstUs = sentUs;
+    const key = `${isInBurst ? burstUs : sentUs} ${message.answer}`;
+    groups.set(key, [...(groups.get(key) ?? []), envelope]);
+  }
+  return [...groups.values()].flatMap((all) => (all.length < bundle ? all.map((one) => [one]) : [all])).slice(0, most);
+}
+
+/** The way that a message or a bundle takes, and how far it has come. */
+function flightOf(moment: SystemMoment, design: Design, road: Road, { isLine }: Tickets, group: Group) {
+  const { call, answer } = group[0]!.message;
+  const { waiting } = moment.state.nodes[road.link.to]!;
+  const { out, back } = lanesOf(design);
+  const taken = waiting === 0 ? 0 : isLine ? (waiting - 0.2) * PITCH : design.places[road.link.to]!.heap.width;
+  const there = upTo(out, 1 - taken / lengthOf(out));
+  const isLate = answer === 200 && road.late > 0 && !moment.state.calls.has(call.id);
+  // A refused bundle bounces back the way that it came, since it would bury the responses.
+  const home = answer === 503 && group.length > 1 ? [...there].reverse() : back;
+  const way = !answer ? there : isLate ? upTo(design.lateWay(moment, design, 0), 0.88) : home;
+  const margin = (group.length > 1 ? 0.9 : 0.25) / lengthOf(way);
+  const share = margin + (1 - 2 * margin) * progressOf(group[0]!, moment.nowUs);
+  return { way, share, spot: along(way, share) };
+}
+
+/** Retries fly, as they do when there are too many to follow. */
+const isWave = (group: Group): boolean =>
+  group.length > 1 && !group[0]!.message.answer && group[0]!.message.call.attempt > 1;
+
+function drawInFlight(
+  moment: SystemMoment,
+  design: Design,
+  road: Road,
+  tickets: Tickets,
+  picture: PictureBuilder,
+): void {
+  const groups = groupsOf(moment, road, tickets);
+  const refused = groups.find((group) => group[0]!.message.answer === 503);
+  for (const group of groups) {
+    const { call, answer } = group[0]!.message;
+    const flight = flightOf(moment, design, road, tickets, group);
+    const { spot } = flight;
+    const { text: number, ...ticket } = ticketOf(moment, road, tickets, call.id);
+    const look =
+      answer === 200
+        ? ({ body: cargoOf(moment, 'response') ?? 'ball', role: 'backend', size: 0.75 } as const)
+        : ({ ...ticket, role: answer ? 'fail' : 'client' } as const);
+    if (group === refused) {
+      const [z, y] = group.length > 1 ? [spot.z, 1.5] : [spot.z + 0.5, 0];
+      picture.label(labelOf(`${road.id}/refused`, { ...spot, z }, y, moment.text('system.turned-away'), 'fail'));
+    }
+    // A response with a body of its own has no room for a number.
+    const text = answer === 200 && look.body !== 'ball' ? undefined : number;
+    if (group.length > 1) drawBundle(moment, road, group, { ...flight, ...look }, picture);
+    else picture.prop({ ...ticket, ...look, ...(text && { text }), ...spot, moves: true });
+  }
+  if (!refused && groups.some(isWave)) drawWaveCause(moment, lanesOf(design).back, picture);
+}
+
+function drawBundle(
+  { state, text }: SystemMoment,
+  road: Road,
+  group: Group,
+  { way, share, spot, body, role }: ReturnType<typeof flightOf> & { readonly body: BodyName; readonly role: Role },
+  picture: PictureBuilder,
+): void {
+  const { call, answer } = group[0]!.message;
+  const id = `${road.id}/bundle-${call.id}`;
+  const flies = isWave(group);
+  if (flies) {
+    const points = times(13, (step) => ({ ...along(way, step / 12), y: heightAt(step / 12) }));
+    picture.paint({ form: 'line', id: `${id}/arc`, tone: 'link', width: 0.07, dash: 'dots', arrow: true, points });
+  }
+  const look = { body, role: flies ? 'replica' : role, isStale: false, moves: true, width: 2, side: 1 } as const;
+  const lift = flies ? heightAt(share) - 0.4 : 0;
+  const top = heap(picture, {
+    ...spot,
+    ...look,
+    id,
+    node: state.config.nodes[road.link.to]!.id,
+    waiting: group.length,
+    lift,
+  });
+  const words = text(flies ? 'system.retry-together' : 'system.together', { count: group.length });
+  if (!answer) picture.label(labelOf(id, spot, top.y, words));
+}

@@ -1,0 +1,72 @@
+/** The story of a system whose author tells none: one part crashes, and comes back. */
+import { notesOf, standaloneKey } from '../../models/kernel/scenario.ts';
+import type { Scenario } from '../../models/kernel/scenario.ts';
+import type { Configured } from '../../models/system/configuration/index.ts';
+import { analysisOf } from '../../models/system/verdicts/index.ts';
+import { downstreamOf } from '../../models/system/verdicts/traffic.ts';
+import type { SettingValues } from '../../story/concept.ts';
+import { isOwnSystem, systemOf } from './description.ts';
+import { isFounded } from './figures.ts';
+import type { Id } from './system.types.ts';
+
+/**
+ * The part whose crash has the largest effect that is certain. Among equals it is the furthest from the clients, whose
+ * errors have the longest way back.
+ */
+function choose(system: Configured) {
+  const { verdictOn, senders } = analysisOf(system);
+  const candidates = [...downstreamOf(system.config, senders)].reverse().flatMap((at) => {
+    const part = system.config.nodes[at]!;
+    const { effect, stopsEverything, clients } = verdictOn(at);
+    if (part.kind === 'clients' || effect === 'unknown') return [];
+    const affected = system.config.nodes[clients.find((each) => each.effect === effect)!.at]!;
+    // That a producer waits for its queue surprises readers, which distracts from the story.
+    const weight =
+      ['none', 'some', 'all'].indexOf(effect) + Number(stopsEverything) - (part.kind === 'queue' ? 0.5 : 0);
+    return { at, part, effect, affected, weight };
+  });
+  return candidates.sort((a, b) => b.weight - a.weight)[0];
+}
+
+const known = new WeakMap<Configured, ReturnType<typeof choose>>();
+
+export function partToCrash(values: SettingValues): ReturnType<typeof choose> {
+  const system = systemOf(values);
+  if (!known.has(system)) known.set(system, choose(system));
+  return known.get(system);
+}
+
+const [openMs, crashMs, recoverMs] = [1000, 4000, 8500];
+/** In a larger system, the part is pointed out, because it may be outside the view. */
+const mostAtAGlance = 8;
+const note = notesOf('system');
+
+export const intro: Scenario<Id> = {
+  actions: [],
+  openMs,
+  stillMs: 3000,
+  fit(values) {
+    // The calmer picture would leave out the rates that the author supplied.
+    const picture = isOwnSystem(values) && isFounded({ settings: values }, 'rate') ? 'whole' : 'calls';
+    const chosen = partToCrash(values);
+    if (!chosen) return { picture };
+    const { id, restartUs = Infinity } = chosen.part;
+    const look = systemOf(values).config.nodes.length > mostAtAGlance ? id : '';
+    const restartsItself = restartUs < (recoverMs - crashMs) * 1000;
+    return {
+      picture,
+      ...(isOwnSystem(values) && standaloneKey in values && { yields: true }),
+      // A poster of the author's own architecture should not show it broken.
+      ...(!isOwnSystem(values) && { stillMs: 7000 }),
+      actions: [
+        { timeMs: crashMs, action: 'crash', target: id },
+        ...(restartsItself ? [] : [{ timeMs: recoverMs, action: 'recover', target: id }]),
+      ],
+      notes: [
+        note(0, crashMs, 'all-up', ''),
+        note(crashMs, recoverMs, `crash-${chosen.effect}`, look),
+        note(recoverMs, recoverMs + 4500, 'back', look),
+      ].map((each) => ({ ...each, names: { name: id, clients: chosen.affected.id } })),
+    };
+  },
+};

@@ -1,0 +1,62 @@
+/** The status sentence: the diagnosis of the run, without what rests on assumed numbers or on a guessed reading. */
+import { diagnose } from '../../models/system/diagnosis/diagnosis.ts';
+import type { Finding, FindingKey } from '../../models/system/diagnosis/finding.ts';
+import type { Sentence } from '../../story/concept.ts';
+import { liveWords } from '../../story/languages/en/system.ts';
+import { isOwnSystem } from './description.ts';
+import { isFounded } from './figures.ts';
+import { analysisAt, doubtfulPart } from './outage.ts';
+import type { Key, SystemMoment } from './system.types.ts';
+
+/** A sentence with a measured figure has a second wording without it. */
+const hasPlainWording = (key: FindingKey): key is FindingKey & Key<'plain.'> => `system.plain.${key}` in liveWords;
+
+/** Findings that report a fault, and nothing about its effect. */
+const faultKeys = /^(?:(?:down|frozen|cut)(?:-part)?|unready|more-faults)$/;
+
+function hasFoundedFigure(moment: SystemMoment, { key, parts }: Finding, headline: Finding): boolean {
+  if (parts?.['cache'] !== undefined) return isFounded(moment, 'calls', parts['cache']);
+  // The busiest part is the result of comparing all of them.
+  if (key === 'steady-busy') return isFounded(moment, 'outcome') && isFounded(moment, 'load', parts!['name']);
+  const isLoad = /^(?:over-many|fleet\.(?:cpu|scaled))/.test(key);
+  return isFounded(moment, isLoad ? 'load' : 'outcome', (parts ?? headline.parts)?.['name']);
+}
+
+/** What a part's crash does to the clients, if it affects them in every reading. */
+function certainEffect(moment: SystemMoment, at: number): string | undefined {
+  const { state, name, text } = moment;
+  const { effect, clients } = analysisAt(moment).verdictOn(at);
+  if (effect !== 'all' && effect !== 'some') return undefined;
+  const nameOf = (part: number): string => name(state.config.nodes[part]!.id);
+  const names = clients.flatMap((each) => (each.effect === effect ? nameOf(each.at) : []));
+  return text(`system.effect-${effect}`, { name: nameOf(at), clients: names.join(text.comma) });
+}
+
+function wordsOf(moment: SystemMoment, finding: Finding, headline: Finding): string | [] {
+  const { state, settings, name, text } = moment;
+  const { key, parts = {} } = finding;
+  const effect = key === 'down-rest' && isOwnSystem(settings) && certainEffect(moment, parts['name']!);
+  if (effect) return effect;
+  if (key === 'replaced' || key === 'not-awaited' || key === 'not-required') {
+    const { effectAt } = analysisAt(moment).verdictOn(parts['name']!);
+    if (effectAt(parts['from']!) === 'unknown') return [];
+  }
+  const names = Object.entries(parts).map(([place, at]) => [place, name(state.config.nodes[at]!.id)] as const);
+  const values = { ...finding.values, ...Object.fromEntries(names) };
+  if (hasFoundedFigure(moment, finding, headline)) return text(`system.${key}`, values);
+  if (key === 'steady-cache' || key === 'steady-busy' || key === 'fleet.cpu') return [];
+  return text(hasPlainWording(key) ? `system.plain.${key}` : `system.${key}`, values);
+}
+
+/** Describes the current state and its cause. */
+export function sentence(moment: SystemMoment): Sentence {
+  const { state, nowUs, name, text } = moment;
+  const found = diagnose(state, nowUs);
+  const doubtful = found[0]!.key === 'limit' ? undefined : doubtfulPart(moment);
+  const kept = doubtful === undefined ? found : found.filter(({ key }) => faultKeys.test(key));
+  const sentences = kept.flatMap((finding) => wordsOf(moment, finding, found[0]!));
+  if (doubtful !== undefined)
+    sentences.push(text('system.effect-unknown', { name: name(state.config.nodes[doubtful]!.id) }));
+  const [strong = '', ...rest] = sentences;
+  return { strong, rest: rest.join(' ') };
+}

@@ -1,0 +1,105 @@
+/** The actions that the controls offer. The first verb that applies is the main button. */
+import type { ActionArguments } from '../../models/kernel/model.ts';
+import type { TimedAction } from '../../models/kernel/scenario.ts';
+import type { SystemAction } from '../../models/system/actions/actions.ts';
+import { changeable } from '../../models/system/actions/changes.ts';
+import { systemScenarios } from '../../models/system/scenarios.ts';
+import type { SystemState } from '../../models/system/state.ts';
+import type { ActionSpec, Verb } from '../../story/action-spec.ts';
+import type { SettingValues } from '../../story/concept.ts';
+import { faultActions } from '../../story/text/faults.ts';
+import { systemOf } from './description.ts';
+import { partToCrash } from './intro.ts';
+import type { Id } from './system.types.ts';
+
+type Spec = ActionSpec<SystemState, SystemAction | 'set', Id>;
+
+const has = (state: SystemState, kind: string): boolean => state.config.nodes.some((node) => node.kind === kind);
+const surges = (state: SystemState): boolean => state.nodes.some(({ surge }) => surge > 1);
+const isDown = ({ nodes }: SystemState): boolean =>
+  nodes.some(({ replicas }) => replicas.some(({ up, life, isLeaving }) => !up && !(life && isLeaving)));
+const isImpaired = ({ nodes }: SystemState): boolean =>
+  nodes.some(({ replicas }) => replicas.some(({ slow, frozenSinceUs }) => slow > 1 || frozenSinceUs !== null));
+const isWell = (state: SystemState): boolean => !isDown(state) && !isImpaired(state);
+const isCut = (state: SystemState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
+
+/** Parses `workers 8`, `workers=8` or `workers="8"`. */
+function changeIn(text: string): ActionArguments {
+  const [, name = '', value = ''] = /^([\w-]+)[\s=:]*(.*)$/.exec(text) ?? [];
+  return { name, value: value.replace(/["'“”]/g, '') };
+}
+
+/** The action that starts a scenario's incident. */
+const triggerOf = ({ scenario }: SettingValues): TimedAction | undefined =>
+  systemScenarios.get(String(scenario))?.actions.find(({ action }) => action !== 'set');
+
+const button = (action: SystemAction, verb: Verb<SystemState, Id>): Spec => ({ action, appears: 'bar', verb });
+
+/** Lets the reader cause a scenario's incident again. */
+const trigger = (action: SystemAction, label: Id): Spec =>
+  button(action, {
+    label,
+    icon: 'bolt',
+    presetFor: triggerOf,
+    when: (state, settings = {}) => isWell(state) && triggerOf(settings)?.action === action,
+  });
+
+/** The part of the default story or, if no crash has a certain effect, any part. */
+const crashTarget = (settings: SettingValues): string =>
+  (partToCrash(settings)?.part ?? systemOf(settings).config.nodes.find(({ kind }) => kind !== 'clients'))?.id ?? '';
+
+const buttons = [
+  button('recover', { label: 'system.restart', icon: 'heal', when: isDown }),
+  button('recover', { label: 'system.recover', icon: 'heal', when: (state) => isImpaired(state) && !isDown(state) }),
+  button('heal', { label: 'system.heal', icon: 'heal', when: isCut }),
+  button('surge', { label: 'system.calm', args: { factor: 1 }, icon: 'heal', when: surges }),
+  button('set', {
+    label: 'system.stop-retries',
+    icon: 'heal',
+    target: 'clients',
+    args: { name: 'retries', value: 0 },
+    when: ({ nodes, config }, { scenario } = {}) =>
+      scenario === 'retry-storm' && nodes.some(({ isOver }) => isOver) && config.links[0]!.retries > 0,
+  }),
+  trigger('slow', 'system.slow-part'),
+  trigger('freeze', 'system.freeze-part'),
+  trigger('request', 'system.burst'),
+  button('crash', {
+    label: 'system.crash-part',
+    icon: 'bolt',
+    presetFor: (settings) => triggerOf(settings) ?? { target: crashTarget(settings) },
+    when: (state, settings = {}) => isWell(state) && (triggerOf(settings)?.action ?? 'crash') === 'crash',
+  }),
+  button('flush', { label: 'system.flush', icon: 'bolt', when: (state) => has(state, 'cache') }),
+  button('surge', { label: 'system.surge', args: { factor: 3 }, icon: 'plus', when: (state) => !surges(state) }),
+];
+
+export const actions: readonly Spec[] = [
+  { action: 'flush', label: 'system.flush', needs: 'node' },
+  { action: 'surge', label: 'system.surge', needs: 'node' },
+  { action: 'crash', label: 'action.crash', needs: 'node' },
+  { action: 'recover', label: 'action.recover', needs: 'node' },
+  { action: 'heal', label: 'action.heal', needs: 'nothing' },
+  ...faultActions('slow', 'freeze', 'thaw'),
+  { action: 'scale', label: 'system.scale', needs: 'node' },
+  { action: 'request', label: 'system.request-one', needs: 'nothing' },
+  {
+    action: 'cut',
+    label: 'action.cut',
+    needs: 'groups',
+    sides: (state) => state.config.nodes.filter(({ kind }) => kind !== 'clients').map(({ id }) => id),
+  },
+  { action: 'cut', label: 'system.cut-off', needs: 'node' },
+  {
+    action: 'set',
+    label: 'system.set',
+    needs: 'node',
+    input: {
+      argument: 'value',
+      example: 'workers 8',
+      read: changeIn,
+      proposals: (state, node) => changeable(state.config, node),
+    },
+  },
+  ...buttons,
+];

@@ -1,0 +1,41 @@
+/** Derives a scenario's paces and notes from how long each part of it should play. */
+import { pacesThrough } from './paces.ts';
+import type { ScenarioNote } from './scenario.ts';
+
+/** A part ends at `untilMs`, and plays for `seconds`. Of its notes, the last one that is true is shown. */
+export type Beat = readonly [untilMs: number, seconds: number, ...notes: string[]];
+
+/**
+ * Returns a function that tells a concept's beats from `openMs` on. A note that is still true stays through the next
+ * beat, until one of that beat's notes is. The last beat's pace stays in force.
+ */
+export const storyboardOf =
+  (slug: string) =>
+  (openMs: number, beats: readonly Beat[], names: ScenarioNote['names'] = {}) => {
+    // An author's timings can leave a beat no time, or no end.
+    const kept: Beat[] = [];
+    for (const beat of beats) if (beat[0] > (kept.at(-1)?.[0] ?? openMs) && beat[0] < Infinity) kept.push(beat);
+    const paces = pacesThrough(
+      openMs,
+      kept.map(([untilMs, seconds]) => [untilMs, seconds]),
+      0,
+    ).paces.slice(0, -1);
+    const notes = kept.flatMap(([endMs, , ...texts], at) =>
+      texts.map((text) => ({
+        fromMs: paces[at]!.fromMs,
+        untilMs: kept[at + 1]?.[0] ?? endMs,
+        text: `${slug}.note.${text}`,
+        look: '',
+        names,
+      })),
+    );
+    return { openMs, paces, notes };
+  };
+
+/** Creates a timed action. */
+export const actAt = (timeMs: number, action: string, target?: string, args?: { readonly [name: string]: string }) => ({
+  timeMs,
+  action,
+  ...(target && { target }),
+  ...(args && { args }),
+});

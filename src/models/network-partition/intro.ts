@@ -1,0 +1,56 @@
+/** The story of a bare tag: a client writes on each side of a partition, and the policy decides what becomes of that. */
+import type { Scenario } from '../kernel/scenario.ts';
+import { actAt, storyboardOf } from '../kernel/storyboard.ts';
+import { partitionConfig } from './config.ts';
+
+const tell = storyboardOf('network-partition');
+
+const fit: NonNullable<Scenario['fit']> = (values) => {
+  const { policy, kind, partition, partitionAtUs, healAtUs, detectTimeoutUs, latencyUs, jitterUs } =
+    partitionConfig(values);
+  const hop = Math.max(1, (latencyUs + jitterUs) / 1000);
+  const heartbeat = detectTimeoutUs / 4000;
+  const cut = partitionAtUs === null ? 5 * hop : partitionAtUs / 1000;
+  const open = Math.max(0, cut - 4.5 * hop);
+  const isAtOnce = policy === 'dual-primary';
+  // A vote or a fence takes a round trip or two.
+  const noticed = cut + 5 * heartbeat + (isAtOnce ? 0.5 : 3) * hop;
+  const written = noticed + (isAtOnce ? 2.5 : 4.5) * hop;
+  const heal = healAtUs !== null && healAtUs / 1000 > cut ? healAtUs / 1000 : written + 5 * hop;
+  const met = heal + 2 * heartbeat + 2 * hop;
+  const write = (timeMs: number, side: number, value: string) =>
+    actAt(timeMs, 'write', `side-${side}`, { key: 'x', value });
+  const during =
+    kind === 'flapping' ? ['down'] : ['silence', 'uneven', 'two-primaries', 'needs-majority', 'fenced', 'needs-lock'];
+  return {
+    actions: [
+      write(open + hop / 10, 1, '1'),
+      write(noticed, 1, '2'),
+      ...(partition.length > 1 ? [write(noticed + hop / 2, 2, '3')] : []),
+      ...(policy === 'stonith' && kind === 'full' && healAtUs !== null && written < heal
+        ? [actAt(met + 10 * hop, 'recover')]
+        : []),
+    ],
+    stillMs: written + hop / 2,
+    picture: policy === 'quorum' ? 'majority' : 'split-brain',
+    ...tell(open, [
+      [cut, 2.1, 'one-primary'],
+      [Math.min(heal - hop, noticed), 2.4, ...during.slice(0, 2)],
+      [Math.min(heal - hop / 2, written), 2, ...during],
+      [heal, 1.5],
+      [met, 1.2],
+      [met + 10 * hop, 5, ...(healAtUs === null ? [] : ['conflict', 'one-lost', 'merged'])],
+    ]),
+  };
+};
+
+const settings = {
+  writeRate: 0,
+  camera: 'fit',
+  bodies: 'client=person',
+};
+
+/** With the default number of nodes, which the author's settings may rely on. */
+export const customIntro: Scenario = { settings, actions: [], seed: 1, stillMs: 0, fit };
+
+export const intro: Scenario = { ...customIntro, settings: { ...settings, nodes: 2 } };

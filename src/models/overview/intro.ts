@@ -1,0 +1,54 @@
+/** The story of a bare tag, in slow motion: a machine crashes while a request is on its way to it. */
+import { parseSeed } from '../kernel/fnv.ts';
+import { pacesThrough } from '../kernel/paces.ts';
+import { Stream } from '../kernel/random.ts';
+import { notesOf } from '../kernel/scenario.ts';
+import type { TimedAction } from '../kernel/scenario.ts';
+import { overviewConfig } from './config.ts';
+import type { OverviewSettings } from './config.ts';
+import { drawRequest, idOf, ownersOf } from './topology.ts';
+
+const note = notesOf('overview');
+
+/** Before any background request or failure, so the seed alone decides where the first requests go. */
+const START_MS = 0.01;
+/** If every machine has every key, no request travels. */
+const MOST_REQUESTS = 24;
+
+function fit(values: OverviewSettings) {
+  const { nodes, regions, replicas, latencyUs, jitterUs } = overviewConfig(values);
+  const random = Stream.named(parseSeed(String(values['seed'])), 'requests');
+  const actions: TimedAction[] = [];
+  let request;
+  // A request that arrives at an owner of its key is served there.
+  do {
+    request = drawRequest(random, nodes);
+    actions.push({ timeMs: START_MS, action: 'request' });
+  } while (ownersOf(request.slot, nodes, regions, replicas).includes(request.start) && actions.length < MOST_REQUESTS);
+  const hopMs = Math.max(1, (latencyUs + jitterUs) / 1000);
+  const crashMs = Math.max(0.5, (0.75 * latencyUs) / 1000);
+  const doneMs = (replicas > 1 ? 3 : 2) * hopMs + 2 * START_MS;
+  const endMs = doneMs + hopMs;
+  return {
+    ...pacesThrough(
+      0,
+      [
+        [crashMs, 3],
+        [doneMs, 4.5],
+        [endMs, 4],
+      ],
+      hopMs,
+    ),
+    actions: [...actions, { timeMs: crashMs, action: 'crash', target: idOf(request.slot) }],
+    stillMs: doneMs,
+    notes: [
+      note(0, crashMs, 'routed', ''),
+      note(crashMs, endMs, 'crashed', ''),
+      note(doneMs, endMs, 'survived', ''),
+      note(doneMs, endMs, 'unserved', ''),
+    ],
+  };
+}
+
+/** With this seed, the route leads through all three regions, and nothing else fails meanwhile. */
+export const failover = { actions: [], seed: 726, stillMs: 0, picture: 'regions', fit };

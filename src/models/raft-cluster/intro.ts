@@ -1,0 +1,50 @@
+/** The story of a bare tag: the leader crashes, another is elected, and the old one returns. */
+import type { Scenario } from '../kernel/scenario.ts';
+import { actAt, storyboardOf } from '../kernel/storyboard.ts';
+import { clusterConfig } from './config.ts';
+
+const tell = storyboardOf('raft-cluster');
+
+const fit: NonNullable<Scenario['fit']> = (values) => {
+  const {
+    nodes,
+    electionTimeoutUs: [lowUs, highUs],
+    heartbeatUs,
+    latencyUs,
+    jitterUs,
+    preVote,
+  } = clusterConfig(values);
+  const hop = Math.max(1, (latencyUs + jitterUs) / 1000);
+  const round = heartbeatUs / 1000 + 2 * hop;
+  // Late enough for a leader to be elected, even after some split votes.
+  const open = (3 * highUs) / 1000 + 4 * hop;
+  const crash = open + round;
+  const timeout = crash + hop + lowUs / 1000;
+  const elected = timeout + (preVote ? 4 : 2) * hop;
+  const recover = elected + 1.5 * round;
+  return {
+    // Once the last heartbeat has landed, spreading the timers fixes the time of the election for every seed.
+    actions: [actAt(crash, 'crash', 'leader'), actAt(crash + hop, 'spread-timers'), actAt(recover, 'recover')],
+    stillMs: elected,
+    ...tell(open, [
+      [crash, 2.6, 'leads'],
+      [timeout - lowUs / 20_000, 2.4, 'crash', 'too-few'],
+      [timeout, 0.5, 'crash', 'too-few'],
+      [elected, 3, 'asks', 'too-few', 'takes-over'],
+      [recover, 3.5, nodes > 2 ? 'takes-over' : 'too-few'],
+      [recover + 2 * round, 4, ...(nodes > 2 ? ['return'] : [])],
+    ]),
+  };
+};
+
+/** With the default load, for a picture that shows the logs. */
+export const customIntro: Scenario = {
+  settings: { jitter: 0, camera: 'fit' },
+  actions: [],
+  seed: 2695,
+  stillMs: 0,
+  picture: 'failover',
+  fit,
+};
+
+export const intro: Scenario = { ...customIntro, settings: { ...customIntro.settings, clientRate: 0 } };

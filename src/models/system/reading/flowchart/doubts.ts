@@ -1,0 +1,70 @@
+/** What a flowchart does not say. The simulation runs one reading of it, but a verdict must hold in all of them. */
+import type { ArrowDoubt, InferredNode } from '../../configuration/description.ts';
+import { isStandby, shareIn } from './calls.ts';
+import type { Box } from './graph.ts';
+import { isAwaited } from './link-kinds.ts';
+import type { Link } from './link-kinds.ts';
+import { isStore } from './node-kinds.ts';
+import type { Kinds } from './node-kinds.ts';
+import { isBackend, isMonitor, isNotifier, isRouter, isStorage, isTooling, isWorker } from './roles.ts';
+import { isNamedClient } from './senders.ts';
+import { arrowSays, nodeIs } from './vocabulary.ts';
+
+export function dutyOf(box: Box): InferredNode['duty'] {
+  if (isMonitor(box) || isTooling(box)) return 'operations';
+  if (isWorker(box) || nodeIs.scheduled(box.label)) return 'background';
+  return isRouter(box) || isBackend(box) ? 'server' : undefined;
+}
+
+/** Whether the sender may wait for an arrow that is simulated as one-way. */
+function mayWait({ from, to, kind, evidence, isDotted, isReversed }: Link, kinds: Kinds): boolean {
+  if (kind === 'drawn' || isDotted || isReversed) return false;
+  if (evidence === 'subgraph' || evidence === 'stores' || evidence === 'device') return true;
+  // A request often waits until its event or its log entry is stored.
+  if (evidence === 'label') return !isStore(kinds.get(from)) && isStore(kinds.get(to));
+  return kinds.get(from) === 'clients';
+}
+
+/** Whether a side arrow of the same caller shows what happens when a call fails. It does not say which call. */
+const mayFallBack = ({ from, to }: Link, links: readonly Link[], kinds: Kinds): boolean =>
+  links.some((other) => {
+    const spare = other.to;
+    const isFallback =
+      /fall-?back/i.test(`${spare.heading} ${spare.zone ?? ''}`) ||
+      arrowSays.standby(other.label) ||
+      (other.isDotted && arrowSays.failure(other.label));
+    const canReplace = kinds.get(to) !== 'database' || kinds.get(spare) === 'database';
+    return other.from === from && isAwaited(other) && isFallback && canReplace;
+  });
+
+/** An ordinary call is needed by the requests that make it. An event or an outside provider may not be. */
+function isOrdinary({ to, label }: Link, kinds: Kinds): boolean {
+  const kind = kinds.get(to);
+  return kind === 'database' || isStorage(to) || (kind === 'service' && !arrowSays.event(label));
+}
+
+export function doubtOf(link: Link, links: readonly Link[], kinds: Kinds): ArrowDoubt | undefined {
+  const { from, to, kind, evidence, heads } = link;
+  const [caller, target] = [kinds.get(from), kinds.get(to)];
+  const isSaid = shareIn(link) !== undefined || (kind === 'optional' && evidence === 'label');
+  if (caller === 'queue' || isSaid || !(isAwaited(link) || mayWait(link, kinds))) return undefined;
+  const isCalledByClients = links.some((each) => each.to === from && kinds.get(each.from) === 'clients');
+  // These do no work of their own, so their arrows are where the requests go.
+  const forwards =
+    caller === 'clients' || isRouter(from) || isNamedClient(from) || (caller === 'cache' && isCalledByClients);
+  const isSolid =
+    kind === 'call' &&
+    !arrowSays.optional(to.label) &&
+    !arrowSays.standby(to.label) &&
+    (forwards || !isStore(caller) || evidence === 'disk') &&
+    (heads !== 'none' || target === 'database' || links.every((each) => each.heads === 'none'));
+  const isBuffer = (target === 'cache' && !isRouter(to)) || target === 'queue';
+  const isSide = caller !== 'clients' && (isBuffer || (!forwards && (dutyOf(to) === 'background' || isNotifier(to))));
+  const isMain = isSolid && !isSide && (forwards || !mayFallBack(link, links, kinds));
+  return {
+    isNeeded: isMain && (forwards || isOrdinary(link, kinds)),
+    route: isMain ? 'main' : isSolid ? 'side' : undefined,
+    mayLackFailover:
+      (!isRouter(from) || isStore(target)) && !links.some((each) => each.from === from && isStandby(each)),
+  };
+}

@@ -1,0 +1,76 @@
+/** What a crash does under every reasonable reading of a system's description. It needs no simulation. */
+import { all, dependenciesOf, none } from './dependencies.ts';
+import type { Dependency, Described, Extent } from './dependencies.ts';
+import { Failures, most } from './failures.ts';
+import { trafficOf } from './traffic.ts';
+import type { Traffic } from './traffic.ts';
+
+/**
+ * `all`: every request fails. `some`: the requests that use the part fail, which may be all. `none`: no request needs
+ * it, although its loss can still overload another part. `unknown`: the readings disagree on whether any fail.
+ */
+export type Effect = 'all' | 'some' | 'none' | 'unknown';
+
+export interface Outcome {
+  readonly effect: Effect;
+  readonly best: Extent;
+  readonly worst: Extent;
+}
+
+/** Its own outcome is that of the clients who are affected most. */
+export interface Verdict extends Outcome {
+  readonly clients: readonly (Outcome & { readonly at: number })[];
+  /** Every request of every group of clients fails. */
+  readonly stopsEverything: boolean;
+  /** The effect on the requests that any part handles. */
+  readonly effectAt: (part: number) => Effect;
+  readonly failures: Failures;
+}
+
+export interface Analysis extends Traffic {
+  /** By the index of the caller. */
+  readonly dependencies: readonly (readonly Dependency[])[];
+  /** For the time while these parts are down with all their replicas, once any failover has happened. */
+  readonly verdictOn: (...down: readonly number[]) => Verdict;
+}
+
+const outcomeOf = (best: Extent, worst: Extent): Outcome => ({
+  effect: best === all ? 'all' : best !== none ? 'some' : worst === none ? 'none' : 'unknown',
+  best,
+  worst,
+});
+
+function analyze(system: Described): Analysis {
+  const traffic = trafficOf(system);
+  const { senders, unconfirmed, entries, unreached } = traffic;
+  const dependencies = system.config.nodes.map((_, at) => dependenciesOf(system, at));
+  const verdictOn = (...down: readonly number[]): Verdict => {
+    const failures = new Failures(system.config, dependencies, down);
+    const isUnreached = down.some((at) => unreached.includes(at));
+    const isEntry = down.some((at) => entries.includes(at));
+    const outcomeAt = (at: number): Outcome => {
+      const isSender = senders.includes(at);
+      return outcomeOf(
+        unconfirmed.includes(at) || (isSender && isEntry) ? none : failures.ofPart(at, 'best'),
+        isSender && isUnreached ? all : failures.ofPart(at, 'worst'),
+      );
+    };
+    const clients = senders.map((at) => ({ at, ...outcomeAt(at) }));
+    const best = most(clients.map((each) => each.best));
+    return {
+      ...outcomeOf(best, isUnreached ? all : most(clients.map(({ worst }) => worst))),
+      clients,
+      stopsEverything: best === all && senders.every((at) => failures.ofPart(at, 'best') === all),
+      effectAt: (at) => outcomeAt(at).effect,
+      failures,
+    };
+  };
+  return { ...traffic, dependencies, verdictOn };
+}
+
+const known = new WeakMap<Described['config'], Analysis>();
+
+export function analysisOf(system: Described): Analysis {
+  if (!known.has(system.config)) known.set(system.config, analyze(system));
+  return known.get(system.config)!;
+}

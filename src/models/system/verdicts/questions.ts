@@ -1,0 +1,104 @@
+/** What the author would have to say to settle the open verdicts. */
+import { none } from './dependencies.ts';
+import type { Described } from './dependencies.ts';
+import { analysisOf } from './index.ts';
+import type { Verdict } from './index.ts';
+import { downstreamOf } from './traffic.ts';
+
+/** All parts are given by index. */
+export interface OpenPoint {
+  /** Who sends requests, whether parts get none, or what the requests of a caller need. */
+  readonly about: 'senders' | 'idle' | 'needs';
+  /** The parts that an answer describes. */
+  readonly subjects: readonly number[];
+  /** For `needs`, the targets in doubt. */
+  readonly targets: readonly number[];
+  /** The parts whose verdicts the answer can change. */
+  readonly rows: readonly number[];
+  /** The answer only tells "all requests" from "some". */
+  readonly isRefinement?: boolean;
+}
+
+/** The callers whose own arrows leave a verdict open, each with the targets that lead to the crashed part. */
+function undecidedCallers(system: Described, { failures }: Verdict): ReadonlyMap<number, readonly number[]> {
+  const { senders, dependencies } = analysisOf(system);
+  const isOpen = (at: number): boolean => failures.ofPart(at, 'best') !== failures.ofPart(at, 'worst');
+  const callers = new Map<number, readonly number[]>();
+  for (const at of downstreamOf(system.config, senders.filter(isOpen), ({ to }) => isOpen(to))) {
+    const matters = (['best', 'worst'] as const).some(
+      (behind) => failures.ofCaller(at, 'best', behind) !== failures.ofCaller(at, 'worst', behind),
+    );
+    const open = dependencies[at]!.filter((each) => each.doubt && failures.ofDependency(each, 'worst', 'worst'));
+    const options = open.flatMap((each) => each.options).filter(({ share }) => share > 0);
+    if (matters)
+      callers.set(
+        at,
+        options.map(({ link }) => system.config.links[link]!.to),
+      );
+  }
+  return callers;
+}
+
+const union = (a: readonly number[] = [], b: readonly number[] = []): readonly number[] =>
+  [...new Set([...a, ...b])].sort((x, y) => x - y);
+
+/** The most important first. */
+export function openPointsOf(system: Described): readonly OpenPoint[] {
+  const { config, source } = system;
+  const { guessed, unconfirmed, entries, unreached, verdictOn } = analysisOf(system);
+  const verdicts = config.nodes.map((_, at) => verdictOn(at));
+  const open = verdicts.flatMap(({ best, worst }, at) =>
+    config.nodes[at]!.kind === 'clients' || best === worst ? [] : at,
+  );
+  const add = <Key>(points: Map<Key, OpenPoint>, key: Key, { subjects, targets, rows }: Omit<OpenPoint, 'about'>) =>
+    points.set(key, {
+      about: 'needs',
+      subjects: union(points.get(key)?.subjects, subjects),
+      targets: union(points.get(key)?.targets, targets),
+      rows: union(points.get(key)?.rows, rows),
+    });
+  const byCaller = new Map<number, OpenPoint>();
+  for (const row of open)
+    for (const [at, targets] of undecidedCallers(system, verdicts[row]!))
+      add(byCaller, at, { subjects: [at], targets, rows: [row] });
+  // Callers with the same targets share a question.
+  const byTargets = new Map<string, OpenPoint>();
+  for (const point of byCaller.values()) add(byTargets, point.targets.join(), point);
+
+  const dependsOnSenders = (row: number): boolean =>
+    !unreached.includes(row) &&
+    verdicts[row]!.clients.some(({ at, worst }) => unconfirmed.includes(at) && worst > verdicts[row]!.best);
+  const drawn = (at: number): readonly number[] =>
+    source.nodes.get(config.nodes[at]!.id)!.isAdded
+      ? config.links.flatMap(({ from, to }) => (from === at ? to : []))
+      : [at];
+  const senders: OpenPoint = {
+    about: 'senders',
+    subjects: union(guessed.flatMap(drawn)),
+    targets: [],
+    rows: open.filter((row) => entries.includes(row) || dependsOnSenders(row)),
+  };
+  const isFirst = (at: number): boolean =>
+    !config.links.some(({ from, to, closesCycle }) => to === at && !closesCycle && unreached.includes(from));
+  const idle: OpenPoint = { about: 'idle', subjects: unreached.filter(isFirst), targets: [], rows: unreached };
+  const decisive = new Set(
+    open.flatMap((row) => {
+      const { effect, failures } = verdicts[row]!;
+      const decides = (at: number): boolean =>
+        failures.ofCaller(at, 'best', 'worst') === none ||
+        (failures.ofPart(at, 'best') === none && failures.ofCaller(at, 'worst', 'best') !== none);
+      return effect === 'unknown' ? [...undecidedCallers(system, verdicts[row]!).keys()].filter(decides) : [];
+    }),
+  );
+  const unknownIn = ({ rows }: OpenPoint): number => rows.filter((row) => verdicts[row]!.effect === 'unknown').length;
+  const others = [...byTargets.values(), idle].sort(
+    (a, b) => unknownIn(b) - unknownIn(a) || b.rows.length - a.rows.length,
+  );
+  // Other senders can change every other question.
+  return [senders, ...others]
+    .filter(({ rows }) => rows.length > 0)
+    .map((point) => ({
+      ...point,
+      isRefinement: point.about === 'needs' && !point.subjects.some((at) => decisive.has(at)),
+    }));
+}

@@ -1,0 +1,37 @@
+/**
+ * A diagram is standalone if its author tells no story with it. Only then may the library choose what it plays, and at
+ * what pace: an author's times, claims and text are written for one particular run.
+ */
+import { impliesPicture } from '../picture/layers.ts';
+import type { Settings } from '../settings/settings.ts';
+import { rootOf } from './element.ts';
+import type { MarkupElement } from './element.ts';
+import { idOfDiagram, idsIn } from './find-diagram.ts';
+
+const storyChildren = ['at', 'note', 'value', 'chart', 'sequence'].map((name) => `ds-${name},[data-ds=${name} i]`);
+const references = ['for', 'sync', 'commandfor', 'data-ds-for', 'data-ds-sync'];
+
+type Written = Pick<Settings, 'textOf' | 'get' | 'values'>;
+
+const hasAny = (settings: Written, ...names: string[]): boolean =>
+  names.some((name) => settings.textOf(name) !== null && settings.get(name) !== '');
+
+/** Whether a step, a button, a companion or another diagram refers to this one. */
+function isReferredTo(diagram: MarkupElement): boolean {
+  const id = idOfDiagram(diagram);
+  if (!id) return false;
+  return [...rootOf(diagram).querySelectorAll(references.map((name) => `[${name}]`).join())].some((other) =>
+    references.some((name) => idsIn(other.getAttribute(name) ?? '').some((each) => each === id || each === `#${id}`)),
+  );
+}
+
+/** Whether anything on the page depends on what happens in the diagram's run. */
+export const hasOwnStory = (diagram: MarkupElement, settings: Written): boolean =>
+  hasAny(settings, 'expect', 'src', 'sync') || !!diagram.querySelector(storyChildren.join()) || isReferredTo(diagram);
+
+export const isStandalone = (diagram: MarkupElement, settings: Written): boolean =>
+  !hasAny(settings, 'time', 'until') &&
+  !(hasAny(settings, 'hide', 'follow') && !hasAny(settings, 'picture') && impliesPicture(settings.values)) &&
+  // The links of an overview need its islands.
+  !diagram.querySelector('[data-ds-island]') &&
+  !hasOwnStory(diagram, settings);

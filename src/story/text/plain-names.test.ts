@@ -1,0 +1,34 @@
+import { assert } from '../../../test/assert.ts';
+import { standaloneKey } from '../../models/kernel/scenario.ts';
+import { withIds } from './node-ids.ts';
+import { keyName, nodeNames } from './node-names.ts';
+import { translator } from './strings.ts';
+
+const ids = ['n1', 'n2'];
+const concept = {
+  nodes: () => ids,
+  defaultName: (id: string) => `S${id.slice(1)}`,
+  plainName: (id: string) => `${id.startsWith('P') ? 'Lane' : 'Server'} ${id.slice(1)}`,
+};
+
+const naming =
+  (names = '', settings = {}) =>
+  (id: string) =>
+    nodeNames(concept, translator('en'), names, { [standaloneKey]: true, ...settings })(id, null);
+
+describe('Plain names', () => {
+  it('replace the default names of a standalone diagram only', () => {
+    assert.deepEqual([naming()('n1'), keyName(naming(), 'P0')], ['Server 1', 'Lane 0']);
+    assert.equal(naming('', { [standaloneKey]: false })('n1'), 'S1');
+  });
+
+  it('give way to the names that the markup sets or refers to', () => {
+    assert.deepEqual(ids.map(naming('Paris')), ['Paris', 'Server 2']);
+    assert.deepEqual(ids.map(naming('', { bodies: 'S2=shop' })), ['Server 1', 'S2']);
+  });
+
+  it('leave the default name valid as a target', () => {
+    for (const target of ['S2', 'Server 2'])
+      assert.equal(withIds({ action: 'crash', target }, ids, naming()).target, 'n2');
+  });
+});

@@ -1,0 +1,98 @@
+/** The picture at the end of each step of the guide, laid out as on a phone and on a desktop. */
+import { cameraOf } from '../../../src/scene/camera.ts';
+import { freeSize } from '../../../src/scene/chart-view.ts';
+import { systemPose } from '../../../src/scene/framing.ts';
+import { LIP } from '../../../src/scene/ground/face.ts';
+import { nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
+import { layoutLabels } from '../../../src/scene/layout/labels.ts';
+import type { Frame } from '../../../src/scene/view.ts';
+import { momentOf } from '../../../src/story/moment.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { idsNamed, subjectsOf } from '../../../src/story/picture/subjects.ts';
+import { startWithIds } from '../../../src/story/story.ts';
+import { fits, marksOf, withTrail } from '../../../src/story/trail/marks.ts';
+import { finish, loadRule, Tracer } from '../../../src/story/trail/trace.ts';
+import { assert } from '../../assert.ts';
+import { attribute, diagramsIn, guide, readDiagram, tagsIn, withClass } from '../guide-page.ts';
+import type { Tag } from '../guide-page.ts';
+import type { Seen } from './moments.ts';
+
+const inset = { top: 0, right: 0, bottom: 0, left: 0 };
+const phone: Frame = { width: 344, height: 304, inset };
+/** The stage in a 1440 × 900 px window, with its line of readouts, as measured in Chromium. */
+const desktop: Frame = { width: 992, height: 792, unboxed: true, inset: { ...inset, top: 48 } };
+/** The same in a low window. */
+const low: Frame = { ...desktop, height: 568 };
+/** The size of the steps' paragraphs in that window, in px. */
+const bodyText = 17;
+const trailListHeight = 46;
+
+export const chapters = withClass(guide, 'chapter');
+export const scenes = chapters.flatMap(diagramsIn).map((tag) => [attribute(tag, 'id')!, tag] as const);
+
+async function drawRestingPictures(tag: Tag) {
+  const { story, steps, plan, settings } = await readDiagram(tag);
+  const ids = tagsIn(guide)
+    .filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'))
+    .map((step) => attribute(step, 'id')!);
+  const run = startWithIds(story);
+  const rule = await loadRule(story);
+  return steps.flatMap((step, at) => {
+    run.seek(plan.steps[at]!.restMs);
+    const moment = momentOf(story, run, { step, settings });
+    const naming = { text: story.text, nameOf: moment.name, idOf: (id: string) => id };
+    const trail = step.trail && rule && finish(new Tracer({ ...story, recipe: run.recipe }, rule).trace(moment));
+    return [phone, low, desktop].map((stage) => {
+      const tall = stage === phone;
+      const frame = trail && !tall ? { ...stage, inset: { ...stage.inset, bottom: trailListHeight } } : stage;
+      const plain = pictureOf(story.concept, { ...moment, tall, ...(!tall && { room: freeSize(frame) }) });
+      assert.ok(!step.trail || (trail && fits(trail, plain)), `${ids[at]} has a trail`);
+      const picture = trail ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
+      const pose = systemPose(picture, frame, subjectsOf([step], picture, naming));
+      const camera = cameraOf({ picture, frame, ...(pose && { pose }) });
+      return {
+        id: ids[at]!,
+        where: `step ${at + 1} at ${frame.width} × ${frame.height} px`,
+        isDesktop: stage === desktop,
+        picture,
+        camera,
+        layout: layoutLabels(picture, camera, { badgesOnly: tall }),
+        unknown: idsNamed(step.look ?? '', picture, naming).unknown,
+      };
+    });
+  });
+}
+
+const drawn = new Map<Tag, ReturnType<typeof drawRestingPictures>>();
+export const restingPictures = (tag: Tag) => drawn.get(tag) ?? drawn.set(tag, drawRestingPictures(tag)).get(tag)!;
+
+/** The share of the stage's free height that the ground, the marks and the text span. Cliffs fade out, and do not count. */
+export function filledShare({ picture, camera, layout }: Seen): number {
+  const { nodes, solids, islands, paints } = picture;
+  const boxes = [
+    ...nodes.map((node) => nodeBox(camera, node)),
+    ...solids.map((solid) => solidBox(camera, solid)),
+    ...layout.texts,
+  ];
+  const points = [
+    ...islands.flatMap(({ outline }) => [0, -LIP].flatMap((y) => outline.map((at) => ({ ...at, y })))),
+    ...paints.flatMap((paint) => ('at' in paint ? [paint.at] : paint.points)).map((at) => ({ y: 0, ...at })),
+  ];
+  const heights = [...boxes.flatMap(({ top, bottom }) => [top, bottom]), ...points.map((at) => camera.project(at).y)];
+  return (Math.max(...heights) - Math.min(...heights)) / freeSize(camera.frame).height;
+}
+
+/** The steps of a diagram that leave over a third of a desktop's stage empty, or have text smaller than the body text. */
+export async function desktopFaults(tag: Tag): Promise<readonly string[]> {
+  return (await restingPictures(tag))
+    .filter(({ isDesktop }) => isDesktop)
+    .flatMap((seen) => {
+      const share = filledShare(seen);
+      // A value is as large as the object that it is written on.
+      const small = seen.layout.texts.filter(({ kind, size }) => kind !== 'digit' && size < bodyText);
+      return [
+        ...(share < 2 / 3 ? [`${seen.id} fills ${Math.floor(100 * share)}% of the height`] : []),
+        ...small.map(({ text, key, size }) => `${seen.id} has ${JSON.stringify(text)} (${key}) at ${size} px`),
+      ];
+    });
+}

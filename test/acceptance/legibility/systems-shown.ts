@@ -1,0 +1,59 @@
+/** The moments at which every picture of an element is tested: those of its scenarios, and of other settings. */
+import type { Moment } from '../../../src/story/concept.ts';
+import { camelCase } from '../../../src/story/markup/commands.ts';
+import { momentOf } from '../../../src/story/moment.ts';
+import { nodeNames } from '../../../src/story/text/node-names.ts';
+import { addDefaults, translator } from '../../../src/story/text/strings.ts';
+import { commonWords } from '../../../src/story/languages/en/base.ts';
+import { runOf, sharedRunOf } from '../../golden.ts';
+import type { AnyConcept } from './moments.ts';
+
+export interface Shown {
+  /** Scenario, settings and time, for failure messages. */
+  readonly where: string;
+  readonly moment: Moment<unknown>;
+}
+
+/** A variant changes the size or shape of a diagram, as in `nodes=3; scenario=split-vote`. */
+const attributesIn = (variant: string): Record<string, string> =>
+  Object.fromEntries(variant.split('; ').map((each) => each.split(/=(.*)/, 2)));
+
+/** @param isCrossed - Runs every variant in every scenario, instead of only in the default one. */
+export async function* systemsShown(concept: AnyConcept, count: number, isCrossed = false): AsyncGenerator<Shown> {
+  await concept.loadDependencies?.();
+  addDefaults('en', { ...commonWords, ...concept.strings });
+  const text = translator('en');
+  const nameOf = nodeNames(concept, text, '');
+  const { variants } = (await import(`./variants/${concept.slug}.ts`)) as { variants: readonly string[] };
+  const scenarios = [...concept.scenarios.keys()];
+  const cases = [
+    ...scenarios.map((scenario) => ({ scenario })),
+    ...variants.flatMap((variant) =>
+      (isCrossed && !variant.includes('scenario=') ? scenarios : ['default']).map((scenario) => ({
+        scenario,
+        ...attributesIn(variant),
+      })),
+    ),
+  ];
+  for (const { scenario, ...attributes } of cases) {
+    const { seed = 1, untilMs = concept.pace * 30 } = concept.scenarios.get(scenario)!;
+    const written = Object.entries(attributes).map(([name, value]) => [camelCase(name), String(value)] as const);
+    const of = { scenario, seed: String(seed) };
+    const run = written.length > 0 ? runOf(concept, of, Object.fromEntries(written)) : sharedRunOf(concept, of);
+    for (let n = 0; n < count; n += 1) {
+      run.seek((untilMs * (n + 0.5)) / count);
+      const where = [concept.slug, scenario, ...written.map((each) => each.join('=')), `${Math.round(run.nowMs)} ms`];
+      yield { where: where.join(', '), moment: momentOf({ text, nameOf }, run) };
+    }
+  }
+}
+
+/** The moment with other view settings. */
+export const viewed = (moment: Moment<unknown>, view: Moment<unknown>['settings']): Moment<unknown> => ({
+  ...moment,
+  settings: { ...moment.settings, ...view },
+});
+
+/** The pictures that can show a moment. */
+export const picturesFor = ({ pictures }: AnyConcept, moment: Moment<unknown>): readonly string[] =>
+  Object.keys(pictures).filter((name) => pictures[name]!.limit?.fits(moment) !== false);

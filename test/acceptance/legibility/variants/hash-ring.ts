@@ -1,0 +1,16 @@
+export const variants = [
+  'servers=0',
+  'servers=1',
+  'servers=3; vnodes=1',
+  'servers=3; vnodes=1; keys=8; scenario=server-joins',
+  'servers=4; vnodes=1; keys=16; scenario=server-leaves',
+  'servers=4; vnodes=2; keys=12; scenario=server-leaves',
+  'servers=1; algorithm=modulo',
+  'servers=3; algorithm=modulo',
+  'servers=8; algorithm=modulo; keys=12; scenario=server-joins',
+  'algorithm=rendezvous',
+  'algorithm=maglev; compare=jump',
+  'servers=8',
+  'servers=12; scenario=server-leaves',
+  'servers=24; vnodes=64; keys=1000',
+];

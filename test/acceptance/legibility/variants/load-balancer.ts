@@ -1,0 +1,17 @@
+export const variants = [
+  'backends=0',
+  'backends=1; clients=1',
+  'backends=2; clients=1',
+  'backends=2; clients=1; request-rate=4; routes=/cart:b1 /images:b2',
+  'backends=2; clients=1; capacity=1; algorithm=least-connections; scenario=slow-backend',
+  'backends=2; clients=2; balancers=2',
+  'backends=2; clients=1; scenario=cold-start',
+  'backends=3; clients=1; request-rate=8; scenario=backend-fails',
+  'backends=3; clients=2',
+  'backends=3; clients=4; request-rate=8',
+  'backends=3; clients=4; scenario=slow-backend',
+  'backends=3; clients=3; scenario=all-down',
+  'backends=8',
+  'backends=4; balancers=3',
+  'backends=16; clients=12',
+];

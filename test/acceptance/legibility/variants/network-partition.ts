@@ -1,0 +1,17 @@
+export const variants = [
+  'nodes=2',
+  'nodes=2; heal-at=never',
+  'nodes=2; resolve=lww',
+  'nodes=2; resolve=lww; clock-skew=3s 0s',
+  'nodes=2; policy=stonith',
+  'nodes=2; policy=fencing-token',
+  'nodes=2; scenario=stonith-race',
+  'nodes=2; scenario=crdt-merge',
+  'nodes=2; scenario=flapping',
+  'nodes=3',
+  'nodes=3; policy=quorum; heal-at=never',
+  'nodes=3; partition=1|2; scenario=quorum-minority',
+  'nodes=5',
+  'nodes=6; partition=2|2|2',
+  'nodes=9',
+];

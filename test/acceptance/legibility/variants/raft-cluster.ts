@@ -1,0 +1,18 @@
+export const variants = [
+  'nodes=1',
+  'nodes=2',
+  'nodes=3',
+  'nodes=4',
+  'nodes=7; scenario=split-vote',
+  'nodes=9',
+  'nodes=2; learners=1',
+  'nodes=2; scenario=minority-partition',
+  'nodes=3; scenario=election',
+  'nodes=3; scenario=split-vote',
+  'nodes=3; scenario=log-replication',
+  'nodes=3; scenario=minority-partition',
+  'nodes=3; scenario=stale-read',
+  'nodes=3; scenario=rejoin-disruption; pre-vote=true',
+  'nodes=3; scenario=none; partition=n1|n2|n3',
+  'nodes=9; scenario=minority-partition',
+];

@@ -1,0 +1,17 @@
+export const variants = [
+  'replicas=0',
+  'replicas=1',
+  'replicas=2',
+  'replicas=5',
+  'replicas=8',
+  'replicas=1; mode=sync; latency=900ms',
+  'replicas=1; scenario=divergent-rejoin',
+  'replicas=2; scenario=primary-crash',
+  'replicas=2; scenario=lagging-replica',
+  'replicas=2; scenario=sync-replica-down',
+  'replicas=5; scenario=semi-sync-degrade',
+  'replicas=2; mode=multi-leader',
+  'replicas=4; mode=leaderless',
+  'replicas=8; mode=multi-leader',
+  'replicas=5; mode=leaderless',
+];

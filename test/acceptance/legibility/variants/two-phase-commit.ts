@@ -1,0 +1,15 @@
+export const variants = [
+  'participants=1',
+  'participants=2',
+  'participants=4',
+  'participants=5',
+  'participants=8',
+  'participants=2; scenario=one-votes-no',
+  'participants=2; scenario=participant-crash',
+  'participants=2; scenario=heuristic-decision',
+  'participants=8; scenario=coordinator-crash',
+  'participants=1; scenario=replicated-coordinator',
+  'participants=2; scenario=replicated-coordinator',
+  'participants=8; scenario=replicated-coordinator',
+  'scenario=none; transaction-rate=20; abort-share=0.3; protocol=presumed-nothing',
+];

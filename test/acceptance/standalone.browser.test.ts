@@ -1,0 +1,36 @@
+/** A tag without a story of its own: what it plays, and what it offers on a phone. */
+import { assert } from '../assert.ts';
+import { clear, elements, frames, inside, show, until } from './support.ts';
+import type { Figure } from './support.ts';
+
+const part = (figure: Figure, selector: string): HTMLElement => inside(figure).querySelector<HTMLElement>(selector)!;
+
+describe('a standalone diagram', () => {
+  afterEach(clear);
+
+  for (const { tag } of elements)
+    it(`<${tag}> has a main button that acts, in a bar of one row at every width`, async () => {
+      const figure = await show(`<${tag} view="2d" paused></${tag}>`, 358);
+      await until(() => !/\w\.\w/.test(part(figure, '.main').textContent), 'its label');
+      for (const width of [288, 358, 470, 530, 630, 790]) {
+        figure.parentElement!.style.width = `${width}px`;
+        await frames(3);
+        const [play, main, more] = ['.play', '.main', '.more-button'].map((each) =>
+          part(figure, each).getBoundingClientRect(),
+        );
+        assert.ok(main!.width >= 100 && main!.top < play!.bottom && more!.top < play!.bottom, `${width} px`);
+      }
+      part(figure, '.main').click();
+      await until(() => figure.snapshot().actions.some(({ by }) => by === 'user'), 'the action');
+    });
+
+  it('opens its legend with one tap on a phone, without moving the picture', async () => {
+    const figure = await show('<ds-raft-cluster view="2d" paused></ds-raft-cluster>', 358);
+    const heights = () => [figure.offsetHeight, part(figure, '.header').offsetHeight];
+    const before = heights();
+    assert.ok(!part(figure, '.legend li').checkVisibility());
+    part(figure, '.header summary').click();
+    assert.ok(part(figure, '.legend li').checkVisibility());
+    assert.deepEqual(heights(), before);
+  });
+});

@@ -1,0 +1,34 @@
+import type { CapState } from '../../../../src/models/cap-theorem/state.ts';
+import type { Plot, Stories } from '../watch.ts';
+
+type Holds = Plot<CapState>['event'];
+
+const event: Holds = ({ state }) => state.network.groups !== null || !state.replicas.get('n1')!.up;
+const rejects: Holds = ({ last }) => Boolean(last!('cap.refused'));
+const isStale: Holds = ({ state }) => state.history.staleReads > 0;
+const plot = (consequence: Holds): Plot<CapState> => ({ working: (moment) => !event(moment), event, consequence });
+
+export const stories: Stories<CapState> = {
+  bare: plot((moment) => rejects(moment) || isStale(moment)),
+  ordinary: {
+    choose: ['cp', 'ap', 'ca'],
+    replicas: ['1', '2', '4', '5', '7'],
+    names: ['Paris,Perth,Porto'],
+    seed: ['1', '42'],
+    latency: ['10ms', '60ms'],
+    jitter: ['10ms'],
+    partition: ['n1,n2|n3'],
+    'partition-at': ['300ms', '1s'],
+    'heal-at': ['3s', 'never'],
+    'read-quorum': ['1', '2'],
+    'write-quorum': ['1', '2'],
+    'read-rate': ['0', '4'],
+    resolve: ['siblings'],
+  },
+  figures: {
+    'single-point-of-failure': plot(rejects),
+    'stale-read': plot(isStale),
+    'consistency-or-availability': plot(rejects),
+    'majority-quorum': plot((moment) => rejects(moment) && moment.state.stats.sinceCut.get('n2')!.answered > 0),
+  },
+};

@@ -1,0 +1,40 @@
+import type { HashRingState } from '../../../../src/models/hash-ring/state.ts';
+import type { Plot, Stories } from '../watch.ts';
+
+const moves = (kind: string, isExpected: (state: HashRingState) => boolean): Plot<HashRingState> => ({
+  working: ({ state }) => state.servers.every(({ up }) => up) && state.placement.owners.length > 0,
+  event: ({ state }) => state.lastChange?.kind === kind,
+  consequence: ({ state, nowUs }) =>
+    // With hardly more keys than servers, the one that crashes may have none.
+    (state.lastMove!.count > 0 || state.config.keys < 1.5 * state.servers.length) &&
+    state.handOvers.every(({ endUs }) => endUs <= nowUs) &&
+    isExpected(state),
+});
+
+const bare = moves('crash', ({ servers, config }) => servers.length === config.servers);
+
+export const stories: Stories<HashRingState> = {
+  bare,
+  ordinary: {
+    servers: ['2', '3', '5', '6', '8', '12'],
+    vnodes: ['1', '4', '16', '100'],
+    keys: ['16', '24', '200'],
+    algorithm: ['modulo', 'rendezvous', 'jump', 'maglev', 'slots', 'bounded'],
+    compare: ['modulo'],
+    replicas: ['3'],
+    weights: ['1,1,2'],
+    hash: ['md5'],
+    names: ['Paris,Perth,Porto', 'cache-1,cache-2,cache-3,cache-4'],
+    seed: ['7'],
+  },
+  figures: {
+    'consistent-hashing': moves('join', ({ lastMove }) => lastMove!.pairs.length === 1),
+    'hash-mod-n': moves('join', ({ lastMove }) => lastMove!.share > 0.5),
+    'virtual-nodes': moves('crash', ({ lastMove }) => lastMove!.pairs.length === 2),
+    'key-lookup': {
+      ...bare,
+      event: ({ state }) => state.walks.length > 0,
+      consequence: ({ state }) => state.lookups === 1,
+    },
+  },
+};

@@ -1,0 +1,53 @@
+import type { StrategyState } from '../../../../src/models/replication/strategies.ts';
+import type { Plot, Stories } from '../watch.ts';
+
+type Holds = Plot<StrategyState>['event'];
+
+const saw =
+  (type: string, field = '', value?: unknown): Holds =>
+  ({ last }) =>
+    Boolean(last!(type, ({ data }) => data[field] === value));
+const crashed = saw('fault.crash');
+const plot = (event: Holds, consequence: Holds): Plot<StrategyState> => ({
+  working: (moment) => !crashed(moment),
+  event,
+  consequence,
+});
+
+const byMode = {
+  async: plot(crashed, ({ last }) => Number(last!('replication.failover')?.data['lost']) > 0),
+  sync: plot(crashed, saw('replication.failover', 'lost', 0)),
+  'semi-sync': plot(crashed, saw('replication.failover', 'lost', 0)),
+  'multi-leader': plot(
+    ({ last }) => Boolean(last!('replication.taken', ({ node }) => node !== 'l1')),
+    saw('replication.conflict'),
+  ),
+  leaderless: plot(crashed, ({ last }) => last!('replication.taken')!.seq > last!('fault.crash')!.seq),
+};
+
+export const stories: Stories<StrategyState> = {
+  bare: plot(
+    (moment) => byMode[moment.state.config.mode].event(moment),
+    (moment) => byMode[moment.state.config.mode].consequence(moment),
+  ),
+  ordinary: {
+    mode: Object.keys(byMode),
+    replicas: ['2', '3', '5'],
+    names: ['Paris,Perth,Porto,Prague'],
+    seed: ['1', '42'],
+    latency: ['20ms', '300ms', '40ms 60ms 400ms'],
+    'write-rate': ['0', '4'],
+    failover: ['auto'],
+    fencing: [''],
+    'ack-at': ['applied'],
+    'read-from': ['replica'],
+    resolve: ['siblings'],
+  },
+  figures: {
+    'replication-lag': plot(saw('replication.confirm', 'lsn', 2), saw('replication.stale-read')),
+    'lost-write': byMode.async,
+    'synchronous-replication': plot(saw('replication.ship'), saw('replication.confirm', 'acks', 1)),
+    'blocked-write': plot(crashed, saw('replication.blocked')),
+    'semi-synchronous': plot(crashed, saw('replication.confirm', 'lsn', 2)),
+  },
+};

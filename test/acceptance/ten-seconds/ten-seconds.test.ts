@@ -1,0 +1,57 @@
+/** `DS_ONLY=hash-ring` selects one element. */
+import { existsSync, readFileSync } from 'node:fs';
+import { env } from 'node:process';
+import { Stream } from '../../../src/models/kernel/random.ts';
+import { assert } from '../../assert.ts';
+import { isDeep } from '../../deep.ts';
+import { conceptOf, slugs } from '../../golden.ts';
+import { learnWords } from '../truth/verify.ts';
+import { conflicts, watch } from './watch.ts';
+import type { Attributes, Stories } from './watch.ts';
+
+/** Each ordinary value alone, then random combinations of about three. */
+function* ordinarySettings({ ordinary }: Stories): Generator<Attributes> {
+  const entries = Object.entries(ordinary);
+  for (const [name, values] of entries) for (const value of values) yield { [name]: value };
+  const random = Stream.named(1, 'settings');
+  for (let count = isDeep ? 100 : 10; count > 0; count--)
+    yield Object.fromEntries(
+      entries
+        .filter(() => random.chance(3 / entries.length))
+        .map(([name, values]) => [name, values[random.integer(0, values.length - 1)]!]),
+    );
+}
+
+async function load(slug: string) {
+  const { stories } = (await import(`./plots/${slug}.ts`)) as { stories: Stories };
+  return { stories, concept: await learnWords(await conceptOf(slug)) };
+}
+
+describe('the first ten seconds', () => {
+  it('of every diagram have a default story', async () => {
+    for (const slug of slugs) assert.ok((await conceptOf(slug)).scenarios.has('default'));
+  });
+
+  for (const slug of [...slugs, 'checkout'].filter((each) => each === (env['DS_ONLY'] ?? each))) {
+    if (!existsSync(`test/acceptance/ten-seconds/plots/${slug}.ts`)) continue;
+
+    it(`of a bare <ds-${slug}> show its main event and the consequence, with any ordinary settings`, async () => {
+      const { stories, concept } = await load(slug);
+      const faults = [];
+      for (const attributes of [{}, ...ordinarySettings(stories)].filter((each) => !conflicts(concept, each)))
+        for (const fault of await watch(concept, attributes, stories.bare))
+          faults.push(`${JSON.stringify(attributes)}: ${fault}`);
+      assert.ok(faults.length === 0, `${faults.length} faults:\n${faults.join('\n')}`);
+    });
+
+    it(`of each <ds-${slug}> in the gallery show its idea`, async () => {
+      const { stories, concept } = await load(slug);
+      const listed = JSON.parse(readFileSync(`demo/figures/${slug}.json`, 'utf8')) as { scenario: string }[];
+      assert.deepEqual(Object.keys(stories.figures).sort(), listed.map(({ scenario }) => scenario).sort());
+      const faults = [];
+      for (const [scenario, plot] of Object.entries(stories.figures))
+        for (const fault of await watch(concept, { scenario }, plot)) faults.push(`${scenario}: ${fault}`);
+      assert.ok(faults.length === 0, `${faults.length} faults:\n${faults.join('\n')}`);
+    });
+  }
+});

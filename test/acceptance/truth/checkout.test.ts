@@ -1,0 +1,62 @@
+/** Checks the checkout's captions against the messages that its nodes sent, in runs with random faults. */
+import { parse } from 'parse5';
+import { checkoutScenarios } from '../../../src/models/checkout/scenarios.ts';
+import { Stream } from '../../../src/models/kernel/random.ts';
+import { pick } from '../../../src/models/kernel/testing.ts';
+import type { ProtocolState } from '../../../src/models/protocol/state.ts';
+import type { ProtocolMessage } from '../../../src/models/protocol/types.ts';
+import { momentOf } from '../../../src/story/moment.ts';
+import { startRun } from '../../../src/story/story.ts';
+import { noteAt } from '../../../src/story/text/scenario-captions.ts';
+import { assert } from '../../assert.ts';
+import { diagramsIn, readDiagram } from '../guide-page.ts';
+
+function truthsOf(sent: readonly ProtocolMessage[], { members, config }: ProtocolState) {
+  const of = (type: string) => sent.filter((each) => each.type === type);
+  const charges = new Set(of('paid').map(({ key }, at): unknown => key ?? at)).size;
+  const [isUp, hasOutbox] = [members.get('n1')!.up, config['keepNote'] === 'outbox'];
+  return {
+    charges,
+    notes: {
+      asks: isUp,
+      'reply-lost': charges > 0,
+      unknown: of('charge').length > Number(config['retries']),
+      twice: charges === 2,
+      once: charges === 1 && of('paid').length > 1,
+      half: charges > 0 && of('reserved').length === 0 && !members.get('n3')!.up,
+      noted: hasOutbox,
+      kept: hasOutbox && !isUp,
+      resumed: hasOutbox && isUp,
+      steps: isUp,
+      declined: of('declined').length > 0 && of('reserved').length > 0,
+      undone: of('released').length > 0 && charges === 0,
+    } as Record<string, boolean>,
+  };
+}
+
+describe('<ds-checkout>', () => {
+  it('counts its charges correctly, and shows only true captions', async () => {
+    const random = Stream.named(1, 'reader');
+    const seen = new Set<string>();
+    for (const [name, scenario] of checkoutScenarios)
+      for (const more of ['', 'key="try"', 'key="none"', 'keep-note="memory"', 'on-failure="stop"', 'retries="0"']) {
+        const { story } = await readDiagram(diagramsIn(parse(`<ds-checkout id="any" scenario="${name}" ${more}>`))[0]!);
+        const [run, sent] = [startRun(story), new Map<string, ProtocolMessage>()];
+        for (let ms = 10; ms < 1600; ms += 25) {
+          run.seek(ms);
+          const [moment, state] = [momentOf(story, run), run.timeline.state as ProtocolState];
+          for (const { id, message } of [...state.network.inFlight.values(), ...state.network.lost])
+            sent.set(id, message.body);
+          const { charges, notes } = truthsOf([...sent.values()], state);
+          const note = noteAt({ ...scenario, ...scenario.standalone }, story.concept.captions, moment)?.text;
+          const where = `${name} ${more}, ${ms} ms: ${note}`;
+          assert.equal(state.readouts['charges'], charges, where);
+          assert.ok(!state.failure && (!note || notes[note.split('.')[2]!]), where);
+          if (note) seen.add(note);
+          if (more && random.chance(0.05))
+            run.act({ action: pick(random, ['crash', 'recover']), target: pick(random, ['n1', 'n2', 'n3']) }, 'user');
+        }
+      }
+    assert.equal(seen.size, 12);
+  });
+});

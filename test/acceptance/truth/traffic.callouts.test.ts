@@ -1,0 +1,35 @@
+/** The callouts of a bare ring and a bare mesh agree with the events of their runs. */
+import { standaloneKey } from '../../../src/models/kernel/scenario.ts';
+import { momentOf } from '../../../src/story/moment.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { translator } from '../../../src/story/text/strings.ts';
+import { assert } from '../../assert.ts';
+import { conceptOf, runOf } from '../../golden.ts';
+import { learnWords } from './verify.ts';
+
+async function* calloutsOf(slug: string, label: string, untilMs: number) {
+  const concept = await learnWords(await conceptOf(slug));
+  const run = runOf(concept, { scenario: 'intro', seed: '3' });
+  for (let ms = 0; ms < untilMs; ms += untilMs / 50) {
+    run.seek(ms);
+    const moment = momentOf({ text: translator('en'), nameOf: (id) => id }, run);
+    const { labels } = pictureOf(concept, { ...moment, settings: { ...moment.settings, [standaloneKey]: true } });
+    yield { said: labels.find(({ id }) => id === label)?.text, last: moment.last! };
+  }
+}
+
+describe('the callout of a bare tag', () => {
+  it('counts the keys of a crashed server until it returns', async () => {
+    for await (const { said, last } of calloutsOf('hash-ring', 'crash', 14_000)) {
+      const left = last('ring.join') ? null : last('ring.leave');
+      assert.equal(said, left ? `${left.node} crashed: ${Number(left.data['moved'])} keys move` : undefined);
+    }
+  });
+
+  it('says that the proxy retries until it ejects the host, and avoids it until it returns', async () => {
+    for await (const { said, last } of calloutsOf('service-mesh', 'proxy', 7000)) {
+      const doing = last('mesh.eject') ? ' avoids one host' : last('mesh.retry') ? ' retries' : '';
+      assert.equal(said, last('mesh.return') ? 'Proxy' : `Proxy${doing}`);
+    }
+  });
+});

@@ -1,0 +1,53 @@
+/** The gallery's content: for each element, the figures in `demo/figures/` and its bare tag. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { catalogue } from '../../demo/catalogue.js';
+import { root } from '../paths.mjs';
+
+const folder = join(root, 'demo/figures');
+
+/** Elements that have figures, but no place in the playground. */
+const others = [{ tag: 'ds-checkout', name: 'Orders & payments' }];
+
+/** Published anchors that differ from the slug. */
+const anchors = {
+  'cap-theorem': 'cap',
+  'hash-ring': 'ring',
+  'load-balancer': 'balancer',
+  'message-queue': 'queue',
+  'network-partition': 'partition',
+  'raft-cluster': 'raft',
+  'service-mesh': 'mesh',
+  'two-phase-commit': 'commit',
+};
+
+function figuresIn(file) {
+  const tag = `ds-${basename(file, '.json')}`;
+  if (![...catalogue, ...others].some((entry) => entry.tag === tag))
+    throw new Error(`demo/figures/${file}: <${tag}> has no name. Add it to demo/catalogue.js.`);
+  return JSON.parse(readFileSync(join(folder, file), 'utf8')).map(({ scenario, title, summary, terms = [] }, at) => {
+    if (!scenario || !title || !summary)
+      throw new Error(`demo/figures/${file}: figure ${at + 1} needs a scenario, a title and a summary.`);
+    const markup = `<${tag} scenario="${scenario}"></${tag}>`;
+    return { id: `${tag}-${scenario}`, tag, scenario, title, summary, terms, markup };
+  });
+}
+
+function bareTag({ tag, name, lede }) {
+  return { id: tag, tag, title: `${name}: introduction`, summary: lede, terms: [], markup: `<${tag}></${tag}>` };
+}
+
+export function readTopics() {
+  const listed = readdirSync(folder).filter((file) => file.endsWith('.json'));
+  const figures = [...listed.flatMap(figuresIn), ...catalogue.map(bareTag)];
+  // The chapters have the closer pictures, so the page opens on them.
+  const [overview, ...chapters] = catalogue;
+  return [...chapters, ...others, overview]
+    .map(({ tag, name }) => ({
+      tag,
+      name,
+      anchor: `${anchors[tag.slice(3)] ?? tag.slice(3)}-title`,
+      figures: figures.filter((figure) => figure.tag === tag),
+    }))
+    .filter((topic) => topic.figures.length > 0);
+}

@@ -1,0 +1,28 @@
+/** Draws a figure's key moment for its card. Unlike a poster, it has no frame, heading or caption. */
+import { readPage } from '../../src/cli/source/page.ts';
+import { frameOf } from '../../src/cli/stills/draw.ts';
+import { squeeze } from '../../src/cli/stills/minify-svg.ts';
+import { svgText } from '../../src/scene/flat/svg-text.ts';
+import { defaults } from '../../src/scene/palette.ts';
+import { pictureOf } from '../../src/story/picture/picture-of.ts';
+import { size, stillPath } from './cards.mjs';
+
+const frame = { ...size, inset: { top: 8, right: 0, bottom: 8, left: 0 } };
+
+/** The path and the SVG text of its still in each theme. */
+export async function drawStills(figure) {
+  const page = await readPage(`${figure.id}.html`, { read: async () => Buffer.from(figure.markup) });
+  const [diagram] = page.diagrams.values();
+  if (!diagram?.concept.scenarios.has(figure.scenario ?? 'default'))
+    throw new Error(`demo/figures: <${figure.tag}> has no scenario "${figure.scenario}".`);
+  const { concept } = diagram;
+  const { moment } = await frameOf(diagram, { width: size.width, theme: 'light', timeMs: null });
+  const picture = pictureOf(concept, { ...moment, room: { ...size, height: Infinity } });
+  return ['light', 'dark'].map((scheme) => {
+    const svg = svgText({ picture, frame, scheme, colours: defaults(scheme) }, concept.marks, {
+      badgesOnly: true,
+      font: 'Inter, Helvetica, Arial, sans-serif',
+    });
+    return [stillPath(figure, scheme), `${squeeze(svg)}\n`];
+  });
+}
