@@ -171,6 +171,7 @@ describe("The ring's text", () => {
     assert.equal(said(run), 'photo:3763 hashed to 0.404. B, D, A had no room, so it continued clockwise to C.');
     const key = inspect(moment(run), 'message', 'w1')!;
     assert.equal(key.fields.find(({ label }) => label === 'Skipped (full)')!.value, 'B, D, A');
+    assert.ok(key.fields.some(({ label }) => label === 'Owner’s token'));
     const events = run.advance(2_000_000).filter(({ data }) => data['key'] === 'photo:3763');
     assert.deepEqual(
       events.map(({ type, node }) => [type, node]),

@@ -36,7 +36,7 @@ export function namePin(moment: RingMoment, pins: readonly ArcMark[], picture: P
   picture.label({
     id: `${node}/token`,
     at: { x, y: 1.1, z },
-    text: moment.text('hash-ring.token', { name: letter }),
+    text: moment.text('hash-ring.token-of', { name: letter }),
     role,
     priority: 'cause',
     side: 'above',
