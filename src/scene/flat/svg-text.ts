@@ -1,5 +1,6 @@
 /** Renders a shot as an SVG string without a DOM, for posters, print, `toImage` and server rendering. */
 import { layoutLabels, type LaidText } from '../layout/labels.ts';
+import { linesOf } from '../layout/measure.ts';
 import { fitted, textWidth } from '../layout/widths.ts';
 import { colour } from '../palette.ts';
 import type { Shot } from '../view.ts';
@@ -59,10 +60,23 @@ const tagMarkup = ({ name, attributes, children }: Tag): string =>
 
 const pathMarkup = (primitive: Primitive): string => tagMarkup(pathTag(primitive));
 
+/** Bold DejaVu Sans, a common fallback font, is up to this share wider than `textWidth()` estimates. */
+const WIDEST_EXCESS = 0.12;
+
+/**
+ * A name that shares its line is anchored at its end, so a wide font extends it only to the left. An image is shown in
+ * fonts that we cannot measure, so such a name keeps room for that at the left edge.
+ */
+function clearOfEdge(item: LaidText): LaidText {
+  const { own, width } = linesOf(item).at(-1)!;
+  const lacking = WIDEST_EXCESS * own - (item.x - width / 2);
+  return own < width && lacking > 0 && !item.ground ? { ...item, x: item.x + lacking } : item;
+}
+
 function textMarkup(shot: Shot, texts: readonly LaidText[], font: string): string {
   let text = '';
   for (const item of texts) {
-    const { paths, words } = textPrimitives(item, shot.colours, shot.scheme);
+    const { paths, words } = textPrimitives(clearOfEdge(item), shot.colours, shot.scheme);
     text += paths.map(pathMarkup).join('');
     for (const word of words) {
       text += `<text${written([
