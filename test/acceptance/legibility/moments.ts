@@ -46,12 +46,14 @@ export interface Sample {
   readonly count: number;
   /** Custom node names, as in the `names` attribute. */
   readonly names?: string;
+  /** Replaces the picture that the scenario names. */
+  readonly picture?: string;
 }
 
 /** Samples a scenario at the given widths. */
 export function* moments(
   concept: AnyConcept,
-  { scenario, seed, count, names = '' }: Sample,
+  { scenario, seed, count, names = '', picture }: Sample,
   at: readonly number[] = widths,
 ): Generator<Seen> {
   addDefaults('en', concept.strings);
@@ -72,6 +74,7 @@ export function* moments(
         text,
         selected: null,
         settings: run.settings,
+        ...(picture && { stepPicture: picture }),
       };
       const builder = new PictureBuilder();
       const { omitted } = drawMarks(concept, moment, builder).moment;

@@ -49,12 +49,17 @@ describe('3D pictures', () => {
   for (const slug of slugs)
     it(`have at most 30,000 triangles and 40 draw calls in each scenario of ${slug}`, async () => {
       const concept = await conceptOf(slug);
-      for (const scenario of concept.scenarios.keys())
-        for (const seen of moments(concept, { scenario, seed: '1', count: scenario === 'default' ? 3 : 1 }, [1200])) {
-          const { triangles, calls } = costOf(seen);
-          assert.ok(triangles > 500 && triangles <= 30_000, `${seen.where}: ${triangles} triangles`);
-          assert.ok(calls <= 40, `${seen.where}: ${calls} draw calls`);
-        }
+      for (const scenario of concept.scenarios.keys()) {
+        const sample = { scenario, seed: '1', count: scenario === 'default' ? 3 : 1 };
+        for (const picture of ['whole', undefined])
+          for (const seen of moments(concept, { ...sample, ...(picture && { picture }) }, [1200])) {
+            const { triangles, calls } = costOf(seen);
+            // The minimum shows that the bodies of nodes are counted. A scenario's own picture may be a chart without any.
+            const least = picture === 'whole' || seen.picture.nodes.length > 0 ? 500 : 0;
+            assert.ok(triangles > least && triangles <= 30_000, `${seen.where}: ${triangles} triangles`);
+            assert.ok(calls <= 40, `${seen.where}: ${calls} draw calls`);
+          }
+      }
     });
 
   it('have at most 30,000 triangles and 40 draw calls in a busy system of 48 parts', () => {
