@@ -129,18 +129,16 @@ export class Shell implements StageShell {
 
   /** Updates the time and scrubber. Called after each render, and for frames in which no text changed. */
   tick(): void {
-    if (this.#isFresh) {
-      this.#isFresh = false;
-      // Their first render and their first layout are both slow.
-      return void nextTask().then(() => this.tick());
-    }
     if (this.#rendered) {
       const grown = this.#line.settle(this.#root().querySelector('.line'), this.#view.width);
       // The stage shrinks as the line grows, so that the content below the diagram does not move.
       if (grown !== null) this.stage?.style.setProperty('--grown', `${grown}px`);
     }
     this.#rendered = false;
-    this.#controls?.tick();
+    // The controls' first render and their first layout are both slow, so they get a task each.
+    if (this.#isFresh) void nextTask().then(() => this.#controls?.tick());
+    else this.#controls?.tick();
+    this.#isFresh = false;
   }
 
   /** Cleans up what templates do not manage: the layers' listeners and children. */
@@ -306,7 +304,7 @@ export class Shell implements StageShell {
   };
 
   #openTable(): void {
-    const details = this.#root().querySelector('details');
+    const details = this.#root().querySelector<HTMLDetailsElement>('.table');
     if (!details) return;
     details.open = true;
     details.querySelector('summary')?.focus();
@@ -377,7 +375,7 @@ export class Shell implements StageShell {
   #escape(): boolean {
     if (this.#controls?.close()) return true;
     if (this.#tableOpen) {
-      const details = this.#root().querySelector('details');
+      const details = this.#root().querySelector<HTMLDetailsElement>('.table');
       if (details) details.open = false;
       return true;
     }
