@@ -13,6 +13,7 @@ export class Journey {
   readonly #linked = new Set<number>();
   #carried = 0;
   #isLoading: boolean;
+  #isRestored = false;
 
   /** @param isLoading - Whether the journey is the page's load, rather than a move within the page. */
   constructor(saved: Stop | undefined, isLoading: boolean) {
@@ -40,9 +41,16 @@ export class Journey {
     const differs = saved && this.#isLoading && scrollY > 0 ? Math.abs(height - saved.height) : 0;
     const slack = rounding + Math.min(differs, innerHeight);
     this.#isLoading &&= document.readyState !== 'complete';
-    if (saved && isAt(saved.offset, slack)) return saved.place;
-    if (saved && differs > 0 && isShown(saved.place.element) && Math.abs(distanceTo(saved.place)) < slack)
+    if (
+      saved &&
+      (isAt(saved.offset, slack) ||
+        (differs > 0 && isShown(saved.place.element) && Math.abs(distanceTo(saved.place)) < slack))
+    ) {
+      this.#isRestored = true;
       return saved.place;
+    }
+    // The browser does not follow the link after it has restored an offset, so a match would be chance.
+    if (this.#isRestored) return undefined;
     const target = linkedPlace.element;
     if (isShown(target)) this.sawTargetAt(scrollY + target.getBoundingClientRect().top);
     return [...this.#linked].some((offset) => isAt(offset)) ? linkedPlace : undefined;
