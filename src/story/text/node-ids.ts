@@ -1,7 +1,7 @@
 /** Resolves display names to ids. A name is accepted wherever an id is. */
 import { groupsText, parseGroups } from '../../models/kernel/grammar.ts';
 import type { Action } from '../../models/kernel/model.ts';
-import { codeMark, keyName, kindOf, meantBy } from './node-names.ts';
+import { aliasMark, keyName, kindOf, meantBy } from './node-names.ts';
 
 /** Returns the name of a node, even one that has left or not yet joined. */
 type NameOf = (id: string) => string;
@@ -21,9 +21,9 @@ function known(target: string, ids: readonly string[], nameOf: NameOf): string |
   if (found !== undefined) return found;
   for (const kind of new Set(ids.map(kindOf)))
     for (let n = 1; n <= mostNodes; n++) if (meantBy(nameOf(`${kind}${n}`)) === meant) return `${kind}${n}`;
-  const coded = ids.find((id) => meantBy(nameOf(codeMark + id)) === meant);
+  const aliased = ids.find((id) => meantBy(nameOf(aliasMark + id)) === meant);
   // `N4` is the usual name of `n4`, and still means it when the node has another.
-  return coded ?? ids.find((id) => /^n\d+$/.test(id) && id === meant);
+  return aliased ?? ids.find((id) => /^n\d+$/.test(id) && id === meant);
 }
 
 /** Resolves `Oslo-Rome` or `Oslo>Rome`. Names may themselves contain hyphens. */

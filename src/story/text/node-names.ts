@@ -62,8 +62,8 @@ export function keyName(name: (id: string) => string, entry: string): string {
   return shown.startsWith(keyMark) ? shown.slice(keyMark.length) + entry.slice(key.length) : entry;
 }
 
-/** Marks a request for the name that a node has without `plainName`, which scripts may still use as a target. */
-export const codeMark = 'code:';
+/** Marks a request for whichever of a node's default and plain names is not shown. Both are valid targets. */
+export const aliasMark = 'alias:';
 
 /** Returns the display name of a node in a state of the model. */
 export type NameOf<State> = (id: string, state: State) => string;
@@ -88,7 +88,7 @@ export function nodeNames<State>(
     (settings[standaloneKey] && !mentioned.includes(meantBy(code)) && concept.plainName?.(id, text, state, settings)) ||
     code;
   return (asked, state) => {
-    const id = asked.startsWith(codeMark) ? asked.slice(codeMark.length) : asked;
+    const id = asked.startsWith(aliasMark) ? asked.slice(aliasMark.length) : asked;
     // Nodes count from 1, so `p0` can only mean a lane. `p1` is a producer.
     if (id.startsWith(keyMark))
       return id.replace(
@@ -98,7 +98,9 @@ export function nodeNames<State>(
     const given = byId.get(id) ?? concept.givenName?.(state, id, text) ?? (authorsName(id, state) || undefined);
     if (given !== undefined) return given;
     const code = concept.defaultName(id, text, state);
-    return id === asked ? inWords(id, state, code) : code;
+    const shown = inWords(id, state, code);
+    if (id === asked) return shown;
+    return (shown === code && concept.plainName?.(id, text, state, settings)) || code;
   };
 }
 

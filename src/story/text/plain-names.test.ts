@@ -31,4 +31,9 @@ describe('Plain names', () => {
     for (const target of ['S2', 'Server 2'])
       assert.equal(withIds({ action: 'crash', target }, ids, naming()).target, 'n2');
   });
+
+  it('stay valid as targets once the author adds a story', () => {
+    const inStory = naming('', { [standaloneKey]: false });
+    assert.equal(withIds({ action: 'drop', target: 'Server 1>Server 2' }, ids, inStory).target, 'n1>n2');
+  });
 });
