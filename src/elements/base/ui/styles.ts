@@ -5,11 +5,12 @@
 import { css } from 'lit';
 import { problemListStyles } from './problem-list.ts';
 import { stageStyles } from './styles/stage.ts';
+import { headerStyles } from './styles/header.ts';
 import { readoutStyles } from './styles/readouts.ts';
 import { controlBarStyles } from './styles/controls.ts';
 import { layoutStyles } from './styles/layouts.ts';
 import { unboxedStyles } from './styles/full-window.ts';
 
 export const shellStyles = css`
-  ${stageStyles} ${problemListStyles} ${readoutStyles} ${controlBarStyles} ${layoutStyles} ${unboxedStyles}
+  ${stageStyles} ${headerStyles} ${problemListStyles} ${readoutStyles} ${controlBarStyles} ${layoutStyles} ${unboxedStyles}
 `;

@@ -1,0 +1,121 @@
+/** The heading, the legend and the tools above the stage. */
+import { css } from 'lit';
+
+export const headerStyles = css`
+  .header {
+    position: absolute;
+    inset-block-start: 0;
+    inset-inline: 0;
+    z-index: 2;
+    display: flex;
+    align-items: center;
+    gap: 4px 14px;
+    flex-wrap: wrap;
+    min-block-size: 44px;
+    padding: 8px 16px;
+    pointer-events: none;
+  }
+  .title {
+    font-size: calc(15 * var(--u));
+    font-weight: 620;
+    letter-spacing: -0.005em;
+    line-height: 1.3;
+    margin: 0;
+  }
+  .subtitle {
+    color: var(--_muted);
+    display: none;
+  }
+  .legend {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 3px 14px;
+    margin: 0;
+    margin-inline-start: auto;
+    padding: 0;
+    list-style: none;
+    color: var(--_muted);
+    font-size: calc(12.5 * var(--u));
+  }
+  .legend-menu {
+    margin-inline-start: auto;
+    pointer-events: auto;
+  }
+  /* A target for a finger that adds nothing to the header's height. */
+  .legend-menu summary {
+    margin: -10px -8px;
+    padding: 11px 8px;
+    border-radius: 11px;
+    color: var(--_muted);
+    font-size: calc(12.5 * var(--u));
+    cursor: pointer;
+  }
+  .legend-menu .legend {
+    position: absolute;
+    inset-block-start: calc(100% - 4px);
+    inset-inline: 8px;
+    padding: 8px;
+    border: 1px solid var(--_hairline);
+    border-radius: 11px;
+    background: var(--_raised);
+  }
+  .legend li {
+    display: flex;
+    align-items: center;
+    gap: 7px;
+  }
+  .glyph {
+    inline-size: calc(16 * var(--u));
+    block-size: calc(16 * var(--u));
+    flex: none;
+    fill: var(--c);
+    stroke: none;
+    overflow: visible;
+  }
+  .glyph .over {
+    fill: none;
+    stroke: var(--c);
+    stroke-width: 1.7;
+    stroke-linecap: round;
+  }
+  .glyph .pattern {
+    fill: none;
+    stroke: var(--_surface);
+    stroke-width: 1.3;
+    stroke-linecap: round;
+  }
+  .light .glyph.r-key {
+    fill: var(--_key-body);
+    stroke: var(--_key-line);
+    stroke-width: 1.3;
+  }
+  .tools {
+    display: none;
+  }
+  @media screen {
+    .pans .tools {
+      display: flex;
+      gap: 4px;
+      margin-inline-start: auto;
+      direction: ltr;
+      pointer-events: auto;
+    }
+    .pans :is(.canvas, .type, .nodes) {
+      clip-path: inset(var(--free));
+    }
+    .pans .nodes {
+      cursor: grab;
+      touch-action: pan-y;
+    }
+    :host(:fullscreen) .pans .nodes {
+      touch-action: none;
+    }
+  }
+  .badge2d {
+    font-size: calc(12 * var(--u));
+    color: var(--_muted);
+    border: 1px solid var(--_hairline);
+    border-radius: 6px;
+    padding: 0 6px;
+  }
+`;
