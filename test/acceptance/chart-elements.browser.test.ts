@@ -169,7 +169,7 @@ describe('<ds-slider>', () => {
   it('replays from the start with a range, a checkbox and a select, and keeps earlier actions', async () => {
     const sliders = ['latency" max="50ms', 'pre-vote', 'election-timeout" values="100ms 200ms; 1s 2s'];
     const { a, b } = await show(`${sliders.map((name) => `<ds-slider for="a" name="${name}"></ds-slider>`).join('')}
-      <ds-chart for="a"></ds-chart>${raft()}${raft('latency="20ms" pre-vote election-timeout="100ms 200ms"', 'b')}`);
+      <ds-chart for="a"></ds-chart>${raft()}${raft('scenario="default" latency="20ms" pre-vote election-timeout="100ms 200ms"', 'b')}`);
     for (const diagram of [a, b]) {
       await diagram.seek(400);
       diagram.act('crash', 'n4');

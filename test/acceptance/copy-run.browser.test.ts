@@ -226,7 +226,7 @@ describe('a copied run', () => {
       forgetWarnings();
       history.replaceState(null, '', `#ds-ring=${code}`);
       const lines = await warningsOf(async () => {
-        const opened = await pasted('<ds-hash-ring id="ring" paused view="2d"></ds-hash-ring>');
+        const opened = await pasted('<ds-hash-ring id="ring" scenario="default" paused view="2d"></ds-hash-ring>');
         await opened.updateComplete;
         assert.equal(messagesOf(opened).length, 1, code);
         assert.match(messagesOf(opened)[0] ?? '', message);

@@ -17,7 +17,6 @@ import {
   warningsOf,
 } from './support.ts';
 import type { Figure } from './support.ts';
-import { translator } from '../../src/story/text/strings.ts';
 
 const key = (figure: Figure, name: string): void => {
   const root = inside(figure);
@@ -67,7 +66,7 @@ describe('a reader', () => {
 
   for (const { tag, node } of elements) {
     it(`can inspect a message in <${tag}>, drop it if supported, and get feedback`, async () => {
-      const figure = await show(`<${tag} paused view="2d"></${tag}>`);
+      const figure = await show(`<${tag} scenario="default" paused view="2d"></${tag}>`);
       assert.ok(await toMessage(figure), 'there is a message');
       assert.ok(fields(figure).length >= 2, fields(figure).join('; '));
       assert.ok(inside(figure).activeElement?.matches('.inspector'), 'the inspector has focus');
@@ -90,7 +89,7 @@ describe('a reader', () => {
     });
 
     it(`can select a link and an entry in <${tag}> if it has any, but cannot crash a node twice`, async () => {
-      const figure = await show(`<${tag} paused view="2d"></${tag}>`);
+      const figure = await show(`<${tag} scenario="default" paused view="2d"></${tag}>`);
       figure.seek(figure.pace * 6);
       await frames();
       for (const [letter, kind] of [
@@ -145,7 +144,7 @@ describe('a reader', () => {
     'load-balancer',
   ]) {
     it(`gets the same partition of <ds-${slug}> by drawing a cut as by choosing groups`, async () => {
-      const figure = await show(`<ds-${slug} paused view="2d"></ds-${slug}>`);
+      const figure = await show(`<ds-${slug} scenario="default" paused view="2d"></ds-${slug}>`);
       figure.seek(figure.pace * 2);
       await frames(4);
       const layer = inside(figure).querySelector<HTMLElement>('.nodes')!;
@@ -196,18 +195,13 @@ describe('a reader', () => {
         'it is cut',
       );
       const { hash } = figure.snapshot();
-      const other = await show(`<ds-${slug} paused view="2d"></ds-${slug}>`);
+      const other = await show(`<ds-${slug} scenario="default" paused view="2d"></ds-${slug}>`);
       other.seek(other.pace * 2);
       press(other, 'More actions');
       await frames();
       const far = groups.split('|')[1]!.split(',');
-      const names = new Map(
-        [...inside(other).querySelectorAll<HTMLElement>('label.check')].map((label) => [
-          label.textContent.trim(),
-          label.querySelector('input')!,
-        ]),
-      );
-      for (const id of far) names.get(concept.defaultName(id, translator('en')))!.click();
+      const boxes = inside(other).querySelectorAll<HTMLElement>('.sheet.more fieldset label.check input');
+      for (const id of far) boxes[sides.indexOf(id)]!.click();
       await frames();
       const sheet = inside(other).querySelector('.sheet.more')!;
       [...sheet.querySelectorAll<HTMLButtonElement>('fieldset button')]

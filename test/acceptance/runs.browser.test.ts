@@ -74,7 +74,7 @@ describe('a run', () => {
     });
 
     it(`of <${tag}> is the same with timed children as with act() at those times`, async () => {
-      const acted = make(tag, { seed: 4 });
+      const acted = make(tag, { seed: 4, scenario: 'default' });
       acted.seek(700);
       acted.act('crash', node);
       acted.seek(1500);

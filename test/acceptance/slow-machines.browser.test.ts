@@ -21,7 +21,8 @@ async function hashOf(...acts: readonly Action[]): Promise<string> {
   return run.timeline.hash();
 }
 
-const markup = (attributes = ''): string => `<${tag} seed="1" view="2d" paused ${attributes}></${tag}>`;
+const markup = (attributes = ''): string =>
+  `<${tag} scenario="default" seed="1" view="2d" paused ${attributes}></${tag}>`;
 const show = (attributes = ''): Figure => figureIn(put(markup(attributes)));
 const isSlowed = (figure: Figure) => figure.events(far, far + 1).some(({ type }) => type === 'fault.slow');
 const isThere = (figure: Figure) => until(() => figure.currentTime === far, `${far} ms`, 3000);

@@ -55,7 +55,7 @@ describe('a diagram in another language', () => {
     assert.equal(find(figure, '.play')?.getAttribute('aria-label'), 'Abspielen');
     assert.equal(find(figure, '.more-button')?.getAttribute('aria-label'), 'Weitere Aktionen');
     assert.match(textOf(figure, '.cards'), /Commit-Index/);
-    assert.match(textOf(figure, '.controls'), /Leader abstürzen lassen/);
+    assert.match(textOf(figure, '.controls'), /Leader stoppen/);
     assert.match(textOf(figure, '.type'), /Follower/);
     assert.equal(find(figure, '.root')?.lang, 'de');
     find(figure, 'details')!.querySelector('summary')!.click();
@@ -79,7 +79,7 @@ describe('a diagram in another language', () => {
     find(figure, '.more-button')!.click();
     await until(() => /Datentabelle/.test(textOf(figure, '.sheet')));
     const verb = [...figure.shadowRoot!.querySelectorAll<HTMLButtonElement>('.controls button')].find(
-      ({ textContent }) => /Leader abstürzen lassen/.test(textContent),
+      ({ textContent }) => /Leader stoppen/.test(textContent),
     );
     verb!.click();
     await until(() =>
@@ -100,7 +100,7 @@ describe('a diagram in another language', () => {
     figure.setAttribute('heartbeat', '1s');
     await until(() => textOf(figure, '.error').includes('heartbeat: te traag, dus 75'));
     assert.deepEqual(ids, ['attribute.replaced', 'raft-cluster.error.slow-heartbeat']);
-    assert.deepEqual(figure.act('recover', 'n2'), { ok: false, id: 'refusal.not-down', reason: 'S2 draait nog' });
+    assert.deepEqual(figure.act('recover', 'n2'), { ok: false, id: 'refusal.not-down', reason: 'Server 2 draait nog' });
   });
 
   it('formats times for the locale', async () => {

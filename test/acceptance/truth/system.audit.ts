@@ -85,7 +85,7 @@ export class Audit {
     const claim = claimsInTurn();
     for (const [key, values] of [...said, ...read(concept.subtitle(moment))])
       this.#verify(key, values, sentenceClaims[key] && ((given, e) => claim(key, given, e)), evidence);
-    for (const { message } of concept.verdicts!(moment))
+    for (const { message } of [...concept.verdicts!(moment), ...concept.undecided!(moment, true)])
       for (const [key, values] of read(message))
         this.#verify(key, values, verdictClaims[key.replace('verdict.', '')], evidence);
     const [{ value }] = this.#subject.facts(moment) as [Fact];

@@ -100,6 +100,7 @@ const isAround = (timeUs: number, seconds: unknown): boolean =>
 
 /** Keyed by message id, without the `system.verdict.` prefix. */
 export const verdictClaims: Readonly<Record<string, Claim>> = {
+  undecided: (_, e) => e.nowUs % second !== 0,
   available: ({ seconds }, e) =>
     e.requests().some(({ ended, isAnswered }) => ended && !isAnswered && isAround(ended.atUs, seconds)),
   stalled({ name, seconds, count }, e) {
