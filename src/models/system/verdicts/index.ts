@@ -48,19 +48,20 @@ function analyze(system: Described): Analysis {
     const failures = new Failures(system.config, dependencies, down);
     const isUnreached = down.some((at) => unreached.includes(at));
     const isEntry = down.some((at) => entries.includes(at));
-    const outcomeAt = (at: number): Outcome => {
-      const isSender = senders.includes(at);
-      return outcomeOf(
-        unconfirmed.includes(at) || (isSender && isEntry) ? none : failures.ofPart(at, 'best'),
-        isSender && isUnreached ? all : failures.ofPart(at, 'worst'),
+    const isDoubtful = (at: number): boolean => unconfirmed.includes(at) || (isEntry && senders.includes(at));
+    // If every possible sender loses all its requests, it does not matter which of them are really clients.
+    const stopsEverything = !senders.every(isDoubtful) && senders.every((at) => failures.ofPart(at, 'best') === all);
+    const outcomeAt = (at: number): Outcome =>
+      outcomeOf(
+        isDoubtful(at) && !stopsEverything ? none : failures.ofPart(at, 'best'),
+        isUnreached && senders.includes(at) ? all : failures.ofPart(at, 'worst'),
       );
-    };
     const clients = senders.map((at) => ({ at, ...outcomeAt(at) }));
     const best = most(clients.map((each) => each.best));
     return {
       ...outcomeOf(best, isUnreached ? all : most(clients.map(({ worst }) => worst))),
       clients,
-      stopsEverything: best === all && senders.every((at) => failures.ofPart(at, 'best') === all),
+      stopsEverything,
       effectAt: (at) => outcomeAt(at).effect,
       failures,
     };

@@ -184,6 +184,17 @@ describe('the verdicts', () => {
       );
     });
 
+  it('name a doubtful sender only for a crash that stops everything', () => {
+    const described = read('users --> api --> db; tool --> api; users --> wiki --> db');
+    const clientsIf = (id: string) => {
+      const at = described.config.nodes.findIndex((each) => each.id === id);
+      const { stopsEverything, clients } = analysisOf(described).verdictOn(at);
+      return [stopsEverything, ...clients.map(({ effect }) => effect)];
+    };
+    assert.deepEqual(clientsIf('db'), [true, 'all', 'all']);
+    assert.deepEqual(clientsIf('api'), [false, 'some', 'unknown']);
+  });
+
   it('leave nothing open for a flow', () => {
     const described = overridden(readSystem({ flow: 'api > redis, db, a | b' }).description, '');
     assert.deepEqual([effectsIn(described), openPointsOf(described)], ['api:all redis:none db:some a:some b:some', []]);
