@@ -25,6 +25,14 @@ function mayWait({ from, to, kind, evidence, isDotted, isReversed }: Link, kinds
   return kinds.get(from) === 'clients';
 }
 
+/** A plain arrow from clients or a gateway to a monitoring tool may lead people to its pages. */
+const mayBeVisit = ({ from, label, evidence, isDotted, isReversed }: Link, kinds: Kinds): boolean =>
+  evidence === 'to-monitor' &&
+  !isDotted &&
+  !isReversed &&
+  !arrowSays.telemetry(label) &&
+  (kinds.get(from) === 'clients' || (isRouter(from) && !isMonitor(from)));
+
 /** Whether a side arrow of the same caller shows what happens when a call fails. It does not say which call. */
 const mayFallBack = ({ from, to }: Link, links: readonly Link[], kinds: Kinds): boolean =>
   links.some((other) => {
@@ -47,6 +55,7 @@ export function doubtOf(link: Link, links: readonly Link[], kinds: Kinds): Arrow
   const { from, to, kind, evidence, heads } = link;
   const [caller, target] = [kinds.get(from), kinds.get(to)];
   const isSaid = shareIn(link) !== undefined || (kind === 'optional' && evidence === 'label');
+  if (mayBeVisit(link, kinds)) return { isNeeded: false, route: 'side', mayLackFailover: false };
   if (caller === 'queue' || isSaid || !(isAwaited(link) || mayWait(link, kinds))) return undefined;
   const isCalledByClients = links.some((each) => each.to === from && kinds.get(each.from) === 'clients');
   // These do no work of their own, so their arrows are where the requests go.
