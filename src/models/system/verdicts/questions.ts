@@ -1,6 +1,6 @@
 /** What the author would have to say to settle the open verdicts. */
 import { none } from './dependencies.ts';
-import type { Described } from './dependencies.ts';
+import type { Dependency, Described } from './dependencies.ts';
 import { analysisOf } from './index.ts';
 import type { Verdict } from './index.ts';
 import { downstreamOf } from './traffic.ts';
@@ -11,13 +11,18 @@ export interface OpenPoint {
   readonly about: 'senders' | 'idle' | 'needs';
   /** The parts that an answer describes. */
   readonly subjects: readonly number[];
-  /** For `needs`, the targets in doubt. */
+  /** For `needs`, all their targets in doubt, because an answer settles them all. */
   readonly targets: readonly number[];
   /** The parts whose verdicts the answer can change. */
   readonly rows: readonly number[];
   /** The answer only tells "all requests" from "some". */
   readonly isRefinement?: boolean;
 }
+
+const targetsOf = ({ config }: Described, dependencies: readonly Dependency[]): readonly number[] =>
+  dependencies.flatMap(({ options, doubt }) =>
+    options.flatMap(({ link, share }) => (doubt && share > 0 ? config.links[link]!.to : [])),
+  );
 
 /** The callers whose own arrows leave a verdict open, each with the targets that lead to the crashed part. */
 function undecidedCallers(system: Described, { failures }: Verdict): ReadonlyMap<number, readonly number[]> {
@@ -28,13 +33,8 @@ function undecidedCallers(system: Described, { failures }: Verdict): ReadonlyMap
     const matters = (['best', 'worst'] as const).some(
       (behind) => failures.ofCaller(at, 'best', behind) !== failures.ofCaller(at, 'worst', behind),
     );
-    const open = dependencies[at]!.filter((each) => each.doubt && failures.ofDependency(each, 'worst', 'worst'));
-    const options = open.flatMap((each) => each.options).filter(({ share }) => share > 0);
-    if (matters)
-      callers.set(
-        at,
-        options.map(({ link }) => system.config.links[link]!.to),
-      );
+    const open = dependencies[at]!.filter((each) => failures.ofDependency(each, 'worst', 'worst'));
+    if (matters) callers.set(at, targetsOf(system, open));
   }
   return callers;
 }
@@ -45,7 +45,7 @@ const union = (a: readonly number[] = [], b: readonly number[] = []): readonly n
 /** The most important first. */
 export function openPointsOf(system: Described): readonly OpenPoint[] {
   const { config, source } = system;
-  const { guessed, unconfirmed, entries, unreached, verdictOn } = analysisOf(system);
+  const { dependencies, guessed, unconfirmed, entries, unreached, verdictOn } = analysisOf(system);
   const verdicts = config.nodes.map((_, at) => verdictOn(at));
   const open = verdicts.flatMap(({ best, worst }, at) =>
     config.nodes[at]!.kind === 'clients' || best === worst ? [] : at,
@@ -61,9 +61,10 @@ export function openPointsOf(system: Described): readonly OpenPoint[] {
   for (const row of open)
     for (const [at, targets] of undecidedCallers(system, verdicts[row]!))
       add(byCaller, at, { subjects: [at], targets, rows: [row] });
-  // Callers with the same targets share a question.
+  // Callers with the same open targets share a question.
   const byTargets = new Map<string, OpenPoint>();
-  for (const point of byCaller.values()) add(byTargets, point.targets.join(), point);
+  for (const [at, point] of byCaller)
+    add(byTargets, point.targets.join(), { ...point, targets: targetsOf(system, dependencies[at]!) });
 
   const dependsOnSenders = (row: number): boolean =>
     !unreached.includes(row) &&

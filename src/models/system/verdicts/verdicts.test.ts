@@ -203,6 +203,13 @@ describe('the verdicts', () => {
     assert.deepEqual(clientsIf('api'), [false, 'some', 'unknown']);
   });
 
+  it('ask about every target that the answer settles, even if its own verdict cannot change', () => {
+    const described = read('users --> CDN --> api --> db & Stripe');
+    const idsOf = (parts: readonly number[]) => parts.map((at) => described.config.nodes[at]!.id).join();
+    const { subjects, targets } = openPointsOf(described)[0]!;
+    assert.deepEqual([idsOf(subjects), idsOf(targets)], ['api', 'db,stripe']);
+  });
+
   it('leave nothing open for a flow', () => {
     const described = overridden(readSystem({ flow: 'api > redis, db, a | b' }).description, '');
     assert.deepEqual([effectsIn(described), openPointsOf(described)], ['api:all redis:none db:some a:some b:some', []]);
