@@ -29,6 +29,24 @@ describe('the text layer', () => {
     assert.equal(container.textContent, 'b');
   });
 
+  it('keeps a text off the sides, unless its node has left the stage', () => {
+    const container = document.body.appendChild(document.createElement('div'));
+    container.style.cssText = 'position: fixed; left: 0; width: 300px; container-type: inline-size';
+    new TextLayer(container).update([
+      text('left', { x: 45 }),
+      text('right', { x: 255 }),
+      text('callout', { kind: 'callout', x: 0 }),
+      text('gone', { x: -100 }),
+    ]);
+    const [left, right, callout, gone] = [...container.querySelectorAll('span')].map((each) => {
+      Object.assign(each.style, { position: 'absolute', left: '0', width: '100px' });
+      return each.getBoundingClientRect();
+    });
+    container.remove();
+    assert.deepEqual([left!.left, right!.right, callout!.left].map(Math.round), [4, 296, 4]);
+    assert.ok(gone!.right < 0);
+  });
+
   it('keeps a caption between the name and the badge, whichever comes first', () => {
     const container = document.createElement('div');
     const layer = new TextLayer(container);

@@ -6,6 +6,9 @@
 import { hasRim } from '../../../scene/layout/text.ts';
 import type { Labels, PlacedText } from '../stage/stage-shell.ts';
 
+/** The least distance between a text and the stage's side, in px. */
+const MARGIN = 4;
+
 interface LabelElement {
   readonly element: HTMLElement;
   readonly words: Text;
@@ -88,8 +91,10 @@ export class TextLayer implements Labels {
     this.#showLine(kept, text);
     // Rounding to half a px keeps text crisp, and stops centred labels of odd width from jittering.
     const [x, y] = [Math.round(text.x * 2) / 2, Math.round(text.y * 2) / 2];
-    // In a font that is wider than estimated, a long callout would run off the stage.
-    const across = text.kind === 'callout' ? `clamp(${-x}px, -50%, 100cqw - ${x}px - 100%)` : '-50%';
+    // In a font that is wider than estimated, a text would run off the stage. All but callouts yield only a little, so
+    // that they still leave with their node when the reader pans.
+    const inside = `clamp(${MARGIN - x}px, -50%, 100cqw - ${x + MARGIN}px - 100%)`;
+    const across = text.kind === 'callout' ? inside : `clamp(-65%, ${inside}, -35%)`;
     const moved = `translate(${x}px, ${y}px) translate(${across}, -50%)`;
     if (moved !== kept.moved) element.style.transform = kept.moved = moved;
   }
