@@ -19,16 +19,18 @@ const begin = (timeMs: number, item: string): TimedAction => ({
   args: { item },
 });
 
-/** The story of `default`, with times that follow from the latency and the timeout. */
+/**
+ * The crash of `default`, with times that follow from the latency and the timeout. It has only one transaction, since
+ * two in quick succession look like one that contradicts itself.
+ */
 function fitIntro(values: GivenSettings) {
   const { latencyUs, jitterUs, timeoutUs, coordinatorReplicas } = twoPhaseCommitConfig(values);
   // Each message is followed by a write to disk.
   const hopMs = (latencyUs + jitterUs) / 1000 + 5;
   const timeoutMs = timeoutUs / 1000;
   const isShared = coordinatorReplicas > 1;
-  const secondMs = 1 + (isShared ? 6 : 4) * hopMs;
   // A lone coordinator crashes during the vote, and one of three once the others have its decision.
-  const crashMs = secondMs + (isShared ? 4 * hopMs : hopMs + latencyUs / 2000);
+  const crashMs = 1 + (isShared ? 4 * hopMs : hopMs + latencyUs / 2000);
   const dueMs = crashMs + (isShared ? Math.max(400, 16 * hopMs) + 9 * hopMs : timeoutMs);
   const backMs = dueMs + 0.9 * timeoutMs;
   const freeMs = dueMs + timeoutMs + 3 * hopMs;
@@ -40,8 +42,7 @@ function fitIntro(values: GivenSettings) {
     ...pacesThrough(
       0,
       [
-        [secondMs, 3.3],
-        [crashMs, 1.4],
+        [crashMs, 4.2],
         [dueMs, 3],
         [backMs, 4.5],
         [freeMs, 4],
@@ -51,7 +52,6 @@ function fitIntro(values: GivenSettings) {
     stillMs: dueMs + hopMs,
     actions: [
       begin(1, 'x'),
-      begin(secondMs, 'y'),
       { timeMs: crashMs, action: 'crash', target: 'c1' },
       { timeMs: backMs, action: 'recover', target: 'c1' },
     ],
