@@ -29,7 +29,7 @@ export const strings: BaseWords = {
   'fault.say.heal-link': 'Die Trennung von {sides} ist aufgehoben.',
   'fault.say.drop': 'Eine Nachricht wird verworfen.',
   'fault.say.delay': 'Eine Nachricht wird um {by}\u00a0ms verzögert.',
-  'follow.lost': 'Verloren: {label}',
+  'follow.lost': '{label} (verloren)',
   'follow.no-answer': 'Keine Antwort',
   'follow.refused': 'Abgelehnt: {reason}',
   'follow.refused-short': 'Abgelehnt',

@@ -18,7 +18,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.fencer': 'Fencing-Gerät',
   'network-partition.lock': 'Lock-Dienst',
   'network-partition.storage': 'Speicher',
-  'network-partition.siblings': '{count} Siblings',
+  'network-partition.siblings': '{count} im Konflikt',
   'network-partition.lease-over': 'Lease vorbei, unbemerkt',
   'network-partition.spoken': '{keys} Schlüssel, {suspects} Knoten für tot gehalten',
   'network-partition.spoken-client': 'wartet auf {count} {count|Antwort|Antworten}',

@@ -50,7 +50,7 @@ export const commonWords = {
   'fault.say.heal-link': 'The cut on link {sides} is removed.',
   'fault.say.drop': 'A message is dropped.',
   'fault.say.delay': 'A message is delayed by {by} ms.',
-  'follow.lost': 'Lost: {label}',
+  'follow.lost': '{label} (lost)',
   'follow.no-answer': 'No answer',
   'follow.refused': 'Refused: {reason}',
   'follow.refused-short': 'Refused',

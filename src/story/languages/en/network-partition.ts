@@ -16,7 +16,7 @@ export const firstWords = {
   'network-partition.fencer': 'Fencing device',
   'network-partition.lock': 'Lock service',
   'network-partition.storage': 'Storage',
-  'network-partition.siblings': '{count} siblings',
+  'network-partition.siblings': '{count} in conflict',
   'network-partition.lease-over': 'lease expired unnoticed',
   'network-partition.spoken': '{keys} {keys|key|keys}, {suspects} {suspects|node|nodes} assumed dead',
   'network-partition.spoken-client': 'waiting for {count} {count|response|responses}',

@@ -29,7 +29,7 @@ export const strings: BaseWords = {
   'fault.say.heal-link': 'El corte de {sides} se ha levantado.',
   'fault.say.drop': 'Se descarta un mensaje.',
   'fault.say.delay': 'Un mensaje se retrasa {by}\u00a0ms.',
-  'follow.lost': 'Perdido: {label}',
+  'follow.lost': '{label} (perdido)',
   'follow.no-answer': 'Sin respuesta',
   'follow.refused': 'Rechazado: {reason}',
   'follow.refused-short': 'Rechazado',

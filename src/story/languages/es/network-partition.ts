@@ -18,7 +18,7 @@ export const strings: NetworkPartitionWords = {
   'network-partition.fencer': 'Dispositivo de fencing',
   'network-partition.lock': 'Servicio de bloqueo',
   'network-partition.storage': 'Almacenamiento',
-  'network-partition.siblings': '{count} hermanas',
+  'network-partition.siblings': '{count} en conflicto',
   'network-partition.lease-over': 'lease vencido, sin notarlo',
   'network-partition.spoken':
     '{keys} {keys|clave|claves}, {suspects} {suspects|nodo dado por muerto|nodos dados por muertos}',
