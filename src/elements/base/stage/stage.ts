@@ -133,7 +133,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   /** Paints the first frame wherever the diagram is on the page. 3D still waits until it is near. */
   paintUnseen(): void {
     this.#paintsUnseen = true;
-    if (!this.loading.isReady) this.#request();
+    if (!this.loading.isReady && this.#shell && this.#mayPaint) this.#paint(this.#context.ticker.now());
   }
 
   looksChanged(): void {
