@@ -89,7 +89,7 @@ export const firstPicture: FirstPictureOf<HashRingConfig, HashRingState, { setti
     servers > 6 ||
     /[^,= ]{7}/.test(names) ||
     algorithm === 'bounded' ||
-    ['vnodes', 'hash', 'weights', 'keySkew', 'compare', 'picture'].some(isWritten)
+    ['vnodes', 'hash', 'weights', 'keySkew', 'compare'].some(isWritten)
       ? 'intro-full'
       : 'intro',
   pictures: {

@@ -78,7 +78,7 @@ export const firstPicture: FirstPictureOf<LoadBalancerConfig, LoadBalancerState,
   // Some settings refer to the default nodes, and affinity shows only with several clients.
   intro: ({ algorithm }, isWritten) =>
     ['ip-hash', 'maglev'].includes(algorithm) ||
-    ['names', 'bodies', 'picture', 'look', 'weights', 'capacity', 'serviceTime', 'routes', 'sticky'].some(isWritten)
+    ['names', 'bodies', 'look', 'weights', 'capacity', 'serviceTime', 'routes', 'sticky'].some(isWritten)
       ? 'intro-full'
       : 'intro',
   pictures,

@@ -89,7 +89,6 @@ function plainName(id: string, text: QueueMoment['text'], state: QueueState, { p
 /** The calmer stories have fewer nodes, so they are for markup that cannot refer to the missing ones. */
 function intro(settings: ValuesOf<typeof own>, isWritten: (setting: string) => boolean): string {
   const { mode, names, bodies, hide, producers, brokers } = settings;
-  if (isWritten('picture')) return 'intro';
   if (mode === 'queue')
     return ['names', 'bodies', 'hide', 'replicationFactor', 'minInsyncReplicas'].some(isWritten)
       ? 'intro'

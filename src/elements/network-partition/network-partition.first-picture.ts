@@ -63,9 +63,7 @@ export const firstPicture: FirstPictureOf<PartitionConfig, PartitionState, { set
   reconcile,
   scenarios: partitionScenarios,
   intro: (_, isWritten) =>
-    ['names', 'bodies', 'picture', 'partition', 'kind', 'policy', 'clockSkew'].some(isWritten)
-      ? 'intro-custom'
-      : 'intro',
+    ['names', 'bodies', 'partition', 'kind', 'policy', 'clockSkew'].some(isWritten) ? 'intro-custom' : 'intro',
   pictures,
   impliedPicture,
   layers: ['heartbeats', 'epochs', 'clocks', 'stamps', 'majority', 'sides'],

@@ -60,7 +60,7 @@ export const firstPicture: FirstPictureOf<ObservabilityConfig, ObservabilityStat
   reconcile,
   scenarios: observabilityScenarios,
   // These settings may refer to the default services.
-  intro: (_, isWritten) => (['names', 'bodies', 'picture', 'look'].some(isWritten) ? 'intro-full' : 'intro'),
+  intro: (_, isWritten) => (['names', 'bodies', 'look'].some(isWritten) ? 'intro-full' : 'intro'),
   pictures,
   impliedPicture,
   layers,

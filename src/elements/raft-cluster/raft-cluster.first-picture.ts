@@ -78,7 +78,6 @@ export const firstPicture: FirstPictureOf<ClusterConfig, ClusterState, { setting
   configure: clusterConfig,
   reconcile,
   scenarios: raftScenarios,
-  intro: (_, isWritten) => (isWritten('picture') ? 'intro-custom' : 'intro'),
   pictures,
   impliedPicture,
   layers: ['logs', 'terms', 'timers', 'heartbeats', 'client', 'cause', 'votes', 'voters'],

@@ -48,7 +48,7 @@ export function subtitle({ state, text }: Pick<ReplicationMoment, 'state' | 'tex
 }
 
 /** The settings that rely on the default number of replicas, or that `intro` would change. */
-const reliant = ['names', 'bodies', 'picture', 'acks', 'standbys', 'latency', 'flushTime', 'applyTime', 'writeRate'];
+const reliant = ['names', 'bodies', 'acks', 'standbys', 'latency', 'flushTime', 'applyTime', 'writeRate'];
 
 export const firstPicture = {
   slug: 'replication',

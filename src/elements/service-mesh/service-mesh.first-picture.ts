@@ -87,7 +87,7 @@ export const firstPicture: FirstPictureOf<ServiceMeshConfig, ServiceMeshState, {
   scenarios: serviceMeshScenarios,
   // These settings refer to the default services and versions, or replace them.
   intro: (_, isWritten) =>
-    ['services', 'split', 'match', 'names', 'bodies', 'picture', 'look'].some(isWritten) ? 'intro-full' : 'intro',
+    ['services', 'split', 'match', 'names', 'bodies', 'look'].some(isWritten) ? 'intro-full' : 'intro',
   pictures,
   impliedPicture,
   layers: ['control-plane', 'versions', 'weights', 'locks', 'results', 'calls'],

@@ -37,14 +37,11 @@ const fit: NonNullable<Scenario['fit']> = (values) => {
   };
 };
 
-/** With the default load, for a picture that shows the logs. */
-export const customIntro: Scenario = {
-  settings: { jitter: 0, camera: 'fit' },
+export const intro: Scenario = {
+  settings: { jitter: 0, camera: 'fit', clientRate: 0 },
   actions: [],
   seed: 2695,
   stillMs: 0,
   picture: 'failover',
   fit,
 };
-
-export const intro: Scenario = { ...customIntro, settings: { ...customIntro.settings, clientRate: 0 } };

@@ -4,7 +4,7 @@
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 import { figures } from './figures.ts';
-import { customIntro, intro } from './intro.ts';
+import { intro } from './intro.ts';
 
 const note = notesOf('raft-cluster', ['n1', 'n2', 'n3', 'n4', 'n5']);
 
@@ -338,7 +338,6 @@ export const raftScenarios = scenarioMap([
     },
   ],
   ['intro', intro],
-  ['intro-custom', customIntro],
   ...figures,
   // No scripted actions. It starts with the same election as the default.
   [

@@ -2,6 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { Stream } from '../../../src/models/kernel/random.ts';
+import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts';
+import { readSettings, specsOf } from '../../../src/story/settings/specs.ts';
 import { assert } from '../../assert.ts';
 import { isDeep } from '../../deep.ts';
 import { conceptOf, slugs } from '../../golden.ts';
@@ -30,6 +32,18 @@ async function load(slug: string) {
 describe('the first ten seconds', () => {
   it('of every diagram have a default story', async () => {
     for (const slug of slugs) assert.ok((await conceptOf(slug)).scenarios.has('default'));
+  });
+
+  it('of a bare tag are the same run in every picture', async () => {
+    for (const slug of slugs) {
+      const concept = await conceptOf(slug);
+      const played = [undefined, ...Object.keys(concept.pictures)].map((picture) => {
+        const settings = readSettings(specsOf(concept), (name) => (name === 'picture' ? picture : undefined));
+        resolveSettings(settings, concept, { isStandalone: true });
+        return JSON.stringify([settings.get('scenario'), settings.get('seed'), concept.configure(settings.values)]);
+      });
+      assert.equal(new Set(played).size, 1, slug);
+    }
   });
 
   for (const slug of [...slugs, 'checkout'].filter((each) => each === (env['DS_ONLY'] ?? each))) {
