@@ -8,6 +8,8 @@ import type { Labels, PlacedText } from '../stage/stage-shell.ts';
 
 /** The least distance between a text and the stage's side, in px. */
 const MARGIN = 4;
+/** How far a text may move for that, as a share of its width. A stage that pans sets it to zero. */
+const YIELD = 'var(--_yield, 15%)';
 
 interface LabelElement {
   readonly element: HTMLElement;
@@ -92,9 +94,9 @@ export class TextLayer implements Labels {
     // Rounding to half a px keeps text crisp, and stops centred labels of odd width from jittering.
     const [x, y] = [Math.round(text.x * 2) / 2, Math.round(text.y * 2) / 2];
     // In a font that is wider than estimated, a text would run off the stage. All but callouts yield only a little, so
-    // that they still leave with their node when the reader pans.
+    // that they stay with their node.
     const inside = `clamp(${MARGIN - x}px, -50%, 100cqw - ${x + MARGIN}px - 100%)`;
-    const across = text.kind === 'callout' ? inside : `clamp(-65%, ${inside}, -35%)`;
+    const across = text.kind === 'callout' ? inside : `clamp(-50% - ${YIELD}, ${inside}, ${YIELD} - 50%)`;
     const moved = `translate(${x}px, ${y}px) translate(${across}, -50%)`;
     if (moved !== kept.moved) element.style.transform = kept.moved = moved;
   }

@@ -103,6 +103,9 @@ export const headerStyles = css`
     .pans :is(.canvas, .type, .nodes) {
       clip-path: inset(var(--free));
     }
+    .pans .type {
+      --_yield: 0%;
+    }
     .pans .nodes {
       cursor: grab;
       touch-action: pan-y;
