@@ -47,6 +47,9 @@ const heroStyles = css`
     color: CanvasText;
   }
   /* Matches the height reserved for the element. */
+  .bare > .stage {
+    flex-basis: max(62.5cqi + 43px, var(--_content, 0px));
+  }
   @container (min-width: 861px) {
     .bare > .stage {
       flex-basis: calc(62.5cqi - 101.5px);
