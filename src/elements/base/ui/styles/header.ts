@@ -100,19 +100,6 @@ export const headerStyles = css`
       direction: ltr;
       pointer-events: auto;
     }
-    .pans :is(.canvas, .type, .nodes) {
-      clip-path: inset(var(--free));
-    }
-    .pans .type {
-      --_yield: 0%;
-    }
-    .pans .nodes {
-      cursor: grab;
-      touch-action: pan-y;
-    }
-    :host(:fullscreen) .pans .nodes {
-      touch-action: none;
-    }
   }
   .badge2d {
     font-size: calc(12 * var(--u));

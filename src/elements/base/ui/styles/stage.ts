@@ -294,4 +294,19 @@ export const stageStyles = css`
   .node.crowded {
     pointer-events: none;
   }
+  @media screen {
+    .pans :is(.canvas, .type, .nodes) {
+      clip-path: inset(var(--free));
+    }
+    .pans .type {
+      --_yield: 0%;
+    }
+    .pans .nodes {
+      cursor: grab;
+      touch-action: pan-y;
+    }
+    :host(:fullscreen) .pans .nodes {
+      touch-action: none;
+    }
+  }
 `;
