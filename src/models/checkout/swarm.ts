@@ -1,4 +1,4 @@
-/** Swarm test: under random orders and faults, the shop's records agree with the bank's and the stock's. */
+/** Swarm test: under random orders and faults, the bank charges a key once, and a paid order was charged. */
 import type { Action, RandomStream } from '../kernel/model.ts';
 import { InvariantViolation } from '../kernel/model.ts';
 import type { GivenSettings } from '../kernel/settings.ts';

@@ -29,7 +29,7 @@ describe('the text layer', () => {
     assert.equal(container.textContent, 'b');
   });
 
-  it('keeps a text off the sides, unless its node has left the stage', () => {
+  it('keeps a text off the sides, but does not pull a distant one onto the stage', () => {
     const container = document.body.appendChild(document.createElement('div'));
     container.style.cssText = 'position: fixed; left: 0; width: 300px; container-type: inline-size';
     new TextLayer(container).update([
