@@ -1,4 +1,7 @@
-/** Runs every value and every button that the guide's steps offer, and compares the readouts with the chapter's claims. */
+/**
+ * Compares the controls in the guide's steps with the chapter's claims. `ds-elements check` already tries the controls
+ * that have answers, so those need claims only for what a condition cannot say.
+ */
 import { assert } from '../assert.ts';
 import type { ChapterClaims, Claim, Row } from './guide-controls/claims.ts';
 import { buttonOf, resultsOf, sequencesOf, sliderOf, steps } from './guide-controls/runs.ts';
@@ -30,7 +33,7 @@ const chapters = await Promise.all(
 describe('the controls in the guide’s steps', () => {
   for (const [chapter, claimed] of chapters) {
     const own = steps.filter((step) => step.chapter === chapter);
-    for (const id of new Set([...own.map((step) => step.id), ...Object.keys(claimed)]))
+    for (const id of new Set([...own.flatMap((step) => (step.hasAnswers ? [] : step.id)), ...Object.keys(claimed)]))
       it(`do what ${chapter} #${id} says`, async () => {
         const step = own.find((each) => each.id === id);
         assert.ok(step, 'there are claims, but the step has no control');
@@ -41,7 +44,7 @@ describe('the controls in the guide’s steps', () => {
             presses.flatMap((press) => (typeof press === 'string' ? buttonOf(step, press) : [])),
           ),
         ]);
-        for (const control of [...step.sliders, ...step.buttons])
+        for (const control of step.hasAnswers ? [] : [...step.sliders, ...step.buttons])
           assert.ok(tried.includes(control), `guide-controls/${chapter}.ts has no claims about line ${control.line}`);
         const failed: string[] = [];
         for (const row of rows) {

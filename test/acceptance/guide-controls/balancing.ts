@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
   'balance-one-server': { claims: { 'waiting.shop': [0, 0, 2, 3] } },
@@ -12,4 +12,12 @@ export const claims: ChapterClaims = {
     presses: [['Crash B3'], ['Crash B3', 'Restart B3']],
     claims: { healthy: [2, 3], errors: '>0' },
   },
+};
+
+export const labels: ChapterLabels = {
+  'balance-one-server': [/4 slots/],
+  'balance-6': [/0 waiting/, /1 waiting/],
+  'balance-paths-step': [/\/images/],
+  'balance-2': [/Failed/, /still in rotation/],
+  'balance-sale': [/4 waiting/, /Turned away/],
 };

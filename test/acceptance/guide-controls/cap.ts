@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 const bothLook = { do: 'read n1 key=mugs; read n2 key=mugs', wait: '200ms' };
 
@@ -24,4 +24,14 @@ export const claims: ChapterClaims = {
         [0, 1, 2].some((at) => read(`witness.${at}.client`) === 'c1' && read(`witness.${at}.kind`) === 'read'),
     },
   },
+};
+
+export const labels: ChapterLabels = {
+  'cap-one-database': [/1 left/],
+  'cap-store-3': [/no news gets across/],
+  'cap-store-4': [/(?:Refused[^]*){2}/],
+  'cap-store-2': [/Refused/, /OK/],
+  'cap-store-5': [/stale/i, /\d\. Copy: lost/],
+  'cap-store-6': [/0 left/],
+  'cap-triangle': [/Not available/, /Consistent/],
 };

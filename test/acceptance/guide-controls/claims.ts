@@ -46,3 +46,6 @@ export interface Row {
 
 /** By the id of the step. */
 export type ChapterClaims = { readonly [step: string]: Row | readonly Row[] };
+
+/** Labels that a step's text depends on. A label that does not fit is dropped silently, most often on a phone. */
+export type ChapterLabels = { readonly [step: string]: readonly RegExp[] };

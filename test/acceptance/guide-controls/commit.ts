@@ -1,4 +1,4 @@
-import type { ChapterClaims, Press } from './claims.ts';
+import type { ChapterClaims, ChapterLabels, Press } from './claims.ts';
 
 /** Orders, and lets this many waves of messages arrive: requests to prepare, votes, decisions and acknowledgements. */
 const after = (waves: number): Press[] => ['Order', ...Array.from({ length: waves }, () => 'Go on')];
@@ -36,4 +36,18 @@ export const claims: ChapterClaims = {
     presses: [['Crash the shop'], [...after(1), 'Crash the shop'], [...after(1), 'Crash the shop', 'Restart it']],
     claims: { inDoubt: [0, 3, 0], atomic: '=true' },
   },
+};
+
+export const labels: ChapterLabels = {
+  'votes-half': [/€12/, /No mug/],
+  'votes-unknown': [/Paid\?/, /€12/, /No reply/],
+  'votes-charged-twice': [/Try 1/, /Try 2/],
+  'votes-key': [/order 7/, /Repeat/],
+  'votes-outbox': [/note survived/, /Outbox note/],
+  'votes-saga': [/Refused/, /Undo/, /For sale again/],
+  'votes-1': [/(?:Yes[^]*){4}/],
+  'votes-no': [/Yes/, /\bNo\b/],
+  'votes-3': [/in doubt/i, /Commit\b/],
+  'votes-4': [/(?:Restarted[^]*){2}/, /(?:Commit\b[^]*){2}/],
+  'votes-shared': [/Shop 1/, /Took over, with a copy of the decision/],
 };

@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const upToThree = Array.from({ length: 31 }, (_, bits) => servers.filter((__, at) => (bits + 1) & (1 << at))).filter(
@@ -25,4 +25,11 @@ export const claims: ChapterClaims = {
     },
     { presses: [['S1', 'S2', 'S3', 'Restart', { wait: '2s' }]], claims: { writesAcknowledged: '>60' } },
   ],
+};
+
+export const labels: ChapterLabels = {
+  'raft-heartbeats': [/refill the countdown/],
+  'raft-4': [/term 1/, /term 2/],
+  'raft-complete-log': [/No writes/],
+  'raft-5': [/(?:Paris[^]*){3}/, /Tokyo/],
 };

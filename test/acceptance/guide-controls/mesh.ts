@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
   'mesh-errors': { claims: { success: 'down' } },
@@ -13,4 +13,12 @@ export const claims: ChapterClaims = {
     presses: [['Break A'], ['Break B'], ['Break A', 'Break B']],
     claims: { failed: (count, { presses }) => (presses.length === 1 ? count === 0 : count > 0) },
   },
+};
+
+export const labels: ChapterLabels = {
+  'mesh-2': [/First try/, /Retry/],
+  'mesh-5': [/no certificate/],
+  'mesh-4': [/config 2/, /^1\b/m],
+  'mesh-6': [/10%/],
+  'mesh-your-turn': [/\d+ unanswered/],
 };

@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 const orders = (count: number): string[] => Array<string>(count).fill('Place an order');
 
@@ -12,4 +12,14 @@ export const claims: ChapterClaims = {
     presses: [['Crash a broker'], ['Crash a broker', 'Restart all']],
     claims: { losses: '=0', 'partitions.0.leader': (leader) => leader !== null && leader !== 'b1' },
   },
+};
+
+export const labels: ChapterLabels = {
+  'stream-3': [/Email’s bookmark/],
+  'stream-6': [/Email’s bookmark/, /Analytics’s bookmark/],
+  'stream-lag': [/Consumer lag/],
+  'stream-5': [/Lane 1/, /Lane 2/, /Lane 3/],
+  'stream-2': [/High watermark/, /(?:in sync[^]*){2}/],
+  'stream-exactly-once': [/Orders/, /Bills/, /Billing’s bookmark/, /One transaction/],
+  'queues-your-turn': [/bookmark/i, /Tried/],
 };

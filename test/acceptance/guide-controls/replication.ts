@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
   'copies-5': {
@@ -11,3 +11,5 @@ export const claims: ChapterClaims = {
   'copies-blocked': { claims: { blockedWrites: '=0', writesConfirmed: '=2' } },
   'copies-all': { claims: { failovers: '=1', lostInAll: [0, 3] } },
 };
+
+export const labels: ChapterLabels = {};

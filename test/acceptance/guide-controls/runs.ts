@@ -23,6 +23,7 @@ export interface Step {
   readonly chapter: string;
   readonly diagram: Diagram;
   readonly restMs: number;
+  readonly hasAnswers: boolean;
   readonly sliders: readonly SourceElement[];
   readonly buttons: readonly SourceElement[];
 }
@@ -39,7 +40,9 @@ export const steps: readonly Step[] = [...page.diagrams.values()].flatMap((diagr
     const [sliders, buttons] = [find('ds-slider'), find('button[command]')];
     const chapter = element.closest('.chapter')?.id ?? '';
     const { restMs } = diagram.plan.steps[at]!;
-    return sliders.length + buttons.length > 0 ? { id: element.id, chapter, diagram, restMs, sliders, buttons } : [];
+    const hasAnswers = find('[data-ds-answer]').length > 0;
+    if (sliders.length + buttons.length === 0) return [];
+    return { id: element.id, chapter, diagram, restMs, hasAnswers, sliders, buttons };
   }),
 );
 

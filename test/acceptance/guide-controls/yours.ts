@@ -1,4 +1,4 @@
-import type { ChapterClaims } from './claims.ts';
+import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
   'storm-recovers': {
@@ -14,4 +14,15 @@ export const claims: ChapterClaims = {
     ],
     claims: { success: ['0%', '100%'] },
   },
+};
+
+export const labels: ChapterLabels = {
+  'storm-1': [/140/, /Answers/, /4 slots/],
+  'yours-your-turn': [/10% errors/],
+  'storm-2': [/4× slower/, /Answers for nobody/],
+  'storm-recovers': [/About 300 waited here/],
+  'storm-3': [/Normal speed/],
+  'storm-4': [/\d+ thrown away/],
+  'storm-jitter-step': [/58 retry at once/, /Same wait for all/],
+  'storm-flaky-step': [/10% errors/],
 };
