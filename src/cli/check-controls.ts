@@ -1,5 +1,5 @@
 /** Tries sliders and buttons as a reader would. */
-import { offerOf } from '../elements/slider/offer.ts';
+import { offerOf } from '../story/slider/offer.ts';
 import { BadAttribute } from '../story/checks/bad-attribute.ts';
 import { refusedValue } from '../story/checks/refused-values.ts';
 import { excerpt } from '../models/kernel/grammar.ts';

@@ -15,6 +15,7 @@ import { readCorrections } from '../models/system/reading/flowchart/corrections.
 import type { FoundFigure, Remark } from './source/figures.ts';
 import type { Diagram, Prepared } from './source/diagram.ts';
 import { assertReachable, advance } from './advance.ts';
+import { checkAnswers } from './answers/check.ts';
 import { checkButtons, checkSliders, checkTurns } from './check-controls.ts';
 import { checkGestures } from './check-gestures.ts';
 import type { Machine } from './machine.ts';
@@ -257,6 +258,7 @@ export async function checkStory(diagram: Diagram): Promise<Remark[]> {
     checkNames,
     checkButtons,
     checkSliders,
+    checkAnswers,
     checkGestures,
     checkTurns,
     checkVerdicts,

@@ -100,7 +100,7 @@ async function poster(page: Page, options: Options, machine: Machine, retries = 
   );
   const changed = new Map<string, string>();
   // Write the page last, so that it never references a still that failed to write.
-  for (const [path, text] of [...files, [target, insertStills(page, stills)] as const])
+  for (const [path, text] of [...files, [target, await insertStills(page, stills)] as const])
     if (withoutLayout(await textAt(machine, path)) !== withoutLayout(text)) changed.set(path, text);
   if (options.check) {
     for (const path of changed.keys())

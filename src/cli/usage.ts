@@ -2,9 +2,6 @@
 
 export const defaultPort = 4747;
 
-/** Three buttons and four moves make 120 attempts. */
-export const maxAttempts = 200;
-
 export const importUsage = `  --import FILE   run this module, or this page's inline modules, to define protocols; can be repeated`;
 
 export const usages = {
@@ -63,10 +60,10 @@ Runs the stories of a page and prints their milestones and readouts.
 
   attempts: `ds-elements attempts [options] page.html
 
-Plays the attempts that each challenge allows, up to ${maxAttempts}. Prints each one with the readouts that its
-goal and reasons test, and the reason that the reader gets.
+Plays the attempts that each challenge allows, and the positions of the controls in each step that has
+answers. Prints each one with the readouts that its conditions test, and the text that the reader gets.
 
-  --id ID         one diagram, by id or position (default: every diagram with a challenge)
+  --id ID         one diagram, by id or position (default: every diagram with a challenge or answers)
   --show NAMES    more readouts, separated by commas`,
 
   find: `ds-elements find [options] page.html

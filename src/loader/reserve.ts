@@ -1,4 +1,5 @@
 /** The style sheet that reserves space for elements that are not defined yet, to avoid layout shift. */
+import { answerStyles } from '../elements/base/input/answer-styles.ts';
 import { distantAttribute } from './requests.ts';
 
 const notStarted = `:where(:not(:defined),[${distantAttribute}])`;
@@ -60,7 +61,7 @@ export class Reserve {
   }
 
   #write(): void {
-    this.#sheet.replaceSync(reservedSpace([...this.#tags]) + answers + fences);
+    this.#sheet.replaceSync(reservedSpace([...this.#tags]) + answers + answerStyles + fences);
   }
 
   keepIn({ adoptedStyleSheets }: DocumentOrShadowRoot): void {

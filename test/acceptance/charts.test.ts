@@ -9,7 +9,7 @@ import type { ChartView } from '../../src/elements/chart/chart.ts';
 import { scaleFor } from '../../src/elements/chart/frame.ts';
 import { numericMeasures } from '../../src/elements/chart/readout-names.ts';
 import { mostSamples, Recording } from '../../src/elements/chart/recording.ts';
-import { rangeOf } from '../../src/elements/slider/range.ts';
+import { rangeOf } from '../../src/story/slider/range.ts';
 import { systemOf } from '../../src/elements/system/description.ts';
 import { targets } from '../../src/elements/system/system.targets.ts';
 import { importers } from '../../src/loader/elements.ts';

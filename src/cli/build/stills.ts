@@ -37,7 +37,7 @@ export async function addStills(
     const file = post.place.replace(/\.html$/, `.still-${at + 1}.svg`);
     return { ...still, file, url: target.add(file, encode(still.svg, 'utf-8'), 'file', post.place) };
   });
-  return { html: insertStills(page, stills), stills };
+  return { html: await insertStills(page, stills), stills };
 }
 
 /** A still as a PNG, centred with a margin, because sites crop a preview of any other shape. */

@@ -4,7 +4,7 @@ import type { Attempt, Rules } from '../../story/challenge/attempt.ts';
 import { advice, parseGoal } from '../../story/challenge/goal.ts';
 import type { Condition } from '../../story/challenge/goal.ts';
 import { measuredOf } from '../../story/challenge/proof.ts';
-import { readReasons } from '../../story/challenge/reasons.ts';
+import { readReasons, reasonElements } from '../../story/challenge/reasons.ts';
 import { controlsOf, parseAttempt } from '../../story/challenge/solution.ts';
 import type { Controls, Slider } from '../../story/challenge/solution.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
@@ -50,6 +50,6 @@ export async function readChallenge(element: SourceElement, diagram: Diagram): P
     maxMoves,
     goal: parseGoal(String(settings.get('goal'))),
     solution: solution ? parse('solution', solution) : null,
-    ...readReasons(element, await measuredOf(story, startWithIds(story)), parse),
+    ...readReasons(reasonElements(element), await measuredOf(story, startWithIds(story)), parse),
   };
 }

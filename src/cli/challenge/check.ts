@@ -1,4 +1,5 @@
 /** Proves that a `<ds-challenge>` is lost by doing nothing and won by its solution, and compares its reasons with its losses. */
+import type { NamedAttempt } from '../../story/challenge/attempts.ts';
 import { prove } from '../../story/challenge/proof.ts';
 import type { Reason } from '../../story/challenge/reasons.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
@@ -13,7 +14,10 @@ import type { Outcome } from './outcomes.ts';
 
 const maxExamples = 3;
 
-const quoted = ({ words }: Outcome): string => `"${words.join(', ')}"`;
+const quoted = ({ words }: NamedAttempt): string => `"${words.join(', ')}"`;
+
+export const examplesOf = (attempts: readonly NamedAttempt[]): string =>
+  attempts.slice(0, maxExamples).map(quoted).join(', ') + (attempts.length > maxExamples ? ' and others' : '');
 
 export const stoppedAfter = (count: number): string =>
   `allows more attempts than can be checked, so only the first ${count} were played. Lower actions, or offer fewer values`;
@@ -44,13 +48,12 @@ async function notesOn(element: SourceElement, challenge: Challenge): Promise<Re
   const { outcomes, isComplete } = await outcomesOf(challenge);
   const notes = isComplete ? [] : [remarkOn(element, stoppedAfter(outcomes.length))];
   const lost = outcomes.filter(({ isWon }) => !isWon);
-  const bare = lost.filter(({ reason }) => !reason).map(quoted);
-  const examples = bare.slice(0, maxExamples).join(', ') + (bare.length > maxExamples ? ' and others' : '');
+  const bare = lost.filter(({ reason }) => !reason);
   if (bare.length > 0)
     notes.push(
       remarkOn(
         element,
-        `has no reason for ${bare.length} of ${lost.length} lost attempts: ${examples}. List them with ds-elements attempts`,
+        `has no reason for ${bare.length} of ${lost.length} lost attempts: ${examplesOf(bare)}. List them with ds-elements attempts`,
       ),
     );
   for (const reason of challenge.reasons) {

@@ -2,7 +2,7 @@
  * Finds the diagrams in a page's source: `<ds-…>` elements, and `<div data-ds="…">` for editors that strip unknown
  * tags.
  */
-import { pointsIn } from '../../story/markup/parse-step.ts';
+import { wordsIn } from '../../story/markup/parse-step.ts';
 import type { WrittenStep } from '../../story/markup/parse-step.ts';
 import { unclosedTag, unusedChildren } from '../../story/checks/content.ts';
 import type { Finding } from '../../story/checks/finding.ts';
@@ -99,7 +99,7 @@ function figureOf(element: SourceElement): FoundFigure {
     children: (timedChildrenOf(element) as SourceElement[]).map(childOf),
     steps: steps
       .filter((step) => id !== '' && step.getAttribute('data-ds-for') === id)
-      .map((step) => ({ ...childOf(step), points: pointsIn(step) })),
+      .map((step) => ({ ...childOf(step), ...wordsIn(step) })),
     content: { from: element.place.start!.to, to: Math.max(element.place.start!.to, element.place.end!.from) },
     posters: element
       .querySelectorAll(`img.${posterClass}`)

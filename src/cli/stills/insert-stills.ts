@@ -1,4 +1,5 @@
 /** Inserts a still of each diagram into the page source as fallback content. All other bytes are preserved. */
+import { answerEdits } from '../answers/print.ts';
 import type { Drawn } from './draw.ts';
 import { posterClass } from '../source/figures.ts';
 import type { FoundFigure } from '../source/figures.ts';
@@ -13,7 +14,7 @@ export interface Still extends Drawn {
   readonly url?: string;
 }
 
-interface Edit {
+export interface Edit {
   readonly from: number;
   readonly to: number;
   readonly text: string;
@@ -76,10 +77,11 @@ function editAfter(source: string, { to, prefix }: FenceSpan, images: string): E
   };
 }
 
-/** The source of the page with its stills. */
-export function insertStills({ source, html, fences, isMarkdown }: Page, stills: readonly Still[]): string {
-  const fenceOf = ({ figure }: Still) =>
-    fences.find(({ markup }) => markup.from <= figure.content.from && figure.content.from < markup.to);
+/** The source of the page with its stills, and with the position of each answer. */
+export async function insertStills(page: Page, stills: readonly Still[]): Promise<string> {
+  const { source, html, fences, isMarkdown } = page;
+  const fenceAt = (offset: number) => fences.find(({ markup }) => markup.from <= offset && offset < markup.to);
+  const fenceOf = ({ figure }: Still) => fenceAt(figure.content.from);
   const inSource = (offset: number): number => {
     const fence = fences.filter(({ markup }) => markup.to <= offset).at(-1);
     return fence ? offset - fence.markup.to + fence.to : offset;
@@ -87,6 +89,7 @@ export function insertStills({ source, html, fences, isMarkdown }: Page, stills:
   const inElements = stills
     .filter((still) => !fenceOf(still))
     .flatMap((still) => editsFor(html, still.figure, imageTag(still, isMarkdown)))
+    .concat((await answerEdits(page)).filter(({ from }) => !fenceAt(from)))
     .map(({ from, to, text }) => {
       // The indentation comes from the source, where it may include block quote markers.
       const lead = (blank: string): string => source.slice(inSource(from), inSource(from) + blank.length);

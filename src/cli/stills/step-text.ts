@@ -28,8 +28,9 @@ export function renderedStep(step: SourceElement, { isMarkdown, path, source, fe
 }
 
 const isProse = (element: MarkupElement): boolean =>
-  !element.matches('button,details,pre,script,style,table,[hidden]') && !/^ds-(?!value$)/.test(element.localName);
+  !element.matches('button,details,pre,script,style,table,[hidden],[data-ds-answer]') &&
+  !/^ds-(?!value$)/.test(element.localName);
 
-/** Leaves out controls and figures. */
+/** Leaves out controls, answers and figures. */
 export const proseOf = (step: MarkupElement, valueText: ValueText): string =>
   asChild(step, (each) => (each === step || isProse(each) ? valueText(each) : '')).textContent ?? '';

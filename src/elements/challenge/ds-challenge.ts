@@ -168,7 +168,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
 
   /** The valid reasons. It reports the first mistake in the others. */
   #reasons(game: Game): readonly Reason[] {
-    const { reasons, mistakes } = readReasons(this, this.#measure(game), this.#parse.bind(this, game));
+    const { reasons, mistakes } = readReasons(reasonElements(this), this.#measure(game), this.#parse.bind(this, game));
     const [mistake] = mistakes;
     if (mistake) {
       const { element, attribute = '', phrase } = mistake;

@@ -17,10 +17,10 @@ import type { Parameter, ParameterTargets } from '../../story/parameter.ts';
 import { vars } from '../base/style/vars.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import { parameterWords, strings } from '../../story/languages/en/slider.ts';
-import { labelsIn } from './labels.ts';
-import { offerOf } from './offer.ts';
-import type { Offer, SliderHandle } from './offer.ts';
-import { positionOf } from './range.ts';
+import { labelsIn } from '../../story/slider/labels.ts';
+import { offerOf } from '../../story/slider/offer.ts';
+import type { Offer, SliderHandle } from '../../story/slider/offer.ts';
+import { positionOf } from '../../story/slider/range.ts';
 import { own } from './slider.settings.ts';
 import { sliderStyles } from './slider.styles.ts';
 

@@ -16,6 +16,8 @@ import { scenarioFor } from '../../models/kernel/scenario.ts';
 export interface Move {
   readonly label: string;
   readonly commands: readonly Action[];
+  /** In a reading step, the button's own turn. */
+  readonly turnMs?: number;
 }
 
 export interface Attempt {
@@ -24,6 +26,9 @@ export interface Attempt {
   /** In the order in which they were made. */
   readonly moves: readonly Move[];
 }
+
+/** How many attempts are played at most. Three buttons and four moves make 120. */
+export const maxAttempts = 200;
 
 export const untouched: Attempt = { choices: [], moves: [] };
 

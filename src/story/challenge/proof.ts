@@ -12,7 +12,7 @@ import { advice, standings, whyLost } from './goal.ts';
 import type { Condition } from './goal.ts';
 
 /** Bounds the work that a mistyped time, such as `2h` for `2s`, can cause. */
-const maxEvents = 2_000_000;
+export const maxEvents = 2_000_000;
 
 export async function measuredOf(story: Story, run: ReturnType<typeof startWithIds>): Promise<Measured> {
   const { concept } = story;

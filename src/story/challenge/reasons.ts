@@ -1,4 +1,4 @@
-/** The reasons of a challenge: children with `slot="why"`, which explain a lost attempt. */
+/** Text that applies to some attempts: the reasons of a challenge, with `slot="why"`, and the answers of a reading step. */
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { BadAttribute } from '../checks/bad-attribute.ts';
 import { attribute as written, withMeant } from '../checks/did-you-mean.ts';
@@ -25,7 +25,7 @@ export interface Reason {
   readonly isFinal: boolean;
 }
 
-const attributes = ['data-ds-when', 'data-ds-after', 'data-ds-final'];
+const reasonAttributes = ['data-ds-when', 'data-ds-after', 'data-ds-final'];
 
 export const reasonElements = (challenge: MarkupElement): MarkupElement[] =>
   [...challenge.children].filter((child) => child.getAttribute('slot') === 'why');
@@ -33,7 +33,12 @@ export const reasonElements = (challenge: MarkupElement): MarkupElement[] =>
 type ParseAttempt = (attribute: string, written: string) => Attempt;
 
 /** @throws `BadAttribute` */
-function readReason(element: MarkupElement, measured: Measured, parseAttempt: ParseAttempt): Reason {
+function readReason(
+  element: MarkupElement,
+  measured: Measured,
+  parseAttempt: ParseAttempt,
+  attributes: readonly string[],
+): Reason {
   // With a misspelled attribute, the reason would explain every loss.
   const unknown = element.getAttributeNames().find((name) => /^data-ds-/.test(name) && !attributes.includes(name));
   if (unknown) {
@@ -64,15 +69,16 @@ function readReason(element: MarkupElement, measured: Measured, parseAttempt: Pa
 
 /** The valid reasons in document order, and the mistakes in the others. */
 export function readReasons(
-  challenge: MarkupElement,
+  elements: readonly MarkupElement[],
   measured: Measured,
   parseAttempt: ParseAttempt,
+  attributes: readonly string[] = reasonAttributes,
 ): { readonly reasons: readonly Reason[]; readonly mistakes: readonly Finding[] } {
   const reasons: Reason[] = [];
   const mistakes: Finding[] = [];
-  for (const element of reasonElements(challenge)) {
+  for (const element of elements) {
     try {
-      reasons.push(readReason(element, measured, parseAttempt));
+      reasons.push(readReason(element, measured, parseAttempt, attributes));
     } catch (error) {
       if (!(error instanceof BadAttribute)) throw error;
       // A slider reports its own errors.
@@ -83,7 +89,7 @@ export function readReasons(
   return { reasons, mistakes };
 }
 
-/** The first reason that applies to a lost attempt, given the readouts at its end. */
+/** The first reason that applies to an attempt, given the readouts at its end. */
 export function reasonFor(
   reasons: readonly Reason[],
   authored: Story,

@@ -10,39 +10,47 @@ import { message } from '../text/message.ts';
 import type { Attempt, Move } from './attempt.ts';
 import { advice } from './goal.ts';
 
-/** The attributes of a child `<ds-slider>`, empty if absent. */
-export type Slider = { readonly [attribute in 'name' | 'target' | 'values' | 'min' | 'max' | 'step']: string };
+/** The attributes of a child `<ds-slider>`, empty if absent, and its text as `label`. */
+export type Slider = {
+  readonly [attribute in 'name' | 'target' | 'values' | 'min' | 'max' | 'step' | 'labels' | 'label']: string;
+};
 
 export interface Controls {
   readonly sliders: readonly Slider[];
-  readonly buttons: readonly { readonly label: string; readonly command: string }[];
+  readonly buttons: readonly { readonly label: string; readonly command: string; readonly turnMs?: number }[];
 }
 
 export const buttonSelector = 'button[command]';
 
+const labelOf = (control: MarkupElement): string => control.textContent?.replace(/\s+/g, ' ').trim() ?? '';
+
 export const buttonOf = (button: MarkupElement): Controls['buttons'][number] => ({
-  label: button.textContent?.replace(/\s+/g, ' ').trim() ?? '',
+  label: labelOf(button),
   command: button.getAttribute('command') ?? '',
 });
 
-export function controlsOf(challenge: MarkupElement): Controls {
-  // A stand-in may not have been filled yet.
-  const sliders = [...challenge.querySelectorAll('ds-slider,[data-ds=slider]')]
-    .filter((slider) => !slider.querySelector('ds-slider'))
-    .map((slider) => {
-      const read = (name: string): string => slider.getAttribute(name) ?? slider.getAttribute(`data-ds-${name}`) ?? '';
-      const range = { min: read('min'), max: read('max'), step: read('step') };
-      return { name: read('name'), target: read('target'), values: read('values'), ...range };
-    });
-  return { sliders, buttons: [...challenge.querySelectorAll(buttonSelector)].map(buttonOf) };
+/** A stand-in may not have been filled yet. */
+export const slidersIn = (parent: MarkupElement): MarkupElement[] =>
+  [...parent.querySelectorAll('ds-slider,[data-ds=slider]')].filter((slider) => !slider.querySelector('ds-slider'));
+
+export function sliderOf(slider: MarkupElement): Slider {
+  const read = (name: string): string => slider.getAttribute(name) ?? slider.getAttribute(`data-ds-${name}`) ?? '';
+  const range = { min: read('min'), max: read('max'), step: read('step') };
+  const words = { label: labelOf(slider), labels: read('labels') };
+  return { name: read('name'), target: read('target'), values: read('values'), ...range, ...words };
 }
 
-/** Null for a button that only moves the view, or whose command is invalid: the diagram handles those. */
-export function moveOf({ label, command }: Controls['buttons'][number]): Move | null {
+export const controlsOf = (challenge: MarkupElement): Controls => ({
+  sliders: slidersIn(challenge).map(sliderOf),
+  buttons: [...challenge.querySelectorAll(buttonSelector)].map(buttonOf),
+});
+
+/** Null for a button whose command is invalid, or that has no turn and only moves the view: the diagram handles those. */
+export function moveOf({ command, ...button }: Controls['buttons'][number]): Move | null {
   const parsed = parseCommands(command);
-  const commands =
-    parsed.ok && command.startsWith('--') ? parsed.commands.filter(({ action }) => !viewCommands.includes(action)) : [];
-  return commands.length > 0 ? { label, commands } : null;
+  const counts = ({ action }: Action): boolean => button.turnMs !== undefined || !viewCommands.includes(action);
+  const commands = parsed.ok && command.startsWith('--') ? parsed.commands.filter(counts) : [];
+  return commands.length > 0 ? { ...button, commands } : null;
 }
 
 const commandText = ({ action, target, args = {} }: Action): string =>

@@ -38,14 +38,15 @@ function buttonAsStep(button: MarkupElement): Phrase {
   );
 }
 
-const pointOutsideStep = (word: MarkupElement): Phrase | null =>
-  word.closest(step) ? null : checkMessage('markup.point-outside-step');
+const outsideStep = (id: `markup.${'point' | 'answer'}-outside-step`) => (element: MarkupElement) =>
+  element.closest(step) ? null : checkMessage(id);
 
 const rules: readonly (readonly [string, (element: MarkupElement) => Phrase | null])[] = [
   [step, unknownDiagram],
   ['ds-steps', incomplete],
   ['button[data-ds-for][data-ds-do]', buttonAsStep],
-  ['[data-ds-point]', pointOutsideStep],
+  ['[data-ds-point]', outsideStep('markup.point-outside-step')],
+  ['[data-ds-answer]', outsideStep('markup.answer-outside-step')],
 ];
 
 export const lostSteps = (page: MarkupParent): Finding[] =>

@@ -30,8 +30,27 @@ export interface WrittenStep extends Child {
   readonly points?: readonly string[];
 }
 
-export const pointsIn = (step: MarkupElement): readonly string[] =>
-  [...step.querySelectorAll(pointSelector)].map(targetOf);
+export const answerSelector = '[data-ds-answer]';
+/** Marks the words at the start of an answer that say, in print, which position it is for. */
+export const positionAttribute = 'data-ds-position';
+
+export const answersIn = (step: MarkupElement): MarkupElement[] => [...step.querySelectorAll(answerSelector)];
+
+/** Without its position. */
+export const answerText = (answer: MarkupElement): string =>
+  (answer.textContent ?? '')
+    .replace(answer.querySelector(`[${positionAttribute}]`)?.textContent ?? '', '')
+    .replace(/\s+/g, ' ')
+    .trim();
+
+/** What a step says. Its answers are about other runs, so what they name is not highlighted. */
+export const wordsIn = (step: MarkupElement): Required<Pick<WrittenStep, 'textContent' | 'points'>> => ({
+  textContent: answersIn(step).reduce(
+    (text, { textContent }) => text.replace(textContent!, ''),
+    step.textContent ?? '',
+  ),
+  points: [...step.querySelectorAll(pointSelector)].map(targetOf),
+});
 
 /** Parses a step's attributes. Invalid ones are returned as faults. */
 export function parseStep(step: WrittenStep): StepRequest {

@@ -18,7 +18,7 @@ import { seenAt } from './moments.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 
-const labelsOf = {};
+const labelsOf: Record<string, readonly RegExp[]> = {};
 for (const chapter of withClass(guide, 'chapter'))
   Object.assign(labelsOf, (await import(`../guide-controls/${attribute(chapter, 'id')}.ts`)).labels);
 

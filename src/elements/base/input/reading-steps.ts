@@ -1,7 +1,7 @@
 /** Connects a diagram to its reading steps: the elements of the page with `data-ds-for="id"`. Without script they are plain prose. */
 import type { ReactiveController } from 'lit';
 import type { Action } from '../../../models/kernel/model.ts';
-import { parseStep, pointsIn } from '../../../story/markup/parse-step.ts';
+import { answerSelector, parseStep, wordsIn } from '../../../story/markup/parse-step.ts';
 import type { Session } from '../playback/session.ts';
 import type { StepDriver } from '../playback/step-driver.ts';
 import { idOfDiagram } from '../page/find-diagram.ts';
@@ -34,6 +34,8 @@ export interface Controls {
   moveTo(step: Element, asked: boolean): boolean;
   /** Undoes what the reader did in the current step, and removes its notice. */
   undo(): void;
+  /** Called when the steps have changed. */
+  readAnswers(): void;
   vary(step: Element, slider: HTMLElement, variation: Variation): void;
   /** @param isImmediate - Acts at the current time, even if the step or the previous turn is still playing. */
   press(button: HTMLElement, commands: readonly Action[], isImmediate: boolean, onRefused: () => void): void;
@@ -50,7 +52,7 @@ interface Requests {
 }
 
 const mostSteps = 200;
-const controlSelector = 'ds-slider,[data-ds=slider],button[command]';
+const controlSelector = `ds-slider,[data-ds=slider],button[command],${answerSelector}`;
 
 export class ReadingSteps implements ReactiveController {
   controls: Controls | null = null;
@@ -125,13 +127,13 @@ export class ReadingSteps implements ReactiveController {
       this.#steps = found;
       this.#words?.dispose();
       this.#words = null;
-      const steps = found.map((step) => {
-        const { localName, attributes, textContent } = step;
-        return parseStep({ localName, attributes, textContent, points: pointsIn(step) });
-      });
+      const steps = found.map((step) =>
+        parseStep({ localName: step.localName, attributes: step.attributes, ...wordsIn(step) }),
+      );
       this.#hasWords = steps.some(({ points }) => points);
       this.#session.useSteps(steps);
       this.#tracker?.track(found);
+      this.controls?.readAnswers();
       // After a failure, the first use retries.
       if (found.some((step) => [...step.querySelectorAll(controlSelector)].some((each) => this.stepOf(each))))
         this.loadControls().catch(() => undefined);

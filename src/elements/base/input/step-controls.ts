@@ -5,6 +5,7 @@
 import type { Action } from '../../../models/kernel/model.ts';
 import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
+import { answerSelector } from '../../../story/markup/parse-step.ts';
 import { turnOf, turnSelector } from '../../../story/markup/turn.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import type { DiagramContext } from '../context.ts';
@@ -12,12 +13,18 @@ import { loadPart } from '../page/load-part.ts';
 import { sceneAttribute } from '../page/scene.ts';
 import type { Session } from '../playback/session.ts';
 import type { Controls, ReadingSteps, Variation } from './reading-steps.ts';
+import type { StepAnswers } from './step-answers.ts';
 import { StepNotice } from './step-notice.ts';
 
 /** The turn of a button without `data-ds-turn`, in seconds of playback. */
 const usualTurnSeconds = 4;
 /** How long a jump may block the page before it becomes a seek, in ms. */
 const jumpBudgetMs = 100;
+
+/** The run counts in whole µs. */
+const sameTimeMs = 0.001;
+
+const hasAnswers = (step: Element): boolean => step.querySelector(answerSelector) !== null;
 
 /** What the reader has done in one step. */
 interface Trial {
@@ -26,6 +33,10 @@ interface Trial {
   control: HTMLElement;
   /** For each slider, what restores the author's value. */
   readonly undo: Map<HTMLElement, () => void>;
+  /** The buttons that they have pressed since the step last played. */
+  pressed: readonly HTMLElement[];
+  /** Where the run rests after their last change. Infinity until that is known. */
+  restMs: number;
 }
 
 /** How the picture relates to the step's text. */
@@ -41,6 +52,7 @@ export class StepControls<Config extends object, State> implements Controls {
   readonly #session: Session<Config, State>;
   readonly #steps: ReadingSteps;
   readonly #notice: StepNotice;
+  #answers: StepAnswers<Config, State> | null = null;
   #trial: Trial | null = null;
   readonly #standing: Standing = { isUntrue: false, isContinued: false };
   /** Counts the checks of the step's text, so that a later one cancels an earlier one. */
@@ -55,6 +67,7 @@ export class StepControls<Config extends object, State> implements Controls {
     context.changes.listen((change) => {
       if (change === 'view' && this.#standing.isContinued && session.stepDriver.isInStep)
         this.#tell({ isContinued: false });
+      if (this.#answers && this.#trial) this.#tellSoon();
       if (change !== 'jump' || !session.restored || run === session.run) return;
       ({ run } = session);
       this.#judgeShared();
@@ -65,6 +78,20 @@ export class StepControls<Config extends object, State> implements Controls {
       if (this.#trial && /near|far/.test(context.host.getAttribute(sceneAttribute) ?? '')) this.#leave();
     }).observe(context.host, { attributeFilter: [sceneAttribute] });
     this.#reportTurns(steps.all.flatMap((step) => [...step.querySelectorAll(turnSelector)]));
+    this.readAnswers();
+  }
+
+  readAnswers(): void {
+    if (!this.#steps.all.some(hasAnswers)) return;
+    loadPart(() => import('./step-answers.ts'))
+      .then(async ({ StepAnswers }) => {
+        const answers = new StepAnswers(this.#context, this.#session);
+        await answers.read(this.#steps.all);
+        this.#answers = answers;
+        this.#tell({});
+      })
+      // The next use of a control retries.
+      .catch(() => undefined);
   }
 
   #reportTurns(buttons: readonly Element[]): void {
@@ -74,7 +101,10 @@ export class StepControls<Config extends object, State> implements Controls {
 
   moveTo(step: Element, asked: boolean): boolean {
     // A control makes its step current at once, and the tracker reports the step later. A replay keeps the values.
-    if (step === this.#trial?.step) return asked;
+    if (step === this.#trial?.step) {
+      if (asked) this.#startOver(this.#trial);
+      return asked;
+    }
     this.undo();
     queueMicrotask(() => this.#judgeShared());
     return true;
@@ -82,15 +112,25 @@ export class StepControls<Config extends object, State> implements Controls {
 
   vary(step: Element, slider: HTMLElement, { remember, apply, shows }: Variation): void {
     const { stepDriver, plan } = this.#session;
-    const { undo } = this.#begin(step, slider);
+    const trial = this.#begin(step, slider);
+    const { undo } = trial;
     if (!undo.has(slider)) undo.set(slider, remember());
     const { atMs, restMs } = plan.steps[stepDriver.index]!;
     const rests = shows === 'result' || !stepDriver.plays;
     apply(rests ? restMs : atMs);
-    if (shows === 'view') return;
+    if (shows === 'view') return this.#tellSoon();
+    this.#startOver(trial);
     stepDriver.goTo(stepDriver.index, false, rests);
     this.#judge();
-    this.#steps.report(step);
+    // An answer is announced instead.
+    if (!hasAnswers(step)) this.#steps.report(step);
+  }
+
+  /** The step plays again, without the reader's presses. */
+  #startOver(trial: Trial): void {
+    trial.pressed = [];
+    trial.restMs = this.#session.plan.steps[this.#session.stepDriver.index]!.restMs;
+    this.#tell({}, true);
   }
 
   press(button: HTMLElement, commands: readonly Action[], isImmediate: boolean, onRefused: () => void): void {
@@ -100,9 +140,12 @@ export class StepControls<Config extends object, State> implements Controls {
     this.#reportTurns([button]);
     const step = this.#steps.stepOf(button);
     const changesRun = turnMs !== undefined || commands.some(({ action }) => !viewCommands.includes(action));
-    if (step) this.#begin(step, button);
+    const trial = step && this.#begin(step, button);
     if (!changesRun) return actions.obey(commands, 'user', onRefused);
+    if (trial) trial.restMs = Infinity;
+    this.#tell({});
     const act = (): void => {
+      if (trial) trial.pressed = [...trial.pressed, button];
       // In a later task, since a live region that has just been added is not announced.
       if (step) void nextTask().then(() => this.#trial && this.#tell({ isContinued: !stepDriver.isInStep }));
       const { nowMs, pace } = session;
@@ -112,6 +155,7 @@ export class StepControls<Config extends object, State> implements Controls {
       session.clock.afterSeek(() => {
         // With reduced motion, a request has already skipped to its response.
         const seemsIdle = this.#context.preferences.reduced && session.nowMs === nowMs;
+        if (trial) trial.restMs = session.nowMs + (turnMs ?? -Infinity);
         if (turnMs !== undefined) this.#runTo(session.nowMs + turnMs);
         else if (seemsIdle) this.#runTo(nowMs + usualTurnSeconds * pace);
       });
@@ -127,7 +171,9 @@ export class StepControls<Config extends object, State> implements Controls {
   /** Makes the control's step current. */
   #begin(step: Element, control: HTMLElement): Trial {
     if (step !== this.#steps.current) this.#steps.goTo(step, false);
-    const trial = (this.#trial ??= { step, control, undo: new Map() });
+    if (!this.#answers) this.readAnswers();
+    const { restMs } = this.#session.plan.steps[this.#session.stepDriver.index]!;
+    const trial = (this.#trial ??= { step, control, undo: new Map(), pressed: [], restMs });
     trial.control = control;
     this.#notice.place(step, control);
     return trial;
@@ -181,9 +227,27 @@ export class StepControls<Config extends object, State> implements Controls {
   }
 
   /** A press does not make the text untrue: what the text describes has still happened. */
-  #tell(news: Partial<Standing>): void {
+  #tell(news: Partial<Standing>, isReplaying = false): void {
     const { isUntrue, isContinued } = Object.assign(this.#standing, news);
-    this.#notice.show(isUntrue ? 'step.changed' : isContinued ? 'step.continued' : null);
+    const notice = isUntrue ? 'step.changed' : isContinued ? 'step.continued' : null;
+    this.#notice.show((isReplaying && this.#answers ? 'waiting' : this.#answer()) ?? notice);
+  }
+
+  /** A change of the run is complete only after the commands that follow it. */
+  #tellSoon(): void {
+    queueMicrotask(() => this.#trial && this.#tell({}));
+  }
+
+  /** The answer for the picture on screen, if it rests where the reader's last change leads. */
+  #answer(): HTMLElement | 'waiting' | null {
+    const trial = this.#trial;
+    if (!trial || !hasAnswers(trial.step)) return null;
+    const { nowMs, clock, stepDriver } = this.#session;
+    // The reader has acted on the diagram itself, or has replayed what their presses had changed.
+    if (trial.restMs < Infinity && trial.pressed.length === 0 && !(stepDriver.isInStep && trial.undo.size > 0))
+      return null;
+    if (clock.underway || nowMs < trial.restMs - sameTimeMs) return 'waiting';
+    return nowMs > trial.restMs + sameTimeMs ? null : (this.#answers?.find(trial.step, trial.pressed) ?? null);
   }
 
   undo(): void {

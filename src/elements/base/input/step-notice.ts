@@ -1,5 +1,6 @@
-/** The note beside a step's control, which says that the picture no longer matches the text, and offers a reset. */
+/** What a step says after its control was used: an answer, or that the picture no longer matches the text. It offers a reset. */
 import { css, html, nothing, render, unsafeCSS } from 'lit';
+import { answerSelector, answerText } from '../../../story/markup/parse-step.ts';
 import type { DiagramContext } from '../context.ts';
 import { tokenRules } from '../style/tokens.ts';
 
@@ -28,6 +29,20 @@ const styles = css`
     text-indent: 0;
     pointer-events: auto;
   }
+  /* The answer itself is on the page. This copy is only announced. */
+  .answered {
+    display: flex;
+    justify-content: end;
+    font-size: 0.875rem;
+    line-height: 1.2;
+  }
+  .answered [role='status'] {
+    position: absolute;
+    inline-size: 1px;
+    block-size: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
   .raised {
     translate: 0 calc(-100% - var(--_block) - 4px);
   }
@@ -44,6 +59,7 @@ const styles = css`
     font-weight: 600;
     text-decoration: underline;
     cursor: pointer;
+    pointer-events: auto;
   }
   /* A target of 44 px for fingers. */
   button::after {
@@ -61,17 +77,22 @@ const styles = css`
   }
 `;
 
-type Message = 'step.changed' | 'step.continued' | null;
+/** An answer, the wait for one, or a note. */
+type Message = HTMLElement | 'waiting' | 'step.changed' | 'step.continued' | null;
 
 export class StepNotice {
   readonly #context: DiagramContext;
   readonly #reset: () => void;
   readonly #host: HTMLElement;
   #block: Element | null = null;
+  /** The control's paragraph. */
+  #paragraph: Element | null = null;
   #message: Message = null;
   /** The window ends above its usual place, so it is drawn above the control. */
   #isRaised = false;
-  readonly #resizes = new ResizeObserver(() => this.show(this.#message));
+  /** The window ends even above the end of the answers. */
+  #isOutOfView = false;
+  readonly #resizes = new ResizeObserver(() => this.#render());
   readonly #fold: IntersectionObserver;
 
   constructor(context: DiagramContext, reset: () => void) {
@@ -82,9 +103,10 @@ export class StepNotice {
     this.#host.attachShadow({ mode: 'open' }).adoptedStyleSheets = [styles.styleSheet!];
     const follow = (entries: readonly IntersectionObserverEntry[]): void => {
       this.#isRaised = entries.at(-1)!.intersectionRatio < 0.99;
-      this.show(this.#message);
+      this.#isOutOfView = entries.at(-1)!.intersectionRatio === 0;
+      this.#render();
     };
-    const view = { root: context.host.ownerDocument, rootMargin: '1000000px 1000000px 0px', threshold: 0.99 };
+    const view = { root: context.host.ownerDocument, rootMargin: '1000000px 1000000px 0px', threshold: [0, 0.99] };
     this.#fold = new IntersectionObserver(follow, view);
   }
 
@@ -92,10 +114,12 @@ export class StepNotice {
     return this.#host.matches(':focus-within');
   }
 
-  /** Goes under the control's paragraph. It is still empty, because only changes in a live region are announced. */
+  /** Goes under the step's answers, or else the control's paragraph. It is still empty, because only changes in a live region are announced. */
   place(step: Element, control: Element | null): void {
     const paragraph = control?.closest('p');
-    const block = paragraph && step.contains(paragraph) ? paragraph : step;
+    const isInside = paragraph && step.contains(paragraph);
+    this.#paragraph = isInside ? paragraph : control;
+    const block = [...step.querySelectorAll(answerSelector)].at(-1) ?? (isInside ? paragraph : step);
     if (block === this.#block) return;
     this.#block = block;
     this.#resizes.disconnect();
@@ -103,7 +127,7 @@ export class StepNotice {
     this.#fold.observe(this.#host);
     if (block === step) step.append(this.#host);
     else block.after(this.#host);
-    this.show(this.#message);
+    this.#render();
   }
 
   remove(): void {
@@ -115,18 +139,43 @@ export class StepNotice {
   }
 
   show(message: Message): void {
+    const before = this.#message;
+    if (message === before && !(message instanceof Object)) return;
+    if (before instanceof Object && before !== message) {
+      before.removeAttribute('data-ds-shown');
+      before.hidden = true;
+    }
+    this.#message = message;
+    this.#render();
+  }
+
+  /** Below the end of the window, an answer is drawn above its control instead, and so the page need not scroll. */
+  #reveal(answer: HTMLElement, scheme: string): void {
+    answer.hidden = false;
+    answer.setAttribute('data-ds-shown', '');
+    answer.style.removeProperty('color-scheme');
+    if (!this.#isOutOfView || !this.#paragraph) return;
+    const lift = this.#paragraph.getBoundingClientRect().top - answer.getBoundingClientRect().bottom - 8;
+    answer.style.setProperty('--_lift', `${lift}px`);
+    answer.style.setProperty('color-scheme', scheme);
+    answer.setAttribute('data-ds-shown', 'raised');
+  }
+
+  #render(): void {
     const { language, preferences, settings } = this.#context;
     const { text } = language;
-    this.#message = message;
-    const isShown = message !== null;
-    const { clientWidth = 0, clientHeight = 0 } = this.#block ?? {};
-    this.#host.style.cssText = `inline-size:${clientWidth}px;--_block:${clientHeight}px`;
-    const state = isShown ? `shown ${this.#isRaised ? 'raised' : ''}` : '';
-    const look = `root ${preferences.scheme(String(settings.get('theme')))} ${state}`;
+    const message = this.#message;
+    const scheme = preferences.scheme(String(settings.get('theme')));
+    const isNote = message === 'step.changed' || message === 'step.continued';
+    if (message instanceof Object) this.#reveal(message, scheme);
+    const { offsetWidth = 0, offsetHeight = 0 } = (this.#block as HTMLElement | null) ?? {};
+    this.#host.style.cssText = `inline-size:${offsetWidth}px;--_block:${offsetHeight}px`;
+    const state = isNote ? `shown ${this.#isRaised ? 'raised' : ''}` : message ? 'answered' : '';
+    const said = isNote ? text(message) : message instanceof Object ? answerText(message) : nothing;
     const reset = html`<button type="button" part="reset" @click=${this.#reset}>${text('step.reset')}</button>`;
     render(
-      html`<span class=${look} part=${isShown ? 'base' : nothing} lang=${text.words}
-        ><span role="status">${isShown ? text(message) : nothing}</span>${isShown ? reset : nothing}</span
+      html`<span class="root ${scheme} ${state}" part=${isNote ? 'base' : nothing} lang=${text.words}
+        ><span role="status">${said}</span>${message ? reset : nothing}</span
       >`,
       this.#host.shadowRoot!,
     );

@@ -338,6 +338,8 @@ export const strings: BaseWords = {
   'markup.outside-system': '{child} bewirkt hier nichts. Es gehört in <ds-system>',
   'markup.step-unknown-diagram': 'data-ds-for="{value}": keine Figur der Seite hat diese id; der Schritt bewegt nichts',
   'markup.steps-without-diagram': 'Das Erste in <ds-steps> muss das Diagramm sein',
+  'markup.answer-outside-step':
+    'data-ds-answer wirkt nur in einem Leseschritt. Die Antwort gehört in das Element mit data-ds-for',
   'markup.point-outside-step':
     'data-ds-point wirkt nur in einem Leseschritt. Das Wort muss in einem Element mit data-ds-for stehen',
   'markup.step-missing-for': 'Ein Schritt des Textes muss sein Diagramm nennen: <{tag} data-ds-for="{id}">',

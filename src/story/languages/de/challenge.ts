@@ -42,12 +42,19 @@ export const strings: Translation<typeof english> = {
     'Eine Aufgabe wird entweder zu einem Zeitpunkt oder nach jedem Zug gewertet. Entfernen Sie time oder turn',
   'challenge.error.no-controls':
     '<ds-challenge> braucht einen <ds-slider> oder einen <button commandfor command="--…"> als Kind',
-  'challenge.error.not-offered': 'kein Bedienelement der Aufgabe tut das. Zur Wahl stehen: {choices}',
+  'challenge.error.not-offered': 'kein Bedienelement hier tut das. Zur Wahl stehen: {choices}',
   'challenge.error.too-many-moves': 'sie braucht {count} Züge, aber actions erlaubt {most}',
   'challenge.error.solution-loses':
     'Die Lösung verliert: „{label}“ ist {actual}, das Ziel ist aber {wanted}. Ändern Sie die Lösung oder das Ziel',
   'challenge.error.idle-wins':
     'Das Ziel ist bei {time} ms auch ohne Zutun erreicht. Ändern Sie das Ziel oder den Ablauf',
+  'challenge.answer.missing-when': 'Eine Antwort braucht data-ds-when mit den Bedingungen, unter denen sie stimmt',
+  'challenge.answer.missing-turn':
+    'In einem Schritt mit Antworten braucht ein Button data-ds-turn, etwa "2s", damit sein Ergebnis feststeht',
+  'challenge.answer.no-controls':
+    'Ein Schritt mit Antworten braucht einen <ds-slider> oder einen <button commandfor command="--…"> für sein Diagramm',
+  'challenge.answer.missing-until':
+    'Dieser Schritt hält nie an, daher können seine Antworten nicht erscheinen. data-ds-until ergänzen',
   'challenge.error.too-long':
     'Der Lauf ist zu lang für die Prüfung: Er hat über {count} Ereignisse. Wählen Sie ein früheres time oder ein kürzeres turn',
 };

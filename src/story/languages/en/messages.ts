@@ -119,6 +119,8 @@ export const checkMessages = {
   'markup.step-unknown-diagram':
     'data-ds-for="{value}": no diagram on this page has this id, so the step has no effect',
   'markup.steps-without-diagram': 'The first child of <ds-steps> must be its diagram',
+  'markup.answer-outside-step':
+    'data-ds-answer works only inside a reading step. Move it into the element that has data-ds-for',
   'markup.point-outside-step':
     'data-ds-point has no effect outside a reading step. Move it into an element with data-ds-for',
   'markup.step-missing-for': 'A reading step must name its diagram: <{tag} data-ds-for="{id}">',

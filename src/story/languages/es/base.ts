@@ -340,6 +340,8 @@ export const strings: BaseWords = {
   'markup.step-unknown-diagram':
     'data-ds-for="{value}": ninguna figura de la página tiene este id; el paso no mueve nada',
   'markup.steps-without-diagram': 'Lo primero dentro de <ds-steps> debe ser su diagrama',
+  'markup.answer-outside-step':
+    'data-ds-answer solo funciona dentro de un paso de lectura. Muévelo al elemento que tiene data-ds-for',
   'markup.point-outside-step':
     'data-ds-point no tiene efecto fuera de un paso de lectura. Muévelo a un elemento con data-ds-for',
   'markup.step-missing-for': 'Un paso del texto debe nombrar su diagrama: <{tag} data-ds-for="{id}">',

@@ -40,12 +40,19 @@ export const strings: Translation<typeof english> = {
   'challenge.error.too-early': 'time debe ser posterior al inicio del diagrama, a los {time} ms',
   'challenge.error.time-and-turn': 'Un reto se evalúa en un momento dado o después de cada turno. Quita time o turn',
   'challenge.error.no-controls': '<ds-challenge> necesita dentro un <ds-slider> o un <button commandfor command="--…">',
-  'challenge.error.not-offered': 'ningún control del reto hace esto. Elige entre: {choices}',
+  'challenge.error.not-offered': 'ningún control de aquí hace esto. Elige entre: {choices}',
   'challenge.error.too-many-moves': 'requiere {count} jugadas, pero actions permite {most}',
   'challenge.error.solution-loses':
     'La solución pierde: «{label}» es {actual}, pero el objetivo es {wanted}. Cambia la solución o el objetivo',
   'challenge.error.idle-wins':
     'El objetivo se cumple a los {time} ms aunque el lector no haga nada. Cambia el objetivo o la historia',
+  'challenge.answer.missing-when': 'Una respuesta necesita data-ds-when, con las condiciones en las que es cierta',
+  'challenge.answer.missing-turn':
+    'En un paso con respuestas, un botón necesita data-ds-turn, como "2s", para que su resultado sea fijo',
+  'challenge.answer.no-controls':
+    'Un paso con respuestas necesita un <ds-slider> o un <button commandfor command="--…"> para su diagrama',
+  'challenge.answer.missing-until':
+    'Este paso nunca se detiene, así que sus respuestas no pueden aparecer. Añade data-ds-until',
   'challenge.error.too-long':
     'La ejecución es demasiado larga para comprobarla: tiene más de {count} eventos. Usa un time anterior o un turn más corto',
 };

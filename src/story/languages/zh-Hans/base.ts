@@ -326,6 +326,7 @@ export const strings: BaseWords = {
   'markup.outside-system': '{child} 在这里不起作用，应放在 <ds-system> 里',
   'markup.step-unknown-diagram': 'data-ds-for="{value}"：页面上没有此 id 的图；该步骤不推动任何图',
   'markup.steps-without-diagram': '<ds-steps> 内的第一项必须是它的图表',
+  'markup.answer-outside-step': 'data-ds-answer 只能用在阅读步骤中。请把它移到带有 data-ds-for 的元素内',
   'markup.point-outside-step': 'data-ds-point 在阅读步骤之外无效。请把它移到带有 data-ds-for 的元素中',
   'markup.step-missing-for': '文字中的步骤必须指明图表：<{tag} data-ds-for="{id}">',
   'markup.until-without-unit': '{attribute} 以 ms 计，因此运行在有人看到之前就结束了',

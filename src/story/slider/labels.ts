@@ -1,10 +1,10 @@
 /** The `labels` of a slider that shows its values as radio buttons. */
 import type { SettingValue } from '../../models/kernel/settings.ts';
-import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { sliderMessages } from '../../story/languages/en/slider.ts';
-import type { Parameter } from '../../story/parameter.ts';
-import { parseValues } from '../../story/run/parameters.ts';
-import { defineMessages } from '../../story/text/message.ts';
+import { BadAttribute } from '../checks/bad-attribute.ts';
+import { sliderMessages } from '../languages/en/slider.ts';
+import type { Parameter } from '../parameter.ts';
+import { parseValues } from '../run/parameters.ts';
+import { defineMessages } from '../text/message.ts';
 
 export const labelsIn = (written: string): readonly string[] =>
   written.split(/[;；]/).flatMap((label) => label.trim() || []);

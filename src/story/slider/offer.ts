@@ -1,8 +1,8 @@
 /** What a slider's attributes mean for a story. It needs no DOM, so the command line uses it too. */
 import type { SettingValue } from '../../models/kernel/settings.ts';
-import type { Parameter } from '../../story/parameter.ts';
-import { parseValues, unitOf } from '../../story/run/parameters.ts';
-import type { Story } from '../../story/story.ts';
+import type { Parameter } from '../parameter.ts';
+import { parseValues, unitOf } from '../run/parameters.ts';
+import type { Story } from '../story.ts';
 import { labelledValues } from './labels.ts';
 import { rangeOf, rangeOver } from './range.ts';
 import type { Range } from './range.ts';

@@ -1,11 +1,11 @@
 /** Maps a numeric setting to the positions of a range input. */
-import { multiples, roundStep } from '../../story/plot/axis.ts';
-import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { isAutomatic, parseValue } from '../../story/run/parameters.ts';
-import { timeUnit } from '../../story/plot/quantity.ts';
-import type { Parameter } from '../../story/parameter.ts';
-import { sliderMessages } from '../../story/languages/en/slider.ts';
-import { defineMessages } from '../../story/text/message.ts';
+import { multiples, roundStep } from '../plot/axis.ts';
+import { BadAttribute } from '../checks/bad-attribute.ts';
+import { isAutomatic, parseValue } from '../run/parameters.ts';
+import { timeUnit } from '../plot/quantity.ts';
+import type { Parameter } from '../parameter.ts';
+import { sliderMessages } from '../languages/en/slider.ts';
+import { defineMessages } from '../text/message.ts';
 
 export interface Range {
   readonly min: number;

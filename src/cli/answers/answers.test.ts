@@ -1,0 +1,112 @@
+import { assert } from '../../../test/assert.ts';
+import { runCommand } from '../main.ts';
+import { FakeMachine } from '../testing.ts';
+
+const store = `<ds-cap-theorem id="store" scenario="none" choose="cp" read-rate="0" write-rate="0">A store.
+<ds-at id="cut" time="100ms" do="cut groups=n1|n2,n3"></ds-at><ds-at time="200ms" do="read n1"></ds-at></ds-cap-theorem>`;
+const slider = '<ds-slider for="store" name="choose" values="cp ap" labels="Refuse; Answer">Policy</ds-slider>';
+const button = (command: string, label: string, turn = ' data-ds-turn="400ms"') =>
+  `<button commandfor="store" command="--${command}"${turn}>${label}</button>`;
+const answer = (when: string, text: string, more = '') =>
+  `<p data-ds-answer data-ds-when="${when}"${more} hidden>${text}</p>`;
+const both = [answer('answered=0', 'An error.'), answer('answered=1', 'A value.')];
+const pageWith = (controls: string, answers: readonly string[], until = ' data-ds-until="800ms"') =>
+  `${store}\n<div data-ds-for="store" data-ds-time="0s"${until}>\n<p>${controls}</p>\n${answers.join('\n')}\n</div>\n`;
+
+async function run(command: string, source: string, name = 'post.html') {
+  const machine = new FakeMachine({ [name]: source });
+  const code = await runCommand([command, name], machine);
+  const read = async () => new TextDecoder().decode(await machine.read(name));
+  return { code, said: machine.complaints.join('\n'), printed: machine.said.join('\n'), read };
+}
+
+describe('check, for a step with answers', () => {
+  it('passes if every position has one', async () => {
+    const { code, said } = await run('check', pageWith(slider, both));
+    assert.deepEqual([code, said], [0, '']);
+  });
+
+  for (const [title, source, expected] of [
+    ['the author’s own position', pageWith(slider, both.slice(1)), /:3: .*no answer for 1 of 2 positions: "choose=cp"/],
+    ['an answer that fits nothing', pageWith(slider, [...both, answer('answered=7', 'Seven.')]), /:7: .*never appears/],
+    ['an answer behind another', pageWith(slider, [answer('answered<9', 'Few.'), both[0]!]), /:6: .*never appears/],
+    ['an unknown readout', pageWith(slider, [answer('answerd=0', 'No.')]), /:5: .*answerd.*answered/],
+    ['an answer without conditions', pageWith(slider, ['<p data-ds-answer>Yes.</p>']), /:5: .*needs data-ds-when/],
+    ['a misspelled attribute', pageWith(slider, [answer('answered=0', 'No.', ' data-ds-afer="x"')]), /data-ds-after/],
+    [
+      'a move that is not offered',
+      pageWith(slider, [answer('answered=0', 'No.', ' data-ds-after="heal"')]),
+      /no control/,
+    ],
+    ['a button without a turn', pageWith(button('heal', 'Heal', ''), both), /:4: .*needs data-ds-turn/],
+    ['a third press', pageWith(button('read n2', 'Ask'), [answer('answered<3', 'Few.')]), /"Ask, Ask, Ask"/],
+    ['a step without a control', pageWith('', both), /needs a <ds-slider>/],
+    ['a step that never stops', pageWith(slider, both, ''), /Give it a data-ds-until/],
+    ['an answer outside a step', store + both[0], /only inside a reading step/],
+  ] as const)
+    it(`fails on ${title}`, async () => {
+      const { code, said } = await run('check', source);
+      assert.match(said, expected);
+      assert.equal(code, 1);
+    });
+
+  it('notes a control without answers', async () => {
+    const { code, said } = await run('check', pageWith(slider, []));
+    assert.match(said, /note: .*has a control but no answers/);
+    assert.equal(code, 0);
+  });
+
+  it('says where it stopped, and then does not claim that an answer never appears', async () => {
+    const buttons = ['n1', 'n2', 'n3'].flatMap((id) => [button(`read ${id}`, id), button(`crash ${id}`, id)]);
+    const answers = [answer('answered=9', 'Nine.'), answer('answered>=0', 'Some.')];
+    const { code, said } = await run('check', pageWith(buttons.join(''), answers));
+    assert.match(said, /^post.html:3: note: .*only the first 200 were tried[^\n]*$/);
+    assert.equal(code, 0);
+  });
+
+  it('reads a step in Markdown', async () => {
+    const source = pageWith(slider, both.slice(1)).replace('<p>', '\n*Which?* ').replace('</p>', '\n');
+    assert.match((await run('check', source, 'post.md')).said, /no answer for 1 of 2 positions/);
+  });
+});
+
+describe('attempts, for a step with answers', () => {
+  it('lists each position with its readouts and its answer', async () => {
+    const { printed } = await run('attempts', pageWith(slider, both.slice(1)));
+    const rows = ['choose=cp\n  answered=0\n  No answer', 'choose=ap\n  answered=1\n  A value.'];
+    assert.equal(printed.trim(), ['post.html:3: 1 of 2 positions have an answer', ...rows].join('\n'));
+  });
+
+  it('tells presses apart by data-ds-after, counts a button that only plays, and marks a refused press', async () => {
+    const answers = [answer('answered=0', 'Waited.', ' data-ds-after="play"'), answer('answered=0', 'Crashed.')];
+    const { printed } = await run('attempts', pageWith(button('play', 'Wait') + button('crash n3', 'Crash'), answers));
+    assert.match(printed, /14 of 14 positions.*\nWait\n.*\n {2}Waited\.\nCrash\n.*\n {2}Crashed\./);
+    assert.match(printed, /\nCrash, Crash \(refused: /);
+  });
+});
+
+describe('poster, for a step with answers', () => {
+  const positions = (source: string) =>
+    [...source.matchAll(/<b data-ds-position>(.*?):<\/b> \w/g)].map(([, text]) => text);
+
+  for (const name of ['post.html', 'post.md'])
+    it(`shows each answer of ${name} with its position, and keeps that up to date`, async () => {
+      const first = await (await run('poster', pageWith(slider, both), name)).read();
+      assert.deepEqual(positions(first), ['Refuse', 'Answer']);
+      assert.ok(!first.includes(' hidden'));
+      assert.equal(await (await run('poster', first, name)).read(), first);
+      const edited = await (await run('poster', first.replace('Refuse; Answer', 'No; R&amp;D'), name)).read();
+      assert.deepEqual(positions(edited), ['No', 'R&amp;D']);
+      assert.equal((await run('check', edited, name)).said, '');
+    });
+
+  it('names a range of values, and the fewest presses', async () => {
+    const when = '<ds-slider for="store" target="cut" name="time" values="50ms 100ms 150ms 600ms">Cut at</ds-slider>';
+    const ranges = positions(await (await run('poster', pageWith(when, both))).read());
+    assert.match(ranges.join('|'), /^Cut at 50\sms–150\sms\|Cut at 600\sms$/);
+    const counts = [answer('answered=1', 'One.'), answer('answered>1', 'More.')];
+    const asks = button('read n2', 'Ask B') + button('read n3', 'Ask C');
+    const presses = positions(await (await run('poster', pageWith(asks, counts))).read());
+    assert.deepEqual(presses, ['Ask B / Ask C', 'Ask B → Ask B']);
+  });
+});

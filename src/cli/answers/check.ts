@@ -1,0 +1,49 @@
+/** Proves that every position of a step's controls has an answer, and that every answer has a position. */
+import { controlsIn } from '../../story/answers/answers.ts';
+import type { Answers } from '../../story/answers/answers.ts';
+import { positionsOf } from '../../story/answers/positions.ts';
+import { BadAttribute } from '../../story/checks/bad-attribute.ts';
+import { answersIn } from '../../story/markup/parse-step.ts';
+import { examplesOf } from '../challenge/check.ts';
+import { remarkOf, remarkOn } from '../source/diagnostics.ts';
+import type { Remark } from '../source/diagnostics.ts';
+import type { Diagram } from '../source/diagram.ts';
+import type { SourceElement } from '../source/elements.ts';
+import { answersOf } from './steps.ts';
+
+export const stoppedAfter = (count: number): string =>
+  `has more positions than can be checked, so only the first ${count} were tried. Offer fewer values or buttons`;
+
+async function checkStep(answers: Answers): Promise<Remark[]> {
+  if (answers.mistakes.length > 0) return answers.mistakes.map(remarkOf);
+  const step = answers.step as SourceElement;
+  const { positions, isComplete } = await positionsOf(answers);
+  const found: Remark[] = [];
+  const bare = positions.filter(({ reason }) => !reason);
+  if (bare.length > 0) {
+    const count = `${bare.length} of ${positions.length} positions`;
+    found.push(remarkOn(step, `has no answer for ${count}: ${examplesOf(bare)}. List them with ds-elements attempts`));
+  }
+  if (!isComplete) return [...found, { ...remarkOn(step, stoppedAfter(positions.length)), isNote: true }];
+  const never = 'is an answer that never appears. It fits no position, or an earlier answer always fits too';
+  const unused = answers.reasons.filter((reason) => !positions.some((position) => position.reason === reason));
+  return [...found, ...unused.map(({ element }) => remarkOn(element as SourceElement, never))];
+}
+
+export async function checkAnswers(diagram: Diagram): Promise<Remark[]> {
+  const found: Remark[] = [];
+  for (const { element: step } of diagram.figure.steps) {
+    const { sliders, buttons } = controlsIn({ step, diagram: diagram.figure.element });
+    if (sliders.length + buttons.length === 0 || answersIn(step).length > 0) continue;
+    const text = 'has a control but no answers. Add <p data-ds-answer data-ds-when="…" hidden> to say what it shows';
+    found.push({ ...remarkOn(step, text), isNote: true });
+  }
+  for (const answers of await answersOf(diagram))
+    try {
+      found.push(...(await checkStep(answers)));
+    } catch (error) {
+      // A slider reports its own errors.
+      if (!(error instanceof BadAttribute)) throw error;
+    }
+  return found;
+}

@@ -1,0 +1,39 @@
+/** The edits that make a page's answers readable without JavaScript: each is unhidden, and begins with its position. */
+import { positionsOf, positionText } from '../../story/answers/positions.ts';
+import { positionAttribute } from '../../story/markup/parse-step.ts';
+import { escapeText } from '../../story/markup/write-markup.ts';
+import type { SourceElement } from '../source/elements.ts';
+import type { Page } from '../source/page.ts';
+import type { Edit } from '../stills/insert-stills.ts';
+import { answersOf } from './steps.ts';
+
+function editsFor(html: string, answer: SourceElement, position: string): Edit[] {
+  const { startTag, attrs } = answer.place.location ?? {};
+  if (!startTag) return [];
+  const edits: Edit[] = [];
+  const hidden = attrs?.['hidden'];
+  if (hidden) {
+    const gap = /[ \t]*$/.exec(html.slice(startTag.startOffset, hidden.startOffset))![0];
+    edits.push({ from: hidden.startOffset - gap.length, to: hidden.endOffset, text: '' });
+  }
+  const label = `<b ${positionAttribute}>${escapeText(position)}:</b>`;
+  const earlier = answer.querySelector(`[${positionAttribute}]`)?.place.location;
+  if (earlier) return [...edits, { from: earlier.startOffset, to: earlier.endOffset, text: label }];
+  // Before the first word, so that in Markdown the label joins its paragraph.
+  const at = startTag.endOffset + /^[\s>]*/.exec(html.slice(startTag.endOffset))![0].length;
+  return [...edits, { from: at, to: at, text: `${label} ` }];
+}
+
+/** Offsets are in the page's HTML. A step with a mistake, which `check` reports, stays as it is. */
+export async function answerEdits({ html, diagrams }: Page): Promise<Edit[]> {
+  const edits: Edit[] = [];
+  for (const diagram of diagrams.values())
+    for (const answers of await answersOf(diagram)) {
+      const played = answers.mistakes.length > 0 ? null : await positionsOf(answers).catch(() => null);
+      for (const reason of answers.reasons) {
+        const position = positionText(answers, played?.positions ?? [], reason);
+        if (position) edits.push(...editsFor(html, reason.element as SourceElement, position));
+      }
+    }
+  return edits;
+}

@@ -1,0 +1,145 @@
+import { assert } from '../../../../test/assert.ts';
+import { until } from '../../../../test/until.ts';
+import { leave, visitAfter } from '../../../../test/acceptance/visit.ts';
+import type { DsSlider } from '../../slider/ds-slider.ts';
+import type { DsDiagram } from '../diagram.ts';
+
+const reducedMotion = `{ const real = matchMedia; matchMedia = (query) => real(/reduced-motion/.test(query) ? 'all' : query); }`;
+const markup = `<style>li { min-height: 70vh }</style>
+<ds-steps>
+<ds-cap-theorem id="store" view="2d" scenario="none" read-rate="0" write-rate="0" choose="cp" speed="8" until="900ms">
+  <ds-at time="100ms" do="cut groups=n1|n2,n3"></ds-at>
+  <ds-at time="200ms" do="read n1"></ds-at>
+</ds-cap-theorem><ol>
+  <li id="slide" data-ds-for="store" data-ds-time="0s" data-ds-until="600ms" data-ds-expect="answered=0">
+    <p>The read is refused. <a href="#store">Replay</a></p>
+    <p><ds-slider for="store" name="choose" values="cp ap" labels="Refuse; Answer"></ds-slider></p>
+    <p id="error" data-ds-answer data-ds-when="answered=0" hidden>An error.</p>
+    <p id="value" data-ds-answer data-ds-when="answered=1" hidden>A value. ${'It may be stale. '.repeat(12)}</p>
+    <p id="after">More text.</p>
+  </li>
+  <li id="press" data-ds-for="store" data-ds-time="610ms" data-ds-until="800ms">
+    <p id="buttons"><a href="#store">Replay</a>
+      <button id="ask" commandfor="store" command="--read n2" data-ds-turn="400ms">Ask</button>
+      <button id="wait" commandfor="store" command="--play" data-ds-turn="400ms">Wait</button></p>
+    <p id="waited" data-ds-answer data-ds-when="answered=0" data-ds-after="play" hidden>Nothing changes.</p>
+    <p id="once" data-ds-answer data-ds-when="answered=1" hidden>One answer.</p>
+    <p id="twice" data-ds-answer data-ds-when="answered=2" hidden>Two answers.</p>
+  </li>
+</ol></ds-steps><div style="height: 100vh"></div>`;
+
+async function open(script: string, edit = (text: string) => text) {
+  const { one, all, page, view } = await visitAfter('/demo/blog-post.html', script, {
+    edit: (source) => source.replace(/<body>[^]*/, `<body>${edit(markup)}`),
+  });
+  const diagram = one<DsDiagram>('#store');
+  const notice = () => page.querySelector('[data-ds-notice]')?.shadowRoot;
+  const said = () => notice()?.querySelector('[role=status]')?.textContent ?? '';
+  const isVisible = (element: Element) => view.getComputedStyle(element).visibility === 'visible';
+  const shown = () =>
+    all('[data-ds-answer]')
+      .filter(isVisible)
+      .map(({ id }) => id)
+      .join();
+  const shows = (id: string) => until(() => shown() === id, `the answer "${id}"`);
+  const choose = (at: number) => one('ds-slider').shadowRoot!.querySelectorAll('input')[at]!.click();
+  await until(() => Boolean(one<DsSlider>('ds-slider').handle && diagram.engine.readingSteps.controls), 'the controls');
+  await until(() => diagram.currentTime === 600 && !diagram.playing, 'the first step');
+  return { one, all, view, diagram, notice, said, shown, shows, choose };
+}
+
+for (const [motion, script] of [
+  ['with motion', ''],
+  ['with reduced motion', reducedMotion],
+] as const)
+  describe(`the answers of a reading step, ${motion}`, () => {
+    afterEach(leave);
+
+    it('appear at rest in place of the note, are announced, move nothing, and reset', async () => {
+      const { one, view, diagram, notice, said, shown, shows, choose } = await open(script);
+      const place = () => [one('#after').offsetTop, view.scrollY];
+      const before = place();
+      assert.equal(shown(), '');
+      const seen = new Set();
+      diagram.engine.context.changes.listen(() =>
+        setTimeout(() => seen.add(shown() && diagram.currentTime).add(/longer/.test(said()))),
+      );
+      choose(1);
+      await shows('value');
+      assert.match(said(), /^A value\./);
+      assert.deepEqual([one('#value').hidden, diagram.currentTime, place()], [false, 600, before]);
+      choose(0);
+      await shows('error');
+      assert.deepEqual([said(), one('#value').hidden, place()], ['An error.', true, before]);
+      assert.deepEqual(
+        [...seen].filter((each) => each && each !== 600),
+        [],
+      );
+      notice()!.querySelector('button')!.click();
+      await shows('');
+      assert.deepEqual([said(), place()], ['', before]);
+    });
+
+    it('follow the presses, give way to the note if none holds, and go with a replay', async () => {
+      const { one, diagram, said, shown, shows } = await open(script);
+      one('#wait').click();
+      await shows('waited');
+      for (const id of ['once', 'twice']) {
+        one('#ask').click();
+        await shows(id);
+      }
+      assert.equal(diagram.currentTime, 2000);
+      one('#ask').click();
+      await until(() => /further/.test(said()), 'the note');
+      assert.equal(shown(), '');
+      one('#press a').click();
+      await until(() => diagram.currentTime === 800 && !diagram.playing && said() === '', 'the replay');
+      assert.equal(shown(), '');
+    });
+
+    it('go when the picture no longer shows them, and when the reader moves on', async () => {
+      const { one, view, diagram, shows, choose } = await open(script);
+      choose(1);
+      await shows('value');
+      diagram.seek(150);
+      await shows('');
+      one('#slide a').click();
+      await shows('value');
+      view.scrollBy(0, one('#press').getBoundingClientRect().top - 200);
+      await shows('');
+    });
+  });
+
+describe('the answers of a reading step', () => {
+  afterEach(leave);
+
+  it('take the height of the longest', async () => {
+    const { one } = await open(reducedMotion);
+    const boxOf = (id: string) => one(id).getBoundingClientRect();
+    const [short, long, next] = [boxOf('#error'), boxOf('#value'), boxOf('#after')];
+    assert.equal(short.top, long.top);
+    assert.ok(long.height > short.height && next.top >= long.bottom && next.top < long.bottom + 40);
+  });
+
+  it('appear above the control if the window ends below it', async () => {
+    const { one, view, shows } = await open(reducedMotion);
+    view.scrollBy(0, one('#buttons').getBoundingClientRect().bottom - view.innerHeight + 2);
+    one('#ask').click();
+    await shows('once');
+    const bottomOf = (id: string) => one(id).getBoundingClientRect().bottom;
+    await until(() => bottomOf('#once') <= one('#buttons').getBoundingClientRect().top, 'a raised answer');
+  });
+
+  it('get their positions for print, which the screen does not show', async () => {
+    const { all } = await open(reducedMotion);
+    await until(() => all('[data-ds-position]').length === 5, 'the positions');
+    const labels = all('[data-ds-position]');
+    assert.equal(labels.map((each) => each.textContent).join(''), 'Refuse: Answer: Wait: Ask: Ask → Ask: ');
+    assert.ok(labels.every((each) => each.getClientRects().length === 0));
+  });
+
+  it('report a mistake on the diagram', async () => {
+    const { diagram } = await open(reducedMotion, (text) => text.replace('answered=2', 'answerd=2'));
+    await until(() => /answerd/.test(diagram.shadowRoot!.querySelector('.error')?.textContent ?? ''), 'the message');
+  });
+});
