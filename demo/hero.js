@@ -1,4 +1,4 @@
-// The opening scene: swaps its still for the live diagram, works the plug, and counts the customers.
+// The opening scene: swaps its still for the live diagram, works the plug, and says what came of it.
 const scene = /** @type {HTMLElement} */ (document.querySelector('.scene'));
 const shop = /** @type {import('../src/elements/overview/ds-overview.ts').DsOverview} */ (
   scene.querySelector('ds-overview')
@@ -21,6 +21,7 @@ function update() {
   const { shopOpen, customersServed, customersTurnedAway } = shop.readouts;
   write(plug, shopOpen ? 'Pull the plug' : 'Plug it back in');
   write(tally, `${customersServed} served · ${customersTurnedAway} turned away`);
+  scene.classList.toggle('unplugged', !shopOpen);
 }
 
 const ready = customElements.whenDefined('ds-overview').then(async () => {

@@ -83,6 +83,37 @@ describe("the guide's first screen", () => {
     assert.equal(one<DsOverview>('ds-overview').playing, false);
   });
 
+  for (const size of [
+    phone,
+    desktop,
+    { width: 360, height: 640 },
+    { width: 844, height: 390 },
+    { width: 320, height: 256 },
+  ])
+    it(`says what the pulled plug teaches, in view and without moving the page, at ${size.width} px`, async () => {
+      const visit = await open(size);
+      const { page, view, one } = visit;
+      const [plug, link] = [one('.plug'), one<HTMLAnchorElement>('.scene [role=status] a')];
+      const place = (): string => [view.scrollY, one('.hero').offsetHeight, boxesOf(visit).slice(0, 2)].join();
+      const isOnTop = (part: HTMLElement): boolean => {
+        const { left, top, bottom, width } = part.getBoundingClientRect();
+        return [top + 1, bottom - 1].every((y) => part.contains(page.elementFromPoint(left + width / 2, y)));
+      };
+      for (const block of ['end', 'start'] as const) {
+        plug.scrollIntoView({ block, behavior: 'instant' });
+        assert.equal(link.offsetHeight, 0);
+        const before = place();
+        plug.click();
+        await until(() => link.offsetHeight > 0, 'the sentence');
+        assert.equal(link.textContent, 'One machine, one plug, no shop. So keep a second copy.');
+        assert.equal(link.hash, `#${one('.chapter').id}`);
+        assert.deepEqual([isOnTop(link), isOnTop(plug)], [true, true], `with the plug at the window's ${block}`);
+        assert.equal(place(), before);
+        plug.click();
+        await until(() => link.offsetHeight === 0, 'the sentence to go');
+      }
+    });
+
   it("loads the shop's code only for a diagram with a shop", async () => {
     const loaded = ({ view }: Visit): boolean =>
       view.performance.getEntriesByType('resource').some(({ name }) => name.includes('shop-front'));
