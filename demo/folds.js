@@ -7,7 +7,7 @@ import { closest } from './dom.js';
  * @param {Element | null | undefined} element
  */
 function unfold(element) {
-  const fold = element?.closest('summary') ? null : element?.closest('.deeper:not([open])');
+  const fold = element?.closest('summary') ? null : element?.closest('.folds > :not([open])');
   fold?.setAttribute('open', '');
   return fold && element;
 }
@@ -27,7 +27,7 @@ document.addEventListener('selectionchange', () => {
 });
 
 function unfoldForSearch() {
-  for (const fold of document.querySelectorAll('.deeper')) fold.setAttribute('open', '');
+  for (const fold of document.querySelectorAll('.folds > details')) fold.setAttribute('open', '');
 }
 
 // Browsers gained `beforematch` together with searching inside a closed `<details>`.

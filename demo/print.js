@@ -11,7 +11,10 @@ function pairScenes(lesson) {
     let [first, last] = [chosen, chosen];
     while (isOwn(first - 1)) first -= 1;
     while (isOwn(last + 1)) last += 1;
-    if (chosen >= 0) scene.style.setProperty('--rows', `${first + 1} / ${last + 2}`);
+    if (chosen < 0) continue;
+    scene.style.setProperty('--rows', `${first + 1} / ${last + 2}`);
+    // A page break would part these steps from their picture.
+    for (const step of steps.slice(first + 1, last + 1)) step.classList.add('same-picture');
   }
   lesson.classList.add('paired');
 }

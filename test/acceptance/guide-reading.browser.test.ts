@@ -14,7 +14,8 @@ async function visitWith(script: string): Promise<Visit> {
   return visited;
 }
 
-const openFolds = ({ all }: Visit): string[] => all('.deeper[open]').map(({ id }) => id);
+const openFolds = ({ all }: Visit): string[] =>
+  all('.folds > [open]').map((fold) => fold.id || fold.querySelector('ol')!.id);
 const comesIntoView = ({ one, view }: Visit, selector: string) =>
   until(
     () => {
@@ -28,7 +29,7 @@ const comesIntoView = ({ one, view }: Visit, selector: string) =>
 describe('the guide on a phone', () => {
   afterEach(leave);
 
-  it('is at most 90 screens long', async () => {
+  it('is at most 68 screens long, and no chapter takes more than 1.3 to end', async () => {
     const { page, one, all } = await visit(address, phone);
     // Chapters have an estimated height until they are laid out, and controls load only when one of them is near.
     for (const chapter of all('.chapter')) chapter.classList.add('laid-out');
@@ -39,16 +40,21 @@ describe('the guide on a phone', () => {
       }, tag);
     await frames(3);
     const screens = page.documentElement.scrollHeight / phone.height;
-    assert.ok(screens <= 90, `${screens.toFixed(1)} screens`);
+    assert.ok(screens <= 68, `${screens.toFixed(1)} screens`);
+    for (const { id } of all('.chapter')) {
+      const bottomOf = (selector: string): number => one(selector).getBoundingClientRect().bottom;
+      const ending = (bottomOf(`#${id}`) - bottomOf(`#${id} > ds-steps`)) / phone.height;
+      assert.ok(ending <= 1.3, `${id} ends in ${ending.toFixed(2)} screens`);
+    }
   });
 });
 
-describe('"Go deeper"', () => {
+describe("a fold at a chapter's end", () => {
   afterEach(leave);
 
   it('opens for the address that the page loads with', async () => {
     const visited = await visit(`${address}#queues-sources`, phone);
-    assert.deepEqual(openFolds(visited), ['queues-deeper']);
+    assert.deepEqual(openFolds(visited), ['queues-sources']);
     await comesIntoView(visited, '#queues-sources');
   });
 
@@ -56,16 +62,17 @@ describe('"Go deeper"', () => {
     const visited = await visit(address, phone);
     const { page, view, one } = visited;
     page.documentElement.style.scrollBehavior = 'auto';
+    one('#cap-compare > summary').click();
     for (const turn of ['first', 'second']) {
-      one('#cap .ref').click();
-      assert.deepEqual(openFolds(visited), ['cap-deeper'], `the ${turn} click`);
+      one('#cap-compare .ref').click();
+      assert.deepEqual(openFolds(visited), ['cap-compare', 'cap-sources'], `the ${turn} click`);
       await comesIntoView(visited, '#cap-sources');
-      one('#cap-deeper > summary').click();
+      one('#cap .sources > summary').click();
       view.scrollTo(0, 0);
     }
     view.location.hash = '#term-lease';
     await comesIntoView(visited, '#term-lease');
-    assert.deepEqual(openFolds(visited), ['consensus-deeper']);
+    assert.deepEqual(openFolds(visited), ['cap-compare', 'consensus-deeper']);
   });
 
   it('opens when text inside it is selected, as by a search, but not when its title is', async () => {
@@ -89,7 +96,7 @@ describe('"Go deeper"', () => {
     await frames();
     const before = top();
     page.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'f', metaKey: true, bubbles: true }));
-    assert.equal(openFolds(visited).length, all('.chapter').length);
+    assert.equal(openFolds(visited).length, 3 * all('.chapter').length);
     await frames();
     assert.ok(Math.abs(top() - before) <= 1, `from ${before} to ${top()} px`);
   });

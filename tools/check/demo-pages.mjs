@@ -1,6 +1,6 @@
 /**
  * Opens the demo pages at phone size with the built files, and checks for console errors, overflow and diagrams that
- * never render.
+ * never render. Also prints the guide, and counts its pages.
  */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -12,6 +12,8 @@ import { pages } from '../docs/pages.mjs';
 const widths = [360, 640, 700, 1024];
 /** The timeout for one element to appear. */
 const timeoutMs = 15_000;
+/** The most A4 pages that the guide may take. */
+const mostPages = 45;
 const guideProtocols = readdirSync(join(root, 'demo/protocols')).filter((name) => name.startsWith('mug-'));
 const diagrams = [
   'ds-script',
@@ -40,6 +42,7 @@ async function findEmptyElements(mostMs, diagrams) {
       : element.matches(':defined') && element.shadowRoot?.firstElementChild !== null;
   // A scene runs only while one of its steps is just below the stage.
   const reveal = (element) => {
+    element.closest('details')?.setAttribute('open', '');
     const scene = element.closest('[data-steps-scene]');
     const step = scene && document.querySelector(`[data-ds-for="${scene.id}"]`);
     if (!step) return element.scrollIntoView({ block: 'center', behavior: 'instant' });
@@ -106,9 +109,38 @@ async function visit(browser, address) {
   return said.length > 0 ? said.join('\n') : null;
 }
 
+/** Prints the guide as it loads, and again after reading in it. Returns the printouts that are too long, or null. */
+export async function printGuide(browser, address) {
+  const tab = await browser.newPage();
+  const said = [];
+  const print = async (when) => {
+    const pdf = Buffer.from(await tab.pdf({ preferCSSPageSize: true, timeout: 4 * timeoutMs })).toString('latin1');
+    const count = pdf.match(/\/Type \/Page\b/g)?.length ?? 0;
+    if (count === 0 || count > mostPages) said.push(`${count} pages ${when}, expected at most ${mostPages}`);
+  };
+  try {
+    await tab.emulateMediaFeatures([{ name: 'prefers-reduced-motion', value: 'reduce' }]);
+    await tab.goto(`${address}/demo/index.html`);
+    await print('after loading');
+    for (const step of await tab.$$('.chapter:nth-of-type(3n + 1) .steps > .challenge')) {
+      await step.evaluate((element) => element.scrollIntoView({ behavior: 'instant' }));
+      await tab.waitForFunction(
+        ({ dataset }) => document.getElementById(dataset.dsFor).shadowRoot?.querySelector('.canvas > *'),
+        { timeout: timeoutMs },
+        step,
+      );
+    }
+    await print('after reading');
+  } finally {
+    await tab.close();
+  }
+  return said.length > 0 ? said.join('\n') : null;
+}
+
 /** Calls `report(title, problem)` for each page, given a server for the built files. */
 export async function checkDemoPages(browser, address, report) {
   for (const name of demoPages) {
     report(`demo/${name} on a phone`, await visit(browser, `${address}/demo/${name}`));
   }
+  report('the guide on paper', await printGuide(browser, address));
 }
