@@ -58,7 +58,7 @@ export const firstPicture: FirstPictureOf<SystemConfig, SystemState, { settings:
   scenarios: new Map([...systemScenarios, ['intro', intro]]),
   pictures,
   impliedPicture,
-  layers: ['workers', 'rates', 'traced', 'tickets', 'bounces', 'patience', 'relief', 'cause'],
+  layers: ['workers', 'rates', 'traced', 'tickets', 'numbers', 'bounces', 'patience', 'relief', 'cause'],
   marks: [nodeMarks, linkMarks, solidMarks, paintMarks],
   subtitle,
   nodes: ({ config }) => config.nodes.map(({ id }) => id),
