@@ -85,6 +85,19 @@ describe('<ds-chart>', () => {
     await until(() => inside(a, '.scrubber') !== null, 'the scrubber');
   });
 
+  it('takes the place of a hidden picture, even on a compact stage, and gives it back', async () => {
+    const compact = 'hide="picture" style="--ds-compact: 1; width: 390px; height: 300px"';
+    const { chart, a } = await show(raft(compact, 'a', '<ds-chart></ds-chart>'));
+    await until(() => inside(a, '.compact') !== null && inside(chart, '.thumb') !== null, 'the drawing');
+    const [outer, inner] = [a.getBoundingClientRect(), chart.getBoundingClientRect()];
+    assert.ok(inner.height > 240 && inner.top >= outer.top && inner.bottom <= outer.bottom);
+    assert.ok(inner.right <= inside(a, '.play').getBoundingClientRect().left);
+    assert.equal(getComputedStyle(inside(a, '.nodes')).visibility, 'hidden');
+    a.removeAttribute('hide');
+    await until(() => getComputedStyle(inside(a, '.nodes')).visibility === 'visible', 'the picture');
+    assert.equal(chart.getBoundingClientRect().height, 0);
+  });
+
   it('gives the scrubber back while the diagram is in full screen without it', async () => {
     const { a } = await show(`${raft()}<ds-chart for="a"></ds-chart>`);
     await until(() => inside(a, '.no-scrubber') !== null, 'the time axis');

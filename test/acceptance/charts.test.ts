@@ -66,6 +66,29 @@ function assertLegible(shapes: readonly Shape[], width: number): void {
 }
 
 describe('a chart over time', () => {
+  it('draws a baseline in grey, and uses the author’s words for lines and marks', async () => {
+    const storm = await storyOf('system', { scenario: 'load-shedding' });
+    const calm = await storyOf('system', { scenario: 'load-shedding', overrides: 'customers.retries=0' });
+    const given = { for: 'storm calm', name: 'waiting.db', until: '8s' };
+    const names = 'storm=waiting, calm=without retries, slow=Backup';
+    const view = await plot({ ...given, baseline: 'calm', names }, storm, calm);
+    const shapes = drawn(view, 390, 3000, true);
+    const [high, low] = [storm, calm].map((story) => afterSeek(story, 3000)('waiting.db'));
+    const texts = new Map(textsIn(shapes).map((shape) => [textOf(shape), shape.attributes['fill']]));
+    assert.ok(high! > low! && texts.has('Backup'));
+    assert.equal(texts.get(`${high} waiting`), 'var(--_client-text)');
+    assert.equal(texts.get(`${low} without retries`), 'var(--_idle-text)');
+    assertLegible(shapes, 390);
+    for (const [attribute, value] of [
+      ['baseline', 'clam'],
+      ['names', 'slwo=Backup'],
+      ['names', 'Backup'],
+    ] as const) {
+      const error = await plot({ ...given, [attribute]: value }, storm, calm).catch((thrown: unknown) => thrown);
+      assert.ok(error instanceof BadAttribute && error.attribute === attribute);
+    }
+  });
+
   for (const slug of importers.keys()) {
     it(`plots every numeric readout of ${slug}, matching a seek at five sample times`, async () => {
       const story = await storyOf(slug);

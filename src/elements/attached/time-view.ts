@@ -145,7 +145,7 @@ export abstract class TimeView extends Attached {
     const plot = this.#plot.value;
     if (!plot) return;
     const { sources, isStrip } = this;
-    const zoom = this.#zoom;
+    const zoom = this.#zoom * this.#enlargement;
     const width = Math.min(this.#room.width / zoom, this.#printing ? paperWidth : Infinity);
     const isShown = width > 0 && this.isConnected;
     const natural = isShown ? this.naturalHeight(width, isStrip) * zoom : this.#natural;
@@ -162,6 +162,12 @@ export abstract class TimeView extends Attached {
     if (this.horizonMs < this.#describedMs || (!isMoving && this.horizonMs > this.#describedMs)) this.requestUpdate();
     this.#scrubber.update(sources, scene?.axis, zoom, this.text);
     this.#replaceScrubbers(scene?.axis ? sources : []);
+  }
+
+  /** In the place of a picture, the text grows with the stage, as the picture's would. */
+  get #enlargement(): number {
+    if (this.#printing || !this.isStrip || this.sources[0]?.parts.view.lesson.shows('picture') !== false) return 1;
+    return Math.max(1, Math.min(1.5, this.#room.width / this.#zoom / 600));
   }
 
   #paint(scene: Scene | null): void {

@@ -104,7 +104,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     return this.#parts.stage.size.unboxed;
   }
   get allowsCards(): boolean {
-    return !this.unboxed && !this.compact && this.#context.settings.get('panels') !== 'none';
+    const hasRoom = !this.unboxed && !this.compact && this.lesson.shows('picture');
+    return hasRoom && this.#context.settings.get('panels') !== 'none';
   }
   get busy(): boolean {
     return this.#parts.savedRuns.loading || this.progress !== null;

@@ -4,6 +4,8 @@ import type { SettingsOf, SettingTable } from '../../models/kernel/settings.ts';
 export const own = {
   for: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   name: { kind: 'string', fallback: '', length: 2048, change: 'view' },
+  baseline: { kind: 'string', fallback: '', length: 256, change: 'view' },
+  names: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   until: { kind: 'duration', fallback: Infinity, min: 1, max: 86_400_000, never: true, change: 'view' },
   vary: { kind: 'string', fallback: '', change: 'view' },
   target: { kind: 'string', fallback: '', length: 256, change: 'view' },

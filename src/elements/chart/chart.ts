@@ -17,6 +17,9 @@ export interface Subject {
   readonly id: string;
   /** Its name in a comparison. */
   readonly label: string;
+  /** The author's words for its line, which replace the whole label. */
+  readonly lineName?: string | undefined;
+  readonly isBaseline?: boolean;
   readonly story: Story;
   readonly endMs: number;
   readonly measures: Measures;

@@ -68,6 +68,10 @@ export class DsChart extends TimeView implements SettingProperties<typeof own> {
   @setting(own) for!: string;
   /** Readouts, separated by spaces. `waiting.api` plots one part and `waiting.*` all of them. Each diagram has a default. */
   @setting(own) name!: string;
+  /** One of the ids in `for`. Its run is drawn in grey. */
+  @setting(own) baseline!: string;
+  /** Your words for the line of a diagram in `for`, or for the marks of an action: `calm=no retries, slow=Backup`. */
+  @setting(own) names!: string;
   /** End of the time axis. By default it covers the story and grows with the run. */
   @setting(own) until!: number;
   /** The setting to sweep, by its attribute name, such as `rate`. */

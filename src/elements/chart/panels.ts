@@ -48,6 +48,7 @@ const pictureHues = [
   [/^groups\./, ['follower', 'replica', 'owner-4']],
 ] as const;
 const dashPatterns = [undefined, '6 3', '2 3', '8 3 2 3'];
+const isQueue = (entry: string): boolean => /^(waiting|queued|backlog)\b/.test(entry);
 const isLatency = (entry: string): boolean => /(^p|P)\d\d(\.|$)/.test(entry);
 
 /** Requests, responses and failures have the colours of their packets. */
@@ -122,10 +123,16 @@ function panelOf(
   );
   const hasValues = found.filter(({ points }) => points.some(({ y }) => y !== null));
   const shown = new Set([...hasValues].sort((a, b) => peakOf(b.points) - peakOf(a.points)).slice(0, mostLines));
+  const inColour = found.filter(({ subject }) => !all[subject]!.subject.isBaseline);
+  // A queue that is the only line in colour reads better as a pile.
+  const isFilled = (item: (typeof found)[number]): boolean =>
+    isQueue(item.column.entry)
+      ? inColour.length === 1 && inColour[0] === item
+      : item.column.entry === 'goodput' && !isComparison;
   const free = new Set(hues);
   const hueFor = ({ subject, column }: (typeof found)[number], isLimit: boolean): string => {
+    if (isLimit || all[subject]!.subject.isBaseline) return 'idle';
     if (isComparison) return hues[subject]!;
-    if (isLimit) return 'idle';
     const meant = nodeHues.get(column.names.join()) ?? hueOf(column.entry);
     if (found.length === 1 && unit === 'ms' && !meant) return 'text';
     return pictureHue(column, all[subject]!) ?? (meant && free.has(meant) ? meant : ([...free][0] ?? 'slate'));
@@ -133,13 +140,15 @@ function panelOf(
   const lines = found.map((item): Line => {
     const { subject, column, index, points } = item;
     const { entry, path, names } = column;
-    const { id, label: run } = all[subject]!.subject;
+    const { id, label: run, lineName } = all[subject]!.subject;
     const isLimit = entry === 'capacity' && entries.length > 1 && !isComparison;
     const hue = hueFor(item, isLimit);
     if (shown.has(item)) free.delete(hue);
     if (shown.has(item) && names.length > 0) nodeHues.set(names.join(), hue);
-    const which = [...names, isComparison ? run : ''].filter(Boolean);
-    const fullLabel = [readoutLabel(entry, text), ...which].join(text.comma);
+    const which = [...names, lineName ?? (isComparison ? run : '')].filter(Boolean);
+    // Several lines of one run still need their readouts to be told apart.
+    const own = found.filter((each) => each.subject === subject).length === 1 ? lineName : undefined;
+    const fullLabel = own ?? [readoutLabel(entry, text), ...which].join(text.comma);
     return {
       for: id,
       name: path,
@@ -147,12 +156,12 @@ function panelOf(
       points,
       subject,
       entry,
-      label: entries.length > 1 || title ? fullLabel : which.join(text.comma),
+      label: own || entries.length > 1 || title ? fullLabel : which.join(text.comma),
       fullLabel,
       stroke: hue,
       ink: hue === 'text' ? hue : `${hue}-text`,
       dashes: isLimit ? '3 3' : isComparison ? dashPatterns[index % dashPatterns.length] : undefined,
-      style: isLimit ? 'limit' : entry === 'goodput' && !isComparison ? 'area' : 'line',
+      style: isLimit ? 'limit' : isFilled(item) ? 'area' : 'line',
     };
   });
   return {

@@ -40,8 +40,17 @@ export class TimeChart implements Chart {
   readonly #endMs: number;
   readonly #text: Translate;
   readonly #label: string;
+  /** The author's words, by action. */
+  readonly #markNames: ReadonlyMap<string, string>;
 
-  constructor(subjects: readonly Subject[], settings: ChartSettings, text: Translate, previous?: TimeChart) {
+  constructor(
+    subjects: readonly Subject[],
+    settings: ChartSettings,
+    markNames: ReadonlyMap<string, string>,
+    text: Translate,
+    previous?: TimeChart,
+  ) {
+    this.#markNames = markNames;
     this.#text = text;
     this.#label = settings.label;
     this.#tracks = subjects.map((subject, at): Track => {
@@ -76,24 +85,25 @@ export class TimeChart implements Chart {
     );
   }
 
-  /** In a comparison, an action that only some runs have is labelled with those runs. */
+  /** In a comparison, an action that only some runs have is labelled with those runs, unless the author names it. */
   #marks(): NamedMark[] {
-    const found = new Map<string, { mark: NamedMark; runs: Set<Subject> }>();
+    const found = new Map<string, { mark: NamedMark; isNamed: boolean; runs: Set<Subject> }>();
     for (const { recording, subject } of this.#tracks)
       for (const each of recording.marks) {
+        const name = this.#markNames.get(each.action.action);
         const mark = {
           fromMs: each.fromMs,
           untilMs: each.untilMs,
           rank: rankOf(each),
           isViolation: each.isViolation,
-          texts: markTexts(each, subject.story, this.#text),
+          texts: name ? [name] : markTexts(each, subject.story, this.#text),
         };
         const key = JSON.stringify(mark);
-        found.set(key, { mark, runs: (found.get(key)?.runs ?? new Set()).add(subject) });
+        found.set(key, { mark, isNamed: Boolean(name), runs: (found.get(key)?.runs ?? new Set()).add(subject) });
       }
-    return [...found.values()].map(({ mark, runs }) => {
+    return [...found.values()].map(({ mark, isNamed, runs }) => {
       const labels = [...runs].map(({ label }) => label).join(this.#text.comma);
-      return runs.size === this.#tracks.length
+      return isNamed || runs.size === this.#tracks.length
         ? mark
         : { ...mark, texts: mark.texts.map((text) => `${text} (${labels})`) };
     });

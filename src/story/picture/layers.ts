@@ -3,8 +3,8 @@ import { parseList } from '../../models/kernel/grammar.ts';
 import type { Moment, FirstPicture } from '../concept.ts';
 import { meantBy } from '../text/node-names.ts';
 
-/** The layers that surround the picture. */
-export const frameLayers: readonly string[] = ['heading', 'legend', 'strip', 'future', 'controls'];
+/** The layers that the frame shows or hides. They change none of the picture's marks. */
+export const frameLayers: readonly string[] = ['heading', 'legend', 'picture', 'strip', 'future', 'controls'];
 
 /** The layers that `minimal` hides. */
 export const minimalLayers: readonly string[] = ['heading', 'legend', 'controls'];

@@ -97,6 +97,11 @@ const stories: { readonly [slug: string]: readonly { readonly [name: string]: st
       flow: 'users > db',
       script: '0 set users name=rate value=2; 0 set users>db name=latency value=400ms',
     },
+    {
+      scenario: 'none',
+      flow: 'users > db',
+      overrides: 'users.rate=2; users.retries=0; db.workers=4; users>db.latency=400ms',
+    },
   ],
 };
 
@@ -129,9 +134,9 @@ describe('hide', () => {
     });
   }
 
-  it('does not change the picture for the heading, legend, strip, future or controls', async () => {
+  it('changes no mark for the heading, legend, picture, strip, future or controls', async () => {
     const { picture } = await scene('raft-cluster');
-    assert.deepEqual(picture(300, { hide: 'heading legend strip future controls' }), picture(300));
+    assert.deepEqual(picture(300, { hide: 'heading legend picture strip future controls' }), picture(300));
   });
 
   it('enlarges the two remaining nodes, and drops hidden roles from the legend', async () => {

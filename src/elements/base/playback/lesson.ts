@@ -63,6 +63,7 @@ export class Lesson<Config extends object, State> implements LessonView {
       !this.#session.concept.scripted &&
       !actions.readonly &&
       !selection.current &&
+      this.shows('picture') &&
       this.shows('controls')
     );
   }

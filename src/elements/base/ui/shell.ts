@@ -157,10 +157,12 @@ export class Shell implements StageShell {
     const { hasCards } = this;
     const { outcome, hasHint } = view.lesson;
     const factsInHeader = unboxed || (compact && view.lesson.hasReadouts);
+    const hasPicture = view.lesson.shows('picture');
+    const strip = html`<slot name="strip" part="strip" ?hidden=${!view.lesson.shows('strip')}></slot>`;
     this.#rendered = true;
     if (view.selection?.kind === 'node') this.#returnTo = view.selection.id;
     return html`<div
-      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''}"
+      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''} ${hasPicture ? '' : 'strip-only'}"
       lang=${text.words}
       @keydown=${this.#onKey}
       @keypress=${this.#keep}
@@ -187,9 +189,9 @@ export class Shell implements StageShell {
           ></div>
           ${header(view, layout !== 'phone' || view.keepsLegend, factsInHeader ? this.#facts() : nothing)}
           ${footnote(view)} ${hasCards ? html`<div class="cards" part="cards">${this.#cards()}</div>` : nothing}
+          ${hasPicture ? nothing : strip}
         </div>
-        ${factsInHeader || (hasCards && layout === 'wide') ? nothing : this.#facts()}
-        <slot name="strip" part="strip" ?hidden=${!view.lesson.shows('strip')}></slot>
+        ${factsInHeader || (hasCards && layout === 'wide') ? nothing : this.#facts()} ${hasPicture ? strip : nothing}
         ${this.#bar()} ${this.#controls?.sheets() ?? nothing}
         <div class="status ${view.statusIsAnswer ? 'answer' : ''}" part="status" role="status">${view.status}</div>
         ${this.#details()}

@@ -238,6 +238,7 @@ export const strings: Translation<typeof english> = {
 
   'chart.error.unknown-readout': 'name="{value}" ist kein numerischer Messwert. Zur Wahl stehen: {choices}',
   'chart.error.sweep-only': '{attribute} gilt nur für eine Messreihe. Ergänze vary="…" oder entferne es',
+  'chart.error.not-in-chart': '„{value}“ in {attribute} kommt in diesem Diagramm nicht vor. Zur Wahl stehen: {choices}',
   'chart.error.until-in-sweep': 'until gilt nicht für eine Messreihe. Verwende time="…"',
   'chart.error.invalid-vary':
     'vary="{value}" lässt sich nicht variieren. Wähle eine Einstellung des simulierten Systems',

@@ -237,6 +237,7 @@ export const strings = {
 export const chartMessages = {
   'chart.error.unknown-readout': 'name="{value}" is not a numeric readout. Choose from: {choices}',
   'chart.error.sweep-only': '{attribute} only applies to a sweep. Add vary="…" or remove it',
+  'chart.error.not-in-chart': '"{value}" in {attribute} is not in this chart. Choose from: {choices}',
   'chart.error.until-in-sweep': 'until does not apply to a sweep. Use time="…"',
   'chart.error.invalid-vary': 'vary="{value}" cannot be swept. Choose a setting of the simulated system',
   'chart.error.conflicting-value':

@@ -238,6 +238,7 @@ export const strings: Translation<typeof english> = {
 
   'chart.error.unknown-readout': 'name="{value}" no es una medida numérica. Elige entre: {choices}',
   'chart.error.sweep-only': '{attribute} solo se aplica a un barrido. Añade vary="…" o quítalo',
+  'chart.error.not-in-chart': '«{value}» en {attribute} no aparece en este gráfico. Opciones: {choices}',
   'chart.error.until-in-sweep': 'until no se aplica a un barrido. Usa time="…"',
   'chart.error.invalid-vary': 'vary="{value}" no admite un barrido. Elige un ajuste del sistema simulado',
   'chart.error.conflicting-value': 'values: {value} choca con los demás ajustes del diagrama, que usaría {used}',

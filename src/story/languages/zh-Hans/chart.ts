@@ -238,6 +238,7 @@ export const strings: Translation<typeof english> = {
 
   'chart.error.unknown-readout': 'name="{value}" 不是数值读数。可选：{choices}',
   'chart.error.sweep-only': '{attribute} 仅用于参数扫描。请添加 vary="…" 或将其删除',
+  'chart.error.not-in-chart': '{attribute} 中的“{value}”不在此图表中。可选：{choices}',
   'chart.error.until-in-sweep': 'until 不适用于参数扫描，请使用 time="…"',
   'chart.error.invalid-vary': 'vary="{value}" 无法扫描，请选择被模拟系统的设置项',
   'chart.error.conflicting-value': 'values：{value} 与图的其他设置冲突，图会改用 {used}',

@@ -116,6 +116,30 @@ export const readoutStyles = css`
   .compact slot[name='strip'] {
     display: none;
   }
+  /* The hidden picture keeps its size, so that it returns without a new layout. */
+  .strip-only :is(.canvas, .type, .nodes) {
+    visibility: hidden;
+  }
+  @media screen {
+    .strip-only .stage > slot[name='strip'] {
+      display: block;
+      position: absolute;
+      inset: 56px 0 8px;
+    }
+    /* It stays clear of the play button. */
+    .strip-only.compact .stage > slot[name='strip'] {
+      inset-block: calc(14px + 24 * var(--u)) 4px;
+      padding-inline: 8px 54px;
+    }
+    .strip-only .stage > slot[name='strip']::slotted(*) {
+      block-size: 100%;
+    }
+  }
+  @media print {
+    .strip-only .canvas {
+      display: none;
+    }
+  }
   .cards {
     position: absolute;
     z-index: 2;
