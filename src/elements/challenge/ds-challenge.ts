@@ -25,6 +25,7 @@ import { challengeStyles } from './challenge.styles.ts';
 import { Commentary, textOf } from './commentary.ts';
 import { conditionList } from './conditions.ts';
 import { authoredStory, Game } from './game.ts';
+import { showEnd } from './show-end.ts';
 
 type Verdict = 'your-turn' | 'running' | 'next-move' | 'missed' | 'dead-end' | 'out-of-moves' | 'solved' | 'shown';
 
@@ -86,6 +87,8 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
   /** The render of the playing diagram that the figures last followed. */
   #followedMs: number | null = null;
   readonly #commentary = new Commentary(() => this.requestUpdate());
+  /** A button that was pressed while the diagram was still loading. */
+  #early: HTMLElement | null = null;
 
   constructor() {
     super();
@@ -216,6 +219,10 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     ]);
     if (shown !== this.#rendered) this.requestUpdate();
     this.#rendered = shown;
+    if (!this.#game) return;
+    const early = this.#early;
+    this.#early = null;
+    if (!this.#otherStep) early?.click();
   }
 
   #checkChildren(game: Game): void {
@@ -296,7 +303,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     if (!move) return;
     event.preventDefault();
     const game = this.#game;
-    if (!game) return;
+    if (!game) return void (this.#early = button as HTMLElement);
     const { rules } = game;
     // After a solution, or with no moves left, the button begins a new attempt.
     const isSpent = game.isShown || game.attempt.moves.length >= this.actions;
@@ -306,10 +313,10 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
   }
 
   #play(attempt: Attempt, fromMs: number, isShown = false): void {
+    // The stage shows only the current step's diagram, and a script may play from any step.
+    this.#otherStep?.dispatchEvent(new Event('ds-reveal-step'));
     this.#game?.play(attempt, fromMs, isShown);
     this.refresh();
-    // The stage shows only the current step's diagram, so scroll to this step if it is not current.
-    this.#otherStep?.scrollIntoView({ block: 'start', behavior: 'instant' });
   }
 
   /** The reading step that contains the challenge, unless it is the current one. */
@@ -318,14 +325,11 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     return step?.hasAttribute('aria-current') ? null : step;
   }
 
-  /** Scrolls just enough to show new text and the buttons below it, unless the reader has scrolled away. */
+  /** Shows new text and the buttons below it. */
   async #reveal(): Promise<void> {
     this.requestUpdate();
     await this.updateComplete;
-    const { top, bottom } = this.getBoundingClientRect();
-    if (this.#otherStep || top >= innerHeight || bottom <= innerHeight) return;
-    const behavior = this.preferences.reduced ? 'instant' : 'smooth';
-    this.renderRoot.querySelector('.buttons')?.scrollIntoView({ block: 'nearest', behavior });
+    if (!this.#otherStep) showEnd(this, this.preferences.reduced);
   }
 
   protected override updated(changed: PropertyValues): void {

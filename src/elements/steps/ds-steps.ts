@@ -1,5 +1,6 @@
 import { beforeLayoutChange } from '../base/place/keep-place.ts';
 import { keepFullWidth } from './full-width.ts';
+import { fitToRoom } from './room.ts';
 import { Scenes } from './scenes.ts';
 import { stepsStyles } from './steps.styles.ts';
 import { allowSticky, releaseSticky } from './sticky-ancestors.ts';
@@ -23,17 +24,21 @@ const sheets = new WeakMap<Document, CSSStyleSheet>();
  * stays on screen. Events that attributes schedule, such as `partition-at`, still happen. Once per page, a step that shows
  * its controls tells readers that they can select nodes. If a step hides `controls`, its play button replays the step.
  *
+ * The steps may be in a scrolling pane. If the window or pane is both short and narrow, as at 400% zoom, the diagram does
+ * not stay in view, but stands below the current step's text.
+ *
  * It has no shadow root, so the text uses the page's styles. If space is tight, the diagram shows only its picture and a
  * play button, and moves the other controls to the ⋯ menu.
  *
  * @summary Text beside a diagram that stays in view.
  * @tag ds-steps
  * @attr {boolean} stage - On wide screens, the diagram fills the window beside a narrow column of text.
- * @cssprop [--ds-top=0px] - Height of the page's sticky header.
+ * @cssprop [--ds-top=0px] - Height of the sticky header of the page or pane.
  */
 export class DsSteps extends Base {
   static readonly observedAttributes = ['stage'];
   readonly #scenes = new Scenes(this);
+  #connection: AbortController | undefined;
   #stopWidening: (() => void) | null = null;
 
   connectedCallback(): void {
@@ -53,9 +58,11 @@ export class DsSteps extends Base {
     allowSticky(this);
     this.#widen();
     this.#scenes.connect();
+    fitToRoom(this, (this.#connection = new AbortController()).signal);
   }
 
   disconnectedCallback(): void {
+    this.#connection?.abort();
     this.#scenes.disconnect();
     releaseSticky(this);
     this.#widen();

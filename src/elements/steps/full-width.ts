@@ -2,20 +2,21 @@
  * Lets `<ds-steps stage>` break out of the page's text column. CSS alone (`50% - 50vw`) would be wrong for a column that is not
  * centred, would add a scrollbar, and would cover sidebars.
  */
+import { parentOf } from '../base/place/view.ts';
 import { fullWidthQuery } from './steps.styles.ts';
 
 /** The horizontal range that an element can use without being clipped or covering something beside it, in px. */
 function freeRange(element: Element): { readonly left: number; readonly right: number } {
   const { documentElement: page } = element.ownerDocument;
   let [left, right] = [0, page.clientWidth];
-  for (let inner = element.parentElement; inner && inner !== page; inner = inner.parentElement) {
+  for (let inner = parentOf(element); inner && inner !== page; inner = parentOf(inner)) {
     const box = inner.getBoundingClientRect();
     // The overflow of the body usually applies to the window, not to its own box.
     if (inner.localName !== 'body' && getComputedStyle(inner).overflowX !== 'visible') {
       left = Math.max(left, box.left + inner.clientLeft);
       right = Math.min(right, box.left + inner.clientLeft + inner.clientWidth);
     }
-    for (const sibling of inner.parentElement?.children ?? []) {
+    for (const sibling of inner.parentNode?.children ?? []) {
       const other = sibling.getBoundingClientRect();
       const isBeside = other.width > 1 && other.height > 64 && other.top < box.bottom && other.bottom > box.top;
       if (isBeside && other.right <= box.left + 1) left = Math.max(left, other.right);

@@ -1,6 +1,7 @@
 /** Shows one of several diagrams at a time: the one that the current step names. */
 import { StepTracker } from '../base/input/step-tracker.ts';
 import { watchWithin, widestMargin } from '../base/page/nearness.ts';
+import { isInView } from '../base/place/view.ts';
 // Import only the type, because the diagram code is large and `<ds-steps>` must work before it loads.
 import type { Scene, sceneAttribute, SceneState } from '../base/page/scene.ts';
 
@@ -9,7 +10,7 @@ export const holderAttribute = 'data-steps-scenes';
 /** Marks the elements between the holder and a scene. Not every supported browser has `:has()`. */
 export const wrapperAttribute = 'data-steps-wrapper';
 
-const stepSelector = '[data-ds-for]:not([data-ds])';
+export const stepSelector = '[data-ds-for]:not([data-ds])';
 /** How long the previous scene may stay beside the new text while the next one loads, in ms. */
 const swapTimeoutMs = 500;
 
@@ -174,8 +175,7 @@ export class Scenes {
       shotsOf(scene)?.continueFrom(shotsOf(this.#previous)?.cast ?? null);
     };
     this.#step = step;
-    const { top, bottom } = this.#holder!.getBoundingClientRect();
-    if (!this.#shown || bottom <= 0 || top >= innerHeight) this.#shown = scene;
+    if (!this.#shown || !isInView(this.#holder!)) this.#shown = scene;
     this.#arrange();
     clearTimeout(this.#timer);
     const swapToPlaceholder = (): void => {
@@ -187,8 +187,11 @@ export class Scenes {
   }
 
   async #drive(scene: HTMLElement, step: Element, asked: boolean, request: number): Promise<void> {
-    await customElements.whenDefined(scene.localName);
-    await (scene as Partial<Scene>).dormant;
+    // A running scene follows at once, because a control in the step may be about to act on it.
+    if (!shotsOf(scene)) {
+      await customElements.whenDefined(scene.localName);
+      await (scene as Partial<Scene>).dormant;
+    }
     if (request === this.#request) await (scene as Partial<Scene>).engine?.showStep(step, asked);
   }
 

@@ -1,6 +1,6 @@
 /**
  * Positions the diagram above its steps, or beside them if the text stays wide enough to read. This depends on the
- * width of the author's column and the viewport height. Heights use px and `svh`, so a collapsing address bar causes no
+ * width of the author's column and the height of the window or pane. Heights use px and `svh`, so a collapsing address bar causes no
  * layout shift. Each step has a minimum height, so that the next one does not take over before a short step has been
  * read.
  */
@@ -26,6 +26,18 @@ ${text},${text} :is(a,button,[id]){scroll-margin-block-start:calc(var(--ds-top,0
 ${step}{box-sizing:content-box;min-block-size:var(--_least);padding-block-end:var(--_gap)}
 ds-steps :where(${step}){border-inline-start:3px solid transparent;padding-inline-start:13px}
 ds-steps :where(${step}[aria-current]){border-inline-start-color:currentColor}`;
+
+/** Space above and below the diagram in the short layout, in px. */
+export const shortGap = 16;
+
+/**
+ * Short and narrow, as at 400% zoom: a sticky diagram would leave no room for the text. Each step ends with a gap instead,
+ * and `room.ts` moves the diagram to the current one.
+ */
+const short = `
+ds-steps>*{--_short:1;--_covers:0px;--_least:0px}
+${diagram}{position:var(--_stage-position,absolute);inset:calc(var(--_step-end,var(--_height)) - var(--_height)) 0 auto;margin:0;overflow-anchor:none}
+${step}{padding-block-end:calc(var(--_height) + ${2 * shortGap}px)!important}`;
 
 const beside = (width: string, gap: string): string => `
 ${diagram}{float:right;float:inline-end;inline-size:${width};margin:0}
@@ -84,8 +96,27 @@ ${sceneIn('current')}{transition:opacity .25s ease-out}}`;
 
 export const fullWidthQuery = 'screen and (min-height:600px) and (min-width:1024px)';
 
+/** The heights of the window or pane at which layouts apply, in px. */
+const heights = { short: [0, 460], low: [0, 600], tall: [600, 1e6] } as const;
+
+/** Lists the `heights` that a pane has. */
+export const paneAttribute = 'data-steps-pane';
+
+export const heightsFor = (px: number): string =>
+  Object.entries(heights)
+    .flatMap(([name, [from, below]]) => (px >= from && px < below ? name : []))
+    .join(' ');
+
+function at(name: keyof typeof heights, rules: string): string {
+  const [from, below] = heights[name];
+  const only = (condition: string): string => rules.replaceAll('ds-steps', `ds-steps:where(${condition})`);
+  return `@media screen and (min-height:${from}px){@media not all and (min-height:${below}px){${only(`:not([${paneAttribute}])`)}}}
+@media screen{${only(`[${paneAttribute}~=${name}]`)}}`;
+}
+
 export const stepsStyles = `ds-steps{display:flow-root}
 @media screen{ds-steps{container-type:inline-size}${above}${scenes}}
-@media screen and (max-height:599px){@container (min-width:480px){${low}}}
-@media screen and (min-height:600px){@container (min-width:860px){${wide}${fullWindow}}}
-@media ${fullWidthQuery}{${fullWidth}}`;
+${at('short', `ds-steps{position:relative}@container not (min-width:520px){${short}}`)}
+${at('low', `@container (min-width:520px){${low}}`)}
+${at('tall', `@container (min-width:860px){${wide}${fullWindow}}`)}
+@media ${fullWidthQuery}{${fullWidth}}`.replace(/(\d+)svh/g, 'calc($1*var(--_vh,1svh))');

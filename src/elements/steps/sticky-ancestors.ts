@@ -2,12 +2,14 @@
  * Themes often wrap the page in `overflow-x: hidden`. That makes the wrapper a scroll container, so a sticky diagram sticks to
  * the wrapper and scrolls away with it. `overflow: clip` looks the same without that effect.
  */
+import { parentOf } from '../base/place/view.ts';
 
 const watched = new Set<Element>();
 const undo: (() => void)[] = [];
 let observer: ResizeObserver | undefined;
 
-function override({ style }: HTMLElement, property: string, value: string): void {
+function override(box: Element, property: string, value: string): void {
+  const { style } = box as HTMLElement;
   const before = [property, style.getPropertyValue(property), style.getPropertyPriority(property)] as const;
   style.setProperty(property, value, 'important');
   undo.push(() => style.setProperty(...before));
@@ -17,7 +19,7 @@ const scrolls = (element: Element): boolean => /hidden|auto|scroll/.test(getComp
 
 function clipAncestors(steps: Element): void {
   const { body, documentElement, defaultView } = steps.ownerDocument;
-  for (let box = steps.parentElement; box && box !== documentElement; box = box.parentElement) {
+  for (let box = parentOf(steps); box && box !== documentElement; box = parentOf(box)) {
     // The body's overflow propagates to the viewport, unless the root sets its own.
     if (!scrolls(box) || (box === body && !scrolls(documentElement))) continue;
     const { overflowX, display, minWidth } = getComputedStyle(box);

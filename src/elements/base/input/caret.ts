@@ -1,4 +1,5 @@
 /** A screen reader's keys move the caret through the text, without focusing anything and often without scrolling. */
+import { isInView } from '../place/view.ts';
 
 /** How long a screen reader may go on scrolling after it has moved the caret, in ms. */
 const scrollingMs = 1500;
@@ -32,8 +33,7 @@ export function followCaret(
   function hold(step: Element, at: Element, until: number): void {
     onStep(step, at);
     frame = requestAnimationFrame(() => {
-      const { top, bottom } = at.getBoundingClientRect();
-      if (performance.now() < until && bottom > 0 && top < innerHeight) hold(step, at, until);
+      if (performance.now() < until && isInView(at)) hold(step, at, until);
     });
   }
 

@@ -2,21 +2,25 @@
  * Finds the current reading step and marks it with `aria-current`.
  *
  * That is the last step whose top is above the reading line, or else the first. Observers report when a step crosses the
- * line. This file imports none of a diagram's code, because `<ds-steps>` uses it before that has loaded.
+ * line. In a pane, whose line moves with the page, scroll events do. This file imports none of a diagram's code,
+ * because `<ds-steps>` uses it before that has loaded.
  */
+import { demand, distantAttribute } from '../page/distant.ts';
 import { keepPlace } from '../place/keep-place.ts';
 import { coveredBy, hysteresis, readingLine } from '../place/reading-line.ts';
+import { offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
 import { followCaret } from './caret.ts';
+import { followFocus } from './focus.ts';
 
 const settleMs = 120;
 /** How long a step stays current after its link scrolls the page to the diagram. */
 const pinnedMs = 1500;
-const uses = ['click', 'input'];
 
-/** Whether more than half of an element is in the viewport. */
+/** Whether more than half of an element is in view. */
 function inView(element: Element): boolean {
   const { top, bottom, height } = element.getBoundingClientRect();
-  return Math.min(bottom, innerHeight) - Math.max(top, 0) > height / 2;
+  const range = visibleRange(element);
+  return Math.min(bottom, range.bottom) - Math.max(top, range.top) > height / 2;
 }
 
 export class StepTracker {
@@ -31,15 +35,12 @@ export class StepTracker {
   #isResting = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #pinnedUntil = 0;
-  /** Scroll position at which keyboard focus or a control selected the current step. It stays current until the page scrolls. */
-  #focusedAt: number | null = null;
-  #lastFocused: EventTarget | null = null;
+  /** Scroll offset at which the focus or a control selected the current step. */
+  #heldAt: number | null = null;
+  #isInPane = false;
+  #listening = new AbortController();
   #stopCaret: (() => void) | undefined;
-  readonly #onFocus = (event: Event) => this.#followFocus(event as FocusEvent);
-  readonly #onClick = (event: Event) => this.#followLink(event as MouseEvent);
-  readonly #onUse = (event: Event) => this.#followControl(event);
-  readonly #onScroll = () => this.#followScroll();
-  readonly #onResize = () => this.#evaluate();
+  readonly #onScroll = () => !this.#isResting && (this.#isInPane || this.#heldAt !== null) && this.#evaluate();
 
   /**
    * @param figure - The diagram, or the element that holds the scenes.
@@ -66,14 +67,18 @@ export class StepTracker {
     // The session identifies steps by index, so report a step again if it has moved.
     if (steps.indexOf(this.#driven!) !== this.#steps.indexOf(this.#driven!)) this.#driven = null;
     this.#steps = steps;
+    const { signal } = (this.#listening = new AbortController());
     for (const step of steps) {
-      step.addEventListener('click', this.#onClick);
-      for (const type of uses) step.addEventListener(type, this.#onUse);
-      step.addEventListener('focusin', this.#onFocus);
+      step.addEventListener('click', (event) => this.#followLink(event), { signal });
+      // Before the control acts, so that it acts on this step.
+      for (const type of ['click', 'input'])
+        step.addEventListener(type, (event) => this.#followControl(event), { signal, capture: true });
+      step.addEventListener('ds-reveal-step', () => this.#enter(step), { signal });
+      followFocus(step, signal, (focused) => this.#followTab(step, focused));
       step.parentElement?.setAttribute('data-ds-steps', step.getAttribute('data-ds-for') ?? '');
     }
     this.#stopCaret = followCaret(this.#page, steps, (step, at) => step !== this.#current && this.reveal(step, at));
-    if (steps.length > 0) addEventListener('resize', this.#onResize);
+    if (steps.length > 0) addEventListener('resize', () => this.#evaluate(), { signal });
     this.#evaluate();
   }
 
@@ -85,18 +90,14 @@ export class StepTracker {
 
   #release(): void {
     this.#stopCaret?.();
-    removeEventListener('resize', this.#onResize);
-    removeEventListener('scroll', this.#onScroll);
+    this.#listening.abort();
     this.#unobserve();
     clearTimeout(this.#timer);
     for (const step of this.#steps) {
-      step.removeEventListener('click', this.#onClick);
-      for (const type of uses) step.removeEventListener(type, this.#onUse);
-      step.removeEventListener('focusin', this.#onFocus);
       step.removeAttribute('aria-current');
       step.parentElement?.removeAttribute('data-ds-steps');
     }
-    this.#current = this.#focusedAt = null;
+    this.#current = this.#heldAt = null;
     this.#pinnedUntil = 0;
   }
 
@@ -124,18 +125,33 @@ export class StepTracker {
   #evaluate(): void {
     const [first] = this.#steps;
     if (!first) return;
-    const at = readingLine(coveredBy(this.#figure, first));
-    this.#observe(innerHeight - at);
+    const panes = panesOf(first);
+    const at = this.#lineOf(first);
+    this.#isInPane = panes.length > 0;
+    this.#observe(this.#isInPane ? 0 : innerHeight - at);
+    for (const scroller of [window, ...panes])
+      scroller.addEventListener('scroll', this.#onScroll, { signal: this.#listening.signal });
     // Full screen moves the text without the reader scrolling.
     if (
       performance.now() < this.#pinnedUntil ||
-      scrollY === this.#focusedAt ||
+      this.#isHeld(at) ||
       this.#page.fullscreenElement?.contains(first) === false
     )
       return;
-    this.#focusedAt = null;
+    this.#heldAt = null;
     const next = this.#stepAt(at);
     if (next) this.#makeCurrent(next);
+  }
+
+  #lineOf(step: Element): number {
+    return readingLine(coveredBy(this.#figure, step), viewOf(step));
+  }
+
+  /** A step that a control made current may be far from the line. It is released when the reader scrolls away from it. */
+  #isHeld(at: number): boolean {
+    if (this.#heldAt === null || !this.#current) return false;
+    const isAbove = this.#current.getBoundingClientRect().top < at;
+    return (offsetOf(this.#current) - this.#heldAt) * (isAbove ? 1 : -1) <= hysteresis;
   }
 
   #stepAt(at: number): Element | undefined {
@@ -166,43 +182,54 @@ export class StepTracker {
     this.#onStep(step, asked);
   }
 
-  /** Tabbing into a step makes it current and scrolls it to the line, so that scrolling continues from there. */
-  #followFocus({ currentTarget, target, relatedTarget }: FocusEvent): void {
-    const [step, focused] = [currentTarget as Element, target as Element];
-    const isWindowFocus = focused === this.#lastFocused && !relatedTarget;
-    this.#lastFocused = focused;
-    if (isWindowFocus || !focused.matches(':focus-visible')) return;
+  /** Tabbing into a step scrolls it to the line, so that scrolling continues from there. */
+  #followTab(step: Element, focused: Element): void {
+    if (!focused.matches(':focus-visible')) return;
     this.reveal(step, focused);
+    // The next Tab would skip controls that have not started because they are off screen.
+    const at = this.#steps.indexOf(step);
+    for (const near of this.#steps.slice(Math.max(0, at - 1), at + 2))
+      near.querySelectorAll(`[${distantAttribute}]`).forEach(demand);
   }
 
-  /** Using a step's slider or button makes the step current. Scrolling would move the control from under the finger. */
-  #followControl({ currentTarget, target, type }: Event): void {
-    const control = (target as Element).closest(type === 'input' ? 'ds-slider' : 'button[command]');
-    if (!control || control.closest('ds-challenge')) return;
-    this.#focusedAt = scrollY;
-    this.#makeCurrent(currentTarget as Element);
+  /** Using a step's control makes the step current. Scrolling would move the control from under the finger. */
+  #followControl(event: Event): void {
+    const step = event.currentTarget as Element;
+    const path = event.composedPath() as Partial<Element>[];
+    if (event.type === 'click' && !path.slice(0, path.indexOf(step)).some((node) => node.matches?.('button,input')))
+      return;
+    this.#heldAt = offsetOf(step);
+    this.#makeCurrent(step);
     this.#drive();
-    addEventListener('scroll', this.#onScroll, { passive: true });
   }
 
-  /** A step that a control made current may be far from the line. It is released when the reader scrolls away from it. */
-  #followScroll(): void {
-    if (this.#focusedAt === null || !this.#current) return removeEventListener('scroll', this.#onScroll);
-    const isAbove = this.#current.getBoundingClientRect().top < innerHeight - this.#observed;
-    if ((scrollY - this.#focusedAt) * (isAbove ? 1 : -1) > hysteresis) this.#evaluate();
+  /** Shows a step at once, for a script that is about to play its challenge. */
+  #enter(step: Element): void {
+    this.reveal(step);
+    this.#drive();
   }
 
-  /** Scrolls a step to the line and makes it current. `focused` stays in view. */
+  /** Scrolls a step to the line and makes it current. `focused` stays in view, or its top if it is too tall. */
   reveal(step: Element, focused?: Element): void {
-    const toLine = step.getBoundingClientRect().top - readingLine(coveredBy(this.#figure, step));
-    const intoView = (focused?.getBoundingClientRect().bottom ?? -Infinity) - innerHeight;
-    scrollBy({ top: Math.max(toLine, intoView) + hysteresis, behavior: 'instant' });
-    this.#focusedAt = scrollY;
+    const view = viewOf(step);
+    const line = this.#lineOf(step);
+    const box = focused?.getBoundingClientRect();
+    const toLine = step.getBoundingClientRect().top - line;
+    const intoView = box ? Math.min(box.bottom - view.bottom, box.top - line) : -Infinity;
+    scrollNow(Math.max(toLine, intoView) + hysteresis, view.pane);
+    // The pane itself may be out of sight.
+    for (const pane of panesOf(step)) {
+      const { top, bottom } = (focused ?? step).getBoundingClientRect();
+      const outer = viewOf(pane);
+      if (top < outer.top || Math.min(bottom, top + 2 * hysteresis) > outer.bottom)
+        pane.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    }
+    this.#heldAt = offsetOf(step);
     this.#makeCurrent(step);
   }
 
   /** Clicking a step's link to the diagram activates the step. The page does not scroll if the diagram is in view. */
-  #followLink(event: MouseEvent): void {
+  #followLink(event: Event): void {
     const step = event.currentTarget as Element;
     const link = (event.target as Element | null)?.closest?.('a[href]');
     if (!link || link.getAttribute('href') !== `#${step.getAttribute('data-ds-for')}`) return;

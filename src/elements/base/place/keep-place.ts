@@ -12,7 +12,8 @@ import { Journey } from './journey.ts';
 import { distanceTo, isShown, linkedPlace, lookAtPage } from './place.ts';
 import type { Place } from './place.ts';
 import { save, savedAt } from './saved-places.ts';
-import { listening, Scrolling, scrollNow } from './scrolling.ts';
+import { listening, Scrolling } from './scrolling.ts';
+import { scrollNow } from './view.ts';
 
 // Also needed on every page, and too large for the loader.
 export { prepareToPrint } from './prepare-to-print.ts';

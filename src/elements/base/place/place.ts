@@ -1,5 +1,6 @@
 /** Describes where the reader is by an element, which stays valid when the layout changes, unlike a scroll offset. */
 import { coveredBy, hysteresis, readingLine } from './reading-line.ts';
+import { viewOf } from './view.ts';
 
 export interface Place {
   /** Null while the page has no such element. */
@@ -19,7 +20,7 @@ function coveredAbove(step: Element): number {
   return coveredBy(figure ?? document.getElementById(step.getAttribute('data-ds-for')!), step);
 }
 
-const lineOf = (step: Element): number => readingLine(coveredAbove(step));
+const lineOf = (step: Element): number => readingLine(coveredAbove(step), viewOf(step));
 
 /** The diagram of `<ds-steps>` is not sticky until the element is defined. */
 const movesWithPage = (element: Element, { position }: CSSStyleDeclaration): boolean =>

@@ -1,6 +1,7 @@
-/** The reading line: just below the middle of the viewport, or a third of the way down the space below a sticky diagram. */
+/** The reading line: just below the middle of the view, or a third of the way down the space below a sticky diagram. */
+import type { View } from './view.ts';
 
-/** Position of the line, as a fraction of the viewport or of the space below a sticky diagram. */
+/** Position of the line, as a fraction of the view or of the space below a sticky diagram. */
 const line = 0.55;
 const lineBelow = 0.35;
 
@@ -8,7 +9,7 @@ const lineBelow = 0.35;
 export const hysteresis = 24;
 
 /**
- * How far down the viewport a sticky diagram covers a step's column, in px. 0 if it scrolls away or is beside the
+ * How far down the view a sticky diagram covers a step's column, in px. 0 if it scrolls away or is beside the
  * column.
  */
 export function coveredBy(figure: Element | null, step: Element): number {
@@ -23,6 +24,6 @@ export function coveredBy(figure: Element | null, step: Element): number {
   return 0;
 }
 
-/** Distance of the line from the top of the viewport, in px. */
-export const readingLine = (covered: number): number =>
-  Math.round(covered > 0 ? covered + (innerHeight - covered) * lineBelow : innerHeight * line);
+/** Distance of the line from the top of the window, in px. */
+export const readingLine = (covered: number, { top, height }: View): number =>
+  Math.round(top + (covered > 0 ? covered + (height - covered) * lineBelow : height * line));

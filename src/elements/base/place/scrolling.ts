@@ -2,14 +2,13 @@
  * Moves the page without interrupting a scroll. Scrolling by script stops touch momentum on iOS, and any smooth scroll. So
  * while the page moves, the root's margin takes up a correction, and is exchanged for a scroll when the page rests.
  */
+import { scrollNow } from './view.ts';
 
 /** How long the page must be still to count as resting. Safari before 26 has no `scrollend`. */
 const restMs = 150;
 const scrollKeys = /^(Arrow(Up|Down)|Page(Up|Down)| )$/;
 
 export const listening = { capture: true, passive: true };
-
-export const scrollNow = (top: number): void => scrollBy({ top, behavior: 'instant' });
 
 export class Scrolling {
   /** Whether the reader's wheel, finger or key moves the page, rather than a link or a script. */
