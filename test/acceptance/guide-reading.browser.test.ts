@@ -47,6 +47,17 @@ describe('the guide on a phone', () => {
       assert.ok(ending <= 1.3, `${id} ends in ${ending.toFixed(2)} screens`);
     }
   });
+
+  it('leaves its text uncovered in a window of 320 by 256 px, as at 400% zoom', async () => {
+    const { page, one } = await visit(`${address}#cap-store-1`, { width: 320, height: 256 });
+    await until(() => one('ds-steps').matches(':defined'), 'the steps');
+    const text = one('#cap-store-1 > p');
+    text.scrollIntoView({ block: 'center', behavior: 'instant' });
+    await frames(3);
+    const { left, top, bottom, width } = text.getBoundingClientRect();
+    assert.ok(text.contains(page.elementFromPoint(left + width / 2, (top + bottom) / 2)));
+    assert.ok(one('#cap .stage').getBoundingClientRect().top >= bottom, 'the stage stands below the text');
+  });
 });
 
 describe("a fold at a chapter's end", () => {
