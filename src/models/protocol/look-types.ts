@@ -4,7 +4,7 @@ export const colors = ['blue', 'gray', 'green', 'yellow', 'red', 'purple', 'gold
 // prettier-ignore
 export const bodies = [
   'rack', 'drums', 'phone', 'orb', 'turntable', 'shelf', 'discs', 'tower', 'funnel', 'cloud', 'gate', 'conveyor',
-  'inbox', 'outbox', 'person', 'shop',
+  'inbox', 'outbox', 'person', 'shop', 'cart-orb', 'coin-orb', 'shelf-orb',
 ] as const;
 export const cargo = ['envelope', 'ticket', 'record', 'card', 'key', 'mug', 'coin', 'receipt'] as const;
 

@@ -29,7 +29,7 @@ export const mug = (): Parts => [
 
 defineBody('mug', mug);
 
-defineBody('coin', () =>
+const coin = (): Parts =>
   leaning(
     at(
       0,
@@ -40,6 +40,49 @@ defineBody('coin', () =>
         at(0, 0, 0.05, layers(disc('tan', 0.23), disc('gold', 0.2), rect('window', 0.08, 0.24))),
       ],
       { turn: -22 },
+    ),
+  );
+
+defineBody('coin', coin);
+
+/** A service, with a prop in front of it that tells its job. */
+const orbWith = (prop: Parts): Parts => [at(0, 0.5, 0, ball('tone', 0.5)), at(0, 0, 0.6, prop)];
+
+defineBody('coin-orb', () => orbWith(posed({ size: 1.25 }, coin())));
+
+defineBody('shelf-orb', () =>
+  orbWith(
+    leaning(
+      at(0, 0.42, -0.1, rect('paper', 0.84, 0.84, 0.04)),
+      [0, 0.42].map((y) => [
+        at(0, y, 0.02, box('tan', 0.92, 0.06, 0.2)),
+        [-0.22, 0.16].map((x) => at(x, y + 0.06, 0.03, mug(), { size: 0.42 })),
+      ]),
+    ),
+  ),
+);
+
+defineBody('cart-orb', () =>
+  orbWith(
+    leaning(
+      [-0.14, 0.24].map((x) => at(x, 0.1, 0, disc('dark', 0.1, 0.08))),
+      tube('dark', 0.035, [
+        [-0.48, 0.86],
+        [-0.35, 0.84],
+        [-0.22, 0.26],
+        [0.32, 0.26],
+      ]),
+      plate(
+        'paper',
+        [
+          [-0.23, 0.34],
+          [0.33, 0.34],
+          [0.44, 0.76],
+          [-0.32, 0.76],
+        ],
+        0.1,
+      ),
+      at(0.05, 0.55, 0.05, layers([-0.16, 0, 0.16].map((x) => at(x, 0, 0, rect('grey', 0.045, 0.3))))),
     ),
   ),
 );
