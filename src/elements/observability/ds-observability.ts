@@ -11,6 +11,9 @@ import type { readouts } from './observability.words.ts';
 /**
  * A tree of services that send logs, metrics and traces to a collector. It follows one request through all three signals.
  *
+ * To draw a client beside the first service, give it a body, as in `bodies="c1=person" names="c1=Paris"`. With
+ * `cargo="mug"`, the histogram of `picture="metrics"` piles up a mug for each request.
+ *
  * `src` also accepts JSON traces from OTLP (one object, or one per line), Tempo, Jaeger and Zipkin, including JSON inside
  * Markdown and UTF-16 files. A file can have up to 2,000 spans and 8 MB. If it has more than 12 services, the least busy
  * are merged into one.
@@ -51,6 +54,8 @@ export class DsObservability
   @setting(own) logFormat!: string;
   /** Which signals to show. The property is named `signals`, because `focus()` is a built-in method. */
   @setting(own) signals!: string;
+  /** What the picture calls a request. With `Checkout`, the second one is “Checkout 2”. */
+  @setting(own) requestName!: string;
   /** Omits exemplars, which link histogram buckets to traces. */
   @setting(own) noExemplars!: boolean;
   /** One-way latency of each message. */

@@ -16,6 +16,7 @@ import { settings as own } from '../../models/observability/settings.ts';
 import { firstWords } from '../../story/languages/en/observability.ts';
 import { followedIn } from './drawing/columns.ts';
 import { layers } from './drawing/layers.ts';
+import { clientId } from './drawing/layout.ts';
 import type { ObservingMoment, Id } from './observability.types.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 
@@ -67,7 +68,12 @@ export const firstPicture: FirstPictureOf<ObservabilityConfig, ObservabilityStat
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.services.keys(), collectorId],
-  defaultName: (id) => (id === collectorId ? 'OTel' : (usual[Number(id.slice(1)) - 1] ?? id.toUpperCase())),
+  defaultName: (id, text) =>
+    id === collectorId
+      ? 'OTel'
+      : id === clientId
+        ? text('role.client')
+        : (usual[Number(id.slice(1)) - 1] ?? id.toUpperCase()),
   // A name in `services` overrides `names` only if it differs from the default.
   givenName: (state, id, text) => {
     const name = state.services.has(id) ? nameOf(state, id) : null;

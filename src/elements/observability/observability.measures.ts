@@ -41,6 +41,10 @@ export const measures = unitsOf<typeof readouts>()({
   tracesKept: 'count',
   /** Fraction of finished traces that were kept. */
   tracesKeptShare: 'share',
+  /** Duration of the trace that the picture opens if the reader selects none: a recent one that failed, or else the slowest. */
+  traceDuration: 'ms',
+  /** The service where that trace's error began, or else the one that made it take more than 300 ms. */
+  rootCause: 'name',
   /** Traces dropped by head sampling. */
   sampledOutByHead: 'count',
   /** Traces dropped by tail sampling. */

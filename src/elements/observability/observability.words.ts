@@ -183,4 +183,11 @@ function plain(moment: ObservingMoment): Sentence {
 }
 
 /** All readouts. See `ObservabilityReadouts`. */
-export const readouts = ({ state, nowUs }: ObservingMoment) => plainReadouts(state, nowUs);
+export function readouts({ state, nowUs }: ObservingMoment) {
+  const trace = followedIn(state, null)?.trace;
+  return {
+    ...plainReadouts(state, nowUs),
+    traceDuration: trace ? durationOf(trace) / 1000 : null,
+    rootCause: (trace && diagnose(trace.spans).culprit?.service) ?? null,
+  };
+}

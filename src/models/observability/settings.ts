@@ -18,6 +18,7 @@ export const settings = {
     words: ['all', 'logs', 'metrics', 'traces'],
     change: 'view',
   },
+  requestName: { kind: 'string', fallback: '', change: 'view' },
   noExemplars: { kind: 'boolean', change: 'live' },
   latency: { kind: 'duration', fallback: 20, min: 0, max: 10_000, change: 'live' },
   jitter: { kind: 'duration', fallback: 10, min: 0, max: 10_000, change: 'live' },

@@ -7,6 +7,7 @@ import type { Naming, WrittenLook } from '../picture/camera-focus.ts';
 import type { Phrase } from '../text/strings.ts';
 import { nearest } from './nearest.ts';
 import { checkMessage } from './check-message.ts';
+import { bodyChooser } from '../picture/bodies.ts';
 import type { Pictured } from '../picture/choose-picture.ts';
 import { drawMarks } from '../picture/picture-of.ts';
 import { idsNamed } from '../picture/subjects.ts';
@@ -33,7 +34,9 @@ export function unknownIn<State>(
   naming: Naming,
 ): readonly Phrase[] {
   const builder = new PictureBuilder();
-  drawMarks(concept, moment, builder);
+  // A picture may draw a node only if the author gave it a body.
+  const chosenBody = bodyChooser(concept, moment);
+  drawMarks(concept, chosenBody ? { ...moment, chosenBody } : moment, builder);
   const picture = builder.picture();
   return idsNamed(look, picture, naming).unknown.map((name) => {
     const unknown = checkMessage('markup.unknown-look', { attribute, value: excerpt(look), name: excerpt(name) });

@@ -199,7 +199,20 @@ export const oracle: Oracle<ObservabilityState, Ledger> = {
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
-  readouts,
+  readouts: {
+    ...readouts,
+    traceDuration: (value, seen) =>
+      value === null
+        ? seen.state.finished.slice(-1).every(({ traceId }) => !seen.state.stores.traces.has(traceId))
+        : traces(seen).some((trace) => lasts(trace) / 1000 === value),
+    rootCause: (value, seen) =>
+      value === null ||
+      origins(seen).some((span) => span.service === value) ||
+      traces(seen).some(
+        (trace) =>
+          isSlow(trace) && trace.spans.every((span) => spentBy(span.service, trace) <= spentBy(String(value), trace)),
+      ),
+  },
   scripts: [
     // The collector's queue fills up, and after a crash it decides again on traces that it has seen.
     {

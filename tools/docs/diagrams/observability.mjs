@@ -18,6 +18,7 @@ export const layers = {
   histogram: 'The histogram of latencies.',
   traces: 'The lane of traces and the waterfall.',
   waterfall: 'The spans of the followed trace, under the lane of traces.',
+  columns: 'The pages, pins and blocks that stand for the latest requests in each lane.',
   durations: 'A bar for each of the last two requests.',
   collector: 'The collector and the telemetry on its way there.',
   culprit: 'What gives the root cause away: its ring, its time, its outlined span and its log line.',
@@ -61,6 +62,20 @@ export const pictures = {
   signals: {
     description: 'A fault in one service, and how each signal in `focus` reveals it.',
     markup: '<ds-observability picture="signals" scenario="intro" time="2500ms"></ds-observability>',
+  },
+  diary: {
+    description: 'The last five log lines of one service: the selected one, or else the last.',
+    markup:
+      '<ds-observability picture="diary" services="shop,payment,stock" scenario="none" time="1200ms"></ds-observability>',
+  },
+  cause: {
+    description: 'A slow trace and the log line that explains it have the same tag, which stands for the trace’s id.',
+    markup:
+      '<ds-observability picture="cause" scenario="distributed-tracing" request-name="Checkout" time="1200ms"></ds-observability>',
+  },
+  findings: {
+    description: 'What each signal says, in words: a log line, the p95, and the spans of a slow trace.',
+    markup: '<ds-observability picture="findings" scenario="tail-latency" time="3s"></ds-observability>',
   },
 };
 

@@ -3,6 +3,7 @@ import type { ObservabilityState } from '../../../models/observability/state.ts'
 import { columnsOf, isWorthFollowing } from '../../../models/observability/views.ts';
 import type { Column } from '../../../models/observability/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
+import type { ObservingMoment } from '../observability.types.ts';
 import type { Lane, Layout, Strip } from './layout.ts';
 
 /** A column and its offset from the lane's left edge. */
@@ -40,6 +41,12 @@ export function followedIn(state: ObservabilityState, selected: string | null): 
   return (
     columns.find(({ traceId, trace }) => trace !== null && `trace:${traceId}` === selected) ?? isWorthFollowing(columns)
   );
+}
+
+/** A request in words, with the author's name for requests if there is one. */
+export function requestName({ settings, text }: ObservingMoment, number: number): string {
+  const own = String(settings.requestName ?? '');
+  return own ? `${own} ${number}` : text('observability.request-number', { number });
 }
 
 export const roleOfLane = { logs: 'log', metrics: 'metric', traces: 'span' } as const;

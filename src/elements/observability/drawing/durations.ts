@@ -1,7 +1,7 @@
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
-import { outlineOf, written } from './columns.ts';
+import { outlineOf, requestName, written } from './columns.ts';
 import type { Layout } from './layout.ts';
 
 const rows = 2;
@@ -11,7 +11,7 @@ export function drawDurations(moment: ObservingMoment, { durations, line }: Layo
   const { state, nowUs, text, tall } = moment;
   if (!durations || !shows(moment, 'durations')) return;
   const { x, z, width, depth } = durations;
-  const names = 7.2 * line;
+  const names = (moment.settings.requestName ? 8 : 7.2) * line;
   const open = [...state.services.get('s1')!.handling.values()].map(({ request, startUs }) => ({
     request,
     durationUs: nowUs - startUs,
@@ -30,7 +30,10 @@ export function drawDurations(moment: ObservingMoment, { durations, line }: Layo
     const bar = { x: x + names + 0.2 + length / 2, z: rowZ + 0.2, width: length, depth: 0.4, height: 0.24 };
     picture.solid({ id, shape: 'block', ...bar, role: error ? 'fail' : 'service', shadow: false, moves: true });
     const at = { x: x + names / 2 + 0.1, y: 0, z: rowZ };
-    const words = text('observability.duration', { number: request, ms: Math.round(durationUs / 1000) });
+    const ms = Math.round(durationUs / 1000);
+    const words = moment.settings.requestName
+      ? text('observability.named-duration', { request: requestName(moment, request), ms })
+      : text('observability.duration', { number: request, ms });
     picture.label({ ...written, id: `${id}/text`, at, text: words, priority: 'fact', sure: true, small: tall });
   });
 }

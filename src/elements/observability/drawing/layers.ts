@@ -7,6 +7,7 @@ export const layers = [
   'histogram',
   'traces',
   'waterfall',
+  'columns',
   'durations',
   'collector',
   'culprit',

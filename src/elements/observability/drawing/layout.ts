@@ -3,6 +3,7 @@ import { collectorId } from '../../../models/observability/state.ts';
 import type { Column } from '../../../models/observability/views.ts';
 import { ELEVATION } from '../../../scene/camera.ts';
 import type { Floor, PictureBuilder, Plate } from '../../../scene/picture.ts';
+import { bodyOf } from '../../../story/picture/bodies.ts';
 import { includes, includesNode } from '../../../story/picture/layers.ts';
 import type { PictureSpec } from '../../../story/concept.ts';
 import type { ObservingMoment, Id } from '../observability.types.ts';
@@ -61,6 +62,8 @@ export interface Layout extends Required<Plan>, Measures {
   readonly plate: Plate;
   readonly places: ReadonlyMap<string, Floor>;
   readonly serviceScale: number;
+  /** Null unless the author gave the client a body. */
+  readonly client: Floor | null;
   /** `inlet` is where telemetry lands on the road to it. */
   readonly collector: (Floor & { readonly scale: number; readonly inlet: Floor }) | null;
   readonly lanes: { readonly [lane in Lane]: Strip };
@@ -88,6 +91,12 @@ const heights = { logs: 0.62, metrics: 0.74, traces: 0.46, shelf: 0.2 } as const
 export const hasServices = (moment: ObservingMoment): boolean =>
   [...moment.state.services.keys()].some((id) => includesNode(moment, id));
 
+/** Stands for the senders of all requests. The model does not know it. */
+export const clientId = 'c1';
+
+const hasClient = (moment: ObservingMoment): boolean =>
+  includesNode(moment, 's1') && bodyOf(moment, clientId, 'client') !== undefined;
+
 export const hasCollector = (moment: ObservingMoment): boolean =>
   includes(moment, 'collector') && includesNode(moment, collectorId);
 
@@ -104,10 +113,18 @@ function measure(moment: ObservingMoment, lanes: number, collects: boolean, hasI
   // A larger tree makes the whole picture smaller, but not its text.
   const crowding = 1 + 0.06 * Math.max(0, lastRow - 1);
   const line = (tall ? 0.44 : 0.36) * crowding;
-  const width = (collects && !tall ? 12.8 : lanes === 3 ? 9.1 : 8.2) * crowding;
+  const withCollector = includes(moment, 'columns') ? 12.8 : 11;
+  const width = (collects && !tall ? withCollector : lanes === 3 ? 9.1 : 8.2) * crowding;
   const hasDurations = lanes === 0 && !collects && includes(moment, 'durations');
   const size = lanes === 0 ? (hasDurations ? 1.1 : 1.3) : tall && lanes === 3 ? 0.72 : 0.95;
-  const tree = treeLayout(state.callers, { width, line, margin: 2.4 * crowding, size, lanes });
+  const tree = treeLayout(state.callers, {
+    width,
+    line,
+    margin: 2.4 * crowding,
+    size,
+    lanes,
+    hasClient: hasClient(moment),
+  });
   const hasWaterfall = includes(moment, 'waterfall');
   const spans = hasWaterfall ? Math.min(state.services.size, !tall ? 5 : lastRow > 2 ? 3 : 4) : 0;
   const inset = hasInset && hasWaterfall && !collects && !tall ? 1.9 - 0.25 * lanes : 0;
@@ -190,6 +207,7 @@ export function layoutOf(moment: ObservingMoment, plan: Plan): Layout {
     plate: { shape: 'rectangle', width, depth, radius: 0.1, headroom: 0, frontal, elevation: ELEVATION, ...crop },
     places: new Map(tree.places.map(({ id, x, top: height }) => [id, { x, z: zOf(height) }])),
     serviceScale: tree.scale,
+    client: tree.client && { x: tree.client.x, z: zOf(tree.client.top) },
     lanes: { logs: shelf('logs'), metrics: shelf('metrics'), traces: shelf('traces') },
     note: (heights.shelf + 0.1 + line / 2) * deep,
     durations: hasDurations ? strip(top + 0.5 + 1.5 * line, 3 * line, width - 1.1) : null,

@@ -98,10 +98,14 @@ interface Listing {
   readonly idOf?: (line: Line) => string | null;
 }
 
-function drawListing(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
-  const { board, rows, lines, cause, found, idOf } = listing;
+export function drawListing(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
   if (!shows(moment, 'lines')) return;
-  picture.island({ id: 'logs/listing', outline: outlineOf(board, 0.3), drop: 0.8 });
+  picture.island({ id: 'logs/listing', outline: outlineOf(listing.board, 0.3), drop: 0.8 });
+  drawRows(moment, listing, picture);
+}
+
+function drawRows(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
+  const { board, rows, lines, cause, found, idOf } = listing;
   const pitch = board.depth / rows;
   [...(cause ? [cause] : []), ...lines].forEach((line, row) => {
     if (line === cause && !shows(moment, 'culprit')) return;
@@ -157,5 +161,26 @@ export const logSearch: LaneView = {
     const rows = found ? Math.max(latest.lines.length + 1, 3) : 5;
     const idOf = ({ traceId }: Line) => (followed?.trace && traceId ? shortId(traceId) : null);
     drawListing(moment, { ...latest, board: boardOf('logs', 5), rows, found, idOf }, picture);
+  },
+};
+
+const rollRows = 5;
+
+/** The latest lines of one service, on a till roll: those of the selected service, or else of the last. */
+export const logRoll: LaneView = {
+  lane: 'logs',
+  room: ({ line }) => ({ below: (rollRows + 0.8) * line }),
+  drawFinding(moment, { boardOf, lanes: { logs } }, _, picture) {
+    const { state, selected } = moment;
+    if (!shows(moment, 'lines')) return;
+    const id = state.services.has(selected ?? '') ? selected : `s${state.services.size}`;
+    const whole = boardOf('logs', rollRows);
+    const board = { ...whole, x: whole.x + 0.3, width: whole.width - 0.6 };
+    const [back, front] = [logs.z + logs.depth / 2, board.z + board.depth / 2 + 0.1];
+    const teeth = times(41, (i) => ({ x: board.x + (board.width * i) / 40, z: front + 0.14 * (i % 2) }));
+    const points = [{ x: board.x + board.width, z: back }, { x: board.x, z: back }, ...teeth];
+    picture.paint({ form: 'area', id: 'logs/roll', tone: 'pill', edge: 'link', points });
+    const lines = state.stores.logs.filter(({ service }) => service === id).slice(-rollRows);
+    drawRows(moment, { board, rows: rollRows, lines, cause: undefined }, picture);
   },
 };

@@ -11,6 +11,7 @@ import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
 import { itemOf, placedIn, written } from './columns.ts';
 import type { Chart, LaneView, Layout, Part } from './layout.ts';
+import { drawPiles } from './piles.ts';
 
 /** The histogram buckets that are shown: nearly all requests take between 25 ms and 2.5 s. */
 export const BUCKETS = { first: 3, last: 11 } as const;
@@ -19,12 +20,11 @@ export const BUCKETS = { first: 3, last: 11 } as const;
 export const exemplarBucket = ({ config }: ObservabilityState, followed: Column | null): number =>
   followed?.trace && config.exemplars ? boundsUs.findIndex((bound) => followed.durationUs <= bound) : -1;
 
-/** The p95 against its alert threshold. */
-function p95Words({ state, text }: ObservingMoment, p95: number): Pick<LabelMark, 'text' | 'badge' | 'role'> {
+/** The p95 in words, and whether it raises an alert. */
+export function p95Words({ state, text }: ObservingMoment, p95: number): Pick<LabelMark, 'text' | 'badge' | 'role'> {
   const fires = state.alerts.some(({ name, firing }) => name === 'HighLatency' && firing);
-  const [value, limit] = [p95, limits.latencyMs].map((ms) => text('observability.ms', { ms: Math.round(ms) }));
   return {
-    text: `p95 ${value} ${Math.round(p95) === limits.latencyMs ? '≈' : p95 > limits.latencyMs ? '>' : '<'} ${limit}`,
+    text: text('observability.p95-under', { ms: Math.round(p95) }),
     ...(fires && { badge: text('observability.firing') }),
     role: fires ? 'warn' : 'metric',
   };
@@ -132,11 +132,12 @@ function drawAxis({ text, tall }: ObservingMoment, plot: Plot, note: number, pic
   }
 }
 
-/** Draws the bars with their counts, and the p95 as a line. Its label stands `lift` above the line. */
-function drawCounts(moment: ObservingMoment, plot: Plot, lift: number, picture: PictureBuilder): void {
+/** Draws the bars or piles with their counts, and the p95 as a line. */
+function drawCounts(moment: ObservingMoment, plot: Plot, isFull: boolean, picture: PictureBuilder): void {
   const { counts, p95 } = recentMetrics(moment.state);
   if (p95 === null) return;
-  drawBars(plot, counts, -1, picture);
+  const piles = isFull ? drawPiles(moment, plot, counts.slice(BUCKETS.first, BUCKETS.last), picture) : null;
+  if (!piles) drawBars(plot, counts, -1, picture);
   const top = { x: xOf(plot, p95), y: plot.top, z: plot.z + 0.3 };
   const pitch = plot.width / (BUCKETS.last - BUCKETS.first);
   const look = { ...written, small: moment.tall, sure: true };
@@ -144,16 +145,18 @@ function drawCounts(moment: ObservingMoment, plot: Plot, lift: number, picture: 
     const offset = plot.x + (bar + 0.5) * pitch - top.x;
     // A count steps aside for the line.
     const x = top.x + (offset < 0 ? Math.min(offset, -0.3) : Math.max(offset, 0.3));
-    const at = { x, y: (plot.height * count) / Math.max(...counts) + 0.45, z: plot.z };
+    const at = { x, y: (piles?.[bar] ?? (plot.height * count) / Math.max(...counts)) + 0.45, z: plot.z };
     if (count > 0) picture.label({ ...look, id: `metrics/count-${bar}`, at, text: String(count), priority: 'note' });
   });
   const points = [{ ...top, y: 0 }, top];
   picture.paint({ form: 'line', id: 'metrics/p95/line', tone: 'text', width: 0.07, over: true, points });
-  const at = { ...top, y: top.y + lift };
+  const at = { ...top, y: top.y + (isFull ? 0.15 : 0) };
   picture.label({
     id: 'metrics/p95',
     at,
     ...p95Words(moment, p95),
+    // The arrow under it says the rest.
+    ...(isFull && { text: moment.text('observability.ms', { ms: Math.round(p95) }) }),
     priority: 'fact',
     side: 'above',
     ground: 'plain',
@@ -170,7 +173,8 @@ function drawShare({ state, text, tall }: ObservingMoment, plot: Plot, picture: 
   const to = Math.min(from - 1, plot.x + pitch * Math.max(0, counts.findIndex(Boolean) - BUCKETS.first));
   const points = [from, to].map((x) => ({ x, y: plot.top - 0.4, z }));
   picture.paint({ form: 'line', id: 'metrics/p95/faster', tone: 'text', width: 0.05, arrow: true, points });
-  const at = { x: (to + Math.min(from, xOf(plot, limits.latencyMs))) / 2, y: plot.top - 0.05, z };
+  // The words are longer than the shortest arrow, and must not cross the line.
+  const at = { x: Math.min(from - 1.4, (to + Math.min(from, xOf(plot, limits.latencyMs))) / 2), y: plot.top - 0.05, z };
   const words = { at, text: text('observability.p95-share') };
   picture.label({ ...written, id: 'metrics/p95/faster', ...words, priority: 'fact', sure: true, small: tall });
 }
@@ -187,7 +191,7 @@ export const lowHistogram: LaneView = {
     if (!shows(moment, 'histogram')) return;
     const plot = plotOf(layout, 1.38, 2.33);
     drawAxis(moment, plot, layout.note, picture);
-    drawCounts(moment, plot, 0, picture);
+    drawCounts(moment, plot, false, picture);
   },
 };
 
@@ -199,7 +203,7 @@ export const fullHistogram: LaneView = {
     if (!shows(moment, 'histogram')) return;
     const plot = plotOf(layout, 2.99, 4.59);
     drawAxis(moment, plot, layout.note, picture);
-    drawCounts(moment, plot, 0.15, picture);
+    drawCounts(moment, plot, true, picture);
     drawShare(moment, plot, picture);
   },
 };

@@ -10,6 +10,7 @@ import { scaleAs } from '../../../scene/roles.ts';
 import { bodyOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
+import { clientId } from './layout.ts';
 import type { Lane, Layout } from './layout.ts';
 
 export const roleOf = ({ up, frozen }: Pick<Service, 'up' | 'frozen'>): 'crashed' | 'frozen' | 'service' =>
@@ -35,7 +36,7 @@ export function drawService(
   const scale = layout.serviceScale;
   picture.island({
     id: `${id}/pillar`,
-    outline: pillar(at, (bodyOf(moment, id, 'service') ? 1 : 0.8) * scale),
+    outline: pillar(at, (bodyOf(moment, id, 'service')?.endsWith('orb') === false ? 1 : 0.8) * scale),
     drop: layout.plate.frontal ? 0.7 : 2,
   });
   if (culprit !== null) {
@@ -72,6 +73,15 @@ export function drawService(
       values,
     ),
   });
+}
+
+export function drawClient({ name }: ObservingMoment, layout: Layout, picture: PictureBuilder): void {
+  const { client, places, serviceScale: scale, plate, entryNameSide: nameSide } = layout;
+  if (!client) return;
+  const id = clientId;
+  picture.island({ id: `${id}/road`, outline: causeway([client, places.get('s1')!], 0.6 * scale), drop: 0.12 });
+  picture.island({ id: `${id}/pillar`, outline: pillar(client, 0.55 * scale), drop: plate.frontal ? 0.7 : 2 });
+  picture.node({ id, role: 'client', ...client, inlay: name(id), caption: '', spoken: '', scale, nameSide });
 }
 
 export function drawCollector(moment: ObservingMoment, { collector }: Layout, picture: PictureBuilder): void {

@@ -11,7 +11,7 @@ import { layoutOf } from './layout.ts';
 import type { Lane, Layout, Part, Plan } from './layout.ts';
 import { causeIn, pagesOf } from './logs.ts';
 import { drawAlert } from './metrics.ts';
-import { drawCalls, drawCollector, drawRoads, drawService } from './services.ts';
+import { drawCalls, drawClient, drawCollector, drawRoads, drawService } from './services.ts';
 
 /** A lane's ground, with its name at the left end. */
 function drawShelf({ text }: ObservingMoment, { lanes }: Layout, lane: Lane, picture: PictureBuilder): void {
@@ -62,12 +62,15 @@ export function drawStack(moment: ObservingMoment, picture: PictureBuilder, plan
   const culprit = followed?.trace && shows(moment, 'culprit') ? rootCauseOf(followed.trace) : null;
   picture.plate(layout.plate);
   for (const lane of shown) drawShelf(moment, layout, lane, picture);
-  for (const { drawColumns } of filled) drawColumns?.(moment, layout, followed, picture);
-  drawThread(moment, layout, followed, picture);
+  if (shows(moment, 'columns')) {
+    for (const { drawColumns } of filled) drawColumns?.(moment, layout, followed, picture);
+    drawThread(moment, layout, followed, picture);
+  }
   for (const { drawFinding } of filled) drawFinding(moment, layout, followed, picture);
   drawDurations(moment, layout, picture);
   if (hasCollector) drawRoads(layout, shown, picture);
   drawCalls(moment, layout, picture);
+  drawClient(moment, layout, picture);
   for (const service of moment.state.services.values())
     drawService(moment, layout, service, culprit?.service === service.id ? culprit : null, picture);
   if (shown.includes('metrics')) drawAlert(moment, layout, picture);

@@ -26,10 +26,12 @@ interface Room {
   readonly size: number;
   /** How many lanes share the stage with the tree. */
   readonly lanes: number;
+  /** A client stands to the left of the first service. */
+  readonly hasClient: boolean;
 }
 
 /** `height` and each `top` are distances on screen from the back of the plate. */
-export function treeLayout(callers: Callers, { width, line, margin, size, lanes }: Room) {
+export function treeLayout(callers: Callers, { width, line, margin, size, lanes, hasClient }: Room) {
   const rows = rowsOf(callers);
   const lastRow = Math.max(...rows.values());
   const deepest = Math.max(1, ...[...rows.keys()].map((number) => depthOf(number, callers)));
@@ -38,14 +40,17 @@ export function treeLayout(callers: Callers, { width, line, margin, size, lanes 
   const isStacked = lastRow === 1 && deepest > 1 && lanes < 3;
   const gap = lastRow > 1 ? Math.max(1.1 * line, scale) : (isStacked ? 1.9 : lanes ? 1.15 : 1.4) * scale;
   const back = 1.3 * line + 0.95 * scale;
-  const span = Math.min(width - margin, deepest * 3.4);
+  const beside = hasClient ? 1.6 * scale : 0;
+  const span = Math.min(width - margin - beside, deepest * (hasClient ? 2.1 : 3.4));
   // Of two rows, the front one stands further right, so that it hides no service behind it.
   const lean = lastRow === 1 && !isStacked ? (deepest === 1 && lanes > 0 ? 1.8 : 1.1) * scale : 0;
   const shift = deepest === 1 ? 0.6 * lean + 0.3 : 0.05;
   const places = [...rows].map(([number, row]) => ({
     id: `s${number}`,
-    x: span * (depthOf(number, callers) / deepest - 0.5) + lean * Math.floor(row) - shift,
+    x: span * (depthOf(number, callers) / deepest - 0.5) + lean * Math.floor(row) - shift + 0.32 * beside,
     top: back + row * gap,
   }));
-  return { scale, places, height: back + lastRow * gap + 0.45 * scale + 0.12 };
+  const entry = places.find(({ id }) => id === 's1')!;
+  const client = hasClient ? { x: entry.x - beside, top: entry.top } : null;
+  return { scale, places, client, height: back + lastRow * gap + 0.45 * scale + 0.12 };
 }

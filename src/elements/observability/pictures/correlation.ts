@@ -7,6 +7,6 @@ import type { ObservingPicture } from '../drawing/layout.ts';
 
 export const correlation: ObservingPicture = {
   draw: (moment, picture) => drawStack(moment, picture, { views: [logSearch, traceBars({ hasIds: true })] }),
-  omits: allBut('logs', 'lines', 'traces', 'waterfall', 'culprit'),
+  omits: allBut('logs', 'lines', 'traces', 'columns', 'waterfall', 'culprit'),
   isCropped: true,
 };

@@ -1,8 +1,11 @@
 import type { ImpliedPicture } from '../../../story/concept.ts';
 import { hasCollector, hasServices, lanesInFocus } from '../drawing/layout.ts';
 import type { ObservingMoment } from '../observability.types.ts';
+import { cause } from './cause.ts';
 import { correlation } from './correlation.ts';
 import { diagnosis } from './diagnosis.ts';
+import { diary } from './diary.ts';
+import { findings } from './findings.ts';
 import { logs } from './logs.ts';
 import { metrics } from './metrics.ts';
 import { requests } from './requests.ts';
@@ -11,7 +14,20 @@ import { traces } from './traces.ts';
 import { whole } from './whole.ts';
 import { signals } from './signals.ts';
 
-export const pictures = { whole, requests, metrics, logs, traces, correlation, sampling, diagnosis, signals };
+export const pictures = {
+  whole,
+  requests,
+  metrics,
+  logs,
+  traces,
+  correlation,
+  sampling,
+  diagnosis,
+  signals,
+  diary,
+  cause,
+  findings,
+};
 
 export const impliedPicture: ImpliedPicture<ObservingMoment> = ({ hidden, follows }, moment) => {
   if (hasServices(moment)) return follows ? 'requests' : 'diagnosis';

@@ -6,6 +6,6 @@ import type { ObservingPicture } from '../drawing/layout.ts';
 
 export const traces: ObservingPicture = {
   draw: (moment, picture) => drawStack(moment, picture, { views: [traceBars()] }),
-  omits: allBut('services', 'traces', 'waterfall', 'culprit'),
+  omits: allBut('services', 'traces', 'columns', 'waterfall', 'culprit'),
   isCropped: true,
 };

@@ -3,6 +3,7 @@ import type { ObservabilityWords } from '../words.ts';
 
 export const strings: ObservabilityWords = {
   'role.service': 'Dienst',
+  'role.client': 'Client',
   'role.collector': 'Collector',
   'role.log': 'Log',
   'role.metric': 'Metrik',
@@ -45,6 +46,7 @@ export const strings: ObservabilityWords = {
   'observability.kept': 'Behaltene Traces',
   'observability.followed': 'Trace',
   'observability.errors': 'Fehler',
+  'chart.readout.traceDuration': 'Trace-Dauer',
   'observability.collector-down': 'Der Collector ist ausgefallen.',
   'observability.collector-down-rest':
     'Die Dienste arbeiten weiter; was sie nicht loswerden, halten sie und verwerfen es, wenn kein Platz mehr ist.',
@@ -220,8 +222,11 @@ export const strings: ObservabilityWords = {
   'observability.error.entry-point': '{id} ist der Eingang: Niemand gibt ihm einen Kontext',
   'observability.histogram': 'Latenz, {from}–{to} ms',
   'observability.duration': 'Anfrage {number}: {ms}\u00a0ms',
+  'observability.request-number': 'Anfrage {number}',
+  'observability.named-duration': '{request}: {ms}\u00a0ms',
   'observability.trace-kept': 'behalten',
   'observability.p95-share': '95 % sind schneller',
+  'observability.p95-under': '95 % unter {ms}\u00a0ms',
   'observability.too-slow': 'Zu langsam',
   'observability.trace-dropped': 'verworfen',
   'observability.note.reports': 'Die Dienste melden Logs, Metriken und Traces.',

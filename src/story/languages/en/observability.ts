@@ -1,6 +1,7 @@
 /** English strings for observability. */
 export const firstWords = {
   'role.service': 'Service',
+  'role.client': 'Client',
   'role.collector': 'Collector',
   'role.log': 'Log',
   'role.metric': 'Metric',
@@ -36,8 +37,11 @@ export const firstWords = {
   'observability.message.export-answer': 'Acknowledgement from {from} to {to}',
   'observability.histogram': 'latency, {from}–{to} ms',
   'observability.duration': 'Request {number}: {ms} ms',
+  'observability.request-number': 'Request {number}',
+  'observability.named-duration': '{request}: {ms} ms',
   'observability.trace-kept': 'trace kept',
   'observability.p95-share': '95% are faster',
+  'observability.p95-under': '95% take under {ms} ms',
   'observability.too-slow': 'Too slow',
   'observability.trace-dropped': 'traces dropped',
 };
@@ -51,6 +55,7 @@ export const liveWords = {
   'observability.kept': 'Traces kept',
   'observability.followed': 'Trace',
   'observability.errors': 'Errors',
+  'chart.readout.traceDuration': 'trace duration',
   'observability.collector-down': 'The collector is down.',
   'observability.collector-down-rest':
     'The services keep running. They buffer their telemetry, and drop it when the buffer is full.',

@@ -3,6 +3,7 @@ import type { ObservabilityWords } from '../words.ts';
 
 export const strings: ObservabilityWords = {
   'role.service': 'Servicio',
+  'role.client': 'Cliente',
   'role.collector': 'Colector',
   'role.log': 'Log',
   'role.metric': 'Métrica',
@@ -45,6 +46,7 @@ export const strings: ObservabilityWords = {
   'observability.kept': 'Trazas conservadas',
   'observability.followed': 'Traza',
   'observability.errors': 'Errores',
+  'chart.readout.traceDuration': 'duración de la traza',
   'observability.collector-down': 'El colector está caído.',
   'observability.collector-down-rest':
     'Los servicios siguen trabajando; lo que no pueden enviar lo guardan, y lo descartan cuando no queda sitio.',
@@ -220,8 +222,11 @@ export const strings: ObservabilityWords = {
   'observability.error.entry-point': '{id} es la entrada: nadie le da un contexto',
   'observability.histogram': 'latencia, {from}–{to} ms',
   'observability.duration': 'Petición {number}: {ms}\u00a0ms',
+  'observability.request-number': 'Petición {number}',
+  'observability.named-duration': '{request}: {ms}\u00a0ms',
   'observability.trace-kept': 'conservada',
   'observability.p95-share': 'el 95 % tarda menos',
+  'observability.p95-under': 'el 95 % en menos de {ms}\u00a0ms',
   'observability.too-slow': 'Muy lento',
   'observability.trace-dropped': 'descartada',
   'observability.note.reports': 'Los servicios emiten logs, métricas y trazas.',

@@ -3,6 +3,7 @@ import type { ObservabilityWords } from '../words.ts';
 
 export const strings: ObservabilityWords = {
   'role.service': '服务',
+  'role.client': '客户端',
   'role.collector': '采集器',
   'role.log': '日志',
   'role.metric': '指标',
@@ -45,6 +46,7 @@ export const strings: ObservabilityWords = {
   'observability.kept': '保留的追踪',
   'observability.followed': '追踪',
   'observability.errors': '错误',
+  'chart.readout.traceDuration': '追踪时长',
   'observability.collector-down': '采集器已宕机。',
   'observability.collector-down-rest': '各服务继续工作；发不出去的先存着，没有空间时就丢弃。',
   'observability.way-in-down': '{name} 已宕机。',
@@ -200,8 +202,11 @@ export const strings: ObservabilityWords = {
   'observability.error.entry-point': '{id} 是入口：没有谁给它上下文',
   'observability.histogram': '延迟 {from}–{to} ms',
   'observability.duration': '请求 {number}：{ms} ms',
+  'observability.request-number': '请求 {number}',
+  'observability.named-duration': '{request}：{ms} ms',
   'observability.trace-kept': '保留',
   'observability.p95-share': '95% 比这更快',
+  'observability.p95-under': '95% 低于 {ms} ms',
   'observability.too-slow': '太慢',
   'observability.trace-dropped': '丢弃',
   'observability.note.reports': '服务上报日志、指标和追踪。',
