@@ -11,20 +11,30 @@ export function noteResult({ results }: ServiceMeshState, host: string, result: 
 }
 
 /**
- * A service's last ten results by host, oldest first. An ejected host gets no calls, so it keeps the errors in a row
+ * A service's last ten results by group of hosts, oldest first. An ejected host gets no calls, so it keeps the errors in a row
  * that ejected it.
  */
-export function latestResults(state: ServiceMeshState, hosts: readonly string[]): readonly (readonly boolean[])[] {
+export function latestResults(
+  state: ServiceMeshState,
+  groups: readonly (readonly string[])[],
+): readonly (readonly boolean[])[] {
   const latest = new Set(
-    hosts
+    groups
+      .flat()
       .flatMap((id) => state.results.get(id) ?? [])
       .sort((a, b) => a.atUs - b.atUs)
       .slice(-kept),
   );
-  return hosts.map((id) => {
+  const shownOf = (id: string): readonly Result[] => {
     const own = state.results.get(id) ?? [];
     const lastSuccess = own.map(({ ok }) => ok).lastIndexOf(true);
     const isEjected = ejectionOf(state, id) !== null;
-    return own.filter((result, at) => latest.has(result) || (isEjected && at > lastSuccess)).map(({ ok }) => ok);
-  });
+    return own.filter((result, at) => latest.has(result) || (isEjected && at > lastSuccess));
+  };
+  return groups.map((hosts) =>
+    hosts
+      .flatMap(shownOf)
+      .sort((a, b) => a.atUs - b.atUs)
+      .map(({ ok }) => ok),
+  );
 }

@@ -59,6 +59,22 @@ export const pictures = {
     markup:
       '<ds-service-mesh picture="configuration" services="cart,stock" split="v1:100" scenario="none" time="600ms"><ds-at time="0s" do="cut p1-h3"></ds-at><ds-at time="100ms" do="push-config"></ds-at></ds-service-mesh>',
   },
+  sidecars: {
+    description: 'A service hands its call to its own proxy, which passes it to the proxy of a host.',
+    markup: '<ds-service-mesh picture="sidecars" scenario="sidecar-proxy" time="400ms"></ds-service-mesh>',
+  },
+  breaker: {
+    description: 'The switch on the line to an ejected host stands open, so its calls go elsewhere.',
+    markup: '<ds-service-mesh picture="breaker" scenario="outlier-detection" time="2500ms"></ds-service-mesh>',
+  },
+  rules: {
+    description: 'As `configuration`, but each proxy holds a sheet of new or old rules instead of a number.',
+    markup: '<ds-service-mesh picture="rules" scenario="control-plane" time="1200ms"></ds-service-mesh>',
+  },
+  split: {
+    description: 'One host stands for each version, on a lane as wide as that version’s share of the calls.',
+    markup: '<ds-service-mesh picture="split" scenario="canary-release" time="1300ms"></ds-service-mesh>',
+  },
 };
 
 export const targets =

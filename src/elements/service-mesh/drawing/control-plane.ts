@@ -25,12 +25,20 @@ function drawSpokes({ state }: MeshMoment, layout: Layout, picture: PictureBuild
   for (const id of state.proxies.keys()) {
     const wire = wireTo(layout, layout.ends.get(id)!);
     const isBroken = isCut(state.network, 'p1', id);
-    // The proxy hides the floor behind it.
-    const points = [along(wire, 0.15), along(wire, isBroken ? 0.45 : 0.72)];
+    // The proxy hides the floor behind it, and more so with a sheet on it.
+    const reach = layout.hasSheets ? 0.68 : 1;
+    const points = [along(wire, 0.15), along(wire, reach * (isBroken ? 0.45 : 0.72))];
     const tone = isBroken ? 'fail' : 'leader';
     picture.paint({ form: 'line', id: `p1/bus/${id}`, tone, width: 0.12, arrow: !isBroken, points });
     if (isBroken)
-      picture.prop({ id: `p1-${id}/cut`, ...along(wire, 0.56), body: 'cross', size: 1.7, role: 'fail', shadow: false });
+      picture.prop({
+        id: `p1-${id}/cut`,
+        ...along(wire, reach * 0.56),
+        body: 'cross',
+        size: 1.7,
+        role: 'fail',
+        shadow: false,
+      });
   }
 }
 
@@ -83,7 +91,7 @@ export function drawPlane(moment: MeshMoment, layout: Layout, picture: PictureBu
     ...layout.places.get('p1')!,
     inlay: name('p1'),
     caption: up ? '' : text('role.crashed'),
-    ...(up && { badge: text('service-mesh.config', { version }) }),
+    ...(up && !layout.hasSheets && { badge: text('service-mesh.config', { version }) }),
     spoken: text('service-mesh.spoken-plane', { version, done, all: state.proxies.size }),
     selected: selected === 'p1',
   });

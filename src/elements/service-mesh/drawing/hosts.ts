@@ -23,11 +23,12 @@ export function statusOf(state: ServiceMeshState, host: Host, nowUs: number): Ho
 }
 
 /** The author's name for a host, or else its service's name or, in the split service, its version or number. */
-function nameOf(moment: MeshMoment, { islands }: Layout, host: Host): string {
+function nameOf(moment: MeshMoment, { islands, standIns }: Layout, host: Host): string {
   const { name, hosts } = moment.state.services.get(host.service)!;
   if (moment.name(host.id) !== hostName(moment.state, host)) return moment.name(host.id);
   if (host.version === '') return name;
-  if (shows(moment, 'versions')) return hostName(moment.state, host).slice(name.length + 1);
+  if (shows(moment, 'versions'))
+    return standIns.size > 0 ? host.version : hostName(moment.state, host).slice(name.length + 1);
   const number = String(hosts.indexOf(host.id) + 1);
   // An island names the service for all of its hosts.
   if (islands.size > 0) return number;
@@ -69,7 +70,7 @@ function drawSidecar(
   const { id } = host;
   const [at, { x, scale }] = [layout.ends.get(id)!, layout.places.get(id)!];
   const isUp = status !== 'crashed' && status !== 'down';
-  const hasVersion = isUp && shows(moment, 'control-plane');
+  const hasVersion = isUp && shows(moment, 'control-plane') && !layout.hasSheets;
   const role = !isUp ? 'idle' : hasVersion && hasMissedConfig(state, id) ? 'fail' : 'sidecar';
   const [size, text] = [layout.proxySize ?? 0.95 * scale, hasVersion ? versionAt(state, host) : ''];
   picture.prop({ id: `${id}/proxy`, body: 'ball', ...at, size, role, node: id, text });
@@ -119,6 +120,7 @@ export function drawHosts(moment: MeshMoment, layout: Layout, picture: PictureBu
   const { state, nowUs } = moment;
   for (const host of state.hosts.values()) {
     const { id } = host;
+    if (layout.standIns.has(id)) continue;
     const actual = statusOf(state, host, nowUs);
     const status = (actual === 'failing' || actual === 'slow') && !shows(moment, 'faults') ? 'ok' : actual;
     drawHost(moment, layout, host, status, tag, picture);

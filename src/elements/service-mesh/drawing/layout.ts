@@ -15,6 +15,8 @@ export class Plan {
   readonly pillars = new Map<string, Floor[]>();
   /** The outline of the island of the split service, or of each machine. */
   readonly islands = new Map<string, Floor[]>();
+  /** The host that stands for each host that is not drawn itself. */
+  readonly standIns = new Map<string, string>();
 }
 
 /** The sizes and forms that differ between layouts. */
@@ -27,6 +29,10 @@ export interface Look {
   readonly certificate?: { readonly aside: number; readonly y: number; readonly size: number };
   /** The control plane reaches the proxies over one bus, or with a spoke to each. */
   readonly wiring: 'bus' | 'spokes';
+  /** A configuration appears as a sheet of new or old rules, instead of by its number. */
+  readonly hasSheets?: boolean;
+  /** The rows of results beside each host. Defaults to 2. */
+  readonly resultRows?: number;
   readonly packet: { readonly scale: number; readonly errorBody?: 'cross' };
   /** A retry appears as an arc, with or without its status, or among the results beside each host. */
   readonly retries: 'arcs' | 'labelled-arcs' | 'results';

@@ -14,6 +14,7 @@ import { hasMissedConfig, wireTo } from './control-plane.ts';
 import type { Layout } from './layout.ts';
 import { drawOutsider } from './outsider.ts';
 import { drawBounces, drawResults, nameProxy } from './results.ts';
+import { sheet } from './sheets.ts';
 import { standaloneKey } from '../../../models/kernel/scenario.ts';
 
 export function drawLive(moment: MeshMoment, picture: PictureBuilder, layout: Layout): void {
@@ -144,7 +145,9 @@ function drawOnWire({ nowUs }: MeshMoment, layout: Layout, envelope: Envelope<Me
   const at = along(wireTo(layout, end), down ? share : 1 - share);
   const look =
     message.kind === 'push'
-      ? ({ body: 'ticket', size: 0.75, role: 'sidecar', text: String(message.version) } as const)
+      ? layout.hasSheets
+        ? ({ body: sheet, size: 1, role: 'ok' } as const)
+        : ({ body: 'ticket', size: 0.75, role: 'sidecar', text: String(message.version) } as const)
       : message.kind === 'ack'
         ? ({ body: 'ball', size: 0.4, role: message.ok ? 'ok' : 'fail' } as const)
         : ({ body: 'key', size: 0.7, role: message.kind === 'cert' ? 'ok' : 'sidecar' } as const);

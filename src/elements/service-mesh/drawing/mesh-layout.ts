@@ -11,19 +11,30 @@ import type { Layout, Look } from './layout.ts';
 interface Column extends Floor {
   readonly scale: number;
   readonly pitch: number;
+  /** How far each proxy stands to the left of its host, relative to `scale`. */
+  readonly aside?: number;
   /** The points, relative to each host, that the island must also cover. */
   readonly covers: readonly Floor[];
 }
 
 /** Stands the hosts of the split service in a column on one island. */
-export function placeSplit(state: ServiceMeshState, plan: Plan, { x, z, scale, pitch, covers }: Column): void {
-  const { id: service, hosts } = splitService(state);
+export function placeSplit(
+  state: ServiceMeshState,
+  plan: Plan,
+  { x, z, scale, pitch, aside = 0.82, covers }: Column,
+): void {
+  const { id: service, hosts: all } = splitService(state);
+  const hosts = all.filter((id) => !plan.standIns.has(id));
   const corners = hosts.flatMap((id, at) => {
     const row = z + (at - (hosts.length - 1) / 2) * pitch;
     plan.places.set(id, { x, z: row, scale, nameSide: 'right' });
-    plan.ends.set(id, { x: x - 0.82 * scale, z: row + 0.4 * scale });
+    plan.ends.set(id, { x: x - aside * scale, z: row + 0.4 * scale });
     return [plan.ends.get(id)!, ...covers.map((point) => ({ x: x + point.x, z: row + point.z }))];
   });
+  for (const [id, standIn] of plan.standIns) {
+    plan.places.set(id, plan.places.get(standIn)!);
+    plan.ends.set(id, plan.ends.get(standIn)!);
+  }
   plan.islands.set(service, terrace(corners, 0.8, 8));
 }
 

@@ -31,11 +31,13 @@ function servedAlone({ last }: MeshMoment, results: number): ModelEvent | undefi
 }
 
 /** A tick or a cross for each of the latest attempts, and a pile of the calls that the host has kept waiting. */
-export function drawResults(moment: MeshMoment, { places }: Layout, picture: PictureBuilder): void {
+export function drawResults(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {
   const { state, nowUs, text } = moment;
-  const { hosts } = splitService(state);
+  const { places, standIns, resultRows = 2 } = layout;
+  const hosts = splitService(state).hosts.filter((id) => !standIns.has(id));
+  const groups = hosts.map((id) => splitService(state).hosts.filter((each) => (standIns.get(each) ?? each) === id));
   const calls = [...state.calls.values()].filter(isUnderWay);
-  const all = latestResults(state, hosts);
+  const all = latestResults(state, groups);
   const request = servedAlone(moment, all.flat().length);
   const retried = request && all.filter(({ length }) => length === 1).length === 2;
   if (request?.node) {
@@ -55,10 +57,10 @@ export function drawResults(moment: MeshMoment, { places }: Layout, picture: Pic
     const id = hosts[row]!;
     const { x, z, scale } = places.get(id)!;
     const left = x + 1.15 * scale;
-    const own = calls.filter(({ host }) => host === id);
+    const own = calls.filter(({ host }) => groups[row]!.some((each) => each === host));
     const waiting = own.some((call) => nowUs - attemptStartUs(moment, call) > waitingUs) ? own.length : 0;
     // A pile takes the place of the second row, and a large one that of both.
-    const shown = waiting > perRow ? [] : results.slice(waiting > 0 ? -perRow : -2 * perRow);
+    const shown = waiting > perRow ? [] : results.slice(waiting > 0 ? -perRow : -resultRows * perRow);
     if (waiting > 0) {
       const spot = { x: left + 1.3, z: z + (shown.length > 0 ? 1.75 : 0.7) };
       const look = { body: 'envelope', role: 'sidecar', isStale: false, moves: true } as const;

@@ -3,11 +3,12 @@ import { drawPlane } from '../drawing/control-plane.ts';
 import { drawGrounds } from '../drawing/grounds.ts';
 import { drawHosts } from '../drawing/hosts.ts';
 import { alone, layoutOf, Plan, roomy } from '../drawing/layout.ts';
+import type { Look } from '../drawing/layout.ts';
 import type { MeshMoment, MeshPicture } from '../service-mesh.types.ts';
 import { twoServices } from './limits.ts';
 
 /** Every host in one row in front of the control plane, so that each proxy has a wire of its own. */
-function rowLayout({ state }: MeshMoment) {
+export function rowLayout({ state }: MeshMoment, look: Partial<Look> = {}) {
   const plan = new Plan();
   const { hosts } = state;
   [...hosts.keys()].forEach((id, at) => {
@@ -26,6 +27,7 @@ function rowLayout({ state }: MeshMoment) {
     wiring: 'spokes',
     // It comes from behind the row of proxies, which would hide the end of its way.
     outsider: { ...roomy.outsider, reach: 0.75 },
+    ...look,
   });
 }
 

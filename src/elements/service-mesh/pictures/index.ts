@@ -2,6 +2,7 @@ import { splitService } from '../../../models/service-mesh/state.ts';
 import type { ImpliedPicture } from '../../../story/concept.ts';
 import { includesNode } from '../../../story/picture/layers.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
+import { breaker } from './breaker.ts';
 import { canary } from './canary.ts';
 import { configuration } from './configuration.ts';
 import { dataPlane } from './data-plane.ts';
@@ -9,9 +10,24 @@ import { twoServices } from './limits.ts';
 import { mtls } from './mtls.ts';
 import { requests } from './requests.ts';
 import { retries } from './retries.ts';
+import { rules } from './rules.ts';
+import { sidecars } from './sidecars.ts';
+import { split } from './split.ts';
 import { whole } from './whole.ts';
 
-export const pictures = { whole, 'data-plane': dataPlane, requests, retries, canary, mtls, configuration };
+export const pictures = {
+  whole,
+  'data-plane': dataPlane,
+  requests,
+  retries,
+  canary,
+  mtls,
+  configuration,
+  sidecars,
+  breaker,
+  rules,
+  split,
+};
 
 export const impliedPicture: ImpliedPicture<MeshMoment> = ({ hidden, follows }, moment) => {
   const ofAnySize = follows ? 'requests' : 'data-plane';

@@ -18,6 +18,10 @@ export const strings: ServiceMeshWords = {
   'service-mesh.one-version': 'alles an {version}',
   'service-mesh.ambient': 'Ambient',
   'service-mesh.config': 'Konfig {version}',
+  'service-mesh.proxy': 'Proxy',
+  'service-mesh.rules': 'Regeln',
+  'service-mesh.rules-new': 'neue Regeln',
+  'service-mesh.rules-old': 'alte Regeln',
   'service-mesh.percent': '{percent}\u00a0%',
   'service-mesh.seconds': '{seconds}\u00a0s',
   'service-mesh.retry': '{status} → Retry',
@@ -202,6 +206,8 @@ export const strings: ServiceMeshWords = {
   'service-mesh.limit.sidecars': 'ein Mesh mit Sidecars (mode="sidecar")',
   'service-mesh.limit.two-services':
     'zwei Dienste (etwa services="cart,stock") mit Sidecars und bis zu zwei Versionen in split',
+  'service-mesh.limit.alike':
+    'zwei Dienste mit Sidecars, solange jeder Host erreichbar ist und die Hosts einer Version im selben Zustand sind',
   'service-mesh.reason.expired': 'ein Zertifikat ist abgelaufen',
   'service-mesh.reason.no-certificate': 'es gibt kein Zertifikat',
   'service-mesh.reason.plaintext': 'Klartext ist nicht zugelassen',
@@ -295,7 +301,6 @@ export const strings: ServiceMeshWords = {
   'service-mesh.unanswered': '{count} unbeantwortet',
   'service-mesh.let-in': 'kam hinein',
   'service-mesh.old-rules': 'Hat noch die alten Regeln',
-  'service-mesh.proxy': 'Proxy',
   'service-mesh.proxy-avoids': 'Proxy meidet einen Host',
   'service-mesh.proxy-retries': 'Proxy wiederholt',
   'service-mesh.note.proxied': 'Proxys übertragen jeden Aufruf zwischen den Diensten.',

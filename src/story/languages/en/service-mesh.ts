@@ -16,6 +16,10 @@ export const firstWords = {
   'service-mesh.one-version': 'all to {version}',
   'service-mesh.ambient': 'ambient',
   'service-mesh.config': 'config {version}',
+  'service-mesh.proxy': 'Proxy',
+  'service-mesh.rules': 'rules',
+  'service-mesh.rules-new': 'new rules',
+  'service-mesh.rules-old': 'old rules',
   'service-mesh.percent': '{percent}%',
   'service-mesh.seconds': '{seconds} s',
   'service-mesh.retry': '{status} → retry',
@@ -136,7 +140,6 @@ export const liveWords = {
   'service-mesh.unanswered': '{count} unanswered',
   'service-mesh.let-in': 'got in',
   'service-mesh.old-rules': 'Still has the old rules',
-  'service-mesh.proxy': 'Proxy',
   'service-mesh.proxy-avoids': 'Proxy avoids one host',
   'service-mesh.proxy-retries': 'Proxy retries',
 };
@@ -207,6 +210,8 @@ export const panelWords = {
   'service-mesh.limit.sidecars': 'a mesh with sidecars (mode="sidecar")',
   'service-mesh.limit.two-services':
     'two services (such as services="cart,stock") with sidecars, and up to two versions in split',
+  'service-mesh.limit.alike':
+    'two services with sidecars, while every host can be called and those of a version are in the same state',
   'service-mesh.reason.expired': 'a certificate has expired',
   'service-mesh.reason.no-certificate': 'there is no certificate',
   'service-mesh.reason.plaintext': 'plaintext is not allowed',

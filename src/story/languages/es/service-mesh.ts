@@ -18,6 +18,10 @@ export const strings: ServiceMeshWords = {
   'service-mesh.one-version': 'todo a {version}',
   'service-mesh.ambient': 'ambient',
   'service-mesh.config': 'config {version}',
+  'service-mesh.proxy': 'Proxy',
+  'service-mesh.rules': 'reglas',
+  'service-mesh.rules-new': 'reglas nuevas',
+  'service-mesh.rules-old': 'reglas antiguas',
   'service-mesh.percent': '{percent}\u00a0%',
   'service-mesh.seconds': '{seconds}\u00a0s',
   'service-mesh.retry': '{status} → reintento',
@@ -200,6 +204,8 @@ export const strings: ServiceMeshWords = {
   'service-mesh.limit.sidecars': 'una malla con sidecars (mode="sidecar")',
   'service-mesh.limit.two-services':
     'dos servicios (como services="cart,stock") con sidecars y hasta dos versiones en split',
+  'service-mesh.limit.alike':
+    'dos servicios con sidecars, mientras se pueda llamar a todos los hosts y los de una versión estén en el mismo estado',
   'service-mesh.reason.expired': 'un certificado ha vencido',
   'service-mesh.reason.no-certificate': 'no hay certificado',
   'service-mesh.reason.plaintext': 'no se admite texto claro',
@@ -292,7 +298,6 @@ export const strings: ServiceMeshWords = {
   'service-mesh.unanswered': '{count} sin respuesta',
   'service-mesh.let-in': 'entró',
   'service-mesh.old-rules': 'Aún tiene las reglas antiguas',
-  'service-mesh.proxy': 'Proxy',
   'service-mesh.proxy-avoids': 'El proxy evita un host',
   'service-mesh.proxy-retries': 'El proxy reintenta',
   'service-mesh.note.proxied': 'Los proxies llevan cada llamada entre los servicios.',

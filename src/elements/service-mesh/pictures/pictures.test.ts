@@ -1,0 +1,47 @@
+import { assert } from '../../../../test/assert.ts';
+import { sharedRunOf } from '../../../../test/golden.ts';
+import '../../../scene/bodies/playful.ts';
+import { pictureOf } from '../../../story/picture/picture-of.ts';
+import { addStrings, translator } from '../../../story/text/strings.ts';
+import { concept } from '../service-mesh.concept.ts';
+
+addStrings('en', concept.strings);
+
+function seen(picture: string, scenario: string, ms: number) {
+  const run = sharedRunOf(concept as never, { scenario, seed: String(concept.scenarios.get(scenario)!.seed) });
+  run.seek(ms);
+  const { state, nowUs } = run.timeline;
+  const view = { tall: false, usPerViewingMs: 50, name: (id: string) => id, text: translator('en'), selected: null };
+  return pictureOf(concept, { state, nowUs, settings: { picture }, ...view } as never);
+}
+
+describe('The mesh’s pictures for a story', () => {
+  it('open the switch only while the host is ejected', () => {
+    const levers = (ms: number) =>
+      seen('breaker', 'outlier-detection', ms).paints.filter(({ id }) => id.endsWith('/lever'));
+    assert.deepEqual(levers(600), []);
+    assert.deepEqual(
+      levers(2500).map(({ id }) => id),
+      ['h1-h2/lever'],
+    );
+  });
+
+  it('call rules new or old only after a change', () => {
+    const ages = (ms: number) =>
+      seen('rules', 'control-plane', ms).labels.flatMap(({ id, text }) => (id.endsWith('/rules') ? text : []));
+    assert.deepEqual(ages(400), ['rules', 'rules', 'rules']);
+    assert.deepEqual(ages(1200), ['new rules', 'new rules', 'old rules']);
+  });
+
+  it('give a version’s one host the share and the results of all its hosts', () => {
+    const { nodes, solids } = seen('split', 'canary-release', 1300);
+    assert.deepEqual(
+      nodes.slice(1).map(({ id, badge }) => [id, badge]),
+      [
+        ['h2', '90%'],
+        ['h4', '10%'],
+      ],
+    );
+    assert.equal(solids.filter(({ id }) => id.includes('/result-')).length, 10);
+  });
+});
