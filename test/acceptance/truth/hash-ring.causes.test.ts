@@ -94,3 +94,18 @@ describe('the picture of rebalancing', () => {
       }
   });
 });
+
+describe('the picture of savings', () => {
+  it('counts the keys that moved, and those whose remainder changed', async () => {
+    for (const servers of [2, 3, 5]) {
+      const { run, placement, picture } = await closeUp(`servers="${servers}" vnodes="4" keys="40" picture="savings"`);
+      const callout = () => picture().labels.find(({ id }) => id === 'savings')?.text;
+      const { owners, keys } = placement();
+      assert.equal(callout(), undefined);
+      run.act({ action: 'add' }, 'user');
+      const moved = owners.filter((owner, key) => owner !== placement().owners[key]).length;
+      const byModulo = keys.hashes.filter((hash) => hash % servers !== hash % (servers + 1)).length;
+      assert.equal(callout(), `${moved} keys moved. With mod N: ${byModulo}`);
+    }
+  });
+});

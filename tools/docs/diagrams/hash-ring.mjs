@@ -17,6 +17,7 @@ export const layers = {
   cause:
     'Why a key belongs where it does: the remainders of `modulo`, the arrow along a lookup, and the arcs that changed hands.',
   changes: 'The arcs that changed hands when a server last joined or left. The three longest are named.',
+  heirs: 'Where several arcs changed hands: the new owner of each, and the way from a departed token to the next one.',
   shares: 'The percentage on each server’s rack.',
 };
 
@@ -43,6 +44,11 @@ export const pictures = {
     description: 'Which arcs and keys change hands when a server joins or leaves.',
     markup:
       '<ds-hash-ring picture="rebalancing" scenario="none" servers="3" vnodes="1" keys="12" lookup-rate="0" time="4s"><ds-at time="1s" do="add at=0.3"></ds-at></ds-hash-ring>',
+  },
+  savings: {
+    description:
+      'As `rebalancing`, with the number of keys that moved beside the number that hash mod N would have moved.',
+    markup: '<ds-hash-ring picture="savings" scenario="consistent-hashing" time="7s"></ds-hash-ring>',
   },
   placement: {
     description:

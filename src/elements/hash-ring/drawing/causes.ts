@@ -14,7 +14,7 @@ const showsTaken = (moment: RingMoment): boolean => shows(moment, 'cause') && sh
 
 /** A slice's own label takes the place of that of its arc. */
 export function letteredArcs(moment: RingMoment, { arcs, slices }: OwnersLayout): OwnersLayout['arcs'] {
-  if (slices.length === 0 || !showsTaken(moment)) return arcs;
+  if (slices.length === 0 || !showsTaken(moment) || !shows(moment, 'heirs')) return arcs;
   return arcs.map((arc) =>
     slices.some(({ to }) => (to - arc.start + 1) % 1 <= arc.end - arc.start && to !== arc.start)
       ? { ...arc, letter: '' }
@@ -32,7 +32,7 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
     const tone = ROLES[ownerRole(server)].body;
     picture.paint({ form: 'ring', id: `taken/${to}`, at: { x: 0, z: 0 }, width: 0.4, from, to, tone, ...rim });
   }
-  for (const { from, to, server, heir } of slices) {
+  for (const { from, to, server, heir } of shows(moment, 'heirs') ? slices : []) {
     picture.label({
       id: `taken/${to}/heir`,
       at: { ...at((from + to) / 2, tokenRadius), y: 0.21 },

@@ -1,5 +1,6 @@
 /** Shows the last membership change: circles each moved key, and counts them as they arrive. */
 import { keysAt } from '../../../models/hash-ring/moves.ts';
+import type { MoveReport } from '../../../models/hash-ring/moves.ts';
 import { turnOf } from '../../../models/hash-ring/state.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows } from '../../../story/picture/layers.ts';
@@ -46,12 +47,24 @@ export function drawCount(moment: RingMoment, z: number, picture: PictureBuilder
   if (label) picture.label({ ...label, ground: 'plain', strong: true });
 }
 
+/** How many keys hash mod N would have moved. */
+const byModulo = (move: MoveReport): number => Math.round(move.modulo * keysAt(move));
+
+/** Writes the number of keys that moved, beside that of hash mod N, at a height above the far edge. */
+export function drawSavings(moment: RingMoment, y: number, picture: PictureBuilder): void {
+  const move = moveOf(moment);
+  if (!move) return;
+  const text = moment.text('hash-ring.moved-or-modulo', { count: move.count, modulo: byModulo(move) });
+  const look = { role: 'text', priority: 'fact', side: 'centre', ground: 'plain', strong: true, sure: true } as const;
+  picture.label({ id: 'savings', at: { x: 0, y, z: -radii.plate }, text, ...look });
+}
+
 /** A small count, beside the number that hash mod N would have moved. */
 export function drawComparedCount(moment: RingMoment, picture: PictureBuilder): void {
   const { state, tall, text } = moment;
   const label = countLabel(moment, countZ(moment), tall ? 'hash-ring.moved-short' : 'hash-ring.moved');
   if (!label) return;
-  const modulo = text('{count}', { count: Math.round(state.lastMove!.modulo * keysAt(state.lastMove!)) });
+  const modulo = text('{count}', { count: byModulo(state.lastMove!) });
   const badge = state.config.algorithm !== 'modulo' && { badge: `mod N: ${modulo}` };
   picture.label({ ...label, ...badge, ground: 'pill', small: true });
 }

@@ -5,7 +5,9 @@ import type { RingMoment, RingPicture } from '../hash-ring.types.ts';
 import { lookup } from './lookup.ts';
 import { ownership } from './ownership.ts';
 import { placement } from './placement.ts';
+import { rebalancing } from './rebalancing.ts';
 import { remainder } from './remainder.ts';
+import { savings } from './savings.ts';
 import { whole } from './whole.ts';
 
 const tokens: RingPicture = {
@@ -14,19 +16,9 @@ const tokens: RingPicture = {
   limit: { fits: ({ state }) => schemeOf(state).tokens, text: 'hash-ring.limit.tokens', otherwise: 'ownership' },
 };
 
-const rebalancing: RingPicture = {
-  ...ownership,
-  omits: ['shares', 'direction'],
-  limit: {
-    fits: ({ state }) => state.config.algorithm === 'ring',
-    text: 'hash-ring.limit.ring',
-    otherwise: 'placement',
-  },
-};
-
 const comparison: RingPicture = { ...whole, omits: [...whole.omits!, 'shares', 'direction'] };
 
-export const pictures = { whole, tokens, ownership, lookup, rebalancing, placement, remainder, comparison };
+export const pictures = { whole, tokens, ownership, lookup, rebalancing, savings, placement, remainder, comparison };
 
 export const impliedPicture: ImpliedPicture<RingMoment> = ({ hidden, follows }) => {
   if (!hidden.has('ring')) return follows ? 'lookup' : 'ownership';
