@@ -65,10 +65,12 @@ function nodeAnswers(moment: PartitionMoment, layout: Layout): readonly Answer[]
 export const following: Following<PartitionMoment, Message, Layout> = {
   label,
   answers(moment, layout) {
-    // The comparison has a callout of its own.
-    if (layout.rivals) return [];
+    // An outcome has words of its own.
+    if (layout.isOutcome) return [];
     const ofNodes = nodeAnswers(moment, layout);
-    const ofClients = [...moment.state.clients.keys()].flatMap((id) => clientAnswer(moment, id));
+    const ofClients = [...moment.state.clients.keys()]
+      .filter((id) => showsNode(moment, id))
+      .flatMap((id) => clientAnswer(moment, id));
     // The votes of three nodes leave no room on the cliff, and a phone has none beside facing rows.
     const isCrowded = layout.isFacing ? moment.tall : moment.state.nodes.size === 3;
     // Only a single answer becomes the callout, so a value in the bin goes first, and then a refusal without room.

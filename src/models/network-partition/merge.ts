@@ -84,6 +84,7 @@ function report(context: Context, node: PartitionNode, meeting: Conflict): void 
   const { state, world } = context;
   const { key, before, after } = meeting;
   const strategy = strategyOf(state.config);
+  state.stats.lastMerge = { node: node.id, ...meeting };
   if (!rememberIn(state.stats.reported, `merge ${key} ${clockText(after.clock)}`)) return;
   const lost =
     after.item.type === 'versions'

@@ -58,7 +58,7 @@ export function networkPartition(rules: Rules = partitionRules): Model<Partition
       state.config = { ...config, nodes, policy, resolve, crdt };
       configure({ state, world, rules }, changed, before);
     },
-    hashed: (state) => ({ ...state, stats: { ...state.stats, everAccepted: undefined } }),
+    hashed: (state) => ({ ...state, stats: { ...state.stats, everAccepted: undefined, lastMerge: undefined } }),
     copy: copyState,
     check(state, scope) {
       throwBreach(state.witness);

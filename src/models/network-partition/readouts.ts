@@ -1,6 +1,7 @@
 /** Pure functions that derive readouts from the state. */
 import type { PartitionNode, PartitionState } from './state.ts';
 import { primariesOf } from './state.ts';
+import { storedValues } from './stored.ts';
 
 /** One side's results, as seen by its client. */
 export interface SideReadouts {
@@ -25,8 +26,17 @@ export interface PartitionReadouts extends Readonly<PartitionState['counters']> 
   readonly conflicts: number;
   /** Accepted writes that were lost without being knowingly overwritten. */
   readonly lostUpdates: number;
+  /** By key, the values that are still on some disk, sorted and separated by commas. */
+  readonly stored: { readonly [key: string]: string };
   /** The highest token that storage has seen, or null unless the policy is `fencing-token`. */
   readonly highestToken: number | null;
+}
+
+function storedIn({ nodes, storage }: PartitionState): PartitionReadouts['stored'] {
+  const values = new Map<string, Set<string>>();
+  for (const { store } of [storage, ...[...nodes.values()].map(({ durable }) => durable)])
+    for (const [key, held] of store.keys) values.set(key, new Set([...(values.get(key) ?? []), ...storedValues(held)]));
+  return Object.fromEntries([...values].map(([key, all]) => [key, [...all].sort().join(', ')]));
 }
 
 /** `nowUs` defaults to the time of the latest event. */
@@ -41,6 +51,7 @@ export function readouts(state: PartitionState, nowUs = state.stats.countedUs): 
     }),
     conflicts: stats.conflicts,
     lostUpdates: stats.lostUpdates,
+    stored: storedIn(state),
     highestToken: state.config.policy === 'fencing-token' ? state.storage.highest : null,
     ...state.counters,
   };

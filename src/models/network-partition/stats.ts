@@ -1,6 +1,7 @@
 /** Run statistics. Only totals, recent items and a bit for each write are kept. */
 import { addBit, hasBit } from '../kernel/bit-set.ts';
 import type { BitSet } from '../kernel/bit-set.ts';
+import type { StoredKey } from './stored.ts';
 
 /** Statistics for one side's client. */
 export interface SideStats {
@@ -34,6 +35,13 @@ export interface Stats {
   lost: Set<string>;
   /** The counters of all accepted writes, by actor. Saved runs hash `accepted` instead. */
   everAccepted: Map<string, BitSet>;
+  /** The latest merge of two concurrent histories of a key, with that of `node` first. It is not hashed. */
+  lastMerge: {
+    readonly node: string;
+    readonly key: string;
+    readonly before: readonly [StoredKey, StoredKey];
+    readonly after: StoredKey;
+  } | null;
 }
 
 const remembered = 512;
@@ -53,6 +61,7 @@ export function makeStats(clients: readonly string[]): Stats {
     reported: new Set(),
     lost: new Set(),
     everAccepted: new Map(),
+    lastMerge: null,
   };
 }
 

@@ -368,7 +368,10 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     ...readouts,
     highestToken: is(({ state, ledger }) => (state.config.policy === 'fencing-token' ? ledger.token : null)),
   },
-  ids: { '<n>': ({ ledger }) => ledger.totals.sides.map((_, at) => at) },
+  ids: {
+    '<n>': ({ ledger }) => ledger.totals.sides.map((_, at) => at),
+    '<key>': ({ ledger }) => [...new Set([...ledger.totals.stores.values()].flatMap(({ keys }) => [...keys.keys()]))],
+  },
   facts: { 'Tokens rejected': ({ value }, { ledger }) => Number(value) === ledger.totals.tokensRefused },
   settings: { partition: ['1|3', '2|2', '2|3', 'n1,n3|n2,n4'], clockSkew: ['0', '0 0 -2s -2s', '0 500ms'] },
   actions: (state) => {

@@ -1,4 +1,5 @@
 /** Checks the partition readouts against promotions, each client's messages and the versions in every store. */
+import { valuesOf } from '../../../src/models/network-partition/crdt.ts';
 import type { Message } from '../../../src/models/network-partition/messages.ts';
 import type { PartitionState } from '../../../src/models/network-partition/state.ts';
 import type { Store, StoredKey } from '../../../src/models/network-partition/stored.ts';
@@ -178,5 +179,12 @@ export const readouts: NonNullable<Oracle<PartitionState, { readonly totals: Tot
   'sides.<n>.served': ofSide(({ isServed }) => isServed),
   conflicts: (value, { ledger: { totals } }) =>
     value === totals.conflicts.filter(Boolean).length && (value > 0 || !totals.hadSiblings),
+  'stored.<key>': is(({ ledger }, key) => {
+    const values = [...ledger.totals.stores.values()].flatMap(({ keys }) => {
+      const item = keys.get(key)?.item;
+      return !item ? [] : item.type === 'versions' ? item.versions.map(({ value }) => value) : valuesOf(item);
+    });
+    return [...new Set(values)].sort().join(', ');
+  }),
   lostUpdates: (value, { ledger }) => ledger.totals.writes.counts(value),
 };

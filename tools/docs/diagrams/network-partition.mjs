@@ -20,6 +20,7 @@ export const layers = {
   stamps: 'The timestamps or vector clocks on two writes that are compared. The run starts at 9:00:00.',
   majority: 'The votes that each side of a partition can gather.',
   sides: 'The names of the sides.',
+  values: 'The cards with the values that each node holds.',
 };
 
 export const pictures = {
@@ -45,9 +46,18 @@ export const pictures = {
     markup:
       '<ds-network-partition picture="last-write-wins" nodes="2" resolve="lww" time="7200ms"></ds-network-partition>',
   },
+  timestamps: {
+    description:
+      'After a split brain, lines join the true time of each write to its timestamp. They cross if a wrong clock lets the older write win. An error too large for the axes is drawn as in `last-write-wins`.',
+    markup: '<ds-network-partition picture="timestamps" scenario="clock-skew" time="7200ms"></ds-network-partition>',
+  },
   siblings: {
     description: 'After a split brain, vector clocks show that neither write saw the other, so both stay.',
     markup: '<ds-network-partition picture="siblings" nodes="2" time="7200ms"></ds-network-partition>',
+  },
+  merge: {
+    description: 'After a split brain, what each node held before the merge, above what both hold now.',
+    markup: '<ds-network-partition picture="merge" scenario="crdt" time="7200ms"></ds-network-partition>',
   },
   fencing: {
     description: 'A node has the other switched off before it acts alone.',

@@ -10,7 +10,7 @@ import { bodyOf } from '../../../story/picture/bodies.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import { bin } from './cards.ts';
 import type { Layout } from './layout.ts';
-import { clientMarks, nodeMark } from './nodes.ts';
+import { clientMarks, nodeMark, storeMark } from './nodes.ts';
 import { causeOf, errorOf } from './rivals.ts';
 import type { Rival, Rivals } from './rivals.ts';
 import type { PartitionMoment } from '../network-partition.types.ts';
@@ -69,7 +69,7 @@ const units = [
 ] as const;
 
 /** For example, `25 minutes`. */
-function inWords(ms: number, language: string, unitDisplay: 'long' | 'narrow' = 'long'): string {
+export function inWords(ms: number, language: string, unitDisplay: 'long' | 'narrow' = 'long'): string {
   const [unit, size] = units.find(([, each]) => ms >= each) ?? ['millisecond', 1];
   return (ms / size).toLocaleString(language, {
     style: 'unit',
@@ -231,19 +231,12 @@ export function drawComparison(
     const column = rivals.findIndex(({ client }) => client === mark.id);
     const time = column < 0 || bothStay ? '' : timeWriter(rivals)(rivals[column]!.acceptedMs);
     picture.node({
-      ...mark,
+      ...(column < 0 ? storeMark(mark) : mark),
       ...places.get(mark.id),
-      // The nodes hold the same, so one store stands for both.
-      ...(column < 0 && {
-        role: 'database',
-        body: 'none',
-        inlay: '',
-        kinds: [mark.role === 'replica' ? 'replica' : 'primary'],
-      }),
       scale: column < 0 ? 1.1 : 1.3,
       caption: time && text(`network-partition.${column === 0 ? 'first' : 'second'}`, { time }),
       ...(column >= 0 && { nameOffset: { x: bothStay ? 0 : 0.85, y: -0.25, z: 0.85 } }),
     });
   }
-  return { ...layout, places, rivals };
+  return { ...layout, places, isOutcome: true };
 }

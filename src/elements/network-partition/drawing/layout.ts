@@ -6,7 +6,6 @@ import type { Floor, NodeMark, PacketMark, Plate } from '../../../scene/picture.
 import { includes, includesNode } from '../../../story/picture/layers.ts';
 import type { PictureSpec } from '../../../story/concept.ts';
 import type { PartitionMoment, Id } from '../network-partition.types.ts';
-import type { Rivals } from './rivals.ts';
 
 /** The room for a node with its cards, its name and a crown. */
 export const CELL = { width: 2.3, depth: 4.7 } as const;
@@ -41,8 +40,8 @@ export interface Layout extends Banks {
   readonly primaryBeat?: Pick<PacketMark, 'shape' | 'scale'>;
   /** The side for the labels of messages that no client sends or receives. */
   readonly labelSide?: 'above';
-  /** The two writes that have replaced the network. */
-  readonly rivals?: Rivals;
+  /** The outcome of a conflict has replaced the network. */
+  readonly isOutcome?: boolean;
 }
 
 export type PartitionPicture = PictureSpec<PartitionMoment, Id, Layout>;

@@ -51,6 +51,15 @@ export function nodeMark(moment: PartitionMoment, layout: Layout, node: Partitio
   };
 }
 
+/** A node without a body or name of its own, where the nodes hold the same and one store stands for them all. */
+export const storeMark = (mark: NodeMark): NodeMark => ({
+  ...mark,
+  role: 'database',
+  body: 'none',
+  inlay: '',
+  kinds: [mark.role === 'replica' ? 'replica' : 'primary'],
+});
+
 export const clientMarks = ({ state, text, name, selected }: PartitionMoment, layout: Layout): NodeMark[] =>
   [...state.clients.values()].map(({ id, outstanding }) => ({
     id,
@@ -73,7 +82,7 @@ export function drawNodes(moment: PartitionMoment, layout: Layout, wording: Word
     const mark = nodeMark(moment, layout, node);
     picture.node({ ...mark, needsCaption: true, ...wording.beside(moment, { node, mark, strip }, layout) });
     if (!strip?.versions[0]) continue;
-    drawCards(picture, node.id, at, strip, layout.scale);
+    if (shows(moment, 'values')) drawCards(picture, node.id, at, strip, layout.scale);
     const { leaseLeft } = nodeView(state, node, nowUs);
     if (leaseLeft !== null && leaseLeft < 0)
       picture.label({

@@ -20,11 +20,11 @@ export interface Rival extends Described {
 export type Rivals = readonly [first: Rival, second: Rival];
 
 /** Whether the settings lead to conflicts between two writes that stay the latest long enough to compare them. */
-export const canCompare = ({ state: { nodes, config } }: PartitionMoment, resolve: 'lww' | 'siblings'): boolean =>
+export const canCompare = ({ state: { nodes, config } }: PartitionMoment, resolve = config.resolve): boolean =>
   nodes.size === 2 && config.writeRate === 0 && config.policy === 'dual-primary' && config.resolve === resolve;
 
 /** The comparison replaces the network, so it waits until two nodes agree and nothing else is going on. */
-function isCalm({ state }: PartitionMoment): boolean {
+export function isCalm({ state }: PartitionMoment): boolean {
   const { nodes, clients, wall, flapping, links } = state;
   return (
     !wall &&

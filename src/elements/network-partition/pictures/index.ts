@@ -4,9 +4,11 @@ import { failureDetection } from './failure-detection.ts';
 import { fencing } from './fencing.ts';
 import { lastWriteWins } from './last-write-wins.ts';
 import { majority } from './majority.ts';
+import { merge } from './merge.ts';
 import { primaries } from './primaries.ts';
 import { siblings } from './siblings.ts';
 import { splitBrain } from './split-brain.ts';
+import { timestamps } from './timestamps.ts';
 import { whole } from './whole.ts';
 
 export const pictures = {
@@ -15,7 +17,9 @@ export const pictures = {
   'failure-detection': failureDetection,
   'split-brain': splitBrain,
   'last-write-wins': lastWriteWins,
+  timestamps,
   siblings,
+  merge,
   fencing,
   majority,
 };
