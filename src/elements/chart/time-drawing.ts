@@ -90,11 +90,12 @@ export class TimeDrawing {
     return left + Math.min(1, timeMs / this.#data.endMs) * (right - left);
   }
 
-  #curveOf(panel: PlacedPanel, { style, unit }: Line, points: readonly ChartPoint[]): Curve {
-    const changes = points.filter(({ y }, at) => y !== points[at - 1]?.y).length;
+  #curveOf(panel: PlacedPanel, { style, unit, name }: Line, points: readonly ChartPoint[]): Curve {
+    // Every run of a readout is drawn the same way, so that the lines coincide for as long as the runs do.
+    const runs = panel.lines.filter((each) => each.name === name);
     return curveOf(
       points.map(({ x, y }) => (y === null || y > panel.max ? null : [this.#x(Number(x)), panel.y(y)])),
-      style === 'limit' || (unit === 'count' && changes < points.length / 5),
+      style === 'limit' || (unit === 'count' && runs.some((each) => rarelyChanges(each.points))),
     );
   }
 
@@ -289,6 +290,9 @@ export class TimeDrawing {
     return this.#last.scene;
   }
 }
+
+const rarelyChanges = (points: readonly ChartPoint[]): boolean =>
+  points.filter(({ y }, at) => y !== points[at - 1]?.y).length < points.length / 5;
 
 /** Rounds traffic to two significant digits, to match the diagram's link labels. */
 const rounded = ({ entry }: Line, value: number): number =>

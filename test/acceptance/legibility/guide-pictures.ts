@@ -7,6 +7,7 @@ import { nodeBox, solidBox } from '../../../src/scene/layout/boxes.ts';
 import { layoutLabels } from '../../../src/scene/layout/labels.ts';
 import type { Frame } from '../../../src/scene/view.ts';
 import { momentOf } from '../../../src/story/moment.ts';
+import { shows } from '../../../src/story/picture/layers.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { idsNamed, subjectsOf } from '../../../src/story/picture/subjects.ts';
 import { startWithIds } from '../../../src/story/story.ts';
@@ -40,6 +41,8 @@ async function drawRestingPictures(tag: Tag) {
   return steps.flatMap((step, at) => {
     run.seek(plan.steps[at]!.restMs);
     const moment = momentOf(story, run, { step, settings });
+    // A chart or a sequence has the stage.
+    if (!shows(moment, 'picture')) return [];
     const naming = { text: story.text, nameOf: moment.name, idOf: (id: string) => id };
     const trail = step.trail && rule && finish(new Tracer({ ...story, recipe: run.recipe }, rule).trace(moment));
     return [phone, low, desktop].map((stage) => {

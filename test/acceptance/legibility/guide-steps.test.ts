@@ -152,10 +152,10 @@ describe('the guide', () => {
   });
 
   it('bundles the responses to a crowd, which would otherwise cover each other', async () => {
-    const { story, settings } = await readDiagram(scenes.find(([name]) => name === 'storm-jitter')![1]);
+    const { story } = await readDiagram(scenes.find(([name]) => name === 'storm-jitter')![1]);
     const run = startWithIds(story);
     run.seek(1000);
-    const { solids } = pictureOf(story.concept, momentOf(story, run, { settings }));
+    const { solids } = pictureOf(story.concept, momentOf(story, run));
     const mugs = solids.filter(({ body }) => body === 'mug');
     assert.ok(mugs.length > 4 && mugs.every(({ id }) => id.includes('/bundle-')));
   });
