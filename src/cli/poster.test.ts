@@ -28,6 +28,15 @@ describe('ds-elements poster', () => {
     assert.match(desk.complaints.join(), /2.*Did you mean name="keys"\?/);
   });
 
+  it('draws only the chart of a diagram that hides its picture', async () => {
+    const desk = new FakeMachine({
+      'page.html': '<ds-raft-cluster hide="picture"><ds-chart name="term" label="Terms"></ds-chart></ds-raft-cluster>',
+    });
+    assert.equal(await runCommand(['poster', 'page.html'], desk), 0);
+    assert.equal(desk.text('page.html').match(image)?.length, 1);
+    assert.match(desk.text('page.html'), /hide="picture"><img [^>]*alt="Terms\. term: lowest 0/);
+  });
+
   it('inserts one still into each diagram and leaves every other byte unchanged', async () => {
     const desk = new FakeMachine({ 'a/page.html': odd });
     assert.equal(await runCommand(['poster', 'a/page.html'], desk), 0);

@@ -1,5 +1,6 @@
 /** Draws the stills of a page's diagrams, charts and sequence diagrams. */
 import { diagramOf } from '../../story/markup/find-diagram.ts';
+import { shows } from '../../story/picture/layers.ts';
 import { reasonOf } from '../machine.ts';
 import type { FoundFigure } from '../source/figures.ts';
 import type { Page } from '../source/page.ts';
@@ -8,7 +9,7 @@ import { drawFigure } from './draw.ts';
 import type { Drawn, DrawOptions } from './draw.ts';
 import type { Still } from './insert-stills.ts';
 import { keyMoment } from './key-moment.ts';
-import { wantsStill } from './steps.ts';
+import { stepAt, wantsStill } from './steps.ts';
 import { drawView } from './views.ts';
 
 /** Diagrams come first. One that cannot be drawn is left out, and passed to `onError`. */
@@ -24,13 +25,21 @@ export async function drawPageStills(
       (error: unknown) => onError(figure, reasonOf(error)),
     );
   const skipped = page.figures.filter((figure) => !wantsStill(figure));
-  const views = page.views.filter(({ element }) => !skipped.some((figure) => figure.element === diagramOf(element)));
+  const views = new Set(
+    page.views.filter(({ element }) => !skipped.some((figure) => figure.element === diagramOf(element))),
+  );
   for (const [figure, diagram] of [...page.diagrams].filter(([each]) => !skipped.includes(each)))
     await add(
       figure,
       captionsOf(diagram, page).then((captionAt) => {
         const timeMs = options.timeMs ?? keyMoment(diagram, page.diagrams.values());
-        return drawFigure(diagram, { ...options, timeMs }, captionAt);
+        const hide = stepAt(diagram, timeMs)?.hide ?? diagram.settings.get('hide');
+        const strip = [...views].find(({ element }) => diagramOf(element) === figure.element);
+        if (!strip || shows({ settings: { hide } }, 'picture'))
+          return drawFigure(diagram, { ...options, timeMs }, captionAt);
+        // A strip that has the picture's place is the diagram's still, and needs no other.
+        views.delete(strip);
+        return drawView(strip, page.diagrams, options);
       }),
     );
   for (const view of views) await add(view, drawView(view, page.diagrams, options));
