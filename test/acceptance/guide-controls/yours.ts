@@ -1,28 +1,31 @@
-import type { ChapterClaims, ChapterLabels } from './claims.ts';
+import type { SystemState } from '../../../src/models/system/state.ts';
+import type { ChapterClaims, ChapterLabels, Result } from './claims.ts';
+
+/** The whole seconds from the end of the backup until the queue is nearly empty, or null if it never is. */
+function catchingUp({ run }: Result): number | null {
+  const backupEndMs = 13_000;
+  for (let ms = backupEndMs, endMs = run.nowMs; ms <= endMs; ms += 250) {
+    run.seek(ms);
+    if ((run.timeline.state as SystemState).nodes[1]!.waiting < 10) return Math.floor((ms - backupEndMs) / 1000);
+  }
+  return null;
+}
+
+const secondsByRate = new Map([
+  [100, 2],
+  [140, 5],
+  [180, 15],
+  [200, null],
+]);
 
 export const claims: ChapterClaims = {
   'storm-recovers': {
-    claims: { timedOut: 'up', 'waiting.db': (waiting, { value }) => waiting > 100 === (value === 180) },
-  },
-  'storm-retry': { claims: { failed: [91, 8, 1, 0] } },
-  'storm-3': { claims: { success: ['100%', '0%', '0%', '0%'], offered: 'up' } },
-  'storm-jitter-step': { claims: { answered: [42, 100] } },
-  'storm-all': {
-    presses: [
-      ['Start backup', 'End backup'],
-      ['Start backup', 'End backup', 'Stop retrying'],
-    ],
-    claims: { success: ['0%', '100%'] },
+    claims: { 'waiting.db': (_, result) => catchingUp(result) === secondsByRate.get(Number(result.value)) },
   },
 };
 
 export const labels: ChapterLabels = {
-  'storm-1': [/140/, /Answers/, /4 slots/],
+  'storm-1': [/4× slower/, /\d+ waiting/, /Answers for nobody/],
+  'storm-retry': [/10% errors/, /Retries/],
   'yours-your-turn': [/10% errors/],
-  'storm-2': [/4× slower/, /Answers for nobody/],
-  'storm-recovers': [/About 300 waited here/],
-  'storm-3': [/Normal speed/],
-  'storm-4': [/\d+ thrown away/],
-  'storm-jitter-step': [/58 retry at once/, /Same wait for all/],
-  'storm-flaky-step': [/10% errors/],
 };
