@@ -13,6 +13,7 @@ import { protocolConcept } from '../protocol/protocol.concept.ts';
 import type { ProtocolConcept } from '../protocol/protocol.concept.ts';
 import { captions } from './checkout.captions.ts';
 import { dataOf, messageText, withArrows, withItems } from './labels.ts';
+import { tries } from './tries.ts';
 
 const definition = {
   ...checkout,
@@ -40,6 +41,7 @@ const pictures = {
   ...plain.pictures,
   ...Object.fromEntries(Object.entries(plain.pictures).map(([name, spec]) => [name, labelled(spec)])),
   saga: labelled(linked.pictures['messages']!, withArrows),
+  tries,
 };
 
 function facts({ state, text }: ProtocolMoment): Fact[] {
@@ -66,10 +68,13 @@ export const concept: ProtocolConcept = {
   pictures,
   growth: {
     ...plain.growth!,
-    size: (moment, width) =>
-      choosePicture(concept, moment).name === 'saga'
-        ? linked.growth!.size({ ...withArrows(moment), stepPicture: 'messages' }, width)
-        : plain.growth!.size(withItems(moment), width),
+    size(moment, width) {
+      const { name } = choosePicture(concept, moment);
+      if (name === 'saga') return linked.growth!.size({ ...withArrows(moment), stepPicture: 'messages' }, width);
+      return name === 'tries'
+        ? { width, height: Math.min(420, 0.8 * width) }
+        : plain.growth!.size(withItems(moment), width);
+    },
   },
   following: { label: messageText },
   titles: (_, text) => ({ heading: text('checkout.title') }),

@@ -16,6 +16,7 @@ const settings = {
 /** How long the shop takes to act on a note, and how long it waits for a reply. */
 const [DELAY_MS, TIMEOUT_MS] = [200, 500];
 
+type Key = (typeof settings.key)[number];
 type Step = 'charge' | 'reserve' | 'release';
 export type Status = 'unpaid' | 'paid' | 'unknown' | 'refused' | 'undone' | 'no-mug';
 
@@ -24,6 +25,8 @@ interface Order {
   readonly parcel: number;
   readonly reserve: string;
   readonly card: string;
+  /** Overrides the setting for this order. */
+  readonly key?: Key;
 }
 
 /** What is still to do for an order. */
@@ -74,7 +77,9 @@ const keysOf = (note: Note) => ({
 /** Notes survive a crash only in the outbox. */
 const notesOf = (node: Node<Shop>) => node.state[node.settings.keepNote];
 
-function order(node: Node<Shop>, args: Order): void {
+function order(node: Node<Shop>, { key, ...given }: Omit<Order, 'key'> & { readonly key: Key | 'auto' }): void {
+  // Saved runs have a hash of the notes, so a note has this field only if it needs it.
+  const args: Order = key === 'auto' ? given : { ...given, key };
   const id = node.state.orders.push({ name: parcelOf(args), status: 'unpaid' }) - 1;
   notesOf(node)[id] = { ...args, id, step: args.reserve === 'before' ? 'reserve' : 'charge', tries: 0 };
   node.setTimer(String(id), DELAY_MS);
@@ -88,7 +93,7 @@ function attempt(node: Node<Shop>, timer: string): void {
     return void delete notesOf(node)[id];
   }
   note.tries += 1;
-  const key = keysOf(note)[node.settings.key];
+  const key = keysOf(note)[note.key ?? node.settings.key];
   node.send(step === 'charge' ? BANK : STOCK, { type: step, id, step, card, key, tries: note.tries });
   node.setTimer(timer, TIMEOUT_MS);
 }
@@ -171,7 +176,13 @@ export const checkout = {
       durable: ['orders', 'outbox'],
       actions: {
         order: {
-          args: { number: 7, parcel: 0, reserve: ['never', 'before', 'after'], card: ['good', 'declined'] },
+          args: {
+            number: 7,
+            parcel: 0,
+            reserve: ['never', 'before', 'after'],
+            card: ['good', 'declined'],
+            key: ['auto', ...settings.key],
+          },
           run: order,
         },
       },

@@ -6,6 +6,7 @@ import { pick } from '../../../src/models/kernel/testing.ts';
 import type { ProtocolState } from '../../../src/models/protocol/state.ts';
 import type { ProtocolMessage } from '../../../src/models/protocol/types.ts';
 import { momentOf } from '../../../src/story/moment.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
 import { noteAt } from '../../../src/story/text/scenario-captions.ts';
 import { assert } from '../../assert.ts';
@@ -58,5 +59,33 @@ describe('<ds-checkout>', () => {
         }
       }
     assert.equal(seen.size, 12);
+  });
+
+  it('draws each request that reached the bank, and a coin for each one that it charged', async () => {
+    for (let seed = 1; seed <= 12; seed += 1) {
+      const markup = `<ds-checkout id="any" scenario="none" picture="tries" key="order" retries="3" loss="0.4" seed="${seed}">
+        <ds-at time="0s" do="order key=none; order number=8"></ds-at></ds-checkout>`;
+      const { story } = await readDiagram(diagramsIn(parse(markup))[0]!);
+      const [run, replies] = [startRun(story), new Map<string, unknown>()];
+      for (let ms = 10; ms < 2500; ms += 50) {
+        run.seek(ms);
+        const { inFlight, lost } = (run.timeline.state as ProtocolState).network;
+        for (const { id, message } of [...inFlight.values(), ...lost])
+          if (message.body.type === 'paid') replies.set(id, message.body['key']);
+        const { solids, labels } = pictureOf(story.concept, momentOf(story, run));
+        for (const key of [null, 'order 8']) {
+          const requests = [...replies.values()].filter((each) => each === key).length;
+          const charges = key ? Math.min(1, requests) : requests;
+          const count = (body: string) =>
+            solids.filter((solid) => solid.id.startsWith(`key-${key}/`) && solid.body === body).length;
+          const said = labels.find(({ id }) => id === `key-${key}/title`)?.text.match(/(\d) charges?$/)?.[1] ?? 0;
+          assert.deepEqual(
+            [count('envelope'), count('coin'), Number(said)],
+            [requests, charges, charges],
+            `seed ${seed}`,
+          );
+        }
+      }
+    }
   });
 });

@@ -92,6 +92,8 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'checkout.no-charge': 'Nichts gebucht',
   'checkout.try': 'Versuch {tries}',
   'checkout.repeat': 'Duplikat',
+  'checkout.without-key': 'Ohne Schlüssel: {count} {count|Buchung|Buchungen}',
+  'checkout.with-key': 'Mit Schlüssel „{key}“: 1 Buchung',
   'checkout.on-hold': 'Reserviert',
   'checkout.for-sale': 'Verfügbar',
   'checkout.for-sale-again': 'Wieder frei',

@@ -78,6 +78,8 @@ export const checkoutWords = {
   'checkout.no-charge': 'No charge',
   'checkout.try': 'Try {tries}',
   'checkout.repeat': 'Repeat',
+  'checkout.without-key': 'Without a key: {count} {count|charge|charges}',
+  'checkout.with-key': 'With the key “{key}”: 1 charge',
   'checkout.on-hold': 'On hold',
   'checkout.for-sale': 'For sale',
   'checkout.for-sale-again': 'For sale again',

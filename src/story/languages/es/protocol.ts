@@ -91,6 +91,8 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'checkout.no-charge': 'Sin cargos',
   'checkout.try': 'Intento {tries}',
   'checkout.repeat': 'Repetido',
+  'checkout.without-key': 'Sin clave: {count} {count|cargo|cargos}',
+  'checkout.with-key': 'Con la clave «{key}»: 1 cargo',
   'checkout.on-hold': 'Reservada',
   'checkout.for-sale': 'En venta',
   'checkout.for-sale-again': 'Otra vez libre',

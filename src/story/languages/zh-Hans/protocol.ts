@@ -90,6 +90,8 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'checkout.no-charge': '未扣款',
   'checkout.try': '第 {tries} 次',
   'checkout.repeat': '重复',
+  'checkout.without-key': '没有幂等键：扣款 {count} 次',
+  'checkout.with-key': '幂等键“{key}”：扣款 1 次',
   'checkout.on-hold': '已预留',
   'checkout.for-sale': '在售',
   'checkout.for-sale-again': '重新在售',
