@@ -86,6 +86,41 @@ describe('a close-up stream', () => {
     assert.ok(outlined > 50);
   });
 
+  it('says what each crash left of the last record, in random runs', async () => {
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= 12; seed += 1) {
+      const { run, picture } = await closeUp(`delivery="exactly-once" picture="crashes" seed="${seed}"`);
+      const random = Stream.named(seed, 'reader');
+      const state = () => run.timeline.state as QueueState;
+      const bookmark = (): number => state().groups.get('A')!.committed.get(0) ?? 0;
+      const titles = () => picture().labels.flatMap(({ id, text }) => (id.endsWith('/title') ? [text] : []));
+      const truths: string[] = [];
+      for (let round = 0; round < 6; round += 1) {
+        let taken: number | undefined;
+        for (
+          let ticks = random.integer(0, 60);
+          taken === undefined || ticks > 0;
+          ticks -= Number(taken !== undefined)
+        ) {
+          run.seek(run.nowMs + 100);
+          taken = state().members.get('g1-1')!.working?.record.offset ?? taken;
+        }
+        const wasSaved = bookmark() > taken;
+        run.act({ action: 'crash', target: 'g1-1' }, 'user');
+        run.seek(run.nowMs + 2000);
+        const isSaved = bookmark() > taken;
+        assert.equal(state().ledger.processed, bookmark());
+        truths.push(
+          `${wasSaved ? 'After' : isSaved ? 'During' : 'Before'} the commit: ${isSaved ? 'both' : 'nothing'} saved`,
+        );
+        assert.deepEqual(titles(), truths.slice(-2), `seed ${seed}, crash ${round}`);
+        seen.add(truths.at(-1)!);
+        run.act({ action: 'recover', target: 'g1-1' }, 'user');
+      }
+    }
+    assert.equal(seen.size, 3);
+  });
+
   it('counts the attempts at a record that keeps failing, and stops once it is skipped', async () => {
     const { run, moment, picture } = await closeUp('picture="delivery" max-deliveries="1000"');
     const said = () => picture().labels.find(({ id }) => id === 'g1-1/attempts')?.text;

@@ -73,6 +73,13 @@ export const pictures = {
   <ds-at time="100ms" do="produce; produce"></ds-at>
 </ds-message-queue>`,
   },
+  crashes: {
+    description:
+      'A consumer’s last two crashes, in a row each: before the commit nothing is saved, and after it both the result and the offset are. Until the first crash, it looks like `transaction`.',
+    markup: `<ds-message-queue picture="crashes" scenario="exactly-once-processing" time="18s">
+  <ds-at time="16s" do="crash g1-1"></ds-at>
+</ds-message-queue>`,
+  },
   replicas: {
     description: 'Followers copy the leader’s log, and consumers may read only up to the high watermark.',
     markup:

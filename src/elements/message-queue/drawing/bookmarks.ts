@@ -40,7 +40,7 @@ function ribbon(name: string, half: number, top: number, tail: number, turn = 0)
 const LONG = ribbon('bookmark', 0.1, 1.05, -0.62);
 export const SLANTED = ribbon('close-bookmark', 0.1, 1.1, -0.42, SLANT);
 /** Stays clear of the next lane. */
-const SHORT = ribbon('short-bookmark', 0.095, 0.74, -0.34);
+export const SHORT = ribbon('short-bookmark', 0.095, 0.74, -0.34);
 
 /** The top of a long bookmark. */
 export const bookmarkTop = ({ size }: Layout, row: Row, x: number): Point => ({

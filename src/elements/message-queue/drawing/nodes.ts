@@ -37,7 +37,7 @@ const nodeOf = ({ name, tall, selected }: QueueMoment, layout: Layout, id: strin
   ...(selected === id && { selected: true }),
 });
 
-const standing = ({ up, frozen }: { readonly up: boolean; readonly frozen: boolean }, role: Role): Role =>
+export const standing = ({ up, frozen }: { readonly up: boolean; readonly frozen: boolean }, role: Role): Role =>
   !up ? 'crashed' : frozen ? 'frozen' : role;
 
 /** What several nodes have in common is said once, under the last of them, unless its name says so. */

@@ -19,7 +19,7 @@ const dashes = (length: number, count: number): Parts =>
   );
 
 /** A dashed outline of the size of a receipt. */
-const outline = defineBody('missing-result', () =>
+export const missingResult = defineBody('missing-result', () =>
   leaning(
     placed(0, 0.41, 0, [
       [-0.27, 0.27].map((x) => placed(x, 0, 0, dashes(0.78, 4))),
@@ -83,7 +83,7 @@ function resultsOf(moment: QueueMoment, layout: Layout, { partition, tiles, loss
   return tiles.flatMap((tile, at): { readonly prop: Prop; readonly from?: number }[] => {
     const [x, times, id] = [tileX(layout, at), counts[at]!, `${member.id}/result/${tile.offset}`];
     if (losses.some((loss) => loss.group === group && loss.offset === tile.offset))
-      return [{ prop: { id, body: outline, x, z, size: 1.35, text: '', role: 'fail' } }];
+      return [{ prop: { id, body: missingResult, x, z, size: 1.35, text: '', role: 'fail' } }];
     // A pair shrinks to make room for the results next to it.
     const size = times > 1 && (counts[at - 1] || counts[at + 1]) ? 1.1 : 1.35;
     const look = { body, z, size, text: wordOn(layout, tile, size) };

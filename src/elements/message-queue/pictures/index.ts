@@ -3,6 +3,7 @@ import { hasOneLog } from '../drawing/layout.ts';
 import { fitsLog } from '../drawing/log-layout.ts';
 import { fitsTransaction } from '../drawing/transaction.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
+import { crashes } from './crashes.ts';
 import { delivery } from './delivery.ts';
 import { lag } from './lag.ts';
 import { offsets } from './offsets.ts';
@@ -24,6 +25,7 @@ export const pictures = {
   lag,
   delivery,
   transaction,
+  crashes,
   replicas,
   takeover,
   redelivery,
