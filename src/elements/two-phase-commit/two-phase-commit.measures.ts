@@ -7,6 +7,8 @@ export const measures = unitsOf<typeof readouts>()({
   committed: 'count',
   /** Transactions that aborted. */
   aborted: 'count',
+  /** Participants that have committed the latest transaction. */
+  participantsCommitted: 'count',
   /** Participants that are up, have voted yes, and have waited too long for the decision. */
   inDoubt: 'count',
   /** Longest time that a lock was held. */

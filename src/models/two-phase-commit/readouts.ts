@@ -1,10 +1,12 @@
 /** Metrics of a run. */
-import { totalsOf } from './outcomes.ts';
+import { outcomeAt, totalsOf } from './outcomes.ts';
 import type { TwoPhaseCommitState } from './state.ts';
 
 export interface TwoPhaseCommitReadouts extends Readonly<TwoPhaseCommitState['counters']> {
   readonly committed: number;
   readonly aborted: number;
+  /** The number of participants that have committed the latest transaction. */
+  readonly participantsCommitted: number;
   /** The number of participants currently in doubt. */
   readonly inDoubt: number;
   /** The longest time that a lock has been held, in ms, including current locks. */
@@ -25,6 +27,7 @@ export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseC
   const { participants, transactions } = state;
   const stats = totalsOf(state);
   const all = [...participants.values()];
+  const latest = `t${state.nextTransaction - 1}`;
   const held = all.flatMap(({ locks }) => [...locks.values()].map(({ sinceUs }) => nowUs - sinceUs));
   const done = [...transactions.values()].filter((each) => each.done).slice(-LAST);
   const mean = (of: 'messages' | 'forcedWrites'): number | null =>
@@ -32,6 +35,7 @@ export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseC
   return {
     committed: stats.committed,
     aborted: stats.aborted,
+    participantsCommitted: all.filter((each) => outcomeAt(state, each, latest) === 'commit').length,
     inDoubt: all.filter(({ inDoubt }) => inDoubt.size > 0).length,
     longestLock: Math.max(stats.longestLockUs, state.longestCrashedLockUs, ...held) / 1000,
     messages: mean('messages'),

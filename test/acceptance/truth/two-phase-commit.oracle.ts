@@ -241,6 +241,10 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     atomic: (value, seen) => value === !differ(seen),
     committed: (value, seen) => value === ended(seen, 'commit'),
     aborted: (value, seen) => value === ended(seen, 'abort'),
+    participantsCommitted(value, { ledger }) {
+      const { finished = [], byHand = [] } = [...ledger.transactions.values()].at(-1) ?? {};
+      return value === [...new Map([...finished, ...byHand]).values()].filter((each) => each === 'commit').length;
+    },
   },
   facts: {
     Committed: ({ value, note: aborted }, seen) =>

@@ -170,6 +170,7 @@ export const strings: Translation<typeof english> = {
   'chart.readout.openCircuits': 'offene Circuit Breaker',
   'chart.readout.overdue': 'überfällig',
   'chart.readout.overflows': 'abgelehnte Aufrufe',
+  'chart.readout.participantsCommitted': 'Teilnehmer mit Commit',
   'chart.readout.partition': 'Partition',
   'chart.readout.predictedAvailability': 'erwartete Verfügbarkeit',
   'chart.readout.processed': 'verarbeitet',

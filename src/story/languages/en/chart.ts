@@ -167,6 +167,7 @@ export const strings = {
   'chart.readout.openCircuits': 'open circuits',
   'chart.readout.overdue': 'overdue',
   'chart.readout.overflows': 'rejected calls',
+  'chart.readout.participantsCommitted': 'participants that committed',
   'chart.readout.partition': 'partition',
   'chart.readout.predictedAvailability': 'predicted availability',
   'chart.readout.processed': 'processed',

@@ -170,6 +170,7 @@ export const strings: Translation<typeof english> = {
   'chart.readout.openCircuits': 'circuitos abiertos',
   'chart.readout.overdue': 'atrasadas',
   'chart.readout.overflows': 'llamadas rechazadas',
+  'chart.readout.participantsCommitted': 'participantes que confirmaron',
   'chart.readout.partition': 'partición',
   'chart.readout.predictedAvailability': 'disponibilidad prevista',
   'chart.readout.processed': 'procesados',

@@ -170,6 +170,7 @@ export const strings: Translation<typeof english> = {
   'chart.readout.openCircuits': '已熔断',
   'chart.readout.overdue': '已逾期',
   'chart.readout.overflows': '被拒调用',
+  'chart.readout.participantsCommitted': '已提交的参与者',
   'chart.readout.partition': '分区',
   'chart.readout.predictedAvailability': '预测可用性',
   'chart.readout.processed': '已处理',
