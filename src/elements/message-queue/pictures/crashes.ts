@@ -16,7 +16,7 @@ import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
 import { transaction } from './transaction.ts';
 
 interface Step extends Pick<RowItem, 'id' | 'caption'> {
-  readonly look: Pick<RowItem, 'body' | 'role' | 'size'>;
+  readonly look: Pick<RowItem, 'body' | 'role' | 'size' | 'y'>;
 }
 
 const role = groupRole(0);
@@ -39,7 +39,7 @@ function rowOf(moment: QueueMoment, { seq, when }: Crash): TitledRow {
   const body = cargoOf(moment, 'response') ?? 'ticket';
   const steps = [
     step('result', text('message-queue.crash.result'), { body, role, size: 1.3 }),
-    step('bookmark', text('message-queue.bookmark'), { body: SHORT.body, role, size: 1.3 }),
+    step('bookmark', text('message-queue.bookmark'), { body: SHORT.body, role, size: 1.1, y: 0.3 }),
     step('commit', text('message-queue.crash.commit'), { body: seal, role: 'ok', size: 1.3 }),
   ];
   const sign: Step['look'] = { body: 'cross', role: 'fail', size: 1.8 };
