@@ -34,12 +34,12 @@ export function drawTwoRows(picture: PictureBuilder, machine: string, rows: read
   rows.forEach(({ id, title, role, items }, row) => {
     const ends = [onRow(row, 0), onRow(row, ROW_LENGTH)];
     picture.island({ id: `${id}/deck`, outline: causeway(ends, DECK), drop: 0.16 });
-    const top = { ...onRow(row, ROW_LENGTH / 2), y: 1.15 };
+    const top = { ...onRow(row, ROW_LENGTH / 2), y: 1.2 };
     picture.label({ ...plain, id: `${id}/title`, at: top, text: title, role, side: 'above', strong: true });
     for (const { caption, captionX, ...item } of items) {
       picture.prop({ ...item, ...onRow(row, item.x), id: `${id}/${item.id}` });
       const { x, z } = onRow(row, captionX ?? item.x);
-      const under = { id: `${id}/${item.id}/caption`, at: { x, y: 0, z: z + DECK / 2 } };
+      const under = { id: `${id}/${item.id}/caption`, at: { x, y: -0.08, z: z + DECK / 2 } };
       if (caption) picture.label({ ...plain, ...under, text: caption, role: 'text', side: 'below' });
     }
   });

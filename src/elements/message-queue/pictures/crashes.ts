@@ -39,7 +39,7 @@ function rowOf(moment: QueueMoment, { seq, when }: Crash): TitledRow {
   const body = cargoOf(moment, 'response') ?? 'ticket';
   const steps = [
     step('result', text('message-queue.crash.result'), { body, role, size: 1.3 }),
-    step('bookmark', text('message-queue.bookmark'), { body: SHORT.body, role, size: 1.1, y: 0.3 }),
+    step('bookmark', text('message-queue.bookmark'), { body: SHORT.body, role, size: 1.05, y: 0.25 }),
     step('commit', text('message-queue.crash.commit'), { body: seal, role: 'ok', size: 1.3 }),
   ];
   const sign: Step['look'] = { body: 'cross', role: 'fail', size: 1.8 };
