@@ -1,20 +1,12 @@
-// On paper, each scene of the guide stands beside its steps. This gives them their rows in the grid of guide.css.
+// On paper, each scene of the guide stands beside the step that it shows. This gives both a row in the grid of
+// guide.css. A page may break between rows, so a scene never spans several.
 
 /** @param {Element} lesson */
 function pairScenes(lesson) {
-  const steps = [.../** @type {NodeListOf<HTMLElement>} */ (lesson.querySelectorAll('.steps > li'))];
-  for (const [row, step] of steps.entries()) step.style.setProperty('--rows', `${row + 1}`);
-  for (const scene of /** @type {NodeListOf<HTMLElement>} */ (lesson.querySelectorAll('.stage > [id]'))) {
-    const chosen = steps.findIndex((step) => step.matches(`[data-ds-for="${scene.id}"][data-ds-still]`));
-    /** @param {number} row */
-    const isOwn = (row) => steps[row]?.dataset['dsFor'] === scene.id;
-    let [first, last] = [chosen, chosen];
-    while (isOwn(first - 1)) first -= 1;
-    while (isOwn(last + 1)) last += 1;
-    if (chosen < 0) continue;
-    scene.style.setProperty('--rows', `${first + 1} / ${last + 2}`);
-    // A page break would part these steps from their picture.
-    for (const step of steps.slice(first + 1, last + 1)) step.classList.add('same-picture');
+  const steps = /** @type {NodeListOf<HTMLElement>} */ (lesson.querySelectorAll('.steps > li'));
+  for (const [at, step] of steps.entries()) {
+    const scene = step.matches('[data-ds-still]') ? document.getElementById(step.dataset['dsFor'] ?? '') : null;
+    for (const each of [step, scene]) each?.style.setProperty('--row', `${at + 1}`);
   }
   lesson.classList.add('paired');
 }
