@@ -45,13 +45,14 @@ const coin = (): Parts =>
 
 defineBody('coin', coin);
 
-/** A service, with a prop in front of it that tells its job. */
-const orbWith = (prop: Parts): Parts => [at(0, 0.5, 0, ball('tone', 0.5)), at(0, 0, 0.6, prop)];
+/** A service, with a prop that tells its job. The prop stands far enough `ahead` not to lean into the orb. */
+const orbWith = (ahead: number, prop: Parts): Parts => [at(0, 0.5, 0, ball('tone', 0.5)), at(0, 0, ahead, prop)];
 
-defineBody('coin-orb', () => orbWith(posed({ size: 1.25 }, coin())));
+defineBody('coin-orb', () => orbWith(0.64, posed({ size: 1.25 }, coin())));
 
 defineBody('shelf-orb', () =>
   orbWith(
+    0.76,
     leaning(
       at(0, 0.42, -0.1, rect('paper', 0.84, 0.84, 0.04)),
       [0, 0.42].map((y) => [
@@ -64,6 +65,7 @@ defineBody('shelf-orb', () =>
 
 defineBody('cart-orb', () =>
   orbWith(
+    0.68,
     leaning(
       [-0.14, 0.24].map((x) => at(x, 0.1, 0, disc('dark', 0.1, 0.08))),
       tube('dark', 0.035, [

@@ -26,7 +26,7 @@ function drawSpokes({ state }: MeshMoment, layout: Layout, picture: PictureBuild
     const wire = wireTo(layout, layout.ends.get(id)!);
     const isBroken = isCut(state.network, 'p1', id);
     // The proxy hides the floor behind it, and more so with a sheet on it.
-    const reach = layout.hasSheets ? 0.68 : 1;
+    const reach = layout.hasSheets ? 0.63 : 1;
     const points = [along(wire, 0.15), along(wire, reach * (isBroken ? 0.45 : 0.72))];
     const tone = isBroken ? 'fail' : 'leader';
     picture.paint({ form: 'line', id: `p1/bus/${id}`, tone, width: 0.12, arrow: !isBroken, points });
