@@ -32,6 +32,8 @@ export interface Scene extends Drawing {
 const nearby = 400;
 /** A wider drawing would be scaled down on paper until its text is too small. */
 const paperWidth = 680;
+/** The size of a strip that is printed in its picture's place. A hidden scene has no size on screen to go by. */
+const paperStage = { width: 420, height: 262 } as const;
 
 export abstract class TimeView extends Attached {
   static override styles: CSSResultGroup = timeViewStyles;
@@ -145,8 +147,8 @@ export abstract class TimeView extends Attached {
     const plot = this.#plot.value;
     if (!plot) return;
     const { sources, isStrip } = this;
-    const zoom = this.#zoom * this.#enlargement;
-    const width = Math.min(this.#room.width / zoom, this.#printing ? paperWidth : Infinity);
+    const { zoom, room } = this.#fit;
+    const width = Math.min(room.width / zoom, this.#printing ? paperWidth : Infinity);
     const isShown = width > 0 && this.isConnected;
     const natural = isShown ? this.naturalHeight(width, isStrip) * zoom : this.#natural;
     if (natural !== this.#natural) {
@@ -154,8 +156,7 @@ export abstract class TimeView extends Attached {
       this.#room.height = plot.clientHeight;
     }
     if (isShown && this.#scene && !this.isNear) return;
-    const scene =
-      isShown && sources.length > 0 ? this.draw({ width, height: this.#room.height / zoom, isStrip }) : null;
+    const scene = isShown && sources.length > 0 ? this.draw({ width, height: room.height / zoom, isStrip }) : null;
     if (scene !== this.#scene) this.#paint(scene);
     // The summary and the table catch up when the playhead stops.
     const isMoving = sources[0]?.parts.session.clock.running;
@@ -165,9 +166,11 @@ export abstract class TimeView extends Attached {
   }
 
   /** In the place of a picture, the text grows with the stage, as the picture's would. */
-  get #enlargement(): number {
-    if (this.#printing || !this.isStrip || this.sources[0]?.parts.view.lesson.shows('picture') !== false) return 1;
-    return Math.max(1, Math.min(1.5, this.#room.width / this.#zoom / 600));
+  get #fit() {
+    const [zoom, room] = [this.#zoom, this.#room];
+    if (!this.isStrip || this.sources[0]?.parts.view.lesson.shows('picture') !== false) return { zoom, room };
+    if (this.#printing) return { zoom: 1, room: paperStage };
+    return { zoom: Math.max(zoom, Math.min(1.5 * zoom, room.width / 600)), room };
   }
 
   #paint(scene: Scene | null): void {
