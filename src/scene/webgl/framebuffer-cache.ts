@@ -55,6 +55,8 @@ export class FramebufferCache {
       gl.framebufferRenderbuffer(gl.FRAMEBUFFER, place, gl.RENDERBUFFER, part);
       return part;
     });
+    if (gl.checkFramebufferStatus(gl.FRAMEBUFFER) !== gl.FRAMEBUFFER_COMPLETE)
+      throw new Error(`no WebGL buffer of ${width} × ${height}`);
     return { frame, parts, width, height };
   }
 

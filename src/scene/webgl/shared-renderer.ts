@@ -7,12 +7,13 @@
 import { WebGLRenderer } from 'three';
 import type { FrameClock, PainterClient, Renderer } from '../painter.ts';
 import type { Frame } from '../view.ts';
+import { areaOf, size } from './buffer-pixels.ts';
+import { ErrorWatch } from './error-watch.ts';
 import { FramebufferCache, type Area } from './framebuffer-cache.ts';
 import { makeMaterials, makeSharedUniforms } from './materials.ts';
 import { ladder, Pace, ratioFor } from './quality.ts';
 import { WebglPainter } from './painter.ts';
 import { SolidStore } from './solid-store.ts';
-import type { Box } from './patch.ts';
 
 /** Statistics for tests and benchmarks. */
 export interface RendererInfo {
@@ -45,6 +46,7 @@ export class SharedRenderer implements Renderer {
   #renderer: WebGLRenderer;
   #buffer: Buffer;
   #kept: FramebufferCache;
+  #errors: ErrorWatch;
   #offscreen: boolean;
   readonly #clients = new Map<WebglPainter, PainterClient>();
   readonly #ladder = ladder();
@@ -58,7 +60,8 @@ export class SharedRenderer implements Renderer {
   #timer: ReturnType<typeof setTimeout> | undefined;
   readonly #pace = new Pace();
   readonly #clock: FrameClock;
-  #tooSlow = false;
+  /** Why no diagram can use 3D any more. */
+  #failure: string | null = null;
   readonly #onLost = (event: Event): void => this.#contextLost(event);
   readonly #onRestored = (): void => this.#contextRestored();
 
@@ -75,6 +78,7 @@ export class SharedRenderer implements Renderer {
     this.#offscreen = typeof OffscreenCanvas === 'function' && typeof ImageBitmapRenderingContext === 'function';
     [this.#buffer, this.#renderer] = this.#open();
     this.#kept = this.#keep();
+    this.#errors = this.#watchErrors();
     this.#watchScreen();
   }
 
@@ -87,6 +91,13 @@ export class SharedRenderer implements Renderer {
   #keep(): FramebufferCache {
     const gl = this.#renderer.getContext() as WebGL2RenderingContext;
     return new FramebufferCache(gl, this.#ladder[this.#rung]!.antialias);
+  }
+
+  #watchErrors(): ErrorWatch {
+    return new ErrorWatch(this.#renderer.getContext() as WebGL2RenderingContext, () => {
+      this.#kept.dispose();
+      this.#repaint();
+    });
   }
 
   #open(): [Buffer, WebGLRenderer] {
@@ -115,6 +126,9 @@ export class SharedRenderer implements Renderer {
     }
     if (!context || !buffer) throw new Error('no WebGL 2');
     const renderer = new WebGLRenderer({ canvas: buffer, context });
+    renderer.debug.onShaderError = (gl, program) => {
+      throw new Error(`a shader failed: ${gl.getProgramInfoLog(program)}`);
+    };
     renderer.autoClear = false;
     // Each mesh spans the whole picture, so sorting by depth is meaningless.
     renderer.setTransparentSort((a, b) => a.renderOrder - b.renderOrder || byName(a.object, b.object) || a.id - b.id);
@@ -128,9 +142,9 @@ export class SharedRenderer implements Renderer {
     return [buffer, renderer];
   }
 
-  /** Throws if this machine has proved too slow, or if the context is lost and a new one cannot be created. */
+  /** Throws if this machine has proved too slow or faulty, or if the context is lost and a new one cannot be created. */
   createPainter(document: Document, client: PainterClient): WebglPainter {
-    if (this.#tooSlow) throw new Error('slow');
+    if (this.#failure !== null) throw new Error(this.#failure);
     // The retries may have stopped or failed, so try again for each new diagram.
     if (this.#lost) this.#reopen();
     const painter = new WebglPainter(this, document);
@@ -166,30 +180,38 @@ export class SharedRenderer implements Renderer {
     return this.#lost;
   }
 
-  /** Redraws a diagram's changed regions and transfers the frame to its canvas. False while the context is lost. */
+  /** Redraws a diagram's changed regions and transfers the frame to its canvas. False if it cannot. */
   draw(painter: WebglPainter, frame: Frame, canvas: HTMLCanvasElement): boolean {
-    if (this.#lost || frame.width < 1 || frame.height < 1) return false;
-    // A frame can arrive before the `webglcontextlost` event.
-    if (this.#renderer.getContext().isContextLost()) {
-      this.#lose();
-      return false;
+    if (this.#lost || this.#failure !== null || frame.width < 1 || frame.height < 1) return false;
+    const gl = this.#renderer.getContext();
+    try {
+      // A frame can arrive before the `webglcontextlost` event.
+      if (!gl.isContextLost() && this.#draw(painter, frame, canvas)) return true;
+    } catch (error) {
+      if (!gl.isContextLost()) {
+        // The diagrams share the context, which is now in an unknown state.
+        this.#giveUp((this.#failure = error instanceof Error ? error.message : String(error)));
+        this.#retire();
+        return false;
+      }
     }
+    this.#lose();
+    return false;
+  }
+
+  #draw(painter: WebglPainter, frame: Frame, canvas: HTMLCanvasElement): boolean {
     const ratio = ratioFor(this.#ladder[this.#rung]!, frame.enlarged);
     const width = Math.max(1, Math.round(frame.width * ratio));
     const height = Math.max(1, Math.round(frame.height * ratio));
-    const regions = painter.prepare(this.#surroundings, !this.#kept.has(painter, width, height));
-    if (regions.length === 0) return true;
+    const isKept = this.#kept.has(painter, width, height);
+    const areas = painter.prepare(this.#surroundings, !isKept).map((region) => areaOf(region, ratio, width, height));
+    if (areas.length === 0) return true;
     this.#fit(width, height);
-    this.#render(
-      painter,
-      regions.map((region) => areaOf(region, ratio, width, height)),
-      width,
-      height,
-    );
-    if (!this.#hand(canvas, width, height, ratio)) {
-      this.#lose();
-      return false;
-    }
+    if (isKept) {
+      this.#render(painter, areas, width, height);
+      this.#errors.later();
+    } else this.#errors.verify(() => this.#render(painter, areas, width, height));
+    if (!this.#hand(canvas, width, height, ratio)) return false;
     this.#frames += 1;
     this.#retry = 0;
     if (this.#pace.note(this.#clock)) this.#stepDown();
@@ -220,6 +242,10 @@ export class SharedRenderer implements Renderer {
     this.#width = wider;
     this.#height = higher;
     this.#renderer.setSize(wider, higher, false);
+    // A browser that cannot allocate the size silently takes a smaller one.
+    const { drawingBufferWidth, drawingBufferHeight } = this.#renderer.getContext();
+    if (drawingBufferWidth < wider || drawingBufferHeight < higher)
+      throw new Error(`no WebGL canvas of ${wider} × ${higher}`);
   }
 
   /** Returns false if there is no frame: after a context loss, browsers either throw or return an empty bitmap. */
@@ -227,6 +253,7 @@ export class SharedRenderer implements Renderer {
     if (this.#renderer.getContext().isContextLost()) return false;
     if (this.#offscreen) {
       const context = canvas.getContext('bitmaprenderer', { alpha: true });
+      if (!context) throw new Error('no canvas');
       let bitmap: ImageBitmap;
       try {
         bitmap = (this.#buffer as OffscreenCanvas).transferToImageBitmap();
@@ -234,7 +261,7 @@ export class SharedRenderer implements Renderer {
         return false;
       }
       size(canvas, this.#width / ratio, this.#height / ratio, (this.#height - height) / ratio);
-      context?.transferFromImageBitmap(bitmap);
+      context.transferFromImageBitmap(bitmap);
       return true;
     }
     if (canvas.width !== width || canvas.height !== height) {
@@ -243,8 +270,9 @@ export class SharedRenderer implements Renderer {
     }
     size(canvas, width / ratio, height / ratio, 0);
     const context = canvas.getContext('2d');
-    context?.clearRect(0, 0, width, height);
-    context?.drawImage(this.#buffer, 0, this.#height - height, width, height, 0, 0, width, height);
+    if (!context) throw new Error('no canvas');
+    context.clearRect(0, 0, width, height);
+    context.drawImage(this.#buffer, 0, this.#height - height, width, height, 0, 0, width, height);
     return true;
   }
 
@@ -255,8 +283,7 @@ export class SharedRenderer implements Renderer {
       (rung, at) => at > this.#rung && (rung.antialias !== before.antialias || ratioFor(rung) < ratioFor(before)),
     );
     if (!this.#ladder[lower]) {
-      this.#tooSlow = true;
-      this.#giveUp('slow');
+      this.#giveUp((this.#failure = 'slow'));
       return;
     }
     this.#rung = lower;
@@ -317,10 +344,12 @@ export class SharedRenderer implements Renderer {
     const [buffer, renderer] = this.#open();
     this.#retire();
     [this.#buffer, this.#renderer] = [buffer, renderer];
+    this.#errors = this.#watchErrors();
     this.#contextRestored();
   }
 
   #retire(): void {
+    this.#errors.dispose();
     this.#buffer.removeEventListener('webglcontextlost', this.#onLost);
     this.#buffer.removeEventListener('webglcontextrestored', this.#onRestored);
     this.#renderer.dispose();
@@ -341,28 +370,6 @@ export class SharedRenderer implements Renderer {
   get loser(): WEBGL_lose_context | null {
     return this.#renderer.getContext().getExtension('WEBGL_lose_context');
   }
-}
-
-/** Sizes the canvas in CSS px. `up` translates it so that the drawn area is at the top, without a layout shift. */
-function size(canvas: HTMLCanvasElement, width: number, height: number, up: number): void {
-  const { style } = canvas;
-  const set = (name: 'inlineSize' | 'blockSize' | 'transform', value: string): void => {
-    if (style[name] !== value) style[name] = value;
-  };
-  set('inlineSize', `${width}px`);
-  set('blockSize', `${height}px`);
-  set('transform', up === 0 ? 'none' : `translateY(${-up}px)`);
-}
-
-/** Converts a region of the frame to buffer pixels. */
-function areaOf({ left, top, right, bottom }: Box, ratio: number, width: number, height: number): Area {
-  const [x, y] = [Math.floor(left * ratio), Math.max(0, height - Math.ceil(bottom * ratio))];
-  return {
-    x,
-    y,
-    width: Math.min(width, Math.ceil(right * ratio)) - x,
-    height: height - Math.floor(top * ratio) - y,
-  };
 }
 
 function byName({ name: a }: { readonly name: string }, { name: b }: { readonly name: string }): number {
