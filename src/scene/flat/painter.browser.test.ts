@@ -37,6 +37,21 @@ describe('flat painter', () => {
     painter.dispose();
   });
 
+  it('draws both of two marks with one id, and keeps the definitions that others still use', () => {
+    const painter = new FlatPainter(document, allMarks);
+    const cluster = clusterPicture();
+    const [first, ...others] = cluster.nodes;
+    const twins = { ...cluster, nodes: [first!, { ...first!, x: first!.x + 1 }, ...others] };
+    for (const picture of [twins, { ...cluster, nodes: others }, twins, cluster]) {
+      painter.paint(shot(picture));
+      assert.equal(paths(painter).length, primitives(shot(picture), allMarks).length);
+      for (const use of painter.surface.querySelectorAll('use'))
+        assert.ok(painter.surface.querySelector(`[id="${use.getAttribute('href')!.slice(1)}"]`));
+    }
+    painter.dispose();
+    assert.equal(painter.surface.querySelector('defs')!.childElementCount, 0);
+  });
+
   it('renders the same after earlier shots as a fresh painter does', () => {
     const painter = new FlatPainter(document, allMarks);
     const cluster = clusterPicture();

@@ -134,8 +134,11 @@ export class Children {
     const isGroup = 'primitives' in drawn;
     const name = isGroup ? 'g' : tagName(drawn);
     // A mark may change from paths to a symbol.
-    const key = name + drawn.key;
-    const child = this.#byKey.get(key) ?? this.#create(key, name);
+    let key = name + drawn.key;
+    let child = this.#byKey.get(key);
+    // Two marks may have one id. If they shared an element, one would be missing, and its definitions released twice.
+    while (child?.update === this.#update) child = this.#byKey.get((key += '+'));
+    child ??= this.#create(key, name);
     child.update = this.#update;
     const { shown } = child;
     if (shown === drawn) return child;
