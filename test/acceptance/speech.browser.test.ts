@@ -46,6 +46,36 @@ describe('a screen reader', () => {
     await until(() => spoken(figure).startsWith('AP: '), "the author's result");
   });
 
+  it('hears every command of a button, including a rejected one, and nothing of the button before', async () => {
+    const figure = await show('<ds-raft-cluster id="five" view="2d" scenario="none" paused></ds-raft-cluster>');
+    await figure.engine.session.descriptions.loadPanels();
+    const press = async (command: string): Promise<string> => {
+      const before = spoken(figure);
+      put(`<button commandfor="five" command="--${command}"></button>`).querySelector('button')!.click();
+      await until(() => spoken(figure) !== before, command);
+      return spoken(figure);
+    };
+    assert.match(await press('crash n2; crash n4'), /^S2 crashes.* S4 crashes/);
+    assert.match(await press('crash n2; seek 10ms; crash n5'), /^S2 (?!crashes).* S5 crashes/);
+  });
+
+  it('hears the response to each request of a button in a step', async () => {
+    const { box, figure } = await showStep();
+    const button = '<button commandfor="shop" command="--read n1 key=mugs; read n2 key=mugs"></button>';
+    box.querySelector('p')!.insertAdjacentHTML('beforeend', button);
+    const heard = new Set<string>();
+    box.querySelector('button')!.click();
+    await until(
+      () => {
+        const all = [...heard.add(spoken(figure))].join();
+        return /mugs is 1/.test(all) && /mugs is 0/.test(all);
+      },
+      'both responses',
+      600,
+    );
+    assert.match(figure.engine.session.outcome.text, /mugs is 1.*mugs is 0/);
+  });
+
   it('hears no milestones before the first reading step takes over', async () => {
     const figure = await show(store('', 'paused'));
     await figure.engine.session.descriptions.loadPanels();

@@ -15,6 +15,9 @@ export class Announcer implements ReactiveController {
   readonly #updates: Updates;
   #last = -Infinity;
   #message = '';
+  /** The results that have not been rendered yet. */
+  readonly #unsaid = new Set<string>();
+  #rendered = '';
   #isAnswer = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
@@ -40,13 +43,25 @@ export class Announcer implements ReactiveController {
 
   /** Announces the result of the reader's action immediately. Also displays it if `isShown`. */
   answer(message: string, isShown = true): void {
-    if (message) this.#say(message, isShown);
+    if (message) this.#unsaid.clear();
+    this.add(message, isShown);
+  }
+
+  /** Like `answer`, but keeps what has not been said yet, because one action may have several commands. */
+  add(message: string, isShown = true): void {
+    if (message) this.#say([...this.#unsaid.add(message)].join(' '), isShown);
   }
 
   /** Clears the message, e.g. after a language change. */
   clear(): void {
     this.#hideAnswer();
+    this.#unsaid.clear();
     this.#message = '';
+  }
+
+  hostUpdated(): void {
+    this.#unsaid.clear();
+    this.#rendered = this.#message;
   }
 
   hostDisconnected(): void {
@@ -57,7 +72,7 @@ export class Announcer implements ReactiveController {
     this.#hideAnswer();
     this.#last = this.#ticker.now();
     // A live region ignores unchanged text, so append a space to a repeated message.
-    this.#message = message === this.#message ? `${message}\u00a0` : message;
+    this.#message = message === this.#rendered ? `${message}\u00a0` : message;
     this.#isAnswer = isAnswer;
     if (isAnswer)
       this.#timer = setTimeout(() => {

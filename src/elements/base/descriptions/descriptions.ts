@@ -101,7 +101,7 @@ export class Descriptions<Config extends object, State> {
       return;
     }
     const said = this.describe(event);
-    if (answers) this.#context.announcer.answer(said);
+    if (answers) this.#context.announcer.add(said);
     else if (this.isMilestone(event.type)) this.#context.announcer.milestone(said);
   }
 

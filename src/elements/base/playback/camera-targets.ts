@@ -49,7 +49,7 @@ export class CameraLooks<Config extends object, State> {
         unknownIn({ timeMs: nowMs, look, attribute: 'look' }, this.#session.moment, concept, naming),
       )
       .then(
-        ([wrong]) => wrong && announcer.answer(descriptions.say(wrong)),
+        ([wrong]) => wrong && announcer.add(descriptions.say(wrong)),
         () => undefined,
       );
   }

@@ -6,6 +6,12 @@ import { fire, fireModelEvents } from '../events.ts';
 import { toMs } from '../../../story/run/time.ts';
 import type { SessionState } from './session.contract.ts';
 
+const mostResults = 5;
+
+/** A command's last event sums it up. One that acts on several nodes has such an event for each. */
+const resultsAmong = (events: readonly ModelEvent[]): readonly ModelEvent[] =>
+  events.filter(({ type }) => type === events.at(-1)!.type).slice(-mostResults);
+
 export class EventReporter<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: SessionState<Config, State>;
@@ -16,11 +22,12 @@ export class EventReporter<Config extends object, State> {
     this.#session = session;
   }
 
-  /** @param answers - The events result from a reader's action, so each one is announced. */
+  /** @param answers - The events result from a reader's action, so they are announced at once. */
   report(events: readonly ModelEvent[], change: Change, answers = false): void {
     const { host, changes } = this.#context;
     const { descriptions } = this.#session;
-    for (const event of events) if (answers || !this.#isQuiet) descriptions.announce(event, answers);
+    for (const event of answers ? resultsAmong(events) : events)
+      if (answers || !this.#isQuiet) descriptions.announce(event, answers);
     if (!answers) this.#announceCaption();
     this.#session.outcome.notice(events);
     fireModelEvents(host, events, (type) => descriptions.isMilestone(type));
@@ -50,7 +57,7 @@ export class EventReporter<Config extends object, State> {
     const { children, narration } = this.#session;
     const caption = children.notes.length > 0 ? narration.caption : null;
     const text = caption?.builtIn ? undefined : caption?.text;
-    if (text && text !== this.#caption) this.#context.announcer.answer(text, false);
+    if (text && text !== this.#caption) this.#context.announcer.add(text, false);
     this.#caption = text;
   }
 }

@@ -19,8 +19,8 @@ interface Requested {
 export class Outcome {
   readonly #context: DiagramContext;
   readonly #session: Requested;
-  #request: ReaderRequest | null = null;
-  #answer: ModelEvent | undefined;
+  /** One action may make several requests. */
+  #requests: { readonly request: ReaderRequest; answer?: ModelEvent | undefined }[] = [];
   #branch = '';
 
   constructor(context: DiagramContext, session: Requested) {
@@ -32,32 +32,38 @@ export class Outcome {
   }
 
   get isPending(): boolean {
-    return this.#request !== null && !this.#answer && this.#branch === this.#session.run.branch;
+    return this.#requests.some(({ answer }) => !answer) && this.#branch === this.#session.run.branch;
   }
 
   /** Empty until the run reaches the response. */
   get text(): string {
-    const answer = this.#answer;
     const { run, descriptions } = this.#session;
-    const hasHappened = answer && run.branch === this.#branch && run.nowMs >= toMs(answer.timeUs);
-    return hasHappened ? descriptions.describe(answer) : '';
+    return this.#requests
+      .flatMap(({ answer }) =>
+        answer && run.branch === this.#branch && run.nowMs >= toMs(answer.timeUs) ? descriptions.describe(answer) : [],
+      )
+      .join(' ');
   }
 
-  /** Starts waiting for the response to a reader's action. */
+  /** Starts waiting for the response to a reader's action, and to any others made at the same time. */
   await(action: Action, events: readonly ModelEvent[]): void {
-    this.clear();
-    this.#branch = this.#session.run.branch;
-    this.#request = requestOf(action, events, this.#session.run.timeline, this.#session.concept.events);
+    const { run, concept } = this.#session;
+    if (this.#requests[0]?.request.timeUs !== run.timeline.nowUs) this.clear();
+    this.#branch = run.branch;
+    const request = requestOf(action, events, run.timeline, concept.events);
+    if (request) this.#requests.push({ request });
   }
 
   notice(events: readonly ModelEvent[]): void {
     if (!this.isPending) return;
-    this.#answer = events.find((event) => isAnswerTo(this.#request!, event, this.#session.concept.events));
-    this.#context.announcer.answer(this.text, false);
+    const { concept, descriptions } = this.#session;
+    for (const each of this.#requests.filter(({ answer }) => !answer)) {
+      each.answer = events.find((event) => isAnswerTo(each.request, event, concept.events));
+      if (each.answer) this.#context.announcer.add(descriptions.describe(each.answer), false);
+    }
   }
 
   clear(): void {
-    this.#request = null;
-    this.#answer = undefined;
+    this.#requests = [];
   }
 }
