@@ -40,7 +40,7 @@ import {
   fetchTogether,
   integrity,
   licenceBanner,
-  ownNearness,
+  ownCopies,
   sourceMapArchive,
   typescript,
   virtual,
@@ -100,7 +100,7 @@ const modules = bundle({
     protocol: source('src/protocol.ts'),
     ...Object.fromEntries([...concepts, ...companions]),
   },
-  plugins: [cleaned, copied(protocolFiles), ownNearness],
+  plugins: [cleaned, copied(protocolFiles), ownCopies],
   output: { format: 'es', chunkFileNames: chunkName, manualChunks, plugins: [fetchTogether, compileEagerly] },
 });
 

@@ -85,7 +85,7 @@ function show(code: HTMLElement): void {
   );
   if (!fence || awaitsProtocol(code, fence)) return;
   const view = render(fence);
-  beforeLayoutChange();
+  beforeLayoutChange(code);
   // Mermaid may have started on this block already, and would replace it with its own picture.
   if (frame === code && (!language || code.matches('pre.mermaid'))) return code.replaceWith(view);
   for (const each of [code, ...code.children])

@@ -40,7 +40,7 @@ class Watch {
   #hasStandIns = false;
   #place: Promise<Place> | undefined;
   /** What reserving the space did to the page, until that is reported. */
-  #shift: Parameters<Place['keepPlace']>[0];
+  #shift: Parameters<Place['keepPlace']>[1];
 
   constructor(root: Document | ShadowRoot, importers: ReadonlyMap<string, Importer>, anew: RetryImport) {
     this.#importers = importers;
@@ -174,7 +174,7 @@ class Watch {
     const isFirst = !this.#waiting.size;
     (this.#place ??= this.#importers.get('keep-place')?.element() as Promise<Place> | undefined)?.then(
       (place) => {
-        if (isFirst) place.keepPlace(this.#shift);
+        if (isFirst) place.keepPlace(element, this.#shift);
         this.#shift = undefined;
         place.prepareToPrint(element, demand);
       },

@@ -42,14 +42,18 @@ const layouts = {
 };
 const end = '<div style="height:100vh"></div>';
 
-async function open(body: string, width: number, height: number): Promise<Visit> {
+function load(body: string, width: number, height: number): Promise<Visit> {
   const style = '<style>body{margin:0 16px;font:16px/1.5 sans-serif}html{scroll-padding-top:80px}</style>';
-  const visit = await visitAfter('/demo/blog-post.html', components, {
+  return visitAfter('/demo/blog-post.html', components, {
     width,
     height,
     edit: () =>
       `<!doctype html><html lang="en"><head>${style}<script type="module" src="/cdn/ds-elements.js"></script></head><body>${body}`,
   });
+}
+
+async function open(body: string, width: number, height: number): Promise<Visit> {
+  const visit = await load(body, width, height);
   // Nothing should load in the middle of a test.
   for (const each of visit.all('ds-raft-cluster,ds-slider,ds-challenge')) {
     await visit.view.customElements.whenDefined(each.localName);
@@ -165,4 +169,33 @@ describe('reading steps in a scrolling pane', () => {
       const [stage, around] = [one('#stage').getBoundingClientRect(), scroller.getBoundingClientRect()];
       assert.ok(stage.top >= around.top && stage.bottom <= around.bottom, 'the diagram fits the pane');
     });
+
+  it('keeps the step when the pane gets narrower, and when something above grows without scroll anchoring', async () => {
+    const visit = await open(pane(`<div id="above"></div>${layouts['ds-steps']}`), 1000, 800);
+    const [scroller, step] = [visit.one('#pane'), visit.one('#s2')];
+    const top = (): number => Math.round(step.getBoundingClientRect().top);
+    scroller.style.overflowAnchor = 'none';
+    scroller.scrollBy(0, top() - 300);
+    await until(() => current(visit) === 's2', 'the step');
+    await frames(3);
+    const before = top();
+    visit.one('#above').style.height = '700px';
+    await until(() => Math.abs(top() - before) <= 1, 'the same place', 60);
+    scroller.style.width = '300px';
+    await until(() => visit.one('#stage').offsetHeight === 180, 'the short layout');
+    await frames(5);
+    assert.equal(current(visit), 's2');
+    assert.ok(top() > 150 && top() < 550, `in view at ${top()}`);
+  });
+
+  it('loads a diagram that is near the visible part of the pane, but not a distant one', async () => {
+    const gap = (px: number): string => `<div style="height:${px}px"></div>`;
+    const { view } = await load(
+      pane(`${gap(700)}<ds-hash-ring></ds-hash-ring>${gap(3000)}${diagram('far')}`),
+      1000,
+      800,
+    );
+    await until(() => !!view.customElements.get('ds-hash-ring'), 'the near diagram', 1800);
+    assert.equal(view.customElements.get('ds-raft-cluster'), undefined);
+  });
 });

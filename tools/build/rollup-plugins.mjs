@@ -53,14 +53,22 @@ export const wordsByPart = {
   load: (id) => (/\/languages\/en\/.*\?/.test(toPosix(id)) ? readFileSync(id.split('?')[0], 'utf8') : null),
 };
 
-/** The loader and `<ds-steps>` must not wait for the diagrams' shared chunk, so each gets a copy of `nearness.ts`. */
-export const ownNearness = {
-  name: 'own-nearness',
+/**
+ * The loader and `<ds-steps>` must not wait for the diagrams' shared chunk, so each gets a copy of the few small modules
+ * that it has in common with them. The code that keeps the reader's place and tracks steps uses the copies of `<ds-steps>`.
+ */
+export const ownCopies = {
+  name: 'own-copies',
   resolveId(asked, importer = '') {
-    const [, owner] = /src\/(?:elements\/)?(loader|steps)\/[^/]+$/.exec(toPosix(importer)) ?? [];
-    return owner && asked.endsWith('/nearness.ts') ? `${join(dirname(importer), asked)}?${owner}` : null;
+    if (!/\/(?:nearness|distant|place\/view)\.ts$|^\.\/view\.ts$/.test(asked)) return null;
+    const owners = {
+      loader: /src\/loader\/[^/]+$|\?loader$/,
+      steps: /src\/elements\/(?:steps\/|base\/place\/|base\/input\/(?:step-tracker|caret|focus))[^/]+$|\?steps$/,
+    };
+    const owner = Object.keys(owners).find((name) => owners[name].test(toPosix(importer)));
+    return owner ? `${join(dirname(importer), asked)}?${owner}` : null;
   },
-  load: (id) => (id.includes('nearness.ts?') ? readFileSync(id.split('?')[0], 'utf8') : null),
+  load: (id) => (/\.ts\?(?:loader|steps)$/.test(id) ? readFileSync(id.split('?')[0], 'utf8') : null),
 };
 
 /** Resolves an import to generated source. */

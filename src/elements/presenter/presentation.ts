@@ -5,6 +5,7 @@ import { idOfDiagram } from '../../story/markup/find-diagram.ts';
 import { sceneAttribute } from '../base/page/scene.ts';
 import { indexOf, slidesOf } from './slides.ts';
 import type { DiagramWithNotes, Slide } from './slides.ts';
+import { viewOf } from '../base/place/view.ts';
 
 /** A diagram on the page, which may not be upgraded yet. */
 export type PresentedDiagram = HTMLElement &
@@ -159,7 +160,7 @@ export class Presentation {
   }
 
   #bringIntoView(diagram: PresentedDiagram): void {
-    const fits = diagram.getBoundingClientRect().height < innerHeight * 0.8;
+    const fits = diagram.getBoundingClientRect().height < viewOf(diagram).height * 0.8;
     diagram.scrollIntoView({ block: fits ? 'center' : 'start', behavior: 'instant' });
   }
 

@@ -48,7 +48,7 @@ export class DsSteps extends Base {
     let sheet = sheets.get(page);
     if (!sheet) {
       // The styles make the steps several viewports taller.
-      beforeLayoutChange();
+      beforeLayoutChange(this);
       sheet = new page.defaultView.CSSStyleSheet();
       sheets.set(page, sheet);
       sheet.replaceSync(stepsStyles);

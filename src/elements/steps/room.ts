@@ -2,6 +2,7 @@
 import { followFocus } from '../base/input/focus.ts';
 import { demand } from '../base/page/distant.ts';
 import { watchWithin, widestMargin } from '../base/page/nearness.ts';
+import { keepPlaceIn } from '../base/place/keep-place.ts';
 import { mayScroll, panesOf, parentOf, scrollNow, viewOf } from '../base/place/view.ts';
 import { stepSelector } from './scenes.ts';
 import { heightsFor, paneAttribute, shortGap } from './steps.styles.ts';
@@ -17,6 +18,7 @@ function fitToPane(host: HTMLElement, signal: AbortSignal): void {
     for (const pane of panes) if (!found.includes(pane)) sizes.unobserve(pane);
     for (const pane of found) if (!panes.includes(pane)) sizes.observe(pane);
     panes = found;
+    for (const pane of panes) keepPlaceIn(pane);
     const { pane, height } = viewOf(host);
     if (pane) host.setAttribute(paneAttribute, heightsFor(height));
     else host.removeAttribute(paneAttribute);

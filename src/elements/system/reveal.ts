@@ -1,6 +1,7 @@
 /** Brings a part into view, also in a picture that is wider than its stage or taller than the window. */
 import { css } from 'lit';
 import { adopt } from '../base/ui/controls/adopt-styles.ts';
+import { viewOf } from '../base/place/view.ts';
 
 /** The readouts follow the reader down a stage that has grown to fit its picture. */
 const styles = css`
@@ -31,9 +32,10 @@ const margin = 0.2;
 
 function scrollTo(host: Element, node: Element): void {
   const { top, bottom } = node.getBoundingClientRect();
-  if (host.getBoundingClientRect().height <= innerHeight)
+  const view = viewOf(host);
+  if (host.getBoundingClientRect().height <= view.height)
     host.scrollIntoView({ block: 'nearest', behavior: 'instant' });
-  else if (top < margin * innerHeight || bottom > (1 - margin) * innerHeight)
+  else if (top < view.top + margin * view.height || bottom > view.bottom - margin * view.height)
     node.scrollIntoView({ block: 'center', behavior: 'instant' });
 }
 

@@ -49,7 +49,7 @@ export class StepTracker {
   constructor(figure: Element, onStep: (step: Element, asked: boolean) => void) {
     this.#figure = figure;
     this.#onStep = onStep;
-    keepPlace();
+    keepPlace(figure);
   }
 
   get #page(): Document {

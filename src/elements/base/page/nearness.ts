@@ -1,8 +1,9 @@
 /**
- * Reports whether elements are within a margin of the viewport. The browser checks every observed element in every
+ * Reports whether elements are within a margin of the viewport, or of a pane that scrolls them. The browser checks every observed element in every
  * frame, so the contents of a `<ds-steps>` are observed only while it is near. The build copies this module into the
- * loader, so it must import nothing.
+ * loader, with what it imports.
  */
+import { panesOf } from '../place/view.ts';
 
 type Report = (isWithin: boolean) => void;
 
@@ -14,7 +15,7 @@ interface Target {
 /** Includes every other margin. */
 export const widestMargin = '150%';
 
-function observerFor(rootMargin: string) {
+function observerFor(rootMargin: string, root: Element | null = null) {
   const targets = new WeakMap<Element, Target>();
   const observer = new IntersectionObserver(
     (entries) => {
@@ -31,15 +32,18 @@ function observerFor(rootMargin: string) {
           }
       }
     },
-    { rootMargin },
+    { root, rootMargin },
   );
   return { observer, targets };
 }
 
-const observers: Record<string, ReturnType<typeof observerFor>> = {};
+/** By pane or window, and then by margin. */
+const observers = new WeakMap<object, Record<string, ReturnType<typeof observerFor>>>();
 
-function observe(element: Element, margin: string, report: Report): () => void {
-  const { observer, targets } = (observers[margin] ??= observerFor(margin));
+function observeIn(pane: Element | undefined, element: Element, margin: string, report: Report): () => void {
+  const byMargin = observers.get(pane ?? window) ?? {};
+  observers.set(pane ?? window, byMargin);
+  const { observer, targets } = (byMargin[margin] ??= observerFor(margin, pane));
   const target = targets.get(element) ?? { reports: new Set() };
   targets.set(element, target);
   target.reports.add(report);
@@ -51,6 +55,27 @@ function observe(element: Element, margin: string, report: Report): () => void {
     targets.delete(element);
     observer.unobserve(element);
   };
+}
+
+/** A pane clips its content whatever the viewport's margin. So an element must be near its pane, and that near in turn. */
+function observe(element: Element, margin: string, report: Report): () => void {
+  let isKnown = margin === '0px';
+  const stops = [
+    observeIn(undefined, element, margin, (isWithin) => {
+      // By now the page has been laid out, so looking for a pane costs little.
+      const [pane] = isKnown ? [] : panesOf(element);
+      isKnown = true;
+      if (!pane) return report(isWithin);
+      const near: boolean[] = [];
+      const part = (at: number) => (isNear: boolean) => {
+        near[at] = isNear;
+        if (0 in near && 1 in near) report(!near.includes(false));
+      };
+      stops.pop()!();
+      stops.push(observeIn(pane, element, margin, part(0)), observe(pane, margin, part(1)));
+    }),
+  ];
+  return () => stops.forEach((stop) => stop());
 }
 
 /**

@@ -1,22 +1,26 @@
 /** Recognizes the browser's own scroll after a link, a reload or Back, as opposed to the reader's or a script's. */
-import { distanceTo, isShown, linkedPlace, linkedTop } from './place.ts';
+import { distanceTo, isShown, linkedPlace, linkedTop, topIn } from './place.ts';
 import type { Place } from './place.ts';
 import type { Stop } from './saved-places.ts';
+import { scrollOf } from './view.ts';
 
 /** Offsets are rounded to pixels. */
 const rounding = 2;
 
 export class Journey {
-  readonly from = scrollY;
+  readonly from: number;
   readonly saved: Stop | undefined;
   /** Each offset that the link's target has had. A smooth scroll keeps the one that it started with. */
   readonly #linked = new Set<number>();
+  readonly #pane: Element | undefined;
   #carried = 0;
   #isLoading: boolean;
   #isRestored = false;
 
   /** @param isLoading - Whether the journey is the page's load, rather than a move within the page. */
-  constructor(saved: Stop | undefined, isLoading: boolean) {
+  constructor(saved: Stop | undefined, isLoading: boolean, pane?: Element) {
+    this.#pane = pane;
+    this.from = scrollOf(pane);
     this.saved = saved;
     this.#isLoading = isLoading;
   }
@@ -28,17 +32,18 @@ export class Journey {
 
   /** Records a position that the link's target has had, in px from the top of the page. */
   sawTargetAt(top: number): void {
-    const target = linkedPlace.element;
-    if (target) this.#linked.add(top - linkedTop(target));
+    const target = linkedPlace(this.#pane).element;
+    if (target) this.#linked.add(top - linkedTop(target, this.#pane));
   }
 
   /** The place that the current offset stands for, if the browser was expected here. `end` is the largest offset. */
   reached({ height, end }: { readonly height: number; readonly end: number }): Place | undefined {
+    const scrolled = scrollOf(this.#pane);
     const isAt = (offset: number, slack = rounding): boolean =>
-      [offset, offset + this.#carried].some((each) => Math.abs(Math.min(each, end) - scrollY) < slack);
+      [offset, offset + this.#carried].some((each) => Math.abs(Math.min(each, end) - scrolled) < slack);
     const { saved } = this;
     // Browsers restore into an unfinished layout, each by its own rules, and can miss by as much as it differs.
-    const differs = saved && this.#isLoading && scrollY > 0 ? Math.abs(height - saved.height) : 0;
+    const differs = saved && this.#isLoading && scrolled > 0 ? Math.abs(height - saved.height) : 0;
     const slack = rounding + Math.min(differs, innerHeight);
     this.#isLoading &&= document.readyState !== 'complete';
     if (
@@ -51,8 +56,9 @@ export class Journey {
     }
     // The browser does not follow the link after it has restored an offset, so a match would be chance.
     if (this.#isRestored) return undefined;
-    const target = linkedPlace.element;
-    if (isShown(target)) this.sawTargetAt(scrollY + target.getBoundingClientRect().top);
-    return [...this.#linked].some((offset) => isAt(offset)) ? linkedPlace : undefined;
+    const linked = linkedPlace(this.#pane);
+    const target = linked.element;
+    if (isShown(target)) this.sawTargetAt(scrolled + topIn(target, this.#pane));
+    return [...this.#linked].some((offset) => isAt(offset)) ? linked : undefined;
   }
 }

@@ -7,13 +7,16 @@
  *   the offset stood for. If it comes to rest elsewhere, the reader or the page's own script has taken over.
  *
  * After the last two, the place is pinned until the reader or a script does anything, since more may be loading.
+ *
+ * Each scrolling pane around the library's elements is kept in the same way, except after a reload or Back. Browsers leave
+ * that to the page.
  */
 import { Journey } from './journey.ts';
-import { distanceTo, isShown, linkedPlace, lookAtPage } from './place.ts';
+import { childrenOf, distanceTo, isShown, linkedPlace, lookAtPage, topIn } from './place.ts';
 import type { Place } from './place.ts';
 import { save, savedAt } from './saved-places.ts';
 import { listening, Scrolling } from './scrolling.ts';
-import { scrollNow } from './view.ts';
+import { panesOf, scrollNow, scrollOf, viewThrough } from './view.ts';
 
 // Also needed on every page, and too large for the loader.
 export { prepareToPrint } from './prepare-to-print.ts';
@@ -28,69 +31,87 @@ interface Shift {
   readonly unscrolledAt: string;
 }
 
-function measure() {
+function measure(pane?: Element) {
+  const { scrollHeight, clientHeight } = pane ?? document.scrollingElement!;
   const { documentElement: root, body } = document;
   return {
-    offset: scrollY,
-    end: document.scrollingElement!.scrollHeight - document.scrollingElement!.clientHeight,
-    height: document.scrollingElement!.scrollHeight,
+    offset: scrollOf(pane),
+    end: scrollHeight - clientHeight,
+    height: scrollHeight,
     /** When this changes, text wraps anew. Pinching changes `innerWidth`, but not this width. */
-    wrapping: [root.clientWidth, getComputedStyle(root).fontSize, getComputedStyle(body).fontSize].join(),
+    wrapping: [(pane ?? root).clientWidth, getComputedStyle(root).fontSize, getComputedStyle(body).fontSize].join(),
   };
 }
 
-function snapshot(pinned?: Place, used: Node | null = null) {
-  const { anchor, place } = lookAtPage(used);
-  const anchorTop = anchor?.getBoundingClientRect().top ?? 0;
+function snapshot(pane?: Element, pinned?: Place, used: Node | null = null) {
+  const { anchor, place } = lookAtPage(used, pane);
+  const anchorTop = anchor ? topIn(anchor, pane) : 0;
   // A copy, because the target of the link changes with the address.
-  return { ...measure(), address: location.href, anchor, anchorTop, place: pinned ? { ...pinned } : place };
+  return { ...measure(pane), address: location.href, anchor, anchorTop, place: pinned ? { ...pinned } : place };
 }
 
 /** The page can turn scroll anchoring off, and Safari before 27 has none. */
-const browserAnchors = (): boolean =>
-  [document.documentElement, document.body].every(
+const browserAnchors = (pane?: Element): boolean =>
+  (pane ? [pane] : [document.documentElement, document.body]).every(
     (element) => getComputedStyle(element).getPropertyValue('overflow-anchor') === 'auto',
   );
 
+/** By pane. The window's has none. */
+const keepers = new Map<Element | undefined, PlaceKeeper>();
+
 class PlaceKeeper {
-  readonly #scrolling = new Scrolling(() => this.#rest());
+  readonly #pane: Element | undefined;
+  readonly #stop = new AbortController();
+  readonly #scrolling: Scrolling;
   #pinned: Place | undefined;
   #journey: Journey | undefined;
   #used: Node | null = null;
-  #last = snapshot();
+  #last: ReturnType<typeof snapshot>;
 
-  constructor() {
+  constructor(pane?: Element) {
+    const { signal } = this.#stop;
+    const on = (type: string, listener: (event: Event) => void, options = {}): void =>
+      addEventListener(type, listener, { ...options, signal });
+    this.#pane = pane;
+    this.#scrolling = new Scrolling(() => this.#rest(), signal, pane);
+    this.#last = snapshot(pane);
     this.#arrive();
     const check = (): void => this.check();
-    addEventListener('scroll', check);
-    addEventListener('resize', check);
+    (pane ?? window).addEventListener('scroll', check, { signal });
+    on('resize', check);
     // With `height: 100%`, the root and the body do not grow with their content.
     const sizes = new ResizeObserver(check);
-    for (const element of [document.documentElement, document.body, ...document.body.children]) sizes.observe(element);
+    const parent = pane ?? document.body;
+    for (const element of [document.documentElement, parent, ...childrenOf(parent)]) sizes.observe(element);
+    signal.addEventListener('abort', () => {
+      sizes.disconnect();
+      keepers.delete(pane);
+    });
     for (const type of ['wheel', 'pointerdown', 'keydown', 'click'])
-      addEventListener(type, () => (this.#pinned = this.#journey = undefined), listening);
+      on(type, () => (this.#pinned = this.#journey = undefined), listening);
     const use = ({ target }: Event): void => {
       this.#used = target instanceof Node ? target : null;
       this.check();
     };
-    for (const type of ['keydown', 'click']) addEventListener(type, use, listening);
+    for (const type of ['keydown', 'click']) on(type, use, listening);
     // The browser's last attempt to restore the position comes with this event.
-    addEventListener('load', () => requestAnimationFrame(check));
+    on('load', () => requestAnimationFrame(check));
     // Fires for links within the page too, except for one that leads to the current address.
-    addEventListener('popstate', () => {
+    on('popstate', () => {
       if (this.#last.address !== location.href) this.#save();
       this.#expect(true);
     });
-    addEventListener('click', ({ target, defaultPrevented }) => {
+    on('click', ({ target, defaultPrevented }) => {
       const link = (target as Partial<Element>).closest?.<HTMLAnchorElement>('a');
       if (link?.href === location.href && !defaultPrevented) this.#expect(false);
     });
     // A phone may discard a hidden tab without a `pagehide`.
-    for (const type of ['pagehide', 'visibilitychange']) addEventListener(type, () => this.#save());
+    for (const type of ['pagehide', 'visibilitychange']) on(type, () => this.#save());
   }
 
   /** @param isOwn - Whether the library has just changed the layout, so that only the browser can have scrolled. */
   check(isOwn = false): void {
+    if (this.#pane?.isConnected === false) return this.#stop.abort();
     if (matchMedia('print').matches || innerWidth === 0) return;
     // Full screen takes a diagram out of the page, and a presenter may scroll the text behind it.
     if (document.fullscreenElement?.contains(document.body) === false) {
@@ -98,9 +119,9 @@ class PlaceKeeper {
       this.#last = { ...this.#last, anchor: undefined, place: undefined };
       return;
     }
-    const [last, now] = [this.#last, measure()];
+    const [last, now] = [this.#last, measure(this.#pane)];
     const scrolled = now.offset - last.offset;
-    const moved = isShown(last.anchor) ? last.anchor.getBoundingClientRect().top - last.anchorTop : -scrolled;
+    const moved = isShown(last.anchor) ? topIn(last.anchor, this.#pane) - last.anchorTop : -scrolled;
     const isRewrapped = now.wrapping !== last.wrapping;
     const isResized = isRewrapped || now.height !== last.height;
     // A transform also moves the anchor, but does not resize the page.
@@ -118,14 +139,14 @@ class PlaceKeeper {
 
     if (this.#pinned) {
       const distance = reached || isResized ? distanceTo(this.#pinned) : 0;
-      if (Math.abs(distance) >= 1) scrollNow(distance);
+      if (Math.abs(distance) >= 1) scrollNow(distance, this.#pane);
     } else {
       // A script that scrolls in the same frame already aims at the new layout.
-      const isUnanchored = this.#scrolling.isByReader && !browserAnchors();
+      const isUnanchored = this.#scrolling.isByReader && !browserAnchors(this.#pane);
       const distance = isScrolledAway ? (isUnanchored ? grown : 0) : grown && moved;
       if (Math.abs(distance) >= 1) this.#scrolling.correctBy(distance);
     }
-    this.#last = snapshot(this.#pinned, this.#used);
+    this.#last = snapshot(this.#pane, this.#pinned, this.#used);
   }
 
   /** Accounts for what the loader changed before this module loaded. */
@@ -144,54 +165,60 @@ class PlaceKeeper {
     const isReturn = type === 'reload' || type === 'back_forward';
     this.#expect(isReturn, true);
     if (document.readyState === 'complete') return;
-    const top = linkedPlace.element?.getBoundingClientRect().top ?? -Infinity;
-    if (isReturn) this.#goTo(scrollY === 0 ? this.#journey?.saved?.place : undefined);
-    else if (top > -Infinity && (scrollY === 0 || (top > -1 && top < innerHeight))) this.#goTo(linkedPlace);
+    const [linked, offset] = [linkedPlace(this.#pane), scrollOf(this.#pane)];
+    const top = linked.element ? topIn(linked.element, this.#pane) : -Infinity;
+    if (isReturn) this.#goTo(offset === 0 ? this.#journey?.saved?.place : undefined);
+    else if (top > -Infinity && (offset === 0 || (top > -1 && top < viewThrough(this.#pane).height)))
+      this.#goTo(linked);
   }
 
   #goTo(place: Place | undefined): void {
     this.#pinned = place;
-    if (place) scrollNow(distanceTo(place));
-    this.#last = snapshot(this.#pinned, this.#used);
+    if (place) scrollNow(distanceTo(place), this.#pane);
+    this.#last = snapshot(this.#pane, this.#pinned, this.#used);
   }
 
   #expect(mayRestore: boolean, isLoading = false): void {
-    const saved = mayRestore && history.scrollRestoration === 'auto' ? savedAt(location.href) : undefined;
+    const saved =
+      mayRestore && !this.#pane && history.scrollRestoration === 'auto' ? savedAt(location.href) : undefined;
     this.#pinned = undefined;
-    this.#journey = new Journey(saved, isLoading);
+    this.#journey = new Journey(saved, isLoading, this.#pane);
   }
 
   #rest(): void {
     this.check();
-    if (!this.#pinned && this.#journey?.from !== scrollY) this.#journey = undefined;
+    if (!this.#pinned && this.#journey?.from !== scrollOf(this.#pane)) this.#journey = undefined;
     this.#scrolling.settle();
-    this.#last = snapshot(this.#pinned, this.#used);
+    this.#last = snapshot(this.#pane, this.#pinned, this.#used);
   }
 
   #save(): void {
     const { address, offset, height, place } = this.#last;
-    save(address, place && { offset, height, place });
+    if (!this.#pane) save(address, place && { offset, height, place });
   }
 }
 
-let keeper: PlaceKeeper | undefined;
 let isChanging = false;
 
-/** Keeps the reader's place from now on. */
-export function keepPlace(shift?: Shift): void {
-  if (!document.body || !document.scrollingElement) return;
-  keeper ??= new PlaceKeeper();
-  if (shift) keeper.catchUp(shift);
-  keeper.check();
+/** Keeps the reader's place in a pane, or else the window, from now on. */
+export function keepPlaceIn(pane?: Element): void {
+  if (!keepers.has(pane) && document.body && document.scrollingElement) keepers.set(pane, new PlaceKeeper(pane));
+}
+
+/** Keeps the reader's place from now on, in the window and in the panes around an element. */
+export function keepPlace(element: Element, shift?: Shift): void {
+  for (const pane of [undefined, ...panesOf(element)]) keepPlaceIn(pane);
+  if (shift) keepers.get(undefined)?.catchUp(shift);
+  for (const keeper of keepers.values()) keeper.check();
 }
 
 /** Call this before a change that may be several viewports tall, after which the browser could anchor to anything. */
-export function beforeLayoutChange(): void {
+export function beforeLayoutChange(element: Element): void {
   if (isChanging) return;
   isChanging = true;
-  keepPlace();
+  keepPlace(element);
   queueMicrotask(() => {
     isChanging = false;
-    keeper?.check(true);
+    for (const keeper of keepers.values()) keeper.check(true);
   });
 }

@@ -1,6 +1,7 @@
 /** Describes where the reader is by an element, which stays valid when the layout changes, unlike a scroll offset. */
 import { coveredBy, hysteresis, readingLine } from './reading-line.ts';
-import { viewOf } from './view.ts';
+import { panesOf, parentOf, scrollOf, viewOf, viewThrough } from './view.ts';
+import type { View } from './view.ts';
 
 export interface Place {
   /** Null while the page has no such element. */
@@ -13,7 +14,18 @@ export interface Place {
 
 const stepSelector = '[data-ds-for]:not([data-ds])';
 
-const scrollPadding = (): number => parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop) || 0;
+const scrollPadding = (pane: Element = document.documentElement): number =>
+  parseFloat(getComputedStyle(pane).scrollPaddingTop) || 0;
+
+/** The children that have boxes, with slots replaced by their content. */
+export const childrenOf = (parent: Element): Element[] =>
+  [...parent.children].flatMap((child) =>
+    child instanceof HTMLSlotElement ? child.assignedElements({ flatten: true }) : child,
+  );
+
+/** Where an element is in what scrolls it, in px from the top of the pane or window. */
+export const topIn = (element: Element, pane?: Element): number =>
+  element.getBoundingClientRect().top - (pane ? pane.getBoundingClientRect().top + pane.clientTop : 0);
 
 function coveredAbove(step: Element): number {
   const figure = step.closest('ds-steps')?.firstElementChild;
@@ -30,16 +42,16 @@ const scrollsItself = (element: Element, { overflowY }: CSSStyleDeclaration): bo
   /auto|scroll/.test(overflowY) && element.scrollHeight > element.clientHeight;
 
 /** The innermost blocks in the viewport. It skips what is off screen, which the page may not have laid out. */
-function blocksInView(parent: Element, edge: number): Element[] {
-  return [...parent.children].flatMap((child) => {
+function blocksInView(parent: Element, edge: number, end: number): Element[] {
+  return childrenOf(parent).flatMap((child) => {
     const { top, bottom, height, width } = child.getBoundingClientRect();
     // An element with `display: contents` has no box, but its children do.
-    if (height + width > 0 && (bottom <= edge || top >= innerHeight)) return [];
+    if (height + width > 0 && (bottom <= edge || top >= end)) return [];
     const style = getComputedStyle(child);
     if (style.display === 'none' || !movesWithPage(child, style)) return [];
     const isOpaque =
       /^ds-(?!steps)/.test(child.localName) || child.matches('svg,details:not([open])') || scrollsItself(child, style);
-    const inner = isOpaque ? [] : blocksInView(child, edge);
+    const inner = isOpaque ? [] : blocksInView(child, edge, end);
     return inner.length > 0 || height === 0 || style.display === 'inline' ? inner : [child];
   });
 }
@@ -57,9 +69,9 @@ function stepAtLine(steps: readonly Element[]): Place | undefined {
   return places.at(-1);
 }
 
-function placeOfBlock(element: Element): Place {
+function placeOfBlock(element: Element, view: View): Place {
   const { top, height } = element.getBoundingClientRect();
-  return { element, part: Math.max(0, -top) / height, at: Math.max(0, top) / innerHeight };
+  return { element, part: Math.max(0, view.top - top) / height, at: Math.max(0, top - view.top) / view.height };
 }
 
 /**
@@ -68,55 +80,62 @@ function placeOfBlock(element: Element): Place {
  *
  * @param used - The element that the reader last clicked or typed in.
  */
-export function lookAtPage(used: Node | null): {
+export function lookAtPage(
+  used: Node | null,
+  pane?: Element,
+): {
   readonly anchor?: Element | undefined;
   readonly place?: Place | undefined;
 } {
-  if (scrollY <= 0) return {};
-  const all = blocksInView(document.body, scrollPadding());
+  if (scrollOf(pane) <= 0) return {};
+  const view = viewThrough(pane);
+  const all = blocksInView(pane ?? document.body, view.top + scrollPadding(pane), view.bottom);
   const steps = [...new Set(all.flatMap((block) => block.closest(stepSelector) ?? []))];
-  const covered = steps[0] ? coveredAbove(steps[0]) : 0;
+  const covered = view.top + (steps[0] ? coveredAbove(steps[0]) : 0);
   const blocks = all.filter((block) => !block.closest(stepSelector) || block.getBoundingClientRect().bottom > covered);
   const block =
     blocks.find((each) => {
-      const { top } = each.getBoundingClientRect();
-      return top > -1 && top < innerHeight / 2;
+      const top = each.getBoundingClientRect().top - view.top;
+      return top > -1 && top < view.height / 2;
     }) ?? blocks[0];
   // A diagram that is coming into view from above may still be loading, and must grow upwards.
   const isEntering = blocks[0]?.localName.includes('-') && !blocks[0].contains(used);
-  return { anchor: isEntering ? block : blocks[0], place: stepAtLine(steps) ?? (block && placeOfBlock(block)) };
+  return { anchor: isEntering ? block : blocks[0], place: stepAtLine(steps) ?? (block && placeOfBlock(block, view)) };
 }
 
 export const isShown = (element: Element | null | undefined): element is Element => !!element?.getClientRects().length;
 
-/** The target of the URL's fragment, if scrolling the page is what brings it into view. */
-export const linkedPlace: Place = {
+/** The target of the URL's fragment, if scrolling this pane, or else the window, is what brings it into view. */
+export const linkedPlace = (pane?: Element): Place => ({
   part: 0,
   at: 'link',
   get element() {
     // A text fragment has a target too, but the browser centres it and hides the fragment.
     const target = location.hash ? document.querySelector(':target') : null;
-    for (let at = target; at && at !== document.body; at = at.parentElement) {
-      const style = getComputedStyle(at);
-      if (!movesWithPage(at, style) || (at !== target && scrollsItself(at, style))) return null;
-    }
+    if (!target || panesOf(target)[0] !== pane) return null;
+    for (let at: Element | undefined = target; at && at !== (pane ?? document.body); at = parentOf(at))
+      if (!movesWithPage(at, getComputedStyle(at))) return null;
     return target;
   },
-};
+});
 
-/** Where the browser puts the target of a link, in px from the top of the viewport. */
-export const linkedTop = (target: Element): number =>
-  scrollPadding() + (parseFloat(getComputedStyle(target).scrollMarginTop) || 0);
+/** Where the browser puts the target of a link, in px from the top of the pane or window. */
+export const linkedTop = (target: Element, pane?: Element): number =>
+  scrollPadding(pane) + (parseFloat(getComputedStyle(target).scrollMarginTop) || 0);
 
-/** How far the page must scroll to show a place, in px. */
+/** How far the pane or window must scroll to show a place, in px. */
 export function distanceTo({ element, part, at }: Place): number {
   if (!isShown(element)) return 0;
   const { top, height } = element.getBoundingClientRect();
-  if (typeof at === 'number') return top + part * height - at * innerHeight;
+  const view = viewOf(element);
+  if (typeof at === 'number') return top + part * height - view.top - at * view.height;
   // A step must clear the line by enough to be the current one, whichever was current before.
   const clear = hysteresis / 2 + 2;
   if (at === 'line') return top + Math.max(clear, Math.min(part * height, height - clear)) - lineOf(element);
   // With large text, a header's scroll padding would leave a linked step below the line.
   const step = element.closest(stepSelector);
-  return top - Math.min(linkedTop(element), step ? lineOf(step) - clear : Infinity);
+  return Math.max(
+    topIn(element, view.pane) - linkedTop(element, view.pane),
+    step ? top - lineOf(step) + clear : -Infinity,
+  );
 }

@@ -2,7 +2,7 @@
  * Moves the page without interrupting a scroll. Scrolling by script stops touch momentum on iOS, and any smooth scroll. So
  * while the page moves, the root's margin takes up a correction, and is exchanged for a scroll when the page rests.
  */
-import { scrollNow } from './view.ts';
+import { scrollNow, scrollOf } from './view.ts';
 
 /** How long the page must be still to count as resting. Safari before 26 has no `scrollend`. */
 const restMs = 150;
@@ -14,6 +14,7 @@ export class Scrolling {
   /** Whether the reader's wheel, finger or key moves the page, rather than a link or a script. */
   isByReader = false;
   readonly #onRest: () => void;
+  readonly #pane: Element | undefined;
   #isMoving = false;
   #isTouched = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -22,7 +23,9 @@ export class Scrolling {
   #margin: Animation | undefined;
 
   /** @param onRest - Called when the page comes to rest. It should call `settle()`. */
-  constructor(onRest: () => void) {
+  constructor(onRest: () => void, signal: AbortSignal, pane?: Element) {
+    const options = { ...listening, signal };
+    this.#pane = pane;
     this.#onRest = onRest;
     const drive = (isByReader: boolean): void => {
       this.isByReader = isByReader;
@@ -32,16 +35,17 @@ export class Scrolling {
       this.#isTouched = touches.length > 0;
       this.#stir();
     };
-    addEventListener('scroll', () => this.#stir());
-    for (const type of ['wheel', 'touchmove']) addEventListener(type, () => drive(true), listening);
-    addEventListener('keydown', ({ key }) => drive(scrollKeys.test(key)), listening);
-    addEventListener('click', () => drive(false), listening);
-    for (const type of ['touchstart', 'touchend', 'touchcancel'] as const) addEventListener(type, touch, listening);
+    (pane ?? window).addEventListener('scroll', () => this.#stir(), { signal });
+    for (const type of ['wheel', 'touchmove']) addEventListener(type, () => drive(true), options);
+    addEventListener('keydown', ({ key }) => drive(scrollKeys.test(key)), options);
+    addEventListener('click', () => drive(false), options);
+    for (const type of ['touchstart', 'touchend', 'touchcancel'] as const) addEventListener(type, touch, options);
   }
 
   /** Has the effect of scrolling by a distance in px. */
   correctBy(distance: number): void {
-    if (!this.#isMoving) return scrollNow(distance);
+    // A pane has no root whose margin could take it up.
+    if (!this.#isMoving || this.#pane) return scrollNow(distance, this.#pane);
     const margin = `${(this.#marginPx -= distance)}px`;
     this.#margin?.cancel();
     this.#margin = document.documentElement.animate(
@@ -70,7 +74,7 @@ export class Scrolling {
   }
 
   #rest(): void {
-    if (this.#isTouched && scrollY > 0) return;
+    if (this.#isTouched && scrollOf(this.#pane) > 0) return;
     this.#isMoving = this.isByReader = false;
     this.#onRest();
   }

@@ -54,6 +54,8 @@ export function isInView(element: Element): boolean {
   return box.bottom > range.top && box.top < range.bottom;
 }
 
+export const scrollOf = (pane?: Element): number => pane?.scrollTop ?? scrollY;
+
 /** How far the window and the panes around an element have scrolled in all, in px. */
 export const offsetOf = (element: Element): number =>
   panesOf(element).reduce((sum, pane) => sum + pane.scrollTop, scrollY);

@@ -7,6 +7,7 @@ import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
 import type { LessonView } from '../view-model.ts';
 import type { Session } from './session.ts';
+import { visibleRange } from '../place/view.ts';
 
 /** A step that is current for less than this was only scrolled past, in ms. */
 const passingMs = 400;
@@ -87,7 +88,8 @@ export class Lesson<Config extends object, State> implements LessonView {
     if (!hinted || hintedSteps.has(page)) return;
     this.#timer = setTimeout(() => {
       // The hint is at the foot of the picture, which may still be below the window. Then a later step gets it.
-      if (hintedSteps.has(page) || this.#context.host.getBoundingClientRect().bottom > innerHeight + 1) return;
+      const { host } = this.#context;
+      if (hintedSteps.has(page) || host.getBoundingClientRect().bottom > visibleRange(host).bottom + 1) return;
       hintedSteps.set(page, hinted);
       this.#context.updates.ask();
     }, passingMs);

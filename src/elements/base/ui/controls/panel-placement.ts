@@ -2,6 +2,7 @@
  * Positions an open panel when it does not fit over the picture: below it, or beside it in a short viewport. This keeps
  * the effects of the reader's actions visible.
  */
+import { panesOf, parentOf, scrollNow, viewOf, visibleRange } from '../../place/view.ts';
 
 /** Gap in px between the panel, the picture and the viewport edges. */
 const EDGE = 8;
@@ -16,8 +17,10 @@ const STEPS_SHARE = 0.4;
 
 /** Whether an ancestor would clip content that overflows the diagram. */
 function isCut(figure: Element, within: Element = figure.ownerDocument.body): boolean {
-  for (let at: Element | null = figure; at; at = at.assignedSlot ?? at.parentElement ?? hostOf(at)) {
-    if (at === within) return false;
+  const [pane] = panesOf(figure);
+  for (let at: Element | undefined = figure; at; at = parentOf(at)) {
+    // A pane is the viewport of what it scrolls.
+    if (at === within || at === pane) return false;
     const { overflowX, overflowY } = getComputedStyle(at);
     if (/hidden|clip/.test(overflowX + overflowY)) return true;
   }
@@ -52,8 +55,11 @@ export class PanelPlacement {
     const stage = root.querySelector<HTMLElement>('.stage');
     const base = stage?.parentElement;
     // A stage taller than the viewport has no visible edge to dock the inspector to.
-    const isTall = stage?.style.getPropertyValue('--_content') && stage.offsetHeight > innerHeight - LOW;
-    if (stage && isTall && panel?.matches('.inspector') && (small || root.querySelector('.spot'))) {
+    const isTall =
+      panel?.matches('.inspector') &&
+      stage?.style.getPropertyValue('--_content') &&
+      stage.offsetHeight > viewOf(stage).height - LOW;
+    if (stage && panel && isTall && (small || root.querySelector('.spot'))) {
       if (panel !== this.#panel) this.#standInWindow((this.#panel = panel), stage, selectedY);
       return;
     }
@@ -98,14 +104,15 @@ export class PanelPlacement {
     const range = step.ownerDocument.createRange();
     range.selectNodeContents(step);
     const text = range.getBoundingClientRect();
-    const top = Math.max(0, box.top) + EDGE;
-    const [above, below] = [text.top - top - EDGE, innerHeight - text.bottom - 2 * EDGE];
+    const seen = visibleRange(host);
+    const top = Math.max(seen.top, box.top) + EDGE;
+    const [above, below] = [text.top - top - EDGE, seen.bottom - text.bottom - 2 * EDGE];
     const isBelow = below >= Math.min(above, panel.scrollHeight);
     const most = Math.max(LOW, isBelow ? below : above);
     const height = Math.min(most, panel.scrollHeight);
     const wanted = isBelow ? text.bottom + EDGE : text.top - EDGE - height;
     set('--most', most);
-    set('--top', Math.max(top, Math.min(wanted, innerHeight - EDGE - height)) - box.top);
+    set('--top', Math.max(top, Math.min(wanted, seen.bottom - EDGE - height)) - box.top);
     this.#panel = panel;
     this.#placed = `${innerWidth} ${innerHeight} ${panel.scrollHeight}`;
     return true;
@@ -113,8 +120,9 @@ export class PanelPlacement {
 
   /** Uses the half of the viewport that does not contain the selection. */
   #standInWindow(panel: HTMLElement, stage: HTMLElement, selectedY: number): void {
-    const height = Math.max(LOW, innerHeight / 2 - CLEARANCE - EDGE);
-    const isLow = stage.getBoundingClientRect().top + selectedY > innerHeight / 2;
+    const view = viewOf(stage);
+    const height = Math.max(LOW, view.height / 2 - CLEARANCE - EDGE);
+    const isLow = stage.getBoundingClientRect().top + selectedY > view.top + view.height / 2;
     const isAbove = selectedY > height + CLEARANCE && (isLow || selectedY + CLEARANCE + height > stage.offsetHeight);
     const top = isAbove ? selectedY - CLEARANCE - height : selectedY + CLEARANCE;
     const width = Math.min(WIDEST, stage.offsetWidth - 2 * EDGE);
@@ -129,15 +137,18 @@ export class PanelPlacement {
     const seen = stage.getBoundingClientRect();
     // Convert to layout px, since the diagram may be scaled on screen.
     const scale = box.width / base.offsetWidth || 1;
-    const below = (innerHeight - seen.bottom) / scale - EDGE;
-    const [before, after] = [box.left / scale - 2 * EDGE, (innerWidth - box.right) / scale - 2 * EDGE];
+    const { top, bottom } = visibleRange(base);
+    const [pane] = panesOf(base);
+    const { left, right } = pane?.getBoundingClientRect() ?? { left: 0, right: innerWidth };
+    const below = (bottom - seen.bottom) / scale - EDGE;
+    const [before, after] = [(box.left - left) / scale - 2 * EDGE, (right - box.right) / scale - 2 * EDGE];
     const side = Math.min(WIDEST, Math.max(before, after));
     const set = (name: string, px: number): void => panel.style.setProperty(name, `${Math.round(px)}px`);
     if (below < LOW && side >= NARROW) {
       set('--left', before >= after ? -side - EDGE : base.offsetWidth + EDGE);
       set('--top', 0);
       set('--wide', side);
-      set('--most', (innerHeight - box.top) / scale - EDGE);
+      set('--most', (bottom - box.top) / scale - EDGE);
       return;
     }
     set('--left', 0);
@@ -147,7 +158,7 @@ export class PanelPlacement {
     set('--wide', base.offsetWidth);
     set('--most', Math.max(LOW, below) - spared);
     // Scroll to make room, as long as the whole picture stays visible.
-    const short = Math.min((LOW - below) * scale, seen.top);
-    if (short > 0) scrollBy({ top: short, behavior: 'instant' });
+    const short = Math.min((LOW - below) * scale, seen.top - top);
+    if (short > 0) scrollNow(short, pane);
   }
 }

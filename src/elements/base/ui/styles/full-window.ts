@@ -43,7 +43,7 @@ export const unboxedStyles = css`
     padding-inline: 28px;
   }
   .unboxed slot[name='strip']::slotted(*) {
-    block-size: clamp(170px, 100svh / 3 - 68px, 340px);
+    block-size: clamp(170px, 100 * var(--_vh, 1svh) / 3 - 68px, 340px);
   }
   .unboxed .controls {
     min-block-size: 64px;
