@@ -135,6 +135,7 @@ describe('a control in a reading step', () => {
   it('saves the changed time of an action in the run, and finds it there again', async () => {
     const { diagram, slider, drag, restsAt } = await open(reducedMotion);
     drag(650);
+    await until(() => diagram.currentTime === 800 && diagram.readouts['answered'] === 1, 'the later cut');
     await restsAt(800);
     const saved = diagram.snapshot();
     drag(100);
