@@ -20,6 +20,8 @@ export function describeOperation({ name, input, output }: ProtocolOperation): s
   return shorten(output === undefined ? call : `${call} → ${show(output)}`, 40);
 }
 
+export const resultOf = ({ output }: ProtocolOperation): string => shorten(show(output), 12);
+
 function record({ state, world }: Context, type: string, operation: ProtocolOperation): void {
   const history = [...(state.history ?? [])];
   history[operation.id - 1] = Object.freeze(operation);

@@ -6,6 +6,7 @@ import type { ProtocolMoment } from '../appearance.ts';
 import { exchange } from './exchange.ts';
 import { lostMessage } from './lost-message.ts';
 import { messages } from './messages.ts';
+import { operations } from './operations.ts';
 import { requestReply } from './request-reply.ts';
 import { whole } from './whole.ts';
 
@@ -15,6 +16,7 @@ export const picturesOf = (protocol: Protocol) => ({
   exchange: exchange(protocol),
   'request-reply': requestReply(protocol),
   'lost-message': lostMessage(protocol),
+  operations: operations(protocol),
 });
 
 export const impliedPicture: ImpliedPicture<ProtocolMoment> = ({ follows }, moment) =>

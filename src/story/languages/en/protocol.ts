@@ -7,6 +7,8 @@ export const strings = {
   'protocol.logged': 'At {time}: {text}',
   'protocol.holds': 'Holds',
   'protocol.limit.three-nodes': 'up to three nodes, in a protocol without links()',
+  'protocol.limit.three-rows': 'up to three clients, each with one operation at a time',
+  'protocol.time': 'Time',
   'protocol.violated': 'Violated',
   'protocol.violated-at': 'Violated at {time}: {invariant}.',
   'protocol.violated-now': 'Violated: {invariant}.',
