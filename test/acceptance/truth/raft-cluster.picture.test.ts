@@ -171,6 +171,23 @@ describe('a picture of a Raft cluster', () => {
     assert.ok(crosses > 10);
   });
 
+  it('writes only commands on the logs of `orders`, and a term only beside a server that leads in it', () => {
+    let rivals = 0;
+    for (const { state, nodes, solids, where } of troubledFrames('orders')) {
+      for (const { id, badge } of nodes) {
+        const { up, node } = state.members.get(id)!;
+        const leads = up && node.volatile.role === 'leader';
+        assert.equal(badge, leads ? `term ${node.durable.currentTerm}` : undefined, where);
+      }
+      for (const { entry, text } of solids.filter((each) => each.entry && each.text)) {
+        const [id = '', index] = entry!.split(':');
+        assert.equal(text, logOf(state.members.get(id)!)[Number(index) - 1]!.command, where);
+      }
+      rivals += Number(nodes.filter(({ badge }) => badge).length > 1);
+    }
+    assert.ok(rivals > 10);
+  });
+
   it('crosses out only a command that the server held, no longer holds, and that nobody has committed', () => {
     let shown = 0;
     for (const { state, held, solids, where } of troubledFrames('terms'))

@@ -64,6 +64,10 @@ export const pictures = {
   <ds-at time="400ms" do="write command=x=2"></ds-at>
 </ds-raft-cluster>`,
   },
+  orders: {
+    description: 'The commands in each log outlast a change of leader. Only a leader shows its term.',
+    markup: '<ds-raft-cluster picture="orders" scenario="deposed-leader" time="1300ms"></ds-raft-cluster>',
+  },
   membership: {
     description: 'A majority is counted over the list of voters, whether they run or not.',
     markup: `<ds-raft-cluster picture="membership" nodes="3" scenario="none" client-rate="0" time="400ms">

@@ -22,7 +22,7 @@ function legibleRecords({ room, tall }: RaftMoment, { plate, length, width, slot
   return size > 1 ? { size, slots: Math.max(2, Math.floor(length / pitchOf({ width, size }))) } : { size: 1, slots };
 }
 
-export function ringLayout(moment: RaftMoment, more: Guest & Pick<Needs, 'sky'> = {}): ClusterLayout {
+export function ringLayout(moment: RaftMoment, more: Guest & Pick<Needs, 'sky' | 'slots'> = {}): ClusterLayout {
   const { ids, ...needs } = needsOf(moment);
   const ring = layoutOf(ids, { tall: moment.tall, ...needs, ...more });
   return {

@@ -26,18 +26,32 @@ const timesOutFirst = (moment: RaftMoment, member: Member): boolean =>
 /** A large ring on a phone has room for few words. */
 export const isCrowded = ({ state, tall }: RaftMoment): boolean => tall && state.members.size > 5;
 
-function textOf(moment: RaftMoment, member: Member, badgeOf: (term: number) => string) {
+const isInCrowd = (moment: RaftMoment, member: Member): boolean => isCrowded(moment) && roleOf(member) === 'follower';
+
+type BadgeOf = (member: Member) => string | undefined;
+
+export const termInWords = ({ text }: RaftMoment, term: number): string => text('raft-cluster.term-badge', { term });
+
+/** Every server's term. In a crowd, the leader's badge stands for the followers in its term. */
+export const termBadges =
+  (moment: RaftMoment, write = (_: RaftMoment, term: number): string => `T${term}`): BadgeOf =>
+  (member) => {
+    const term = member.node.durable.currentTerm;
+    const isInStep = isInCrowd(moment, member) && term === leaderOf(moment.state)?.node.durable.currentTerm;
+    return shows(moment, 'terms') && !isInStep ? write(moment, term) : undefined;
+  };
+
+function textOf(moment: RaftMoment, member: Member, badge: string | undefined) {
   const { state, text } = moment;
   const { durable, volatile } = member.node;
   const term = durable.currentTerm;
   const role = roleOf(member);
-  const isInCrowd = isCrowded(moment) && role === 'follower';
-  // In a crowd, the leader's badge stands for the followers in its term.
-  const isInStep = isInCrowd && term === leaderOf(state)?.node.durable.currentTerm;
-  const word = isInCrowd ? '' : text(isDeposed(state, member) ? 'raft-cluster.deposed' : `role.${role}`);
+  const word = isInCrowd(moment, member)
+    ? ''
+    : text(isDeposed(state, member) ? 'raft-cluster.deposed' : `role.${role}`);
   return {
     caption: timesOutFirst(moment, member) ? text('raft-cluster.times-out-first') : word,
-    ...(shows(moment, 'terms') && !isInStep && { badge: badgeOf(term) }),
+    ...(badge && { badge }),
     spoken: text('raft-cluster.spoken', { term, entries: durable.log.lastIndex, committed: volatile.commitIndex }),
   };
 }
@@ -46,7 +60,7 @@ export function drawServers(
   moment: RaftMoment,
   layout: ClusterLayout,
   picture: PictureBuilder,
-  badgeOf = (term: number): string => `T${term}`,
+  badgeOf = termBadges(moment),
 ): void {
   const { state, nowUs, name, selected } = moment;
   const talking = leadersAndCandidates(state);
@@ -60,7 +74,7 @@ export function drawServers(
       ...placeOf(layout, id),
       scale: layout.scale,
       inlay: name(id),
-      ...textOf(moment, member, badgeOf),
+      ...textOf(moment, member, badgeOf(member)),
       ...layout.nameOf(id, talking.length > 0 && !talking.includes(member)),
       ...(isLearner(member.node) && { body: 'short-rack' }),
       ...(timer && { timer: { ...timer, ...(layout.timerSize && { size: layout.timerSize }) } }),

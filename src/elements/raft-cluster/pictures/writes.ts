@@ -7,11 +7,11 @@ import { drawSpokes } from '../drawing/links.ts';
 import { drawLogs } from '../drawing/logs.ts';
 import { fitsPillars, pillarLayout, roomForSpokes } from '../drawing/pillar-layout.ts';
 import { ringLayout } from '../drawing/ring-layout.ts';
-import { drawCause, drawServers } from '../drawing/servers.ts';
+import { drawCause, drawServers, termBadges, termInWords } from '../drawing/servers.ts';
 import { drawVoters, drawVotes } from '../drawing/votes.ts';
 import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
 
-function railOf(moment: RaftMoment) {
+export function railOf(moment: RaftMoment) {
   if (!moment.tall) return { size: 1.35, count: 6 };
   // Commands need a long rail, which leaves no room for larger records on a phone.
   // A chasm makes the scene smaller still, so commands then take the room of the terms, if there are none.
@@ -38,7 +38,7 @@ export const writes = {
     drawVoters(moment, layout, picture);
     drawClient(moment, layout, picture);
     drawCause(moment, layout, picture);
-    drawServers(moment, layout, picture, (term) => moment.text('raft-cluster.term-badge', { term }));
+    drawServers(moment, layout, picture, termBadges(moment, termInWords));
     return layout;
   },
 } satisfies RaftPicture;

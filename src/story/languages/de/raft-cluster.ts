@@ -336,4 +336,5 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.still-voter': 'Noch auf der Liste',
   'raft-cluster.follow.discarded': '{count} {count|Eintrag|Einträge} verworfen',
   'raft-cluster.limit.three': 'bis zu drei Server (nodes="3")',
+  'raft-cluster.limit.five': 'bis zu fünf Server (nodes="5")',
 };

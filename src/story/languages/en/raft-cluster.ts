@@ -311,4 +311,5 @@ export const panelWords = {
   'raft-cluster.note.two-terms': 'The majority elects a new leader, but the old one does not know.',
   'raft-cluster.note.behind': '{server} asks for votes, but cannot win: its log lacks a committed entry.',
   'raft-cluster.limit.three': 'up to three servers (nodes="3")',
+  'raft-cluster.limit.five': 'up to five servers (nodes="5")',
 };

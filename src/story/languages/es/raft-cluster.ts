@@ -335,4 +335,5 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.still-voter': 'Sigue en la lista',
   'raft-cluster.follow.discarded': '{count} {count|entrada descartada|entradas descartadas}',
   'raft-cluster.limit.three': 'hasta tres servidores (nodes="3")',
+  'raft-cluster.limit.five': 'hasta cinco servidores (nodes="5")',
 };

@@ -302,4 +302,5 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.still-voter': '仍在名单上',
   'raft-cluster.follow.discarded': '丢弃 {count} 条',
   'raft-cluster.limit.three': '最多三台服务器（nodes="3"）',
+  'raft-cluster.limit.five': '最多五台服务器（nodes="5"）',
 };
