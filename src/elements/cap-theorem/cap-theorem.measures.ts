@@ -37,6 +37,8 @@ export const measures = unitsOf<typeof readouts>()({
   'sinceCut.<node>.asked': 'count',
   /** Requests that a node has answered since the last partition began. */
   'sinceCut.<node>.answered': 'count',
+  /** Requests that a node has rejected, or left without an answer, since the last partition began. */
+  'sinceCut.<node>.failed': 'count',
   /** Number of an operation that is part of a linearizability violation. */
   'witness.<n>.id': 'count',
   /** The operation's client. */

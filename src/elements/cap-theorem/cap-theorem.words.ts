@@ -197,8 +197,8 @@ const witnessOf = ({ history }: CapState) =>
 /**
  * `corner`, `readQuorum`, `writeQuorum`, `consistent`, `witness` (non-linearizable operations), `violations`,
  * `available` (fraction of requests to live nodes that were answered), `asked`, `answered`, `unanswered` (the latest
- * 8), `sinceCut` (by node: `asked`, `answered`), `partitionActive`, `latencyP50`, `latencyP99` (ms), `staleReads`,
- * `conflicts`, `lostWrites`, `hints`; null = not known yet.
+ * 8), `sinceCut` (by node: `asked`, `answered`, `failed`), `partitionActive`, `latencyP50`, `latencyP99` (ms),
+ * `staleReads`, `conflicts`, `lostWrites`, `hints`; null = not known yet.
  */
 export function readouts({ state }: Pick<CapMoment, 'state'>) {
   const { witness: _, unanswered, sinceCut, ...rest } = readoutsOf(state);
@@ -206,7 +206,9 @@ export function readouts({ state }: Pick<CapMoment, 'state'>) {
     ...rest,
     witness: witnessOf(state),
     unanswered: unanswered.map((each) => ({ ...each })),
-    sinceCut: Object.fromEntries(sinceCut.map(({ node, asked, answered }) => [node, { asked, answered }])),
+    sinceCut: Object.fromEntries(
+      sinceCut.map(({ node, asked, answered }) => [node, { asked, answered, failed: asked - answered }]),
+    ),
   };
 }
 

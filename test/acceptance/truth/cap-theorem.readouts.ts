@@ -113,6 +113,7 @@ export const readouts: NonNullable<Oracle<CapState, Ledger>['readouts']> = {
     isWithin(value, [...replicas.owed.values()].filter(({ open }) => open.length > 0).length, replicas.owed.size),
   'sinceCut.<node>.asked': is((seen, node) => sinceCut(seen, node).length),
   'sinceCut.<node>.answered': is((seen, node) => answered(sinceCut(seen, node)).length),
+  'sinceCut.<node>.failed': is((seen, node) => sinceCut(seen, node).length - answered(sinceCut(seen, node)).length),
   'witness.<n>.id': (value, seen, at) =>
     value === witness(seen)[Number(at)]!.id && (at !== '0' || isWitness(seen) || 'the operations are linearizable'),
   'witness.<n>.client': ofWitness(({ client }) => client),
