@@ -142,4 +142,31 @@ describe("the guide's challenges", () => {
         assert.ok(step.hasAttribute('aria-current'), 'the step is still current');
       }
     });
+
+  it('shows the price of winning the first one beside its goals', async () => {
+    const challenge = guide.one<DsChallenge>('#cap ds-challenge');
+    const price = challenge.querySelector('ds-value')!;
+    const shows = (count: string) => (): boolean => {
+      challenge.parentElement!.scrollIntoView({ behavior: 'instant' });
+      return price.shadowRoot?.textContent.trim().endsWith(count) === true;
+    };
+    challenge.reset();
+    await until(shows('0'), 'no refusal for Tokyo', 3000);
+    challenge.showSolution();
+    await until(shows('1'), 'a refusal for Tokyo', 3000);
+  });
+
+  it('has one in a fold, which can be won once the fold is open', async () => {
+    const challenge = guide.one<DsChallenge>('ds-challenge[for=raft-challenge]');
+    guide.one('#raft-challenge').setAttribute('view', '2d');
+    challenge.closest('details')!.open = true;
+    const isReady = (): boolean => {
+      challenge.scrollIntoView({ block: 'end', behavior: 'instant' });
+      return !!challenge.shadowRoot?.querySelector('.unmet');
+    };
+    await until(isReady, 'the challenge', 3000);
+    const [add, strike, order] = challenge.querySelectorAll('button');
+    for (const button of [strike!, add!, order!]) await tap(button);
+    await until(() => challenge.solved, 'the verdict', 3000);
+  });
 });

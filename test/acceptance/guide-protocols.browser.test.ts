@@ -14,7 +14,7 @@ describe('a protocol in the guide', () => {
       fetched().filter((url) => /\/(protocol|mug-\w+)\.js/.test(url)),
       [],
     );
-    view.location.hash = 'raft-1';
+    view.location.hash = 'raft-sold-twice';
     await until(() => Boolean(one('#raft-problem').shadowRoot?.querySelector('.canvas > *')), 'the picture');
     assert.ok(!view.customElements.get('mug-clocks'), 'the protocol of another chapter has loaded');
   });

@@ -9,10 +9,11 @@ const page = await readPage('index.html', new FakeMachine({ 'index.html': await 
 const challenges = page.root.querySelectorAll('ds-challenge');
 
 describe("the reasons of the guide's challenges", () => {
-  it('covers eleven challenges', () => assert.equal(challenges.length, 11));
+  it('covers a challenge in the steps of each of the eleven chapters', () =>
+    assert.equal(challenges.filter((element) => element.closest('.steps')).length, 11));
 
   for (const element of challenges)
-    it(`${element.closest('.chapter')!.id}: every loss has a reason, and every dead end is marked`, async () => {
+    it(`${element.getAttribute('for')}: every loss has a reason, and every dead end is marked`, async () => {
       const diagram = [...page.diagrams.values()].find(({ figure }) => figure.id === element.getAttribute('for'))!;
       const remarks = await checkChallenge(element, diagram);
       assert.equal(remarks.map(({ line, text }) => `${line}: ${text}`).join('\n'), '');

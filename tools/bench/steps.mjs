@@ -9,7 +9,7 @@ import { busyTimer } from './frames.mjs';
 import { arriveAt, pretendGpu, slowdown } from './guide.mjs';
 import { serveGzipped } from './gzip-server.mjs';
 
-const steps = ['cap-store-3', 'raft-5', 'mesh-3', 'balance-3', 'stream-3', 'storm-3'];
+const steps = ['cap-store-5', 'raft-5', 'mesh-3', 'balance-3', 'stream-3', 'storm-3'];
 const mostMsPerStep = 4000;
 /** Headless Chromium's display runs at 60 Hz. */
 const displayMs = 1000 / 60;
