@@ -2,7 +2,7 @@
 import { endOf, scriptModel, stepMs } from '../../models/script/model.ts';
 import type { ScriptConfig, ScriptState } from '../../models/script/model.ts';
 import { readScript } from '../../models/script/read.ts';
-import { idOf, indexOf } from '../../models/script/script.ts';
+import { idOf, indexOf, isHarmless } from '../../models/script/script.ts';
 import type { Concept } from '../../story/concept.ts';
 import { problemWords, strings } from '../../story/languages/en/script.ts';
 import { defineMessages } from '../../story/text/message.ts';
@@ -19,7 +19,7 @@ const message = defineMessages(problemWords);
 /** The problems that leave every step as the author meant it, or else all the others. */
 const problemsIn = (source: unknown, areHarmless: boolean) =>
   readScript(String(source))
-    .problems.filter(({ fault }) => (fault === 'configuration' || fault === 'menu') === areHarmless)
+    .problems.filter((problem) => isHarmless(problem) === areHarmless)
     .map(({ line, fault, values }) =>
       message('script.error.at-line', { line: String(line), why: message(`script.error.${fault}`, values) }),
     );

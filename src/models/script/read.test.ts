@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
 import { optionsOf, pathOf } from './path.ts';
 import { readScript } from './read.ts';
-import { limits } from './script.ts';
+import { isHarmless, limits } from './script.ts';
 import type { Branch, Message, Script } from './script.ts';
 
 const read = (...lines: string[]): Script => readScript(['sequenceDiagram', ...lines].join('\n'));
@@ -66,6 +66,78 @@ describe('reading a sequence diagram', () => {
     );
     assert.deepEqual(told(script), ['api-xyz>end-user a: b --> c', 'Link>Note d', 'Option>b ']);
     assert.deepEqual(faults(script), []);
+  });
+
+  const keywords = `participant actor create destroy box activate deactivate note autonumber loop rect opt alt else par
+    par_over and critical option break end link links properties details title accTitle accDescr sequenceDiagram`.split(
+    /\s+/,
+  );
+  const spellings = keywords.flatMap((word) => [word, word[0]!.toUpperCase() + word.slice(1)]);
+  const mistakes = ({ problems }: Script) => problems.filter((problem) => !isHarmless(problem));
+
+  it('reads a line with an arrow and a colon as a message, whatever its first word', () => {
+    for (const word of spellings)
+      for (const arrow of ['->>', ' -->> ', '-x', '-)']) {
+        const script = read('alt a', 'Desk->>Db: one', `${word} Desk${arrow}Db: two`, 'end');
+        assert.deepEqual(
+          [told(script), mistakes(script), script.title],
+          [['Desk>Db one', `${word} Desk>Db two`], [], ''],
+          word + arrow,
+        );
+      }
+    assert.deepEqual(faults(read('alt a', 'A->>B: x', 'else A->>B: y', 'end')), ['4 keyword-sender']);
+  });
+
+  it('takes no hyphen or alias for an arrow', () => {
+    const script = read('actor U as Web->Db: all', 'alt non-xml: skip', 'Note over api-xyz: a', 'end');
+    assert.deepEqual([script.rows.map(({ kind }) => kind), faults(script)], [['branch', 'note', 'end'], []]);
+  });
+
+  it('keeps the words after a semicolon, whatever the first one is', () => {
+    for (const word of spellings)
+      for (const start of ['A->>B:', 'Note over A:']) {
+        const script = read('loop', `${start} saved; ${word} is the same`, 'end');
+        assert.deepEqual(
+          [script.rows[1]!.text, faults(script)],
+          [`saved; ${word} is the same`, ['3 semicolon-kept']],
+          word,
+        );
+      }
+  });
+
+  it('notes a statement that a semicolon splits from a text', () => {
+    const script = read('A->>B: go; activate B', 'alt a; B->>A: yes; else b; B->>A: no; end');
+    assert.deepEqual(told(script), ['A>B go', 'B>A yes', 'B>A no']);
+    assert.deepEqual(faults(script), ['2 semicolon-splits', '3 semicolon-splits']);
+  });
+
+  it('notes a new participant whose name is close to another', () => {
+    const notesOn = (name: string) =>
+      read('participant GW as Edge gateway', 'Client->>Node A: a', `${name}->>GW: b`).problems.map(
+        ({ line, values }) => `${line} ${values['meant']}`,
+      );
+    assert.deepEqual(['client', 'Cleint', 'Clent', 'Edge gateway'].flatMap(notesOn), [
+      '4 Client',
+      '4 Client',
+      '4 Client',
+      '4 GW',
+    ]);
+    assert.deepEqual(['Client', 'Client2', 'Node B', 'Cache'].flatMap(notesOn), []);
+    assert.deepEqual(faults(read('actor app', 'actor App', 'app->>App: x')), []);
+  });
+
+  it('lets each branch of a choice end the same activation', () => {
+    const spans = (...lines: string[]) => {
+      const script = read('A->>+B: ask', ...lines);
+      return [...script.activations.map(({ first, last }) => `${first}-${last}`), ...faults(script)];
+    };
+    const [reply, last] = ['B-->>A: x', 'B-->>-A: x'];
+    assert.deepEqual(spans('alt', last, 'else', last, 'else', last, 'end'), ['0-2', '3-4', '5-6']);
+    assert.deepEqual(spans('critical', last, 'option', reply, 'end'), ['0-2']);
+    assert.deepEqual(spans('alt', last, 'else', 'alt', last, 'else', last, 'end', 'end'), ['0-2', '3-5', '6-7']);
+    assert.deepEqual(spans('break', last, 'end', last), ['0-2', '3-4']);
+    assert.deepEqual(spans('par', last, 'and', last, 'end'), ['0-2', '6 not-active']);
+    assert.deepEqual(spans('alt', last, 'else', last, 'end', last), ['0-2', '3-4', '8 not-active']);
   });
 
   it('decodes line breaks and entity codes, and keeps all other text', () => {

@@ -1,10 +1,14 @@
 /** Reads a Mermaid sequence diagram. A statement with a mistake is reported and skipped, and the rest is kept. */
 import { excerpt } from '../kernel/grammar.ts';
+import { Activations } from './activations.ts';
+import type { Bar } from './activations.ts';
 import { hasArrow, isName, splitMessage } from './arrows.ts';
 import type { WrittenMessage } from './arrows.ts';
 import { splitColour } from './colours.ts';
-import { limits, participantKinds } from './script.ts';
-import type { Activation, BlockKind, Box, Fault, Note, Participant, Problem, Row, Script } from './script.ts';
+import { areAlike, resolveDoubts } from './doubts.ts';
+import type { Reading } from './doubts.ts';
+import { isHarmless, limits, participantKinds } from './script.ts';
+import type { BlockKind, Box, Fault, Note, Participant, Problem, Row, Script } from './script.ts';
 import { displayText, keywordOf, statementsOf } from './statements.ts';
 
 type Writable<Record> = { -readonly [Key in keyof Record]: Record[Key] };
@@ -44,26 +48,28 @@ class Reader {
   readonly #participants: Writable<Participant>[] = [];
   readonly #boxes: Box[] = [];
   readonly #rows: Row[] = [];
-  readonly #activations: Writable<Activation>[] = [];
+  readonly #activations = new Activations();
+  /** The activations that each block began with. */
+  readonly #activeBefore = new Map<OpenBlock, readonly Bar[]>();
   readonly #problems: Problem[] = [];
   readonly #open: OpenBlock[] = [];
   /** The line of the open `box`. */
   #boxLine = 0;
   /** The `create` and `destroy` statements that wait for their message. */
   #awaited: { readonly keyword: string; readonly key: string; readonly line: number }[] = [];
-  /** Mermaid lets `activate` come before the participant's first mention, which decides its place. */
-  readonly #activated: { readonly key: string; readonly line: number }[] = [];
   readonly #numbering = { next: 1, step: 1, isShown: false };
   #line = 1;
   /** Set once the text is beyond a limit. */
   #refusal: Script | undefined;
 
-  read(source: string): Script {
+  read({ statements, notes }: Reading): Script {
+    this.#problems.push(...notes);
     let hasHeader = false;
-    for (const { line, text } of statementsOf(source)) {
+    for (const { line, text, isMessage } of statements) {
       this.#line = line;
       if (text.startsWith('%%{')) this.#report('configuration', { value: excerpt(text) });
       else if (hasHeader && text.length > longestStatement) return refusal(line, 'long-text', { most: limits.text });
+      else if (hasHeader && isMessage) this.#message(splitMessage(text)!);
       else if (hasHeader) this.#statement(text);
       else if (text.startsWith('---\n')) this.#frontMatter(text);
       else if (keywordOf(text) !== 'sequencediagram') return refusal(line, 'no-header', { value: excerpt(text) });
@@ -104,10 +110,6 @@ class Reader {
   #statement(text: string): void {
     const keyword = keywordOf(text);
     const rest = text.slice(keyword.length).trim();
-    const message = splitMessage(text);
-    // A participant may be named like a keyword, but `loop A->>B: again` is a label.
-    if (message && (keyword === '' || /^(?:links?|properties|details)$/.test(keyword) || !/\s/.test(message.first)))
-      return this.#message(message);
     if (/^(?:loop|alt|opt|par|par_over|critical|break|rect)$/.test(keyword)) return this.#startBlock(keyword, rest);
     if (Object.hasOwn(blockOfBranch, keyword)) return this.#startBranch(keyword, rest);
     switch (keyword) {
@@ -156,6 +158,14 @@ class Reader {
     return this.#participants.length - 1;
   }
 
+  /** A misspelt name is not an error in Mermaid, but one more participant. */
+  #mention(key: string): number {
+    const isNew = !this.#participants.some((each) => each.key === key);
+    const meant = isNew && this.#participants.find((each) => areAlike(each.key, key) || areAlike(each.name, key));
+    if (meant) this.#report('similar-name', { name: excerpt(key), meant: excerpt(meant.key) });
+    return this.#participant(key);
+  }
+
   /** Returns the participant's key, or undefined after a mistake. */
   #declare(keyword: 'participant' | 'actor', written: string): string | undefined {
     const [, head = '', data = '', alias] = /^(.*?)(?:@\{([^}]*)\})?(?:\sas\s(.*))?$/is.exec(
@@ -196,7 +206,7 @@ class Reader {
   }
 
   #message({ first, second, isReversed, sign, circles, text, ...arrow }: WrittenMessage): void {
-    const ends = [this.#participant(first), this.#participant(second)] as const;
+    const ends = [this.#mention(first), this.#mention(second)] as const;
     const met = this.#awaited.filter(({ key }) => key === first || key === second);
     this.#awaited = this.#awaited.filter((each) => !met.includes(each));
     const awaited = (wanted: string): number[] =>
@@ -223,26 +233,19 @@ class Reader {
       /^(over|left|right)(?:(?<!over)\s+of)?\s([^:]+):(.*)$/is.exec(written) ?? [];
     const keys = names.split(',').map((name) => name.trim());
     if (!side || !keys.every(isName)) return this.#report('bad-note', { value: excerpt(`Note ${written}`) });
-    const covered = keys.map((key) => this.#participant(key));
+    const covered = keys.map((key) => this.#mention(key));
     const [from, to] = [Math.min(...covered), Math.max(...covered)];
     this.#add({ kind: 'note', ...this.#place(text), side: side.toLowerCase() as Note['side'], from, to });
   }
 
-  #activeOf(key: string): Writable<Activation>[] {
-    return this.#activations.filter(({ last }, at) => last < 0 && this.#activated[at]!.key === key);
-  }
-
   #activate(key: string): void {
-    const first = Math.max(0, this.#rows.length - 1);
-    this.#activations.push({ participant: -1, depth: this.#activeOf(key).length, first, last: -1 });
-    this.#activated.push({ key, line: this.#line });
-    this.#limit(this.#activations.length, limits.rows, 'too-many-rows');
+    this.#activations.start(key, Math.max(0, this.#rows.length - 1), this.#line);
+    this.#limit(this.#activations.all.length, limits.rows, 'too-many-rows');
   }
 
   #deactivate(key: string): void {
-    const activation = this.#activeOf(key).at(-1);
-    if (activation) activation.last = Math.max(0, this.#rows.length - 1);
-    else this.#report('not-active', { name: excerpt(key) });
+    if (!this.#activations.end(key, Math.max(0, this.#rows.length - 1)))
+      this.#report('not-active', { name: excerpt(key) });
   }
 
   #autonumber(written: string): void {
@@ -273,14 +276,18 @@ class Reader {
     const block = { kind: keyword.replace('_over', '') as BlockKind, branches: [], end: -1 };
     const [colour, rest] = splitColour(written);
     if (keyword === 'rect' && withoutComment(rest)) this.#report('bad-colour', { value: excerpt(rest) });
+    this.#activeBefore.set(block, this.#activations.active);
     this.#addBranch(block, keyword, keyword === 'rect' ? colour : written);
     this.#limit(this.#open.length, limits.depth, 'too-deep');
   }
 
   #startBranch(keyword: string, written: string): void {
     const block = blockOfBranch[keyword]!;
-    if (this.#open.at(-1)?.kind === block) this.#addBranch(this.#open.pop()!, keyword, written);
-    else this.#report('stray-branch', { keyword, block });
+    if (this.#open.at(-1)?.kind !== block) return this.#report('stray-branch', { keyword, block });
+    const open = this.#open.pop()!;
+    this.#activations.settle(open.branches[0]!);
+    if (block !== 'par') this.#activations.resume(this.#activeBefore.get(open)!, this.#rows.length);
+    this.#addBranch(open, keyword, written);
   }
 
   #addBranch(block: OpenBlock, keyword: string, written: string): void {
@@ -294,6 +301,9 @@ class Reader {
     const block = this.#open.pop();
     if (!block) return this.#report('stray-end');
     block.end = this.#rows.length;
+    this.#activations.settle(block.branches[0]!);
+    // What follows a break plays only if the break did not.
+    if (block.kind === 'break') this.#activations.resume(this.#activeBefore.get(block)!, block.end);
     this.#add({ kind: 'end', ...this.#place(''), block });
   }
 
@@ -306,17 +316,34 @@ class Reader {
     }
     for (const { keyword, key, line } of this.#awaited)
       this.#report('no-message-follows', { keyword, name: excerpt(key) }, line);
-    const activations = this.#activations.flatMap((activation, at) => {
-      const { key, line } = this.#activated[at]!;
+    const activations = this.#activations.all.flatMap(({ key, line, depth, first, last = rows.length - 1 }) => {
       const participant = participants.findIndex((each) => each.key === key);
       if (participant < 0) this.#report('unknown-participant', { name: excerpt(key) }, line);
-      const last = activation.last < 0 ? rows.length - 1 : activation.last;
-      return participant < 0 || rows.length === 0 ? [] : { ...activation, participant, last };
+      return participant < 0 || rows.length === 0 ? [] : { participant, depth, first, last };
     });
     if (!rows.some(({ kind }) => kind === 'message' || kind === 'note')) this.#report('no-messages');
     const problems = this.#problems.sort((a, b) => a.line - b.line);
     return this.#refusal ?? { ...this.#titles, participants, boxes: this.#boxes, rows, activations, problems };
   }
+}
+
+/** Bounds the work for a text that is full of mistakes. */
+const mostRereadings = 64;
+const mistakesIn = ({ problems }: Script): number => problems.filter((problem) => !isHarmless(problem)).length;
+
+/** Takes the other reading of a doubt if that leaves fewer mistakes. */
+function bestReading(source: string): Script {
+  const written = statementsOf(source);
+  let overruled = new Set<number>();
+  const usual = resolveDoubts(written, overruled);
+  let best = new Reader().read(usual);
+  for (const doubt of usual.doubts.slice(0, mostRereadings)) {
+    if (mistakesIn(best) === 0) break;
+    const tried = new Set([...overruled, doubt]);
+    const script = new Reader().read(resolveDoubts(written, tried));
+    if (script.rows.length > 0 && mistakesIn(script) < mistakesIn(best)) [best, overruled] = [script, tried];
+  }
+  return best;
 }
 
 const cache = new Map<string, Script>();
@@ -327,7 +354,7 @@ export function readScript(source: string): Script {
   if (source.length > limits.characters) return refusal(1, 'too-long', { most: limits.characters });
   if (!cache.has(source)) {
     if (cache.size >= maxCached) cache.delete(cache.keys().next().value!);
-    cache.set(source, new Reader().read(source));
+    cache.set(source, bestReading(source));
   }
   return cache.get(source)!;
 }

@@ -116,8 +116,19 @@ export type Fault =
   | 'not-active'
   | 'unknown-participant'
   | 'no-message-follows'
-  | 'menu'
-  | 'configuration';
+  | (typeof harmlessFaults)[number];
+
+/** With these, every step still plays, and may be as the author meant it. */
+const harmlessFaults = [
+  'menu',
+  'configuration',
+  'keyword-sender',
+  'semicolon-splits',
+  'semicolon-kept',
+  'similar-name',
+] as const;
+
+export const isHarmless = ({ fault }: Problem): boolean => harmlessFaults.some((each) => each === fault);
 
 export interface Problem {
   readonly line: number;

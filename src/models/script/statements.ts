@@ -5,6 +5,8 @@ import { splitMessage } from './arrows.ts';
 export interface Statement {
   readonly line: number;
   readonly text: string;
+  /** The semicolon and the spaces between it and the statement before it on its line. */
+  readonly joint?: string;
 }
 
 /** A keyword is a whole word, so `end-user` and `loop_runner` can be participants. */
@@ -24,10 +26,10 @@ export const displayText = (written: string): string =>
 const isComment = (text: string): boolean => /^(?:#|%(?!%\{))/.test(text);
 
 /** Mermaid ends a statement at every semicolon. One that no statement follows was meant as text, and stays. */
-function splitLine(line: string): string[] {
-  if (/^acc(?:Title|Descr)/i.test(line)) return [line];
+function splitLine(written: string, line: number): Statement[] {
+  if (/^acc(?:Title|Descr)/i.test(written)) return [{ line, text: written }];
   const statements: string[] = [];
-  for (const piece of line.split(';')) {
+  for (const piece of written.split(';')) {
     const [last, text] = [statements.at(-1), piece.trim()];
     const endsEntity = last !== undefined && /[#&]\w{1,8}$/.test(last.slice(-9));
     const startsOne = text === '' || text.startsWith('%%') || keywordOf(text) !== '' || splitMessage(text) !== null;
@@ -35,7 +37,9 @@ function splitLine(line: string): string[] {
     else if (isComment(text)) break;
     else statements.push(piece);
   }
-  return statements.map((text) => text.trim()).filter(Boolean);
+  return statements
+    .filter((text) => text.trim() !== '')
+    .map((text, at) => ({ line, text: text.trim(), ...(at > 0 && { joint: `;${/^\s*/.exec(text)![0]}` }) }));
 }
 
 /** What ends a statement that can span lines, or undefined for any other. */
@@ -57,7 +61,7 @@ export function statementsOf(source: string): Statement[] {
     const closer = isFrontMatter ? '---' : closerOf(text);
     if (closer === undefined || (closer === '}' && text.includes('}'))) {
       // A `.mmd` file is often saved with the fence that it was copied from.
-      if (!/^(?:```|~~~)/.test(text)) statements.push(...splitLine(text).map((each) => ({ line, text: each })));
+      if (!/^(?:```|~~~)/.test(text)) statements.push(...splitLine(text, line));
       continue;
     }
     let last = isFrontMatter ? at + 1 : at > (closer === '}' ? lastBrace : lastDirective) ? lines.length : at;
@@ -69,7 +73,7 @@ export function statementsOf(source: string): Statement[] {
       .join('\n')
       .split(/(?<=\}%%)/, 2);
     statements.push({ line, text: whole!.trim() });
-    statements.push(...splitLine(rest?.trim() ?? '').map((each) => ({ line: last + 1, text: each })));
+    statements.push(...splitLine(rest?.trim() ?? '', last + 1));
     at = last;
   }
   return statements;

@@ -71,6 +71,14 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
     '{name} wird deaktiviert, ist aber nicht aktiv. Aktiviere es zuerst oder entferne die Deaktivierung',
   'script.error.unknown-participant': '{name} wird aktiviert, ist aber kein Teilnehmer. Prüfe die Schreibweise',
   'script.error.no-message-follows': '{keyword} hat keine Wirkung. Lass eine Nachricht an oder von {name} folgen',
+  'script.error.keyword-sender':
+    'dies wird als Nachricht von „{name}“ gelesen. Ist es die Beschriftung von {keyword}, schreibe #58; für den Doppelpunkt',
+  'script.error.semicolon-splits':
+    '„{value}“ folgt auf ein Semikolon und wird daher als Anweisung gelesen. Soll es im Text bleiben, schreibe #59; für das Semikolon',
+  'script.error.semicolon-kept':
+    '„{value}“ bleibt im Text, aber Mermaid liest es als Anweisung. Schreibe #59; für das Semikolon oder beginne eine neue Zeile',
+  'script.error.similar-name':
+    '„{name}“ wird ein weiterer Teilnehmer. Schreibe {meant}, wenn dieser gemeint ist, oder deklariere ihn mit participant',
   'script.error.menu': '{keyword} wird nicht gezeichnet, weil Teilnehmer keine Menüs haben. Entferne die Zeile',
   'script.error.configuration': '„{value}“ konfiguriert Mermaid und hat hier keine Wirkung. Entferne es',
   'script.refusal.only-choose':

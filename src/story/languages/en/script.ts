@@ -69,6 +69,14 @@ export const problemWords = {
   'script.error.not-active': '{name} is deactivated, but is not active. Activate it first, or remove the deactivation',
   'script.error.unknown-participant': '{name} is activated, but is not a participant. Check its spelling',
   'script.error.no-message-follows': '{keyword} has no effect. Follow it with a message to or from {name}',
+  'script.error.keyword-sender':
+    'this is read as a message from "{name}". If it is the label of {keyword}, write #58; for its colon',
+  'script.error.semicolon-splits':
+    '"{value}" follows a semicolon, so it is read as a statement. To keep it in the text, write #59; for the semicolon',
+  'script.error.semicolon-kept':
+    '"{value}" stays in the text, but Mermaid reads it as a statement. Write #59; for the semicolon, or start a new line',
+  'script.error.similar-name':
+    '"{name}" becomes another participant. Write {meant} if you meant that one, or else declare it with participant',
   'script.error.menu': '{keyword} is not drawn, because participants have no menus. Remove the line',
   'script.error.configuration': '"{value}" configures Mermaid, and has no effect here. Remove it',
 } satisfies Record<`script.error.${Fault | 'at-line'}`, string>;

@@ -68,6 +68,14 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'script.error.not-active': '{name} se desactiva, pero no está activo. Actívalo antes o quita la desactivación',
   'script.error.unknown-participant': '{name} se activa, pero no es un participante. Revisa cómo está escrito',
   'script.error.no-message-follows': '{keyword} no tiene efecto. Pon después un mensaje hacia o desde {name}',
+  'script.error.keyword-sender':
+    'esto se lee como un mensaje de «{name}». Si es la etiqueta de {keyword}, escribe #58; en lugar de los dos puntos',
+  'script.error.semicolon-splits':
+    '«{value}» sigue a un punto y coma, así que se lee como una instrucción. Para dejarlo en el texto, escribe #59; en lugar del punto y coma',
+  'script.error.semicolon-kept':
+    '«{value}» se queda en el texto, pero Mermaid lo lee como una instrucción. Escribe #59; en lugar del punto y coma, o empieza otra línea',
+  'script.error.similar-name':
+    '«{name}» se convierte en otro participante. Escribe {meant} si te referías a ese, o decláralo con participant',
   'script.error.menu': '{keyword} no se dibuja porque los participantes no tienen menús. Quita la línea',
   'script.error.configuration': '«{value}» configura Mermaid y aquí no tiene efecto. Quítalo',
   'script.refusal.only-choose': 'un guion no es una simulación, así que no tiene {action}. Su única acción es choose',
