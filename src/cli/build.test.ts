@@ -58,6 +58,21 @@ describe('ds-elements build', () => {
     return `${code} ${space.output.splice(0).join('\n').replaceAll(`${space.root}/`, '')}`;
   }
 
+  it('keeps or drops the images of other sites on request', async () => {
+    write({ 'a.md': '[![Tests pass](https://ci.test/badge.svg)](https://ci.test/)\n\nText' });
+    assert.match(await build('a.md', 'a.html'), /^1 a\.md:1: .*--remote-images keep or drop/);
+    assert.match(await build('a.md', 'a.html', '--remote-images', 'keep'), /^0/);
+    assert.deepEqual(urlsIn('a.html'), ['https://ci.test/', 'https://ci.test/badge.svg']);
+    assert.match(await build('a.md', 'a.html', '--remote-images', 'drop'), /^0/);
+    assert.match(read('a.html'), /<a href="https:\/\/ci\.test\/">Tests pass<\/a>/);
+  });
+
+  it('notes an image with a space in its address, and does not describe the post with it', async () => {
+    write({ 'a.md': '# A\n\n![Plan](art/floor plan.png)\n\nThe opening.' });
+    assert.match(await build('a.md', 'a.html'), /^0 a\.md:3: note: !\[Plan\].* Write %20/);
+    assert.match(read('a.html'), /name="description" content="The opening\."/);
+  });
+
   it('writes one file with its images, styles and stills, and states its size', async () => {
     write({
       'posts/a.md': `![](../ü%20b.png?v=1) <img srcset="c.png 2x, /c.png 3x"> [PDF](d.pdf)\n\n<link rel="stylesheet" href="css/e.css">${ring()}`,

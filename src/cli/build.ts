@@ -121,7 +121,9 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
     throw new UsageError(`--out ${out} must be a .html file, or a folder such as site/`);
   const addressOf = addressesOf(args.text('url'), name);
   const library = new Library(host);
-  const settings = { sources: await findSources(args.pages, machine), library, imports: args.all('import'), addressOf };
+  const remoteImages = args.text('remote-images') === null ? undefined : args.choice('remote-images', ['keep', 'drop']);
+  const sources = await findSources(args.pages, machine);
+  const settings = { sources, library, imports: args.all('import'), addressOf, remoteImages };
   if (name !== undefined) await buildFile({ ...settings, target: new OneFile(library) }, out, name, machine);
   else {
     const site = new Site(library);

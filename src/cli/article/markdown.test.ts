@@ -88,6 +88,19 @@ describe('Markdown in an article', () => {
     assert.match(remarksOn('---\ntitle: a\nlang: English\n---\n')[0]!, /^3: .*"English" is not a language tag/);
   });
 
+  it('notes a table row that loses cells', () => {
+    assert.match(
+      remarksOn('| A | B |\n| - | - |\n| a \\| b | c |\n| `a | b` | c |\n').join(),
+      /^4: [^,]*left out[^:]*$/,
+    );
+  });
+
+  it("leaves other Mermaid diagrams to Mermaid's script, if the post has it", () => {
+    const { html, remarks } = render('```mermaid\nerDiagram\n```\n\n<script src="js/mermaid.min.js"></script>\n');
+    assert.match(html, /^<pre class="mermaid">erDiagram\n<\/pre>/);
+    assert.deepEqual(remarks, []);
+  });
+
   it('notes what it leaves out or shows as code', () => {
     const notes = remarksOn('---\na: b\n---\n{{< figure >}} `{% x %}`\n\n```mermaid\npie\n```\n\n[^lost]: Text\n');
     assert.match(

@@ -12,6 +12,7 @@ import { jsxAsHtml } from '../source/jsx.ts';
 import { toCommonMark } from '../source/commonmark.ts';
 import type { Dialect } from '../source/commonmark.ts';
 import type { Remark } from '../source/diagnostics.ts';
+import { lessThan, markStrayTags } from '../source/stray-tags.ts';
 import { formulas } from './formulas.ts';
 import { readFrontMatter } from './front-matter.ts';
 import type { Fields } from './front-matter.ts';
@@ -21,6 +22,9 @@ import { dateIn, wordsIn } from './words.ts';
 const liquidRaw = /^\{%-? *(?:end)?raw *-?%\} *$/gm;
 const mdxModule = /^(?:import|export) /;
 const templateTag = /\{%.*?%\}|\{\{[<%].*?[>%]\}\}|\{\{ *(?:site|page)\..*?\}\}/;
+
+/** An image or link that Markdown did not read as one. */
+export const unreadLink = /!\[[^\]]*\]\([^)]*\)|\[[^\]]+\]\([^)]* [^)]*\.\w{2,5}\)/;
 
 /** The visible text of an inline token. */
 const textOf = ({ children }: Token): string =>
@@ -54,23 +58,51 @@ function adaptMdx(tokens: readonly Token[]): void {
     if (token.type === 'paragraph_open' && mdxModule.test(tokens[at + 1]!.content)) tokens[at + 1]!.children = [];
 }
 
-/** Notes on what a site generator would have replaced, and on footnotes that no reader sees. */
+const isMermaid = ({ type, info }: Token): boolean => type === 'fence' && /^\s*\{?mermaid\b/.test(info);
+const loadsMermaid = ({ type, content }: Token): boolean =>
+  type === 'html_block' && /<script\b[^]*["'/]mermaid\b/i.test(content);
+
+/** Writes the fences that do not play in the form that Mermaid's script looks for. */
+function leaveToMermaid(tokens: readonly Token[]): void {
+  for (const token of tokens.filter(isMermaid))
+    Object.assign(token, { type: 'html_block', content: `<pre class="mermaid">${escapeText(token.content)}</pre>\n` });
+}
+
+const cellsIn = (row: string): number => row.replace(/^[\s>]*\|?|[\s|]*$/g, '').split(/(?<!\\)\|/).length;
+
+/** Notes on what is shown as typed, and on text that no reader sees. */
 function notesOn(tokens: readonly Token[], text: string): Remark[] {
   const notes: Remark[] = [];
   const note = (line: number, what: string): void => void notes.push({ line, text: what, isNote: true });
+  const lines = text.split(/\r\n?|\n/);
+  let [line, columns] = [1, 0];
   for (const token of tokens) {
-    const line = (token.map?.[0] ?? 0) + 1;
-    if (token.type === 'fence' && /^\s*\{?mermaid\b/.test(token.info))
-      note(line, 'this mermaid fence is shown as code. To play a flowchart or sequence diagram, add the line %% ds');
+    if (token.map) line = token.map[0] + 1;
+    if (isMermaid(token))
+      note(
+        line,
+        "this mermaid fence is shown as code. To play a flowchart or sequence diagram, add the line %% ds. To draw any kind, add Mermaid's <script> to the post",
+      );
+    if (token.type === 'table_open') columns = cellsIn(lines[line - 1]!);
+    if (token.type === 'tr_open' && cellsIn(lines[line - 1]!) > columns)
+      note(
+        line,
+        'the end of this row is left out, because it has more cells than the header. Write \\| for a | in a cell',
+      );
     const words = token.children?.map(({ type, content }) => (type === 'text' ? content : '')).join('');
     const tag = token.map && templateTag.exec(words ?? '')?.[0];
     if (tag) note(line, `${excerpt(tag)} is shown as typed, because templates are not run`);
+    const link = unreadLink.exec(words ?? '')?.[0];
+    if (link) {
+      const below = token.content.slice(0, Math.max(0, token.content.indexOf(link))).split('\n').length - 1;
+      note(line + below, `${excerpt(link)} is shown as typed. Write %20 for each space in its address`);
+    }
   }
   const used = new Set(tokens.flatMap(({ type, meta }) => (type === 'footnote_open' ? meta?.['label'] : [])));
-  const isCode = (line: number): boolean =>
-    tokens.some(({ type, map }) => type === 'fence' && map![0] <= line && line < map![1]);
-  for (const [at, line] of text.split(/\r\n?|\n/).entries()) {
-    const label = /^\[\^([^\s\]]+)\]:/.exec(line)?.[1];
+  const isCode = (at: number): boolean =>
+    tokens.some(({ type, map }) => type === 'fence' && map![0] <= at && at < map![1]);
+  for (const [at, written] of lines.entries()) {
+    const label = /^\[\^([^\s\]]+)\]:/.exec(written)?.[1];
     if (label && !used.has(label) && !isCode(at))
       note(at + 1, `the footnote [^${excerpt(label)}] is left out, because nothing refers to it`);
   }
@@ -106,7 +138,8 @@ export function renderMarkdown(source: string, dialect: Dialect): { html: string
   // Otherwise a file name such as setup.py would become a link.
   markdown.linkify.set({ fuzzyLink: false });
   const body = matter.replace(/.+/g, '') + source.slice(matter.length).replace(liquidRaw, '');
-  const text = toCommonMark(body, dialect);
+  // The checker has the notes on stray tags.
+  const text = toCommonMark(markStrayTags(body, dialect).text, dialect);
   const environment = {};
   const tokens = markdown.parse(text, environment);
   if (dialect === 'mdx') adaptMdx(tokens);
@@ -114,7 +147,8 @@ export function renderMarkdown(source: string, dialect: Dialect): { html: string
   // The plugin writes the words after `[!NOTE]` as HTML.
   for (const { type, meta } of tokens)
     if (type === 'alert_open') meta!['title'] = markdown.renderInline(String(meta!['title']));
-  const content = markdown.renderer.render(tokens, markdown.options, environment);
+  if (tokens.some(loadsMermaid)) leaveToMermaid(tokens);
+  const content = markdown.renderer.render(tokens, markdown.options, environment).replaceAll(lessThan, '&lt;');
   const title = fields.title && !hasOwnTitle(tokens, fields.title) ? `<h1>${escapeText(fields.title)}</h1>\n` : '';
   const html = (title + content).replace(/^(?:[^]*?<\/h1>\n?)?/, (start) => start + bylineOf(fields));
   return { html, fields, remarks: [...remarks, ...notesOn(tokens, text)] };

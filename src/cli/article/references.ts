@@ -7,7 +7,7 @@ import type { Element } from './tree.ts';
  * What a URL is for. A browser loads all of these with the page, except a `link`. A `run` is a diagram's `src`, and a
  * `document` is shown in a frame or by `<use>`.
  */
-export type Use = 'file' | 'style' | 'script' | 'module' | 'run' | 'document' | 'link';
+export type Use = 'file' | 'image' | 'style' | 'script' | 'module' | 'run' | 'document' | 'link';
 
 /** Resolves to the URL that replaces the given one. */
 export type Visit = (url: string, use: Use) => Promise<string>;
@@ -114,7 +114,8 @@ function useOf(element: Element, attribute: string): Use | undefined {
   }
   if (/^(a|area) href$/.test(place)) return 'link';
   if (/^(iframe src|embed src|object data|use href)$/.test(place)) return 'document';
-  if (/^((img|source|video|audio|track|input) src|video poster|image href)$/.test(place)) return 'file';
+  if (place === 'img src') return 'image';
+  if (/^((source|video|audio|track|input) src|video poster|image href)$/.test(place)) return 'file';
   return attribute === 'data-ds-src' || (attribute === 'src' && tagName.includes('-')) ? 'run' : undefined;
 }
 
@@ -129,7 +130,7 @@ export async function mapUrls(element: Element, visit: Visit): Promise<void> {
       attribute.value = await replaceEach(
         value,
         /([^\s,]\S*?)(,+(?=\s|$)|\s[^,]*|$)/g,
-        async ([, url, size]) => (await visit(url!, 'file')) + size,
+        async ([, url, size]) => (await visit(url!, 'image')) + size,
       );
   }
 }

@@ -1,6 +1,7 @@
 /** The `<head>` of a built page: its style, and what search engines and link previews read. */
 import { articleStyles } from '../../authoring/preview/messages.ts';
 import { escapeText, quoted } from '../../story/markup/write-markup.ts';
+import { unreadLink } from '../article/markdown.ts';
 import { attributeOf, descendants, hasWord, insert, remove, setText, textOf } from '../article/tree.ts';
 import type { Element, Parent } from '../article/tree.ts';
 import { isoDay } from '../article/words.ts';
@@ -44,7 +45,7 @@ function isProse(element: Element): boolean {
       /byline|alert|formula/.test(attributeOf(each, 'class') ?? '')
     )
       return false;
-  return element.tagName === 'p' && tidy(textOf(element)) !== '';
+  return element.tagName === 'p' && tidy(textOf(element).replace(unreadLink, '')) !== '';
 }
 
 const nameOf = (meta: Element): string =>

@@ -31,6 +31,8 @@ export interface Build {
   readonly sources: Sources;
   readonly library: Library;
   readonly target: Target;
+  /** What becomes of an image on another site. By default, a folder keeps it and a single file rejects it. */
+  readonly remoteImages?: 'keep' | 'drop';
 }
 
 const useAFolder = 'build a folder, as in --out site/';
@@ -106,11 +108,14 @@ export class Linker {
   }
 
   async #follow(url: string, use: Use, from: Referrer): Promise<string> {
-    const { sources, target } = this.#build;
+    const { sources, target, remoteImages } = this.#build;
     const path = await this.#pathOf(url, from);
     if (use === 'module' && (isLocal(url) || libraryPathOf(url))) return this.#addModule(url, path, from);
-    if (isRemote(url) && use !== 'link' && target.isOneFile)
-      throw new Error(`a single file makes no requests. Save a copy beside the post, or ${useAFolder}`);
+    const isKept = use === 'link' || (use === 'image' && remoteImages === 'keep');
+    if (isRemote(url) && !isKept && target.isOneFile) {
+      const option = use === 'image' ? ' add --remote-images keep or drop,' : '';
+      throw new Error(`a single file makes no requests. Save a copy beside the post,${option} or ${useAFolder}`);
+    }
     if (!isLocal(url)) return url;
     if (use === 'document' && target.isOneFile)
       throw new Error(`a single file cannot hold another document. Instead, ${useAFolder}`);

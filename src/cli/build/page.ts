@@ -1,7 +1,7 @@
 /** Builds one page: the preview's document, with its stills, files, metadata and scripts. */
 import { serialize } from 'parse5';
 import { escapeText } from '../../story/markup/write-markup.ts';
-import { decodeUrl, isLoader, isModule, lineOf, mapCssUrls, mapUrls } from '../article/references.ts';
+import { decodeUrl, isLoader, isModule, isRemote, lineOf, mapCssUrls, mapUrls } from '../article/references.ts';
 import {
   attributeOf,
   descendants,
@@ -61,6 +61,16 @@ function refusalOf(element: Element, isOneFile: boolean): [written: string, reas
   return undefined;
 }
 
+/** Leaves the description of each image on another site in its place. */
+function dropRemoteImages(document: Parent): void {
+  for (const element of descendants(document).filter(({ tagName }) => tagName === 'img' || tagName === 'source')) {
+    if ((attributeOf(element, 'srcset') ?? '').split(/[\s,]+/).some(isRemote)) setAttribute(element, 'srcset', null);
+    if (element.tagName !== 'img' || !isRemote(attributeOf(element, 'src')?.trim() ?? '')) continue;
+    insert(element.parentNode!, escapeText(attributeOf(element, 'alt') ?? ''), element);
+    remove(element);
+  }
+}
+
 async function linkElement(element: Element, post: Post, linker: Linker, { target }: Build): Promise<void> {
   const visit = linker.visitor(post);
   const [href, hasSource] = [attributeOf(element, 'href'), attributeOf(element, 'src') !== undefined];
@@ -100,6 +110,7 @@ async function linkDocument(
   const refuse = (written: string, text: string): void =>
     void linker.remarks.push({ name: post.name, line: lineOf(written, post.source.toLowerCase()), text });
   for (const element of descendants(document).filter(isObsolete)) remove(element);
+  if (build.remoteImages === 'drop') dropRemoteImages(document);
   const elements = descendants(document);
   try {
     for (const map of elements.filter(isImportMap))

@@ -6,6 +6,7 @@ import type { MarkupElement, MarkupNode } from '../../story/markup/element.ts';
 import { protocolTags } from '../../story/markup/protocol-tags.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import type { Tag } from './html.ts';
+import { lessThan } from './stray-tags.ts';
 import { matches } from './selector.ts';
 
 class SourceNode implements MarkupNode {
@@ -216,7 +217,7 @@ export function parseTree(html: string, tags: readonly Tag[], isJsx = false): So
   const pairs = pairsOf(tags, isJsx);
   const fill = (parent: SourceElement, nodes: readonly DefaultTreeAdapterMap['childNode'][]): void => {
     for (const node of nodes) {
-      if ('value' in node) parent.append(new SourceNode(3, node.value));
+      if ('value' in node) parent.append(new SourceNode(3, node.value.replaceAll(lessThan, '<')));
       if (!('tagName' in node)) continue;
       const { tagName, attrs, sourceCodeLocation: location } = node;
       const standsFor = attrs.find(({ name }) => name === 'data-ds')?.value;

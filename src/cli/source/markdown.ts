@@ -13,6 +13,7 @@ import { toCommonMark } from './commonmark.ts';
 import { lineAt } from './html.ts';
 import { withoutExpressions } from './jsx.ts';
 import { remarkOn } from './diagnostics.ts';
+import { markStrayTags } from './stray-tags.ts';
 import type { Dialect } from './commonmark.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 
@@ -88,7 +89,7 @@ function isInDiagram(html: string): boolean {
 
 export function readMarkdown(source: string, dialect: Dialect): Markup {
   const isMdx = dialect === 'mdx';
-  const text = source.replace(frontMatter, blank).replace(templateCode, blank);
+  const { text, notes } = markStrayTags(source.replace(frontMatter, blank).replace(templateCode, blank), dialect);
   const parser = new MarkdownIt('commonmark').disable(['inline', ...unusedRules[dialect]]);
   const lines = [...text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)].map(({ 1: line, index }) => ({
     from: index,
@@ -96,7 +97,7 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
   }));
   const fences: FenceSpan[] = [];
   const faults: Remark[] = [];
-  const warnings: Remark[] = [];
+  const warnings: Remark[] = notes;
   const caveats: Remark[] = [];
   let [html, done, quotes] = ['', 0, 0];
   for (const token of parser.parse(

@@ -18,6 +18,7 @@ import { readMarkdown } from './markdown.ts';
 import type { Markup } from './markdown.ts';
 import { remarkOn, remarkOnError } from './diagnostics.ts';
 import { dialectOf } from './commonmark.ts';
+import { strayTagsInHtml } from './stray-tags.ts';
 
 export interface Page extends Found, Markup {
   readonly path: string;
@@ -80,6 +81,7 @@ export async function readPage(path: string, machine: Machine): Promise<Page> {
         html: isMermaidFile(path) ? flowchartPage(source) : source,
         fences: [],
         faults: isMermaidFile(path) ? markerFaults(source) : [],
+        warnings: isMermaidFile(path) ? [] : strayTagsInHtml(source),
       };
   const found = findFigures(markup.html, markup.isJsx);
   const faults = [...markup.faults, ...found.faults];
