@@ -29,6 +29,20 @@ async function image(options: string, exitCode = 0, source = page): Promise<Fake
 }
 
 describe('ds-elements image', () => {
+  it('shows every message of a sequence diagram, unless a time is given', async () => {
+    const messages = Array.from({ length: 20 }, (_, at) => `Item${at}`);
+    const lines = messages
+      .map((text) => `A->>B: ${text}`)
+      .join('\n')
+      .replace('A->>B: Item18', 'alt\n$&\nelse');
+    const script = `<ds-script><pre>sequenceDiagram\n${lines}\nend</pre></ds-script>`;
+    const shown = async (options: string): Promise<string[]> => {
+      const texts = textsIn((await image(`${options}--out a.svg`, 0, script)).text('a.svg'));
+      return messages.filter((text) => texts.includes(text));
+    };
+    assert.deepEqual([await shown(''), await shown('--time 3.6s ')], [messages, ['Item2']]);
+  });
+
   it('writes a PNG of the requested width with its caption', async () => {
     const desk = await image('--out a.png --time 100ms');
     assert.deepEqual(desk.written, ['a.png']);

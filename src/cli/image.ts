@@ -2,13 +2,13 @@
 import { parseTimedChildren } from '../story/markup/timed-children.ts';
 import { startRun } from '../story/story.ts';
 import { Film, FRAME_MS, LONGEST_MS } from '../story/still/film.ts';
-import { imageSize } from '../story/still/still.ts';
+import { imageSize, withBand } from '../story/still/still.ts';
 import { chartBand } from './stills/chart-band.ts';
 import { drawMoment, frameOf } from './stills/draw.ts';
 import { keyMoment } from './stills/key-moment.ts';
 import { Rasterizer } from './stills/rasterizer.ts';
 import type { Diagram } from './source/diagram.ts';
-import { diagramsOf, drawView } from './stills/views.ts';
+import { diagramsOf, drawView, sequenceBand } from './stills/views.ts';
 import { UsageError } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
 import { captionsWithSteps } from './stills/captions.ts';
@@ -43,7 +43,7 @@ function endOf({ endMs, story, figure, concept, plan }: Diagram, fromMs: number)
 }
 
 /** The moment at `timeMs`, and a film that can show any time up to it. */
-async function filmOf(diagram: Diagram, page: Page, args: Arguments, timeMs: number) {
+async function filmOf(diagram: Diagram, page: Page, args: Arguments, timeMs: number, isWhole = false) {
   const { story, settings } = diagram;
   const { moment, look } = await frameOf(diagram, { ...args.drawOptions, timeMs });
   const captionAt = await captionsWithSteps(diagram, page);
@@ -54,7 +54,7 @@ async function filmOf(diagram: Diagram, page: Page, args: Arguments, timeMs: num
     speed: Number(settings.get('speed')),
     captionAt,
     stepAt: (ms) => stepAt(diagram, ms),
-    hasReadouts: args.text('no-readouts') === null,
+    hasReadouts: !isWhole && args.text('no-readouts') === null,
     chartAt: args.text('chart') === null ? undefined : await chartBand(diagram, page, look, timeMs),
   });
   return { moment, film, captionAt };
@@ -62,8 +62,11 @@ async function filmOf(diagram: Diagram, page: Page, args: Arguments, timeMs: num
 
 async function drawStill(diagram: Diagram, page: Page, args: Arguments): Promise<string> {
   const timeMs = args.duration('time') ?? keyMoment(diagram, page.diagrams.values());
-  const { moment, film } = await filmOf(diagram, page, args, timeMs);
-  return (await drawMoment(diagram, moment, film.lookAt(moment))).svg;
+  // One step says little about a script, so its image has all of them unless a time is given.
+  const script = args.text('time') === null ? diagram.concept.scripted : undefined;
+  const { moment, film } = await filmOf(diagram, page, args, timeMs, script !== undefined);
+  const look = film.lookAt(moment);
+  return (await drawMoment(diagram, moment, script ? withBand(look, sequenceBand(script, moment, look)) : look)).svg;
 }
 
 async function animate(

@@ -5,12 +5,13 @@ export const defaultPort = 4747;
 export const importUsage = `  --import FILE   run this module, or this page's inline modules, to define protocols; can be repeated`;
 
 export const usages = {
-  new: `ds-elements new outage|lesson|protocol [file]
+  new: `ds-elements new outage|lesson|sequence|protocol [file]
 
 Writes a complete example to start from. An existing file is never overwritten.
 
   outage          a postmortem with your own system, a chart and a slider (outage.md)
   lesson          a lesson whose diagram follows the text (lesson.md)
+  sequence        a post that steps through a Mermaid sequence diagram (sequence.md)
   protocol        a page that defines its own algorithm (protocol.html)`,
 
   preview: `ds-elements preview [options] [post.md]
@@ -35,7 +36,9 @@ Checks Markdown, HTML or Mermaid files, and turns them into pages that look like
 Writes nothing if there is a mistake, and replaces only files that it wrote itself.
 
   --out PATH      a .html file, which holds its images and code, or a folder for a static host
-  --url URL       where the file or folder will be published; link previews need it for their image`,
+  --url URL       where the file or folder will be published; link previews need it for their image
+  --remote-images keep|drop
+                  keep loading images from other sites, even in one file, or put their alt text there`,
 
   explain: `ds-elements explain [options] system.mmd
 
@@ -104,7 +107,8 @@ image or animation. The page is not changed.
   --id ID         the diagram, chart or sequence diagram, by id or position
   --width N       width in px, 120 to 4096 (default: 640); up to 460 uses the phone layout
   --theme T       light or dark, unless the diagram sets a theme (default: light)
-  --time T        the moment of a PNG or SVG (default: the diagram's time, or its key moment)
+  --time T        the moment of a PNG or SVG (default: the diagram's time, or its key moment);
+                  without it, a Mermaid sequence diagram also gets all its messages
   --from T        the start of a GIF (default: 0)
   --until T       the end of a GIF (default: the end of the story)
   --chart         adds the diagram's chart below the picture

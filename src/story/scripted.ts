@@ -15,6 +15,8 @@ export interface SheetLayout<At> {
   readonly stripHeight: number;
   /** Returns the same object until the drawing changes. */
   draw(moment: At, height: number, hidesFuture: boolean): ScriptSheet;
+  /** Every row in full colour, and none as the current one. */
+  drawWhole(): Drawing;
 }
 
 export interface Scripted<At> {

@@ -6,6 +6,9 @@ import { fetchWords } from '../../story/languages/index.ts';
 import { escapeMarkup } from '../../scene/flat/svg-text.ts';
 import { defaults } from '../../scene/palette.ts';
 import type { Colours } from '../../scene/view.ts';
+import type { Moment } from '../../story/concept.ts';
+import type { Scripted } from '../../story/scripted.ts';
+import type { Band, StillLook } from '../../story/still/still.ts';
 import type { Drawn, DrawOptions } from './draw.ts';
 import { keyMoment } from './key-moment.ts';
 import type { FoundFigure, FoundView } from '../source/figures.ts';
@@ -30,6 +33,13 @@ export function shapeText({ tag, attributes, content }: Shape, colours: Colours)
   const inside =
     typeof content === 'string' ? escapeMarkup(content) : content.map((each) => shapeText(each, colours)).join('');
   return `<${tag}${written.join('')}${inside === '' ? '/>' : `>${inside}</${tag}>`}`;
+}
+
+/** All rows of a script, to go below its picture. */
+export function sequenceBand(scripted: Scripted<Moment<unknown>>, moment: Moment<unknown>, look: StillLook): Band {
+  const { shapes, height } = scripted.sheet(moment, look.size.laid.width - 2 * margin).drawWhole();
+  const markup = shapeText(group(shapes, { transform: `translate(${margin} ${margin / 2})` }), look.colours);
+  return { height: Math.ceil(height) + margin * 1.5, markup };
 }
 
 /** The diagrams listed in `for`, or else the enclosing one. Throws a message for the author. */
@@ -66,6 +76,7 @@ export async function drawView(
     attributes,
     width: width - 2 * margin,
     nowMs: options.timeMs ?? keyMoment(diagrams[0]!, drawn.values()),
+    isTimeless: options.timeMs === null && diagrams[0]!.settings.textOf('time') === null,
     text: translator(language),
   };
   const { drawing, summary } = await drawPoster(request);

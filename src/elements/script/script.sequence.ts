@@ -143,10 +143,11 @@ function drawArrow(
   ];
 }
 
-function drawBand({ script, path, step }: ScriptState, plan: SheetPlan, at: number): Shape[] {
+/** @param played - The rows so far, with the current one last. Null draws every row as played. */
+function drawBand(script: Script, played: readonly number[] | null, plan: SheetPlan, at: number): Shape[] {
   const band = plan.bands[at]!;
   const { row, texts, left, right, height } = band;
-  const [isCurrent, isPlayed] = [path[step - 1] === at, path.slice(0, step).includes(at)];
+  const [isCurrent, isPlayed] = [played?.at(-1) === at, played?.includes(at) ?? true];
   const arrowY = row.kind === 'message' ? height - 8 : height / 2;
   const shapes = [
     ...(isCurrent
@@ -185,17 +186,22 @@ function windowOf({ bands }: SheetPlan, current: number, room: number): readonly
   return [first, last];
 }
 
-function drawSheet(state: ScriptState, plan: SheetPlan, height: number, hidesFuture: boolean): ScriptSheet {
-  const current = state.path[state.step - 1] ?? -1;
+function drawSheet(
+  { script, path }: ScriptState,
+  played: readonly number[] | null,
+  plan: SheetPlan,
+  height: number,
+  hidesFuture: boolean,
+): ScriptSheet {
+  const current = played?.at(-1) ?? -1;
   const [first, last] = windowOf(plan, Math.max(0, current), height - plan.headerHeight);
   const shapes = drawHeader(plan);
   const bottoms: number[] = [];
   let y = plan.headerHeight;
   for (let at = first; at <= Math.min(last, hidesFuture ? current : plan.bands.length - 1); at++) {
-    shapes.push(group(drawBand(state, plan, at), { transform: `translate(0 ${y})` }));
+    shapes.push(group(drawBand(script, played, plan, at), { transform: `translate(0 ${y})` }));
     bottoms.push((y += plan.bands[at]!.height));
   }
-  const { path } = state;
   const timeAt = (at: number): number | undefined => {
     const index = at < plan.headerHeight ? -1 : bottoms.findIndex((bottom) => at < bottom);
     const step = index < 0 ? 0 : path.indexOf(first + index) + 1;
@@ -214,8 +220,10 @@ export function sheet(moment: ScriptMoment, width: number): SheetLayout<ScriptMo
     stripHeight: Math.min(height, Math.ceil(Math.max(stripHeight, plan.headerHeight + Math.max(190, ...heights)))),
     draw({ state }, room, hidesFuture) {
       const key = [state.step, JSON.stringify(state.picks), room, hidesFuture].join();
-      if (last?.key !== key) last = { key, drawn: drawSheet(state, plan, room, hidesFuture) };
+      if (last?.key !== key)
+        last = { key, drawn: drawSheet(state, state.path.slice(0, state.step), plan, room, hidesFuture) };
       return last.drawn;
     },
+    drawWhole: () => drawSheet(moment.state, null, plan, height, false),
   };
 }

@@ -51,7 +51,8 @@ export async function drawPoster(request: PosterRequest): Promise<Poster> {
     run.seek(request.nowMs);
     const moment = momentOf(story, run);
     const layout = scripted.sheet(moment, request.width);
-    return { drawing: layout.draw(moment, layout.height, false), summary: scripted.summary(moment) };
+    const drawing = request.isTimeless ? layout.drawWhole() : layout.draw(moment, layout.height, false);
+    return { drawing, summary: scripted.summary(moment) };
   }
   const sheet = await readSheet(request);
   return {

@@ -9,6 +9,8 @@ export interface PosterRequest {
   readonly attributes: ReadonlyMap<string, string>;
   readonly width: number;
   readonly nowMs: number;
+  /** The author chose no moment, so a script marks no step. */
+  readonly isTimeless?: boolean;
   readonly text: Translate;
 }
 
