@@ -4,6 +4,10 @@ import { BadAttribute } from '../story/checks/bad-attribute.ts';
 import { refusedValue } from '../story/checks/refused-values.ts';
 import { excerpt } from '../models/kernel/grammar.ts';
 import { buttonsOf, commandFault, isMistake, slidersOf } from '../story/checks/buttons.ts';
+import { attribute } from '../story/checks/did-you-mean.ts';
+import { refusalOf } from '../story/checks/suggestions.ts';
+import { message } from '../story/text/message.ts';
+import type { Action } from '../models/kernel/model.ts';
 import { extremesOf } from '../story/checks/extremes.ts';
 import { parseCommands, viewCommands } from '../story/markup/commands.ts';
 import { dryRun } from '../story/run/dry-run.ts';
@@ -11,7 +15,7 @@ import { settingText, withValue } from '../story/run/parameters.ts';
 import { unknownLooks } from '../story/checks/unknown-looks.ts';
 import { momentOf } from '../story/moment.ts';
 import { namingOf } from '../story/naming.ts';
-import { startRun, storyLength } from '../story/story.ts';
+import { startRun, startWithIds, storyLength } from '../story/story.ts';
 import type { Phrase } from '../story/text/strings.ts';
 import { advance, assertReachable } from './advance.ts';
 import type { Story } from '../story/story.ts';
@@ -103,6 +107,21 @@ async function neverInPicture(look: string, { story, settings, endMs }: Diagram)
   return looks.every((each) => found.some((other) => other.look === each)) ? [found[0]!.phrase] : [];
 }
 
+/** Why a `drop` or `delay` would wait for its message in vain, if it were a timed child at the start of the story. */
+async function neverMatched(text: string, commands: readonly Action[], { story, endMs }: Diagram): Promise<Phrase[]> {
+  const waiting = commands.filter(({ action }) => /^(?:drop|delay)$/.test(action));
+  if (waiting.length === 0) return [];
+  const from = story.recipe.actions.length;
+  const actions = [...story.recipe.actions, ...waiting.map((command) => ({ ...command, timeMs: 0 }))];
+  const { recipe } = startWithIds({ ...story, recipe: { ...story.recipe, actions } });
+  const idle = await dryRun({ ...story, recipe, endMs, own: [from, actions.length] }, () => true, assertReachable);
+  return idle.flatMap(({ at, refusal }) =>
+    refusal?.id === 'refusal.no-message-of-type'
+      ? message('child.no-effect', { child: attribute('command', text), why: refusalOf(refusal, actions[at]!, []) })
+      : [],
+  );
+}
+
 export async function checkButtons(diagram: Diagram): Promise<Remark[]> {
   const { figure, settings, story } = diagram;
   const buttons = buttonsOf(figure.element);
@@ -114,10 +133,10 @@ export async function checkButtons(diagram: Diagram): Promise<Remark[]> {
     if (phrase) found.push(remarkOf({ element, phrase, attribute: 'command' }));
     const parsed = parseCommands(text);
     const looks = parsed.ok ? parsed.commands.filter(({ action }) => action === 'look') : [];
-    for (const { target = '' } of looks)
-      for (const why of await neverInPicture(target, diagram))
-        // The reader may create it first.
-        found.push({ ...remarkOf({ element, phrase: why, attribute: 'command' }), isNote: true });
+    const doubts = parsed.ok && !phrase ? await neverMatched(text, parsed.commands, diagram) : [];
+    for (const { target = '' } of looks) doubts.push(...(await neverInPicture(target, diagram)));
+    // The reader may create the message or the subject first.
+    for (const why of doubts) found.push({ ...remarkOf({ element, phrase: why, attribute: 'command' }), isNote: true });
     // A script can remove `readonly`.
     if (settings.get('readonly') && parsed.ok && parsed.commands.some(({ action }) => !viewCommands.includes(action)))
       found.push({

@@ -1,6 +1,7 @@
 /** Runs the element's checks on a diagram's children, steps and run, and finds the line of each error. */
 import { failedClaims } from '../story/checks/failed-claims.ts';
 import { briefNoteMessage, idleActionMessages, shortStoryMessages } from '../story/checks/suggestions.ts';
+import { mistimedSteps } from '../story/checks/step-times.ts';
 import { unknownLooks } from '../story/checks/unknown-looks.ts';
 import { claimsOf } from '../story/markup/claims.ts';
 import { parseStep } from '../story/markup/parse-step.ts';
@@ -128,7 +129,8 @@ async function checkActions(diagram: Diagram): Promise<(Remark & { readonly isRe
   }));
 }
 
-function checkLength({ figure, settings, story, endMs }: Diagram): Remark[] {
+function checkLength(diagram: Diagram): Remark[] {
+  const { figure, settings, story, endMs } = diagram;
   const pace = startRun(story).paceAt(0);
   const own = shortStoryMessages(settings, [], endMs, pace);
   const late = childrenOf(figure).flatMap(({ notes, line }) =>
@@ -140,6 +142,7 @@ function checkLength({ figure, settings, story, endMs }: Diagram): Remark[] {
   return [
     ...onLine(figure.line, own),
     ...late,
+    ...mistimedSteps(diagram, endMs).map(({ step, phrase }) => remarkOn({ line: figure.steps[step]!.line }, phrase)),
     ...brief.map((note) => remarkOn({ line: note.line }, briefNoteMessage(note))),
   ];
 }

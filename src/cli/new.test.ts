@@ -9,7 +9,7 @@ describe('ds-elements new', () => {
   beforeEach(() => void (space = new Workspace()));
   afterEach(() => space.remove());
 
-  for (const file of ['outage.md', 'lesson.md', 'protocol.html'])
+  for (const file of ['outage.md', 'lesson.md', 'sequence.md', 'protocol.html'])
     it(`writes ${file}, which passes check`, async () => {
       assert.equal(await run('new', file.split('.')[0]!, space.root), 0);
       assert.deepEqual(fs.readdirSync(space.root), [file]);

@@ -7,6 +7,7 @@ import type { Machine } from './machine.ts';
 const templates = new Map([
   ['outage', '.md'],
   ['lesson', '.md'],
+  ['sequence', '.md'],
   ['protocol', '.html'],
 ]);
 

@@ -1,5 +1,7 @@
 /** A run that follows a script instead of a simulation. It counts steps rather than time, and always ends. */
+import type { Action } from '../models/kernel/model.ts';
 import type { TimedAction } from '../models/kernel/scenario.ts';
+import type { detourOf, stretchTo } from '../models/script/steps.ts';
 import type { Drawing } from './plot/shapes.ts';
 import type { Phrase, Translate } from './text/strings.ts';
 
@@ -19,7 +21,16 @@ export interface SheetLayout<At> {
   drawWhole(): Drawing;
 }
 
+/** One of the model's functions, with the diagram's settings in place of the script's text. */
+type OnSettings<Function> = Function extends (source: string, ...rest: infer Rest) => infer Result
+  ? (settings: { readonly [name: string]: unknown }, ...rest: Rest) => Result
+  : never;
+
 export interface Scripted<At> {
+  readonly stretchTo: OnSettings<typeof stretchTo>;
+  readonly detourOf: OnSettings<typeof detourOf>;
+  /** Whether an action works at some step, on some branch. */
+  accepts(settings: { readonly [name: string]: unknown }, action: Action): boolean;
   /** When the last step ends, on the branches that these actions pick. */
   endMs(settings: { readonly [name: string]: unknown }, actions: readonly TimedAction[]): number;
   /** Whether nothing of the script could be read. */

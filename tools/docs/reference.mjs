@@ -39,6 +39,10 @@ const stepAttributes = [
   ['data-ds-time', 'The simulated time at which the step starts.'],
   ['data-ds-until', 'The time at which it stops. Defaults to just before the next step.'],
   ['data-ds-do', 'Actions to run at the start, such as `crash leader`.'],
+  [
+    'data-ds-message',
+    'In a [script](../mermaid-sequences.md#reading-steps), the message at which the step stops, in place of times.',
+  ],
   ['data-ds-look', 'What to show in close-up, such as `n1,n2`. If empty, shows everything.'],
   ['data-ds-expect', 'Conditions on readouts that must hold when the step stops, such as `term>=2`.'],
   ['data-ds-picture', "The [picture](elements.md#pictures) to draw. Replaces the diagram's `picture`."],

@@ -9,8 +9,8 @@ export const answersOf = ({ figure, story, plan, endMs }: Diagram): Promise<Answ
   Promise.all(
     figure.steps.flatMap(({ element: step }, at) => {
       if (answersIn(step).length === 0) return [];
-      const { restMs, untilMs } = plan.steps[at]!;
-      const isEndless = Math.min(untilMs, endMs) === Infinity;
-      return readAnswers({ step, diagram: figure.element, story, restMs, isEndless });
+      const planned = plan.steps[at]!;
+      const isEndless = Math.min(planned.untilMs, endMs) === Infinity;
+      return readAnswers({ step, diagram: figure.element, story, planned, isEndless });
     }),
   );

@@ -40,7 +40,7 @@ const parser = new MarkdownIt('commonmark', { html: false })
   .disable(['inline', 'reference', 'footnote_tail']);
 const withHtml = new MarkdownIt('commonmark').disable('inline');
 
-/** An escape, a code span, a formula, a link's destination, or the start of a tag (group 1). */
+/** An escape, a code span, a formula, a link's destination, or the start of a tag (group 2). */
 const piece =
   /\\.|(`+)(?!`)[^]*?(?<!`)\1(?!`)|`+|\$\$[^`]{1,2000}?\$\$|\$(?![\s$])(?:[^$`<\n]|<(?!\/)){1,200}(?<!\s)\$(?!\d)|(?:\]\(|^\[[^^\n][^\]\n]*\]:)\s*<|<(!--|[!?](?=[a-z[])|\/?[a-z][^\s/<>]*)/gim;
 const validTag = /<\/?[a-z][a-z\d-]*(?:\s+[a-z_:][\w:.-]*(?:\s*=\s*(?:[^\s"'=<>`]+|'[^']*'|"[^"]*"))?)*\s*\/?>/iy;
@@ -90,8 +90,9 @@ class Scanner {
     let isHtml = block.kind !== 'text' || this.#resumesAt > block.from;
     for (;;) {
       pieces.lastIndex = Math.max(pieces.lastIndex, this.#resumesAt - block.from);
-      const { index, 2: written } = pieces.exec(content) ?? { index: -1 };
-      if (index < 0) return;
+      const match = pieces.exec(content);
+      if (!match) return;
+      const { index, 2: written } = match;
       // An HTML block has no code spans.
       if (written === undefined && isHtml) pieces.lastIndex = index + 1;
       if (written === undefined) continue;

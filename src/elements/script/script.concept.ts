@@ -3,6 +3,7 @@ import { endOf, scriptModel, stepMs } from '../../models/script/model.ts';
 import type { ScriptConfig, ScriptState } from '../../models/script/model.ts';
 import { readScript } from '../../models/script/read.ts';
 import { idOf, indexOf, isHarmless } from '../../models/script/script.ts';
+import { detourOf, hasOption, stretchTo } from '../../models/script/steps.ts';
 import type { Concept } from '../../story/concept.ts';
 import { problemWords, strings } from '../../story/languages/en/script.ts';
 import { defineMessages } from '../../story/text/message.ts';
@@ -38,6 +39,9 @@ export const concept: Concept<ScriptConfig, ScriptState> = {
   scenarios: new Map(['default', 'none'].map((name) => [name, scenario])),
   scripted: {
     endMs: ({ source = '' }, actions) => endOf(String(source), actions),
+    stretchTo: ({ source = '' }, ...rest) => stretchTo(String(source), ...rest),
+    detourOf: ({ source = '' }, ...rest) => detourOf(String(source), ...rest),
+    accepts: ({ source = '' }, { action, target = '' }) => action === 'choose' && hasOption(String(source), target),
     isEmpty: ({ source = '' }) => readScript(String(source)).rows.length === 0,
     ignored: ({ source = '' }) => problemsIn(source, true),
     position: (ms, text, isOnScale) =>

@@ -100,12 +100,36 @@ describe('a script', () => {
     ] as const) {
       const played = play(branching, ...choices);
       assert.deepEqual([played.said, played.endMs], [said, steps * 1000 + 999], JSON.stringify(choices));
-      assert.deepEqual(concept.readouts(played.at(steps)), {
-        step: steps,
-        steps,
-        messagesSent: said.split(' ').length,
-      });
+      const { branch: _, ...counts } = concept.readouts(played.at(steps));
+      assert.deepEqual(counts, { step: steps, steps, messagesSent: said.split(' ').length });
     }
+  });
+
+  it('names the branch of the last choice that it has passed', () => {
+    const branchesOf = ({ at, endMs }: ReturnType<typeof play>): string =>
+      Array.from({ length: Math.floor(endMs / 1000) }, (_, step) => concept.readouts(at(step + 1))['branch']).join();
+    assert.equal(branchesOf(play(branching)), ',,fine,fine,fine,fine,lock,wanted,wanted');
+    assert.equal(branchesOf(play(branching, [2, '2'], [7, '2'], [8, '1'])), ',,B,skip,skip,skip,skip,timeout,break');
+  });
+
+  it('plays a stretch again on any branch, up to the end of that branch', () => {
+    const { settings } = play(branching).run.recipe;
+    // The stretch ends on the first message of the first branch.
+    const stretch = { atMs: 1000, restMs: 3600 };
+    for (const [targets, said] of [
+      [['fine'], 'a b'],
+      [['2'], 'a d'],
+      [['gone'], 'a c'],
+      [['wanted'], 'a b e f g'],
+      [['B', 'timeout', 'break'], 'a c e f'],
+      [['timeout'], 'a b e f'],
+    ] as const) {
+      const { actions, restMs } = concept.scripted!.detourOf(settings, [], targets, stretch)!;
+      const { run } = play(branching, ...actions.map(({ timeMs, target }) => [timeMs / 1000, target!] as const));
+      const texts = run.events(0, restMs).flatMap(({ type, data }) => (type === 'script.message' ? data['text'] : []));
+      assert.equal(texts.join(' '), said, targets.join());
+    }
+    assert.equal(concept.scripted!.detourOf(settings, [], ['maybe'], stretch), null);
   });
 
   it('rejects faults and unknown branches', () => {

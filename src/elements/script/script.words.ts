@@ -1,7 +1,7 @@
 /** What a script says about its steps and participants. */
 import { rowOf } from '../../models/script/model.ts';
 import type { ScriptState } from '../../models/script/model.ts';
-import { optionsOf, skip } from '../../models/script/path.ts';
+import { optionsOf, skip, takenIn } from '../../models/script/path.ts';
 import { idOf, indexOf } from '../../models/script/script.ts';
 import type { Branch, Message, Note, Row, Script } from '../../models/script/script.ts';
 import type { EventSpec, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
@@ -71,15 +71,24 @@ export const facts = ({ state: { step, path }, text }: ScriptMoment): Fact[] => 
 const playedMessages = ({ script, path, step }: ScriptState): Message[] =>
   path.slice(0, step).flatMap((at) => (script.rows[at]!.kind === 'message' ? script.rows[at] : []) as Message[]);
 
+function branchOf({ script: { rows }, path, step, picks }: ScriptState): string | null {
+  const choice = path.slice(0, Math.max(0, step - 1)).filter((row) => rows[row]!.kind === 'branch');
+  if (choice.length === 0) return null;
+  const taken = rows[takenIn((rows[choice.at(-1)!] as Branch).block, picks)] as Branch | undefined;
+  return taken ? oneLine(taken.text) || taken.keyword : 'skip';
+}
+
 export const readouts = ({ state }: ScriptMoment) => ({
   /** The current step, from 1. */
   step: state.step,
   /** The steps on the current branch. */
   steps: state.path.length,
   messagesSent: playedMessages(state).length,
+  /** The label of the branch taken at the last choice before this step, or else its keyword, or `skip`. */
+  branch: branchOf(state),
 });
 
-export const measures = { step: 'count', steps: 'count', messagesSent: 'count' } as const;
+export const measures = { step: 'count', steps: 'count', messagesSent: 'count', branch: 'word' } as const;
 
 /** A participant takes part in the message that destroys it, and in any that the author wrote after that. */
 export function statusOf(state: ScriptState, participant: number): 'absent' | 'destroyed' | 'active' | undefined {

@@ -43,15 +43,19 @@ function choose(state: ScriptState, target = ''): ReturnType<typeof findOption> 
   return found;
 }
 
-/** The end of the last step, once these actions have picked their branches. */
-export function endOf(source: string, actions: readonly TimedAction[]): number {
+/** The picks and the path that these actions lead to. */
+export function stateAfter(source: string, actions: readonly TimedAction[]): ScriptState {
   const state = start(source);
   for (const { timeMs, action, target } of [...actions].sort((a, b) => a.timeMs - b.timeMs)) {
     state.step = Math.floor(timeMs / stepMs);
     if (action === 'choose') choose(state, target);
   }
-  return (state.path.length + 1) * stepMs - 1;
+  return state;
 }
+
+/** The end of the last step, once these actions have picked their branches. */
+export const endOf = (source: string, actions: readonly TimedAction[]): number =>
+  (stateAfter(source, actions).path.length + 1) * stepMs - 1;
 
 function refuseTarget({ script: { rows }, path, step, isOver }: ScriptState, target = '') {
   const next = path

@@ -39,7 +39,20 @@ export function pathOf({ rows }: Script, picks: Picks): readonly number[] {
   return path;
 }
 
-const loosely = (text: string): string => plain(text).toLowerCase().replace(/\s+/g, ' ');
+export const loosely = (text: string): string => plain(text).toLowerCase().replace(/\s+/g, ' ');
+
+const isPosition = (target: string): boolean => /^[1-9]\d?$/.test(target);
+
+/** The option that a target names in the choice that starts at a row. */
+export function optionNamed({ rows, participants }: Script, row: number, target: string): number | undefined {
+  const options = optionsOf((rows[row] as Branch).block);
+  if (isPosition(target)) return options[Number(target) - 1];
+  // A label that is also a participant's name arrives as that participant's id.
+  const meant = [target, participants[indexOf(target)]?.name ?? target].map(loosely);
+  const wordsOf = (option: number): string[] =>
+    option === skip ? ['skip'] : [rows[option]!.text, (rows[option] as Branch).keyword];
+  return options.find((each) => wordsOf(each).some((word) => word !== '' && meant.includes(loosely(word))));
+}
 
 /**
  * Finds what a `choose` action means: an option of the current step, or else of the next choice that has it.
@@ -48,21 +61,11 @@ const loosely = (text: string): string => plain(text).toLowerCase().replace(/\s+
  * @param target - An option's number from 1, its label, its keyword, or `skip`.
  */
 export function findOption(script: Script, path: readonly number[], step: number, target: string) {
-  const { rows, participants } = script;
-  // A label that is also a participant's name arrives as that participant's id.
-  const meant = [target, participants[indexOf(target)]?.name ?? target].map(loosely);
   for (const row of path.slice(Math.max(0, step - 1))) {
-    const start = rows[row]!;
-    if (start.kind !== 'branch') continue;
-    const options = optionsOf(start.block);
-    const wordsOf = (option: number): string[] =>
-      option === skip ? ['skip'] : [rows[option]!.text, (rows[option] as Branch).keyword];
-    const isPosition = /^[1-9]\d?$/.test(target);
-    const option = isPosition
-      ? options[Number(target) - 1]
-      : options.find((each) => wordsOf(each).some((word) => word !== '' && meant.includes(loosely(word))));
+    if (script.rows[row]!.kind !== 'branch') continue;
+    const option = optionNamed(script, row, target);
     if (option !== undefined) return { row, option };
-    if (isPosition) break;
+    if (isPosition(target)) break;
   }
   return undefined;
 }

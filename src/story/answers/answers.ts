@@ -3,14 +3,16 @@ import { advice } from '../challenge/goal.ts';
 import { measuredOf } from '../challenge/proof.ts';
 import { readReasons } from '../challenge/reasons.ts';
 import type { Reason } from '../challenge/reasons.ts';
-import { buttonOf, buttonSelector, parseAttempt, sliderOf, slidersIn } from '../challenge/solution.ts';
+import { buttonOf, buttonSelector, moveOf, parseAttempt, sliderOf, slidersIn } from '../challenge/solution.ts';
 import type { Controls, Slider } from '../challenge/solution.ts';
 import { attachedIds } from '../checks/attached-for.ts';
 import type { Finding } from '../checks/finding.ts';
 import { conditionsIn } from '../checks/readout-conditions.ts';
+import { isDetour } from '../markup/detour.ts';
 import type { MarkupElement } from '../markup/element.ts';
 import { diagramWithId } from '../markup/find-diagram.ts';
 import { answersIn } from '../markup/parse-step.ts';
+import type { PlannedStep } from '../markup/reading-plan.ts';
 import { turnOf } from '../markup/turn.ts';
 import type { Parameter } from '../parameter.ts';
 import { sliderParameter } from '../run/action-parameter.ts';
@@ -22,8 +24,8 @@ export interface StepPlace {
   readonly step: MarkupElement;
   readonly diagram: MarkupElement;
   readonly story: Story;
-  readonly restMs: number;
-  /** The step plays on past `restMs`. */
+  readonly planned: PlannedStep;
+  /** The step plays on past its rest. */
   readonly isEndless: boolean;
 }
 
@@ -69,7 +71,9 @@ export async function readAnswers(place: StepPlace): Promise<Answers> {
     (attribute, written) => parseAttempt(attribute, written, controls, Infinity, parameterOf),
     attributes,
   );
-  const untimed = buttons.filter((button) => !button.hasAttribute('data-ds-turn'));
+  const untimed = buttons.filter(
+    (button) => !button.hasAttribute('data-ds-turn') && !isDetour(story, moveOf(buttonOf(button))?.commands ?? []),
+  );
   const found = [
     [bare, 'challenge.answer.missing-when'],
     [untimed, 'challenge.answer.missing-turn'],

@@ -8,6 +8,7 @@ import { reasonFor } from '../challenge/reasons.ts';
 import type { Reason } from '../challenge/reasons.ts';
 import type { Measured } from '../checks/readout-conditions.ts';
 import { viewCommands } from '../markup/commands.ts';
+import { detourFor, isDetour } from '../markup/detour.ts';
 import { settingText } from '../run/parameters.ts';
 import { runInSlices } from '../run/slices.ts';
 import { labelsIn } from '../slider/labels.ts';
@@ -29,14 +30,16 @@ export interface Position extends NamedAttempt, Result {
 }
 
 /** Presses as a reader does: where the step rests, and apart from the author's later actions. */
-async function play({ story: authored, restMs }: Answers, attempt: Attempt): Promise<Result | null> {
+async function play({ story: authored, planned }: Answers, attempt: Attempt): Promise<Result | null> {
   const story = withChoices(authored, attempt);
   const { concept } = story;
-  const run = startWithIds(story);
+  const detour = detourFor(story, attempt.moves[0]?.commands ?? [], planned);
+  const actions = [...story.recipe.actions, ...(detour?.actions ?? [])];
+  const run = startWithIds({ ...story, recipe: { ...story.recipe, actions } });
   const runTo = (ms: number) => runInSlices(run, ms, () => run.timeline.handled < maxEvents);
-  if (!(await runTo(restMs))) return null;
+  if (!(await runTo((detour ?? planned).restMs))) return null;
   let refusal: string | undefined;
-  for (const { commands, turnMs = 0 } of attempt.moves) {
+  for (const { commands, turnMs = 0 } of attempt.moves.slice(detour ? 1 : 0)) {
     refusal = undefined;
     for (const command of commands.filter(({ action }) => !viewCommands.includes(action))) {
       const { state } = run.timeline;
@@ -57,7 +60,10 @@ async function play({ story: authored, restMs }: Answers, attempt: Attempt): Pro
  * @throws `BadAttribute` for a mistake in a slider.
  */
 export async function positionsOf(answers: Answers): Promise<{ positions: Position[]; isComplete: boolean }> {
-  const attempts = attemptsOf({ ...answers, maxMoves });
+  // A pick of a branch starts the step again, so earlier presses do not count.
+  const attempts = attemptsOf({ ...answers, maxMoves }).filter(({ moves }) =>
+    moves.slice(1).every(({ commands }) => !isDetour(answers.story, commands)),
+  );
   const positions: Position[] = [];
   for (const attempt of attempts.slice(0, maxAttempts)) {
     const result = await play(answers, attempt);

@@ -117,7 +117,9 @@ async function neverWorks(
     const args = new Proxy(given.args ?? {}, { get: (all, name) => (unread.delete(String(name)), all[String(name)]) });
     const result = run.act({ ...given, args }, 'user');
     if (result.ok) return unread.size > 0 ? whyUnread(attribute('command', text), command.action, [...unread]) : null;
-    if (isMistake(result, command)) mistake ??= result;
+    // What a script accepts can be read from its text, also on the branches that do not play.
+    if (concept.scripted?.accepts(story.recipe.settings, given)) return null;
+    if (concept.scripted || isMistake(result, command)) mistake ??= result;
     else if (!isVacancy(result, command)) return null;
   }
   return mistake ? invalid(text, await explain(mistake, command, story, nodes)) : null;

@@ -127,6 +127,9 @@ export function refusalOf({ id, template, reason, values }: Refused, done: Actio
   };
 }
 
+export const afterEnd = (child: string, endMs: number): Phrase =>
+  checkMessage('markup.after-end', { child, end: endMs });
+
 /**
  * Reports captions and an opening time that fall after the story's end, and a story too short to see. `until="5"` is 5
  * ms, under a second of playback, so the author probably meant seconds.
@@ -143,7 +146,7 @@ export function shortStoryMessages(
     ...(time !== null && Number(settings.get('time')) > endMs ? [attribute('time', time)] : []),
     ...notes.filter(({ fromMs }) => fromMs > endMs).map(({ fromMs }) => `<ds-note time="${fromMs}ms">`),
   ];
-  const found = late.map((child) => checkMessage('markup.after-end', { child, end: endMs }));
+  const found = late.map((child) => afterEnd(child, endMs));
   if (until === null || endMs >= pace || !/^\s*[1-9]\d*\s*$/.test(until)) return found;
   const why = checkMessage('markup.until-without-unit', {
     attribute: attribute('until', until),
@@ -173,7 +176,7 @@ export function idleActionMessages(
       return checkMessage('markup.cut-replaces', { child, from: from!, to: to! });
     }
     if (unread) return whyUnread(child, done.action, unread);
-    if (!refusal) return checkMessage('markup.after-end', { child, end: endMs });
+    if (!refusal) return afterEnd(child, endMs);
     // Models that change attributes of their parts give their own reason instead.
     if (refusal.id === 'refusal.fixed-setting')
       return message('child.no-effect', { child, why: whyNotSet(done.args, specs) });

@@ -1,14 +1,16 @@
 /** Reads the attributes of a reading step, from an element or from the source of a page. */
 import { excerpt, listItems, parseDuration, parseList, plain } from '../../models/kernel/grammar.ts';
 import { message } from '../text/message.ts';
+import type { MessageId } from '../text/message.ts';
 import type { Phrase } from '../text/strings.ts';
 import { parseCommands } from './commands.ts';
 import type { StepReadout, StepRequest } from './reading-plan.ts';
+import { viewFault } from './view-commands.ts';
 import type { Child, MarkupElement } from './element.ts';
 
 /** Attributes that a step may have. */
 const known =
-  /^data-ds-(?:for|time|until|do|target|look|expect|picture|hide|follow|trail|readout|still|steps|files|island)$/;
+  /^data-ds-(?:for|time|until|message|do|target|look|expect|picture|hide|follow|trail|readout|still|steps|files|island)$/;
 
 /** `staleReads: Wrong answers`. The label is optional. */
 function parseReadout(written: string): StepReadout {
@@ -58,29 +60,25 @@ export function parseStep(step: WrittenStep): StepRequest {
   const faults: Phrase[] = [];
   const timeOf = (attribute: string): number | null => {
     const value = attributes.get(attribute);
-    const time = parseDuration(value ?? '').value ?? null;
-    if (value !== undefined && time === null)
+    const { value: time = null, fault } = parseDuration(value ?? '');
+    if (value !== undefined && (fault || time === null))
       faults.push(
         message('attribute.invalid', {
           attribute,
           value: excerpt(value),
           allowed: message('allowed.duration', { range: '' }),
-          used: message('attribute.none'),
+          used: time === null ? message('attribute.none') : String(time),
         }),
       );
     return time;
   };
   const written = attributes.get('data-ds-do');
   const parsed = parseCommands(written ?? '');
-  if (written !== undefined && !parsed.ok)
-    faults.push(
-      message('attribute.replaced', {
-        attribute: 'data-ds-do',
-        value: excerpt(written),
-        why: message(parsed.reason),
-        used: message('attribute.none'),
-      }),
-    );
+  const ignore = (attribute: string, why: MessageId, used: Phrase | string = message('attribute.none')): void => {
+    const value = excerpt(attributes.get(attribute)!);
+    faults.push(message('attribute.replaced', { attribute, value, why: message(why), used }));
+  };
+  if (written !== undefined && !parsed.ok) ignore('data-ds-do', parsed.reason);
   for (const name of attributes.keys())
     if (name.startsWith('data-ds-') && !known.test(name))
       faults.push(message('attribute.unknown', { tag: step.localName, attribute: name }));
@@ -89,6 +87,11 @@ export function parseStep(step: WrittenStep): StepRequest {
     target && command.target === undefined ? { ...command, target } : command,
   );
   const times = { timeMs: timeOf('data-ds-time'), untilMs: timeOf('data-ds-until') };
+  for (const why of commands.map(viewFault)) if (why) ignore('data-ds-do', why);
+  const named = attributes.get('data-ds-message')?.slice(0, 1024);
+  if (times.untilMs !== null && named !== undefined) ignore('data-ds-until', 'step.until-and-message');
+  else if ((times.untilMs ?? Infinity) < (times.timeMs ?? 0))
+    ignore('data-ds-until', 'step.until-too-early', excerpt(attributes.get('data-ds-time')!));
   const looks = commands.filter(({ action }) => action === 'look').map(({ target: at = '' }) => at);
   const look = attributes.get('data-ds-look')?.slice(0, 256) ?? looks.at(-1);
   const expect = attributes.get('data-ds-expect');
@@ -111,6 +114,7 @@ export function parseStep(step: WrittenStep): StepRequest {
     ...times,
     commands: commands.filter(({ action }) => action !== 'look'),
     text: (step.textContent ?? '').slice(0, 4096),
+    ...(named !== undefined && { message: named }),
     ...(look !== undefined && { look }),
     ...(expect !== undefined && { expect }),
     ...(picture && { picture }),

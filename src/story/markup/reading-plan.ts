@@ -21,6 +21,10 @@ export interface StepRequest {
   readonly timeMs: number | null;
   /** Simulated ms at which playback holds while the step is read. Null means just before the next step. */
   readonly untilMs: number | null;
+  /** In a script, the text of the message at which the step rests. */
+  readonly message?: string;
+  /** Set if that message does not play. */
+  readonly missing?: { readonly isOnOtherBranch: boolean; readonly texts: readonly string[] };
   readonly commands: readonly Action[];
   /** The step's subjects, as the author names them. Inferred from its text if absent. */
   readonly look?: string;

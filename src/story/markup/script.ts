@@ -3,8 +3,10 @@ import type { Scenario, TimedAction } from '../../models/kernel/scenario.ts';
 import type { Concept } from '../concept.ts';
 import { paceAt } from '../run/run.ts';
 import type { Recipe } from '../run/run.ts';
+import type { Scripted } from '../scripted.ts';
 import type { Settings } from '../settings/settings.ts';
 import { storyEnd } from '../times.ts';
+import { withMessageTimes } from './named-steps.ts';
 import { planReading } from './reading-plan.ts';
 import type { ReadingPlan, StepRequest } from './reading-plan.ts';
 import type { TimedChildren } from './timed-children.ts';
@@ -13,7 +15,9 @@ import { scenarioFor } from '../../models/kernel/scenario.ts';
 
 /** The parsed markup of one diagram. */
 export interface Markup {
-  readonly concept: Pick<Concept<object, unknown>, 'scenarios' | 'pace' | 'actions'>;
+  readonly concept: Pick<Concept<object, unknown>, 'scenarios' | 'pace' | 'actions'> & {
+    readonly scripted?: Pick<Scripted<never>, 'stretchTo'> | undefined;
+  };
   readonly settings: Settings;
   readonly children: TimedChildren;
   /** The reading steps that name this diagram. */
@@ -31,14 +35,24 @@ const timedActions = (markup: Markup): readonly TimedAction[] => [
   ...markup.children.actions,
 ];
 
-/** When each reading step begins and rests, and what it does to the system. */
-export function planOf(markup: Markup): ReadingPlan {
-  const { concept, settings, steps } = markup;
+function planFor(markup: Markup, steps: readonly StepRequest[]): ReadingPlan {
+  const { concept, settings } = markup;
   const scenario = scenarioOf(markup);
   const timed = timedActions(markup);
   const pace = (ms: number): number => paceAt(ms, concept.pace, scenario, timed);
   return planReading(steps, pace, Number(settings.get('time')), storyEnd(settings.values, scenario));
 }
+
+/** The steps, with times for those that name a message. */
+export function placedSteps(markup: Markup): readonly StepRequest[] {
+  const { concept, settings, steps } = markup;
+  if (!concept.scripted || steps.every(({ message }) => message === undefined)) return steps;
+  const actionsOf = (some: readonly StepRequest[]) => [...timedActions(markup), ...planFor(markup, some).actions];
+  return withMessageTimes(steps, concept.scripted, settings.values, actionsOf);
+}
+
+/** When each reading step begins and rests, and what it does to the system. */
+export const planOf = (markup: Markup): ReadingPlan => planFor(markup, placedSteps(markup));
 
 /**
  * The scenario's actions come first, then the children's and the steps'. Targets are still as the author wrote them.

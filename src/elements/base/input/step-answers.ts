@@ -45,8 +45,14 @@ export class StepAnswers<Config extends object, State> {
     this.#measures = (await concept.measures?.()) ?? {};
     const read = steps.flatMap((step, at) => {
       if (answersIn(step).length === 0) return [];
-      const { restMs, untilMs } = plan.steps[at]!;
-      return readAnswers({ step, diagram: host, story, restMs, isEndless: Math.min(untilMs, storyMs) === Infinity });
+      const planned = plan.steps[at]!;
+      return readAnswers({
+        step,
+        diagram: host,
+        story,
+        planned,
+        isEndless: Math.min(planned.untilMs, storyMs) === Infinity,
+      });
     });
     const all = await Promise.all(read);
     this.#byStep.clear();

@@ -5,10 +5,14 @@
 import type { Action } from '../../../models/kernel/model.ts';
 import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
+import { detourFor } from '../../../story/markup/detour.ts';
 import { answerSelector } from '../../../story/markup/parse-step.ts';
+import { planOf } from '../../../story/markup/script.ts';
 import { turnOf, turnSelector } from '../../../story/markup/turn.ts';
 import { nextTask } from '../../../story/run/slices.ts';
+import type { Story } from '../../../story/story.ts';
 import type { DiagramContext } from '../context.ts';
+import { fire } from '../events.ts';
 import { loadPart } from '../page/load-part.ts';
 import { sceneAttribute } from '../page/scene.ts';
 import type { Session } from '../playback/session.ts';
@@ -35,6 +39,8 @@ interface Trial {
   readonly undo: Map<HTMLElement, () => void>;
   /** The buttons that they have pressed since the step last played. */
   pressed: readonly HTMLElement[];
+  /** The button whose branch of a script plays. */
+  choice?: HTMLElement;
   /** Where the run rests after their last change. Infinity until that is known. */
   restMs: number;
 }
@@ -45,7 +51,13 @@ interface Standing {
   isUntrue: boolean;
   /** The reader has pressed a button. */
   isContinued: boolean;
+  /** The diagram rejected all that their last press asked for. */
+  isRefused: boolean;
+  /** A branch plays that the author's step does not take. */
+  isBranched: boolean;
 }
+
+const asWritten: Standing = { isUntrue: false, isContinued: false, isRefused: false, isBranched: false };
 
 export class StepControls<Config extends object, State> implements Controls {
   readonly #context: DiagramContext;
@@ -54,7 +66,7 @@ export class StepControls<Config extends object, State> implements Controls {
   readonly #notice: StepNotice;
   #answers: StepAnswers<Config, State> | null = null;
   #trial: Trial | null = null;
-  readonly #standing: Standing = { isUntrue: false, isContinued: false };
+  readonly #standing: Standing = { ...asWritten };
   /** Counts the checks of the step's text, so that a later one cancels an earlier one. */
   #check = 0;
 
@@ -128,9 +140,9 @@ export class StepControls<Config extends object, State> implements Controls {
 
   /** The step plays again, without the reader's presses. */
   #startOver(trial: Trial): void {
-    trial.pressed = [];
+    trial.pressed = trial.choice ? [trial.choice] : [];
     trial.restMs = this.#session.plan.steps[this.#session.stepDriver.index]!.restMs;
-    this.#tell({}, true);
+    this.#tell({ isRefused: false }, true);
   }
 
   press(button: HTMLElement, commands: readonly Action[], isImmediate: boolean, onRefused: () => void): void {
@@ -142,19 +154,26 @@ export class StepControls<Config extends object, State> implements Controls {
     const changesRun = turnMs !== undefined || commands.some(({ action }) => !viewCommands.includes(action));
     const trial = step && this.#begin(step, button);
     if (!changesRun) return actions.obey(commands, 'user', onRefused);
+    if (trial && this.#choose(trial, button, commands)) return;
     if (trial) trial.restMs = Infinity;
     this.#tell({});
     const act = (): void => {
+      let untried = commands.filter(({ action }) => !viewCommands.includes(action)).length;
+      let isRefused = false;
+      const refuse = (): void => {
+        isRefused = --untried <= 0;
+        onRefused();
+      };
       if (trial) trial.pressed = [...trial.pressed, button];
       // In a later task, since a live region that has just been added is not announced.
-      if (step) void nextTask().then(() => this.#trial && this.#tell({ isContinued: !stepDriver.isInStep }));
+      if (step) void nextTask().then(() => this.#trial && this.#tell({ isContinued: !stepDriver.isInStep, isRefused }));
       const { nowMs, pace } = session;
       // Otherwise, `play` at the end of the story would start again.
       if (turnMs !== undefined) session.clock.goOn(false);
-      actions.obey(commands, 'user', onRefused, turnMs === undefined);
+      actions.obey(commands, 'user', refuse, turnMs === undefined);
       session.clock.afterSeek(() => {
         // With reduced motion, a request has already skipped to its response.
-        const seemsIdle = this.#context.preferences.reduced && session.nowMs === nowMs;
+        const seemsIdle = this.#context.preferences.reduced && session.nowMs === nowMs && !isRefused;
         if (trial) trial.restMs = session.nowMs + (turnMs ?? -Infinity);
         if (turnMs !== undefined) this.#runTo(session.nowMs + turnMs);
         else if (seemsIdle) this.#runTo(nowMs + usualTurnSeconds * pace);
@@ -166,6 +185,35 @@ export class StepControls<Config extends object, State> implements Controls {
         this.#jumpTo(stepDriver.isInStep ? session.plan.steps[stepDriver.index]!.restMs : stepDriver.holdMs);
       session.clock.afterSeek(act);
     });
+  }
+
+  /** Plays the step again on the branch that a button picks, in place of an earlier pick. False for other buttons. */
+  #choose(trial: Trial, button: HTMLElement, commands: readonly Action[]): boolean {
+    const session = this.#session;
+    const { stepDriver, edits } = session;
+    const { index } = stepDriver;
+    const planned = planOf(session).steps[index]!;
+    const authored = { concept: session.concept, recipe: session.recipe } as unknown as Story;
+    const detour = session.actions.readonly || session.leader ? null : detourFor(authored, commands, planned);
+    if (!detour) return false;
+    if (!commands.every((command) => fire(this.#context.host, 'ds-act', { ...command, by: 'user' }))) return true;
+    const { atMs, restMs } = detour;
+    const undo = (): void => {
+      session.detour = null;
+      if (edits.delete('choose')) session.restart();
+    };
+    trial.undo.set(button, undo);
+    trial.choice = button;
+    edits.set('choose', (actions) => [...actions, ...detour.actions]);
+    session.detour = { index, step: { ...planned, atMs, restMs, untilMs: restMs } };
+    session.restart();
+    session.playhead.enter(atMs, atMs);
+    this.#standing.isBranched = detour.differs;
+    this.#startOver(trial);
+    stepDriver.goTo(index, false);
+    this.#judge();
+    if (!hasAnswers(trial.step)) this.#steps.report(trial.step);
+    return true;
   }
 
   /** Makes the control's step current. */
@@ -228,8 +276,9 @@ export class StepControls<Config extends object, State> implements Controls {
 
   /** A press does not make the text untrue: what the text describes has still happened. */
   #tell(news: Partial<Standing>, isReplaying = false): void {
-    const { isUntrue, isContinued } = Object.assign(this.#standing, news);
-    const notice = isUntrue ? 'step.changed' : isContinued ? 'step.continued' : null;
+    const { isUntrue, isContinued, isRefused, isBranched } = Object.assign(this.#standing, news);
+    const done = isContinued ? 'step.continued' : isBranched ? 'step.branched' : null;
+    const notice = isRefused ? 'step.refused' : isUntrue ? 'step.changed' : done;
     this.#notice.show((isReplaying && this.#answers ? 'waiting' : this.#answer()) ?? notice);
   }
 
@@ -255,7 +304,7 @@ export class StepControls<Config extends object, State> implements Controls {
     this.#trial = null;
     this.#check += 1;
     if (this.#notice.hasFocus) trial?.control.focus({ preventScroll: true });
-    this.#tell({ isUntrue: false, isContinued: false });
+    this.#tell(asWritten);
     this.#notice.remove();
     for (const undo of [...(trial?.undo.values() ?? [])].reverse()) undo();
   }

@@ -78,7 +78,7 @@ const styles = css`
 `;
 
 /** An answer, the wait for one, or a note. */
-type Message = HTMLElement | 'waiting' | 'step.changed' | 'step.continued' | null;
+type Message = HTMLElement | 'waiting' | `step.${'changed' | 'continued' | 'branched' | 'refused'}` | null;
 
 export class StepNotice {
   readonly #context: DiagramContext;
@@ -166,7 +166,7 @@ export class StepNotice {
     const { text } = language;
     const message = this.#message;
     const scheme = preferences.scheme(String(settings.get('theme')));
-    const isNote = message === 'step.changed' || message === 'step.continued';
+    const isNote = typeof message === 'string' && message !== 'waiting';
     if (message instanceof Object) this.#reveal(message, scheme);
     const { offsetWidth = 0, offsetHeight = 0 } = (this.#block as HTMLElement | null) ?? {};
     this.#host.style.cssText = `inline-size:${offsetWidth}px;--_block:${offsetHeight}px`;

@@ -8,6 +8,7 @@ import type { WrittenLook } from '../../../story/picture/camera-focus.ts';
 import { checkNames } from './check-names.ts';
 import type { Session } from './session.ts';
 import { looksOf } from '../../../story/markup/looks.ts';
+import type { StepRequest } from '../../../story/markup/reading-plan.ts';
 import { briefNotes } from '../../../story/markup/brief-notes.ts';
 
 export class LookAhead<Config extends object, State> {
@@ -18,6 +19,9 @@ export class LookAhead<Config extends object, State> {
   /** The settings and the steps' pictures that were checked last. */
   #pictured: readonly unknown[] = [];
 
+  /** The steps whose times were checked last. */
+  #steps: unknown;
+
   constructor(context: DiagramContext, session: Session<Config, State>) {
     this.#context = context;
     this.#session = session;
@@ -27,6 +31,7 @@ export class LookAhead<Config extends object, State> {
       if (change === 'restart') this.#look();
       if (change === 'frame' || change === 'events') return;
       void this.#reportNames(change === 'restart').catch(() => undefined);
+      void this.#reportStepTimes(change === 'restart').catch(() => undefined);
       void this.#reportPictures(change === 'restart').catch(() => undefined);
     });
   }
@@ -93,6 +98,23 @@ export class LookAhead<Config extends object, State> {
     const notes = found.filter((_, at) => idle[at]!.reconnected);
     reportBadChildren(problems, [...short, ...found.filter((phrase) => !notes.includes(phrase))], 'idle');
     reportBadChildren(problems, notes, 'reconnected', true);
+  }
+
+  async #reportStepTimes(isNewRun: boolean): Promise<void> {
+    const session = this.#session;
+    const { steps } = session;
+    if (steps === this.#steps && !isNewRun) return;
+    this.#steps = steps;
+    if (steps.length === 0) return this.#context.problems.clear('step times');
+    await whenIdle(this.#context);
+    const isCurrent = (): boolean => steps === this.#steps && !session.varied && !session.touched && !session.restored;
+    if (!isCurrent()) return;
+    const endMs = session.storyMs;
+    const mayBeWrong = ({ message, timeMs, untilMs }: StepRequest): boolean =>
+      message !== undefined || Math.max(timeMs ?? 0, session.concept.scripted ? (untilMs ?? 0) : 0) > endMs;
+    const checks = steps.some(mayBeWrong) ? await loadPart(() => import('../../../story/checks/step-times.ts')) : null;
+    const phrases = checks?.mistimedSteps(session, endMs).map(({ phrase }) => phrase) ?? [];
+    if (isCurrent()) reportBadChildren(this.#context.problems, phrases, 'step times');
   }
 
   async #reportNames(isNewRun: boolean): Promise<void> {

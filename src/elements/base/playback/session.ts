@@ -8,7 +8,7 @@ import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import { Descriptions } from '../descriptions/descriptions.ts';
 import { noTimedChildren } from '../../../story/markup/timed-children.ts';
-import type { ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
+import type { PlannedStep, ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
 import type { TimedChildren } from '../../../story/markup/timed-children.ts';
 import type { SettingValue } from '../../../models/kernel/settings.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
@@ -76,6 +76,8 @@ export class Session<Config extends object, State> implements SessionState<Confi
   children: TimedChildren = noTimedChildren;
   /** The reading steps that describe this run. */
   steps: readonly StepRequest[] = [];
+  /** Where one step plays while the reader has picked another branch of a script. */
+  detour: { readonly index: number; readonly step: PlannedStep } | null = null;
   /** The leader's actions, which are repeated here. */
   repeated: readonly TimedAction[] = [];
   /** Whether the stage has the phone layout. */
@@ -181,7 +183,9 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get plan(): ReadingPlan {
-    return planOf(this);
+    const plan = planOf(this);
+    const { detour } = this;
+    return detour ? { ...plan, steps: plan.steps.map((step, at) => (at === detour.index ? detour.step : step)) } : plan;
   }
 
   /** The recipe for the current settings, children and steps. */

@@ -7,6 +7,8 @@ export const strings: BaseWords = {
   'refused.stopped': 'Das Diagramm ist angehalten.',
   'expect.breached': 'Erwartet war {verdict}: {message}.',
   'step.changed': 'Der Text gilt nicht mehr.',
+  'step.branched': 'Du hast einen anderen Zweig gewählt.',
+  'step.refused': 'Das Diagramm hat die Aktion abgelehnt.',
   'step.continued': 'Du hast weitergespielt.',
   'step.reset': 'Zurücksetzen',
   'badge.flat': '2D',
@@ -264,6 +266,8 @@ export const strings: BaseWords = {
   'command.invalid-pace': '„pace“ braucht eine Zahl von ms, etwa 20',
   'command.fixed-setting': 'keine Einstellung „{name}“, die sich im Lauf ändern lässt',
   'command.invalid-value': '{name}: erlaubt ist {allowed}',
+  'step.until-and-message': 'data-ds-message legt schon fest, wo der Schritt anhält',
+  'step.until-too-early': 'das liegt vor dem Beginn des Schritts',
   'child.too-many': 'mehr als 256 Kinder mit Zeit; die übrigen bleiben weg',
   'child.also-step': '{child} ist Kind und Leseschritt zugleich; es bleibt weg',
   'child.blank-line':
@@ -344,6 +348,11 @@ export const strings: BaseWords = {
     'data-ds-point wirkt nur in einem Leseschritt. Das Wort muss in einem Element mit data-ds-for stehen',
   'markup.step-missing-for': 'Ein Schritt des Textes muss sein Diagramm nennen: <{tag} data-ds-for="{id}">',
   'markup.until-without-unit': '{attribute} zählt in ms, sodass der Lauf vorbei ist, bevor ihn jemand sieht',
+  'markup.message-without-script':
+    'nur ein <ds-script> hat Nachrichten, die ein Schritt nennen kann. Verwende data-ds-time',
+  'markup.message-on-other-branch':
+    'diese Nachricht liegt in einem Zweig, der nicht abgespielt wird. Wähle den Zweig mit data-ds-do="choose …"',
+  'markup.unknown-message': 'keine Nachricht und keine Notiz hat diesen Text',
   'markup.after-end': '{child} bewirkt nichts: Der Lauf endet vorher, bei {end} ms',
   'markup.unknown-key': '{attribute}: Es gibt weder Schlüssel noch Spur „{name}“ (zur Wahl stehen: {keys})',
   'markup.unknown-node': '{attribute}: Es gibt keinen Knoten „{name}“ (Knoten: {nodes})',

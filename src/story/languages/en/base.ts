@@ -28,6 +28,8 @@ export const commonWords = {
   'refused.stopped': 'The diagram has stopped.',
   'expect.breached': 'Expected {verdict}: {message}.',
   'step.changed': 'The text no longer applies.',
+  'step.branched': 'You picked another branch.',
+  'step.refused': 'The diagram rejected that action.',
   'step.continued': 'You took the story further.',
   'step.reset': 'Reset',
   'badge.flat': '2D',

@@ -43,6 +43,8 @@ export const messages = {
   'command.invalid-pace': 'pace needs a number of milliseconds, such as 20',
   'command.fixed-setting': '"{name}" is not a setting that can change during a run',
   'command.invalid-value': '{name} must be {allowed}',
+  'step.until-and-message': 'data-ds-message already says where the step stops',
+  'step.until-too-early': 'it is before the step starts',
   'child.too-many': 'There are more than 256 timed children; the rest are ignored',
   'child.also-step': '{child} cannot be both a child and a reading step; it is ignored',
   'child.blank-line':
@@ -125,6 +127,10 @@ export const checkMessages = {
     'data-ds-point has no effect outside a reading step. Move it into an element with data-ds-for',
   'markup.step-missing-for': 'A reading step must name its diagram: <{tag} data-ds-for="{id}">',
   'markup.until-without-unit': '{attribute} is in milliseconds, so the run ends almost immediately',
+  'markup.message-without-script': 'only a <ds-script> has messages that a step can name. Use data-ds-time',
+  'markup.message-on-other-branch':
+    'that message is on a branch that does not play. Pick the branch with data-ds-do="choose …"',
+  'markup.unknown-message': 'no message or note has this text',
   'markup.after-end': '{child} has no effect: the run ends earlier, at {end} ms',
   'markup.unknown-key': '{attribute}: there is no key or lane “{name}” (choose from: {keys})',
   'markup.unknown-node': '{attribute}: there is no node “{name}” (nodes: {nodes})',

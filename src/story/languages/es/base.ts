@@ -7,6 +7,8 @@ export const strings: BaseWords = {
   'refused.stopped': 'El diagrama está detenido.',
   'expect.breached': 'Se esperaba {verdict}: {message}.',
   'step.changed': 'El texto ya no se aplica.',
+  'step.branched': 'Has elegido otra rama.',
+  'step.refused': 'El diagrama ha rechazado esa acción.',
   'step.continued': 'Has continuado la historia.',
   'step.reset': 'Restablecer',
   'badge.flat': '2D',
@@ -266,6 +268,8 @@ export const strings: BaseWords = {
   'command.invalid-pace': '«pace» necesita un número de ms, como 20',
   'command.fixed-setting': 'ningún ajuste «{name}» se puede cambiar en marcha',
   'command.invalid-value': '{name}: se admite {allowed}',
+  'step.until-and-message': 'data-ds-message ya indica dónde se detiene el paso',
+  'step.until-too-early': 'es anterior al inicio del paso',
   'child.too-many': 'más de 256 hijos con tiempo; los demás se omiten',
   'child.also-step': '{child} es hijo y paso de lectura a la vez; se omite',
   'child.blank-line':
@@ -346,6 +350,10 @@ export const strings: BaseWords = {
     'data-ds-point no tiene efecto fuera de un paso de lectura. Muévelo a un elemento con data-ds-for',
   'markup.step-missing-for': 'Un paso del texto debe nombrar su diagrama: <{tag} data-ds-for="{id}">',
   'markup.until-without-unit': '{attribute} cuenta en ms, así que la ejecución termina antes de que alguien la vea',
+  'markup.message-without-script': 'solo un <ds-script> tiene mensajes que un paso pueda nombrar. Usa data-ds-time',
+  'markup.message-on-other-branch':
+    'ese mensaje está en una rama que no se reproduce. Elige la rama con data-ds-do="choose …"',
+  'markup.unknown-message': 'ningún mensaje ni nota tiene este texto',
   'markup.after-end': '{child} no hace nada: la ejecución termina antes, a los {end} ms',
   'markup.unknown-key': '{attribute}: no hay ninguna clave ni carril «{name}» (elige entre: {keys})',
   'markup.unknown-node': '{attribute}: no hay ningún nodo «{name}» (nodos: {nodes})',
