@@ -52,6 +52,7 @@ describe('text that looks like HTML', () => {
       'Add <meta charset="utf-8"> and <a href="x"> to it.',
       'It ends with </body> as usual.',
       '<!-- a comment without an end',
+      '<style> and </style> go around it.',
       '<style>',
       '<details>',
     ])

@@ -139,7 +139,7 @@ class Scanner {
       const isQuoted = close >= block.to && lineBefore(text, close).split('`').length % 2 === 0;
       const isAnothers = !foreign.has(name) && close >= block.to && inside.toLowerCase().includes(`<${name}`);
       if (isFenced || isQuoted || isAnothers || (close >= block.to && isComment && !isLeading)) return false;
-      const isSentence = isInline && hasWords(`${lineBefore(text, at)} ${lineAfter(text, after)}`);
+      const isSentence = (isInline || isLeading) && hasWords(`${lineBefore(text, at)} ${lineAfter(text, after)}`);
       const isVisible = foreign.has(name) ? inside.includes('<') : !isBare && /^(?:iframe|textarea)$/.test(name);
       if (isSentence && !isComment && !isVisible) return false;
     }

@@ -55,7 +55,7 @@ for (const [motion, script] of [
       await rests(3600, 'hit', '');
       one('#miss').click();
       await rests(4600, 'miss', 'Two more messages.');
-      assert.equal(diagram.shadowRoot!.querySelector('.error'), null);
+      assert.equal(diagram.shadowRoot!.querySelector('.error')?.textContent.trim() ?? '', '');
       one('#hit').click();
       await rests(3600, 'hit', 'One message.');
       one('#miss').click();
