@@ -6,7 +6,7 @@ import type { MarkupElement, MarkupNode } from '../../story/markup/element.ts';
 import { protocolTags } from '../../story/markup/protocol-tags.ts';
 import { isOurs } from '../../story/markup/tags.ts';
 import type { Tag } from './html.ts';
-import { lessThan } from './stray-tags.ts';
+import { lessThan } from './html.ts';
 import { matches } from './selector.ts';
 
 class SourceNode implements MarkupNode {

@@ -2,6 +2,9 @@
 import { ErrorCodes, parseFragment, Parser } from 'parse5';
 import type { DefaultTreeAdapterMap, Token } from 'parse5';
 
+/** Stands for a `<` that is text. Unlike `&lt;`, it keeps offsets, and means the same inside code. */
+export const lessThan = '\u0001';
+
 export interface Attribute {
   /** Lowercase. */
   readonly name: string;

@@ -9,9 +9,7 @@ import { toCommonMark } from './commonmark.ts';
 import type { Dialect } from './commonmark.ts';
 import type { Remark } from './diagnostics.ts';
 import { concealing, elementNames, empty, foreign, ofDocument, openEnded, rawText } from './html-names.ts';
-
-/** Stands for a `<` that is text. Unlike `&lt;`, it keeps offsets, and means the same inside code. */
-export const lessThan = '\u0001';
+import { lessThan } from './html.ts';
 
 interface Block {
   readonly from: number;
