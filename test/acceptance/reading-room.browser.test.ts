@@ -122,6 +122,20 @@ describe('reading steps in little room', () => {
       }
     });
 
+  it('keeps the step while the reader scrolls to the menu below its picture, but not beyond', async () => {
+    const visit = await open(layouts['ds-steps'] + end, 320, 256);
+    const find = (selector: string) => visit.one('#a').shadowRoot!.querySelector<HTMLElement>(selector);
+    await until(() => !!find('.more-button'), 'the controls');
+    find('.more-button')!.focus();
+    await sendKeys({ press: 'Enter' });
+    await until(() => !!find('.sheet:focus-within'), 'the menu');
+    visit.view.scrollBy(0, find('.sheet')!.getBoundingClientRect().top - 8);
+    await frames(4);
+    assert.equal(current(visit), 's0');
+    visit.view.scrollBy(0, 260);
+    await until(() => current(visit) !== 's0', 'a later step');
+  });
+
   it('makes a challenge current when it is used from below the reading line, without moving its button', async () => {
     const visit = await open(layouts['a stage with scenes'] + end, 375, 553);
     const top = (): number => visit.one('#s3').getBoundingClientRect().top;
@@ -189,9 +203,11 @@ describe('reading steps in a scrolling pane', () => {
   });
 
   it('loads a diagram that is near the visible part of the pane, but not a distant one', async () => {
+    // Without a still, a diagram would load for printing.
+    const still = '<img class="ds-poster" alt="">';
     const gap = (px: number): string => `<div style="height:${px}px"></div>`;
     const { view } = await load(
-      pane(`${gap(700)}<ds-hash-ring></ds-hash-ring>${gap(3000)}${diagram('far')}`),
+      pane(`${gap(700)}<ds-hash-ring>${still}</ds-hash-ring>${gap(3000)}<ds-raft-cluster>${still}</ds-raft-cluster>`),
       1000,
       800,
     );

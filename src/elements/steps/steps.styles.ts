@@ -35,7 +35,7 @@ export const shortGap = 16;
  * and `room.ts` moves the diagram to the current one.
  */
 const short = `
-ds-steps>*{--_short:1;--_covers:0px;--_least:0px}
+ds-steps>*{--_short:1;--_covers:0px;--_least:calc(55svh - var(--_height))}
 ${diagram}{position:var(--_stage-position,absolute);inset:calc(var(--_step-end,var(--_height)) - var(--_height)) 0 auto;margin:0;overflow-anchor:none}
 ${step}{padding-block-end:calc(var(--_height) + ${2 * shortGap}px)!important}`;
 

@@ -127,7 +127,7 @@ export class SharedRenderer implements Renderer {
     if (!context || !buffer) throw new Error('no WebGL 2');
     const renderer = new WebGLRenderer({ canvas: buffer, context });
     renderer.debug.onShaderError = (gl, program) => {
-      throw new Error(`a shader failed: ${gl.getProgramInfoLog(program)}`);
+      throw new Error(`a shader failed: ${gl.getProgramInfoLog(program)?.trim()}`);
     };
     renderer.autoClear = false;
     // Each mesh spans the whole picture, so sorting by depth is meaningless.

@@ -8,7 +8,7 @@
 import { demand, distantAttribute } from '../page/distant.ts';
 import { keepPlace } from '../place/keep-place.ts';
 import { coveredBy, hysteresis, readingLine } from '../place/reading-line.ts';
-import { offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
+import { isInView, offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
 import { followCaret } from './caret.ts';
 import { followFocus } from './focus.ts';
 
@@ -21,6 +21,14 @@ function inView(element: Element): boolean {
   const { top, bottom, height } = element.getBoundingClientRect();
   const range = visibleRange(element);
   return Math.min(bottom, range.bottom) - Math.max(top, range.top) > height / 2;
+}
+
+/** In the short layout, the reader must scroll to use the diagram's panels, and another step would close them. */
+function isUsedInText(figure: Element): boolean {
+  if (!figure.matches(':focus-within') || !getComputedStyle(figure).getPropertyValue('--_short')) return false;
+  let focused = figure.querySelector(':focus') ?? figure;
+  while (focused.shadowRoot?.activeElement) focused = focused.shadowRoot.activeElement;
+  return isInView(focused);
 }
 
 export class StepTracker {
@@ -131,6 +139,7 @@ export class StepTracker {
     this.#observe(this.#isInPane ? 0 : innerHeight - at);
     for (const scroller of [window, ...panes])
       scroller.addEventListener('scroll', this.#onScroll, { signal: this.#listening.signal });
+    if (this.#current && isUsedInText(this.#figure)) this.#heldAt = offsetOf(this.#current);
     // Full screen moves the text without the reader scrolling.
     if (
       performance.now() < this.#pinnedUntil ||
