@@ -9,6 +9,8 @@ export interface ViewportHost<Box = unknown> {
   readonly element: Box;
   readonly stage: Box;
   text(key: StringId): string;
+  /** The height of the window, or of the pane that scrolls the diagram, in px. */
+  windowHeight(): number;
   repaint(): void;
   toggleFullScreen(): void;
 }

@@ -4,6 +4,7 @@ import { freeSize } from '../../../scene/chart-view.ts';
 import type { Size } from '../../../scene/chart-view.ts';
 import type { Growth, Moment } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
+import { viewOf } from '../place/view.ts';
 import { errorMessage, message } from '../../../story/text/message.ts';
 import type { StageShell } from './stage-shell.ts';
 import type { StageSize } from './stage-size.ts';
@@ -47,6 +48,7 @@ export class GrowingStage {
         element: this.#context.host,
         stage,
         text: (key) => this.#context.language.text(key),
+        windowHeight: () => viewOf(stage).height,
         repaint: this.#repaint,
         toggleFullScreen: () => shell.toggleFullScreen(),
       });

@@ -8,7 +8,6 @@ import { listenForGestures } from './gestures.ts';
 import { Toolbar } from './toolbar.ts';
 import { closeUpOf, firstView, rangeOf, revealing, viewBetween, withinRange } from './views.ts';
 import type { FramedPicture, View } from './views.ts';
-import { viewOf } from '../../base/place/view.ts';
 
 const MAX_ZOOM = 3;
 const MOVE_MS = 800;
@@ -57,7 +56,7 @@ export class PanZoom implements Viewport {
     this.#own = withinRange(shown, this.#own);
     // Framed once, so that the view does not follow a growing queue.
     if (isNew || look?.key !== this.#look) {
-      const isTall = frame.height > viewOf(this.#host.stage).height;
+      const isTall = frame.height > this.#host.windowHeight();
       this.#closeUp = look && closeUpOf(shown, home, look.extent, isTall);
       this.#move = { from: this.#current, began: now };
     }
