@@ -3,8 +3,8 @@ import { positionsOf, positionText } from '../../story/answers/positions.ts';
 import { positionAttribute } from '../../story/markup/parse-step.ts';
 import { escapeText } from '../../story/markup/write-markup.ts';
 import type { SourceElement } from '../source/elements.ts';
+import type { Edit } from '../source/figures.ts';
 import type { Page } from '../source/page.ts';
-import type { Edit } from '../stills/insert-stills.ts';
 import { answersOf } from './steps.ts';
 
 function editsFor(html: string, answer: SourceElement, position: string): Edit[] {

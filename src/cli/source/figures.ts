@@ -28,6 +28,11 @@ export interface Span {
   readonly to: number;
 }
 
+/** Replaces a span of the source. */
+export interface Edit extends Span {
+  readonly text: string;
+}
+
 export interface FoundChild extends Child {
   readonly line: number;
   readonly element: SourceElement;

@@ -2,7 +2,7 @@
 import { answerEdits } from '../answers/print.ts';
 import type { Drawn } from './draw.ts';
 import { posterClass } from '../source/figures.ts';
-import type { FoundFigure } from '../source/figures.ts';
+import type { Edit, FoundFigure } from '../source/figures.ts';
 import type { FenceSpan } from '../source/markdown.ts';
 import type { Page } from '../source/page.ts';
 
@@ -12,12 +12,6 @@ export interface Still extends Drawn {
   readonly file: string | null;
   /** Where the site serves the file, if not next to the page. */
   readonly url?: string;
-}
-
-export interface Edit {
-  readonly from: number;
-  readonly to: number;
-  readonly text: string;
 }
 
 /** Encodes SVG as a data URL. Double quotes become single quotes, which need no escaping. */
