@@ -202,6 +202,14 @@ describe('reading steps in a scrolling pane', () => {
     assert.ok(top() > 150 && top() < 550, `in view at ${top()}`);
   });
 
+  it('finds steps that are in a shadow root with their diagram', async () => {
+    const { one } = await load('<div id="host"></div>', 1000, 800);
+    const root = one('#host').attachShadow({ mode: 'open' });
+    root.innerHTML = pane(layouts['ds-steps']);
+    one('body').append(one('#host'));
+    await until(() => root.querySelector('[aria-current]')?.id === 's0', 'the first step');
+  });
+
   it('loads a diagram that is near the visible part of the pane, but not a distant one', async () => {
     // Without a still, a diagram would load for printing.
     const still = '<img class="ds-poster" alt="">';

@@ -76,6 +76,13 @@ describe('a screen reader', () => {
     assert.match(figure.engine.session.outcome.text, /mugs is 1.*mugs is 0/);
   });
 
+  it('hears every command of a step after a replay', async () => {
+    const { figure, link } = await showStep('data-ds-do="crash n2; recover n2"');
+    link.click();
+    await until(() => spoken(figure) !== '', 'the result');
+    assert.match(spoken(figure), /^Asia crashes.* Asia (recovers|restarts|is back)/);
+  });
+
   it('hears no milestones before the first reading step takes over', async () => {
     const figure = await show(store('', 'paused'));
     await figure.engine.session.descriptions.loadPanels();

@@ -122,7 +122,8 @@ export class ReadingSteps implements ReactiveController {
   refresh(): void {
     if (!this.#id) return;
     const selector = `[data-ds-for="${CSS.escape(this.#id)}"]:not([data-ds])`;
-    const found = [...this.#diagram.ownerDocument.querySelectorAll(selector)].slice(0, mostSteps);
+    const roots = new Set([this.#diagram.getRootNode() as ParentNode, this.#diagram.ownerDocument]);
+    const found = [...roots].flatMap((root) => [...root.querySelectorAll(selector)]).slice(0, mostSteps);
     if (found.length !== this.#steps.length || found.some((step, index) => step !== this.#steps[index])) {
       this.#steps = found;
       this.#words?.dispose();

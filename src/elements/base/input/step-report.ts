@@ -38,6 +38,15 @@ function trailInWords({ host, language }: DiagramContext): string {
     : '';
 }
 
+/** What the step's own commands did. */
+function actionsInWords<Config extends object, State>(session: Session<Config, State>, index: number): string[] {
+  if (!session.step?.commands.length) return [];
+  const { atMs } = session.plan.steps[index]!;
+  const { descriptions, run } = session;
+  const events = run.events(atMs, atMs + 0.001).filter(({ timeUs }) => timeUs === Math.round(atMs * 1000));
+  return events.slice(-8).map((event) => descriptions.describe(event));
+}
+
 export function reportStep<Config extends object, State>(parts: Reported<Config, State>, step: Element): void {
   const { context, session, view } = parts;
   const { stepDriver, clock } = session;
@@ -53,7 +62,9 @@ export function reportStep<Config extends object, State>(parts: Reported<Config,
     const { strong, rest } = view.sentence;
     // The trail names the same nodes.
     const details = trail || pointedNodes(parts, step).join('; ');
-    const words = hasSpoken ? [trail] : [strong, rest, factsInWords(view.lesson.readouts ?? [], view.text), details];
+    const words = hasSpoken
+      ? [trail]
+      : [...actionsInWords(session, index), strong, rest, factsInWords(view.lesson.readouts ?? [], view.text), details];
     context.announcer.answer(words.filter(Boolean).join(' '), false);
     hasSpoken = true;
     // A long trace ends later.
