@@ -64,6 +64,15 @@ describe('check, for a step with answers', () => {
     assert.equal(code, 0);
   });
 
+  it('plays the other story for a slider that changes the scenario', async () => {
+    const page = pageWith(
+      '<ds-slider for="store" name="scenario" values="none stale-read"></ds-slider>',
+      [answer('staleReads=0', 'Nothing happens.'), answer('staleReads=1', 'One read is stale.')],
+      ' data-ds-until="1500ms"',
+    ).replace(store, '<ds-cap-theorem id="store" scenario="stale-read">A store.</ds-cap-theorem>');
+    assert.equal((await run('check', page)).said, '');
+  });
+
   it('reads a step in Markdown', async () => {
     const source = pageWith(slider, both.slice(1)).replace('<p>', '\n*Which?* ').replace('</p>', '\n');
     assert.match((await run('check', source, 'post.md')).said, /no answer for 1 of 2 positions/);

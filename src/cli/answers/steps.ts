@@ -2,15 +2,23 @@
 import { readAnswers } from '../../story/answers/answers.ts';
 import type { Answers } from '../../story/answers/answers.ts';
 import { answersIn } from '../../story/markup/parse-step.ts';
+import { openStory, prepare } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
 
 /** One entry for each step that has answers. */
-export const answersOf = ({ figure, story, plan, endMs }: Diagram): Promise<Answers[]> =>
-  Promise.all(
+export const answersOf = ({ figure, concept, story, plan, endMs }: Diagram): Promise<Answers[]> => {
+  const storyOfScenario = async (scenario: string) => {
+    const attributes = new Map(figure.attributes).set('scenario', scenario);
+    // A follower keeps its leader's seed.
+    if (attributes.delete('sync')) attributes.set('seed', story.recipe.seed);
+    return (await openStory(prepare({ ...figure, attributes }, concept), [], null)).story;
+  };
+  return Promise.all(
     figure.steps.flatMap(({ element: step }, at) => {
       if (answersIn(step).length === 0) return [];
       const planned = plan.steps[at]!;
       const isEndless = Math.min(planned.untilMs, endMs) === Infinity;
-      return readAnswers({ step, diagram: figure.element, story, planned, isEndless });
+      return readAnswers({ step, diagram: figure.element, story, planned, isEndless, storyOfScenario });
     }),
   );
+};

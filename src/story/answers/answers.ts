@@ -27,6 +27,8 @@ export interface StepPlace {
   readonly planned: PlannedStep;
   /** The step plays on past its rest. */
   readonly isEndless: boolean;
+  /** The story of another scenario, which is built from the markup. Without this, such a slider is not tried. */
+  readonly storyOfScenario?: (scenario: string) => Promise<Story>;
 }
 
 export interface Answers extends StepPlace {

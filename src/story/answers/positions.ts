@@ -30,7 +30,10 @@ export interface Position extends NamedAttempt, Result {
 }
 
 /** Presses as a reader does: where the step rests, and apart from the author's later actions. */
-async function play({ story: authored, planned }: Answers, attempt: Attempt): Promise<Result | null> {
+async function play({ planned, ...answers }: Answers, attempt: Attempt): Promise<Result | null> {
+  const scenario = attempt.choices.find(({ parameter }) => parameter.name === 'scenario');
+  const authored = scenario ? await answers.storyOfScenario?.(String(scenario.value)) : answers.story;
+  if (!authored) return null;
   const story = withChoices(authored, attempt);
   const { concept } = story;
   const detour = detourFor(story, attempt.moves[0]?.commands ?? [], planned);
