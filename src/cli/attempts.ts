@@ -9,7 +9,7 @@ import type { Finding } from '../story/checks/finding.ts';
 import { readCondition, readValue } from '../story/checks/readout-conditions.ts';
 import type { Measured } from '../story/checks/readout-conditions.ts';
 import { diagramOf, diagramWithId } from '../story/markup/find-diagram.ts';
-import { answersIn, answerText } from '../story/markup/parse-step.ts';
+import { answerText, hasAnswers } from '../story/markup/parse-step.ts';
 import { inEnglish } from '../story/text/message.ts';
 import { stoppedAfter as tooManyPositions } from './answers/check.ts';
 import { answersOf } from './answers/steps.ts';
@@ -91,7 +91,7 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
     const named = own === '' ? diagramOf(element) : diagramWithId(element, own);
     return chosen.filter((figure) => figure.element === named).map((figure) => ({ element, figure }));
   });
-  const answered = chosen.filter(({ steps }) => steps.some(({ element }) => answersIn(element).length > 0));
+  const answered = chosen.filter(({ steps }) => steps.some(({ element }) => hasAnswers(element)));
   const figures = [...challenges.map(({ figure }) => figure), ...answered];
   if (figures.length === 0)
     throw new Error(`${page.path}: no <ds-challenge> or data-ds-answer found${id === null ? '' : ` for "${id}"`}`);

@@ -3,7 +3,7 @@ import { controlsIn } from '../../story/answers/answers.ts';
 import type { Answers } from '../../story/answers/answers.ts';
 import { positionsOf } from '../../story/answers/positions.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { answersIn } from '../../story/markup/parse-step.ts';
+import { hasAnswers } from '../../story/markup/parse-step.ts';
 import { examplesOf } from '../challenge/check.ts';
 import { remarkOf, remarkOn } from '../source/diagnostics.ts';
 import type { Remark } from '../source/diagnostics.ts';
@@ -34,7 +34,7 @@ export async function checkAnswers(diagram: Diagram): Promise<Remark[]> {
   const found: Remark[] = [];
   for (const { element: step } of diagram.figure.steps) {
     const { sliders, buttons } = controlsIn({ step, diagram: diagram.figure.element });
-    if (sliders.length + buttons.length === 0 || answersIn(step).length > 0) continue;
+    if (sliders.length + buttons.length === 0 || hasAnswers(step)) continue;
     const text = 'has a control but no answers. Add <p data-ds-answer data-ds-when="…" hidden> to say what it shows';
     found.push({ ...remarkOn(step, text), isNote: true });
   }

@@ -1,7 +1,7 @@
 /** Reads the answers of a diagram's reading steps from a page's source. */
 import { readAnswers } from '../../story/answers/answers.ts';
 import type { Answers } from '../../story/answers/answers.ts';
-import { answersIn } from '../../story/markup/parse-step.ts';
+import { hasAnswers } from '../../story/markup/parse-step.ts';
 import { openStory, prepare } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
 
@@ -15,7 +15,7 @@ export const answersOf = ({ figure, concept, story, plan, endMs }: Diagram): Pro
   };
   return Promise.all(
     figure.steps.flatMap(({ element: step }, at) => {
-      if (answersIn(step).length === 0) return [];
+      if (!hasAnswers(step)) return [];
       const planned = plan.steps[at]!;
       const isEndless = Math.min(planned.untilMs, endMs) === Infinity;
       return readAnswers({ step, diagram: figure.element, story, planned, isEndless, storyOfScenario });

@@ -43,8 +43,11 @@ export class Announcer implements ReactiveController {
 
   /** Announces the result of the reader's action immediately. Also displays it if `isShown`. */
   answer(message: string, isShown = true): void {
-    if (message) this.#unsaid.clear();
-    this.add(message, isShown);
+    if (!message) return;
+    this.#unsaid.clear();
+    // What is only spoken describes the picture, so an action that follows makes it untrue.
+    if (isShown) this.add(message);
+    else this.#say(message, false);
   }
 
   /** Like `answer`, but keeps what has not been said yet, because one action may have several commands. */

@@ -7,6 +7,7 @@ import { remember, replay } from '../attached/replay.ts';
 import { whenIdle } from '../base/checks/when-idle.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { define } from '../base/page/define.ts';
+import { hasAnswers } from '../../story/markup/parse-step.ts';
 import { sliderParameter } from '../../story/run/action-parameter.ts';
 import { settingText, withValue } from '../../story/run/parameters.ts';
 import { nextTask } from '../../story/run/slices.ts';
@@ -271,8 +272,10 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
   /** The labels are known before the diagram loads, so loading causes no layout shift. */
   #renderRadios(look: string, value: SettingValue): TemplateResult {
     const choices = this.#control?.values;
-    // The checked option fires no `change`, but in a challenge it is an answer too.
-    const isAnswer = (at: number) => choices![at] === value && this.closest('ds-challenge')?.isUntouched;
+    // The checked option fires no `change`, but it is a choice too in a challenge, and in a step that has answers.
+    const isAnswer = (at: number) =>
+      choices![at] === value &&
+      (this.#place ? hasAnswers(this.#place.step) : this.closest('ds-challenge')?.isUntouched);
     return html`<div class="${look} radios" part="base" @keydown=${keepKey}>
       <span id="name" aria-hidden="true"><slot>${this.name}</slot></span>
       <div part="input" role="radiogroup" aria-labelledby="name">

@@ -30,6 +30,7 @@ export const targetOf = (word: MarkupElement): string =>
 /** A step as plain data, with the targets of its pointing words. */
 export interface WrittenStep extends Child {
   readonly points?: readonly string[];
+  readonly hasAnswers?: boolean;
 }
 
 export const answerSelector = '[data-ds-answer]';
@@ -37,6 +38,8 @@ export const answerSelector = '[data-ds-answer]';
 export const positionAttribute = 'data-ds-position';
 
 export const answersIn = (step: MarkupElement): MarkupElement[] => [...step.querySelectorAll(answerSelector)];
+
+export const hasAnswers = (step: MarkupElement): boolean => step.querySelector(answerSelector) !== null;
 
 /** Without its position. */
 export const answerText = (answer: MarkupElement): string =>
@@ -46,12 +49,13 @@ export const answerText = (answer: MarkupElement): string =>
     .trim();
 
 /** What a step says. Its answers are about other runs, so what they name is not highlighted. */
-export const wordsIn = (step: MarkupElement): Required<Pick<WrittenStep, 'textContent' | 'points'>> => ({
+export const wordsIn = (step: MarkupElement): Required<Pick<WrittenStep, 'textContent' | 'points' | 'hasAnswers'>> => ({
   textContent: answersIn(step).reduce(
     (text, { textContent }) => text.replace(textContent!, ''),
     step.textContent ?? '',
   ),
   points: [...step.querySelectorAll(pointSelector)].map(targetOf),
+  hasAnswers: hasAnswers(step),
 });
 
 /** Parses a step's attributes. Invalid ones are returned as faults. */
@@ -123,6 +127,7 @@ export function parseStep(step: WrittenStep): StepRequest {
     ...(trail !== undefined && { trail: isOn(trail) }),
     ...(readout !== undefined && { readout: parseReadout(readout) }),
     ...(step.points?.length && { points: [...new Set(step.points)] }),
+    ...(step.hasAnswers && { hasAnswers: true }),
     ...(attributes.has('data-ds-still') && { isStill: true }),
     ...(faults.length > 0 && { faults }),
   };

@@ -113,6 +113,20 @@ for (const [motion, script] of [
 describe('the answers of a reading step', () => {
   afterEach(leave);
 
+  it('appear for the option that is already selected', async () => {
+    const { shows, choose } = await open(reducedMotion);
+    choose(0);
+    await shows('error');
+  });
+
+  it('replace the response under the picture', async () => {
+    const { one, diagram, shows } = await open(reducedMotion);
+    one('#ask').click();
+    await shows('once');
+    await diagram.updateComplete;
+    assert.ok(diagram.engine.session.outcome.text !== '' && !diagram.shadowRoot!.querySelector('[part=outcome]'));
+  });
+
   it('take the height of the longest', async () => {
     const { one } = await open(reducedMotion);
     const boxOf = (id: string) => one(id).getBoundingClientRect();

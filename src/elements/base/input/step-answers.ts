@@ -4,7 +4,7 @@ import type { Answers } from '../../../story/answers/answers.ts';
 import { reasonFor } from '../../../story/challenge/reasons.ts';
 import { moveOf } from '../../../story/challenge/solution.ts';
 import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
-import { answersIn, positionAttribute } from '../../../story/markup/parse-step.ts';
+import { hasAnswers, positionAttribute } from '../../../story/markup/parse-step.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { namingOf } from '../../../story/naming.ts';
 import type { Story } from '../../../story/story.ts';
@@ -44,7 +44,7 @@ export class StepAnswers<Config extends object, State> {
     const story = this.#session.story as unknown as Story;
     this.#measures = (await concept.measures?.()) ?? {};
     const read = steps.flatMap((step, at) => {
-      if (answersIn(step).length === 0) return [];
+      if (!hasAnswers(step)) return [];
       const planned = plan.steps[at]!;
       return readAnswers({
         step,

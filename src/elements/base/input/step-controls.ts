@@ -6,7 +6,7 @@ import type { Action } from '../../../models/kernel/model.ts';
 import { reportBadChildren } from '../../../story/checks/report-bad-input.ts';
 import { viewCommands } from '../../../story/markup/commands.ts';
 import { detourFor } from '../../../story/markup/detour.ts';
-import { answerSelector } from '../../../story/markup/parse-step.ts';
+import { hasAnswers } from '../../../story/markup/parse-step.ts';
 import { planOf } from '../../../story/markup/script.ts';
 import { turnOf, turnSelector } from '../../../story/markup/turn.ts';
 import { nextTask } from '../../../story/run/slices.ts';
@@ -27,8 +27,6 @@ const jumpBudgetMs = 100;
 
 /** The run counts in whole µs. */
 const sameTimeMs = 0.001;
-
-const hasAnswers = (step: Element): boolean => step.querySelector(answerSelector) !== null;
 
 /** What the reader has done in one step. */
 interface Trial {
