@@ -37,7 +37,8 @@ export function watchSolved(show) {
   restore();
   addEventListener('storage', restore);
   addEventListener('ds-solve', (event) => {
-    const chapter = closest(event, '.chapter')?.id;
+    // A challenge in a fold is an extra.
+    const chapter = closest(event, '.steps')?.closest('.chapter')?.id;
     if (!chapter) return;
     store(chapter);
     solve(chapter);
