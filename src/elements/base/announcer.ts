@@ -11,6 +11,8 @@ const quietMs = 5000;
 const answerShownMs = 6000;
 
 export class Announcer implements ReactiveController {
+  /** Set during a press whose result the page itself shows. */
+  isSpokenOnly = false;
   readonly #ticker: Ticker;
   readonly #updates: Updates;
   #last = -Infinity;

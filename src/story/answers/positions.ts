@@ -84,10 +84,15 @@ function sliderText({ story, controls }: Answers, at: number, positions: readonl
   const values = valuesOf(story, slider, parameter);
   const chosen = positions.map(({ choices }) => values.indexOf(choices[at]!.value));
   const labels = labelsIn(slider.labels);
-  if (labels.length > 0) return chosen.map((index) => labels[index]).join(' / ');
-  const texts = chosen.map((index) => settingText(parameter, values[index]!, story.text));
-  const isRange = chosen.length > 2 && chosen.at(-1)! - chosen[0]! === chosen.length - 1;
-  return `${slider.label || slider.name} ${isRange ? `${texts[0]}–${texts.at(-1)}` : texts.join(' / ')}`;
+  const textAt = (index: number): string => labels[index] ?? settingText(parameter, values[index]!, story.text);
+  const isInsideRun = (index: number): boolean =>
+    labels.length === 0 && chosen.includes(index - 1) && chosen.includes(index + 1);
+  const text = chosen
+    .filter((index) => !isInsideRun(index))
+    .map((index, at) => (at === 0 ? '' : isInsideRun(index - 1) ? '–' : ' / ') + textAt(index))
+    .join('');
+  // A label that is a word speaks for itself.
+  return /^\p{L}/u.test(labels[0] ?? '') ? text : `${slider.label || slider.name} ${text}`;
 }
 
 /** For print: how a reader reaches an answer, in the words of the controls. Empty if no position has it. */

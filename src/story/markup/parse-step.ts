@@ -30,7 +30,6 @@ export const targetOf = (word: MarkupElement): string =>
 /** A step as plain data, with the targets of its pointing words. */
 export interface WrittenStep extends Child {
   readonly points?: readonly string[];
-  readonly hasAnswers?: boolean;
 }
 
 export const answerSelector = '[data-ds-answer]';
@@ -49,13 +48,12 @@ export const answerText = (answer: MarkupElement): string =>
     .trim();
 
 /** What a step says. Its answers are about other runs, so what they name is not highlighted. */
-export const wordsIn = (step: MarkupElement): Required<Pick<WrittenStep, 'textContent' | 'points' | 'hasAnswers'>> => ({
+export const wordsIn = (step: MarkupElement): Required<Pick<WrittenStep, 'textContent' | 'points'>> => ({
   textContent: answersIn(step).reduce(
     (text, { textContent }) => text.replace(textContent!, ''),
     step.textContent ?? '',
   ),
   points: [...step.querySelectorAll(pointSelector)].map(targetOf),
-  hasAnswers: hasAnswers(step),
 });
 
 /** Parses a step's attributes. Invalid ones are returned as faults. */
@@ -127,7 +125,6 @@ export function parseStep(step: WrittenStep): StepRequest {
     ...(trail !== undefined && { trail: isOn(trail) }),
     ...(readout !== undefined && { readout: parseReadout(readout) }),
     ...(step.points?.length && { points: [...new Set(step.points)] }),
-    ...(step.hasAnswers && { hasAnswers: true }),
     ...(attributes.has('data-ds-still') && { isStill: true }),
     ...(faults.length > 0 && { faults }),
   };

@@ -41,7 +41,6 @@ export interface StepRequest {
   readonly readout?: StepReadout;
   /** The targets of its pointing words. */
   readonly points?: readonly string[];
-  readonly hasAnswers?: boolean;
   /** The author chose its resting picture as the diagram's still. */
   readonly isStill?: boolean;
   readonly text?: string;

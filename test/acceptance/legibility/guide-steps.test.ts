@@ -76,6 +76,22 @@ describe('the guide', () => {
     }
   });
 
+  it('plays each step in at most 14 seconds', async () => {
+    const slow: string[] = [];
+    for (const [name, tag] of scenes) {
+      const { story, plan, settings } = await readDiagram(tag);
+      const run = startWithIds(story);
+      for (const [at, { atMs, restMs }] of plan.steps.entries()) {
+        const slice = (restMs - atMs) / 100;
+        const slices = Array.from({ length: 100 }, (_, index) => slice / run.paceAt(atMs + index * slice));
+        const seconds = slices.reduce((sum, each) => sum + each) / Number(settings.get('speed'));
+        if (seconds > 14)
+          slow.push(`${name}, step ${at + 1}: ${seconds.toFixed(1)} s at speed ${settings.get('speed')}`);
+      }
+    }
+    assert.ok(slow.length === 0, slow.join('\n'));
+  });
+
   it('has a challenge just before the last step of each chapter', () => {
     for (const chapter of chapters) {
       const steps = tagsIn(chapter).filter((tag) => attribute(tag, 'data-ds-for'));

@@ -92,16 +92,16 @@ export class Descriptions<Config extends object, State> {
    * Announces an event if it responds to a reader's action or is a milestone. Waits for the strings, which load after
    * the first render.
    */
-  announce(event: ModelEvent, answers: boolean): void {
+  announce(event: ModelEvent, answers: boolean, isShown = !this.#context.announcer.isSpokenOnly): void {
     if (!this.#panels.content) {
       this.loadPanels().then(
-        () => this.announce(event, answers),
+        () => this.announce(event, answers, isShown),
         () => undefined,
       );
       return;
     }
     const said = this.describe(event);
-    if (answers) this.#context.announcer.add(said);
+    if (answers) this.#context.announcer.add(said, isShown);
     else if (this.isMilestone(event.type)) this.#context.announcer.milestone(said);
   }
 

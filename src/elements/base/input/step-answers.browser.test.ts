@@ -125,6 +125,19 @@ describe('the answers of a reading step', () => {
     await shows('once');
     await diagram.updateComplete;
     assert.ok(diagram.engine.session.outcome.text !== '' && !diagram.shadowRoot!.querySelector('[part=outcome]'));
+    assert.ok(!diagram.engine.context.announcer.isAnswer);
+  });
+
+  it('are at most five seconds of playback away, although the step itself is slower', async () => {
+    const { one, diagram, choose } = await open('');
+    const { clock, pace } = diagram.engine.session;
+    const secondsFor = (ms: number) => ms / (clock as unknown as { pace: number }).pace;
+    diagram.speed = 1;
+    assert.ok(600 / pace > 5);
+    choose(1);
+    await until(() => secondsFor(600) === 5, 'a faster replay');
+    one('#slide a').click();
+    await until(() => secondsFor(600) === 600 / pace, 'the usual pace');
   });
 
   it('take the height of the longest', async () => {

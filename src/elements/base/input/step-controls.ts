@@ -132,8 +132,9 @@ export class StepControls<Config extends object, State> implements Controls {
     this.#startOver(trial);
     stepDriver.goTo(stepDriver.index, false, rests);
     this.#judge();
-    // An answer is announced instead.
-    if (!hasAnswers(step)) this.#steps.report(step);
+    // An answer is announced in place of the report.
+    if (hasAnswers(step)) stepDriver.hurry(restMs - atMs);
+    else this.#steps.report(step);
   }
 
   /** The step plays again, without the reader's presses. */
@@ -153,6 +154,7 @@ export class StepControls<Config extends object, State> implements Controls {
     const trial = step && this.#begin(step, button);
     if (!changesRun) return actions.obey(commands, 'user', onRefused);
     if (trial && this.#choose(trial, button, commands)) return;
+    const isAnswered = step !== undefined && hasAnswers(step);
     if (trial) trial.restMs = Infinity;
     this.#tell({});
     const act = (): void => {
@@ -168,13 +170,17 @@ export class StepControls<Config extends object, State> implements Controls {
       const { nowMs, pace } = session;
       // Otherwise, `play` at the end of the story would start again.
       if (turnMs !== undefined) session.clock.goOn(false);
+      const { announcer } = this.#context;
+      announcer.isSpokenOnly = isAnswered;
       actions.obey(commands, 'user', refuse, turnMs === undefined);
+      announcer.isSpokenOnly = false;
       session.clock.afterSeek(() => {
         // With reduced motion, a request has already skipped to its response.
         const seemsIdle = this.#context.preferences.reduced && session.nowMs === nowMs && !isRefused;
         if (trial) trial.restMs = session.nowMs + (turnMs ?? -Infinity);
         if (turnMs !== undefined) this.#runTo(session.nowMs + turnMs);
         else if (seemsIdle) this.#runTo(nowMs + usualTurnSeconds * pace);
+        if (isAnswered) stepDriver.hurry(turnMs ?? 0);
       });
     };
     session.clock.afterSeek(() => {

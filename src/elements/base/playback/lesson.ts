@@ -48,9 +48,8 @@ export class Lesson<Config extends object, State> implements LessonView {
     return readout.name && this.#format ? [this.#format(readout)] : [];
   }
 
-  /** A step with answers tells the result in its own words. */
   get outcome(): string {
-    return this.#session.step?.hasAnswers ? '' : this.#session.outcome.text;
+    return this.#session.outcome.isShown ? this.#session.outcome.text : '';
   }
 
   get hasHint(): boolean {

@@ -17,6 +17,8 @@ interface Requested {
 }
 
 export class Outcome {
+  /** False if the step tells the result in its own words. */
+  isShown = true;
   readonly #context: DiagramContext;
   readonly #session: Requested;
   /** One action may make several requests. */
@@ -50,6 +52,7 @@ export class Outcome {
     const { run, concept } = this.#session;
     if (this.#requests[0]?.request.timeUs !== run.timeline.nowUs) this.clear();
     this.#branch = run.branch;
+    this.isShown = !this.#context.announcer.isSpokenOnly;
     const request = requestOf(action, events, run.timeline, concept.events);
     if (request) this.#requests.push({ request });
   }

@@ -161,7 +161,7 @@ export class Player implements Clock, Playable {
   }
 
   get pace(): number {
-    return this.#session.pace;
+    return Math.max(this.#session.pace, this.#steps.leastPace);
   }
 
   get halted(): boolean {

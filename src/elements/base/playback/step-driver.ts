@@ -7,6 +7,9 @@ import { inTurn, runViewCommand } from './view-commands.ts';
 
 type Camera = Pick<CameraLooks<object, unknown>, 'atStep' | 'inStep' | 'clear'>;
 
+/** How long a reader waits for an answer at most, in seconds of playback. */
+const longestWaitSeconds = 5;
+
 export class StepDriver {
   /** The reader paused playback, so a step must not resume it. */
   isPausedByReader = false;
@@ -16,6 +19,7 @@ export class StepDriver {
   readonly #looks: Camera;
   #index: number | undefined;
   #holdMs = Infinity;
+  #leastPace = 0;
 
   constructor(context: DiagramContext, session: AnySessionState, playhead: Playhead, looks: Camera) {
     this.#context = context;
@@ -39,6 +43,11 @@ export class StepDriver {
     return this.#holdMs;
   }
 
+  /** Playback is at least this fast until it holds, in simulated ms per second. */
+  get leastPace(): number {
+    return this.#leastPace;
+  }
+
   /** Whether the run shows what the current step describes. */
   get isInStep(): boolean {
     return this.#looks.inStep;
@@ -55,6 +64,7 @@ export class StepDriver {
    */
   goTo(index: number, asked: boolean, rests = !asked && !this.plays): void {
     this.#index = index;
+    this.#leastPace = 0;
     this.#session.outcome.clear();
     if (asked) this.isPausedByReader = false;
     this.#play(index, rests);
@@ -71,8 +81,14 @@ export class StepDriver {
     this.#holdMs = timeMs;
   }
 
+  /** The reader is waiting for an answer, so this much simulated time must not take long. */
+  hurry(lengthMs: number): void {
+    this.#leastPace = lengthMs / longestWaitSeconds / Math.max(1, Number(this.#context.settings.get('speed')));
+  }
+
   /** The run no longer shows what the current step describes. */
   leave(): void {
+    this.#leastPace = 0;
     this.#holdMs = Infinity;
     this.#looks.clear();
   }
