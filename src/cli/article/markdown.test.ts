@@ -97,7 +97,14 @@ describe('Markdown in an article', () => {
 
   it("leaves other Mermaid diagrams to Mermaid's script, if the post has it", () => {
     const { html, remarks } = render('```mermaid\nerDiagram\n```\n\n<script src="js/mermaid.min.js"></script>\n');
-    assert.match(html, /^<pre class="mermaid">erDiagram\n<\/pre>/);
+    assert.match(html, /^<pre class="mermaid language-mermaid">erDiagram\n<\/pre>/);
+    assert.deepEqual(remarks, []);
+  });
+
+  it("keeps a Mermaid fence as code, if the post's script looks for that", () => {
+    const script = `<script type="module">import m from './mermaid.js'; m.run({ querySelector: 'code.language-mermaid' })</script>`;
+    const { html, remarks } = render(`\`\`\`mermaid\npie\n\`\`\`\n\n${script}\n`);
+    assert.match(html, /^<pre><code class="language-mermaid">pie\n<\/code><\/pre>/);
     assert.deepEqual(remarks, []);
   });
 

@@ -63,10 +63,18 @@ const isMermaid = ({ type, info }: Token): boolean => type === 'fence' && /^\s*\
 const loadsMermaid = ({ type, content }: Token): boolean =>
   type === 'html_block' && /<script\b[^]*["'/]mermaid\b/i.test(content);
 
-/** Writes the fences that do not play in the form that Mermaid's script looks for. */
+/** Writes the fences that do not play in the form that Mermaid's script looks for, or that the post's own does. */
 function leaveToMermaid(tokens: readonly Token[]): void {
-  for (const token of tokens.filter(isMermaid))
-    Object.assign(token, { type: 'html_block', content: `<pre class="mermaid">${escapeText(token.content)}</pre>\n` });
+  const seeksCode = tokens.some(
+    ({ type, content }) => type === 'html_block' && /<script\b[^]*language-mermaid/i.test(content),
+  );
+  for (const token of tokens.filter(isMermaid)) {
+    const text = escapeText(token.content);
+    const content = seeksCode
+      ? `<pre><code class="language-mermaid">${text}</code></pre>\n`
+      : `<pre class="mermaid language-mermaid">${text}</pre>\n`;
+    Object.assign(token, { type: 'html_block', content });
+  }
 }
 
 const cellsIn = (row: string): number => row.replace(/^[\s>]*\|?|[\s|]*$/g, '').split(/(?<!\\)\|/).length;

@@ -30,6 +30,10 @@ function assertShown(sentence: string, wrap = (text: string): string => text): v
   assert.deepEqual([...new Set(markStrayTags(post, 'commonmark').notes.map(({ line }) => line))], [3], sentence);
 }
 
+function assertKept(text: string): void {
+  assert.deepEqual(markStrayTags(text + ending, 'commonmark'), { text: text + ending, notes: [] });
+}
+
 describe('text that looks like HTML', () => {
   it('is shown, whichever element it names', () => {
     for (const name of [...elementNames].filter((each) => !/^(?:br|hr|wbr|col)$/.test(each))) {
@@ -51,7 +55,6 @@ describe('text that looks like HTML', () => {
       'Put it between <template> and </template> tags.',
       'Add <meta charset="utf-8"> and <a href="x"> to it.',
       'It ends with </body> as usual.',
-      '<!-- a comment without an end',
       '<style> and </style> go around it.',
       '<style>',
       '<details>',
@@ -71,6 +74,8 @@ describe('text that looks like HTML', () => {
       '<details>\n<summary>More</summary>\n\nText\n\n</details>',
       '<div align="center">\n<p>One\n<p>Two',
       '<script>\nif (a <b && c> d) go(`<title>`);\n\nstop();\n</script>',
+      '<style>p { color: red }</style> Text follows.\n\n<script>\ngo();\n</script>1. More',
+      '<section>\n\nText\n\n</section> Words follow.',
       '<!--\n\nOld <Draft>\n\n-->',
       'An icon <svg viewBox="0 0 1 1"><title>Dot</title><path d="M0 0"/></svg> here.',
       '<iframe src="a.html"></iframe>\n\n<noscript><img src="a.svg"></noscript>',
@@ -78,13 +83,62 @@ describe('text that looks like HTML', () => {
       '`List<T>` \\<title> <https://a.test> <me@a.test> [a](<my file.md>) $a<b>c$ Map<K, V>\n\n    <title>',
       '<ds-steps>\n\n<div data-ds-for="a"\n  data-ds-expect="p99<3">\n\nText\n\n</div>\n</ds-steps>',
     ])
-      assert.deepEqual(markStrayTags(text + ending, 'commonmark'), { text: text + ending, notes: [] });
+      assertKept(text);
     const mdx = '<Tabs>\n<Tab onPick={() => go()} />\n</Tabs>\n';
     assert.deepEqual(markStrayTags(mdx, 'mdx').notes, []);
   });
 
+  it('leaves a comment that starts a line alone, whatever it holds', () => {
+    for (const comment of [
+      '<!-- ```js\nlet a;\n``` -->',
+      '<!-- Draft\n\n```js\nlet a;\n``` -->',
+      '<!--\n```mermaid\nflowchart LR\n  a --> b\n```\n-->',
+      '<!-- Draft\n\nthe ` key -->',
+      '<!-- Draft\n\nold <!-- note -->',
+      '<div><!--\n- a\n--></div>',
+    ]) {
+      assertKept(comment);
+      assertKept(comment.replace(/^/gm, '> '));
+      assertKept(`- Item\n${comment.replace(/^/gm, '  ')}`);
+    }
+    const { notes } = markStrayTags('<!-- ```js\n\n``` -->\n\n```\n<!--\n```\n\nA List<Order> -->', 'commonmark');
+    assert.deepEqual(
+      notes.map(({ line }) => line),
+      [9],
+    );
+  });
+
+  it('shows a comment that nothing ends', async () => {
+    assert.match(
+      await check('a.md', '<!-- to do\n\n```ds\nsequenceDiagram\nA->>B: Ask\n```\n'),
+      /:1: note: <!-- has no -->.*\n.*1 diagram/,
+    );
+    assertShown('<!-- to do', (text) => `> ${text}`);
+  });
+
+  it('leaves nested drawings and omitted end tags alone', async () => {
+    for (const text of [
+      '<svg width="0" height="0"/>',
+      '<svg>\n<svg x="1"><rect/></svg><svg/>\n<circle r="2"/><text>Label</text>\n</svg>',
+      'Read <ruby>漢<rp>(<rt>kan<rp>)</ruby> or <ruby><rb>字<rp>(</rp><rt>ji</rt><rp>)</rp></ruby> aloud.',
+      '<ul>\n\n<li> One\n\n<li> Two\n\n</ul>',
+    ]) {
+      assertKept(text);
+      assert.match(await check('a.html', `${text}<ds-raft-cluster>A.</ds-raft-cluster>`), /^0\n[^\n]*no problems$/);
+    }
+  });
+
+  it('tells a block that a later line closes from the subject of a sentence', () => {
+    for (const name of ['div', 'section', 'blockquote', 'center', 'details']) {
+      assertKept(`<${name}> Some words\n\nmore\n\n</${name}>`);
+      assertKept(`<${name}> Some words\n\n<${name}> and more\n\n</${name}>\n\nlast</${name}>`);
+      for (const later of [`<${name}>\n\nText\n\n</${name}>`, `Write \`</${name}>\``, `~~~\n</${name}>\n~~~`])
+        assertShown(`<${name}> is a tag.`, (text) => `${text}\n\n${later}`);
+    }
+  });
+
   it('does not hide a diagram from check', async () => {
-    for (const sentence of ['Add a <textarea> here.', '<!-- to do', '<script> blocks the parser.'])
+    for (const sentence of ['Add a <textarea> here.', 'A <!-- mark', '<script> blocks the parser.'])
       assert.match(
         await check('a.md', `---\ntitle: <T>\n---\n${sentence}${ending}`),
         /^0\na\.md:4: note: <.* show it as text.*\na\.md: 1 diagram, no problems$/,

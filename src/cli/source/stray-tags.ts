@@ -36,7 +36,7 @@ interface Tag {
 const parser = new MarkdownIt('commonmark', { html: false })
   .use(footnotes)
   .disable(['inline', 'reference', 'footnote_tail']);
-const withHtml = new MarkdownIt('commonmark').disable('inline');
+const withHtml = new MarkdownIt('commonmark').use(footnotes).disable(['inline', 'footnote_tail']);
 
 /** An escape, a code span, a formula, a link's destination, or the start of a tag (group 2). */
 const piece =
@@ -50,10 +50,28 @@ const isDeclaration = (name: string): boolean => /^[!?]/.test(name);
 const hasWords = (html: string): boolean => /[\p{L}\p{N}]/u.test(html.replace(/<[^>]*>|&\w+;|^\W*\d+[.)]/g, ''));
 const lineBefore = (text: string, at: number): string => /.*$/.exec(text.slice(Math.max(0, at - 200), at))![0];
 const lineAfter = (text: string, at: number): string => /.*/.exec(text.slice(at, at + 200))![0];
+const wordsFollow = (text: string, at: number): boolean => /^[,.:;]? +\p{L}/u.test(lineAfter(text, at));
 const lineStarts = (text: string): number[] => [
   0,
   ...[...text.matchAll(/\r\n?|\n/g)].map((m) => m.index + m[0].length),
 ];
+
+/** Empties each comment that starts a line, and joins its lines. Only `-->` ends it, whatever Markdown it holds. */
+function blankComments(text: string, dialect: Dialect): string {
+  if (!text.includes('<!--')) return text;
+  const starts = lineStarts(text);
+  // A stray tag must not start an HTML block that hides a comment.
+  const withoutTags = text.replace(/^\ufeff/, '').replace(/<(?!!--)/g, lessThan);
+  let [blanked, done] = ['', 0];
+  for (const { type, map } of withHtml.parse(toCommonMark(withoutTags, dialect), {})) {
+    if (type !== 'html_block') continue;
+    const [from, to] = [starts[map![0]]!, starts[map![1]] ?? text.length];
+    const block = text.slice(from, to).replace(/(?<=<!--)(?!-?>)[^]*?(?=-->)/, (inside) => ' '.repeat(inside.length));
+    blanked += text.slice(done, from) + block;
+    done = to;
+  }
+  return blanked + text.slice(done);
+}
 
 function blocksOf(text: string, dialect: Dialect): Block[] {
   const starts = lineStarts(text);
@@ -76,8 +94,7 @@ class Scanner {
     this.#text = text;
     this.#blocks = blocks;
     for (const block of blocks) {
-      const isInPre = this.#open.get('pre')?.some(({ isInline }) => !isInline);
-      if (block.kind !== 'fence' && (block.kind !== 'code' || isInPre)) this.#scan(block);
+      if (block.kind !== 'fence' && (block.kind !== 'code' || this.#isInside('pre'))) this.#scan(block);
     }
   }
 
@@ -102,15 +119,13 @@ class Scanner {
       // Markdown itself shows these as text.
       if (!isHtml && !isLeading && !valid && !isDeclaration(name)) continue;
       const isBare = !whole?.includes('=');
-      // As in "<div> is a block".
-      const isSubject =
-        isBare && /^[,.:;]? +\p{L}/u.test(lineAfter(text, end)) && !content.includes(`</${name}`, index);
-      const wasHtml = isHtml;
-      isHtml ||= isLeading && (name === '!--' || !isSubject);
       const isEnd = written.startsWith('/');
+      const wasHtml = isHtml;
+      isHtml ||= isLeading && (name === '!--' || isEnd || !isBare || !this.#isSubject(name, end, block));
       const tag: Tag = { at, end, name, isEnd, isBare, block, isInline: !isHtml, isBroken: !whole };
       pieces.lastIndex = end - block.from;
-      if (isEnd || !this.#skips(tag, isLeading)) this.#add(tag);
+      const isEmptyDrawing = foreign.has(name) && whole?.endsWith('/>');
+      if (isEnd || !(isEmptyDrawing || this.#skips(tag, isLeading))) this.#add(tag);
       if (name === '!--') isHtml = wasHtml;
     }
   }
@@ -121,6 +136,39 @@ class Scanner {
     return withHtml.parse(lineAfter(this.#text, at), {})[0]?.type === 'html_block';
   }
 
+  /** As in "<div> is a block": words follow the tag, and nothing closes it. */
+  #isSubject(name: string, end: number, block: Block): boolean {
+    const text = this.#text;
+    if (!wordsFollow(text, end) || text.slice(end, block.to).includes(`</${name}`)) return false;
+    if (openEnded.has(name) && ['dl', 'ol', 'table', 'ul'].some((each) => this.#isInside(each))) return false;
+    const close = this.#endTagOf(name, end, block);
+    // An end tag in the middle of a line is talked about too.
+    return !close || (hasWords(lineBefore(text, close.index)) && !/>\s*$/.test(lineAfter(text, close.index)));
+  }
+
+  #isInside(name: string): boolean {
+    return this.#open.get(name)?.some(({ isInline }) => !isInline) ?? false;
+  }
+
+  /** Whether Markdown shows this place as code. It is at or after a tag in `block`. */
+  #isCode(at: number, block: Block): boolean {
+    if (at < block.to) return false;
+    const isFenced = this.#blocks.some(({ kind, from, to }) => kind === 'fence' && from <= at && at < to);
+    return isFenced || lineBefore(this.#text, at).split('`').length % 2 === 0;
+  }
+
+  /** The end tag of an element whose content starts at `from`, past any elements of the same name inside it. */
+  #endTagOf(name: string, from: number, block: Block): RegExpExecArray | undefined {
+    const tags = Object.assign(new RegExp(`</?${name}(?:\\s[^<>]*)?>`, 'gi'), { lastIndex: from });
+    let depth = 1;
+    for (const tag of this.#text.matchAll(tags)) {
+      if (tag[0].endsWith('/>') || this.#isCode(tag.index, block)) continue;
+      depth += tag[0].startsWith('</') ? -1 : 1;
+      if (depth === 0) return tag;
+    }
+    return undefined;
+  }
+
   /** Goes past a comment, script or drawing that is closed where its author meant. Its content is not HTML. */
   #skips({ at, end, name, block, isInline, isBare }: Tag, isLeading: boolean): boolean {
     const text = this.#text;
@@ -129,17 +177,20 @@ class Scanner {
     // A title is shown only from the head of a whole page.
     if (name === 'title' && block.kind !== 'html') return false;
     const closer = Object.assign(new RegExp(isComment ? '-->' : `</${name}\\s*>`, 'gi'), { lastIndex: at });
-    const close = closer.exec(text)?.index;
-    if (close === undefined) return false;
-    const [inside, after] = [text.slice(end, close), closer.lastIndex];
-    if (block.kind !== 'html') {
-      const isFenced = this.#blocks.some(({ kind, from, to }) => kind === 'fence' && from <= close && close < to);
-      const isQuoted = close >= block.to && lineBefore(text, close).split('`').length % 2 === 0;
+    const found = foreign.has(name) ? this.#endTagOf(name, end, block) : closer.exec(text);
+    if (!found) return false;
+    const close = found.index;
+    const [inside, after] = [text.slice(end, close), close + found[0].length];
+    if (isComment) {
+      // This one ends with its paragraph, or with the HTML block around it.
+      if (close >= block.to && (isInline || /\n[\s>]*\n/.test(inside))) return false;
+    } else if (block.kind !== 'html') {
       const isAnothers = !foreign.has(name) && close >= block.to && inside.toLowerCase().includes(`<${name}`);
-      if (isFenced || isQuoted || isAnothers || (close >= block.to && isComment && !isLeading)) return false;
-      const isSentence = (isInline || isLeading) && hasWords(`${lineBefore(text, at)} ${lineAfter(text, after)}`);
+      if (this.#isCode(close, block) || isAnothers) return false;
+      const isProse = isInline || (isLeading && wordsFollow(text, end));
+      const isSentence = isProse && hasWords(`${lineBefore(text, at)} ${lineAfter(text, after)}`);
       const isVisible = foreign.has(name) ? inside.includes('<') : !isBare && /^(?:iframe|textarea)$/.test(name);
-      if (isSentence && !isComment && !isVisible) return false;
+      if (isSentence && !isVisible) return false;
     }
     this.#resumesAt = after;
     return true;
@@ -201,8 +252,9 @@ function reasonFor({ name, partner, isBroken, isEnd }: Tag): string {
 
 /** Replaces the `<` of each stray tag with `lessThan`. Front matter must be blank. */
 export function markStrayTags(text: string, dialect: Dialect): { text: string; notes: Remark[] } {
-  const tags = text.includes('<') ? new Scanner(text, blocksOf(text, dialect)).tags : [];
-  const strays = tags.filter((tag) => isText(tag, text, dialect));
+  const blanked = blankComments(text, dialect);
+  const tags = blanked.includes('<') ? new Scanner(blanked, blocksOf(blanked, dialect)).tags : [];
+  const strays = tags.filter((tag) => isText(tag, blanked, dialect));
   const places = new Set(strays.map(({ at }) => at));
   return {
     text: text.replace(/</g, (sign, at: number) => (places.has(at) ? lessThan : sign)),
