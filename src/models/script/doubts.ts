@@ -5,7 +5,7 @@
 import { excerpt } from '../kernel/grammar.ts';
 import { splitMessage } from './arrows.ts';
 import type { Problem } from './script.ts';
-import { keywordOf } from './statements.ts';
+import { blockOfBranch, keywordOf, startsBlock } from './statements.ts';
 import type { Statement } from './statements.ts';
 
 export interface Reading {
@@ -36,8 +36,23 @@ const isProse = (text: string): boolean =>
     text,
   );
 
-/** @param overruled - The doubts that get their other reading. */
-export function resolveDoubts(written: readonly Statement[], overruled: ReadonlySet<number>): Reading {
+/** Whether a line that looks like a message stands where its first word is expected as a divider or a title. */
+function fitsAsLabel(text: string, sender: string, block: string | undefined, isAtStart: boolean): boolean {
+  const word = /^(?:else|and|option)(?=\s)/.exec(text)?.[0];
+  if (word) return blockOfBranch[word] === block;
+  return isAtStart && /^title\s/.test(sender) && /^\s+[-<>x)|\\/]+\s/.test(text.slice(sender.length));
+}
+
+/** The participants that a statement other than a message declares or uses. */
+function namesIn(text: string): string[] {
+  const covered = /^note\s+(?:over|(?:left|right)\s+of)\s([^:]+):/i.exec(text)?.[1];
+  const named = /^(?:(?:create\s+)?(?:participant|actor)|(?:de)?activate|destroy)\s+(.*?)(?:\sas\s|@\{|$)/is.exec(text);
+  return (covered?.split(',') ?? named?.slice(1) ?? []).map((name) => name.trim());
+}
+
+/** @param participants - Those of the whole text, including later lines. */
+function readWith(written: readonly Statement[], overruled: ReadonlySet<number>, participants: ReadonlySet<string>) {
+  const open: string[] = [];
   const statements: (Statement & { isMessage: boolean })[] = [];
   const [doubts, notes, known] = [[] as number[], [] as Problem[], new Set<string>()];
   for (const [at, statement] of written.entries()) {
@@ -48,7 +63,10 @@ export function resolveDoubts(written: readonly Statement[], overruled: Readonly
     const message = isMessage ? splitMessage(text)! : undefined;
     const followsText =
       joint !== undefined && last && (last.text.includes(':') || takesLabel.test(keywordOf(last.text)));
-    if (message && takesLabel.test(keyword) && /\s/.test(message.first) && !known.has(message.first)) {
+    if (message && fitsAsLabel(text, message.first, open.at(-1), known.size === 0)) {
+      isMessage = participants.has(message.first);
+      if (isMessage) notes.push({ line, fault: 'keyword-sender', values: { name: excerpt(message.first), keyword } });
+    } else if (message && takesLabel.test(keyword) && /\s/.test(message.first) && !known.has(message.first)) {
       doubts.push(at);
       isMessage = !overruled.has(at);
       if (isMessage && text.startsWith(keyword))
@@ -62,11 +80,18 @@ export function resolveDoubts(written: readonly Statement[], overruled: Readonly
       }
       if (keyword !== 'end') notes.push({ line, fault: 'semicolon-splits', values });
     }
-    const declared = /^(?:create\s+)?(?:participant|actor)\s+(.*?)(?:\sas\s|@\{|$)/is.exec(text)?.[1];
-    for (const name of isMessage ? [message!.first, message!.second] : [declared]) if (name) known.add(name.trim());
+    for (const name of isMessage ? [message!.first, message!.second] : namesIn(text)) known.add(name);
+    if (!isMessage && (startsBlock(keyword) || keyword === 'box')) open.push(keyword.replace('_over', ''));
+    if (!isMessage && keyword === 'end') open.pop();
     statements.push({ ...statement, isMessage });
   }
-  return { statements, doubts, notes };
+  return { statements, doubts, notes, known };
+}
+
+/** @param overruled - The doubts that get their other reading. */
+export function resolveDoubts(written: readonly Statement[], overruled: ReadonlySet<number>): Reading {
+  // The first pass finds the participants, so two labels that start alike do not make each other messages.
+  return readWith(written, overruled, readWith(written, overruled, new Set()).known);
 }
 
 /** Whether two names differ only in case, spacing or one slip of the hand. `Node A` and `Node B` do not. */

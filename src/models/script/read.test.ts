@@ -78,14 +78,47 @@ describe('reading a sequence diagram', () => {
   it('reads a line with an arrow and a colon as a message, whatever its first word', () => {
     for (const word of spellings)
       for (const arrow of ['->>', ' -->> ', '-x', '-)']) {
-        const script = read('alt a', 'Desk->>Db: one', `${word} Desk${arrow}Db: two`, 'end');
+        const script = read('loop a', 'Desk->>Db: one', `${word} Desk${arrow}Db: two`, 'end');
         assert.deepEqual(
           [told(script), mistakes(script), script.title],
           [['Desk>Db one', `${word} Desk>Db two`], [], ''],
           word + arrow,
         );
       }
-    assert.deepEqual(faults(read('alt a', 'A->>B: x', 'else A->>B: y', 'end')), ['4 keyword-sender']);
+    assert.deepEqual(faults(read('loop a', 'A->>B: x', 'else A->>B: y', 'end')), ['4 keyword-sender']);
+  });
+
+  const dividers = Object.entries({ alt: 'else', par: 'and', par_over: 'and', critical: 'option' });
+
+  it('reads a divider directly inside its block as a label', () => {
+    for (const [block, word] of dividers) {
+      const labels = ['new -> paid: yes', 'new -> failed: no', 'new->>lost: late'];
+      const script = read(...labels.flatMap((label, at) => [`${at ? word : block} ${label}`, 'A->>B: x']), 'end');
+      const branches = script.rows.filter(({ kind }) => kind === 'branch').map(({ text }) => text);
+      assert.deepEqual([branches, script.participants.length, faults(script)], [labels, 2, []]);
+    }
+  });
+
+  it('reads a divider as a sender that another line names, or outside its block', () => {
+    for (const [block, word] of dividers) {
+      const [name, line] = [`${word} desk`, `${word} desk->>B: x`];
+      for (const other of [`actor ${name}`, `B->>${name}: y`, `Note over B, ${name}: y`, `activate ${name}`, line]) {
+        assert.ok(faults(read(other, block, line, 'end')).includes('4 keyword-sender'), other);
+        assert.ok(faults(read(block, line, 'end', other)).includes('3 keyword-sender'), other);
+      }
+      assert.deepEqual(told(read(block, 'loop', line, 'end', 'end')), [`${name}>B x`]);
+      assert.equal(told(read(block, line.toUpperCase(), 'end')).length, 1);
+    }
+  });
+
+  it('reads a title with a spaced arrow before any participant', () => {
+    const [title, message] = ['title Shop -> Bank: paying', 'A->>B: x'];
+    const script = read('autonumber', title, message);
+    assert.deepEqual([script.title, told(script), faults(script)], ['Shop -> Bank: paying', ['A>B x'], []]);
+    for (const lines of [[message, title], [title, 'actor title Shop'], ['title Shop->Bank: paying']]) {
+      const other = read(...lines);
+      assert.deepEqual([other.title, other.problems.map(({ fault }) => fault)], ['', ['keyword-sender']]);
+    }
   });
 
   it('takes no hyphen or alias for an arrow', () => {

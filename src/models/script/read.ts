@@ -9,7 +9,7 @@ import { areAlike, resolveDoubts } from './doubts.ts';
 import type { Reading } from './doubts.ts';
 import { isHarmless, limits, participantKinds } from './script.ts';
 import type { BlockKind, Box, Fault, Note, Participant, Problem, Row, Script } from './script.ts';
-import { displayText, keywordOf, statementsOf } from './statements.ts';
+import { blockOfBranch, displayText, keywordOf, startsBlock, statementsOf } from './statements.ts';
 
 type Writable<Record> = { -readonly [Key in keyof Record]: Record[Key] };
 
@@ -18,8 +18,6 @@ interface OpenBlock {
   readonly branches: number[];
   end: number;
 }
-
-const blockOfBranch: Readonly<Record<string, BlockKind>> = { else: 'alt', and: 'par', option: 'critical' };
 
 /** Leaves room for entity codes and names around the longest text, and bounds the work of the patterns below. */
 const longestStatement = 5 * limits.text;
@@ -110,7 +108,7 @@ class Reader {
   #statement(text: string): void {
     const keyword = keywordOf(text);
     const rest = text.slice(keyword.length).trim();
-    if (/^(?:loop|alt|opt|par|par_over|critical|break|rect)$/.test(keyword)) return this.#startBlock(keyword, rest);
+    if (startsBlock(keyword)) return this.#startBlock(keyword, rest);
     if (Object.hasOwn(blockOfBranch, keyword)) return this.#startBranch(keyword, rest);
     switch (keyword) {
       case 'participant':

@@ -1,6 +1,7 @@
 /** Splits the text of a sequence diagram into statements, without its comments. */
 import { decoded } from '../kernel/mermaid-entities.ts';
 import { splitMessage } from './arrows.ts';
+import type { BlockKind } from './script.ts';
 
 export interface Statement {
   readonly line: number;
@@ -14,6 +15,11 @@ export const keywordOf = (text: string): string =>
   /^(?:sequenceDiagram|participant|actor|create|destroy|box|(?:de)?activate|note|autonumber|loop|rect|opt|alt|else|par(?:_over)?|and|critical|option|break|end|links?|properties|details|title|accTitle|accDescr)(?![\p{L}\d_]|-\S)/iu
     .exec(text)?.[0]
     .toLowerCase() ?? '';
+
+export const startsBlock = (keyword: string): boolean =>
+  /^(?:loop|alt|opt|par|par_over|critical|break|rect)$/.test(keyword);
+
+export const blockOfBranch: Readonly<Record<string, BlockKind>> = { else: 'alt', and: 'par', option: 'critical' };
 
 /** Display text: entity codes decoded, and a line for each `<br>`. Other angle brackets are text, as in Mermaid. */
 export const displayText = (written: string): string =>
