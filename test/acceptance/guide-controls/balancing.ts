@@ -6,5 +6,5 @@ export const labels: ChapterLabels = {
   'balance-sale': [/4 slots/, /4 waiting/, /Turned away/],
   'balance-unfair': [/4 waiting/],
   'balance-paths-step': [/\/images/],
-  'balance-3': [/Health/, /Down/],
+  'balance-3': [/Last probes/, /Down/],
 };

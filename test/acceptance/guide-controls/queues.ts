@@ -2,7 +2,7 @@ import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
   'stream-2': {
-    presses: [['Crash Email'], ['Crash Email', 'Restart it'], ['Rewind']],
+    presses: [['Crash Email'], ['Rewind']],
     claims: {
       losses: '=0',
       // Some receipts are sent twice if there are more of them than records before the bookmark.

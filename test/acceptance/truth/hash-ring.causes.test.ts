@@ -105,7 +105,7 @@ describe('the picture of savings', () => {
       run.act({ action: 'add' }, 'user');
       const moved = owners.filter((owner, key) => owner !== placement().owners[key]).length;
       const byModulo = keys.hashes.filter((hash) => hash % servers !== hash % (servers + 1)).length;
-      assert.equal(callout(), `${moved} keys moved. With mod N: ${byModulo}`);
+      assert.equal(callout(), `${moved} of 40 keys moved. With mod N: ${byModulo}`);
     }
   });
 });

@@ -54,7 +54,11 @@ const byModulo = (move: MoveReport): number => Math.round(move.modulo * keysAt(m
 export function drawSavings(moment: RingMoment, y: number, picture: PictureBuilder): void {
   const move = moveOf(moment);
   if (!move) return;
-  const text = moment.text('hash-ring.moved-or-modulo', { count: move.count, modulo: byModulo(move) });
+  const text = moment.text('hash-ring.moved-or-modulo', {
+    count: move.count,
+    keys: keysAt(move),
+    modulo: byModulo(move),
+  });
   const look = { role: 'text', priority: 'fact', side: 'centre', ground: 'plain', strong: true, sure: true } as const;
   picture.label({ id: 'savings', at: { x: 0, y, z: -radii.plate }, text, ...look });
 }

@@ -28,7 +28,7 @@ export const strings: HashRingWords = {
   'hash-ring.row-bounded': 'Begrenzt',
   'hash-ring.moved': '{count} von {keys} Schlüsseln bewegt',
   'hash-ring.moved-short': '{count} bewegt',
-  'hash-ring.moved-or-modulo': '{count} Schlüssel bewegt. Mit mod N: {modulo}',
+  'hash-ring.moved-or-modulo': '{count} von {keys} Schlüsseln bewegt. Mit mod N: {modulo}',
   'hash-ring.arriving': '{count}/{moving} angekommen',
   'hash-ring.hash-name': 'Hash',
   'hash-ring.remainder': 'Rest',

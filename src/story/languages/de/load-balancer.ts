@@ -31,7 +31,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.queued': '{count} warten',
   'load-balancer.done': 'Erledigt',
   'load-balancer.failed': 'Fehler',
-  'load-balancer.probes': 'Zustand',
+  'load-balancer.probes': 'Letzte Checks',
   'load-balancer.percent': '{percent}\u00a0%',
   'load-balancer.state.up': 'Läuft',
   'load-balancer.state.failing': 'Auffällig',

@@ -28,7 +28,7 @@ export const liveWords = {
   'hash-ring.row-bounded': 'Bounded',
   'hash-ring.moved': '{count} of {keys} keys moved',
   'hash-ring.moved-short': '{count} moved',
-  'hash-ring.moved-or-modulo': '{count} {count|key|keys} moved. With mod N: {modulo}',
+  'hash-ring.moved-or-modulo': '{count} of {keys} keys moved. With mod N: {modulo}',
   'hash-ring.arriving': '{count}/{moving} arrived',
   'hash-ring.hash-name': 'Hash',
   'hash-ring.remainder': 'Remainder',

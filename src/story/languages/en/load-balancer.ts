@@ -29,7 +29,7 @@ export const firstWords = {
   'load-balancer.queued': '{count} waiting',
   'load-balancer.done': 'Done',
   'load-balancer.failed': 'Failed',
-  'load-balancer.probes': 'Health',
+  'load-balancer.probes': 'Last probes',
   'load-balancer.percent': '{percent}%',
   'load-balancer.state.up': 'Up',
   'load-balancer.state.failing': 'Failing',

@@ -28,7 +28,7 @@ export const strings: HashRingWords = {
   'hash-ring.row-bounded': 'Acotado',
   'hash-ring.moved': '{count} de {keys} claves movidas',
   'hash-ring.moved-short': '{count} movidas',
-  'hash-ring.moved-or-modulo': '{count} {count|clave movida|claves movidas}. Con mod N: {modulo}',
+  'hash-ring.moved-or-modulo': '{count} de {keys} claves movidas. Con mod N: {modulo}',
   'hash-ring.arriving': '{count}/{moving} han llegado',
   'hash-ring.hash-name': 'Hash',
   'hash-ring.remainder': 'Resto',

@@ -31,7 +31,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.queued': '{count} en espera',
   'load-balancer.done': 'Hechas',
   'load-balancer.failed': 'Fallidas',
-  'load-balancer.probes': 'Salud',
+  'load-balancer.probes': 'Últimas sondas',
   'load-balancer.percent': '{percent}\u00a0%',
   'load-balancer.state.up': 'En marcha',
   'load-balancer.state.failing': 'Fallando',

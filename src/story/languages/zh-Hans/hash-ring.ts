@@ -28,7 +28,7 @@ export const strings: HashRingWords = {
   'hash-ring.row-bounded': '有界',
   'hash-ring.moved': '{keys} 个键中迁移了 {count} 个',
   'hash-ring.moved-short': '迁移 {count}',
-  'hash-ring.moved-or-modulo': '迁移了 {count} 个键。用 mod N：{modulo} 个',
+  'hash-ring.moved-or-modulo': '{keys} 个键中迁移了 {count} 个。用 mod N：{modulo} 个',
   'hash-ring.arriving': '已到达 {count}/{moving}',
   'hash-ring.hash-name': '哈希值',
   'hash-ring.remainder': '余数',

@@ -31,7 +31,7 @@ export const strings: LoadBalancerWords = {
   'load-balancer.queued': '{count} 等待',
   'load-balancer.done': '已完成',
   'load-balancer.failed': '失败',
-  'load-balancer.probes': '健康检查',
+  'load-balancer.probes': '最近的探测',
   'load-balancer.percent': '{percent}%',
   'load-balancer.state.up': '运行中',
   'load-balancer.state.failing': '异常',
