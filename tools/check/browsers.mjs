@@ -51,6 +51,7 @@ const allowed = new Set([
   ':-webkit-slider-runnable-track',
   ':-webkit-slider-thumb',
   'break-after: avoid',
+  ':has',
 ]);
 
 /** Allowed only on the demo pages, and in the commands and the pages that they write, not in the library. */
@@ -71,8 +72,8 @@ const allowedOnPages = new Set([
   'scrollbar-color',
   'size',
   'text-wrap',
+  'zoom',
   ':details-content',
-  ':has',
   ':target-current',
   ':-moz-range-progress',
 ]);

@@ -17,8 +17,7 @@ export const answersOf = ({ figure, concept, story, plan, endMs }: Diagram): Pro
     figure.steps.flatMap(({ element: step }, at) => {
       if (!hasAnswers(step)) return [];
       const planned = plan.steps[at]!;
-      const isEndless = Math.min(planned.untilMs, endMs) === Infinity;
-      return readAnswers({ step, diagram: figure.element, story, planned, isEndless, storyOfScenario });
+      return readAnswers({ step, diagram: figure.element, story, planned, endMs, storyOfScenario });
     }),
   );
 };

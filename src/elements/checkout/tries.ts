@@ -12,7 +12,8 @@ import { dataOf } from './labels.ts';
 const MOST = 4;
 
 function rowOf({ text }: ProtocolMoment, { charges, repeats }: Bank, key: string | null): TitledRow {
-  const count = charges.filter((each) => each.key === key).length;
+  const own = charges.filter((each) => each.key === key);
+  const count = own.length;
   const requests = count + repeats.filter((each) => each === key).length;
   const shown = Math.min(MOST, requests);
   const pitch = ROW_LENGTH / Math.max(2, shown);
@@ -21,7 +22,8 @@ function rowOf({ text }: ProtocolMoment, { charges, repeats }: Bank, key: string
     // The first request stays in view, since it may be the only one that was charged.
     const number = at === 0 ? 1 : requests - shown + at + 1;
     const [x, isCharged] = [(at + 0.5) * pitch, number <= count];
-    const caption = text('checkout.try', { tries: number });
+    // Requests without a key may belong to several orders.
+    const caption = text('checkout.try', { tries: key === null ? own[number - 1]!.tries : number });
     const [request, result] = [x - 0.33 * size, x + 0.37 * size];
     return [
       { id: `${number}/request`, body: 'envelope', x: request, size, role: 'client', caption, captionX: x },
@@ -31,7 +33,7 @@ function rowOf({ text }: ProtocolMoment, { charges, repeats }: Bank, key: string
   return {
     id: `key-${key}`,
     title: key === null ? text('checkout.without-key', { count }) : text('checkout.with-key', { key }),
-    role: key === null && count > 1 ? 'fail' : 'text',
+    role: key === null && own.some((each, at) => each.tries > (own[at - 1]?.tries ?? Infinity)) ? 'fail' : 'text',
     items: items.flat(),
   };
 }

@@ -17,6 +17,7 @@ import type { Message, Service, Span } from '../../models/observability/state.ts
 import { callerOf } from '../../models/observability/topology.ts';
 import type { Card, Inspection, Table } from '../../story/concept.ts';
 import { followedIn } from './drawing/columns.ts';
+import { clientId } from './drawing/layout.ts';
 import { BUCKETS, exemplarBucket } from './drawing/metrics.ts';
 import { roleOf } from './drawing/services.ts';
 import { waterfallOf } from './drawing/traces.ts';
@@ -210,6 +211,7 @@ export function inspect(
   if (kind === 'entry') return inspectTrace(moment, id);
   if (kind !== 'node') return null;
   if (id === collectorId) return inspectCollector(moment);
+  if (id === clientId) return { title: moment.name(id), fields: [], actions: [] };
   const service = state.services.get(id);
   return service === undefined ? null : inspectService(moment, service);
 }

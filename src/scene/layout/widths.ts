@@ -19,7 +19,7 @@ const GROUPS: readonly (readonly [width: number, signs: string])[] = [
   [469, '^'],
   [500, 'cksvxyzJ'],
   [549, '±'],
-  [556, 'abdeghnopqu0123456789?$_#L'],
+  [556, 'abdeghnopqu0123456789?$€£¥_#L'],
   [584, '+=<>~×÷−'],
   [611, 'FTZ'],
   [667, 'ABEKPSVXY&'],

@@ -25,8 +25,8 @@ export interface StepPlace {
   readonly diagram: MarkupElement;
   readonly story: Story;
   readonly planned: PlannedStep;
-  /** The step plays on past its rest. */
-  readonly isEndless: boolean;
+  /** The end of the story, or Infinity. */
+  readonly endMs: number;
   /** The story of another scenario, which is built from the markup. Without this, such a slider is not tried. */
   readonly storyOfScenario?: (scenario: string) => Promise<Story>;
 }
@@ -80,7 +80,7 @@ export async function readAnswers(place: StepPlace): Promise<Answers> {
     [bare, 'challenge.answer.missing-when'],
     [untimed, 'challenge.answer.missing-turn'],
     [sliders.length + buttons.length === 0 ? [step] : [], 'challenge.answer.no-controls'],
-    [place.isEndless ? [step] : [], 'challenge.answer.missing-until'],
+    [Math.min(place.planned.untilMs, place.endMs) === Infinity ? [step] : [], 'challenge.answer.missing-until'],
   ] as const;
   const own = found.flatMap(([wrong, id]) => wrong.map((element) => ({ element, phrase: advice(id) })));
   return { ...place, controls, parameterOf, reasons, mistakes: [...mistakes, ...own] };

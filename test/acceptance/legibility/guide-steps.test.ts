@@ -133,6 +133,15 @@ describe('the guide', () => {
       assert.deepEqual(defects, []);
     });
 
+    it(`leaves no card of ${name} blank`, async () => {
+      for (const { id, picture, layout, where } of await restingPictures(tag))
+        for (const { id: card, text } of picture.solids.filter(({ text, body }) => text && /card$/.test(body ?? '')))
+          assert.ok(
+            layout.texts.some(({ key }) => key === `solid/${card}`),
+            `${id}, ${where}: ${text}`,
+          );
+    });
+
     it(`fills a desktop's stage with ${name}, in text as large as the body text`, async () => {
       assert.deepEqual(await desktopFaults(tag), []);
     });

@@ -61,6 +61,20 @@ describe('<ds-checkout>', () => {
     assert.equal(seen.size, 12);
   });
 
+  it('does not draw two orders without a key as a retry', async () => {
+    const markup = `<ds-checkout id="any" scenario="none" picture="tries" key="none">
+      <ds-at time="0s" do="order; order number=8"></ds-at></ds-checkout>`;
+    const { story } = await readDiagram(diagramsIn(parse(markup))[0]!);
+    const run = startRun(story);
+    run.seek(1000);
+    const { labels } = pictureOf(story.concept, momentOf(story, run));
+    assert.deepEqual(
+      labels.flatMap(({ text }) => text.match(/^Try.*/) ?? []),
+      ['Try 1', 'Try 1'],
+    );
+    assert.equal(labels.find(({ id }) => id === 'key-null/title')!.role, 'text');
+  });
+
   it('draws each request that reached the bank, and a coin for each one that it charged', async () => {
     for (let seed = 1; seed <= 12; seed += 1) {
       const markup = `<ds-checkout id="any" scenario="none" picture="tries" key="order" retries="3" loss="0.4" seed="${seed}">

@@ -51,7 +51,7 @@ export class StepAnswers<Config extends object, State> {
         diagram: host,
         story,
         planned,
-        isEndless: Math.min(planned.untilMs, storyMs) === Infinity,
+        endMs: storyMs,
       });
     });
     const all = await Promise.all(read);

@@ -132,8 +132,12 @@ export class StepControls<Config extends object, State> implements Controls {
     this.#startOver(trial);
     stepDriver.goTo(stepDriver.index, false, rests);
     this.#judge();
-    // An answer is announced in place of the report.
-    if (hasAnswers(step)) stepDriver.hurry(restMs - atMs);
+    this.#awaitResult(step, restMs - atMs);
+  }
+
+  /** An answer is announced in place of the report. */
+  #awaitResult(step: Element, lengthMs: number): void {
+    if (hasAnswers(step)) this.#session.stepDriver.hurry(lengthMs);
     else this.#steps.report(step);
   }
 
@@ -216,7 +220,7 @@ export class StepControls<Config extends object, State> implements Controls {
     this.#startOver(trial);
     stepDriver.goTo(index, false);
     this.#judge();
-    if (!hasAnswers(trial.step)) this.#steps.report(trial.step);
+    this.#awaitResult(trial.step, restMs - atMs);
     return true;
   }
 

@@ -35,7 +35,9 @@ export class Lesson<Config extends object, State> implements LessonView {
     // A protocol may have a setting of its own with the same name.
     const isMinimal = settings.get('minimal') === true && !('minimal' in this.#session.concept.settings);
     if (isMinimal && minimalLayers.includes(layer)) return false;
-    return shows({ settings: { hide: step?.hide ?? settings.get('hide') } }, layer);
+    if (shows({ settings: { hide: step?.hide ?? settings.get('hide') } }, layer)) return true;
+    // With nothing to take its place, the stage would be empty.
+    return layer === 'picture' && !this.#context.host.querySelector('ds-chart,ds-sequence,ds-timeline');
   }
 
   get hasReadouts(): boolean {

@@ -75,13 +75,23 @@ export function drawService(
   });
 }
 
-export function drawClient({ name }: ObservingMoment, layout: Layout, picture: PictureBuilder): void {
+export function drawClient({ name, selected }: ObservingMoment, layout: Layout, picture: PictureBuilder): void {
   const { client, places, serviceScale: scale, plate, entryNameSide: nameSide } = layout;
   if (!client) return;
   const id = clientId;
   picture.island({ id: `${id}/road`, outline: causeway([client, places.get('s1')!], 0.6 * scale), drop: 0.12 });
   picture.island({ id: `${id}/pillar`, outline: pillar(client, 0.55 * scale), drop: plate.frontal ? 0.7 : 2 });
-  picture.node({ id, role: 'client', ...client, inlay: name(id), caption: '', spoken: '', scale, nameSide });
+  picture.node({
+    id,
+    role: 'client',
+    ...client,
+    inlay: name(id),
+    caption: '',
+    spoken: '',
+    scale,
+    nameSide,
+    selected: selected === id,
+  });
 }
 
 export function drawCollector(moment: ObservingMoment, { collector }: Layout, picture: PictureBuilder): void {
