@@ -85,6 +85,11 @@ describe('<ds-chart>', () => {
     await until(() => inside(a, '.scrubber') !== null, 'the scrubber');
   });
 
+  it('is needed to hide the picture', async () => {
+    const { a } = await show(`${raft('hide="picture"', 'a')}<ds-chart for="a"></ds-chart>`);
+    assert.equal(getComputedStyle(inside(a, '.nodes')).visibility, 'visible');
+  });
+
   it('takes the place of a hidden picture, even on a compact stage, and gives it back', async () => {
     const compact = 'hide="picture" style="--ds-compact: 1; width: 390px; height: 300px"';
     const { chart, a } = await show(raft(compact, 'a', '<ds-chart></ds-chart>'));

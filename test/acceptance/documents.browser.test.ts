@@ -104,7 +104,10 @@ async function pressAll(box: HTMLElement): Promise<number> {
       .actions.filter(({ by }) => by !== 'scenario')
       .slice(before)
       .map(({ action }) => action);
-    if (wanted.length > 0) assert.deepEqual(done, wanted, `“${button.textContent}” is obeyed`);
+    // In a step, the pick of a branch becomes a part of the story.
+    if (wanted.join() === 'choose' && button.closest('[data-ds-for]'))
+      assert.equal(figure.snapshot().actions.at(-1)?.action, 'choose');
+    else if (wanted.length > 0) assert.deepEqual(done, wanted, `“${button.textContent}” is obeyed`);
     assert.deepEqual(messagesOf(figure), [], `“${button.textContent}”`);
     figure.seek(figure.currentTime + figure.pace * 0.5);
     await frames();
