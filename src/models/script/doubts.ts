@@ -65,7 +65,8 @@ function readWith(written: readonly Statement[], overruled: ReadonlySet<number>,
       joint !== undefined && last && (last.text.includes(':') || takesLabel.test(keywordOf(last.text)));
     if (message && fitsAsLabel(text, message.first, open.at(-1), known.size === 0)) {
       isMessage = participants.has(message.first);
-      if (isMessage) notes.push({ line, fault: 'keyword-sender', values: { name: excerpt(message.first), keyword } });
+      const fault = isMessage ? 'keyword-sender' : 'keyword-label';
+      notes.push({ line, fault, values: { name: excerpt(message.first), keyword } });
     } else if (message && takesLabel.test(keyword) && /\s/.test(message.first) && !known.has(message.first)) {
       doubts.push(at);
       isMessage = !overruled.has(at);

@@ -95,7 +95,10 @@ describe('reading a sequence diagram', () => {
       const labels = ['new -> paid: yes', 'new -> failed: no', 'new->>lost: late'];
       const script = read(...labels.flatMap((label, at) => [`${at ? word : block} ${label}`, 'A->>B: x']), 'end');
       const branches = script.rows.filter(({ kind }) => kind === 'branch').map(({ text }) => text);
-      assert.deepEqual([branches, script.participants.length, faults(script)], [labels, 2, []]);
+      assert.deepEqual(
+        [branches, script.participants.length, faults(script)],
+        [labels, 2, ['4 keyword-label', '6 keyword-label']],
+      );
     }
   });
 
@@ -114,7 +117,10 @@ describe('reading a sequence diagram', () => {
   it('reads a title with a spaced arrow before any participant', () => {
     const [title, message] = ['title Shop -> Bank: paying', 'A->>B: x'];
     const script = read('autonumber', title, message);
-    assert.deepEqual([script.title, told(script), faults(script)], ['Shop -> Bank: paying', ['A>B x'], []]);
+    assert.deepEqual(
+      [script.title, told(script), faults(script)],
+      ['Shop -> Bank: paying', ['A>B x'], ['3 keyword-label']],
+    );
     for (const lines of [[message, title], [title, 'actor title Shop'], ['title Shop->Bank: paying']]) {
       const other = read(...lines);
       assert.deepEqual([other.title, other.problems.map(({ fault }) => fault)], ['', ['keyword-sender']]);

@@ -123,6 +123,7 @@ const harmlessFaults = [
   'menu',
   'configuration',
   'keyword-sender',
+  'keyword-label',
   'semicolon-splits',
   'semicolon-kept',
   'similar-name',

@@ -73,6 +73,8 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'script.error.no-message-follows': '{keyword} hat keine Wirkung. Lass eine Nachricht an oder von {name} folgen',
   'script.error.keyword-sender':
     'dies wird als Nachricht von „{name}“ gelesen. Ist es die Beschriftung von {keyword}, schreibe #58; für den Doppelpunkt',
+  'script.error.keyword-label':
+    'dies wird als Beschriftung von {keyword} gelesen. Ist es eine Nachricht von „{name}“, füge die Zeile participant {name} hinzu',
   'script.error.semicolon-splits':
     '„{value}“ folgt auf ein Semikolon und wird daher als Anweisung gelesen. Soll es im Text bleiben, schreibe #59; für das Semikolon',
   'script.error.semicolon-kept':

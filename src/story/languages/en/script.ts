@@ -71,6 +71,8 @@ export const problemWords = {
   'script.error.no-message-follows': '{keyword} has no effect. Follow it with a message to or from {name}',
   'script.error.keyword-sender':
     'this is read as a message from "{name}". If it is the label of {keyword}, write #58; for its colon',
+  'script.error.keyword-label':
+    'this is read as the label of {keyword}. If it is a message from "{name}", add the line participant {name}',
   'script.error.semicolon-splits':
     '"{value}" follows a semicolon, so it is read as a statement. To keep it in the text, write #59; for the semicolon',
   'script.error.semicolon-kept':

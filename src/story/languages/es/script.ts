@@ -70,6 +70,8 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'script.error.no-message-follows': '{keyword} no tiene efecto. Pon después un mensaje hacia o desde {name}',
   'script.error.keyword-sender':
     'esto se lee como un mensaje de «{name}». Si es la etiqueta de {keyword}, escribe #58; en lugar de los dos puntos',
+  'script.error.keyword-label':
+    'esto se lee como la etiqueta de {keyword}. Si es un mensaje de «{name}», añade la línea participant {name}',
   'script.error.semicolon-splits':
     '«{value}» sigue a un punto y coma, así que se lee como una instrucción. Para dejarlo en el texto, escribe #59; en lugar del punto y coma',
   'script.error.semicolon-kept':

@@ -66,6 +66,8 @@ export const strings: Translation<typeof english, keyof typeof reasons> = {
   'script.error.unknown-participant': '{name} 被激活，但它不是参与者。请检查拼写',
   'script.error.no-message-follows': '{keyword} 不起作用。请在其后添加一条 {name} 收发的消息',
   'script.error.keyword-sender': '此行被读作来自“{name}”的消息。如果它是 {keyword} 的标签，请把冒号写成 #58;',
+  'script.error.keyword-label':
+    '此行被读作 {keyword} 的标签。如果它是来自“{name}”的消息，请添加一行 participant {name}',
   'script.error.semicolon-splits': '“{value}”位于分号之后，因此被读作语句。要把它留在文本中，请把分号写成 #59;',
   'script.error.semicolon-kept': '“{value}”保留在文本中，但 Mermaid 会把它读作语句。请把分号写成 #59;，或另起一行',
   'script.error.similar-name': '“{name}”会成为另一个参与者。如果指的是 {meant}，请改写成它，否则请用 participant 声明',
