@@ -42,6 +42,11 @@ describe('text that looks like HTML', () => {
     }
   });
 
+  it('does not let an arrow or a later comment end a forgotten comment in silence', async () => {
+    assert.match(await check('a.md', `<!-- to do\n\nText.\n\n${fence}`), /:1: note: <!-- has no -->.*\n.*1 diagram/);
+    assert.match(await check('a.md', '<!-- to do\n\nText.\n\n<!-- later -->\n'), /:1: note: .*up to line 5 is hidden/);
+  });
+
   it('is shown if it is a type, a placeholder or a declaration', () => {
     for (const sentence of [
       'It returns List<Invoice>, Vec<U> or Promise<Object>.',
@@ -94,7 +99,6 @@ describe('text that looks like HTML', () => {
       '<!-- Draft\n\n```js\nlet a;\n``` -->',
       '<!--\n```mermaid\nflowchart LR\n  a --> b\n```\n-->',
       '<!-- Draft\n\nthe ` key -->',
-      '<!-- Draft\n\nold <!-- note -->',
       '<div><!--\n- a\n--></div>',
     ]) {
       assertKept(comment);

@@ -57,8 +57,9 @@ const lineStarts = (text: string): number[] => [
 ];
 
 /** Empties each comment that starts a line, and joins its lines. Only `-->` ends it, whatever Markdown it holds. */
-function blankComments(text: string, dialect: Dialect): string {
-  if (!text.includes('<!--')) return text;
+function blankComments(text: string, dialect: Dialect): { blanked: string; notes: Remark[] } {
+  const notes: Remark[] = [];
+  if (!text.includes('<!--')) return { blanked: text, notes };
   const starts = lineStarts(text);
   // A stray tag must not start an HTML block that hides a comment.
   const withoutTags = text.replace(/^\ufeff/, '').replace(/<(?!!--)/g, lessThan);
@@ -66,11 +67,20 @@ function blankComments(text: string, dialect: Dialect): string {
   for (const { type, map } of withHtml.parse(toCommonMark(withoutTags, dialect), {})) {
     if (type !== 'html_block') continue;
     const [from, to] = [starts[map![0]]!, starts[map![1]] ?? text.length];
-    const block = text.slice(from, to).replace(/(?<=<!--)(?!-?>)[^]*?(?=-->)/, (inside) => ' '.repeat(inside.length));
+    const block = text.slice(from, to).replace(/(?<=<!--)(?!-?>)[^]*?(?=-->)/, (inside) => {
+      if (!/\n\s*\n/.test(inside)) return ' '.repeat(inside.length);
+      // In a fence that is still open, `-->` is an arrow of a diagram, and the comment was never closed.
+      if (inside.split(/```+|~~~+/).length % 2 === 0) return inside;
+      if (inside.includes('<!--')) {
+        const why = `<!-- is ended only by the --> of a later comment, so all up to line ${map![1]} is hidden`;
+        notes.push({ line: map![0] + 1, text: why, isNote: true });
+      }
+      return ' '.repeat(inside.length);
+    });
     blanked += text.slice(done, from) + block;
     done = to;
   }
-  return blanked + text.slice(done);
+  return { blanked: blanked + text.slice(done), notes };
 }
 
 function blocksOf(text: string, dialect: Dialect): Block[] {
@@ -252,7 +262,7 @@ function reasonFor({ name, partner, isBroken, isEnd }: Tag): string {
 
 /** Replaces the `<` of each stray tag with `lessThan`. Front matter must be blank. */
 export function markStrayTags(text: string, dialect: Dialect): { text: string; notes: Remark[] } {
-  const blanked = blankComments(text, dialect);
+  const { blanked, notes } = blankComments(text, dialect);
   const tags = blanked.includes('<') ? new Scanner(blanked, blocksOf(blanked, dialect)).tags : [];
   const strays = tags.filter((tag) => isText(tag, blanked, dialect));
   const places = new Set(strays.map(({ at }) => at));
@@ -261,7 +271,7 @@ export function markStrayTags(text: string, dialect: Dialect): { text: string; n
     notes: remarksOn(text, strays, (tag, shown) => ({
       text: `${shown} ${reasonFor(tag)}, so preview and build show it as text. Other tools may hide it: put it in backticks`,
       isNote: true,
-    })),
+    })).concat(notes),
   };
 }
 
