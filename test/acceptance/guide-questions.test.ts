@@ -53,17 +53,17 @@ const answers: { readonly [question: string]: (ran: Ran) => void | Promise<void>
     assert.ok(later.consistent);
   },
   minority: ({ at, act, asked, heard }) => {
-    const later = at(2690);
-    assert.ok(later.commitIndex >= asked.commitIndex + 3);
+    const later = at(1300);
+    assert.equal(later.writesAcknowledged, asked.writesAcknowledged + 1);
     assert.ok(['n3', 'n4', 'n5'].includes(later.leader) && later.term > asked.term);
     assert.deepEqual([...new Set(heard('raft.leader').map(({ node }) => node))], [later.leader]);
     act({ action: 'heal' });
-    at(3000);
+    at(1700);
     assert.ok(heard('raft.step-down').length > 0 && heard('raft.truncate').length > 0);
   },
   'two-left': ({ at, asked, heard }) => {
-    const before = at(1470);
-    const later = at(2600);
+    const before = at(530);
+    const later = at(1600);
     assert.equal(later.commitIndex, before.commitIndex);
     assert.equal(later.leader, asked.leader);
     assert.ok(heard('raft.client').length > 0, 'a client writes');

@@ -69,7 +69,11 @@ const stories: { readonly [slug: string]: readonly { readonly [name: string]: st
   ],
   observability: [{}, { hide: 'metrics traces' }, { hide: 'logs metrics traces collector' }],
   'service-mesh': [{}, { services: 'cart,stock' }],
-  'hash-ring': [{}, { algorithm: 'modulo', hide: 'ring' }],
+  'hash-ring': [
+    {},
+    { algorithm: 'modulo', hide: 'ring' },
+    { scenario: 'none', vnodes: '2', keys: '8', picture: 'rebalancing', script: '2000 crash s1' },
+  ],
   'load-balancer': [{}, { clients: '1', backends: '2', requestRate: '4', hide: 'probes slots' }],
   'message-queue': [
     {},

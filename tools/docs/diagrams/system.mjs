@@ -19,7 +19,7 @@ export const layers = {
   traced: 'The one traced request that stands out from heavy traffic.',
   tickets:
     'Every message, where it is, if the latency takes at least 250 ms of playback and at most six requests start in a second of it. Those sent at the same instant travel as a bundle, as does a burst of responses, and those that wait to be retried lie beside their sender. Without retries, and with one replica of up to five workers, each request is a numbered ticket that waits in a line.',
-  numbers: 'The numbers on those tickets. Without them, each request is an envelope.',
+  numbers: 'The numbers on those tickets. Add `cargo="request=envelope"` to draw envelopes instead.',
   bounces: 'Attempts that bounce off a part whose replicas are all down.',
   patience:
     'A stopwatch once a call has used half of its timeout, and the clients who gave up or were turned away in the last 2 s.',

@@ -80,16 +80,14 @@ function drawWaveCause({ state, nowUs, text }: SystemMoment, back: readonly Floo
 }
 
 /** It keeps its id all the way, so that it slides from one place to the next. A slot has room for two digits. */
-const ticketOf = (moment: SystemMoment, { id }: Road, { isNumbered }: Tickets, call: number) => {
-  const hasNumber = isNumbered && shows(moment, 'numbers');
-  return {
+const ticketOf = (moment: SystemMoment, { id }: Road, { isNumbered }: Tickets, call: number) =>
+  ({
     id: `${id}/ticket-${call}`,
-    body: cargoOf(moment, 'request') ?? (hasNumber ? 'ticket' : 'envelope'),
+    body: cargoOf(moment, 'request') ?? (isNumbered ? 'ticket' : 'envelope'),
     role: 'client',
-    size: hasNumber ? SIZE : 0.7,
-    ...(hasNumber && { text: String(((call / 2 - 1) % 99) + 1) }),
-  } as const;
-};
+    size: isNumbered ? SIZE : 0.7,
+    ...(isNumbered && shows(moment, 'numbers') && { text: String(((call / 2 - 1) % 99) + 1) }),
+  }) as const;
 
 const labelOf = (id: string, { x, z }: Floor, y: number, text: string, role: 'text' | 'fail' = 'text'): LabelMark => ({
   id,
