@@ -28,8 +28,9 @@ const markup = `<style>li { min-height: 70vh }</style>
   </li>
 </ol></ds-steps><div style="height: 100vh"></div>`;
 
-async function open(script: string, edit = (text: string) => text) {
+async function open(script: string, edit = (text: string) => text, width = 1280) {
   const { one, all, page, view } = await visitAfter('/demo/blog-post.html', script, {
+    width,
     edit: (source) => source.replace(/<body>[^]*/, `<body>${edit(markup)}`),
   });
   const diagram = one<DsDiagram>('#store');
@@ -140,13 +141,21 @@ describe('the answers of a reading step', () => {
     await until(() => secondsFor(600) === 600 / pace, 'the usual pace');
   });
 
-  it('take the height of the longest', async () => {
-    const { one } = await open(reducedMotion);
-    const boxOf = (id: string) => one(id).getBoundingClientRect();
-    const [short, long, next] = [boxOf('#error'), boxOf('#value'), boxOf('#after')];
-    assert.equal(short.top, long.top);
-    assert.ok(long.height > short.height && next.top >= long.bottom && next.top < long.bottom + 40);
-  });
+  for (const [tag, width] of [
+    ['ds-steps', 390],
+    ['ds-steps', 1200],
+    ['ds-steps stage', 1200],
+  ] as const)
+    it(`take the height of the longest, in <${tag}> at ${width} px`, async () => {
+      const { one } = await open(reducedMotion, (text) => text.replace('ds-steps', tag), width);
+      const boxOf = (id: string) => one(id).getBoundingClientRect();
+      const [short, long, next] = [boxOf('#error'), boxOf('#value'), boxOf('#after')];
+      assert.deepEqual([short.top, short.left], [long.top, long.left]);
+      const words = one('#value').ownerDocument.createRange();
+      words.selectNodeContents(one('#value'));
+      assert.ok(long.height < words.getBoundingClientRect().height + 20 && next.top < boxOf('#store').bottom + 500);
+      assert.ok(long.height > short.height && next.top >= long.bottom && next.top < long.bottom + 40);
+    });
 
   it('appear above the control if the window ends below it', async () => {
     const { one, view, shows } = await open(reducedMotion);
