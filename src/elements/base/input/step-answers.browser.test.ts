@@ -158,7 +158,9 @@ describe('the answers of a reading step', () => {
     });
 
   it('appear above the control if the window ends below it', async () => {
-    const { one, view, shows } = await open(reducedMotion);
+    const { one, view, shows } = await open(reducedMotion, (text) =>
+      text.replace('id="after"', 'style="height: 100vh"'),
+    );
     view.scrollBy(0, one('#buttons').getBoundingClientRect().bottom - view.innerHeight + 2);
     one('#ask').click();
     await shows('once');
