@@ -60,7 +60,7 @@ export const wordsByPart = {
 export const ownCopies = {
   name: 'own-copies',
   resolveId(asked, importer = '') {
-    if (!/\/(?:nearness|distant|place\/view)\.ts$|^\.\/view\.ts$/.test(asked)) return null;
+    if (!/\/(?:nearness|distant|answer-styles|place\/view)\.ts$|^\.\/view\.ts$/.test(asked)) return null;
     const owners = {
       loader: /src\/loader\/[^/]+$|\?loader$/,
       steps: /src\/elements\/(?:steps\/|base\/place\/|base\/input\/(?:step-tracker|caret|focus))[^/]+$|\?steps$/,
