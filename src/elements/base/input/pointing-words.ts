@@ -12,6 +12,7 @@ import { pointedIcons } from '../../../story/picture/pointing.ts';
 import { idsNamed } from '../../../story/picture/subjects.ts';
 import { schemeOf } from '../page/page-scheme.ts';
 import type { DiagramContext } from '../context.ts';
+import { addPageStyles } from '../page/styled-element.ts';
 import type { Session } from '../playback/session.ts';
 import type { Stage } from '../stage/stage.ts';
 import { glyph } from '../ui/legend-and-facts.ts';
@@ -28,16 +29,6 @@ ${word} .over{fill:none;stroke:var(--_glyph);stroke-width:1.6}
 @media screen and (forced-colors:none){${word}[${stateAttribute}]{color:var(--_word,inherit)}}
 @media (forced-colors:active){${word}{--_glyph:CanvasText!important}}
 @media print{${word}{text-decoration:none}}`;
-
-const styled = new WeakSet<Document>();
-
-function addStyles(page: Document): void {
-  if (styled.has(page) || !page.defaultView) return;
-  styled.add(page);
-  const sheet = new page.defaultView.CSSStyleSheet();
-  sheet.replaceSync(styles);
-  page.adoptedStyleSheets = [...page.adoptedStyleSheets, sheet];
-}
 
 export class PointingWords<Config extends object, State> {
   readonly #context: DiagramContext;
@@ -62,7 +53,7 @@ export class PointingWords<Config extends object, State> {
     this.#session = session;
     this.#stage = stage;
     this.#words = steps.map((step) => [...step.querySelectorAll<HTMLElement>(pointSelector)]);
-    addStyles(context.host.ownerDocument);
+    addPageStyles(context.host.ownerDocument, styles);
     for (const [at, words] of this.#words.entries()) if (words.length > 0) this.#activate(steps[at]!, words);
     this.#update();
     // The visible run already reports model errors.

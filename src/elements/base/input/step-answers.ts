@@ -12,18 +12,9 @@ import type { Measures } from '../../../story/text/measures.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
+import { addPageStyles } from '../page/styled-element.ts';
 import type { Session } from '../playback/session.ts';
 import { answerStyles } from './answer-styles.ts';
-
-const styled = new WeakSet<Document>();
-
-function addAnswerStyles(page: Document): void {
-  if (styled.has(page) || !page.defaultView) return;
-  styled.add(page);
-  const sheet = new page.defaultView.CSSStyleSheet();
-  sheet.replaceSync(answerStyles);
-  page.adoptedStyleSheets = [...page.adoptedStyleSheets, sheet];
-}
 
 export class StepAnswers<Config extends object, State> {
   readonly #context: DiagramContext;
@@ -34,7 +25,7 @@ export class StepAnswers<Config extends object, State> {
   constructor(context: DiagramContext, session: Session<Config, State>) {
     this.#context = context;
     this.#session = session;
-    addAnswerStyles(context.host.ownerDocument);
+    addPageStyles(context.host.ownerDocument, answerStyles);
   }
 
   /** Reads the steps' answers, and reports their mistakes. */

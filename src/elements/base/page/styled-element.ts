@@ -25,6 +25,18 @@ export function addStyles(root: ShadowRoot, ...added: readonly CSSResult[]): voi
   root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, ...sheets])];
 }
 
+const rulesByDocument = new WeakMap<Document, Set<string>>();
+
+/** Adds rules for the page's own elements, once for each document. */
+export function addPageStyles(page: Document, rules: string): void {
+  const added = rulesByDocument.get(page) ?? new Set<string>();
+  if (added.has(rules) || !page.defaultView) return;
+  rulesByDocument.set(page, added.add(rules));
+  const sheet = new page.defaultView.CSSStyleSheet();
+  sheet.replaceSync(rules);
+  page.adoptedStyleSheets = [...page.adoptedStyleSheets, sheet];
+}
+
 /** A `LitElement` that keeps its styles in any document. */
 export class StyledElement extends LitElement {
   protected override createRenderRoot(): HTMLElement | DocumentFragment {
