@@ -4,6 +4,7 @@
  * the browser then upgrades new tags automatically.
  */
 import { watchWithin, widestMargin } from '../elements/base/page/nearness.ts';
+import type { Shifted } from '../elements/base/place/keep-place.ts';
 import { addStubs, demand, distantAttribute, isRequested, onRequest, whenDefined } from './requests.ts';
 import { waitForRetry } from './wait-for-retry.ts';
 import type { Checks, Importer, Place } from './elements.ts';
@@ -39,8 +40,6 @@ class Watch {
   readonly #reserve: Reserve;
   #hasStandIns = false;
   #place: Promise<Place> | undefined;
-  /** What reserving the space did to the page, until that is reported. */
-  #shift: Parameters<Place['keepPlace']>[1];
 
   constructor(root: Document | ShadowRoot, importers: ReadonlyMap<string, Importer>, anew: RetryImport) {
     this.#importers = importers;
@@ -52,7 +51,8 @@ class Watch {
     this.#reserve.keepIn(root);
     this.#enter(root);
     const unscrolledAt = offset || document.readyState === 'complete' ? '' : location.href;
-    const shift = (this.#shift = { anchoredBy: scrollY - offset, targetAt, unscrolledAt });
+    const shift = { anchoredBy: scrollY - offset, targetAt, unscrolledAt };
+    (document as Shifted)[Symbol.for('ds-elements.shift')] = shift;
     addEventListener('scroll', () => (shift.unscrolledAt = ''), { once: true });
     this.#fetchVisible();
     // Scripts may have attached shadow roots to existing elements by then.
@@ -174,8 +174,7 @@ class Watch {
     const isFirst = !this.#waiting.size;
     (this.#place ??= this.#importers.get('keep-place')?.element() as Promise<Place> | undefined)?.then(
       (place) => {
-        if (isFirst) place.keepPlace(element, this.#shift);
-        this.#shift = undefined;
+        if (isFirst) place.keepPlace(element);
         place.prepareToPrint(element, demand);
       },
       () => (this.#place = undefined),

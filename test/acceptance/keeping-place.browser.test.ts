@@ -165,6 +165,11 @@ describe('the reader’s place', () => {
     });
   }
 
+  it('is the target of a link if the steps load before the loader’s own request for this code', async () => {
+    const tab = await new Tab().open(`/lost/place/keep-place.js${guide}#ring-2`, unanchored);
+    await tab.showsStep('#ring-2', 'after the link');
+  });
+
   it('is the same paragraph after a reload, Back, a rotation and larger text', async () => {
     const tab = await new Tab().open(post, unanchored);
     await tab.started();

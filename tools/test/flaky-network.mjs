@@ -15,7 +15,13 @@ export async function losing(context, next) {
     }
     // Serve the same file however the browser encodes its URL.
     context.url = decodeURI(path);
-  } else if (context.url.startsWith('/found/')) {
+    await next();
+    // A page that is served with a style loads the library through the same network.
+    if (context.query['with-style'] !== undefined)
+      context.body = context.body.replace('"/cdn/', `"/lost/${name}/${file}/cdn/`);
+    return undefined;
+  }
+  if (context.url.startsWith('/found/')) {
     found.add(context.url.slice('/found/'.length));
     context.body = '';
     return undefined;

@@ -31,6 +31,10 @@ interface Shift {
   readonly unscrolledAt: string;
 }
 
+/** The loader leaves the shift on the document, because `<ds-steps>` can change the layout before the loader gets to call. */
+export type Shifted = Document & Record<symbol, Shift | undefined>;
+const shiftKey = Symbol.for('ds-elements.shift');
+
 function measure(pane?: Element) {
   const { scrollHeight, clientHeight } = pane ?? document.scrollingElement!;
   const { documentElement: root, body } = document;
@@ -206,8 +210,10 @@ export function keepPlaceIn(pane?: Element): void {
 }
 
 /** Keeps the reader's place from now on, in the window and in the panes around an element. */
-export function keepPlace(element: Element, shift?: Shift): void {
+export function keepPlace(element: Element): void {
   for (const pane of [undefined, ...panesOf(element)]) keepPlaceIn(pane);
+  const shift = (document as Shifted)[shiftKey];
+  delete (document as Shifted)[shiftKey];
   if (shift) keepers.get(undefined)?.catchUp(shift);
   for (const keeper of keepers.values()) keeper.check();
 }
