@@ -28,7 +28,7 @@ function startSettings(env) {
 /**
  * Opens a window. `send(method, path, body)` sends it a WebDriver command, such as `POST /url`.
  * `prefer({ isDark, isReduced })` changes the reader's preferences, a moment after it returns.
- * A crash closes the window, and `reopen()` opens another.
+ * `reopen()` replaces the window and its web process, even after a crash.
  */
 export async function startWebKit() {
   const env = await startDisplay();
@@ -58,5 +58,11 @@ export async function startWebKit() {
     ({ sessionId } = await request('POST', '/session', { capabilities: {} }));
   }
   await open();
-  return { send: (method, path, body) => request(method, `/session/${sessionId}${path}`, body), prefer, reopen: open };
+  const send = (method, path, body) => request(method, `/session/${sessionId}${path}`, body);
+  async function reopen() {
+    // After a crash, the session has already ended.
+    await send('DELETE', '').catch(() => undefined);
+    await open();
+  }
+  return { send, prefer, reopen };
 }

@@ -20,8 +20,12 @@ export function closingReporter() {
       for (const { id } of sessions.all()) started.set(id, performance.now());
       sessions.on('session-status-updated', (session) => {
         if (session.status === 'INITIALIZING') started.set(session.id, performance.now());
-        if (session.status === 'FINISHED')
-          files.push({ name: fileOf(session), ms: performance.now() - started.get(session.id) });
+        if (session.status !== 'FINISHED') return;
+        const [name, ms] = [fileOf(session), performance.now() - started.get(session.id)];
+        files.push({ name, ms });
+        // The other engines run one file at a time, and a log would otherwise be silent for most of an hour.
+        if (process.env.DS_ENGINE && !process.stdout.isTTY)
+          console.log(`${session.passed ? '✓' : '✗'} ${name} (${(ms / 1000).toFixed(1)} s)`);
       });
     },
     stop({ sessions }) {

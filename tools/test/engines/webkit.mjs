@@ -82,8 +82,10 @@ export function engine() {
         try {
           await webkit.send('POST', '/url', { url: 'about:blank' });
         } catch (error) {
-          await webkit.reopen();
           throw new Error('The page crashed, or stopped responding.', { cause: error });
+        } finally {
+          // One web process for all files grows to several GB, and gets slower as it does.
+          await webkit.reopen();
         }
         return {};
       },
