@@ -24,7 +24,7 @@ typeOf(raft.readouts).is<RaftClusterReadouts>(true);
 typeOf(raft.readouts.leader).is<string | null>(true);
 typeOf(raft.readouts['anything']).is<Plain>(true);
 typeOf((raft as DsDiagram).readouts).is<Readouts>(true);
-typeOf(element('ds-cap-theorem').readouts.consistent).is<boolean>(true);
+typeOf(element('ds-cap-theorem').readouts.consistent).is<boolean | null>(true);
 typeOf(element('ds-hash-ring').readouts.lastMove?.share).is<number | undefined>(true);
 typeOf(element('ds-load-balancer').readouts.latencyP99).is<number | null>(true);
 typeOf(element('ds-message-queue').readouts.produced).is<number>(true);
