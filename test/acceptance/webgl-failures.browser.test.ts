@@ -1,5 +1,6 @@
 /** However WebGL fails, readers get the 2D picture instead of labels on an empty stage. */
 import type { DsDiagram } from '../../src/elements/base/diagram.ts';
+import type { ReadyDetail } from '../../src/elements/base/events.ts';
 import { assert } from '../assert.ts';
 import { frames, until } from '../until.ts';
 import { leave, visitAfter } from './visit.ts';
@@ -34,8 +35,8 @@ function wrap(name, instead) {
   const real = gl[name];
   gl[name] = function (...all) { return instead(real.bind(this), ...all); };
 }
-window.reasons = [];
-addEventListener('ds-ready', ({ detail }) => detail.reason && reasons.push(detail.reason));`;
+window.reports = new Map();
+addEventListener('ds-ready', ({ target, detail }) => reports.set(target, detail));`;
 
 async function open(script: string) {
   const diagram = '<ds-raft-cluster view="3d" paused style="width:400px;float:left"></ds-raft-cluster>';
@@ -43,19 +44,21 @@ async function open(script: string) {
     edit: () =>
       `<!doctype html><head><script type="module" src="/cdn/ds-elements.js"></script></head>${diagram}${diagram}`,
   });
-  const view = visit.view as Window & { reasons: string[]; fail(): void; asked: number };
+  const view = visit.view as Window & { reports: Map<Element, ReadyDetail>; fail(): void; asked: number };
   const diagrams = visit.all<DsDiagram>('ds-raft-cluster');
   const allShow = (selector: string): boolean => diagrams.every((each) => each.shadowRoot?.querySelector(selector));
+  /** From the last report of each diagram. */
+  const reasons = (): string[] => [...view.reports.values()].flatMap(({ reason }) => reason ?? []);
   const fallsBack = async (reason: RegExp): Promise<void> => {
     const isFlat = (): boolean => diagrams.every((each) => !each.shadowRoot!.querySelector('canvas'));
-    await until(() => view.reasons.length >= 2 && isFlat() && allShow('.stage svg use'), 'the 2D pictures', 1800);
-    for (const each of view.reasons) assert.match(each, reason);
+    await until(() => reasons().length === 2 && isFlat() && allShow('.stage svg use'), 'the 2D pictures', 1800);
+    for (const each of reasons()) assert.match(each, reason);
   };
   const step = async (): Promise<void> => {
     diagrams[0]!.step();
     await frames(2);
   };
-  return { view, fallsBack, step, isLive: () => until(() => allShow('canvas'), 'the 3D pictures') };
+  return { view, reasons, fallsBack, step, isLive: () => until(() => allShow('canvas'), 'the 3D pictures') };
 }
 
 describe('the diagrams of a page', () => {
@@ -76,7 +79,7 @@ describe('the diagrams of a page', () => {
     });
 
   it('do not ask for errors in every frame', async () => {
-    const { view, step, isLive } = await open(
+    const { view, reasons, step, isLive } = await open(
       `for (const name of ['getError', 'checkFramebufferStatus']) wrap(name, (real, ...all) => (window.asked++, real(...all)))`,
     );
     await isLive();
@@ -84,6 +87,6 @@ describe('the diagrams of a page', () => {
     view.asked = 0;
     for (let count = 0; count < 12; count += 1) await step();
     assert.ok(view.asked < 12, `${view.asked} times`);
-    assert.deepEqual([...view.reasons], []);
+    assert.deepEqual(reasons(), []);
   });
 });

@@ -135,10 +135,10 @@ export class PainterSwitch {
       );
   }
 
-  /** Discards a painter that arrives after the element was removed or switched to 2D. */
+  /** Discards a painter that arrives after the element was removed or switched to 2D, or after 3D failed for another diagram. */
   #accept(painter: Painter): void {
     this.#asking = false;
-    if (!this.wanted) {
+    if (!this.wanted || this.#flatForGood) {
       painter.dispose();
       return;
     }
