@@ -3,7 +3,7 @@
  * tap. They stay plain text, so that they neither interrupt a screen reader nor add Tab stops. Instead, the left and right
  * arrow keys go through them from any link or button in the step. Loaded only by pages that have such words.
  */
-import { render } from 'lit';
+import { render, unsafeCSS } from 'lit';
 import { defaults } from '../../../scene/palette.ts';
 import type { Role } from '../../../scene/picture.ts';
 import { ROLES } from '../../../scene/roles.ts';
@@ -19,7 +19,7 @@ import { glyph } from '../ui/legend-and-facts.ts';
 
 const stateAttribute = 'data-pointing';
 const word = `${pointSelector}[${stateAttribute}]`;
-const styles = `
+const styles = unsafeCSS(`
 ${word}{cursor:pointer;border-radius:.2em;text-decoration-line:underline;text-decoration-style:dotted;text-underline-offset:.2em;text-decoration-thickness:1px}
 ${word}:is(:hover,[${stateAttribute}=true]){text-decoration-style:solid;text-decoration-thickness:2px}
 ${word} .glyph{position:absolute;inset-inline-start:0;inset-block-start:calc(50% - .42em);inline-size:.8em;block-size:.8em;overflow:visible;fill:var(--_glyph);stroke:none}
@@ -28,7 +28,7 @@ ${word} [data-icon]::after{content:'\\2060'}
 ${word} .over{fill:none;stroke:var(--_glyph);stroke-width:1.6}
 @media screen and (forced-colors:none){${word}[${stateAttribute}]{color:var(--_word,inherit)}}
 @media (forced-colors:active){${word}{--_glyph:CanvasText!important}}
-@media print{${word}{text-decoration:none}}`;
+@media print{${word}{text-decoration:none}}`);
 
 export class PointingWords<Config extends object, State> {
   readonly #context: DiagramContext;
@@ -53,7 +53,7 @@ export class PointingWords<Config extends object, State> {
     this.#session = session;
     this.#stage = stage;
     this.#words = steps.map((step) => [...step.querySelectorAll<HTMLElement>(pointSelector)]);
-    addPageStyles(context.host.ownerDocument, styles);
+    addPageStyles(context.host, styles);
     for (const [at, words] of this.#words.entries()) if (words.length > 0) this.#activate(steps[at]!, words);
     this.#update();
     // The visible run already reports model errors.

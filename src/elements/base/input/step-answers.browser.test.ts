@@ -157,6 +157,21 @@ describe('the answers of a reading step', () => {
       assert.ok(long.height > short.height && next.top >= long.bottom && next.top < long.bottom + 40);
     });
 
+  it('have their styles in a shadow root, as do words that point', async () => {
+    const { one, view } = await visitAfter('/demo/blog-post.html', reducedMotion, {
+      edit: (source) => source.replace(/<body>[^]*/, '<body><div></div>'),
+    });
+    const root = one('div').attachShadow({ mode: 'open' });
+    root.innerHTML = markup.replace('The read', '<span data-ds-point="n1">The read</span>');
+    one('body').append(one('div'));
+    const styleOf = (selector: string) => view.getComputedStyle(root.querySelector(selector)!);
+    await until(() => root.querySelector('[data-ds-position]') !== null, 'the answers');
+    // The loader's copy of the styles goes once every tag is defined.
+    root.adoptedStyleSheets = root.adoptedStyleSheets.filter(({ cssRules }) => !/:defined/.test(cssRules[0]!.cssText));
+    assert.deepEqual([styleOf('#value').display, styleOf('#value').visibility], ['block', 'hidden']);
+    await until(() => styleOf('[data-ds-point]').textDecorationStyle === 'dotted', 'the underline', 600);
+  });
+
   it('appear above the control if the window ends below it', async () => {
     const { one, view, shows } = await open(reducedMotion, (text) =>
       text.replace('id="after"', 'style="height: 100vh"'),

@@ -1,4 +1,5 @@
 /** Shows the answers of a diagram's reading steps. Loaded only for steps that have some. */
+import { unsafeCSS } from 'lit';
 import { readAnswers, stepButtonOf } from '../../../story/answers/answers.ts';
 import type { Answers } from '../../../story/answers/answers.ts';
 import { reasonFor } from '../../../story/challenge/reasons.ts';
@@ -16,6 +17,8 @@ import { addPageStyles } from '../page/styled-element.ts';
 import type { Session } from '../playback/session.ts';
 import { answerStyles } from './answer-styles.ts';
 
+const styles = unsafeCSS(answerStyles);
+
 export class StepAnswers<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
@@ -25,7 +28,7 @@ export class StepAnswers<Config extends object, State> {
   constructor(context: DiagramContext, session: Session<Config, State>) {
     this.#context = context;
     this.#session = session;
-    addPageStyles(context.host.ownerDocument, answerStyles);
+    addPageStyles(context.host, styles);
   }
 
   /** Reads the steps' answers, and reports their mistakes. */

@@ -25,16 +25,13 @@ export function addStyles(root: ShadowRoot, ...added: readonly CSSResult[]): voi
   root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, ...sheets])];
 }
 
-const rulesByDocument = new WeakMap<Document, Set<string>>();
-
-/** Adds rules for the page's own elements, once for each document. */
-export function addPageStyles(page: Document, rules: string): void {
-  const added = rulesByDocument.get(page) ?? new Set<string>();
-  if (added.has(rules) || !page.defaultView) return;
-  rulesByDocument.set(page, added.add(rules));
-  const sheet = new page.defaultView.CSSStyleSheet();
-  sheet.replaceSync(rules);
-  page.adoptedStyleSheets = [...page.adoptedStyleSheets, sheet];
+/** Adds rules for the page's own elements around a diagram, which may be in the document or in the diagram's shadow root. */
+export function addPageStyles(diagram: Element, styles: CSSResult): void {
+  const page = diagram.ownerDocument;
+  const sheet = sheetFor(page, styles);
+  for (const root of [page, diagram.getRootNode() as Partial<DocumentOrShadowRoot>])
+    if (sheet && root.adoptedStyleSheets?.includes(sheet) === false)
+      root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
 }
 
 /** A `LitElement` that keeps its styles in any document. */
