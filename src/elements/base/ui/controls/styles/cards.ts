@@ -246,6 +246,7 @@ export const cardStyles = css`
   }
   .cells {
     display: flex;
+    flex-wrap: wrap;
     gap: 3px;
     min-inline-size: 0;
     overflow: hidden;
