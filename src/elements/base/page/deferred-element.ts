@@ -19,6 +19,7 @@ export abstract class DeferredElement extends StyledElement {
   #hasStarted = false;
   /** Nothing is waiting for the first render, so it can have a task of its own. */
   #isUnhurried = false;
+  #heldHeight: Animation | undefined;
 
   protected get hasStarted(): boolean {
     return this.#hasStarted;
@@ -79,10 +80,17 @@ export abstract class DeferredElement extends StyledElement {
     this.#waiting?.abort();
     this.#resolveDormant?.();
     this.beforeConnected(wasDormant);
-    if (!this.#isUnhurried) this.removeAttribute(distantAttribute);
+    if (this.#isUnhurried) this.#holdHeight();
+    else this.removeAttribute(distantAttribute);
     super.connectedCallback();
     // Some are never displayed, such as a value in a note. Charts and sequences start when they are near.
     this.querySelectorAll(`[${distantAttribute}]:not(ds-chart,ds-sequence)`).forEach(demand);
+  }
+
+  /** When the shadow root is attached, WebKit stops matching the container queries that reserve the space. */
+  #holdHeight(): void {
+    const { height } = getComputedStyle(this);
+    if (height.endsWith('px')) this.#heldHeight = this.animate({ height: [height, height] }, { fill: 'forwards' });
   }
 
   /** Called before the controllers are connected. A dormant element still has its reserved space. */
@@ -94,6 +102,7 @@ export abstract class DeferredElement extends StyledElement {
     return this.#prepareSoon().then(() => {
       // The space stays reserved until there is something to fill it.
       this.removeAttribute(distantAttribute);
+      this.#heldHeight?.cancel();
       return super.scheduleUpdate();
     });
   }
