@@ -68,7 +68,10 @@ async function slide() {
     observer.observe({ type: 'longtask' });
     let start = performance.now();
     input.value = value;
+    // The slider changes the run in a later task, and the chart is still ready until then.
+    const changed = new Promise((resolve) => document.addEventListener('ds-change', resolve, { once: true }));
     input.dispatchEvent(new window.Event('input'));
+    await changed;
     await document.querySelector('ds-chart').ready;
     const redraw = performance.now() - start;
     await rest();
