@@ -153,6 +153,15 @@ describe('an element far from the viewport', () => {
     await until(() => visit.one<DsDiagram>('#raft').currentTime === 1000, 'the command');
   });
 
+  it('starts for a command, even if no diagram is running', async () => {
+    const visit = await open(`${gap}<button commandfor="raft" command="--seek 1s">Go</button>${raft('id="raft"')}`);
+    await visit.view.customElements.whenDefined('ds-raft-cluster');
+    assert.deepEqual(started(visit), []);
+    visit.one('button').click();
+    assert.deepEqual(started(visit), ['ds-raft-cluster']);
+    await until(() => visit.one<DsDiagram>('#raft').currentTime === 1000, 'the command');
+  });
+
   it('is printed if its code has loaded, and starts when the reader uses the Tab key', async () => {
     const visit = await open(`${raft()}${gap}${raft('id="far"')}${ring}`);
     await settled(visit, 'ds-raft-cluster');

@@ -7,6 +7,8 @@ import type { SettingValue } from '../../models/kernel/settings.ts';
 import type { Concept } from '../../story/concept.ts';
 import { isScene, sceneAttribute } from './page/scene.ts';
 import { DeferredElement } from './page/deferred-element.ts';
+import type { Page } from './page/page.ts';
+import { pageOf } from './stage/painters.ts';
 import { common } from '../../story/settings/common-settings.ts';
 import { setting, Settings, settingsOf } from '../../story/settings/settings.ts';
 import type { HasSettings, SettingProperties } from '../../story/settings/settings.ts';
@@ -16,6 +18,11 @@ export abstract class DiagramSettings<Config extends object, State>
   extends DeferredElement
   implements HasSettings, SettingProperties<typeof common>
 {
+  /** Returns the services shared by all diagrams in a document. Tests can override it. */
+  static page(document: Document): Page {
+    return pageOf(document);
+  }
+
   static override get observedAttributes(): string[] {
     const own = [...settingsOf(this)].map(([name, spec]) => attributeOf(name, spec));
     return [...super.observedAttributes, ...own, 'id', 'lang', 'dir', sceneAttribute];
@@ -127,6 +134,10 @@ export abstract class DiagramSettings<Config extends object, State>
     super.wait(signal);
     // During capture, so that the listener that starting adds still receives the command.
     this.addEventListener('command', () => this.wake(), { capture: true, signal });
+    // Some browsers send no commands, and no other diagram may have started yet to send them instead.
+    const { buttons } = (this.constructor as typeof DiagramSettings).page(this.ownerDocument);
+    buttons.acquire();
+    signal.addEventListener('abort', () => buttons.release());
     // Starting dozens of scenes would hold up printing, so they print their stills if the page has them.
     const print = () =>
       (isScene(this) && this.closest('ds-steps')?.querySelector('.ds-poster')) || this.engine.stage.printing.start();

@@ -12,12 +12,10 @@ import { branchDetailOf, detailOf } from './events.ts';
 import type { BranchDetail, EventWords, ModelEventDetail, NoteDetail, ReadyDetail } from './events.ts';
 import { Internals } from './page/internals.ts';
 import { loadPart } from './page/load-part.ts';
-import type { Page } from './page/page.ts';
 import { DiagramParts } from './parts.ts';
 import { plainArguments, type Snapshot } from '../../story/run/snapshot.ts';
 import type { ClipOptions } from './sharing/clip.ts';
 import type { ImageOptions } from './sharing/picture-export.ts';
-import { pageOf } from './stage/painters.ts';
 import { PageTranslation } from './page/page-translation.ts';
 import { addDefaults } from '../../story/text/strings.ts';
 import type { Measures } from '../../story/text/measures.ts';
@@ -105,11 +103,6 @@ export abstract class DsDiagram<
     // Waiting lets a diagram that is on screen know it, and so play, by the time that it is ready.
     void this.updateComplete.then(() => this.#parts.visibility.known).then(() => this.#parts.stage.paintUnseen());
     return this.firstFrame;
-  }
-
-  /** Returns the services shared by all diagrams in a document. Tests can override it. */
-  static page(document: Document): Page {
-    return pageOf(document);
   }
 
   /** Created lazily, because the concept is not initialized while the constructor runs. */
