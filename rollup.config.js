@@ -10,13 +10,12 @@
  * - ds-elements.all.js: everything in one classic script, for pages opened from disk
  * - ds-elements.all.<tag>.js: its translations, one file per language
  *
- * The source maps go to ds-elements-source-maps.zip, because they are five times as large as the code that authors
- * copy.
+ * With `DS_MAPS=1`, source maps go to ds-elements-source-maps.zip, because they are five times as large as the code that
+ * authors copy.
  * Builds are reproducible: chunk names are content hashes, and no file contains a date or a path.
  */
 import { join } from 'node:path';
 import { nodeResolve } from '@rollup/plugin-node-resolve';
-import terser from '@rollup/plugin-terser';
 import { root, toPosix } from './tools/paths.mjs';
 import { chunkName, manualChunks } from './tools/build/chunks.mjs';
 import {
@@ -32,7 +31,7 @@ import {
   slugs,
   slugsOnly,
 } from './tools/build/entries.mjs';
-import { allModules, builtWithMaps, wordsApart, wordsOf } from './tools/build/one-file.mjs';
+import { allModules, wordsApart, wordsOf } from './tools/build/one-file.mjs';
 import {
   cleaned,
   copied,
@@ -40,21 +39,22 @@ import {
   fetchTogether,
   integrity,
   licenceBanner,
+  minified,
   ownCopies,
-  sourceMapArchive,
   typescript,
   virtual,
+  withoutLazyModules,
   wordsByPart,
 } from './tools/build/rollup-plugins.mjs';
 import { squeezeTemplates } from './tools/build/minify-templates.mjs';
+import { builtWithMaps, sourceMapArchive, withMaps } from './tools/build/source-maps.mjs';
 import { isThree, leanThree } from './tools/build/three-lean.mjs';
 import { dropUnusedMembers } from './tools/build/unused-members.mjs';
 
 const unusedOfThree = dropUnusedMembers(isThree);
-const shorter = { module: true, ecma: 2020, compress: { passes: 2 }, format: { comments: false } };
 
-/** The config for one bundle. Rollup warnings are errors. */
-const bundle = ({ input, plugins = [], output, minify = shorter }) => ({
+/** The config for one bundle. Rollup warnings are errors. Input that `isBuilt` is already tree-shaken and compressed. */
+const bundle = ({ input, plugins = [], output, isBuilt = false }) => ({
   input,
   // Lets lazy chunks import from an element's entry file. A facade module would cost an extra request.
   preserveEntrySignatures: 'allow-extension',
@@ -70,15 +70,15 @@ const bundle = ({ input, plugins = [], output, minify = shorter }) => ({
   onwarn: (warning) => {
     throw new Error(`The bundler warns: ${warning.message}`);
   },
-  treeshake: { moduleSideEffects: (id) => !toPosix(id).includes('node_modules/three/') },
+  treeshake: !isBuilt && { moduleSideEffects: (id) => !toPosix(id).includes('node_modules/three/') },
   output: {
     dir: 'cdn',
     // The maps are not shipped, so the files must not point to them.
-    sourcemap: 'hidden',
+    sourcemap: withMaps && 'hidden',
     entryFileNames: '[name].js',
     hoistTransitiveImports: true,
     ...output,
-    plugins: [unusedOfThree.drop, terser(minify), licenceBanner, ...(output.plugins ?? [])],
+    plugins: [unusedOfThree.drop, minified(!isBuilt && { passes: 2 }), licenceBanner, ...(output.plugins ?? [])],
   },
 });
 
@@ -104,12 +104,11 @@ const modules = bundle({
   output: { format: 'es', chunkFileNames: chunkName, manualChunks, plugins: [fetchTogether, compileEagerly] },
 });
 
-/** Seed search workers. Dynamic imports such as panels and translations are left out of the bundle. */
 const seeds = bundle({
   input: Object.fromEntries(slugs().map((slug) => [`seeds/${slug}`, `seeds of ${slug}`])),
   plugins: [
     ...slugs().map((slug) => virtual(`seeds of ${slug}`, () => seedsSource(slug, root))),
-    { name: 'no-parts', resolveDynamicImport: (part) => (String(part).endsWith('.late.ts') ? null : false) },
+    withoutLazyModules,
   ],
   output: { format: 'es', chunkFileNames: 'seeds/[name]-[hash].js' },
 });
@@ -132,7 +131,7 @@ const single = bundle({
   input: { 'ds-elements.all': 'all' },
   plugins: [virtual('all', allModules), builtWithMaps, wordsApart],
   output: { format: 'iife', inlineDynamicImports: true },
-  minify: { ...shorter, compress: false },
+  isBuilt: true,
 });
 
 const languages = languageTags.map((tag) =>

@@ -8,8 +8,10 @@ import { withSetters } from './setting-types.mjs';
 
 const dist = join(root, 'dist');
 rmSync(dist, { recursive: true, force: true });
-const compiler = join(root, 'node_modules/typescript/bin/tsc');
-const { status } = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.dist.json'], { cwd: root, stdio: 'inherit' });
+const compiler = join(root, 'node_modules/typescript-7/bin/tsc');
+// Each further thread would check the shared types again.
+const options = ['-p', 'tsconfig.dist.json', '--singleThreaded'];
+const { status } = spawnSync(process.execPath, [compiler, ...options], { cwd: root, stdio: 'inherit' });
 if (status !== 0) process.exit(1);
 
 const preview = 'authoring/preview';

@@ -1,5 +1,5 @@
 /** Builds the contents of `ds-elements.all.js` and its translation files from the already built modules in `cdn/`. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
 import { edited } from './edits.mjs';
@@ -38,11 +38,4 @@ export const wordsApart = {
       const from = JSON.stringify(join(root, 'src/loader/language-scripts.ts'));
       if (text.hasChanged()) text.prepend(`import { wordsBeside } from ${from};\n`);
     }),
-};
-
-/** Loads built modules with their source maps, so that the map of the single file also leads to the TypeScript. */
-export const builtWithMaps = {
-  name: 'built-with-maps',
-  load: (id) =>
-    id.startsWith(cdn) ? { code: readFileSync(id, 'utf8'), map: readFileSync(`${id}.map`, 'utf8') } : null,
 };

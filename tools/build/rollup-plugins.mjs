@@ -2,11 +2,12 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { minify } from '@swc/core';
 import { transform } from 'esbuild';
-import { zipSync } from 'fflate';
 import { root, toPosix } from '../paths.mjs';
 import { target, tsconfigRaw } from './compiler-options.mjs';
 import { edited } from './edits.mjs';
+import { withMaps } from './source-maps.mjs';
 
 const cdn = join(root, 'cdn');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -27,10 +28,30 @@ export const typescript = {
   name: 'typescript',
   async transform(code, id) {
     if (!/\.ts(\?|$)/.test(id)) return null;
-    const options = { loader: 'ts', format: 'esm', target, tsconfigRaw, sourcefile: id, sourcemap: true };
+    const options = { loader: 'ts', format: 'esm', target, tsconfigRaw, sourcefile: id, sourcemap: withMaps };
     const result = await transform(code, options);
-    return { code: result.code, map: result.map };
+    return { code: result.code, map: result.map || null };
   },
+};
+
+/** An output plugin. With `compress: false`, it only shortens names and removes spaces. */
+export const minified = (compress) => ({
+  name: 'minified',
+  async renderChunk(source) {
+    const options = { module: true, ecma: 2020, compress, mangle: true, format: { comments: false } };
+    const { code, map = null } = await minify(source, { ...options, sourceMap: withMaps });
+    return { code, map };
+  },
+});
+
+/**
+ * Leaves out the lazy modules that a seed search never loads, such as panels and translations. They get a fixed URL,
+ * because Rollup would otherwise write their paths on this machine into the output.
+ */
+export const withoutLazyModules = {
+  name: 'without-lazy-modules',
+  resolveDynamicImport: (asked) =>
+    typeof asked !== 'string' || asked.endsWith('.late.ts') ? null : { id: 'data:,', external: true },
 };
 
 /**
@@ -167,20 +188,5 @@ export const integrity = {
     // The same data as a module, for pages whose CSP allows only scripts.
     writeFileSync(join(cdn, 'integrity.js'), `export const sums = ${JSON.stringify(sums)};\n`);
     writeFileSync(join(cdn, 'importmap.json'), `${JSON.stringify(map, null, 2)}\n`);
-  },
-};
-
-/** Moves the source maps from `cdn/` to an archive with the same layout. */
-export const sourceMapArchive = {
-  name: 'source-map-archive',
-  closeBundle() {
-    const maps = readdirSync(cdn, { recursive: true })
-      .map(toPosix)
-      .filter((name) => name.endsWith('.map'))
-      .sort();
-    const entries = Object.fromEntries(maps.map((name) => [`cdn/${name}`, readFileSync(join(cdn, name))]));
-    // A fixed date keeps the archive reproducible.
-    writeFileSync(join(root, 'ds-elements-source-maps.zip'), zipSync(entries, { mtime: new Date(1980, 0, 2) }));
-    for (const name of maps) rmSync(join(cdn, name));
   },
 };

@@ -33,10 +33,11 @@ function accessorsOf(member, className, input) {
  */
 export function withSetters(text, path) {
   const source = join(root, 'src', path.replace(/\.d\.ts$/, '.ts'));
-  if (!existsSync(source)) return text;
+  const code = existsSync(source) ? readFileSync(source, 'utf8') : '';
+  if (!code.includes('@setting')) return text;
   const input = `import('./${relative(dirname(path), 'story/settings/settings.js').replaceAll('\\', '/')}').SettingInput`;
   let result = text;
-  for (const { name, members } of classesIn(readFileSync(source, 'utf8'))) {
+  for (const { name, members } of classesIn(code)) {
     const settings = new Set(members.filter(isSetting).map((member) => member.name.getText()));
     if (settings.size === 0) continue;
     const declared = classesIn(text).find((each) => each.name.text === name.text);

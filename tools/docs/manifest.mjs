@@ -256,18 +256,22 @@ export async function readManifest() {
   return manifest;
 }
 
-export async function buildManifest() {
+export async function writeManifest() {
   const manifest = await readManifest();
-  await writeFile(file, `${JSON.stringify(manifest, null, 2)}\n`);
-  // Imported here because it starts a type checker, which the dev server does not need.
-  const { reference } = await import('./reference.mjs');
-  for (const [path, text] of reference(manifest)) await writeFile(join(root, path), text);
   const missing = gaps(manifest);
   if (missing.length > 0) throw new Error(`No description in the manifest for:\n  ${missing.join('\n  ')}`);
+  await writeFile(file, `${JSON.stringify(manifest, null, 2)}\n`);
+  return manifest;
+}
+
+async function writeReference(manifest) {
+  // Imported here because it starts a type checker, which the build and the dev server do not need.
+  const { reference } = await import('./reference.mjs');
+  for (const [path, text] of reference(manifest)) await writeFile(join(root, path), text);
 }
 
 if (isMain(import.meta)) {
-  await buildManifest().catch((error) => {
+  await writeManifest().then(writeReference).catch((error) => {
     console.error(error.message);
     process.exitCode = 1;
   });

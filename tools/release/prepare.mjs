@@ -2,6 +2,7 @@
  * npm runs this before packing or publishing, and after an install from git, so that a package always has its built
  * files. An install in a clone needs no build, because the demo and the tests run from the sources.
  */
+import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
@@ -16,8 +17,7 @@ if (command !== 'ci' && !(command === 'install' && (isBuilt || isOwnInstall))) {
     console.error('The package has to be built first, and what builds it is missing: run npm ci.');
     process.exit(1);
   }
-  const { default: spawn } = await import('cross-spawn');
-  const { status } = spawn.sync('npm', ['run', 'build'], {
+  const { status } = spawnSync(process.execPath, ['tools/build/build.mjs', '--package'], {
     cwd: root,
     stdio: 'inherit',
   });

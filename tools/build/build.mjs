@@ -1,0 +1,31 @@
+/**
+ * `npm run build`: writes `cdn/`, `dist/`, `custom-elements.json` and the WordPress plugin, and no file that Git tracks.
+ *
+ * - `npm run build -- --maps`: also the archive of source maps, for a release
+ * - `npm run build -- --package`: only what the npm package contains
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { parseArgs } from 'node:util';
+import { root } from '../paths.mjs';
+
+const { values: options } = parseArgs({ options: { maps: { type: 'boolean' }, package: { type: 'boolean' } } });
+
+// `cdn/` and `dist/` do not depend on each other, so Rollup runs beside the rest.
+const rollup = spawn(process.execPath, ['node_modules/rollup/dist/bin/rollup', '--config'], {
+  cwd: root,
+  stdio: 'inherit',
+  env: { ...process.env, ...(options.maps && { DS_MAPS: '1' }) },
+});
+const bundled = once(rollup, 'exit');
+process.on('exit', () => rollup.kill());
+
+// These share one process, so that the diagrams' sources are loaded once.
+await import('./dist.mjs');
+await (await import('../docs/manifest.mjs')).writeManifest();
+await import('./tag-types.mjs');
+await import('./html-data.mjs');
+
+const [status] = await bundled;
+if (status !== 0) process.exit(1);
+if (!options.package) await import('./wordpress.mjs');
