@@ -3,13 +3,12 @@
  * Each shows the example that follows it in the Markdown. Arguments filter them: `npm run pictures -- ds-chart`.
  * A tag also selects the images of that element's pictures, such as `ds-hash-ring-whole`.
  */
-import { join } from 'node:path';
 import { marked } from 'marked';
 import { launchBrowser } from '../browser/browser.mjs';
 import { documents } from '../docs/pages.mjs';
 import { isPictureOfExample } from '../docs/render-page.mjs';
-import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+import { saveImage } from './save-image.mjs';
 
 /** The moment to show in ms, for an example that does not set its `time`. */
 const times = {
@@ -70,14 +69,13 @@ try {
     await page.goto(`${server.address}/tools/pictures/shots.html`);
     if (name === 'protocols') await page.addScriptTag({ url: '/cdn/protocols/chord-ring.js', type: 'module' });
     const height = await page.evaluate(mount, markup, times[name] ?? 3000);
-    const path = join(root, `docs/images/${name}.webp`);
-    await page.screenshot({
-      path,
+    const image = await page.screenshot({
+      type: 'webp',
       quality: 88,
       clip: { x: 0, y: 0, width: 760, height },
       captureBeyondViewport: false,
     });
-    console.log(name);
+    await saveImage(page, `docs/images/${name}.webp`, image);
   }
 } finally {
   await browser.close();

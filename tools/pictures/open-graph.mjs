@@ -1,8 +1,7 @@
 /** Renders the guide's title and shop at 1200 × 630 to `demo/open-graph.jpg`, the image for link previews. */
-import { join } from 'node:path';
 import { launchBrowser } from '../browser/browser.mjs';
-import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+import { saveImage } from './save-image.mjs';
 
 /** Previews are small, so the scene fills the height, and the small print is left out. */
 const styles = `
@@ -29,7 +28,7 @@ try {
   await page.$eval('ds-overview', (overview) => overview.setAttribute('view', '2d'));
   await page.waitForSelector('.scene.live', { timeout: 120_000 });
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-  await page.screenshot({ path: join(root, 'demo/open-graph.jpg'), type: 'jpeg', quality: 88 });
+  await saveImage(page, 'demo/open-graph.jpg', await page.screenshot({ type: 'jpeg', quality: 88 }));
 } finally {
   await browser.close();
 }

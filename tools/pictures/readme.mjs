@@ -2,13 +2,14 @@
  * Records the README's animation in 3D, which `ds-elements image` cannot draw:
  * `node --import ./tools/ts-node-hook.mjs tools/pictures/readme.mjs`.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import { encodeGif } from '../../src/story/still/gif.ts';
 import { launchBrowser } from '../browser/browser.mjs';
 import { root } from '../paths.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+import { saveImage } from './save-image.mjs';
 
 /** Simulated ms. The steps are longer while the followers only wait. */
 const times = [];
@@ -44,13 +45,11 @@ try {
     await page.evaluate(showTime, time);
     frames.set(time, PNG.sync.read(Buffer.from(await page.screenshot({ clip, captureBeyondViewport: false }))));
   }
+  const { width, height } = frames.get(times[0]);
+  const framesAt = (wanted) => wanted.map((time) => frames.get(time).data);
+  await saveImage(page, 'docs/election.gif', await encodeGif({ width, height, times, frameMs: 120, framesAt }));
 } finally {
   await browser.close();
   await server.stop();
 }
-
-const { width, height } = frames.get(times[0]);
-const framesAt = (wanted) => wanted.map((time) => frames.get(time).data);
-const gif = await encodeGif({ width, height, times, frameMs: 120, framesAt });
-writeFileSync(join(root, 'docs/election.gif'), gif);
 process.exit(0);
