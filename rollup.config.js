@@ -21,6 +21,7 @@ import { chunkName, manualChunks } from './tools/build/chunks.mjs';
 import {
   companionSlugs,
   fences,
+  firstPictureSlugs,
   languageTags,
   loaderMap,
   loadingOf,
@@ -83,7 +84,7 @@ const bundle = ({ input, plugins = [], output, isBuilt = false }) => ({
 });
 
 const source = (path) => join(root, path);
-const concepts = slugs().flatMap((slug) => [
+const concepts = firstPictureSlugs().flatMap((slug) => [
   // First pictures keep this released path, because a cached or inlined loader of an earlier release requests it.
   [`elements/${slug}.preview`, source(loadingOf(slug))],
   [`elements/${slug}`, source(moduleOf(slug))],
@@ -106,10 +107,7 @@ const modules = bundle({
 
 const seeds = bundle({
   input: Object.fromEntries(slugs().map((slug) => [`seeds/${slug}`, `seeds of ${slug}`])),
-  plugins: [
-    ...slugs().map((slug) => virtual(`seeds of ${slug}`, () => seedsSource(slug, root))),
-    withoutLazyModules,
-  ],
+  plugins: [...slugs().map((slug) => virtual(`seeds of ${slug}`, () => seedsSource(slug, root))), withoutLazyModules],
   output: { format: 'es', chunkFileNames: 'seeds/[name]-[hash].js' },
 });
 

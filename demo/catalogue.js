@@ -117,6 +117,15 @@ export const catalogue = [
     text: 'A coordinator with a crown asks purple databases for their votes; those that said yes are locked until they know the decision.',
   },
   {
+    tag: 'ds-checkout',
+    name: 'Orders & payments',
+    chapter: 'commit',
+    hue: 'green',
+    paths: ['M1 3h14v2.5H1zM1 7.5h14V13H1z'],
+    lede: 'A shop charges a card at a bank without a shared transaction, so it must cope with a lost reply.',
+    text: 'A shop asks a bank to charge a card, over a network that can lose messages.',
+  },
+  {
     tag: 'ds-system',
     name: 'Your own system',
     chapter: 'yours',

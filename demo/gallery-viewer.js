@@ -1,5 +1,4 @@
 // The gallery's dialog. It plays one figure, and shows the markup to copy.
-import { catalogue } from './catalogue.js';
 import { copyText, make, one, part, tabs } from './dom.js';
 import { fenced, script } from './snippets.js';
 
@@ -28,7 +27,6 @@ export function openViewer(figure, id) {
   part('viewer-summary').textContent = summary;
   const playground = one('#playground', HTMLAnchorElement);
   playground.href = `playground.html#${new URLSearchParams({ element: tag, ...(scenario && { scenario }) })}`;
-  playground.hidden = !catalogue.some((entry) => entry.tag === tag);
   one('#reference', HTMLAnchorElement).href = `docs/${tag}.html`;
   markup = figure.markup;
   showMarkup();

@@ -6,7 +6,7 @@
  */
 import { basename, dirname, join } from 'node:path';
 import { root } from '../paths.mjs';
-import { fences, firstPictureOf, loadingOf, moduleOf, slugs } from './entries.mjs';
+import { fences, firstPictureOf, loadingOf, moduleOf, firstPictureSlugs } from './entries.mjs';
 
 const scene = join(root, 'src/scene/');
 
@@ -19,17 +19,19 @@ function reached(graph, id, seen = new Set()) {
 }
 
 function chunksOf(graph) {
-  const reachedFrom = (pathOf) => slugs().map((slug) => reached(graph, join(root, pathOf(slug))));
+  const reachedFrom = (pathOf) => firstPictureSlugs().map((slug) => reached(graph, join(root, pathOf(slug))));
   const firstPictures = reachedFrom(loadingOf);
   const elements = reachedFrom(moduleOf);
-  const entries = new Set(slugs().map((slug) => join(root, moduleOf(slug))));
+  const entries = new Set(firstPictureSlugs().map((slug) => join(root, moduleOf(slug))));
   // The element imports only one of these two, so the bundler would separate them, at the cost of a request.
   const ownChunks = new Map(
-    slugs().flatMap((slug) => [loadingOf, firstPictureOf].map((pathOf) => [join(root, pathOf(slug)), slug])),
+    firstPictureSlugs().flatMap((slug) =>
+      [loadingOf, firstPictureOf].map((pathOf) => [join(root, pathOf(slug)), slug]),
+    ),
   );
   const ofFences = reached(graph, join(root, fences));
   const users = (sets, id) => sets.filter((set) => set.has(id)).length;
-  const tightest = firstPictures[slugs().indexOf('hash-ring')];
+  const tightest = firstPictures[firstPictureSlugs().indexOf('hash-ring')];
   // Scene modules that lazy-loaded scene code, such as the painters and the tweener, also imports.
   const isOfScene = (id) =>
     id.startsWith(scene) &&

@@ -15,12 +15,17 @@ export const languageTags = readdirSync(join(root, 'src/story/languages'), { wit
   .filter((entry) => entry.isDirectory() && entry.name !== 'en')
   .map(({ name }) => name);
 
-/** Slugs of the concept elements, which show a first picture before they run. */
+/** Slugs of the diagrams. Each has a concept. So has `<ds-script>`, but it simulates nothing and has no story of its own. */
 export function slugs() {
+  return elements.filter((slug) => slug !== 'script' && existsSync(join(root, conceptPathOf(slug))));
+}
+
+/** Slugs of the diagrams that show a first picture before they run. */
+export function firstPictureSlugs() {
   return elements.filter(hasFirstPicture);
 }
 
-/** Slugs of the companion elements, such as the chart and the slider. */
+/** Slugs of the elements that load in one step, such as the chart and the checkout. */
 export function companionSlugs() {
   return elements.filter((slug) => !hasFirstPicture(slug));
 }
@@ -45,6 +50,11 @@ export function moduleOf(slug) {
   return `src/elements/${slug}/ds-${slug}.ts`;
 }
 
+/** The path of the module that exports its concept. */
+export function conceptPathOf(slug) {
+  return `src/elements/${slug}/${slug}.concept.ts`;
+}
+
 /** The path of the module that the loader imports to show its first picture. */
 export function loadingOf(slug) {
   return `src/elements/${slug}/${slug}.loading.ts`;
@@ -57,7 +67,7 @@ export function firstPictureOf(slug) {
 
 /** Replaces the map of importers in the classic loader, which resolves modules relative to its own URL. */
 export function slugsOnly() {
-  return Object.entries({ importers: slugs(), companions: [...companionSlugs(), ...Object.keys(services)] })
+  return Object.entries({ importers: firstPictureSlugs(), companions: [...companionSlugs(), ...Object.keys(services)] })
     .map(([name, list]) => `export const ${name} = new Map('${list.join()}'.split(',').map((slug) => [slug]));`)
     .join('\n');
 }
@@ -66,12 +76,14 @@ export function slugsOnly() {
 export function seedsSource(slug, from) {
   const late = `src/elements/${slug}/${slug}.late.ts`;
   const specifier = (path) => JSON.stringify(from + path);
-  return `${existsSync(join(root, late)) ? `import ${specifier(late)};\n` : ''}import { concept } from ${specifier(`src/elements/${slug}/${slug}.concept.ts`)};
+  return `${existsSync(join(root, late)) ? `import ${specifier(late)};\n` : ''}import { concept } from ${specifier(conceptPathOf(slug))};
 import { serve } from ${specifier('src/seeds/worker.ts')};
 export const search = serve(concept);`;
 }
 
 /** The source of the single file that contains every element. */
 export function allSource(from) {
-  return [...slugs(), ...companionSlugs()].map((slug) => `export * from '${from}${moduleOf(slug)}';`).join('\n');
+  return [...firstPictureSlugs(), ...companionSlugs()]
+    .map((slug) => `export * from '${from}${moduleOf(slug)}';`)
+    .join('\n');
 }

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../paths.mjs';
 import { edited } from './edits.mjs';
-import { companionSlugs, languageTags, slugs } from './entries.mjs';
+import { companionSlugs, languageTags, firstPictureSlugs } from './entries.mjs';
 
 const cdn = join(root, 'cdn');
 /** `words-de-raft-cluster-a1b2c3d4.js`: language, concept or `base`, hash. */
@@ -12,7 +12,7 @@ const wordsFile = new RegExp(`^words-(${languageTags.join('|')})-([a-z-]+)-[\\w-
 export function allModules() {
   const built = (name) => JSON.stringify(join(cdn, `elements/${name}.js`));
   return [
-    ...[...slugs(), ...companionSlugs()].map((slug) => `import ${built(slug)};`),
+    ...[...firstPictureSlugs(), ...companionSlugs()].map((slug) => `import ${built(slug)};`),
     `import { loadFences } from ${JSON.stringify(join(root, 'src/loader/fences.ts'))};`,
     `loadFences(() => import(${built('fences')}));`,
   ].join('\n');

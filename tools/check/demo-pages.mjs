@@ -17,7 +17,6 @@ const mostPages = 45;
 const guideProtocols = readdirSync(join(root, 'demo/protocols')).filter((name) => name.startsWith('mug-'));
 const diagrams = [
   'ds-script',
-  'ds-checkout',
   ...slugs().map((slug) => `ds-${slug}`),
   ...[...protocolFiles, ...guideProtocols].map((file) => basename(file, '.js')),
 ];

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { root } from '../paths.mjs';
-import { slugs } from '../build/entries.mjs';
+import { firstPictureSlugs } from '../build/entries.mjs';
 
 const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const options = { module: ts.ModuleKind.NodeNext, moduleResolution: ts.ModuleResolutionKind.NodeNext };
@@ -29,7 +29,7 @@ export async function modelPathProblems() {
     .filter((path) => !listed.includes(path));
   const problems = [];
   for (const [paths, expected] of [
-    [[...listed, ...slugs().map((slug) => `models/${slug}.js`)], 'imports, with types'],
+    [[...listed, ...firstPictureSlugs().map((slug) => `models/${slug}.js`)], 'imports, with types'],
     [unlisted, 'ERR_PACKAGE_PATH_NOT_EXPORTED, without types'],
   ])
     for (const path of paths) {

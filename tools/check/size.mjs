@@ -8,7 +8,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { root } from '../paths.mjs';
-import { slugs } from '../build/entries.mjs';
+import { firstPictureSlugs } from '../build/entries.mjs';
 
 const kB = 1000;
 const cdn = join(root, 'cdn');
@@ -73,7 +73,9 @@ const parts = new Map([
   ['loader', loader],
   ['classic loader', new Set(['ds-elements.classic.js'])],
 ]);
-const firsts = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}.preview.js`], new Set(loader))]));
+const firsts = new Map(
+  firstPictureSlugs().map((slug) => [slug, withNeeds([`elements/${slug}.preview.js`], new Set(loader))]),
+);
 for (const [slug, first] of firsts) parts.set(`first picture, ${slug}`, first);
 
 /**
@@ -82,7 +84,9 @@ for (const [slug, first] of firsts) parts.set(`first picture, ${slug}`, first);
  */
 const onDemand =
   /^(chunks\/(retry-import|unclosed-tag|stray-children|nearest|inline-message|unknown-tag-message|still-image|recorded-run|clip|run-markup|sheets|cut-line|steps-without-diagram|page-references|attribute-advice|did-you-mean|buttons|unknown-names|unfit-pictures|pointing-words|step-tracker|step-readout|step-controls|step-times|gestures|stepper|live-trail|still|readout-conditions|what-if|reveal|search|search-sheet|explain|guesses|subject|check-message|readouts-at|languages|words-\w+|dry-run|suggestions|unknown-looks|validation|companion|graph|failed-claims|[\w-]+\.(measures|inspector|late|search|sequence|targets|trail))-|elements\/(value|at)\.js)/;
-const wholes = new Map(slugs().map((slug) => [slug, withNeeds([`elements/${slug}.js`], new Set(firsts.get(slug)))]));
+const wholes = new Map(
+  firstPictureSlugs().map((slug) => [slug, withNeeds([`elements/${slug}.js`], new Set(firsts.get(slug)))]),
+);
 for (const [slug, whole] of wholes) {
   // The loader's own dynamic imports are the other elements.
   const live = withLater([...whole].filter((name) => !loader.has(name)));

@@ -6,9 +6,11 @@ import { argumentsRead, emittedEvents, possibleActions } from './source-facts.mj
 const { runOf } = await importFile('test/golden.ts');
 
 const missingFrom = (list, names) => [...new Set(names)].filter((name) => !list.includes(name));
+const nonexistent = (kind, documented, actual) =>
+  missingFrom(actual, documented).map((name) => `${kind} ${name} is documented but does not exist`);
 const differences = (kind, documented, actual) => [
   ...missingFrom(documented, actual).map((name) => `${kind} ${name} is not documented`),
-  ...missingFrom(actual, documented).map((name) => `${kind} ${name} is documented but does not exist`),
+  ...nonexistent(kind, documented, actual),
 ];
 
 /** A model supports an action if it responds differently to it than to a made-up one. */
@@ -19,16 +21,19 @@ function actionsOf(concept, candidates) {
   return [...new Set(candidates)].filter((action) => response(action) !== unknown);
 }
 
-export function compareWithModel({ concept, actions, guarantees, layers, pictures, events, rejectedActions = [] }) {
+export function compareWithModel(diagram) {
+  const { concept, actions, guarantees, layers, pictures, events, rejectedActions = [] } = diagram;
   const { slug } = concept;
+  // docs/your-own-protocol.md describes what all protocols have, so one of them may leave out what it does not use.
+  const compare = concept.protocol ? nonexistent : differences;
   const emitted = emittedEvents(slug, 'kernel');
   // The kernel and the shared event table also contain faults that this model does not support.
   const applies = (type) => !type.startsWith('fault.') || actions.has(type.slice('fault.'.length));
   const candidates = [...actions.keys(), ...possibleActions(slug), ...possibleActions('kernel')];
   const documentedArguments = [...actions.values()].flatMap((action) => action.arguments);
   return [
-    ...differences('event', [...events.keys()], [...emitted.keys()].filter(applies)),
-    ...missingFrom([...emitted.keys()], [...concept.events.keys()].filter(applies)).map(
+    ...compare('event', [...events.keys()], [...emitted.keys()].filter(applies)),
+    ...missingFrom([...emitted.keys()], concept.protocol ? [] : [...concept.events.keys()].filter(applies)).map(
       (type) => `event ${type} is in the concept, but no emit() call has it as a literal type`,
     ),
     ...[...events].flatMap(([type, text]) => {
@@ -36,14 +41,12 @@ export function compareWithModel({ concept, actions, guarantees, layers, picture
       return differences(`${type}: field`, mentioned, [...(emitted.get(type)?.keys() ?? mentioned)]);
     }),
     // Every diagram has `set`, so the common API documents it.
-    ...differences(
-      'action',
-      ['set', ...actions.keys(), ...rejectedActions],
-      ['set', ...actionsOf(concept, candidates)],
+    ...compare('action', ['set', ...actions.keys(), ...rejectedActions], ['set', ...actionsOf(concept, candidates)]),
+    ...missingFrom(documentedArguments, argumentsRead(diagram.slug)).map(
+      (name) => `argument ${name} is not documented`,
     ),
-    ...missingFrom(documentedArguments, argumentsRead(slug)).map((name) => `argument ${name} is not documented`),
-    ...differences('layer', Object.keys(layers), concept.layers ?? []),
-    ...differences('picture', Object.keys(pictures), Object.keys(concept.pictures)),
+    ...compare('layer', Object.keys(layers), concept.layers ?? []),
+    ...compare('picture', Object.keys(pictures), Object.keys(concept.pictures)),
     ...differences('guarantee', Object.keys(guarantees), concept.expects ?? []),
-  ].map((problem) => `tools/docs/diagrams/${slug}.mjs: ${problem}`);
+  ].map((problem) => `tools/docs/diagrams/${diagram.slug}.mjs: ${problem}`);
 }

@@ -1,5 +1,5 @@
 /** Loads each diagram's concept together with its descriptions in `diagrams/`. */
-import { slugs } from '../build/entries.mjs';
+import { conceptPathOf, slugs } from '../build/entries.mjs';
 import { importFile } from '../paths.mjs';
 import { faultEvents } from './diagrams/shared.mjs';
 
@@ -9,13 +9,14 @@ await import('../ts-node-hook.mjs');
 export const codeSpans = (text) => [...text.matchAll(/`([^`]+)`/g)].map(([, span]) => span);
 
 async function load(slug) {
-  const { concept } = await importFile(`src/elements/${slug}/${slug}.concept.ts`);
+  const { concept } = await importFile(conceptPathOf(slug));
   const {
     targets,
     guarantees = {},
     layers = {},
     pictures = {},
     rejectedActions,
+    readouts,
     ...described
   } = await import(`./diagrams/${slug}.mjs`);
   // Keyed by name, so that a later signature replaces a shared one.
@@ -30,7 +31,10 @@ async function load(slug) {
   );
   const events = new Map([...Object.entries(described.events), ...faults]);
   const english = { ...concept.strings, ...(await concept.panels?.())?.strings };
-  return [`ds-${slug}`, { concept, english, actions, targets, guarantees, layers, pictures, events, rejectedActions }];
+  return [
+    `ds-${slug}`,
+    { slug, concept, english, actions, targets, guarantees, layers, pictures, events, rejectedActions, readouts },
+  ];
 }
 
 /** By tag name. */

@@ -66,8 +66,18 @@ for (const slug of slugs()) {
       ['scenario', [...concept.scenarios.keys()]],
       ['picture', ['auto', ...Object.keys(concept.pictures)]],
     ]),
-    milestones: [...concept.events].filter(([, { milestone }]) => milestone).map(([type]) => type),
-    readouts: await readoutsOf(slug),
+    milestones: [...concept.events]
+      .filter(([type, { milestone }]) => milestone && diagram.events.has(type))
+      .map(([type]) => type),
+    readouts: await (concept.protocol ? protocolReadouts(diagram) : readoutsOf(slug)),
+  });
+}
+
+/** A protocol has no table of readouts, so its file in `diagrams/` describes them. */
+async function protocolReadouts({ slug, concept, readouts }) {
+  return Object.entries(await concept.measures()).map(([name, unit]) => {
+    if (!readouts[name]) throw new Error(`tools/docs/diagrams/${slug}.mjs: readout ${name} is not described`);
+    return { name, unit, description: readouts[name] };
   });
 }
 
@@ -271,8 +281,10 @@ async function writeReference(manifest) {
 }
 
 if (isMain(import.meta)) {
-  await writeManifest().then(writeReference).catch((error) => {
-    console.error(error.message);
-    process.exitCode = 1;
-  });
+  await writeManifest()
+    .then(writeReference)
+    .catch((error) => {
+      console.error(error.message);
+      process.exitCode = 1;
+    });
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { durationText } from '../../demo/manifest.js';
-import { companionSlugs, firstPictureOf, slugs } from '../build/entries.mjs';
+import { companionSlugs, firstPictureOf, firstPictureSlugs } from '../build/entries.mjs';
 import { importFile, root } from '../paths.mjs';
 
 await import('../ts-node-hook.mjs');
@@ -11,7 +11,8 @@ export const classOf = (slug) => `Ds${slug.replace(/(^|-)([a-z])/g, (_all, _dash
 
 /** Settings tables, by the name of the class that declares their properties. */
 const tables = new Map([['DiagramSettings', (await importFile('src/story/settings/common-settings.ts')).common]]);
-for (const slug of slugs()) tables.set(classOf(slug), (await importFile(firstPictureOf(slug))).firstPicture.settings);
+for (const slug of firstPictureSlugs())
+  tables.set(classOf(slug), (await importFile(firstPictureOf(slug))).firstPicture.settings);
 for (const slug of companionSlugs()) {
   const file = [`src/elements/${slug}`, 'src/story/settings']
     .map((folder) => join(root, folder, `${slug}.settings.ts`))

@@ -6,9 +6,6 @@ import { root } from '../paths.mjs';
 
 const folder = join(root, 'demo/figures');
 
-/** Elements that have figures, but no place in the playground. */
-const others = [{ tag: 'ds-checkout', name: 'Orders & payments' }];
-
 /** Published anchors that differ from the slug. */
 const anchors = {
   'cap-theorem': 'cap',
@@ -23,7 +20,7 @@ const anchors = {
 
 function figuresIn(file) {
   const tag = `ds-${basename(file, '.json')}`;
-  if (![...catalogue, ...others].some((entry) => entry.tag === tag))
+  if (!catalogue.some((entry) => entry.tag === tag))
     throw new Error(`demo/figures/${file}: <${tag}> has no name. Add it to demo/catalogue.js.`);
   return JSON.parse(readFileSync(join(folder, file), 'utf8')).map(({ scenario, title, summary, terms = [] }, at) => {
     if (!scenario || !title || !summary)
@@ -42,7 +39,7 @@ export function readTopics() {
   const figures = [...listed.flatMap(figuresIn), ...catalogue.map(bareTag)];
   // The chapters have the closer pictures, so the page opens on them.
   const [overview, ...chapters] = catalogue;
-  return [...chapters, ...others, overview]
+  return [...chapters, overview]
     .map(({ tag, name }) => ({
       tag,
       name,

@@ -7,6 +7,7 @@ import {
   allSource,
   companionSlugs,
   fences,
+  firstPictureSlugs,
   loaderMap,
   moduleOf,
   protocolFiles,
@@ -26,7 +27,7 @@ const modules = {
   'cdn/elements/fences.js': reexport(fences),
   ...Object.fromEntries(Object.entries(services).map(([slug, path]) => [`cdn/elements/${slug}.js`, reexport(path)])),
   ...Object.fromEntries(
-    [...slugs(), ...companionSlugs()].map((slug) => [`cdn/elements/${slug}.js`, reexport(moduleOf(slug))]),
+    [...firstPictureSlugs(), ...companionSlugs()].map((slug) => [`cdn/elements/${slug}.js`, reexport(moduleOf(slug))]),
   ),
 };
 const chunks = 'cdn/chunks/';

@@ -8,7 +8,7 @@ import { own } from './checkout.settings.ts';
 /**
  * A shop charges a card at a bank and holds a mug in stock, without a shared transaction. Its scenarios show what can go
  * wrong (`dual-write`, `two-generals`, `double-charge`) and the usual cures (`idempotency-key`, `outbox`, `saga`). It also
- * has the [common API](elements.md).
+ * has the [pictures and layers of every protocol](../your-own-protocol.md#pictures-hiding-and-following).
  *
  * @summary Idempotency keys, the outbox and sagas, in one order.
  * @tag ds-checkout

@@ -170,6 +170,8 @@ const readouts = {
 export const checkout = {
   settings,
   readouts,
+  // The usual faults. Stating them rules out `join` and `leave`: the readouts and pictures need exactly these nodes.
+  tolerates: {},
   roles: {
     shop: {
       init: (): Shop => ({ orders: [], outbox: {}, memory: {}, found: null }),

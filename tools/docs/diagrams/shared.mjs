@@ -5,6 +5,7 @@
  * - `actions` is keyed by signature, as in `slow(factor)`.
  * - `targets` is a sentence with each example target in backticks.
  * - `guarantees` describes the values of `expect`.
+ * - `readouts` describes those of a protocol. Other diagrams describe theirs in `*.measures.ts`.
  * - `events` describes each event type and mentions every field in backticks. Quote values, as in `'commit'`.
  */
 

@@ -1,0 +1,45 @@
+import { networkActions } from './shared.mjs';
+
+export const actions = {
+  'order(number, parcel, reserve, card, key)':
+    'Places order `number` (default 7), or one `parcel` of it. `reserve` holds a mug `never`, `before` or `after` the charge, and `card` is `good` or `declined`. `key` overrides the attribute for this order.',
+  ...networkActions({ delayMs: '`latency`' }),
+  'timeout(name)': 'Fires the target’s next timer now, or the one with this `name`.',
+  'duplicate(type)':
+    'Sends a message in flight again. The target is its id, or a link, which selects its oldest message of that `type`.',
+};
+
+export const pictures = {
+  saga: {
+    description: 'A refused card and the undo of the hold, as arrows.',
+    markup: '<ds-checkout picture="saga" scenario="saga" time="850ms"></ds-checkout>',
+  },
+  tries: {
+    description: 'The requests that reached the bank, by key, and which of them it charged for.',
+    markup: '<ds-checkout picture="tries" scenario="double-charge" time="1s"></ds-checkout>',
+  },
+};
+
+export const targets = 'A target is the shop (`n1`), the bank (`n2`), the stock (`n3`), or a `random` running node.';
+
+export const readouts = {
+  charges: 'Charges that the bank has made.',
+  repeats: 'Requests whose key the bank already knew.',
+  firstKey: 'The key of the first charge.',
+  paid: 'Orders that the shop has marked as paid.',
+  unknown: 'Orders for which the shop gave up waiting for the bank.',
+  notes: 'Orders that the shop is still working on.',
+  unpaid: 'Orders that have no outcome at the shop yet.',
+  undone: 'Orders whose mug the shop knows to be released.',
+  withoutMug: 'Orders for which the shop gave up waiting for the stock.',
+  held: 'Mugs on hold.',
+  messagesInFlight: 'Messages in flight.',
+  messagesSent: 'Messages sent so far.',
+};
+
+export const events = {
+  'protocol.action': '`node` ran this `action`.',
+  'protocol.message': '`node` received a message of this `type` and `label` from `peer`.',
+  'protocol.timer': 'The timer with this `name` fired on `node`.',
+  'protocol.duplicate': 'The network duplicated a message with this `label` from `node`.',
+};
