@@ -10,11 +10,9 @@ import { serving } from './tools/serve/serving.mjs';
 import { bundledTests } from './tools/test/bundled-tests.mjs';
 import { driverCommands } from './tools/test/driver-commands.mjs';
 import { testsForBrowser } from './tools/test/files.mjs';
+import { options } from './tools/test/options.mjs';
 import { closingReporter } from './tools/test/reporter.mjs';
 import { withStyle } from './tools/test/with-style.mjs';
-
-/** Makes sampling tests run every case. */
-const deep = Boolean(process.env.DS_DEEP);
 
 const isWatching = process.argv.includes('--watch');
 
@@ -22,8 +20,8 @@ const engine = await (
   await import(`./tools/test/engines/${process.env.DS_ENGINE ?? 'chromium'}.mjs`)
 ).engine({ isWatching });
 const driver = driverCommands(engine);
-const server = serving({ built: Boolean(process.env.DS_BUILT), fixed: !isWatching });
-const tests = bundledTests({ deep });
+const server = serving({ built: options.isBuilt, fixed: !isWatching });
+const tests = bundledTests();
 
 export default {
   port: await freePort(),
@@ -35,7 +33,7 @@ export default {
   browserLogs: false,
   browserStartTimeout: 60_000,
   testsStartTimeout: 60_000,
-  testsFinishTimeout: deep ? 3_600_000 : 600_000,
+  testsFinishTimeout: options.isDeep ? 3_600_000 : 600_000,
   // Only meant to stop a hung test. On a busy machine, the slowest take over a minute.
   testFramework: { config: { ui: 'bdd', timeout: 180_000 } },
   reporters: [

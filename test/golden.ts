@@ -5,13 +5,18 @@ import { Run } from '../src/story/run/run.ts';
 import { Settings } from '../src/story/settings/settings.ts';
 import { resolveSettings } from '../src/story/settings/resolve-settings.ts';
 import { specsOf } from '../src/story/settings/specs.ts';
-import { importers } from '../src/loader/elements.ts';
+import { diagramSlugs } from '../src/story/markup/tags.ts';
 import { differenceOf, excerptOf } from './checkpoints.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import { vectors } from './vectors.ts';
 import { scenarioFor } from '../src/models/kernel/scenario.ts';
 
-export const slugs: readonly string[] = [...importers.keys()];
+/** Every diagram. `npm run register` derives the list from the folders in `src/elements`. */
+export const slugs: readonly string[] = diagramSlugs;
+
+/** The diagrams that are written as protocols. They share one model, which has tests of its own. */
+const protocolSlugs = ['checkout'];
+export const modelSlugs = slugs.filter((slug) => !protocolSlugs.includes(slug));
 
 export interface GoldenRun {
   readonly scenario: string;
@@ -31,11 +36,18 @@ export interface GoldenRun {
   readonly events: readonly (readonly string[])[];
 }
 
+const slugsByScenarios = new Map<unknown, string>();
+
+/** The slug of a concept's element. A built-in protocol's own `slug` is `protocol`. */
+export const slugOf = ({ scenarios, slug }: Concept<object, unknown>): string =>
+  slugsByScenarios.get(scenarios) ?? slug;
+
 /** Imports the concept for a slug. */
 export async function conceptOf(slug: string): Promise<Concept<object, unknown>> {
   const module = (await import(`../src/elements/${slug}/${slug}.concept.ts`)) as {
     readonly concept: Concept<object, unknown>;
   };
+  slugsByScenarios.set(module.concept.scenarios, slug);
   return module.concept;
 }
 
@@ -67,8 +79,8 @@ export function sharedRunOf(
   concept: Concept<object, unknown>,
   of: Pick<GoldenRun, 'scenario' | 'seed'>,
 ): Run<object, unknown> {
-  const key = `${concept.slug} ${of.scenario}`;
-  if (sharedRuns.get(key)?.recipe.seed !== of.seed) sharedRuns.set(key, runOf(concept, of));
+  const key = `${slugOf(concept)} ${of.scenario} ${of.seed}`;
+  if (!sharedRuns.has(key)) sharedRuns.set(key, runOf(concept, of));
   return sharedRuns.get(key)!;
 }
 
@@ -113,9 +125,9 @@ export function goldenDifference(concept: Concept<object, unknown>, run: GoldenR
   const withEvents = actual.findIndex(({ events }, at) => events[0] !== run.events[at]![0]);
   const at = withEvents >= 0 ? withEvents : differences.findIndex(Boolean);
   if (at < 0) return null;
-  return `${concept.slug}, scenario ${run.scenario}, seed ${run.seed}, at ${run.times[at]} ms: ${differences[at]}
+  return `${slugOf(concept)}, scenario ${run.scenario}, seed ${run.seed}, at ${run.times[at]} ms: ${differences[at]}
 If the change is intended, increase the model's revision if its rules changed, and record the runs again:
-  node --import ./tools/ts-node-hook.mjs tools/test/golden-runs.mjs ${concept.slug}`;
+  node --import ./tools/ts-node-hook.mjs tools/test/golden-runs.mjs ${slugOf(concept)}`;
 }
 
 /** Loads an element's golden runs. */

@@ -3,6 +3,7 @@
  * because a failing hook would abort the rest of the suite. It also fails a suite that has no tests.
  */
 import { settleConsole } from './console.ts';
+import { isSelected } from './selection.ts';
 
 // The runner reuses a page for several files, so one would see what another has stored.
 if (typeof document !== 'undefined') localStorage.clear();
@@ -38,11 +39,13 @@ function watched(body: TestBody): TestBody {
 const plain = { it, describe };
 /** The number of tests and suites that have been declared. */
 let declared = 0;
+/** The titles of the suites that are being declared. */
+const suites: string[] = [];
 
 /** Mocha's `it.only` and `it.skip` call the global `it`. The first needs its result, and the second passes no body. */
-function declareTest(title: string, body?: TestBody): Mocha.Test {
+function declareTest(title: string, body?: TestBody): Mocha.Test | undefined {
   declared += 1;
-  return plain.it(title, body && watched(body));
+  return isSelected([...suites, title], body) ? plain.it(title, body && watched(body)) : undefined;
 }
 
 /** A suite that loops over an empty list would otherwise pass without testing anything. */
@@ -50,7 +53,9 @@ function declareSuite(title: string, body: () => void): void {
   declared += 1;
   plain.describe(title, function (this: Mocha.Suite) {
     const before = declared;
+    suites.push(title);
     body.call(this);
+    suites.pop();
     if (declared === before) plain.it('has tests', () => Promise.reject(new Error('The suite declares no tests.')));
   });
 }

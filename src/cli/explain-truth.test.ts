@@ -1,6 +1,6 @@
 /** Checks what `explain` says about generated systems against their own structure, and against a second run. */
 import { assert } from '../../test/assert.ts';
-import { isDeep } from '../../test/deep.ts';
+import { isDeep } from '../../test/options.ts';
 import type { Explanation } from '../elements/system/explain/index.ts';
 import { percentageOf } from '../elements/system/explain/shares.ts';
 import { Stream } from '../models/kernel/random.ts';

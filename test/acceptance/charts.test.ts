@@ -12,10 +12,10 @@ import { mostSamples, Recording } from '../../src/elements/chart/recording.ts';
 import { rangeOf } from '../../src/story/slider/range.ts';
 import { systemOf } from '../../src/elements/system/description.ts';
 import { targets } from '../../src/elements/system/system.targets.ts';
-import { importers } from '../../src/loader/elements.ts';
 import { Stream } from '../../src/models/kernel/random.ts';
 import { textWidth } from '../../src/scene/layout/widths.ts';
 import { assert } from '../assert.ts';
+import { slugs } from '../golden.ts';
 import { storyOf } from '../stories.ts';
 import { momentOf } from '../../src/story/moment.ts';
 
@@ -89,7 +89,7 @@ describe('a chart over time', () => {
     }
   });
 
-  for (const slug of importers.keys()) {
+  for (const slug of slugs) {
     it(`plots every numeric readout of ${slug}, matching a seek at five sample times`, async () => {
       const story = await storyOf(slug);
       const name = Object.keys(numericMeasures(await story.concept.measures!())).join(' ');
@@ -253,8 +253,8 @@ describe('a varied setting', () => {
       }
   });
 
-  it('has a slider range with a step at the initial value', async () => {
-    for (const slug of importers.keys()) {
+  for (const slug of slugs)
+    it(`of ${slug} has a slider range with a step at the initial value`, async () => {
       const story = await storyOf(slug);
       for (const parameter of Object.entries(story.concept.settings)
         .map(([name, spec]) => find(story, spec.attribute ?? name))
@@ -265,6 +265,5 @@ describe('a varied setting', () => {
         assert.ok(stops?.includes(initial) ?? Math.abs(steps - Math.round(steps)) < 1e-6, `${slug} ${parameter.name}`);
         assert.ok((max - min) / step <= 500);
       }
-    }
-  });
+    });
 });

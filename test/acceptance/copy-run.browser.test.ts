@@ -33,8 +33,8 @@ describe('a copied run', () => {
     history.replaceState(null, '', location.href.split('#', 1)[0]);
   });
 
-  it('reproduces the same run, time and actions from markup', async function () {
-    for (const slug of slugs.filter((slug) => isRepresentative(`ds-${slug}`))) {
+  for (const slug of slugs.filter((slug) => isRepresentative(`ds-${slug}`)))
+    it(`of ${slug} reproduces the same run, time and actions from markup`, async () => {
       const runs = await goldenRuns(slug);
       for (const { scenario, seed, acts } of [...runs.filter((run) => run.acts.length > 0), ...runs.slice(-1)]) {
         const figure = await pasted(
@@ -60,8 +60,7 @@ describe('a copied run', () => {
         assert.deepEqual(messagesOf(copy), [], markup);
         clear();
       }
-    }
-  });
+    });
 
   for (const { tag, node } of elements) {
     it(`of <${tag}> includes every accepted action with its arguments`, async () => {

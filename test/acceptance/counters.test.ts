@@ -3,7 +3,7 @@ import type { Counted } from '../../src/models/kernel/counters.ts';
 import { withRaisedCounters } from '../../src/models/kernel/testing.ts';
 import type { Concept } from '../../src/story/concept.ts';
 import { assert } from '../assert.ts';
-import { conceptOf, momentOf, runOf, slugs } from '../golden.ts';
+import { conceptOf, momentOf, runOf, modelSlugs } from '../golden.ts';
 
 /** Adds a counter of kernel events, which the timeline also counts. The declared counters start high. */
 function withEventCounter(concept: Concept<object, unknown>): Concept<object, unknown> {
@@ -26,7 +26,7 @@ function withEventCounter(concept: Concept<object, unknown>): Concept<object, un
 }
 
 describe('a new counter', () => {
-  const cases = [...slugs.map((slug) => [slug, {}] as const), ['replication', { mode: 'leaderless' }] as const];
+  const cases = [...modelSlugs.map((slug) => [slug, {}] as const), ['replication', { mode: 'leaderless' }] as const];
   for (const [slug, written] of cases)
     it(`of ${[slug, ...Object.values(written)].join(', ')} survives seeks and branches, and is not hashed`, async () => {
       const plain = await conceptOf(slug);

@@ -26,3 +26,6 @@ export const runnableExamplesIn = (markdown: string): readonly Example[] =>
 /** Buttons, placeholders and companion elements work only in a browser. The CLI checks all other examples. */
 export const needsBrowser = ({ markup }: Example): boolean =>
   /commandfor=|data-ds=|<ds-(?:challenge|chart|presenter|sequence|slider|steps|timeline|value)\b/.test(markup);
+
+/** For the title of a test, by which `--only` selects it. */
+export const tagsIn = (markup: string): string => [...new Set(markup.match(/(?<=<)ds-[a-z-]+/g))].join(', ');

@@ -5,7 +5,7 @@ import { playedSlugs } from '../../src/story/markup/tags.ts';
 import { watch } from '../../src/loader/loader.ts';
 import { assert } from '../assert.ts';
 import { withoutDelays } from '../timers.ts';
-import { needsBrowser, runnableExamplesIn } from './docs-examples.ts';
+import { needsBrowser, runnableExamplesIn, tagsIn } from './docs-examples.ts';
 import { docsPages } from './docs-site.ts';
 import { clear, forgetWarnings, frames, inside, messagesOf, put, until } from './support.ts';
 import type { Figure } from './support.ts';
@@ -276,7 +276,7 @@ for (const file of ['../README.md', ...(await Promise.all(docsPages.map(sourceOf
     });
 
     for (const { heading, markup } of examples) {
-      it(`${heading}: runs to the end with only the expected messages, and responds to its buttons`, async () => {
+      it(`${heading} (${tagsIn(markup)}): runs to the end with only the expected messages, and responds to its buttons`, async () => {
         const breaches: string[] = [];
         // Expectations and values are updated only a few times a second.
         const box = await withoutDelays(async () => {

@@ -3,7 +3,7 @@ import { runCommand } from '../../src/cli/main.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
 import { assert } from '../assert.ts';
 import { conceptOf, slugs } from '../golden.ts';
-import { examplesIn, needsBrowser, runnableExamplesIn } from './docs-examples.ts';
+import { examplesIn, needsBrowser, runnableExamplesIn, tagsIn } from './docs-examples.ts';
 
 const fs = (await import('node:fs' as string)) as {
   readdirSync(path: URL, options: { readonly recursive: true }): string[];
@@ -39,7 +39,7 @@ describe('the examples in the docs', () => {
 
   for (const file of files)
     for (const { heading, markup } of runnableExamplesIn(read(file)).filter((example) => !needsBrowser(example)))
-      it(`${file}, ${heading}: passes ds-elements check`, async () => {
+      it(`${file}, ${heading} (${tagsIn(markup)}): passes ds-elements check`, async () => {
         const desk = new FakeMachine({ 'example.html': markup });
         const exitCode = await runCommand(['check', 'example.html'], desk);
         assert.equal(desk.complaints.join('\n'), '');

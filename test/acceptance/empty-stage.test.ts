@@ -14,7 +14,8 @@ describe('the "none" scenario', () => {
         events.filter(({ type }) => /^fault\.|partition\.(cut|heal)|\.fail|\.eject/.test(type)).map(({ type }) => type),
         [],
       );
-      assert.ok(run.timeline.handled > 10 || slug === 'hash-ring', `${run.timeline.handled} events`);
+      const waitsForActions = slug === 'hash-ring' || slug === 'checkout';
+      assert.ok(run.timeline.handled > 10 || waitsForActions, `${run.timeline.handled} events`);
     });
   }
 });

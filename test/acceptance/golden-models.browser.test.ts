@@ -1,4 +1,4 @@
-/** Models reach their golden states, both in Node and in browsers. */
+/** In a browser, models reach the golden states that were recorded in Node. */
 import { assert } from '../assert.ts';
 import { checkpointsOf, conceptOf, goldenDifference, goldenRuns, slugs } from '../golden.ts';
 

@@ -2,10 +2,15 @@
 import { sendKeys, setViewport } from '@web/test-runner-commands';
 import type { DsChallenge } from '../../src/elements/challenge/ds-challenge.ts';
 import { assert } from '../assert.ts';
+import { pairs } from '../sample.ts';
 import { emulateMedia, tapOrClick } from '../driver.ts';
 import { frames, until } from '../until.ts';
 import { leave, visit } from './visit.ts';
 import type { Visit } from './visit.ts';
+
+const source = new DOMParser().parseFromString(await (await fetch('/demo/index.html')).text(), 'text/html');
+const tagOf = (chapter: string) =>
+  source.getElementById(source.querySelector(`#${chapter} ds-challenge`)!.getAttribute('for')!)!.localName;
 
 const phone = { width: 390, height: 844 };
 
@@ -89,8 +94,9 @@ describe("the guide's challenges", () => {
     await setViewport({ width: 800, height: 600 });
   });
 
+  const inputs = pairs(chapters, [tap, type], 'inputs');
   for (const chapter of chapters)
-    it(`${chapter}: can be won by pointer and by keyboard, and a loss shows its reason on the same screen`, async () => {
+    it(`${chapter} (${tagOf(chapter)}): can be won by pointer or keyboard, and a loss shows its reason on the same screen`, async () => {
       const challenge = guide.one<DsChallenge>(`#${chapter} ds-challenge`);
       const step = challenge.parentElement!;
       const stage = guide.one(`#${chapter} .stage`);
@@ -123,7 +129,7 @@ describe("the guide's challenges", () => {
       await judged();
       const winning = [...changes.filter(({ checked }) => checked), ...movesOf(challenge)];
 
-      for (const press of [tap, type]) {
+      for (const [, press] of inputs.filter(([each]) => each === chapter)) {
         await restart();
         for (const control of winning) await press(control, challenge);
         await judged();

@@ -34,7 +34,7 @@ describe('the controls in the guide’s steps', () => {
   for (const [chapter, claimed] of chapters) {
     const own = steps.filter((step) => step.chapter === chapter);
     for (const id of new Set([...own.flatMap((step) => (step.hasAnswers ? [] : step.id)), ...Object.keys(claimed)]))
-      it(`do what ${chapter} #${id} says`, async () => {
+      it(`do what ${chapter} #${id} says of ${own.find((each) => each.id === id)?.diagram.figure.slug}`, async () => {
         const step = own.find((each) => each.id === id);
         assert.ok(step, 'there are claims, but the step has no control');
         const rows: readonly Row[] = [claimed[id] ?? []].flat();

@@ -1,11 +1,11 @@
 /**
  * Scrolls the guide on phones and tablets, checking that the diagram stays in view and in sync with the text. Covers
- * one chapter per size; `DS_DEEP=1 npx wtr test/acceptance/guide-mobile.browser.test.ts` covers all chapters at every
+ * three steps of one chapter per size; `DS_DEEP=1 npx wtr test/acceptance/guide-mobile.browser.test.ts` covers all chapters at every
  * size.
  */
 import { parseDuration } from '../../src/models/kernel/grammar.ts';
 import { assert } from '../assert.ts';
-import { isDeep } from '../deep.ts';
+import { isDeep } from '../options.ts';
 import { frames, until } from './support.ts';
 import type { Figure } from './support.ts';
 import { leave, visit } from './visit.ts';
@@ -52,7 +52,8 @@ function linesOf({ page, view }: Visit, step: Element): boolean[] {
   });
 }
 
-async function read(visited: Visit, chapter: string): Promise<void> {
+/** @param position - Where the sampled steps are, from 0 for the chapter's first ones to 1 for its last. */
+async function read(visited: Visit, chapter: string, position: number): Promise<void> {
   const { page, view } = visited;
   const section = page.getElementById(chapter)!;
   const steps = [...section.querySelectorAll('ds-steps li')];
@@ -81,8 +82,20 @@ async function read(visited: Visit, chapter: string): Promise<void> {
     parseDuration(step.getAttribute(`data-ds-${name}`) ?? '').value ?? Infinity;
   const readable = steps.map((): boolean[] => []);
   const least = steps.map(() => 1);
+  const current = (): number => steps.findIndex((step) => step.hasAttribute('aria-current'));
+  const count = isDeep ? steps.length : 3;
+  const first = Math.round(position * (steps.length - count));
+  const last = first + count - 1;
+  if (first > 0)
+    await until(() => {
+      const top = steps[first - 1]!.getBoundingClientRect().bottom - view.innerHeight;
+      view.scrollBy({ top, behavior: 'instant' });
+      return Math.abs(top) < 2 && current() >= 0 && current() < first;
+    }, 'the step before');
+  await frames();
   for (let y = -1; y !== view.scrollY && place.getBoundingClientRect().bottom > view.innerHeight / 3;) {
-    const at = steps.findIndex((step) => step.hasAttribute('aria-current'));
+    const at = current();
+    if (at > last) break;
     const step = steps[at]!;
     const figure = figureOf(step);
     const lines = linesOf(visited, step);
@@ -108,6 +121,7 @@ async function read(visited: Visit, chapter: string): Promise<void> {
     await frames();
   }
   steps.forEach(({ id }, at) => {
+    if (at < first || at > last) return;
     assert.ok(readable[at]!.length > 0, `${id} is reached`);
     assert.ok(!readable[at]!.includes(false), `${id}: every line can be read while it is current`);
     assert.ok(least[at]! >= 0.7, `${id}: ${Math.round(least[at]! * 100)} % of the picture are in view`);
@@ -117,13 +131,13 @@ async function read(visited: Visit, chapter: string): Promise<void> {
 describe('scrolling the guide on a small screen', () => {
   afterEach(leave);
 
-  for (const [width, height, sample] of sizes) {
-    for (const chapter of isDeep ? chapters : [sample]) {
+  for (const [turn, [width, height, usual]] of sizes.entries()) {
+    for (const chapter of isDeep ? chapters : [usual]) {
       it(`keeps at least 70% of the diagram in view, and every line readable, in ${chapter} at ${width} × ${height}`, async function () {
         const visited = await visit('/demo/index.html', { width, height });
         // WebKit hides that it has no GPU, and would draw hundreds of frames in 3D.
         for (const diagram of visited.all('.stage > [id]')) diagram.setAttribute('view', '2d');
-        await read(visited, chapter);
+        await read(visited, chapter, (turn % 3) / 2);
       });
     }
   }

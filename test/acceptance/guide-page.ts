@@ -46,9 +46,7 @@ export const textOf = (node: Node): string => ('value' in node ? node.value : ch
 export const withClass = (node: Node, name: string): Tag[] =>
   tagsIn(node).filter((tag) => attribute(tag, 'class')?.split(' ').includes(name));
 export const diagramsIn = (node: Node): Tag[] =>
-  tagsIn(node).filter(
-    ({ tagName }) => importedConcepts.has(tagName) || [...slugs, 'checkout'].some((slug) => tagName === `ds-${slug}`),
-  );
+  tagsIn(node).filter(({ tagName }) => importedConcepts.has(tagName) || slugs.some((slug) => tagName === `ds-${slug}`));
 const asChild = (tag: Tag): Child => ({ localName: tag.tagName, attributes: tag.attrs, textContent: textOf(tag) });
 
 export const guide = parse(await sourceOf('index.html'));

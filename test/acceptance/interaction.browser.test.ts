@@ -308,8 +308,8 @@ describe('a reader', () => {
     }
   });
 
-  it('can see the whole stage on a phone with the inspector, menu or table open, and gets menu controls at least 40 px high', async () => {
-    for (const { tag } of elements) {
+  for (const { tag } of elements)
+    it(`can see the whole stage of <${tag}> on a phone with the inspector, menu or table open, and gets menu controls at least 40 px high`, async () => {
       for (const style of isRepresentative(tag) ? ['', '--ds-compact:1;height:230px'] : ['']) {
         const figure = await show(`<${tag} paused view="2d" style="${style}"></${tag}>`, 360);
         figure.seek(figure.pace * 5.3);
@@ -346,6 +346,5 @@ describe('a reader', () => {
         apart('the table');
         clear();
       }
-    }
-  });
+    });
 });

@@ -2,7 +2,7 @@
 import { DsDiagram } from '../../src/elements/base/diagram.ts';
 import { assert } from '../assert.ts';
 import { needs } from '../driver.ts';
-import { isDeep } from '../deep.ts';
+import { isDeep } from '../options.ts';
 import { clear, elements, figureIn, frames, inside, isRepresentative, put, until } from './support.ts';
 import type { Figure } from './support.ts';
 

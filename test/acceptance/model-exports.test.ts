@@ -3,7 +3,7 @@ import { access, readFile } from 'node:fs/promises';
 import type { Model } from '../../src/models/kernel/model.ts';
 import { Timeline } from '../../src/models/kernel/timeline.ts';
 import { assert } from '../assert.ts';
-import { slugs } from '../golden.ts';
+import { modelSlugs } from '../golden.ts';
 
 const page = await readFile(new URL('../../docs/model-exports.md', import.meta.url), 'utf8');
 
@@ -44,7 +44,7 @@ describe('docs/model-exports.md', () => {
     for (const name of names) await access(new URL(`../../src/models/kernel/${name}.ts`, import.meta.url));
   });
 
-  for (const slug of slugs.filter((each) => each !== 'system'))
+  for (const slug of modelSlugs.filter((each) => each !== 'system'))
     it(`lists the exports that run ${slug} with its defaults`, async () => {
       const [, name, call, configName] =
         new RegExp(`\\| \`${slug}\` +\\| \`(\\w+)(\\(\\))?\` +\\| \`(\\w+)`).exec(page) ??

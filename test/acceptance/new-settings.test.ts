@@ -4,14 +4,14 @@ import { Run } from '../../src/story/run/run.ts';
 import { readSnapshot, takeSnapshot } from '../../src/story/run/snapshot.ts';
 import { specsOf } from '../../src/story/settings/specs.ts';
 import { assert } from '../assert.ts';
-import { conceptOf, runOf, slugs } from '../golden.ts';
+import { conceptOf, runOf, modelSlugs } from '../golden.ts';
 
 const added: SettingSpec = { kind: 'duration', fallback: 100, change: 'live', isOptional: true };
 const from = { scenario: 'default', seed: '1' };
 
 describe('a new optional setting', () => {
   // The settings of a system belong to its parts and links.
-  const simple = slugs.filter((slug) => slug !== 'system').map((slug) => [slug, {}] as const);
+  const simple = modelSlugs.filter((slug) => slug !== 'system').map((slug) => [slug, {}] as const);
   for (const [slug, written] of [...simple, ['replication', { mode: 'leaderless' }] as const])
     it(`of ${[slug, ...Object.values(written)].join(', ')} is live, and keeps runs that were saved before it`, async () => {
       const before = await conceptOf(slug);

@@ -1,8 +1,9 @@
 /** Smoke tests for the demo pages. */
 import { assert } from '../assert.ts';
+import { sample } from '../sample.ts';
 import { violations } from '../axe.ts';
 import { docsPages } from './docs-site.ts';
-import { isDeep } from '../deep.ts';
+import { isDeep } from '../options.ts';
 import { frames, until } from '../until.ts';
 
 declare global {
@@ -34,10 +35,12 @@ const narrow = [
 /** The docs share a template, and other tests run their examples, so only these load the library. */
 const liveDocs = ['docs/authors-guide', 'docs/ds-hash-ring'];
 
-/** An audit takes a second, or longer with colours. The element pages are generated, so auditing two is enough. */
+/** An audit takes a second, or longer with colours, and the pages share their template. */
+const audited = [...liveDocs, 'docs/ds-chart', ...sample(docsPages, 4, 'audits').map((name) => `docs/${name}`)];
+
 function auditOf(page: string): 'all' | 'markup' | null {
   if (isDeep || page === 'docs/ds-hash-ring') return 'all';
-  return page.startsWith('docs/ds-') && page !== 'docs/ds-chart' ? null : 'markup';
+  return audited.includes(page) ? 'markup' : null;
 }
 
 for (const [width, pages] of [
@@ -61,7 +64,9 @@ for (const [width, pages] of [
         inner.write(source.replace(/<head>/i, `<head><base href="${address}"><script>${recorder}</script>`));
         inner.close();
         const view = frame.contentWindow!;
-        await until(() => inner.readyState === 'complete', 'the page');
+        // A written document can be complete before its styles arrive.
+        const sheets = () => [...inner.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')];
+        await until(() => inner.readyState === 'complete' && sheets().every(({ sheet }) => sheet), 'the page');
         const figures = () => [
           ...inner.querySelectorAll<HTMLElement>(
             'ds-hash-ring, ds-raft-cluster, ds-replication, ds-cap-theorem, ds-system, logical-clocks',

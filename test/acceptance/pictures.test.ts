@@ -7,6 +7,7 @@ import { TOKENS } from '../../src/scene/palette.ts';
 import { PictureBuilder } from '../../src/scene/picture.ts';
 import type { Picture } from '../../src/scene/picture.ts';
 import { drawMarks } from '../../src/story/picture/picture-of.ts';
+import { importers } from '../../src/loader/elements.ts';
 import { assert } from '../assert.ts';
 import { conceptOf, goldenRuns, sharedRunOf, slugs } from '../golden.ts';
 import type { PhraseValues, Strings, Translate } from '../../src/story/text/strings.ts';
@@ -48,6 +49,10 @@ function limitedTo(strings: Strings, where: string): Translate {
   }, english);
 }
 
+/** Undefined for a diagram that loads in one step. */
+const firstPictureOf = async (slug: string): Promise<FirstPicture<object, unknown> | undefined> =>
+  importers.has(slug) ? (await import(`../../src/elements/${slug}/${slug}.first-picture.ts`)).firstPicture : undefined;
+
 describe('the pictures', () => {
   it('have a renderer for every kind of mark', () => {
     const lists = Object.entries(new PictureBuilder().picture()).filter(
@@ -59,23 +64,20 @@ describe('the pictures', () => {
   for (const slug of slugs) {
     it(`of ${slug}, its first picture and its panels agree on shared strings`, async () => {
       const concept = await conceptOf(slug);
-      const { firstPicture } = (await import(`../../src/elements/${slug}/${slug}.first-picture.ts`)) as {
-        readonly firstPicture: FirstPicture<object, unknown>;
-      };
+      const firstPicture = await firstPictureOf(slug);
       const late = (await concept.panels?.())?.strings ?? {};
-      for (const [key, words] of Object.entries(firstPicture.strings)) assert.equal(concept.strings[key], words, key);
+      for (const [key, words] of Object.entries(firstPicture?.strings ?? {}))
+        assert.equal(concept.strings[key], words, key);
       for (const [key, words] of Object.entries(late))
         assert.ok(!Object.hasOwn(concept.strings, key) || concept.strings[key] === words, key);
     });
 
     it(`of ${slug} contain only loaded strings and drawable marks with unique ids in every scenario, on wide screens and phones`, async function () {
       const concept = await conceptOf(slug);
-      const { firstPicture } = (await import(`../../src/elements/${slug}/${slug}.first-picture.ts`)) as {
-        readonly firstPicture: FirstPicture<object, unknown>;
-      };
+      const firstPicture = await firstPictureOf(slug);
       addStrings('en', concept.strings);
       const text = limitedTo({ ...commonWords, ...concept.strings }, 'the picture and its sentence');
-      const first = limitedTo(firstPicture.strings, 'the first picture');
+      const first = limitedTo(firstPicture?.strings ?? {}, 'the first picture');
       for (const { scenario, seed, times } of await goldenRuns(slug)) {
         const run = sharedRunOf(concept, { scenario, seed });
         for (const time of times) {
@@ -95,7 +97,7 @@ describe('the pictures', () => {
             for (const say of [concept.subtitle, concept.sentence, concept.facts, concept.legend]) say(moment);
             // The first picture does not handle actions at time 0.
             const acted = concept.scenarios.get(scenario)?.actions.some(({ timeMs }) => timeMs === 0);
-            if (time === 0 && !acted && (firstPicture.covers?.(run.settings, false) ?? true))
+            if (firstPicture && time === 0 && !acted && (firstPicture.covers?.(run.settings, false) ?? true))
               check(
                 drawn(firstPicture, { ...moment, text: first, name: (id) => firstPicture.defaultName(id, first) }),
                 kindsOf(firstPicture.marks),

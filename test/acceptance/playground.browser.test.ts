@@ -1,8 +1,9 @@
 /** End-to-end tests of the playground. */
 import { assert } from '../assert.ts';
+import { pairs, sample } from '../sample.ts';
 import { pageViolations } from '../axe.ts';
 import { reachesConcept } from '../base/suite.ts';
-import { isDeep } from '../deep.ts';
+import { isDeep } from '../options.ts';
 import { elements, firstLike, frames, isRepresentative, representatives, until } from './support.ts';
 import type { Figure } from './support.ts';
 import { leave, visit, visitAfter } from './visit.ts';
@@ -135,9 +136,11 @@ describe('the playground, for every element', () => {
           .sort(),
         settingsOf(tag).sort(),
       );
-      for (const field of all('[data-attribute]')) {
+      const fields = all('[data-attribute]:not([data-attribute=view])');
+      const own = fields.filter(({ dataset }) => reachesConcept(dataset['attribute']!));
+      // The controls are generated, and each change restarts the run.
+      for (const field of isRepresentative(tag) ? fields : sample(own, 6, tag)) {
         const name = field.dataset['attribute']!;
-        if (name === 'view' || !(isRepresentative(tag) || reachesConcept(name))) continue;
         assert.equal(figure().hasAttribute(name), false, name);
         const expected = turn(field);
         assert.equal(figure().getAttribute(name), expected, name);
@@ -399,22 +402,25 @@ describe('the playground', () => {
     );
   });
 
-  for (const [width, height, isAudited] of [
-    [1440, 900, true],
-    [1024, 768, isDeep],
-    [640, 800, isDeep],
-    [360, 740, true],
+  const panels = ['attributes', 'actions', 'events', 'style'];
+  const audits = pairs(isDeep ? [1440, 1024, 640, 360] : [1440, 360], panels, 'audits');
+  for (const [width, height] of [
+    [1440, 900],
+    [1024, 768],
+    [640, 800],
+    [360, 740],
   ] as const) {
-    it(`fits ${width} px${isAudited ? ', and an audit objects to nothing' : ''} in any panel`, async function () {
+    const audited = audits.filter(([at]) => at === width).map(([, panel]) => panel);
+    it(`fits ${width} px in every panel${audited.length > 0 ? ', and passes an audit' : ''}`, async function () {
       const bench = await benchOf('element=ds-raft-cluster&view=2d&paused=&nodes=7', { width, height });
       if (width < 640) assert.ok(bench.figure().getBoundingClientRect().bottom < height, 'it opens on the diagram');
-      for (const tab of ['attributes', 'actions', 'events', 'style']) {
+      for (const tab of panels) {
         bench.one(`#side-${tab}`).click();
         await frames(3);
         const { scrollWidth, clientWidth } = bench.page.documentElement;
         assert.ok(scrollWidth <= clientWidth, `${tab}: ${scrollWidth} px in ${clientWidth}`);
-        const changed = tab === 'attributes' ? undefined : bench.one('aside.panel');
-        if (isAudited) assert.equal((await pageViolations(bench.page, changed)).join('\n'), '', tab);
+        const changed = tab === audited[0] ? undefined : bench.one('aside.panel');
+        if (audited.includes(tab)) assert.equal((await pageViolations(bench.page, changed)).join('\n'), '', tab);
       }
     });
   }

@@ -1,6 +1,7 @@
 /** Reading steps in short windows and scrolling panes: WCAG 1.4.10 (reflow) and 2.4.11 (focus not obscured). */
 import { sendKeys } from '@web/test-runner-commands';
 import { assert } from '../assert.ts';
+import { pairs } from '../sample.ts';
 import { frames, until } from '../until.ts';
 import { leave, visitAfter } from './visit.ts';
 import type { Visit } from './visit.ts';
@@ -100,15 +101,15 @@ async function tabThrough(visit: Visit): Promise<void> {
 describe('reading steps in little room', () => {
   afterEach(leave);
 
-  for (const [name, markup] of Object.entries(layouts))
-    for (const [width, height] of [
-      [320, 256],
-      [320, 460],
-      [560, 256],
-    ] as const)
-      it(`keeps the focus in sight and its step current, given ${name} at ${width} × ${height}`, async () => {
-        await tabThrough(await open(markup + end, width, height));
-      });
+  const sizes = [
+    [320, 256],
+    [320, 460],
+    [560, 256],
+  ] as const;
+  for (const [[name, markup], [width, height]] of pairs(Object.entries(layouts), sizes, 'little room'))
+    it(`keeps the focus in sight and its step current, given ${name} at ${width} × ${height}`, async () => {
+      await tabThrough(await open(markup + end, width, height));
+    });
 
   for (const name of ['ds-steps', 'a stage with scenes'] as const)
     it(`shows each step's picture below its text at 400% zoom, given ${name}`, async () => {

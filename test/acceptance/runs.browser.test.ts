@@ -1,6 +1,5 @@
 /** Runs in elements are deterministic, whatever the browser and however a time is reached. */
 import { assert } from '../assert.ts';
-import { goldenRuns, slugs } from '../golden.ts';
 import {
   clear,
   elements,
@@ -25,31 +24,6 @@ function make(tag: string, attributes: { readonly [name: string]: string | numbe
 
 describe('a run', () => {
   afterEach(clear);
-
-  it('in an element matches the golden run in every scenario', async function () {
-    for (const slug of slugs) {
-      for (const { scenario, seed, acts, times, hashes } of await goldenRuns(slug)) {
-        const figure = make(`ds-${slug}`, { scenario, seed });
-        const done = [...acts];
-        // golden-models checks every recorded time. The first two suffice to show that the element starts the same run.
-        const checked = acts.length > 0 || isRepresentative(`ds-${slug}`) ? times : times.slice(0, 2);
-        for (const [at, time] of checked.entries()) {
-          while (done[0] && done[0].timeMs <= time) {
-            const { timeMs, action, target, args } = done.shift()!;
-            await figure.seek(timeMs);
-            assert.deepEqual(figure.act(action, target, args), { ok: true }, `${slug} ${scenario}: ${action}`);
-          }
-          await figure.seek(time);
-          assert.equal(
-            figure.snapshot().hash,
-            hashes[at],
-            `${slug} ${scenario} at ${time} ms (see golden-models for what changed)`,
-          );
-        }
-        clear();
-      }
-    }
-  });
 
   for (const { tag, node, name } of elements) {
     it(`of <${tag}> reaches the same states by seeking in random order as in ascending order`, async function () {

@@ -159,8 +159,8 @@ describe('scenarios in markup', () => {
     });
   }
 
-  it('have a violation test for every supported expectation', async () => {
-    for (const { tag } of elements) {
+  for (const { tag } of elements)
+    it(`of ${tag} each have a violation test`, async () => {
       const expects = (await conceptOf(tag.slice(3))).expects ?? [];
       assert.deepEqual(
         breaches
@@ -170,8 +170,7 @@ describe('scenarios in markup', () => {
         [...expects].sort(),
         tag,
       );
-    }
-  });
+    });
 
   for (const { tag, verdict, scenario, timeMs, witness } of breaches) {
     it(`${tag} emits and displays a violation of ${verdict}`, async function () {

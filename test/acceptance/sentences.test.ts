@@ -2,7 +2,19 @@
 import { commonWords } from '../../src/story/languages/en/base.ts';
 import { addStrings, translator } from '../../src/story/text/strings.ts';
 import { assert } from '../assert.ts';
-import { conceptOf, runOf, slugs } from '../golden.ts';
+import { conceptOf, sharedRunOf, slugs } from '../golden.ts';
+
+/** The length at which a timeline starts to drop events. */
+const keptEvents = 10_000;
+
+/** Simulates only what no other test has, unless the run's log is full and may have lost its start. */
+function eventsUpTo(run: ReturnType<typeof sharedRunOf>, endMs: number) {
+  run.seek(endMs);
+  const logged = run.events(0, Infinity);
+  if (logged.length < keptEvents) return logged;
+  run.seek(0);
+  return run.advance(endMs, () => false).events;
+}
 
 describe('events', () => {
   for (const slug of slugs) {
@@ -13,8 +25,8 @@ describe('events', () => {
       const text = translator('en');
       const types = new Set<string>();
       for (const [scenario, { untilMs }] of concept.scenarios) {
-        const run = runOf(concept, { scenario, seed: '1' });
-        for (const event of run.advance(Math.min(untilMs ?? Infinity, 60 * concept.pace), () => false).events) {
+        const run = sharedRunOf(concept, { scenario, seed: '1' });
+        for (const event of eventsUpTo(run, Math.min(untilMs ?? Infinity, 60 * concept.pace))) {
           types.add(event.type);
           const spec = concept.events.get(event.type) ?? assert.fail(`${scenario}: ${event.type}`);
           const said = spec.say?.(event, text, (id) => id) ?? event.type;

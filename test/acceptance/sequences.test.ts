@@ -1,7 +1,7 @@
 /** Sequence diagrams, checked against runs that have no recorder. */
 import { drawMarks } from '../../src/story/picture/picture-of.ts';
 import { assert } from '../assert.ts';
-import { conceptOf, slugs } from '../golden.ts';
+import { conceptOf, modelSlugs, slugOf, slugs } from '../golden.ts';
 import { storyOf } from '../stories.ts';
 import type { Networked } from '../../src/story/notation.ts';
 import { startRun } from '../../src/story/story.ts';
@@ -30,7 +30,9 @@ async function troubledStory(slug: string, seed: number): Promise<Story> {
   const pick = <Item>(items: readonly Item[]): Item => items[Math.floor(random.next() * items.length)]!;
   const { concept } = await storyOf(slug);
   const untilMs = (slug === 'system' ? 3 : 20) * concept.pace;
-  const written = { scenario: pick([...concept.scenarios.keys()]), seed: String(seed), until: `${untilMs}ms` };
+  // A protocol sends nothing until it is asked to.
+  const scenarios = [...concept.scenarios.keys()].filter((name) => name !== 'none' || modelSlugs.includes(slug));
+  const written = { scenario: pick(scenarios), seed: String(seed), until: `${untilMs}ms` };
   const run = startRun(await storyOf(slug, written));
   const actions: TimedAction[] = [];
   for (let step = 1; step < 16; step += 1) {
@@ -99,7 +101,7 @@ function checkFaults({ story, recording }: Replay): void {
   }
 }
 
-function checkLayout(sheet: Sheet): void {
+function checkLayout(sheet: Sheet, isProtocol = false): void {
   const { excerpt, frame, labels, options } = sheet;
   const { room, nowUs } = options;
   const output = JSON.stringify([sheet.draw(nowUs), keyOf(sheet), summaryOf(sheet), tableOf(sheet)]);
@@ -113,7 +115,8 @@ function checkLayout(sheet: Sheet): void {
     assert.equal(frame.timeAt(start), Math.max(message.fromUs, excerpt.fromUs));
     assert.equal(frame.timeAt(end), Math.min(message.untilUs, excerpt.untilUs));
   }
-  assert.ok(labels.length <= (room.width < 480 && !room.vertical ? 4 : 7));
+  // A protocol labels every message.
+  assert.ok(labels.length <= (isProtocol ? 36 : room.width < 480 && !room.vertical ? 4 : 7));
   for (const [index, { box, text }] of labels.entries()) {
     assert.ok(box.x >= 0 && box.y >= 0 && box.x + box.width <= room.width + 0.01, `${text} is inside`);
     assert.ok(!labels.slice(index + 1).some((other) => intersects(box, other.box)), `${text} is clear`);
@@ -123,7 +126,7 @@ function checkLayout(sheet: Sheet): void {
 const concepts = await Promise.all(slugs.map((slug) => conceptOf(slug)));
 
 describe('sequence diagrams', () => {
-  for (const { slug } of concepts.filter(({ notation }) => notation))
+  for (const slug of concepts.filter(({ notation }) => notation).map(slugOf))
     for (let seed = 1; seed <= seeds; seed += 1)
       it(`match the run of ${slug} under random faults, seed ${seed}`, async () => {
         const { replay, options } = await sheetOf(await troubledStory(slug, seed), 0);
@@ -136,7 +139,10 @@ describe('sequence diagrams', () => {
           { width: 992, height: 232, vertical: false },
         ])
           for (const share of [0, 0.4, 1])
-            checkLayout(new Sheet(replay, { ...options, room, nowUs: share * options.endUs }));
+            checkLayout(
+              new Sheet(replay, { ...options, room, nowUs: share * options.endUs }),
+              !modelSlugs.includes(slug),
+            );
       });
 
   it('keep a crash and the election that follows in one window at three widths', async () => {

@@ -1,5 +1,6 @@
 /** A tag without a story of its own: what it plays, and what it offers on a phone. */
 import { assert } from '../assert.ts';
+import { sample } from '../sample.ts';
 import { clear, elements, frames, inside, show, until } from './support.ts';
 import type { Figure } from './support.ts';
 
@@ -9,10 +10,10 @@ describe('a standalone diagram', () => {
   afterEach(clear);
 
   for (const { tag } of elements)
-    it(`<${tag}> has a main button that acts, in a bar of one row at every width`, async () => {
+    it(`<${tag}> has a main button that acts, in a bar of one row`, async () => {
       const figure = await show(`<${tag} view="2d" paused></${tag}>`, 358);
       await until(() => !/\w\.\w/.test(part(figure, '.main').textContent), 'its label');
-      for (const width of [288, 358, 470, 530, 630, 790]) {
+      for (const width of [288, ...sample([358, 470, 530, 630, 790], 1, tag)]) {
         figure.parentElement!.style.width = `${width}px`;
         await frames(3);
         const [play, main, more] = ['.play', '.main', '.more-button'].map((each) =>

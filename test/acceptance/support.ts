@@ -3,10 +3,10 @@ import { addStrings, translator } from '../../src/story/text/strings.ts';
 import type { DsDiagram } from '../../src/elements/base/diagram.ts';
 import { sheetStyles } from '../../src/elements/base/ui/controls/styles/sheets.ts';
 import { forgetWarnings } from '../../src/elements/base/checks/problems.ts';
-import { importers } from '../../src/loader/elements.ts';
+import { companions, importers } from '../../src/loader/elements.ts';
 import { assert } from '../assert.ts';
-import { isDeep } from '../deep.ts';
-import { conceptOf, runOf } from '../golden.ts';
+import { isDeep } from '../options.ts';
+import { conceptOf, runOf, slugs } from '../golden.ts';
 import { frames, until } from '../until.ts';
 import { wordsOf } from '../visible-text.ts';
 
@@ -14,8 +14,8 @@ export type Figure = DsDiagram;
 
 /** Every diagram element, with the id and name of one of its nodes. */
 export const elements = await Promise.all(
-  [...importers].map(async ([slug, { element }]) => {
-    await element();
+  slugs.map(async (slug) => {
+    await (importers.get(slug) ?? companions.get(slug))!.element();
     const tag = `ds-${slug}`;
     const concept = await conceptOf(slug);
     addStrings('en', concept.strings);

@@ -5,7 +5,8 @@
  * Tests of base class behaviour run only on the toy element, unless `DS_DEEP=1` is set.
  */
 import { assert } from '../assert.ts';
-import { isDeep } from '../deep.ts';
+import { sample } from '../sample.ts';
+import { isDeep } from '../options.ts';
 import { common } from '../../src/story/settings/common-settings.ts';
 import type { DsDiagram } from '../../src/elements/base/diagram.ts';
 import type { ErrorDetail } from '../../src/elements/base/events.ts';
@@ -47,7 +48,7 @@ export const reachesConcept = (name: string): boolean =>
 const commonSamples: { readonly [name: string]: string } = { bodies: 'drums', cargo: 'ticket', picture: 'whole' };
 
 /** A sample attribute value for a setting, usually not its default. */
-function sample(spec: SettingSpec): string {
+function sampleValue(spec: SettingSpec): string {
   switch (spec.kind) {
     case 'integer':
       return String(Math.min(spec.max ?? 3, Math.max(spec.min ?? 2, spec.fallback === 2 ? 3 : 2)));
@@ -114,7 +115,7 @@ export function describeFigure<Config extends object, State>(
     .map(([name, spec]) => ({
       name,
       attribute: attributeOf(name, spec),
-      text: written[name] ?? commonSamples[name] ?? sample(spec),
+      text: written[name] ?? commonSamples[name] ?? sampleValue(spec),
       boolean: spec.kind === 'boolean',
     }));
   const bodies: HTMLElement[] = [];
@@ -183,7 +184,9 @@ export function describeFigure<Config extends object, State>(
       const lines = await warningsOf(async () => {
         for (const [name, spec] of specs) {
           if (spec.kind === 'boolean' || name === 'src' || !(testsBase || reachesConcept(name))) continue;
-          for (const text of nonsense) {
+          // Settings of one kind share their parser. The three fixed values test this setting's own message and bounds.
+          const texts = testsBase ? nonsense : ['NaN', '-1', '999999999999', ...sample(nonsense, 2, `${tag} ${name}`)];
+          for (const text of new Set(texts)) {
             figure.setAttribute(attributeOf(name, spec), text);
             await figure.updateComplete;
             const value = propertyOf(figure, name);

@@ -19,7 +19,7 @@ describe('the models, beside recordings of real programs', () => {
   });
 
   for (const name of Object.keys(cases))
-    it(`${name}: every figure agrees, except for the stated differences`, async () => {
+    it(`${name} (${stories.get(name)?.tag}): every figure agrees, except for the stated differences`, async () => {
       const { figures } = await comparisonOf(name);
       const differing = figures.filter(({ agrees }) => !agrees);
       assert.deepEqual(

@@ -10,6 +10,7 @@ import { readSnapshot } from '../../src/story/run/snapshot.ts';
 import { startRun } from '../../src/story/story.ts';
 import type { Story } from '../../src/story/story.ts';
 import { assert } from '../assert.ts';
+import { isDeep } from '../options.ts';
 import { planted } from './planted.ts';
 import { builtIn, protocol } from './stories.ts';
 
@@ -55,7 +56,10 @@ async function actionsTried(story: Story, options: FindViolationOptions) {
 
 describe('the search for violations', () => {
   /** These seeds end the search sooner than the default does. */
-  const quickSeeds: Readonly<Record<string, number>> = { 'abd-register': 3 };
+  const quickSeeds: Readonly<Record<string, number>> = {
+    'abd-register': 3,
+    ...(!isDeep && { 'chain-replication': 6, paxos: 11 }),
+  };
 
   for (const { tag, rule } of collection)
     it(`breaks ${tag} with ${rule}`, async () => {
@@ -64,7 +68,7 @@ describe('the search for violations', () => {
     });
 
   it('finds planted bugs in Paxos, Raft, a lock and an election', async () => {
-    await assertFinds(protocol(planted.paxos, { bug: 'keeps-promise-low' }), { seed: 1 });
+    await assertFinds(protocol(planted.paxos, { bug: 'keeps-promise-low' }), { seed: quickSeeds['paxos'] ?? 1 });
     await assertFinds(protocol(planted.raft, { bug: 'ignores-log' }));
     await assertFinds(protocol(planted.lock, { bug: 'counts-duplicates' }));
     await assertFinds(protocol(planted.election, { bug: 'small-quorum' }));

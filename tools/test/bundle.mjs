@@ -17,6 +17,6 @@ const platforms = {
 /** One module that exports `load(file)`. Nothing in it runs until a file that needs it is loaded. */
 export function bundleTests(files, platform) {
   const importers = ['test/setup.ts', ...files].map((file) => `'${file}': () => import('./${file}'),`);
-  const source = `const importers = {\n${importers.join('\n')}\n};\nexport const load = (file) => importers[file]();`;
+  const source = `const importers = {\n${importers.join('\n')}\n};\nexport const load = (file) => importers[(globalThis.dsTestFile = file)]();`;
   return bundle({ [bundlePath]: source }, platforms[platform]);
 }

@@ -4,10 +4,11 @@ import { root, toPosix } from '../paths.mjs';
 import { cachedBundle, send } from '../serve/bundler.mjs';
 import { bundlePath, bundleTests } from './bundle.mjs';
 import { needsRealModules } from './files.mjs';
+import { options } from './options.mjs';
 
-/** Returns a reporter, middleware and plugin for the runner. With `deep`, sampling tests run every case. */
-export function bundledTests({ deep }) {
-  const flags = deep ? 'globalThis.dsDeep = true;' : '';
+/** Returns a reporter, middleware and plugin for the runner. */
+export function bundledTests() {
+  const flags = `globalThis.dsOptions = ${JSON.stringify(options)};`;
   let files = [];
   let watcher;
   const bundled = cachedBundle(() => bundleTests(files, 'browser'));
@@ -39,7 +40,7 @@ export function bundledTests({ deep }) {
       if (!config.disableFileWatcher) watcher = fileWatcher;
     },
     transform: ({ path, body }) =>
-      path.endsWith('.test.ts') ? { body: `import '/test/setup.ts'; ${flags} ${body}` } : undefined,
+      path.endsWith('.test.ts') ? { body: `import '/test/setup.ts'; ${body}` } : undefined,
   };
   return { reporter, middleware, plugin };
 }

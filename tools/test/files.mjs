@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { root } from '../paths.mjs';
 
 /** Paths relative to the root, with `/` on every platform. The long tests in `test/` come first, so that none runs alone at the end. */
-const tests = ['test', 'src'].flatMap((folder) =>
+export const tests = ['test', 'src'].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true })
     .filter((name) => name.endsWith('.test.ts'))
     .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)

@@ -1,10 +1,13 @@
 /** Runs bundled test files one after the other in this process, with the globals that Mocha gives them in a browser. */
 import * as nodeTest from 'node:test';
 import { setFlagsFromString } from 'node:v8';
+import { options } from './options.mjs';
 
 // Tests run a lot of code for a short time each. With less inlining, optimizing it costs half as much.
 setFlagsFromString('--max-inlined-bytecode-size-cumulative=200');
-if (process.env.DS_DEEP) globalThis.dsDeep = true;
+// Optimizing later saves another tenth. The V8 of later Node versions does not have this flag.
+if (process.version.startsWith('v20.')) setFlagsFromString('--interrupt-budget=1000000');
+globalThis.dsOptions = options;
 
 /** While a file loads, its top-level calls are collected here. They then run in a suite that is named after the file. */
 let collected = null;
@@ -32,7 +35,7 @@ export async function runFiles(load, files) {
     const calls = (collected = []);
     await load(file).catch((error) => calls.push(() => nodeTest.it('loads', () => Promise.reject(error))));
     collected = null;
-    if (calls.length === 0)
+    if (calls.length === 0 && !options.only)
       calls.push(() => nodeTest.it('has tests', () => Promise.reject(new Error('It declares none.'))));
     nodeTest.describe(file, () => calls.forEach((call) => call()));
     // Tests run in order, so this one waits for the suite. It is not counted.

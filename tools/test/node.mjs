@@ -8,7 +8,7 @@ import { root } from '../paths.mjs';
 import { temporaryFolder } from '../serve/bundler.mjs';
 import { bundlePath, bundleTests } from './bundle.mjs';
 import { testsForNode } from './files.mjs';
-import { countsLine, printSlowest } from './summary.mjs';
+import { countsLine, printSlowest, showProgress } from './summary.mjs';
 
 const asked = process.argv.slice(2);
 const files = testsForNode.filter((file) => asked.length === 0 || asked.some((part) => file.includes(part)));
@@ -28,11 +28,14 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 writeFileSync(join(folder, bundlePath), bundled.files.get(bundlePath).contents);
 
 /**
- * Each process compiles the models anew, which takes about a third of its time, so there are only two. They are about
- * equally long, and the same files share a process on every machine.
+ * Each process compiles the models anew, which takes about a third of its time, so there is only one for each core. The
+ * two halves are about equally long, and the same files share a process in every run on a machine.
  */
-const isInFirst = (file) => file.startsWith('src/') || file.startsWith('test/acceptance/truth/system.');
-const groups = [files.filter(isInFirst), files.filter((file) => !isInFirst(file))].filter(({ length }) => length > 0);
+const isInFirst = (file) => /^(?:src\/|test\/real\/|test\/acceptance\/truth\/system\.)/.test(file);
+const perHalf = Math.ceil(availableParallelism() / 2);
+const groups = [files.filter(isInFirst), files.filter((file) => !isInFirst(file))]
+  .flatMap((half) => Array.from({ length: perHalf }, (_, turn) => half.filter((_file, at) => at % perHalf === turn)))
+  .filter(({ length }) => length > 0);
 const scripts = groups.map((group, at) => {
   const script = join(folder, `${at}.mjs`);
   writeFileSync(
@@ -65,8 +68,6 @@ function printFailure(title, error) {
 }
 
 const timings = { files: [], tests: [] };
-/** The file, suites and test currently being reported. */
-const trail = [];
 
 function record(passed, { name, skip, details: { type, error, duration_ms: ms } }, title) {
   const isTest = type !== 'suite';
@@ -81,16 +82,25 @@ function record(passed, { name, skip, details: { type, error, duration_ms: ms } 
   }
 }
 
-process.chdir(root);
-for await (const { type, data } of run({ files: scripts, concurrency: availableParallelism() })) {
-  if (type === 'test:start') trail[data.nesting] = data.name;
-  else if (type === 'test:pass' || type === 'test:fail')
-    record(type === 'test:pass', data, [...trail.slice(0, data.nesting), data.name].join(' › '));
-  else if (type === 'test:stdout' || type === 'test:stderr') process.stdout.write(withSourcePlaces(data.message));
-  else if (type === 'test:diagnostic' && data.message.startsWith('{')) timings.files.push(JSON.parse(data.message));
-  // For example, an error thrown after its test ended.
-  else if (type === 'test:diagnostic' && /^(Warning|Error):/.test(data.message)) console.log(data.message);
+/** Each script has a run of its own, because a shared one holds back a script's results until those before it end. */
+async function runScript(script) {
+  /** The file, suites and test currently being reported. */
+  const trail = [];
+  for await (const { type, data } of run({ files: [script] })) {
+    if (type === 'test:start') trail[data.nesting] = data.name;
+    else if (type === 'test:pass' || type === 'test:fail')
+      record(type === 'test:pass', data, [...trail.slice(0, data.nesting), data.name].join(' › '));
+    else if (type === 'test:stdout' || type === 'test:stderr') process.stdout.write(withSourcePlaces(data.message));
+    else if (type === 'test:diagnostic' && data.message.startsWith('{')) timings.files.push(JSON.parse(data.message));
+    // For example, an error thrown after its test ended.
+    else if (type === 'test:diagnostic' && /^(Warning|Error):/.test(data.message)) console.log(data.message);
+  }
 }
+
+process.chdir(root);
+const endProgress = showProgress('in Node', files.length, () => timings.files.length);
+await Promise.all(scripts.map(runScript));
+endProgress();
 
 for (const file of files.filter((file) => !timings.files.some(({ name }) => name === file))) {
   counts.failed += 1;

@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import { root, toPosix } from '../paths.mjs';
 import { testsForNode } from './files.mjs';
-import { countsLine, printSlowest } from './summary.mjs';
+import { countsLine, printSlowest, showProgress } from './summary.mjs';
 
 function* testsOf(suite, trail) {
   for (const test of suite.tests) yield { ...test, title: [...trail, test.name].join(' › ') };
@@ -14,21 +14,22 @@ const fileOf = ({ testFile }) => toPosix(relative(root, testFile));
 export function closingReporter() {
   const started = new Map();
   const files = [];
+  let endProgress;
   return {
-    start({ sessions }) {
+    start({ sessions, testFiles, config }) {
+      // On a terminal, the runner shows its own progress bar.
+      if (!process.stdout.isTTY && !config.watch)
+        endProgress = showProgress('in a browser', testFiles.length, () => files.length);
       // The first files start before the reporters do.
       for (const { id } of sessions.all()) started.set(id, performance.now());
       sessions.on('session-status-updated', (session) => {
         if (session.status === 'INITIALIZING') started.set(session.id, performance.now());
         if (session.status !== 'FINISHED') return;
-        const [name, ms] = [fileOf(session), performance.now() - started.get(session.id)];
-        files.push({ name, ms });
-        // The other engines run one file at a time, and a log would otherwise be silent for most of an hour.
-        if (process.env.DS_ENGINE && !process.stdout.isTTY)
-          console.log(`${session.passed ? '✓' : '✗'} ${name} (${(ms / 1000).toFixed(1)} s)`);
+        files.push({ name: fileOf(session), ms: performance.now() - started.get(session.id) });
       });
     },
     stop({ sessions }) {
+      endProgress?.();
       const counts = { passed: 0, failed: 0, skipped: 0 };
       const timings = [];
       for (const session of sessions) {

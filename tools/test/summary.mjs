@@ -1,10 +1,17 @@
-/** The last lines of a test run. */
+/** The progress and the last lines of a test run. */
 
 /** The exit code for a missing tool, as in Automake. `npm test` reports it as not run; elsewhere it is a failure. */
 export const notRun = 77;
 
 export const countsLine = ({ passed, failed, skipped }) =>
   `${passed} passed, ${failed} failed${skipped ? `, ${skipped} skipped` : ''}`;
+
+/** Prints how many files are done every 20 seconds, until the returned function is called. */
+export function showProgress(where, total, countDone) {
+  const print = () => console.log(`… ${countDone()} of ${total} files ${where} (${Math.round(process.uptime())} s)`);
+  const timer = setInterval(print, 20_000).unref();
+  return () => clearInterval(timer);
+}
 
 /** Prints the slowest of `[{ name, ms }]`. `DS_SLOWEST=50` lists more. */
 export function printSlowest(heading, timings) {

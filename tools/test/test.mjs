@@ -2,6 +2,7 @@
  * `npm test`: checks format, lint, types and docs, and runs every test once, in Node or in a browser.
  *
  * - `npm test -- src/scene`: only the test files whose path contains that
+ * - `npm test -- --only raft-cluster`: the tests of one diagram, with its part of the shared sweeps
  * - `npm test -- --built test/hosts`: serves /cdn/ from the built files
  * - `npm run test:firefox`: every browser test in an installed Firefox; `-- src/scene` selects some
  * - `npm run test:webkit`: the same in WebKitGTK
@@ -9,21 +10,28 @@
 import { spawn } from 'node:child_process';
 import { availableParallelism, constants, getPriority, setPriority } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
+import { slugs } from '../build/entries.mjs';
 import { root } from '../paths.mjs';
-import { testsBelow, testsForNode } from './files.mjs';
+import { testsOf } from './element-tests.mjs';
+import { tests, testsBelow, testsForNode } from './files.mjs';
 import { countsLine, notRun } from './summary.mjs';
 
 const flag = { type: 'boolean' };
 const { values: options, positionals: asked } = parseArgs({
   allowPositionals: true,
-  options: { built: flag, firefox: flag, webkit: flag },
+  options: { built: flag, firefox: flag, webkit: flag, only: { type: 'string' } },
 });
 const engine = ['firefox', 'webkit'].find((name) => options[name]);
 const parts = engine && asked.length === 0 ? ['.browser.test.ts'] : asked;
+const only = (options.only ?? process.env.DS_ONLY)?.toLowerCase().replace(/^ds-/, '');
+if (only !== undefined && !slugs().includes(only)) {
+  console.error(`--only: there is no diagram "${only}". Use one of: ${slugs().join(', ')}.`);
+  process.exit(1);
+}
 
 const module = (path) => join(root, 'node_modules', path);
-/** By the native compiler, in a tenth of the time; the docs and `dist/` need what only the older one offers. */
 const types = (project) => [module('typescript-7/bin/tsc'), '-p', project, '--noEmit', '--singleThreaded'];
 const inNode = (files) => ['tests in Node', ['tools/test/node.mjs', ...files]];
 const inBrowser = (files) => ['tests in a browser', [module('@web/test-runner/dist/bin.js'), ...files]];
@@ -46,6 +54,7 @@ const env = {
   GOGC: '400',
   ...process.env,
   ...(options.built && { DS_BUILT: '1' }),
+  ...(only && { DS_ONLY: only }),
   ...(engine && { DS_ENGINE: engine }),
 };
 const counts = { passed: 0, failed: 0, skipped: 0 };
@@ -58,18 +67,16 @@ function run([title, args], { background = false } = {}) {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, args, { cwd: root, env });
     if (background) setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8').on('data', (chunk) => {
-        const text = stripVTControlCharacters(chunk);
-        output += text;
-        if (!background) process.stdout.write(text);
+    let closing = [];
+    // Whole lines, so that those of different scripts do not mix.
+    for (const input of [child.stdout, child.stderr])
+      createInterface({ input }).on('line', (text) => {
+        const line = stripVTControlCharacters(text);
+        closing = /(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/.exec(line) ?? closing;
+        console.log(line);
       });
-    }
     child.on('close', (code) => {
-      const closing = /(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/.exec(output.trimEnd()) ?? [];
       for (const [at, name] of Object.keys(counts).entries()) counts[name] += Number(closing[at + 1] ?? 0);
-      if (output.trim() && background) console.log(output.trimEnd());
       const seconds = ((Date.now() - started) / 1000).toFixed(1);
       if (code === notRun) {
         incomplete.push(title);
@@ -93,19 +100,26 @@ async function inBackground(checks) {
   await Promise.all(Array.from({ length: availableParallelism() }, worker));
 }
 
-if (parts.length === 0) await Promise.all([run(inBrowser([])), inBackground([inNode([]), ...staticChecks])]);
+if (parts.length === 0 && !only) await Promise.all([run(inBrowser([])), inBackground([inNode([]), ...staticChecks])]);
 else {
   for (const part of parts.filter((part) => testsBelow(part).length === 0)) {
     console.error(`No test file matches ${part}.`);
     counts.failed += 1;
   }
-  const files = [...new Set(parts.flatMap(testsBelow))];
+  const matching = parts.length > 0 ? [...new Set(parts.flatMap(testsBelow))] : tests;
+  const { own = matching, shared = [] } = only ? testsOf(only, matching) : {};
+  const files = matching.filter((file) => own.includes(file) || shared.includes(file));
   const forNode = engine ? [] : files.filter((file) => testsForNode.includes(file));
   const forBrowser = files.filter((file) => !forNode.includes(file));
   await Promise.all([
     forBrowser.length > 0 && run(inBrowser(forBrowser)),
     inBackground(forNode.length > 0 ? [inNode(forNode)] : []),
   ]);
+}
+
+if (only && counts.passed + counts.failed === 0) {
+  console.error(`No test in ${parts.join(', ')} concerns ${only}.`);
+  counts.failed += 1;
 }
 
 console.log();

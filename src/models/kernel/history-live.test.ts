@@ -16,7 +16,7 @@ import { mutate, recorded } from './history.testing.ts';
 import { Stream } from './random.ts';
 import { consistencyOf } from './history-state.ts';
 import { StaleReads } from '../../../test/acceptance/truth/stale-reads.ts';
-import { isDeep } from '../../../test/deep.ts';
+import { isDeep } from '../../../test/options.ts';
 
 /**
  * Feeds operations to the online checker in time order, and compares each read with a reference that forgets nothing.

@@ -60,11 +60,11 @@ const bugs: Record<string, Partial<Rules>> = {
 
 /** For rarely triggered bugs, the first seed that catches them. The search starts there. */
 const firstSeeds: Record<string, number> = {
-  'a node that votes whatever it has promised': 59,
-  'a PN-Counter merged by adding up': 36,
-  'last-write-wins by order of arrival': 58,
-  'a set that forgets which adds a remove has seen': 96,
-  'a set in which an add does not get a dot of its own': 96,
+  'a node that votes whatever it has promised': 95,
+  'a PN-Counter merged by adding up': 60,
+  'last-write-wins by order of arrival': 76,
+  'a set that forgets which adds a remove has seen': 173,
+  'a set in which an add does not get a dot of its own': 173,
 };
 
 describe('A partitioned network under random faults', () => {

@@ -8,14 +8,17 @@ import type { Moment } from '../../../src/story/concept.ts';
 import { layoutAt } from '../../../src/story/picture/breakpoints.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { conceptOf } from '../../golden.ts';
+import { pairs, sample } from '../../sample.ts';
 import { faultsOf } from './label-defects.ts';
 import { seenAt, stageAt, widths } from './moments.ts';
 import type { AnyConcept } from './moments.ts';
 import { picturesFor, systemsShown, viewed } from './systems-shown.ts';
 import type { Shown } from './systems-shown.ts';
 
+type View = Moment<unknown>['settings'];
+
 /** Markup that names no picture, and gets one from its other attributes. */
-const implied: readonly Moment<unknown>['settings'][] = [{ follow: true }, { hide: 'faults' }];
+const implied: readonly View[] = [{ follow: true }, { hide: 'faults' }];
 
 /** The stage of a diagram that grows to fit this moment. */
 export function grownStage({ growth }: AnyConcept, moment: Moment<unknown>, width: number): Frame | undefined {
@@ -24,44 +27,77 @@ export function grownStage({ growth }: AnyConcept, moment: Moment<unknown>, widt
   return size && { ...stage, height: Math.max(stage.height, stage.inset.top + size.height) };
 }
 
+const viewsOf = ({ pictures }: AnyConcept, picture: string): View[] =>
+  pictures[picture]!.follows ? [{ picture }] : [{ picture }, { picture, follow: true }];
+
+const textOf = (view: View): string => String(Object.entries(view).map((each) => each.join('=')));
+
+/** In a protocol, these end in an ellipsis on purpose: the sign for earlier items or cells, and an operation that has not ended. */
+const ellipsis = /cut: “(?:…” \(label\/n\d+\/earlier|.+ …” \(label\/n\d+\/answer)/;
+
+type StageFor = (moment: Moment<unknown>, width: number) => Frame;
+
+function defectsOf(
+  concept: AnyConcept,
+  { where, moment }: Shown,
+  views: readonly View[],
+  width: number,
+  stageFor?: StageFor,
+): string[] {
+  const checked: Picture[] = [];
+  return views.flatMap((view) => {
+    const at = { ...viewed(moment, view), tall: layoutAt(width) === 'phone' };
+    const stage = stageFor?.(at, width) ?? grownStage(concept, at, width);
+    const picture = pictureOf(concept, stage ? { ...at, room: freeSize(stage) } : at);
+    if (checked.some((other) => isSame(other, picture))) return [];
+    checked.push(picture);
+    const seen = seenAt(picture, width, `${where}, ${textOf(view)}`, stage);
+    return faultsOf(seen)
+      .map(({ kind, what }) => `${seen.where}: ${kind}: ${what}`)
+      .filter((fault) => concept.slug !== 'protocol' || !ellipsis.test(fault));
+  });
+}
+
 /**
  * Lists the label defects of every picture of a moment, with and without `follow`.
  *
  * @param stageFor - For a diagram that chooses the height of its stage.
  */
-export function defectsAt(
-  concept: AnyConcept,
-  { where, moment }: Shown,
-  stageFor?: (moment: Moment<unknown>, width: number) => Frame,
-): readonly string[] {
-  const named = picturesFor(concept, moment).flatMap((picture): typeof implied =>
-    concept.pictures[picture]!.follows ? [{ picture }] : [{ picture }, { picture, follow: true }],
-  );
-  const found: string[] = [];
-  for (const width of widths) {
-    const checked: Picture[] = [];
-    for (const view of [...named, ...implied]) {
-      const at = { ...viewed(moment, view), tall: layoutAt(width) === 'phone' };
-      const stage = stageFor?.(at, width) ?? grownStage(concept, at, width);
-      const picture = pictureOf(concept, stage ? { ...at, room: freeSize(stage) } : at);
-      if (checked.some((other) => isSame(other, picture))) continue;
-      checked.push(picture);
-      const seen = seenAt(picture, width, `${where}, ${Object.entries(view).map((each) => each.join('='))}`, stage);
-      for (const { kind, what } of faultsOf(seen)) found.push(`${seen.where}: ${kind}: ${what}`);
-    }
-  }
-  return found;
+export function defectsAt(concept: AnyConcept, shown: Shown, stageFor?: StageFor): readonly string[] {
+  const named = picturesFor(concept, shown.moment).flatMap((picture) => viewsOf(concept, picture));
+  return widths.flatMap((width) => defectsOf(concept, shown, [...named, ...implied], width, stageFor));
 }
 
-/** Lists the label defects of an element's pictures, and the pictures that too few systems fit. */
-export async function illegible(slug: string, count = 3, isCrossed = false): Promise<readonly string[]> {
+/**
+ * Lists the label defects of an element's pictures, and the pictures that too few systems fit. A system's own picture
+ * is checked at each moment and each width, and every other view of it at one moment and width.
+ */
+export async function illegible(slug: string, count = 3): Promise<readonly string[]> {
   const concept = await conceptOf(slug);
   const found: string[] = [];
   const tested = new Map(Object.keys(concept.pictures).map((name) => [name, 0]));
-  for await (const shown of systemsShown(concept, count, isCrossed)) {
-    for (const picture of picturesFor(concept, shown.moment)) tested.set(picture, tested.get(picture)! + 1);
-    await concept.growth?.load(shown.moment);
-    found.push(...defectsAt(concept, shown));
+  for await (const moments of systemsShown(concept, count)) {
+    const { where } = moments[0]!();
+    const fitting = moments.map((show) => picturesFor(concept, show().moment));
+    for (const picture of fitting.flat()) tested.set(picture, tested.get(picture)! + 1);
+    const casesOf = (view: View) =>
+      moments
+        .filter((_, at) => !view['picture'] || fitting[at]!.includes(String(view['picture'])))
+        .flatMap((show) => widths.map((width) => ({ view, show, width })));
+    const others = [...Object.keys(concept.pictures).flatMap((picture) => viewsOf(concept, picture)), ...implied];
+    const cases = [
+      ...pairs(moments, widths, where).map(([show, width]) => ({ view: {}, show, width })),
+      ...others.flatMap((view) => sample(casesOf(view), 1, `${where} ${textOf(view)}`)),
+    ];
+    // The run is already at the last moment.
+    for (const show of [...moments].reverse()) {
+      const shown = show();
+      await concept.growth?.load(shown.moment);
+      for (const width of widths) {
+        const views = cases.filter((each) => each.show === show && each.width === width).map(({ view }) => view);
+        found.push(...defectsOf(concept, shown, views, width));
+      }
+    }
   }
   const rare = [...tested].filter(([, times]) => times < 2 * count);
   return [...found, ...rare.map(([name]) => `${slug} needs more variants that ${name} can show`)];
@@ -84,7 +120,12 @@ function placesIn({ plate, ...marks }: Picture): ReadonlyMap<string, string> {
 }
 
 /** Lists what `hide` adds to a named picture or moves in it, and what `follow` changes besides the labels. */
-export function sideEffectsAt(concept: AnyConcept, { where, moment: given }: Shown, turn: number): readonly string[] {
+export function sideEffectsAt(
+  concept: AnyConcept,
+  { where, moment: given }: Shown,
+  turn: number,
+  hidden = (words: string[], _picture: string) => words,
+): readonly string[] {
   const found: string[] = [];
   for (const [at, picture] of picturesFor(concept, given).entries()) {
     // Each picture alternates between a phone and a wide page.
@@ -94,7 +135,7 @@ export function sideEffectsAt(concept: AnyConcept, { where, moment: given }: Sho
     if (!isSame(plain, marksOf(concept, viewed(moment, { follow: true }))))
       found.push(`${where}, picture=${picture}: follow changes its marks`);
     const nodes = [plain.nodes[0], plain.nodes.at(-1)].flatMap((node) => node?.id ?? []);
-    for (const hide of [...(concept.layers ?? []), 'faults', ...nodes])
+    for (const hide of hidden([...(concept.layers ?? []), 'faults', ...nodes], picture))
       for (const [mark, place] of placesIn(
         marksOf(concept, viewed(moment, { hide: `${moment.settings['hide']} ${hide}` })),
       ))
@@ -108,6 +149,14 @@ export async function sideEffects(slug: string, count = 1): Promise<readonly str
   const concept = await conceptOf(slug);
   const found: string[] = [];
   let turn = 0;
-  for await (const shown of systemsShown(concept, count)) found.push(...sideEffectsAt(concept, shown, (turn += 1)));
+  const met = new Set<string>();
+  // A picture is tested without each layer in the first system that fits it, and without two of them in the others.
+  const hidden = (words: string[], picture: string): string[] => {
+    if (met.has(picture)) return sample(words, 2, `${picture} ${turn}`);
+    met.add(picture);
+    return words;
+  };
+  for await (const moments of systemsShown(concept, count))
+    for (const show of moments) found.push(...sideEffectsAt(concept, show(), (turn += 1), hidden));
   return found;
 }

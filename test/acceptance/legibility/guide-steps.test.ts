@@ -37,7 +37,7 @@ const textsOf = ({ texts }: Layout): string =>
 
 describe('the guide', () => {
   for (const [name, tag] of examples)
-    it(`meets every expectation of ${name}, and none of its actions is rejected`, async () => {
+    it(`meets every expectation of ${name} (${tag.tagName}), and none of its actions is rejected`, async () => {
       const { story, claims, endMs, mistakes } = await readDiagram(tag);
       assert.deepEqual(mistakes, []);
       assert.ok(claims.length > 0);
@@ -93,6 +93,7 @@ describe('the guide', () => {
   });
 
   it('has a challenge just before the last step of each chapter', () => {
+    assert.equal(chapters.length, 11);
     for (const chapter of chapters) {
       const steps = tagsIn(chapter).filter((tag) => attribute(tag, 'data-ds-for'));
       assert.ok(
@@ -102,9 +103,14 @@ describe('the guide', () => {
     }
   });
 
-  it('passes ds-elements check, which verifies its challenges', async () => {
+  it('passes ds-elements check, and every loss in a challenge has a reason', async () => {
     const desk = new FakeMachine({ 'index.html': await sourceOf('index.html') });
     assert.equal(await runCommand(['check', 'index.html'], desk), 0, desk.complaints.join('\n'));
+    // A missing reason or an unmarked dead end is only a note.
+    assert.deepEqual(
+      desk.complaints.filter((line) => !line.includes('rests on assumed numbers')),
+      [],
+    );
   });
 
   it('puts the correct quiz answer in each position at least four times', () => {
@@ -116,7 +122,9 @@ describe('the guide', () => {
     for (const position of [0, 1, 2, 3]) assert.ok(positions.filter((each) => each === position).length >= 4);
   });
 
-  for (const [name, tag] of scenes) {
+  for (const [scene, tag] of scenes) {
+    const name = `${scene} (${tag.tagName})`;
+
     it(`keeps every node in frame at the end of each step of ${name}`, async () => {
       // With any other camera, `data-ds-look` crops the picture.
       assert.equal(attribute(tag, 'camera'), 'fit');

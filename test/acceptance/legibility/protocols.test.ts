@@ -35,9 +35,6 @@ async function storyOf(tag: Tag) {
   return { concept: story.concept, moments };
 }
 
-/** These end in an ellipsis on purpose: the sign for earlier items or cells, and an operation that has not ended. */
-const ellipsis = /cut: “(?:…” \(label\/n\d+\/earlier|.+ …” \(label\/n\d+\/answer)/;
-
 describe('the pictures of protocols', () => {
   it('include every protocol of the collection', () => {
     for (const { tag } of collection)
@@ -59,7 +56,7 @@ describe('the pictures of protocols', () => {
       };
       const found: string[] = [];
       for (const shown of moments()) found.push(...defectsAt(concept, shown, grown));
-      assert.equal(found.filter((fault) => !ellipsis.test(fault)).join('\n'), '');
+      assert.equal(found.join('\n'), '');
     });
 
     it(`${name} only loses marks with hide, and only gains labels with follow`, async () => {

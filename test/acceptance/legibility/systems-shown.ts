@@ -5,7 +5,7 @@ import { momentOf } from '../../../src/story/moment.ts';
 import { nodeNames } from '../../../src/story/text/node-names.ts';
 import { addDefaults, translator } from '../../../src/story/text/strings.ts';
 import { commonWords } from '../../../src/story/languages/en/base.ts';
-import { runOf, sharedRunOf } from '../../golden.ts';
+import { runOf, sharedRunOf, slugOf } from '../../golden.ts';
 import type { AnyConcept } from './moments.ts';
 
 export interface Shown {
@@ -18,33 +18,33 @@ export interface Shown {
 const attributesIn = (variant: string): Record<string, string> =>
   Object.fromEntries(variant.split('; ').map((each) => each.split(/=(.*)/, 2)));
 
-/** @param isCrossed - Runs every variant in every scenario, instead of only in the default one. */
-export async function* systemsShown(concept: AnyConcept, count: number, isCrossed = false): AsyncGenerator<Shown> {
+/** Yields `count` moments of each system. They share a run, so each is a function that seeks to its time. */
+export async function* systemsShown(concept: AnyConcept, count: number): AsyncGenerator<readonly (() => Shown)[]> {
   await concept.loadDependencies?.();
   addDefaults('en', { ...commonWords, ...concept.strings });
   const text = translator('en');
   const nameOf = nodeNames(concept, text, '');
-  const { variants } = (await import(`./variants/${concept.slug}.ts`)) as { variants: readonly string[] };
+  const { variants } = (await import(`./variants/${slugOf(concept)}.ts`)) as { variants: readonly string[] };
   const scenarios = [...concept.scenarios.keys()];
   const cases = [
     ...scenarios.map((scenario) => ({ scenario })),
-    ...variants.flatMap((variant) =>
-      (isCrossed && !variant.includes('scenario=') ? scenarios : ['default']).map((scenario) => ({
-        scenario,
-        ...attributesIn(variant),
-      })),
-    ),
+    ...variants.map((variant) => ({ scenario: 'default', ...attributesIn(variant) })),
   ];
   for (const { scenario, ...attributes } of cases) {
     const { seed = 1, untilMs = concept.pace * 30 } = concept.scenarios.get(scenario)!;
     const written = Object.entries(attributes).map(([name, value]) => [camelCase(name), String(value)] as const);
     const of = { scenario, seed: String(seed) };
     const run = written.length > 0 ? runOf(concept, of, Object.fromEntries(written)) : sharedRunOf(concept, of);
-    for (let n = 0; n < count; n += 1) {
+    yield Array.from({ length: count }, (_, n) => () => {
       run.seek((untilMs * (n + 0.5)) / count);
-      const where = [concept.slug, scenario, ...written.map((each) => each.join('=')), `${Math.round(run.nowMs)} ms`];
-      yield { where: where.join(', '), moment: momentOf({ text, nameOf }, run) };
-    }
+      const where = [
+        slugOf(concept),
+        scenario,
+        ...written.map((each) => each.join('=')),
+        `${Math.round(run.nowMs)} ms`,
+      ];
+      return { where: where.join(', '), moment: momentOf({ text, nameOf }, run) };
+    });
   }
 }
 

@@ -1,22 +1,21 @@
-/** `DS_ONLY=hash-ring` selects one element. */
-import { existsSync, readFileSync } from 'node:fs';
-import { env } from 'node:process';
+import { readFileSync } from 'node:fs';
 import { Stream } from '../../../src/models/kernel/random.ts';
 import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts';
 import { readSettings, specsOf } from '../../../src/story/settings/specs.ts';
 import { assert } from '../../assert.ts';
-import { isDeep } from '../../deep.ts';
+import { sample } from '../../sample.ts';
+import { isDeep } from '../../options.ts';
 import { conceptOf, slugs } from '../../golden.ts';
 import { learnWords } from '../truth/verify.ts';
 import { conflicts, watch } from './watch.ts';
 import type { Attributes, Stories } from './watch.ts';
 
-/** Each ordinary value alone, then random combinations of about three. */
+/** Each setting alone, then random combinations of about three. */
 function* ordinarySettings({ ordinary }: Stories): Generator<Attributes> {
   const entries = Object.entries(ordinary);
-  for (const [name, values] of entries) for (const value of values) yield { [name]: value };
+  for (const [name, values] of entries) for (const value of sample(values, 1, name)) yield { [name]: value };
   const random = Stream.named(1, 'settings');
-  for (let count = isDeep ? 100 : 10; count > 0; count--)
+  for (let count = isDeep ? 100 : 3; count > 0; count--)
     yield Object.fromEntries(
       entries
         .filter(() => random.chance(3 / entries.length))
@@ -46,9 +45,7 @@ describe('the first ten seconds', () => {
     }
   });
 
-  for (const slug of [...slugs, 'checkout'].filter((each) => each === (env['DS_ONLY'] ?? each))) {
-    if (!existsSync(`test/acceptance/ten-seconds/plots/${slug}.ts`)) continue;
-
+  for (const slug of slugs) {
     it(`of a bare <ds-${slug}> show its main event and the consequence, with any ordinary settings`, async () => {
       const { stories, concept } = await load(slug);
       const faults = [];

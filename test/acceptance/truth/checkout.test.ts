@@ -61,6 +61,12 @@ describe('<ds-checkout>', () => {
     assert.equal(seen.size, 12);
   });
 
+  it('refuses to add or remove a node', async () => {
+    const run = startRun((await readDiagram(diagramsIn(parse('<ds-checkout id="any">'))[0]!)).story);
+    for (const action of [{ action: 'join' }, { action: 'leave', target: 'n2' }])
+      assert.match(JSON.stringify(run.act(action, 'user')), /fixed set of nodes/);
+  });
+
   it('does not draw two orders without a key as a retry', async () => {
     const markup = `<ds-checkout id="any" scenario="none" picture="tries" key="none">
       <ds-at time="0s" do="order; order number=8"></ds-at></ds-checkout>`;

@@ -3,6 +3,7 @@
  * kinds that may carry it, and a check of their fields. A label without a row fails.
  */
 import type { Concept, Moment } from '../../../src/story/concept.ts';
+import { slugOf } from '../../golden.ts';
 import type { Loose } from './answers.ts';
 import { ungrouped } from './tally.ts';
 import { viewOf } from './following.ts';
@@ -109,6 +110,15 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^(OK|Refused)$/, 'produce-reply', ({ error }, word) => (error === null) === (word === 'OK')],
     [/^(OK|Error)$/, 'settle', ({ ok }, word) => ok === (word === 'OK')],
   ],
+  checkout: [
+    [/^Charge(?:, (.*))?$/, 'charge', ({ body }, key) => body.key === (key ?? null)],
+    [/^Reply(?: (\d+))?$/, 'paid', ({ body }, tries) => !tries || body.tries === Number(tries)],
+    [/^Refused$/, 'declined'],
+    [/^Hold a mug$/, 'reserve'],
+    [/^Held$/, 'reserved'],
+    [/^Undo$/, 'release'],
+    [/^Done$/, 'released'],
+  ],
   'two-phase-commit': [
     [/^Can you commit\?$/, 'prepare'],
     [/^(Yes|No)$/, 'vote', ({ yes }, word) => yes === (word === 'Yes')],
@@ -128,15 +138,16 @@ export function untrueLabel(
   moment: Moment<Loose>,
   turn: number,
 ): string | undefined {
-  const { slug, following } = concept;
+  const { following } = concept;
   const view = viewOf(concept, moment, turn);
   for (const { message } of following?.label ? moment.state.network.inFlight.values() : []) {
     const label = following!.label!(message as never, ...view);
+    const kind = message.kind ?? message.body.type;
     const fits = ([pattern, kinds, isTrue]: Row): boolean => {
-      const found = kinds.split(' ').includes(message.kind) && pattern.exec(ungrouped(label!));
+      const found = kinds.split(' ').includes(kind) && pattern.exec(ungrouped(label!));
       return Boolean(found) && (isTrue?.(message, ...(found as string[]).slice(1)) ?? true);
     };
-    if (label !== undefined && !rows[slug]?.some(fits)) return `${label} (${message.kind})`;
+    if (label !== undefined && !rows[slugOf(concept)]?.some(fits)) return `${label} (${kind})`;
   }
   return undefined;
 }

@@ -64,7 +64,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'sides that need nothing of each other, though their quorums overlap': {
     slug: 'cap-theorem',
     of: 'cap-theorem.cp-both-rest',
-    from: 21,
+    from: 65,
     spoil: saying<CapState>(({ state, text }) => {
       const { readQuorum: read, writeQuorum: write, replicas, corner } = state;
       const needed = Math.max(read, write);
@@ -85,6 +85,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'one side that can write, though a machine is off and both can': {
     slug: 'network-partition',
     of: 'network-partition.fenced-rest',
+    from: 16,
     spoil: saying<PartitionState>(({ state, text }) => {
       const count = [...state.nodes.values()].filter(({ fencedBy }) => fencedBy !== null).length;
       return count > 0 ? { strong: '', rest: text('network-partition.fenced-rest', { count }) } : null;
@@ -93,6 +94,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'storage that refuses a token which is the highest it has seen': {
     slug: 'network-partition',
     of: 'network-partition.stale-holder-rest',
+    from: 95,
     spoil: saying<PartitionState>(({ state, text }) => {
       const { highest } = state.storage;
       const stale = [...state.nodes.values()].find(
@@ -109,7 +111,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'a write that no server took, though some had stored it': {
     slug: 'raft-cluster',
     of: 'raft-cluster.say.write-failed',
-    from: 21,
+    from: 50,
     spoil: ({ events }) => ({
       events: new Map(events).set('raft.client', {
         say: ({ data }, text) =>
@@ -122,6 +124,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'a confirmed write that no replica had, though others had it than the one that was promoted': {
     slug: 'replication',
     of: 'replication.gone-rest',
+    from: 16,
     spoil: saying<ReplicationState>(({ state, text, name }) =>
       (state.stats.lastLost ?? 0) > 1
         ? { strong: '', rest: text('replication.gone-rest', { primary: name(state.primary) }) }
@@ -131,6 +134,7 @@ const plants: { readonly [fault: string]: Plant } = {
   'writes at risk that are on the disk of a stopped replica': {
     slug: 'replication',
     of: 'replication.risk',
+    from: 39,
     spoil: saying<ReplicationState>(({ state: { servers, ledger, config }, text }) =>
       config.mode === 'sync' &&
       ledger.confirmed > 0 &&
@@ -151,7 +155,7 @@ const plants: { readonly [fault: string]: Plant } = {
 
 describe('the oracles', () => {
   for (const [fault, { slug, of, from = 1, spoil }] of Object.entries(plants)) {
-    it(`catch a claim of ${fault}`, async function () {
+    it(`catch a claim by ${slug} of ${fault}`, async function () {
       const { concept, oracle } = await loadOracle(slug);
       const found = firstUntruth({ ...concept, ...spoil(concept) }, oracle, { seeds: 400, from, of });
       assert.ok(found !== null, 'it got away');

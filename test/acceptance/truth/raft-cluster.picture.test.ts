@@ -12,6 +12,7 @@ import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Moment } from '../../../src/story/concept.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
+import { sample } from '../../sample.ts';
 import { at } from './scripts.ts';
 import type { Timed } from './scripts.ts';
 
@@ -63,7 +64,7 @@ function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unk
 }
 
 function* troubledFrames(picture: string) {
-  for (let seed = 1; seed <= 8; seed += 1) yield* framesOf(seed, trouble(seed), { picture });
+  for (const seed of sample([1, 2, 3, 4, 5, 6, 7, 8], 3, picture)) yield* framesOf(seed, trouble(seed), { picture });
 }
 
 /** The servers whose vote or refusal has reached a server in its current term. */

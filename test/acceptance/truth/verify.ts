@@ -17,6 +17,7 @@ import type { Envelope, NetworkState } from '../../../src/models/kernel/network-
 import { Stream } from '../../../src/models/kernel/random.ts';
 import { Simulation } from '../../../src/models/kernel/simulation.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
+import { slugOf } from '../../golden.ts';
 import { part } from './oracle.ts';
 import type { Claim, Oracle, Script, Seen } from './oracle.ts';
 import { drawAction, writeSettings } from './random-reader.ts';
@@ -70,6 +71,8 @@ class Verifier {
   readonly tellings: readonly NonNullable<ReturnType<AnyConcept['scenarios']['get']>>[];
   readonly #concept: AnyConcept;
   readonly #oracle: AnyOracle;
+  /** How the ids of the diagram's own strings start. */
+  readonly #prefixes: readonly string[];
   readonly #seed: number;
   readonly #random: Stream;
   readonly #simulation: Simulation<object, unknown>;
@@ -99,6 +102,7 @@ class Verifier {
   ) {
     this.#concept = concept;
     this.#oracle = oracle;
+    this.#prefixes = [`${concept.slug}.`, `${slugOf(concept)}.`];
     this.#seed = seed;
     this.#untrueReadout = readoutChecker(oracle, sensitivity);
     this.#random = Stream.named(seed, 'reader');
@@ -256,7 +260,7 @@ class Verifier {
   #listener(event: ModelEvent | null): Translate {
     const say = (key: string, values: PhraseValues = {}): string => {
       const text = this.#english(key, values);
-      if (key.startsWith(`${this.#concept.slug}.`)) this.#checkSentence(key, values, text, event);
+      if (this.#prefixes.some((prefix) => key.startsWith(prefix))) this.#checkSentence(key, values, text, event);
       return text;
     };
     return Object.assign(say, { tag: 'en', words: 'en', comma: ', ' });
@@ -330,7 +334,7 @@ class Verifier {
       timeMs,
       of,
       message: [
-        `${this.#concept.slug}, seed ${this.#seed}, ${timeMs} ms: “${said}” (${of}) is not true${typeof why === 'string' ? `: ${why}` : ''}`,
+        `${slugOf(this.#concept)}, seed ${this.#seed}, ${timeMs} ms: “${said}” (${of}) is not true${typeof why === 'string' ? `: ${why}` : ''}`,
         `  ${this.#written}`,
         ...this.#done.slice(-12).map((line) => `  ${line}`),
       ].join('\n'),

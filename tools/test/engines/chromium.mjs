@@ -1,4 +1,5 @@
 /** Runs the browser tests in Chromium, which has every capability. */
+import { availableParallelism } from 'node:os';
 import { chromeLauncher } from '@web/test-runner-chrome';
 import { findBrowser } from '../../browser/browser.mjs';
 
@@ -52,8 +53,8 @@ export async function engine({ isWatching }) {
       // One window per page, because animation frames and observers never fire in a hidden tab.
       createPage: async ({ browser }) => (await browser.createBrowserContext()).newPage(),
     }),
-    // More than the number of cores, since tests mostly wait for frames and timers.
-    concurrency: 4,
+    // Tests often wait for frames and timers, so even two cores keep up with four pages.
+    concurrency: Math.max(4, Math.ceil(availableParallelism() * 0.75)),
     lacks: [],
     commands: {
       // Sent together. Waiting for a busy page to acknowledge the start would turn the tap into a long press.

@@ -1,5 +1,5 @@
 import { assert } from '../../../../test/assert.ts';
-import { isDeep } from '../../../../test/deep.ts';
+import { isDeep } from '../../../../test/options.ts';
 import { Stream } from '../../kernel/random.ts';
 import { Simulation } from '../../kernel/simulation.ts';
 import type { SystemConfig } from '../config.ts';

@@ -1,0 +1,4 @@
+import { describeFigure } from '../../../test/base/suite.ts';
+import { DsCheckout } from './ds-checkout.ts';
+
+describeFigure('ds-checkout', DsCheckout);
