@@ -23,6 +23,7 @@ jobs:
       - name: The tag is the version of the package
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm test
+      # This also builds the files to publish, with their source maps.
       - run: npm run check:build
       - run: npm run size
       - run: node tools/release/publishing.mjs "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"

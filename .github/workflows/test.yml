@@ -66,6 +66,7 @@ jobs:
       - run: apt-get update && apt-get install --yes xvfb fonts-liberation ${{ matrix.packages }}
       - run: npm ci --ignore-scripts
       - run: npm run test:${{ matrix.engine }}
+      - run: npm run build && npm run test:${{ matrix.engine }} -- --built golden-cdn
 
   # Without these tools, npm test reports this check as not run. Here a missing tool fails the job.
   exports:

@@ -1,9 +1,8 @@
 /**
- * `npm run check:build`: runs two clean builds and compares every byte, checks the sizes, imports `dist/` in Node
+ * `npm run check:build`: builds in two folders and compares every byte, checks the sizes, imports `dist/` in Node
  * without a DOM, runs publint, and opens several kinds of pages with the built files.
  */
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -14,6 +13,7 @@ import { checkBuiltPages } from './built-pages.mjs';
 import { buildPosts, cases, fromBuild } from './built-posts.mjs';
 import { modelPathProblems } from './package-exports.mjs';
 import { checkPictures } from './pictures.mjs';
+import { checkReproducible } from './reproducible.mjs';
 
 let failed = 0;
 let passed = 0;
@@ -43,31 +43,11 @@ function command(name, args) {
   return status === 0 ? null : `${stdout}${stderr}`.trimEnd() || `exit ${status}`;
 }
 
-function sums() {
-  const files = ['cdn', 'dist'].flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => join(entry.parentPath ?? entry.path, entry.name)),
-  );
-  files.push(join(root, 'custom-elements.json'));
-  return new Map(files.sort().map((file) => [file, createHash('sha256').update(readFileSync(file)).digest('hex')]));
-}
-
-let first = new Map();
-check('builds', () => {
-  const problem = command('npm', ['run', 'build']);
-  if (!problem) first = sums();
-  return problem;
-});
-check('builds again to the same bytes', () => {
-  const problem = command('npm', ['run', 'build']);
-  if (problem) return problem;
-  const second = sums();
-  const differing = [...new Set([...first.keys(), ...second.keys()])].filter(
-    (file) => first.get(file) !== second.get(file),
-  );
-  return differing.length > 0 ? `differ: ${differing.join(', ')}` : null;
-});
+check('builds', () => command('npm', ['run', 'build', '--', '--maps']));
+checkReproducible(check);
+check('the built files give the golden runs, and their seed search works', () =>
+  command(process.execPath, ['tools/test/test.mjs', '--built', 'golden-cdn']),
+);
 check('asks supported browsers for nothing that they lack', () =>
   command(process.execPath, ['tools/check/browsers.mjs', '--built']),
 );

@@ -133,10 +133,9 @@ async function open(browser, address) {
 }
 
 /** Runs in a folder that has only the package installed. */
-function followFirstPost(browser) {
-  const folder = join(work, 'first-post');
-  mkdirSync(folder);
-  run('npm', ['install', '--prefix', folder, packed()], folder);
+function followFirstPost(browser, way) {
+  const folder = join(work, `first-post-${way}`);
+  cpSync(join(work, way, 'node_modules'), join(folder, 'node_modules'), { recursive: true, verbatimSymlinks: true });
   const installed = join(folder, 'node_modules/ds-elements');
   const { tags } = JSON.parse(readFileSync(join(installed, 'dist/vscode.html-data.json'), 'utf8'));
   for (const tag of ['ds-system', 'ds-node', 'ds-at'])
@@ -162,9 +161,9 @@ await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
 const browser = await launchBrowser();
 for (const way of asked.length > 0 ? asked : Object.keys(ways)) {
   await check(`${way}: installs and compiles`, () => install(way));
-  if (way === 'packed')
-    await check('packed: docs/first-post.md gives a post, a GIF and pages that open from disk', () =>
-      followFirstPost(browser),
+  if (way === 'packed' || way === 'git')
+    await check(`${way}: docs/first-post.md gives a post, a GIF and pages that open from disk`, () =>
+      followFirstPost(browser, way),
     );
   if (way === 'examples') await check('examples: compile as written', () => checkExamples(join(work, way), run));
   for (const page of Object.keys(pages))
