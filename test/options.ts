@@ -5,7 +5,12 @@ interface Options {
   /** Set by `--built`. `/cdn/` then serves the built files. */
   readonly isBuilt?: boolean;
   /** Set by `--only`. In the `shared` files, a test runs only if its title or its code matches these patterns. */
-  readonly only?: { readonly shared: readonly string[]; readonly title: string; readonly code: string };
+  readonly only?: {
+    readonly shared: readonly string[];
+    readonly title: string;
+    readonly code: string;
+    readonly browserCode: string;
+  };
 }
 
 export const { isDeep = false, isBuilt = false, only } = (globalThis as { dsOptions?: Options }).dsOptions ?? {};

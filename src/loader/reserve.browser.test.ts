@@ -1,4 +1,5 @@
 import { assert } from '../../test/assert.ts';
+import { slugs } from '../../test/golden.ts';
 import { frames, until } from '../../test/until.ts';
 import { companions, importers } from './elements.ts';
 import { textWidth } from '../scene/layout/widths.ts';
@@ -42,9 +43,9 @@ describe('the space that the loader reserves', () => {
     waiting.remove();
   });
 
-  for (const [slug, importer] of importers) {
+  for (const slug of slugs) {
     it(`is within a line or two of the height of ds-${slug}, from phone to desktop widths`, async () => {
-      await importer.element();
+      await (importers.get(slug) ?? companions.get(slug))!.element();
       const element = document.createElement(`ds-${slug}`);
       element.setAttribute('paused', '');
       element.setAttribute('loading', 'eager');

@@ -1,7 +1,6 @@
 /** Accessibility for keyboard and screen reader users, small screens and both colour schemes. */
 import { sendKeys } from '@web/test-runner-commands';
 import { assert } from '../assert.ts';
-import { pairs } from '../sample.ts';
 import { violations } from '../axe.ts';
 import { clear, elements, forgetWarnings, frames, inside, put, show, until, warningsOf } from './support.ts';
 import type { Figure } from './support.ts';
@@ -195,25 +194,26 @@ describe('an accessibility audit finds no violations', () => {
     ],
     ['a ring with a bad attribute', '<ds-hash-ring paused servers="999" view="2d"', () => undefined],
   ];
-  // Audits are slow, so each state gets all rules in one combination of theme and width.
-  const looks = ['light', 'dark'].flatMap((theme) => [360, 1000].map((width) => ({ theme, width })));
-  const audits = pairs(states, looks, 'states');
-  for (const look of looks) {
-    const { theme, width } = look;
-    it(`in the ${theme} theme at ${width} px`, async function () {
-      const found: string[] = [];
-      for (const [[name, markup, change]] of audits.filter(([, each]) => each === look)) {
-        forgetWarnings();
-        await warningsOf(async () => {
-          const figure = await show(`${markup} theme="${theme}"></${/ds-[a-z-]+/.exec(markup)?.[0] ?? ''}>`, width);
-          figure.parentElement?.style.setProperty('background', theme === 'dark' ? '#0b1220' : '#fff');
-          change(figure);
-          await settle(figure);
-          for (const violation of await violations(figure)) found.push(`${name}: ${violation}`);
-        });
-        clear();
-      }
-      assert.deepEqual(found, []);
-    });
+  // Audits are slow, so each combination of theme and width checks only every other state.
+  for (const theme of ['light', 'dark']) {
+    for (const width of [360, 1000]) {
+      it(`in the ${theme} theme at ${width} px`, async function () {
+        const found: string[] = [];
+        for (const [at, [name, markup, change]] of states.entries()) {
+          if ((at % 2 === 0) !== ((theme === 'light') === (width === 360))) continue;
+          forgetWarnings();
+          await warningsOf(async () => {
+            const figure = await show(`${markup} theme="${theme}"></${/ds-[a-z-]+/.exec(markup)?.[0] ?? ''}>`, width);
+            figure.parentElement?.style.setProperty('background', theme === 'dark' ? '#0b1220' : '#fff');
+            change(figure);
+            await settle(figure);
+            for (const violation of await violations(figure, theme === 'light' ? 'all' : 'colors'))
+              found.push(`${name}: ${violation}`);
+          });
+          clear();
+        }
+        assert.deepEqual(found, []);
+      });
+    }
   }
 });

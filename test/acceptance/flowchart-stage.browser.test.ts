@@ -19,7 +19,7 @@ async function show(content: string, style = 'width:760px') {
   return { figure, all, box: (selector: string) => all(selector)[0]!.getBoundingClientRect() };
 }
 
-describe('a flowchart on a page', () => {
+describe('a flowchart in a <ds-system>', () => {
   afterEach(clear);
 
   for (const width of [760, 390])

@@ -31,7 +31,7 @@ const boxesOf = ({ all }: Visit): string[] =>
     return [x, y, width, height].map(Math.round).join();
   });
 
-describe("the guide's first screen", () => {
+describe("the guide's first screen, with its <ds-overview>,", () => {
   afterEach(leave);
 
   for (const [layout, size] of [

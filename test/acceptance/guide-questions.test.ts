@@ -212,9 +212,10 @@ describe("the guide's quizzes", () => {
   });
 
   for (const [name, check] of Object.entries(answers))
-    it(`give the same answer to ${name} as the model`, async () => check(await run(examples.get(name)!)));
+    it(`give the same answer to ${name} as the model of ${examples.get(name)?.tagName}`, async () =>
+      check(await run(examples.get(name)!)));
 
-  it('are supplemented by six Raft examples that each emit their expected event', async () => {
+  it('are supplemented by six examples of <ds-raft-cluster> that each emit their expected event', async () => {
     const expected: readonly (readonly [name: string, event: string, untilMs: number])[] = [
       ['hand-over', 'raft.leader', 450],
       ['membership', 'raft.config', 610],

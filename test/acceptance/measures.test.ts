@@ -4,7 +4,7 @@ import { strings as chartStrings } from '../../src/story/languages/en/chart.ts';
 import { entryOf } from '../../src/story/text/measures.ts';
 import type { Measures, Unit } from '../../src/story/text/measures.ts';
 import { assert } from '../assert.ts';
-import { conceptOf, momentOf, sharedRunOf, slugs } from '../golden.ts';
+import { conceptOf, modelSlugs, momentOf, sharedRunOf, slugs } from '../golden.ts';
 
 /** Flattens readouts into dotted names and values. A list with its own table entry is kept whole. */
 function* leaves(value: Plain, measures: Measures, name = ''): Generator<readonly [string, Plain]> {
@@ -26,7 +26,8 @@ const holds: { readonly [unit in Unit]: (value: Plain) => boolean } = {
 };
 
 describe('the readout table', () => {
-  for (const slug of slugs) {
+  // A chart labels a protocol's readouts with their names.
+  for (const slug of modelSlugs)
     it(`of ${slug} has a chart label for every number except percentiles`, async () => {
       const concept = await conceptOf(slug);
       // A diagram's own table can label its readouts, so that adding one need not touch the chart.
@@ -40,6 +41,7 @@ describe('the readout table', () => {
       assert.deepEqual(unlabelled, []);
     });
 
+  for (const slug of slugs) {
     it(`of ${slug} lists the readouts that its scenarios produce, with the right units, and no unknown ones`, async function () {
       const concept = await conceptOf(slug);
       const measures = (await concept.measures?.()) ?? assert.fail('no table');

@@ -4,14 +4,11 @@ import { addStrings, translator } from '../../src/story/text/strings.ts';
 import { assert } from '../assert.ts';
 import { conceptOf, sharedRunOf, slugs } from '../golden.ts';
 
-/** The length at which a timeline starts to drop events. */
-const keptEvents = 10_000;
-
-/** Simulates only what no other test has, unless the run's log is full and may have lost its start. */
+/** Simulates only what no other test has, unless the run's log was full and has lost its start. */
 function eventsUpTo(run: ReturnType<typeof sharedRunOf>, endMs: number) {
   run.seek(endMs);
   const logged = run.events(0, Infinity);
-  if (logged.length < keptEvents) return logged;
+  if ((logged[0]?.seq ?? 0) === 0) return logged;
   run.seek(0);
   return run.advance(endMs, () => false).events;
 }

@@ -4,6 +4,7 @@ import { dryRun } from '../../src/story/run/dry-run.ts';
 import { startRun } from '../../src/story/story.ts';
 import type { Story } from '../../src/story/story.ts';
 import { assert } from '../assert.ts';
+import { slugs } from '../golden.ts';
 import { builtIn, protocol } from './stories.ts';
 import type { Attributes } from './stories.ts';
 
@@ -27,18 +28,11 @@ function assertKnowsLinks(story: Story): void {
 
 describe('the links that drop and delay accept', () => {
   const diagrams: readonly (readonly [string, Attributes?])[] = [
-    ['cap-theorem'],
-    ['load-balancer'],
-    ['message-queue'],
+    // The ring sends no messages, and a system has links of its own.
+    ...slugs.filter((slug) => slug !== 'hash-ring' && slug !== 'system').map((slug) => [slug] as const),
     ['network-partition', { policy: 'fencing-token' }],
-    ['observability'],
-    ['overview'],
-    ['raft-cluster'],
-    ['replication'],
     ['replication', { mode: 'leaderless' }],
-    ['service-mesh'],
     ['service-mesh', { mode: 'ambient' }],
-    ['two-phase-commit'],
   ];
   for (const [slug, attributes = {}] of diagrams)
     it([slug, ...Object.values(attributes)].join(' '), async () => assertKnowsLinks(await builtIn(slug, attributes)));

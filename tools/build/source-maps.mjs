@@ -7,7 +7,7 @@ import { root, toPosix } from '../paths.mjs';
 const cdn = join(root, 'cdn');
 const archive = join(root, 'ds-elements-source-maps.zip');
 
-export const withMaps = Boolean(process.env.DS_MAPS);
+export const withMaps = process.env.DS_MAPS === '1';
 
 /** Loads built modules with their source maps, so that the map of the single file also leads to the TypeScript. */
 export const builtWithMaps = {

@@ -1,6 +1,6 @@
 /** Checks that a build depends only on the sources, and leaves them alone. Each check returns its problem, or null. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { root, toPosix } from '../paths.mjs';
@@ -44,7 +44,7 @@ export function checkReproducible(check) {
   try {
     // Through a link, the dependencies would keep their paths.
     for (const path of [...sources, 'node_modules'])
-      cpSync(join(root, path), join(copy, path), { recursive: true, verbatimSymlinks: true });
+      cpSync(realpathSync(join(root, path)), join(copy, path), { recursive: true, verbatimSymlinks: true });
     const copiedAt = sources.map(writtenAt);
     check('builds the same package, and nothing else, with --package in another folder', () => {
       build('--package');

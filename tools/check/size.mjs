@@ -8,7 +8,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { root } from '../paths.mjs';
-import { firstPictureSlugs } from '../build/entries.mjs';
+import { firstPictureSlugs, slugs } from '../build/entries.mjs';
 
 const kB = 1000;
 const cdn = join(root, 'cdn');
@@ -99,7 +99,8 @@ for (const [slug, whole] of wholes) {
   const own = [...whole].filter((name) => others.every((set) => !set.has(name)));
   parts.set(`further element, ${slug}`, new Set(own));
 }
-// Neither is a concept element: every page loads the first, and the second has no first picture of its own.
+for (const slug of slugs().filter((each) => !firsts.has(each)))
+  parts.set(`whole diagram, ${slug}`, withNeeds([`elements/${slug}.js`], new Set(loader)));
 parts.set("the reader's place", withNeeds(['elements/keep-place.js']));
 parts.set('Mermaid sequence diagram', withNeeds(['elements/script.js'], new Set(loader)));
 parts.set('all in one', new Set(['ds-elements.all.js']));

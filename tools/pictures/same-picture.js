@@ -3,9 +3,10 @@
  * because compression spreads the smallest change in antialiasing. This runs in a page, so it has no imports.
  *
  * @param {string} type - Their MIME type.
- * @param {string[]} images - In Base64.
+ * @param {string} old - In Base64.
+ * @param {string} taken - In Base64.
  */
-export async function isSamePicture(type, ...images) {
+export async function isSamePicture(type, old, taken) {
   // Of 255, and about twice the noise. A pixel shows a changed letter, and the mean of a block a slightly changed colour.
   const [pixelLimit, blockLimit, side] = [48, 4, 16];
 
@@ -38,6 +39,7 @@ export async function isSamePicture(type, ...images) {
   }
 
   // A damaged file counts as changed, so that it is replaced.
-  const [first, second] = await Promise.all(images.map((image) => Array.fromAsync(framesOf(image)).catch(() => [])));
+  const first = await Array.fromAsync(framesOf(old)).catch(() => []);
+  const second = await Array.fromAsync(framesOf(taken));
   return first.length === second.length && first.every((frame, at) => isSameFrame(frame, second[at]));
 }

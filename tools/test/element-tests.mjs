@@ -7,6 +7,9 @@ import { needsRealModules, testsForNode } from './files.mjs';
 /** The slug in a tag, a path or a string. Some slugs are also ordinary words. */
 const inCode = (slug) => `ds-${slug}\\b|['"/]${slug}(?![\\w -]|\\.html)`;
 
+/** Browser tests use these to test what all diagrams share. */
+const usualExamples = ['raft-cluster', 'hash-ring'];
+
 const loopsOverAll = /\b(?:\w*[sS]lugs|elements)[).\]]/;
 const hasSlugInTitle = /\$\{[^}]*\b(?:slug|tag)/;
 
@@ -22,8 +25,12 @@ export function testsOf(slug, files) {
     const isSweep = loopsOverAll.test(text);
     // These are about the diagrams that they use, often through a helper. Elsewhere, a diagram is usually an example.
     const isAboutDiagrams = file.startsWith('test/acceptance/') && testsForNode.includes(file) && !isSweep;
-    if (mention.test(file) || (isAboutDiagrams && mention.test(text))) own.push(file);
+    if (file.includes(`/${slug}`) || (isAboutDiagrams && mention.test(text))) own.push(file);
     else if (isSweep || hasSlugInTitle.test(text) || mention.test(text)) shared.push(file);
   }
-  return { own, shared, title: `(?:ds-|(?<![\\w-]))${slug}(?![\\w-])`, code: `${inCode(slug)}|\\bslugs\\d*\\b` };
+  // The bundler may add a number to a name.
+  const loop = '\\bof (?:slugs|elements)\\d*\\b';
+  const code = `${inCode(slug)}|${loop}`;
+  const title = `(?:ds-|(?<![\\w-]))${slug}(?![\\w-])`;
+  return { own, shared, title, code, browserCode: usualExamples.includes(slug) ? loop : code };
 }

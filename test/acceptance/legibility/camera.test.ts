@@ -1,26 +1,21 @@
 /** The automatic camera keeps every node, log and queue in view during a default story, even while it moves. */
 import { assert } from '../../assert.ts';
-import { sample } from '../../sample.ts';
 import { CameraMoves } from '../../../src/elements/base/stage/camera-moves.ts';
 import { cameraOf } from '../../../src/scene/camera.ts';
 import { conceptOf, slugs } from '../../golden.ts';
 import { cropped } from './cropped.ts';
-import { moments, widths } from './moments.ts';
+import { moments } from './moments.ts';
 
 /** Playback time between samples, in ms. Shorter than a camera move. */
 const INTERVAL = 500;
 
 describe('the automatic camera', () => {
   for (const slug of slugs)
-    it(`keeps every node of ${slug} in view as the subject changes`, async () => {
+    it(`keeps every node of ${slug} in view at 390, 760 and 1200 px as the subject changes`, async () => {
       const concept = await conceptOf(slug);
       const seed = String(concept.scenarios.get('default')!.seed ?? 1);
       const cameras = new Map<number, { readonly moves: CameraMoves; count: number }>();
-      for (const { picture, camera, where } of moments(
-        concept,
-        { scenario: 'default', seed, count: 36 },
-        sample(widths, 1, slug),
-      )) {
+      for (const { picture, camera, where } of moments(concept, { scenario: 'default', seed, count: 36 })) {
         const { frame } = camera;
         const viewer = cameras.get(frame.width) ?? { moves: new CameraMoves(), count: 0 };
         cameras.set(frame.width, viewer);

@@ -12,7 +12,7 @@ import { PictureBuilder } from '../../../src/scene/picture.ts';
 import type { Moment } from '../../../src/story/concept.ts';
 import { addStrings, translator } from '../../../src/story/text/strings.ts';
 import { assert } from '../../assert.ts';
-import { sample } from '../../sample.ts';
+import { isDeep } from '../../options.ts';
 import { at } from './scripts.ts';
 import type { Timed } from './scripts.ts';
 
@@ -35,8 +35,8 @@ function trouble(seed: number): Timed[] {
   });
 }
 
-/** A run's picture every 10 ms, with the messages that have arrived and the entries that each log has ever held. */
-function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unknown>['settings']) {
+/** A run's pictures, with the messages that have arrived and the entries that each log has ever held. */
+function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unknown>['settings'], everyMs = 10) {
   addStrings('en', concept.strings);
   const run = new Timeline({
     model: concept.model,
@@ -56,6 +56,7 @@ function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unk
       if (!held.has(id)) held.set(id, new Map());
       for (const entry of logOf(member)) held.get(id)!.set(`${entry.index} ${entry.term}`, entry);
     }
+    if (ms % everyMs > 0) continue;
     const builder = new PictureBuilder();
     const view = { tall: true, usPerViewingMs: 25, name: String, text: translator('en'), selected: null };
     drawMarks(concept, { ...view, state, nowUs, settings, last: run.last.bind(run) }, builder);
@@ -64,7 +65,7 @@ function* framesOf(seed: number, actions: readonly Timed[], settings: Moment<unk
 }
 
 function* troubledFrames(picture: string) {
-  for (const seed of sample([1, 2, 3, 4, 5, 6, 7, 8], 3, picture)) yield* framesOf(seed, trouble(seed), { picture });
+  for (let seed = 1; seed <= 8; seed += 1) yield* framesOf(seed, trouble(seed), { picture }, isDeep ? 10 : 30);
 }
 
 /** The servers whose vote or refusal has reached a server in its current term. */

@@ -62,17 +62,6 @@ export const strings = {
 
 /** For `<ds-checkout>`, the built-in protocol. */
 export const checkoutWords = {
-  'chart.readout.charges': 'charges',
-  'chart.readout.repeats': 'repeats',
-  'chart.readout.paid': 'paid',
-  'chart.readout.unknown': 'unknown',
-  'chart.readout.notes': 'notes',
-  'chart.readout.unpaid': 'unpaid',
-  'chart.readout.undone': 'undone',
-  'chart.readout.withoutMug': 'without mug',
-  'chart.readout.held': 'held',
-  'chart.readout.messagesInFlight': 'messages in flight',
-  'chart.readout.messagesSent': 'messages sent',
   'checkout.title': 'One order',
   'checkout.shop': 'Shop',
   'checkout.bank': 'Bank',
