@@ -203,7 +203,7 @@ for (const { tag, type, node } of elements) {
     });
 
     it('reports an invalid URL and falls back to the attributes', async () => {
-      const figure = figureIn(put(`<${tag} scenario="default" paused view="2d"></${tag}>`));
+      const figure = figureIn(put(`<${tag} scenario="default" time="0" paused view="2d"></${tag}>`));
       await figure.ready;
       const { hash } = figure.snapshot();
       await warningsOf(async () => {

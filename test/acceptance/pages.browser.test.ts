@@ -1,4 +1,5 @@
 /** Smoke tests for the demo pages. */
+import { playedSlugs } from '../../src/story/markup/tags.ts';
 import { assert } from '../assert.ts';
 import { sample } from '../sample.ts';
 import { violations } from '../axe.ts';
@@ -69,7 +70,9 @@ for (const [width, pages] of [
         await until(() => inner.readyState === 'complete' && sheets().every(({ sheet }) => sheet), 'the page');
         const figures = () => [
           ...inner.querySelectorAll<HTMLElement>(
-            'ds-hash-ring, ds-raft-cluster, ds-replication, ds-cap-theorem, ds-system, logical-clocks',
+            page.startsWith('docs/ds-')
+              ? playedSlugs.map((slug) => `ds-${slug}`).join()
+              : 'ds-hash-ring, ds-raft-cluster, ds-replication, ds-cap-theorem, ds-system, logical-clocks',
           ),
         ];
         if (!isStatic && /<ds-|class="live"|playground\.js/.test(source)) {

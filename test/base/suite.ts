@@ -368,7 +368,7 @@ export function describeFigure<Config extends object, State>(
     });
 
     it('handles keyboard shortcuts only while focus is inside', async () => {
-      const figure = await show({ paused: '' });
+      const figure = await show({ paused: '', time: '0' });
       await figure.ready;
       const passed: string[] = [];
       const listen = (event: KeyboardEvent) => passed.push(event.key);

@@ -72,10 +72,12 @@ function bankLabel({ state, text }: ProtocolMoment): Partial<Label> {
   };
 }
 
-function stockLabel({ state, text }: ProtocolMoment): Partial<Label> {
+function stockLabel({ state, text }: ProtocolMoment, hasRoom = true): Partial<Label> {
   const { stock } = dataOf(state);
   if (heldIn(stock) > 0) return { items: [item('mug', text('checkout.on-hold'), 'yellow')] };
-  const caption = text(Object.keys(stock.holds).length > 0 ? 'checkout.for-sale-again' : 'checkout.for-sale');
+  const caption = text(
+    hasRoom && Object.keys(stock.holds).length > 0 ? 'checkout.for-sale-again' : 'checkout.for-sale',
+  );
   return { items: [item('mug', caption, state.members.get(STOCK)!.up ? 'green' : 'gray')] };
 }
 
@@ -110,7 +112,7 @@ export const withItems = (moment: ProtocolMoment): ProtocolMoment =>
   withLooks(moment, {
     [BANK]: { label: bankLabel(moment) },
     [SHOP]: { label: shopLabel(moment) },
-    [STOCK]: { label: stockLabel(moment) },
+    [STOCK]: { label: stockLabel(moment, !moment.tall) },
   });
 
 /** The nodes in a triangle, with an arrow for a refusal and one for its undo. */
