@@ -2,7 +2,7 @@
 import { runCommand } from '../src/cli/main.ts';
 import { FakeMachine } from '../src/cli/testing.ts';
 import { processorMs } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 const services = [...'abcdefghi'].map(
   (id) =>
@@ -10,7 +10,7 @@ const services = [...'abcdefghi'].map(
 );
 const chart = ['flowchart LR', 'users --> nginx --> gateway', ...services].join('\n');
 
-export async function figures(): Promise<Figure[]> {
+export async function results(): Promise<Result[]> {
   const desk = new FakeMachine({ 'large.mmd': chart });
   const from = processorMs();
   if ((await runCommand(['explain', 'large.mmd'], desk)) !== 0) throw new Error(desk.complaints.join('\n'));

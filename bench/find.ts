@@ -11,7 +11,7 @@ import { Trial } from '../src/story/search/trial.ts';
 import { planted } from '../test/search/planted.ts';
 import { finish, protocol } from '../test/search/stories.ts';
 import { processorMs } from './result.ts';
-import type { Figure, Figures } from './result.ts';
+import type { Result, Results } from './result.ts';
 
 const seeds = 20;
 const uniformRuns = 4000;
@@ -59,13 +59,13 @@ function uniformRun(plan: Plan, seed: number): boolean {
   return trial.outcome !== undefined;
 }
 
-export const figures: Figures = async () => {
-  const result: Figure[] = [];
+export const results: Results = async () => {
+  const all: Result[] = [];
   const paxos = await prepareSearch(protocol(await definitionOf('single-paxos')), { runs: 3000 });
   const fromMs = processorMs();
   for (let index = 0; index < batchCount(paxos); index++) finish(runBatch(paxos, index));
   const value = (1000 * paxos.runs) / (processorMs() - fromMs);
-  result.push({ name: 'Paxos, on one core', value, unit: 'runs/s', goal: 1000, better: 'more' });
+  all.push({ name: 'Paxos, on one core', value, unit: 'runs/s', goal: 1000, better: 'more' });
 
   const bugs = {
     'Paxos forgets a promise': protocol(planted.paxos, { bug: 'forgets-promise' }),
@@ -79,10 +79,10 @@ export const figures: Figures = async () => {
     for (let seed = 1; seed <= uniformRuns; seed++) if (uniformRun(plan, seed)) hits += 1;
     // Uniform runs are independent, so their hit rate gives the median. Without a hit, this is a lower estimate.
     const uniform = (Math.LN2 * uniformRuns) / Math.max(1, hits);
-    result.push(
+    all.push(
       { name: `${name}, median to first hit`, value: medianRuns(plan), unit: 'runs', goal: uniform / 5 },
       { name: `  uniform faults, from ${hits} hits in ${uniformRuns} runs`, value: uniform, unit: 'runs' },
     );
   }
-  return result;
+  return all;
 };

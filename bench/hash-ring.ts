@@ -4,7 +4,7 @@ import type { Algorithm } from '../src/models/hash-ring/algorithms/index.ts';
 import { keyName, makeKeys } from '../src/models/hash-ring/keys.ts';
 import { tokenAt } from '../src/models/hash-ring/ring.ts';
 import { median } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 const keys = makeKeys(
   Array.from({ length: 10_000 }, (_, rank) => keyName(rank)),
@@ -28,7 +28,7 @@ function lookupTime(tokens: number): number {
   return sum < 0 ? NaN : (ms * 1e6) / keys.hashes.length;
 }
 
-export function figures(): Figure[] {
+export function results(): Result[] {
   return [
     ...(Object.keys(allSchemes) as Algorithm[]).map((algorithm) => ({
       name: `hash-ring: 10,000 keys on 64 servers × 256 by ${algorithm}`,

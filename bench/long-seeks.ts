@@ -1,13 +1,13 @@
 /** The cost of seeking across a whole day, per element. Measured in CPU time to exclude other load on the machine. */
 import { conceptOf, runOf, slugs } from '../test/golden.ts';
 import { processorMs } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 const dayMs = 86_400_000;
 const events = 100_000;
 
-export async function figures(): Promise<Figure[]> {
-  const all: Figure[] = [];
+export async function results(): Promise<Result[]> {
+  const all: Result[] = [];
   for (const slug of slugs) {
     const run = runOf(await conceptOf(slug), { scenario: 'default', seed: '1' });
     // Warm up first, to measure the steady state.

@@ -8,7 +8,7 @@ import type { HashRingConfig } from '../src/models/hash-ring/config.ts';
 import type { ClusterConfig } from '../src/models/raft-cluster/cluster.ts';
 import { raftCluster } from '../src/models/raft-cluster/model.ts';
 import { median } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 interface Clocks {
   readonly ticks: number[];
@@ -116,7 +116,7 @@ function heldMegabytes<Config, State>(model: Model<Config, State>, config: Confi
   return held / 1e6;
 }
 
-function seeks(name: string, times: readonly number[]): Figure[] {
+function seeks(name: string, times: readonly number[]): Result[] {
   return [
     { name: `${name}: seek in 100,000 events, median`, value: times[times.length >> 1]!, unit: 'ms', goal: 16 },
     {
@@ -128,9 +128,9 @@ function seeks(name: string, times: readonly number[]): Figure[] {
   ];
 }
 
-export function figures(): Figure[] {
+export function results(): Result[] {
   const raft = raftCluster();
-  const all: Figure[] = [
+  const all: Result[] = [
     {
       name: 'kernel alone: events',
       value: eventsPerSecond(clocks, 50, 300_000),

@@ -9,7 +9,7 @@ import type { ClusterConfig, ClusterState } from '../src/models/raft-cluster/clu
 import { leaderOf } from '../src/models/raft-cluster/cluster.ts';
 import { clusterConfig } from '../src/models/raft-cluster/config.ts';
 import { raftCluster } from '../src/models/raft-cluster/model.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 const model = raftCluster();
 /** A trial is abandoned after this long without a leader, in µs. */
@@ -62,7 +62,7 @@ const mean = (times: readonly number[]): number => times.reduce((sum, each) => s
 const at = (times: readonly number[], share: number): number =>
   times[Math.min(times.length - 1, Math.floor(times.length * share))]!;
 
-export function figures(): Figure[] {
+export function results(): Result[] {
   const [equal, narrow, wide, usual, fast] = [
     trials(150, 150, 20),
     trials(150, 155, 1000),

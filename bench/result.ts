@@ -1,6 +1,6 @@
-/** A benchmark result. Each benchmark exports `figures()`; `npm run bench` prints them and asserts nothing. */
+/** A benchmark result. Each benchmark exports `results()`; `npm run bench` prints them and asserts nothing. */
 
-export interface Figure {
+export interface Result {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
@@ -10,7 +10,7 @@ export interface Figure {
   readonly better?: 'more' | 'less';
 }
 
-export type Figures = () => Figure[] | Promise<Figure[]>;
+export type Results = () => Result[] | Promise<Result[]>;
 
 const { process: node } = globalThis as unknown as { process: { cpuUsage: () => { user: number; system: number } } };
 /** CPU time used by this process, so other load on the machine does not count. */

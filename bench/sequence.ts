@@ -5,9 +5,9 @@ import { readSheet } from '../src/elements/sequence/sequence.poster.ts';
 import { Sheet } from '../src/elements/sequence/sheet.ts';
 import { storyOf } from '../test/stories.ts';
 import { median } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
-async function figuresFor(slug: string, scenario: string, nowMs: number): Promise<Figure[]> {
+async function resultsFor(slug: string, scenario: string, nowMs: number): Promise<Result[]> {
   const story = await storyOf(slug, { scenario });
   const { replay, options } = await readSheet({
     stories: [story],
@@ -17,7 +17,7 @@ async function figuresFor(slug: string, scenario: string, nowMs: number): Promis
     text: story.text,
   });
   const { untilUs } = replay.recording;
-  const timed = (name: string, work: () => void): Figure => ({
+  const timed = (name: string, work: () => void): Result => ({
     name: `${slug}: ${name}`,
     value: median(5, work),
     unit: 'ms',
@@ -29,9 +29,9 @@ async function figuresFor(slug: string, scenario: string, nowMs: number): Promis
   ];
 }
 
-export async function figures(): Promise<Figure[]> {
+export async function results(): Promise<Result[]> {
   return [
-    ...(await figuresFor('raft-cluster', 'default', 785)),
-    ...(await figuresFor('system', 'retry-storm', 14_000)),
+    ...(await resultsFor('raft-cluster', 'default', 785)),
+    ...(await resultsFor('system', 'retry-storm', 14_000)),
   ];
 }

@@ -9,7 +9,7 @@ import { graphLayout } from '../src/elements/system/graph/graph-layout.ts';
 import { concept } from '../src/elements/system/system.concept.ts';
 import { PictureBuilder } from '../src/scene/picture.ts';
 import { median } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 const crowd = Array.from({ length: 22 }, (_, at) => `part ${at - (at % 4)} > part ${at + 1}`).join('; ');
 
@@ -28,7 +28,7 @@ function frames(): number {
   });
 }
 
-export function figures(): Figure[] {
+export function results(): Result[] {
   const { config, source } = systemOf({ flow: `users > part 0; ${crowd}`, parts: '', scenario: 'none' });
   const laidOut = (isNarrow: boolean): number =>
     median(

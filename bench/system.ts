@@ -3,7 +3,7 @@ import { Simulation } from '../src/models/kernel/simulation.ts';
 import { system } from '../src/models/system/model.ts';
 import { configOf } from '../src/models/system/testing/systems.ts';
 import { processorMs } from './result.ts';
-import type { Figure } from './result.ts';
+import type { Result } from './result.ts';
 
 const config = configOf({
   readers: { rate: '2000', calls: 'cdn' },
@@ -24,7 +24,7 @@ function costOf(runs: number, body: () => void): number {
   return (processorMs() - from) / runs;
 }
 
-export function figures(): Figure[] {
+export function results(): Result[] {
   const simulation = new Simulation({ model: system(), config, seed: 1 });
   const ms = costOf(4, () => {
     for (let done = 0; done < events; done += 1) simulation.step();

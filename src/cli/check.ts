@@ -27,8 +27,8 @@ async function doubtsOn(page: Page): Promise<Remark[]> {
     if (figure.slug !== 'system' || isRecorded) continue;
     const { isOwnSystem } = await import('../elements/system/description.ts');
     if (!isOwnSystem(story.recipe.settings)) continue;
-    const { checkFigures } = await import('./check-figures.ts');
-    remarks.push(...checkFigures(diagram, page));
+    const { checkMetrics } = await import('./check-metrics.ts');
+    remarks.push(...checkMetrics(diagram, page));
     const { doubtsOf } = await import('../elements/system/explain/index.ts');
     for (const { text } of await doubtsOf(story)) remarks.push(remarkOn(figure, text));
   }

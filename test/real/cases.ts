@@ -1,15 +1,15 @@
 /**
- * The figures of each story in stories.html, with their tolerances.
+ * The metrics of each story in stories.html, with their tolerances.
  *
  * A tolerance is fixed when its case is added: three standard errors of the difference between the real and simulated
  * runs, which `npm run accuracy` prints, or a small allowance such as five requests if that is larger. Never widen one
  * to pass. Correct the model, or give the reason in differences.ts.
  */
-import { balancer, cache, queue, raft, replicas, replication, storm } from './figures.ts';
-import type { Figure, Figures } from './figures.ts';
+import { balancer, cache, queue, raft, replicas, replication, storm } from './metrics.ts';
+import type { Metric, Metrics } from './metrics.ts';
 
-export interface Case extends Omit<Figures, 'figures'> {
-  readonly figures: readonly (Figure & { readonly key: string; readonly tolerance: number })[];
+export interface Case extends Omit<Metrics, 'metrics'> {
+  readonly metrics: readonly (Metric & { readonly key: string; readonly tolerance: number })[];
   /** The file in `test/vectors/real/`, if it is not named after the case. */
   readonly recording?: string;
   /** The number of simulated runs, if it is not 12. */
@@ -17,13 +17,13 @@ export interface Case extends Omit<Figures, 'figures'> {
 }
 
 const within = <Key extends string>(
-  { figures, ...sampling }: Figures<Key>,
+  { metrics, ...sampling }: Metrics<Key>,
   tolerances: Readonly<Partial<Record<NoInfer<Key>, number>>>,
   options: Pick<Case, 'recording' | 'seeds'> = {},
 ): Case => ({
   ...sampling,
   ...options,
-  figures: (Object.keys(tolerances) as Key[]).map((key) => ({ ...figures[key], key, tolerance: tolerances[key]! })),
+  metrics: (Object.keys(tolerances) as Key[]).map((key) => ({ ...metrics[key], key, tolerance: tolerances[key]! })),
 });
 
 const broker = queue('ready+inFlight', 'duplicates,processed');

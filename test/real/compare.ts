@@ -1,11 +1,11 @@
-/** Runs a case's story with several seeds, and compares its figures with the recording of the real programs. */
+/** Runs a case's story with several seeds, and compares its metrics with the recording of the real programs. */
 import { runCommand } from '../../src/cli/main.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
 import { vectors } from '../vectors.ts';
 import { cases } from './cases.ts';
 import type { Case } from './cases.ts';
-import { mean } from './figures.ts';
-import type { Run } from './figures.ts';
+import { mean } from './metrics.ts';
+import type { Run } from './metrics.ts';
 
 interface Recording {
   /** Versions by program name. */
@@ -57,14 +57,14 @@ function standardError(a: readonly number[], b: readonly number[]): number {
 export async function compare(name: string) {
   const { programs, runs } = await vectors<Recording>(`real/${cases[name]!.recording ?? name}.json`);
   const simulated = await simulate(name, cases[name]!);
-  const figures = cases[name]!.figures.map((figure) => {
-    const values = [runs.map(figure.real), simulated.map(figure.model)] as const;
-    const [real, model] = [combined(values[0], figure.quantile), combined(values[1], figure.quantile)];
-    if (Number.isNaN(real + model)) throw new Error(`${name}: "${figure.name}" has no value`);
-    const agrees = Math.abs(model - real) <= figure.tolerance;
-    return { ...figure, real, model, agrees, standardError: standardError(...values) };
+  const metrics = cases[name]!.metrics.map((metric) => {
+    const values = [runs.map(metric.real), simulated.map(metric.model)] as const;
+    const [real, model] = [combined(values[0], metric.quantile), combined(values[1], metric.quantile)];
+    if (Number.isNaN(real + model)) throw new Error(`${name}: "${metric.name}" has no value`);
+    const agrees = Math.abs(model - real) <= metric.tolerance;
+    return { ...metric, real, model, agrees, standardError: standardError(...values) };
   });
-  return { name, tag: stories.get(name)!.tag, programs, runs: { real: runs, model: simulated }, figures };
+  return { name, tag: stories.get(name)!.tag, programs, runs: { real: runs, model: simulated }, metrics };
 }
 
 export type Comparison = Awaited<ReturnType<typeof compare>>;

@@ -2,12 +2,12 @@
 import { readText } from './compare.ts';
 import type { Comparison } from './compare.ts';
 import { differences } from './differences.ts';
-import { balancerFailures, mean, raft, seriesOf, successes, valueAt, waitingWrites } from './figures.ts';
-import type { Run } from './figures.ts';
+import { balancerFailures, mean, raft, seriesOf, successes, valueAt, waitingWrites } from './metrics.ts';
+import type { Run } from './metrics.ts';
 import { plotSvg } from './plot.ts';
 import type { Plot, Point } from './plot.ts';
 
-type Compared = Comparison['figures'][number];
+type Compared = Comparison['metrics'][number];
 type Reading = (run: Run, readout: string, ms: number) => number;
 
 /** Smoothed, because a second has only a few requests. */
@@ -31,44 +31,44 @@ const elected = (times: readonly number[]): Point[] =>
     return [50 * at, percent, percent, percent];
   });
 
-/** By case. `figures` are listed below the plot. */
-const plots: Readonly<Record<string, (comparison: Comparison) => Plot & { readonly figures: readonly string[] }>> = {
+/** By case. `metrics` are listed below the plot. */
+const plots: Readonly<Record<string, (comparison: Comparison) => Plot & { readonly metrics: readonly string[] }>> = {
   'cache-kill': (comparison) => ({
     quantity: 'Successes per second',
     fault: { label: 'Redis down', from: 10_000, to: 20_000 },
     ...overTime(comparison, successes, perSecond),
-    figures: ['after', 'failed'],
+    metrics: ['after', 'failed'],
   }),
   storm: (comparison) => ({
     quantity: 'Successes per second',
     fault: { label: 'Slow', from: 10_000, to: 18_000 },
     ...overTime(comparison, successes, perSecond),
-    figures: ['end', 'offered'],
+    metrics: ['end', 'offered'],
   }),
   'haproxy-freeze': (comparison) => ({
     quantity: 'Failed requests so far',
     fault: { label: 'Backend frozen', from: 10_000, to: 25_000 },
     ...overTime(comparison, balancerFailures),
-    figures: ['detectMidway', 'failed'],
+    metrics: ['detectMidway', 'failed'],
   }),
   'rabbit-consumer-kill': (comparison) => ({
     quantity: 'Backlog',
     fault: { label: 'Consumer down', from: 10_000, to: 25_000 },
     ...overTime(comparison, ['backlog', 'ready+inFlight']),
-    figures: ['backlog', 'drain'],
+    metrics: ['backlog', 'drain'],
   }),
   'pg-sync-standby-down': (comparison) => ({
     quantity: 'Writes waiting',
     fault: { label: 'Standby down', from: 5250, to: 15_250 },
     ...overTime(comparison, waitingWrites),
-    figures: ['commit', 'waiting'],
+    metrics: ['commit', 'waiting'],
   }),
   'etcd-leader-kill': ({ runs }) => ({
     quantity: 'Runs with a new leader, %',
     timeLabel: 'Seconds since the crash',
-    real: elected(runs.real.map(raft.figures.election.real)),
-    model: elected(runs.model.map(raft.figures.election.model)),
-    figures: ['election', 'p90'],
+    real: elected(runs.real.map(raft.metrics.election.real)),
+    model: elected(runs.model.map(raft.metrics.election.model)),
+    metrics: ['election', 'p90'],
   }),
 };
 
@@ -82,23 +82,23 @@ function valueText(value: number, unit: Compared['unit']): string {
 const table = (head: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
   [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 
-const figureTable = ({ figures }: Comparison, keys: readonly string[]): string =>
+const metricTable = ({ metrics }: Comparison, keys: readonly string[]): string =>
   table(
-    ['Figure', 'Real', 'Model', 'Tolerance'],
+    ['Metric', 'Real', 'Model', 'Tolerance'],
     keys.map((key) => {
-      const { name, unit, real, model, tolerance } = figures.find((figure) => figure.key === key)!;
+      const { name, unit, real, model, tolerance } = metrics.find((metric) => metric.key === key)!;
       return [name, valueText(real, unit), valueText(model, unit), `±${valueText(tolerance, unit)}`];
     }),
   );
 
 function agreement(comparisons: readonly Comparison[]): string {
-  const figures = comparisons.flatMap((comparison) => comparison.figures);
-  return `${figures.filter(({ agrees }) => agrees).length} of ${figures.length}`;
+  const metrics = comparisons.flatMap((comparison) => comparison.metrics);
+  return `${metrics.filter(({ agrees }) => agrees).length} of ${metrics.length}`;
 }
 
 const summary = (comparisons: readonly Comparison[]): string =>
   table(
-    ['Element', 'Compared with', 'Stories', 'Figures that agree'],
+    ['Element', 'Compared with', 'Stories', 'Metrics that agree'],
     [...new Set(comparisons.map(({ tag }) => tag))].map((tag) => {
       const own = comparisons.filter((comparison) => comparison.tag === tag);
       const programs = new Set(own.flatMap(({ programs }) => Object.entries(programs).map((entry) => entry.join(' '))));
@@ -117,14 +117,14 @@ export function accuracyPage(comparisons: readonly Comparison[]): ReadonlyMap<st
     plot(name) {
       const plot = plots[name]!(named(name));
       files.set(`docs/images/${name}.svg`, plotSvg(plot));
-      const alt = `${plot.quantity}, real and simulated. The table below has the main figures.`;
-      return `![${alt}](images/${name}.svg)\n\n${figureTable(named(name), plot.figures)}`;
+      const alt = `${plot.quantity}, real and simulated. The table below has the main metrics.`;
+      return `![${alt}](images/${name}.svg)\n\n${metricTable(named(name), plot.metrics)}`;
     },
     differences: () =>
       differences
         .map(
-          ({ case: name, title, figures, reason }) =>
-            `### ${title}\n\n${reason}\n\n${figureTable(named(name), figures)}`,
+          ({ case: name, title, metrics, reason }) =>
+            `### ${title}\n\n${reason}\n\n${metricTable(named(name), metrics)}`,
         )
         .join('\n\n'),
   };

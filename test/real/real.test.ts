@@ -19,12 +19,12 @@ describe('the models, beside recordings of real programs', () => {
   });
 
   for (const name of Object.keys(cases))
-    it(`${name} (${stories.get(name)?.tag}): every figure agrees, except for the stated differences`, async () => {
-      const { figures } = await comparisonOf(name);
-      const differing = figures.filter(({ agrees }) => !agrees);
+    it(`${name} (${stories.get(name)?.tag}): every metric agrees, except for the stated differences`, async () => {
+      const { metrics } = await comparisonOf(name);
+      const differing = metrics.filter(({ agrees }) => !agrees);
       assert.deepEqual(
         differing.map(({ key }) => key).sort(),
-        differences.flatMap((difference) => (difference.case === name ? difference.figures : [])).sort(),
+        differences.flatMap((difference) => (difference.case === name ? difference.metrics : [])).sort(),
         differing
           .map(({ key, real, model, tolerance }) => `${key}: real ${real} ± ${tolerance}, model ${model}`)
           .join('\n'),

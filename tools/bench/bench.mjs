@@ -7,19 +7,19 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../paths.mjs';
-import { chartFigures } from './chart.mjs';
-import { commandFigures } from './commands.mjs';
-import { distantFigures } from './distant.mjs';
-import { sequenceFigures } from './sequence.mjs';
-import { stepFigures } from './steps.mjs';
-import { flowchartFigures } from './flowchart.mjs';
-import { frameFigures } from './frames.mjs';
-import { lighthouseFigures } from './lighthouse.mjs';
-import { manyFigures } from './many.mjs';
-import { pageFigures } from './page.mjs';
-import { pixelFigures } from './pixels.mjs';
-import { previewFigures } from './preview.mjs';
-import { readingFigures } from './reading.mjs';
+import { chartResults } from './chart.mjs';
+import { commandResults } from './commands.mjs';
+import { distantResults } from './distant.mjs';
+import { sequenceResults } from './sequence.mjs';
+import { stepResults } from './steps.mjs';
+import { flowchartResults } from './flowchart.mjs';
+import { frameResults } from './frames.mjs';
+import { lighthouseResults } from './lighthouse.mjs';
+import { manyResults } from './many.mjs';
+import { pageResults } from './page.mjs';
+import { pixelResults } from './pixels.mjs';
+import { previewResults } from './preview.mjs';
+import { readingResults } from './reading.mjs';
 
 const words = process.argv.slice(2);
 const unmatched = new Set(words);
@@ -39,9 +39,9 @@ function format(value) {
   return value >= 100 ? Math.round(value).toLocaleString('en') : value.toPrecision(3);
 }
 
-function print(title, figures) {
+function print(title, results) {
   console.log(`\n${title}`);
-  for (const { name, value, unit, goal, better = 'less' } of figures) {
+  for (const { name, value, unit, goal, better = 'less' } of results) {
     const ratio =
       goal === undefined
         ? ''
@@ -56,27 +56,27 @@ for (const file of readdirSync(join(root, 'bench'))
   .sort()) {
   if (!isWanted(file)) continue;
   const module = await import(pathToFileURL(join(root, 'bench', file)).href);
-  if (module.figures) print(file.replace(/\.ts$/, ''), await module.figures());
+  if (module.results) print(file.replace(/\.ts$/, ''), await module.results());
 }
 const built = existsSync(join(root, 'cdn/ds-elements.js'));
 // Rendering costs the same when run from source, so this needs no build.
-if (isWanted('pixels')) for (const [title, figures] of await pixelFigures({ built })) print(title, figures);
-if (isWanted('chart')) print('chart', await chartFigures({ built }));
-if (isWanted('sequence')) print('sequence on a page', await sequenceFigures({ built }));
-if (isWanted('preview')) print('preview of a post with five diagrams', await previewFigures({ built }));
-for (const [name, figuresOf] of [
-  ['page', pageFigures],
-  ['many', manyFigures],
-  ['flowchart', flowchartFigures],
-  ['frames', frameFigures],
-  ['lighthouse', lighthouseFigures],
-  ['reading', readingFigures],
-  ['steps', stepFigures],
-  ['distant', distantFigures],
-  ['commands', commandFigures],
+if (isWanted('pixels')) for (const [title, results] of await pixelResults({ built })) print(title, results);
+if (isWanted('chart')) print('chart', await chartResults({ built }));
+if (isWanted('sequence')) print('sequence on a page', await sequenceResults({ built }));
+if (isWanted('preview')) print('preview of a post with five diagrams', await previewResults({ built }));
+for (const [name, resultsOf] of [
+  ['page', pageResults],
+  ['many', manyResults],
+  ['flowchart', flowchartResults],
+  ['frames', frameResults],
+  ['lighthouse', lighthouseResults],
+  ['reading', readingResults],
+  ['steps', stepResults],
+  ['distant', distantResults],
+  ['commands', commandResults],
 ]) {
   if (!isWanted(name)) continue;
-  if (built) for (const [title, figures] of await figuresOf()) print(title, figures);
+  if (built) for (const [title, results] of await resultsOf()) print(title, results);
   else fail(`${name}: there is no cdn/ yet, npm run build`);
 }
 for (const word of unmatched) fail(`No benchmark matches ${word}.`);

@@ -88,7 +88,7 @@ export async function heap(page) {
   return (await page.metrics()).JSHeapUsedSize / 1e6;
 }
 
-export async function chartFigures({ built }) {
+export async function chartResults({ built }) {
   const server = await servePages({ built });
   const browser = await launchBrowser();
   const on = (body, measure) => withPage(browser, server.address, diagram + body, measure);

@@ -17,7 +17,7 @@ function timeOf(args) {
   return performance.now() - start;
 }
 
-function startFigures() {
+function startResults() {
   const cases = [
     ['node -e 0', ['-e', '0']],
     ...checkouts.map(([prefix, folder]) => [`${prefix}ds-elements --version`, [commandOf(folder), '--version']]),
@@ -33,7 +33,7 @@ function startFigures() {
   }));
 }
 
-function gifFigures() {
+function gifResults() {
   const scratch = mkdtempSync(join(tmpdir(), 'ds-elements-bench-'));
   const out = join(scratch, 'outage.gif');
   try {
@@ -49,7 +49,7 @@ function gifFigures() {
   }
 }
 
-export const commandFigures = () => [
-  [`start of a command, median of ${starts}`, startFigures()],
-  ['image outage.md --chart, as a GIF', gifFigures()],
+export const commandResults = () => [
+  [`start of a command, median of ${starts}`, startResults()],
+  ['image outage.md --chart, as a GIF', gifResults()],
 ];

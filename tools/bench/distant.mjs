@@ -76,7 +76,7 @@ async function canvases(open) {
   ];
 }
 
-export const distantFigures = async () => [
+export const distantResults = async () => [
   ...(await onPhone(async (open) => [await printing(open, 'outages.html')])),
   ...(await onPhone(async (open) => [await canvases(open)], ['--disable-gpu-compositing'])),
 ];

@@ -110,11 +110,11 @@ async function compare(browser, servers, count, network) {
       if (sample.nodes !== count) throw new Error(`${library} drew ${sample.nodes} of ${count} nodes.`);
       if (run > 0) list.push(sample);
     }
-  const figures = [];
+  const results = [];
   for (const [library, list] of samples) {
     const liveMs = list.map((sample) => sample.liveMs).sort((a, b) => a - b)[runs >> 1];
     const { ms, scripts } = list.sort((a, b) => a.ms - b.ms)[runs >> 1];
-    figures.push(
+    results.push(
       { name: `${library}: first picture, median of ${runs}`, value: ms, unit: 'ms' },
       {
         name: `${library}: loaded by then`,
@@ -125,10 +125,10 @@ async function compare(browser, servers, count, network) {
       { name: `${library}: loaded in all`, value: await kilobytes(scripts), unit: 'kB gzip' },
     );
   }
-  return [`flowchart of ${count} nodes at 760 px, ${network}`, figures];
+  return [`flowchart of ${count} nodes at 760 px, ${network}`, results];
 }
 
-export async function flowchartFigures(over = Object.keys(networks)) {
+export async function flowchartResults(over = Object.keys(networks)) {
   const servers = await Promise.all(checkouts.map(([, folder]) => serveGzipped(folder, htmlByPath)));
   const browser = await launchBrowser();
   try {

@@ -77,7 +77,7 @@ export async function frameCost(page) {
   return costs.sort((a, b) => a - b)[rounds >> 1];
 }
 
-export async function frameFigures() {
+export async function frameResults() {
   const cases = Object.entries(diagrams).flatMap(([name, diagram]) =>
     ['2d', '3d'].map((view) => [`${name} in ${view.toUpperCase()}`, `/${name}-${view}.html`, pageOf(diagram, view)]),
   );

@@ -10,7 +10,7 @@ export const stepSelector = '[data-ds-for]:not([data-ds])';
 /**
  * Measures each checkout in turn, in 2D at 412 px, and returns the tables.
  *
- * @param measure - Gets a function that opens a demo page, and returns `[title, figures]` for each table.
+ * @param measure - Gets a function that opens a demo page, and returns `[title, results]` for each table.
  */
 export async function onPhone(measure, args = ['--disable-gpu']) {
   const browser = await launchBrowser({ args });
@@ -25,7 +25,7 @@ export async function onPhone(measure, args = ['--disable-gpu']) {
         await page.goto(`${server.address}/demo/${path}`, { waitUntil: 'networkidle0' });
         return page;
       };
-      for (const [title, figures] of await measure(open).finally(server.stop)) tables.push([prefix + title, figures]);
+      for (const [title, results] of await measure(open).finally(server.stop)) tables.push([prefix + title, results]);
     }
     return tables;
   } finally {

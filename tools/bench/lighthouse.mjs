@@ -59,7 +59,7 @@ function resultsOf({ reports, accessibility, failed }, mermaidMs) {
   ];
 }
 
-export async function lighthouseFigures() {
+export async function lighthouseResults() {
   const lighthouse = await loadLighthouse();
   const servers = await Promise.all(
     checkouts.map(([, folder]) => serveGzipped(folder, { '/mermaid.html': mermaidPage })),

@@ -240,7 +240,7 @@ async function firsts(browser, address, slowdown) {
   return { pictureAt, webglAt, bareAt };
 }
 
-export async function manyFigures() {
+export async function manyResults() {
   const server = await servePages({ built: true });
   const browser = await launchBrowser({ protocolTimeout: 600_000 });
   const { address } = server;

@@ -60,7 +60,7 @@ async function measure(browser, address, slug) {
   const after = await busy();
   const seen = await page.evaluate(() => window.seen);
   const spent = (name) => ((after[name] - before[name]) * 1000) / frames.count;
-  const figures = [
+  const results = [
     { name: 'ds-ready after navigation', value: seen.readyAt, unit: 'ms' },
     { name: 'requests at ds-ready', value: sawPicture, unit: '', goal: 4 },
     { name: 'layout shift', value: seen.shift, unit: '' },
@@ -71,10 +71,10 @@ async function measure(browser, address, slug) {
     { name: 'heap', value: after.JSHeapUsedSize / 1e6, unit: 'MB' },
   ];
   await page.close();
-  return [`page with ds-${slug}, view ${seen.view}`, figures];
+  return [`page with ds-${slug}, view ${seen.view}`, results];
 }
 
-export async function pageFigures() {
+export async function pageResults() {
   const server = await servePages({ built: true });
   const browser = await launchBrowser();
   try {

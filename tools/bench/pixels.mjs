@@ -154,7 +154,7 @@ async function watch(system, { page, session }, moment) {
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
 /** @param built - Uses the built files. The sources cost the GPU process the same. */
-export async function pixelFigures({ built = true, tags = ['ds-raft-cluster', 'ds-hash-ring'] } = {}) {
+export async function pixelResults({ built = true, tags = ['ds-raft-cluster', 'ds-hash-ring'] } = {}) {
   const server = await servePages({ built });
   const browser = await launchBrowser({ protocolTimeout: 120_000 });
   try {

@@ -35,7 +35,7 @@ const whenShown = (expression) => `new Promise((resolve) => {
   look();
 })`;
 
-export async function previewFigures({ built }) {
+export async function previewResults({ built }) {
   const folder = mkdtempSync(join(tmpdir(), 'ds-elements-bench-'));
   const post = join(folder, 'post.md');
   writeFileSync(post, readFileSync(join(root, 'templates/outage.md'), 'utf8') + others.join(''));
@@ -55,7 +55,7 @@ export async function previewFigures({ built }) {
     }
     await frame.$eval('ds-system', (system, ms) => (system.pause(), system.seek(ms)), pausedAtMs);
 
-    const figures = [];
+    const results = [];
     for (const [name, [textOf, expressionOf]] of Object.entries(edits)) {
       const times = [];
       for (let n = 1; n <= saves; n++) {
@@ -66,9 +66,9 @@ export async function previewFigures({ built }) {
         await checked();
       }
       const median = times.sort((a, b) => a - b)[saves >> 1];
-      figures.push({ name: `save to picture: ${name}`, value: median, unit: 'ms', goal: 500 });
+      results.push({ name: `save to picture: ${name}`, value: median, unit: 'ms', goal: 500 });
     }
-    return figures;
+    return results;
   } finally {
     await browser.close();
     await preview.stop();

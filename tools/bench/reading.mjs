@@ -91,16 +91,16 @@ async function measure(open) {
     const drags = await dragAll(page, selector, along);
     await page.close();
     const long = drags.filter(({ value }) => value > longDragMs);
-    const figures = [
+    const results = [
       { name: 'drags', value: drags.length, unit: '' },
       { name: `of them with a task over ${longDragMs} ms`, value: long.length, unit: '' },
       ...drags
         .slice(0, 1)
         .map(({ name, value }) => ({ name: `longest: ${name}`, value, unit: 'ms', goal: longDragMs })),
     ];
-    tables.push([`dragging ${what}, ${slowdown} times slower`, figures]);
+    tables.push([`dragging ${what}, ${slowdown} times slower`, results]);
   }
   return tables;
 }
 
-export const readingFigures = () => onPhone(measure);
+export const readingResults = () => onPhone(measure);

@@ -6,7 +6,7 @@ import { frameCost, heap, withPage } from './chart.mjs';
 const diagram = '<ds-raft-cluster id="raft" time="600ms" paused></ds-raft-cluster>';
 const sequence = (attributes = '') => `<ds-sequence for="raft" ${attributes}></ds-sequence>`;
 
-export async function sequenceFigures({ built }) {
+export async function sequenceResults({ built }) {
   const server = await servePages({ built });
   const browser = await launchBrowser();
   const on = (body, measure) => withPage(browser, server.address, body, measure);

@@ -92,7 +92,7 @@ async function slowedDown(measure, baseline) {
   }
 }
 
-function figuresOf(results, view, goals) {
+function summaryOf(results, view, goals) {
   const rows = [
     ['frameMs', 'main thread per drawn frame', 'ms'],
     ['rate', 'frames drawn', 'a second', 'more'],
@@ -111,7 +111,7 @@ function figuresOf(results, view, goals) {
   );
 }
 
-export async function stepFigures() {
+export async function stepResults() {
   const servers = await Promise.all(checkouts.map(([, folder]) => serveGzipped(folder)));
   const browser = await launchBrowser({ args: ['--disable-gpu-compositing'] });
   const tables = [];
@@ -123,10 +123,10 @@ export async function stepFigures() {
       const [, baseline] = fast;
       tables.push([
         title,
-        figuresOf(fast, view, baseline ? { frameMs: 0.8 * baseline.frameMs, rate: baseline.rate } : {}),
+        summaryOf(fast, view, baseline ? { frameMs: 0.8 * baseline.frameMs, rate: baseline.rate } : {}),
       ]);
       const { rate, results: slow } = await slowedDown(measure, baseline);
-      tables.push([`${title}, ${rate.toFixed(1)} times slower`, figuresOf(slow, view, { rate: 20, uneven: 20 })]);
+      tables.push([`${title}, ${rate.toFixed(1)} times slower`, summaryOf(slow, view, { rate: 20, uneven: 20 })]);
     }
     return tables;
   } finally {

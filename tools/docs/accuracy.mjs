@@ -1,4 +1,4 @@
-/** `npm run accuracy`: prints every real and simulated figure, and rewrites docs/accuracy.md with its plots. */
+/** `npm run accuracy`: prints every real and simulated metric, and rewrites docs/accuracy.md with its plots. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cases } from '../../test/real/cases.ts';
@@ -15,7 +15,7 @@ for (const name of Object.keys(cases)) {
   comparisons.push(comparison);
   console.log();
   printRow(name, ['real', 'model', 'tolerance', '3 errors']);
-  for (const { name, unit, real, model, tolerance, standardError, agrees } of comparison.figures)
+  for (const { name, unit, real, model, tolerance, standardError, agrees } of comparison.metrics)
     printRow(
       `  ${name}${unit === 'ms' ? ', ms' : ''}`,
       [real, model, tolerance, 3 * standardError].map((value) => Number(value.toPrecision(4))),

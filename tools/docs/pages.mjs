@@ -10,11 +10,19 @@ import { isMain, root } from '../paths.mjs';
 import { rendered } from './render-page.mjs';
 import { searchFiles } from './search-index.mjs';
 
+/** The new page for each renamed one. Its old Markdown file has only a link, for those who read the repository. */
+const renamed = new Map([['system-figures.html', 'system-metrics.html']]);
+
+const redirectTo = (page) =>
+  page &&
+  `<!doctype html><html lang="en"><title>Moved</title><script>location.replace('${page}' + location.hash)</script>` +
+    `<a href="${page}">This page has moved.</a></html>`;
+
 /** The Markdown of each document, by its path in `docs/` without the extension. */
 export const documents = () =>
   new Map(
     readdirSync(join(root, 'docs'), { recursive: true })
-      .filter((file) => file.endsWith('.md'))
+      .filter((file) => file.endsWith('.md') && !renamed.has(file.replace(/md$/, 'html')))
       .sort()
       .map((file) => [file.replaceAll('\\', '/').slice(0, -3), readFileSync(join(root, 'docs', file), 'utf8')]),
   );
@@ -61,14 +69,14 @@ const images = () => readdirSync(join(root, 'docs/images')).map((name) => `image
 export const siteFile = (name) =>
   images().includes(name)
     ? readFileSync(join(root, 'docs', name))
-    : (pages().get(name) ?? searchFiles.get(name)?.(pages()));
+    : (pages().get(name) ?? searchFiles.get(name)?.(pages()) ?? redirectTo(renamed.get(name)));
 
 /** Replaces the contents of `folder` with the site, and returns the number of pages. */
 export async function writePages(folder) {
   const names = [...pages().keys()];
   await rm(folder, { recursive: true, force: true });
   await mkdir(join(folder, 'images'), { recursive: true });
-  for (const name of [...names, ...images(), ...searchFiles.keys()])
+  for (const name of [...names, ...images(), ...searchFiles.keys(), ...renamed.keys()])
     await writeFile(join(folder, name), siteFile(name));
   return names.length;
 }

@@ -84,7 +84,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
   #reason: Reason | undefined;
   #isHinted = false;
   #rendered = '';
-  /** The render of the playing diagram that the figures last followed. */
+  /** The render of the playing diagram that the numbers last followed. */
   #followedMs: number | null = null;
   readonly #commentary = new Commentary(() => this.requestUpdate());
   /** A button that was pressed while the diagram was still loading. */
@@ -182,7 +182,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     return reasons;
   }
 
-  /** During playback, the figures may change in every frame. They keep the pace of the diagram's own text. */
+  /** During playback, the numbers may change in every frame. They keep the pace of the diagram's own text. */
   protected override requestRefresh(): void {
     const game = this.#game;
     const parts = game && game.source === this.sources[0] ? game.source.parts : null;

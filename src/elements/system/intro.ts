@@ -6,7 +6,7 @@ import { analysisOf } from '../../models/system/verdicts/index.ts';
 import { downstreamOf } from '../../models/system/verdicts/traffic.ts';
 import type { SettingValues } from '../../story/concept.ts';
 import { isOwnSystem, systemOf } from './description.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 import type { Id } from './system.types.ts';
 
 /**

@@ -6,8 +6,8 @@ import type { SystemState } from '../../models/system/state.ts';
 import type { Trace } from '../../models/system/measures/traces.ts';
 import type { Role } from '../../scene/picture.ts';
 import { absenceFault } from './drawing/fleet.ts';
-import { assumptionsBehind, isFounded } from './figures.ts';
-import type { Figure } from './figures.ts';
+import { assumptionsBehind, isFounded } from './metrics.ts';
+import type { Metric } from './metrics.ts';
 import type { Key, SystemMoment } from './system.types.ts';
 
 export const roles: Readonly<Record<SystemState['config']['nodes'][number]['kind'], Role>> = {
@@ -19,7 +19,7 @@ export const roles: Readonly<Record<SystemState['config']['nodes'][number]['kind
   external: 'external',
 };
 
-const figures: { readonly [column in Key<'column.'>]?: Figure } = {
+const metrics: { readonly [column in Key<'column.'>]?: Metric } = {
   arrived: 'rate',
   calls: 'calls',
   hits: 'calls',
@@ -37,10 +37,10 @@ const figures: { readonly [column in Key<'column.'>]?: Figure } = {
 
 /** Whether the table and the inspector show this value of a part. */
 export function showsColumn(moment: SystemMoment, column: Key<'column.'>, at: number): boolean {
-  const figure = figures[column];
+  const metric = metrics[column];
   if (column === 'workers')
     return !assumptionsBehind(moment, 'load', at).some((each) => each.at === at && each.name === column);
-  return figure === undefined || isFounded(moment, figure, at);
+  return metric === undefined || isFounded(moment, metric, at);
 }
 
 /** Maximum number of calls listed for a request. */

@@ -4,17 +4,17 @@ import type { Finding, FindingKey } from '../../models/system/diagnosis/finding.
 import type { Sentence } from '../../story/concept.ts';
 import { liveWords } from '../../story/languages/en/system.ts';
 import { isOwnSystem } from './description.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 import { analysisAt, doubtfulPart } from './outage.ts';
 import type { Key, SystemMoment } from './system.types.ts';
 
-/** A sentence with a measured figure has a second wording without it. */
+/** A sentence with a measured metric has a second wording without it. */
 const hasPlainWording = (key: FindingKey): key is FindingKey & Key<'plain.'> => `system.plain.${key}` in liveWords;
 
 /** Findings that report a fault, and nothing about its effect. */
 const faultKeys = /^(?:(?:down|frozen|cut)(?:-part)?|unready|more-faults)$/;
 
-function hasFoundedFigure(moment: SystemMoment, { key, parts }: Finding, headline: Finding): boolean {
+function hasFoundedMetric(moment: SystemMoment, { key, parts }: Finding, headline: Finding): boolean {
   if (parts?.['cache'] !== undefined) return isFounded(moment, 'calls', parts['cache']);
   // The busiest part is the result of comparing all of them.
   if (key === 'steady-busy') return isFounded(moment, 'outcome') && isFounded(moment, 'load', parts!['name']);
@@ -43,7 +43,7 @@ function wordsOf(moment: SystemMoment, finding: Finding, headline: Finding): str
   }
   const names = Object.entries(parts).map(([place, at]) => [place, name(state.config.nodes[at]!.id)] as const);
   const values = { ...finding.values, ...Object.fromEntries(names) };
-  if (hasFoundedFigure(moment, finding, headline)) return text(`system.${key}`, values);
+  if (hasFoundedMetric(moment, finding, headline)) return text(`system.${key}`, values);
   if (key === 'steady-cache' || key === 'steady-busy' || key === 'fleet.cpu') return [];
   return text(hasPlainWording(key) ? `system.plain.${key}` : `system.${key}`, values);
 }

@@ -28,7 +28,7 @@ import type { SystemAction } from '../../models/system/actions/actions.ts';
 import type { settings } from './description.ts';
 import type { Id, Key, SystemMoment } from './system.types.ts';
 import type { SystemPicture } from './drawing/system-picture.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 import { affectedLinks } from './outage.ts';
 import { sentence } from './status.ts';
 import { actions } from './system.actions.ts';

@@ -14,7 +14,7 @@ import { isDrawn, settings, systemOf } from './description.ts';
 import { sizing } from './drawing/layout.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 import type { SystemMoment, Id } from './system.types.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 import { intro } from './intro.ts';
 
 /** A scenario does not apply to the author's own system, although the author can adjust a scenario's parts. */

@@ -6,7 +6,7 @@ import type { Hops } from './drawing/inputs.ts';
 import { whereabouts } from './drawing/request-positions.ts';
 import { hopMs } from './drawing/requests.ts';
 import type { SystemMoment } from './system.types.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 
 function answers(moment: SystemMoment): readonly Answer[] {
   const { state, nowUs, usPerViewingMs, text, stepUs = 0 } = moment;

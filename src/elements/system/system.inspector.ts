@@ -19,7 +19,7 @@ import { followed, mostSpans, roles, stateOf, showsColumn } from './panel-helper
 import type { SystemAction } from '../../models/system/actions/actions.ts';
 import type { Key, SystemMoment } from './system.types.ts';
 import { roleWord } from '../../story/text/role-words.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 
 type Field = Inspection['fields'][number];
 

@@ -10,7 +10,7 @@ import { durationOf, facts, percentOf, rateOf } from './system.words.ts';
 import { followed, mostSpans, roles, stateOf, showsColumn } from './panel-helpers.ts';
 import type { SystemMoment } from './system.types.ts';
 import { roleWord } from '../../story/text/role-words.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 
 export { panelWords as strings } from '../../story/languages/en/system.ts';
 export { captions } from './system.captions.ts';

@@ -15,7 +15,7 @@ import type { SystemMoment } from './system.types.ts';
 import { awaitedParts } from '../../models/system/measures/demand.ts';
 import { sampleWindow } from '../../models/system/measures/overdue.ts';
 import { isOverloaded } from '../../models/system/measures/rates.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 import { analysisAt, crashedParts, doubtfulPart } from './outage.ts';
 
 type Text = Pick<SystemMoment, 'text'>;
@@ -46,7 +46,7 @@ function messageFacts({ state, nowUs, text }: SystemMoment): readonly Fact[] {
   ];
 }
 
-/** What becomes of requests, for a system whose figures would be invented. */
+/** What becomes of requests, for a system whose metrics would be invented. */
 function exampleFact(moment: SystemMoment): Fact {
   const { state, nowUs, text } = moment;
   const label = text('system.subtitle-assumed');

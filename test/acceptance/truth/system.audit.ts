@@ -21,7 +21,7 @@ export type Subject = Pick<typeof concept, 'readouts' | 'sentence' | 'facts'>;
 type Said = readonly [key: string, values: PhraseValues];
 
 /**
- * Translates each text to its id and values as JSON, so that it can be parsed back. A wording without its figure gets
+ * Translates each text to its id and values as JSON, so that it can be parsed back. A wording without its metric gets
  * the same values, and must meet the same condition.
  */
 const text: Translate = Object.assign(

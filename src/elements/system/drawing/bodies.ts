@@ -18,7 +18,7 @@ import type { SystemMoment } from '../system.types.ts';
 type Replicas = readonly Replica[];
 
 /** One body, and the replicas that it stands for. */
-export interface Figure extends Pick<NodeMark, 'x' | 'z' | 'role' | 'strain' | 'amount' | 'carries'> {
+export interface Unit extends Pick<NodeMark, 'x' | 'z' | 'role' | 'strain' | 'amount' | 'carries'> {
   readonly body: BodyName;
   readonly replicas: Replicas;
   readonly scale: number;
@@ -58,7 +58,7 @@ function conditionOf(replica: Replica): (typeof conditions)[number] {
   return isFrozen(replica) ? 'frozen' : replica.life?.isEjected ? 'down' : replica.slow > 1 ? 'slow' : 'well';
 }
 
-export const isTroubled = ({ replicas }: Figure): boolean => replicas.some((each) => conditionOf(each) !== 'well');
+export const isTroubled = ({ replicas }: Unit): boolean => replicas.some((each) => conditionOf(each) !== 'well');
 
 /** Distributes replicas evenly over groups, in order. */
 const spread = (replicas: Replicas, count: number): readonly Replicas[] =>
@@ -107,7 +107,7 @@ function shapeOf(moment: SystemMoment, part: Part, role: Role, isAlone: boolean,
   return { body: chosen ?? standard, fit: lean * fit, amount: chosen ? undefined : amountOf(part) };
 }
 
-export function figuresOf(moment: SystemMoment, { errorRate }: Design, part: Part): readonly Figure[] {
+export function unitsOf(moment: SystemMoment, { errorRate }: Design, part: Part): readonly Unit[] {
   const { state, nowUs } = moment;
   const { at, config, node, place } = part;
   const all = replicasOf(state, at);
@@ -127,7 +127,7 @@ export function figuresOf(moment: SystemMoment, { errorRate }: Design, part: Par
   const isPair = groups.length > form.feet.length;
   const ahead = form.slots > 0 && !includes(moment, 'workers') ? SLOTS_DEPTH / 2 : 0;
   const isFlaky = config.errors > 0 && errorRate !== undefined && shows(moment, 'faults');
-  return (groups.length > 0 ? groups : [[]]).map((replicas, n): Figure => {
+  return (groups.length > 0 ? groups : [[]]).map((replicas, n): Unit => {
     const [foot, aside] = isPair ? [form.feet[0]!, pair.feet[n]!] : [form.feet[n]!, { x: 0, z: 0 }];
     const condition = replicas[0] && config.kind !== 'clients' ? conditionOf(replicas[0]) : 'well';
     const own = !isCopied || groups.length === 1 ? usual : replicas.includes(primary!) ? 'primary' : 'replica';

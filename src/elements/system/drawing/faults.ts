@@ -7,7 +7,7 @@ import type { Replica } from '../../../models/system/state.ts';
 import { TimeWindow } from '../../../models/system/measures/window.ts';
 import { along, lengthOf, roadside } from '../../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
-import { figuresOf, isTroubled } from './bodies.ts';
+import { unitsOf, isTroubled } from './bodies.ts';
 import type { Design } from './design.ts';
 import { partAt } from './inputs.ts';
 import type { Road } from './inputs.ts';
@@ -20,7 +20,7 @@ import { isKeptFull } from './retries.ts';
 import { drawLinkTraffic, drawPartTraffic, drawStragglers } from './policies.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { Key, SystemMoment } from '../system.types.ts';
-import { isFounded } from '../figures.ts';
+import { isFounded } from '../metrics.ts';
 
 /** The most serious fault of a part. */
 function partFault(recent: TimeWindow, at: number): Fault | undefined {
@@ -150,14 +150,14 @@ export function drawPartFaults(
       otherwise?.(at);
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !shows(moment, 'faults')) return;
-    const figures = figuresOf(moment, layout, partAt(moment, layout, at));
+    const units = unitsOf(moment, layout, partAt(moment, layout, at));
     // The middle one, or the one further from the pile, leaves the most room for a tag.
-    const all = figures.filter(isTroubled);
+    const all = units.filter(isTroubled);
     const troubled = all[Math.floor(all.length / 2)];
-    const { x, z, scale, strain, role, carries } = troubled ?? figures.at(-1)!;
+    const { x, z, scale, strain, role, carries } = troubled ?? units.at(-1)!;
     // Clear the smoke, snail or flames on top. Over a row of bodies a tag cannot step aside, but only a top-down layout
     // lacks the room to go higher.
-    const clear = figures.length > 1 && !layout.isDown ? 2 : 1.5;
+    const clear = units.length > 1 && !layout.isDown ? 2 : 1.5;
     const isTopped = (troubled && role !== 'down') || strain || carries;
     const top = {
       x,

@@ -5,8 +5,8 @@ import type { Floor, NodeMark, PictureBuilder } from '../../../scene/picture.ts'
 import { ROLES } from '../../../scene/roles.ts';
 import { cargoOf } from '../../../story/picture/bodies.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
-import { figuresOf, roleOfKind } from './bodies.ts';
-import type { Figure } from './bodies.ts';
+import { unitsOf, roleOfKind } from './bodies.ts';
+import type { Unit } from './bodies.ts';
 import type { Design } from './design.ts';
 import { BODY, isPile, SLOTS_DEPTH } from './footprints.ts';
 import { terraceOf } from './ground.ts';
@@ -14,7 +14,7 @@ import { partAt } from './inputs.ts';
 import type { Part, Requests } from './inputs.ts';
 import type { Place } from './layout.ts';
 import type { SystemMoment } from '../system.types.ts';
-import { isFounded } from '../figures.ts';
+import { isFounded } from '../metrics.ts';
 
 /** With more parts, detailed bodies would exceed a scene's budget of 30,000 triangles. */
 const mostInDetail = 24;
@@ -70,11 +70,11 @@ function drawPart(moment: SystemMoment, layout: Design, part: Part, picture: Pic
   const { at, config, place } = part;
   const { id } = config;
   const { form } = place;
-  const figures = figuresOf(moment, layout, part);
+  const units = unitsOf(moment, layout, part);
   const hasWorkers = shows(moment, 'workers');
-  const isPair = figures.length > form.feet.length;
-  const marks = figures.map((figure, n): NodeMark => {
-    const { replicas: _replicas, isLagging: _isLagging, ...look } = figure;
+  const isPair = units.length > form.feet.length;
+  const marks = units.map((unit, n): NodeMark => {
+    const { replicas: _replicas, isLagging: _isLagging, ...look } = unit;
     return {
       ...look,
       coarse: layout.places.length > mostInDetail,
@@ -102,12 +102,12 @@ function drawPart(moment: SystemMoment, layout: Design, part: Part, picture: Pic
   });
   const line = badge && layout.cards?.badges[at];
   if (line) picture.label({ ...line, text: badge });
-  if (config.zones.length > 1 && !layout.cards) drawZones(part, figures, picture);
+  if (config.zones.length > 1 && !layout.cards) drawZones(part, units, picture);
   marks.forEach((mark, n) => {
     // One node stands for all replicas, so that a part is selected and read out once.
     if (own === whole) for (const solid of nodeSolids(mark)) picture.solid({ ...solid, node: id });
     const size = mark.scale!;
-    if (figures[n]!.isLagging)
+    if (units[n]!.isLagging)
       picture.prop({
         id: `${mark.id}/lag`,
         body: 'ball',
@@ -118,20 +118,20 @@ function drawPart(moment: SystemMoment, layout: Design, part: Part, picture: Pic
         size: 0.55 * size,
         node: id,
       });
-    if (hasWorkers && form.slots > 0 && !isPair) drawSlots(moment, part, figures[n]!, n, picture);
+    if (hasWorkers && form.slots > 0 && !isPair) drawSlots(moment, part, units[n]!, n, picture);
   });
   if (hasWorkers && layout.isCrowded) drawBusy(part, picture);
   if (config.kind !== 'clients' && !part.tickets?.isLine) drawWaiting(moment, layout, part, picture);
 }
 
 /** Marks the ground of each zone that a part spans, if every body stands for one zone. */
-function drawZones({ config, place: { form } }: Part, figures: readonly Figure[], picture: PictureBuilder): void {
-  if (figures.some(({ replicas }) => replicas.some(({ zone }) => zone !== replicas[0]!.zone))) return;
-  const runs: Figure[][] = [];
-  for (const figure of figures) {
+function drawZones({ config, place: { form } }: Part, units: readonly Unit[], picture: PictureBuilder): void {
+  if (units.some(({ replicas }) => replicas.some(({ zone }) => zone !== replicas[0]!.zone))) return;
+  const runs: Unit[][] = [];
+  for (const unit of units) {
     const last = runs.at(-1)?.[0];
-    if (last?.z === figure.z && last.replicas[0]?.zone === figure.replicas[0]?.zone) runs.at(-1)!.push(figure);
-    else runs.push([figure]);
+    if (last?.z === unit.z && last.replicas[0]?.zone === unit.replicas[0]?.zone) runs.at(-1)!.push(unit);
+    else runs.push([unit]);
   }
   const half = (BODY.width * form.size) / 2;
   runs.forEach((run, n) => {
@@ -170,7 +170,7 @@ export function slotOf({ x, z, form }: Place, body: number, slot: number): Floor
 function drawSlots(
   moment: SystemMoment,
   { config, place, held, tickets }: Part,
-  { replicas }: Figure,
+  { replicas }: Unit,
   body: number,
   picture: PictureBuilder,
 ): void {

@@ -14,7 +14,7 @@ import type { Design } from './design.ts';
 import type { Road } from './inputs.ts';
 import { faultAt } from './links.ts';
 import type { SystemMoment } from '../system.types.ts';
-import { isFounded } from '../figures.ts';
+import { isFounded } from '../metrics.ts';
 
 /** The dashed outline of a caller that has left. */
 const nobody = defineBody('nobody', () => {

@@ -10,7 +10,7 @@ import { isPile } from './footprints.ts';
 import type { Requests, Road } from './inputs.ts';
 import type { Layout } from './layout.ts';
 import { drawCalls, drawResponses, drawStreams } from './streams.ts';
-import { isFounded } from '../figures.ts';
+import { isFounded } from '../metrics.ts';
 
 /** Maximum calls per second at which each is drawn individually. */
 const singly = 60;

@@ -1,4 +1,4 @@
-/** The figures that are compared, and how each is taken from one real or simulated run. Times are in ms. */
+/** The metrics that are compared, and how each is taken from one real or simulated run. Times are in ms. */
 
 export interface Run {
   readonly everyMs: number;
@@ -9,7 +9,7 @@ export interface Run {
 
 export type Measure = (run: Run) => number;
 
-export interface Figure {
+export interface Metric {
   readonly name: string;
   readonly unit?: 'ms' | 'share';
   readonly real: Measure;
@@ -88,7 +88,7 @@ const since =
   (run) =>
     measure(timesOf(run, milestone, from)[0] ?? from)(run);
 
-/** A figure that is measured alike on both sides, from readouts or milestones with different names. */
+/** A metric that is measured alike on both sides, from readouts or milestones with different names. */
 const both = <Times extends number[]>(
   measure: (name: string, ...times: Times) => Measure,
   [real, model]: readonly [string, string],
@@ -98,18 +98,18 @@ const both = <Times extends number[]>(
 const time = (name: string) => ({ name, unit: 'ms' }) as const;
 const share = (name: string) => ({ name, unit: 'share' }) as const;
 
-/** Figures for one kind of experiment, with the model's readouts that they need and the time between samples. */
-export interface Figures<Key extends string = string> {
+/** Metrics for one kind of experiment, with the model's readouts that they need and the time between samples. */
+export interface Metrics<Key extends string = string> {
   readonly readouts: string;
   readonly everyMs: number;
-  readonly figures: Readonly<Record<Key, Figure>>;
+  readonly metrics: Readonly<Record<Key, Metric>>;
 }
 
 const sampled = <Key extends string>(
   readouts: string,
   everyMs: number,
-  figures: Record<Key, Figure>,
-): Figures<Key> => ({ readouts, everyMs, figures });
+  metrics: Record<Key, Metric>,
+): Metrics<Key> => ({ readouts, everyMs, metrics });
 
 export const balancerFailures = ['bad', 'errors+dropped+noBackend'] as const;
 
@@ -129,7 +129,7 @@ const requests = 'answered,refused,failed,timedOut,p50,p99';
 export const successes = ['ok', 'answered'] as const;
 const failures = ['bad', 'refused+failed+timedOut'] as const;
 
-const goodput = (from: number, to: number): Figure => ({
+const goodput = (from: number, to: number): Metric => ({
   name: `Successes per second, ${from / 1000}–${to / 1000} s`,
   ...both(rate, successes, from, to),
 });
@@ -137,8 +137,8 @@ const goodput = (from: number, to: number): Figure => ({
 export const replicas = sampled(`${requests},ready.api`, 250, {
   failed: { name: 'Failed requests', ...both(rise, failures, 10_000, 40_000) },
   goodput: goodput(10_000, 40_000),
-  detect: { ...balancer.figures.detect, model: timeUntil('ready.api', 10_000, (ready) => ready < 3) },
-  readmit: { ...balancer.figures.readmit, model: timeUntil('ready.api', 25_000, (ready) => ready === 3) },
+  detect: { ...balancer.metrics.detect, model: timeUntil('ready.api', 10_000, (ready) => ready < 3) },
+  readmit: { ...balancer.metrics.readmit, model: timeUntil('ready.api', 25_000, (ready) => ready === 3) },
   p50: { ...time('p50'), ...both(average, ['p50', 'p50'], 14_000, 40_000) },
   p99: { ...time('p99'), ...both(average, ['p99', 'p99'], 14_000, 40_000) },
 });
@@ -154,7 +154,7 @@ export const storm = sampled(`${requests},offered,waiting.api`, 1000, {
   p50: { ...time('p50 at the end'), ...both(average, ['p50', 'p50'], 40_000, 50_000) },
 });
 
-const hitRate = (from: number, to: number): Figure => ({
+const hitRate = (from: number, to: number): Metric => ({
   ...share(`Hit rate, ${from / 1000}–${to / 1000} s`),
   ...both(average, ['hitShare', 'hitShare.redis'], from, to),
 });
@@ -163,7 +163,7 @@ export const cache = sampled(`${requests},hitShare.redis,waiting.db`, 1000, {
   hitsBefore: hitRate(3000, 10_000),
   during: goodput(10_000, 20_000),
   after: goodput(20_000, 30_000),
-  failed: storm.figures.failed,
+  failed: storm.metrics.failed,
   hitsAfter: hitRate(24_000, 30_000),
   hitsEnd: hitRate(40_000, 50_000),
   queue: { name: 'Longest queue at the database', ...both(peak, ['waitingDb', 'waiting.db'], 10_000, 50_000) },
@@ -207,12 +207,12 @@ export const raft = sampled('term', 1000, {
   },
 });
 
-const confirmed = (name: string, from: number, to: number): Figure => ({
+const confirmed = (name: string, from: number, to: number): Metric => ({
   name,
   ...both(rise, ['confirmed', 'writesConfirmed'], from, to),
 });
 
-const resume = (server: string, from: number): Figure => ({
+const resume = (server: string, from: number): Metric => ({
   ...time(`Time from the ${server}'s return to a commit`),
   real: since(`${server}-up`, from, (up) => timeToGrow('confirmed', up)),
   model: timeToGrow('writesConfirmed', from),

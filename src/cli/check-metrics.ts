@@ -1,8 +1,8 @@
-/** Notes the assumptions behind the figures that an author asks a `<ds-system>` for. */
+/** Notes the assumptions behind the metrics that an author asks a `<ds-system>` for. */
 import { defaultNames } from '../elements/chart/defaults.ts';
 import { systemOf } from '../elements/system/description.ts';
-import { assumptionsBehind } from '../elements/system/figures.ts';
-import type { Assumption, Figure } from '../elements/system/figures.ts';
+import { assumptionsBehind } from '../elements/system/metrics.ts';
+import type { Assumption, Metric } from '../elements/system/metrics.ts';
 import { measures } from '../elements/system/system.measures.ts';
 import type { NodeConfig } from '../models/system/config.ts';
 import { keyOf } from '../models/system/reading/names.ts';
@@ -14,7 +14,7 @@ import type { Diagram } from './source/diagram.ts';
 import type { Page } from './source/page.ts';
 
 /** The other readouts are outcomes. Null marks a count of replicas, which is not a measurement of traffic. */
-const figures: { readonly [Entry in keyof typeof measures]?: Figure | null } = {
+const metrics: { readonly [Entry in keyof typeof measures]?: Metric | null } = {
   requestsPerSecond: 'rate',
   asked: 'rate',
   'calls.<link>': 'calls',
@@ -46,15 +46,15 @@ function assumptionsOf(name: string, { story }: Diagram): readonly Assumption[] 
   const { settings } = story.recipe;
   const { nodes } = systemOf(settings).config;
   const entry = (entryOf(name, measures) ?? entryOf(`${name}.*`, measures)) as keyof typeof measures | undefined;
-  if (entry === undefined || figures[entry] === null) return [];
-  const figure = figures[entry] ?? 'outcome';
-  if (!entry.includes('<')) return assumptionsBehind({ settings }, figure);
-  // A link's figure is its caller's. Without a part, a chart plots all of them.
+  if (entry === undefined || metrics[entry] === null) return [];
+  const metric = metrics[entry] ?? 'outcome';
+  if (!entry.includes('<')) return assumptionsBehind({ settings }, metric);
+  // A link's metric is its caller's. Without a part, a chart plots all of them.
   const written = keyOf(name.split(/[.>]/)[1] ?? '');
   const at = nodes.findIndex((node) => [node.id, node.name, node.label].some((each) => keyOf(each) === written));
   // A backlog depends on the queue's consumers.
   const parts = at < 0 || nodes[at]!.kind === 'queue' ? [...nodes.keys()] : [at];
-  return parts.flatMap((part) => assumptionsBehind({ settings }, figure, part));
+  return parts.flatMap((part) => assumptionsBehind({ settings }, metric, part));
 }
 
 function describe(part: NodeConfig, names: readonly Assumption['name'][]): string {
@@ -65,8 +65,8 @@ function describe(part: NodeConfig, names: readonly Assumption['name'][]): strin
   return [part.name, ...attributes].join(' ');
 }
 
-/** One note for each diagram, at the first figure that rests on an assumption. */
-export function checkFigures(diagram: Diagram, page: Page): Remark[] {
+/** One note for each diagram, at the first metric that rests on an assumption. */
+export function checkMetrics(diagram: Diagram, page: Page): Remark[] {
   const found = requestsFor(diagram, page)
     .map((request) => ({ ...request, assumptions: assumptionsOf(request.name, diagram) }))
     .filter(({ assumptions }) => assumptions.length > 0);

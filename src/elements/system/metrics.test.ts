@@ -1,6 +1,6 @@
 import { assert } from '../../../test/assert.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
-import { isFounded } from './figures.ts';
+import { isFounded } from './metrics.ts';
 import './graph/index.ts';
 import { partToCrash } from './intro.ts';
 import { affectedLinks } from './outage.ts';
@@ -30,11 +30,11 @@ function textsOf(moment: SystemMoment): string {
   ]);
 }
 
-const figuresIn = (setup: Setup) =>
+const metricsIn = (setup: Setup) =>
   textsOf(momentAt(3, setup)).match(/[^"]*\d(?:%|\s?(?:\w+)?\/s\b|\sms| attempts| requests a| workers)/g) ?? [];
 const statusOf = (moment: SystemMoment): string => Object.values(concept.sentence(moment)).join(' ');
 
-describe('the figures of a system', () => {
+describe('the metrics of a system', () => {
   it('are withheld everywhere if the author gave no numbers, whatever goes wrong', () => {
     const faults = [
       at(0, 'request'),
@@ -45,8 +45,8 @@ describe('the figures of a system', () => {
       at(1, 'flush'),
     ];
     for (const action of faults)
-      assert.deepEqual(figuresIn({ flow, parts: { users: 'retries=2' }, actions: [action] }), [], action.action);
-    assert.deepEqual(figuresIn({ flow: chart }), []);
+      assert.deepEqual(metricsIn({ flow, parts: { users: 'retries=2' }, actions: [action] }), [], action.action);
+    assert.deepEqual(metricsIn({ flow: chart }), []);
   });
 
   it('give way to whether requests succeed, wait or fail, while readouts keep their values', () => {
@@ -95,7 +95,7 @@ describe('the figures of a system', () => {
   });
 
   it('stay in a built-in scenario, even if the author adjusts it', () => {
-    assert.match(figuresIn({ scenario: 'rate-limited', parts: { stripe: 'limit=5' } }).join(), /\d\sms/);
+    assert.match(metricsIn({ scenario: 'rate-limited', parts: { stripe: 'limit=5' } }).join(), /\d\sms/);
   });
 });
 

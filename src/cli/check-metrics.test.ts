@@ -14,7 +14,7 @@ async function notesOn(request: string, children = '', attributes = 'flow="users
 
 const value = (name: string): string => `<ds-value for="a" name="${name}"></ds-value>`;
 
-describe('check, for the figures of a system', () => {
+describe('check, for the metrics of a system', () => {
   it('notes the assumptions behind a value, a chart and a step', async () => {
     for (const request of [
       value('p99'),
@@ -26,7 +26,7 @@ describe('check, for the figures of a system', () => {
       ]);
   });
 
-  it('is silent if no figure rests on one', async () => {
+  it('is silent if no metric rests on one', async () => {
     assert.deepEqual(await notesOn(value('ready.api')), []);
     assert.deepEqual(await notesOn(value('requestsPerSecond'), '<ds-node name="users" rate="5"></ds-node>'), []);
     assert.deepEqual(await notesOn(value('p99'), '', 'scenario="breaker"'), []);

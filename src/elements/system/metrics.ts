@@ -1,6 +1,6 @@
 /**
- * Decides which figures a diagram may show. The simulation needs a number for everything, and uses a default where the
- * author gives none. A figure that rests on such an assumption says nothing about the author's system.
+ * Decides which metrics a diagram may show. The simulation needs a number for everything, and uses a default where the
+ * author gives none. A metric that rests on such an assumption says nothing about the author's system.
  */
 import type { NodeConfig, SystemConfig } from '../../models/system/config.ts';
 import { assumedNumbers } from '../../models/system/configuration/assumed.ts';
@@ -16,7 +16,7 @@ import { isSharded } from '../../models/system/fleet/shards.ts';
  * `rate`: the requests that reach a part. `calls`: those that it passes on, and so a cache's hit rate. `outcome`:
  * latencies, and the shares of requests that succeed, fail or are retried. `load`: how busy a part's workers are.
  */
-export type Figure = 'rate' | 'calls' | 'outcome' | 'load';
+export type Metric = 'rate' | 'calls' | 'outcome' | 'load';
 
 export interface Assumption {
   readonly at: number;
@@ -50,12 +50,12 @@ function assumedAt(system: Configured, part: NodeConfig, at: number): readonly A
   return (Object.keys(isAssumed) as Assumption['name'][]).filter((name) => isAssumed[name]);
 }
 
-function findAssumptions(system: Configured, config: SystemConfig, figure: Figure, at?: number): readonly Assumption[] {
+function findAssumptions(system: Configured, config: SystemConfig, metric: Metric, at?: number): readonly Assumption[] {
   const { nodes, links } = config;
   const senders = sendersOf(config);
   const subjects = at === undefined ? nodes.flatMap(({ kind }, each) => (kind === 'clients' ? each : [])) : [at];
   const awaited =
-    figure === 'rate' || figure === 'calls'
+    metric === 'rate' || metric === 'calls'
       ? new Set<number>()
       : downstreamOf(
           config,
@@ -65,7 +65,7 @@ function findAssumptions(system: Configured, config: SystemConfig, figure: Figur
         );
   const reached = downstreamOf(config, [...senders, ...subjects]);
   const sources = [...upstreamOf(config, [...subjects, ...awaited])].filter((each) => reached.has(each));
-  const routers = sources.filter((each) => figure !== 'rate' || !subjects.includes(each));
+  const routers = sources.filter((each) => metric !== 'rate' || !subjects.includes(each));
   const caches = links.flatMap(({ from, to, isBeside }) => (isBeside && routers.includes(from) ? to : []));
   const matters: Record<Assumption['name'], readonly number[]> = {
     rate: sources,
@@ -89,19 +89,19 @@ interface Shown {
 /** Every frame asks about every part. */
 const known = new WeakMap<SystemConfig, Map<string, readonly Assumption[]>>();
 
-/** @param at - The part that the figure is about. By default, it is about the requests of all clients. */
-export function assumptionsBehind({ settings, state }: Shown, figure: Figure, at?: number): readonly Assumption[] {
+/** @param at - The part that the metric is about. By default, it is about the requests of all clients. */
+export function assumptionsBehind({ settings, state }: Shown, metric: Metric, at?: number): readonly Assumption[] {
   if (!isOwnSystem(settings)) return [];
   const system = systemOf(settings);
   const { config } = state ?? system;
   const found = known.get(config) ?? new Map<string, readonly Assumption[]>();
-  const key = `${figure} ${at}`;
-  if (!found.has(key)) known.set(config, found.set(key, findAssumptions(system, config, figure, at)));
+  const key = `${metric} ${at}`;
+  if (!found.has(key)) known.set(config, found.set(key, findAssumptions(system, config, metric, at)));
   return found.get(key)!;
 }
 
 /** The number of workers hardly affects an outcome until they run out. */
-export const isFounded = (shown: Shown, figure: Figure, at?: number): boolean =>
-  assumptionsBehind(shown, figure, at).every(
-    (each) => each.name === 'workers' && !(figure === 'load' && each.at === at) && !shown.state?.nodes[each.at]!.isOver,
+export const isFounded = (shown: Shown, metric: Metric, at?: number): boolean =>
+  assumptionsBehind(shown, metric, at).every(
+    (each) => each.name === 'workers' && !(metric === 'load' && each.at === at) && !shown.state?.nodes[each.at]!.isOver,
   );
