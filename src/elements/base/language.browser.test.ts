@@ -50,7 +50,7 @@ describe('a diagram in another language', () => {
   it('translates heading, summary, cards, controls, picture and table on a German page', async () => {
     const { figure } = await show({ lang: 'de-CH' }, { scenario: 'election', time: '1s' });
     await until(speaks(figure, 'Raft-Cluster'));
-    assert.match(figure.summary(), /(?:Einträge sind|Eintrag ist) committet|Eintrag \d+ liegt auf/);
+    assert.match(figure.summary(), /Log ist committet|Eintrag \d+ liegt auf/);
     assert.equal(textOf(figure, '.subtitle'), '5 Server');
     assert.equal(find(figure, '.play')?.getAttribute('aria-label'), 'Abspielen');
     assert.equal(find(figure, '.more-button')?.getAttribute('aria-label'), 'Weitere Aktionen');

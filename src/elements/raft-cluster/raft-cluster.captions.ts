@@ -4,7 +4,7 @@ import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts'
 import { leaderOf, membershipNow, quorumNow } from '../../models/raft-cluster/cluster.ts';
 import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
 import { isDeposed } from './drawing/roles.ts';
-import { canCommit, members, reachedBy } from './raft-cluster.words.ts';
+import { canCommit, hasRandomTimeouts, members, reachedBy } from './raft-cluster.words.ts';
 import type { Id, RaftMoment } from './raft-cluster.types.ts';
 
 type Sight = Pick<RaftMoment, 'state' | 'last'>;
@@ -43,11 +43,16 @@ function isSince({ last }: Sight, type: string, ...others: readonly string[]): b
   return before >= 0 && at > before;
 }
 
-/** Holds if a leader has stepped down for a newer term since the network healed. */
+/** The last leader to step down, if it did so for a newer term since the network healed. */
+function deposedSinceHeal({ state, last }: Sight): string | undefined {
+  const event = last?.('raft.step-down', ({ data }) => data['was'] === 'leader');
+  const healed = last?.('fault.heal')?.seq ?? Infinity;
+  return isWhole(state) && event?.data['reason'] === 'newer-term' && event.seq > healed ? event.node : undefined;
+}
+
+/** Holds until that server stops or leads again. */
 const isDeposedSinceHeal: Holds = (moment) =>
-  isWhole(moment.state) &&
-  isSince(moment, 'raft.step-down', 'fault.heal') &&
-  moment.last?.('raft.step-down')?.data['reason'] === 'newer-term';
+  hasRole(moment.state, deposedSinceHeal(moment) ?? '', 'follower', 'pre-candidate', 'candidate');
 
 /** Holds if the leader is not the first, and was elected since the latest crash or step-down. */
 const isSuccession: Holds = (moment) => {
@@ -67,20 +72,23 @@ const isBack: Holds = ({ state, last }) => {
 
 export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.waiting': ({ state }) =>
-    leaderOf(state) === null && members(state).every(({ up, electionDeadlineUs }) => !up || electionDeadlineUs >= 0),
+    hasRandomTimeouts(state) &&
+    leaderOf(state) === null &&
+    members(state).every(({ up, electionDeadlineUs }) => !up || electionDeadlineUs >= 0),
   'raft-cluster.note.election': ({ state }) => isFive(state),
   'raft-cluster.note.heartbeats': ({ state }) =>
     leaderOf(state)?.frozen === false && isWhole(state) && members(state).every(runs),
   'raft-cluster.note.replication': ({ state }) => isFive(state) && hasQuorum(state),
   'raft-cluster.note.crash': ({ state, last }) =>
-    leaderOf(state) === null && !isUp(state, last?.('raft.leader')?.node ?? ''),
+    leaderOf(state) === null && server(state, last?.('raft.leader')?.node ?? '')?.up === false,
   'raft-cluster.note.successor': isSuccession,
   'raft-cluster.note.return': isBack,
   'raft-cluster.note.aligned': ({ state }) =>
+    members(state).every(({ electionDeadlineUs }) => electionDeadlineUs >= 0) &&
     new Set(members(state).map(({ electionDeadlineUs }) => electionDeadlineUs)).size === 1,
   'raft-cluster.note.split': ({ state }) =>
     isFive(state) && members(state).every(({ node }) => hasRole(state, node.id, 'candidate')),
-  'raft-cluster.note.again': ({ state }) => state.counters.splitVotes > 0,
+  'raft-cluster.note.again': ({ state }) => hasRandomTimeouts(state) && state.counters.splitVotes > 0,
   'raft-cluster.note.majority': ({ state }) =>
     isFive(state) && hasQuorum(state) && members(state).filter(({ up }) => !up).length === 1,
   'raft-cluster.note.figure-7': ({ state }) =>
@@ -119,7 +127,7 @@ export const captions: { readonly [id in Id]?: Holds } = {
     new Set(['n1', 'n2', 'n3', 'n4'].map((id) => termOf(state, id))).size === 1 &&
     termOf(state, 'n5') > termOf(state, 'n1'),
   'raft-cluster.note.disrupted': isDeposedSinceHeal,
-  'raft-cluster.note.pre-vote': (moment) => isDeposedSinceHeal(moment) && !moment.state.settings.preVote,
+  'raft-cluster.note.pre-vote': (moment) => deposedSinceHeal(moment) !== undefined && !moment.state.settings.preVote,
   'raft-cluster.note.newcomers': ({ state }) => {
     const { next, voters } = membershipNow(state);
     return next.filter((id) => !voters.includes(id)).length === 2;
@@ -187,7 +195,7 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.elected': ({ state }) => leaderOf(state) !== null,
   'raft-cluster.note.tied': ({ state }) => isTied(state),
   'raft-cluster.note.tied-again': ({ state }) =>
-    isTied(state) && state.counters.splitVotes > 0 && new Set(state.config.electionTimeoutUs).size === 1,
+    isTied(state) && state.counters.splitVotes > 0 && !hasRandomTimeouts(state),
   'raft-cluster.note.commits': ({ state }) => hasQuorum(state),
   'raft-cluster.note.one-down': ({ state }) => hasQuorum(state) && members(state).filter(({ up }) => !up).length === 1,
   'raft-cluster.note.isolated': ({ state }) =>

@@ -5,7 +5,7 @@ import type { Card, Table } from '../../story/concept.ts';
 import { lanesOf } from './drawing/lanes.ts';
 import type { Lane } from './drawing/lanes.ts';
 import { isDeposed, roleOf } from './drawing/roles.ts';
-import { facts, inMs, members, progress } from './raft-cluster.words.ts';
+import { facts, inMs, members, committedOf } from './raft-cluster.words.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 export { captions } from './raft-cluster.captions.ts';
@@ -14,7 +14,7 @@ export { panelWords as strings } from '../../story/languages/en/raft-cluster.ts'
 
 export function cards(moment: RaftMoment): readonly Card[] {
   const { state, text, name } = moment;
-  const { commit, last } = progress(state);
+  const { commit, last } = committedOf(state);
   const { voters, quorum } = quorumNow(state);
   const lanes = lanesOf(state, 7);
   return [

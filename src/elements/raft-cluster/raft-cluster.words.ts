@@ -8,6 +8,7 @@ import { jointVote } from '../../models/raft-cluster/quorum.ts';
 import { latencyQuantile } from '../../models/raft-cluster/stats.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
 import { allOf } from '../../story/text/lists.ts';
+import { isCommitted } from './drawing/lanes.ts';
 import { isDeposed, nextToTimeOut } from './drawing/roles.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
@@ -15,7 +16,7 @@ export const members = (state: ClusterState): readonly Member[] => [...state.mem
 export const inMs = (us: number): number => Math.max(0, Math.round(us / 1000));
 
 /** The leader's term, commit index and last index or, without a leader, the highest on any server. */
-export function progress(state: ClusterState): {
+function progress(state: ClusterState): {
   readonly term: number;
   readonly commit: number;
   readonly last: number;
@@ -33,6 +34,14 @@ export function progress(state: ClusterState): {
   };
 }
 
+/** How many entries are committed, and of how many. Unlike a server's commit index, a crash does not lower it. */
+export function committedOf(state: ClusterState): { readonly commit: number; readonly last: number } {
+  const commit = state.witness.committed.lastIndex;
+  return { commit, last: Math.max(commit, progress(state).last) };
+}
+
+export const hasRandomTimeouts = ({ config }: ClusterState): boolean => new Set(config.electionTimeoutUs).size > 1;
+
 function leaderFact({ state, text, name }: RaftMoment): Fact {
   const leader = leaderOf(state);
   return {
@@ -44,11 +53,11 @@ function leaderFact({ state, text, name }: RaftMoment): Fact {
 
 export function facts(moment: RaftMoment): readonly Fact[] {
   const { state, text } = moment;
-  const { term, commit, last } = progress(state);
+  const { term } = progress(state);
   return [
     leaderFact(moment),
     { label: text('raft-cluster.term'), value: text('{term}', { term }) },
-    { label: text('raft-cluster.commit'), value: text('raft-cluster.commit-value', { commit, last }) },
+    { label: text('raft-cluster.commit'), value: text('raft-cluster.commit-value', committedOf(state)) },
   ];
 }
 
@@ -86,7 +95,7 @@ function electionSentence(moment: RaftMoment): Sentence {
           moment,
         ),
       }),
-      rest: text('raft-cluster.several-stand-rest', { quorum }),
+      rest: text(`raft-cluster.several-stand-${hasRandomTimeouts(state) ? 'rest' : 'equal'}`, { quorum }),
     };
   }
   if (first !== undefined) {
@@ -142,6 +151,8 @@ function entrySentence(moment: RaftMoment, leader: Member): Sentence {
     index,
     names: listed([leader.node.id, ...holders.filter((id) => id !== leader.node.id)], moment),
   });
+  if (isCommitted(state, { index, term }))
+    return { strong, rest: text('raft-cluster.already-committed', { name: moment.name(leader.node.id) }) };
   if (term < durable.currentTerm)
     return { strong, rest: text('raft-cluster.older-term', { term: durable.currentTerm }) };
   if (missing <= 0) return { strong, rest: text('raft-cluster.majority-has') };
@@ -187,7 +198,6 @@ export function sentence(moment: RaftMoment): Sentence {
     servers,
     reach,
     ms: inMs(state.config.heartbeatUs),
-    count: volatile.commitIndex,
   };
   if (leader.frozen)
     return { strong: text('raft-cluster.leader-frozen', values), rest: text('raft-cluster.leader-frozen-rest') };
@@ -204,7 +214,7 @@ export function sentence(moment: RaftMoment): Sentence {
   if (change !== null) return change;
   if (volatile.commitIndex < durable.log.lastIndex) return entrySentence(moment, leader);
   return {
-    strong: text('raft-cluster.quiet', values),
+    strong: text('raft-cluster.quiet'),
     rest: text(servers === 1 ? 'raft-cluster.alone' : 'raft-cluster.quiet-rest', values),
   };
 }
@@ -265,7 +275,7 @@ function newestAcks(state: ClusterState, leader: Member): number {
   const { lastIndex, lastTerm } = leader.node.durable.log;
   const { voters } = quorumNow(state);
   // A snapshot includes the entry only if it is the one that was committed, which a deposed leader's may not be.
-  const isCommitted =
+  const isInSnapshots =
     leader.node.volatile.commitIndex === lastIndex || termAt(state.witness.committed, lastIndex) === lastTerm;
   return members(state).filter(
     ({
@@ -276,6 +286,6 @@ function newestAcks(state: ClusterState, leader: Member): number {
     }) =>
       voter &&
       voters.includes(id) &&
-      (log.snapshotIndex > lastIndex ? isCommitted : termAt(log, lastIndex) === lastTerm),
+      (log.snapshotIndex > lastIndex ? isInSnapshots : termAt(log, lastIndex) === lastTerm),
   ).length;
 }

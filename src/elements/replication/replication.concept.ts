@@ -1,9 +1,10 @@
 /** Extends the replication first picture with the full model, its actions and its narration. */
+import { needsRejoin } from '../../models/replication/failover.ts';
 import type { Peer } from '../../models/replication/peers/state.ts';
 import { isPeers } from '../../models/replication/peers/state.ts';
 import { nextPrimary } from '../../models/replication/readouts.ts';
 import type { ReplicationState, Server } from '../../models/replication/state.ts';
-import { currentPrimary } from '../../models/replication/state.ts';
+import { currentPrimary, isSevered } from '../../models/replication/state.ts';
 import type { StrategyConfig, StrategyState } from '../../models/replication/strategies.ts';
 import { strategies, strategyConfig } from '../../models/replication/strategies.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
@@ -12,7 +13,6 @@ import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/replication.ts';
 import { byKind } from './kinds.ts';
-import { isDeposed } from './lanes.ts';
 import { drawMessages } from './drawing/messages.ts';
 import { drawPeers } from './drawing/peers.ts';
 import * as peers from './peers.words.ts';
@@ -44,9 +44,10 @@ const singlePrimaryOnly =
   (state: StrategyState): boolean =>
     !isPeers(state) && holds(state);
 const hasPrimary = singlePrimaryOnly((state) => currentPrimary(state) !== null);
-const mustRejoin = singlePrimaryOnly((state) =>
-  [...state.servers.values()].some((server) => server.up && (server.diverged || isDeposed(state, server))),
-);
+const canRejoin = singlePrimaryOnly((state) => {
+  const server = [...state.servers.values()].find((each) => needsRejoin({ state }, each));
+  return server !== undefined && currentPrimary(state)?.frozen === false && !isSevered(state, server.id, state.primary);
+});
 const canPromote = singlePrimaryOnly((state) => currentPrimary(state) === null && nextPrimary(state) !== null);
 
 /** An action that switches the mode. */
@@ -83,7 +84,7 @@ const actions: Own['actions'] = [
     action: 'rejoin',
     label: 'replication.rejoin',
     needs: 'node',
-    verb: { label: 'replication.rejoin', icon: 'heal', when: mustRejoin },
+    verb: { label: 'replication.rejoin', icon: 'heal', when: canRejoin },
   },
   {
     action: 'crash',

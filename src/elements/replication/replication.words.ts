@@ -198,6 +198,8 @@ export function sentence(moment: ReplicationMoment): Sentence {
     };
   if (primary.waiting.some(({ blocked }) => blocked)) return waitingSentence(moment, primary);
   if (state.servers.size === 1) return { strong: text('replication.alone'), rest: text('replication.alone-rest') };
+  if ([...state.servers.values()].every(({ role }) => role === 'primary'))
+    return { strong: text('replication.no-heir', { name: name(primary.id) }), rest: text('replication.no-heir-rest') };
   const risk = atRiskRange(state);
   if (risk !== null && atRisk(state) > 0)
     return {

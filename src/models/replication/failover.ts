@@ -143,7 +143,7 @@ export function considerFailover(context: Context): void {
 }
 
 /** Whether a server is a deposed primary or a diverged standby. */
-export function needsRejoin({ state }: Context, server: Server): boolean {
+export function needsRejoin({ state }: Pick<Context, 'state'>, server: Server): boolean {
   return server.up && !server.frozen && server.id !== state.primary && (server.role === 'primary' || server.diverged);
 }
 

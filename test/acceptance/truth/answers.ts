@@ -78,7 +78,7 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^Write (\d+) confirmed in (\d+) ms$/, ({ events }, lsn, ms) =>
       events.some(({ type, data, timeUs }) => type === 'replication.confirm' && data['lsn'] === Number(lsn) &&
         events.some((write) => write.type === 'replication.write' && write.data['lsn'] === Number(lsn) && Math.abs((timeUs - write.timeUs) / 1000 - Number(ms)) <= 0.5))],
-    [/^Stale read: (\w+) lacks write (\d+)$/, ({ events }, server, lsn) =>
+    [/^Stale read: (\w+) lacked write (\d+)$/, ({ events }, server, lsn) =>
       events.some(({ type, node, data }) => type === 'replication.stale-read' && node === server && Number(data['seen']) < Number(lsn))],
     [/^No answer$/, ({ events }) => events.filter(({ type }) => /^replication\.(write|confirm)$/.test(type))[0]?.type === 'replication.write'],
   ],

@@ -23,7 +23,9 @@ interface Ledger {
   }[];
   /** A disk was wiped or logs were rearranged, so committed entries may be gone. */
   disturbed: boolean;
-  lastCrashed: string;
+  /** The last server to win an election, and the last leader to step down since the network healed. */
+  lastElected: string;
+  lastDeposed: string;
   readonly totals: Totals;
 }
 
@@ -100,6 +102,22 @@ function lacks(seen: Sight): number {
 
 const tied: Checked = (_, seen) => all(seen).every(({ node }) => node.durable.votedFor === node.id) && !chief(seen);
 
+const hasRandomTimeouts = ({ state: { config } }: Sight): boolean =>
+  config.electionTimeoutUs[0] < config.electionTimeoutUs[1];
+
+const hasSteppedDown: Checked = (_, seen) => {
+  const old = seen.state.members.get(seen.ledger.lastDeposed);
+  return isWhole(seen) && old?.up === true && old.node.volatile.role !== 'leader';
+};
+
+/** Whether some server has applied the first entry that the leader has not. */
+function isAppliedElsewhere(seen: Sight): boolean {
+  const index = commits(chief(seen)!) + 1;
+  const { committed, committedTerms } = seen.ledger.totals;
+  const { term } = entryOf(chief(seen)!, index)!;
+  return index <= committed && (committedTerms.get(index) ?? term) === term;
+}
+
 const known = (seen: Sight, value: unknown): boolean | null =>
   seen.ledger.repeated.has(String(value)) ? null : seen.ledger.stored.has(String(value));
 
@@ -110,18 +128,22 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     leaders: new Map(),
     confirmed: [],
     disturbed: false,
-    lastCrashed: '',
+    lastElected: '',
+    lastDeposed: '',
     totals: beginTotals(),
   }),
   note(ledger, step) {
     const { state, nowUs, events, action } = step;
+    const led = new Set(ledger.totals.leading.keys());
     noteTotals(ledger.totals, step);
     if (action?.action === 'write') ledger.repeated.add(String(action.args?.['command']));
     if (action?.action === 'wipe' || action?.action === 'arrange') ledger.disturbed = true;
     for (const { type, node = '', data } of events) {
       const member = state.members.get(node);
       if (type === 'raft.leader') ledger.leaders.set(Number(data['term'] ?? 0), node);
-      if (type === 'fault.crash') ledger.lastCrashed = node;
+      if (type === 'raft.leader') ledger.lastElected = node;
+      if (type === 'fault.heal') ledger.lastDeposed = '';
+      if (type === 'raft.step-down' && led.has(node)) ledger.lastDeposed = node;
       if (type === 'raft.append' && member !== undefined) {
         const entry = entryOf(member, Number(data['index']));
         if (entry?.request !== undefined) ledger.stored.add(entry.command);
@@ -183,7 +205,8 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.stands': both(role('candidate'), ({ name, term }, seen) => termOf(of(seen, name)) === term),
     'raft-cluster.stands-rest': part,
     'raft-cluster.several-stand': role('candidate'),
-    'raft-cluster.several-stand-rest': part,
+    'raft-cluster.several-stand-rest': (_, seen) => hasRandomTimeouts(seen),
+    'raft-cluster.several-stand-equal': (_, seen) => !hasRandomTimeouts(seen),
     'raft-cluster.asks': role('pre-candidate'),
     'raft-cluster.asks-rest': part,
     'raft-cluster.catching-up': ({ names }, seen) =>
@@ -210,10 +233,12 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.one-more': (_, seen) => lacks(seen) === 1,
     'raft-cluster.more': ({ count }, seen) => lacks(seen) === count,
     'raft-cluster.majority-has': (_, seen) => lacks(seen) <= 0,
+    'raft-cluster.already-committed': both(leading, (_, seen) => isAppliedElsewhere(seen)),
     'raft-cluster.older-term': ({ term }, seen) =>
-      entryOf(chief(seen)!, commits(chief(seen)!) + 1)!.term < Number(term) && termOf(chief(seen)!) === term,
-    'raft-cluster.quiet': ({ count }, seen) =>
-      commits(chief(seen)!) === count && chief(seen)!.node.durable.log.lastIndex === count,
+      !isAppliedElsewhere(seen) &&
+      entryOf(chief(seen)!, commits(chief(seen)!) + 1)!.term < Number(term) &&
+      termOf(chief(seen)!) === term,
+    'raft-cluster.quiet': (_, seen) => commits(chief(seen)!) === chief(seen)!.node.durable.log.lastIndex,
     'raft-cluster.quiet-rest': both(leading, (_, seen) => canCommit(seen, chief(seen))),
     'raft-cluster.alone': (_, seen) => chief(seen)!.node.membership.voters.length === 1,
     'raft-cluster.verdict.leaders': part,
@@ -282,18 +307,20 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.say.recover': ({ node }, seen) => !down(seen, String(node)),
     'raft-cluster.say.wipe': ({ node }, seen) => !of(seen, node).node.durable.voter,
     'raft-cluster.say.slow': part,
-    'raft-cluster.note.waiting': noLeader,
+    'raft-cluster.note.waiting': both(noLeader, (_, seen) => hasRandomTimeouts(seen)),
     'raft-cluster.note.election': (_, seen) => votersOf(seen) === 5,
     'raft-cluster.note.heartbeats': (_, seen) => canCommit(seen, chief(seen)) && all(seen).every(runs),
     'raft-cluster.note.replication': (_, seen) => votersOf(seen) === 5 && canCommit(seen, chief(seen)),
-    'raft-cluster.note.crash': both(noLeader, (_, seen) => down(seen, seen.ledger.lastCrashed)),
+    'raft-cluster.note.crash': both(noLeader, (_, seen) => of(seen, seen.ledger.lastElected)?.up === false),
     'raft-cluster.note.successor': (_, seen) => chief(seen) !== undefined && seen.ledger.leaders.size > 1,
     'raft-cluster.note.return': (_, seen) =>
       chief(seen) !== undefined && all(seen).some(({ up, node }) => up && node.volatile.role === 'follower'),
-    'raft-cluster.note.aligned': part,
+    'raft-cluster.note.aligned': (_, seen) =>
+      all(seen).every(({ up, electionDeadlineUs }) => up && electionDeadlineUs === all(seen)[0]!.electionDeadlineUs) &&
+      !chief(seen),
     'raft-cluster.note.split': (_, seen) =>
       all(seen).length === 5 && all(seen).every(({ node }) => node.volatile.role === 'candidate'),
-    'raft-cluster.note.again': part,
+    'raft-cluster.note.again': (_, seen) => hasRandomTimeouts(seen),
     'raft-cluster.note.majority': (_, seen) =>
       canCommit(seen, chief(seen)) && all(seen).filter(({ up }) => !up).length === 1,
     'raft-cluster.note.figure-7': (_, seen) => all(seen).length === 7,
@@ -314,7 +341,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.alone': (_, seen) => partners(seen, of(seen, 'n5')).length === 1,
     'raft-cluster.note.term-ahead': (_, seen) =>
       all(seen).every((member) => member.node.id === 'n5' || termOf(member) < termOf(of(seen, 'n5'))),
-    'raft-cluster.note.disrupted': isWholeClaim,
+    'raft-cluster.note.disrupted': hasSteppedDown,
     'raft-cluster.note.pre-vote': (_, { state }) => !state.config.preVote,
     'raft-cluster.note.newcomers': part,
     'raft-cluster.note.joint': (_, seen) => votersOf(seen) === 5,
@@ -335,8 +362,8 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.two-leaders': (_, seen) =>
       all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length > 1,
     'raft-cluster.note.majority-goes-on': (_, seen) => canCommit(seen, chief(seen)) && !isWhole(seen),
-    'raft-cluster.note.steps-down': isWholeClaim,
-    'raft-cluster.note.healed': isWholeClaim,
+    'raft-cluster.note.steps-down': hasSteppedDown,
+    'raft-cluster.note.healed': hasSteppedDown,
     'raft-cluster.note.leads': (_, seen) => runs(chief(seen)!) && all(seen).length > 1,
     'raft-cluster.note.too-few': both(noLeader, (_, seen) => {
       const up = all(seen).flatMap((member) => (member.up ? member.node.id : []));
@@ -366,8 +393,21 @@ export const oracle: Oracle<ClusterState, Ledger> = {
   verdicts: {
     'one-leader': (seen) => all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length > 1,
   },
+  facts: { Commit: ({ value }, { ledger }) => Number.parseInt(value) === ledger.totals.committed },
   readouts,
   scripts: [
+    { settings: { nodes: '3', electionTimeout: '150ms 150ms', clientRate: '0' }, actions: [], untilMs: 400 },
+    // A restarted leader has forgotten what it committed.
+    {
+      settings: { nodes: '3', clientRate: '0' },
+      actions: [
+        { timeMs: 1, action: 'timeout', target: 'n1' },
+        { timeMs: 200, action: 'crash', target: 'n1' },
+        { timeMs: 210, action: 'recover' },
+        { timeMs: 220, action: 'timeout', target: 'n1' },
+      ],
+      untilMs: 400,
+    },
     {
       settings: { nodes: '3', reads: 'stale', clientRate: '0' },
       actions: [
@@ -381,7 +421,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       untilMs: 650,
     },
   ],
-  settings: { electionTimeout: ['150ms 300ms', '50ms 60ms', '500ms 900ms'] },
+  settings: { electionTimeout: ['150ms 300ms', '50ms 60ms', '500ms 900ms', '150ms 150ms'] },
   actions: ({ members }) => [
     { action: 'crash', target: 'leader' },
     { action: 'freeze', target: 'leader' },
@@ -393,9 +433,6 @@ export const oracle: Oracle<ClusterState, Ledger> = {
 function votersOf(seen: Sight): number {
   const leader = chief(seen) ?? all(seen).find(({ node }) => node.membership.voters.length > 0);
   return leader?.node.membership.voters.length ?? 0;
-}
-function isWholeClaim(_: unknown, seen: Sight): boolean {
-  return isWhole(seen);
 }
 /** Whether the server is a voter in no configuration. */
 function chiefless(seen: Sight, id: string): boolean {

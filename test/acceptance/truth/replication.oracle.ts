@@ -201,7 +201,10 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.degraded-strong': (_, seen) => chief(seen).degraded,
     'replication.degraded-rest': (_, seen) => chief(seen).degraded,
     'replication.risk': both(unblocked, ({ count }, seen) => risk(seen) > 0 && risk(seen) === count),
-    'replication.risk-rest': (_, seen) => risk(seen) > 0,
+    'replication.risk-rest': (_, seen) => risk(seen) > 0 && standbys(seen).length > 0,
+    'replication.no-heir': both(named, unblocked, (_, seen) => standbys(seen).length === 0),
+    'replication.no-heir-rest': (_, seen) =>
+      couldLead(seen).length === 0 && servers(seen).some((server) => isOld(seen, server)),
     'replication.safe': both(unblocked, allSafe),
     'replication.safe-remaining': both(unblocked, (_, seen) => risk(seen) === 0),
     'replication.lost-so-far': ({ count }, seen) => isLossCount(count, seen),
@@ -416,6 +419,15 @@ export const oracle: Oracle<Any, Ledgers> = {
       settings: { mode: 'sync', replicas: '1', writeRate: '2' },
       actions: [{ timeMs: 1200, action: 'crash', target: 'r1' }],
       untilMs: 3500,
+    },
+    {
+      settings: { mode: 'sync', replicas: '1', writeRate: '0' },
+      actions: [
+        { timeMs: 100, action: 'write' },
+        { timeMs: 500, action: 'crash', target: 'p1' },
+        { timeMs: 600, action: 'promote' },
+      ],
+      untilMs: 1000,
     },
   ],
   settings: logOracle.settings!,

@@ -1,3 +1,4 @@
+import { concept } from '../../../src/elements/replication/replication.concept.ts';
 import { Stream } from '../../../src/models/kernel/random.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import type { PeerState } from '../../../src/models/replication/peers/state.ts';
@@ -21,6 +22,17 @@ async function playPeers(settings: { readonly [name: string]: string }, actions:
 }
 
 describe('replication after faults', () => {
+  it('offers Rejoin only if the old primary can reach a running one', async () => {
+    const { when } = concept.actions.find(({ action }) => action === 'rejoin')!.verb!;
+    const isOffered = async (...faults: Timed[]) => {
+      const script = { settings: {}, actions: [at(500, 'promote', 'r1'), ...faults], untilMs: 600 };
+      return when!((await play<ReplicationState>('replication', script)).state);
+    };
+    assert.ok(await isOffered());
+    for (const fault of ['cut', 'freeze', 'crash'])
+      for (const id of ['p1', 'r1']) assert.equal(await isOffered(at(510, fault, id)), false, `${fault} ${id}`);
+  });
+
   for (const [mode, letter] of modes) {
     it(`converges despite a skewed clock (${mode})`, async () => {
       const writes = [1, 2, 3].map((n) => at(n * 100, 'write', `${letter}${n}`));

@@ -29,9 +29,9 @@ export function commandOn({ name }: RaftMoment, written: string): { readonly tex
 
 const opensTerm = ({ command, membership }: LogEntry): boolean => !command && !membership;
 
-/** Among commands, the entry that opens a term shows that term. */
+/** Among commands, the entry that opens a term shows that term. A bare number would read as an index. */
 export const termOn = (moment: RaftMoment, entry: LogEntry): string =>
-  shows(moment, 'terms') && opensTerm(entry) ? String(entry.term) : '';
+  shows(moment, 'terms') && opensTerm(entry) ? moment.text('raft-cluster.term-short', { term: entry.term }) : '';
 
 /** The latest records that fit on a rail, each as wide as its command. */
 function commandsOf(moment: RaftMoment, lane: Lane, { slots, width }: ClusterLayout): LogRecord[] {
@@ -46,8 +46,9 @@ function commandsOf(moment: RaftMoment, lane: Lane, { slots, width }: ClusterLay
       entry ?? (leader && record.look === 'missing' ? entryAt(leader.node.durable.log, record.position) : undefined);
     if (due && opensTerm(due) && !includes(moment, 'terms')) return [];
     if (!entry) return record.look === 'missing' ? [{ ...record, width }] : [];
-    if (!entry.command) return [{ ...record, text: termOn(moment, entry), width }];
-    return [{ ...record, ...commandOn(moment, entry.command) }];
+    if (entry.command) return [{ ...record, ...commandOn(moment, entry.command) }];
+    const text = termOn(moment, entry);
+    return [{ ...record, text, width: Math.max(width, widthFor(text.length)) }];
   });
   // One gap is enough to show that a server is behind, so further ones go before its entries do.
   while (shown.reduce((sum, record) => sum + pitchOf(record), 0) > slots * pitchOf({ width }) + 0.65)

@@ -53,12 +53,13 @@ function cellAt(state: ClusterState, member: Member, leader: Member | null, inde
   return { ...cell, state: entry.command === '' ? 'dot' : 'hollow' };
 }
 
+/** Whether any leader has committed an entry. */
+export const isCommitted = ({ witness }: ClusterState, { index, term }: Pick<LogEntry, 'index' | 'term'>): boolean =>
+  termAt(witness.committed, index) === term || index <= witness.committed.snapshotIndex;
+
 /** Whether a server knows that an entry is committed. A crashed server has no commit index, so use the true one. */
 function isCommittedOn(state: ClusterState, { node, up }: Member, entry: LogEntry): boolean {
-  if (up) return entry.index <= node.volatile.commitIndex;
-  return (
-    termAt(state.witness.committed, entry.index) === entry.term || entry.index <= state.witness.committed.snapshotIndex
-  );
+  return up ? entry.index <= node.volatile.commitIndex : isCommitted(state, entry);
 }
 
 function conflictsWith(leader: Member, entry: LogEntry): boolean {

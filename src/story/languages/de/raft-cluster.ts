@@ -41,6 +41,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.several-stand': '{names} stehen gegeneinander zur Wahl.',
   'raft-cluster.several-stand-rest':
     'Keiner kann mit {quorum} Stimmen rechnen; zufällige Timeouts lassen einen den Ersten sein.',
+  'raft-cluster.several-stand-equal':
+    'Keiner kann mit {quorum} Stimmen rechnen. Ihre Timeouts sind gleich, ein Patt kann sich also wiederholen.',
   'raft-cluster.asks': '{name} fragt, ob er gewählt würde.',
   'raft-cluster.asks-rest': 'Nur nach {quorum}-mal Ja erhöht er den Term und stellt sich zur Wahl.',
   'raft-cluster.catching-up': 'Neue Server holen auf: {names}.',
@@ -60,9 +62,10 @@ export const strings: RaftClusterWords = {
   'raft-cluster.one-more': 'Mit einer weiteren Kopie ist er committet.',
   'raft-cluster.more': 'Mit {count} weiteren Kopien ist er committet.',
   'raft-cluster.majority-has': 'Eine Mehrheit hat ihn; der Leader committet ihn, sobald er davon hört.',
+  'raft-cluster.already-committed': 'Er ist schon committet, aber {name} weiß das noch nicht.',
   'raft-cluster.older-term':
     'Eine Mehrheit mag ihn haben, aber er stammt aus einem älteren Term: Erst ein Eintrag aus Term {term} darüber committet ihn.',
-  'raft-cluster.quiet': '{count|Der|Alle} {count} {count|Eintrag ist|Einträge sind} committet.',
+  'raft-cluster.quiet': 'Das ganze Log ist committet.',
   'raft-cluster.quiet-rest':
     '{name} führt Term {term}; seine Heartbeats alle {ms}\u00a0ms halten die anderen davon ab, sich zur Wahl zu stellen.',
   'raft-cluster.alone': '{name} ist allein und damit die Mehrheit.',
@@ -318,6 +321,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.error.already-leader': '{id} ist schon Leader',
   'raft-cluster.error.leader-timeout': '{id} ist Leader und wartet auf niemanden',
   'raft-cluster.term-badge': 'Term {term}',
+  'raft-cluster.term-short': 'T{term}',
   'raft-cluster.follow.request-vote': 'Stimmst du für mich?',
   'raft-cluster.follow.yes': 'Ja',
   'raft-cluster.follow.older-term': 'alter Term',

@@ -20,7 +20,7 @@ export const strings: ReplicationWords = {
   'replication.app': 'App',
   'replication.confirmed': '{count} ok',
   'replication.waiting': '{count} warten',
-  'replication.stale': 'sieht {seen}, schrieb {expected}',
+  'replication.stale': 'sah {seen}, schrieb {expected}',
   'replication.at-risk': '{count} in Gefahr',
   'replication.row.level': 'aktuell',
   'replication.row.late': '{ms} ms Rückstand',
@@ -126,6 +126,9 @@ export const strings: ReplicationWords = {
   'replication.safe-stopped': '{names} {count|läuft|laufen} nicht.',
   'replication.alone': 'Es gibt kein Replikat.',
   'replication.alone-rest': 'Jeder Schreibvorgang liegt nur auf einer Platte.',
+  'replication.no-heir': '{name} hat kein Replikat.',
+  'replication.no-heir-rest':
+    'Ein alter Primary behält seine Platte, kann aber erst übernehmen, wenn er wieder eingegliedert ist.',
   'replication.verdict.lost':
     '{count} {count|bestätigter Schreibvorgang ging|bestätigte Schreibvorgänge gingen} verloren',
   'replication.verdict.stale':
@@ -414,6 +417,6 @@ export const strings: ReplicationWords = {
   'replication.follow.status': '{lsn} erhalten',
   'replication.follow.waiting': 'Eintrag {lsn} wartet',
   'replication.follow.blocked': 'Eintrag {lsn} ist blockiert',
-  'replication.follow.stale': 'Veraltet: {name} fehlt Eintrag {lsn}',
+  'replication.follow.stale': 'Veraltet: {name} fehlte Eintrag {lsn}',
   'replication.follow.confirmed': 'Eintrag {lsn} nach {ms} ms bestätigt',
 };

@@ -15,6 +15,7 @@ export const firstWords = {
   'raft-cluster.cause': 'Messages refill the countdown',
   'raft-cluster.dropped': 'dropped',
   'raft-cluster.term-badge': 'term {term}',
+  'raft-cluster.term-short': 'T{term}',
 };
 
 export const liveWords = {
@@ -40,6 +41,8 @@ export const liveWords = {
   'raft-cluster.stands-rest': 'It has {votes} of the {quorum} votes it needs.',
   'raft-cluster.several-stand': '{names} are candidates at the same time.',
   'raft-cluster.several-stand-rest': 'None can be sure of {quorum} votes. Random timeouts will let one start earlier.',
+  'raft-cluster.several-stand-equal':
+    'None can be sure of {quorum} votes. Their timeouts are equal, so a tie can repeat.',
   'raft-cluster.asks': '{name} asks whether it would be elected.',
   'raft-cluster.asks-rest': 'It increments its term and starts an election only if {quorum} servers say yes.',
   'raft-cluster.catching-up': 'New servers are catching up: {names}.',
@@ -61,9 +64,10 @@ export const liveWords = {
   'raft-cluster.one-more': 'It needs one more replica to commit.',
   'raft-cluster.more': 'It needs {count} more replicas to commit.',
   'raft-cluster.majority-has': 'A majority has it; it commits when their replies reach the leader.',
+  'raft-cluster.already-committed': 'It is already committed, but {name} does not know that yet.',
   'raft-cluster.older-term':
     'A majority may have it, but it is from an older term. It commits only with a later entry from term {term}.',
-  'raft-cluster.quiet': '{count|The|All} {count} {count|entry is|entries are} committed.',
+  'raft-cluster.quiet': 'The whole log is committed.',
   'raft-cluster.quiet-rest':
     '{name} leads term {term}. Its heartbeats every {ms} ms keep the others from starting an election.',
   'raft-cluster.alone': '{name} is the only server, a majority of one.',

@@ -18,7 +18,7 @@ export const firstWords = {
   'replication.app': 'app',
   'replication.confirmed': '{count} ok',
   'replication.waiting': '{count} waiting',
-  'replication.stale': 'sees {seen}, wrote {expected}',
+  'replication.stale': 'saw {seen}, wrote {expected}',
   'replication.at-risk': '{count} at risk',
   'replication.row.level': 'up to date',
   'replication.row.late': '{ms} ms behind',
@@ -121,6 +121,8 @@ export const liveWords = {
   'replication.safe-stopped': '{names} {count|is|are} not running.',
   'replication.alone': 'There is no replica.',
   'replication.alone-rest': 'Every write is on one disk only.',
+  'replication.no-heir': '{name} has no replica.',
+  'replication.no-heir-rest': 'An old primary keeps its disk, but cannot take over until it rejoins.',
   'replication.verdict.lost': '{count} confirmed {count|write was|writes were} lost',
   'replication.verdict.stale': '{count} {count|read did not see its|reads did not see their} client’s own write',
   'replication.verdict.two': '{count} servers accept writes as primaries',
@@ -175,7 +177,7 @@ export const liveWords = {
   'replication.follow.status': 'Got write {lsn}',
   'replication.follow.waiting': 'Write {lsn} waits',
   'replication.follow.blocked': 'Write {lsn} is blocked',
-  'replication.follow.stale': 'Stale read: {name} lacks write {lsn}',
+  'replication.follow.stale': 'Stale read: {name} lacked write {lsn}',
   'replication.follow.confirmed': 'Write {lsn} confirmed in {ms} ms',
 };
 

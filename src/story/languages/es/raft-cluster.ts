@@ -41,6 +41,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.several-stand': '{names} compiten por los votos.',
   'raft-cluster.several-stand-rest':
     'Ninguno puede contar con {quorum} votos; los plazos aleatorios permiten que uno sea el primero.',
+  'raft-cluster.several-stand-equal':
+    'Ninguno puede contar con {quorum} votos. Sus plazos son iguales, así que un empate puede repetirse.',
   'raft-cluster.asks': '{name} pregunta si sería elegido.',
   'raft-cluster.asks-rest': 'Solo tras {quorum} respuestas afirmativas aumenta el mandato y se presenta.',
   'raft-cluster.catching-up': 'Los servidores nuevos se ponen al día: {names}.',
@@ -62,9 +64,10 @@ export const strings: RaftClusterWords = {
   'raft-cluster.one-more': 'Con una copia más queda confirmada.',
   'raft-cluster.more': 'Con {count} copias más queda confirmada.',
   'raft-cluster.majority-has': 'Una mayoría la tiene; el líder la confirma en cuanto lo sepa.',
+  'raft-cluster.already-committed': 'Ya está confirmada, pero {name} aún no lo sabe.',
   'raft-cluster.older-term':
     'Puede que la tenga una mayoría, pero es de un mandato anterior: solo una entrada del mandato {term} por encima la confirma.',
-  'raft-cluster.quiet': '{count|La|Las} {count} {count|entrada está confirmada|entradas están confirmadas}.',
+  'raft-cluster.quiet': 'Todo el registro está confirmado.',
   'raft-cluster.quiet-rest':
     '{name} dirige el mandato {term}; sus latidos cada {ms}\u00a0ms impiden que los demás se presenten.',
   'raft-cluster.alone': '{name} está solo y es, por tanto, la mayoría.',
@@ -317,6 +320,7 @@ export const strings: RaftClusterWords = {
   'raft-cluster.error.already-leader': '{id} ya es líder',
   'raft-cluster.error.leader-timeout': '{id} es líder y no espera a nadie',
   'raft-cluster.term-badge': 'mandato {term}',
+  'raft-cluster.term-short': 'M{term}',
   'raft-cluster.follow.request-vote': '¿Me votas?',
   'raft-cluster.follow.yes': 'Sí',
   'raft-cluster.follow.older-term': 'mandato antiguo',

@@ -20,7 +20,7 @@ export const strings: ReplicationWords = {
   'replication.app': 'App',
   'replication.confirmed': '{count} ok',
   'replication.waiting': '{count} en espera',
-  'replication.stale': 've {seen}, escribió {expected}',
+  'replication.stale': 'vio {seen}, escribió {expected}',
   'replication.at-risk': '{count} en riesgo',
   'replication.row.level': 'al día',
   'replication.row.late': '{ms} ms de retraso',
@@ -126,6 +126,9 @@ export const strings: ReplicationWords = {
   'replication.safe-stopped': '{names} no {count|está|están} en marcha.',
   'replication.alone': 'No hay ninguna réplica.',
   'replication.alone-rest': 'Cada escritura está en un solo disco.',
+  'replication.no-heir': '{name} no tiene réplica.',
+  'replication.no-heir-rest':
+    'Un primario antiguo conserva su disco, pero no puede tomar el relevo hasta reincorporarse.',
   'replication.verdict.lost': '{count} {count|escritura confirmada se perdió|escrituras confirmadas se perdieron}',
   'replication.verdict.stale':
     '{count} {count|lectura no vio|lecturas no vieron} lo que su propio cliente había escrito',
@@ -407,6 +410,6 @@ export const strings: ReplicationWords = {
   'replication.follow.status': 'Recibió la {lsn}',
   'replication.follow.waiting': 'La escritura {lsn} espera',
   'replication.follow.blocked': 'Escritura {lsn} bloqueada',
-  'replication.follow.stale': 'Obsoleto: a {name} le falta la {lsn}',
+  'replication.follow.stale': 'Obsoleto: a {name} le faltó la {lsn}',
   'replication.follow.confirmed': 'Escritura {lsn} confirmada en {ms} ms',
 };

@@ -117,6 +117,8 @@ export const strings: ReplicationWords = {
   'replication.safe-stopped': '{names} 未在运行。',
   'replication.alone': '没有副本。',
   'replication.alone-rest': '每个写入只在一块磁盘上。',
+  'replication.no-heir': '{name} 没有副本。',
+  'replication.no-heir-rest': '旧主节点的磁盘还在，但它重新加入后才能接管。',
   'replication.verdict.lost': '{count} 个已确认的写入丢失',
   'replication.verdict.stale': '{count} 次读取没有看到自己客户端所写的内容',
   'replication.verdict.two': '{count} 台服务器作为主节点接受写入',
@@ -370,6 +372,6 @@ export const strings: ReplicationWords = {
   'replication.follow.status': '已收到 {lsn}',
   'replication.follow.waiting': '写入 {lsn} 等待中',
   'replication.follow.blocked': '写入 {lsn} 被阻塞',
-  'replication.follow.stale': '过期读：{name} 缺少写入 {lsn}',
+  'replication.follow.stale': '过期读：{name} 当时缺少写入 {lsn}',
   'replication.follow.confirmed': '写入 {lsn} 已确认，用时 {ms} ms',
 };
