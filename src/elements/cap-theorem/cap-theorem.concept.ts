@@ -25,6 +25,7 @@ type Own = ConceptOf<
 >;
 
 const nodes = (state: CapState): readonly Replica[] => [...state.replicas.values()];
+const hasSides = ({ config }: CapState): boolean => config.partition.length > 1;
 
 /** An action that switches to a CAP trade-off. */
 const cornerVerb = (corner: Corner): Own['actions'][number] => ({
@@ -72,7 +73,18 @@ const actions: Own['actions'] = [
     action: 'cut',
     label: 'action.cut',
     needs: 'groups',
-    verb: { label: 'cap-theorem.cut', icon: 'cut', when: (state) => !isPartitioned(state) && nodes(state).length > 1 },
+    verb: { label: 'cap-theorem.cut', icon: 'cut', when: (state) => !isPartitioned(state) && hasSides(state) },
+  },
+  // With `partition="none"`, a cut has to say where.
+  {
+    action: 'cut',
+    appears: 'bar',
+    verb: {
+      label: 'cap-theorem.cut',
+      target: 'n1',
+      icon: 'cut',
+      when: (state) => !isPartitioned(state) && !hasSides(state) && nodes(state).length > 1,
+    },
   },
   {
     action: 'crash',

@@ -19,6 +19,8 @@ export const measures = unitsOf<typeof readouts>()({
   asked: 'count',
   /** Requests to live nodes that were answered. */
   answered: 'count',
+  /** Requests that were rejected or timed out, including those to a node that was down. It never restarts. */
+  failed: 'count',
   /** Whether the network is partitioned now. */
   partitionActive: 'yes-no',
   /** Median response time, over the last 256 requests that were answered. */

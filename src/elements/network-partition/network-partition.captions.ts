@@ -150,7 +150,7 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
     hasLostOne(state) &&
     all(state).every((node) => held(node, 'price') === '€12') &&
     last?.('partition.write', ({ data }) => data['accepted'] === true)?.data['value'] === '€8',
-  merged: ({ state }) => isCalm(state) && state.config.resolve === 'crdt',
+  merged: ({ state, last }) => isCalm(state) && state.config.resolve === 'crdt' && Boolean(last?.('partition.heal')),
   heartbeats: ({ state }) => isCalm(state),
   'dead-or-cut': ({ state: { wall } }) => wall?.kind === 'full',
 };

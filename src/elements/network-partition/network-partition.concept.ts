@@ -3,6 +3,7 @@ import type { PartitionConfig } from '../../models/network-partition/config.ts';
 import { networkPartition } from '../../models/network-partition/model.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { primariesOf } from '../../models/network-partition/state.ts';
+import { directionsOf, makePartition } from '../../models/network-partition/partition.ts';
 import type { Kind } from '../../models/network-partition/partition.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
@@ -36,7 +37,8 @@ const cutVerb = (kind: Kind): Own['actions'][number] => ({
     label: `network-partition.cut.${kind}`,
     args: { kind },
     icon: 'cut',
-    when: (state) => !isParted(state) && state.config.partition.length > 1,
+    // A single side leaves nothing to cut, and so does a bridge that is alone on its side.
+    when: (state) => !isParted(state) && directionsOf(makePartition(state.config.partition, kind)).length > 0,
   },
 });
 

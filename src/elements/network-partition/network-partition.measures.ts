@@ -23,6 +23,8 @@ export const measures = unitsOf<typeof readouts>()({
   conflicts: 'count',
   /** Accepted writes that a node dropped in favour of a concurrent or older one, or whose last copy was wiped. */
   lostUpdates: 'count',
+  /** Writes of all clients that were rejected or unanswered. */
+  failed: 'count',
   /** The values of a key that are still on some disk, sorted and separated by commas. */
   'stored.<key>': 'word',
   /** Highest fencing token that storage has seen. */

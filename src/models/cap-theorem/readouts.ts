@@ -24,6 +24,8 @@ export interface CapReadouts extends Readonly<CapState['counters']> {
   readonly available: number | null;
   readonly asked: number;
   readonly answered: number;
+  /** Requests that were rejected or timed out, at any node. */
+  readonly failed: number;
   /** The latest requests to live nodes that failed. */
   readonly unanswered: readonly Unanswered[];
   /** Per-node counts since the last partition. Empty before the first. */
@@ -56,6 +58,7 @@ export function readoutsOf(state: CapState): CapReadouts {
     available: live.asked === 0 ? null : live.answered / live.asked,
     asked: live.asked,
     answered: live.answered,
+    failed: stats.refused + stats.timedOut,
     unanswered: stats.unanswered,
     sinceCut: [...stats.sinceCut].map(([node, tally]) => ({ node, ...tally })),
     partitionActive: isPartitioned(state),

@@ -26,6 +26,8 @@ export interface PartitionReadouts extends Readonly<PartitionState['counters']> 
   readonly conflicts: number;
   /** Accepted writes that were lost without being knowingly overwritten. */
   readonly lostUpdates: number;
+  /** Writes of all clients that were rejected or got no response. */
+  readonly failed: number;
   /** By key, the values that are still on some disk, sorted and separated by commas. */
   readonly stored: { readonly [key: string]: string };
   /** The highest token that storage has seen, or null unless the policy is `fencing-token`. */
@@ -51,6 +53,7 @@ export function readouts(state: PartitionState, nowUs = state.stats.countedUs): 
     }),
     conflicts: stats.conflicts,
     lostUpdates: stats.lostUpdates,
+    failed: [...stats.sides.values()].reduce((sum, { refused, unanswered }) => sum + refused + unanswered, 0),
     stored: storedIn(state),
     highestToken: state.config.policy === 'fencing-token' ? state.storage.highest : null,
     ...state.counters,

@@ -30,6 +30,28 @@ const told = ({ events, node }: Evidence, type: string, matches: (data: Loose) =
 const hasCommitOnDisk = ({ state, node }: Evidence): boolean =>
   [...state.coordinators.get(node).disk.decisions.values()].some(({ decision }: Loose) => decision === 'commit');
 
+const isSound = ({ groups, cutLinks }: Loose, machines: readonly Loose[]): boolean =>
+  groups === null && cutLinks.size === 0 && machines.every(({ up, frozen }) => up && !frozen);
+
+/** Whether the register's last fault has been repaired since the client's last request. */
+function isStoreRepaired({ state, events, node }: Evidence): boolean {
+  const asked = events.findIndex(({ type, data }) => type === 'cap.request' && data['client'] === node);
+  return (
+    isSound(state.network, [...state.replicas.values()]) &&
+    events.slice(0, asked).some(({ type }) => /^fault\.(heal|recover|thaw)$/.test(type))
+  );
+}
+
+/** Whether nothing is broken, and a primary leads the newest epoch. */
+function hasSoundPrimary({ state }: Evidence): boolean {
+  const nodes: Loose[] = [...state.nodes.values()];
+  const newest = Math.max(state.storage.highest, ...nodes.map(({ durable }) => durable.promised));
+  return (
+    isSound(state.network, [...nodes, state.storage]) &&
+    nodes.some(({ volatile }) => volatile.role === 'primary' && volatile.epoch >= newest)
+  );
+}
+
 /** Whether a Raft client's request for this command got a matching reply. */
 const wasAnswered = ({ arrived, got }: Evidence, command: string, matches: (reply: Loose) => boolean): boolean =>
   arrived.some(
@@ -48,8 +70,8 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^OK$/, ({ got }) => got('client-reply', ({ ok, call }) => ok && call.op === 'write')],
     [/^Refused$/, ({ got }) => got('client-reply', ({ ok }) => !ok)],
     [/^stale$/, ({ events, node }) => events.some(({ type, data }) => type === 'cap.response' && data['client'] === node && data['stale'] === true)],
-    [/^Error: server is down$/, ({ got }) => got('client-reply', ({ reason }) => reason === 'down')],
-    [/^Refused: no quorum$/, ({ got }) => got('client-reply', ({ reason }) => /quorum/.test(reason))],
+    [/^Error: server is down$/, ({ got, state }) => got('client-reply', ({ reason, from }) => reason === 'down' && !state.replicas.get(from).up)],
+    [/^Refused: no quorum$/, (evidence) => evidence.got('client-reply', ({ reason }) => /quorum/.test(reason)) && !isStoreRepaired(evidence)],
     [/^No answer$/, ({ state }) => state.stats.timedOut > 0],
     [/^(.*) is not set(?: \(stale\))?$/, ({ got }, key) => got('client-reply', (reply) => reply.ok && reply.call.key === key && valuesOf(reply) === '')],
     [/^(.*?)=(.*?)( \(stale\))?$/, ({ got, arrived }, key, value, stale) =>
@@ -87,7 +109,8 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
       arrived.some(({ kind, write, request }) => kind === 'client-request' && write.key === key && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
     [/^Change saved: (.*)$/, ({ state, arrived, got }, value) => state.config.crdt === 'or-set' &&
       arrived.some(({ kind, write, request }) => kind === 'client-request' && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
-    [/^Refused(: no primary)?$/, ({ got }, why) => got('client-reply', ({ accepted, reason }) => !accepted && (!why || /no-/.test(reason)))],
+    [/^Refused(: no primary)?$/, (evidence, why) =>
+      evidence.got('client-reply', ({ accepted, reason }) => !accepted && (!why || /no-/.test(reason))) && !(why && hasSoundPrimary(evidence))],
     [/^(.*?)=(.*) is lost$/, (evidence, key, values) => told(evidence, 'partition.merge', (data) => data.key === key && data.lost.join(', ') === values)],
     [/^No answer$/, ({ state, node, events }) =>
       state.network.lost.some(({ message }: Loose) => message.kind === 'client-reply' && message.to === node) ||

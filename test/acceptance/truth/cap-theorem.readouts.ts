@@ -103,6 +103,7 @@ export const readouts: NonNullable<Oracle<CapState, Ledger>['readouts']> = {
   available: is((seen) => (counted(seen).length === 0 ? null : answered(counted(seen)).length / counted(seen).length)),
   asked: is((seen) => counted(seen).length),
   answered: is((seen) => answered(counted(seen)).length),
+  failed: is(({ ledger }) => [...ledger.asked.values()].filter(({ outcome }) => outcome && outcome !== 'ok').length),
   partitionActive: is(({ ledger }) => ledger.cuts.size > 0),
   latencyP50: latency(50),
   latencyP99: latency(99),

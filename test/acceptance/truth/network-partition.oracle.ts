@@ -357,7 +357,10 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     'network-partition.note.conflict': both(whole, (_, { ledger }) => ledger.hadSiblings),
     'network-partition.note.one-lost': both(whole, (_, seen) => seen.state.config.resolve === 'lww' && isGone(seen, 1)),
     'network-partition.note.older-wins': both(allHold('€12', 'price'), (_, seen) => isGone(seen, 1)),
-    'network-partition.note.merged': both(calm, (_, { state }) => state.config.resolve === 'crdt'),
+    'network-partition.note.merged': both(
+      calm,
+      (_, { state, ledger }) => ledger.wasCut && state.config.resolve === 'crdt',
+    ),
     'network-partition.note.heartbeats': calm,
     'network-partition.note.dead-or-cut': cutAs('full'),
   },
@@ -373,6 +376,14 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     '<key>': ({ ledger }) => [...new Set([...ledger.totals.stores.values()].flatMap(({ keys }) => [...keys.keys()]))],
   },
   facts: { 'Tokens rejected': ({ value }, { ledger }) => Number(value) === ledger.totals.tokensRefused },
+  // The minority's client is refused, and sends nothing after the heal.
+  scripts: [
+    {
+      settings: { nodes: '3', partition: '1|2', policy: 'quorum', writeRate: '0', partitionAt: '1s', healAt: '4s' },
+      actions: [{ timeMs: 3000, action: 'write', target: 'n1' }],
+      untilMs: 5000,
+    },
+  ],
   settings: { partition: ['1|3', '2|2', '2|3', 'n1,n3|n2,n4'], clockSkew: ['0', '0 0 -2s -2s', '0 500ms'] },
   actions: (state) => {
     const ids = [...state.nodes.keys()];

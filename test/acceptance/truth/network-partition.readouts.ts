@@ -177,6 +177,12 @@ export const readouts: NonNullable<Oracle<PartitionState, { readonly totals: Tot
   ),
   'sides.<n>.withoutService': ofSide(({ withoutServiceUs }) => withoutServiceUs / 1000),
   'sides.<n>.served': ofSide(({ isServed }) => isServed),
+  failed: is(({ state: { clients }, ledger: { totals } }) =>
+    totals.sides.reduce(
+      (sum, { client, accepted, open }) => sum + clients.get(client)!.next - 1 - accepted - open.size,
+      0,
+    ),
+  ),
   conflicts: (value, { ledger: { totals } }) =>
     value === totals.conflicts.filter(Boolean).length && (value > 0 || !totals.hadSiblings),
   'stored.<key>': is(({ ledger }, key) => {

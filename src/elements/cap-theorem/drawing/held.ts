@@ -1,4 +1,5 @@
 /** What a client holds: what it will send, or the answer that it got. */
+import { isRunning, neededFor, reachOf } from '../../../models/cap-theorem/service.ts';
 import type { ModelEvent } from '../../../models/kernel/model.ts';
 import { defineBody } from '../../../scene/bodies/body.ts';
 import { at, disc, layers, leaning } from '../../../scene/bodies/parts.ts';
@@ -14,10 +15,25 @@ import type { CapMoment } from '../cap-theorem.types.ts';
 /** What stands in front of it was only heard of. */
 const bubble = defineBody('bubble', () => leaning(at(0, 0.4, 0, layers(disc('tone', 0.68), disc('paper', 0.6)))));
 
-/** The client's last answer, or undefined while it waits for the next. */
+/** Whether the cause of a failure is gone. Lost or slow messages leave no trace in the state, so it takes a repair. */
+function isOutdated(moment: CapMoment, { node, data }: ModelEvent): boolean {
+  const { state, last } = moment;
+  const replica = state.replicas.get(node!)!;
+  if (data['reason'] === 'down') return replica.up;
+  const needed = state.corner === 'cp' ? neededFor(state)[data['op'] as 'read' | 'write'] : 1;
+  if (!isRunning(replica) || reachOf(state, replica.id) < needed) return false;
+  // A node that needs no other cannot lack a quorum.
+  if (needed === 1 && data['reason'] !== 'timed-out') return true;
+  const asked = last?.('cap.request', (event) => event.data['request'] === data['request']);
+  return (latest(moment, ['fault.heal', 'fault.recover', 'fault.thaw'])?.seq ?? -1) > (asked?.seq ?? -1);
+}
+
+/** The client's last answer. Undefined while it waits for the next, and once a failure would not happen again. */
 export function lastAnswer(moment: CapMoment, id: string): ModelEvent | undefined {
   const event = latest(moment, ['cap.request', 'cap.response', 'cap.refused'], ({ data }) => data['client'] === id);
-  return event?.type === 'cap.request' ? undefined : event;
+  return event?.type === 'cap.request' || (event?.type === 'cap.refused' && isOutdated(moment, event))
+    ? undefined
+    : event;
 }
 
 /** The client's answer in this reading step, in a word or two. */

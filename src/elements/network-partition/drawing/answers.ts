@@ -26,6 +26,8 @@ export function clientAnswer({ state, text, name, last }: PartitionMoment, node:
   if (accepted) return [{ node, text: saved, brief: text('follow.ok'), outcome: 'ok' }];
   const brief = text('follow.refused-short');
   const hasNoPrimary = reason === 'no-primary' || reason === 'no-quorum';
+  // A refusal reads as the present state, so it goes once a primary would take the write.
+  if ((hasNoPrimary || reason === 'unconfirmed') && state.stats.sides.get(node)!.served) return [];
   const why = text('follow.refused', { reason: text('network-partition.follow.no-primary') });
   return [{ node, text: hasNoPrimary ? why : brief, brief, outcome: 'fail' }];
 }
