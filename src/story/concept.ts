@@ -2,7 +2,7 @@
  * What a concept provides to the base element: a model, a picture of it, and the text for both. Everything else
  * (playback, controls, keys, errors, painters) is shared and belongs to `DsDiagram`.
  */
-import type { Model, ModelEvent, Plain } from '../models/kernel/model.ts';
+import type { Action as ModelAction, Model, ModelEvent, Plain } from '../models/kernel/model.ts';
 import type { BodyName } from '../scene/bodies/body.ts';
 import type { Size } from '../scene/chart-view.ts';
 import type { FlatMarks } from '../scene/flat/marks.ts';
@@ -307,6 +307,8 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   readonly needsLegend?: boolean;
   /** The algorithm in a few sentences, which the menu lists. */
   readonly rules?: readonly string[] | undefined;
+  /** What follows a reader's action in a figure, so that there are requests to show its effect. */
+  readonly freePlay?: (moment: OwnMoment<State, Own>) => readonly ModelAction[];
   /** No scenario has a key moment, so with reduced motion it opens at the end of the author's story. */
   readonly restsAtEnd?: true;
   /** Text in the picture that belongs to no node or message, for screen readers. */

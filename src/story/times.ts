@@ -1,7 +1,9 @@
 /** When a story opens and ends, in simulated ms. */
+import { scenarioFor } from '../models/kernel/scenario.ts';
 import type { Scenario } from '../models/kernel/scenario.ts';
 import type { SettingValues } from './concept.ts';
-import type { Settings } from './settings/settings.ts';
+import { hasAutoPace, isFigure, playedSpan } from './figure/span.ts';
+import type { FigureMarkup } from './figure/span.ts';
 
 /**
  * The author's `until`, or else the end of the scenario. Infinity if the story has no end.
@@ -13,13 +15,21 @@ export function storyEnd({ until }: SettingValues, scenario: Scenario | undefine
 }
 
 /**
- * The author's `time`. Without one, the scenario's opening, or its key moment if the diagram will not play.
+ * The author's `time`. Without one, the scenario's opening, or its key moment if the diagram will not play. That of
+ * a figure is its ending.
  *
  * @param isStill - True for a still image, and for a reader who prefers reduced motion.
  */
-export function openingTime(settings: Settings, scenario: Scenario | undefined, isStill: boolean): number {
-  if (settings.textOf('time') !== null) return Number(settings.get('time'));
-  return (isStill ? scenario?.stillMs : scenario?.openMs) ?? 0;
+export function openingTime(markup: FigureMarkup, isStill: boolean): number {
+  const { concept, settings } = markup;
+  const scenario = scenarioFor(concept, { settings: settings.values });
+  const span = isFigure(markup) ? playedSpan(markup) : null;
+  const hasTime = settings.textOf('time') !== null;
+  // With `auto-pace`, `time` is where the story opens. On another tag, or with `paused`, it picks the moment to show.
+  const isPicked = hasTime && (!hasAutoPace(markup) || settings.get('paused') === true);
+  if (span && isStill && !isPicked && span.endMs < Infinity) return span.endMs;
+  if (hasTime) return Number(settings.get('time'));
+  return (isStill ? scenario?.stillMs : (span ?? scenario)?.openMs) ?? 0;
 }
 
 /** A run that a search found ends just after its violation, so that the mark on a time axis is not on its edge. */

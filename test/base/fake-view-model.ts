@@ -86,7 +86,14 @@ const RING_CARDS: readonly Card[] = [
 ];
 
 export class FakeViewModel implements ViewModel {
-  lesson: ViewModel['lesson'] = { shows: () => true, readouts: null, hasReadouts: false, outcome: '', hasHint: false };
+  lesson: ViewModel['lesson'] = {
+    shows: () => true,
+    readouts: null,
+    hidesSentence: false,
+    hasReadouts: false,
+    outcome: '',
+    hasHint: false,
+  };
   readonly tag = 'ds-fake';
   readonly text = translator('en');
   readonly language = 'en';
@@ -122,6 +129,12 @@ export class FakeViewModel implements ViewModel {
     });
   }
   scrubberEnd = 560;
+  scrubberStart = 0;
+  isFigure = false;
+  isAtEnding = false;
+  isOffStory = false;
+  stepsByCaption = false;
+  switch = null;
   timeText(ms: number, spanMs?: number): string {
     return formatTime(ms, this.language, spanMs);
   }

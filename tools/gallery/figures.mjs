@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { catalogue } from '../../demo/catalogue.js';
+import { figureFiles } from '../figures/files.mjs';
 import { root } from '../paths.mjs';
 
 const folder = join(root, 'demo/figures');
@@ -30,13 +31,21 @@ function figuresIn(file) {
   });
 }
 
+const figuresOf = ({ tag }) =>
+  figureFiles(tag.slice(3)).map((figure) => ({
+    ...figure,
+    id: `${tag}-${figure.scenario}`,
+    tag,
+    markup: `<${tag} scenario="${figure.scenario}"></${tag}>`,
+  }));
+
 function bareTag({ tag, name, lede }) {
   return { id: tag, tag, title: `${name}: introduction`, summary: lede, terms: [], markup: `<${tag}></${tag}>` };
 }
 
 export function readTopics() {
   const listed = readdirSync(folder).filter((file) => file.endsWith('.json'));
-  const figures = [...listed.flatMap(figuresIn), ...catalogue.map(bareTag)];
+  const figures = [...listed.flatMap(figuresIn), ...catalogue.flatMap(figuresOf), ...catalogue.map(bareTag)];
   // The chapters have the closer pictures, so the page opens on them.
   const [overview, ...chapters] = catalogue;
   return [...chapters, overview]

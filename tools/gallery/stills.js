@@ -16,7 +16,8 @@ export async function drawStills(figure) {
   if (!diagram?.concept.scenarios.has(figure.scenario ?? 'default'))
     throw new Error(`demo/figures: <${figure.tag}> has no scenario "${figure.scenario}".`);
   const { concept } = diagram;
-  const { moment } = await frameOf(diagram, { width: size.width, theme: 'light', timeMs: null });
+  const timeMs = concept.scenarios.get(figure.scenario)?.figure?.stillMs ?? null;
+  const { moment } = await frameOf(diagram, { width: size.width, theme: 'light', timeMs });
   const picture = pictureOf(concept, { ...moment, room: { ...size, height: Infinity } });
   return ['light', 'dark'].map((scheme) => {
     const svg = svgText({ picture, frame, scheme, colours: defaults(scheme) }, concept.marks, {

@@ -24,7 +24,11 @@ import { collect, remarkOn } from './diagnostics.ts';
 import type { Remark } from './diagnostics.ts';
 import { reportBadSettings, reportConflicts, syncFault } from '../../story/checks/report-bad-input.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { isStandalone } from '../../story/markup/standalone.ts';
+import { loadConditions } from '../../story/figure/conditions.ts';
+import { rehearse } from '../../story/figure/rehearse.ts';
+import type { Rehearsal } from '../../story/figure/rehearse.ts';
+import { isFigure } from '../../story/figure/span.ts';
+import { isStandalone, isUnguided } from '../../story/markup/standalone.ts';
 
 addDefaults('en', { ...commonWords, ...parameterWords });
 
@@ -43,6 +47,8 @@ export interface Diagram extends Prepared {
   /** The recipe's actions, with targets as the author wrote them. */
   readonly authored: Recipe['actions'];
   readonly plan: ReadingPlan;
+  /** Null unless it is a figure. */
+  readonly rehearsal: Rehearsal | null;
   /** Infinity if the story has no end. */
   readonly endMs: number;
   /** The moment that a still shows by default. */
@@ -59,7 +65,8 @@ export function prepare(figure: FoundFigure, concept: AnyConcept): Prepared {
   const said = children?.read(figure.element);
   if (children && said) settings.writeText(children.setting, said);
   const adjustments = resolveSettings(settings, concept, {
-    isStandalone: figure.children.length + figure.steps.length === 0 && isStandalone(figure.element, settings),
+    isStandalone: isStandalone(figure.element, settings),
+    isUnguided: isUnguided(figure.element, settings),
   });
   const timed = parseTimedChildren(figure.children);
   const faults = collect(figure.element, (problems) => {
@@ -94,8 +101,7 @@ function endOf(prepared: Prepared): number {
   return storyEnd(values, scenarioOf(prepared), prepared.concept.scripted?.endMs(values, recipeOf(prepared).actions));
 }
 
-const stillTimeOf = (prepared: Prepared): number =>
-  Math.min(openingTime(prepared.settings, scenarioOf(prepared), true), endOf(prepared));
+const stillTimeOf = (prepared: Prepared): number => Math.min(openingTime(prepared, true), endOf(prepared));
 
 async function readRecording({ figure, concept, settings }: Prepared, source: string) {
   const recorded: unknown =
@@ -113,7 +119,11 @@ async function readRecording({ figure, concept, settings }: Prepared, source: st
 export async function openStory(prepared: Prepared, all: readonly Prepared[], source: string | null): Promise<Diagram> {
   const { figure, concept, settings } = prepared;
   const leader = leaderOf(prepared, all);
-  if (leader) resolveSettings(settings, concept, { seed: String(leader.settings.get('seed')) });
+  if (leader)
+    resolveSettings(settings, concept, {
+      seed: String(leader.settings.get('seed')),
+      isUnguided: isUnguided(figure.element, settings),
+    });
   addDefaults('en', concept.strings);
   addDefaults('en', (await concept.panels?.())?.strings ?? {});
   await fetchWords(figure.language, concept.slug);
@@ -126,8 +136,13 @@ export async function openStory(prepared: Prepared, all: readonly Prepared[], so
   const recipe = recording?.recipe ?? recipeOf(prepared, repeated);
   const story = { concept, specs: settings.specs, recipe, text, nameOf };
   const run = recording ? startRun(story) : startWithIds(story);
+  const rehearsal = isFigure(prepared)
+    ? await rehearse(prepared, { ...story, recipe: run.recipe }, await loadConditions(concept))
+    : null;
+  run.usePaces(rehearsal?.paces);
   return {
     ...prepared,
+    rehearsal,
     story: { ...story, recipe: run.recipe },
     authored: recipe.actions,
     plan: planOf(prepared),

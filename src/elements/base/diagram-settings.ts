@@ -39,10 +39,17 @@ export abstract class DiagramSettings<Config extends object, State>
   @setting(common) paused!: boolean;
   /** The simulated time at which the diagram opens. Setting it later seeks. */
   @setting(common) time!: number;
-  /** The simulated time at which the story ends. The run continues past it if the reader acts. */
+  /** The simulated time at which the story ends. The run continues past it if the reader acts. With `never`, a figure plays on. */
   @setting(common) until!: number;
-  /** Restarts playback when the story ends. */
+  /** Restarts playback when the story ends. A figure first holds its ending. */
   @setting(common) loop!: boolean;
+  /**
+   * Makes the diagram a figure: each caption plays for as long as it takes to read. A figure waits until it is in view,
+   * and offers Replay at `until`.
+   */
+  @setting(common) autoPace!: boolean;
+  /** The readouts to show instead of the usual ones, such as `lostUpdates: Writes lost; conflicts: Conflicts`, or `none`. */
+  @setting(common) readout!: string;
   /** A built-in story, listed on each element's page. A diagram with no story of its own plays an introduction instead of `default`. With `none`, only your own timed actions run. */
   @setting(common) scenario!: string;
   /** URL of a run saved with `export('ds-json')`, up to 8 MB. `<ds-observability>` also accepts trace files. */

@@ -105,7 +105,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get allowsCards(): boolean {
     const hasRoom = !this.unboxed && !this.compact && this.lesson.shows('picture');
-    return hasRoom && this.#context.settings.get('panels') !== 'none';
+    return hasRoom && !this.isFigure && this.#context.settings.get('panels') !== 'none';
   }
   get busy(): boolean {
     return this.#parts.savedRuns.loading || this.progress !== null;
@@ -180,6 +180,25 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get scrubberEnd(): number {
     return scrubberEnd(this.#session);
   }
+  get scrubberStart(): number {
+    return Math.min(this.#session.figure.span?.openMs ?? 0, this.destination);
+  }
+  get isFigure(): boolean {
+    return this.#session.figure.isFigure;
+  }
+  get isAtEnding(): boolean {
+    return this.#session.clock.isAtEnding && !this.playing;
+  }
+  get isOffStory(): boolean {
+    const { figure, clock } = this.#session;
+    return figure.isFigure && (clock.goesOn || this.destination > figure.span!.endMs) && !clock.isAtEnding;
+  }
+  get stepsByCaption(): boolean {
+    return this.#context.preferences.reduced && this.#session.figure.stops.length > 1;
+  }
+  get switch() {
+    return this.readonlyMode ? null : this.#session.figure.switch;
+  }
   timeText(ms: number, spanMs?: number): string {
     return (
       this.#session.concept.scripted?.position(ms, this.text, spanMs !== undefined) ??
@@ -207,7 +226,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   play(): void {
     this.#held = false;
-    if (!this.lesson.replay()) this.#session.clock.play('user');
+    if (this.isAtEnding) this.#session.clock.replay('opening');
+    else if (!this.lesson.replay()) this.#session.clock.play('user');
   }
 
   pause(): void {
@@ -216,13 +236,20 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
 
   step(n = 1): number {
+    if (this.stepsByCaption) {
+      const { figure, clock, nowMs } = this.#session;
+      const toMs = figure.stops.filter((ms) => (ms - nowMs) * n > 0).at(n > 0 ? 0 : -1);
+      return clock.step(n, 'user', toMs ?? nowMs);
+    }
     return this.#session.handlers?.step(n) ?? this.#session.clock.step(n, 'user');
   }
   seek(ms: number, branch?: string): void {
     void this.#session.clock.seek(ms, branch, true);
   }
   reset(): void {
-    this.#session.clock.reset();
+    const { figure, clock } = this.#session;
+    if (figure.span) clock.replay('opening');
+    else clock.reset();
   }
 
   setSpeed(speed: number): void {

@@ -34,7 +34,8 @@ import { titlesOf } from '../../story/text/titles.ts';
 import { momentOf } from '../../story/moment.ts';
 import { inSlices, nextTask } from '../../story/run/slices.ts';
 import { scenarioFor } from '../../models/kernel/scenario.ts';
-import { isStandalone } from '../../story/markup/standalone.ts';
+import { isFigure } from '../../story/figure/span.ts';
+import { isStandalone, isUnguided } from '../../story/markup/standalone.ts';
 
 /** Height of the readouts and controls below the stage, as reserved by `loader/reserve.ts`. */
 const below = { wide: 50, middle: 93, phone: 116, unboxed: 64 };
@@ -49,7 +50,10 @@ export function settingsOf<Config extends object, State>(
   const settings = readSettings(specsOf(firstPicture), (name) => element.getAttribute(name));
   const { children } = firstPicture;
   if (children) settings.writeText(children.setting, children.read(element) || null);
-  resolveSettings(settings, firstPicture, { isStandalone: isStandalone(element, settings) });
+  resolveSettings(settings, firstPicture, {
+    isStandalone: isStandalone(element, settings),
+    isUnguided: isUnguided(element, settings),
+  });
   return settings;
 }
 
@@ -61,7 +65,10 @@ function opensAtRest<Config extends object, State>(
   reduced: boolean,
 ): boolean {
   const scenario = scenarioFor(firstPicture, { settings: settings.values });
-  const open = openingTime(settings, scenario, reduced);
+  const open = openingTime(
+    { concept: firstPicture, settings, children: { actions: [], notes: [], faults: [] } },
+    reduced,
+  );
   const acted =
     (scenario?.actions ?? []).some(({ timeMs }) => timeMs <= open) ||
     [...element.querySelectorAll('ds-at,[data-ds="at"]')].some(
@@ -200,7 +207,7 @@ async function drawFirstPicture<Config extends object, State>(
   const settings = settingsOf(element, firstPicture);
   const bare = firstPicture.bare === true && settings.get('noControls') === true;
   const unboxed = isUnboxed(element);
-  const hasCards = !unboxed && settings.get('panels') !== 'none';
+  const hasCards = !unboxed && settings.get('panels') !== 'none' && !isFigure({ concept: firstPicture, settings });
   const layout = layoutAt(width) === 'wide' && !hasCards ? 'middle' : layoutAt(width);
   const footer = compact || bare ? 0 : below[unboxed ? 'unboxed' : layout];
   if (width < 120 || height - footer < 120) return;

@@ -133,6 +133,7 @@ export class DiagramParts<Config extends object, State> {
     );
     this.#sync = new Sync(context, session);
     this.visibility = new Visibility(host, () => this.#seen());
+    session.figure.onWaiting = () => (this.#sync.seen = this.visibility.state.visible && !session.figure.isWaiting);
     context.changes.listen((change) => {
       // Throttle text updates during playback.
       if (/^(frame|events|words)$/.test(change) && session.clock.running) updates.soon();
@@ -149,6 +150,7 @@ export class DiagramParts<Config extends object, State> {
       this.readingSteps,
       this.savedRuns,
       session.settingChanges,
+      session.figure,
       this.view,
       this.view.lesson,
       this.stage,
@@ -202,7 +204,8 @@ export class DiagramParts<Config extends object, State> {
   #seen(): void {
     const { host, language, preferences } = this.context;
     const { state } = this.visibility;
-    this.#sync.seen = this.view.lesson.isVisible = state.visible;
+    this.view.lesson.isVisible = state.visible;
+    this.session.figure.onWaiting();
     language.retry();
     // Page styles may have changed unobserved in the meantime.
     preferences.forget();

@@ -10,6 +10,7 @@ import type { ActionSpec } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
+import type { SwitchView } from './figure/figure.contract.ts';
 
 /** Where a node is drawn, in CSS px from the stage's top-left corner. */
 export interface NodePlace {
@@ -40,8 +41,10 @@ export interface Tick {
 export interface LessonView {
   /** Whether a layer such as `legend` is shown. */
   shows(layer: string): boolean;
-  /** The readouts that the step shows instead of the usual ones. Null if it does not override them. */
+  /** The readouts that the step or the figure shows instead of the usual ones. Null if it does not override them. */
   readonly readouts: readonly Fact[] | null;
+  /** Whether the element's own sentence is left out even without a caption. */
+  readonly hidesSentence: boolean;
   /** Whether any step has a readout. If so, space is reserved in all of them. */
   readonly hasReadouts: boolean;
   /** The response to the reader's own request. Empty if there is none. */
@@ -103,6 +106,16 @@ export interface ViewModel {
   cancelSeek(): void;
   /** Right end of the scrubber in ms. */
   readonly scrubberEnd: number;
+  readonly scrubberStart: number;
+  /** Whether captions set the pace. */
+  readonly isFigure: boolean;
+  /** Whether the play button replays the story. */
+  readonly isAtEnding: boolean;
+  /** Whether a figure has left its story, which `reset` restores. */
+  readonly isOffStory: boolean;
+  /** Whether `step` goes by caption. */
+  readonly stepsByCaption: boolean;
+  readonly switch: SwitchView | null;
   /** A time as readers see it. `spanMs` decides the unit. A script has steps instead. */
   timeText(ms: number, spanMs?: number): string;
   /** The scrubber's accessible name. */

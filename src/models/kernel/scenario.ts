@@ -1,10 +1,9 @@
 /** Scenarios: named presets for a model, with setting overrides, timed actions and notes. */
-import type { Action, Plain } from './model.ts';
+import type { Figure } from './figure.ts';
+import type { Plain } from './model.ts';
+import type { Pace, TimedAction } from './timed.ts';
 
-/** An action at a time, in simulated ms. */
-export interface TimedAction extends Action {
-  readonly timeMs: number;
-}
+export type { TimedAction };
 
 export interface ScenarioNote<Id extends string = string> {
   readonly fromMs: number;
@@ -36,18 +35,29 @@ export interface Scenario<Id extends string = string> {
   /** The default picture, chosen because it tells this story best. */
   readonly picture?: string;
   readonly notes?: readonly ScenarioNote<Id>[];
-  /** Playback rate changes, in simulated ms per second. They do not affect the run. */
-  readonly paces?: readonly { readonly fromMs: number; readonly pace: number }[];
+  readonly paces?: readonly Pace[];
+  /** How it is told without reading steps or a challenge. With them, `scenarioFor` leaves it out. */
+  readonly figure?: Figure | undefined;
   /** How it is told when the author adds no story. An author's own steps and captions rely on the fields above. */
   readonly standalone?: Partial<Pick<Scenario<Id>, 'openMs' | 'stillMs' | 'picture' | 'notes' | 'paces'>>;
   /** The fields that depend on the settings, such as an action on the last server. */
   fit?(values: Values): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }
 
-/** Marks the settings of a standalone diagram. No setting can have this name. */
+/** Marks the settings of a figure or a standalone diagram, which explain themselves. No setting can have this name. */
 export const standaloneKey = ':standalone';
 
 const fitted = new WeakMap<Values, readonly [given: Scenario, result: Scenario]>();
+
+const staged = ({ figure }: Scenario): Partial<Scenario> | undefined =>
+  figure && {
+    settings: figure.settings,
+    ...(figure.picture && { picture: figure.picture }),
+    openMs: figure.openMs,
+    stillMs: figure.endMs,
+    notes: [],
+    paces: [],
+  };
 
 /** The scenario of a run, fitted to its settings. */
 export function scenarioFor<Id extends string>(
@@ -55,11 +65,14 @@ export function scenarioFor<Id extends string>(
   { settings, scenario = String(settings['scenario']) }: { readonly settings: Values; readonly scenario?: string },
 ): Scenario<Id> | undefined {
   const given = scenarios.get(scenario);
-  if (!given?.fit && !given?.standalone) return given;
+  if (!given?.fit && !given?.standalone && !given?.figure) return given;
   // Every frame asks for the pace and the captions.
   if (fitted.get(settings)?.[0] !== given) {
     const fit = { ...given, ...given.fit?.(settings) };
-    fitted.set(settings, [given, settings[standaloneKey] ? { ...fit, ...fit.standalone } : fit]);
+    fitted.set(settings, [
+      given,
+      settings[standaloneKey] ? { ...fit, ...fit.standalone, ...staged(fit) } : { ...fit, figure: undefined },
+    ]);
   }
   return fitted.get(settings)![1] as Scenario<Id>;
 }

@@ -27,7 +27,7 @@ function hasSwallowed(diagram: MarkupElement): boolean {
     (child) =>
       !child.getAttribute('slot') &&
       (child.matches(articles) ||
-        /^ds-(?!at$|note$|node$|link$|value$)/.test(child.localName) ||
+        /^ds-(?!at$|note$|node$|link$|value$|slider$)/.test(child.localName) ||
         (byHand && child.matches(blocks))),
   );
 }
@@ -65,7 +65,7 @@ function faultOf(child: MarkupElement, diagram: MarkupElement): Phrase | null {
   }
   if (child.closest('[slot]')) return null;
   if (localName === 'pre') return indentedMarkup(child.textContent ?? '');
-  if ((isOurs(localName) && isDiagramTag(localName)) || child.matches('ds-slider,button[command],button[commandfor]'))
+  if ((isOurs(localName) && isDiagramTag(localName)) || child.matches('button[command],button[commandfor]'))
     return checkMessage('markup.unsupported-child', { child: written, tag: diagram.localName });
   // A tag that resembles one of ours is reported by `unknownTag`.
   return /^ds-/.test(localName) && child.hasAttribute('time') && meantBy(localName) === undefined

@@ -209,7 +209,7 @@ export function reportMissingView(
 /** Reports that the controls or their sheets failed to load. Null clears the error. */
 export function reportMissingControls(
   problems: ProblemSink,
-  key: 'controls' | 'sheets' | 'readout',
+  key: 'controls' | 'sheets' | 'readout' | 'figure',
   error: unknown,
 ): void {
   if (error === null) return problems.clear(key);

@@ -17,6 +17,6 @@ export const briefNotes = <Note extends Caption>(
   [...(steps.length > 0 ? [] : notes)]
     .sort((a, b) => a.fromMs - b.fromMs)
     .filter(({ fromMs, untilMs }, at, sorted) => {
-      const next = sorted.slice(at + 1).find((note) => note.untilMs >= untilMs);
+      const next = sorted.slice(at + 1).find((note) => note.untilMs >= untilMs && note.when === undefined);
       return Math.min(untilMs, next?.fromMs ?? Infinity) - fromMs < shortest * paceAt(fromMs);
     });

@@ -13,7 +13,7 @@ const known =
   /^data-ds-(?:for|time|until|message|do|target|look|expect|picture|hide|follow|trail|readout|still|steps|files|island)$/;
 
 /** `staleReads: Wrong answers`. The label is optional. */
-function parseReadout(written: string): StepReadout {
+export function parseReadout(written: string): StepReadout {
   const [, name = '', label = ''] = /^([^:：]*)[:：]?([^]*)$/.exec(written.slice(0, 256))!;
   return { name: plain(name).replace(/^none$/i, ''), label: label.trim().replace(/\s+/g, ' ') };
 }

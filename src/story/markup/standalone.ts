@@ -16,18 +16,27 @@ type Written = Pick<Settings, 'textOf' | 'get' | 'values'>;
 const hasAny = (settings: Written, ...names: string[]): boolean =>
   names.some((name) => settings.textOf(name) !== null && settings.get(name) !== '');
 
-/** Whether a step, a button, a companion or another diagram refers to this one. */
-function isReferredTo(diagram: MarkupElement): boolean {
+/** The steps, buttons, companions and other diagrams that refer to this one. */
+function referrersOf(diagram: MarkupElement): MarkupElement[] {
   const id = idOfDiagram(diagram);
-  if (!id) return false;
-  return [...rootOf(diagram).querySelectorAll(references.map((name) => `[${name}]`).join())].some((other) =>
+  if (!id) return [];
+  return [...rootOf(diagram).querySelectorAll(references.map((name) => `[${name}]`).join())].filter((other) =>
     references.some((name) => idsIn(other.getAttribute(name) ?? '').some((each) => each === id || each === `#${id}`)),
   );
 }
 
+/** Whether no reading step, challenge or recording decides the diagram's times. Only then can it be a figure. */
+export const isUnguided = (diagram: MarkupElement, settings: Written): boolean =>
+  !hasAny(settings, 'src') &&
+  !referrersOf(diagram).some((other) =>
+    other.matches('[data-ds-for]:not([data-ds]),ds-challenge,[data-ds=challenge i]'),
+  );
+
 /** Whether anything on the page depends on what happens in the diagram's run. */
 export const hasOwnStory = (diagram: MarkupElement, settings: Written): boolean =>
-  hasAny(settings, 'expect', 'src', 'sync') || !!diagram.querySelector(storyChildren.join()) || isReferredTo(diagram);
+  hasAny(settings, 'expect', 'src', 'sync') ||
+  !!diagram.querySelector(storyChildren.join()) ||
+  referrersOf(diagram).length > 0;
 
 export const isStandalone = (diagram: MarkupElement, settings: Written): boolean =>
   !hasAny(settings, 'time', 'until') &&

@@ -2,6 +2,7 @@
  * Timed actions and captions written as children: `<ds-at>` and `<ds-note>`, or `<div data-ds="at">` and `<div
  * data-ds="note">` for editors that strip unknown tags.
  */
+import type { Question } from '../../models/kernel/figure.ts';
 import type { Plain } from '../../models/kernel/model.ts';
 import { argumentOf, camelCase, normalizeSetArguments, parseCommands, stripInvisible } from './commands.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
@@ -22,11 +23,17 @@ export interface Caption {
   readonly builtIn?: true;
   /** Conditions on the readouts at `fromMs`. */
   readonly expect?: string;
+  /** It is shown only while these conditions hold. */
+  readonly when?: string;
 }
 
 export interface TimedChildren {
   readonly actions: readonly TimedAction[];
   readonly notes: readonly Caption[];
+  /** The switch. */
+  readonly question?: Question;
+  /** The actions with `time="never"`, to which a slider can give a time. */
+  readonly spare?: readonly TimedAction[];
   /** Errors found while parsing. */
   readonly faults: readonly Phrase[];
 }
@@ -54,7 +61,7 @@ export const htmlAttributes: ReadonlySet<string> = new Set([
 ]);
 
 /** Fields that are accepted with or without the `data-ds-` prefix, on either form of child. */
-const shared = /^(?:time|until|do|target|look|expect|groups|factor)$/;
+const shared = /^(?:time|until|do|target|look|expect|when|groups|factor)$/;
 
 /** Reads one child's fields, from plain or `data-ds-` attributes. */
 function fieldsOf(
@@ -77,12 +84,19 @@ export function parseTimedChildren(found: readonly Child[]): TimedChildren {
   const actions: TimedAction[] = [];
   const notes: Caption[] = [];
   const faults: Phrase[] = [];
+  const byId = new Map<string, TimedAction[]>();
+  let question: Question | undefined;
   let strayed = false;
   if (found.length > most) faults.push(message('child.too-many'));
   for (const element of found.slice(0, most)) {
     const attributes = [...element.attributes].slice(0, 64);
     const kind = attributes.find(({ name }) => name === 'data-ds')?.value.toLowerCase();
     const fields = fieldsOf(attributes, kind !== undefined);
+    if (element.localName === 'ds-slider' || kind === 'slider') {
+      question ??= readQuestion(element, fields);
+      continue;
+    }
+    const id = attributes.find(({ name }) => name === 'id')?.value;
     const isNote = element.localName === 'ds-note' || kind === 'note';
     const child = `<${element.localName}${kind === undefined ? '' : ` data-ds="${isNote ? 'note' : 'at'}"`}>`;
     if (attributes.some(({ name }) => name === 'data-ds-for')) {
@@ -94,7 +108,7 @@ export function parseTimedChildren(found: readonly Child[]): TimedChildren {
       faults.push(message('child.blank-line', { child }));
     }
     const written = fields.get('time') ?? '';
-    const { value: time, fault } = parseDuration(written);
+    const { value: time, fault } = parseDuration(written, { never: !isNote && Boolean(id) });
     if (fault)
       faults.push(
         message(time === undefined ? 'child.invalid-time' : 'child.negative-time', { child, value: excerpt(written) }),
@@ -103,11 +117,29 @@ export function parseTimedChildren(found: readonly Child[]): TimedChildren {
       reportMisnamed(fields, child, faults);
       continue;
     }
+    const { length } = actions;
     if (isNote) notes.push(readNote(element, time, fields, child, faults));
     else readActions(fields, time, child, actions, faults);
+    if (id && actions.length > length) byId.set(id.toLowerCase(), actions.slice(length));
   }
   notes.sort((a, b) => a.fromMs - b.fromMs);
-  return { actions, notes, faults };
+  const varied = byId.get(question?.target?.replace(/^#/, '').toLowerCase() ?? '');
+  const spare = actions.filter(({ timeMs }) => timeMs === Infinity);
+  return {
+    actions: actions.filter(({ timeMs }) => timeMs < Infinity),
+    notes,
+    faults,
+    ...(spare.length > 0 && { spare }),
+    ...(question && { question: { ...question, ...(varied && { actions: varied }) } }),
+  };
+}
+
+function readQuestion({ textContent }: Child, fields: ReadonlyMap<string, string>): Question {
+  const [name = '', values = '', target, labels] = ['name', 'values', 'target', 'labels'].map((each) =>
+    fields.get(each)?.slice(0, 4096).trim(),
+  );
+  const label = (textContent ?? '').slice(0, 4096).replace(/\s+/g, ' ').trim();
+  return { label, name, values, ...(target && { target }), ...(labels && { labels }) };
 }
 
 /** Names that other products use for `time` and `do`. */
@@ -140,7 +172,8 @@ function readNote(
   const until = parseDuration(written ?? '').value;
   const text = (element.textContent ?? '').slice(0, 4096).replace(/\s+/g, ' ').trim();
   const letters = [...text];
-  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|look|expect)$/.test(name));
+  const strange = [...fields.keys()].filter((name) => !/^(?:time|until|look|expect|when)$/.test(name));
+  const when = fields.get('when')?.slice(0, 4096);
   const expect = fields.get('expect');
   const look = fields.get('look')?.slice(0, 256);
   if (written !== undefined && (until === undefined || until <= fromMs))
@@ -160,6 +193,7 @@ function readNote(
     text: letters.slice(0, noteLength).join(''),
     ...(look !== undefined && { look }),
     ...(expect !== undefined && { expect }),
+    ...(when !== undefined && { when }),
   };
 }
 

@@ -69,22 +69,32 @@ function locate(actions: Actions, own: readonly TimedAction[], others: readonly 
   return own.map((action) => take(action, 1));
 }
 
-const actionsOf = (child: MarkupElement): readonly TimedAction[] => parseTimedChildren([asChild(child)]).actions;
+function actionsOf(child: MarkupElement): readonly TimedAction[] {
+  const { actions, spare } = parseTimedChildren([asChild(child)]);
+  return spare ?? actions;
+}
+
+type WrittenSlider = { readonly name: string; readonly target: string; readonly values?: string };
 
 /** `set retries=3` has the argument `retries`. */
 const argumentsOf = ({ action, args = {} }: TimedAction): (readonly [name: string, key: string])[] =>
   action === 'set' ? [[String(args['name']), 'value']] : Object.keys(args).map((key) => [key, key]);
 
-function actionParameter(
+/**
+ * @param actions - Those of the `<ds-at>`.
+ * @param rest - The other actions in the markup and the scenario.
+ * @throws `BadAttribute`
+ */
+export function actionParameter(
   story: Story,
   targets: ParameterTargets | undefined,
-  written: string,
-  child: MarkupElement,
-  siblings: readonly MarkupElement[],
+  { name: written, target, values = '' }: WrittenSlider,
+  actions: readonly TimedAction[],
+  rest: readonly TimedAction[],
 ): Parameter {
   const { concept, recipe } = story;
-  const count = actionsOf(child).length;
-  const scripted = [...[child, ...siblings].flatMap(actionsOf), ...(scenarioFor(concept, recipe)?.actions ?? [])];
+  const count = actions.length;
+  const scripted = [...actions, ...rest];
   const withIds = startWithIds({ ...story, recipe: { ...recipe, actions: scripted } }).recipe.actions;
   const names = ['time', ...withIds.slice(0, count).flatMap((action) => argumentsOf(action).map(([each]) => each))];
   const name = names.find((each) => keyOf(each) === keyOf(written)) ?? '';
@@ -99,7 +109,9 @@ function actionParameter(
   const own = withIds.slice(0, count).filter((action) => rawOf(action) === rawOf(first));
   const others = withIds.filter((action) => !own.includes(action));
   let spec = specOf(name, rawOf(first));
-  if (!key) {
+  const isOptional = !key && (/never/i.test(values) || first.timeMs === Infinity);
+  if (isOptional) spec = { kind: 'duration', change, fallback: 0, min: 0, never: true };
+  else if (!key) {
     const max = Math.max(first.timeMs, storyLength({ concept, recipe: { ...recipe, actions: withIds } }));
     spec = { kind: 'duration', change, fallback: 0, min: 0, max };
   } else if (first.action === 'set')
@@ -112,19 +124,22 @@ function actionParameter(
     key
       ? { ...action, args: { ...action.args, [key]: argumentLike(rawOf(first), value, spec) } }
       : { ...action, timeMs: Number(value) };
-  const current = (actions: Actions): TimedAction => actions[locate(actions, own, others)[0]!] ?? first;
+  const current = (actions: Actions): TimedAction =>
+    actions[locate(actions, own, others)[0]!] ?? (isOptional ? varied(first, Infinity) : first);
   return {
     name: written.trim(),
     spec,
     read: () => valueOf(first),
-    write: (_, value) => [`${child.id}.${name}`, value],
+    write: (_, value) => [`${target}.${name}`, value],
     action: {
       timeIn: (actions) => current(actions).timeMs,
       read: (actions) => valueOf(current(actions)),
       write(actions, value) {
         const found = locate(actions, own, others);
         const kept = actions.map((action, at) => (found.includes(at) ? varied(action, value) : action));
-        return [...kept, ...own.flatMap((action, at) => (found[at] === -1 ? varied(action, value) : []))];
+        return [...kept, ...own.flatMap((action, at) => (found[at] === -1 ? varied(action, value) : []))].filter(
+          ({ timeMs }) => timeMs < Infinity,
+        );
       },
     },
   };
@@ -138,14 +153,15 @@ function actionParameter(
 export function sliderParameter(
   story: Story,
   targets: ParameterTargets | undefined,
-  { name, target }: { readonly name: string; readonly target: string },
+  { name, target, values = '' }: WrittenSlider,
   diagram: MarkupElement,
 ): Parameter {
   const id = target.trim().replace(/^#/, '');
   const children = id ? timedChildrenOf(diagram).filter((child) => actionsOf(child).length > 0) : [];
   const child = children.find((each) => each.id === id) ?? children.find((each) => keyOf(each.id) === keyOf(id));
-  const siblings = children.filter((each) => each !== child);
-  if (child) return actionParameter(story, targets, name, child, siblings);
+  const siblings = children.filter((each) => each !== child).flatMap(actionsOf);
+  const rest = [...siblings, ...(scenarioFor(story.concept, story.recipe)?.actions ?? [])];
+  if (child) return actionParameter(story, targets, { name, target: child.id, values }, actionsOf(child), rest);
   const ids = children.flatMap((each) => each.id || []);
   if (id && !targets) {
     const phrase = advice(ids.length > 0 ? 'slider.error.unknown-action' : 'slider.error.no-action');

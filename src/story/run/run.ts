@@ -18,6 +18,7 @@ import { viewCommands } from '../markup/commands.ts';
 import type { Caption } from '../markup/timed-children.ts';
 import type { Concept, SettingValues } from '../concept.ts';
 import type { Scenario, TimedAction } from '../../models/kernel/scenario.ts';
+import type { Pace } from '../../models/kernel/timed.ts';
 import { sidesByIds } from '../text/node-names.ts';
 import { coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
 import type { SettingSpecs } from '../../models/kernel/settings.ts';
@@ -33,6 +34,8 @@ export interface Recipe {
   readonly scenario: string;
   /** All actions in order, including the scenario's and the children's. */
   readonly actions: readonly (TimedAction & { readonly by?: ActedBy })[];
+  /** A figure's paces, which replace the scenario's. They are not saved. */
+  readonly paces?: readonly Pace[] | undefined;
   /** Set if a search found this run. Its captions and end then replace the author's. */
   readonly violation?: { readonly guarantee: string; readonly timeMs: number; readonly notes?: readonly Caption[] };
 }
@@ -130,6 +133,17 @@ export class Run<Config extends object, State> {
     const { state } = this.#timeline;
     const actions = this.#recipe.actions.map((action) => withIds(action, state));
     if (JSON.stringify(actions) !== JSON.stringify(this.#recipe.actions)) this.restart({ ...this.#recipe, actions });
+  }
+
+  usePaces(paces: Recipe['paces']): void {
+    if (paces !== this.#recipe.paces) this.#recipe = { ...this.#recipe, paces };
+  }
+
+  /** The changes of pace, apart from `pace` commands. Once a reader has acted, a figure keeps its last. */
+  get paces(): readonly Pace[] {
+    const { paces } = this.#recipe;
+    if (!paces?.length) return this.scenario?.paces ?? [];
+    return this.#timeline.commands.some(({ by }) => by === 'user') ? [{ fromMs: 0, pace: paces.at(-1)!.pace }] : paces;
   }
 
   get recipe(): Recipe {
@@ -258,7 +272,7 @@ export class Run<Config extends object, State> {
 
   /** Simulated ms per second of playback at speed 1, at a given time. */
   paceAt(ms: number): number {
-    return paceAt(ms, this.#concept.pace, this.scenario, this.#cues);
+    return paceAt(ms, this.#concept.pace, this, this.#cues);
   }
 
   /** The current branch's actions, in recipe format. */
@@ -274,7 +288,7 @@ export class Run<Config extends object, State> {
 export function paceAt(
   ms: number,
   usual: number,
-  scenario: Scenario | undefined,
+  scenario: Pick<Scenario, 'paces'> | undefined,
   actions: readonly TimedAction[],
 ): number {
   let pace = usual;

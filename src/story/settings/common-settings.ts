@@ -8,6 +8,8 @@ export const common = {
   time: { kind: 'duration', fallback: 0, change: 'view' },
   until: { kind: 'duration', fallback: Infinity, never: true, change: 'view' },
   loop: { kind: 'boolean', change: 'view' },
+  autoPace: { kind: 'boolean', change: 'view' },
+  readout: { kind: 'string', fallback: '', length: 512, change: 'view' },
   scenario: { kind: 'enum', fallback: 'default', words: [], change: 'restart' },
   src: { kind: 'string', fallback: '', length: 2048, change: 'view' },
   noControls: { kind: 'boolean', change: 'view' },
@@ -37,4 +39,14 @@ export const common = {
 } as const satisfies SettingTable;
 
 /** A protocol may define settings of its own with these names, which override the diagram's. */
-export const overridable: readonly string[] = ['picture', 'minimal', 'hide', 'follow', 'trail', 'bodies', 'cargo'];
+export const overridable: readonly string[] = [
+  'picture',
+  'minimal',
+  'hide',
+  'follow',
+  'trail',
+  'bodies',
+  'cargo',
+  'autoPace',
+  'readout',
+];

@@ -1,6 +1,7 @@
 /** Computes the effective settings from the scenario and concept. Shared by the first picture and the live diagram. */
 import { defaultsOf, scenarioFor } from '../../models/kernel/scenario.ts';
 import type { Adjustment, FirstPicture } from '../concept.ts';
+import { hasAutoPace } from '../figure/span.ts';
 import { sidesByIds } from '../text/node-names.ts';
 import type { Settings } from './settings.ts';
 
@@ -8,6 +9,8 @@ interface Surroundings {
   /** The seed of the diagram that this one follows. */
   readonly seed?: string | undefined;
   readonly isStandalone?: boolean;
+  /** No reading step or challenge tells its run, so it can be a figure. */
+  readonly isUnguided?: boolean;
   /** The scenario that a standalone diagram is in the middle of, and keeps. */
   readonly playing?: string | undefined;
 }
@@ -15,8 +18,8 @@ interface Surroundings {
 /** Applies the scenario's values and lets the concept resolve conflicts. Returns the concept's adjustments. */
 export function resolveSettings<Config extends object, State>(
   settings: Settings,
-  concept: Pick<FirstPicture<Config, State>, 'scenarios' | 'intro' | 'reconcile'>,
-  { seed, isStandalone = false, playing }: Surroundings = {},
+  concept: Pick<FirstPicture<Config, State>, 'scenarios' | 'intro' | 'reconcile'> & { readonly settings?: object },
+  { seed, isStandalone = false, isUnguided = isStandalone, playing }: Surroundings = {},
 ): readonly Adjustment[] {
   settings.useScenario({});
   settings.unadjust();
@@ -24,7 +27,10 @@ export function resolveSettings<Config extends object, State>(
   const intro =
     isStandalone && !isWritten('scenario') && (playing ?? concept.intro?.(settings.values, isWritten) ?? 'intro');
   const scenario = intro && concept.scenarios.has(intro) ? intro : String(settings.get('scenario'));
-  settings.useScenario({ ...defaultsOf(concept.scenarios.get(scenario)), scenario }, isStandalone);
+  const named = concept.scenarios.get(scenario);
+  const figure = isUnguided ? named?.figure : undefined;
+  const isFigure = figure !== undefined || (isUnguided && hasAutoPace({ concept, settings }));
+  settings.useScenario({ ...defaultsOf(figure ?? named), scenario }, isStandalone || isFigure);
   for (const [name, { kind }] of settings.specs)
     if (kind === 'groups') {
       const written = String(settings.get(name));
@@ -34,6 +40,8 @@ export function resolveSettings<Config extends object, State>(
   if (seed !== undefined) settings.adjust('seed', seed);
   const adjustments = concept.reconcile?.(settings.values) ?? [];
   for (const { name, used } of adjustments) settings.adjust(name, used);
+  // A figure's values are not for a scenario that the concept has put in its place.
+  if (figure && settings.get('scenario') !== scenario) settings.useScenario(defaultsOf(named), isStandalone);
   // The picture can depend on all of the above.
   const picture = scenarioFor(concept, { settings: settings.values })?.picture;
   if (picture && !isWritten('picture')) settings.adjust('picture', picture);

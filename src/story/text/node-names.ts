@@ -1,6 +1,6 @@
 /** Display names of nodes, keys and lanes: the author's if given, or else the concept's. Ids never change. */
 import { distinct, groupsText, parseGroups, parseList, plain } from '../../models/kernel/grammar.ts';
-import { standaloneKey } from '../../models/kernel/scenario.ts';
+import { scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
 import type { FirstPicture, SettingValues } from '../concept.ts';
 import type { Translate } from './strings.ts';
 
@@ -69,19 +69,25 @@ export const aliasMark = 'alias:';
 export type NameOf<State> = (id: string, state: State) => string;
 
 /**
- * Precedence: the author's name for that id, a name given by an action, the author's list, then the concept's default.
+ * Precedence: the author's name for that id, a name given by an action, the author's list, the named figure's, then the concept's default.
  *
  * @param names - The value of the `names` setting. An empty item keeps that node's default name.
  * @param settings - Those of a standalone diagram turn on the concept's plain names.
  */
 export function nodeNames<State>(
-  concept: Pick<FirstPicture<object, State>, 'givenName' | 'plainName' | 'defaultName' | 'nodes'>,
+  concept: Pick<FirstPicture<object, State>, 'givenName' | 'plainName' | 'defaultName' | 'nodes'> &
+    Partial<Pick<FirstPicture<object, State>, 'scenarios'>>,
   text: Translate,
   names: string,
   settings: SettingValues = {},
 ): NameOf<State> {
   const { inOrder: written, byId } = parseNames(names);
-  const authorsName = (id: string, state: State) => written.length > 0 && itemFor(written, id, concept.nodes(state));
+  const { scenarios = new Map() } = concept;
+  const figures = parseNames(String(scenarioFor({ scenarios }, { settings })?.figure?.settings['names'] ?? ''));
+  const listed = (list: readonly string[], id: string, state: State) =>
+    list.length > 0 && itemFor(list, id, concept.nodes(state));
+  const authorsName = (id: string, state: State) =>
+    listed(written, id, state) || figures.byId.get(id) || listed(figures.inOrder, id, state);
   const mentioned = `${settings['hide']},${settings['bodies']}`.split(/[,=\s]+/).map(meantBy);
   /** A default name that the markup refers to must stay. */
   const inWords = (id: string, state: State, code: string): string =>
@@ -93,7 +99,8 @@ export function nodeNames<State>(
     if (id.startsWith(keyMark))
       return id.replace(
         /\w+$/,
-        (key) => byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? inWords(key, state, key),
+        (key) =>
+          byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? figures.byId.get(key) ?? inWords(key, state, key),
       );
     const given = byId.get(id) ?? concept.givenName?.(state, id, text) ?? (authorsName(id, state) || undefined);
     if (given !== undefined) return given;

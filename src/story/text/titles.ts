@@ -1,14 +1,16 @@
+import { scenarioFor } from '../../models/kernel/scenario.ts';
 import type { FirstPicture, SettingValues } from '../concept.ts';
 import type { Translate } from './strings.ts';
 import type { StringId } from '../languages/words.ts';
 
 /** A diagram's heading, accessible name and description. `label` wins over titles in the author's content. */
 export function titlesOf(
-  concept: Pick<FirstPicture<object, unknown>, 'slug' | 'titles'>,
+  concept: Pick<FirstPicture<object, unknown>, 'slug' | 'titles' | 'scenarios'>,
   settings: SettingValues,
   text: Translate,
 ): { readonly heading: string; readonly name: string; readonly description: string } {
-  const label = String(settings['label']);
+  const figure = scenarioFor(concept, { settings })?.figure;
+  const label = String(settings['label']) || (figure ? text(figure.id as StringId) : '');
   const own = concept.titles?.(settings, text);
   const heading = label || own?.heading || text(`${concept.slug}.title` as StringId);
   return { heading, name: label || own?.name || heading, description: own?.description ?? '' };

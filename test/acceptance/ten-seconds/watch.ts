@@ -2,6 +2,7 @@
 import { scenarioFor } from '../../../src/models/kernel/scenario.ts';
 import { freeSize } from '../../../src/scene/chart-view.ts';
 import type { Moment } from '../../../src/story/concept.ts';
+import { playedSpan } from '../../../src/story/figure/span.ts';
 import { recipeOf } from '../../../src/story/markup/script.ts';
 import { noTimedChildren } from '../../../src/story/markup/timed-children.ts';
 import { momentOf } from '../../../src/story/moment.ts';
@@ -39,11 +40,11 @@ export interface Stories<State = unknown> {
   readonly figures: { readonly [scenario: string]: Plot<State> };
 }
 
-const framesPerSecond = 10;
+export const framesPerSecond = 10;
 const watchedSeconds = 20;
 const readingSeconds = (text: string): number => Math.max(2, text.length / 25);
 
-function* illegible(concept: AnyConcept, moment: Moment<unknown>): Generator<string> {
+export function* illegible(concept: AnyConcept, moment: Moment<unknown>): Generator<string> {
   for (const width of [390, 760]) {
     const at = { ...moment, tall: layoutAt(width) === 'phone' };
     const stage = grownStage(concept, at, width);
@@ -53,7 +54,7 @@ function* illegible(concept: AnyConcept, moment: Moment<unknown>): Generator<str
 }
 
 /** @param captions - The caption of each frame. */
-function* tooBrief(captions: readonly string[]): Generator<string> {
+export function* tooBrief(captions: readonly string[]): Generator<string> {
   let from = 0;
   for (const [at, text] of captions.entries()) {
     if (text === captions[at + 1]) continue;
@@ -110,6 +111,12 @@ export async function watch(concept: AnyConcept, attributes: Attributes, plot: P
     if ([2, 5, 10].includes(seconds))
       for (const each of illegible(concept, moment)) faults.push(`${seconds} s, ${each}`);
     run.advance(Math.min(untilMs, run.nowMs + run.pace / framesPerSecond), () => false);
+  }
+  const { endMs = Infinity } = playedSpan({ concept, settings, children: noTimedChildren }) ?? {};
+  if (Object.keys(attributes).length === 0 && recipe.scenario !== 'default') {
+    if (endMs < Infinity) run.seek(endMs);
+    if (endMs === Infinity || !noteAt(scenario, concept.captions, momentOf(story, run)))
+      faults.push('it has no ending');
   }
   if (eventAt === 0 || eventAt > 6) faults.push(`the main event comes at ${eventAt} s`);
   if (consequenceAt > 10) faults.push(`the consequence comes at ${consequenceAt} s`);

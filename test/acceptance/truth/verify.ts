@@ -28,8 +28,16 @@ import type { Sensitivity } from './readouts.ts';
 import { ungrouped } from './tally.ts';
 import { scenarioFor } from '../../../src/models/kernel/scenario.ts';
 import { noteAt, noteText } from '../../../src/story/text/scenario-captions.ts';
+import { offeredActions } from '../../../src/story/action-spec.ts';
+import { captionIndex } from '../../../src/story/figure/captions.ts';
+import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import type { Conditions } from '../../../src/story/figure/conditions.ts';
+import type { Span } from '../../../src/story/figure/span.ts';
+import type { Caption } from '../../../src/story/markup/timed-children.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import type { Recipe } from '../../../src/story/run/run.ts';
 
-export type AnyConcept = Concept<object, unknown>;
+export type AnyConcept = Concept<object, unknown> & { readonly conditions?: Conditions<unknown> };
 export type AnyOracle = Oracle<unknown, unknown>;
 
 /** A false statement. */
@@ -49,6 +57,15 @@ export interface VerifyOptions {
   readonly sensitivity?: Sensitivity;
 }
 
+export interface FigurePlay {
+  readonly recipe: Recipe;
+  readonly span: Span;
+  /** When the reader presses a button, as shares of the story. */
+  readonly presses: readonly number[];
+  /** Which of the buttons on offer. */
+  readonly button: number;
+}
+
 type Message = { readonly from: string; readonly to: string };
 type Networked = { readonly network?: NetworkState<Message> };
 
@@ -63,7 +80,7 @@ const specsOf = ({ settings, scenarios }: AnyConcept): ReadonlyMap<string, Setti
 export async function learnWords(concept: AnyConcept): Promise<AnyConcept> {
   const panels = await concept.panels?.();
   addStrings('en', { ...commonWords, ...concept.strings, ...panels?.strings });
-  return { ...concept, ...panels, strings: concept.strings };
+  return { ...concept, ...panels, strings: concept.strings, conditions: await loadConditions(concept) };
 }
 
 class Verifier {
@@ -79,6 +96,7 @@ class Verifier {
   readonly #specs: ReadonlyMap<string, SettingSpec>;
   readonly #scenario: string;
   readonly #plan: (Action & { readonly timeMs: number })[];
+  #figureCaptions: readonly Caption[];
   readonly #written: string;
   readonly #done: string[] = [];
   readonly #ledger: unknown;
@@ -98,7 +116,12 @@ class Verifier {
     concept: AnyConcept,
     oracle: AnyOracle,
     seed: number,
-    { alone, script, sensitivity }: { alone?: string; script?: Script; sensitivity?: Sensitivity | undefined },
+    {
+      alone,
+      script,
+      sensitivity,
+      recipe,
+    }: { recipe?: Recipe; alone?: string; script?: Script; sensitivity?: Sensitivity | undefined },
   ) {
     this.#concept = concept;
     this.#oracle = oracle;
@@ -116,14 +139,17 @@ class Verifier {
     resolveSettings(settings, concept);
     const fitted = scenarioFor(concept, { settings: settings.values, scenario: this.#scenario });
     this.tellings = fitted ? [fitted, { ...fitted, ...fitted.standalone }] : [];
-    this.#plan = (script?.actions ?? fitted?.actions ?? [])
+    const { captions = [] } = concept.scenarios.get(this.#scenario)?.figure ?? {};
+    this.#figureCaptions = captions.map((caption) => ({ untilMs: Infinity, ...caption, builtIn: true }));
+    const values = recipe?.settings ?? settings.values;
+    this.#plan = ((recipe ?? script)?.actions ?? fitted?.actions ?? [])
       .filter(({ action }) => action !== 'pace')
       .sort((a, b) => a.timeMs - b.timeMs);
-    const own = Object.keys(concept.settings).map((name) => `${name}=${String(settings.values[name])}`);
+    const own = Object.keys(concept.settings).map((name) => `${name}=${String(values[name])}`);
     this.#written = `scenario=${this.#scenario} seed=${String(settings.values['seed'])} ${own.join(' ')}`;
     this.#simulation = new Simulation({
       model: concept.model,
-      config: this.#configure(settings.values),
+      config: this.#configure(values),
       seed: parseSeed(String(settings.values['seed'] ?? '1')),
       reconfigure: (config, name, value) => this.#reconfigure(config, name, value),
     });
@@ -250,6 +276,63 @@ class Verifier {
     }
   }
 
+  /** Plays to an exact time, which need not be that of an event, and checks everything that a reader sees there. */
+  lookAt(ms: number): void {
+    const simulation = this.#simulation;
+    const untilUs = Math.max(simulation.nowUs, Math.round(ms * 1000));
+    while (Math.min(simulation.nextDueUs, (this.#plan[0]?.timeMs ?? Infinity) * 1000) <= untilUs)
+      for (const event of this.#step() ?? []) this.#checkEvent(event);
+    simulation.runTo(untilUs);
+    this.#checkMoment();
+    this.#checkPicture();
+  }
+
+  /** Checks that the model accepts every button on offer. Then presses one, which ends a figure's script. */
+  press(button: number): void {
+    const simulation = this.#simulation;
+    const { actions } = this.#concept;
+    const buttons = offeredActions(actions, this.#moment(this.#english)).flatMap(({ action, verb }) => {
+      if (!verb || verb.choice?.inForce(simulation.state)) return [];
+      const defaults = actions.find((each) => each.action === action)?.defaults?.(simulation.state);
+      const args = { ...defaults, ...verb.args };
+      return { label: verb.label, action: { action, args, ...(verb.target && { target: verb.target }) } };
+    });
+    const before = simulation.snapshot();
+    for (const { label, action } of buttons) {
+      simulation.restore(before);
+      const result = simulation.act(action);
+      simulation.takeEvents();
+      if (!result.ok) this.#fail(label, this.#english(label), `the button is refused: ${result.reason}`);
+    }
+    simulation.restore(before);
+    if (buttons.length === 0) return;
+    this.#plan.length = 0;
+    this.#figureCaptions = [];
+    for (const event of this.#act(buttons[button % buttons.length]!.action)) this.#checkEvent(event);
+    for (const action of this.#concept.freePlay?.(this.#moment(this.#english)) ?? []) this.#act(action);
+  }
+
+  /** Layouts also ask for words only to measure them, so this checks those that end up in the picture. */
+  #checkPicture(): void {
+    const asked: [key: string, values: PhraseValues, text: string][] = [];
+    const say = (key: string, values: PhraseValues = {}): string => {
+      asked.push([key, values, this.#english(key, values)]);
+      return asked.at(-1)![2];
+    };
+    const text = Object.assign(say, { tag: 'en', words: 'en', comma: ', ' });
+    const drawn = JSON.stringify(pictureOf(this.#concept, { ...this.#moment(text), tall: true })).replaceAll(
+      '\\n',
+      ' ',
+    );
+    const shown = asked.filter(
+      ([key, , words]) =>
+        this.#prefixes.some((prefix) => key.startsWith(prefix)) && drawn.includes(words.replaceAll('\n', ' ')),
+    );
+    const unchecked = new Set(shown.flatMap(([key]) => (key in this.#oracle.claims ? [] : key)));
+    if (unchecked.size > 0) this.#fail([...unchecked].join(' '), 'the picture', 'no oracle checks these words');
+    for (const [key, values, words] of shown) this.#checkSentence(key, values, words, null);
+  }
+
   /** Checks the current moment and returns it. */
   finish(): Moment<unknown> {
     this.#checkMoment();
@@ -325,6 +408,8 @@ class Verifier {
   #checkCaption(moment: Moment<unknown>): void {
     for (const note of new Set(this.tellings.map((each) => noteAt(each, this.#concept.captions, moment))))
       if (note) noteText(note, moment);
+    const at = captionIndex(this.#figureCaptions, this.#concept.conditions!, this.#moment(this.#english));
+    if (at >= 0) moment.text(this.#figureCaptions[at]!.text as never);
   }
 
   #fail(of: string, said: string, why: boolean | string): never {
@@ -363,6 +448,25 @@ export function verifyScenario(concept: AnyConcept, oracle: AnyOracle, scenario:
     const verifier = new Verifier(concept, oracle, seed, { alone: scenario });
     const ends = verifier.tellings.flatMap(({ notes = [] }) => notes.map((note) => note.untilMs));
     verifier.watch(Math.max(0, ...ends), 250);
+  });
+}
+
+/** Verifies a figure up to the reader's first press, and what follows the presses. */
+export function verifyFigure(concept: AnyConcept, oracle: AnyOracle, play: FigurePlay): Untruth | null {
+  const { recipe, span, presses, button } = play;
+  const timeAt = (share: number): number => span.openMs + share * (span.endMs - span.openMs);
+  const starts = [...recipe.paces!.map(({ fromMs }) => fromMs).filter((ms) => ms < span.endMs), span.endMs];
+  const during = starts.flatMap((ms, at) =>
+    [0, 0.3, 0.6, 0.9].map((share) => ms + share * ((starts[at + 1] ?? ms) - ms)),
+  );
+  return untruthOf(() => {
+    const verifier = new Verifier(concept, oracle, Number(recipe.seed), { alone: recipe.scenario, recipe });
+    for (const ms of during.sort((a, b) => a - b)) if (ms < timeAt(presses[0]!)) verifier.lookAt(ms);
+    for (const share of presses) {
+      verifier.lookAt(timeAt(share));
+      verifier.press(button);
+    }
+    for (const share of [0, 0.02, 0.05, 0.1, 0.2, 0.4]) verifier.lookAt(timeAt(presses.at(-1)! + share));
   });
 }
 

@@ -19,6 +19,8 @@ import type { KeyIn, StringId } from '../../../story/languages/words.ts';
 const longestReason = 300;
 /** How far the run may skip ahead to reach a response, in seconds of playback. */
 const longestWaitSeconds = 20;
+/** How long a story takes to show the effect of an action, in seconds of playback. */
+const effectSeconds = 8;
 
 /** A model-independent view of another diagram's actions. */
 export type AnyActions = Pick<Actions<object, unknown>, 'act' | 'tag' | 'readonly'>;
@@ -162,7 +164,10 @@ export class Actions<Config extends object, State> {
     // Leave the branch that the reading steps describe unchanged.
     const apart = by === 'user' && this.#session.steps.length > 0;
     const { over } = this.#session.clock;
-    const result = this.#session.guard(() => this.#session.run.act(action, by, apart));
+    const { figure, touched } = this.#session;
+    // A figure's script would spoil the reader's experiment.
+    const isFreePlay = by === 'user' && figure.isFigure;
+    const result = this.#session.guard(() => this.#session.run.act(action, by, apart || (isFreePlay && !touched)));
     if (!result) return { ok: false, id: 'refused.stopped', reason: language.text('refused.stopped') };
     if (!result.ok) {
       // The reason may quote arbitrary input, so truncate it.
@@ -176,8 +181,26 @@ export class Actions<Config extends object, State> {
     if (by === 'user') this.#looks.follow(result.events);
     if (apart) this.#session.outcome.await(action, result.events);
     this.#events.report(result.events, 'act', by === 'user');
-    if (apart && this.#maySkip && this.#context.preferences.reduced) this.#skipToOutcome();
+    if (isFreePlay) this.#addRequests();
+    if (by === 'user' && this.#maySkip && this.#context.preferences.reduced) {
+      if (apart) this.#skipToOutcome();
+      else if (figure.span) this.#skipAhead();
+    }
     return { ok: true, ...(result.value !== undefined && { value: result.value }) };
+  }
+
+  #addRequests(): void {
+    const session = this.#session;
+    session.guard(() => {
+      for (const action of session.concept.freePlay?.(session.moment) ?? [])
+        this.#events.report(session.run.act(action, 'script').events, 'act');
+    });
+  }
+
+  /** With reduced motion, shows what an action leads to. It waits for the other actions of the same press. */
+  #skipAhead(): void {
+    const { nowMs, run, clock } = this.#session;
+    queueMicrotask(() => void clock.seek(nowMs + effectSeconds * run.paceAt(Infinity), undefined, true));
   }
 
   /** With reduced motion, playback would not reach the response to a request, so skip to it. */

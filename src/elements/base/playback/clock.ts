@@ -13,6 +13,8 @@ export interface Clock {
   readonly over: boolean;
   /** Whether the run is open-ended, so that readers can see the effects of their actions. */
   readonly goesOn: boolean;
+  /** Whether a figure or an introduction rests on its ending. */
+  readonly isAtEnding: boolean;
   /** True while a long seek is in progress, here or in the leader. */
   readonly underway: boolean;
 
@@ -35,6 +37,12 @@ export interface Clock {
   seek(ms: number, branch?: string, patient?: boolean): Promise<void>;
   /** Resets to time 0. A saved run stays loaded. */
   reset(): void;
+  /**
+   * Plays the story again from its opening, without the reader's actions.
+   *
+   * @param still - What to show instead with reduced motion.
+   */
+  replay(still: 'opening' | 'outcome'): void;
 
   /** Runs `work` after the pending seek, or immediately if there is none. */
   afterSeek(work: () => void): void;

@@ -44,19 +44,19 @@ export class EventReporter<Config extends object, State> {
       });
   }
 
-  /** Milestones must not talk over a step's text, or come from a picture without controls that only decorates the page. */
+  /** Milestones must not talk over a step's text or a figure's captions, or come from a picture without controls that only decorates the page. */
   get #isQuiet(): boolean {
     const { host, settings } = this.#context;
-    const { narration, stepDriver } = this.#session;
+    const { narration, stepDriver, figure, touched } = this.#session;
     const isDecoration = settings.get('noControls') === true && !host.matches(':focus-within');
-    return narration.narrated || stepDriver.awaitsStep || isDecoration;
+    return narration.narrated || stepDriver.awaitsStep || isDecoration || (figure.beats.length > 1 && !touched);
   }
 
-  /** Only the author's captions, since the built-in ones restate the milestones. */
+  /** Only an author's or a figure's captions, since those of other scenarios restate the milestones. */
   #announceCaption(): void {
-    const { children, narration } = this.#session;
-    const caption = children.notes.length > 0 ? narration.caption : null;
-    const text = caption?.builtIn ? undefined : caption?.text;
+    const { children, narration, figure } = this.#session;
+    const caption = children.notes.length > 0 || figure.isFigure ? narration.caption : null;
+    const text = caption?.builtIn && !figure.isFigure ? undefined : caption?.text;
     if (text && text !== this.#caption) this.#context.announcer.add(text, false);
     this.#caption = text;
   }

@@ -31,6 +31,10 @@ export class FollowerClock implements Clock {
     return this.#leader.clock.over;
   }
 
+  get isAtEnding(): boolean {
+    return this.#leader.clock.isAtEnding;
+  }
+
   get goesOn(): boolean {
     return this.#playhead.isExtended || this.#leader.clock.goesOn;
   }
@@ -63,6 +67,10 @@ export class FollowerClock implements Clock {
 
   reset(): void {
     this.#leader.clock.reset();
+  }
+
+  replay(still: 'opening' | 'outcome'): void {
+    this.#leader.clock.replay(still);
   }
 
   afterSeek(work: () => void): void {

@@ -1,6 +1,7 @@
-/** What a reading step adds to its diagram: one readout, and a hint or the outcome of the reader's action. */
+/** What a reading step or a figure adds to its diagram: chosen readouts, and a hint or the outcome of the reader's action. */
 import type { Fact } from '../../../story/concept.ts';
 import type { StepReadout, StepRequest } from '../../../story/markup/reading-plan.ts';
+import { chosenReadouts } from '../../../story/figure/readouts.ts';
 import { minimalLayers, shows } from '../../../story/picture/layers.ts';
 import { reportMissingControls } from '../../../story/checks/report-bad-input.ts';
 import type { DiagramContext } from '../context.ts';
@@ -41,13 +42,21 @@ export class Lesson<Config extends object, State> implements LessonView {
   }
 
   get hasReadouts(): boolean {
-    return this.#session.steps.some(({ readout }) => readout?.name);
+    return this.#session.steps.some(({ readout }) => readout?.name) || Boolean(this.#chosen?.length);
+  }
+
+  get #chosen(): readonly StepReadout[] | null {
+    const readout = this.#session.step?.readout;
+    if (readout) return readout.name ? [readout] : [];
+    return chosenReadouts(this.#session, this.#context.language.text);
   }
 
   get readouts(): readonly Fact[] | null {
-    const readout = this.#session.step?.readout;
-    if (!readout) return null;
-    return readout.name && this.#format ? [this.#format(readout)] : [];
+    return this.#chosen?.flatMap((readout) => this.#format?.(readout) ?? []) ?? null;
+  }
+
+  get hidesSentence(): boolean {
+    return this.#session.step?.readout !== undefined || this.#session.figure.isBetweenCaptions;
   }
 
   get outcome(): string {
@@ -110,6 +119,8 @@ export class Lesson<Config extends object, State> implements LessonView {
       const [{ readoutFact }, measures] = await loadPart(() =>
         Promise.all([import('../../../story/text/step-readout.ts'), session.concept.measures?.() ?? {}]),
       );
+      // A figure's labels come with the panels.
+      if (session.figure.isFigure) await session.descriptions.loadPanels();
       this.#format = (readout) => readoutFact(readout, { ...session.naming, measures, readouts: session.readouts });
       reportMissingControls(problems, 'readout', null);
       updates.ask();

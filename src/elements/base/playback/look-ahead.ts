@@ -73,7 +73,11 @@ export class LookAhead<Config extends object, State> {
     const session = this.#session;
     await whenIdle(this.#context);
     const speed = Number(settings.get('speed'));
-    const brief = briefNotes(session.children.notes, session.steps, (ms) => session.run.paceAt(ms) * speed);
+    const brief = briefNotes(
+      session.figure.isFigure ? [] : session.children.notes,
+      session.steps,
+      (ms) => session.run.paceAt(ms) * speed,
+    );
     const words = brief.length > 0 ? await loadPart(() => import('../../../story/checks/suggestions.ts')) : null;
     if (host.isConnected) reportBadChildren(problems, words ? brief.map(words.briefNoteMessage) : [], 'brief', true);
   }

@@ -31,9 +31,13 @@ export class Narration<Config extends object, State> {
     return this.#session.run.timeline.commands.some(({ by }) => by !== 'scenario') ? [] : (violation.notes ?? []);
   }
 
-  /** All captions: the author's, or else the scenario's. */
+  /** All captions: those that a figure shows, or the author's, or else the scenario's. */
   get notes(): readonly NoteDetail[] {
-    const { scenario } = this.#session;
+    const { scenario, figure } = this.#session;
+    if (figure.beats.length > 0)
+      return figure.beats.flatMap(({ fromMs, text }, at, beats) =>
+        text ? { time: fromMs, until: beats[at + 1]?.fromMs ?? Infinity, text } : [],
+      );
     const shown =
       this.#own.length > 0
         ? this.#own
@@ -49,8 +53,11 @@ export class Narration<Config extends object, State> {
   /** The current caption. */
   get caption(): Caption | null {
     if (this.narrated || this.#session.isScriptSuspended) return null;
-    const { scenario, descriptions, nowMs } = this.#session;
-    const own = this.#own.filter(({ fromMs, untilMs }) => fromMs <= nowMs && nowMs < untilMs).at(-1);
+    const { scenario, descriptions, nowMs, figure } = this.#session;
+    if (figure.isFigure) return figure.caption;
+    const own = this.#own
+      .filter(({ fromMs, untilMs, when }) => fromMs <= nowMs && nowMs < untilMs && figure.holds(when))
+      .at(-1);
     if (own || !scenario?.notes) return own ?? null;
     const { moment } = this.#session;
     const note = this.#session.guard(() => noteAt(scenario, descriptions.panels.captions, moment));
@@ -70,7 +77,9 @@ export class Narration<Config extends object, State> {
   get now(): CameraFocusInput {
     const { scenario, descriptions, nowMs, pace, run } = this.#session;
     const caption = (): Caption | null => this.caption;
-    const begun = [...this.#own, ...(scenario?.notes ?? [])].map(({ fromMs }) => fromMs).filter((ms) => ms <= nowMs);
+    const begun = [...this.#own, ...(scenario?.notes ?? []), ...this.#session.figure.beats]
+      .map(({ fromMs }) => fromMs)
+      .filter((ms) => ms <= nowMs);
     return {
       nowMs,
       pace,

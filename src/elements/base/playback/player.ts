@@ -12,6 +12,11 @@ import type { Playhead } from './playhead.ts';
 import type { AnySessionState } from './session.contract.ts';
 import type { StepDriver } from './step-driver.ts';
 
+/** How long a looping figure holds its ending, in ms. */
+const endingMs = 4000;
+/** Without motion, the pacer steps once a second, and a caption stays for this many steps. */
+const stepsPerCaption = 5;
+
 export class Player implements Clock, Playable {
   readonly pacer: Pacer;
   readonly #context: DiagramContext;
@@ -22,6 +27,12 @@ export class Player implements Clock, Playable {
   #leftMs = 0;
   /** The violation of a found run, once the reader has chosen to play on from it. */
   #passed: object | undefined;
+  /** A script has asked to play on from a figure's ending. */
+  #passesEnding = false;
+  /** Nobody paused it: the figure has ended. So it plays again when the page changes its run. */
+  #hasEnded = false;
+  #loopTimer: ReturnType<typeof setTimeout> | undefined;
+  #stillSteps = 0;
 
   constructor(context: DiagramContext, session: AnySessionState, playhead: Playhead, steps: StepDriver) {
     this.#context = context;
@@ -29,12 +40,16 @@ export class Player implements Clock, Playable {
     this.#playhead = playhead;
     this.#steps = steps;
     this.pacer = new Pacer(context.ticker, this, () => context.changes.emit('words'));
+    context.changes.listen((change) => {
+      if (this.#hasEnded && (change === 'restart' || change === 'act'))
+        queueMicrotask(() => this.#hasEnded && !this.isAtEnding && this.play('author'));
+    });
   }
 
   // ---- Playing
 
   get playing(): boolean {
-    return this.pacer.playing;
+    return this.pacer.playing || this.#loopTimer !== undefined;
   }
 
   get running(): boolean {
@@ -49,17 +64,31 @@ export class Player implements Clock, Playable {
     return this.#playhead.isExtended;
   }
 
+  /** The end of a figure stops only its own playback, so it does not apply once the run has gone past it. */
+  get #endingMs(): number {
+    const endMs = this.#session.figure.span?.endMs ?? Infinity;
+    const { destinationMs } = this.#playhead;
+    return this.goesOn || destinationMs > endMs || (destinationMs === endMs && this.#passesEnding) ? Infinity : endMs;
+  }
+
+  get isAtEnding(): boolean {
+    return this.#playhead.destinationMs === this.#endingMs;
+  }
+
   /** Where a replay begins. The author's `until` may come before the scenario's opening. */
   get #startMs(): number {
-    const openMs = this.#session.scenario?.openMs ?? 0;
+    const openMs = (this.#session.figure.span ?? this.#session.scenario)?.openMs ?? 0;
     return openMs < this.#playhead.durationMs ? openMs : 0;
   }
 
   play(by: PlayedBy): void {
     const { host, changes } = this.#context;
     const playhead = this.#playhead;
+    this.#session.figure.insist();
     if (this.playing || this.halted) return;
+    this.#hasEnded = false;
     if (playhead.destinationMs >= playhead.durationMs) void this.seek(this.#startMs);
+    this.#passesEnding = this.isAtEnding;
     if (playhead.destinationMs >= this.#steps.holdMs) this.#steps.leave();
     const { violation } = this.#session;
     this.#passed = violation && playhead.destinationMs >= violation.timeMs ? violation : undefined;
@@ -72,7 +101,9 @@ export class Player implements Clock, Playable {
 
   pause(by: PlayedBy): void {
     const { host, changes } = this.#context;
+    this.#hasEnded = this.#passesEnding = false;
     if (!this.playing) return;
+    this.#endHold();
     if (by === 'user') this.#steps.isPausedByReader = true;
     this.pacer.pause();
     host.toggleAttribute('paused', true);
@@ -83,6 +114,7 @@ export class Player implements Clock, Playable {
   goOn(now: boolean): void {
     this.#steps.leave();
     this.#playhead.isExtended = true;
+    this.#endHold();
     if (now && !this.#context.preferences.reduced) this.play('user');
   }
 
@@ -107,6 +139,8 @@ export class Player implements Clock, Playable {
     // Cancelling the pending seek would drop a script's action that has already been accepted.
     if (!patient && seeking.hasDeferred && seeking.deferIfFar(() => void session.clock.seek(ms, branch)))
       return seeking.arrived();
+    this.#passesEnding = false;
+    this.#endHold();
     const from = this.underway ? this.#leftMs : run.nowMs;
     this.#steps.leave();
     if (branch !== undefined && branch !== run.branch) {
@@ -123,6 +157,22 @@ export class Player implements Clock, Playable {
     const from = this.nowMs;
     this.#session.rewind();
     this.#playhead.emitSeek(from);
+  }
+
+  replay(still: 'opening' | 'outcome'): void {
+    const session = this.#session;
+    const { reduced } = this.#context.preferences;
+    // A saved run would keep its reader's actions.
+    if (session.restored && session.touched) session.restart();
+    this.reset();
+    const { span, stops } = session.figure;
+    const stillMs = still === 'opening' ? stops[0] : (span?.endMs ?? session.storyMs);
+    const openMs =
+      span || session.settings.textOf('time') === null ? this.#startMs : Number(session.settings.get('time'));
+    void this.seek(reduced && Number.isFinite(stillMs) ? stillMs! : openMs, undefined, true);
+    this.#stillSteps = 0;
+    if (reduced && still === 'outcome') this.pause('user');
+    else this.play('user');
   }
 
   get underway(): boolean {
@@ -157,7 +207,7 @@ export class Player implements Clock, Playable {
   get stopMs(): number {
     const { violation } = this.#session;
     const stops = violation && violation !== this.#passed && !this.goesOn;
-    return Math.min(this.#playhead.durationMs, this.#steps.holdMs, stops ? violation.timeMs : Infinity);
+    return Math.min(this.#playhead.durationMs, this.#steps.holdMs, this.#endingMs, stops ? violation.timeMs : Infinity);
   }
 
   get pace(): number {
@@ -172,10 +222,15 @@ export class Player implements Clock, Playable {
     return this.#playhead.advance(toMs, deadline);
   }
 
-  /** Plays without motion: jumps to the end of the current reading step, or else to the next event. */
+  /** Plays without motion: jumps to the end of the current reading step, to the next caption, or else to the next event. */
   stepOn(): void {
     const { holdMs } = this.#steps;
     if (this.underway) return;
+    const captionMs = this.#session.figure.stops.find((ms) => ms > this.nowMs);
+    if (captionMs !== undefined) {
+      if (++this.#stillSteps % stepsPerCaption === 0) this.#playhead.stepBy(1, captionMs);
+      return;
+    }
     if (holdMs === Infinity) return this.#playhead.stepBy(1);
     const from = this.nowMs;
     void this.#playhead.go(holdMs, undefined, true);
@@ -183,7 +238,27 @@ export class Player implements Clock, Playable {
     this.pause('author');
   }
 
+  /** Lets the pacer go on if a looping figure is holding its ending. */
+  #endHold(): void {
+    if (this.#loopTimer === undefined) return;
+    clearTimeout(this.#loopTimer);
+    this.#loopTimer = undefined;
+    this.pacer.play();
+  }
+
+  #restOnEnding(): void {
+    if (this.#context.settings.get('loop') === true) {
+      this.pacer.pause();
+      this.#loopTimer = setTimeout(() => (this.isAtEnding ? void this.seek(this.#startMs) : this.#endHold()), endingMs);
+    } else {
+      this.pause('author');
+      this.#hasEnded = true;
+    }
+    this.#playhead.emitEnd();
+  }
+
   ended(): void {
+    if (this.isAtEnding) return this.#restOnEnding();
     const playhead = this.#playhead;
     const isEnd = this.nowMs >= playhead.durationMs;
     if (isEnd) playhead.emitEnd();

@@ -8,9 +8,10 @@ import type { Session } from './session.ts';
 const searchBudgetMs = 2000;
 
 function keyMoment<Config extends object, State>(session: Session<Config, State>): number {
+  if (session.figure.isFigure) return openingTime(session, true);
   const deadline = performance.now() + searchBudgetMs;
   const own = session.guard(() => ownKeyMoment(session, session.story as Story, () => performance.now() < deadline));
-  return own ?? openingTime(session.settings, session.scenario, true);
+  return own ?? openingTime(session, true);
 }
 
 /** The step with `data-ds-still`, or else a scene's last step, or else the step that tells of the key moment. */
@@ -39,7 +40,8 @@ export function goToKeyMoment<Config extends object, State>(
     stepDriver.goTo(keyStep(session, scene !== null), false, true);
     return () => stepDriver.goTo(index, false);
   }
-  if (playhead.destinationMs > 0 || session.touched) return undefined;
+  const fromMs = playhead.destinationMs;
+  if (fromMs > (session.figure.span?.openMs ?? 0) || session.touched) return undefined;
   void clock.seek(keyMoment(session));
-  return () => void clock.seek(0);
+  return () => void clock.seek(fromMs);
 }

@@ -9,8 +9,10 @@ const most = 500;
 const leastSeconds = 60;
 
 /** The time at the end of the scrubber, in ms. */
-export function scrubberEnd({ run, playhead }: AnySessionState & { readonly playhead: Playhead }): number {
+export function scrubberEnd({ run, playhead, figure }: AnySessionState & { readonly playhead: Playhead }): number {
   const { durationMs, destinationMs } = playhead;
+  const endMs = figure.span?.endMs ?? Infinity;
+  if (endMs < Infinity) return Math.min(durationMs, Math.max(endMs, destinationMs, run.endMs));
   // The final pace, so that the thumb does not jump whenever the story slows down.
   const pace = run.paceAt(Infinity);
   return Number.isFinite(durationMs) ? durationMs : Math.max(destinationMs, run.endMs, leastSeconds * pace);

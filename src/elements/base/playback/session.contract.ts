@@ -9,6 +9,7 @@ import type { ShownHandler } from '../../../story/notation.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import type { Recipe, Run } from '../../../story/run/run.ts';
 import type { Descriptions } from '../descriptions/descriptions.ts';
+import type { FigureState } from '../figure/figure.contract.ts';
 import type { Outcome } from './outcome.ts';
 import type { Selection } from './selection.ts';
 import type { ViewControls } from './view-commands.ts';
@@ -26,6 +27,7 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly descriptions: Descriptions<Config, State>;
   readonly selection: Selection;
   readonly outcome: Outcome;
+  readonly figure: FigureState;
   readonly narration: { readonly narrated: boolean; readonly caption: Caption | null };
   readonly stepDriver: { readonly awaitsStep: boolean };
   /** The diagram that this one follows. */

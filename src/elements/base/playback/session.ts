@@ -7,6 +7,7 @@ import type { Concept, Breach, Moment, Readouts } from '../../../story/concept.t
 import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import { Descriptions } from '../descriptions/descriptions.ts';
+import { LiveFigure } from '../figure/live-figure.ts';
 import { noTimedChildren } from '../../../story/markup/timed-children.ts';
 import type { PlannedStep, ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
 import type { TimedChildren } from '../../../story/markup/timed-children.ts';
@@ -54,6 +55,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   readonly descriptions: Descriptions<Config, State>;
   readonly selection: Selection;
   readonly outcome: Outcome;
+  readonly figure: LiveFigure<Config, State>;
   readonly looks: CameraLooks<Config, State>;
   readonly narration: Narration<Config, State>;
   readonly playhead: Playhead;
@@ -90,6 +92,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     this.descriptions = new Descriptions(concept, this, context);
     this.selection = new Selection(context);
     this.outcome = new Outcome(context, this);
+    this.figure = new LiveFigure(context, this);
     const events = new EventReporter(context, this);
     const looks = (this.looks = new CameraLooks(context, this));
     this.narration = new Narration(context, this, looks);
@@ -130,7 +133,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   }
 
   get varied(): boolean {
-    return this.edits.size > 0;
+    return this.edits.size > 0 || this.figure.choice !== undefined;
   }
 
   get state(): State {
@@ -211,6 +214,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   #build(): Run<Config, State> {
     const run = startWithIds(this.#storyOf(this.recipe));
     for (const edit of this.edits.values()) if (edit) run.restart({ ...run.recipe, actions: edit(run.recipe.actions) });
+    if (this.figure.choice) run.restart(this.figure.choice(this.#storyOf(run.recipe) as Story).recipe);
     run.watch(() => this.onInstant?.());
     return run;
   }
@@ -297,6 +301,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const children = readTimedChildren(host);
     if (JSON.stringify(children) === JSON.stringify(before)) return;
     this.children = children;
+    if (JSON.stringify(children.question) !== JSON.stringify(before.question)) this.figure.forgetChoice();
     this.settingChanges.noticeStory();
     const page = host.ownerDocument;
     // The parser may be in the middle of a child.

@@ -14,7 +14,7 @@ import { storyLength } from '../../../story/story.ts';
 import { openingTime } from '../../../story/times.ts';
 import type { SessionState } from './session.contract.ts';
 import { standaloneKey } from '../../../models/kernel/scenario.ts';
-import { hasOwnStory, isStandalone } from '../../../story/markup/standalone.ts';
+import { hasOwnStory, isStandalone, isUnguided } from '../../../story/markup/standalone.ts';
 
 interface Changed {
   readonly name: string;
@@ -38,6 +38,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   /** The diagram has chosen its opening time and play state. */
   #opened = false;
   #isStandalone = false;
+  #isUnguided = false;
+  /** The scenario of a saved run that has replaced the markup's own. */
+  #savedScenario: string | undefined;
 
   constructor(
     context: DiagramContext,
@@ -71,7 +74,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     if (host.ownerDocument.readyState === 'loading')
       host.ownerDocument.addEventListener('DOMContentLoaded', () => this.noticeStory(), { once: true });
     this.#awaits('');
-    const openMs = this.#restMs() ?? openingTime(settings, this.#session.scenario, preferences.reduced);
+    const openMs = this.#restMs() ?? openingTime(this.#session, preferences.reduced);
     changes.emit('restart');
     if (openMs > 0) void this.#playhead.go(openMs);
     if (!preferences.reduced && settings.get('paused') !== true) this.#pacer.play();
@@ -79,7 +82,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
 
   /** Call when the author may have added a story, which then replaces the one that the library chose. */
   noticeStory(): void {
-    if (this.#isStandalone !== this.#standsAlone() && !this.#session.restored) this.take('');
+    const { host, settings } = this.#context;
+    const isSame = this.#isStandalone === this.#standsAlone() && this.#isUnguided === isUnguided(host, settings);
+    if (!isSame && !this.#session.restored) this.take('');
   }
 
   /** Once the diagram is open, `time` only seeks and `hide` only hides. */
@@ -91,8 +96,9 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   /** Prepares for a saved run. One of another scenario gets neither the picture nor the pace that the library chose. */
   adopt(recipe: Recipe): Recipe {
     this.#opened = true;
-    if (!this.#isStandalone || recipe.scenario === this.#applied['scenario']) return recipe;
+    if (!(standaloneKey in this.#applied) || recipe.scenario === this.#applied['scenario']) return recipe;
     this.#isStandalone = false;
+    this.#savedScenario = recipe.scenario;
     this.refresh();
     const { [standaloneKey]: _, ...settings } = recipe.settings;
     return { ...recipe, settings: { ...settings, picture: this.#applied['picture']! } };
@@ -134,14 +140,17 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
 
   /** Applies the scenario's values and lets the concept resolve conflicts. */
   #resolve(restarts = false): SettingValues {
-    const { settings } = this.#context;
+    const { host, settings } = this.#context;
     const { concept, leader } = this.#session;
     this.#isStandalone = this.#standsAlone();
+    this.#isUnguided = isUnguided(host, settings);
+    if (restarts) this.#savedScenario = undefined;
     const playing =
       !restarts && this.#session.hasRun && this.#session.run.begun ? String(this.#applied['scenario']) : undefined;
     this.#adjustments = resolveSettings(settings, concept, {
       seed: leader?.seed,
       isStandalone: this.#isStandalone,
+      isUnguided: this.#isUnguided && this.#savedScenario === undefined,
       playing,
     });
     const { values } = settings;
@@ -183,7 +192,8 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
       )
       .map(([name, { change }]): Changed => ({ name, change, value: now[name] ?? '' }));
     // The same scenario may now have another pace and other captions.
-    if (before[standaloneKey] !== now[standaloneKey] && this.#session.scenario?.standalone)
+    const { standalone, figure } = this.#session.concept.scenarios.get(String(now['scenario'])) ?? {};
+    if (before[standaloneKey] !== now[standaloneKey] && (standalone ?? figure))
       changed.push({ name: 'scenario', change: 'restart', value: now['scenario']! });
     if (changed.length === 0) return false;
     if (this.#session.hasRun) this.#applyToRun(changed);
@@ -216,12 +226,14 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #startOver(): void {
     const { begun, nowMs } = this.#session.run;
     this.#restarted = true;
+    this.#session.figure.forgetChoice();
     this.#session.restart();
-    const { leader, scenario } = this.#session;
+    const { leader, scenario, figure } = this.#session;
     const toMs = leader
       ? leader.playhead.destinationMs
       : this.#opened
-        ? (this.#restMs() ?? scenario?.openMs)
+        ? (this.#restMs() ??
+          (figure.isFigure ? openingTime(this.#session, this.#context.preferences.reduced) : scenario?.openMs))
         : undefined;
     if (toMs !== undefined) void this.#playhead.go(toMs);
     if (begun) this.#playhead.emitSeek(nowMs);

@@ -72,7 +72,7 @@ export function description(view: ViewModel): TemplateResult {
 export function factLine(view: ViewModel): TemplateResult {
   const { caption, sentence, narrated } = view;
   const { strong, rest } = sentence;
-  const kept = keptSentence({ caption, sentence, narrated });
+  const kept = view.isFigure ? nothing : keptSentence({ caption, sentence, narrated });
   const { readouts } = view.lesson;
   return html`<dl class=${readouts ? 'chosen' : ''} aria-hidden=${view.playing}>
       ${(readouts ?? view.facts).slice(0, 4).map(
@@ -84,7 +84,7 @@ export function factLine(view: ViewModel): TemplateResult {
           </div>`,
       )}
     </dl>
-    ${caption ? html`<p class=${sentence.kept ? 'told wide' : 'told'}>${caption.text}${kept}</p>` : narrated || readouts ? nothing : html`<p aria-hidden=${view.playing}><b>${strong}</b> ${rest}</p>`}
+    ${caption ? html`<p class=${sentence.kept ? 'told wide' : 'told'}>${caption.text}${kept}</p>` : narrated || view.lesson.hidesSentence ? nothing : html`<p aria-hidden=${view.playing}><b>${strong}</b> ${rest}</p>`}
     ${readouts || caption ? nothing : kept}`;
 }
 

@@ -12,7 +12,7 @@ import type { ViewModel } from '../view-model.ts';
 import { loadPart } from '../page/load-part.ts';
 import { addDefaults } from '../../../story/text/strings.ts';
 import type { Controls } from './controls/controls.ts';
-import { CLOSE, icon, PAUSE, PLAY } from './icons.ts';
+import { CLOSE, icon, PAUSE, PLAY, REPLAY } from './icons.ts';
 import { layoutAt } from '../../../story/picture/breakpoints.ts';
 import { NodeLayer } from './node-layer.ts';
 import { problemList } from './problem-list.ts';
@@ -162,7 +162,7 @@ export class Shell implements StageShell {
     this.#rendered = true;
     if (view.selection?.kind === 'node') this.#returnTo = view.selection.id;
     return html`<div
-      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''} ${hasPicture ? '' : 'strip-only'}"
+      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''} ${hasPicture ? '' : 'strip-only'} ${view.isFigure ? 'figure' : ''}"
       lang=${text.words}
       @keydown=${this.#onKey}
       @keypress=${this.#keep}
@@ -218,14 +218,14 @@ export class Shell implements StageShell {
   }
 
   #bar(): TemplateResult {
-    const { noControls, playing, text, lesson } = this.#view;
+    const { noControls, playing, isAtEnding, text, lesson } = this.#view;
     const play = html`<button
       type="button"
       class="button play ${noControls ? 'float' : ''}"
-      aria-label=${text(playing ? 'ui.pause' : 'ui.play')}
+      aria-label=${text(playing ? 'ui.pause' : isAtEnding ? 'ui.replay' : 'ui.play')}
       @click=${this.#onPlay}
     >
-      ${icon(playing ? PAUSE : PLAY)}
+      ${icon(playing ? PAUSE : isAtEnding ? REPLAY : PLAY)}
     </button>`;
     if (noControls) return play;
     return html`<div class="controls" part="controls" role="group" aria-label=${text('ui.playback')}>

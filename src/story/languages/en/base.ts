@@ -76,6 +76,7 @@ export const shellWords = {
   'ui.no': 'no',
   'ui.legend': 'Legend',
   'ui.rules': 'Rules',
+  'ui.replay': 'Replay',
   'ui.play': 'Play',
   'ui.pause': 'Pause',
   'ui.playback': 'Playback',
@@ -85,6 +86,8 @@ export const shellWords = {
 
 /** Transport bar, cards, and the actions that every concept shares. */
 export const controlWords = {
+  'ui.back-caption': 'Previous caption',
+  'ui.forward-caption': 'Next caption',
   'ui.back': 'Previous event',
   'ui.forward': 'Next event',
   'ui.time': 'Simulated time',

@@ -45,6 +45,8 @@ export function verbsOf(view: ViewModel): Verbs {
       long: choices.reduce((sum, { verb }) => sum + view.text(verb.label).length, 0) > mostLetters,
     };
   });
+  // A figure asks its own question. The element's actions stay in the menu.
+  if (view.isFigure || view.switch) return { main: undefined, bar: [], all: [...switches, ...verbs] };
   const short = switches.filter(({ long }) => !long);
   return {
     main: verbs[0],

@@ -4,8 +4,9 @@ import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import type { ViewModel, Tick } from '../../view-model.ts';
 import { formatNumber } from '../../../../story/text/format.ts';
-import { icon } from '../icons.ts';
+import { icon, REPLAY } from '../icons.ts';
 import { vars } from '../../style/vars.ts';
+import { figureSwitch } from './figure-switch.ts';
 import { ICONS } from './icons.ts';
 import { isSwitch, offerOf, verbsOf } from './action-buttons.ts';
 
@@ -70,12 +71,15 @@ export class Transport {
   render(moreOpen: boolean): TemplateResult {
     const view = this.#view;
     const { main, bar } = verbsOf(view);
-    const spare = main ? `spare ${bar[0] && isSwitch(bar[0]) ? 'beside-switch' : ''}` : '';
+    const question = view.switch;
+    const spare = main || question || view.isFigure ? `spare ${bar[0] && isSwitch(bar[0]) ? 'beside-switch' : ''}` : '';
     return html`${
         view.compact
           ? nothing
-          : html`${this.time(spare)} ${speedSelect(view, `wide-only ${spare}`)}
-            ${main ? offerOf(view, main, 'main') : nothing} ${bar.map((each) => offerOf(view, each, 'in-bar away'))}`
+          : html`${view.isOffStory ? this.#replay() : nothing}${this.time(spare)}
+            ${speedSelect(view, `wide-only ${spare}`)}
+            ${question ? figureSwitch(question) : nothing}${main ? offerOf(view, main, 'main') : nothing}
+            ${bar.map((each) => offerOf(view, each, 'in-bar away'))}`
       }
       <button
         type="button"
@@ -89,6 +93,23 @@ export class Transport {
       </button>`;
   }
 
+  #replay(): TemplateResult {
+    const replay = ({ currentTarget }: Event): void => {
+      // This button is about to go.
+      ((currentTarget as Element).previousElementSibling as HTMLElement).focus();
+      this.#view.reset();
+    };
+    return html`<button type="button" class="button" aria-label=${this.#view.text('ui.replay')} @click=${replay}>
+      ${icon(REPLAY)}
+    </button>`;
+  }
+
+  /** The scrubber's range in ms, which is never empty. */
+  get #range(): readonly [start: number, end: number] {
+    const { scrubberStart, scrubberEnd } = this.#view;
+    return [scrubberStart, Math.max(scrubberEnd, scrubberStart + 1)];
+  }
+
   /**
    * Step buttons, scrubber and time. Render these in only one place at a time.
    *
@@ -96,16 +117,21 @@ export class Transport {
    */
   time(spare = ''): TemplateResult {
     const view = this.#view;
-    const { text } = view;
+    const { text, stepsByCaption } = view;
     return html`<button
         type="button"
-        class="button step-back ${spare}"
-        aria-label=${text('ui.back')}
+        class="button ${stepsByCaption ? 'by-caption' : `step-back ${spare}`}"
+        aria-label=${text(stepsByCaption ? 'ui.back-caption' : 'ui.back')}
         @click=${() => view.step(-1)}
       >
         ${icon(ICONS.back)}
       </button>
-      <button type="button" class="button ${spare}" aria-label=${text('ui.forward')} @click=${() => view.step(1)}>
+      <button
+        type="button"
+        class="button ${stepsByCaption ? 'by-caption' : spare}"
+        aria-label=${text(stepsByCaption ? 'ui.forward-caption' : 'ui.forward')}
+        @click=${() => view.step(1)}
+      >
         ${icon(ICONS.forward)}
       </button>
       ${view.hasTimeAxis && !view.compact ? html`<span class="no-scrubber"></span>` : this.#renderScrubber(spare)}
@@ -114,12 +140,13 @@ export class Transport {
 
   #renderScrubber(spare: string): TemplateResult {
     const view = this.#view;
-    const end = Math.max(view.scrubberEnd, 1);
+    const [start, end] = this.#range;
+    const ticks = view.ticks.map((tick) => ({ ...tick, timeMs: tick.timeMs - start }));
     const widest = view.timeText(end, end).length;
     return html`<div class="scrubber" part="scrubber" ${ref(this.#scrubber)}>
         <input
           type="range"
-          min="0"
+          min=${start}
           max=${end}
           step="any"
           aria-label=${view.timeLabel}
@@ -129,7 +156,7 @@ export class Transport {
         />
         <span class="track" aria-hidden="true"
           ><i class="fill"></i
-          >${spacedTicks(view.ticks, end).map((tick) => html`<i class="tick r-${tick.role}" ${vars({ '--at': tick.timeMs / end })}></i>`)}<i
+          >${spacedTicks(ticks, end - start).map((tick) => html`<i class="tick r-${tick.role}" ${vars({ '--at': tick.timeMs / (end - start) })}></i>`)}<i
             class="thumb"
           ></i
         ></span>
@@ -147,8 +174,8 @@ export class Transport {
     const view = this.#view;
     const scrubber = this.#scrubber.value;
     if (!scrubber) return;
-    const end = Math.max(view.scrubberEnd, 1);
-    const share = Math.min(1, view.destination / end);
+    const [start, end] = this.#range;
+    const share = Math.min(1, (view.destination - start) / (end - start));
     const isNew = scrubber !== this.#measured;
     if (isNew) this.measure();
     if (isNew || !view.playing || Math.abs(share - this.#share) * this.#length >= 1) {
@@ -191,15 +218,16 @@ export class Transport {
   readonly #onKey = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const view = this.#view;
-    const end = Math.max(view.scrubberEnd, 1);
+    const [start, end] = this.#range;
+    const span = end - start;
     const ahead = this.#slider.value && getComputedStyle(this.#slider.value).direction === 'rtl' ? -1 : 1;
     const moves: { readonly [key: string]: number } = {
-      ArrowRight: (ahead * end) / 100,
-      ArrowLeft: (-ahead * end) / 100,
-      ArrowUp: end / 100,
-      ArrowDown: -end / 100,
-      PageUp: end / 10,
-      PageDown: -end / 10,
+      ArrowRight: (ahead * span) / 100,
+      ArrowLeft: (-ahead * span) / 100,
+      ArrowUp: span / 100,
+      ArrowDown: -span / 100,
+      PageUp: span / 10,
+      PageDown: -span / 10,
       Home: -Infinity,
       End: Infinity,
     };
@@ -207,6 +235,6 @@ export class Transport {
     if (move === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    view.seek(Math.max(0, Math.min(end, view.destination + move)));
+    view.seek(Math.max(start, Math.min(end, view.destination + move)));
   };
 }

@@ -98,6 +98,14 @@ export const readoutStyles = css`
   .line p.wide {
     flex-basis: 100%;
   }
+  .figure .line p {
+    flex-basis: 100%;
+    font-size: calc(14 * var(--u));
+  }
+  .figure .line .chosen > div {
+    gap: 6px;
+    font-size: calc(13 * var(--u));
+  }
   .kept {
     display: block;
   }

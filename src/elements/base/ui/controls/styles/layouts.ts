@@ -43,6 +43,16 @@ export const controlLayoutStyles = css`
       min-inline-size: 24px;
       block-size: 40px;
     }
+    .figure .scrubber {
+      flex-basis: 22%;
+    }
+    /* The steps by caption take its place. */
+    .controls > .by-caption ~ .scrubber {
+      display: none;
+    }
+    .controls > .more-button {
+      margin-inline-start: auto;
+    }
     .button.main {
       inline-size: min(140 * var(--u), 42%);
     }

@@ -129,6 +129,43 @@ export const transportStyles = css`
     line-height: 1.1;
     white-space: normal;
   }
+  .button.question {
+    flex: 9 1 0;
+    min-inline-size: min-content;
+    max-inline-size: max-content;
+    border-color: var(--_accent);
+    line-height: 1.1;
+    text-align: start;
+    white-space: normal;
+  }
+  .question select {
+    min-block-size: 28px;
+    max-inline-size: 34cqi;
+    border: 0;
+    background: none;
+    color: inherit;
+    font: inherit;
+  }
+  .toggle {
+    display: flex;
+    flex: none;
+    inline-size: 30px;
+    padding: 2px;
+    border: 1.5px solid;
+    border-radius: 10px;
+    color: var(--_muted);
+  }
+  .toggle::before {
+    content: '';
+    border: 6px solid;
+    border-radius: 50%;
+  }
+  [aria-checked='true'] > .toggle {
+    justify-content: end;
+    border-color: var(--_accent);
+    background: var(--_accent);
+    color: var(--_surface);
+  }
   /* Keeps its width, so that it can be measured to see if it fits again. */
   .in-bar.away {
     position: absolute;

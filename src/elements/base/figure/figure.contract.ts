@@ -1,0 +1,30 @@
+/** A diagram's figure as the playback and the controls see it. */
+import type { Span } from '../../../story/figure/span.ts';
+import type { Beat } from '../../../story/figure/rehearse.ts';
+import type { Caption } from '../../../story/markup/timed-children.ts';
+
+export interface SwitchView {
+  readonly label: string;
+  /** Null for a switch that is just off or on. */
+  readonly labels: readonly string[] | null;
+  readonly position: number;
+  choose(position: number): void;
+}
+
+export interface FigureState {
+  /** Whether captions set the pace. False for an introduction. */
+  readonly isFigure: boolean;
+  /** What plays of a figure or an introduction. Null for any other diagram. */
+  readonly span: Span | null;
+  /** Empty until the story has been rehearsed. */
+  readonly beats: readonly Beat[];
+  /** For each caption, the time that shows it when nothing moves. */
+  readonly stops: readonly number[];
+  readonly caption: Caption | null;
+  /** Whether a caption's conditions hold now. False until they have loaded. */
+  holds(when: string | undefined): boolean;
+  /** Lets it play although little of it is in view, because someone has asked for that. */
+  insist(): void;
+  /** Returns the switch to the author's value, from the next restart on. */
+  forgetChoice(): void;
+}

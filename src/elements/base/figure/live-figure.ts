@@ -1,0 +1,199 @@
+/** Keeps a diagram's captions, pace and switch in step with its run, and holds a figure until the reader can see it. */
+import type { ReactiveController } from 'lit';
+import { reportBadChildren, reportMissingControls } from '../../../story/checks/report-bad-input.ts';
+import { isFigure, playedSpan, storySpan } from '../../../story/figure/span.ts';
+import type { Span } from '../../../story/figure/span.ts';
+import type { Caption } from '../../../story/markup/timed-children.ts';
+import type { Recipe } from '../../../story/run/run.ts';
+import type { Story } from '../../../story/story.ts';
+import type { DiagramContext } from '../context.ts';
+import { fire } from '../events.ts';
+import { loadPart } from '../page/load-part.ts';
+import type { SessionState } from '../playback/session.contract.ts';
+import type { FigureState, SwitchView } from './figure.contract.ts';
+import { watchInView } from './in-view.ts';
+import type { PreparedFigure } from './prepare-figure.ts';
+
+type Shown<Config extends object, State> = SessionState<Config, State> & {
+  readonly story: Story<Config, State>;
+  readonly recipe: Recipe;
+};
+
+export class LiveFigure<Config extends object, State> implements FigureState, ReactiveController {
+  /** Applies the reader's position of the switch to a new run. */
+  choice: ((story: Story) => Story) | undefined;
+  /** Called when `isWaiting` may have changed. */
+  onWaiting = (): void => undefined;
+  readonly #context: DiagramContext;
+  readonly #session: Shown<Config, State>;
+  #prepared: PreparedFigure | null = null;
+  #isPreparing = false;
+  /** The objects that `#key` was made from, to avoid making it for every render. */
+  #inputs: readonly unknown[] = [];
+  #key = '';
+  #isInView = false;
+  #stopWatching: (() => void) | undefined;
+
+  constructor(context: DiagramContext, session: Shown<Config, State>) {
+    this.#context = context;
+    this.#session = session;
+  }
+
+  /** A saved run of another scenario, or one that a search found, is not the markup's story. */
+  get #isOwnRun(): boolean {
+    const session = this.#session;
+    return (
+      !session.restored || (!session.violation && session.run.recipe.scenario === session.settings.get('scenario'))
+    );
+  }
+
+  get isFigure(): boolean {
+    return isFigure(this.#session) && this.#isOwnRun;
+  }
+
+  get span(): Span | null {
+    return this.#isOwnRun ? playedSpan(this.#session) : null;
+  }
+
+  /** Whether time must stand still, although some of the diagram may be on screen. */
+  get isWaiting(): boolean {
+    return this.span !== null && (this.#isPreparing || !this.#isInView);
+  }
+
+  get #rehearsal() {
+    return this.#isPreparing ? null : this.#prepared?.rehearsal;
+  }
+
+  get beats() {
+    return this.#rehearsal?.beats ?? [];
+  }
+
+  get stops(): readonly number[] {
+    const { span } = this;
+    if (!span || this.#session.touched) return [];
+    const times = this.isFigure
+      ? this.beats.flatMap(({ text, lastMs }) => (text ? lastMs : []))
+      : (this.#session.scenario?.notes ?? []).map(({ fromMs }) => Math.floor(fromMs * 1000 - 1) / 1000);
+    return [...new Set([...times, span.endMs])]
+      .filter((ms) => span.openMs <= ms && ms <= span.endMs && ms < Infinity)
+      .sort((a, b) => a - b);
+  }
+
+  /** The story no longer describes a run in which the reader has acted. */
+  get caption(): Caption | null {
+    const session = this.#session;
+    return session.touched ? null : (session.guard(() => this.#rehearsal?.captionAt(session.moment)) ?? null);
+  }
+
+  /** Whether a caption will follow before the reader could finish the element's own sentence. */
+  get isBetweenCaptions(): boolean {
+    const { nowMs, touched, clock } = this.#session;
+    const hasMore =
+      nowMs >= (this.beats[0]?.fromMs ?? 0) && this.beats.some((beat) => beat.text && beat.lastMs > nowMs);
+    return this.isFigure && !touched && (this.#isPreparing || (hasMore && clock.playing));
+  }
+
+  holds(when: string | undefined): boolean {
+    const session = this.#session;
+    return when === undefined || session.guard(() => this.#prepared?.conditions.hold(when, session.moment)) === true;
+  }
+
+  get switch(): SwitchView | null {
+    const control = this.#prepared?.control;
+    const session = this.#session;
+    const position = control && this.#isOwnRun ? control.positionIn(session.run.recipe) : -1;
+    if (!control || position < 0) return null;
+    const choose = (chosen: number): void => {
+      const [name, value] = control.parameter.write(session.recipe.settings, control.values[chosen]!);
+      this.choice = (story) => control.vary(story, chosen);
+      session.restart();
+      session.clock.replay('outcome');
+      fire(this.#context.host, 'ds-change', { name, value });
+    };
+    return { label: control.label, labels: control.labels, position, choose };
+  }
+
+  forgetChoice(): void {
+    this.choice = undefined;
+  }
+
+  insist(): void {
+    this.#see(true);
+  }
+
+  #see(isInView: boolean): void {
+    this.#isInView = isInView;
+    this.onWaiting();
+  }
+
+  hostUpdate(): void {
+    const { host, language } = this.#context;
+    const session = this.#session;
+    const { children, settings } = session;
+    if (!host.isConnected) return;
+    if (this.span && !this.#stopWatching) {
+      let wasInView = false;
+      this.#stopWatching = watchInView(host, (isInView) => {
+        if (isInView !== wasInView) this.#see((wasInView = isInView));
+      });
+    }
+    const isNeeded = this.isFigure || children.question || children.notes.some(({ when }) => when !== undefined);
+    const run = isNeeded ? session.guard(() => session.run) : undefined;
+    const inputs = [language.text, run?.timeline, children, settings.values];
+    if (inputs.every((each, at) => each === this.#inputs[at])) return;
+    const key = run ? this.#keyOf(run.recipe) : '';
+    const isSame = key === this.#key && language.text === this.#inputs[0];
+    [this.#inputs, this.#key] = [inputs, key];
+    if (!run) [this.#prepared, this.#isPreparing] = [null, false];
+    else if (isSame) run.usePaces(this.#rehearsal?.paces);
+    else void this.#prepare();
+    this.onWaiting();
+  }
+
+  hostDisconnected(): void {
+    this.#stopWatching?.();
+    this.#stopWatching = undefined;
+    this.#isInView = false;
+  }
+
+  /** What a rehearsal depends on. The text of a caption is left out, because a value in it keeps changing. */
+  #keyOf({ settings, seed, actions }: Recipe): string {
+    const { concept, children } = this.#session;
+    return JSON.stringify([
+      ['scenario', ...Object.keys(concept.settings)].map((name) => settings[name]),
+      seed,
+      actions,
+      storySpan(this.#session),
+      children.question,
+      children.notes.map(({ fromMs, untilMs, when }) => [fromMs, untilMs, when]),
+    ]);
+  }
+
+  async #prepare(): Promise<void> {
+    const { problems, changes, language } = this.#context;
+    const session = this.#session;
+    const [key, { text }] = [this.#key, language];
+    const isWanted = (): boolean => key === this.#key && text === language.text;
+    this.#isPreparing = true;
+    let prepared: PreparedFigure | null = null;
+    try {
+      const { measures, targets } = session.concept;
+      const [{ prepareFigure }] = await Promise.all([
+        loadPart(() => import('./prepare-figure.ts')),
+        session.descriptions.loadPanels(),
+        ...[measures, targets].map((load) => load && loadPart<unknown>(load)),
+      ]);
+      prepared = await prepareFigure(session, session.story as Story, session.recipe, isWanted);
+      reportMissingControls(problems, 'figure', null);
+    } catch (error) {
+      reportMissingControls(problems, 'figure', error);
+      addEventListener('online', () => isWanted() && void this.#prepare(), { once: true });
+    }
+    if (!isWanted()) return;
+    [this.#prepared, this.#isPreparing] = [prepared, false];
+    reportBadChildren(problems, prepared?.faults ?? [], 'switch');
+    session.run.usePaces(prepared?.rehearsal?.paces);
+    this.onWaiting();
+    changes.emit('view');
+  }
+}

@@ -1,0 +1,45 @@
+/** A figure as data. `npm run figures` derives it from a file in `figures/`. Its texts are string ids. */
+import type { Plain } from './model.ts';
+import type { Pace, TimedAction } from './timed.ts';
+
+/** A figure's switch: the attributes and the text of its `<ds-slider>`. */
+export interface Question {
+  readonly label: string;
+  readonly name: string;
+  readonly values: string;
+  readonly target?: string;
+  readonly labels?: string;
+  /** Those of the `<ds-at>` that `target` names. With `time="never"`, they are not among the story's actions. */
+  readonly actions?: readonly TimedAction[];
+}
+
+export interface Figure {
+  /** The id of its title. */
+  readonly id: string;
+  readonly settings: { readonly [name: string]: Plain };
+  readonly seed: number;
+  readonly picture?: string;
+  readonly actions: readonly TimedAction[];
+  readonly openMs: number;
+  readonly endMs: number;
+  /** The moment on its gallery card. */
+  readonly stillMs: number;
+  /** The names of its readouts. */
+  readonly readouts: readonly string[];
+  readonly captions: readonly {
+    readonly fromMs: number;
+    readonly untilMs?: number;
+    readonly text: string;
+    readonly when: string;
+    readonly look?: string;
+  }[];
+  /** From its `pace` commands. */
+  readonly pacing?: readonly Pace[];
+  readonly question: Omit<Question, 'label'>;
+}
+
+/** The scenario that runs a figure. Reading steps and challenges get only the run and the picture. */
+export function figureScenario(figure: Figure) {
+  const { settings, seed, picture, actions, stillMs } = figure;
+  return { settings, seed, ...(picture && { picture }), actions, stillMs, figure };
+}

@@ -1,0 +1,50 @@
+/** The captions of a figure: those of the scenario that it names, with the author's in between. */
+import type { Moment } from '../concept.ts';
+import type { StringId } from '../languages/words.ts';
+import type { Caption } from '../markup/timed-children.ts';
+import type { Conditions } from './conditions.ts';
+import { namedFigure } from './span.ts';
+import type { FigureMarkup } from './span.ts';
+
+/** By time. The text of a built-in one is its string id. */
+export function figureCaptions(markup: FigureMarkup): readonly Caption[] {
+  const builtIn = (namedFigure(markup)?.captions ?? []).map((caption): Caption => ({
+    untilMs: Infinity,
+    look: '',
+    ...caption,
+    builtIn: true,
+  }));
+  const own = markup.children.notes.map((note) => ({ look: '', ...note }));
+  return [...builtIn, ...own].sort((a, b) => a.fromMs - b.fromMs);
+}
+
+/**
+ * The index of the last caption that applies, or -1. An author's with an `until` outlasts the built-in ones.
+ *
+ * @param first - The captions before this one have been replaced for good.
+ */
+export function captionIndex<State>(
+  captions: readonly Caption[],
+  conditions: Conditions<State>,
+  moment: Moment<State>,
+  first = 0,
+): number {
+  const nowMs = moment.nowUs / 1000;
+  const applies = ({ fromMs, untilMs, when }: Caption): boolean =>
+    fromMs <= nowMs && nowMs < untilMs && conditions.hold(when, moment);
+  const isTaken = captions.some((each) => !each.builtIn && each.untilMs < Infinity && applies(each));
+  for (let at = captions.length - 1; at >= first; at--)
+    if (!(isTaken && captions[at]!.builtIn) && applies(captions[at]!)) return at;
+  return -1;
+}
+
+/** In the reader's language, with the name of each node in place of `{id}`. Other braces stay. */
+export const captionText = (
+  { text, builtIn }: Caption,
+  moment: Pick<Moment<unknown>, 'text' | 'name'>,
+  nodes: readonly string[],
+): string =>
+  (builtIn ? moment.text(text as StringId) : text).replace(/\{([\w-]+)\}/g, (written, id: string) =>
+    // Clients have ids and names, but are not among the nodes.
+    builtIn || nodes.includes(id) || /^c\d$/.test(id) ? moment.name(id) : written,
+  );

@@ -1,0 +1,65 @@
+/** The `when` of a caption: comparisons of readouts and settings, and the element's named conditions. */
+import { attributeOf, parseSetting } from '../../models/kernel/settings.ts';
+import { conditionsIn, readCondition } from '../checks/readout-conditions.ts';
+import type { Measured } from '../checks/readout-conditions.ts';
+import type { Concept, Moment, Readouts } from '../concept.ts';
+import { entryOf } from '../text/measures.ts';
+import { withIds } from '../text/node-ids.ts';
+import { addDefaults } from '../text/strings.ts';
+
+export interface Conditions<State> {
+  /** The named conditions. */
+  readonly names: readonly string[];
+  /** The readouts of a moment, which are computed on first use. */
+  measure(moment: Moment<State>): Measured;
+  /** Undefined if one condition is malformed or unknown. */
+  test(condition: string, moment: Moment<State>, measured?: Measured): boolean | undefined;
+  /** Whether all the conditions in an attribute hold. One with a mistake does not. */
+  hold(when: string | undefined, moment: Moment<State>): boolean;
+}
+
+export async function loadConditions<Config extends object, State>(
+  concept: Concept<Config, State>,
+): Promise<Conditions<State>> {
+  const [panels, measures = {}] = await Promise.all([concept.panels?.(), concept.measures?.()]);
+  addDefaults('en', panels?.strings ?? {});
+  const named = new Map(
+    Object.entries((panels ?? concept).captions ?? {}).map(([id, holds]) => [id.replace(/^.*\.note\./, ''), holds]),
+  );
+  const settings = new Map(Object.entries(concept.settings).map((entry) => [attributeOf(...entry), entry]));
+  const readouts = new WeakMap<Moment<State>, Readouts>();
+
+  const measure = (moment: Moment<State>): Measured => ({
+    measures,
+    text: moment.text,
+    nameOf: moment.name,
+    idOf: (target) => withIds({ action: '', target }, concept.nodes(moment.state), moment.name).target,
+    get readouts() {
+      if (!readouts.has(moment)) readouts.set(moment, concept.readouts(moment));
+      return readouts.get(moment)!;
+    },
+  });
+
+  function test(condition: string, moment: Moment<State>, measured = measure(moment)): boolean | undefined {
+    const guard = named.get(condition.toLowerCase());
+    if (guard) return guard(moment);
+    const [, attribute = '', not, written = ''] = /^([\w-]+) ?(!?)= ?(.+)$/.exec(condition) ?? [];
+    const setting = !entryOf(attribute, measures) && settings.get(attribute.toLowerCase());
+    if (!setting) {
+      const reading = readCondition(condition, measured);
+      return 'holds' in reading ? reading.holds : undefined;
+    }
+    const [name, spec] = setting;
+    const { value, fault } = parseSetting(written, spec);
+    // The attribute of a boolean has no way to say "off", so the parser calls that a fault.
+    if (fault && spec.kind !== 'boolean') return undefined;
+    return (moment.settings[name] === (!fault && value)) === !not;
+  }
+
+  return {
+    names: [...named.keys()],
+    measure,
+    test,
+    hold: (when, moment) => when === undefined || conditionsIn(when).every((each) => test(each, moment)),
+  };
+}

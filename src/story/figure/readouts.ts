@@ -1,0 +1,21 @@
+import type { StringId } from '../languages/words.ts';
+import { parseReadout } from '../markup/parse-step.ts';
+import type { StepReadout } from '../markup/reading-plan.ts';
+import type { Translate } from '../text/strings.ts';
+import { namedFigure } from './span.ts';
+import type { FigureMarkup } from './span.ts';
+
+/** The readouts that replace the element's own: those in `readout`, or else the named figure's. Null without either. */
+export function chosenReadouts(markup: FigureMarkup, text: Translate): readonly StepReadout[] | null {
+  // A protocol may have a setting of its own with that name.
+  const written = 'readout' in (markup.concept.settings ?? {}) ? '' : String(markup.settings.get('readout'));
+  if (written)
+    return written
+      .split(/[;；]/)
+      .map(parseReadout)
+      .filter(({ name }) => name);
+  const figure = namedFigure(markup);
+  return (
+    figure?.readouts.map((name, at) => ({ name, label: text(`${figure.id}.readout-${at + 1}` as StringId) })) ?? null
+  );
+}

@@ -1,0 +1,69 @@
+/** Whether a diagram is a figure, and where its story opens and ends. */
+import { scenarioFor, standaloneKey } from '../../models/kernel/scenario.ts';
+import type { Scenario } from '../../models/kernel/scenario.ts';
+import type { TimedChildren } from '../markup/timed-children.ts';
+import type { Settings } from '../settings/settings.ts';
+
+export interface FigureMarkup {
+  readonly concept: { readonly scenarios: ReadonlyMap<string, Scenario>; readonly settings?: object };
+  readonly settings: Settings;
+  readonly children: TimedChildren;
+}
+
+type Tag = Omit<FigureMarkup, 'children'>;
+
+/** In simulated ms. `endMs` may be Infinity. */
+export interface Span {
+  readonly openMs: number;
+  readonly endMs: number;
+}
+
+/** The share of a story that follows an author's late child, to show its effect. */
+const aftermath = 0.25;
+
+const scenarioOf = ({ concept, settings }: Tag) => scenarioFor(concept, { settings: settings.values });
+
+/** The built-in figure that `scenario` names, unless reading steps or a challenge tell its run. */
+export const namedFigure = (tag: Tag) => scenarioOf(tag)?.figure;
+
+/** A protocol may have a setting of its own with that name. */
+export const hasAutoPace = ({ concept, settings }: Tag): boolean =>
+  settings.get('autoPace') === true && !(concept.settings && 'autoPace' in concept.settings);
+
+/** Whether its captions set the pace. */
+export const isFigure = (tag: Tag): boolean =>
+  standaloneKey in tag.settings.values && (hasAutoPace(tag) || namedFigure(tag) !== undefined);
+
+/**
+ * What the captions of a figure or an introduction cover. `time` and `until` only select a part of a built-in one, so
+ * that they do not change its pace. Null for any other diagram.
+ */
+export function storySpan(markup: FigureMarkup): Span | null {
+  const { settings, children } = markup;
+  const { figure, openMs = 0, notes = [] } = scenarioOf(markup) ?? {};
+  if (!isFigure(markup)) {
+    const isIntro = standaloneKey in settings.values && String(settings.get('scenario')).startsWith('intro');
+    // A note's own end is no longer part of it.
+    const endMs = Math.floor(Math.max(...notes.map(({ untilMs }) => untilMs)) * 1000 - 1) / 1000;
+    return isIntro && endMs > openMs ? { openMs, endMs } : null;
+  }
+  const captioned = children.notes.map(({ fromMs }) => fromMs);
+  if (!figure)
+    return { openMs: Math.min(Number(settings.get('time')), ...captioned), endMs: Number(settings.get('until')) };
+  const times = [...captioned, ...children.actions.map(({ timeMs }) => timeMs)];
+  const lastMs = Math.max(...times);
+  return {
+    openMs: Math.min(openMs, ...times),
+    endMs: lastMs > figure.endMs ? Math.ceil(lastMs + aftermath * (figure.endMs - openMs)) : figure.endMs,
+  };
+}
+
+/** The part of `storySpan` that plays, and that Replay repeats. */
+export function playedSpan(markup: FigureMarkup): Span | null {
+  const span = storySpan(markup);
+  const { settings } = markup;
+  const written = (name: string) => (settings.textOf(name) === null ? undefined : Number(settings.get(name)));
+  if (!span) return null;
+  const endMs = written('until') ?? span.endMs;
+  return { openMs: [written('time') ?? endMs, span.openMs].find((ms) => ms < endMs) ?? 0, endMs };
+}

@@ -1,0 +1,62 @@
+/** The switch in a diagram's toolbar: a `<ds-slider>` among its children, or else the named figure's question. */
+import type { Question } from '../../models/kernel/figure.ts';
+import type { SettingValue } from '../../models/kernel/settings.ts';
+import type { StringId } from '../languages/words.ts';
+import type { Parameter } from '../parameter.ts';
+import { actionParameter } from '../run/action-parameter.ts';
+import { findParameter, parseValues, settingText, withValue } from '../run/parameters.ts';
+import type { Recipe } from '../run/run.ts';
+import { labelledValues, labelsIn } from '../slider/labels.ts';
+import type { Story } from '../story.ts';
+import type { Translate } from '../text/strings.ts';
+import { namedFigure } from './span.ts';
+import type { FigureMarkup } from './span.ts';
+
+export interface Switch {
+  readonly label: string;
+  readonly parameter: Parameter;
+  readonly values: readonly SettingValue[];
+  /** The name of each position. Null if they are just off and on. */
+  readonly labels: readonly string[] | null;
+  /** -1 if the recipe has a value that the switch does not offer. */
+  positionIn(recipe: Recipe): number;
+  /** A story whose targets are ids, with the switch in a position. */
+  vary(story: Story, position: number): Story;
+}
+
+export function questionOf(markup: FigureMarkup, text: Translate): Question | undefined {
+  const figure = namedFigure(markup);
+  return (
+    markup.children.question ?? (figure && { ...figure.question, label: text(`${figure.id}.question` as StringId) })
+  );
+}
+
+/**
+ * @param story - As the markup describes it, with targets as they are written.
+ * @throws `BadAttribute`
+ */
+export async function loadSwitch(markup: FigureMarkup, story: Story): Promise<Switch | null> {
+  const question = questionOf(markup, story.text);
+  if (!question) return null;
+  const { name, actions, target = '', labels = '' } = question;
+  const targets = await story.concept.targets?.();
+  const own = new Set(actions?.map((action) => JSON.stringify(action)));
+  const others = story.recipe.actions.filter((action) => !own.has(JSON.stringify(action)));
+  const parameter = actions
+    ? actionParameter(story, targets, { ...question, target }, actions, others)
+    : findParameter(story, targets, { attribute: 'name', name, target });
+  const values = labels ? labelledValues(parameter, { ...question, labels }) : parseValues(parameter, question.values);
+  const names = labelsIn(labels);
+  const isToggle = values.length === 2 && /^(off,on)?$/i.test(names.join());
+  const positionIn = (recipe: Recipe): number =>
+    values.indexOf(parameter.action?.read(recipe.actions) ?? parameter.read(recipe.settings));
+  return {
+    label: question.label || name,
+    parameter,
+    values,
+    labels: isToggle ? null : values.map((value, at) => names[at] ?? settingText(parameter, value, story.text)),
+    positionIn,
+    vary: (given, position) =>
+      position === positionIn(given.recipe) ? given : withValue(given, parameter, values[position]!),
+  };
+}

@@ -1,0 +1,34 @@
+/** Opens figures as the command line does, in each position of their switch. */
+import type { Diagram } from '../../../src/cli/source/diagram.ts';
+import { readPage } from '../../../src/cli/source/page.ts';
+import { FakeMachine } from '../../../src/cli/testing.ts';
+import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { rehearse } from '../../../src/story/figure/rehearse.ts';
+import { loadSwitch } from '../../../src/story/figure/switch.ts';
+import { conceptOf } from '../../golden.ts';
+
+export const figureNames = async (slug: string): Promise<string[]> =>
+  [...(await conceptOf(slug)).scenarios].flatMap(([name, { figure }]) => (figure ? name : []));
+
+export const tagOf = (slug: string, name: string, attributes = '', children = ''): string =>
+  `<ds-${slug} scenario="${name}" ${attributes}>${children}</ds-${slug}>`;
+
+/** The first diagram in some markup. */
+export async function open(markup: string): Promise<Diagram> {
+  const page = await readPage('page.html', new FakeMachine({ 'page.html': markup }));
+  const [diagram] = page.diagrams.values();
+  if (!diagram) throw new Error(page.faults.map(({ text }) => text).join('\n'));
+  return diagram;
+}
+
+/** The diagram in each position, starting with the one that it opens on. */
+export async function positionsOf(diagram: Diagram): Promise<Diagram[]> {
+  const { story, authored } = diagram;
+  const control = (await loadSwitch(diagram, { ...story, recipe: { ...story.recipe, actions: authored } }))!;
+  const opening = control.positionIn(story.recipe);
+  if (opening < 0 || control.labels) throw new Error('The switch must be off or on.');
+  const other = control.vary(story, 1 - opening);
+  if (control.positionIn(other.recipe) !== 1 - opening) throw new Error('The switch does not stay in position.');
+  const rehearsal = await rehearse(diagram, other, await loadConditions(diagram.concept));
+  return [diagram, { ...diagram, rehearsal, story: { ...other, recipe: { ...other.recipe, paces: rehearsal.paces } } }];
+}

@@ -1,0 +1,85 @@
+/** Turns a figure's markup into its data and its English strings, with the parsers that read an author's page. */
+import { findFigures } from '../../src/cli/source/figures.ts';
+import { parseDuration } from '../../src/models/kernel/grammar.ts';
+import { attributeOf, fallbackOf } from '../../src/models/kernel/settings.ts';
+import { chosenReadouts } from '../../src/story/figure/readouts.ts';
+import { parseTimedChildren } from '../../src/story/markup/timed-children.ts';
+import { readSettings, specsOf } from '../../src/story/settings/specs.ts';
+import { inEnglish } from '../../src/story/text/message.ts';
+
+/** The attributes that become fields of their own. */
+const fields = ['scenario', 'seed', 'picture', 'label', 'time', 'until', 'autoPace', 'readout', 'flow'];
+
+const attributesOf = (element) => Object.fromEntries(element.attributes.map(({ name, value }) => [name, value]));
+
+/** The parts and links of a `<ds-system>`. */
+function systemIn(element) {
+  const all = (tag) => element.querySelectorAll(tag).map(attributesOf);
+  return {
+    flow: element.getAttribute('flow'),
+    parts: Object.fromEntries(all('ds-node').map(({ name, ...rest }) => [name, rest])),
+    links: Object.fromEntries(all('ds-link').map(({ from, to, ...rest }) => [`${from} > ${to}`, rest])),
+  };
+}
+
+export async function compile(slug, { path, source, scenario, title }) {
+  const { concept } = await import(`../../src/elements/${slug}/${slug}.concept.ts`);
+  const [{ element, attributes, children: found }] = findFigures(source).figures;
+  const settings = readSettings(specsOf(concept), (name) => attributes.get(name));
+  const none = concept.scenarios.get('none');
+  settings.useScenario({ ...none.settings, seed: none.seed, picture: none.picture });
+  const children = parseTimedChildren(found);
+  const notes = found.flatMap((child) =>
+    parseTimedChildren([child]).notes.map((note) => ({ ...note, key: child.element.getAttribute('data-key') })),
+  );
+  const known = [...settings.specs].map((entry) => attributeOf(...entry));
+  const mistakes = [
+    ...children.faults.map(inEnglish),
+    ...settings.bad.map(({ attribute, value }) => `${attribute}="${value}" is invalid`),
+    ...[...attributes.keys()].map((name) => !known.includes(name) && !name.startsWith('data-') && `${name} is unknown`),
+    ...['until', 'auto-pace', 'readout'].map((name) => !attributes.has(name) && `${name} is missing`),
+    ...notes.map(({ key, when, text }) => !(key && when) && `"${text}" needs data-key and when`),
+    settings.get('scenario') !== 'none' && 'scenario must be "none"',
+    !children.question && '<ds-slider> is missing',
+  ].filter(Boolean);
+  if (mistakes.length > 0) throw new Error(`${path}: ${mistakes.join('; ')}`);
+
+  const id = `${slug}.figure.${scenario}`;
+  const { values } = settings;
+  const readouts = chosenReadouts({ concept, settings, children });
+  const { label, ...question } = children.question;
+  const paces = children.actions.filter(({ action }) => action === 'pace');
+  const isOwn = ([name, value]) => !fields.includes(name) && value !== fallbackOf(settings.specs.get(name));
+  return {
+    scenario,
+    system: attributes.has('flow') && systemIn(element),
+    figure: {
+      id,
+      settings: Object.fromEntries(Object.entries(values).filter(isOwn)),
+      seed: Number(values.seed),
+      ...(values.picture !== 'auto' && { picture: values.picture }),
+      actions: children.actions.filter((action) => !paces.includes(action)),
+      openMs: values.time,
+      endMs: values.until,
+      stillMs: parseDuration(attributes.get('data-still') ?? '').value ?? values.until,
+      readouts: readouts.map(({ name }) => name),
+      captions: notes.map(({ fromMs, untilMs, key, when, look }) => ({
+        fromMs,
+        ...(untilMs < Infinity && { untilMs }),
+        text: `${slug}.note.${key}`,
+        when,
+        ...(look && { look }),
+      })),
+      ...(paces.length > 0 && {
+        pacing: paces.map(({ timeMs, target }) => ({ fromMs: timeMs, pace: Number(target) })),
+      }),
+      question,
+    },
+    titles: [[id, title]],
+    captions: [
+      [`${id}.question`, label],
+      ...readouts.map((each, at) => [`${id}.readout-${at + 1}`, each.label]),
+      ...notes.map(({ key, text }) => [`${slug}.note.${key}`, text]),
+    ],
+  };
+}

@@ -1,0 +1,32 @@
+/** The files in `figures/`, with what they say about their gallery cards. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parseFragment } from 'parse5';
+import { root } from '../paths.mjs';
+
+function readFigure(slug, file) {
+  const path = `figures/${slug}/${file}`;
+  const source = readFileSync(join(root, path), 'utf8');
+  const element = parseFragment(source).childNodes.find(({ tagName }) => tagName === `ds-${slug}`);
+  const attribute = (name) => element?.attrs.find((each) => each.name === name)?.value;
+  const text = element?.childNodes.map(({ value = '' }) => value).join('');
+  const summary = text?.replace(/\s+/g, ' ').trim();
+  if (!summary || !attribute('label')) throw new Error(`${path}: needs a <ds-${slug}> with a label and a summary.`);
+  return {
+    path,
+    source,
+    scenario: basename(file, '.html'),
+    title: attribute('label'),
+    summary,
+    terms: (attribute('data-terms') ?? '').split(',').flatMap((term) => term.trim() || []),
+    order: Number(attribute('data-order') ?? Number.MAX_SAFE_INTEGER),
+    replaces: attribute('data-replaces'),
+  };
+}
+
+/** An element's figures, in the order of their cards. */
+export function figureFiles(slug) {
+  const folder = join(root, 'figures', slug);
+  const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.html')) : [];
+  return files.map((file) => readFigure(slug, file)).sort((a, b) => a.order - b.order);
+}
