@@ -25,8 +25,9 @@ type Own = ConceptOf<
 const isLed = (state: TwoPhaseCommitState): boolean => leaderOf(state) !== undefined;
 const downCount = (state: TwoPhaseCommitState): number =>
   [...state.coordinators.values(), ...state.participants.values()].filter(({ up }) => !up).length;
-const isAnyInDoubt = (state: TwoPhaseCommitState): boolean =>
-  [...state.participants.values()].some(({ inDoubt, frozen }) => inDoubt.size > 0 && !frozen);
+/** The target `in-doubt` is the first such participant. */
+const canResolve = (state: TwoPhaseCommitState): boolean =>
+  [...state.participants.values()].find(({ inDoubt }) => inDoubt.size > 0)?.frozen === false;
 
 const actions: Own['actions'] = [
   {
@@ -50,13 +51,13 @@ const actions: Own['actions'] = [
     action: 'begin',
     label: 'two-phase-commit.begin',
     needs: 'nothing',
-    verb: { label: 'two-phase-commit.begin', icon: 'plus', when: isLed },
+    verb: { label: 'two-phase-commit.begin', icon: 'plus', when: (state) => leaderOf(state)?.frozen === false },
   },
   {
     action: 'resolve',
     label: 'two-phase-commit.resolve',
     needs: 'node',
-    verb: { label: 'two-phase-commit.resolve', target: 'in-doubt', icon: 'bolt', when: isAnyInDoubt },
+    verb: { label: 'two-phase-commit.resolve', target: 'in-doubt', icon: 'bolt', when: canResolve },
   },
   { action: 'vote-no', label: 'two-phase-commit.vote-no', needs: 'node' },
   { action: 'cut', label: 'action.cut', needs: 'groups' },

@@ -9,6 +9,8 @@ export const measures = unitsOf<typeof readouts>()({
   aborted: 'count',
   /** Participants that have committed the latest transaction. */
   participantsCommitted: 'count',
+  /** Participants that have voted yes and do not know the decision, so that they can neither commit nor abort. */
+  awaitingDecision: 'count',
   /** Participants that are up, have voted yes, and have waited too long for the decision. */
   inDoubt: 'count',
   /** Longest time that a lock was held. */

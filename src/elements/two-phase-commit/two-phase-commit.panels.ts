@@ -90,17 +90,15 @@ export function inspect(moment: CommitMoment, kind: string, id: string): Inspect
   if (kind !== 'node') return null;
   const participant = state.participants.get(id);
   if (participant !== undefined) {
-    const { up, frozen, locks, waiting, inDoubt } = participant;
+    const { up, frozen, locks, waiting, inDoubt, votesNo } = participant;
+    const own: readonly TwoPhaseCommitAction[] = inDoubt.size > 0 ? ['resolve'] : votesNo ? [] : ['vote-no'];
     return {
       title: `${name(id)} · ${stateText(moment, participant)}`,
       fields: [
         field('column.locks', list(locks.keys())),
         field('column.waiting', list(waiting.map(({ transaction }) => transaction))),
       ],
-      actions: [
-        ...(up && !frozen ? (inDoubt.size > 0 ? (['resolve'] as const) : (['vote-no'] as const)) : []),
-        ...faults(up, frozen),
-      ],
+      actions: [...(up && !frozen ? own : []), ...faults(up, frozen)],
     };
   }
   const coordinator = state.coordinators.get(id);
@@ -114,7 +112,7 @@ export function inspect(moment: CommitMoment, kind: string, id: string): Inspect
   return {
     title: `${name(id)} · ${text(word)}`,
     fields: [field('field.voting', list(voting.keys())), field('field.unacknowledged', list(log.decisions.keys()))],
-    actions: [...(up && role === 'leader' ? (['begin'] as const) : []), ...faults(up, frozen)],
+    actions: [...(coordinator === leaderOf(state) && !frozen ? (['begin'] as const) : []), ...faults(up, frozen)],
   };
 }
 
@@ -131,12 +129,17 @@ const decidedFor =
   (transaction: string, decision: string): Holds =>
   ({ state }) =>
     outcome(state, transaction) === decision;
+const hasVeto: Holds = ({ last }) =>
+  !!last?.('tpc.vote', ({ data }) => data['transaction'] === 't1' && data['vote'] === 'no');
+const hasRestarted = ({ last }: CommitMoment, nodes: ReadonlyMap<string, unknown>): boolean =>
+  !!last?.('fault.recover', ({ node = '' }) => nodes.has(node));
 
 /** The condition under which each caption is true. The reader may have changed the planned run. */
 export const captions: NonNullable<Panels<CommitMoment, TwoPhaseCommitAction, Id>['captions']> = {
   'two-phase-commit.note.prepare': ({ state }) => !isAway(state) && state.transactions.has('t1'),
   'two-phase-commit.note.committed': decidedFor('t1', 'commit'),
-  'two-phase-commit.note.crashed': ({ state }) => isAway(state) && outcome(state, 't2') === null,
+  'two-phase-commit.note.crashed': ({ state }) =>
+    isAway(state) && state.transactions.get('t2')?.outcome === null && state.transactions.get('t2')!.yes.length > 0,
   'two-phase-commit.note.in-doubt': ({ state }) =>
     state.stats.doubts > 0 &&
     everybody(
@@ -147,22 +150,26 @@ export const captions: NonNullable<Panels<CommitMoment, TwoPhaseCommitAction, Id
   'two-phase-commit.note.presumed-abort': ({ state, last }) =>
     !isAway(state) && last?.('tpc.decide')?.data['reason'] === 'presumed',
   'two-phase-commit.note.free-again': decidedFor('t3', 'commit'),
-  'two-phase-commit.note.no': ({ state }) =>
-    [...(state.transactions.get('t1')?.applied.values() ?? [])].includes('abort'),
-  'two-phase-commit.note.all-abort': ({ state }) => hasApplied(state, 't1', 'abort'),
+  'two-phase-commit.note.no': hasVeto,
+  'two-phase-commit.note.all-abort': (moment) => hasVeto(moment) && hasApplied(moment.state, 't1', 'abort'),
   'two-phase-commit.note.next-commits': decidedFor('t2', 'commit'),
   'two-phase-commit.note.decided-and-gone': ({ state }) =>
     isAway(state) && outcome(state, 't1') === 'commit' && state.transactions.get('t1')?.applied.size === 0,
-  'two-phase-commit.note.told-at-last': ({ state }) => !isAway(state) && outcome(state, 't1') === 'commit',
+  'two-phase-commit.note.told-at-last': (moment) =>
+    leaderOf(moment.state)?.id === 'c1' &&
+    hasRestarted(moment, moment.state.coordinators) &&
+    outcome(moment.state, 't1') === 'commit',
   'two-phase-commit.note.voted-and-gone': ({ state }) =>
     [...state.participants.values()].some(({ up, log }) => !up && log.has('t1')),
   'two-phase-commit.note.others-committed': ({ state }) =>
     [...state.participants.values()].some(({ up, log }) => !up && log.has('t1')) &&
     everybody(state, ({ id, up }) => !up || state.transactions.get('t1')?.applied.get(id) === 'commit'),
-  'two-phase-commit.note.catches-up': ({ state }) => hasApplied(state, 't1', 'commit'),
+  'two-phase-commit.note.catches-up': (moment) =>
+    hasRestarted(moment, moment.state.participants) && hasApplied(moment.state, 't1', 'commit'),
   'two-phase-commit.note.three-disks': ({ state }) => !isAway(state) && state.coordinators.size === 3,
   'two-phase-commit.note.leader-gone': ({ state }) =>
-    [...state.coordinators.values()].some(({ up }) => !up) && outcome(state, 't1') === 'commit',
+    !state.coordinators.get('c1')!.up &&
+    [...state.coordinators.values()].some(({ id, disk }) => id !== 'c1' && disk.decisions.has('t1')),
   'two-phase-commit.note.taken-over': ({ state }) =>
     !isAway(state) && leaderOf(state)?.id !== 'c1' && hasApplied(state, 't1', 'commit'),
   'two-phase-commit.note.operator-aborts': ({ state, last }) =>

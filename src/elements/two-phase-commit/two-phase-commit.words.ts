@@ -7,7 +7,10 @@ import type { PhraseValues } from '../../story/text/strings.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
 
 export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
-  const { committed, aborted, inDoubt, longestLock, messages, forcedWrites } = readoutsOf(state, nowUs);
+  const { committed, aborted, awaitingDecision, inDoubt, longestLock, messages, forcedWrites } = readoutsOf(
+    state,
+    nowUs,
+  );
   const count = (value: number): string => text('{count}', { count: value });
   return [
     {
@@ -16,8 +19,8 @@ export function facts({ state, nowUs, text }: CommitMoment): readonly Fact[] {
       note: text('two-phase-commit.aborted-count', { count: aborted }),
     },
     {
-      label: text('two-phase-commit.doubtful'),
-      value: count(inDoubt),
+      label: text('two-phase-commit.awaiting'),
+      value: count(awaitingDecision),
       note: text('two-phase-commit.of', { participants: state.participants.size }),
       ...(inDoubt > 0 ? { role: 'warn' as const } : {}),
     },
@@ -49,7 +52,10 @@ export function sentence(moment: CommitMoment): Sentence {
   if (first) return say('doubt', 'doubt-rest-many', { count: doubtful.length });
   const leader = leaderOf(state);
   const { mixed } = totalsOf(state);
-  if (leader === undefined) return mixed > 0 ? say('mixed', 'mixed-rest') : say('away', 'away-rest');
+  if (leader === undefined) {
+    const key = mixed > 0 ? 'mixed' : [...state.coordinators.values()].some(({ up }) => up) ? 'leaderless' : 'away';
+    return say(key, `${key}-rest`);
+  }
   // A deposed leader may not know yet that its successor has decided.
   const voting = [...leader.voting].find(([transaction]) => state.transactions.get(transaction)?.outcome === null);
   if (voting) {

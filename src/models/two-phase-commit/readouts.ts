@@ -7,7 +7,9 @@ export interface TwoPhaseCommitReadouts extends Readonly<TwoPhaseCommitState['co
   readonly aborted: number;
   /** The number of participants that have committed the latest transaction. */
   readonly participantsCommitted: number;
-  /** The number of participants currently in doubt. */
+  /** The number of participants that have voted yes and do not know the decision. */
+  readonly awaitingDecision: number;
+  /** The number of participants for which the decision is overdue. */
   readonly inDoubt: number;
   /** The longest time that a lock has been held, in ms, including current locks. */
   readonly longestLock: number;
@@ -36,6 +38,11 @@ export function readoutsOf(state: TwoPhaseCommitState, nowUs: number): TwoPhaseC
     committed: stats.committed,
     aborted: stats.aborted,
     participantsCommitted: all.filter((each) => outcomeAt(state, each, latest) === 'commit').length,
+    awaitingDecision: all.filter(({ id, log }) =>
+      [...log].some(
+        ([transaction, { decision }]) => decision === null && transactions.get(transaction)?.yes.includes(id),
+      ),
+    ).length,
     inDoubt: all.filter(({ inDoubt }) => inDoubt.size > 0).length,
     longestLock: Math.max(stats.longestLockUs, state.longestCrashedLockUs, ...held) / 1000,
     messages: mean('messages'),

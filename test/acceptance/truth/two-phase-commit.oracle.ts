@@ -3,7 +3,7 @@ import type { ModelEvent } from '../../../src/models/kernel/model.ts';
 import type { Message, Participant, TwoPhaseCommitState } from '../../../src/models/two-phase-commit/state.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
-import { beginTotals, inDoubt, noteTotals, readouts } from './two-phase-commit.readouts.ts';
+import { beginTotals, noteTotals, readouts } from './two-phase-commit.readouts.ts';
 import type { Totals } from './two-phase-commit.readouts.ts';
 
 /** The history of one transaction. */
@@ -26,6 +26,7 @@ interface Ledger {
   readonly transactions: Map<string, Transaction>;
   /** The number of `tpc.in-doubt` events so far. */
   doubts: number;
+  readonly restarted: Set<string>;
   /** Each participant's log after the previous step. */
   readonly logs: Map<string, Participant['log']>;
   readonly totals: Totals;
@@ -45,6 +46,16 @@ const known = ({ ledger }: Sight, transaction: unknown): Transaction | undefined
   ledger.transactions.get(String(transaction));
 const isLed = ({ state }: Sight): boolean =>
   [...state.coordinators.values()].some(({ up, role }) => up && role === 'leader');
+const isAnyCoordinatorUp = ({ state }: Sight): boolean => [...state.coordinators.values()].some(({ up }) => up);
+const cannotBegin: Checked = (_, seen) =>
+  !seen.tryOut([{ action: 'begin' }], 0).some(({ type }) => type === 'tpc.begin');
+/** A participant depends on the coordinator from its yes vote on, not only after a timeout. */
+const awaiting = (seen: Sight): number =>
+  participants(seen).filter(({ id, log }) =>
+    [...log].some(
+      ([transaction, { isDecided, byOperator }]) => known(seen, transaction)!.yes.has(id) && !isDecided && !byOperator,
+    ),
+  ).length;
 const decided = ({ ledger }: Sight, decision: string): number =>
   [...ledger.transactions.values()].filter((each) => each.decision === decision).length;
 const idOf = (name: unknown): string => String(name).toLowerCase();
@@ -120,7 +131,13 @@ function note({ transactions }: Ledger, { type, node = '', data, timeUs }: Model
 }
 
 export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
-  begin: (state) => ({ transactions: new Map(), doubts: 0, logs: new Map(), totals: beginTotals(state) }),
+  begin: (state) => ({
+    transactions: new Map(),
+    doubts: 0,
+    restarted: new Set(),
+    logs: new Map(),
+    totals: beginTotals(state),
+  }),
   note(ledger, step) {
     const { state, nowUs, events, arrived } = step;
     noteTotals(ledger.totals, step);
@@ -132,6 +149,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     for (const event of events) {
       note(ledger, event, state.config.timeoutUs);
       if (event.type === 'tpc.in-doubt') ledger.doubts += 1;
+      if (event.type === 'fault.recover') ledger.restarted.add(event.node!);
     }
     for (const { id, log, up } of state.participants.values()) {
       // An entry that is removed without a recorded decision is a presumed abort.
@@ -153,9 +171,10 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     'two-phase-commit.doubt': ({ count }, seen) => waits(seen).length >= Number(count),
     'two-phase-commit.doubt-rest': (_, seen) => waits(seen).some(({ locks }) => locks.size > 0),
     'two-phase-commit.doubt-rest-many': (_, seen) => waits(seen).filter(({ locks }) => locks.size > 0).length > 1,
-    'two-phase-commit.away': (_, seen) => !isLed(seen),
-    'two-phase-commit.away-rest': (_, seen) =>
-      !seen.tryOut([{ action: 'begin' }], 1).some(({ type }) => type === 'tpc.begin'),
+    'two-phase-commit.away': (_, seen) => !isAnyCoordinatorUp(seen),
+    'two-phase-commit.away-rest': cannotBegin,
+    'two-phase-commit.leaderless': (_, seen) => isAnyCoordinatorUp(seen) && !isLed(seen),
+    'two-phase-commit.leaderless-rest': cannotBegin,
     'two-phase-commit.voting': ({ transaction }, seen) => known(seen, transaction)?.decision === null,
     'two-phase-commit.voting-rest': ({ yes, participants: count }, seen) =>
       Number(yes) < Number(count) && participants(seen).length === count,
@@ -200,21 +219,32 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
       state.coordinators.get(event?.node ?? '')?.role === 'leader',
     'two-phase-commit.note.prepare': (_, { ledger }) => ledger.transactions.size > 0,
     'two-phase-commit.note.committed': first('t1', 'commit'),
-    'two-phase-commit.note.crashed': both(first('t2', null), (_, seen) => !isLed(seen)),
+    'two-phase-commit.note.crashed': both(
+      first('t2', null),
+      (_, seen) => !isLed(seen) && !!known(seen, 't2')?.yes.size,
+    ),
     'two-phase-commit.note.in-doubt': (_, seen) =>
       waits(seen).length > 0 && waits(seen).every(({ locks }) => locks.size > 0),
     'two-phase-commit.note.presumed-abort': (_, seen) => isLed(seen) && decided(seen, 'abort') > 0,
     'two-phase-commit.note.free-again': first('t3', 'commit'),
     'two-phase-commit.note.no': (_, { ledger }) => [...ledger.transactions.values()].some(({ no }) => no),
-    'two-phase-commit.note.all-abort': first('t1', 'abort'),
+    'two-phase-commit.note.all-abort': both(first('t1', 'abort'), (_, seen) => known(seen, 't1')!.no),
     'two-phase-commit.note.next-commits': first('t2', 'commit'),
     'two-phase-commit.note.decided-and-gone': both(first('t1', 'commit'), (_, seen) => !isLed(seen)),
-    'two-phase-commit.note.told-at-last': both(first('t1', 'commit'), (_, seen) => isLed(seen)),
+    'two-phase-commit.note.told-at-last': both(
+      first('t1', 'commit'),
+      (_, seen) => isLed(seen) && [...seen.state.coordinators.keys()].some((id) => seen.ledger.restarted.has(id)),
+    ),
     'two-phase-commit.note.voted-and-gone': isSomeDown,
     'two-phase-commit.note.others-committed': both(first('t1', 'commit'), isSomeDown),
-    'two-phase-commit.note.catches-up': first('t1', 'commit'),
+    'two-phase-commit.note.catches-up': both(first('t1', 'commit'), (_, seen) =>
+      participants(seen).some(({ id }) => seen.ledger.restarted.has(id)),
+    ),
     'two-phase-commit.note.three-disks': (_, { state }) => state.coordinators.size === 3,
-    'two-phase-commit.note.leader-gone': (_, { state }) => [...state.coordinators.values()].some(({ up }) => !up),
+    'two-phase-commit.note.leader-gone'(_, { state }) {
+      const [leader, ...others] = state.coordinators.values();
+      return !leader!.up && others.some(({ disk }) => disk.decisions.size > 0);
+    },
     'two-phase-commit.note.taken-over': both(first('t1', 'commit'), (_, seen) => isLed(seen)),
     'two-phase-commit.note.operator-aborts': (_, { ledger }) =>
       [...ledger.transactions.values()].some(({ byHand }) => [...byHand.values()].includes('abort')),
@@ -237,6 +267,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
   },
   readouts: {
     ...readouts,
+    awaitingDecision: (value, seen) => value === awaiting(seen),
     unblocked: (value, { ledger }) => value === (ledger.doubts === 0),
     atomic: (value, seen) => value === !differ(seen),
     committed: (value, seen) => value === ended(seen, 'commit'),
@@ -249,7 +280,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
   facts: {
     Committed: ({ value, note: aborted }, seen) =>
       Number(value) === ended(seen, 'commit') && aborted === `${ended(seen, 'abort')} aborted`,
-    'In doubt': ({ value }, seen) => Number(value) === inDoubt(seen) && Number(value) <= waits(seen).length,
+    'Awaiting decision': ({ value }, seen) => Number(value) === awaiting(seen),
   },
   actions: (_, random) => [
     { action: 'resolve', args: { decision: random.chance(0.5) ? 'commit' : 'abort' } },

@@ -76,7 +76,7 @@ export function noteTotals(totals: Totals, step: Step<TwoPhaseCommitState>): voi
   totals.locksUs = locksUs;
 }
 
-export const inDoubt = ({ ledger }: Sight): number =>
+const inDoubt = ({ ledger }: Sight): number =>
   [...ledger.totals.overdue.values()].filter(({ size }) => size > 0).length;
 
 function mean({ ledger }: Sight, of: 'messages' | 'forcedWrites'): number | null {

@@ -2,6 +2,7 @@ import { Stream } from '../../../src/models/kernel/random.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import type { TwoPhaseCommitState } from '../../../src/models/two-phase-commit/state.ts';
 import { assert } from '../../assert.ts';
+import { loadOracle } from './oracles.ts';
 import { at, faultsThenRepair, play, setAt } from './scripts.ts';
 import type { Timed } from './scripts.ts';
 
@@ -32,6 +33,29 @@ describe('two-phase commit after faults', () => {
     );
     assert.match(sentence, /^The databases differ/);
     assert.equal(readouts['atomic'], false);
+  });
+
+  it('counts a participant as awaiting the decision from its yes vote on', async () => {
+    const { readouts } = await afterBegin(200, at(152, 'crash', 'c1'), at(200, 'heal'));
+    assert.deepEqual([readouts['awaitingDecision'], readouts['inDoubt']], [3, 0]);
+  });
+
+  it('tells coordinators without a leader from none that are running', async () => {
+    const settings = { transactionRate: '0', coordinatorReplicas: '3' };
+    const without = async (...ids: string[]) =>
+      (await play('two-phase-commit', { settings, actions: ids.map((id) => at(10, 'crash', id)), untilMs: 50 }))
+        .sentence;
+    assert.match(await without('c1'), /^The coordinators have no leader/);
+    assert.match(await without('c1', 'c2', 'c3'), /^No coordinator is running/);
+  });
+
+  it('offers no button that a frozen node would refuse', async () => {
+    const { concept } = await loadOracle('two-phase-commit');
+    const { state } = await afterBegin(700, at(130, 'freeze', 'c1'), at(700, 'freeze', 'p1'));
+    assert.deepEqual(
+      concept.actions.flatMap(({ action, verb }) => (verb?.when?.(state) ? action : [])),
+      ['crash'],
+    );
   });
 
   it('names a crashed participant that still holds its lock', async () => {

@@ -45,6 +45,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.committed': 'Festgeschrieben',
   'two-phase-commit.aborted-count': '{count} abgebrochen',
   'two-phase-commit.doubtful': 'In der Schwebe',
+  'two-phase-commit.awaiting': 'Ohne Entscheidung',
   'two-phase-commit.of': 'von {participants}',
   'two-phase-commit.longest-lock': 'Längste Sperre',
   'two-phase-commit.ms': '{ms}\u00a0ms',
@@ -59,6 +60,8 @@ export const strings: TwoPhaseCommitWords = {
     'Sie haben mit Ja gestimmt und kennen die Entscheidung nicht, also dürfen sie weder festschreiben noch abbrechen. Ihre Sperren bleiben.',
   'two-phase-commit.away': 'Kein Koordinator läuft.',
   'two-phase-commit.away-rest': 'Keine Transaktion kann beginnen, bis einer zurück ist.',
+  'two-phase-commit.leaderless': 'Kein Koordinator führt.',
+  'two-phase-commit.leaderless-rest': 'Keine Transaktion kann beginnen, bis eine Mehrheit einen wählt.',
   'two-phase-commit.voting': 'Der Koordinator sammelt Stimmen für {transaction}.',
   'two-phase-commit.voting-rest':
     '{yes} von {participants} haben Ja gesagt. Ein Nein oder Schweigen bricht die Transaktion überall ab.',

@@ -45,6 +45,7 @@ export const liveWords = {
   'two-phase-commit.committed': 'Committed',
   'two-phase-commit.aborted-count': '{count} aborted',
   'two-phase-commit.doubtful': 'In doubt',
+  'two-phase-commit.awaiting': 'Awaiting decision',
   'two-phase-commit.of': 'of {participants}',
   'two-phase-commit.longest-lock': 'Longest lock',
   'two-phase-commit.ms': '{ms} ms',
@@ -59,6 +60,8 @@ export const liveWords = {
     'They voted yes and do not know the decision, so they can neither commit nor abort. They keep their locks.',
   'two-phase-commit.away': 'No coordinator is running.',
   'two-phase-commit.away-rest': 'No transaction can begin until one is back.',
+  'two-phase-commit.leaderless': 'The coordinators have no leader.',
+  'two-phase-commit.leaderless-rest': 'No transaction can begin until a majority of them elects one.',
   'two-phase-commit.voting': 'The coordinator collects votes for {transaction}.',
   'two-phase-commit.voting-rest':
     '{yes} of {participants} have voted yes. A single no or a timeout aborts the transaction everywhere.',

@@ -45,6 +45,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.committed': 'Confirmadas',
   'two-phase-commit.aborted-count': '{count} {count|abortada|abortadas}',
   'two-phase-commit.doubtful': 'En duda',
+  'two-phase-commit.awaiting': 'Esperan decisión',
   'two-phase-commit.of': 'de {participants}',
   'two-phase-commit.longest-lock': 'Bloqueo más largo',
   'two-phase-commit.ms': '{ms}\u00a0ms',
@@ -59,6 +60,8 @@ export const strings: TwoPhaseCommitWords = {
     'Votaron que sí y no conocen la decisión, así que no pueden confirmar ni abortar. Sus bloqueos siguen.',
   'two-phase-commit.away': 'No funciona ningún coordinador.',
   'two-phase-commit.away-rest': 'Ninguna transacción puede empezar hasta que vuelva uno.',
+  'two-phase-commit.leaderless': 'Los coordinadores no tienen líder.',
+  'two-phase-commit.leaderless-rest': 'Ninguna transacción puede empezar hasta que una mayoría elija a uno.',
   'two-phase-commit.voting': 'El coordinador reúne votos para {transaction}.',
   'two-phase-commit.voting-rest':
     '{yes} de {participants} han dicho que sí. Un no, o el silencio, aborta la transacción en todas partes.',

@@ -45,6 +45,7 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.committed': '已提交',
   'two-phase-commit.aborted-count': '{count} 个已中止',
   'two-phase-commit.doubtful': '未决',
+  'two-phase-commit.awaiting': '等待决定',
   'two-phase-commit.of': '共 {participants} 个',
   'two-phase-commit.longest-lock': '最长持锁时间',
   'two-phase-commit.ms': '{ms} ms',
@@ -57,6 +58,8 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.doubt-rest-many': '它们投了赞成票，却不知道决定，因此既不能提交也不能中止。它们的锁继续保留。',
   'two-phase-commit.away': '没有协调者在运行。',
   'two-phase-commit.away-rest': '在协调者恢复之前，无法开始任何事务。',
+  'two-phase-commit.leaderless': '协调者中没有领导者。',
+  'two-phase-commit.leaderless-rest': '在多数协调者选出领导者之前，无法开始任何事务。',
   'two-phase-commit.voting': '协调者正在为 {transaction} 收集投票。',
   'two-phase-commit.voting-rest':
     '{participants} 个中有 {yes} 个赞成。只要有一个反对或没有回应，事务就在所有地方中止。',
