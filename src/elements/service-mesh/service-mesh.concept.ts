@@ -4,10 +4,12 @@ import { serviceMesh } from '../../models/service-mesh/model.ts';
 import type { ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { ServiceMeshConfig } from '../../models/service-mesh/config.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
-import type { ConceptOf, EventSpec } from '../../story/concept.ts';
+import type { ConceptOf, EventSpec, Moment } from '../../story/concept.ts';
+import { choosePicture } from '../../story/picture/choose-picture.ts';
 import { eventSentences } from '../../story/text/event-sentence.ts';
 import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import { liveWords } from '../../story/languages/en/service-mesh.ts';
+import { nameBeside } from './drawing/hosts.ts';
 import { drawLive } from './drawing/live.ts';
 import { firstPicture } from './service-mesh.first-picture.ts';
 import { facts, readouts, sentence, verdicts } from './service-mesh.words.ts';
@@ -140,7 +142,11 @@ export const concept: Own = {
   following,
   legend,
   facts,
-  sentence,
+  sentence: (moment) =>
+    sentence({
+      ...moment,
+      name: (id) => nameBeside(choosePicture(firstPicture, moment as Moment<ServiceMeshState>).moment, id),
+    }),
   panels: () => import('./service-mesh.panels.ts'),
   readouts,
   measures: () => import('./service-mesh.measures.ts').then(({ measures }) => measures),

@@ -7,6 +7,12 @@ export const measures = unitsOf<typeof readouts>()({
   mode: 'word',
   /** Fraction of requests in the last 60 s with a status below 500. Overdue requests count as failures. */
   successShare: 'share',
+  /** The same, without the requests from outside the mesh (`request plain`). The diagram shows it as Success. */
+  insideSuccessShare: 'share',
+  /** Requests from outside the mesh that succeeded without a certificate. */
+  outsidersServed: 'count',
+  /** Requests from outside the mesh that a proxy rejected for having no certificate. */
+  outsidersRefused: 'count',
   /** Open requests that have waited longer than `timeout`, or 5 s. */
   overdue: 'count',
   /** Median latency of recent successful and overdue requests. After 5 s without a success, only overdue requests count. */

@@ -185,7 +185,14 @@ function inspectHost(moment: MeshMoment, host: Host): Inspection<ServiceMeshActi
       ...(state.config.mode === 'ambient' ? { machine: name(tunnel) } : {}),
       real: text('service-mesh.real'),
     }),
-    actions: actionsFor(state, id, up, [cure, 'crash', 'slow', 'freeze', 'expire-cert', 'rotate-cert']),
+    actions: actionsFor(state, id, up, [
+      cure,
+      'crash',
+      'slow',
+      'freeze',
+      ...(state.identities.get(id)!.certificate ? (['expire-cert'] as const) : []),
+      ...(proxyOf(state, id)!.up ? (['rotate-cert'] as const) : []),
+    ]),
   };
 }
 

@@ -1,5 +1,11 @@
 /** The mesh's main text: facts, status sentence and readouts. */
-import { ejectionOf, failingAt, overdueWaits, serviceMeshReadouts } from '../../models/service-mesh/readouts.ts';
+import {
+  ejectionOf,
+  failingAt,
+  insideTotals,
+  overdueWaits,
+  serviceMeshReadouts,
+} from '../../models/service-mesh/readouts.ts';
 import { meshRules } from '../../models/service-mesh/rules.ts';
 import type { Host, ServiceMeshState } from '../../models/service-mesh/state.ts';
 import type { Policy } from '../../models/service-mesh/config.ts';
@@ -21,12 +27,12 @@ export const decimal = (value: number | null, text: MeshMoment['text']): string 
 
 export function facts(moment: MeshMoment): readonly Fact[] {
   const { state, nowUs, text } = moment;
-  const { successShare, attemptsPerRequest, ejectedHosts, hosts } = serviceMeshReadouts(state, nowUs);
+  const { insideSuccessShare: success, attemptsPerRequest, ejectedHosts, hosts } = serviceMeshReadouts(state, nowUs);
   return [
     {
       label: text('service-mesh.success'),
-      value: percentOf(successShare, moment, 1),
-      role: successShare !== null && successShare < 0.99 ? 'fail' : 'ok',
+      value: percentOf(success, moment, 1),
+      role: success !== null && success < 0.99 ? 'fail' : 'ok',
     },
     { label: text('service-mesh.attempts'), value: decimal(attemptsPerRequest, text) },
     {
@@ -182,7 +188,8 @@ function overdue({ state, nowUs }: MeshMoment, say: Say): Sentence | null {
 /** The success rate covers the last minute, so it falls only slowly even when every request fails. */
 function outage({ state, nowUs }: MeshMoment, say: Say): Sentence | null {
   const seconds = 2;
-  const { ok, failed } = recentTotals(state.stats, nowUs, seconds + 1);
+  const { ok } = recentTotals(state.stats, nowUs, seconds + 1);
+  const { failed } = insideTotals(state, nowUs, seconds + 1);
   return ok === 0 && failed > 1 ? say('outage', { seconds }) : null;
 }
 

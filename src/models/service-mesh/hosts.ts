@@ -28,6 +28,7 @@ export function onAttempt(context: Context, message: Message & { readonly kind: 
     refuse(0);
   } else if (plain && !rules.admitsPlain(mtls)) {
     state.stats.handshakesFailed += 1;
+    if (from === 'o1') state.counters.outsidersRefused += 1;
     world.emit('mesh.handshake', { node: from, peer: to, ok: false, identity: '', reason: 'plaintext' });
     refuse(0);
   } else {

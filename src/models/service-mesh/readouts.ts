@@ -14,6 +14,8 @@ export interface ServiceMeshReadouts extends Readonly<ServiceMeshState['counters
    * none.
    */
   readonly successShare: number | null;
+  /** The same, without the requests of the caller that has no certificate. */
+  readonly insideSuccessShare: number | null;
   /** Open requests that should have been answered by now. */
   readonly overdue: number;
   /** In ms, over the last 512 successful responses plus the waiting times of overdue requests. */
@@ -46,9 +48,21 @@ export interface ServiceMeshReadouts extends Readonly<ServiceMeshState['counters
 }
 
 /** How long each overdue request has waited, in µs: more than the mesh's timeout, or 5 s. A frozen proxy enforces no timeout. */
-export function overdueWaits({ requests, plane }: ServiceMeshState, nowUs: number): readonly number[] {
+export function overdueWaits(
+  { requests, plane }: ServiceMeshState,
+  nowUs: number,
+  except?: ReadonlySet<string>,
+): readonly number[] {
   const limitUs = Math.min(plane.policy.timeoutUs, 5_000_000);
-  return [...requests.values()].map(({ startUs }) => nowUs - startUs).filter((waitUs) => waitUs > limitUs);
+  return [...requests.values()]
+    .filter(({ id, startUs }) => nowUs - startUs > limitUs && !except?.has(id))
+    .map(({ startUs }) => nowUs - startUs);
+}
+
+/** How the mesh's own requests ended. To serve an impostor is no success, and to refuse one is no failure. */
+export function insideTotals({ stats, outside }: ServiceMeshState, nowUs: number, seconds?: number) {
+  const [all, foreign] = [recentTotals(stats, nowUs, seconds), recentTotals(outside, nowUs, seconds)];
+  return { ok: all.ok - foreign.ok, failed: all.failed - foreign.failed };
 }
 
 export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): ServiceMeshReadouts {
@@ -61,12 +75,15 @@ export function serviceMeshReadouts(state: ServiceMeshState, nowUs: number): Ser
   const latency = (quantile: number): number | null => withOverdue((us) => quantileOf(us, quantile), finished, overdue);
   const ms = (us: number | null): number | null => (us === null ? null : us / 1000);
   const ended = late.ok + late.failed + overdue.length;
+  const inside = insideTotals(state, nowUs);
+  const endedInside = inside.ok + inside.failed + overdueWaits(state, nowUs, state.outside.open).length;
   const { split } = plane.policy;
   const whole = split.reduce((sum, { weight }) => sum + weight, 0) || 1;
   const routed = [...stats.routed.values()].reduce((sum, each) => sum + each, 0);
   return {
     mode: state.config.mode,
     successShare: ended === 0 ? null : late.ok / ended,
+    insideSuccessShare: endedInside === 0 ? null : inside.ok / endedInside,
     overdue: overdue.length,
     latencyP50: ms(latency(0.5)),
     latencyP99: ms(latency(0.99)),

@@ -12,6 +12,11 @@ export function endRequest({ state, world, rules }: Context, id: string, status:
   const ok = status < 500 && status !== 0;
   state.stats[ok ? 'ok' : 'failed'] += 1;
   count(state.stats, ok ? 'ok' : 'failed', world.nowUs);
+  if (client) {
+    state.outside.open.delete(id);
+    count(state.outside, ok ? 'ok' : 'failed', world.nowUs);
+    if (ok) state.counters.outsidersServed += 1;
+  }
   if (ok) countLatency(state.stats, latencyUs);
   world.emit('mesh.request', {
     node: state.services.get('s1')!.hosts[0]!,

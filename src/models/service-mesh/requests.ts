@@ -61,6 +61,7 @@ export function issue(context: Context, leaf: string, header: string | null): vo
 /** Sends a plaintext request directly to a host from outside the mesh. */
 export function requestFromOutside(context: Context, service: string, host: string): void {
   const request = make(context, service, null);
+  context.state.outside.open.add(request);
   send(context, { kind: 'attempt', from: 'o1', to: host, call: request, request, attempt: 1, plain: true });
   context.world.schedule(outsiderTimeoutUs, 'give-up', request);
 }

@@ -149,7 +149,7 @@ export interface Plane {
 }
 
 /** Declare counters here. They become readouts, and are not hashed: see `kernel/counters.ts`. */
-const initialCounters = {};
+const initialCounters = { outsidersServed: 0, outsidersRefused: 0 };
 
 export interface ServiceMeshState {
   config: ServiceMeshConfig;
@@ -172,6 +172,8 @@ export interface ServiceMeshState {
   readonly counters: typeof initialCounters;
   /** Attempts that failed before they could be sent. Like the counters, they are not hashed. */
   readonly unsent: Recent;
+  /** The requests of the caller without a certificate, which `stats` and `requests` include. Not hashed. */
+  readonly outside: Recent & { readonly open: Set<string> };
   /** The latest attempts on each host. They are not hashed either. */
   readonly results: Map<string, readonly Result[]>;
 }
@@ -279,6 +281,7 @@ export function makeState(config: ServiceMeshConfig): ServiceMeshState {
     witness: makeInvariants(),
     counters: { ...initialCounters },
     unsent: { seconds: [] },
+    outside: { seconds: [], open: new Set() },
     results: new Map(),
   };
 }
@@ -317,6 +320,7 @@ export function copyState(state: ServiceMeshState): ServiceMeshState {
     stats: copyStats(state.stats),
     witness: copyInvariants(state.witness),
     unsent: copyRecent(state.unsent),
+    outside: { ...copyRecent(state.outside), open: new Set(state.outside.open) },
     results: new Map(state.results),
   };
 }

@@ -16,6 +16,12 @@ export interface Ledger {
   config: ServiceMeshState['config'];
   failed: number;
   readonly requests: RequestLog;
+  /** The same, without those in `foreign`. */
+  readonly inside: RequestLog;
+  /** The requests that the client without a certificate sent. */
+  readonly foreign: Set<string>;
+  /** How many of them reached a strict proxy. */
+  refused: number;
   /** Events by type. A failed handshake counts as `mesh.handshake-failed`. */
   readonly events: Tally;
   /** Every ejection, oldest first. */
@@ -48,6 +54,9 @@ export function begin({ config, proxies, identities }: ServiceMeshState): Ledger
     config,
     failed: 0,
     requests: new RequestLog(),
+    inside: new RequestLog(),
+    foreign: new Set(),
+    refused: 0,
     events: new Tally(),
     ejections: [],
     intruded: new Set(),
@@ -63,14 +72,21 @@ export function begin({ config, proxies, identities }: ServiceMeshState): Ledger
 }
 
 function noteRequests(ledger: Ledger, { state, nowUs, events, sent }: Step<ServiceMeshState>): void {
-  for (const { type, data } of events) {
+  for (const message of sent as readonly Message[])
+    if (message.kind === 'attempt' && message.from === 'o1') ledger.foreign.add(message.request);
+  const logsOf = (id: string) => (ledger.foreign.has(id) ? [ledger.requests] : [ledger.requests, ledger.inside]);
+  for (const { type, node, data } of events) {
+    if (type === 'mesh.handshake' && node === 'o1') ledger.refused += 1;
     if (type !== 'mesh.request') continue;
     const isOk = Number(data['status']) < 500;
-    ledger.requests.start(String(data['id']), nowUs);
-    ledger.requests.end(String(data['id']), nowUs, isOk);
+    const id = String(data['id']);
+    for (const log of logsOf(id)) {
+      log.start(id, nowUs);
+      log.end(id, nowUs, isOk);
+    }
     if (!isOk) ledger.failed += 1;
   }
-  for (const id of state.requests.keys()) ledger.requests.start(id, nowUs);
+  for (const id of state.requests.keys()) for (const log of logsOf(id)) log.start(id, nowUs);
   for (const { from, to } of sent as readonly Message[])
     if (from === 'o1') ledger.intruded.add(state.services.get(state.hosts.get(to)!.service)!.name);
 }
@@ -155,5 +171,5 @@ export function note(ledger: Ledger, step: Step<ServiceMeshState>): void {
   noteProxies(ledger, step);
 }
 
-export const overdue = ({ state, ledger, nowUs }: Sight): readonly number[] =>
-  ledger.requests.waits(nowUs, Math.min(5e6, state.plane.policy.timeoutUs));
+export const overdue = ({ state, ledger, nowUs }: Sight, log = ledger.requests): readonly number[] =>
+  log.waits(nowUs, Math.min(5e6, state.plane.policy.timeoutUs));

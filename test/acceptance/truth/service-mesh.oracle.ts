@@ -279,7 +279,7 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
     ...keyed('', {
       overdue: ({ count }, seen) => count === overdue(seen).length,
       'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,
-      outage: (_, { ledger }) => ledger.requests.ended.at(-1)?.ok === false,
+      outage: (_, { ledger }) => ledger.inside.ended.at(-1)?.ok === false,
       'outage-rest': ({ seconds }, { ledger, nowUs }) =>
         !ledger.requests.ended.some(({ ok, endUs }) => ok && nowUs - endUs < Number(seconds) * 1e6),
     }),
@@ -290,7 +290,7 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
   verdicts: { available: ({ ledger, nowUs }) => ledger.failed > 0 || ledger.requests.waits(nowUs, 5e6).length > 0 },
   facts: {
     Success: ({ value }, seen) => {
-      const share = successShare(seen);
+      const share = successShare(seen, seen.ledger.inside);
       return share === null ? value === '–' : Math.abs(Number.parseFloat(value) - 100 * share) < 0.06;
     },
     Ejected: ({ value, note }, seen) =>
@@ -298,6 +298,12 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
       note === `of ${seen.state.hosts.size} hosts`,
   },
   scripts: [
+    // A client without a certificate is served, or refused. Neither says whether the mesh works.
+    ...['off', 'strict'].map((mtls) => ({
+      settings: { requestRate: '0', mtls },
+      actions: [at(0, 'request', 'h3', { plain: true, count: 2 })],
+      untilMs: 500,
+    })),
     // The client without a certificate never hears that it was refused.
     {
       settings: { requestRate: '0' },

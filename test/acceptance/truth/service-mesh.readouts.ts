@@ -11,9 +11,9 @@ type Check = ReadoutCheck<ServiceMeshState, Ledger>;
 const percentile = (percent: number, seen: Sight): number | null =>
   seen.ledger.requests.percentile(percent, (Math.floor(seen.nowUs / 1e6) - 4) * 1e6, overdue(seen));
 
-export function successShare(seen: Sight): number | null {
-  const ended = seen.ledger.requests.ended.filter(({ endUs }) => endUs >= (Math.floor(seen.nowUs / 1e6) - 59) * 1e6);
-  return ratio(ended.filter(({ ok }) => ok).length, ended.length + overdue(seen).length);
+export function successShare(seen: Sight, log = seen.ledger.requests): number | null {
+  const ended = log.ended.filter(({ endUs }) => endUs >= (Math.floor(seen.nowUs / 1e6) - 59) * 1e6);
+  return ratio(ended.filter(({ ok }) => ok).length, ended.length + overdue(seen, log).length);
 }
 
 const attemptsPerRequest: Check = (value, { ledger, nowUs }) => {
@@ -49,6 +49,10 @@ export const checks: Pick<Oracle<ServiceMeshState, Ledger>, 'ids' | 'readouts'> 
   readouts: {
     mode: (value, { state }) => value === (state.proxies.has('w1') ? 'ambient' : 'sidecar'),
     successShare: (value, seen) => value === successShare(seen),
+    insideSuccessShare: (value, seen) => value === successShare(seen, seen.ledger.inside),
+    outsidersServed: (value, { ledger: { requests, inside } }) =>
+      value === sum(requests.ended, ({ ok }) => Number(ok)) - sum(inside.ended, ({ ok }) => Number(ok)),
+    outsidersRefused: (value, { ledger }) => value === ledger.refused,
     overdue: (value, seen) => value === overdue(seen).length,
     latencyP50: (value, seen) => value === percentile(50, seen),
     latencyP99: (value, seen) => value === percentile(99, seen),

@@ -22,6 +22,16 @@ export function statusOf(state: ServiceMeshState, host: Host, nowUs: number): Ho
   return host.failing !== null ? 'failing' : host.slow > 1 ? 'slow' : 'ok';
 }
 
+/** A node's name in a sentence. A picture without versions numbers the hosts, so the sentence must too. */
+export function nameBeside(moment: MeshMoment, id: string): string {
+  const { state } = moment;
+  const [host, given] = [state.hosts.get(id), moment.name(id)];
+  if (!host?.version || given !== hostName(state, host) || shows(moment, 'versions')) return given;
+  const { name, hosts } = state.services.get(host.service)!;
+  const isAlone = hosts.every((each) => includesNode(moment, each) === (each === id));
+  return isAlone ? name : `${name} ${hosts.indexOf(id) + 1}`;
+}
+
 /** The author's name for a host, or else its service's name or, in the split service, its version or number. */
 function nameOf(moment: MeshMoment, { islands, standIns }: Layout, host: Host): string {
   const { name, hosts } = moment.state.services.get(host.service)!;
@@ -29,10 +39,8 @@ function nameOf(moment: MeshMoment, { islands, standIns }: Layout, host: Host): 
   if (host.version === '') return name;
   if (shows(moment, 'versions'))
     return standIns.size > 0 ? host.version : hostName(moment.state, host).slice(name.length + 1);
-  const number = String(hosts.indexOf(host.id) + 1);
   // An island names the service for all of its hosts.
-  if (islands.size > 0) return number;
-  return hosts.filter((id) => includesNode(moment, id)).length === 1 ? name : `${name} ${number}`;
+  return islands.size > 0 ? String(hosts.indexOf(host.id) + 1) : nameBeside(moment, host.id);
 }
 
 const roles: { readonly [status in HostStatus]?: Role } = {
