@@ -52,10 +52,23 @@ function facts({ state, text }: ProtocolMoment): Fact[] {
   ];
 }
 
+/** A reader's order needs a new number, or the bank would take it for a repeat. It holds a mug if earlier ones did. */
+function nextOrder(state: ProtocolState) {
+  const { shop, stock } = dataOf(state);
+  const { orders, outbox, memory } = shop;
+  const open = Object.values({ ...outbox, ...memory }).at(-1);
+  const hasMissedMug = orders.some(({ status }) => status === 'no-mug');
+  return {
+    number: Math.max(6, ...orders.map(({ name }) => Number.parseInt(name))) + 1,
+    reserve: open?.reserve ?? (hasMissedMug ? 'after' : Object.keys(stock.holds).length > 0 ? 'before' : 'never'),
+  };
+}
+
 const order: ProtocolConcept['actions'][number] = {
   action: 'order',
   label: 'checkout.order',
   needs: 'nothing',
+  defaults: nextOrder,
   verb: { label: 'checkout.order', icon: 'plus', when: ({ members }: ProtocolState) => isRunning(members.get(SHOP)!) },
 };
 const [, recover, ...faults] = plain.actions;
@@ -81,6 +94,9 @@ export const concept: ProtocolConcept = {
   subtitle: () => '',
   defaultName: (id, text) => (Object.hasOwn(nameIds, id) ? text(nameIds[id as keyof typeof nameIds]) : id),
   actions: [recover!, order, ...faults],
+  events: new Map(plain.events).set('protocol.action', {
+    say: (_, text, name) => text('checkout.say.order', { node: name(SHOP) }),
+  }),
   // Everything in the picture has a label.
   legend: () => [],
   facts,

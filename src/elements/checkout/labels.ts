@@ -58,7 +58,8 @@ function shopLabel(moment: ProtocolMoment): Partial<Label> {
 function bankLabel({ state, text }: ProtocolMoment): Partial<Label> {
   const { charges, repeats } = dataOf(state).bank;
   const isDoubled = charges.filter(({ key }) => key === null).length > 1;
-  const repeat = repeats.at(-1);
+  // Once the bank has charged for another key, it no longer "takes nothing".
+  const repeat = repeats.find((key) => key === charges.at(-1)!.key);
   return {
     text: charges.length > 0 ? '' : text('checkout.no-charge'),
     callout: repeat || isDoubled ? text(`checkout.callout.${repeat ? 'known' : 'doubled'}`) : undefined,

@@ -124,7 +124,7 @@ export const oracle: Oracle<ProtocolState, Ledger> = {
       nodes === 3 &&
       messages === state.network.inFlight.size &&
       running === [...state.members.values()].filter(({ id, frozen }) => !frozen && !ledger.down.has(id)).length,
-    'protocol.say.action': ({ node }, { ledger }) => node === 'n1' && ledger.last!.action?.action === 'order',
+    'checkout.say.order': ({ node }, { ledger }) => node === 'n1' && ledger.last!.action?.action === 'order',
     'protocol.say.message': ({ node, peer, label }, { ledger }) =>
       ledger.last!.arrived.some(({ from, to, body }) => to === node && from === peer && body.type === label),
     'protocol.say.timer': ({ node, name }, now) =>

@@ -61,6 +61,28 @@ describe('<ds-checkout>', () => {
     assert.equal(seen.size, 12);
   });
 
+  it('gives a reader’s order its own charge, and the steps of the story’s order', async () => {
+    const endings = {
+      'idempotency-key': { paid: 3, charges: 3 },
+      outbox: { paid: 3, charges: 3 },
+      'dual-write': { withoutMug: 3, charges: 3 },
+      saga: { paid: 2, charges: 2, held: 2 },
+    };
+    for (const [name, ending] of Object.entries(endings)) {
+      const { story } = await readDiagram(diagramsIn(parse(`<ds-checkout id="any" scenario="${name}">`))[0]!);
+      const [run, spec] = [startRun(story), story.concept.actions.find(({ action }) => action === 'order')!];
+      for (const ms of [2000, 2001]) {
+        run.seek(ms);
+        run.act({ action: 'order', args: spec.defaults!(run.timeline.state) }, 'user');
+      }
+      run.seek(5000);
+      const moment = momentOf(story, run);
+      const readouts = story.concept.readouts(moment);
+      assert.deepEqual(readouts, { ...readouts, ...ending }, name);
+      assert.ok(!JSON.stringify(pictureOf(story.concept, moment)).includes('takes nothing'), name);
+    }
+  });
+
   it('refuses to add or remove a node', async () => {
     const run = startRun((await readDiagram(diagramsIn(parse('<ds-checkout id="any">'))[0]!)).story);
     for (const action of [{ action: 'join' }, { action: 'leave', target: 'n2' }])
