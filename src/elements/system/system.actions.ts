@@ -3,6 +3,7 @@ import type { ActionArguments } from '../../models/kernel/model.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import type { SystemAction } from '../../models/system/actions/actions.ts';
 import { changeable } from '../../models/system/actions/changes.ts';
+import { isImpaired } from '../../models/system/requests/reach.ts';
 import { systemScenarios } from '../../models/system/scenarios.ts';
 import type { SystemState } from '../../models/system/state.ts';
 import type { ActionSpec, Verb } from '../../story/action-spec.ts';
@@ -18,9 +19,8 @@ const has = (state: SystemState, kind: string): boolean => state.config.nodes.so
 const surges = (state: SystemState): boolean => state.nodes.some(({ surge }) => surge > 1);
 const isDown = ({ nodes }: SystemState): boolean =>
   nodes.some(({ replicas }) => replicas.some(({ up, life, isLeaving }) => !up && !(life && isLeaving)));
-const isImpaired = ({ nodes }: SystemState): boolean =>
-  nodes.some(({ replicas }) => replicas.some(({ slow, frozenSinceUs }) => slow > 1 || frozenSinceUs !== null));
-const isWell = (state: SystemState): boolean => !isDown(state) && !isImpaired(state);
+const needsRepair = ({ nodes }: SystemState): boolean => nodes.some(({ replicas }) => replicas.some(isImpaired));
+const isWell = (state: SystemState): boolean => !isDown(state) && !needsRepair(state);
 const isCut = (state: SystemState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
 
 /** Parses `workers 8`, `workers=8` or `workers="8"`. */
@@ -50,7 +50,7 @@ const crashTarget = (settings: SettingValues): string =>
 
 const buttons = [
   button('recover', { label: 'system.restart', icon: 'heal', when: isDown }),
-  button('recover', { label: 'system.recover', icon: 'heal', when: (state) => isImpaired(state) && !isDown(state) }),
+  button('repair', { label: 'system.recover', icon: 'heal', when: (state) => needsRepair(state) && !isDown(state) }),
   button('heal', { label: 'system.heal', icon: 'heal', when: isCut }),
   button('surge', { label: 'system.calm', args: { factor: 1 }, icon: 'heal', when: surges }),
   button('set', {
@@ -79,6 +79,7 @@ export const actions: readonly Spec[] = [
   { action: 'surge', label: 'system.surge', needs: 'node' },
   { action: 'crash', label: 'action.crash', needs: 'node' },
   { action: 'recover', label: 'action.recover', needs: 'node' },
+  { action: 'repair', label: 'system.recover', needs: 'node' },
   { action: 'heal', label: 'action.heal', needs: 'nothing' },
   ...faultActions('slow', 'freeze', 'thaw'),
   { action: 'scale', label: 'system.scale', needs: 'node' },

@@ -1,10 +1,11 @@
 /** Inspector details and actions for a part, link or request. Lazy-loaded when the reader first inspects something. */
+import { replicaPairsOf } from '../../models/system/actions/cuts.ts';
 import { rounded } from '../../models/system/diagnosis/causes.ts';
 import { policyOf } from '../../models/system/fleet/policy.ts';
 import { fleetReadouts } from '../../models/system/fleet/readouts.ts';
 import { oldestOf } from '../../models/system/measures/backlog.ts';
 import { dropped } from '../../models/system/limits.ts';
-import { cutShare } from '../../models/system/requests/reach.ts';
+import { cutShare, isImpaired, replicasOf } from '../../models/system/requests/reach.ts';
 import { linkReadouts, partReadouts } from '../../models/system/measures/readouts.ts';
 import type { Trace } from '../../models/system/measures/traces.ts';
 import { tokensLeft } from '../../models/system/traffic/admission.ts';
@@ -94,10 +95,10 @@ function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction 
       }),
       actions: ['request', 'surge', 'set'],
     };
-  const { replicas } = state.nodes[at]!;
+  const replicas = replicasOf(state, at);
   const isDown = replicas.every(({ up }) => !up);
   const isFrozen = replicas.some(({ frozenSinceUs }) => frozenSinceUs !== null);
-  const isWell = replicas.every(({ up, slow }) => up && slow === 1);
+  const cure = replicas.some(({ up }) => !up) ? 'recover' : replicas.some(isImpaired) && 'repair';
   return {
     title: `${title} · ${stateOf(moment, at)}`,
     fields: fieldsOf(moment, at, {
@@ -127,9 +128,9 @@ function inspectPart(moment: SystemMoment, at: number): Inspection<SystemAction 
         ? (['recover'] as const)
         : isFrozen
           ? (['thaw', 'crash'] as const)
-          : (['crash', ...(isWell ? [] : (['recover'] as const)), 'slow', 'freeze'] as const)),
+          : (['crash', ...(cure ? ([cure] as const) : []), 'slow', 'freeze'] as const)),
       ...(node.kind === 'cache' ? (['flush'] as const) : []),
-      'scale',
+      ...(node.replicas < 64 ? (['scale'] as const) : []),
       'set',
     ],
   };
@@ -176,10 +177,12 @@ function inspectRequest(
 
 function inspectLink(moment: SystemMoment, at: number): Inspection<SystemAction | 'set'> {
   const { state, nowUs, name, text } = moment;
-  const { from, to, limit, outbox } = state.config.links[at]!;
+  const { id, from, to, limit, outbox } = state.config.links[at]!;
   const read = linkReadouts(state, at, nowUs);
   const [caller, callee] = [from, to].map((part) => state.config.nodes[part]!.id);
-  const isCut = cutShare(state, at) > 0;
+  // A partition is healed as a whole, by the button in the bar.
+  const isCut = replicaPairsOf(state, id).some((way) => state.network.cutLinks.has(way));
+  const toggle = isCut ? 'heal' : cutShare(state, at) < 1 && 'cut';
   return {
     title: text('system.link', { from: name(caller!), to: name(callee!) }),
     fields: fieldsOf(moment, from, {
@@ -190,6 +193,6 @@ function inspectLink(moment: SystemMoment, at: number): Inspection<SystemAction 
       tokens: limit ? Math.floor(tokensLeft(state, at, nowUs)) : undefined,
       outbox: outbox ? outboxSize(state, at) : undefined,
     }),
-    actions: [isCut ? 'heal' : 'cut', 'set'],
+    actions: toggle ? [toggle, 'set'] : ['set'],
   };
 }

@@ -4,7 +4,7 @@ import { capacityOf } from '../../models/system/measures/capacity.ts';
 import { undelivered, worstBacklog } from '../../models/system/diagnosis/messages.ts';
 import { backlogOf, oldestOf, queuesOf } from '../../models/system/measures/backlog.ts';
 import { fleetReadouts } from '../../models/system/fleet/readouts.ts';
-import { clientReadouts, clientsOf } from '../../models/system/measures/headline.ts';
+import { clientReadouts, clientsOf, isMostlyRetrying, retryingCalls } from '../../models/system/measures/headline.ts';
 import { linkReadouts, partReadouts, systemReadouts } from '../../models/system/measures/readouts.ts';
 import type { PartReadouts } from '../../models/system/measures/readouts.ts';
 import { trafficReadouts } from '../../models/system/traffic/findings.ts';
@@ -52,12 +52,17 @@ function exampleFact(moment: SystemMoment): Fact {
   const label = text('system.subtitle-assumed');
   if (doubtfulPart(moment) !== undefined) return { label, value: text('system.fact.unknown'), role: 'warn' };
   const { success, overdue } = systemReadouts(state, nowUs);
-  const window = sampleWindow(new TimeWindow(state, nowUs), clientsOf(state), overdue);
+  const recent = new TimeWindow(state, nowUs);
+  const window = sampleWindow(recent, clientsOf(state), overdue);
   if (clientsOf(state).some((at) => window.meter(at, 'failed') + window.meter(at, 'refused') > 0)) {
     const isTotal = success === 0 || analysisAt(moment).verdictOn(...crashedParts(state)).stopsEverything;
     return { label, value: text(isTotal ? 'system.fact.fail' : 'system.fact.some-fail'), role: 'fail' };
   }
-  if (overdue > 0 || [...awaitedParts(state.config)].some((at) => isOverloaded(state, at, nowUs)))
+  if (
+    overdue > 0 ||
+    isMostlyRetrying(recent) ||
+    [...awaitedParts(state.config)].some((at) => isOverloaded(state, at, nowUs))
+  )
     return { label, value: text('system.fact.wait'), role: 'warn' };
   return { label, value: success === 1 ? text('system.fact.succeed') : '–' };
 }
@@ -67,11 +72,13 @@ export function facts(moment: SystemMoment): readonly Fact[] {
   const { state, nowUs, text } = moment;
   const { success, p99, attempts } = systemReadouts(state, nowUs);
   return [
-    {
-      label: text('system.success'),
-      value: percentOf(success, moment),
-      ...(success !== null && success < 0.99 && { role: 'fail' as const }),
-    },
+    (success ?? 0) >= 0.99 && isMostlyRetrying(new TimeWindow(state, nowUs))
+      ? { label: text('system.fact.retrying'), value: text('{value}', { value: retryingCalls(state) }), role: 'warn' }
+      : {
+          label: text('system.success'),
+          value: percentOf(success, moment),
+          ...(success !== null && success < 0.99 && { role: 'fail' as const }),
+        },
     // Placed second, because a narrow still has room for only three facts.
     ...messageFacts(moment),
     { label: text('system.p99'), value: durationOf(p99, moment) },

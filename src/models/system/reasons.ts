@@ -6,6 +6,7 @@ export const reasons = {
   'system.error.clients-cannot-fail': 'this does not apply to clients; cut their link or lower their rate instead',
   'system.error.invalid-factor': 'factor must be a number from 0 to 100',
   'system.error.cache-required': 'specify a cache',
+  'system.error.not-impaired': 'there is no slowdown or freeze to end',
   'system.error.part-required': 'specify a part',
   'system.error.clients-required': 'specify a group of clients',
   'system.error.invalid-replicas': 'replicas must be a whole number from 1 to 64',

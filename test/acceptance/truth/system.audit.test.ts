@@ -110,6 +110,11 @@ const probed = 'replicas=2 health-interval=200ms health-timeout=100ms';
 
 /** Scripted setups for statements that random systems rarely produce, so that every condition is exercised. */
 const rare: readonly (Setup & { readonly hide?: string })[] = [
+  ...['time=20ms queue=10', 'time=1ms errors=80%', 'errors=80%'].map((db) => ({
+    flow: 'users > db',
+    parts: { users: 'rate=0 retries=3 backoff=1s', db: `workers=4 ${db}`, 'users > db': 'backoff-jitter=none' },
+    actions: [at(0.2, 'request', undefined, { count: 100 })],
+  })),
   { flow: short, parts: { users: 'rate=5' }, actions: [at(1, 'scale', 'api', { replicas: 1 })] },
   {
     flow: 'users > api, search; api > db, redis, stripe',
@@ -175,6 +180,9 @@ const rare: readonly (Setup & { readonly hide?: string })[] = [
   },
   { flow: short, parts: { users: 'rate=20' }, actions: [at(0.5, 'cut', 'api-1')] },
   { flow: short, parts: { users: 'rate=20', 'users > api': 'loss=30%' } },
+  { flow: short, parts: { ...crowded, api: 'replicas=1 workers=1 queue=9 overflow=crash' } },
+  { flow: short, parts: { users: 'rate=20' }, actions: [at(0, 'freeze', 'api')] },
+  { flow: 'users > stripe', parts: { users: 'rate=2', stripe: 'limit=10' } },
   { flow: 'users > stripe', parts: { users: 'rate=30', stripe: 'limit=10' } },
   { flow: 'users > db', parts: { users: 'rate=100', db: 'replicas=3 workers=1 time=15ms writes=90% lag=1s' } },
   { flow: 'users > db', parts: { users: 'rate=20', db: 'replicas=3 balance=hash' }, actions: [at(0, 'crash', 'db-1')] },
@@ -210,7 +218,7 @@ describe('the system audit', () => {
     const statements = Object.entries({ ...firstWords, ...liveWords, ...panelWords }).flatMap(([id, text]) => {
       const key = id.replace(/^system\.(?:plain\.)?/, '');
       const isLive = id in liveWords && !key.startsWith('error.');
-      return /^(?:mark|say|verdict|note)\.|^subtitle|^fact\.(?!backlog|undelivered)/.test(key) ||
+      return /^(?:mark|say|verdict|note)\.|^subtitle|^fact\.(?!backlog|undelivered|retrying)/.test(key) ||
         (isLive && text.endsWith('.'))
         ? key
         : [];

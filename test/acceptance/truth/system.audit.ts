@@ -11,7 +11,7 @@ import type { Fact, Moment, Readouts, SettingValues } from '../../../src/story/c
 import type { PhraseValues, Translate } from '../../../src/story/text/strings.ts';
 import type { Claim } from './system.claims.ts';
 import { claimsInTurn, sentenceClaims } from './system.claims.ts';
-import { Evidence, isFrozen, isInRotation, second } from './system.evidence.ts';
+import { Evidence, isFrozen, isInRotation, isSince, second } from './system.evidence.ts';
 import { RequestLog } from './system.log.ts';
 import { eventClaims, verdictClaims } from './system.milestones.ts';
 import { holds, readoutTruths } from './system.readouts.ts';
@@ -88,7 +88,15 @@ export class Audit {
     for (const { message } of [...concept.verdicts!(moment), ...concept.undecided!(moment, true)])
       for (const [key, values] of read(message))
         this.#verify(key, values, verdictClaims[key.replace('verdict.', '')], evidence);
-    const [{ value }] = this.#subject.facts(moment) as [Fact];
+    const [{ label, value }] = this.#subject.facts(moment) as [Fact];
+    if (label.includes('fact.retrying'))
+      this.#verify(
+        'retrying-calls',
+        { count: read(value)[0]![1]['value']! },
+        sentenceClaims['retrying-calls'],
+        evidence,
+      );
+    this.#checkSurvivors(said[0]![0] === 'steady' || /fact\.succeed|"percent":100\b/.test(value), evidence);
     for (const [key] of value.includes('fact.') ? read(value) : [])
       this.#verify(key, {}, sentenceClaims[key], evidence);
     this.#checkLabels(moment, evidence);
@@ -157,6 +165,12 @@ export class Audit {
       for (const [key, values] of read(label.text))
         this.#verify(key, { ...values, name, ...(from && { from }) }, sentenceClaims[key], evidence);
     }
+  }
+
+  /** The few requests that have ended must not speak for a majority that is still retrying. */
+  #checkSurvivors(reassures: boolean, evidence: Evidence): void {
+    const ended = evidence.requests().filter((request) => isSince(request.ended, evidence.longUs));
+    if (reassures && evidence.retrying() > ended.length) this.#fail('most requests are retrying, but all looks well');
   }
 
   /** The status line must name every part with a fault, or count those that it has no room for. */

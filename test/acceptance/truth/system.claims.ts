@@ -351,6 +351,17 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   undelivered: isUndelivered,
 
   begins: (_, e) => e.requests().length > 0 && e.requests().every(({ ended }) => !ended),
+  'retrying-calls'({ count }, e) {
+    // An attempt that fails before it is sent leaves no packet, and parallel calls can outlive their request.
+    const open = e.requests().filter(({ ended }) => !ended);
+    const isExact =
+      open.every(({ calls }) => calls[0]?.attempt === 1) &&
+      e.log.configs.every(({ links }) => {
+        const own = links.filter(({ from }) => e.clients.includes(from));
+        return own.length === 1 && own[0]!.fanOut === 1 && (own[0]!.hedgeUs ?? Infinity) === Infinity;
+      });
+    return isExact ? count === e.retrying() : Number(count) >= Math.max(1, e.retrying());
+  },
   hanging: ({ count }, e) =>
     e.openAges().length === count && !e.requests().some(({ ended }) => isSince(ended, e.recentUs)),
   quiet: (_, e) => e.openAges().length === 0,
@@ -443,6 +454,8 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'mark.outbox': isInOutbox,
   'mark.hedged': hedges,
   'mark.throttled': isThrottling,
+  'mark.rate-limit': ({ name, limit }, e) => e.part(name).limit === limit,
+  'mark.limited': (values, e) => sentenceClaims['limited-rest']!(values, e),
 
   subtitle: ({ parts, rate }, { state }) =>
     state.config.nodes.length === parts &&

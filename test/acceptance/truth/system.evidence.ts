@@ -105,6 +105,17 @@ export class Evidence {
     return [...this.log.requests.values()].filter(({ node }) => groups.includes(node));
   }
 
+  /** The requests in flight whose only call has failed at least once, and has not succeeded since. */
+  retrying(): number {
+    return this.requests().filter(
+      ({ ended, calls, node }) =>
+        !ended &&
+        this.state.config.links.filter(({ from }) => from === node).length === 1 &&
+        calls.every(({ result, isHedge, policy }) => result !== 200 && !isHedge && policy.fanOut === 1) &&
+        calls.some(({ result }) => result !== undefined),
+    ).length;
+  }
+
   /** The ages of the requests in flight, oldest first. */
   openAges(groups = this.clients): readonly number[] {
     return this.requests(groups).flatMap(({ ended, asked }) => (ended ? [] : this.nowUs - asked.atUs));

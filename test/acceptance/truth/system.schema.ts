@@ -132,6 +132,7 @@ export function drawAction({ config, nodes }: SystemState, random: RandomStream)
     slow: () => ({ target, args: { factor: pick(random, [0.5, 1, 1.5, 8]) } }),
     cut: () => ({ target: pick(random, [target, link.id]) }),
     heal: () => ({}),
+    repair: () => pick(random, [{}, { target }]),
     flush: () => pick(random, [{}, { target }]),
     surge: () => ({
       ...pick(random, [{}, { target: config.nodes[0]!.id }]),

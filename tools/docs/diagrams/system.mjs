@@ -1,6 +1,7 @@
 import { networkActions } from './shared.mjs';
 
 export const actions = {
+  repair: 'Ends the freezes and slowdowns of the target, or of every part if there is no target.',
   flush: 'Empties the target cache, replica or zone, or every cache if there is no target.',
   'surge(factor)':
     'Multiplies the request rate of the target clients, or of all clients, by `factor` (0–100; default 3). A factor of 1 ends the surge.',

@@ -17,7 +17,7 @@ import { absenceFault, drawFleet, loadFault } from './fleet.ts';
 import type { Layout } from './layout.ts';
 import { faultAt } from './links.ts';
 import { isKeptFull } from './retries.ts';
-import { drawLinkTraffic, drawPartTraffic, drawStragglers } from './policies.ts';
+import { drawLinkTraffic, drawPartTraffic, drawRateLimit, drawStragglers } from './policies.ts';
 import { shows } from '../../../story/picture/layers.ts';
 import type { Key, SystemMoment } from '../system.types.ts';
 import { isFounded } from '../metrics.ts';
@@ -139,14 +139,12 @@ export function drawPartFaults(
   state.config.nodes.forEach(({ id }, at) => {
     drawFleet(recent, at, layout, picture);
     const stragglers = drawStragglers(recent, at, layout, picture);
-    const policy = drawPartTraffic(recent, at, layout, hasBin, picture) ?? stragglers;
-    const backlog = backlogFault(recent, at);
+    const policy = drawPartTraffic(recent, at, layout, hasBin, picture);
+    const limit = drawRateLimit(recent, at, layout, picture);
     const fault =
       partFault(recent, at) ??
       loadFault(recent, at) ??
-      backlog ??
-      policy ??
-      errorFault(moment, layout, at) ??
+      [backlogFault(recent, at), policy, stragglers, errorFault(moment, layout, at), limit].find(Boolean) ??
       otherwise?.(at);
     if (fault?.key !== 'lost') drawLostWrites(moment, at, layout, picture);
     if (fault === undefined || !shows(moment, 'faults')) return;

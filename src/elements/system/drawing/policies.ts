@@ -3,7 +3,8 @@ import { stragglers } from '../../../models/system/diagnosis/causes.ts';
 import { bucketSize, tokensLeft } from '../../../models/system/traffic/admission.ts';
 import { linkFindings, outboxSize, partFindings } from '../../../models/system/traffic/findings.ts';
 import type { TimeWindow } from '../../../models/system/measures/window.ts';
-import { beside, roadside as besideAt } from '../../../scene/kits/road.ts';
+import { sumOf } from '../../../models/system/measures/window.ts';
+import { along, beside, roadside as besideAt } from '../../../scene/kits/road.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
 import type { Prop } from '../../../scene/bodies/prop.ts';
 import type { Fault } from './fault-marks.ts';
@@ -46,6 +47,24 @@ export function drawStragglers(
     if (node === at && phase === 'working' && recent.nowUs - startedUs > 10 * timeUs) count += 1;
   drawStack(`${id}/stragglers`, { x: x + form.width / 2, z }, count, { role: 'warn', body: 'envelope' }, picture);
   return { key: 'stragglers', role: 'warn', values: finding.values! };
+}
+
+/** Draws a sign at a part while its own rate limit rejects calls, and returns the limit's label. */
+export function drawRateLimit(
+  recent: TimeWindow,
+  at: number,
+  layout: Layout,
+  picture: PictureBuilder,
+): Fault | undefined {
+  const { nodes, links } = recent.state.config;
+  const { id, limit } = nodes[at]!;
+  if (limit === 0) return undefined;
+  const incoming = [...links.keys()].filter((link) => links[link]!.to === at);
+  if (recent.part(at, 'limited') === sumOf(incoming, (link) => recent.link(link, 'throttled')))
+    return { key: 'rate-limit', role: 'muted', values: { limit } };
+  for (const link of incoming)
+    drawSign(`${id}/limit-${link}`, 'no-entry', 'fail', along(layout.roads[link]!, 0.9), picture);
+  return { key: 'limited', role: 'fail', values: { limit } };
 }
 
 /** Draws a part's traffic marks and returns their label. */

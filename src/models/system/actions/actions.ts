@@ -17,6 +17,7 @@ import { applyFault } from './faults.ts';
 import { supervise } from '../fleet/supervisor.ts';
 import { accrueAll } from '../fleet/usage.ts';
 import { handOutTo } from '../requests/messages.ts';
+import { isFrozen, isImpaired } from '../requests/reach.ts';
 import { refused } from '../reasons.ts';
 import { resize } from './scaling.ts';
 import type { Context } from '../context.ts';
@@ -44,6 +45,22 @@ function each(fault: Fault): Verb {
     );
     return results.find(({ ok }) => ok) ?? results[0] ?? absent(asked);
   };
+}
+
+/** Ends the freezes and slowdowns of the target, or of every part if there is none. */
+function repair(asked: Asked): ActionResult {
+  const { state, world, target } = asked;
+  const replicas =
+    target === undefined
+      ? state.nodes.flatMap((node) => node.replicas)
+      : replicasFor(state, target, () => world.random('target').next());
+  if (replicas.length === 0) return absent(asked);
+  const impaired = replicas.filter(isImpaired);
+  for (const replica of impaired) {
+    if (replica.slow > 1) applyFault('slow', replica, { ...asked, args: { factor: 1 } });
+    if (isFrozen(replica)) applyFault('thaw', replica, asked);
+  }
+  return impaired.length > 0 ? done : refused('system.error.not-impaired');
 }
 
 /** Returns the target part if it is of this kind, or all parts of this kind if there is no target. */
@@ -170,6 +187,7 @@ const actions = [
     ids: ({ state }) => state.nodes.flatMap(({ replicas }) => replicas.map(({ id }) => id)),
     nobody: refused('refusal.no-node-down'),
   }),
+  ['repair', repair],
   ['flush', flush],
   ['surge', surge],
   ['scale', scale],

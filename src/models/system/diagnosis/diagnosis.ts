@@ -18,7 +18,7 @@ import { isReplaced } from '../requests/failover.ts';
 import { withFleetCauses } from '../fleet/findings.ts';
 import { cpuOf } from '../fleet/readouts.ts';
 import { isSharded } from '../fleet/shards.ts';
-import { clientReadouts, clientsOf } from '../measures/headline.ts';
+import { clientReadouts, clientsOf, isMostlyRetrying, retryingCalls } from '../measures/headline.ts';
 import type { Limit } from '../limits.ts';
 import { limits } from '../limits.ts';
 import { overdueAges, sampleWindow } from '../measures/overdue.ts';
@@ -234,6 +234,14 @@ const failures: Check = (recent) => {
   ];
 };
 
+const retrying: Check = (recent) =>
+  isMostlyRetrying(recent)
+    ? present(
+        { key: 'retrying-calls', values: { count: retryingCalls(recent.state) } },
+        highest(failuresIn(recent), ({ count }) => count)?.finding,
+      )
+    : undefined;
+
 const silence: Check = (recent) => {
   const { open, outcomes, config, nodes } = recent.state;
   if (clientReadouts(recent, clientsOf(recent.state)).success !== null) return undefined;
@@ -319,6 +327,7 @@ const checks = [
   backlog,
   lostMessages,
   silence,
+  retrying,
 ];
 
 export function diagnose(state: SystemState, nowUs: number): Diagnosis {

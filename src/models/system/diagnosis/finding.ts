@@ -72,6 +72,7 @@ export type FindingKey =
   | 'not-required'
   | 'quiet'
   | 'replaced'
+  | 'retrying-calls'
   | 'slowed'
   | 'starved'
   | 'steady'

@@ -91,6 +91,21 @@ export function clientReadouts(recent: TimeWindow, groups: readonly number[]): C
   };
 }
 
+/** The clients' calls that have failed, and whose retry is in backoff or in flight. */
+export function retryingCalls({ config, links, calls, traffic }: SystemState): number {
+  const isOwn = (link: number): boolean => config.nodes[config.links[link]!.from]!.kind === 'clients';
+  // A link also counts each hedged pair once.
+  const paired = [...(traffic?.twins.keys() ?? [])].filter((id) => isOwn(calls.get(id)!.link)).length;
+  return sumOf([...links.keys()].filter(isOwn), (link) => links[link]!.retrying) - paired / 2;
+}
+
+/** Whether more calls are being retried than requests have ended, so that `success` describes only a lucky few. */
+export function isMostlyRetrying(recent: TimeWindow): boolean {
+  const groups = clientsOf(recent.state);
+  const window = sampleWindow(recent, groups, 0);
+  return retryingCalls(recent.state) > sumOf(groups, (at) => window.part(at, 'timed'));
+}
+
 export interface SystemReadouts extends ClientReadouts, Readonly<SystemState['counters']> {
   readonly waiting: number;
   readonly asked: number;

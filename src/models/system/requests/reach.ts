@@ -37,3 +37,5 @@ export function cutShare(state: SystemState, link: number, way: 'either' | 'call
     for (const b of callees) if (isCut(network, a, b) || (way === 'either' && isCut(network, b, a))) cut += 1;
   return cut / (callers.length * callees.length);
 }
+
+export const isImpaired = (replica: Replica): boolean => replica.slow > 1 || isFrozen(replica);
