@@ -27,13 +27,31 @@ export class HandFrames implements FrameSource {
     return this.#waiting.size;
   }
 
+  protected beforeFrame?(): void;
+
   /** Runs `count` frames of `ms` each. */
   pass(count: number, ms = 16): void {
     for (let i = 0; i < count; i++) {
       this.#now += ms;
+      this.beforeFrame?.();
       const due = [...this.#waiting.values()];
       this.#waiting.clear();
       for (const callback of due) callback(this.#now);
     }
+  }
+}
+
+/** Also has timers, so that diagrams sleep. Those that are due run before each frame. */
+export class TimedFrames extends HandFrames {
+  readonly timers = new Set<{ readonly due: number; readonly callback: () => void }>();
+
+  after(ms: number, callback: () => void): () => void {
+    const timer = { due: this.now() + ms, callback };
+    this.timers.add(timer);
+    return () => this.timers.delete(timer);
+  }
+
+  protected override beforeFrame(): void {
+    for (const timer of this.timers) if (timer.due <= this.now() && this.timers.delete(timer)) timer.callback();
   }
 }

@@ -1,6 +1,7 @@
 /** What a chart adds to a page with the retry storm: time per frame, time to redraw after a slider moves, and memory. */
 import { launchBrowser } from '../browser/browser.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+import { keepAwake } from './keep-awake.mjs';
 
 const diagram = '<ds-system id="shop" scenario="retry-storm" time="25s" paused></ds-system>';
 const slider = '<ds-slider for="shop" target="clients" name="retries" max="5"></ds-slider>';
@@ -11,6 +12,7 @@ const median = (values) => values.sort((a, b) => a - b)[values.length >> 1];
 export async function withPage(browser, address, body, measure) {
   const page = await browser.newPage();
   await page.setViewport({ width: 760, height: 1100 });
+  await page.evaluateOnNewDocument(keepAwake);
   await page.setRequestInterception(true);
   const markup = `<!doctype html><title>Bench</title><script type="module" src="/cdn/ds-elements.js"></script>${body}`;
   page.on('request', (request) => {

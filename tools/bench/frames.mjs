@@ -3,6 +3,7 @@ import { launchBrowser } from '../browser/browser.mjs';
 import { checkouts } from './checkouts.mjs';
 import { serveGzipped } from './gzip-server.mjs';
 import { bare } from './pixels.mjs';
+import { keepAwake } from './keep-awake.mjs';
 
 export const diagrams = {
   Raft: '<ds-raft-cluster time="500ms"',
@@ -42,6 +43,7 @@ export const pageOf = (diagram, view) =>
 export async function openPlaying(browser, url) {
   const page = await browser.newPage();
   await page.setViewport({ width: 760, height: 700 });
+  await page.evaluateOnNewDocument(keepAwake);
   await page.evaluateOnNewDocument(controlFrames);
   await page.goto(url);
   const drawn = url.includes('2d') ? '>>> .scrubber' : '>>> canvas';

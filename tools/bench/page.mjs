@@ -2,6 +2,7 @@
 import { launchBrowser } from '../browser/browser.mjs';
 import { slugs } from '../build/entries.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+import { keepAwake } from './keep-awake.mjs';
 
 /** Runs before the page's scripts. Collects the browser's performance entries. */
 function collect() {
@@ -35,6 +36,7 @@ async function watchFrames(seconds) {
 async function measure(browser, address, slug) {
   const page = await browser.newPage();
   await page.setViewport({ width: 1280, height: 900 });
+  await page.evaluateOnNewDocument(keepAwake);
   await page.evaluateOnNewDocument(collect);
   const session = await page.createCDPSession();
   await session.send('Performance.enable');

@@ -5,6 +5,7 @@
  */
 import { launchBrowser } from '../browser/browser.mjs';
 import { servePages } from '../serve/serve-for-tools.mjs';
+import { keepAwake } from './keep-awake.mjs';
 
 /** The position in the story for each round, as a fraction, so that every run measures the same pictures. */
 const moments = [0.12, 0.3, 0.5, 0.7, 0.85];
@@ -88,6 +89,7 @@ export const bare = (
 async function open(browser, address, body, viewport = { width: 1280, height: 640 }) {
   const page = await browser.newPage();
   await page.setViewport(viewport);
+  await page.evaluateOnNewDocument(keepAwake);
   await page.evaluateOnNewDocument(prepare);
   const session = await page.createCDPSession();
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });

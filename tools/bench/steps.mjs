@@ -8,6 +8,7 @@ import { checkouts } from './checkouts.mjs';
 import { busyTimer } from './frames.mjs';
 import { arriveAt, pretendGpu, slowdown } from './guide.mjs';
 import { serveGzipped } from './gzip-server.mjs';
+import { keepAwake } from './keep-awake.mjs';
 
 const steps = ['cap-store-5', 'raft-5', 'mesh-3', 'balance-3', 'stream-3', 'storm-3'];
 const mostMsPerStep = 4000;
@@ -34,6 +35,7 @@ async function openGuide(browser, address, view) {
   // A window of its own, since a tab in the background gets no frames.
   const page = await (await browser.createBrowserContext()).newPage();
   await page.setViewport({ width: 390, height: 844 });
+  await page.evaluateOnNewDocument(keepAwake);
   if (view === '3d') await page.evaluateOnNewDocument(pretendGpu);
   await page.goto(`${address}/demo/index.html#cap`, { waitUntil: 'networkidle0' });
   return page;

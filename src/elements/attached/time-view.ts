@@ -42,6 +42,8 @@ export abstract class TimeView extends Attached {
   readonly #svg = createRef<SVGSVGElement>();
   readonly #scrubber = new Scrubber(() => this.requestRefresh());
   readonly #visibility = new Visibility(this, () => this.requestRefresh());
+  /** The playhead moves even while the diagram's picture stands. */
+  readonly #viewer = (untilMs: number): number => (this.#visibility.state.visible ? 0 : untilMs);
   #listening: AbortController | null = null;
   #resize: ResizeObserver | null = null;
   /** CSS px per unit of the drawing: above 1 for readers who use larger text. */
@@ -184,6 +186,8 @@ export abstract class TimeView extends Attached {
   #replaceScrubbers(sources: readonly Source[]): void {
     if (sources[0] === this.#scrubbed[0]) return;
     for (const { parts } of this.#scrubbed) parts.view.useTimeAxis(this, false);
+    this.#scrubbed[0]?.parts.session.pacer.viewers.delete(this.#viewer);
+    sources[0]?.parts.session.pacer.viewers.add(this.#viewer);
     this.#scrubbed = sources;
     for (const { parts, element } of sources) {
       const [own, other] = [this.getBoundingClientRect(), element.getBoundingClientRect()];

@@ -13,6 +13,8 @@ export interface Branch {
 /** A run that supports seeking in both directions. */
 export interface TimelineContract<Config, State> {
   readonly nowUs: number;
+  /** When the next kernel event or command is due, or Infinity. The state stays the same until then. */
+  readonly nextDueUs: number;
   /** The state at `nowUs`. Do not mutate it or hold on to it across calls. */
   readonly state: State;
   readonly config: Config;

@@ -90,6 +90,9 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
   get nowUs(): number {
     return this.#simulation.nowUs;
   }
+  get nextDueUs(): number {
+    return Math.min(this.#simulation.nextDueUs, this.#track.commands[this.#applied]?.timeUs ?? Infinity);
+  }
   get state(): State {
     return this.#simulation.state;
   }
@@ -331,11 +334,7 @@ export class Timeline<Config, State> implements TimelineContract<Config, State> 
     this.watch(undefined);
     try {
       while (found === null && this.nowUs < limit) {
-        const command = this.#track.commands[this.#applied]?.timeUs ?? Infinity;
-        for (const event of this.#runTo(
-          Math.min(limit, Math.max(Math.min(this.#simulation.nextDueUs, command), this.nowUs)),
-          64,
-        )) {
+        for (const event of this.#runTo(Math.min(limit, Math.max(this.nextDueUs, this.nowUs)), 64)) {
           if (event.timeUs <= last) continue;
           last = event.timeUs;
           count += 1;

@@ -162,6 +162,10 @@ export class Run<Config extends object, State> {
     return toMs(this.#timeline.nowUs);
   }
 
+  get nextDueMs(): number {
+    return toMs(this.#timeline.nextDueUs);
+  }
+
   get endMs(): number {
     return toMs(this.#timeline.endUs);
   }

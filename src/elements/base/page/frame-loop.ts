@@ -15,6 +15,8 @@ export interface FrameSource {
   now(): number;
   request(callback: FrameCallback): number;
   cancel(handle: number): void;
+  /** Starts a timer, and returns a function that cancels it. Without timers, nothing sleeps between frames. */
+  after?(ms: number, callback: () => void): () => void;
   /** Whether the page needs the main thread for loading. */
   isLoading?(): boolean;
 }
@@ -28,6 +30,10 @@ const browserFrames: FrameSource = {
   now: () => performance.now(),
   request: (callback) => requestAnimationFrame(callback),
   cancel: (handle) => cancelAnimationFrame(handle),
+  after(ms, callback) {
+    const timer = setTimeout(callback, Math.ceil(ms));
+    return () => clearTimeout(timer);
+  },
   isLoading: () => performance.now() < (document.readyState === 'complete' ? loadingMs.least : loadingMs.most),
 };
 
@@ -40,6 +46,8 @@ interface Work {
 
 export class Ticker implements FrameClock {
   frame = 0;
+  /** How often the loop has stopped because no frame was wanted. */
+  rests = 0;
   readonly #rate = new FrameRate();
   readonly #source: FrameSource;
   readonly #waiting: { readonly [phase in Phase]: Set<FrameCallback> } = {
@@ -76,6 +84,11 @@ export class Ticker implements FrameClock {
   request(callback: FrameCallback, phase: Phase = 'move'): void {
     this.#waiting[phase].add(callback);
     this.#handle ??= this.#source.request((now) => this.#onFrame(now));
+  }
+
+  /** Calls back after a time, without frames. Returns a function that cancels this, or undefined if there are no timers. */
+  after(ms: number, callback: () => void): (() => void) | undefined {
+    return this.#source.after?.(ms, callback);
   }
 
   /** Lets the next frame come as soon as the display allows, because the reader is waiting for it. */
@@ -142,6 +155,8 @@ export class Ticker implements FrameClock {
 
   #goOn(): void {
     this.#handle = this.#isWanted ? this.#source.request((now) => this.#onFrame(now)) : null;
-    if (this.#handle === null) this.#rate.rest();
+    if (this.#handle !== null) return;
+    this.rests += 1;
+    this.#rate.rest();
   }
 }

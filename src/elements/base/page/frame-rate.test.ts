@@ -150,6 +150,8 @@ for (const [rate, [full, half, third]] of Object.entries(strides))
           nowMs: 0,
           stopMs: Infinity,
           pace: 1000,
+          nextChangeMs: Infinity,
+          nextEventMs: Infinity,
           halted: false,
           advance: (toMs: number) => ((run.nowMs = toMs), true),
           stepOn: () => undefined,

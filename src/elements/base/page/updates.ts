@@ -14,13 +14,20 @@ export class Updates implements ReactiveController {
   readonly #ticker: Ticker;
   readonly #now: () => void;
   #last = -Infinity;
-  #asked = -Infinity;
+  #asked = { now: -Infinity, frame: 0, rests: 0 };
   #every = textIntervalMs;
   #ending = false;
-  /** Polls once per frame, since a render between frames would lay out the page twice. */
+  #cancelTimer: (() => void) | undefined;
+  /** A render between frames would lay out the page twice. */
+  readonly #askInFrame = (): void => {
+    this.#cancelTimer = undefined;
+    this.#ticker.request(this.#askWhenDue, 'draw');
+  };
   readonly #askWhenDue = (): void => {
-    if (this.#ticker.now() - this.#last >= this.#every) this.ask();
-    else this.#ticker.request(this.#askWhenDue, 'draw');
+    const waitMs = this.#every - (this.#ticker.now() - this.#last);
+    if (waitMs <= 0) return this.ask();
+    this.#cancelTimer ??= this.#ticker.after(waitMs, this.#askInFrame);
+    if (!this.#cancelTimer) this.#askInFrame();
   };
 
   /** @param now - Performs the pending render synchronously. */
@@ -44,9 +51,13 @@ export class Updates implements ReactiveController {
   /** Requests a throttled render. */
   soon(): void {
     const now = this.#ticker.now();
-    const frame = now - this.#asked;
-    this.#asked = now;
-    this.#every = frame < longestFrameMs ? Math.max(textIntervalMs, textIntervalFrames * frame) : textIntervalMs;
+    const { frame, rests } = this.#ticker;
+    const before = this.#asked;
+    this.#asked = { now, frame, rests };
+    const frameMs = now - before.now;
+    // A diagram that has slept is not on a slow machine.
+    const isConsecutive = frameMs < longestFrameMs && frame <= before.frame + 1 && rests === before.rests;
+    this.#every = Math.max(textIntervalMs, isConsecutive ? textIntervalFrames * frameMs : 0);
     this.#askWhenDue();
   }
 
@@ -59,7 +70,7 @@ export class Updates implements ReactiveController {
   /** Runs before the other controllers, so that their requests are deferred to the next render. */
   hostUpdated(): void {
     this.#last = this.#ticker.now();
-    this.#ticker.cancel(this.#askWhenDue);
+    this.#cancel();
     this.#ending = true;
     queueMicrotask(() => {
       this.#ending = false;
@@ -67,6 +78,12 @@ export class Updates implements ReactiveController {
   }
 
   hostDisconnected(): void {
+    this.#cancel();
+  }
+
+  #cancel(): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
     this.#ticker.cancel(this.#askWhenDue);
   }
 }

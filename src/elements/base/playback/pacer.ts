@@ -1,7 +1,8 @@
 /**
  * Converts playback time to simulated time: simulated ms = playback seconds × pace × speed. Requests frames from the
- * page's ticker only while playing and visible.
+ * page's ticker only while playing and visible, and sleeps while nothing that shows the run would change.
  */
+import type { Change } from '../changes.ts';
 import type { Ticker } from '../page/frame-loop.ts';
 
 /** The run that the pacer drives. Times are in simulated ms. */
@@ -11,6 +12,10 @@ export interface Playable {
   readonly stopMs: number;
   /** Current simulated ms per second of playback at speed 1. */
   readonly pace: number;
+  /** The first time after `nowMs` with a change of pace, a cue or a change of caption. Infinity if there is none. */
+  readonly nextChangeMs: number;
+  /** When the model's state next changes. Infinity if it never does. */
+  readonly nextEventMs: number;
   /** The model violated an invariant and has stopped. */
   readonly halted: boolean;
   /** Advances to a time, stopping early if `deadline` returns true. Returns true if it got there. */
@@ -21,6 +26,12 @@ export interface Playable {
   ended(): void;
 }
 
+/**
+ * Something that shows a run. Given a simulated time before which the model's state stays the same, it returns that time
+ * if it looks the same until then, or else an earlier one: 0 if it is moving.
+ */
+export type Viewer = (untilMs: number) => number;
+
 /** Model budget per frame, in ms of wall time. Beyond it, playback slows down and is marked as lagging. */
 const budgetMs = 4;
 /** Caps the time per frame, so that a throttled tab does not make the run jump. */
@@ -29,8 +40,13 @@ const longestFrameMs = 250;
 const laggingForMs = 600;
 /** With reduced motion, play one event per second. */
 const quietStepMs = 1000;
+/** The limits of a sleep, in ms. A shorter one saves no frame, and in a longer one the clock and scrubber would stall. */
+const sleepMs = { least: 34, most: 200 };
+/** No sleep for this long after an action or a seek, in ms. Each one discards the time slept, and more often follow. */
+const alertMs = 600;
 
 export class Pacer {
+  readonly viewers = new Set<Viewer>();
   readonly #ticker: Ticker;
   readonly #run: Playable;
   readonly #changed: () => void;
@@ -45,6 +61,10 @@ export class Pacer {
   #laggingUntil = -Infinity;
   #wasLagging = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
+  #cancelSleep: (() => void) | undefined;
+  /** How long the sleep since the last frame was meant to be. */
+  #sleptMs = 0;
+  #alertForMs = 0;
 
   constructor(ticker: Ticker, run: Playable, changed: () => void) {
     this.#ticker = ticker;
@@ -100,7 +120,27 @@ export class Pacer {
     this.#arrange();
   }
 
+  /** Call on every change of the diagram or of a follower. All but the passing of time end a sleep. */
+  notice(change: Change): void {
+    if (change === 'frame' || change === 'events') return;
+    if (change !== 'view' && change !== 'words') {
+      this.#alertForMs = alertMs;
+      // What begins now must not skip ahead by the time slept.
+      if (this.#sleptMs > 0) this.#lastFrame = null;
+    }
+    if (this.#cancelSleep) this.#arrange();
+  }
+
+  /** The time up to which neither the run nor its viewers change, at most `untilMs`. Any time before `leastMs` is as good as 0. */
+  stillUntil(untilMs: number, leastMs = this.#run.nowMs): number {
+    let stillMs = Math.min(untilMs, this.#run.nextEventMs, this.#run.nextChangeMs);
+    for (const viewer of this.viewers) if (stillMs >= leastMs) stillMs = viewer(stillMs);
+    return stillMs;
+  }
+
   #arrange(): void {
+    this.#cancelSleep?.();
+    this.#cancelSleep = undefined;
     if (this.#timer !== null && !(this.running && this.#reduced)) {
       clearTimeout(this.#timer);
       this.#timer = null;
@@ -128,29 +168,70 @@ export class Pacer {
 
   #onFrame(now: number): void {
     if (!this.running || this.#reduced) return;
-    const elapsed = this.#lastFrame === null ? 0 : Math.min(Math.max(0, now - this.#lastFrame), longestFrameMs);
-    this.#lastFrame = now;
+    const last = this.#lastFrame ?? now;
+    const elapsed = Math.min(now - last, longestFrameMs + this.#sleptMs);
+    // A frame's timestamp may lie before the end of the sleep that it follows.
+    this.#lastFrame = Math.max(now, last);
+    this.#sleptMs = 0;
     if (elapsed > 0) this.#move(elapsed, now);
-    this.#arrange();
+    if (!this.#sleep()) this.#arrange();
+  }
+
+  /** Sleeps until the next change, if that is worth it. Returns whether it does. */
+  #sleep(): boolean {
+    const from = this.#lastFrame;
+    if (from === null || !this.running || this.#alertForMs > 0 || this.#wasLagging) return false;
+    const ticker = this.#ticker;
+    const nowMs = this.#run.nowMs + this.#carryMs;
+    const rate = this.#rate;
+    const untilMs = Math.min(nowMs + sleepMs.most * rate, this.#run.stopMs);
+    const ms = (this.stillUntil(untilMs, nowMs + sleepMs.least * rate) - nowMs) / rate;
+    if (!(ms >= sleepMs.least)) return false;
+    // The run moves in the timer's own task, so that one frame shows both its text and its picture.
+    this.#cancelSleep = ticker.after(from + ms - ticker.now(), () => {
+      this.#cancelSleep = undefined;
+      this.#onFrame(ticker.now());
+    });
+    if (!this.#cancelSleep) return false;
+    this.#sleptMs = ms;
+    ticker.cancel(this.#frame);
+    return true;
+  }
+
+  /** Simulated ms per ms of wall time. */
+  get #rate(): number {
+    return (this.#run.pace * this.#speed) / 1000;
+  }
+
+  /** Plays each stretch of the elapsed time at its own pace. Returns false if the model ran out of its budget. */
+  #advance(elapsedMs: number, deadline: () => boolean): boolean {
+    const run = this.#run;
+    const rate = this.#rate;
+    const wanted = run.nowMs + this.#carryMs + elapsedMs * rate;
+    const from = run.nowMs;
+    // The kernel counts whole microseconds.
+    const changeMs = Math.max(Math.round(run.nextChangeMs * 1000), Math.round(from * 1000) + 1) / 1000;
+    const target = Math.max(from, Math.min(Math.floor(wanted * 1000) / 1000, changeMs, run.stopMs));
+    this.#carryMs = 0;
+    if (!run.advance(target, deadline)) return false;
+    // A cue may have paused or sought.
+    if (!this.running || run.nowMs !== target || target >= run.stopMs) return true;
+    if (target === changeMs) return this.#advance((wanted - target) / rate, deadline);
+    this.#carryMs = Math.max(0, wanted - target);
+    return true;
   }
 
   #move(elapsedMs: number, now: number): void {
     const run = this.#run;
-    const from = run.nowMs;
-    const wanted = from + this.#carryMs + (elapsedMs * run.pace * this.#speed) / 1000;
-    const target = Math.min(Math.floor(wanted * 1000) / 1000, run.stopMs);
     const start = this.#ticker.now();
-    const arrived = run.advance(Math.max(from, target), () => this.#ticker.now() - start >= budgetMs);
-    this.#carryMs = arrived ? Math.max(0, wanted - target) : 0;
+    this.#alertForMs -= elapsedMs;
+    const arrived = this.#advance(elapsedMs, () => this.#ticker.now() - start >= budgetMs);
     if (!arrived) this.#laggingUntil = now + laggingForMs;
     const lagging = now < this.#laggingUntil;
     if (lagging !== this.#wasLagging) {
       this.#wasLagging = lagging;
       this.#changed();
     }
-    if (run.nowMs >= run.stopMs) {
-      this.#carryMs = 0;
-      run.ended();
-    }
+    if (run.nowMs >= run.stopMs) run.ended();
   }
 }

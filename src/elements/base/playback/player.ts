@@ -214,6 +214,20 @@ export class Player implements Clock, Playable {
     return Math.max(this.#session.pace, this.#steps.leastPace);
   }
 
+  get nextChangeMs(): number {
+    const { run, scenario, children, violation, nowMs } = this.#session;
+    const notes = [...children.notes, ...(scenario?.notes ?? []), ...(violation?.notes ?? [])];
+    return [
+      ...(scenario?.paces ?? []).map(({ fromMs }) => fromMs),
+      ...run.cues(nowMs, Infinity).map(({ timeMs }) => timeMs),
+      ...notes.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]),
+    ].reduce((next, ms) => (ms > nowMs && ms < next ? ms : next), Infinity);
+  }
+
+  get nextEventMs(): number {
+    return this.underway ? this.nowMs : this.#session.run.nextDueMs;
+  }
+
   get halted(): boolean {
     return this.#session.halted;
   }

@@ -5,12 +5,14 @@
 import type { ReactiveController } from 'lit';
 import { reportBadSync } from '../../../story/checks/report-bad-input.ts';
 import type { TimedAction } from '../../../models/kernel/scenario.ts';
+import type { Change } from '../changes.ts';
 import type { DiagramContext } from '../context.ts';
 import type { MessageId } from '../../../story/text/message.ts';
 import { diagramWithId, isPending, watchIds } from '../page/find-diagram.ts';
 import { demand } from '../page/distant.ts';
 import { wake } from '../page/scene.ts';
 import { Follower } from './follower.ts';
+import type { Viewer } from './pacer.ts';
 import type { AnySession } from './session.ts';
 import { repeatable } from '../../../story/markup/script.ts';
 
@@ -38,6 +40,11 @@ export class Sync implements ReactiveController {
   readonly #onMoved = () => {
     if (this.#leader) this.#follower.goOn(this.#leader.#session.playhead.destinationMs);
   };
+  /** The leader sleeps only while this diagram is still too. */
+  readonly #viewer: Viewer = (untilMs) => {
+    const { playhead, pacer } = this.#session;
+    return playhead.nowMs >= playhead.durationMs ? untilMs : pacer.stillUntil(Math.min(untilMs, playhead.durationMs));
+  };
   readonly #onJump = () => this.#jump();
   readonly #onAct = () => queueMicrotask(() => this.#repeat());
 
@@ -46,8 +53,9 @@ export class Sync implements ReactiveController {
     this.#session = session;
     this.#follower = new Follower(context, session);
     syncs.set(context.host, this);
-    // Followers advance in the same frame.
-    context.changes.listen(() => {
+    context.changes.listen((change) => {
+      this.#notice(change);
+      // Followers advance in the same frame.
       for (const follower of this.#followers) follower.#context.ticker.request(follower.#onMoved, 'follow');
     });
   }
@@ -70,6 +78,11 @@ export class Sync implements ReactiveController {
   /** The clock runs while this diagram or any of its followers is visible. */
   get #watched(): boolean {
     return this.#seen || [...this.#followers].some((follower) => follower.#watched);
+  }
+
+  #notice(change: Change): void {
+    if (this.#leader) this.#leader.#notice(change);
+    else this.#session.pacer.notice(change);
   }
 
   #arrange(): void {
@@ -136,6 +149,7 @@ export class Sync implements ReactiveController {
     const { host } = leader.#context;
     this.#leader = leader;
     leader.#followers.add(this);
+    leader.#session.pacer.viewers.add(this.#viewer);
     for (const name of moves) host.addEventListener(name, this.#onJump);
     host.addEventListener('ds-act', this.#onAct);
     this.#remember(leader);
@@ -151,6 +165,7 @@ export class Sync implements ReactiveController {
     for (const name of moves) host.removeEventListener(name, this.#onJump);
     host.removeEventListener('ds-act', this.#onAct);
     leader.#followers.delete(this);
+    leader.#session.pacer.viewers.delete(this.#viewer);
     leader.#arrange();
     this.#leader = null;
     this.#session.follow(null, []);

@@ -57,6 +57,11 @@ export class Animator {
     return this.#tweener?.busy === true || [this.#camera, this.#viewport].some((part) => part?.moving);
   }
 
+  /** The camera will move once it has dwelt on its subject. */
+  get waiting(): boolean {
+    return this.#camera?.waiting === true;
+  }
+
   /** A close-up may have pushed part of the system out of the frame. */
   get crops(): boolean {
     return (this.#viewport ?? this.#camera)?.crops === true;

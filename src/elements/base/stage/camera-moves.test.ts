@@ -86,7 +86,7 @@ describe('the camera', () => {
     assert.ok(!showsEverything(grown, frame, close));
     assert.ok(showsEverything(grown, frame, moves.next(grown, frame, focus, 16, false)!));
     moves.next(picture, frame, focus, 9000, false);
-    assert.ok(!moves.moving, 'it does not close in again when the node leaves');
+    assert.ok(!moves.moving && !moves.waiting, 'it does not close in again when the node leaves');
   });
 
   it('turns to show depth, but not if that shrinks the picture on a phone', () => {
@@ -134,6 +134,6 @@ describe('the camera', () => {
     assert.equal(azimuth(200), 20);
     assert.ok(azimuth(400) < 10 && moves.moving);
     assert.equal(at(700, null), null);
-    assert.ok(!moves.moving);
+    assert.ok(!moves.moving && !moves.waiting);
   });
 });

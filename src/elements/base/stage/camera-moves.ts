@@ -66,9 +66,14 @@ export class CameraMoves {
   #flownMs = 0;
   #late = 0;
 
-  /** Whether the camera is moving or about to, so that the next frame will differ even if nothing else changes. */
+  /** Whether the camera is moving, so that the next frame will differ even if nothing else changes. */
   get moving(): boolean {
-    return this.#move !== null || this.#waiting || this.#hand.springs || Number.isFinite(this.#opened);
+    return this.#move !== null || this.#hand.springs || Number.isFinite(this.#opened);
+  }
+
+  /** Whether it has a new goal, but it is too early to move. */
+  get waiting(): boolean {
+    return this.#waiting;
   }
 
   /** The camera is in a close-up, or still leaving one. */

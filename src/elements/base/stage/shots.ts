@@ -2,6 +2,7 @@
 import { buildSomeBodies } from '../../../scene/bodies/body.ts';
 import { cameraOf } from '../../../scene/camera.ts';
 import type { Cast } from '../../../scene/glide.ts';
+import { isSame } from '../../../scene/is-same.ts';
 import type { Painter } from '../../../scene/painter.ts';
 import type { Scheme } from '../../../scene/palette.ts';
 import type { Picture } from '../../../scene/picture.ts';
@@ -10,6 +11,7 @@ import type { Colours, Shot } from '../../../scene/view.ts';
 import { viewKeyOf } from '../../../story/picture/layers.ts';
 import { pictureOf } from '../../../story/picture/picture-of.ts';
 import type { Viewport } from '../../../story/picture/viewport.ts';
+import { toUs } from '../../../story/run/time.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
 import { readColours } from '../style/tokens.ts';
@@ -53,6 +55,8 @@ export class Shots<Config extends object, State> {
   #last: View | null = null;
   /** The last picture, before it was tweened. */
   #target: Picture | undefined;
+  /** Whether it equals the one before. */
+  #stands = false;
 
   /** @param repaint - Called when the picture's layout code or bodies have loaded, or the reader pans it. */
   constructor(
@@ -111,6 +115,20 @@ export class Shots<Config extends object, State> {
     return session.guard(() => pictureOf(session.concept, { ...session.moment, tall, room })) ?? null;
   }
 
+  /**
+   * Whether the picture stays as it was last painted until just before a time, if the model's state does. Marks also move
+   * and expire with time alone, so this draws the later picture to find out.
+   */
+  standsUntil(ms: number): boolean {
+    const target = this.#target;
+    if (!this.#stands || target!.links.some(({ flow }) => flow)) return false;
+    const session = this.#session;
+    const moment = { ...session.moment, room: this.#growing.room };
+    const drawnAt = (nowUs: number) => session.guard(() => pictureOf(session.concept, { ...moment, nowUs }));
+    // What the latest event added may be gone again by then.
+    return [Math.max(moment.nowUs, toUs(ms) - 1), moment.nowUs].every((nowUs) => isSame(target, drawnAt(nowUs)));
+  }
+
   /** Builds some of the current picture's bodies. Returns true when none is left. */
   buildBodies(hasTime: () => boolean): boolean {
     const session = this.#session;
@@ -149,6 +167,7 @@ export class Shots<Config extends object, State> {
     // After a cut, equal marks may look different, because their bodies have loaded.
     const before = this.#transition === 'cut' ? undefined : this.#target;
     const picture = (this.#target = keepStanding(before, this.trail?.over(target, !medium.isInteractive) ?? target));
+    this.#stands = isSame(before, picture);
     const view = (this.#last = this.#framed(picture, medium, viewport, now));
     stage?.classList.toggle('cropped', view.pose !== undefined && this.#animator.crops);
     stage?.classList.toggle('close', target.plate.crop !== undefined);
@@ -174,7 +193,7 @@ export class Shots<Config extends object, State> {
     const automatic = isInteractive ? animator.pose(picture, frame, topic, now, transition, opening) : null;
     const pose = viewport ? animator.poseIn(viewport, picture, frame, { unit: this.#size.unit, now, cut }) : automatic;
     const tweened = animator.next(picture, now, transition, isPlaying);
-    const isMoving = !cut && (isPlaying || animator.moving);
+    const isMoving = !cut && (isPlaying || animator.moving || animator.waiting);
     return { picture: tweened, frame, isMoving, ...(pose && { pose }) };
   }
 }

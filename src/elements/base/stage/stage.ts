@@ -109,6 +109,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
       paint: () => this.#onFrame(ticker.now()),
     });
     changes.listen((change) => this.#changed(transitions[change]));
+    session.pacer.viewers.add((untilMs) => (!this.#sight.visible || this.shots.standsUntil(untilMs) ? untilMs : 0));
   }
 
   // ---- Interface for other parts
@@ -244,6 +245,11 @@ export class Stage<Config extends object, State> implements ReactiveController {
     return this.#sight.near && this.#painters.isBlank && !isHiddenScene(host);
   }
 
+  /** Whether the stage needs frames of its own. Playback paints often enough for a camera that only waits. */
+  get #animates(): boolean {
+    return this.#animator.moving || (this.#animator.waiting && !this.#session.pacer.running);
+  }
+
   #changed(transition: Transition): void {
     this.#dirty = true;
     this.shots.changed(transition);
@@ -287,7 +293,7 @@ export class Stage<Config extends object, State> implements ReactiveController {
   }
 
   #onFrame(now: number): void {
-    if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#animator.moving)) return;
+    if (!this.#mayPaint || !(this.#dirty || !this.size.known || this.#animates)) return;
     // Keep the old picture until a seek ends or shows its progress. One from half-way would flicker, and be wasted.
     const { underway, progress } = this.#session.playhead.seeking;
     if (underway) this.#context.ticker.hurry();
@@ -314,6 +320,6 @@ export class Stage<Config extends object, State> implements ReactiveController {
     this.#shell?.tick();
     this.onPaint?.();
     this.loading.painted(painter.view);
-    if (this.#animator.moving) ticker.request(this.#frame, 'draw');
+    if (this.#animates) ticker.request(this.#frame, 'draw');
   }
 }
