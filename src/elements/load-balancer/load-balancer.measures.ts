@@ -13,6 +13,8 @@ export const measures = unitsOf<typeof readouts>()({
   'active.<backend>': 'count',
   /** Requests queued at a backend. */
   'queued.<backend>': 'count',
+  /** Requests queued at all backends. Unlike the latencies, it shows a change at once. */
+  totalQueued: 'count',
   /** A backend's share of the requests forwarded over the last 60 s. Retries on the same backend do not count. */
   'share.<backend>': 'share',
   /** A backend's expected share, based on its weight and slow start. Null with `routes`. */

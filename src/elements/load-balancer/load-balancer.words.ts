@@ -157,11 +157,12 @@ export function sentence(moment: BalancingMoment): Sentence {
       strong: text(backends.length === 0 ? 'load-balancer.none' : 'load-balancer.nobody'),
       rest: text('load-balancer.nobody-rest'),
     };
-  const sticky = state.config.layer === 7 && state.config.sticky;
+  const { layer, routes, sticky } = state.config;
+  const byContent = layer === 7 && (routes.length > 0 ? 'routes' : sticky && 'cookie');
   return (
     troubled(moment) ?? {
       strong: text('load-balancer.steady', { backends: state.backends.size }),
-      rest: text(`load-balancer.how.${sticky ? 'cookie' : state.algorithm}`),
+      rest: text(`load-balancer.how.${byContent || state.algorithm}`),
     }
   );
 }

@@ -25,6 +25,7 @@ export interface LoadBalancerReadouts extends Readonly<LoadBalancerState['counte
   readonly active: ByBackend;
   /** Queued requests per backend. */
   readonly queued: ByBackend;
+  readonly totalQueued: number;
   /** Share of picks in the last 60 s, or null if there were none. */
   readonly share: { readonly [backend: string]: number | null };
   /** Expected share by weight. Null if routes are configured or no backend is in rotation. */
@@ -122,6 +123,7 @@ export function loadBalancerReadouts(state: LoadBalancerState, nowUs: number): L
       [...state.balancers.values()].reduce((sum, { views }) => sum + (views.get(id)?.active ?? 0), 0),
     ),
     queued: by(waitingAt),
+    totalQueued: all.reduce((sum, backend) => sum + waitingAt(backend), 0),
     share: by(({ id }) => shareOf(state.stats, id, nowUs)),
     expected: by(({ id }) => expected?.get(id) ?? null),
     utilisation: by(busy),

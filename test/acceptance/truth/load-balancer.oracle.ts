@@ -177,6 +177,12 @@ const isBy =
   (...algorithms: readonly string[]): Says =>
   (_, { state }) =>
     algorithms.includes(state.algorithm) && !(state.config.sticky && state.config.layer === 7);
+const isRouted = ({ state: { config } }: Sight): boolean => config.layer === 7 && config.routes.length > 0;
+/** The algorithm chooses among all backends, and not within the group of a path. */
+const choosesFreely =
+  (algorithm: string): Says =>
+  (values, seen, event) =>
+    !isRouted(seen) && isBy(algorithm)(values, seen, event);
 const carriers: Says = ({ rest, need }, seen) => rest === used(seen).length && need === seen.state.config.healthyAfter;
 const isOut = (seen: Sight, id: unknown): boolean =>
   balancers(seen).some((balancer) => seen.ledger.out.has(`${balancer} ${String(id)}`));
@@ -238,7 +244,8 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     [...seen.state.backends.values()].every(
       (each) => each.up && each.frozenSinceUs === null && waiting(each) === 0 && each.draining === null,
     ),
-  'how.cookie': (_, { state }) => state.config.sticky,
+  'how.cookie': (_, seen) => seen.state.config.sticky && !isRouted(seen),
+  'how.routes': (_, seen) => isRouted(seen),
   ...Object.fromEntries(
     [
       'round-robin',
@@ -249,7 +256,7 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
       'two-choices',
       'ewma',
       'maglev',
-    ].map((algorithm) => [`how.${algorithm}`, isBy(algorithm)]),
+    ].map((algorithm) => [`how.${algorithm}`, choosesFreely(algorithm)]),
   ),
 };
 
@@ -432,6 +439,11 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
       sum(state.balancers.values(), ({ open }) => sum(open.values(), ({ backend }) => Number(backend === id))),
     'queued.<backend>': (value, { state, ledger }, id) =>
       value === state.backends.get(id)!.queue.filter((ticket) => ledger.requests.startedUs.has(ticket.id)).length,
+    totalQueued: (value, seen) =>
+      value ===
+      pool(seen)
+        .flatMap(({ queue }) => queue)
+        .filter(({ id }) => seen.ledger.requests.startedUs.has(id)).length,
     'share.<backend>'(value, { ledger, nowUs }, id) {
       const recent = ledger.forwarded.filter(({ second }) => second > Math.floor(nowUs / 1e6) - 60);
       return value === ratio(recent.filter(({ backend }) => backend === id).length, recent.length);
@@ -464,6 +476,8 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
   },
   verdicts: { available: ({ ledger }) => ledger.failures > 0 },
   scripts: [
+    // Backends with a path each do not take turns.
+    { settings: { backends: '2', routes: '/cart:b1 /images:b2' }, actions: [], untilMs: 500 },
     // Retries on the same backend, while short timeouts expire on another.
     {
       settings: { retries: '3', retryBackend: 'same', backoff: '300ms', timeout: '2s', clientTimeout: '1500ms' },
