@@ -33,10 +33,15 @@ const weighAlike: Holds = ({ state }) =>
 const movedOthers: Holds = ({ state: { lastChange, lastMove } }) =>
   lastMove?.pairs.some(({ from, to }) => ![from, to].includes(`s${lastChange?.server}`)) === true;
 
+/** How many servers exchanged keys with the one that joined or left. */
+const partners = ({ lastChange, lastMove }: HashRingState): number =>
+  lastMove?.pairs.filter(({ from, to }) => from && to && [from, to].includes(`s${lastChange?.server}`)).length ?? 0;
+
 export const captions: { readonly [id in Id]?: Holds } = {
   'hash-ring.note.lookup': ({ state }) => live(state).length > 0,
-  'hash-ring.note.join': both(after('join'), ({ state }) => (state.lastMove?.count ?? 0) > 0),
-  'hash-ring.note.leave': both(after('leave', 2), ({ state }) => live(state).length > 0),
+  'hash-ring.note.join': both(after('join'), ({ state }) => partners(state) > 1),
+  'hash-ring.note.join-one': both(by('ring'), after('join'), ({ state }) => partners(state) === 1),
+  'hash-ring.note.leave': both(after('leave', 2), ({ state }) => partners(state) > 1),
   'hash-ring.note.guide': both(
     by('ring'),
     after('leave', 2),
@@ -76,5 +81,5 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'hash-ring.note.several-tokens': both(by('ring'), ({ state }) =>
     state.placement.members.every(({ tokens, pinned }) => tokens > 1 && pinned === null),
   ),
-  'hash-ring.note.several-heirs': both(by('ring'), after('crash'), ({ state }) => state.lastMove!.pairs.length > 1),
+  'hash-ring.note.several-heirs': both(by('ring'), after('crash'), ({ state }) => partners(state) > 1),
 };

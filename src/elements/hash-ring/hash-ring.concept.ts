@@ -1,7 +1,7 @@
 /** Extends the ring's first picture with the full model, its actions and its narration. */
 import type { HashRingState } from '../../models/hash-ring/state.ts';
 import type { HashRingConfig } from '../../models/hash-ring/config.ts';
-import { hashRing } from '../../models/hash-ring/model.ts';
+import { hashRing, serverLimit } from '../../models/hash-ring/model.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import { linkMarks } from '../../scene/flat/links.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
@@ -49,7 +49,12 @@ const actions: Own['actions'] = [
       when: ({ servers }) => servers.some(({ up }) => !up),
     },
   },
-  { action: 'add', label: 'hash-ring.add', needs: 'nothing', verb: { label: 'hash-ring.add-verb', icon: 'plus' } },
+  {
+    action: 'add',
+    label: 'hash-ring.add',
+    needs: 'nothing',
+    verb: { label: 'hash-ring.add-verb', icon: 'plus', when: ({ servers }) => servers.length < serverLimit },
+  },
   { action: 'remove', label: 'hash-ring.remove', needs: 'node' },
   { action: 'lookup', label: 'hash-ring.lookup', needs: 'text' },
   { action: 'add-key', label: 'hash-ring.add-key', needs: 'text' },

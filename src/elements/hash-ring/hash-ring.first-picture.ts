@@ -106,6 +106,9 @@ export const firstPicture: FirstPictureOf<HashRingConfig, HashRingState, { setti
   impliedPicture: () => 'ownership',
   layers: ['ring', 'keys', 'shares', 'direction', 'cause', 'changes', 'heirs'],
   marks: [ringMarks, nodeMarks],
+  // These algorithms are not consistent hashing. The heading stays true if the story switches to one that is.
+  titles: ({ algorithm }, text) =>
+    algorithm === 'modulo' || algorithm === 'slots' ? { heading: text('hash-ring.title-placement') } : {},
   subtitle,
   nodes: (state) => state.servers.map(({ number }) => `s${number}`),
   // Racks in the second row have ids such as `jump/s1`.

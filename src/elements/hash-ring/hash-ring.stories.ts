@@ -83,7 +83,7 @@ export const stories = [
       picture: 'rebalancing',
       ...chapters(0, [
         [3000, 3, 'clockwise'],
-        [6000, 3, 'join'],
+        [6000, 3, 'join', 'join-one'],
         [12_000, 6, 'others-stay'],
       ]),
     },

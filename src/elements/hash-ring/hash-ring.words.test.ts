@@ -7,6 +7,8 @@ import type { HashRingConfig } from '../../models/hash-ring/config.ts';
 import { Timeline } from '../../models/kernel/timeline.ts';
 import { addDefaults, translator } from '../../story/text/strings.ts';
 import { firstWords, liveWords, panelWords } from '../../story/languages/en/hash-ring.ts';
+import { titlesOf } from '../../story/text/titles.ts';
+import { firstPicture } from './hash-ring.first-picture.ts';
 import { cards, inspect, table } from './hash-ring.panels.ts';
 import { facts, readouts, sentence } from './hash-ring.words.ts';
 import type { RingMoment } from './hash-ring.types.ts';
@@ -307,5 +309,17 @@ describe("The ring's text", () => {
     assert.equal(took, `gained ${run.state.lastMove!.count} keys, lost 0`);
     assert.equal(inspect(moment(run), 'message', 'w99'), null);
     assert.equal(inspect(moment(run), 'node', 's99'), null);
+  });
+});
+
+describe('the heading of a ring', () => {
+  it('says consistent hashing only of an algorithm that is', () => {
+    addDefaults('en', firstWords);
+    assert.deepEqual(
+      ['ring', 'modulo', 'slots'].map(
+        (algorithm) => titlesOf(firstPicture, { label: '', algorithm }, translator('en')).heading,
+      ),
+      ['Consistent hashing', 'Key placement', 'Key placement'],
+    );
   });
 });

@@ -155,10 +155,17 @@ const last =
   (...kinds: readonly string[]): Says =>
   (_, { state }) =>
     kinds.includes(state.lastChange?.kind ?? '');
+/** How many servers gave keys to the one that joined, or took keys from the one that left. */
+const donors = ({ moved, server }: Ledger): number =>
+  new Set(moved.flatMap(([from, to]) => (to === server ? from : []))).size;
+const heirs = ({ moved, server }: Ledger): number =>
+  new Set(moved.flatMap(([from, to]) => (from === server ? to : []))).size;
 const captions: { readonly [key: string]: Says } = {
   lookup: (_, { state }) => alive(state).length > 0,
-  join: (_, { ledger }) => ledger.moved.some(([, to]) => to === ledger.server),
-  leave: (_, { state, ledger }) => ledger.server === 2 && state.servers.every(({ number }) => number !== 2),
+  join: (_, { ledger }) => donors(ledger) > 1,
+  'join-one': (_, { ledger }) => ledger.several || donors(ledger) === 1,
+  leave: (_, { state, ledger }) =>
+    ledger.server === 2 && heirs(ledger) > 1 && state.servers.every(({ number }) => number !== 2),
   guide: (_, { state }) => state.servers.every(({ number }) => number !== 2),
   'vnodes-one': (_, { state }) => state.placement.ring.positions.length === alive(state).length,
   'vnodes-many': (_, { state }) => state.placement.ring.positions.length > alive(state).length,
@@ -190,7 +197,7 @@ const captions: { readonly [key: string]: Says } = {
   returns: ({ server: id }, seen) => server(seen, id)?.up === true && id === `s${seen.ledger.server}`,
   'most-move': (_, { ledger }) => ledger.several || ledger.moved.length > ledger.keys / 2,
   'several-tokens': (_, { state }) => [...countsOf(state.placement.ring.owners).values()].every((count) => count > 1),
-  'several-heirs': (_, { ledger }) => new Set(ledger.moved.map(([, to]) => to)).size > 1,
+  'several-heirs': (_, { ledger }) => heirs(ledger) > 1,
 };
 
 const changed: Says = ({ moved }, { ledger }) => ledger.several || moved === ledger.moved.length;

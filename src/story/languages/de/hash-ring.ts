@@ -3,6 +3,7 @@ import type { HashRingWords } from '../words.ts';
 
 export const strings: HashRingWords = {
   'hash-ring.title': 'Konsistentes Hashing',
+  'hash-ring.title-placement': 'Verteilung von Schlüsseln',
   'hash-ring.servers': '{servers} Server',
   'hash-ring.server-one': '1 Server',
   'hash-ring.vnodes': 'je {vnodes} virtuelle Knoten',
@@ -187,6 +188,7 @@ export const strings: HashRingWords = {
   'hash-ring.note.lookup':
     'Wer einen Schlüssel sucht, berechnet seinen Server aus dem Schlüssel allein. Niemand wird gefragt.',
   'hash-ring.note.join': 'Ein Server kommt hinzu und übernimmt Schlüssel von den anderen.',
+  'hash-ring.note.join-one': 'Ein Server kommt hinzu und übernimmt Schlüssel von einem Nachbarn.',
   'hash-ring.note.leave': 'Server {server} geht. Seine Schlüssel gehen an die anderen.',
   'hash-ring.note.guide': 'B geht: Der Bereich von A bis B geht an C, und mit ihm user:123.',
   'hash-ring.note.vnodes-one': 'Je ein Token: Der Zufall entscheidet, und die Anteile liegen weit auseinander.',

@@ -1,6 +1,7 @@
 /** English strings for consistent hashing. */
 export const firstWords = {
   'hash-ring.title': 'Consistent hashing',
+  'hash-ring.title-placement': 'Key placement',
   'hash-ring.servers': '{servers} servers',
   'hash-ring.server-one': '1 server',
   'hash-ring.vnodes': '{vnodes} virtual nodes each',
@@ -185,6 +186,7 @@ export const panelWords = {
   'hash-ring.say.recover': '{name} is back.',
   'hash-ring.note.lookup': 'A client computes a key’s server from the key alone, without asking any server.',
   'hash-ring.note.join': 'A server joins and takes keys from the others.',
+  'hash-ring.note.join-one': 'A server joins and takes keys from one neighbour.',
   'hash-ring.note.leave': 'Server {server} leaves. Its keys pass to the others.',
   'hash-ring.note.guide': 'B leaves: the range from A to B passes to C, and user:123 with it.',
   'hash-ring.note.vnodes-one': 'With one token each, the shares are random and very uneven.',

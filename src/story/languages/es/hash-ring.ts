@@ -3,6 +3,7 @@ import type { HashRingWords } from '../words.ts';
 
 export const strings: HashRingWords = {
   'hash-ring.title': 'Hashing consistente',
+  'hash-ring.title-placement': 'Reparto de claves',
   'hash-ring.servers': '{servers} servidores',
   'hash-ring.server-one': '1 servidor',
   'hash-ring.vnodes': '{vnodes} nodos virtuales cada uno',
@@ -189,6 +190,7 @@ export const strings: HashRingWords = {
   'hash-ring.note.lookup':
     'Quien busca una clave calcula su servidor solo a partir de la clave. No se pregunta a nadie.',
   'hash-ring.note.join': 'Llega un servidor y toma claves de los demás.',
+  'hash-ring.note.join-one': 'Llega un servidor y toma claves de un solo vecino.',
   'hash-ring.note.leave': 'Se va el servidor {server}. Sus claves pasan a los demás.',
   'hash-ring.note.guide': 'B se va: el tramo de A a B pasa a C, y con él user:123.',
   'hash-ring.note.vnodes-one': 'Un token cada uno: decide el azar, y las partes son muy desiguales.',

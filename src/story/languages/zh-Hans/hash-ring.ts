@@ -3,6 +3,7 @@ import type { HashRingWords } from '../words.ts';
 
 export const strings: HashRingWords = {
   'hash-ring.title': '一致性哈希',
+  'hash-ring.title-placement': '键的分配',
   'hash-ring.servers': '{servers} 台服务器',
   'hash-ring.server-one': '1 台服务器',
   'hash-ring.vnodes': '每台 {vnodes} 个虚拟节点',
@@ -179,6 +180,7 @@ export const strings: HashRingWords = {
   'hash-ring.say.recover': '{name} 恢复。',
   'hash-ring.note.lookup': '查找键的人仅凭键就能算出它的服务器，不用询问任何人。',
   'hash-ring.note.join': '一台服务器加入，从其他服务器接收键。',
+  'hash-ring.note.join-one': '一台服务器加入，只从一个邻居接收键。',
   'hash-ring.note.leave': '服务器 {server} 离开。它的键归其他服务器。',
   'hash-ring.note.guide': 'B 离开：从 A 到 B 的区间归 C，user:123 也随之归 C。',
   'hash-ring.note.vnodes-one': '每台一个令牌：全凭运气，份额相差很大。',
