@@ -3,7 +3,7 @@ import { recentMetrics } from '../../models/observability/alerts.ts';
 import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
 import { productOf } from '../../models/observability/series.ts';
 import type { AlertName, ObservabilityState, Service } from '../../models/observability/state.ts';
-import { rootCauseOf } from '../../models/observability/views.ts';
+import { culpritOf, rootCauseOf } from '../../models/observability/views.ts';
 import { followedIn } from './drawing/columns.ts';
 import type { Id, ObservingMoment } from './observability.types.ts';
 
@@ -38,7 +38,7 @@ const leadsToLog =
   (error: boolean): Holds =>
   ({ state, selected }) => {
     const followed = followedIn(state, selected);
-    const culprit = followed?.trace ? rootCauseOf(followed.trace) : null;
+    const culprit = culpritOf(state, followed);
     return culprit?.error === error && followed!.logs.some(({ spanId }) => spanId === culprit.spanId);
   };
 

@@ -19,11 +19,11 @@ export const measures = unitsOf<typeof readouts>()({
   activeSeries: 'count',
   /** Possible label combinations for one service's counter. */
   labelProduct: 'count',
-  /** Median request latency over the last second. */
+  /** Median request latency over the last second, estimated from histogram buckets. */
   latencyP50: 'ms',
-  /** 95th percentile request latency over the last second. */
+  /** 95th percentile request latency over the last second, estimated from histogram buckets. */
   latencyP95: 'ms',
-  /** 99th percentile request latency over the last second. */
+  /** 99th percentile request latency over the last second, estimated from histogram buckets. */
   latencyP99: 'ms',
   /** Fraction of requests that failed over the last second. */
   errorShare: 'share',
@@ -43,7 +43,7 @@ export const measures = unitsOf<typeof readouts>()({
   tracesKeptShare: 'share',
   /** Duration of the trace that the picture opens if the reader selects none: a recent one that failed, or else the slowest. */
   traceDuration: 'ms',
-  /** The service where that trace's error began, or else the one that made it take more than 300 ms. */
+  /** The service where that trace's error began, or else the one that made it take more than 300 ms. Null if missing spans leave that open. */
   rootCause: 'name',
   /** Traces dropped by head sampling. */
   sampledOutByHead: 'count',

@@ -5,7 +5,7 @@ import { boundsUs } from '../../models/observability/histogram.ts';
 import { isCut } from '../../models/kernel/network-state.ts';
 import {
   activeAt,
-  rootCauseOf,
+  culpritOf,
   nestedSpans,
   observabilityReadouts,
   ownTimeOf,
@@ -38,9 +38,10 @@ const spanLabel = (name: ObservingMoment['name'], { service, name: operation }: 
   `${'\u2002'.repeat(Math.min(depth, 6))}${name(service)}${operation === name(service) ? '' : ` · ${operation}`}`;
 
 /** Shows spans as a waterfall, each below its caller. Large traces keep the root cause and the longest spans. */
-function waterfall({ name, text }: ObservingMoment, { traceId, trace }: Column): Card | null {
+function waterfall({ state, name, text }: ObservingMoment, column: Column): Card | null {
+  const { traceId, trace } = column;
   if (trace === null) return null;
-  const culprit = rootCauseOf(trace);
+  const culprit = culpritOf(state, column);
   return {
     kind: 'bars',
     title: text('observability.card.trace', { id: shortId(traceId) }),

@@ -1,10 +1,11 @@
 /** The observability diagram's main text: facts, status sentence and readouts. */
 import { observabilityReadouts, overdueRequests, plainReadouts } from '../../models/observability/readouts.ts';
-import { windowUs } from '../../models/observability/alerts.ts';
+import { fewest, recentMetrics, windowUs } from '../../models/observability/alerts.ts';
 import { diagnose } from '../../models/observability/diagnosis.ts';
+import type { Diagnosis } from '../../models/observability/diagnosis.ts';
 import { durationOf, slowTraceUs } from '../../models/observability/durations.ts';
 import type { Span } from '../../models/observability/state.ts';
-import { isOverloaded } from '../../models/observability/views.ts';
+import { culpritOf, isOverloaded } from '../../models/observability/views.ts';
 import type { Column } from '../../models/observability/views.ts';
 import { foldedServiceOf, requestsIn } from '../../models/observability/span-tree.ts';
 import type { Fact, Sentence } from '../../story/concept.ts';
@@ -24,14 +25,18 @@ export function facts(moment: ObservingMoment): readonly Fact[] {
   const read = observabilityReadouts(state, nowUs);
   const followed = followedIn(state, moment.selected);
   const alert = read.alerts.includes('HighLatency');
+  const { count, isExact } = recentMetrics(state);
+  // Buckets would give one request of 338 ms a median of 375 ms.
+  const percentile = (ms: number | null): string =>
+    isExact ? inMs(ms, moment) : count < fewest ? '–' : `≈${inMs(ms, moment)}`;
   const latencies = [
-    { label: text('observability.p50'), value: inMs(read.latencyP50, moment) },
+    { label: text('observability.p50'), value: percentile(read.latencyP50) },
     {
       label: text('observability.p95'),
-      value: inMs(read.latencyP95, moment),
+      value: percentile(read.latencyP95),
       ...(alert ? { role: 'warn' as const } : {}),
     },
-    { label: text('observability.p99'), value: inMs(read.latencyP99, moment) },
+    { label: text('observability.p99'), value: percentile(read.latencyP99) },
   ];
   // That picture shows no trace ids.
   if (moment.settings.picture === 'signals') return latencies;
@@ -62,6 +67,35 @@ function faultSentence({ state, nowUs, name, text }: ObservingMoment): Sentence 
   return ageUs > windowUs ? say('outdated', { name: name('s1'), seconds: Math.floor(ageUs / 1_000_000) }) : null;
 }
 
+/** The sentence for a request that was slow or failed. */
+function causeSentence(moment: ObservingMoment, followed: Column, diagnosis: Diagnosis): Sentence {
+  const { state, text } = moment;
+  const { ownUs, durationUs } = diagnosis;
+  const culprit = culpritOf(state, followed);
+  if (!culprit)
+    return {
+      strong: text(`observability.${diagnosis.failed ? 'failed-one' : 'slow-found'}`),
+      rest: text('observability.incomplete-rest'),
+    };
+  if (diagnosis.failed) return failed(moment, followed, culprit);
+  const values = {
+    name: serviceName(culprit, moment),
+    own: Math.round(ownUs / 1000),
+    ms: Math.round(durationUs / 1000),
+  };
+  // An exemplar leads from the histogram to the trace.
+  const leads = state.config.exemplars && (recentMetrics(state).p99 ?? 0) * 1000 > slowTraceUs;
+  return {
+    strong: text(`observability.${leads ? 'slow-one' : 'slow-found'}`),
+    rest: [
+      text('observability.slow-one-rest', values),
+      state.recording.length > 0 && errorsIn(followed.trace!.spans, moment),
+    ]
+      .filter(Boolean)
+      .join(' '),
+  };
+}
+
 /** The sentence for what the signals reveal. */
 function signalSentence(moment: ObservingMoment): Sentence | null {
   const { state, nowUs, text } = moment;
@@ -74,26 +108,7 @@ function signalSentence(moment: ObservingMoment): Sentence | null {
     return say('many-series', { series: read.activeSeries, product: read.labelProduct });
   const followed = followedIn(state, moment.selected);
   const diagnosis = followed?.trace && diagnose(followed.trace.spans);
-  if (diagnosis?.culprit) {
-    const { culprit, ownUs, durationUs } = diagnosis;
-    if (diagnosis.failed) return failed(moment, followed!, culprit);
-    const values = {
-      name: serviceName(culprit, moment),
-      own: Math.round(ownUs / 1000),
-      ms: Math.round(durationUs / 1000),
-    };
-    // An exemplar leads from the histogram to the trace.
-    const leads = state.config.exemplars && (read.latencyP99 ?? 0) * 1000 > slowTraceUs;
-    return {
-      strong: text(`observability.${leads ? 'slow-one' : 'slow-found'}`),
-      rest: [
-        text('observability.slow-one-rest', values),
-        state.recording.length > 0 && errorsIn(followed!.trace!.spans, moment),
-      ]
-        .filter(Boolean)
-        .join(' '),
-    };
-  }
+  if (diagnosis?.culprit) return causeSentence(moment, followed!, diagnosis);
   const { sampling, tailSampling } = state.config;
   if (read.alerts.includes('HighLatency') && sampling > 0 && sampling < 1 && tailSampling === 'none')
     return say('unseen', { times: Math.round(1 / sampling) });
@@ -184,10 +199,11 @@ function plain(moment: ObservingMoment): Sentence {
 
 /** All readouts. See `ObservabilityReadouts`. */
 export function readouts({ state, nowUs }: ObservingMoment) {
-  const trace = followedIn(state, null)?.trace;
+  const followed = followedIn(state, null);
+  const trace = followed?.trace;
   return {
     ...plainReadouts(state, nowUs),
     traceDuration: trace ? durationOf(trace) / 1000 : null,
-    rootCause: (trace && diagnose(trace.spans).culprit?.service) ?? null,
+    rootCause: culpritOf(state, followed)?.service ?? null,
   };
 }

@@ -15,7 +15,7 @@ export const windowUs = 1_000_000;
 /** How long a condition must hold. */
 const holdUs = 50_000;
 /** Minimum number of requests for the error and latency conditions. */
-const fewest = 3;
+export const fewest = 3;
 
 /** Alert thresholds. */
 export const limits = { errorShare: 0.1, latencyMs: 300, series: 500 } as const;
@@ -54,6 +54,8 @@ export interface RecentMetrics {
   readonly counts: readonly number[];
   readonly count: number;
   readonly errorShare: number | null;
+  /** The quantiles come from recorded durations, and are not estimated from the buckets. */
+  readonly isExact?: boolean;
   readonly p50: number | null;
   readonly p95: number | null;
   readonly p99: number | null;
@@ -93,6 +95,7 @@ export function recentMetrics({ stores, recording }: Pick<ObservabilityState, 's
     counts,
     count,
     errorShare: count === 0 ? null : errors / count,
+    isExact: exact !== null,
     p50: quantile(0.5),
     p95: quantile(0.95),
     p99: quantile(0.99),

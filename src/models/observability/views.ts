@@ -3,6 +3,7 @@
  */
 import { diagnose } from './diagnosis.ts';
 import { requestsIn } from './span-tree.ts';
+import { calleesOf } from './topology.ts';
 import type { Finished, LogRecord, ObservabilityState, Point, Service, Span, StoredTrace } from './state.ts';
 
 export { ownTimeOf } from './diagnosis.ts';
@@ -57,6 +58,28 @@ export function isWorthFollowing(columns: readonly Column[]): Column | null {
 /** The span to blame, or null for an ordinary trace. See `Diagnosis`. */
 export const rootCauseOf = ({ spans }: Pick<StoredTrace, 'spans'>): Span | null =>
   spans.length === 0 ? null : diagnose(spans).culprit;
+
+/** Whether spans of a request are still on their way to the store. Each service sends its own, so the root may be first. */
+export function isArriving({ services, collector }: ObservabilityState, { trace, atUs }: Column): boolean {
+  const isMissing = ({ traceId, spanId, endUs }: Span): boolean =>
+    traceId === trace?.traceId && endUs <= atUs && !trace.spans.some((span) => span.spanId === spanId);
+  return [
+    ...[...services.values()].flatMap(({ up, sdk }) => (up ? [sdk, sdk.sending] : [])),
+    ...collector.queue.map(({ batch }) => batch),
+    collector.working?.item.batch,
+  ].some((held) => held?.spans.some(isMissing));
+}
+
+/** A request's root cause, unless missing spans could shift the blame: the wait for a call would look like the caller's work. */
+export function culpritOf(state: ObservabilityState, column: Column | null): Span | null {
+  if (!column?.trace) return null;
+  const span = rootCauseOf(column.trace);
+  if (!span || isArriving(state, column)) return null;
+  // Only a simulated span that succeeded is known to have made all of its service's calls.
+  if (span.error || state.recording.length > 0) return span;
+  const calls = column.trace.spans.filter(({ parentSpanId }) => parentSpanId === span.spanId);
+  return calls.length < calleesOf(state.services.get(span.service)!.number, state.callers).length ? null : span;
+}
 
 /** Requests that a service is working on, simulated or recorded. */
 export const activeAt = ({ recording }: ObservabilityState, { id, handling }: Service, nowUs: number): number =>

@@ -27,6 +27,8 @@ export interface Ledger {
   /** The latest export that the collector had processed at each evaluation of the metrics. */
   readonly evaluations: { readonly atUs: number; readonly answered: Answered }[];
   latestExportUs: number;
+  /** The calls that were made for each span, by its id, whether or not their spans reach the store. */
+  readonly calls: Tally;
   /** What became of each trace, by id. */
   readonly traces: Map<string, 'started' | 'kept' | 'head' | 'tail'>;
   /** Spans and log lines that each service produced and has not seen acknowledged. */
@@ -52,6 +54,7 @@ export const begin = (): Ledger => ({
   exported: new Map(),
   evaluations: [],
   latestExportUs: -1,
+  calls: new Tally(),
   traces: new Map(),
   unacknowledged: new Tally(),
   sending: new Map(),
@@ -133,6 +136,8 @@ export function note(ledger: Ledger, step: Step<ObservabilityState>): void {
   noteRequests(ledger, step);
   noteExports(ledger, step);
   noteCollector(ledger, step);
+  for (const message of step.sent as readonly Message[])
+    if (message.kind === 'call' && message.traceparent) ledger.calls.add(message.traceparent.split('-')[2]!);
   const atUs = step.state.stores.history.at(-1)?.atUs;
   if (atUs !== undefined && atUs !== ledger.evaluations.at(-1)?.atUs)
     ledger.evaluations.push({ atUs, answered: ledger.exported.get(ledger.latestExportUs)! });

@@ -2,7 +2,7 @@
 import type { ObservabilityState, Service, Span, StoredTrace } from '../../../src/models/observability/state.ts';
 import { begin, note } from './observability.ledger.ts';
 import type { Ledger, Sight } from './observability.ledger.ts';
-import { readouts, scrapedSeries } from './observability.readouts.ts';
+import { facts, readouts, scrapedSeries } from './observability.readouts.ts';
 import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
 import { at } from './scripts.ts';
@@ -32,6 +32,16 @@ function spentBy(id: string, { spans }: StoredTrace): number {
     return sum + own.length * (moments[n + 1]! - at);
   }, 0);
 }
+
+/** Whether the service took the most time. Waiting for a call whose span is missing only looks like work. */
+const tookLongest = (id: unknown, trace: StoredTrace, { ledger }: Sight): boolean =>
+  trace.spans.every(
+    ({ service, spanId }) =>
+      spentBy(service, trace) <= spentBy(String(id), trace) &&
+      (service !== id || trace.spans.filter((call) => call.parentSpanId === spanId).length >= ledger.calls.of(spanId)),
+  );
+const slowedDown = (id: unknown, seen: Sight): boolean =>
+  traces(seen).some((trace) => isSlow(trace) && tookLongest(id, trace, seen));
 
 /** The entry service's error percentage over the last second, according to its metrics. */
 function errorPercent({ state: { stores } }: Sight): number {
@@ -93,13 +103,20 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'slow-one': (_, seen) => seen.state.config.exemplars && traces(seen).some(isSlow),
   'slow-found': (_, seen) => traces(seen).some(isSlow),
   'slow-one-rest': ({ name, own, ms }, seen) =>
-    traces(seen).some((trace) => {
-      const spent = [...seen.state.services.keys()].map((id) => spentBy(id, trace));
-      const most = spentBy(String(name), trace);
-      return (
-        Math.round(lasts(trace) / 1000) === ms && Math.round(most / 1000) === own && spent.every((each) => each <= most)
-      );
-    }),
+    traces(seen).some(
+      (trace) =>
+        Math.round(lasts(trace) / 1000) === ms &&
+        Math.round(spentBy(String(name), trace) / 1000) === own &&
+        tookLongest(name, trace, seen),
+    ),
+  'incomplete-rest': (_, seen) =>
+    traces(seen).some(
+      ({ spans }) =>
+        spans.every(({ parentSpanId }) => parentSpanId !== null) ||
+        spans.some(
+          ({ spanId }) => spans.filter((call) => call.parentSpanId === spanId).length < seen.ledger.calls.of(spanId),
+        ),
+    ),
   unseen: (_, seen) => fires(seen, 'HighLatency'),
   'unseen-rest': ({ times }, { state }) => times === Math.round(1 / state.config.sampling),
   alert: (_, seen) => fires(seen),
@@ -162,11 +179,7 @@ const captions: { readonly [key: string]: Says } = {
   'not-where': (_, seen) => fires(seen, 'HighLatency'),
   warning: ({ service: id }, { state }) =>
     state.stores.logs.some((line) => line.service === id && line.body.includes('slow')),
-  'slow-span': ({ service: id }, seen) =>
-    traces(seen).some(
-      (trace) =>
-        isSlow(trace) && trace.spans.every((span) => spentBy(span.service, trace) <= spentBy(String(id), trace)),
-    ),
+  'slow-span': ({ service: id }, seen) => slowedDown(id, seen),
   'fast-again': isWell,
   'one-in-ten': (_, { state }) => state.config.sampling === 0.1,
   'rest-lost': (_, { state }) => state.config.sampling < 1,
@@ -199,6 +212,7 @@ export const oracle: Oracle<ObservabilityState, Ledger> = {
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
+  facts,
   readouts: {
     ...readouts,
     traceDuration: (value, seen) =>
@@ -206,14 +220,15 @@ export const oracle: Oracle<ObservabilityState, Ledger> = {
         ? seen.state.finished.slice(-1).every(({ traceId }) => !seen.state.stores.traces.has(traceId))
         : traces(seen).some((trace) => lasts(trace) / 1000 === value),
     rootCause: (value, seen) =>
-      value === null ||
-      origins(seen).some((span) => span.service === value) ||
-      traces(seen).some(
-        (trace) =>
-          isSlow(trace) && trace.spans.every((span) => spentBy(span.service, trace) <= spentBy(String(value), trace)),
-      ),
+      value === null || origins(seen).some((span) => span.service === value) || slowedDown(value, seen),
   },
   scripts: [
+    // The spans of the slow service arrive after those of its caller, and later not at all.
+    {
+      settings: { services: 'shop,payment,stock' },
+      actions: [at(0, 'slow', 's3', { factor: 30 }), at(2500, 'cut', 's3-o1')],
+      untilMs: 4000,
+    },
     // The collector's queue fills up, and after a crash it decides again on traces that it has seen.
     {
       settings: { requestRate: '40', tailSampling: 'errors' },

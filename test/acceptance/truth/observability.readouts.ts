@@ -58,6 +58,12 @@ const quantile =
     return isClose(rank, share * count) || (value === 10_000 && rank < share * count);
   };
 
+/** A percentile from buckets can exceed the slowest request. It must say that it is an estimate, of several requests. */
+const estimate = ({ value }: { readonly value: string }, seen: Sight): boolean =>
+  increase(seen).count < 3 ? value === '–' : value.startsWith('≈');
+
+export const facts = { p50: estimate, p95: estimate, p99: estimate };
+
 /** The samples that Prometheus would scrape from each service's latest export, which is immutable. */
 const samples = new WeakMap<Point, number>();
 

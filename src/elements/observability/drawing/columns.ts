@@ -1,6 +1,6 @@
 /** Each request is a column across the lanes: its log lines, its latency and, if sampled, its trace. */
 import type { ObservabilityState } from '../../../models/observability/state.ts';
-import { columnsOf, isWorthFollowing } from '../../../models/observability/views.ts';
+import { columnsOf, isArriving, isWorthFollowing } from '../../../models/observability/views.ts';
 import type { Column } from '../../../models/observability/views.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import type { ObservingMoment } from '../observability.types.ts';
@@ -38,9 +38,12 @@ export function placedIn(state: ObservabilityState, { word, end }: Pick<Layout, 
 /** The request to follow: the selected one, or else the most interesting one that fits in the lanes. */
 export function followedIn(state: ObservabilityState, selected: string | null): Column | null {
   const columns = placedIn(state, { word: 0, end: room }).map(({ column }) => column);
-  return (
-    columns.find(({ traceId, trace }) => trace !== null && `trace:${traceId}` === selected) ?? isWorthFollowing(columns)
-  );
+  const chosen = columns.find(({ traceId, trace }) => trace !== null && `trace:${traceId}` === selected);
+  if (chosen) return chosen;
+  const best = isWorthFollowing(columns);
+  if (!best || !isArriving(state, best)) return best;
+  // The previous trace stays open until the next one is complete.
+  return isWorthFollowing(columns.filter((column) => !isArriving(state, column))) ?? best;
 }
 
 /** A request in words, with the author's name for requests if there is one. */

@@ -1,6 +1,6 @@
 /** Draws the views that a picture lists, with the services behind them, and the collector if the picture has it. */
 import { collectorId } from '../../../models/observability/state.ts';
-import { rootCauseOf } from '../../../models/observability/views.ts';
+import { culpritOf } from '../../../models/observability/views.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import { shows, showsNode } from '../../../story/picture/layers.ts';
 import type { ObservingMoment } from '../observability.types.ts';
@@ -59,7 +59,7 @@ export function drawStack(moment: ObservingMoment, picture: PictureBuilder, plan
   const shown = layout.views.map(({ lane }) => lane).filter((lane) => shows(moment, lane));
   const filled = layout.views.filter(({ lane }) => shown.includes(lane) && layout.filled.includes(lane));
   const hasCollector = shows(moment, 'collector') && showsNode(moment, collectorId);
-  const culprit = followed?.trace && shows(moment, 'culprit') ? rootCauseOf(followed.trace) : null;
+  const culprit = shows(moment, 'culprit') ? culpritOf(moment.state, followed) : null;
   picture.plate(layout.plate);
   for (const lane of shown) drawShelf(moment, layout, lane, picture);
   if (shows(moment, 'columns')) {

@@ -1,7 +1,7 @@
 /** The lane of traces: a bar for each, with one opened as a waterfall, or a record for each that sampling kept. */
 import { durationOf } from '../../../models/observability/durations.ts';
 import type { Span, StoredTrace } from '../../../models/observability/state.ts';
-import { nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
+import { culpritOf, nestedSpans, rootCauseOf } from '../../../models/observability/views.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import { shortId } from '../short-id.ts';
 import { itemOf, outlineOf, placedIn, written } from './columns.ts';
@@ -73,7 +73,7 @@ const waterfall =
     if (followed?.trace || keepsBoard)
       picture.island({ id: 'traces/waterfall', outline: outlineOf(board, 0.3), drop: 0.8 });
     if (!followed?.trace) return;
-    const culprit = includes(moment, 'culprit') ? rootCauseOf(followed.trace) : null;
+    const culprit = includes(moment, 'culprit') ? culpritOf(moment.state, followed) : null;
     const [id, names] = hasIds ? [`${shortId(followed.traceId)} · `, 9 * line] : ['', 7.2 * line];
     const length = board.width - names - 0.2;
     waterfallOf(followed.trace, spans).forEach(({ span, from, share, ms }, row) => {

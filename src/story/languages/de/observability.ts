@@ -80,6 +80,7 @@ export const strings: ObservabilityWords = {
   'observability.slow-found': 'Eine Anfrage war langsam.',
   'observability.slow-one': 'Das p99 führt zu einer langsamen Anfrage.',
   'observability.slow-one-rest': '{name} braucht {own} von ihren {ms}\u00a0ms.',
+  'observability.incomplete-rest': 'In ihrem Trace fehlen Spans, daher ist die Ursache unsicher.',
   'observability.unseen': 'Anfragen sind langsam, und kein Trace zeigt, warum.',
   'observability.unseen-rest': 'Aufgezeichnet wird eine von {times}, ausgewählt, bevor jemand wusste, welche zählt.',
   'observability.alert': 'Ein Alarm ist ausgelöst.',

@@ -87,6 +87,7 @@ export const liveWords = {
   'observability.slow-found': 'One request was slow.',
   'observability.slow-one': 'The p99 leads to one slow request.',
   'observability.slow-one-rest': '{name} takes {own} of its {ms} ms.',
+  'observability.incomplete-rest': 'Its trace is missing spans, so the cause is not certain.',
   'observability.unseen': 'Requests are slow, but no trace shows why.',
   'observability.unseen-rest': 'One in {times} is sampled, before its outcome is known.',
   'observability.alert': 'An alert is firing.',

@@ -80,6 +80,7 @@ export const strings: ObservabilityWords = {
   'observability.slow-found': 'Una petición fue lenta.',
   'observability.slow-one': 'El p99 lleva a una petición lenta.',
   'observability.slow-one-rest': '{name} consume {own} de sus {ms}\u00a0ms.',
+  'observability.incomplete-rest': 'A su traza le faltan spans, así que la causa no es segura.',
   'observability.unseen': 'Hay peticiones lentas, y ninguna traza muestra por qué.',
   'observability.unseen-rest': 'Se registra una de cada {times}, elegida antes de que nadie supiera cuál importaba.',
   'observability.alert': 'Hay una alerta activa.',

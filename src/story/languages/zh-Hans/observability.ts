@@ -74,6 +74,7 @@ export const strings: ObservabilityWords = {
   'observability.slow-found': '一个请求很慢。',
   'observability.slow-one': 'p99 指向一个慢请求。',
   'observability.slow-one-rest': '其 {ms} ms 中，{name} 占了 {own}。',
+  'observability.incomplete-rest': '它的追踪缺少跨度，因此无法确定原因。',
   'observability.unseen': '请求很慢，却没有追踪说明原因。',
   'observability.unseen-rest': '每 {times} 个记录一个，在无人知道哪个重要之前就已选定。',
   'observability.alert': '有警报触发。',
