@@ -4,7 +4,7 @@ import type { Member, QueueConfig, QueueState } from '../../models/message-queue
 import { effectiveAcks } from '../../models/message-queue/cluster.ts';
 import { leadingReplica } from '../../models/message-queue/lanes.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
-import { lagInAll, membersOf } from './message-queue.words.ts';
+import { isOutpaced, keepsUp, lagInAll, membersOf } from './message-queue.words.ts';
 import type { Id, QueueMoment } from './message-queue.types.ts';
 import { FIRST_CONSUMER } from '../../models/message-queue/intro.ts';
 import { isStuck } from './drawing/groups.ts';
@@ -105,7 +105,10 @@ export const captions: { readonly [id in Id]?: Holds } = {
     readers(4),
     set(({ partitions }) => partitions === 3),
   ),
-  'message-queue.note.lag': both(readers(1), ({ state }) => state.ledger.losses === 0 && lagInAll(state, 'A') > 3),
+  'message-queue.note.lag': both(
+    readers(1),
+    ({ state }) => state.ledger.losses === 0 && isOutpaced(state, 'A') && lagInAll(state, 'A') > 3,
+  ),
   'message-queue.note.helpers': readers(3),
   'message-queue.note.commit-first': set(({ commit }) => commit === 'before'),
   'message-queue.note.lost': both(
@@ -154,8 +157,8 @@ export const captions: { readonly [id in Id]?: Holds } = {
     isUnclean,
     first(({ leader }, state) => leader !== null && leader !== 'b1' && isUp(state, 'b1')),
   ),
-  'message-queue.note.kept': ({ state }) =>
-    membersOf(state, 'A').length > 0 && lagInAll(state, 'A') <= 12 && isWhole(state),
+  'message-queue.note.kept': (moment) =>
+    membersOf(moment.state, 'A').length > 0 && keepsUp(moment, 'A') && isWhole(moment.state),
   'message-queue.note.from-zero': both(readsForC, ({ state }) => isWhole(state)),
   'message-queue.note.back': ({ state }) => membersOf(state, 'A').length > 0 && isWhole(state),
   'message-queue.note.old': set(({ retentionUs }) => retentionUs === 5_000_000),

@@ -1,5 +1,7 @@
 /** Extends the message queue's first picture with the full model, its actions and its narration. */
 import type { QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
+import { MEMBERS } from '../../models/message-queue/actions.ts';
+import { isLive } from '../../models/message-queue/controller.ts';
 import { messageQueue } from '../../models/message-queue/model.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
@@ -10,7 +12,7 @@ import { groupRole } from './drawing/groups.ts';
 import { laneValues } from './lane-names.ts';
 import { impliedPicture, pictures } from './pictures/index.ts';
 import { firstPicture } from './message-queue.first-picture.ts';
-import { facts, lossOf, readouts, sentence, verdicts } from './message-queue.words.ts';
+import { facts, lossOf, membersOf, readouts, sentence, verdicts } from './message-queue.words.ts';
 import { following } from './message-queue.following.ts';
 import type { MessageQueueAction } from '../../models/message-queue/actions.ts';
 import type { settings } from '../../models/message-queue/settings.ts';
@@ -27,7 +29,16 @@ const isStream = (state: QueueState): boolean => state.config.mode === 'stream';
 const isCut = (state: QueueState): boolean => state.network.groups !== null || state.network.cutLinks.size > 0;
 const downCount = (state: QueueState): number =>
   [...state.brokers.values(), ...state.members.values(), ...state.producers.values()].filter(({ up }) => !up).length;
-const isOffline = (state: QueueState): boolean => isStream(state) && state.controller.parts[0]?.leader === null;
+
+function canElect(state: QueueState): boolean {
+  const { leader, replicas } = state.controller.parts[0]!;
+  return isStream(state) && leader === null && replicas.some((id) => isLive(state, id));
+}
+
+function canAddMember(state: QueueState): boolean {
+  const [first] = state.groups.keys();
+  return first !== undefined && membersOf(state, first).length < MEMBERS;
+}
 
 /** An action that switches the delivery guarantee. */
 const deliveryVerb = (value: Key<'go.'>): Own['actions'][number] => ({
@@ -45,7 +56,7 @@ const actions: Own['actions'] = [
     action: 'elect-unclean',
     label: 'message-queue.elect-unclean',
     needs: 'nothing',
-    verb: { label: 'message-queue.elect-unclean', icon: 'bolt', when: isOffline },
+    verb: { label: 'message-queue.elect-unclean', icon: 'bolt', when: canElect },
   },
   {
     action: 'recover',
@@ -82,20 +93,24 @@ const actions: Own['actions'] = [
       label: 'message-queue.crash-leader',
       target: 'leader',
       icon: 'bolt',
-      when: (state) => isStream(state) && !isOffline(state),
+      when: (state) => isStream(state) && state.brokers.get(state.controller.parts[0]!.leader ?? '')?.up === true,
     },
   },
   {
     action: 'add-member',
     label: 'message-queue.add-member',
     needs: 'nothing',
-    verb: { label: 'message-queue.add-member', icon: 'plus' },
+    verb: { label: 'message-queue.add-member', icon: 'plus', when: canAddMember },
   },
   {
     action: 'seek-offset',
     label: 'message-queue.replay',
     needs: 'nothing',
-    verb: { label: 'message-queue.replay', args: { offset: 0 }, when: isStream },
+    verb: {
+      label: 'message-queue.replay',
+      args: { offset: 0 },
+      when: (state) => isStream(state) && state.groups.size > 0,
+    },
   },
   deliveryVerb('at-most-once'),
   deliveryVerb('at-least-once'),
@@ -110,7 +125,11 @@ const actions: Own['actions'] = [
   {
     action: 'produce',
     appears: 'bar',
-    verb: { label: 'message-queue.poison', args: { value: 'poison' } },
+    verb: {
+      label: 'message-queue.poison',
+      args: { value: 'poison' },
+      when: ({ producers }) => [...producers.values()].some(({ up, frozen }) => up && !frozen),
+    },
   },
   ...faultActions('freeze', 'thaw', 'slow', 'wipe'),
   { action: 'cut', label: 'action.cut', needs: 'groups', sides: (state) => [...state.brokers.keys()] },

@@ -2,11 +2,12 @@
 import { isCooperative } from '../../models/message-queue/assignors/index.ts';
 import type { Member, QueueConfig, QueueState } from '../../models/message-queue/cluster.ts';
 import { effectiveAcks, isInput } from '../../models/message-queue/cluster.ts';
-import { memberState } from '../../models/message-queue/lanes.ts';
+import { leadingReplica, memberState } from '../../models/message-queue/lanes.ts';
 import { lagOf, readouts as readoutsOf } from '../../models/message-queue/measures.ts';
 import type { PartitionState } from '../../models/message-queue/messages.ts';
+import { recordAt } from '../../models/message-queue/partition-log.ts';
 import type { Breach, Fact, Sentence } from '../../story/concept.ts';
-import { isRebalancing } from './drawing/groups.ts';
+import { isRebalancing, isStuck } from './drawing/groups.ts';
 import { laneName, laneValues } from './lane-names.ts';
 import type { Key, QueueMoment, SentenceKey } from './message-queue.types.ts';
 
@@ -21,6 +22,32 @@ export function lagInAll(state: QueueState, name: string): number {
   let lag = 0;
   for (let partition = 0; partition < state.config.partitions; partition += 1) lag += lagOf(state, name, partition);
   return lag;
+}
+
+/** How long a group that keeps up may take to commit a record, apart from its commit interval, in µs. */
+const PROMPT_US = 5_000_000;
+
+/** Whether records are produced faster than a group's members can process them. */
+export function isOutpaced(state: QueueState, name: string): boolean {
+  const { producers, produceRate, processTimeUs, partitions } = state.config;
+  return producers > 0 && produceRate * processTimeUs > 1e6 * Math.min(partitions, membersOf(state, name).length);
+}
+
+/** A small lag is not enough: a group that has stopped has one too, while few records arrive. */
+export function keepsUp({ state, nowUs }: QueueMoment, name: string): boolean {
+  const { commit, autoCommitUs, partitions } = state.config;
+  const lag = lagInAll(state, name);
+  const members = membersOf(state, name);
+  if (lag > 12 || members.some(isStuck)) return false;
+  if (lag > 0 && (isOutpaced(state, name) || members.some(({ frozen }) => frozen))) return false;
+  const dueUs = nowUs - PROMPT_US - (commit === 'auto' ? autoCommitUs : 0);
+  return Array.from({ length: partitions }).every((_, partition) => {
+    const behind = lagOf(state, name, partition);
+    if (behind === 0) return true;
+    const { log, highWatermark } = leadingReplica(state, partition)!;
+    const oldest = recordAt(log, highWatermark - behind);
+    return oldest !== null && oldest.timeUs >= dueUs;
+  });
 }
 
 /** Groups with at least one member. */
@@ -183,6 +210,12 @@ function groupTrouble(moment: QueueMoment): Sentence | null {
         ),
       });
     }
+    const stuck = members.find(isStuck);
+    if (stuck?.working) {
+      const { partition, record } = stuck.working;
+      const values = { name: name(stuck.id), offset: record.offset, ...laneValues(name, partition) };
+      return withDown(moment, say(moment, 'stuck', values));
+    }
     const idle = members.find((member) => memberState(state, member) === 'idle');
     if (idle && group.state === 'Stable' && members.length > state.config.partitions)
       return (
@@ -250,16 +283,13 @@ export function sentence(moment: QueueMoment): Sentence {
     return say(moment, 'joins');
   const lags = groups.map((name) => ({ name, lag: lagInAll(state, name) })).sort((a, b) => b.lag - a.lag);
   const [worst, best] = [lags[0]!, lags.at(-1)!];
-  if (worst.lag > best.lag + 3 && best.lag <= 3)
+  if (worst.lag > best.lag + 3 && best.lag <= 3 && keepsUp(moment, best.name))
     return {
       strong: text('message-queue.behind-most', { best: best.name, worst: worst.name, lag: worst.lag }),
       rest: text('message-queue.behind-most-rest'),
     };
-  if (worst.lag > 12)
-    return {
-      strong: text('message-queue.lags', { group: worst.name, lag: worst.lag }),
-      rest: text('message-queue.lags-rest'),
-    };
+  const slow = lags.find(({ name }) => !keepsUp(moment, name));
+  if (slow) return say(moment, 'lags', { group: slow.name, lag: slow.lag });
   return {
     strong: text(groups.length > 1 ? 'message-queue.steady' : 'message-queue.steady-one', { group: worst.name }),
     rest: text(`message-queue.how.${guaranteeKey(state.config)}`),

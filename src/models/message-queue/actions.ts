@@ -143,7 +143,8 @@ const produceOne: Verb = (call) => {
   return done;
 };
 
-const MEMBERS = 64;
+/** The largest size of a group. */
+export const MEMBERS = 64;
 
 /** Resolves a group by name or by member id. Defaults to the first group. */
 function groupOf({ state: { groups, members }, target, args }: Call): Group | undefined {

@@ -39,6 +39,10 @@ export interface Ledger {
   /** When each record was created, by id. */
   readonly createdUs: Map<string, number>;
   readonly stored: Set<string>;
+  /** When a record was last appended, by partition and offset. */
+  readonly appendedUs: Map<string, number>;
+  /** The latest delivery to each consumer. */
+  readonly deliveries: Map<string, ModelEvent['data']>;
   /** The time from creation to processing, each time that a record was processed. */
   readonly latenciesUs: number[];
   readonly partitions: { leader: string | null; epoch: number; inSync: number }[];
@@ -56,6 +60,8 @@ export const begin = ({ config, controller }: QueueState): Ledger => ({
   counts: new Tally(),
   createdUs: new Map(),
   stored: new Set(),
+  appendedUs: new Map(),
+  deliveries: new Map(),
   latenciesUs: [],
   partitions: controller.parts
     .slice(0, config.partitions)
@@ -100,6 +106,8 @@ function noteRecords(ledger: Ledger, { state, nowUs, events, action }: Step<Queu
     if (type === 'mq.duplicate') ledger.repeated.add(id);
     if (type === 'mq.produced' && stored.has(id)) counts.add('possibleRepeats');
     if (type === 'mq.produced') stored.add(id);
+    if (type === 'mq.produced') ledger.appendedUs.set(placeOf(event), nowUs);
+    if (type === 'mq.delivered') ledger.deliveries.set(node, data);
     if (type === 'mq.delivered' && Number(data['attempt']) > 1) counts.add('redeliveries');
     if (type === 'mq.delivered') groupOf(ledger, data['group']).delivered.set(placeOf(event), id);
     if (type === 'mq.processed') {

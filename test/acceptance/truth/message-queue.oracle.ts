@@ -55,6 +55,29 @@ const commits =
 const counts: Says = ({ partition: number, count, least }, seen) =>
   inSync(seen, number) === count && least === seen.state.config.minInsyncReplicas && Number(count) < Number(least);
 
+const isRetrying = ({ ledger }: Sight, { id, working }: Member): boolean =>
+  working !== null && Number(ledger.deliveries.get(id)?.['attempt']) > 1;
+const hasCapacity = (seen: Sight, group: unknown): boolean => {
+  const { producers, produceRate, processTimeUs, partitions } = seen.state.config;
+  return producers === 0 || (produceRate * processTimeUs) / 1e6 <= Math.min(of(seen, group).length, partitions);
+};
+/** A group keeps up if it gets through its records, and none has waited for long. */
+function keepsUp(seen: Sight, group: unknown): true | string {
+  const { config, controller } = seen.state;
+  if (of(seen, group).some((member) => isRetrying(seen, member))) return 'a consumer is retrying a record';
+  if (lag(seen, group) === 0) return true;
+  if (of(seen, group).some(({ frozen }) => frozen)) return 'a consumer is frozen';
+  if (!hasCapacity(seen, group)) return 'records arrive faster than it can process them';
+  for (const each of controller.parts.slice(0, config.partitions)) {
+    const replica = leader(seen, each);
+    const behind = lagAt(seen, group, replica);
+    if (behind === 0) continue;
+    const waitedUs = seen.nowUs - seen.ledger.appendedUs.get(`${each.partition}:${replica!.highWatermark - behind}`)!;
+    if (waitedUs > 5e6 + (config.commit === 'auto' ? config.autoCommitUs : 0)) return `a record waited ${waitedUs} µs`;
+  }
+  return lag(seen, group) <= 12 || 'it is far behind';
+}
+
 const sentences: { readonly [key: string]: Says | typeof part } = {
   subtitle: ({ topic, partitions }, { state: { config } }) =>
     config.topic === topic && config.partitions === partitions && config.mode === 'stream',
@@ -104,14 +127,24 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'unread-rest': rule,
   joins: (_, { state }) => [...state.groups.values()].some(({ assignedIn }) => assignedIn <= 0),
   'joins-rest': rule,
-  'behind-most': ({ best, worst, lag: said }, seen) => lag(seen, worst) === said && lag(seen, best) <= 3,
+  'behind-most': ({ best, worst, lag: said }, seen) =>
+    lag(seen, worst) === said && lag(seen, best) <= 3 && keepsUp(seen, best),
   'behind-most-rest': (_, { state }) => state.groups.size > 1,
-  lags: ({ group, lag: said }, seen) => lag(seen, group) === said && Number(said) > 12,
+  lags: ({ group, lag: said }, seen) => lag(seen, group) === said && Number(said) > 0,
   'lags-rest': allUp,
   steady: (values, seen) =>
     allUp(values, seen, null) === true &&
-    [...seen.state.groups.keys()].every((name) => of(seen, name).length === 0 || lag(seen, name) <= 12),
-  'steady-one': (values, seen) => lag(seen, values['group']) <= 12 && allUp(values, seen, null),
+    [...seen.state.groups.keys()].every((name) => of(seen, name).length === 0 || keepsUp(seen, name) === true),
+  'steady-one': (values, seen) => allUp(values, seen, null) === true && keepsUp(seen, values['group']),
+  stuck({ name, partition: number, offset }, seen) {
+    const last = seen.ledger.deliveries.get(String(name))!;
+    return (
+      isRetrying(seen, seen.state.members.get(String(name))!) &&
+      last['partition'] === Number(number) &&
+      last['offset'] === offset
+    );
+  },
+  'stuck-rest': ({ name }, { state }) => state.members.get(String(name))!.working?.record.value === 'poison',
   'how.at-least-once': commits('after'),
   'how.at-most-once': (values, seen, event) => commits('before')(values, seen, event) === true && acks(seen) === '0',
   'how.before': commits('before'),
@@ -223,7 +256,8 @@ const captions: { readonly [key: string]: Says } = {
   assign: isFull(3),
   leave: (_, { state }) => !state.members.has('g1-1'),
   idle: isFull(4),
-  lag: (_, seen) => of(seen, 'A').length === 1 && lag(seen, 'A') > 3 && seen.ledger.lost.size === 0,
+  lag: (_, seen) =>
+    of(seen, 'A').length === 1 && !hasCapacity(seen, 'A') && lag(seen, 'A') > 3 && seen.ledger.lost.size === 0,
   helpers: isFull(3),
   'commit-first': commits('before'),
   lost: because('committed-before-processing'),
@@ -251,7 +285,7 @@ const captions: { readonly [key: string]: Says } = {
   unclean: (_, seen) =>
     because('unclean-election')({}, seen, null) === true && !isDown(seen, partition(seen, 0).leader),
   truncate: (_, seen) => partition(seen, 0).leader !== 'b1' && !isDown(seen, 'b1'),
-  kept: (_, seen) => lag(seen, 'A') <= 12,
+  kept: (_, seen) => keepsUp(seen, 'A'),
   'from-zero': (_, seen) => of(seen, 'C').length > 0,
   back: (_, seen) => of(seen, 'A').length > 0,
   old: setting(({ retentionUs }) => retentionUs === 5_000_000),

@@ -165,8 +165,38 @@ describe('the status of a message queue', () => {
     );
   });
 
+  it('names a consumer that is stuck on a record', async () => {
+    const poison = at(3000, 'produce', undefined, { value: 'poison' });
+    const { sentence } = await run({ ...single, maxDeliveries: '1000' }, [poison], 20_000);
+    assert.match(sentence, /^g1-1 is stuck on record 0 of P0\./);
+  });
+
+  for (const [cause, settings, actions, untilMs] of [
+    ['frozen', single, [produce, at(3000, 'freeze', 'g1-1')], 5000],
+    ['cut off', { ...single, sessionTimeout: '60s' }, [produce, at(3000, 'cut', 'b1>g1-1')], 9000],
+    ['too slow', { ...single, produceRate: '1', processTime: '2s' }, [], 4000],
+  ] as const)
+    it(`does not say that a group keeps up while its consumer is ${cause}`, async () => {
+      assert.match((await run(settings, actions, untilMs)).sentence, /^Group A is \d records? behind\./);
+    });
+
   it('mentions it after other trouble', async () => {
     const { sentence } = await run({ groups: 'A:3' }, [crash('g1-1'), at(3000, 'crash', 'b1')], 4000);
     assert.match(sentence, /^b1 has crashed\..* g1-1 is down\.$/);
   });
+});
+
+describe('the buttons of a message queue', () => {
+  const crashes = (...ids: string[]) => ids.map((id) => at(100, 'crash', id));
+  for (const [label, actions, untilMs] of [
+    ['crash-leader', crashes('b1'), 200],
+    ['elect-unclean', crashes('b1', 'b2', 'b3'), 6000],
+    ['poison', crashes('p1'), 200],
+    ['add-member', Array.from({ length: 63 }, () => at(100, 'add-member')), 200],
+  ] as const)
+    it(`leave out ${label} when the model would refuse it`, async () => {
+      const { concept } = await loadOracle('message-queue');
+      const { verb } = concept.actions.find((each) => each.verb?.label === `message-queue.${label}`)!;
+      assert.equal(verb!.when?.((await run(single, actions, untilMs)).state, {}), false);
+    });
 });

@@ -139,9 +139,11 @@ export const strings: MessageQueueWords = {
   'message-queue.behind-most': 'Gruppe {best} kommt mit; Gruppe {worst} liegt {lag} zurück.',
   'message-queue.behind-most-rest':
     'Alle lesen dasselbe Log. Jede Gruppe führt je Partition ihren eigenen committeten Offset.',
-  'message-queue.lags': 'Gruppe {group} liegt {lag} Records zurück.',
+  'message-queue.lags': 'Gruppe {group} liegt {lag} {lag|Record|Records} zurück.',
   'message-queue.lags-rest':
     'Das Log bewahrt diese Records auf, bis die Gruppe sie gelesen hat oder die Retention sie löscht.',
+  'message-queue.stuck': '{name} hängt an Record {offset} von {lane} fest.',
+  'message-queue.stuck-rest': 'Er scheitert jedes Mal, also müssen alle folgenden Records warten.',
   'message-queue.steady': 'Alle Gruppen kommen mit.',
   'message-queue.steady-one': 'Gruppe {group} kommt mit.',
   'message-queue.how.at-least-once':

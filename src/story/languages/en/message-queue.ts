@@ -134,9 +134,11 @@ export const liveWords = {
     'Members join, one of them assigns the partitions, and the coordinator distributes the result.',
   'message-queue.behind-most': 'Group {best} keeps up; group {worst} is {lag} behind.',
   'message-queue.behind-most-rest': 'All read the same log. Each group keeps its own committed offset per partition.',
-  'message-queue.lags': 'Group {group} is {lag} records behind.',
+  'message-queue.lags': 'Group {group} is {lag} {lag|record|records} behind.',
   'message-queue.lags-rest':
     'The log keeps these records until the group has read them, or until retention deletes them.',
+  'message-queue.stuck': '{name} is stuck on record {offset} of {lane}.',
+  'message-queue.stuck-rest': 'It fails every time, so any records behind it must wait.',
   'message-queue.steady': 'All groups are keeping up.',
   'message-queue.steady-one': 'Group {group} is keeping up.',
   'message-queue.how.at-least-once': 'Offsets are committed after processing, so a crash in between repeats the work.',

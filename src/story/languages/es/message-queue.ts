@@ -137,9 +137,11 @@ export const strings: MessageQueueWords = {
   'message-queue.behind-most': 'El grupo {best} da abasto; el grupo {worst} lleva {lag} de retraso.',
   'message-queue.behind-most-rest':
     'Todos leen el mismo log. Cada grupo lleva su propio offset confirmado por partición.',
-  'message-queue.lags': 'El grupo {group} lleva {lag} registros de retraso.',
+  'message-queue.lags': 'El grupo {group} lleva {lag} {lag|registro|registros} de retraso.',
   'message-queue.lags-rest':
     'El log conserva estos registros hasta que el grupo los lea, o hasta que la retención los borre.',
+  'message-queue.stuck': '{name} está atascado en el registro {offset} de {lane}.',
+  'message-queue.stuck-rest': 'Falla siempre, así que los registros que le sigan deben esperar.',
   'message-queue.steady': 'Todos los grupos dan abasto.',
   'message-queue.steady-one': 'El grupo {group} da abasto.',
   'message-queue.how.at-least-once':

@@ -119,6 +119,8 @@ export const strings: MessageQueueWords = {
   'message-queue.behind-most-rest': '大家读同一份日志。每个组对每个分区都有自己已提交的偏移量。',
   'message-queue.lags': '组 {group} 落后 {lag} 条记录。',
   'message-queue.lags-rest': '日志保留这些记录，直到该组读完，或保留策略将其删除。',
+  'message-queue.stuck': '{name} 卡在 {lane} 的记录 {offset} 上。',
+  'message-queue.stuck-rest': '它每次都失败，其后的记录只能等待。',
   'message-queue.steady': '所有组都跟得上。',
   'message-queue.steady-one': '组 {group} 跟得上。',
   'message-queue.how.at-least-once': '偏移量在工作之后提交：若其间崩溃，就会再做一遍。',
