@@ -3,6 +3,7 @@ import { faultActions, faultEvents } from '../../story/text/faults.ts';
 import type { ModelEvent } from '../../models/kernel/model.ts';
 import type { OverviewConfig } from '../../models/overview/config.ts';
 import { overview } from '../../models/overview/model.ts';
+import { regionsOf } from '../../models/overview/readouts.ts';
 import type { OverviewState } from '../../models/overview/state.ts';
 import { packetMarks } from '../../scene/flat/packets.ts';
 import type { ConceptOf, EventSpec } from '../../story/concept.ts';
@@ -10,6 +11,7 @@ import type { Translate } from '../../story/text/strings.ts';
 import { liveWords } from '../../story/languages/en/overview.ts';
 import { isCut } from './drawing/archipelago.ts';
 import { growth } from './drawing/lazy-shop.ts';
+import { isShopAlone } from './pictures/one-machine.ts';
 import { opening } from './opening.ts';
 import { firstPicture } from './overview.first-picture.ts';
 import { facts, readouts, sentence } from './overview.words.ts';
@@ -40,7 +42,12 @@ const actions: Own['actions'] = [
     action: 'crash',
     label: 'action.crash',
     needs: 'node',
-    verb: { label: 'overview.crash-one', target: 'random', icon: 'bolt', when: (state) => state.upCount > 0 },
+    verb: {
+      label: 'overview.crash-one',
+      target: 'random',
+      icon: 'bolt',
+      when: (state, settings = {}) => !isShopAlone({ state, settings }) && state.upCount > 0,
+    },
   },
   {
     action: 'fail-region',
@@ -50,7 +57,7 @@ const actions: Own['actions'] = [
       label: 'overview.fail-region',
       args: { region: 1 },
       icon: 'bolt',
-      when: (state) => state.upCount > 0,
+      when: (state, settings = {}) => !isShopAlone({ state, settings }) && regionsOf(state)[0]!.up > 0,
     },
   },
   {
@@ -60,7 +67,7 @@ const actions: Own['actions'] = [
     verb: {
       label: 'overview.recover-all',
       icon: 'heal',
-      when: (state) => state.upCount < state.config.nodes,
+      when: (state, settings = {}) => !isShopAlone({ state, settings }) && state.upCount < state.config.nodes,
     },
   },
   {
@@ -99,7 +106,9 @@ const events: Own['events'] = new Map<string, EventSpec<OverviewState, OverviewA
   ...faultEvents(say, ['crash', 'recover']),
 ]);
 
-function legend({ text }: OverviewMoment): ReturnType<Own['legend']> {
+function legend(moment: OverviewMoment): ReturnType<Own['legend']> {
+  if (isShopAlone(moment)) return [];
+  const { text } = moment;
   return [
     { role: 'server', label: text('overview.legend.up') },
     { role: 'crashed', label: text('overview.legend.down') },

@@ -14,6 +14,7 @@ import { settings as own } from '../../models/overview/settings.ts';
 import { roleWords } from '../../story/languages/en/base.ts';
 import { firstWords } from '../../story/languages/en/overview.ts';
 import { pictures } from './pictures/index.ts';
+import { isShopAlone } from './pictures/one-machine.ts';
 import type { OverviewMoment, Id } from './overview.types.ts';
 
 /** Caps `degree` at the number of other nodes, and `replicas` at the node count. */
@@ -36,7 +37,9 @@ function reconcile(settings: ValuesOf<typeof own>): readonly Adjustment<Id, keyo
   ];
 }
 
-function subtitle({ state, text }: Pick<OverviewMoment, 'state' | 'text'>): string {
+function subtitle(moment: OverviewMoment): string {
+  const { state, text } = moment;
+  if (isShopAlone(moment)) return text('overview.subtitle-shop');
   const { nodes, regions } = state.config;
   return text(regions === 1 ? 'overview.subtitle-one' : 'overview.subtitle', { nodes, regions });
 }

@@ -15,7 +15,7 @@ export const percent = ({ text }: Pick<OverviewMoment, 'text'>, share: number | 
 export function facts(moment: OverviewMoment): readonly Fact[] {
   const { state, nowUs, text, settings } = moment;
   // The availability of the machines behind the shop would read as that of the shop.
-  if (state.shop && settings.picture === 'shop')
+  if (state.shop && (settings.picture === 'shop' || settings.picture === 'one-machine'))
     return [
       { label: text('overview.customers'), value: text('{count}', { count: state.shop.served }) },
       { label: text('overview.turned-away'), value: text('{count}', { count: state.shop.turnedAway }) },

@@ -79,7 +79,7 @@ export const overviewScenarios = scenarioMap([
     {
       settings: { shop: true, nodes: 27, mttf: 300_000, requestRate: 0.8 },
       ...shopOutage,
-      picture: 'shop',
+      picture: 'one-machine',
     },
   ],
   // No scripted actions or random failures.

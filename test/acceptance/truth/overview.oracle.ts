@@ -61,6 +61,9 @@ function availability({ state, nowUs, ledger }: Sight): number | null {
   return nowUs === 0 ? null : 1 - downtimeUs / (nowUs * state.config.nodes);
 }
 
+const isPercent = (value: string, share: number | null): boolean =>
+  share === null ? value === '–' : Math.abs(Number.parseFloat(value) - 100 * share) < 0.06;
+
 /** The probability that a machine is down. */
 const unavailability = ({ state: { config } }: Sight): number => 1 / (1 + config.mttfUs / config.mttrUs);
 
@@ -110,6 +113,7 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'overview.percent': part,
     'overview.subtitle': part,
     'overview.subtitle-one': part,
+    'overview.subtitle-shop': (_, { state }) => state.config.shop === true,
     'overview.say-none': (_, seen) => down(seen).length === seen.state.config.nodes,
     'overview.say-none-rest': (_, seen) => !all(seen).some((node) => runs(seen, node)),
     'overview.say-region': ({ region }, seen) => {
@@ -190,6 +194,9 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     customersTurnedAway: is(({ ledger }) => ledger.turnedAway),
   },
   facts: {
+    // Beside the requests, a reader takes this word for the share of them that was served.
+    Availability: ({ value }, { ledger }) => isPercent(value, ledger.served / (ledger.served + ledger.failed)),
+    'Machine uptime': ({ value }, seen) => isPercent(value, availability(seen)),
     'Customers served': ({ value }, { ledger }) => Number(value) === ledger.mugs,
     'Turned away': ({ value }, { ledger }) => Number(value) === ledger.turnedAway,
     'Machines up': ({ value }, seen) => Number(value) === seen.state.config.nodes - down(seen).length,

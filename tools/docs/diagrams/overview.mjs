@@ -34,6 +34,10 @@ export const pictures = {
     description: 'The machines of each region, and how one request gets past a crash.',
     markup: '<ds-overview picture="regions" scenario="fault-tolerance" time="1300ms"></ds-overview>',
   },
+  'one-machine': {
+    description: 'A shop that depends on one machine, without the larger system.',
+    markup: '<ds-overview picture="one-machine" shop time="5s"></ds-overview>',
+  },
 };
 
 export const targets =
