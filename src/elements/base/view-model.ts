@@ -45,6 +45,8 @@ export interface LessonView {
   readonly readouts: readonly Fact[] | null;
   /** Whether the element's own sentence is left out even without a caption. */
   readonly hidesSentence: boolean;
+  /** A figure reserves room for this text, so that its picture keeps its size. */
+  readonly longestCaption?: string | undefined;
   /** Whether any step has a readout. If so, space is reserved in all of them. */
   readonly hasReadouts: boolean;
   /** The response to the reader's own request. Empty if there is none. */

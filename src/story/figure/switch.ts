@@ -45,6 +45,8 @@ export async function loadSwitch(markup: FigureMarkup, story: Story): Promise<Sw
   const parameter = actions
     ? actionParameter(story, targets, { ...question, target }, actions, others)
     : findParameter(story, targets, { attribute: 'name', name, target });
+  // Neither is a change to this story's run.
+  if (!target && /^(speed|scenario)$/.test(parameter.name)) return null;
   const values = labels ? labelledValues(parameter, { ...question, labels }) : parseValues(parameter, question.values);
   const names = labelsIn(labels);
   const isToggle = values.length === 2 && /^(off,on)?$/i.test(names.join());

@@ -147,14 +147,18 @@ class Verifier {
       .sort((a, b) => a.timeMs - b.timeMs);
     const own = Object.keys(concept.settings).map((name) => `${name}=${String(values[name])}`);
     this.#written = `scenario=${this.#scenario} seed=${String(settings.values['seed'])} ${own.join(' ')}`;
-    this.#simulation = new Simulation({
-      model: concept.model,
-      config: this.#configure(values),
-      seed: parseSeed(String(settings.values['seed'] ?? '1')),
-      reconfigure: (config, name, value) => this.#reconfigure(config, name, value),
-    });
+    this.#simulation = this.#simulate(this.#configure(values));
     this.#ledger = oracle.begin(this.#simulation.state, 0);
     this.#note(null);
+  }
+
+  #simulate(config: object): Simulation<object, unknown> {
+    return new Simulation({
+      model: this.#concept.model,
+      config,
+      seed: parseSeed(String(this.#origin.get(config)?.['seed'] ?? '1')),
+      reconfigure: (before, name, value) => this.#reconfigure(before, name, value),
+    });
   }
 
   #configure(values: Settings['values']): object {
@@ -298,13 +302,13 @@ class Verifier {
       return { label: verb.label, action: { action, args, ...(verb.target && { target: verb.target }) } };
     });
     const before = simulation.snapshot();
+    // A ledger may watch the objects in the state, so those must stay.
+    const trial = this.#simulate(simulation.config);
     for (const { label, action } of buttons) {
-      simulation.restore(before);
-      const result = simulation.act(action);
-      simulation.takeEvents();
+      trial.restore(before);
+      const result = trial.act(action);
       if (!result.ok) this.#fail(label, this.#english(label), `the button is refused: ${result.reason}`);
     }
-    simulation.restore(before);
     if (buttons.length === 0) return;
     this.#plan.length = 0;
     this.#figureCaptions = [];

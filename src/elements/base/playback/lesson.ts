@@ -55,6 +55,10 @@ export class Lesson<Config extends object, State> implements LessonView {
     return this.#chosen?.flatMap((readout) => this.#format?.(readout) ?? []) ?? null;
   }
 
+  get longestCaption(): string | undefined {
+    return this.#session.figure.beats.map(({ text }) => text).sort((a, b) => b.length - a.length)[0];
+  }
+
   get hidesSentence(): boolean {
     return this.#session.step?.readout !== undefined || this.#session.figure.isBetweenCaptions;
   }

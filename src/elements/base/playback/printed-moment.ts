@@ -41,7 +41,10 @@ export function goToKeyMoment<Config extends object, State>(
     return () => stepDriver.goTo(index, false);
   }
   const fromMs = playhead.destinationMs;
-  if (fromMs > (session.figure.span?.openMs ?? 0) || session.touched) return undefined;
+  const { isFigure, span } = session.figure;
+  // A figure prints its ending, unless someone has paused it on another moment.
+  const isChosen = fromMs > (span?.openMs ?? 0) && !(isFigure && clock.playing);
+  if (isChosen || session.touched) return undefined;
   void clock.seek(keyMoment(session));
   return () => void clock.seek(fromMs);
 }

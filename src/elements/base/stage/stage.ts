@@ -282,7 +282,8 @@ export class Stage<Config extends object, State> implements ReactiveController {
     // A follower prints the moment of its leader.
     const leader = this.#session.leader && diagramWithId(host, String(settings.get('sync')));
     (leader as { readonly engine?: { readonly stage: Stage<object, unknown> } } | null)?.engine?.stage.printing.start();
-    if (!this.#sight.visible) this.#leaveKeyMoment = goToKeyMoment(this.#session, scene);
+    if (!this.#sight.visible || this.#session.figure.isFigure)
+      this.#leaveKeyMoment = goToKeyMoment(this.#session, scene);
     this.#session.clock.finishSeek();
     this.renderNow();
     if (this.#shell?.canvas) this.#paint(this.#context.ticker.now());

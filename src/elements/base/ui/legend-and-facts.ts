@@ -84,7 +84,7 @@ export function factLine(view: ViewModel): TemplateResult {
           </div>`,
       )}
     </dl>
-    ${caption ? html`<p class=${sentence.kept ? 'told wide' : 'told'}>${caption.text}${kept}</p>` : narrated || view.lesson.hidesSentence ? nothing : html`<p aria-hidden=${view.playing}><b>${strong}</b> ${rest}</p>`}
+    ${caption ? html`<p class=${sentence.kept ? 'told wide' : 'told'} data-longest=${view.lesson.longestCaption || nothing}>${caption.text}${kept}</p>` : narrated || view.lesson.hidesSentence ? nothing : html`<p aria-hidden=${view.playing}><b>${strong}</b> ${rest}</p>`}
     ${readouts || caption ? nothing : kept}`;
 }
 

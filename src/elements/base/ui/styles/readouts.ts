@@ -102,6 +102,14 @@ export const readoutStyles = css`
     flex-basis: 100%;
     font-size: calc(14 * var(--u));
   }
+  /* Takes the height of the longest caption, but no width. */
+  .told[data-longest]::before {
+    content: attr(data-longest);
+    float: left;
+    inline-size: 100%;
+    margin-right: -100%;
+    visibility: hidden;
+  }
   .figure .line .chosen > div {
     gap: 6px;
     font-size: calc(13 * var(--u));
