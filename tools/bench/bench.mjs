@@ -18,6 +18,7 @@ import { lighthouseResults } from './lighthouse.mjs';
 import { manyResults } from './many.mjs';
 import { pageResults } from './page.mjs';
 import { pixelResults } from './pixels.mjs';
+import { postBlockingResults, postBytesResults, postMinuteResults } from './posts.mjs';
 import { previewResults } from './preview.mjs';
 import { readingResults } from './reading.mjs';
 
@@ -70,6 +71,9 @@ for (const [name, resultsOf] of [
   ['flowchart', flowchartResults],
   ['frames', frameResults],
   ['lighthouse', lighthouseResults],
+  ['post-minute', postMinuteResults],
+  ['post-blocking', postBlockingResults],
+  ['post-bytes', postBytesResults],
   ['reading', readingResults],
   ['steps', stepResults],
   ['distant', distantResults],

@@ -15,22 +15,24 @@ import { serveGzipped } from './gzip-server.mjs';
 
 const runs = 3;
 
-const mermaidPage = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Mermaid</title>
-<link rel="icon" href="data:,"><main><h1>A flowchart</h1><p>One flowchart, drawn by mermaid.</p>
-<pre class="mermaid">${flowchart(12)}</pre></main>
-<script type="module">
+export const mermaidScript = `<script type="module">
   import mermaid from '/node_modules/mermaid/dist/mermaid.esm.min.mjs';
   mermaid.initialize({ startOnLoad: true });
 </script>`;
 
-async function loadLighthouse() {
+const mermaidPage = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Mermaid</title>
+<link rel="icon" href="data:,"><main><h1>A flowchart</h1><p>One flowchart, drawn by mermaid.</p>
+<pre class="mermaid">${flowchart(12)}</pre></main>
+${mermaidScript}`;
+
+export async function loadLighthouse() {
   const folder = install('lighthouse', ['lighthouse@12.8.2']);
   const entry = createRequire(join(folder, 'package.json')).resolve('lighthouse');
   return (await import(pathToFileURL(entry).href)).default;
 }
 
 /** Accessibility does not vary, so only the first run audits it. */
-async function audit(lighthouse, browser, url) {
+export async function audit(lighthouse, browser, url) {
   const port = Number(new URL(browser.wsEndpoint()).port);
   const reports = [];
   for (let run = 0; run < runs; run += 1) {
@@ -44,7 +46,7 @@ async function audit(lighthouse, browser, url) {
   return { reports, accessibility: accessibility.score, failed: failed.map(({ id }) => id) };
 }
 
-function resultsOf({ reports, accessibility, failed }, mermaidMs) {
+export function resultsOf({ reports, accessibility, failed }, mermaidMs) {
   const median = (read) => reports.map(read).sort((a, b) => a - b)[runs >> 1];
   const audited = (id) => median(({ audits }) => audits[id].numericValue);
   const score = median(({ categories }) => categories.performance.score * 100);
