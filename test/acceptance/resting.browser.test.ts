@@ -10,6 +10,10 @@ import type { Figure } from './support.ts';
 
 const partsOf = (figure: Figure) => (figure as unknown as { readonly engine: DiagramParts<object, unknown> }).engine;
 
+const notes = `<ds-note time="0s">Four servers share the keys.</ds-note>
+  <ds-note time="100ms">Each key belongs to the next server on the ring, going clockwise.</ds-note>
+  <ds-note time="8s">Nothing has moved.</ds-note>`;
+
 /** Diagrams lie on top of each other, so that all are in view. */
 async function show(tag: string, attributes: string, children = ''): Promise<Figure> {
   const box = put(`<${tag} paused ${attributes}>${children}</${tag}>`, 390);
@@ -60,7 +64,8 @@ describe('a playing diagram', () => {
     assert.ok(isSame(one, other), `it sleeps at ${sleeping.currentTime} ms, and misses ${awake.currentTime} ms`);
   }
 
-  for (const { tag } of sample(elements, 3, 'sleeping'))
+  // The checkout has a change that is over within one sleep.
+  for (const tag of new Set(['ds-checkout', ...sample(elements, 2, 'sleeping').map((each) => each.tag)]))
     it(`<${tag}> sleeps through no change`, async () => {
       const twins = [await show(`${tag}-sleeping`, 'view="2d"'), await show(`${tag}-awake`, 'view="2d"')] as const;
       for (const twin of twins) twin.play();
@@ -77,6 +82,21 @@ describe('a playing diagram', () => {
     assert.closeTo(figure.currentTime - from, 2 * figure.pace, 0.25 * figure.pace);
     assert.equal(figure.act('add').ok, true);
     assert.equal(await pass(10), 10);
+  });
+
+  it('keeps to the pace of its captions, whatever the length of a frame', async () => {
+    const times: number[] = [];
+    for (const frameMs of [20, 200]) {
+      const figure = await show('ds-hash-ring-awake', `${quiet} auto-pace until="9s" speed="2"`, notes);
+      await until(() => partsOf(figure).session.figure.beats.length > 0, 'the captions');
+      const { pace } = figure;
+      figure.play();
+      sources[1].pass(1 + 2000 / frameMs, frameMs);
+      assert.ok(figure.playing && figure.pace !== pace);
+      times.push(figure.currentTime);
+      clear();
+    }
+    assert.closeTo(times[0]!, times[1]!, 0.01);
   });
 
   it('sleeps with its follower, but through none of the follower’s changes', async () => {
@@ -144,6 +164,10 @@ describe('diagrams that have stopped at their end', () => {
         await until(() => !figure.playing && figure.currentTime === 2000, `the end of ${tag}`);
         figures.push(figure);
       }
+      const paced = await show('ds-hash-ring', `view="${view}" scenario="none" auto-pace until="9s" speed="8"`, notes);
+      paced.play();
+      await until(() => !paced.playing, 'the figure’s own ending');
+      figures.push(paced);
       await frames();
       const running = () => [
         ...pending.values(),

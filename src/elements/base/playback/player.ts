@@ -215,10 +215,10 @@ export class Player implements Clock, Playable {
   }
 
   get nextChangeMs(): number {
-    const { run, scenario, children, violation, nowMs } = this.#session;
+    const { run, scenario, children, violation, figure, nowMs } = this.#session;
     const notes = [...children.notes, ...(scenario?.notes ?? []), ...(violation?.notes ?? [])];
     return [
-      ...(scenario?.paces ?? []).map(({ fromMs }) => fromMs),
+      ...[...run.paces, ...figure.beats].map(({ fromMs }) => fromMs),
       ...run.cues(nowMs, Infinity).map(({ timeMs }) => timeMs),
       ...notes.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs]),
     ].reduce((next, ms) => (ms > nowMs && ms < next ? ms : next), Infinity);
