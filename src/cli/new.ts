@@ -1,6 +1,7 @@
 /** `ds-elements new` */
 import { suggestion, UsageError } from './arguments.ts';
 import type { Arguments } from './arguments.ts';
+import type { Host } from './host.ts';
 import { inContext } from './machine.ts';
 import type { Machine } from './machine.ts';
 
@@ -14,25 +15,69 @@ const templates = new Map([
 /** Quotes a path for the suggested next command. */
 const forShell = (path: string): string => (/^[\p{L}\p{N}_./\\:-]+$/u.test(path) ? path : `"${path}"`);
 
-export async function execute({ operands }: Arguments, machine: Machine): Promise<boolean> {
-  const [given = '', file, ...rest] = operands;
-  const name = given.toLowerCase();
+interface Example {
+  readonly name: string;
+  /** The first is the default. */
+  readonly extensions: readonly string[];
+  bytes(extension: string): Promise<Uint8Array | null>;
+}
+
+/** By its scenario, or as `element/scenario`. The name of an element stands for its introduction. */
+async function findFigure(given: string): Promise<Example> {
+  const { builtInFigures, fullName, sourceOf } = await import('./figure-source.ts');
+  const name = given
+    .toLowerCase()
+    .replace(/^ds-/, '')
+    .replace(/[\s_]+/g, '-');
+  const all = await builtInFigures();
+  const names = all.map((each) => (name.includes('/') ? fullName(each) : (each.scenario ?? each.slug)));
+  const found = all.filter((_, at) => names[at] === name);
+  if (found.length > 1)
+    throw new Error(`Several figures are called ${name}. Choose one: ${found.map(fullName).join(', ')}`);
+  const [figure] = found;
+  if (!figure) {
+    const similar = [...new Set(names.filter((each) => name.length > 2 && each.includes(name)))];
+    const hint =
+      similar.length > 0
+        ? `. Did you mean ${similar.join(' or ')}?`
+        : suggestion(name, [...templates.keys(), ...names]);
+    throw new UsageError(`${given} is not an example or a figure${hint}`);
+  }
+  return {
+    name: figure.scenario ?? figure.slug,
+    extensions: ['.html', '.md'],
+    async bytes(extension) {
+      const source = await sourceOf(figure);
+      return new TextEncoder().encode(extension === '.md' ? `\`\`\`ds\n${source}\n\`\`\`\n` : `${source}\n`);
+    },
+  };
+}
+
+function findTemplate(name: string, host: Host): Example | undefined {
   const extension = templates.get(name);
-  if (!extension)
-    throw new UsageError(
-      name ? `${given} is not an example${suggestion(name, [...templates.keys()])}` : 'no example was chosen',
-    );
-  if (rest.length > 0) throw new UsageError('expected one file name. Quote names that contain spaces');
+  if (!extension) return undefined;
+  return { name, extensions: [extension], bytes: () => host.readPackage(`templates/${name}${extension}`) };
+}
+
+export async function execute({ operands }: Arguments, machine: Machine): Promise<boolean> {
+  const [given, file, ...rest] = operands;
+  if (!given) throw new UsageError('no example was chosen');
   const host = await machine.host();
+  const example = findTemplate(given.toLowerCase(), host) ?? (await findFigure(given));
+  const { name, extensions } = example;
+  if (rest.length > 0) throw new UsageError('expected one file name. Quote names that contain spaces');
   const isFolder = file !== undefined && (/[\\/]$/.test(file) || (await host.inspect(file))?.isFolder);
   const stem = isFolder ? `${file.replace(/[\\/]+$/, '')}/${name}` : (file ?? name);
-  const path = /\.[a-z]+$/i.test(stem) ? stem : stem + extension;
-  if (!path.toLowerCase().endsWith(extension))
-    throw new UsageError(`${path}: the ${name} example needs a file name that ends in ${extension}`);
+  const path = /\.[a-z]+$/i.test(stem) ? stem : stem + extensions[0];
+  const extension = extensions.find((each) => path.toLowerCase().endsWith(each));
+  if (!extension)
+    throw new UsageError(`${path}: the ${name} example needs a file name that ends in ${extensions.join(' or ')}`);
 
-  const bytes = await host.readPackage(`templates/${name}${extension}`);
+  const bytes = await example.bytes(extension);
   if (!(await inContext(`${path}: cannot be written`, () => host.create(path, bytes!))))
-    throw new Error(`${path} already exists. Give another name, as in: ds-elements new ${name} my-${name}${extension}`);
+    throw new Error(
+      `${path} already exists. Give another name, as in: ds-elements new ${forShell(given)} my-${name}${extension}`,
+    );
   machine.print(`Created ${path}. To see it, run:\n\n  npx ds-elements preview ${forShell(path)}`);
   return true;
 }

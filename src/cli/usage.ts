@@ -5,14 +5,17 @@ export const defaultPort = 4747;
 export const importUsage = `  --import FILE   run this module, or this page's inline modules, to define protocols; can be repeated`;
 
 export const usages = {
-  new: `ds-elements new outage|lesson|sequence|protocol [file]
+  new: `ds-elements new outage|lesson|sequence|protocol|<figure> [file]
 
 Writes a complete example to start from. An existing file is never overwritten.
 
   outage          a postmortem with your own system, a chart and a slider (outage.md)
   lesson          a lesson whose diagram follows the text (lesson.md)
   sequence        a post that steps through a Mermaid sequence diagram (sequence.md)
-  protocol        a page that defines its own algorithm (protocol.html)`,
+  protocol        a page that defines its own algorithm (protocol.html)
+  <figure>        the source of a figure in the gallery, such as split-brain, as HTML or Markdown.
+                  Write element/figure if two elements have that name, or only the element, such
+                  as raft-cluster, for its introduction`,
 
   preview: `ds-elements preview [options] [post.md]
 
@@ -109,7 +112,7 @@ image or animation. The page is not changed.
   --theme T       light or dark, unless the diagram sets a theme (default: light)
   --time T        the moment of a PNG or SVG (default: the diagram's time, or its key moment);
                   without it, a Mermaid sequence diagram also gets all its messages
-  --from T        the start of a GIF (default: 0)
+  --from T        the start of a GIF (default: the opening of a figure or an introduction, or 0)
   --until T       the end of a GIF (default: the end of the story)
   --chart         adds the diagram's chart below the picture
   --no-readouts   leaves out the readouts and the time`,

@@ -321,6 +321,8 @@ export interface ConceptOf<Config extends object, State, Own extends Names>
   readonly measures?: () => Promise<Measures<Own['readouts']>>;
   /** The settings of individual parts, for sliders and sweeps. */
   readonly targets?: () => Promise<ParameterTargets>;
+  /** The settings that `scenario="none"` needs for the same system, if a scenario describes it in another way. */
+  readonly spellOut?: (settings: SettingValues) => Promise<SettingValues>;
   /** How `<ds-sequence>` draws it. Absent if the model has no network. */
   readonly notation?: () => Promise<Notation>;
   /** Set if its run follows a script. `<ds-sequence>` then draws the script, and needs no `notation`. */

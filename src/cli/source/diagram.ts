@@ -15,6 +15,7 @@ import { addDefaults, translator } from '../../story/text/strings.ts';
 import { commonWords } from '../../story/languages/en/base.ts';
 import { parameterWords } from '../../story/languages/en/parameter.ts';
 import { fetchWords } from '../../story/languages/index.ts';
+import { findFigures } from './figures.ts';
 import type { FoundFigure } from './figures.ts';
 import { openingTime, storyEnd } from '../../story/times.ts';
 import { planOf, recipeOf, repeatable, scenarioOf } from '../../story/markup/script.ts';
@@ -150,4 +151,10 @@ export async function openStory(prepared: Prepared, all: readonly Prepared[], so
     stillMs: recording?.timeMs ?? stillTimeOf(leader ?? prepared),
     isRecorded: recording !== null,
   };
+}
+
+/** A tag with nothing but its scenario. */
+export function openTag(concept: AnyConcept, tag: string, scenario?: string): Promise<Diagram> {
+  const { figures } = findFigures(`<${tag}${scenario ? ` scenario="${scenario}"` : ''}></${tag}>`);
+  return openStory(prepare(figures[0]!, concept), [], null);
 }

@@ -32,13 +32,13 @@ export interface Page extends Found, Markup {
   readonly remote: readonly Remark[];
 }
 
-async function conceptOf({ slug, element: { localName } }: FoundFigure): Promise<AnyConcept> {
-  const imported = importedConcepts.get(localName);
-  if (imported) return imported;
+export async function builtInConcept(slug: string): Promise<AnyConcept> {
   const { concept } = (await import(`../../elements/${slug}/${slug}.concept.ts`)) as { readonly concept: AnyConcept };
   await concept.loadDependencies?.();
   return concept;
 }
+
+const conceptOf = ({ slug, element }: FoundFigure) => importedConcepts.get(element.localName) ?? builtInConcept(slug);
 
 export { remarkOn };
 

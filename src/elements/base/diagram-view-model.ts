@@ -386,8 +386,11 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   spotOf(kind: SelectionKind, id: string): { readonly x: number; readonly y: number } | null {
     return this.#parts.stage.spotOf(kind, id);
   }
-  toHtml(): Promise<string> {
-    return this.#parts.runExport.toHtml();
+  get hasSource(): boolean {
+    return this.#session.figure.span !== null;
+  }
+  toHtml(isSource?: boolean): Promise<string> {
+    return this.#parts.runExport.toHtml(isSource);
   }
   permalink(): string | null {
     return this.#parts.runExport.sharedLink;

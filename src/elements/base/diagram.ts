@@ -58,6 +58,7 @@ export type { BranchDetail };
  * @csspart scrubber - The time slider.
  * @csspart canvas - The drawing surface.
  * @csspart controls - The playback and action controls.
+ * @csspart switch - A figure's switch.
  * @csspart nodes - The layer of node buttons.
  * @csspart node - A node button.
  * @csspart trail - The ordered list of the trail's steps.
@@ -307,9 +308,12 @@ export abstract class DsDiagram<
   /**
    * Returns HTML that reproduces this run at the current time: the script tag, the element with its non-default
    * attributes, and up to 256 of this branch's actions as `<ds-at>`. The scenario's actions are not repeated.
+   *
+   * With `source`, it writes out a figure or an introduction from its opening instead, with every action and caption.
+   * That rejects with a `RangeError` for any other diagram.
    */
-  toHtml(): Promise<string> {
-    return this.#parts.runExport.toHtml();
+  toHtml(options: { source?: boolean } = {}): Promise<string> {
+    return this.#parts.runExport.toHtml(options?.source);
   }
 
   /** Returns a localized description of the current state. */

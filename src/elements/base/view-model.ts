@@ -200,8 +200,10 @@ export interface ViewModel {
   readonly places: readonly NodePlace[];
 
   // Sharing
-  /** The current run as markup. */
-  toHtml(): Promise<string>;
+  /** Whether it is a figure or an introduction, which can be written out. */
+  readonly hasSource?: boolean;
+  /** The current run as markup, or the source of its story. */
+  toHtml(isSource?: boolean): Promise<string>;
   /** A URL that opens this run. Null if the diagram has no id or the page has no shareable URL. */
   permalink(): string | null;
   /** Announces a response to the reader, and displays it unless `isShown` is false. */

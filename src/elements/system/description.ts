@@ -46,7 +46,7 @@ const childOf = ([kind, fields]: Extract<ChildSpec, readonly [string, object]>):
 });
 
 /** Merges the author's node and link attributes over those of the scenario. */
-function overlaid(
+export function overlaid(
   scenario: string,
   own: readonly ChildSpec[],
 ): { readonly flow: string; readonly said: readonly ChildSpec[] } {

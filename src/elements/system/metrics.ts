@@ -27,7 +27,7 @@ export interface Assumption {
 /** The default for caches, queues and proxies, which is too short to matter. */
 const negligibleUs = 1000;
 
-function assumedAt(system: Configured, part: NodeConfig, at: number): readonly Assumption['name'][] {
+export function assumedAt(system: Configured, part: NodeConfig, at: number): readonly Assumption['name'][] {
   const { attributes = {}, inferred, isAdded } = system.source.nodes.get(part.id) ?? {};
   const { kind, users, timeUs, steps, sends = [] } = part;
   const numbers = assumedNumbers(system, part);

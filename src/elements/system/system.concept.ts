@@ -172,6 +172,7 @@ export const concept: Own = {
   readouts,
   measures: () => import('./system.measures.ts').then(({ measures }) => measures),
   notation: () => import('./system.sequence.ts').then(({ notation }) => notation),
+  spellOut: async (values) => (await import('./spell-out.ts')).spellOut(values),
   targets: () => import('./system.targets.ts').then(({ targets }) => targets),
   expects: expectations,
   workload: ['request'],

@@ -1,6 +1,11 @@
-/** Writes actions and captions as the `<ds-at>` and `<ds-note>` lines that an author would type. */
+/** Writes settings, actions, captions and a switch as an author would type them. */
+import type { Question } from '../../models/kernel/figure.ts';
 import type { ActionArguments, Plain } from '../../models/kernel/model.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
+import { attributeOf, coerceSetting, fallbackOf } from '../../models/kernel/settings.ts';
+import type { SettingSpec } from '../../models/kernel/settings.ts';
+import type { SettingValues } from '../concept.ts';
+import { argumentOf } from './commands.ts';
 import type { Caption } from './timed-children.ts';
 
 const kebab = (name: string): string => name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
@@ -59,5 +64,51 @@ export function actionLine({ timeMs, action, target, args }: TimedAction, isInDo
   return `<ds-at time=${quoted(duration(timeMs))} do=${quoted(`${action}${inDo}`)}${target === undefined ? '' : ` target=${quoted(target)}`}${beside}></ds-at>`;
 }
 
-export const noteLine = ({ fromMs, untilMs, text, look }: Caption): string =>
-  `<ds-note time=${quoted(duration(fromMs))}${Number.isFinite(untilMs) ? ` until=${quoted(duration(untilMs))}` : ''}${look === undefined ? '' : ` look=${quoted(look)}`}>${escapeText(text)}</ds-note>`;
+/** Those that have a value, each after a space. */
+const attributesText = (attributes: { readonly [name: string]: string | undefined }): string =>
+  Object.entries(attributes)
+    .map(([name, value]) => (value === undefined ? '' : ` ${name}=${quoted(value)}`))
+    .join('');
+
+export function commandText({ action, target, args = {} }: TimedAction): string {
+  // Single quotes need no escaping in an attribute.
+  const token = (text: string): string => (/["']/.test(text) ? word(text) : word(text).replaceAll('"', "'"));
+  const { name, value, ...others } = args;
+  const isShort =
+    action === 'set' &&
+    typeof name === 'string' &&
+    name !== 'name' &&
+    Object.keys(others).length === 0 &&
+    (typeof value !== 'string' || argumentOf(name, value) === value);
+  const given = Object.entries(isShort ? { [name]: value } : args).flatMap(([key, each]) =>
+    each === undefined || each === null ? [] : `${kebab(key)}=${token(plainText(each))}`,
+  );
+  return [action, ...(target === undefined ? [] : [token(target)]), ...given].join(' ');
+}
+
+/** One `<ds-at>` for actions at the same time, with their targets and arguments in `do`. */
+export const commandsLine = (actions: readonly TimedAction[], id?: string): string =>
+  `<ds-at${attributesText({ id, time: duration(actions[0]!.timeMs), do: actions.map(commandText).join('; ') })}></ds-at>`;
+
+export function noteLine({ fromMs, untilMs, text, look, when }: Caption): string {
+  const until = Number.isFinite(untilMs) ? duration(untilMs) : undefined;
+  return `<ds-note${attributesText({ time: duration(fromMs), until, look, when })}>${escapeText(text)}</ds-note>`;
+}
+
+export const sliderLine = ({ label, target, name, values, labels }: Question): string =>
+  `<ds-slider${attributesText({ target, name, values: values || undefined, labels })}>${escapeText(label)}</ds-slider>`;
+
+/** The attributes for the values that differ from a scenario's `defaults`, or else from the setting's own. */
+export const settingAttributes = (
+  specs: readonly (readonly [string, SettingSpec])[],
+  values: SettingValues,
+  defaults: { readonly [name: string]: Plain },
+): string[] =>
+  specs.flatMap(([name, spec]) => {
+    const value = values[name];
+    const usual = coerceSetting(defaults[name], spec)?.value ?? fallbackOf(spec);
+    if (value === undefined || value === false || String(value) === String(usual)) return [];
+    if (value === true) return attributeOf(name, spec);
+    const text = typeof value === 'string' ? value : spec.kind === 'duration' ? duration(value) : decimal(value);
+    return `${attributeOf(name, spec)}=${quoted(text)}`;
+  });

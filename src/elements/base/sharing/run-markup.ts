@@ -1,16 +1,30 @@
 /** Serializes a run as markup that an author can paste to get the same diagram at the same moment. Lazy-loaded. */
-import { htmlAttributes } from '../../../story/markup/timed-children.ts';
-import { actionLine, decimal, duration, escapeText, noteLine, quoted } from '../../../story/markup/write-markup.ts';
+import { htmlAttributes, parseTimedChildren } from '../../../story/markup/timed-children.ts';
+import {
+  actionLine,
+  commandsLine,
+  duration,
+  escapeText,
+  noteLine,
+  quoted,
+  settingAttributes,
+} from '../../../story/markup/write-markup.ts';
 import type { OwnChildren, SettingValues } from '../../../story/concept.ts';
 import { defaultsOf, scenarioFor, standaloneKey } from '../../../models/kernel/scenario.ts';
 import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
-import { attributeOf, fallbackOf } from '../../../models/kernel/settings.ts';
-import type { SettingSpec, SettingSpecs, SettingValue } from '../../../models/kernel/settings.ts';
+import type { SettingSpecs } from '../../../models/kernel/settings.ts';
 import { version } from '../../../story/version.ts';
 import type { Caption } from '../../../story/markup/timed-children.ts';
 import { settingsAt } from '../../../story/settings/current-settings.ts';
+import { storySpan } from '../../../story/figure/span.ts';
+import { asChild, timedChildrenOf } from '../../../story/markup/children.ts';
+import { writeSource } from '../../../story/source/write-source.ts';
+import { actionLines, writeSwitch } from '../../../story/source/write-switch.ts';
+import type { WrittenSwitch } from '../../../story/source/write-switch.ts';
+import { startWithIds } from '../../../story/story.ts';
+import type { Story } from '../../../story/story.ts';
 
 /** The state of a diagram at one moment, to the extent that markup can express it. */
 export interface MarkupSource {
@@ -24,6 +38,10 @@ export interface MarkupSource {
   /** The scenario's actions, with targets resolved as in `actions`. */
   readonly ownActions: readonly TimedAction[];
   readonly notes: readonly Caption[];
+  /** The author's own switch. */
+  readonly control?: WrittenSwitch | null;
+  /** Further children. */
+  readonly lines?: readonly string[];
   /** Serializes the concept-specific children. */
   readonly ownChildren?: OwnChildren | undefined;
   readonly timeMs: number;
@@ -50,28 +68,10 @@ const omittedSettings: ReadonlySet<string> = new Set(['time', 'paused', 'src', '
 /** Argument names that already have a meaning as attributes of `<ds-at>`. */
 const reservedAttributes: ReadonlySet<string> = new Set(['time', 'do', 'target', ...htmlAttributes]);
 
-function settingText(value: SettingValue, spec: SettingSpec): string {
-  if (typeof value !== 'number') return String(value);
-  return spec.kind === 'duration' ? duration(value) : decimal(value);
-}
-
 /** The attributes whose values differ from the scenario's or the default. */
 function attributes({ specs, settings, scenario, timeMs, needsTime, playing, ownChildren }: MarkupSource): string[] {
-  const written: string[] = [];
-  for (const [name, spec] of specs) {
-    const value = settings[name];
-    const usual = defaultsOf(scenario)[name] ?? fallbackOf(spec);
-    if (
-      omittedSettings.has(name) ||
-      name === ownChildren?.setting ||
-      value === undefined ||
-      Object.is(value, usual) ||
-      String(value) === String(usual)
-    )
-      continue;
-    if (spec.kind !== 'boolean') written.push(`${attributeOf(name, spec)}=${quoted(settingText(value, spec))}`);
-    else if (value === true) written.push(attributeOf(name, spec));
-  }
+  const listed = [...specs].filter(([name]) => !omittedSettings.has(name) && name !== ownChildren?.setting);
+  const written = settingAttributes(listed, settings, defaultsOf(scenario));
   if (timeMs > 0 || needsTime) written.push(`time=${quoted(duration(timeMs))}`);
   if (!playing) written.push('paused');
   return written;
@@ -84,7 +84,7 @@ const same = (a: TimedAction, b: TimedAction): boolean =>
   JSON.stringify(a.args ?? {}) === JSON.stringify(b.args ?? {});
 
 /** The actions other than the scenario's, which the scenario itself replays. */
-function added({ actions, ownActions }: MarkupSource): TimedAction[] {
+function added({ actions, ownActions }: Pick<MarkupSource, 'actions' | 'ownActions'>): TimedAction[] {
   const own = [...ownActions];
   return actions.filter((action) => {
     const at = own.findIndex((each) => same(each, action));
@@ -95,10 +95,12 @@ function added({ actions, ownActions }: MarkupSource): TimedAction[] {
 
 /** The element's tags and children. The opening tag is on its own line, as editors and filters require. */
 export function elementMarkup(figured: MarkupSource): string {
-  const { tag, text, notes, ownChildren, settings } = figured;
+  const { tag, text, notes, ownChildren, settings, control, lines = [] } = figured;
   const own = ownChildren?.markup(String(settings[ownChildren.setting] ?? '')) ?? [];
-  const actions = added(figured).map((action) => actionLine(action, (name) => reservedAttributes.has(name)));
-  const children = [...own, ...actions, ...notes.map(noteLine)];
+  const actions = actionLines(added(figured), control, (some) =>
+    some.map((action) => actionLine(action, (name) => reservedAttributes.has(name))),
+  );
+  const children = [...own, ...actions, ...lines, ...notes.map(noteLine), ...(control ? [control.slider] : [])];
   return [
     `<${[tag, ...attributes(figured)].join(' ')}>`,
     ...(text ? [escapeText(text)] : []),
@@ -161,7 +163,7 @@ export function scriptMarkup({ src, module, integrity, crossOrigin }: ScriptTag)
 /** The text content of an element, excluding timed and slotted children. */
 export function fallbackText(element: Element, own?: string): string {
   const texts: string[] = [];
-  const others = ['ds-at, ds-note, [data-ds], [slot]', own ?? []].flat().join();
+  const others = ['ds-at, ds-note, ds-slider, [data-ds], [slot]', own ?? []].flat().join();
   const read = (node: Node): void => {
     if (node.nodeType === Node.TEXT_NODE) texts.push(node.nodeValue ?? '');
     else if (node.nodeType === Node.ELEMENT_NODE && !(node as Element).matches(others)) node.childNodes.forEach(read);
@@ -170,35 +172,71 @@ export function fallbackText(element: Element, own?: string): string {
   return texts.join('').replace(/\s+/g, ' ').trim().slice(0, 4096);
 }
 
-/** The script tag and element that reproduce this run at the current time. */
-export async function markupOf<Config extends object, State>(
-  { host, settings: written }: DiagramContext,
-  { run, clock, concept, children, descriptions }: Session<Config, State>,
+/** What every copy takes from the element. That includes the actions that wait for a slider outside it. */
+function contentOf<Config extends object, State>(host: Element, { concept, children }: Session<Config, State>) {
+  const switched = children.question?.target?.replace(/^#/, '').toLowerCase();
+  const lines = timedChildrenOf(host).flatMap((child) => {
+    const { spare } = parseTimedChildren([asChild(child)]);
+    return spare && child.id.toLowerCase() !== switched ? commandsLine(spare, child.id) : [];
+  });
+  return { tag: host.localName, text: fallbackText(host, concept.children?.selector), lines };
+}
+
+async function runMarkup<Config extends object, State>(
+  host: Element,
+  session: Session<Config, State>,
 ): Promise<string> {
+  const { run, clock, concept, children, figure, settings: written } = session;
+  const { actions } = run;
+  const story = { ...session.story, recipe: { ...run.recipe, actions } } as Story;
+  const playhead = { timeMs: run.nowMs, playing: clock.playing };
   // A scenario that has yielded would bring back the actions that it dropped.
-  const hasYielded = run.scenario?.yields && run.actions.some(({ by }) => by !== 'scenario');
+  const hasYielded = run.scenario?.yields && actions.some(({ by }) => by !== 'scenario');
   const recipe = hasYielded ? { ...run.recipe, scenario: 'none' } : run.recipe;
-  // The copy has a `time`, so it is not standalone.
-  const scenario = scenarioFor(concept, { ...recipe, settings: { ...recipe.settings, [standaloneKey]: false } });
+  // The copy has a `time`, so only a figure is still staged.
+  const isStaged = figure.isFigure || concept.scenarios.get(recipe.scenario)?.figure !== undefined;
+  const scenario = scenarioFor(concept, { ...recipe, settings: { ...recipe.settings, [standaloneKey]: isStaged } });
   const settings = settingsAt(written, recipe.settings);
+  const ownActions = (scenario?.actions ?? []).map((action) => session.descriptions.withIds(action));
+  const control = await writeSwitch(session, story);
+  // Markup cannot take an action or a boolean away from a scenario, nor move an action of its switch.
+  const hasLeftScenario =
+    session.touched ||
+    Object.entries(defaultsOf(scenario)).some(([name, value]) => value === true && settings[name] === false) ||
+    added({ actions: ownActions, ownActions: actions }).length > 0 ||
+    (!children.question && added({ actions: control?.actions ?? [], ownActions }).length > 0);
+  if (figure.isFigure && hasLeftScenario) return writeSource(session, story, { ...contentOf(host, session), playhead });
   const hasIntro = concept.intro !== undefined || concept.scenarios.has('intro');
-  const tag = host.localName;
-  const markup = elementMarkup({
-    tag,
+  return elementMarkup({
+    ...contentOf(host, session),
+    ...playhead,
     specs: written.specs,
     scenario,
     notes: children.notes,
-    playing: clock.playing,
-    timeMs: run.nowMs,
-    needsTime: Boolean(scenario?.openMs || scenario?.standalone || (recipe.scenario === 'default' && hasIntro)),
-    actions: run.actions,
-    text: fallbackText(host, concept.children?.selector),
+    control: children.question ? control : null,
+    needsTime: Boolean(scenario?.openMs || isStaged || (recipe.scenario === 'default' && hasIntro)),
+    actions,
     ownChildren: concept.children,
     settings: { ...settings, seed: recipe.seed, scenario: recipe.scenario },
-    ownActions: (scenario?.actions ?? []).map((action) =>
-      action.target === undefined ? action : { ...action, target: descriptions.idOf(action.target) },
-    ),
+    ownActions,
   });
+}
+
+/** The story as the page has it, whatever the reader has done since. */
+function sourceMarkup<Config extends object, State>(host: Element, session: Session<Config, State>): Promise<string> {
+  if (!storySpan(session)) throw new RangeError('toHtml({source}) needs a figure or an introduction');
+  const story = { ...session.story, recipe: session.recipe } as Story;
+  return writeSource(session, { ...story, recipe: startWithIds(story).recipe }, contentOf(host, session));
+}
+
+/** The script tag, and the element that reproduces this run at the current time, or else its source. */
+export async function markupOf<Config extends object, State>(
+  { host }: DiagramContext,
+  session: Session<Config, State>,
+  isSource: boolean,
+): Promise<string> {
+  const tag = host.localName;
+  const markup = await (isSource ? sourceMarkup : runMarkup)(host, session);
   const reminder = 'dsProtocol' in host.constructor ? `\n<!-- Add the script that defines ${tag}. -->` : '';
   return `${scriptMarkup(await pinned(scriptOf(host.ownerDocument, tag)))}${reminder}\n\n${markup}\n`;
 }

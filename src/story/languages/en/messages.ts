@@ -145,6 +145,12 @@ export const checkMessages = {
     '{attribute}="{value}" can only show {limit}, so at {time} ms “{used}” is drawn instead. Change the story, or choose another picture',
   'markup.unknown-cargo-kind': '{attribute}: there is no kind of cargo “{name}” (kinds: {names})',
   'markup.unknown-look': '{attribute}="{value}": the diagram does not show {name}',
+  'markup.unknown-condition': '“{name}” is not a readout, a setting or a named condition',
+  'markup.setting-comparison': '{name} is a setting; compare it with = or !=',
+  'markup.not-for-switch':
+    '{attribute} does not work on the switch inside a diagram. For an ordinary slider, move it after </{tag}> and set for',
+  'markup.second-switch': 'A diagram has only one switch. Move this <ds-slider> after </{tag}> and set for',
+  'markup.invalid': '{attribute}: {why}',
   'markup.choices': '{why}. Choose from: {names}',
   'expect.failed': '{attribute}="{value}" at {time} ms: {why}',
   'expect.failed-before-step': '{attribute}="{value}" just before the next step at {time} ms: {why}',

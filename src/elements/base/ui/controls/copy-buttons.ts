@@ -4,7 +4,7 @@ import type { TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import type { ViewModel } from '../../view-model.ts';
 
-type CopyFormat = 'html' | 'link';
+type CopyFormat = 'html' | 'source' | 'link';
 
 /** Passes the text as a promise, because the write must start during the user gesture. */
 async function toClipboard(text: Promise<string>): Promise<void> {
@@ -36,7 +36,8 @@ export class CopyButtons {
       html`<button type="button" class="button" @click=${() => void this.#copy(what)}>
         ${text(`ui.copy.${what}`)}
       </button>`;
-    return html`${button('html')}${this.#view.permalink() === null ? nothing : button('link')}`;
+    const source = this.#view.hasSource ? button('source') : nothing;
+    return html`${button('html')}${source}${this.#view.permalink() === null ? nothing : button('link')}`;
   }
 
   /** The fallback field for copying manually. */
@@ -57,7 +58,7 @@ export class CopyButtons {
 
   async #copy(what: CopyFormat): Promise<void> {
     const view = this.#view;
-    const text = what === 'html' ? view.toHtml() : Promise.resolve(view.permalink() ?? '');
+    const text = what === 'link' ? Promise.resolve(view.permalink() ?? '') : view.toHtml(what === 'source');
     try {
       await toClipboard(text);
       this.#left = '';

@@ -1,0 +1,77 @@
+/** Built-in captions, as an author would write them. */
+import { figureCaptions } from '../figure/captions.ts';
+import type { FigureMarkup, Span } from '../figure/span.ts';
+import type { Moment } from '../concept.ts';
+import type { StringId } from '../languages/words.ts';
+import type { Caption } from '../markup/timed-children.ts';
+import { momentOf } from '../moment.ts';
+import { runInSlices } from '../run/slices.ts';
+import { startRun } from '../story.ts';
+import type { Story } from '../story.ts';
+import { noteText } from '../text/scenario-captions.ts';
+
+/** @param lasting - The ids that an author's caption can name throughout the story. */
+export function figureNotes(
+  markup: FigureMarkup,
+  { openMs }: Span,
+  { text, name }: Moment<unknown>,
+  lasting: readonly string[],
+): Caption[] {
+  const captions = figureCaptions(markup);
+  return captions.map(({ look, ...caption }) => {
+    const note = { ...caption, ...(look && { look }) };
+    if (!note.builtIn) return note;
+    const covering = captions.filter((own) => !own.builtIn && own.fromMs < note.fromMs && own.untilMs < Infinity);
+    return {
+      ...note,
+      fromMs: Math.max(note.fromMs, openMs, ...covering.map(({ untilMs }) => untilMs)),
+      text: text(note.text as StringId).replace(/\{([\w-]+)\}/g, (written, id: string) =>
+        lasting.includes(id) || /^c\d$/.test(id) ? written : name(id),
+      ),
+    };
+  });
+}
+
+/** How often the condition of each note is tested. */
+const samples = 60;
+
+/** `when` cannot pass a node to a condition. A note that needs one gets the times at which it is true instead. */
+export async function introductionNotes(story: Story, { openMs, endMs }: Span): Promise<Caption[]> {
+  const { captions = {} } = (await story.concept.panels?.()) ?? story.concept;
+  const run = startRun(story);
+  const written: Caption[] = [];
+  for (const note of run.scenario?.notes ?? []) {
+    const guard = captions[note.text];
+    const [fromMs, lastMs] = [Math.max(openMs, note.fromMs), Math.min(endMs, note.untilMs - 0.001)];
+    const seen = [];
+    run.enter(fromMs);
+    for (let at = 0; at <= samples && fromMs <= lastMs; at++) {
+      await runInSlices(run, fromMs + ((lastMs - fromMs) * at) / samples, () => true);
+      const moment = momentOf(story, run);
+      let needsNames = false;
+      const names = new Proxy(note.names ?? {}, {
+        get(ids, place) {
+          needsNames = true;
+          return ids[String(place)];
+        },
+      });
+      const holds = guard?.(moment, note.names && names) ?? true;
+      seen.push({ ms: run.nowMs, holds, needsNames, text: noteText(note, moment) });
+    }
+    const first = seen.find(({ holds }) => holds);
+    if (!first) continue;
+    const caption = {
+      fromMs,
+      untilMs: note.untilMs > endMs ? Infinity : note.untilMs,
+      text: first.text,
+      ...(note.look !== undefined && { look: note.look }),
+    };
+    const lapse = seen.findIndex(({ ms, holds }) => ms > first.ms && !holds);
+    written.push(
+      seen.some(({ needsNames }) => needsNames)
+        ? { ...caption, fromMs: first.ms, untilMs: seen[lapse - 1]?.ms ?? caption.untilMs }
+        : { ...caption, ...(guard && { when: note.text.replace(/^.*\.note\./, '') }) },
+    );
+  }
+  return written;
+}

@@ -1,0 +1,170 @@
+/**
+ * Writes a figure or an introduction as markup that needs no scenario, for an author to edit. A page loads it only when
+ * somebody asks for that.
+ */
+import { defaultsOf, standaloneKey } from '../../models/kernel/scenario.ts';
+import type { Pace, TimedAction } from '../../models/kernel/timed.ts';
+import type { Moment, SettingValues } from '../concept.ts';
+import { loadConditions } from '../figure/conditions.ts';
+import { chosenReadouts } from '../figure/readouts.ts';
+import { rehearse } from '../figure/rehearse.ts';
+import { isFigure, namedFigure, playedSpan, storySpan } from '../figure/span.ts';
+import type { FigureMarkup } from '../figure/span.ts';
+import type { Markup } from '../markup/script.ts';
+import type { Caption } from '../markup/timed-children.ts';
+import { commandsLine, duration, escapeText, noteLine, quoted, settingAttributes } from '../markup/write-markup.ts';
+import { momentOf } from '../moment.ts';
+import { pictureOf } from '../picture/picture-of.ts';
+import { runInSlices } from '../run/slices.ts';
+import { toMs, toUs } from '../run/time.ts';
+import { settingsAt } from '../settings/current-settings.ts';
+import { startRun } from '../story.ts';
+import type { Story } from '../story.ts';
+import { keyName, nodeNames, parseNames } from '../text/node-names.ts';
+import { titlesOf } from '../text/titles.ts';
+import { figureNotes, introductionNotes } from './captions.ts';
+import { summaries } from './summaries.ts';
+import { actionLines, writeSwitch } from './write-switch.ts';
+
+export interface SourceOptions {
+  readonly tag: string;
+  /** The author's fallback text. */
+  readonly text?: string;
+  /** Further children. */
+  readonly lines?: readonly string[];
+  /** For a copy of a run, which opens where the reader is, and may go on after the story's end. */
+  readonly playhead?: { readonly timeMs: number; readonly playing: boolean };
+}
+
+const longestLine = 100;
+
+/** Actions at the same time share a line while it stays short. */
+function compactLines(actions: readonly TimedAction[]): string[] {
+  const groups: TimedAction[][] = [];
+  for (const action of actions) {
+    const last = groups.at(-1);
+    if (last?.[0]!.timeMs === action.timeMs && commandsLine([...last, action]).length <= longestLine) last.push(action);
+    else groups.push([action]);
+  }
+  return groups.map((group) => commandsLine(group));
+}
+
+/** The paces go among the captions, because neither is part of the run. */
+function narrationLines(notes: readonly Caption[], paces: readonly Pace[]): string[] {
+  const exact = (ms: number): number => (ms < Infinity ? toMs(toUs(ms)) : ms);
+  return [
+    ...paces.map(({ fromMs, pace }) => ({
+      fromMs,
+      line: commandsLine([{ timeMs: exact(fromMs), action: 'pace', target: String(Number(pace.toPrecision(4))) }]),
+    })),
+    ...notes.map(({ fromMs, untilMs, ...note }) => ({
+      fromMs,
+      line: noteLine({ ...note, fromMs: exact(fromMs), untilMs: exact(untilMs) }),
+    })),
+  ]
+    .sort((a, b) => a.fromMs - b.fromMs)
+    .map(({ line }) => line);
+}
+
+/** The `names` of the copy, with those that only the scenario gave. */
+function namesOf(markup: FigureMarkup, { concept, text }: Story, copy: SettingValues, moments: Moment<unknown>[]) {
+  const nameOf = nodeNames(concept, text, String(copy['names']), copy);
+  const added = new Map<string, string>();
+  for (const moment of moments) {
+    const name = (id: string): string => {
+      const shown = moment.name(id);
+      if (shown !== nameOf(id, moment.state)) added.set(id.replace(/^key:/, ''), shown.replace(/^key:/, ''));
+      return shown;
+    };
+    const named = parseNames(String(namedFigure(markup)?.settings['names'] ?? '')).byId.keys();
+    for (const id of [...concept.nodes(moment.state), ...named]) name(id);
+    for (const key of concept.keys?.(moment.state) ?? []) keyName(name, key);
+    // Clients are not among the nodes.
+    pictureOf(concept, { ...moment, name });
+  }
+  return [copy['names'], ...[...added].map(([id, name]) => `${id}=${name}`)].filter(Boolean).join(', ');
+}
+
+/**
+ * @param markup - Of a diagram that has a `storySpan`.
+ * @param story - With ids as targets, and the switch in the wanted position.
+ */
+export async function writeSource(
+  markup: Markup & FigureMarkup,
+  story: Story,
+  { tag, text, lines = [], playhead }: SourceOptions,
+): Promise<string> {
+  const { concept, recipe, specs } = story;
+  const [span, played, figure] = [storySpan(markup)!, playedSpan(markup)!, namedFigure(markup)];
+  const conditions = await loadConditions(concept);
+  const autoPace = isFigure(markup);
+  // The captions, the end and the question belong to the story, which a reader's action has left.
+  const leftMs = recipe.actions.find(({ by }) => by === 'user')?.timeMs ?? Infinity;
+  const goesOn = leftMs < Infinity || (playhead?.timeMs ?? 0) > played.endMs;
+  // An introduction ends a microsecond before its last caption does.
+  const endMs = goesOn ? Infinity : autoPace ? played.endMs : Math.floor(played.endMs);
+
+  const momentAt = async (ms: number): Promise<Moment<unknown>> => {
+    const run = startRun(story);
+    await runInSlices(run, ms, () => true);
+    const moment = momentOf(story, run, { settings: markup.settings });
+    await concept.growth?.load(moment);
+    return moment;
+  };
+  const [first, last] = [await momentAt(span.openMs), await momentAt(span.endMs < Infinity ? span.endMs : 0)];
+  const lasting = concept.nodes(first.state).filter((id) => concept.nodes(last.state).includes(id));
+  const notes = (autoPace ? figureNotes(markup, span, last, lasting) : await introductionNotes(story, span))
+    .map((note) => ({ ...note, untilMs: Math.min(note.untilMs, leftMs) }))
+    .filter(({ fromMs, untilMs }) => fromMs < untilMs && fromMs <= endMs);
+  const paces = autoPace ? (figure?.pacing ?? []) : startRun(story).paces;
+  const control = leftMs < Infinity ? null : await writeSwitch(markup, story);
+
+  const given = settingsAt(markup.settings, recipe.settings);
+  const values: SettingValues = {
+    ...given,
+    ...(await concept.spellOut?.(given)),
+    ...(figure && { label: titlesOf(concept, given, story.text).heading }),
+    ...(playhead && { paused: !playhead.playing }),
+    scenario: 'none',
+    seed: recipe.seed,
+    [standaloneKey]: autoPace,
+  };
+  const names = namesOf(markup, story, values, [first, last]);
+  const readouts = chosenReadouts(markup, story.text)?.map(({ name, label }) => (label ? `${name}: ${label}` : name));
+  const own = Object.keys(concept.settings);
+  const apart = ['time', 'until', 'src', 'sync', 'loading', concept.children?.setting, readouts && 'readout'];
+  const order = new Set(['scenario', 'label', 'picture', ...own, ...specs.keys()]);
+  const attributes = [
+    ...settingAttributes(
+      [...order].filter((name) => !apart.includes(name)).map((name) => [name, specs.get(name)!]),
+      { ...values, names, ...(autoPace && { autoPace: false }) },
+      defaultsOf(concept.scenarios.get('none')),
+    ),
+    `time=${quoted(duration(playhead?.timeMs ?? played.openMs))}`,
+    `until=${quoted(duration(endMs))}`,
+    ...(autoPace ? ['auto-pace'] : []),
+    ...(readouts ? [`readout=${quoted(readouts.join('; ') || 'none')}`] : []),
+  ];
+
+  // Summaries are not translated, and describe the story as it is built in. A caption can stand in for one.
+  const summary = !playhead && /^en\b/.test(story.text.tag) && figure && summaries[figure.id];
+  const lesson = async () => (autoPace ? (await rehearse(markup, story, conditions)).beats.at(-1) : notes[0])?.text;
+  const fallback = text || summary || (leftMs === Infinity && (await lesson()));
+  const children = [
+    ...(fallback ? [escapeText(fallback)] : []),
+    ...(concept.children?.markup(String(values[concept.children.setting])) ?? []),
+    ...actionLines(
+      recipe.actions.filter(({ timeMs }) => timeMs <= endMs),
+      control,
+      compactLines,
+    ),
+    ...lines,
+    ...narrationLines(
+      notes,
+      paces.filter(({ fromMs }) => fromMs < Math.min(endMs, leftMs)),
+    ),
+    ...(control ? [control.slider] : []),
+  ];
+  // Markdown needs the opening tag on one line, and no blank line before the closing tag.
+  return [`<${tag} ${attributes.join(' ')}>`, ...children.map((line) => `  ${line}`), `</${tag}>`].join('\n');
+}
