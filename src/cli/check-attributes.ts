@@ -130,6 +130,8 @@ export async function checkAttributes(page: Page): Promise<Remark[]> {
       ),
     );
   for (const element of page.root.querySelectorAll(Object.keys(companions).join())) {
+    // `checkFigure()` reports on a switch.
+    if (page.figures.some(({ children }) => children.some((child) => child.element === element))) continue;
     const phrase = element.localName === 'ds-value' && unclosedValue(element);
     found.push(...(phrase ? [remarkOf({ element, phrase })] : []), ...(await checkCompanion(element, page)));
   }

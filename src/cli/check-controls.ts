@@ -33,7 +33,7 @@ import type { Diagram } from './source/diagram.ts';
  * @throws `BadAttribute`
  */
 export async function readSlider(get: (attribute: string) => string, { story, figure }: Diagram) {
-  const named = { name: get('name'), target: get('target') };
+  const named = { name: get('name'), target: get('target'), values: get('values') };
   const parameter = sliderParameter(story, await story.concept.targets?.(), named, figure.element);
   const initial = parameter.read(story.recipe.settings);
   const written = { min: get('min'), max: get('max'), step: get('step'), values: get('values'), labels: get('labels') };
@@ -78,6 +78,8 @@ export async function checkSliders(diagram: Diagram): Promise<Remark[]> {
   const found: Remark[] = [];
   for (const { element, parameter, value, story } of await variationsOf(diagram)) {
     if (parameter.action || parameter.name === 'scenario') continue;
+    // `checkFigure()` tries the switch.
+    if (diagram.figure.children.some((child) => child.element === element)) continue;
     const note = (text: string): void => {
       const choice = `${parameter.name}="${settingText(parameter, value, translator('en'))}"`;
       found.push({ ...remarkOn(element, `with ${choice}, ${text}`), isNote: true });

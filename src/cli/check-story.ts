@@ -18,6 +18,7 @@ import type { Diagram, Prepared } from './source/diagram.ts';
 import { assertReachable, advance } from './advance.ts';
 import { checkAnswers } from './answers/check.ts';
 import { checkButtons, checkSliders, checkTurns } from './check-controls.ts';
+import { checkFigure, checkIntroduction } from './check-figure.ts';
 import { checkGestures } from './check-gestures.ts';
 import type { Machine } from './machine.ts';
 import { printRemarks, remarkOn } from './source/page.ts';
@@ -138,7 +139,12 @@ function checkLength(diagram: Diagram): Remark[] {
   );
   const run = startRun(story);
   const notes = childrenOf(figure).flatMap(({ notes, line }) => notes.map((note) => ({ ...note, line })));
-  const brief = briefNotes(notes, figure.steps, (ms) => run.paceAt(ms) * Number(settings.get('speed')));
+  // A figure gives each caption the time that it needs.
+  const brief = briefNotes(
+    diagram.rehearsal ? [] : notes,
+    figure.steps,
+    (ms) => run.paceAt(ms) * Number(settings.get('speed')),
+  );
   return [
     ...onLine(figure.line, own),
     ...late,
@@ -261,6 +267,8 @@ export async function checkStory(diagram: Diagram): Promise<Remark[]> {
     checkNames,
     checkButtons,
     checkSliders,
+    checkFigure,
+    checkIntroduction,
     checkAnswers,
     checkGestures,
     checkTurns,

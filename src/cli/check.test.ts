@@ -187,7 +187,7 @@ describe('ds-elements check', () => {
   it("accepts buttons whose target only exists after a reader's action", () =>
     assertMessages('page.html', [
       [
-        '<ds-raft-cluster id="a" scenario="none" until="1s"></ds-raft-cluster><ds-hash-ring id="b" until="1s"></ds-hash-ring>',
+        '<ds-raft-cluster id="a" scenario="none" until="1s"></ds-raft-cluster><ds-hash-ring id="b" scenario="default" until="1s"></ds-hash-ring>',
       ],
       ['<ds-two-phase-commit id="c" scenario="none" until="1s"></ds-two-phase-commit>'],
       ...[
@@ -203,10 +203,12 @@ describe('ds-elements check', () => {
   it('presses every button, and reports those that can never work', () =>
     assertMessages('page.html', [
       [
-        '<ds-raft-cluster id="r" until="1s"></ds-raft-cluster><ds-system id="s" flow="users > db" until="1s"></ds-system>',
+        '<ds-raft-cluster id="r" scenario="default" until="1s"></ds-raft-cluster><ds-system id="s" flow="users > db" until="1s"></ds-system>',
       ],
-      ['<ds-raft-cluster id="t" until="1s"></ds-raft-cluster><ds-slider for="t" name="nodes" max="9"></ds-slider>'],
-      ['<ds-hash-ring id="h" until="1s"></ds-hash-ring>'],
+      [
+        '<ds-raft-cluster id="t" scenario="default" until="1s"></ds-raft-cluster><ds-slider for="t" name="nodes" max="9"></ds-slider>',
+      ],
+      ['<ds-hash-ring id="h" scenario="default" until="1s"></ds-hash-ring>'],
       ...(
         [
           ['r:crash n9', /no server n9\. Choose from: S1, S2, S3, S4, S5$/],

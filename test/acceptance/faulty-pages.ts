@@ -19,6 +19,8 @@ const step = (attributes: string): string => `<p data-ds-for="a" ${attributes}>T
 const challenge = (attributes: string, children = ''): string =>
   `<ds-challenge for="a" ${attributes}><ds-slider name="servers" values="4 5"></ds-slider>${children}</ds-challenge>`;
 const slider = (attributes: string): string => `<ds-slider for="a" ${attributes}></ds-slider>`;
+const note = (when: string): string => `<ds-note time="0s" when="${when}">Text</ds-note>`;
+const toggle = (attributes: string): string => `<ds-slider ${attributes}>Text</ds-slider>`;
 const pinned = ring('', at('id="pin" do="pin s1 at=0.5"'));
 const meant = 'error.did-you-mean';
 
@@ -47,6 +49,18 @@ export const faultyPages: readonly FaultyPage[] = [
   ['sync with no diagram', ring('sync="b"'), 'sync.failed sync.unknown-diagram'],
   ['sync in a cycle', ring('sync="b"') + ring('id="b" sync="a"'), 'sync.failed sync.cycle'],
 
+  // Figures
+  ['a misspelled readout', raft('readout="leadr: Leader"'), `markup.invalid expect.unknown-readout ${meant}`],
+  ['a misspelled name in when', raft('', note('leadr=n1')), `markup.invalid markup.unknown-condition ${meant}`],
+  ['an unknown named condition', raft('', note('xylophone')), 'markup.invalid markup.unknown-condition markup.choices'],
+  ['conditions with a comma between them', raft('', note('nodes=5, term=1')), 'markup.invalid expect.syntax'],
+  ['a setting with a wrong value in when', raft('', note('nodes=many')), 'markup.invalid command.invalid-value allowed.integer allowed.range'],
+  ['a setting compared by size', raft('', note('nodes>3')), 'markup.invalid markup.setting-comparison'],
+  ['a switch on the speed', raft('', toggle('name="speed" values="1 2"')), 'markup.not-for-switch'],
+  ['a switch with a range', raft('', toggle('name="nodes" values="3 5" max="5"')), 'markup.not-for-switch'],
+  ['a switch on a misspelled setting', raft('', toggle('name="nods" values="3 5"')), `parameter.error.unknown-setting ${meant}`],
+  ['two switches', raft('', toggle('name="nodes" values="3 5"').repeat(2)), 'markup.second-switch'],
+
   // Challenges
   ['a misspelled readout in a goal', ring() + challenge('goal="servrs>4"'), `challenge.error.invalid ${meant} expect.unknown-readout`],
   ['a solution that no control offers', ring() + challenge('goal="servers>4" solution="add"'), 'challenge.error.invalid challenge.error.not-offered'],
@@ -61,7 +75,7 @@ export const faultyPages: readonly FaultyPage[] = [
   ['an unknown timed child', ring('', '<ds-event time="1s" do="add"></ds-event>'), `markup.unknown-tag ${meant}`],
   ['a self-closed diagram', '<ds-hash-ring paused view="2d" />\n<h2>Next</h2>', 'markup.unclosed-tag'],
   ['a diagram in a diagram', ring('', raft('id="b"')), 'markup.unsupported-child'],
-  ['a slider in a diagram', ring('', '<ds-slider name="servers"></ds-slider>'), 'markup.unsupported-child'],
+  ['a switch without values', ring('', '<ds-slider name="servers"></ds-slider>'), 'parameter.error.missing-values allowed.integer allowed.range'],
   ['a misspelled slot', ring('', '<p slot="captoin">Text</p>'), `attribute.invalid allowed.keyword attribute.none ${meant}`],
   ['a node outside a system', ring('', '<ds-node name="api"></ds-node>'), 'markup.outside-system'],
   ['an action outside a diagram', ring() + at('do="add"'), 'markup.outside-diagram'],

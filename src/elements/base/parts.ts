@@ -5,6 +5,7 @@
 import { Announcer } from './announcer.ts';
 import { Changes } from './changes.ts';
 import { ClaimChecker } from './claim-checker.ts';
+import { watchFigureMarkup } from './figure-checker.ts';
 import type { Concept } from '../../story/concept.ts';
 import type { DiagramContext } from './context.ts';
 import { DiagramViewModel } from './diagram-view-model.ts';
@@ -94,6 +95,7 @@ export class DiagramParts<Config extends object, State> {
     const expectations = new Expectations(context, session);
     new LookAhead(context, session);
     new ClaimChecker(context, session);
+    watchFigureMarkup(context, session);
     this.view = new DiagramViewModel(context, session, { ...this, expectations });
     this.shell = new Shell(this.view, () => host.shadowRoot!);
     this.pictureExport = new PictureExport(context, session, this.stage, this.view);

@@ -25,6 +25,8 @@ interface Markup {
   readonly steps: readonly StepRequest[];
   readonly plan: ReadingPlan;
   readonly endMs: number;
+  /** Whether the diagram's own picture counts. By default, it does if the author wrote it. */
+  readonly hasPicture?: boolean;
 }
 
 /** The names in steps. The diagram's own attribute is checked as a setting. */
@@ -57,12 +59,12 @@ export async function unfitPictures<Config extends object, State>(
   goesOn: () => boolean = () => true,
 ): Promise<readonly UnfitPicture[]> {
   const { concept, recipe } = story;
-  const { settings, steps } = markup;
+  const { settings, steps, hasPicture = settings.textOf('picture') !== null } = markup;
   const found = unknownPictures(pictureWords(concept.pictures), markup);
   const unknown = new Set(found.map(({ step }) => step));
   const run = startRun(story);
   // Each time that a picture is named, it is reported at most once.
-  const reported = new Set(settings.textOf('picture') === null ? [-1] : []);
+  const reported = new Set(hasPicture ? [] : [-1]);
   const times = recipe.actions.map(({ timeMs }) => timeMs);
   for (const { timeMs, at } of inspections(times, markup)) {
     const now = () => momentOf(story, run, { settings, step: steps[at] });

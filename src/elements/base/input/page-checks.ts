@@ -21,7 +21,7 @@ export class PageChecks implements ReactiveController {
     this.#context = context;
     this.#concept = concept;
     this.#known = [
-      'ds-at,ds-note,img,[slot=caption],[slot=description],[slot=strip],[data-ds]:not([data-ds=node],[data-ds=link])',
+      'ds-at,ds-note,ds-slider,img,[slot=caption],[slot=description],[slot=strip],[data-ds]:not([data-ds=node],[data-ds=link])',
       concept.children?.selector ?? [],
     ]
       .flat()

@@ -1,0 +1,35 @@
+/** Reports mistakes in the `when`, `readout` and switch that an author wrote. A built-in figure loads no check. */
+import { reportBadChildren } from '../../story/checks/report-bad-input.ts';
+import type { Story } from '../../story/story.ts';
+import { whenIdle } from './checks/when-idle.ts';
+import type { DiagramContext } from './context.ts';
+import { loadPart } from './page/load-part.ts';
+import type { Session } from './playback/session.ts';
+
+export function watchFigureMarkup<Config extends object, State>(
+  context: DiagramContext,
+  session: Session<Config, State>,
+): void {
+  const { host, settings, problems, changes } = context;
+  let checked = '[]';
+
+  async function check(key: string): Promise<void> {
+    await whenIdle(context);
+    const { figureMistakes } = await loadPart(() => import('../../story/checks/figure-markup.ts'));
+    const found = await figureMistakes(host, session, { ...session.story, recipe: session.recipe } as Story);
+    const phrases = found.map(({ phrase }) => phrase);
+    if (key === checked) reportBadChildren(problems, phrases, 'figure markup');
+  }
+
+  changes.listen((change) => {
+    if (change === 'frame' || change === 'events') return;
+    const { question, notes } = session.children;
+    const written = [question, settings.get('readout'), ...notes.map(({ when }) => when)].filter(Boolean);
+    const key = JSON.stringify(written);
+    if (key === checked) return;
+    checked = key;
+    if (written.length === 0) problems.clear('figure markup');
+    // The visible run already reports model and network errors.
+    else check(key).catch(() => undefined);
+  });
+}

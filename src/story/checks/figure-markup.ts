@@ -1,0 +1,120 @@
+/** Checks the `when`, `readout` and switch that an author wrote. A page loads this only if it has one of them. */
+import { excerpt } from '../../models/kernel/grammar.ts';
+import { attributeOf } from '../../models/kernel/settings.ts';
+import type { Moment } from '../concept.ts';
+import { loadConditions } from '../figure/conditions.ts';
+import type { Conditions } from '../figure/conditions.ts';
+import { chosenReadouts } from '../figure/readouts.ts';
+import { storySpan } from '../figure/span.ts';
+import type { FigureMarkup } from '../figure/span.ts';
+import { loadSwitch } from '../figure/switch.ts';
+import { asChild, isSwitch, timedChildrenOf } from '../markup/children.ts';
+import type { MarkupElement } from '../markup/element.ts';
+import { idOfDiagram, writtenAs } from '../markup/find-diagram.ts';
+import { htmlAttributes, parseTimedChildren } from '../markup/timed-children.ts';
+import { momentOf } from '../moment.ts';
+import { runWhenIdle } from '../run/slices.ts';
+import { allowedOf } from '../settings/allowed-values.ts';
+import { startRun, startWithIds, storyLength } from '../story.ts';
+import type { Story } from '../story.ts';
+import { entryOf } from '../text/measures.ts';
+import { message } from '../text/message.ts';
+import type { Phrase } from '../text/strings.ts';
+import { checkMessage } from './check-message.ts';
+import { attribute, withMeant } from './did-you-mean.ts';
+import type { Finding } from './finding.ts';
+import { nearest } from './nearest.ts';
+import { conditionsIn, readCondition, readValue } from './readout-conditions.ts';
+
+const switchAttributes = ['name', 'target', 'values', 'labels'];
+const mostEvents = 200_000;
+
+/** `loadSwitch` reports a wrong name, target or value. */
+function switchMistakes(diagram: MarkupElement, { children: { question } }: FigureMarkup): Finding[] {
+  const [element, ...others] = new Set(timedChildrenOf(diagram).filter(isSwitch).map(writtenAs));
+  if (!element || !question) return [];
+  const tag = writtenAs(diagram).localName;
+  const phrases = [...element.attributes].flatMap(({ name: written, value }) => {
+    const name = written.replace(/^data-ds-/, '');
+    if (switchAttributes.includes(name) || htmlAttributes.has(name) || /^(?:data|aria)-|[^a-z-]/.test(name)) return [];
+    if (name === 'for' && value.trim().replace(/^#/, '') === idOfDiagram(diagram)) return [];
+    return /^(?:for|min|max|step|theme|gesture)$/.test(name)
+      ? checkMessage('markup.not-for-switch', { attribute: attribute(written, value), tag })
+      : withMeant(
+          message('attribute.unknown', { tag: 'ds-slider', attribute: written }),
+          nearest(name, switchAttributes),
+        );
+  });
+  if (!question.target && /^(?:speed|scenario)$/i.test(question.name))
+    phrases.push(checkMessage('markup.not-for-switch', { attribute: attribute('name', question.name), tag }));
+  return [
+    ...phrases.map((phrase) => ({ element, phrase })),
+    ...others.map((other) => ({ element: other, phrase: checkMessage('markup.second-switch', { tag }) })),
+  ];
+}
+
+function conditionMistake(
+  condition: string,
+  { concept }: Story,
+  conditions: Conditions<unknown>,
+  moment: Moment<unknown>,
+) {
+  if (conditions.test(condition, moment) !== undefined) return null;
+  const measured = conditions.measure(moment);
+  const settings = new Map(Object.entries(concept.settings).map((entry) => [attributeOf(...entry), entry[1]]));
+  const [, name = '', operator = ''] = /^([^=<>!]*?) ?(?:([=<>!]+).*)?$/.exec(condition) ?? [];
+  const spec = settings.get(name.toLowerCase());
+  const reading = readCondition(condition, measured);
+  if (entryOf(name, measured.measures) || !name || /[=<>].+=|[=<>]$/.test(condition))
+    return 'mistake' in reading ? reading.mistake : null;
+  if (spec)
+    return /^!?=$/.test(operator)
+      ? message('command.invalid-value', { name, allowed: allowedOf(spec) })
+      : checkMessage('markup.setting-comparison', { name });
+  const names = operator ? [...Object.keys(measured.measures), ...settings.keys()] : conditions.names;
+  const why = checkMessage('markup.unknown-condition', { name: excerpt(name) });
+  const meant = nearest(name, names);
+  return meant || names.length === 0
+    ? withMeant(why, meant)
+    : checkMessage('markup.choices', { why, names: names.join(', ') });
+}
+
+/** @param written - With targets as the author wrote them. */
+export async function figureMistakes(diagram: MarkupElement, markup: FigureMarkup, written: Story): Promise<Finding[]> {
+  const story = { ...written, recipe: startWithIds(written).recipe };
+  const conditions = await loadConditions(story.concept);
+  const control = await loadSwitch(markup, written).catch(() => null);
+  const stories = [story, ...(control?.values.map((_, at) => control.vary(story, at)) ?? [])];
+  const runs = [...new Set(stories)].map(startRun);
+  const endMs = Math.min(storySpan(markup)?.endMs ?? Infinity, storyLength(story));
+  const found = switchMistakes(diagram, markup);
+
+  /** A readout may be about a node that joins later, or only in another position of the switch. */
+  async function check(
+    element: MarkupElement,
+    name: string,
+    value: string,
+    mistakeAt: (moment: Moment<unknown>) => Phrase | null,
+  ) {
+    let why: Phrase | null = null;
+    for (const share of value.includes('.') ? [0, 0.25, 0.5, 0.75, 1] : [0])
+      for (const run of runs) {
+        run.enter(share * endMs);
+        await runWhenIdle(run, share * endMs, () => run.timeline.handled < mostEvents);
+        why = mistakeAt(momentOf(story, run));
+        if (!why) return;
+      }
+    const phrase = checkMessage('markup.invalid', { attribute: attribute(name, value), why: why! });
+    found.push({ element, attribute: name, phrase });
+  }
+
+  for (const { name } of (markup.settings.get('readout') && chosenReadouts(markup, story.text)) || [])
+    await check(diagram, 'readout', name, (moment) => {
+      const value = readValue(name, conditions.measure(moment));
+      return 'mistake' in value ? value.mistake : null;
+    });
+  for (const child of timedChildrenOf(diagram).slice(0, 256))
+    for (const condition of conditionsIn(parseTimedChildren([asChild(child)]).notes[0]?.when ?? ''))
+      await check(child, 'when', condition, (moment) => conditionMistake(condition, story, conditions, moment));
+  return found;
+}
