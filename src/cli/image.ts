@@ -1,7 +1,9 @@
 /** `ds-elements image` */
+import { playedSpan } from '../story/figure/span.ts';
 import { parseTimedChildren } from '../story/markup/timed-children.ts';
 import { startRun } from '../story/story.ts';
 import { Film, FRAME_MS, LONGEST_MS } from '../story/still/film.ts';
+import { loadChosenFacts } from '../story/still/readouts.ts';
 import { imageSize, withBand } from '../story/still/still.ts';
 import { chartBand } from './stills/chart-band.ts';
 import { drawMoment, frameOf } from './stills/draw.ts';
@@ -30,7 +32,10 @@ const shortestPauseMs = 1000;
 /** About 200 words a minute. Counting bytes gives a Chinese character the time of three letters. */
 const readingMs = (text: string): number => encode(text, 'utf-8').length * 50;
 
-function endOf({ endMs, story, figure, concept, plan }: Diagram, fromMs: number): number {
+function endOf(diagram: Diagram, fromMs: number): number {
+  const { endMs, story, figure, concept, plan } = diagram;
+  const endingMs = playedSpan(diagram)?.endMs ?? Infinity;
+  if (fromMs < endingMs && endingMs < endMs) return endingMs;
   if (Number.isFinite(endMs)) return endMs;
   const notes = [...parseTimedChildren(figure.children).notes, ...(scenarioFor(concept, story.recipe)?.notes ?? [])];
   const last = Math.max(
@@ -45,14 +50,15 @@ function endOf({ endMs, story, figure, concept, plan }: Diagram, fromMs: number)
 /** The moment at `timeMs`, and a film that can show any time up to it. */
 async function filmOf(diagram: Diagram, page: Page, args: Arguments, timeMs: number, isWhole = false) {
   const { story, settings } = diagram;
-  const { moment, look } = await frameOf(diagram, { ...args.drawOptions, timeMs });
   const captionAt = await captionsWithSteps(diagram, page);
+  const { moment, look } = await frameOf(diagram, { ...args.drawOptions, timeMs }, captionAt);
   const film = new Film({
     story,
     settings,
     look: { ...look, grows: true },
     speed: Number(settings.get('speed')),
     captionAt,
+    factsAt: await loadChosenFacts(diagram, story),
     stepAt: (ms) => stepAt(diagram, ms),
     hasReadouts: !isWhole && args.text('no-readouts') === null,
     chartAt: args.text('chart') === null ? undefined : await chartBand(diagram, page, look, timeMs),
@@ -76,7 +82,8 @@ async function animate(
   machine: Machine,
   rasterizer: Rasterizer,
 ): Promise<Uint8Array> {
-  const fromMs = args.duration('from') ?? 0;
+  const openMs = playedSpan(diagram)?.openMs ?? 0;
+  const fromMs = args.duration('from') ?? (openMs < (args.duration('until') ?? Infinity) ? openMs : 0);
   const untilMs = args.duration('until') ?? endOf(diagram, fromMs);
   if (untilMs <= fromMs) throw new Error(`--from must be before the end, which is at ${untilMs}ms`);
   const { moment, film, captionAt } = await filmOf(diagram, page, args, untilMs);

@@ -62,9 +62,12 @@ export async function captionsOf(diagram: Diagram, page: Page, hasScenario = tru
     );
   }
   const notes = [...texts.keys()].sort((a, b) => a.fromMs - b.fromMs);
-  return loadCaptions(concept, hasScenario ? scenarioFor(concept, story.recipe) : undefined, notes, (note, moment) =>
-    texts.get(note)!(moment),
-  );
+  return loadCaptions(concept, {
+    scenario: hasScenario ? scenarioFor(concept, story.recipe) : undefined,
+    notes,
+    textOf: (note, moment) => texts.get(note)!(moment),
+    rehearsal: diagram.rehearsal,
+  });
 }
 
 /**

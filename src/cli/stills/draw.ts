@@ -6,6 +6,7 @@ import { imageSize, stillSvg } from '../../story/still/still.ts';
 import type { StillLook } from '../../story/still/still.ts';
 import { withCaption } from '../../story/still/captions.ts';
 import type { CaptionAt } from '../../story/still/captions.ts';
+import { loadChosenFacts, withReadouts } from '../../story/still/readouts.ts';
 import { defaults } from '../../scene/palette.ts';
 import { pictureOf } from '../../story/picture/picture-of.ts';
 import { showsTrail } from '../../story/picture/layers.ts';
@@ -36,7 +37,7 @@ export interface Drawn {
 }
 
 /** The moment to show, and the size, colours and heading of its picture. */
-export async function frameOf(diagram: Diagram, options: DrawOptions) {
+export async function frameOf(diagram: Diagram, options: DrawOptions, captionAt?: CaptionAt<unknown>) {
   const { figure, concept, settings, story } = diagram;
   const { text } = story;
   const run = startRun(story);
@@ -49,7 +50,9 @@ export async function frameOf(diagram: Diagram, options: DrawOptions) {
   const size = await grownStillSize(concept.growth, moment, options.width);
   const titles = titlesOf(concept, settings.values, text);
   const { strong, rest } = concept.sentence(moment);
-  const description = `${titles.description} ${strong} ${rest}`.trim();
+  // A figure's caption states its lesson, whereas the element's status may be about something else.
+  const sentence = (diagram.rehearsal && captionAt?.(moment)) || `${strong} ${rest}`;
+  const description = `${titles.description} ${sentence}`.trim();
   const theme = String(settings.get('theme'));
   const scheme = theme === 'light' || theme === 'dark' ? theme : options.theme;
   const look: StillLook = {
@@ -70,8 +73,10 @@ export async function drawFigure(
   options: DrawOptions,
   captionAt?: CaptionAt<unknown>,
 ): Promise<Drawn> {
-  const { moment, look } = await frameOf(diagram, options);
-  return drawMoment(diagram, moment, withCaption(look, captionAt?.(moment) ?? ''));
+  const { moment, look } = await frameOf(diagram, options, captionAt);
+  const facts = (await loadChosenFacts(diagram, diagram.story))?.(moment) ?? [];
+  const measured = facts.length > 0 ? withReadouts(look, { facts, time: '' }) : look;
+  return drawMoment(diagram, moment, withCaption(measured, captionAt?.(moment) ?? ''));
 }
 
 export async function drawMoment(

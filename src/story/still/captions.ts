@@ -4,7 +4,9 @@ import { escapeMarkup } from '../../scene/flat/svg-text.ts';
 import { wrap } from '../../scene/graph/wrap.ts';
 import { colour } from '../../scene/palette.ts';
 import type { Concept, Moment } from '../concept.ts';
-import { addDefaults } from '../text/strings.ts';
+import { captionText } from '../figure/captions.ts';
+import { loadConditions } from '../figure/conditions.ts';
+import type { Rehearsal } from '../figure/rehearse.ts';
 import { withBand } from './still.ts';
 import type { StillLook } from './still.ts';
 import type { Caption } from '../markup/timed-children.ts';
@@ -14,25 +16,34 @@ import { noteAt, noteText } from '../text/scenario-captions.ts';
 /** The caption of a moment, or an empty string. */
 export type CaptionAt<State> = (moment: Moment<State>) => string;
 
-/**
- * Picks captions as a live diagram does: the author's note, otherwise the scenario's for as long as it is true.
- *
- * @param textOf - The text of one of the author's notes, if that depends on the moment.
- */
+interface CaptionSources<State> {
+  readonly scenario: Scenario<StringId> | undefined;
+  /** The author's. */
+  readonly notes: readonly Caption[];
+  /** The text of one of them, which may depend on the moment. */
+  readonly textOf: (note: Caption, moment: Moment<State>) => string;
+  /** Null unless the diagram is a figure. */
+  readonly rehearsal: Rehearsal<State> | null;
+}
+
+/** Picks captions as a live diagram does: a figure's, or the author's note, or the scenario's, for as long as it is true. */
 export async function loadCaptions<Config extends object, State>(
   concept: Concept<Config, State>,
-  scenario: Scenario<StringId> | undefined,
-  notes: readonly Caption[],
-  textOf: (note: Caption, moment: Moment<State>) => string = (note) => note.text,
+  { scenario, notes, textOf, rehearsal }: CaptionSources<State>,
 ): Promise<CaptionAt<State>> {
-  const panels = await concept.panels?.();
-  if (panels?.strings) addDefaults('en', panels.strings);
+  const [panels, conditions] = await Promise.all([concept.panels?.(), loadConditions(concept)]);
   return (moment) => {
     const nowMs = moment.nowUs / 1000;
-    const applies = ({ fromMs, untilMs }: Caption): boolean => fromMs <= nowMs && nowMs < untilMs;
-    const own = notes.filter(applies).at(-1);
-    if (own) return textOf(own, moment);
-    const note = noteAt(scenario, panels?.captions, moment);
+    const told = rehearsal?.captionAt(moment);
+    if (rehearsal && (!told || told.builtIn)) return told?.text ?? '';
+    const own = notes
+      .filter(({ fromMs, untilMs, when }) => fromMs <= nowMs && nowMs < untilMs && conditions.hold(when, moment))
+      .at(-1);
+    if (own) {
+      const text = textOf(own, moment);
+      return rehearsal ? captionText({ ...own, text }, moment, concept.nodes(moment.state)) : text;
+    }
+    const note = noteAt(scenario, (panels ?? concept).captions, moment);
     return note ? noteText(note, moment) : '';
   };
 }

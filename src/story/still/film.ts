@@ -9,7 +9,7 @@ import { withCaption } from './captions.ts';
 import type { CaptionAt } from './captions.ts';
 import { stillRoom } from './still-size.ts';
 import { readoutRow, withReadouts } from './readouts.ts';
-import type { ReadoutRow } from './readouts.ts';
+import type { FactsAt, ReadoutRow } from './readouts.ts';
 import { stillSvg, withBand } from './still.ts';
 import type { Band, StillLook } from './still.ts';
 import { momentOf } from '../moment.ts';
@@ -28,6 +28,8 @@ export interface FilmSource<Config extends object, State> {
   readonly captionAt: CaptionAt<State>;
   /** Shows the headline readouts and the time. */
   readonly hasReadouts?: boolean;
+  /** Replaces the element's headline readouts. */
+  readonly factsAt?: FactsAt<State> | undefined;
   /** The reading step whose `picture`, `hide` and `follow` apply at a time. */
   readonly stepAt?: (ms: number) => StepRequest | undefined;
   /** A chart, below the caption. */
@@ -59,12 +61,28 @@ export class Film<Config extends object, State> {
     return (this.#run.paceAt(ms) * this.#source.speed) / 1000;
   }
 
+  /** The simulated time after some playback. A fast pace must not carry over into a slow stretch, and skip it. */
+  after(ms: number, playedMs: number): number {
+    const rate = this.rateAt(ms);
+    const toMs = ms + playedMs * rate;
+    const changes = [
+      ...this.#run.paces.map(({ fromMs }) => fromMs),
+      ...this.#run.cues(ms, toMs).map((cue) => cue.timeMs),
+    ];
+    const nextMs = Math.min(...changes.filter((each) => each > ms));
+    return nextMs < toMs ? this.after(nextMs, playedMs - (nextMs - ms) / rate) : toMs;
+  }
+
+  #rowAt(moment: Moment<State>): ReadoutRow {
+    const { story, factsAt = story.concept.facts } = this.#source;
+    return readoutRow({ ...story.concept, facts: factsAt }, moment, this.#lastMs);
+  }
+
   /** The simulated time of each frame. The last one is `to`, unless that takes longer than `LONGEST_MS` to reach. */
   plan(from: number, to: number): number[] {
     const times = [from];
     for (let at = from; at < to && times.length * FRAME_MS <= LONGEST_MS;) {
-      // The pace can change within a frame.
-      for (let played = 0; played < FRAME_MS; played += 10) at += 10 * this.rateAt(at);
+      at = this.after(at, FRAME_MS);
       // Rounding errors must not add a frame.
       if (at > to - 1e-6) at = to;
       times.push(at);
@@ -74,12 +92,12 @@ export class Film<Config extends object, State> {
 
   /** Reserves space in every frame for the captions and readouts of these times. */
   async reserveSpace(times: readonly number[]): Promise<void> {
-    const { story, captionAt, hasReadouts } = this.#source;
+    const { captionAt, hasReadouts } = this.#source;
     this.#lastMs = times.at(-1);
     for (const [index, ms] of times.entries()) {
       const moment = this.momentAt(ms);
       this.#captions.add(captionAt(moment));
-      if (hasReadouts) this.#rows.push(readoutRow(story.concept, moment, this.#lastMs));
+      if (hasReadouts) this.#rows.push(this.#rowAt(moment));
       // Keeps the page responsive.
       if (index % 25 === 24) await new Promise((resolve) => setTimeout(resolve));
     }
@@ -87,9 +105,9 @@ export class Film<Config extends object, State> {
 
   /** The look of one moment, including everything below the picture. */
   lookAt(moment: Moment<State>): StillLook {
-    const { story, captionAt, hasReadouts, chartAt } = this.#source;
+    const { captionAt, hasReadouts, chartAt } = this.#source;
     let { look } = this.#source;
-    if (hasReadouts) look = withReadouts(look, readoutRow(story.concept, moment, this.#lastMs), this.#rows);
+    if (hasReadouts) look = withReadouts(look, this.#rowAt(moment), this.#rows);
     look = withCaption(look, captionAt(moment), [...this.#captions]);
     return chartAt ? withBand(look, chartAt(moment)) : look;
   }

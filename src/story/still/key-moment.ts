@@ -1,5 +1,6 @@
 /** Finds the moment of a story that a still or a printed page shows. */
 import type { TimedAction } from '../../models/kernel/scenario.ts';
+import { isFigure, storySpan } from '../figure/span.ts';
 import { planOf, scenarioOf } from '../markup/script.ts';
 import type { Markup } from '../markup/script.ts';
 import { momentOf } from '../moment.ts';
@@ -64,8 +65,12 @@ function aftermath({ children }: Markup, story: Story, actions: readonly TimedAc
   return Math.min(fromMs + effectSeconds * startRun(story).paceAt(fromMs), (fromMs + nextMs) / 2);
 }
 
-/** The moment that best shows the effect of the author's own actions. Null if there are none, or the author set a `time`. */
+/**
+ * The moment that best shows the effect of the author's own actions. Null if there are none, if the author set a `time`,
+ * or for a figure, which shows its ending.
+ */
 export function ownKeyMoment(markup: Markup, story: Story, goesOn: GoesOn): number | null {
+  if (isFigure(markup) && storySpan(markup)!.endMs < Infinity) return null;
   const actions = markup.settings.textOf('time') === null && ownActions(markup);
   if (!actions) return null;
   const endMs = storyLength(story);

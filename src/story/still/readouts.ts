@@ -4,6 +4,11 @@ import { textWidth } from '../../scene/layout/widths.ts';
 import { colour } from '../../scene/palette.ts';
 import { ROLES } from '../../scene/roles.ts';
 import type { Concept, Fact, Moment } from '../concept.ts';
+import { loadConditions } from '../figure/conditions.ts';
+import { chosenReadouts } from '../figure/readouts.ts';
+import type { FigureMarkup } from '../figure/span.ts';
+import type { Story } from '../story.ts';
+import { readoutFact } from '../text/step-readout.ts';
 import { formatTime } from '../text/format.ts';
 import { withBand } from './still.ts';
 import type { StillLook } from './still.ts';
@@ -20,6 +25,18 @@ const SLACK = 1.08;
 export interface ReadoutRow {
   readonly facts: readonly Fact[];
   readonly time: string;
+}
+
+export type FactsAt<State> = (moment: Moment<State>) => readonly Fact[];
+
+/** The readouts that the author or the figure has chosen. Undefined if the element's own apply. */
+export async function loadChosenFacts<Config extends object, State>(
+  markup: FigureMarkup,
+  { concept, text }: Story<Config, State>,
+): Promise<FactsAt<State> | undefined> {
+  const { measure } = await loadConditions(concept);
+  const chosen = chosenReadouts(markup, text);
+  return chosen ? (moment) => chosen.map((readout) => readoutFact(readout, measure(moment))) : undefined;
 }
 
 /** @param spanMs - The end time of an animation, which determines the unit. */

@@ -2,14 +2,14 @@
 import { loadPart } from '../page/load-part.ts';
 import { Film, FRAME_MS, LONGEST_MS } from '../../../story/still/film.ts';
 import type { FilmSource } from '../../../story/still/film.ts';
-import { captionsOf, endOfStory } from './live-story.ts';
+import { endOfStory, withNarration } from './live-story.ts';
 import { paintSvg } from './still-image.ts';
 import type { Session } from '../playback/session.ts';
 
 export interface ClipOptions {
   /** Defaults to `webm`. */
   readonly type?: 'webm' | 'gif';
-  /** Start time in simulated ms. Defaults to 0. */
+  /** Start time in simulated ms. Defaults to the opening of a figure or an introduction, or else 0. */
   readonly from?: number;
   /** End time in simulated ms, up to 60 s of playback after `from`. Defaults to the end of the story, sped up to fit. */
   readonly to?: number;
@@ -49,18 +49,20 @@ export async function recordClip<Config extends object, State>(
   session: Session<Config, State>,
   options: ClipOptions,
 ): Promise<Blob> {
-  const { type = 'webm', from = 0, to = endOfStory(session), signal, onProgress } = options;
+  const openMs = session.figure.span?.openMs ?? 0;
+  const { type = 'webm', to = endOfStory(session), from = openMs < to ? openMs : 0, signal, onProgress } = options;
   if (type !== 'webm' && type !== 'gif') throw new RangeError('toClip({type}) is "webm" or "gif"');
   if (!isTime(from) || !isTime(to) || to <= from)
     throw new RangeError('toClip({from, to}) needs times in simulated ms, with from less than to');
   const hasReadouts = options.captions !== false;
-  const captionAt = hasReadouts ? await captionsOf(host, session) : () => '';
-  let film = new Film({ ...source, captionAt, hasReadouts });
+  const told = await withNarration(source, host, session);
+  const captionAt = hasReadouts ? told.captionAt : () => '';
+  let film = new Film({ ...told, captionAt, hasReadouts });
   for (let { speed } = source; film.plan(from, to).at(-1) !== to;) {
     if (options.to !== undefined)
       throw new RangeError(`toClip({from, to}) is limited to ${LONGEST_MS / 1000} s of playback`);
     speed *= 1.25;
-    film = new Film({ ...source, captionAt, hasReadouts, speed });
+    film = new Film({ ...told, captionAt, hasReadouts, speed });
   }
   const times = film.plan(from, to);
   await film.reserveSpace(times);
@@ -84,7 +86,7 @@ export async function recordClip<Config extends object, State>(
 
 /** Records in real time. Each frame shows the moment at which it is taken, so a slow machine drops frames and keeps the pace. */
 async function recordWebm(
-  film: { rateAt(ms: number): number },
+  film: Pick<Film<object, unknown>, 'after'>,
   canvas: HTMLCanvasElement,
   paint: (ms: number) => Promise<void>,
   { from, to, onProgress }: ClipOptions & { readonly from: number; readonly to: number },
@@ -114,7 +116,7 @@ async function recordWebm(
     for (let at = from; at < to;) {
       await new Promise((resolve) => setTimeout(resolve, 1000 / framesPerSecond));
       const now = performance.now();
-      at = Math.min(to, at + (now - last) * film.rateAt(at));
+      at = Math.min(to, film.after(at, now - last));
       last = now;
       await paint(at);
       onProgress?.((at - from) / (to - from));

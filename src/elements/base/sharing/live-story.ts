@@ -1,21 +1,37 @@
 /** The parts of a live diagram's story that exports need. */
+import { loadConditions } from '../../../story/figure/conditions.ts';
+import { rehearse } from '../../../story/figure/rehearse.ts';
 import { loadCaptions } from '../../../story/still/captions.ts';
-import type { CaptionAt } from '../../../story/still/captions.ts';
+import type { FilmSource } from '../../../story/still/film.ts';
+import { loadChosenFacts } from '../../../story/still/readouts.ts';
 import { readTimedChildren } from '../children/child-elements.ts';
 import type { Session } from '../playback/session.ts';
 
-/** A `<ds-value>` in a note shows the value of each frame, not the one that is on screen. */
-export function captionsOf<Config extends object, State>(
+/** Adds the diagram's captions, chosen readouts and paces. A figure that is far from view may not have its own yet. */
+export async function withNarration<Config extends object, State>(
+  source: Omit<FilmSource<Config, State>, 'captionAt'>,
   host: Element,
-  { concept, scenario }: Session<Config, State>,
-): Promise<CaptionAt<State>> {
+  session: Session<Config, State>,
+): Promise<FilmSource<Config, State>> {
+  const { concept, scenario, figure, story } = session;
+  const { recipe } = source.story;
   const { notes } = readTimedChildren(host);
-  return loadCaptions(
-    concept,
+  const rehearsal = figure.isFigure ? await rehearse(session, story, await loadConditions(concept)) : null;
+  const captionAt = await loadCaptions(concept, {
     scenario,
     notes,
-    (note, moment) => readTimedChildren(host, concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',
-  );
+    // A `<ds-value>` in a note shows the value of each frame, not the one that is on screen.
+    textOf: (note, moment) => readTimedChildren(host, concept.readouts(moment)).notes[notes.indexOf(note)]?.text ?? '',
+    rehearsal,
+  });
+  // A figure's captions do not describe what follows a reader's action.
+  const leftMs = (rehearsal && recipe.actions.find(({ by }) => by === 'user')?.timeMs) ?? Infinity;
+  return {
+    ...source,
+    story: { ...source.story, recipe: { ...recipe, paces: rehearsal?.paces } },
+    captionAt: (moment) => (moment.nowUs / 1000 < leftMs ? captionAt(moment) : ''),
+    factsAt: await loadChosenFacts(session, story),
+  };
 }
 
 /** Playback after the last action or caption, in s. */
@@ -23,7 +39,8 @@ const AFTERMATH_SECONDS = 8;
 
 /** The end of the story. If it has none, or the reader went past it, a moment that shows the effect of the last action. */
 export function endOfStory<Config extends object, State>(session: Session<Config, State>): number {
-  const { run, storyMs, nowMs, children, scenario } = session;
+  const { run, nowMs, children, scenario } = session;
+  const storyMs = Math.min(session.storyMs, session.figure.span?.endMs ?? Infinity);
   const after = (ms: number): number => ms + AFTERMATH_SECONDS * run.paceAt(ms);
   const hasEnd = Number.isFinite(storyMs);
   const actions = run.actions.filter(({ by }) => !hasEnd || by === 'user').map(({ timeMs }) => after(timeMs));

@@ -3,7 +3,7 @@ import type { FlatMarks } from '../../../scene/flat/marks.ts';
 import type { Picture } from '../../../scene/picture.ts';
 import { Film } from '../../../story/still/film.ts';
 import type { FilmSource } from '../../../story/still/film.ts';
-import { captionsOf } from './live-story.ts';
+import { withNarration } from './live-story.ts';
 import { stillSvg } from '../../../story/still/still.ts';
 import type { StillLook } from '../../../story/still/still.ts';
 import type { Moment } from '../../../story/concept.ts';
@@ -17,7 +17,7 @@ export async function captionedLook<Config extends object, State>(
   session: Session<Config, State>,
   shown: Moment<State>,
 ): Promise<StillLook> {
-  const film = new Film({ ...source, captionAt: await captionsOf(host, session), hasReadouts: true });
+  const film = new Film({ ...(await withNarration(source, host, session)), hasReadouts: true });
   // Models mutate their state in place, so a past moment must be replayed.
   const ms = toMs(shown.nowUs);
   return film.lookAt(session.nowMs === ms ? shown : film.momentAt(ms));
