@@ -71,7 +71,7 @@ function readDescription(source: string, isMermaid = false): Fence {
 const belongsInside = ({ tag, attributes }: FenceElement): boolean =>
   /^ds-(?:at|note|node|link)$/.test(tag) ||
   attributes.has('slot') ||
-  (/^ds-(?:chart|sequence)$/.test(tag) && !attributes.has('for'));
+  (/^ds-(?:chart|sequence|slider)$/.test(tag) && !attributes.has('for'));
 
 function readContent(source: string): Fence {
   // A tag in a comment belongs to the flowchart.

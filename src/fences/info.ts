@@ -14,7 +14,7 @@ const hostOption =
   /^(?:[.\d]|(?:title|file(?:name)?|caption|frame|wrap|(?:no-?)?copy|showLineNumbers|startLineNumber|linenums|linenos(?:tart)?|lineNumbers|hl_lines|hl|highlight|mark|ins|del|collapse|class|style|icon|lines|startFrom|eval|echo)(?:=|$))/i;
 
 /** The common attributes that need no value. Any other bare word is a title or an option of the host. */
-const isSwitch = /^(?:paused|loop|readonly|no-controls|minimal|follow|trail)$/i;
+const isSwitch = /^(?:paused|loop|auto-pace|readonly|no-controls|minimal|follow|trail)$/i;
 
 /** Null for other languages. */
 export function readInfo(info: string): Info | null {

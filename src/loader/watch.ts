@@ -38,6 +38,8 @@ class Watch {
   readonly #observed = new Map<Element, (() => void)[]>();
   readonly #stopListening = onRequest(() => this.#fetchRequested());
   readonly #reserve: Reserve;
+  /** A selector. */
+  readonly #diagrams: string;
   #hasStandIns = false;
   #place: Promise<Place> | undefined;
 
@@ -45,7 +47,9 @@ class Watch {
     this.#importers = importers;
     this.#anew = anew;
     const slugs = [...importers.keys()];
-    this.#reserve = new Reserve(slugs.filter((slug) => this.#isDiagram(slug)).map((slug) => `ds-${slug}`));
+    const diagrams = slugs.filter((slug) => this.#isDiagram(slug)).map((slug) => `ds-${slug}`);
+    this.#diagrams = diagrams.join();
+    this.#reserve = new Reserve(diagrams);
     const offset = scrollY;
     const targetAt = offset + (document.querySelector(':target')?.getBoundingClientRect().top ?? NaN);
     this.#reserve.keepIn(root);
@@ -166,6 +170,12 @@ class Watch {
 
   /** @param slug - The element that `found` stands in for, if it is a stand-in. */
   #add(found: HTMLElement, slug: string | undefined): void {
+    // A slider inside a diagram only describes its switch.
+    if (
+      found.matches('ds-slider,[data-ds=slider i]') &&
+      found.closest(`[slot],${this.#diagrams}`)?.matches(this.#diagrams)
+    )
+      return;
     this.#hasStandIns ||= !!slug;
     const element = slug ? standIn(found, slug) : found;
     if (!element?.isConnected || customElements.get(element.localName)) return;

@@ -3,38 +3,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { root } from '../paths.mjs';
-import { childTags } from '../docs/child-tags.mjs';
+import { allowedTags } from './wordpress-tags.mjs';
 
 const read = (path) => readFileSync(join(root, path));
 const { version } = JSON.parse(read('package.json'));
 const manifest = JSON.parse(read('custom-elements.json'));
-const elements = manifest.modules.flatMap(({ declarations }) => declarations).filter(({ tagName }) => tagName);
-
-/** The argument names of all elements' actions. */
-const given = elements.flatMap((element) => (element['x-actions'] ?? []).flatMap((action) => action.arguments));
-/** `do="set"` takes any setting as an attribute. */
-const settings = [
-  ...elements.flatMap(({ attributes = [] }) => attributes.map(({ name }) => name)),
-  ...Object.values(childTags).flatMap((attributes) => attributes.map(([name]) => name)),
-];
-const children = Object.fromEntries(
-  Object.entries(childTags).map(([tag, attributes]) => {
-    const names = attributes.map(([name]) => name);
-    return [tag, tag === 'ds-at' ? [...new Set([...names, 'name', 'value', 'groups', ...given, ...settings])] : names];
-  }),
-);
-
-/** For each tag: its attributes with their allowed values, if any, and a summary to use as fallback text. */
-const tags = Object.fromEntries([
-  ...elements.map(({ tagName, summary, attributes = [] }) => [
-    tagName,
-    { attributes: Object.fromEntries(attributes.map((each) => [each.name, each['x-grammar']?.words ?? []])), summary },
-  ]),
-  ...Object.entries(children).map(([tag, names]) => [
-    tag,
-    { attributes: Object.fromEntries(names.map((name) => [name, []])) },
-  ]),
-]);
 
 /** The files that the classic loader needs. */
 const files = readdirSync(join(root, 'cdn'), { recursive: true })
@@ -45,7 +18,7 @@ const entries = [
   ...readdirSync(join(root, 'wordpress'))
     .sort()
     .map((name) => [name, Buffer.from(read(`wordpress/${name}`).toString().replaceAll('{{version}}', version))]),
-  ['tags.json', Buffer.from(JSON.stringify(tags))],
+  ['tags.json', Buffer.from(JSON.stringify(allowedTags(manifest)))],
   ...['LICENSE', 'THIRD-PARTY.md', ...files].map((name) => [name, read(name)]),
 ];
 writeFileSync(

@@ -11,7 +11,13 @@ const time = { kind: 'duration' };
 
 const timed = {
   'ds-at': [
-    ['time', 'string | number', 'When the action runs, such as `500ms` or `2s`.', '', time],
+    [
+      'time',
+      'string | number',
+      'When the action runs, such as `500ms` or `2s`. With an `id`, `never` leaves it out until a slider or switch gives it a time.',
+      '',
+      { ...time, never: true },
+    ],
     ['do', 'string', 'The action. Write its arguments as further attributes, such as `factor="10"`.'],
     ['target', 'string', 'The id, name or role of the node or link to act on.'],
   ],
@@ -19,6 +25,11 @@ const timed = {
     ['time', 'string | number', 'When the caption appears, such as `500ms` or `2s`.', '', time],
     ['until', 'string | number', 'When the caption disappears. By default, it stays until the next one.', '', time],
     ['expect', 'string', 'Conditions on readouts that must hold when it appears: `inDoubt=0; committed>=1`.'],
+    [
+      'when',
+      'string',
+      'It is shown only while these conditions hold: comparisons of readouts or settings, and the element’s named conditions, as in `policy=quorum; lostUpdates=0`.',
+    ],
     ['look', 'string', 'What to show in close-up, such as `n2`, `leader` or `n1-n2`. If empty, shows everything.'],
   ],
 };

@@ -30,10 +30,25 @@ async function load(slug) {
     ([type]) => actions.has(type.slice('fault.'.length)) && !(type in described.events),
   );
   const events = new Map([...Object.entries(described.events), ...faults]);
-  const english = { ...concept.strings, ...(await concept.panels?.())?.strings };
+  const panels = await concept.panels?.();
+  const english = { ...concept.strings, ...panels?.strings };
+  const conditions = Object.keys((panels ?? concept).captions ?? {});
   return [
     `ds-${slug}`,
-    { slug, concept, english, actions, targets, guarantees, layers, pictures, events, rejectedActions, readouts },
+    {
+      slug,
+      concept,
+      english,
+      conditions,
+      actions,
+      targets,
+      guarantees,
+      layers,
+      pictures,
+      events,
+      rejectedActions,
+      readouts,
+    },
   ];
 }
 

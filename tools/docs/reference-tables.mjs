@@ -1,5 +1,6 @@
 /** The Markdown tables of the reference. Each function returns an empty string if it has no rows. */
 import { durationText } from '../../demo/manifest.js';
+import { figureFiles } from '../figures/files.mjs';
 import { emittedEvents, fieldsOf } from './source-facts.mjs';
 
 export const code = (text) => (text === undefined || text === '' ? '' : `\`${text}\``);
@@ -179,6 +180,30 @@ export function modelEventsTable({ concept, events }) {
         .map(fieldText)
         .join('<br>'),
     ]),
+  );
+}
+
+export const figuresTable = ({ slug, english }) =>
+  table(
+    ['Scenario', 'Title', 'Summary', 'Switch'],
+    figureFiles(slug).map(({ scenario, title, summary }) => [
+      `[${code(scenario)}](../../demo/elements.html#ds-${slug}-${scenario})`,
+      title,
+      summary,
+      english[`${slug}.figure.${scenario}.question`],
+    ]),
+  );
+
+/** Each condition is described by the caption of the same name, or else by one that uses it. */
+export function conditionsTable({ concept, english, conditions }) {
+  const captions = [...concept.scenarios.values()].flatMap(({ figure }) => figure?.captions ?? []);
+  return table(
+    ['Condition', 'A caption that depends on it'],
+    conditions.map((id) => {
+      const name = id.replace(/^.*\.note\./, '');
+      const text = english[id] ?? english[captions.find(({ when }) => when.split(/\s*;\s*/).includes(name))?.text];
+      return [code(name), text?.replace(/\{[\w-]+\}/g, code)];
+    }),
   );
 }
 

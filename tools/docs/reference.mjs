@@ -144,9 +144,19 @@ function modelSections(declaration, diagram) {
   const rowsOf = (described) => Object.entries(described).map(([name, description]) => ({ name, description }));
   return blocks(
     section(
+      'Figures',
+      tables.figuresTable(diagram),
+      `Name one in \`scenario\`. To edit it, write out its source with \`npx ds-elements new ${concept.slug}/<scenario>\`.`,
+    ),
+    section(
       'Scenarios',
       tables.scenariosTable(declaration, concept.scenarios),
       `A scenario overrides the defaults above, and your attributes override the scenario. By default, one second of playback shows ${concept.pace} ms of simulated time.`,
+    ),
+    section(
+      'Named conditions',
+      tables.conditionsTable(diagram),
+      'The `when` of a `<ds-note>` accepts these, besides comparisons of readouts and settings.',
     ),
     section(
       'Actions',

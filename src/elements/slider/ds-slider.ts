@@ -7,6 +7,9 @@ import { remember, replay } from '../attached/replay.ts';
 import { whenIdle } from '../base/checks/when-idle.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { define } from '../base/page/define.ts';
+import { isSwitch } from '../../story/markup/children.ts';
+import { diagramOf } from '../../story/markup/find-diagram.ts';
+import { isOurs } from '../../story/markup/tags.ts';
 import { hasAnswers } from '../../story/markup/parse-step.ts';
 import { sliderParameter } from '../../story/run/action-parameter.ts';
 import { settingText, withValue } from '../../story/run/parameters.ts';
@@ -45,6 +48,9 @@ interface Choice {
  *
  * It can also change the time or an argument of a `<ds-at>`. Inside a reading step, it plays that step again, and the
  * author's value returns when the reader moves on.
+ *
+ * As a child of a diagram, it becomes the switch in the toolbar, which replays the story from its opening. It then takes
+ * only `name`, `target`, `values` and `labels`.
  *
  * If your editor strips unknown tags, write
  * `<span data-ds="slider" data-ds-for="ring" data-ds-name="servers">servers</span>`.
@@ -101,7 +107,13 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
   protected override follow(): void {
     this.#stories = [];
     this.#initial = undefined;
-    super.follow();
+    if (!this.#isSwitch) super.follow();
+  }
+
+  /** The diagram shows and checks its switch itself. Another library's tag around a slider is no diagram. */
+  get #isSwitch(): boolean {
+    const parent = isSwitch(this) && diagramOf(this);
+    return !!parent && (isOurs(parent.localName) || 'dsProtocol' in parent.constructor);
   }
 
   protected override refresh(): void {
