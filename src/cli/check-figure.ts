@@ -201,10 +201,13 @@ export async function checkFigure(diagram: Diagram): Promise<Remark[]> {
   return namedFigure(diagram) ? [...found, ...(await checkLosses(diagram, positions))] : found;
 }
 
-/** Notes an edit that costs a tag its introduction. An author's own actions and steps are written for the run that plays. */
+/** Notes an edit that costs a tag its introduction. */
 export function checkIntroduction({ figure, concept, settings, children }: Diagram): Remark[] {
   if (figure.attributes.has('scenario') || settings.get('scenario') !== 'default') return [];
-  if (children.actions.length > 0 || !isUnguided(figure.element, settings)) return [];
+  // Whoever wrote actions, steps or claims, or picked a moment, means the run that plays.
+  const hasClaims = settings.get('expect') || children.notes.some(({ expect }) => expect);
+  const isPicked = settings.get('paused') && settings.textOf('time') !== null;
+  if (children.actions.length > 0 || hasClaims || isPicked || !isUnguided(figure.element, settings)) return [];
   const alone = readSettings(settings.specs, (name) => figure.attributes.get(name));
   resolveSettings(alone, concept, { isStandalone: true });
   const intro = alone.get('scenario');
