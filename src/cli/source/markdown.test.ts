@@ -81,7 +81,12 @@ describe('JSX in MDX files', () => {
       '3 flow=a > b',
     ]);
     assert.equal(
-      await check('a.mdx', '<ds-hash-ring id="a" until="1s" />', '', 'On <ds-value for="a" name="servers" /> servers.'),
+      await check(
+        'a.mdx',
+        '<ds-hash-ring scenario="default" id="a" until="1s" />',
+        '',
+        'On <ds-value for="a" name="servers" /> servers.',
+      ),
       '',
     );
   });
@@ -93,20 +98,23 @@ describe('JSX in MDX files', () => {
 
   it('gets a note for a computed attribute', async () => {
     assert.match(
-      await check('a.mdx', '<ds-hash-ring', '  servers={count} until="1s" />'),
+      await check('a.mdx', '<ds-hash-ring scenario="default"', '  servers={count} until="1s" />'),
       /^2: note: servers=\{count\} is computed/,
     );
   });
 
   it('gets exactly one still inside a self-closing element, even after two runs', async () => {
-    const desk = new FakeMachine({ 'a.mdx': '<ds-hash-ring servers={3} />\n' });
+    const desk = new FakeMachine({ 'a.mdx': '<ds-hash-ring scenario="default" servers={3} />\n' });
     for (const _ of [1, 2]) assert.equal(await runCommand(['poster', '--files', 'stills', 'a.mdx'], desk), 0);
-    assert.match(desk.text('a.mdx'), /^<ds-hash-ring servers=\{3\} ><img [^<>]* \/><\/ds-hash-ring>\n$/);
+    assert.match(
+      desk.text('a.mdx'),
+      /^<ds-hash-ring scenario="default" servers=\{3\} ><img [^<>]* \/><\/ds-hash-ring>\n$/,
+    );
   });
 });
 
 describe('reading steps in Markdown', () => {
-  const ring = '<ds-hash-ring id="a" scenario="none"></ds-hash-ring>';
+  const ring = '<ds-hash-ring scenario="default" id="a" scenario="none"></ds-hash-ring>';
   const text = 'A **ring** of [servers](ring.html).';
 
   it('can have Markdown between blank lines', async () => {
@@ -155,7 +163,7 @@ describe('reading steps in Markdown', () => {
   it('report a child that indentation turned into a code block', async () => {
     const at = '    <ds-at time="1s" do="add"></ds-at>';
     assert.match(
-      await check('a.md', '<ds-hash-ring>', '', at, '', '</ds-hash-ring>'),
+      await check('a.md', '<ds-hash-ring scenario="default">', '', at, '', '</ds-hash-ring>'),
       /^3: <ds-at> became a code block/,
     );
     assert.equal(await check('a.md', ring, '', at), '');
