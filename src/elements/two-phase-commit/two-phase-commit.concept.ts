@@ -119,6 +119,10 @@ export const concept: Own = {
   trail: () => import('./two-phase-commit.trail.ts').then(({ rule }) => rule),
   expects: ['atomic', 'no-blocking'],
   unpromised: () => ({ 'no-blocking': 'in-doubt' }),
+  freePlay: ({ state, last, nowUs }) =>
+    state.config.transactionRate > 0 || last?.('tpc.begin')?.timeUs === nowUs
+      ? []
+      : [{ action: 'set', args: { name: 'transactionRate', value: 4 } }],
   workload: ['begin'],
   verdicts,
   panels: () => import('./two-phase-commit.panels.ts'),

@@ -176,6 +176,18 @@ export const captions: NonNullable<Panels<CommitMoment, TwoPhaseCommitAction, Id
     last?.('tpc.heuristic')?.data['decision'] === 'abort' && totalsOf(state).mixed === 0,
   'two-phase-commit.note.not-atomic': ({ state }) =>
     outcome(state, 't1') === 'commit' && resultOf(state, 't1') === 'split',
+  'two-phase-commit.note.all-commit': ({ state }) => hasApplied(state, 't1', 'commit'),
+  'two-phase-commit.note.vote-missing': ({ state }) =>
+    !!leaderOf(state)?.voting.has('t1') &&
+    !everybody(state, ({ id, up }) => up || state.transactions.get('t1')!.yes.includes(id)),
+  'two-phase-commit.note.timed-out': ({ state, last }) =>
+    last?.('tpc.decide', ({ data }) => data['transaction'] === 't1')?.data['reason'] === 'timeout' &&
+    resultOf(state, 't1') === 'abort' &&
+    everybody(state, ({ log }) => log.get('t1')?.decision !== 'commit'),
+  'two-phase-commit.note.gives-up': (moment) =>
+    moment.last?.('tpc.heuristic')?.data['decision'] === 'abort' && hasRestarted(moment, moment.state.coordinators),
+  'two-phase-commit.note.two-down': ({ state }) =>
+    [...state.coordinators.values()].filter(({ up }) => !up).length === 2,
   'two-phase-commit.note.unanimous': ({ state }) => !isAway(state),
   'two-phase-commit.note.down': ({ state }) => !state.coordinators.get('c1')!.up,
   'two-phase-commit.note.blocked': ({ state }) =>

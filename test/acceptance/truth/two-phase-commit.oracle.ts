@@ -130,6 +130,94 @@ function note({ transactions }: Ledger, { type, node = '', data, timeUs }: Model
   if (type === 'tpc.heuristic') transaction.byHand.set(node, String(data['decision']));
 }
 
+const someone =
+  (is: (participant: Participant, seen: Sight) => boolean): Checked =>
+  (_, seen) =>
+    participants(seen).some((each) => is(each, seen));
+const onDisk =
+  (wanted: string): Checked =>
+  (_, { state }) =>
+    [...state.coordinators.values()].some(({ disk }) =>
+      [...disk.decisions.values()].some(({ decision }) => decision === wanted),
+    );
+const latest = ({ ledger }: Sight): string => [...ledger.transactions.keys()].at(-1)!;
+const endedSomewhere =
+  (wanted: string): Checked =>
+  (_, seen) =>
+    outcomes(seen, latest(seen)).includes(wanted);
+const endedEverywhere =
+  (wanted: string): Checked =>
+  (_, seen) =>
+    outcomes(seen, 't1').every((each) => each === wanted);
+const isBlocked: Checked = (_, seen) => !isLed(seen) && waits(seen).some(({ locks }) => locks.size > 0);
+const areTwoDown: Checked = (_, { state }) => [...state.coordinators.values()].filter(({ up }) => !up).length === 2;
+const hasTakenOver: Checked = (_, { state }) =>
+  [...state.coordinators.values()].some(({ up, role, log }) => up && role === 'leader' && log.term > 1);
+const hasRestarted: Checked = (_, { state, ledger }) =>
+  [...state.coordinators.keys()].some((id) => ledger.restarted.has(id));
+const hasVeto: Checked = (_, { ledger }) => [...ledger.transactions.values()].some(({ no }) => no);
+
+/** Names of machines and of messages. */
+const names = [
+  'coordinator',
+  'standby',
+  'message-spoken',
+  ...'prepare vote-yes vote-no commit abort ack inquiry store stored campaign promise'
+    .split(' ')
+    .map((kind) => `kind.${kind}`),
+  ...['prepare', 'yes', 'no', 'commit', 'abort', 'inquiry'].map((kind) => `follow.${kind}`),
+];
+
+/** The captions of the figures, and the words in their pictures. */
+const shown: { readonly [key: string]: Checked | typeof part } = {
+  ...Object.fromEntries(names.map((key) => [key, part])),
+  ready: someone(({ locks }) => locks.size === 0),
+  restarted: hasRestarted,
+  'short.waiting': someone(({ waiting }) => waiting.length > 0),
+  'short.prepared': someone(({ log }) => log.size > 0),
+  'short.in-doubt': (_, seen) => awaiting(seen) > 0,
+  'short.commit': endedSomewhere('commit'),
+  'short.abort': endedSomewhere('abort'),
+  'logged-commit': onDisk('commit'),
+  'disk.commit': onDisk('commit'),
+  'disk.yes': (_, { ledger }) => [...ledger.transactions.values()].some(({ yes }) => yes.size > 0),
+  'disk.no': hasVeto,
+  'spoken-participant': ({ locks }, seen) => participants(seen).some((each) => each.locks.size === locks),
+  'spoken-coordinator': ({ count }, { state }) =>
+    [...state.coordinators.values()].some(({ voting }) => voting.size === count),
+  'follow.decided-commit': (_, seen) => decided(seen, 'commit') > 0,
+  'follow.decided-abort': (_, seen) => decided(seen, 'abort') > 0,
+  'follow.voted-no': hasVeto,
+  'follow.blocked': isBlocked,
+  'follow.restarted': both(hasRestarted, onDisk('commit')),
+  'follow.took-over': both(hasTakenOver, onDisk('commit')),
+  'note.phase-one': (_, seen) => isLed(seen) && seen.ledger.transactions.has('t1'),
+  'note.phase-two': both(first('t1', 'commit'), (_, seen) => known(seen, 't1')!.yes.size === participants(seen).length),
+  'note.all-commit': endedEverywhere('commit'),
+  'note.vote-missing': both(
+    first('t1', null),
+    someone(({ id, up }, seen) => !up && !known(seen, 't1')!.yes.has(id)),
+  ),
+  'note.timed-out': both(
+    first('t1', 'abort'),
+    (_, seen) => !outcomes(seen, 't1').includes('commit') && known(seen, 't1')!.heard.size < participants(seen).length,
+  ),
+  'note.no-unheard': both(first('t1', 'abort'), (_, seen) => {
+    const { no, heard, yes } = known(seen, 't1')!;
+    return no && [...heard].every((id) => yes.has(id));
+  }),
+  'note.untold': both(first('t1', 'commit'), (_, seen) => !isLed(seen)),
+  'note.stuck': isBlocked,
+  'note.gives-up': both(hasRestarted, (_, { ledger }) =>
+    [...ledger.transactions.values()].some(({ byHand }) => [...byHand.values()].includes('abort')),
+  ),
+  'note.guessed-wrong': both(first('t1', 'commit'), (_, seen) => differ(seen)),
+  'note.copies': (_, { state }) => state.coordinators.size === 3,
+  'note.two-down': areTwoDown,
+  'note.no-majority': both(areTwoDown, isBlocked),
+  'note.standby-finished': both(hasTakenOver, endedEverywhere('commit')),
+};
+
 export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
   begin: (state) => ({
     transactions: new Map(),
@@ -159,6 +247,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
     }
   },
   claims: {
+    ...Object.fromEntries(Object.entries(shown).map(([key, claim]) => [`two-phase-commit.${key}`, claim])),
     'two-phase-commit.ms': part,
     'two-phase-commit.word.commit': part,
     'two-phase-commit.word.abort': part,
@@ -227,7 +316,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
       waits(seen).length > 0 && waits(seen).every(({ locks }) => locks.size > 0),
     'two-phase-commit.note.presumed-abort': (_, seen) => isLed(seen) && decided(seen, 'abort') > 0,
     'two-phase-commit.note.free-again': first('t3', 'commit'),
-    'two-phase-commit.note.no': (_, { ledger }) => [...ledger.transactions.values()].some(({ no }) => no),
+    'two-phase-commit.note.no': hasVeto,
     'two-phase-commit.note.all-abort': both(first('t1', 'abort'), (_, seen) => known(seen, 't1')!.no),
     'two-phase-commit.note.next-commits': first('t2', 'commit'),
     'two-phase-commit.note.decided-and-gone': both(first('t1', 'commit'), (_, seen) => !isLed(seen)),
@@ -254,7 +343,7 @@ export const oracle: Oracle<TwoPhaseCommitState, Ledger> = {
       ),
     'two-phase-commit.note.down': ({ coordinator }, { state }) =>
       state.coordinators.get(idOf(coordinator))?.up === false,
-    'two-phase-commit.note.blocked': (_, seen) => !isLed(seen) && waits(seen).some(({ locks }) => locks.size > 0),
+    'two-phase-commit.note.blocked': isBlocked,
     'two-phase-commit.note.standby': (_, { state }) =>
       [...state.coordinators.values()].slice(1).some(({ up, role }) => up && role === 'leader'),
     'two-phase-commit.note.back': ({ coordinator }, seen) =>

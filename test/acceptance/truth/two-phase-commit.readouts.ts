@@ -86,7 +86,10 @@ function mean({ ledger }: Sight, of: 'messages' | 'forcedWrites'): number | null
 
 export const readouts: NonNullable<Oracle<TwoPhaseCommitState, { readonly totals: Totals }>['readouts']> = {
   inDoubt: is(inDoubt),
-  longestLock: is(({ ledger }) => ledger.totals.longestLockUs / 1000),
+  longestLock: is(
+    ({ ledger: { totals }, nowUs }) =>
+      Math.max(totals.longestLockUs, nowUs - Math.min(...totals.locksUs.values())) / 1000,
+  ),
   messages: is((seen) => mean(seen, 'messages')),
   forcedWrites: is((seen) => mean(seen, 'forcedWrites')),
 };

@@ -191,4 +191,41 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.follow.took-over': 'Übernimmt, mit einer Kopie der Entscheidung',
   'two-phase-commit.follow.took-over-short': 'Übernimmt',
   'two-phase-commit.limit.three': 'bis zu drei Teilnehmer',
+  'two-phase-commit.note.phase-one': 'Phase eins: Jede Datenbank soll sperren und abstimmen.',
+  'two-phase-commit.note.phase-two': 'Phase zwei: Alle haben zugestimmt, also wird festgeschrieben.',
+  'two-phase-commit.note.all-commit':
+    'Alle Datenbanken haben zugestimmt, also schreiben alle fest. Jede musste ihre Sperre bis zur Entscheidung halten.',
+  'two-phase-commit.note.vote-missing': 'Eine Datenbank ist ausgefallen. Der Koordinator wartet auf ihre Stimme.',
+  'two-phase-commit.note.timed-out':
+    'Eine Stimme kam nicht rechtzeitig, also schreibt niemand fest. Alle bleiben konsistent, doch ein Ausfall stoppt alle.',
+  'two-phase-commit.figure.atomic-commit': 'Zwei-Phasen-Commit',
+  'two-phase-commit.figure.atomic-commit.question': 'Datenbank abstürzen lassen',
+  'two-phase-commit.figure.atomic-commit.readout-1': 'DBs mit Commit',
+  'two-phase-commit.figure.atomic-commit.readout-2': 'Gesperrt für',
+  'two-phase-commit.figure.one-votes-no': 'Abgebrochene Transaktion',
+  'two-phase-commit.figure.one-votes-no.question': 'Das Nein verlieren',
+  'two-phase-commit.figure.one-votes-no.readout-1': 'DBs mit Commit',
+  'two-phase-commit.note.untold': 'Der Koordinator entscheidet und stürzt ab, bevor es jemand erfährt.',
+  'two-phase-commit.note.stuck':
+    'Wer zugestimmt hat, kann nicht allein entscheiden. Die Sperre bleibt, bis ein Koordinator die Entscheidung mitteilt.',
+  'two-phase-commit.note.gives-up': 'Eine Datenbank wird von Hand abgebrochen. Der Koordinator kehrt zurück.',
+  'two-phase-commit.note.guessed-wrong':
+    'Eine Datenbank brach allein ab, entschieden war aber Commit. Ihre Sperre ist frei, doch die Daten weichen nun ab.',
+  'two-phase-commit.figure.coordinator-crash': 'Transaktion in der Schwebe',
+  'two-phase-commit.figure.coordinator-crash.question': 'Eine bricht allein ab',
+  'two-phase-commit.figure.coordinator-crash.readout-1': 'In der Schwebe',
+  'two-phase-commit.figure.coordinator-crash.readout-2': 'Gesperrt für',
+  'two-phase-commit.note.copies': 'Der Koordinator sammelt die Stimmen und kopiert seine Entscheidung an zwei weitere.',
+  'two-phase-commit.note.two-down': 'Zwei der drei Koordinatoren stürzen ab.',
+  'two-phase-commit.note.standby-finished':
+    'Ein Ersatz hat mit einer Kopie der Entscheidung übernommen. Die Datenbanken mussten auf keinen Neustart warten.',
+  'two-phase-commit.note.no-majority':
+    'Einer von drei Koordinatoren ist keine Mehrheit und kann nicht übernehmen. Die Datenbanken bleiben gesperrt.',
+  'two-phase-commit.figure.replicated-coordinator': 'Replizierter Koordinator',
+  'two-phase-commit.figure.replicated-coordinator.question': 'Auch ein Ersatz stürzt ab',
+  'two-phase-commit.figure.replicated-coordinator.readout-1': 'DBs mit Commit',
+  'two-phase-commit.figure.replicated-coordinator.readout-2': 'Gesperrt für',
+  'two-phase-commit.note.no-unheard':
+    'Das Nein kam nicht rechtzeitig an, doch eine fehlende Stimme zählt als Nein. Die Transaktion bricht trotzdem ab, nur später.',
+  'two-phase-commit.figure.one-votes-no.readout-2': 'Gesperrt für',
 };

@@ -186,4 +186,41 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.follow.took-over': 'Tomó el relevo, con una copia de la decisión',
   'two-phase-commit.follow.took-over-short': 'Tomó el relevo',
   'two-phase-commit.limit.three': 'hasta tres participantes',
+  'two-phase-commit.note.phase-one': 'Fase uno: se pide a cada base de datos que bloquee y vote.',
+  'two-phase-commit.note.phase-two': 'Fase dos: todas votaron sí, así que se decide confirmar.',
+  'two-phase-commit.note.all-commit':
+    'Todas votaron sí, así que todas confirman. Cada una mantuvo su bloqueo hasta conocer la decisión.',
+  'two-phase-commit.note.vote-missing': 'Una base de datos ha caído, y el coordinador espera su voto.',
+  'two-phase-commit.note.timed-out':
+    'Un voto no llegó a tiempo, así que ninguna confirma. Siguen coherentes, pero un fallo las detiene a todas.',
+  'two-phase-commit.figure.atomic-commit': 'Commit en dos fases',
+  'two-phase-commit.figure.atomic-commit.question': 'Tumbar una base de datos',
+  'two-phase-commit.figure.atomic-commit.readout-1': 'BD confirmadas',
+  'two-phase-commit.figure.atomic-commit.readout-2': 'Bloqueo',
+  'two-phase-commit.figure.one-votes-no': 'Transacción abortada',
+  'two-phase-commit.figure.one-votes-no.question': 'Perder el voto en contra',
+  'two-phase-commit.figure.one-votes-no.readout-1': 'BD confirmadas',
+  'two-phase-commit.note.untold': 'El coordinador decide, pero cae antes de que nadie lo sepa.',
+  'two-phase-commit.note.stuck':
+    'Quien votó sí no puede decidir por su cuenta. Sigue bloqueada hasta que un coordinador le diga la decisión.',
+  'two-phase-commit.note.gives-up': 'Se aborta a mano en una base de datos, y el coordinador vuelve.',
+  'two-phase-commit.note.guessed-wrong':
+    'Una abortó por su cuenta, pero la decisión era confirmar. Liberó su bloqueo, y ahora los datos difieren.',
+  'two-phase-commit.figure.coordinator-crash': 'Transacción en duda',
+  'two-phase-commit.figure.coordinator-crash.question': 'Dejar que una aborte sola',
+  'two-phase-commit.figure.coordinator-crash.readout-1': 'En duda',
+  'two-phase-commit.figure.coordinator-crash.readout-2': 'Bloqueo',
+  'two-phase-commit.note.copies': 'El coordinador reúne los votos y copia su decisión a dos suplentes.',
+  'two-phase-commit.note.two-down': 'Caen dos de los tres coordinadores.',
+  'two-phase-commit.note.standby-finished':
+    'Un suplente tomó el relevo con una copia de la decisión. Todas confirmaron sin esperar un reinicio.',
+  'two-phase-commit.note.no-majority':
+    'Un coordinador de tres no es mayoría y no puede tomar el relevo. Las bases de datos siguen bloqueadas.',
+  'two-phase-commit.figure.replicated-coordinator': 'Coordinador replicado',
+  'two-phase-commit.figure.replicated-coordinator.question': 'Tumbar también un suplente',
+  'two-phase-commit.figure.replicated-coordinator.readout-1': 'BD confirmadas',
+  'two-phase-commit.figure.replicated-coordinator.readout-2': 'Bloqueo',
+  'two-phase-commit.note.no-unheard':
+    'El voto en contra no llegó a tiempo, pero un voto que falta cuenta como un no. La transacción se aborta igual, solo que más tarde.',
+  'two-phase-commit.figure.one-votes-no.readout-2': 'Bloqueo',
 };

@@ -1,0 +1,40 @@
+/** The story of the bare tag. */
+import type { GivenSettings } from '../kernel/settings.ts';
+import { storyboardOf } from '../kernel/storyboard.ts';
+import { twoPhaseCommitConfig } from './config.ts';
+
+/**
+ * The crash of `default`, with times that follow from the latency and the timeout. It has only one transaction, since
+ * two in quick succession look like one that contradicts itself.
+ */
+export function fitIntro(values: GivenSettings) {
+  const { latencyUs, jitterUs, timeoutUs, coordinatorReplicas } = twoPhaseCommitConfig(values);
+  // Each message is followed by a write to disk.
+  const hopMs = (latencyUs + jitterUs) / 1000 + 5;
+  const timeoutMs = timeoutUs / 1000;
+  const isShared = coordinatorReplicas > 1;
+  // A lone coordinator crashes during the vote, and one of three once the others have its decision.
+  const crashMs = 1 + (isShared ? 4 * hopMs : hopMs + latencyUs / 2000);
+  const dueMs = crashMs + (isShared ? Math.max(400, 16 * hopMs) + 9 * hopMs : timeoutMs);
+  const backMs = dueMs + 0.9 * timeoutMs;
+  const freeMs = dueMs + timeoutMs + 3 * hopMs;
+  const outcome = isShared ? 'standby' : 'blocked';
+  return {
+    ...storyboardOf('two-phase-commit')(
+      0,
+      [
+        [crashMs, 4.2, 'unanimous'],
+        [dueMs, 3, 'down'],
+        [backMs, 4.5, outcome],
+        ...(isShared ? [] : [[freeMs, 4, 'back'] as const]),
+      ],
+      { coordinator: 'c1' },
+    ),
+    stillMs: dueMs + hopMs,
+    actions: [
+      { timeMs: 1, action: 'begin', args: { item: 'x' } },
+      { timeMs: crashMs, action: 'crash', target: 'c1' },
+      { timeMs: backMs, action: 'recover', target: 'c1' },
+    ],
+  };
+}
