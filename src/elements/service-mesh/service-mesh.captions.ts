@@ -5,6 +5,7 @@ import type { Policy } from '../../models/service-mesh/config.ts';
 import { isReady, splitService } from '../../models/service-mesh/state.ts';
 import { othersOf, policiesOf } from './service-mesh.words.ts';
 import type { Id, MeshMoment } from './service-mesh.types.ts';
+import { isEjected } from '../../models/service-mesh/targets.ts';
 import { circuitOf } from '../../models/service-mesh/views.ts';
 
 type Holds = (moment: MeshMoment) => boolean;
@@ -168,15 +169,24 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'service-mesh.note.circuit-opens': ({ state }) =>
     all(state, ({ breaker }) => breaker === 'classic') &&
     [...state.proxies.keys()].some((id) => circuitOf(state, id, splitService(state).id) !== 'closed'),
-  'service-mesh.note.host-repaired': ({ state }) =>
-    firstHost(state).up && firstHost(state).failing === null && state.frozen.size === 0,
+  'service-mesh.note.host-repaired': ({ state, last }) =>
+    !!last?.('fault.recover') && firstHost(state).up && firstHost(state).failing === null && state.frozen.size === 0,
   'service-mesh.note.anyone': ({ state }) => all(state, ({ mtls }) => mtls === 'off'),
   'service-mesh.note.certificates': ({ state }) => isStrict(state),
-  'service-mesh.note.no-entry': ({ state }) => isStrict(state),
   'service-mesh.note.configures': ({ state }) => state.plane.up,
   'service-mesh.note.new-rules': ({ state: { plane } }) => plane.up && plane.version > 1,
   'service-mesh.note.left-behind': ({ state }) =>
     isCut(state.network, 'p1', 'h3') && (state.proxies.get('h3')?.version ?? Infinity) < state.plane.version,
+  'service-mesh.note.all-follow': ({ state: { plane, proxies } }) =>
+    plane.version > 1 && [...proxies.values()].every(({ version }) => version === plane.version),
+  'service-mesh.note.all-to-new': ({ state }) =>
+    gets(state, 'v2', 1) && failing(state).some(({ version }) => version === 'v2'),
+  'service-mesh.note.kept-out': ({ state }) =>
+    failing(state).includes(firstHost(state)) &&
+    isEjected(state, firstHost(state).id) &&
+    othersOf(state, firstHost(state)).length === 1,
+  'service-mesh.note.kept-in': ({ state }) =>
+    all(state, ({ maxEjection }) => maxEjection === 0) && !isEjected(state, firstHost(state).id),
   'service-mesh.note.contained': ({ state }) =>
     gets(state, 'v2', 0.1) && failing(state).some(({ version }) => version === 'v2'),
 };

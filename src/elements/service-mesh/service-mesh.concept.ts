@@ -153,6 +153,11 @@ export const concept: Own = {
   notation: () => import('./service-mesh.sequence.ts').then(({ notation }) => notation),
   expects: ['available'],
   unpromised: () => ({ available: 'unreachable' }),
+  // A reader's own request would get lost among others.
+  freePlay: ({ state, nowUs }) =>
+    state.config.requestRate > 0 || [...state.requests.values()].some(({ startUs }) => startUs === nowUs)
+      ? []
+      : [{ action: 'set', args: { name: 'requestRate', value: 10 } }],
   workload: ['request'],
   verdicts,
   strings: { ...firstPicture.strings, ...liveWords },

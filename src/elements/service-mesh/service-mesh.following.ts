@@ -46,6 +46,8 @@ function outsideAnswers(moment: MeshMoment, layout: Layout): readonly Answer[] {
   const isRefused = last?.('mesh.handshake', ({ node, timeUs }) => node === outsider && timeUs >= sentUs);
   const refusal = text('follow.refused', { reason: text('service-mesh.outside') });
   if (status < 400) {
+    // Beside certificates, an earlier success would seem to say that they do not work.
+    if ([...moment.state.proxies.values()].every(({ policy }) => policy?.mtls === 'strict')) return [];
     // A proxy with old rules may have the callout. This label then goes under the outsider's name.
     const { x, z } = layout.places.get(outsider)!;
     const place = includes(moment, 'control-plane') && layout.wiring === 'bus' && { at: { x, y: 0, z: z + 2.7 } };

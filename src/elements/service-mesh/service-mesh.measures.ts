@@ -7,7 +7,7 @@ export const measures = unitsOf<typeof readouts>()({
   mode: 'word',
   /** Fraction of requests in the last 60 s with a status below 500. Overdue requests count as failures. */
   successShare: 'share',
-  /** The same, without the requests from outside the mesh (`request plain`). The diagram shows it as Success. */
+  /** The same, without the requests from outside the mesh (`request plain=true`). The diagram shows it as Success. */
   insideSuccessShare: 'share',
   /** Requests from outside the mesh that succeeded without a certificate. */
   outsidersServed: 'count',

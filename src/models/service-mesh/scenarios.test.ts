@@ -4,7 +4,7 @@ import { serviceMeshReadouts } from './readouts.ts';
 import { serviceMeshScenarios } from './scenarios.ts';
 import { play, scenarioMesh } from './testing.ts';
 import type { Mesh } from './testing.ts';
-import { stories } from './stories.ts';
+import { figures } from './figures.ts';
 
 const all = (mesh: Mesh, type: string, fromMs = 0, toMs = Infinity): readonly ModelEvent[] =>
   mesh
@@ -34,7 +34,9 @@ describe('Service mesh scenarios', () => {
         'chaos',
         'config-push',
         'ambient',
-        ...stories.map(([name]) => name),
+        'intro',
+        'intro-full',
+        ...Object.keys(figures),
         'none',
       ],
     );

@@ -4,9 +4,12 @@
  * and Istio's 24 h, to make them visible.
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
-import { stories } from './stories.ts';
+import { figures } from './figures.ts';
+import { intros } from './intro.ts';
 
 const note = notesOf('service-mesh');
+
+const withOutsider = { services: 'cart,stock', split: 'v1:100', requestRate: 0, mtls: 'off', bodies: 'o1=person' };
 
 export const serviceMeshScenarios = scenarioMap([
   // One payment host fails every request, so retries go to the other. Five consecutive errors eject it until its time
@@ -201,7 +204,13 @@ export const serviceMeshScenarios = scenarioMap([
       notes: [note(0, 1800, 'no-sidecars', ''), note(1800, 3200, 'tunnel-gone'), note(3200, 5000, 'tunnel-back')],
     },
   ],
-  ...stories,
+  ...intros,
+  // Reading steps that name no picture, or no hosts, rely on the ones here.
+  ['sidecar-proxy', { ...figures['sidecar-proxy'], picture: 'retries' }],
+  ['outlier-detection', figures['outlier-detection']],
+  ['mutual-tls', { ...figures['mutual-tls'], settings: withOutsider }],
+  ['control-plane', { ...figures['control-plane'], settings: withOutsider, picture: 'configuration', stillMs: 1200 }],
+  ['canary-release', { ...figures['canary-release'], picture: 'canary' }],
   // Background traffic only, with no scripted actions.
   [
     'none',

@@ -7,7 +7,7 @@ import { part } from './oracle.ts';
 import { at } from './scripts.ts';
 import { begin, note, overdue } from './service-mesh.ledger.ts';
 import type { Ledger, Sight } from './service-mesh.ledger.ts';
-import { checks, successShare } from './service-mesh.readouts.ts';
+import { checks, outsidersServed, successShare } from './service-mesh.readouts.ts';
 
 type Says = Claim<ServiceMeshState, Ledger>;
 
@@ -147,6 +147,43 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
     name === splits(seen) && everywhere(seen, (policy) => isPercent(percent, share(policy, version))),
 };
 
+const isRetried: Says = (_, seen) =>
+  failing(seen).some(({ id }) => helpers(seen, id).length > 0) &&
+  everywhere(seen, ({ retries, breaker }) => retries > 0 && breaker === 'envoy');
+const hasRetried: Says = (_, { ledger }) => ledger.events.of('mesh.retry') > 0;
+const isAnyOut: Says = (_, { ledger }) => [...ledger.proxies.values()].some(({ ejected }) => ejected.size > 0);
+const isAnyBehind: Says = (_, { ledger }) =>
+  [...ledger.proxies.values()].some(({ version }) => version < ledger.configVersion);
+const kinds = ['hello', 'welcome', 'attempt', 'answer', 'push', 'ack', 'csr', 'cert'].map((kind) => `kind.${kind}`);
+
+/** The words in the figures' pictures. */
+const drawn: { readonly [key: string]: Says | typeof part } = {
+  ...Object.fromEntries([...kinds, 'message', 'proxy', 'rules', 'seconds'].map((key) => [key, part])),
+  spoken: ({ version }, { ledger }) => [...ledger.proxies.values()].some((each) => String(each.version) === version),
+  'spoken-plane': ({ version, done }, { ledger }) =>
+    version === ledger.configVersion &&
+    Number(done) <= [...ledger.proxies.values()].filter((each) => each.version === version).length,
+  'state.ok': (_, seen) =>
+    [...seen.state.hosts.values()].some((each) => each.up && !each.failing && !isOut(seen, each.id)),
+  'state.failing': (_, seen) => failing(seen).length > 0,
+  'state.ejected': isAnyOut,
+  'proxy-avoids': isAnyOut,
+  'proxy-retries': hasRetried,
+  retry: hasRetried,
+  'first-try': hasRetried,
+  'follow.retry': hasRetried,
+  'follow.retried': hasRetried,
+  'follow.served': (_, seen) => outsidersServed(seen) > 0 && !everywhere(seen, ({ mtls }) => mtls === 'strict'),
+  'let-in': (_, seen) => outsidersServed(seen) > 0,
+  outside: (_, { ledger }) => ledger.foreign.size > 0,
+  handshake: (_, { state }) => [...state.connections.values()].some(({ open }) => !open),
+  lost: (_, { state: { network } }) =>
+    network.lost.length > 0 || [...network.inFlight.values()].some(({ lostUs }) => lostUs !== null),
+  'old-rules': isAnyBehind,
+  'rules-old': isAnyBehind,
+  'rules-new': (_, { ledger }) => ledger.configVersion > 1,
+};
+
 const captions: { readonly [key: string]: Says } = {
   'through-proxies': (_, seen) => seen.state.config.mode === 'sidecar' && isSecret(seen),
   retries: (_, seen) =>
@@ -209,13 +246,29 @@ const captions: { readonly [key: string]: Says } = {
   'host-ejected': ({ host: id }, { ledger }) => ledger.ejections.some((each) => each.host === id),
   'circuit-opens': (_, seen) =>
     proxies(seen).some(({ clusters }) => [...clusters.values()].some(({ circuit }) => circuit.state !== 'closed')),
-  'host-repaired': ({ host: id }, seen) => host(seen, id).up && host(seen, id).failing === null,
+  'host-repaired': ({ host: id }, seen) =>
+    seen.ledger.events.of('fault.recover') > 0 && host(seen, id).up && host(seen, id).failing === null,
   anyone: (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'off'),
   certificates: (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'strict'),
-  'no-entry': (_, seen) => everywhere(seen, ({ mtls }) => mtls === 'strict'),
+  'no-entry': (_, seen) => seen.ledger.refused > 0 && everywhere(seen, ({ mtls }) => mtls === 'strict'),
+  'let-in': (_, seen) => outsidersServed(seen) > 1 && everywhere(seen, ({ mtls }) => mtls === 'off'),
+  'own-proxy': (_, { state }) => [...state.hosts.keys()].every((id) => state.proxies.has(id)),
+  encrypted: (_, seen) =>
+    seen.state.config.mode === 'sidecar' && isSecret(seen) && seen.ledger.events.of('mesh.handshake') > 0,
+  'one-retried': isRetried,
+  'counts-errors': isRetried,
+  'kept-out': (_, seen) => failing(seen).some(({ id }) => isOut(seen, id) && helpers(seen, id).length === 1),
+  'kept-in': (_, seen) =>
+    failing(seen).some(({ id }) => !isOut(seen, id)) &&
+    everywhere(seen, ({ maxEjection, retries }) => maxEjection === 0 && retries > 0),
+  'all-follow': (_, { ledger }) =>
+    ledger.configVersion > 1 && [...ledger.proxies.values()].every(({ version }) => version === ledger.configVersion),
+  'tries-new': (_, seen) => everywhere(seen, (policy) => isPercent(10, share(policy, 'v2'))),
+  'all-to-new': (_, seen) =>
+    failing(seen).some(({ version }) => version === 'v2') && everywhere(seen, (policy) => share(policy, 'v2') === 100),
   configures: (_, { state }) => state.plane.up,
   'new-rules': (_, { ledger }) => ledger.configVersion > 1,
-  'left-behind': (_, { ledger }) => [...ledger.proxies.values()].some(({ version }) => version < ledger.configVersion),
+  'left-behind': isAnyBehind,
   contained: (_, seen) =>
     failing(seen).some(({ version }) => version === 'v2') &&
     everywhere(seen, (policy) => close(10, share(policy, 'v2'))),
@@ -276,6 +329,7 @@ export const oracle: Oracle<ServiceMeshState, Ledger> = {
     ...keyed('limit.', { requests: part, pending: part, circuit: part, hosts: part }),
     ...keyed('reason.', { expired: part, 'no-certificate': part, plaintext: part, budget: part }),
     ...keyed('', sentences),
+    ...keyed('', drawn),
     ...keyed('', {
       overdue: ({ count }, seen) => count === overdue(seen).length,
       'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,

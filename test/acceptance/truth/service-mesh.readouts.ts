@@ -16,6 +16,9 @@ export function successShare(seen: Sight, log = seen.ledger.requests): number | 
   return ratio(ended.filter(({ ok }) => ok).length, ended.length + overdue(seen, log).length);
 }
 
+export const outsidersServed = ({ ledger: { requests, inside } }: Sight): number =>
+  sum(requests.ended, ({ ok }) => Number(ok)) - sum(inside.ended, ({ ok }) => Number(ok));
+
 const attemptsPerRequest: Check = (value, { ledger, nowUs }) => {
   const recent = ledger.attempts.filter(({ second }) => second > Math.floor(nowUs / 1e6) - 60);
   const count = (first: boolean, onlyCertain: boolean): number =>
@@ -50,8 +53,7 @@ export const checks: Pick<Oracle<ServiceMeshState, Ledger>, 'ids' | 'readouts'> 
     mode: (value, { state }) => value === (state.proxies.has('w1') ? 'ambient' : 'sidecar'),
     successShare: (value, seen) => value === successShare(seen),
     insideSuccessShare: (value, seen) => value === successShare(seen, seen.ledger.inside),
-    outsidersServed: (value, { ledger: { requests, inside } }) =>
-      value === sum(requests.ended, ({ ok }) => Number(ok)) - sum(inside.ended, ({ ok }) => Number(ok)),
+    outsidersServed: (value, seen) => value === outsidersServed(seen),
     outsidersRefused: (value, { ledger }) => value === ledger.refused,
     overdue: (value, seen) => value === overdue(seen).length,
     latencyP50: (value, seen) => value === percentile(50, seen),

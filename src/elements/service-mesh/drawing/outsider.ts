@@ -1,4 +1,5 @@
 /** Draws a caller from outside the mesh, and whether a proxy stopped it or let it in. */
+import { proxyOf } from '../../../models/service-mesh/state.ts';
 import { along } from '../../../scene/kits/road.ts';
 import type { PictureBuilder } from '../../../scene/picture.ts';
 import type { MeshMoment } from '../service-mesh.types.ts';
@@ -10,6 +11,14 @@ const id = 'o1';
 /** How long it stays visible after its response, in ms of playback. */
 const lingerMs = 4000;
 
+/** The host that served it at this time, unless its proxy would refuse it by now. */
+const openHost = (state: MeshMoment['state'], servedUs: number): string | undefined =>
+  [...state.hosts.keys()].find(
+    (host) =>
+      proxyOf(state, host)?.policy?.mtls !== 'strict' &&
+      state.results.get(host)?.some(({ from, ok, atUs }) => from === id && ok && atUs === servedUs),
+  );
+
 /** Whether it is in the picture, and the host that served or refused it last. */
 function visitOf({ state, nowUs, usPerViewingMs, last }: MeshMoment, { outsider }: Layout) {
   const isAsking = [...state.network.inFlight.values()].some(({ message }) => message.from === id || message.to === id);
@@ -20,10 +29,7 @@ function visitOf({ state, nowUs, usPerViewingMs, last }: MeshMoment, { outsider 
   // An earlier refusal no longer applies once the caller has been served.
   const isServed = Number(answered.data['status']) < 400 && answered.timeUs > (asked?.timeUs ?? 0);
   if (!isServed) return { isThere, refusedBy: asked?.peer };
-  const servedBy = [...state.hosts.keys()].find((host) =>
-    state.results.get(host)?.some(({ from, ok, atUs }) => from === id && ok && atUs === answered.timeUs),
-  );
-  return { isThere, servedBy };
+  return { isThere, servedBy: openHost(state, answered.timeUs) };
 }
 
 export function drawOutsider(moment: MeshMoment, layout: Layout, picture: PictureBuilder): void {

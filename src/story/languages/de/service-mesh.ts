@@ -312,9 +312,45 @@ export const strings: ServiceMeshWords = {
   'service-mesh.note.host-repaired': '{host} hat sich erholt und kann wieder antworten.',
   'service-mesh.note.anyone': 'Ohne gegenseitiges TLS muss sich kein Aufrufer ausweisen.',
   'service-mesh.note.certificates': 'Mit gegenseitigem TLS müssen beide Proxys ein Zertifikat zeigen.',
-  'service-mesh.note.no-entry': 'Jetzt weist der Proxy Aufrufer ohne Zertifikat ab.',
+  'service-mesh.note.no-entry':
+    'Mit gegenseitigem TLS wird abgewiesen, wer kein Zertifikat hat. Dafür braucht jeder Dienst eines und muss es erneuern.',
   'service-mesh.note.configures': 'Jeder Proxy bekommt seine Regeln von der Control Plane.',
   'service-mesh.note.new-rules': 'Die Control Plane verschickt eine neue Konfiguration.',
-  'service-mesh.note.left-behind': 'Ein Proxy ist abgeschnitten und behält die alten Regeln.',
-  'service-mesh.note.contained': 'Version 2 ist fehlerhaft, doch neun von zehn Aufrufen erreichen sie nie.',
+  'service-mesh.note.left-behind':
+    'Die Control Plane schickt den Proxys neue Regeln. Wer von ihr abgeschnitten ist, arbeitet mit den alten weiter.',
+  'service-mesh.note.contained':
+    'Version 2 ist fehlerhaft, doch neun von zehn Aufrufen erreichen sie nie. Die wenigen Fehler mahnen zum Rollback.',
+  'service-mesh.note.own-proxy':
+    'Ein Dienst spricht nur mit seinem Proxy, der das Netzwerk für ihn übernimmt. Das kostet zwei Stationen mehr je Aufruf.',
+  'service-mesh.note.encrypted':
+    'Die Proxys verschlüsseln nun jeden Aufruf, nach einem TLS-Handshake. Der Code der Dienste blieb unverändert.',
+  'service-mesh.figure.sidecar-proxy': 'Sidecar-Proxy',
+  'service-mesh.figure.sidecar-proxy.question': 'Aufrufe verschlüsseln',
+  'service-mesh.figure.sidecar-proxy.readout-1': 'TLS-Handshakes',
+  'service-mesh.note.one-retried': 'Ein Host antwortet mit Fehlern, also versucht der Proxy den anderen.',
+  'service-mesh.note.counts-errors':
+    'Bei jedem Aufruf zählt der Proxy, wie viele Fehler ein Host in Folge geliefert hat.',
+  'service-mesh.note.kept-out':
+    'Nach zu vielen Fehlern in Folge schließt der Proxy den Host vorerst aus. Der andere trägt die ganze Last.',
+  'service-mesh.note.kept-in':
+    'Ohne Ausschluss bekommt der defekte Host weiter Aufrufe. Jeder Fehler kostet eine Wiederholung und Wartezeit.',
+  'service-mesh.figure.outlier-detection': 'Ausreißererkennung',
+  'service-mesh.figure.outlier-detection.question': 'Defekte Hosts ausschließen',
+  'service-mesh.figure.outlier-detection.readout-1': 'Wiederholungen',
+  'service-mesh.note.let-in':
+    'Ohne gegenseitiges TLS prüft niemand, wer aufruft. Wer den Dienst erreicht, wird bedient.',
+  'service-mesh.figure.mutual-tls': 'Gegenseitiges TLS',
+  'service-mesh.figure.mutual-tls.question': 'Zertifikate verlangen',
+  'service-mesh.figure.mutual-tls.readout-1': 'Abgewiesen',
+  'service-mesh.note.all-follow':
+    'Eine Änderung an der Control Plane gibt jedem Proxy die neuen Regeln. Ein Fehler verbreitete sich genauso schnell.',
+  'service-mesh.figure.control-plane': 'Control Plane',
+  'service-mesh.figure.control-plane.question': 'Einen Proxy abschneiden',
+  'service-mesh.note.tries-new': 'Die neue Version 2 ist ein Canary: Sie bekommt nur jeden zehnten Aufruf.',
+  'service-mesh.note.all-to-new':
+    'Version 2 ist fehlerhaft und bekommt nun jeden Aufruf. Ohne Canary trifft der Fehler alle zugleich.',
+  'service-mesh.figure.canary-release': 'Canary-Release',
+  'service-mesh.figure.canary-release.question': 'Für alle freigeben',
+  'service-mesh.figure.canary-release.readout-1': 'Aufrufe',
+  'service-mesh.figure.canary-release.readout-2': 'Gescheitert',
 };

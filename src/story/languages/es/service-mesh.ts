@@ -309,9 +309,44 @@ export const strings: ServiceMeshWords = {
   'service-mesh.note.host-repaired': '{host} se ha recuperado y puede volver a responder.',
   'service-mesh.note.anyone': 'Sin TLS mutuo, quien llama no tiene que probar su identidad.',
   'service-mesh.note.certificates': 'Con TLS mutuo, ambos proxies deben mostrar un certificado.',
-  'service-mesh.note.no-entry': 'Ahora el proxy rechaza a quien llama sin certificado.',
+  'service-mesh.note.no-entry':
+    'Con TLS mutuo se rechaza a quien no tiene certificado. A cambio, cada servicio necesita uno y debe renovarlo.',
   'service-mesh.note.configures': 'Cada proxy recibe sus reglas del plano de control.',
   'service-mesh.note.new-rules': 'El plano de control envía una configuración nueva.',
-  'service-mesh.note.left-behind': 'Un proxy está aislado y conserva las reglas antiguas.',
-  'service-mesh.note.contained': 'La versión 2 falla, pero nueve de cada diez llamadas no llegan a ella.',
+  'service-mesh.note.left-behind':
+    'El plano de control envía reglas nuevas a los proxies. El que está aislado sigue con las antiguas.',
+  'service-mesh.note.contained':
+    'La versión 2 falla, pero nueve de cada diez llamadas no llegan a ella. Los pocos errores avisan de que hay que retirarla.',
+  'service-mesh.note.own-proxy':
+    'Cada servicio solo habla con su proxy, que se ocupa de la red. Eso cuesta dos saltos más por llamada.',
+  'service-mesh.note.encrypted':
+    'Los proxies cifran ahora cada llamada, tras un saludo TLS. El código de los servicios no cambió.',
+  'service-mesh.figure.sidecar-proxy': 'Proxy sidecar',
+  'service-mesh.figure.sidecar-proxy.question': 'Cifrar las llamadas',
+  'service-mesh.figure.sidecar-proxy.readout-1': 'Saludos TLS',
+  'service-mesh.note.one-retried': 'Un host responde con errores, así que el proxy reintenta en el otro.',
+  'service-mesh.note.counts-errors': 'Con cada llamada, el proxy cuenta los errores seguidos de cada host.',
+  'service-mesh.note.kept-out':
+    'Tras demasiados errores seguidos, el proxy expulsa al host por un tiempo. El otro lleva toda la carga.',
+  'service-mesh.note.kept-in':
+    'Sin expulsión, el host averiado sigue recibiendo llamadas. Cada error cuesta un reintento y una espera.',
+  'service-mesh.figure.outlier-detection': 'Detección de anomalías',
+  'service-mesh.figure.outlier-detection.question': 'Expulsar hosts averiados',
+  'service-mesh.figure.outlier-detection.readout-1': 'Reintentos',
+  'service-mesh.note.let-in':
+    'Sin TLS mutuo, nadie comprueba quién llama. Se atiende a cualquiera que alcance el servicio.',
+  'service-mesh.figure.mutual-tls': 'TLS mutuo',
+  'service-mesh.figure.mutual-tls.question': 'Exigir certificados',
+  'service-mesh.figure.mutual-tls.readout-1': 'Rechazadas',
+  'service-mesh.note.all-follow':
+    'Un cambio en el plano de control da las reglas nuevas a cada proxy. Un error se extendería igual de rápido.',
+  'service-mesh.figure.control-plane': 'Plano de control',
+  'service-mesh.figure.control-plane.question': 'Aislar un proxy',
+  'service-mesh.note.tries-new': 'La nueva versión 2 es un canario: solo recibe una llamada de cada diez.',
+  'service-mesh.note.all-to-new':
+    'La versión 2 falla y ahora recibe todas las llamadas. Sin canario, el fallo afecta a todos a la vez.',
+  'service-mesh.figure.canary-release': 'Despliegue canario',
+  'service-mesh.figure.canary-release.question': 'Publicar para todos',
+  'service-mesh.figure.canary-release.readout-1': 'Llamadas',
+  'service-mesh.figure.canary-release.readout-2': 'Fallidas',
 };
