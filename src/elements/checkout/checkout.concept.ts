@@ -97,6 +97,11 @@ export const concept: ProtocolConcept = {
   events: new Map(plain.events).set('protocol.action', {
     say: (_, text, name) => text('checkout.say.order', { node: name(SHOP) }),
   }),
+  // A fault or a repair shows only in what it does to an order.
+  freePlay: ({ state }) =>
+    state.readouts['notes'] === 0 && isRunning(state.members.get(SHOP)!)
+      ? [{ action: 'order', args: nextOrder(state) }]
+      : [],
   // Everything in the picture has a label.
   legend: () => [],
   facts,

@@ -2,6 +2,7 @@
 import type { Message } from '../../../src/models/checkout/protocol.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import type { Packet, ProtocolState } from '../../../src/models/protocol/state.ts';
+import { part } from './oracle.ts';
 import type { Claim, Oracle, ReadoutCheck, Seen, Step } from './oracle.ts';
 
 interface Order {
@@ -87,6 +88,42 @@ const caption =
   (_, now) =>
     now.ledger.orders.length === 1 && holds(now);
 
+const isForgotten = ({ ledger }: Now) => ledger.orders.some(({ outcome, awaits }) => outcome === 'unpaid' && !awaits);
+const isRequestLost = (now: Now) =>
+  charges(now) === 0 &&
+  now.ledger.sent.filter(({ body }) => body.type === 'charge').length > delivered(now, 'charge').length;
+const isRepeated = (now: Now) => payable(now).length > charges(now);
+const some = (outcome: Order['outcome']) => (now: Now) => ending(now, outcome) > 0;
+const types = ['charge', 'paid', 'declined', 'reserve', 'reserved', 'release', 'released'];
+
+/** The words in the pictures. */
+const drawn: { readonly [key: string]: (now: Now) => boolean } = {
+  ...Object.fromEntries(
+    types.map((type) => [`message.${type}`, ({ ledger }: Now) => ledger.sent.some(({ body }) => body.type === type)]),
+  ),
+  'status.unpaid': some('unpaid'),
+  // With a number for each order, no two can share a charge.
+  'status.paid': (now) => ending(now, 'paid') > 0 && ending(now, 'paid') <= charges(now),
+  'status.unknown': some('unknown'),
+  'status.refused': ({ ledger }) => ledger.sent.some(({ body }) => body.type === 'declined'),
+  'status.undone': some('released'),
+  'status.no-mug': some('no-mug'),
+  'outbox-note': (now) => hasOutbox(now) && open(now) > 0,
+  'memory-note': (now) => !hasOutbox(now) && open(now) > 0,
+  'no-charge': (now) => charges(now) === 0,
+  repeat: isRepeated,
+  'on-hold': (now) => held(now) > 0,
+  'for-sale': (now) => held(now) === 0,
+  'for-sale-again': (now) => held(now) === 0 && delivered(now, 'release').length > 0,
+  'undo-hold': some('released'),
+  'callout.unknown': some('unknown'),
+  'callout.no-mug': (now) => charges(now) > held(now),
+  'callout.survived': (now) => hasOutbox(now) && (now.ledger.hasRestarted || !isUp(now, 'n1')),
+  'callout.wiped': isForgotten,
+  'callout.known': isRepeated,
+  'callout.doubled': (now) => charges(now) > 1 && !isRepeated(now),
+};
+
 const order = (timeMs: number, args = {}) => ({ timeMs, action: 'order', args });
 
 export const oracle: Oracle<ProtocolState, Ledger> = {
@@ -120,6 +157,34 @@ export const oracle: Oracle<ProtocolState, Ledger> = {
     },
   ],
   claims: {
+    ...Object.fromEntries(
+      Object.entries(drawn).map(([key, holds]) => [`checkout.${key}`, (_: unknown, now: Now) => holds(now)]),
+    ),
+    'protocol.message': part,
+    'checkout.try': ({ tries }, now) => payable(now).some((each) => each.tries === tries),
+    'checkout.note.request-lost': caption(isRequestLost),
+    'checkout.note.again': caption(({ ledger }) => ledger.orders[0]!.tries === 2),
+    'checkout.note.remembers': caption((now) => charges(now) === 1 && isRepeated(now)),
+    'checkout.note.no-retry': caption(
+      (now) => charges(now) === 1 && ending(now, 'unknown') === 1 && now.ledger.orders[0]!.tries === 2,
+    ),
+    'checkout.note.charged-unknown': caption((now) => charges(now) > 0 && ending(now, 'unknown') === 1),
+    'checkout.note.uncharged-unknown': caption((now) => isRequestLost(now) && ending(now, 'unknown') === 1),
+    'checkout.note.two-writes': caption(({ ledger }) =>
+      ['before', 'after'].includes(String(ledger.orders[0]!.reserve)),
+    ),
+    'checkout.note.stock-down': caption((now) => !isUp(now, 'n3')),
+    'checkout.note.paid-for-nothing': caption(
+      (now) => charges(now) > 0 && held(now) === 0 && ending(now, 'no-mug') === 1,
+    ),
+    'checkout.note.gap-moves': caption((now) => charges(now) === 0 && now.ledger.orders[0]!.reserve === 'before'),
+    'checkout.note.in-memory': caption((now) => !hasOutbox(now) && open(now) === 1),
+    'checkout.note.wiped': caption(isForgotten),
+    'checkout.note.never-charged': caption(
+      (now) => isForgotten(now) && !hasOutbox(now) && now.ledger.sent.length === 0,
+    ),
+    'checkout.note.delivered': caption((now) => hasOutbox(now) && now.ledger.hasRestarted && ending(now, 'paid') === 1),
+    'checkout.note.left-held': caption((now) => ending(now, 'declined') === 1 && held(now) === 1 && open(now) === 0),
     'protocol.status': ({ running, nodes, messages }, { state, ledger }) =>
       nodes === 3 &&
       messages === state.network.inFlight.size &&

@@ -2,9 +2,12 @@
 import { parse } from 'parse5';
 import { checkoutScenarios } from '../../../src/models/checkout/scenarios.ts';
 import { Stream } from '../../../src/models/kernel/random.ts';
+import { scenarioFor } from '../../../src/models/kernel/scenario.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
 import type { ProtocolState } from '../../../src/models/protocol/state.ts';
 import type { ProtocolMessage } from '../../../src/models/protocol/types.ts';
+import { captionIndex } from '../../../src/story/figure/captions.ts';
+import { loadConditions } from '../../../src/story/figure/conditions.ts';
 import { momentOf } from '../../../src/story/moment.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { startRun } from '../../../src/story/story.ts';
@@ -31,6 +34,20 @@ function truthsOf(sent: readonly ProtocolMessage[], { members, config }: Protoco
       steps: isUp,
       declined: of('declined').length > 0 && of('reserved').length > 0,
       undone: of('released').length > 0 && charges === 0,
+      again: of('charge').length === 2,
+      remembers: charges === 1 && of('paid').length > 1,
+      'no-retry': charges === 1 && of('charge').length === 1,
+      'request-lost': of('charge').length > 0 && charges === 0,
+      'charged-unknown': charges > 0,
+      'uncharged-unknown': charges === 0,
+      'two-writes': isUp,
+      'stock-down': !members.get('n3')!.up,
+      'paid-for-nothing': charges > 0 && of('reserved').length === 0,
+      'in-memory': !hasOutbox && isUp,
+      wiped: !hasOutbox,
+      'never-charged': !hasOutbox && sent.length === 0,
+      delivered: hasOutbox && charges > 0,
+      'left-held': of('reserved').length > 0 && of('released').length === 0,
     } as Record<string, boolean>,
   };
 }
@@ -43,13 +60,18 @@ describe('<ds-checkout>', () => {
       for (const more of ['', 'key="try"', 'key="none"', 'keep-note="memory"', 'on-failure="stop"', 'retries="0"']) {
         const { story } = await readDiagram(diagramsIn(parse(`<ds-checkout id="any" scenario="${name}" ${more}>`))[0]!);
         const [run, sent] = [startRun(story), new Map<string, ProtocolMessage>()];
+        const conditions = await loadConditions(story.concept);
+        const captions = (scenario.figure?.captions ?? []).map((each) => ({ untilMs: Infinity, ...each }));
         for (let ms = 10; ms < 1600; ms += 25) {
           run.seek(ms);
           const [moment, state] = [momentOf(story, run), run.timeline.state as ProtocolState];
           for (const { id, message } of [...state.network.inFlight.values(), ...state.network.lost])
             sent.set(id, message.body);
           const { charges, notes } = truthsOf([...sent.values()], state);
-          const note = noteAt({ ...scenario, ...scenario.standalone }, story.concept.captions, moment)?.text;
+          const note = (
+            captions[captionIndex(captions, conditions, moment)] ??
+            noteAt(scenarioFor(story.concept, story.recipe), story.concept.captions, moment)
+          )?.text;
           const where = `${name} ${more}, ${ms} ms: ${note}`;
           assert.equal(state.readouts['charges'], charges, where);
           assert.ok(!state.failure && (!note || notes[note.split('.')[2]!]), where);
@@ -58,7 +80,7 @@ describe('<ds-checkout>', () => {
             run.act({ action: pick(random, ['crash', 'recover']), target: pick(random, ['n1', 'n2', 'n3']) }, 'user');
         }
       }
-    assert.equal(seen.size, 12);
+    assert.equal(seen.size, 25);
   });
 
   it('gives a reader’s order its own charge, and the steps of the story’s order', async () => {
