@@ -2,7 +2,8 @@
 import { isCut } from '../../models/kernel/network-state.ts';
 import type { ClusterState, Member } from '../../models/raft-cluster/cluster.ts';
 import { leaderOf, membershipNow, quorumNow } from '../../models/raft-cluster/cluster.ts';
-import { entryAt, termAt } from '../../models/raft-cluster/log.ts';
+import { entriesFrom, entryAt, termAt } from '../../models/raft-cluster/log.ts';
+import type { Log } from '../../models/raft-cluster/log.ts';
 import { isDeposed } from './drawing/roles.ts';
 import { canCommit, hasRandomTimeouts, members, reachedBy } from './raft-cluster.words.ts';
 import type { Id, RaftMoment } from './raft-cluster.types.ts';
@@ -70,6 +71,18 @@ const isBack: Holds = ({ state, last }) => {
   return hasRole(state, id, 'follower') && leaderOf(state) !== null;
 };
 
+/** Holds if the last server to be elected is down, and no other leads. */
+const hasCrashed: Holds = ({ state, last }) =>
+  leaderOf(state) === null && server(state, last?.('raft.leader')?.node ?? '')?.up === false;
+
+const has = (log: Log, command: string): boolean =>
+  entriesFrom(log, log.snapshotIndex + 1, Infinity).some((entry) => entry.command === command);
+const stores = (member: Member | undefined, command: string): boolean =>
+  !!member && has(member.node.durable.log, command);
+/** A snapshot may hold a command that has left the log. */
+const lacks = (state: ClusterState, id: string, command: string): boolean =>
+  server(state, id)?.node.durable.log.snapshotIndex === 0 && !stores(server(state, id), command);
+
 export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.waiting': ({ state }) =>
     hasRandomTimeouts(state) &&
@@ -79,8 +92,7 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.heartbeats': ({ state }) =>
     leaderOf(state)?.frozen === false && isWhole(state) && members(state).every(runs),
   'raft-cluster.note.replication': ({ state }) => isFive(state) && hasQuorum(state),
-  'raft-cluster.note.crash': ({ state, last }) =>
-    leaderOf(state) === null && server(state, last?.('raft.leader')?.node ?? '')?.up === false,
+  'raft-cluster.note.crash': hasCrashed,
   'raft-cluster.note.successor': isSuccession,
   'raft-cluster.note.return': isBack,
   'raft-cluster.note.aligned': ({ state }) =>
@@ -108,6 +120,8 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.figure-8-end': ({ state }) => /^2 3 3 3 3$/.test(termsAt(state, 2)),
   'raft-cluster.note.x-is-1': () => true,
   'raft-cluster.note.x-is-2': ({ state }) =>
+    !isWhole(state) &&
+    leaderOf(state) !== null &&
     ['n1', 'n4', 'n5'].every((id) => {
       const log = server(state, id)?.node.durable.log;
       return log !== undefined && entryAt(log, log.lastIndex)?.command === 'x=2';
@@ -201,7 +215,33 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.isolated': ({ state }) =>
     !isWhole(state) && members(state).every(runs) && leaderOf(state) !== null && !hasQuorum(state),
   'raft-cluster.note.two-terms': ({ state }) => countOf(state, 'leader') === 2,
-  'raft-cluster.note.behind': ({ state, last }) =>
-    hasRole(state, 'n3', 'candidate') &&
-    server(state, 'n3')!.node.durable.log.lastIndex < Number(last?.('raft.commit')?.data['index']),
+  'raft-cluster.note.replaced': ({ state, last }) => {
+    const elected = last?.('raft.leader');
+    const before = elected && last?.('raft.leader', ({ seq }) => seq < elected.seq);
+    const crashed = before && last?.('fault.crash', ({ node, seq }) => node === before.node && seq > before.seq);
+    return !!crashed && crashed.seq < elected.seq && !isUp(state, crashed.node!) && hasQuorum(state);
+  },
+  'raft-cluster.note.unnoticed': (moment) =>
+    hasCrashed(moment) &&
+    countOf(moment.state, 'candidate', 'pre-candidate') === 0 &&
+    moment.state.config.electionTimeoutUs[0] >= 5 * moment.state.config.heartbeatUs,
+  'raft-cluster.note.head-start': ({ state }) => hasRandomTimeouts(state) && leaderOf(state) !== null,
+  'raft-cluster.note.outnumbered': ({ state }) => leaderOf(state) !== null && !hasQuorum(state),
+  'raft-cluster.note.order-confirmed': ({ last }) =>
+    Boolean(last?.('raft.client', ({ data }) => data['ok'] === true && data['value'] === 'Tokyo')),
+  'raft-cluster.note.order-waits': ({ state }) =>
+    !has(state.witness.committed, 'Tokyo') &&
+    members(state).some(
+      (member) => hasRole(state, member.node.id, 'leader') && stores(member, 'Tokyo') && !canCommit(state, member),
+    ),
+  'raft-cluster.note.order-discarded': (moment) => {
+    const id = deposedSinceHeal(moment) ?? '';
+    const added = moment.last?.('raft.append', ({ node, data }) => node === id && data['command'] === 'Tokyo');
+    return !!added && !has(moment.state.witness.committed, 'Tokyo') && lacks(moment.state, id, 'Tokyo');
+  },
+  'raft-cluster.note.misses-order': ({ state }) =>
+    !isUp(state, 'n3') && lacks(state, 'n3', 'Paris') && members(state).some((each) => stores(each, 'Paris')),
+  'raft-cluster.note.lacks-order': ({ state }) =>
+    hasRole(state, 'n3', 'candidate') && has(state.witness.committed, 'Paris') && lacks(state, 'n3', 'Paris'),
+  'raft-cluster.note.has-order': ({ state }) => leads(state, 'n3') && stores(server(state, 'n3'), 'Paris'),
 };

@@ -146,6 +146,11 @@ export const concept: Own = {
   model: raftCluster(),
   actions,
   events,
+  // A picture of elections has no use for writes, and its story sends none.
+  freePlay: ({ state, last }) =>
+    state.config.clientRate === 0 && (state.client.outstanding.size > 0 || last?.('raft.client'))
+      ? [{ action: 'set', args: { name: 'clientRate', value: 5 } }]
+      : [],
   following,
   legend,
   facts,

@@ -1,4 +1,4 @@
-/** The story of a bare tag: the leader crashes, another is elected, and the old one returns. */
+/** The story of a bare tag: the leader crashes, and another is elected. The old one returns after the end. */
 import type { Scenario } from '../kernel/scenario.ts';
 import { actAt, storyboardOf } from '../kernel/storyboard.ts';
 import { clusterConfig } from './config.ts';
@@ -32,7 +32,6 @@ const fit: NonNullable<Scenario['fit']> = (values) => {
       [timeout, 0.5, 'crash', 'too-few'],
       [elected, 3, 'asks', 'too-few', 'takes-over'],
       [recover, 3.5, nodes > 2 ? 'takes-over' : 'too-few'],
-      [recover + 2 * round, 4, ...(nodes > 2 ? ['return'] : [])],
     ]),
   };
 };

@@ -338,7 +338,8 @@ export const raftScenarios = scenarioMap([
     },
   ],
   ['intro', intro],
-  ...figures,
+  // Reading steps that name no picture rely on seeing every server's term.
+  ...Object.entries({ ...figures, 'deposed-leader': { ...figures['deposed-leader'], picture: 'terms' } }),
   // No scripted actions. It starts with the same election as the default.
   [
     'none',

@@ -10,6 +10,10 @@ import type { Totals } from './raft-cluster.readouts.ts';
 interface Ledger {
   /** Commands that have ever been in a server's log. */
   readonly stored: Set<string>;
+  /** Commands that a server has applied. */
+  readonly applied: Set<string>;
+  /** The command of each entry, by index and term. */
+  readonly commands: Map<string, string>;
   /** Commands that a reader wrote, which may not be unique. */
   readonly repeated: Set<string>;
   /** The leader of each term. */
@@ -118,12 +122,32 @@ function isAppliedElsewhere(seen: Sight): boolean {
   return index <= committed && (committedTerms.get(index) ?? term) === term;
 }
 
+const tooFew = both(noLeader, (_, seen) => {
+  const up = all(seen).flatMap((member) => (member.up ? member.node.id : []));
+  return all(seen).every((member) => member.node.membership.voters.length === 0 || !decides(member, up));
+});
+
+const hasCrashed = both(noLeader, (_, seen) => of(seen, seen.ledger.lastElected)?.up === false);
+const inLog = ({ node: { durable } }: Member, command: string): LogEntry | undefined =>
+  durable.log.chunks.flat().find((entry) => entry.command === command && entry.index <= durable.log.lastIndex);
+const isConfirmed = ({ ledger }: Sight, command: string): boolean =>
+  ledger.confirmed.some(({ key }) => key === command);
+const leaders = (seen: Sight): readonly Member[] =>
+  all(seen).filter(({ node }) => seen.ledger.totals.leading.has(node.id));
+const orderWaits: Checked = (_, seen) =>
+  !isConfirmed(seen, 'Tokyo') && leaders(seen).some((each) => inLog(each, 'Tokyo') && !canCommit(seen, each));
+/** A lost message stays in the picture while it falls. */
+const drawable = ({ state: { network } }: Sight) =>
+  [...network.inFlight.values(), ...network.lost].map(({ message }) => message);
+
 const known = (seen: Sight, value: unknown): boolean | null =>
   seen.ledger.repeated.has(String(value)) ? null : seen.ledger.stored.has(String(value));
 
 export const oracle: Oracle<ClusterState, Ledger> = {
   begin: () => ({
     stored: new Set(),
+    applied: new Set(),
+    commands: new Map(),
     repeated: new Set(),
     leaders: new Map(),
     confirmed: [],
@@ -144,8 +168,12 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       if (type === 'raft.leader') ledger.lastElected = node;
       if (type === 'fault.heal') ledger.lastDeposed = '';
       if (type === 'raft.step-down' && led.has(node)) ledger.lastDeposed = node;
+      const index = Number(data['index']);
+      if (type === 'raft.append') ledger.commands.set(`${index} ${Number(data['term'])}`, String(data['command']));
+      if (type === 'raft.apply')
+        ledger.applied.add(ledger.commands.get(`${index} ${ledger.totals.committedTerms.get(index)}`) ?? '');
       if (type === 'raft.append' && member !== undefined) {
-        const entry = entryOf(member, Number(data['index']));
+        const entry = entryOf(member, index);
         if (entry?.request !== undefined) ledger.stored.add(entry.command);
       }
       if (type === 'raft.client' && data['op'] === 'write' && data['ok'] === true) {
@@ -311,7 +339,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.election': (_, seen) => votersOf(seen) === 5,
     'raft-cluster.note.heartbeats': (_, seen) => canCommit(seen, chief(seen)) && all(seen).every(runs),
     'raft-cluster.note.replication': (_, seen) => votersOf(seen) === 5 && canCommit(seen, chief(seen)),
-    'raft-cluster.note.crash': both(noLeader, (_, seen) => of(seen, seen.ledger.lastElected)?.up === false),
+    'raft-cluster.note.crash': hasCrashed,
     'raft-cluster.note.successor': (_, seen) => chief(seen) !== undefined && seen.ledger.leaders.size > 1,
     'raft-cluster.note.return': (_, seen) =>
       chief(seen) !== undefined && all(seen).some(({ up, node }) => up && node.volatile.role === 'follower'),
@@ -365,10 +393,8 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.steps-down': hasSteppedDown,
     'raft-cluster.note.healed': hasSteppedDown,
     'raft-cluster.note.leads': (_, seen) => runs(chief(seen)!) && all(seen).length > 1,
-    'raft-cluster.note.too-few': both(noLeader, (_, seen) => {
-      const up = all(seen).flatMap((member) => (member.up ? member.node.id : []));
-      return all(seen).every((member) => member.node.membership.voters.length === 0 || !decides(member, up));
-    }),
+    'raft-cluster.note.too-few': tooFew,
+    'raft-cluster.note.no-majority': tooFew,
     'raft-cluster.note.asks': (_, seen) =>
       all(seen).some(({ up, node }) => up && node.volatile.role.endsWith('candidate')),
     'raft-cluster.note.takes-over': (_, seen) => chief(seen) !== undefined && seen.ledger.leaders.size > 1,
@@ -382,13 +408,77 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.isolated': (_, seen) => !isWhole(seen) && !decides(chief(seen)!, partners(seen, chief(seen)!)),
     'raft-cluster.note.two-terms': (_, seen) =>
       all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length === 2,
-    'raft-cluster.note.behind': ({ server }, seen) => {
-      const { volatile, durable } = of(seen, server).node;
-      return (
-        volatile.role === 'candidate' &&
-        (seen.ledger.disturbed || all(seen).some(({ node }) => node.durable.log.lastIndex > durable.log.lastIndex))
-      );
-    },
+    'raft-cluster.note.replaced': (_, seen) =>
+      canCommit(seen, chief(seen)) &&
+      down(seen, [...seen.ledger.leaders.values()].at(-2)!) &&
+      seen.ledger.leaders.size > 1,
+    'raft-cluster.note.unnoticed': both(hasCrashed, (_, seen) =>
+      all(seen).every(({ node }) => node.volatile.role === 'follower'),
+    ),
+    'raft-cluster.note.head-start': (_, seen) => hasRandomTimeouts(seen) && leaders(seen).length > 0,
+    'raft-cluster.note.outnumbered': (_, seen) => leaders(seen).length > 0 && !canCommit(seen, chief(seen)),
+    'raft-cluster.note.takes-orders': (_, seen) => canCommit(seen, chief(seen)),
+    'raft-cluster.note.order-confirmed': (_, seen) =>
+      isConfirmed(seen, 'Tokyo') && all(seen).filter(({ up }) => !up).length === 1,
+    'raft-cluster.note.order-waits': orderWaits,
+    'raft-cluster.note.order-stranded': both(orderWaits, (_, seen) => leaders(seen).length > 1),
+    'raft-cluster.note.order-discarded': both(
+      hasSteppedDown,
+      (_, seen) =>
+        seen.ledger.stored.has('Tokyo') &&
+        !isConfirmed(seen, 'Tokyo') &&
+        !inLog(of(seen, seen.ledger.lastDeposed), 'Tokyo'),
+    ),
+    'raft-cluster.note.misses-order': (_, seen) =>
+      down(seen, 'n3') && seen.ledger.stored.has('Paris') && !inLog(of(seen, 'n3'), 'Paris'),
+    'raft-cluster.note.lacks-order': (_, seen) =>
+      seen.ledger.applied.has('Paris') &&
+      of(seen, 'n3').node.volatile.role === 'candidate' &&
+      !inLog(of(seen, 'n3'), 'Paris'),
+    'raft-cluster.note.has-order': (_, seen) =>
+      seen.ledger.totals.leading.has('n3') && !!inLog(of(seen, 'n3'), 'Paris'),
+    // Words in the picture. `answers.ts` and `labels.ts` also check who shows them.
+    'raft-cluster.spoken': ({ term, entries, committed }, seen) =>
+      all(seen).some(
+        (each) => termOf(each) === term && each.node.durable.log.lastIndex === entries && commits(each) === committed,
+      ),
+    'raft-cluster.deposed': (_, seen) =>
+      leaders(seen).some((old) => all(seen).some((each) => termOf(each) > termOf(old))),
+    'raft-cluster.times-out-first': (_, seen) =>
+      all(seen).some((each) => runs(each) && each.electionDeadlineUs >= seen.nowUs),
+    'raft-cluster.cause': (_, seen) => leaders(seen).length > 0,
+    'raft-cluster.dropped': (_, { state }) => state.network.lost.length > 0,
+    'raft-cluster.term-badge': ({ term }, seen) => all(seen).some((each) => termOf(each) === term),
+    'raft-cluster.term-short': ({ term }, { ledger }) => ledger.disturbed || ledger.leaders.has(Number(term)),
+    'raft-cluster.message-spoken': ({ from, to }, seen) =>
+      drawable(seen).some((each) => each.from === from && each.to === to),
+    ...Object.fromEntries(
+      [
+        'request-vote',
+        'vote-reply',
+        'append-entries',
+        'heartbeat',
+        'append-reply',
+        'client-request',
+        'client-reply',
+      ].map((kind) => [`raft-cluster.message.${kind}`, part]),
+    ),
+    'raft-cluster.follow.request-vote': (_, seen) => drawable(seen).some(({ kind }) => kind === 'request-vote'),
+    'raft-cluster.follow.yes': (_, seen) => drawable(seen).some((each) => 'granted' in each && each.granted),
+    'raft-cluster.follow.older-term': part,
+    'raft-cluster.follow.already-voted': part,
+    'raft-cluster.follow.log-behind': part,
+    'raft-cluster.follow.append': ({ command }, { ledger }) => ledger.stored.has(String(command).replace(' …', '')),
+    'raft-cluster.follow.waiting': ({ command }, { ledger }) =>
+      [...ledger.totals.open.values()].some((each) => each.command === command),
+    'raft-cluster.follow.waiting-short': (_, { ledger }) => ledger.totals.open.size > 0,
+    'raft-cluster.follow.confirmed': ({ command }, { ledger }) => ledger.applied.has(String(command)),
+    'raft-cluster.follow.votes': ({ servers }, seen) => votersOf(seen) === servers,
+    'raft-cluster.follow.says-no': ({ name }, seen) =>
+      all(seen).some(({ node }) => node.volatile.votes.get(String(name)) === false),
+    'raft-cluster.follow.no-writes': (_, seen) =>
+      all(seen).some((each) => [...seen.ledger.stored].every((command) => !inLog(each, command))),
+    'raft-cluster.follow.discarded': (_, { ledger }) => ledger.leaders.size > 1,
   },
   verdicts: {
     'one-leader': (seen) => all(seen).filter(({ up, node }) => up && node.volatile.role === 'leader').length > 1,

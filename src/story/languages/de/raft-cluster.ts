@@ -295,15 +295,6 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.too-few': 'Für eine Wahl laufen zu wenige Server.',
   'raft-cluster.note.asks': 'Ein Timer läuft ab: Sein Server bittet um Stimmen.',
   'raft-cluster.note.takes-over': 'Eine Mehrheit hat gewählt: Es gibt wieder einen Leader.',
-  'raft-cluster.note.counts-down': 'Es gibt keinen Leader, also läuft bei jedem Server ein Timer.',
-  'raft-cluster.note.elected': 'Die Mehrheit der Stimmen macht den Kandidaten zum Leader.',
-  'raft-cluster.note.tied': 'Jeder Server wählt sich selbst, also hat keiner die Mehrheit.',
-  'raft-cluster.note.tied-again': 'Gleiche Timeouts führen wieder zum Patt. Darum wählt Raft sie zufällig.',
-  'raft-cluster.note.commits': 'Der Leader bestätigt, sobald eine Mehrheit den Eintrag gespeichert hat.',
-  'raft-cluster.note.one-down': 'Ein Server ist ausgefallen, doch die übrige Mehrheit genügt.',
-  'raft-cluster.note.isolated': 'Der Leader ist von der Mehrheit getrennt und kann nichts bestätigen.',
-  'raft-cluster.note.two-terms': 'Die Mehrheit wählt einen neuen Leader, doch der alte weiß es nicht.',
-  'raft-cluster.note.behind': '{server} bittet um Stimmen, kann aber nicht gewinnen: Ein bestätigter Eintrag fehlt.',
 
   'raft-cluster.error.unknown-action': 'Ein Raft-Cluster hat keine Aktion {action}',
   'raft-cluster.error.majority-wiped': 'Eine Mehrheit der Platten ginge verloren, und damit, was committet war',
@@ -341,4 +332,55 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.discarded': '{count} {count|Eintrag|Einträge} verworfen',
   'raft-cluster.limit.three': 'bis zu drei Server (nodes="3")',
   'raft-cluster.limit.five': 'bis zu fünf Server (nodes="5")',
+  'raft-cluster.figure.leader-election': 'Leader-Wahl',
+  'raft-cluster.figure.heartbeats': 'Heartbeats',
+  'raft-cluster.figure.tied-votes': 'Stimmenpatt',
+  'raft-cluster.figure.majority-commit': 'Commit per Mehrheit',
+  'raft-cluster.figure.deposed-leader': 'Abgesetzter Leader',
+  'raft-cluster.figure.election-restriction': 'Wahlbeschränkung',
+  'raft-cluster.figure.leader-election.question': 'Zwei Server abschalten',
+  'raft-cluster.figure.leader-election.readout-1': 'Leader',
+  'raft-cluster.note.counts-down': 'Es gibt keinen Leader, also läuft bei jedem Server ein Timer.',
+  'raft-cluster.note.elected': 'Wer zuerst die Mehrheit der Stimmen gewinnt, wird Leader. Die eigene Stimme zählt mit.',
+  'raft-cluster.note.no-majority':
+    'Ein Leader braucht die Mehrheit aller Server. Sind zu viele ausgefallen, wird niemand gewählt.',
+  'raft-cluster.figure.heartbeats.question': 'Längere Timeouts nutzen',
+  'raft-cluster.figure.heartbeats.readout-1': 'Leader',
+  'raft-cluster.note.replaced':
+    'Als die Heartbeats ausblieben, lief ein Timer ab, und ein neuer Leader wurde gewählt. Nun sendet er die Heartbeats.',
+  'raft-cluster.note.unnoticed':
+    'Längere Timeouts verzeihen späte Heartbeats, verbergen einen Absturz aber länger: Noch fehlt ein neuer Leader.',
+  'raft-cluster.figure.tied-votes.question': 'Timeouts zufällig wählen',
+  'raft-cluster.figure.tied-votes.readout-1': 'Leader',
+  'raft-cluster.figure.tied-votes.readout-2': 'Wahlen',
+  'raft-cluster.note.tied': 'Jeder Server wählt sich selbst, also hat keiner die Mehrheit.',
+  'raft-cluster.note.head-start':
+    'Zufällige Timeouts geben einem Server Vorsprung, und er gewinnt. Ein Patt bleibt möglich, wiederholt sich aber selten.',
+  'raft-cluster.note.tied-again': 'Gleiche Timeouts führen wieder zum Patt. Darum wählt Raft sie zufällig.',
+  'raft-cluster.figure.majority-commit.question': 'Zwei Server abschalten',
+  'raft-cluster.figure.majority-commit.readout-1': 'Bestätigt',
+  'raft-cluster.note.commits': 'Der Leader bestätigt jede Bestellung, sobald eine Mehrheit sie gespeichert hat.',
+  'raft-cluster.note.one-down': 'Ein Server ist ausgefallen, doch die übrige Mehrheit genügt.',
+  'raft-cluster.note.outnumbered': 'Der Leader erreicht keine Mehrheit mehr.',
+  'raft-cluster.note.order-confirmed':
+    'Ein Server ist ausgefallen, doch die Bestellung aus Tokyo ist bestätigt: Eine Mehrheit hat sie, und das genügt.',
+  'raft-cluster.note.order-waits':
+    'Ohne Mehrheit bleibt die Bestellung aus Tokyo unbestätigt. Raft wartet lieber, als Bestätigtes zu verlieren.',
+  'raft-cluster.figure.deposed-leader.question': 'Das Netz reparieren',
+  'raft-cluster.figure.deposed-leader.readout-1': 'Leader',
+  'raft-cluster.figure.deposed-leader.readout-2': 'Term',
+  'raft-cluster.note.takes-orders': 'Der Leader protokolliert Bestellungen.',
+  'raft-cluster.note.isolated': 'Der Leader ist von der Mehrheit getrennt und kann nichts bestätigen.',
+  'raft-cluster.note.two-terms': 'Die Mehrheit wählt einen neuen Leader, doch der alte weiß es nicht.',
+  'raft-cluster.note.order-stranded':
+    'Der alte Leader glaubt noch zu führen. Ohne Mehrheit kann er die Bestellung aus Tokyo aber nicht committen.',
+  'raft-cluster.note.order-discarded':
+    'Wieder verbunden, sieht der alte Leader einen neueren Term, tritt ab und verwirft die unbestätigte Bestellung aus Tokyo.',
+  'raft-cluster.figure.election-restriction.question': 'Bestellung an alle kopieren',
+  'raft-cluster.figure.election-restriction.readout-1': 'Leader',
+  'raft-cluster.note.misses-order': '{n3} ist ausgefallen und verpasst eine Bestellung aus Paris.',
+  'raft-cluster.note.lacks-order':
+    '{n3} fehlt die committete Bestellung aus Paris, also kann er nicht gewinnen. So verliert kein neuer Leader Committetes.',
+  'raft-cluster.note.has-order':
+    '{n3} hat die Bestellung aus Paris und gewinnt. Ein Server stimmt nur für ein Log, das mindestens so aktuell ist wie seines.',
 };

@@ -294,15 +294,6 @@ export const strings: RaftClusterWords = {
   'raft-cluster.note.too-few': 'Quedan muy pocos servidores para elegir un líder.',
   'raft-cluster.note.asks': 'Un servidor agota su plazo y pide votos.',
   'raft-cluster.note.takes-over': 'Una mayoría ha votado, así que vuelve a haber líder.',
-  'raft-cluster.note.counts-down': 'No hay líder, así que cada servidor inicia su cuenta atrás.',
-  'raft-cluster.note.elected': 'La mayoría de los votos convierte al candidato en líder.',
-  'raft-cluster.note.tied': 'Cada servidor se vota a sí mismo, y ninguno logra la mayoría.',
-  'raft-cluster.note.tied-again': 'Los plazos iguales repiten el empate. Por eso Raft los hace aleatorios.',
-  'raft-cluster.note.commits': 'El líder confirma una escritura cuando la ha guardado una mayoría.',
-  'raft-cluster.note.one-down': 'Un servidor ha caído, pero el resto es mayoría y puede confirmar.',
-  'raft-cluster.note.isolated': 'El líder queda aislado de la mayoría y no puede confirmar.',
-  'raft-cluster.note.two-terms': 'La mayoría elige un nuevo líder, pero el antiguo no lo sabe.',
-  'raft-cluster.note.behind': '{server} pide votos, pero no puede ganar: le falta una escritura confirmada.',
 
   'raft-cluster.error.unknown-action': 'Un clúster Raft no tiene la acción {action}',
   'raft-cluster.error.majority-wiped': 'Se perdería una mayoría de los discos y, con ella, lo confirmado',
@@ -340,4 +331,56 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.discarded': '{count} {count|entrada descartada|entradas descartadas}',
   'raft-cluster.limit.three': 'hasta tres servidores (nodes="3")',
   'raft-cluster.limit.five': 'hasta cinco servidores (nodes="5")',
+  'raft-cluster.figure.leader-election': 'Elección de líder',
+  'raft-cluster.figure.heartbeats': 'Latidos',
+  'raft-cluster.figure.tied-votes': 'Votación empatada',
+  'raft-cluster.figure.majority-commit': 'Confirmación por mayoría',
+  'raft-cluster.figure.deposed-leader': 'Líder depuesto',
+  'raft-cluster.figure.election-restriction': 'Restricción electoral',
+  'raft-cluster.figure.leader-election.question': 'Tumbar dos servidores',
+  'raft-cluster.figure.leader-election.readout-1': 'Líder',
+  'raft-cluster.note.counts-down': 'No hay líder, así que cada servidor inicia su cuenta atrás.',
+  'raft-cluster.note.elected':
+    'El primer servidor que logra la mayoría de los votos pasa a ser el líder. Su propio voto también cuenta.',
+  'raft-cluster.note.no-majority':
+    'Un líder necesita los votos de la mayoría de todos los servidores. Con demasiados caídos, nadie sale elegido.',
+  'raft-cluster.figure.heartbeats.question': 'Usar plazos más largos',
+  'raft-cluster.figure.heartbeats.readout-1': 'Líder',
+  'raft-cluster.note.replaced':
+    'Al cesar los latidos, venció un plazo y se eligió un nuevo líder. Ahora sus latidos reinician los plazos.',
+  'raft-cluster.note.unnoticed':
+    'Los plazos largos toleran latidos tardíos, pero ocultan más tiempo una caída: aún no hay nuevo líder.',
+  'raft-cluster.figure.tied-votes.question': 'Usar plazos aleatorios',
+  'raft-cluster.figure.tied-votes.readout-1': 'Líder',
+  'raft-cluster.figure.tied-votes.readout-2': 'Elecciones',
+  'raft-cluster.note.tied': 'Cada servidor se vota a sí mismo, y ninguno logra la mayoría.',
+  'raft-cluster.note.head-start':
+    'Los plazos aleatorios dan ventaja a un servidor, que gana. Un empate sigue siendo posible, pero rara vez se repite.',
+  'raft-cluster.note.tied-again': 'Los plazos iguales repiten el empate. Por eso Raft los hace aleatorios.',
+  'raft-cluster.figure.majority-commit.question': 'Tumbar dos servidores',
+  'raft-cluster.figure.majority-commit.readout-1': 'Confirmados',
+  'raft-cluster.note.commits': 'El líder confirma cada pedido cuando una mayoría lo ha guardado.',
+  'raft-cluster.note.one-down': 'Un servidor ha caído, pero el resto es mayoría y puede confirmar.',
+  'raft-cluster.note.outnumbered': 'El líder ya no alcanza a una mayoría.',
+  'raft-cluster.note.order-confirmed':
+    'Un servidor está caído, pero el pedido de Tokyo se confirma: lo ha guardado una mayoría, y eso basta.',
+  'raft-cluster.note.order-waits':
+    'Sin mayoría, el pedido de Tokyo no se confirma. Raft prefiere esperar a arriesgar una escritura confirmada.',
+  'raft-cluster.figure.deposed-leader.question': 'Reparar la red',
+  'raft-cluster.figure.deposed-leader.readout-1': 'Líder',
+  'raft-cluster.figure.deposed-leader.readout-2': 'Mandato',
+  'raft-cluster.note.takes-orders': 'El líder registra los pedidos.',
+  'raft-cluster.note.isolated': 'El líder queda aislado de la mayoría y no puede confirmar.',
+  'raft-cluster.note.two-terms': 'La mayoría elige un nuevo líder, pero el antiguo no lo sabe.',
+  'raft-cluster.note.order-stranded':
+    'El antiguo líder aún cree que lidera. Pero, sin mayoría, no puede confirmar el pedido de Tokyo.',
+  'raft-cluster.note.order-discarded':
+    'Al reconectarse, el antiguo líder ve un mandato más reciente, dimite y descarta el pedido de Tokyo, sin confirmar.',
+  'raft-cluster.figure.election-restriction.question': 'Copiar el pedido a todos',
+  'raft-cluster.figure.election-restriction.readout-1': 'Líder',
+  'raft-cluster.note.misses-order': '{n3} está caído y se pierde un pedido de Paris.',
+  'raft-cluster.note.lacks-order':
+    'A {n3} le falta el pedido confirmado de Paris, así que no puede ganar. Así ningún líder nuevo pierde lo confirmado.',
+  'raft-cluster.note.has-order':
+    '{n3} tiene el pedido de Paris y gana. Un servidor solo vota por un registro al menos tan actualizado como el suyo.',
 };
