@@ -39,7 +39,7 @@ const spareOf = (state: ReplicationState): number =>
   standbysOf(state, primaryOf(state)).filter((each) => isRunning(each) && !isSevered(state, state.primary, each.id))
     .length - ruleFor(state, primaryOf(state)).count;
 const isOneDown = (state: ReplicationState): boolean => standbysOf(state, primaryOf(state)).some(({ up }) => !up);
-const lostInFailover = ({ last }: ReplicationMoment): number => Number(last?.('replication.failover')?.data['lost']);
+const lostInFailover = ({ state }: ReplicationMoment): number => state.stats.lastLost ?? NaN;
 
 const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   async: ({ state }) => leads(state) && rule(state) === 'none',
@@ -108,8 +108,15 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   'primary-down': ({ state }) => !primaryOf(state).up,
   'lost-write': (moment) => leads(moment.state) && lostInFailover(moment) > 0,
   'nothing-lost': (moment) => leads(moment.state) && lostInFailover(moment) === 0,
-  follows: ({ state }) => state.primary !== 'p1' && isUp(state, 'p1') && state.servers.get('p1')!.role === 'standby',
-  'stale-read': (moment) => isBehind(moment, moment.last?.('replication.stale-read')?.node ?? ''),
+  // A switch through a peer mode starts a new system, but keeps the old events.
+  'stale-read': (moment) =>
+    moment.state.stats.staleReads > 0 && isBehind(moment, moment.last?.('replication.stale-read')?.node ?? ''),
+  'in-transit': (moment) => isBehind(moment, 'r1'),
+  'fresh-read': ({ state }) => {
+    const read = state.client.reads.at(-1);
+    return read?.node === state.primary && read.seen >= read.expected;
+  },
+  'replica-down': ({ state }) => state.servers.get('r1')?.role === 'standby' && !state.servers.get('r1')!.up,
   'round-trip': ({ state }) => waits(state) && atRisk(state) === 0 && state.stats.lost === 0,
   'must-wait': ({ state }) => waits(state) && isOneDown(state) && spareOf(state) < 0,
   'other-answers': ({ state }) => waits(state) && isOneDown(state) && spareOf(state) >= 0,

@@ -221,6 +221,8 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: strategies(),
   configure: strategyConfig,
+  freePlay: ({ state }) =>
+    state.config.writeRate === 0 ? [{ action: 'set', args: { name: 'writeRate', value: 2 } }] : [],
   following,
   // The first picture never shows peers, so it does not load their drawing.
   pictures: Object.fromEntries(

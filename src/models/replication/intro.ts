@@ -34,7 +34,6 @@ function failover({ replicas, mode, fencing, failover: how, failoverAfterUs }: R
       [crash, 2.3, 'cut-off'],
       [promote, how === 'auto' ? 4.5 : 2.4, 'primary-down', 'lost-write', 'nothing-lost'],
       [recover, 4.5, 'lost-write', 'nothing-lost'],
-      [recover + 3 * hop + (how === 'auto' ? failoverAfterUs / 2000 : 0), 4, 'follows'],
     ]),
   };
 }

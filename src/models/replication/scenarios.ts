@@ -231,7 +231,11 @@ export const replicationScenarios = scenarioMap([
   ],
   ['intro', intro],
   ['intro-custom', customIntro],
-  ...figures,
+  // Reading steps can go on after the figure's end, so their still is later.
+  ...Object.entries({
+    ...figures,
+    'synchronous-replication': { ...figures['synchronous-replication'], stillMs: 1245 },
+  }),
   // Background writes only, with no scripted actions.
   [
     'none',

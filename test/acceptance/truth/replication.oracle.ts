@@ -24,6 +24,8 @@ interface Ledger {
   spared: ReadonlyMap<string, number>;
   heir: string | null;
   rewound: boolean;
+  /** The latest read. */
+  read?: { readonly type: string; readonly node: string };
   readonly totals: Totals;
 }
 
@@ -90,6 +92,17 @@ const isStillHeard = ({ state }: Sight): boolean =>
     ({ message, lostUs }) => message.from === state.primary && message.kind !== 'reset' && lostUs === null,
   );
 
+/** A lost message stays in the picture while it falls. */
+const drawable = ({ state: { network } }: Sight) => [...network.inFlight.values(), ...network.lost];
+const openWrites = ({ ledger: { totals } }: Sight) => totals.open.get(totals.primary)!;
+const isFirstBehind: Checked = (_, seen) => {
+  const first = seen.state.servers.get('r1')!;
+  return first.applied < endOf(chief(seen)) || chief(seen).log.records.some((record) => !has(first, record));
+};
+const hasOldPrimary: Checked = (_, seen) => servers(seen).some((server) => isOld(seen, server));
+const isOneCutOff: Checked = (_, seen) => standbys(seen).some((server) => !reached(seen, server));
+const isOneConnecting: Checked = (_, seen) => standbys(seen).some(({ connected }) => !connected);
+
 /** A write that a deposed primary confirmed need not be counted while a log still has it. */
 function isLossCount(count: unknown, seen: Sight): boolean {
   const { dropped, done } = seen.ledger;
@@ -121,6 +134,7 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     for (const { type, node = '', data } of events) {
       const server = state.servers.get(node);
       if (server === undefined) continue;
+      if (type.endsWith('read')) ledger.read = { type, node };
       if (type === 'replication.rewind') ledger.rewound = true;
       if (type === 'replication.confirm') {
         const lsn = Number(data['lsn']);
@@ -228,6 +242,42 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.mode-long.sync': part,
     'replication.mode-long.semi-sync': part,
     'replication.mode-long.degraded': (_, seen) => chief(seen).degraded,
+    // Words in the picture. `answers.ts` and `labels.ts` also check who shows them.
+    'replication.ms': part,
+    'replication.degraded': (_, { ledger: { totals } }) => totals.degraded.has(totals.primary),
+    'replication.standing.primary': leading,
+    'replication.standing.replica': (_, seen) => standbys(seen).some(runs),
+    'replication.standing.crashed': (_, seen) => servers(seen).some(({ up }) => !up),
+    'replication.standing.deposed': hasOldPrimary,
+    'replication.row.deposed': hasOldPrimary,
+    'replication.standing.cut': isOneCutOff,
+    'replication.row.cut': isOneCutOff,
+    'replication.standing.unreached': isOneConnecting,
+    'replication.row.unreached': isOneConnecting,
+    'replication.row.lost': ({ count }, seen) => seen.ledger.lost === count || isLossCount(count, seen),
+    'replication.row.tail': ({ count }, seen) =>
+      servers(seen).some(({ log }) => log.records.filter((record) => !has(chief(seen), record)).length === count),
+    'replication.dropped': (_, { state }) => state.network.lost.length > 0,
+    'replication.spoken': ({ received, flushed, applied }, seen) =>
+      servers(seen).some((each) => endOf(each) === received && each.flushed === flushed && each.applied === applied),
+    'replication.spoken-app': ({ waiting }, seen) => openWrites(seen).size === waiting,
+    'replication.message-spoken': ({ from, to }, seen) =>
+      drawable(seen).some(({ message }) => message.from === from && message.to === to),
+    ...Object.fromEntries(
+      [
+        ...['ship', 'ship-one', 'status'].map((kind) => `message.${kind}`),
+        ...['keepalive', 'hello', 'reset'].flatMap((kind) => [`message.${kind}`, `kind.${kind}`]),
+        'follow.ship',
+      ].map((key) => [`replication.${key}`, part]),
+    ),
+    'replication.follow.status': ({ lsn }, seen) =>
+      drawable(seen).some(({ message }) => message.kind === 'status' && message.positions.received === lsn),
+    'replication.follow.waiting': ({ lsn }, seen) => openWrites(seen).get(Number(lsn))?.isBlocked === false,
+    'replication.follow.blocked': ({ lsn }, seen) => openWrites(seen).get(Number(lsn))?.isBlocked === true,
+    'replication.follow.stale': (_, { ledger }) => ledger.totals.staleReads > 0,
+    'replication.follow.confirmed': ({ lsn }, { ledger }) => ledger.confirmed.at(-1)?.lsn === lsn,
+    'replication.confirmed': ({ count }, { ledger }) =>
+      ledger.confirmed.at(-1)?.lsn === count || ledger.confirmed.length === count,
     'replication.say.write': part,
     'replication.say.ship': part,
     'replication.say.ack': part,
@@ -299,8 +349,21 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.note.primary-down': (_, seen) => !chief(seen).up,
     'replication.note.lost-write': (_, { ledger }) => ledger.lost > 0,
     'replication.note.nothing-lost': (_, { ledger }) => ledger.heir !== null && ledger.lost === 0,
-    'replication.note.follows': (_, seen) => standbys(seen).some((server) => server.id === 'p1' && runs(server)),
     'replication.note.stale-read': (_, { ledger }) => ledger.totals.staleReads > 0,
+    'replication.note.in-transit': isFirstBehind,
+    'replication.note.fresh-read': both(
+      isFirstBehind,
+      (_, { ledger: { read, totals } }) => read?.node === totals.primary && read.type === 'replication.read',
+    ),
+    'replication.note.confirmed-too-soon': (_, { ledger }) => ledger.lost > 0 && ledger.heir === 'r1',
+    'replication.note.never-confirmed': both(
+      waits,
+      (_, seen) => isLossCount(0, seen) && seen.ledger.totals.unknown === 1,
+    ),
+    'replication.note.both-have-it': both(allSafe, (_, { ledger }) => ledger.confirmed[0]?.lsn === 1),
+    'replication.note.fast-but-exposed': both(alone, (_, seen) => risk(seen) > 0),
+    'replication.note.replica-down': (_, seen) => standbys(seen).some(({ id, up }) => id === 'r1' && !up),
+    'replication.note.gives-up': (_, seen) => seen.ledger.totals.degraded.has(seen.state.primary) && risk(seen) > 0,
     'replication.note.round-trip': both(waits, (_, seen) => risk(seen) === 0),
     'replication.note.must-wait': both(waits, (_, seen) => followers(seen).some(({ up }) => !up)),
     'replication.note.other-answers': both(

@@ -66,11 +66,11 @@ export function drawTally({ state, text }: ReplicationMoment, { client }: Layout
   });
 }
 
-/** The latest read that missed the client's own write, while it is recent. */
-function staleRead({ state, nowUs, usPerViewingMs }: ReplicationMoment, { client, places }: Layout) {
+/** The latest read that missed the client's own write, while it is recent or `lasts`. */
+function staleRead({ state, nowUs, usPerViewingMs }: ReplicationMoment, { client, places }: Layout, lasts = false) {
   const read = state.client.reads.filter(({ expected, seen }) => seen < expected).at(-1);
   const to = read && places.get(read.node);
-  return to && nowUs - read.atUs < READ_MS * usPerViewingMs ? { ...read, from: client.at, to } : undefined;
+  return to && (lasts || nowUs - read.atUs < READ_MS * usPerViewingMs) ? { ...read, from: client.at, to } : undefined;
 }
 
 /** A dotted line to the server, with what it answered. */
@@ -106,7 +106,12 @@ export function drawStaleRead(moment: ReplicationMoment, layout: Layout, picture
 
 /** An arrow to the server that the client's answer names, until the next write replaces that answer. */
 export function drawStaleArrow(moment: ReplicationMoment, layout: Layout, picture: PictureBuilder): void {
-  const read = staleRead(moment, layout);
+  const stale = moment.last?.('replication.stale-read');
+  // A slow story would lose the arrow while the missed write is still on its way.
+  const isUnderWay = [...moment.state.network.inFlight.values()].some(
+    ({ message }) => message.kind === 'ship' && message.to === stale?.node && message.after < Number(stale.data['lsn']),
+  );
+  const read = staleRead(moment, layout, isUnderWay);
   if (!read || read.from.z >= read.to.z || moment.state.ledger.confirmed > read.expected) return;
   const { from, to } = read;
   const shoulder = { x: to.x - 0.62 * layout.scale * Math.sign(to.x - from.x), z: to.z - 1.6 * layout.scale };

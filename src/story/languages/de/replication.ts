@@ -385,11 +385,6 @@ export const strings: ReplicationWords = {
   'replication.note.primary-down': 'Der Primary stürzt ab.',
   'replication.note.lost-write': 'Ein Replikat übernimmt. Bestätigtes, das es nie erhielt, ist verloren.',
   'replication.note.nothing-lost': 'Ein Replikat übernimmt, ohne Bestätigtes zu verlieren.',
-  'replication.note.follows': 'Der alte Primary kehrt als Replikat zurück.',
-  'replication.note.stale-read': 'Der Client liest auf einem nachhinkenden Replikat und vermisst seinen Eintrag.',
-  'replication.note.round-trip': 'Bestätigtes ist so sicher, doch jedes Schreiben wartet einen Roundtrip.',
-  'replication.note.must-wait': 'Ein nötiges Replikat ist ausgefallen, also ist das Schreiben blockiert.',
-  'replication.note.other-answers': 'Ein Replikat ist ausgefallen, doch ein anderes quittiert: Es geht weiter.',
   'replication.note.concurrent': 'Zwei Leader nehmen verschiedene Werte für einen Schlüssel an.',
   'replication.note.no-leader': 'Es gibt keinen Leader. Ein Wert gilt, sobald ein Quorum ihn hat.',
   'replication.note.quorum-left': 'Ein Replikat ist ausgefallen, doch die übrigen genügen zum Schreiben.',
@@ -419,4 +414,43 @@ export const strings: ReplicationWords = {
   'replication.follow.blocked': 'Eintrag {lsn} ist blockiert',
   'replication.follow.stale': 'Veraltet: {name} fehlte Eintrag {lsn}',
   'replication.follow.confirmed': 'Eintrag {lsn} nach {ms} ms bestätigt',
+  'replication.figure.replication-lag': 'Replikationsverzug',
+  'replication.figure.lost-write': 'Verlorener Schreibvorgang',
+  'replication.figure.synchronous-replication': 'Synchrone Replikation',
+  'replication.figure.blocked-write': 'Blockierter Schreibvorgang',
+  'replication.figure.semi-synchronous': 'Semisynchrone Replikation',
+  'replication.figure.replication-lag.question': 'Vom Primary lesen',
+  'replication.figure.replication-lag.readout-1': 'Rückstand',
+  'replication.figure.replication-lag.readout-2': 'Veraltet gelesen',
+  'replication.note.in-transit': 'Ein neuer Eintrag braucht Zeit bis {r1}.',
+  'replication.note.stale-read': 'Der Client liest auf einem nachhinkenden Replikat und vermisst seinen Eintrag.',
+  'replication.note.fresh-read':
+    'Das Replikat hinkt nach, doch wer vom Primary liest, sieht den Eintrag. Der Preis ist mehr Last auf dem Primary.',
+  'replication.figure.lost-write.question': 'Auf das Replikat warten',
+  'replication.figure.lost-write.readout-1': 'Bestätigt',
+  'replication.figure.lost-write.readout-2': 'Davon verloren',
+  'replication.note.confirmed-too-soon':
+    'Der alte Primary hat einen Eintrag bestätigt, bevor {r1} ihn hatte. {r1} hat übernommen, und der Eintrag ist verloren.',
+  'replication.note.never-confirmed':
+    'Nichts Bestätigtes ist verloren. Der Preis: Einträge warteten auf das Replikat, und einer blieb ohne Antwort.',
+  'replication.figure.synchronous-replication.question': 'Auf das Replikat warten',
+  'replication.figure.synchronous-replication.readout-1': 'Bestätigt nach',
+  'replication.note.both-have-it': 'Eintrag 1 ist bestätigt, und ein Replikat hat ihn auch.',
+  'replication.note.round-trip':
+    'Jeder Eintrag wartet auf die Antwort eines Replikats. Das ist langsamer, aber alles Bestätigte hat eine zweite Kopie.',
+  'replication.note.fast-but-exposed':
+    'Ohne Warten wird schneller bestätigt. Ein Failover würde jetzt aber einen bestätigten Eintrag verlieren.',
+  'replication.figure.blocked-write.question': 'Nach 500 ms aufgeben',
+  'replication.figure.blocked-write.readout-1': 'Bestätigt',
+  'replication.figure.blocked-write.readout-2': 'Blockiert',
+  'replication.note.replica-down': 'Das Replikat {r1} stürzt ab.',
+  'replication.note.must-wait':
+    'Der Primary ist intakt, muss aber auf ein ausgefallenes Replikat warten. Neue Schreibvorgänge sind daher blockiert.',
+  'replication.note.gives-up':
+    'Der Primary wartet nicht mehr auf das Replikat, also geht es weiter. Der Preis: Ein bestätigter Eintrag ist gefährdet.',
+  'replication.figure.semi-synchronous.question': 'Auf beide Replikate warten',
+  'replication.figure.semi-synchronous.readout-1': 'Bestätigt',
+  'replication.figure.semi-synchronous.readout-2': 'Blockiert',
+  'replication.note.other-answers':
+    'Die Bestätigung eines beliebigen Replikats genügt. Eines ist ausgefallen, also geht es im Tempo eines anderen weiter.',
 };

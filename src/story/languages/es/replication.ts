@@ -378,11 +378,6 @@ export const strings: ReplicationWords = {
   'replication.note.primary-down': 'El primario cae.',
   'replication.note.lost-write': 'Una réplica toma el relevo. Lo confirmado que no recibió se pierde.',
   'replication.note.nothing-lost': 'Una réplica toma el relevo sin perder nada confirmado.',
-  'replication.note.follows': 'El antiguo primario vuelve como réplica.',
-  'replication.note.stale-read': 'El cliente lee de una réplica retrasada y no ve su propia escritura.',
-  'replication.note.round-trip': 'Lo confirmado queda a salvo, pero cada escritura espera una ida y vuelta.',
-  'replication.note.must-wait': 'Ha caído una réplica necesaria, así que las escrituras se bloquean.',
-  'replication.note.other-answers': 'Una réplica ha caído, pero otra responde y las escrituras siguen.',
   'replication.note.concurrent': 'Dos líderes aceptan valores distintos para la misma clave.',
   'replication.note.no-leader': 'No hay líder. Una escritura vale cuando la guarda un quórum.',
   'replication.note.quorum-left': 'Una réplica ha caído, pero quedan bastantes para escribir.',
@@ -412,4 +407,43 @@ export const strings: ReplicationWords = {
   'replication.follow.blocked': 'Escritura {lsn} bloqueada',
   'replication.follow.stale': 'Obsoleto: a {name} le faltó la {lsn}',
   'replication.follow.confirmed': 'Escritura {lsn} confirmada en {ms} ms',
+  'replication.figure.replication-lag': 'Retraso de replicación',
+  'replication.figure.lost-write': 'Escritura perdida',
+  'replication.figure.synchronous-replication': 'Replicación síncrona',
+  'replication.figure.blocked-write': 'Escritura bloqueada',
+  'replication.figure.semi-synchronous': 'Replicación semisíncrona',
+  'replication.figure.replication-lag.question': 'Leer del primario',
+  'replication.figure.replication-lag.readout-1': 'Retraso',
+  'replication.figure.replication-lag.readout-2': 'Lecturas obsoletas',
+  'replication.note.in-transit': 'Una escritura nueva tarda en llegar a {r1}.',
+  'replication.note.stale-read': 'El cliente lee de una réplica retrasada y no ve su propia escritura.',
+  'replication.note.fresh-read':
+    'La réplica va con retraso, pero una lectura en el primario ve la escritura. El precio es más carga en el primario.',
+  'replication.figure.lost-write.question': 'Esperar a la réplica',
+  'replication.figure.lost-write.readout-1': 'Confirmadas',
+  'replication.figure.lost-write.readout-2': 'De ellas, perdidas',
+  'replication.note.confirmed-too-soon':
+    'El antiguo primario confirmó una escritura antes de que {r1} la tuviera. {r1} tomó el relevo y esa escritura se perdió.',
+  'replication.note.never-confirmed':
+    'No se pierde nada confirmado. El precio: las escrituras esperaron a la réplica, y una quedó sin respuesta.',
+  'replication.figure.synchronous-replication.question': 'Esperar a la réplica',
+  'replication.figure.synchronous-replication.readout-1': 'Confirmación en',
+  'replication.note.both-have-it': 'La escritura 1 está confirmada, y una réplica también la tiene.',
+  'replication.note.round-trip':
+    'Cada escritura espera un viaje de ida y vuelta a una réplica. Es más lento, pero todo lo confirmado tiene otra copia.',
+  'replication.note.fast-but-exposed':
+    'Sin esperar, las escrituras se confirman antes. Pero un relevo ahora perdería una escritura confirmada.',
+  'replication.figure.blocked-write.question': 'Desistir tras 500 ms',
+  'replication.figure.blocked-write.readout-1': 'Confirmadas',
+  'replication.figure.blocked-write.readout-2': 'Bloqueadas',
+  'replication.note.replica-down': 'La réplica {r1} se cae.',
+  'replication.note.must-wait':
+    'El primario funciona, pero debe esperar a una réplica caída. Por eso las escrituras nuevas se bloquean.',
+  'replication.note.gives-up':
+    'El primario deja de esperar a la réplica y las escrituras siguen. El precio: una escritura confirmada está en riesgo.',
+  'replication.figure.semi-synchronous.question': 'Esperar a ambas réplicas',
+  'replication.figure.semi-synchronous.readout-1': 'Confirmadas',
+  'replication.figure.semi-synchronous.readout-2': 'Bloqueadas',
+  'replication.note.other-answers':
+    'Basta el acuse de cualquier réplica. Una está caída, así que las escrituras siguen al ritmo de otra.',
 };
