@@ -129,12 +129,14 @@ export class FakeViewModel implements ViewModel {
     });
   }
   scrubberEnd = 560;
-  scrubberStart = 0;
-  isFigure = false;
-  isAtEnding = false;
-  isOffStory = false;
-  stepsByCaption = false;
-  switch = null;
+  story = {
+    scrubberStart: 0,
+    isFigure: false,
+    isAtEnding: false,
+    isOffStory: false,
+    stepsByCaption: false,
+    switch: null,
+  };
   timeText(ms: number, spanMs?: number): string {
     return formatTime(ms, this.language, spanMs);
   }

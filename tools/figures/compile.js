@@ -1,8 +1,9 @@
 /** Turns a figure's markup into its data and its English strings, with the parsers that read an author's page. */
-import { findFigures } from '../../src/cli/source/figures.ts';
+import { readPage } from '../../src/cli/source/page.ts';
 import { parseDuration } from '../../src/models/kernel/grammar.ts';
 import { attributeOf, fallbackOf } from '../../src/models/kernel/settings.ts';
 import { chosenReadouts } from '../../src/story/figure/readouts.ts';
+import { loadSwitch } from '../../src/story/figure/switch.ts';
 import { parseTimedChildren } from '../../src/story/markup/timed-children.ts';
 import { readSettings, specsOf } from '../../src/story/settings/specs.ts';
 import { inEnglish } from '../../src/story/text/message.ts';
@@ -23,12 +24,14 @@ function systemIn(element) {
 }
 
 export async function compile(slug, { path, source, scenario, title }) {
-  const { concept } = await import(`../../src/elements/${slug}/${slug}.concept.ts`);
-  const [{ element, attributes, children: found }] = findFigures(source).figures;
+  const page = await readPage(path, { read: async () => Buffer.from(source) });
+  const [diagram] = page.diagrams.values();
+  if (!diagram) throw new Error(`${path}: ${page.faults.map(({ text }) => text).join('; ')}`);
+  const { concept, story, children } = diagram;
+  const { element, attributes, children: found } = diagram.figure;
   const settings = readSettings(specsOf(concept), (name) => attributes.get(name));
   const none = concept.scenarios.get('none');
   settings.useScenario({ ...none.settings, seed: none.seed, picture: none.picture });
-  const children = parseTimedChildren(found);
   const notes = found.flatMap((child) =>
     parseTimedChildren([child]).notes.map((note) => ({ ...note, key: child.element.getAttribute('data-key') })),
   );
@@ -48,6 +51,7 @@ export async function compile(slug, { path, source, scenario, title }) {
   const { values } = settings;
   const readouts = chosenReadouts({ concept, settings, children });
   const { label, ...question } = children.question;
+  const control = await loadSwitch(diagram, { ...story, recipe: { ...story.recipe, actions: diagram.authored } });
   const paces = children.actions.filter(({ action }) => action === 'pace');
   const isOwn = ([name, value]) => !fields.includes(name) && value !== fallbackOf(settings.specs.get(name));
   return {
@@ -73,7 +77,7 @@ export async function compile(slug, { path, source, scenario, title }) {
       ...(paces.length > 0 && {
         pacing: paces.map(({ timeMs, target }) => ({ fromMs: timeMs, pace: Number(target) })),
       }),
-      question,
+      question: { ...question, position: control.positionIn(story.recipe) },
     },
     titles: [[id, title]],
     captions: [

@@ -15,6 +15,7 @@ import type { ViewModel, NodePlace, Tick, Turn } from './view-model.ts';
 import type { DiagramContext } from './context.ts';
 import { LastInspection } from './last-inspection.ts';
 import { scrubberEnd, ScrubberTicks } from './playback/scrubber.ts';
+import { StoryControls } from './playback/figure/story-controls.ts';
 import { Lesson } from './playback/lesson.ts';
 import type { Expectations } from './playback/expectations.ts';
 import type { Session } from './playback/session.ts';
@@ -38,6 +39,7 @@ interface ViewModelParts<Config extends object, State> {
 export class DiagramViewModel<Config extends object, State> implements ViewModel, ReactiveController {
   readonly tag: string;
   readonly lesson: Lesson<Config, State>;
+  readonly story: StoryControls<Config, State>;
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
   readonly #parts: ViewModelParts<Config, State>;
@@ -54,6 +56,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
     this.#parts = parts;
     this.#ticks = new ScrubberTicks(session);
     this.lesson = new Lesson(context, session);
+    this.story = new StoryControls(context, session);
     this.tag = context.host.localName;
   }
 
@@ -105,7 +108,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
   get allowsCards(): boolean {
     const hasRoom = !this.unboxed && !this.compact && this.lesson.shows('picture');
-    return hasRoom && !this.isFigure && this.#context.settings.get('panels') !== 'none';
+    return hasRoom && !this.story.isFigure && this.#context.settings.get('panels') !== 'none';
   }
   get busy(): boolean {
     return this.#parts.savedRuns.loading || this.progress !== null;
@@ -180,25 +183,6 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get scrubberEnd(): number {
     return scrubberEnd(this.#session);
   }
-  get scrubberStart(): number {
-    return Math.min(this.#session.figure.span?.openMs ?? 0, this.destination);
-  }
-  get isFigure(): boolean {
-    return this.#session.figure.isFigure;
-  }
-  get isAtEnding(): boolean {
-    return this.#session.clock.isAtEnding && !this.playing;
-  }
-  get isOffStory(): boolean {
-    const { figure, clock } = this.#session;
-    return figure.isFigure && (clock.goesOn || this.destination > figure.span!.endMs) && !clock.isAtEnding;
-  }
-  get stepsByCaption(): boolean {
-    return this.#context.preferences.reduced && this.#session.figure.stops.length > 1;
-  }
-  get switch() {
-    return this.readonlyMode ? null : this.#session.figure.switch;
-  }
   timeText(ms: number, spanMs?: number): string {
     return (
       this.#session.concept.scripted?.position(ms, this.text, spanMs !== undefined) ??
@@ -226,7 +210,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   play(): void {
     this.#held = false;
-    if (this.isAtEnding) this.#session.clock.replay('opening');
+    if (this.story.isAtEnding) this.#session.clock.replay('opening');
     else if (!this.lesson.replay()) this.#session.clock.play('user');
   }
 
@@ -236,20 +220,14 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   }
 
   step(n = 1): number {
-    if (this.stepsByCaption) {
-      const { figure, clock, nowMs } = this.#session;
-      const toMs = figure.stops.filter((ms) => (ms - nowMs) * n > 0).at(n > 0 ? 0 : -1);
-      return clock.step(n, 'user', toMs ?? nowMs);
-    }
+    if (this.story.stepsByCaption) return this.story.step(n);
     return this.#session.handlers?.step(n) ?? this.#session.clock.step(n, 'user');
   }
   seek(ms: number, branch?: string): void {
     void this.#session.clock.seek(ms, branch, true);
   }
   reset(): void {
-    const { figure, clock } = this.#session;
-    if (figure.span) clock.replay('opening');
-    else clock.reset();
+    this.story.reset();
   }
 
   setSpeed(speed: number): void {

@@ -10,7 +10,6 @@ import type { ActionSpec } from '../../story/action-spec.ts';
 import type { Card, Fact, Inspection, Sentence, Table } from '../../story/concept.ts';
 import type { Translate } from '../../story/text/strings.ts';
 import type { Caption } from '../../story/markup/timed-children.ts';
-import type { SwitchView } from './figure/figure.contract.ts';
 
 /** Where a node is drawn, in CSS px from the stage's top-left corner. */
 export interface NodePlace {
@@ -55,7 +54,32 @@ export interface LessonView {
   readonly hasHint: boolean;
 }
 
+export interface SwitchView {
+  readonly label: string;
+  /** Null for a switch that is just off or on. */
+  readonly labels: readonly string[] | null;
+  readonly position: number;
+  choose(position: number): unknown;
+  /** Loads what `choose` needs, because the reader is about to use it. */
+  prepare(): unknown;
+}
+
+/** How a figure or an introduction affects the controls. */
+export interface StoryView {
+  readonly scrubberStart: number;
+  /** Whether captions set the pace. */
+  readonly isFigure: boolean;
+  /** Whether the play button replays the story. */
+  readonly isAtEnding: boolean;
+  /** Whether a figure has left its story, which `reset` restores. */
+  readonly isOffStory: boolean;
+  /** Whether `step` goes by caption. */
+  readonly stepsByCaption: boolean;
+  readonly switch: SwitchView | null;
+}
+
 export interface ViewModel {
+  readonly story: StoryView;
   readonly lesson: LessonView;
   readonly tag: string;
   readonly text: Translate;
@@ -108,16 +132,6 @@ export interface ViewModel {
   cancelSeek(): void;
   /** Right end of the scrubber in ms. */
   readonly scrubberEnd: number;
-  readonly scrubberStart: number;
-  /** Whether captions set the pace. */
-  readonly isFigure: boolean;
-  /** Whether the play button replays the story. */
-  readonly isAtEnding: boolean;
-  /** Whether a figure has left its story, which `reset` restores. */
-  readonly isOffStory: boolean;
-  /** Whether `step` goes by caption. */
-  readonly stepsByCaption: boolean;
-  readonly switch: SwitchView | null;
   /** A time as readers see it. `spanMs` decides the unit. A script has steps instead. */
   timeText(ms: number, spanMs?: number): string;
   /** The scrubber's accessible name. */

@@ -1,28 +1,16 @@
-/** Compares readouts with conditions such as `inDoubt=0; committed>=1`. */
-import {
-  excerpt,
-  parseDuration,
-  parseInteger,
-  parseList,
-  parseNumber,
-  parseShare,
-  plain,
-} from '../../models/kernel/grammar.ts';
-import type { Plain } from '../../models/kernel/model.ts';
+/** Comparisons of readouts, with a message for each mistake. */
+import { excerpt } from '../../models/kernel/grammar.ts';
+import { compare, conditionsIn, valueNamed } from '../text/comparisons.ts';
+import type { Measured, Reading, Slip } from '../text/comparisons.ts';
+import type { Unit } from '../text/measures.ts';
 import { message } from '../text/message.ts';
-import type { Naming } from '../picture/camera-focus.ts';
-import { entryOf, pathOf, rootFor } from '../text/measures.ts';
-import { valueText } from '../text/value-text.ts';
-import type { Measures, Unit } from '../text/measures.ts';
 import type { Phrase } from '../text/strings.ts';
+import { checkMessage } from './check-message.ts';
 import { withMeant } from './did-you-mean.ts';
 import { nearest } from './nearest.ts';
-import { checkMessage } from './check-message.ts';
 
-export interface Measured extends Naming {
-  readonly readouts: { readonly [name: string]: Plain };
-  readonly measures: Measures;
-}
+export { conditionsIn };
+export type { Measured, Reading };
 
 export interface FailedCondition {
   readonly condition: string;
@@ -30,20 +18,6 @@ export interface FailedCondition {
 }
 
 const maxLength = 4096;
-
-/** Other spellings of operators, including those left by editors that escape an attribute twice. */
-const spellings: readonly (readonly [RegExp, string])[] = [
-  [/&lt;/gi, '<'],
-  [/&gt;/gi, '>'],
-  [/≤|=</g, '<='],
-  [/≥|=>/g, '>='],
-  [/≠|<>/g, '!='],
-  [/=+/g, '='],
-  [/&&/g, ';'],
-];
-
-/** The last operator separates name and value, because the name of a link contains `>`. */
-const conditionPattern = /^([^=<!]*[^=<>!])(<=|>=|!=|=|<|>)([^=<>]+)$/;
 
 const examples: { readonly [unit in Unit]?: string } = {
   share: '95%',
@@ -54,126 +28,28 @@ const examples: { readonly [unit in Unit]?: string } = {
   'yes-no': 'true',
 };
 
-function parseAmount(text: string, unit: Unit): number | undefined {
-  const parse =
-    unit === 'share' ? parseShare : unit === 'ms' ? parseDuration : unit === 'count' ? parseInteger : parseNumber;
-  const { value, fault } = parse(unit === 'per-second' ? text.replace(/\/ ?s$|rps$/i, '') : text);
-  return fault ? undefined : value;
-}
-
-function compareAmounts(
-  actual: number,
-  operator: string,
-  expected: number,
-  format: (value: number) => string | null,
-): boolean {
-  if (operator === '<') return actual < expected;
-  if (operator === '<=') return actual <= expected;
-  if (operator === '>') return actual > expected;
-  if (operator === '>=') return actual >= expected;
-  // Authors copy the rounded number that they see.
-  return (format(actual) === format(expected)) === (operator === '=');
-}
-
-/** The value at a path, or the keys that exist where the path ends early. */
-function lookUp(
-  path: string,
-  { readouts, idOf }: Measured,
-): { readonly value: Plain; readonly choices?: readonly string[] } {
-  const parts = path.split('.');
-  let value: Plain = rootFor(path, readouts);
-  for (const [depth, part] of parts.entries()) {
-    if (typeof value !== 'object' || value === null) return { value: null };
-    const entries: Map<string, Plain | undefined> = new Map(Object.entries(value));
-    const key = entries.has(part) ? part : idOf(part.replace(/ ?> ?/, '>'));
-    if (depth > 0 && entries.size > 0 && !entries.has(key))
-      return {
-        value: null,
-        choices: [...entries.keys()].map((each) => parts.map((own, at) => (at === depth ? each : own)).join('.')),
-      };
-    value = entries.get(key) ?? null;
-  }
-  return { value };
-}
-
-const unknownReadout = (name: string, choices: readonly string[]): Phrase =>
-  withMeant(
+function phraseOf(found: Slip): Phrase {
+  if (found.slip === 'invalid-value')
+    return checkMessage('expect.invalid-value', { name: found.name, example: examples[found.unit] ?? '' });
+  if (found.slip !== 'unknown-readout') return checkMessage(`expect.${found.slip}`);
+  const { name, choices } = found;
+  return withMeant(
     checkMessage('expect.unknown-readout', { name: excerpt(name), names: choices.join(', ') }),
     nearest(name, choices),
   );
+}
 
 /** The value of a readout, or an error if its name is unknown. */
-export function readValue(
-  name: string,
-  measured: Measured,
-): { readonly value: Plain; readonly unit: Unit } | { readonly mistake: Phrase } {
-  const { measures } = measured;
-  const entry = entryOf(name, measures);
-  if (entry === undefined) return { mistake: unknownReadout(name, Object.keys(measures)) };
-  const { value, choices } = lookUp(pathOf(name, entry), measured);
-  return choices ? { mistake: unknownReadout(name, choices) } : { value, unit: measures[entry]! };
+export function readValue(name: string, measured: Measured) {
+  const found = valueNamed(name, measured);
+  return 'slip' in found ? { mistake: phraseOf(found) } : found;
 }
 
-/** A valid condition at one moment. Its values are formatted for readers, and null stands for "none". */
-export interface Reading {
-  readonly name: string;
-  readonly operator: string;
-  readonly expected: string | null;
-  readonly actual: string | null;
-  readonly holds: boolean;
-}
-
-/** Evaluates one condition, or returns an error if it is malformed. Booleans are formatted as `true` and `false`. */
+/** Evaluates one condition, or returns an error if it is malformed. */
 export function readCondition(condition: string, measured: Measured): Reading | { readonly mistake: Phrase } {
-  const { text, nameOf, idOf } = measured;
-  const [, name, operator, written] = conditionPattern.exec(condition)?.map(plain) ?? [];
-  if (!name || !operator || !written) return { mistake: checkMessage('expect.syntax') };
-  const found = readValue(name, measured);
-  if ('mistake' in found) return found;
-
-  const { value, unit } = found;
-  const format = (each: Plain): string | null =>
-    typeof each === 'boolean' ? String(each) : valueText(each, unit, text, nameOf);
-  const actual = format(value);
-  const badValue = { mistake: checkMessage('expect.invalid-value', { name, example: examples[unit] ?? '' }) };
-  const isNone = /^(?:none|null)$/i.test(written);
-
-  if (!isNone && unit !== 'name' && unit !== 'word' && unit !== 'yes-no') {
-    const amount = parseAmount(written, unit);
-    if (amount === undefined) return badValue;
-    const holds = typeof value === 'number' && compareAmounts(value, operator, amount, format);
-    return { name, operator, expected: format(amount), actual, holds };
-  }
-  if (operator !== '=' && operator !== '!=') return { mistake: checkMessage('expect.not-numeric') };
-  const reading = (expected: string | null, equal: boolean): Reading => ({
-    name,
-    operator,
-    expected,
-    actual,
-    holds: equal === (operator === '='),
-  });
-  if (isNone) return reading(null, (actual ?? 'none') === 'none');
-  if (unit === 'yes-no') {
-    const expected = /^[ty]/i.test(written);
-    return /^(?:true|false|yes|no)$/i.test(written) ? reading(String(expected), value === expected) : badValue;
-  }
-  const canonical = (items: readonly Plain[]): string =>
-    items
-      .map((item) => (unit === 'name' ? idOf(String(item)) : String(item)).toLowerCase())
-      .sort()
-      .join();
-  // A single name may contain spaces, so try the whole text before reading it as a list.
-  const spelled = [[written], parseList(written).value ?? []].map(canonical);
-  return reading(written, spelled.includes(canonical(Array.isArray(value) ? value : [value])));
+  const found = compare(condition, measured);
+  return 'slip' in found ? { mistake: phraseOf(found) } : found;
 }
-
-/** The conditions in an attribute, with their operators in the standard spelling. */
-export const conditionsIn = (written: string): readonly string[] =>
-  spellings
-    .reduce((text, [pattern, meant]) => text.replace(pattern, meant), plain(written))
-    .split(';')
-    .map(plain)
-    .filter((condition) => condition !== '');
 
 /** The conditions that are malformed or do not hold. */
 export function failedConditions(written: string, measured: Measured): readonly FailedCondition[] {

@@ -1,7 +1,7 @@
 /** The `when` of a caption: comparisons of readouts and settings, and the element's named conditions. */
 import { attributeOf, parseSetting } from '../../models/kernel/settings.ts';
-import { conditionsIn, readCondition } from '../checks/readout-conditions.ts';
-import type { Measured } from '../checks/readout-conditions.ts';
+import { conditionsIn, compare } from '../text/comparisons.ts';
+import type { Measured } from '../text/comparisons.ts';
 import type { Concept, Moment, Readouts } from '../concept.ts';
 import { entryOf } from '../text/measures.ts';
 import { withIds } from '../text/node-ids.ts';
@@ -46,7 +46,7 @@ export async function loadConditions<Config extends object, State>(
     const [, attribute = '', not, written = ''] = /^([\w-]+) ?(!?)= ?(.+)$/.exec(condition) ?? [];
     const setting = !entryOf(attribute, measures) && settings.get(attribute.toLowerCase());
     if (!setting) {
-      const reading = readCondition(condition, measured);
+      const reading = compare(condition, measured);
       return 'holds' in reading ? reading.holds : undefined;
     }
     const [name, spec] = setting;

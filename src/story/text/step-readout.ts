@@ -1,6 +1,6 @@
 /** The one labelled number that `data-ds-readout` asks for. Loaded only by pages that use it. */
-import { readValue } from '../checks/readout-conditions.ts';
-import type { Measured } from '../checks/readout-conditions.ts';
+import { valueNamed } from './comparisons.ts';
+import type { Measured } from './comparisons.ts';
 import type { Fact } from '../concept.ts';
 import type { StepReadout } from '../markup/reading-plan.ts';
 import { valueText } from './value-text.ts';
@@ -8,9 +8,9 @@ import { valueText } from './value-text.ts';
 /** Shows a dash while the readout has no value. A wrong name is reported by `failedClaims`. */
 export function readoutFact({ name, label }: StepReadout, measured: Measured): Fact {
   const { text, nameOf } = measured;
-  const found = readValue(name, measured);
+  const found = valueNamed(name, measured);
   const fact = { label: label || name, value: '–' };
-  if ('mistake' in found) return fact;
+  if ('slip' in found) return fact;
   const { value, unit } = found;
   if (typeof value === 'boolean') return { ...fact, value: text(value ? 'ui.yes' : 'ui.no') };
   const shown = valueText(value, unit, text, nameOf);

@@ -123,9 +123,11 @@ export class LookAhead<Config extends object, State> {
 
   async #reportNames(isNewRun: boolean): Promise<void> {
     const { problems, settings } = this.#context;
+    // A scenario's own lists need no check.
+    const own = (name: string): string => (settings.textOf(name) === null ? '' : String(settings.get(name)));
     const written = [
-      /=.*/.exec(String(settings.get('names'))),
-      ...['hide', 'bodies', 'cargo'].map((name) => settings.get(name)),
+      /=.*/.exec(own('names')),
+      ...['hide', 'bodies', 'cargo'].map(own),
       ...this.#session.steps.map(({ hide }) => hide),
       this.#session.usesTrail ? 'trail' : '',
     ];

@@ -9,7 +9,7 @@ import type { ShownHandler } from '../../../story/notation.ts';
 import type { Naming } from '../../../story/picture/camera-focus.ts';
 import type { Recipe, Run } from '../../../story/run/run.ts';
 import type { Descriptions } from '../descriptions/descriptions.ts';
-import type { FigureState } from '../figure/figure.contract.ts';
+import type { FigureState } from './figure/figure.contract.ts';
 import type { Outcome } from './outcome.ts';
 import type { Selection } from './selection.ts';
 import type { ViewControls } from './view-commands.ts';

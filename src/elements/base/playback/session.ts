@@ -7,7 +7,7 @@ import type { Concept, Breach, Moment, Readouts } from '../../../story/concept.t
 import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import { Descriptions } from '../descriptions/descriptions.ts';
-import { LiveFigure } from '../figure/live-figure.ts';
+import { LiveFigure } from './figure/live-figure.ts';
 import { noTimedChildren } from '../../../story/markup/timed-children.ts';
 import type { PlannedStep, ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
 import type { TimedChildren } from '../../../story/markup/timed-children.ts';
@@ -301,7 +301,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
     const children = readTimedChildren(host);
     if (JSON.stringify(children) === JSON.stringify(before)) return;
     this.children = children;
-    if (JSON.stringify(children.question) !== JSON.stringify(before.question)) this.figure.forgetChoice();
+    if (JSON.stringify(children.question) !== JSON.stringify(before.question)) this.figure.choice = undefined;
     this.settingChanges.noticeStory();
     const page = host.ownerDocument;
     // The parser may be in the middle of a child.

@@ -226,7 +226,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #startOver(): void {
     const { begun, nowMs } = this.#session.run;
     this.#restarted = true;
-    this.#session.figure.forgetChoice();
+    this.#session.figure.choice = undefined;
     this.#session.restart();
     const { leader, scenario, figure } = this.#session;
     const toMs = leader

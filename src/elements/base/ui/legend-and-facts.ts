@@ -72,7 +72,7 @@ export function description(view: ViewModel): TemplateResult {
 export function factLine(view: ViewModel): TemplateResult {
   const { caption, sentence, narrated } = view;
   const { strong, rest } = sentence;
-  const kept = view.isFigure ? nothing : keptSentence({ caption, sentence, narrated });
+  const kept = view.story.isFigure ? nothing : keptSentence({ caption, sentence, narrated });
   const { readouts } = view.lesson;
   return html`<dl class=${readouts ? 'chosen' : ''} aria-hidden=${view.playing}>
       ${(readouts ?? view.facts).slice(0, 4).map(

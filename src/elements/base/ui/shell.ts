@@ -162,7 +162,7 @@ export class Shell implements StageShell {
     this.#rendered = true;
     if (view.selection?.kind === 'node') this.#returnTo = view.selection.id;
     return html`<div
-      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''} ${hasPicture ? '' : 'strip-only'} ${view.isFigure ? 'figure' : ''}"
+      class="root ${view.scheme} ${view.rightToLeft ? 'rtl' : ''} ${compact ? 'compact' : ''} ${unboxed ? 'unboxed' : ''} ${allowsCards ? 'carded' : ''} ${hasPicture ? '' : 'strip-only'} ${view.story.isFigure ? 'figure' : ''}"
       lang=${text.words}
       @keydown=${this.#onKey}
       @keypress=${this.#keep}
@@ -218,7 +218,8 @@ export class Shell implements StageShell {
   }
 
   #bar(): TemplateResult {
-    const { noControls, playing, isAtEnding, text, lesson } = this.#view;
+    const { noControls, playing, text, lesson } = this.#view;
+    const { isAtEnding } = this.#view.story;
     const play = html`<button
       type="button"
       class="button play ${noControls ? 'float' : ''}"

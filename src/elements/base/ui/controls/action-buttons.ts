@@ -46,7 +46,7 @@ export function verbsOf(view: ViewModel): Verbs {
     };
   });
   // A figure asks its own question. The element's actions stay in the menu.
-  if (view.isFigure || view.switch) return { main: undefined, bar: [], all: [...switches, ...verbs] };
+  if (view.story.isFigure || view.story.switch) return { main: undefined, bar: [], all: [...switches, ...verbs] };
   const short = switches.filter(({ long }) => !long);
   return {
     main: verbs[0],

@@ -1,9 +1,9 @@
 /** A figure's question, in the place of the main button. */
 import { html } from 'lit';
 import type { TemplateResult } from 'lit';
-import type { SwitchView } from '../../figure/figure.contract.ts';
+import type { SwitchView } from '../../view-model.ts';
 
-export function figureSwitch({ label, labels, position, choose }: SwitchView): TemplateResult {
+export function figureSwitch({ label, labels, position, choose, prepare }: SwitchView): TemplateResult {
   if (!labels)
     return html`<button
       type="button"
@@ -11,6 +11,8 @@ export function figureSwitch({ label, labels, position, choose }: SwitchView): T
       part="switch"
       role="switch"
       aria-checked=${position === 1}
+      @pointerover=${prepare}
+      @focus=${prepare}
       @click=${() => choose(1 - position)}
     >
       <i class="toggle"></i>${label}

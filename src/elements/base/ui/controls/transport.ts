@@ -71,12 +71,13 @@ export class Transport {
   render(moreOpen: boolean): TemplateResult {
     const view = this.#view;
     const { main, bar } = verbsOf(view);
-    const question = view.switch;
-    const spare = main || question || view.isFigure ? `spare ${bar[0] && isSwitch(bar[0]) ? 'beside-switch' : ''}` : '';
+    const question = view.story.switch;
+    const spare =
+      main || question || view.story.isFigure ? `spare ${bar[0] && isSwitch(bar[0]) ? 'beside-switch' : ''}` : '';
     return html`${
         view.compact
           ? nothing
-          : html`${view.isOffStory ? this.#replay() : nothing}${this.time(spare)}
+          : html`${view.story.isOffStory ? this.#replay() : nothing}${this.time(spare)}
             ${speedSelect(view, `wide-only ${spare}`)}
             ${question ? figureSwitch(question) : nothing}${main ? offerOf(view, main, 'main') : nothing}
             ${bar.map((each) => offerOf(view, each, 'in-bar away'))}`
@@ -106,8 +107,8 @@ export class Transport {
 
   /** The scrubber's range in ms, which is never empty. */
   get #range(): readonly [start: number, end: number] {
-    const { scrubberStart, scrubberEnd } = this.#view;
-    return [scrubberStart, Math.max(scrubberEnd, scrubberStart + 1)];
+    const { scrubberStart } = this.#view.story;
+    return [scrubberStart, Math.max(this.#view.scrubberEnd, scrubberStart + 1)];
   }
 
   /**
@@ -117,7 +118,8 @@ export class Transport {
    */
   time(spare = ''): TemplateResult {
     const view = this.#view;
-    const { text, stepsByCaption } = view;
+    const { text } = view;
+    const { stepsByCaption } = view.story;
     return html`<button
         type="button"
         class="button ${stepsByCaption ? 'by-caption' : `step-back ${spare}`}"

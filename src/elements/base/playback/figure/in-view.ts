@@ -1,4 +1,4 @@
-import { visibleRange } from '../place/view.ts';
+import { visibleRange } from '../../place/view.ts';
 
 /** The share of a figure that must be in view, or of the window if that is smaller. */
 const enough = 0.7;

@@ -1,31 +1,25 @@
 /** Keeps a diagram's captions, pace and switch in step with its run, and holds a figure until the reader can see it. */
 import type { ReactiveController } from 'lit';
-import { reportBadChildren, reportMissingControls } from '../../../story/checks/report-bad-input.ts';
-import { isFigure, playedSpan, storySpan } from '../../../story/figure/span.ts';
-import type { Span } from '../../../story/figure/span.ts';
-import type { Caption } from '../../../story/markup/timed-children.ts';
-import type { Recipe } from '../../../story/run/run.ts';
-import type { Story } from '../../../story/story.ts';
-import type { DiagramContext } from '../context.ts';
-import { fire } from '../events.ts';
-import { loadPart } from '../page/load-part.ts';
-import type { SessionState } from '../playback/session.contract.ts';
-import type { FigureState, SwitchView } from './figure.contract.ts';
+import { reportMissingControls } from '../../../../story/checks/report-bad-input.ts';
+import { isFigure, playedSpan, storySpan } from '../../../../story/figure/span.ts';
+import type { Span } from '../../../../story/figure/span.ts';
+import type { Caption } from '../../../../story/markup/timed-children.ts';
+import type { Recipe } from '../../../../story/run/run.ts';
+import type { Story } from '../../../../story/story.ts';
+import type { DiagramContext } from '../../context.ts';
+import { loadPart } from '../../page/load-part.ts';
+import type { FigureSession } from './figure-session.ts';
+import type { SwitchView } from '../../view-model.ts';
+import type { FigureState } from './figure.contract.ts';
 import { watchInView } from './in-view.ts';
 import type { PreparedFigure } from './prepare-figure.ts';
 
-type Shown<Config extends object, State> = SessionState<Config, State> & {
-  readonly story: Story<Config, State>;
-  readonly recipe: Recipe;
-};
-
 export class LiveFigure<Config extends object, State> implements FigureState, ReactiveController {
-  /** Applies the reader's position of the switch to a new run. */
   choice: ((story: Story) => Story) | undefined;
   /** Called when `isWaiting` may have changed. */
   onWaiting = (): void => undefined;
   readonly #context: DiagramContext;
-  readonly #session: Shown<Config, State>;
+  readonly #session: FigureSession<Config, State>;
   #prepared: PreparedFigure | null = null;
   #isPreparing = false;
   /** The objects that `#key` was made from, to avoid making it for every render. */
@@ -34,7 +28,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   #isInView = false;
   #stopWatching: (() => void) | undefined;
 
-  constructor(context: DiagramContext, session: Shown<Config, State>) {
+  constructor(context: DiagramContext, session: FigureSession<Config, State>) {
     this.#context = context;
     this.#session = session;
   }
@@ -99,22 +93,7 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   }
 
   get switch(): SwitchView | null {
-    const control = this.#prepared?.control;
-    const session = this.#session;
-    const position = control && this.#isOwnRun ? control.positionIn(session.run.recipe) : -1;
-    if (!control || position < 0) return null;
-    const choose = (chosen: number): void => {
-      const [name, value] = control.parameter.write(session.recipe.settings, control.values[chosen]!);
-      this.choice = (story) => control.vary(story, chosen);
-      session.restart();
-      session.clock.replay('outcome');
-      fire(this.#context.host, 'ds-change', { name, value });
-    };
-    return { label: control.label, labels: control.labels, position, choose };
-  }
-
-  forgetChoice(): void {
-    this.choice = undefined;
+    return (this.#isOwnRun && this.#prepared?.switchView()) || null;
   }
 
   insist(): void {
@@ -177,21 +156,20 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     this.#isPreparing = true;
     let prepared: PreparedFigure | null = null;
     try {
-      const { measures, targets } = session.concept;
+      const { measures } = session.concept;
       const [{ prepareFigure }] = await Promise.all([
         loadPart(() => import('./prepare-figure.ts')),
         session.descriptions.loadPanels(),
-        ...[measures, targets].map((load) => load && loadPart<unknown>(load)),
+        measures && loadPart(measures),
       ]);
-      prepared = await prepareFigure(session, session.story as Story, session.recipe, isWanted);
       reportMissingControls(problems, 'figure', null);
+      prepared = await prepareFigure(this.#context, session as unknown as FigureSession, isWanted);
     } catch (error) {
       reportMissingControls(problems, 'figure', error);
       addEventListener('online', () => isWanted() && void this.#prepare(), { once: true });
     }
     if (!isWanted()) return;
     [this.#prepared, this.#isPreparing] = [prepared, false];
-    reportBadChildren(problems, prepared?.faults ?? [], 'switch');
     session.run.usePaces(prepared?.rehearsal?.paces);
     this.onWaiting();
     changes.emit('view');

@@ -1,15 +1,8 @@
-/** A diagram's figure as the playback and the controls see it. */
-import type { Span } from '../../../story/figure/span.ts';
-import type { Beat } from '../../../story/figure/rehearse.ts';
-import type { Caption } from '../../../story/markup/timed-children.ts';
-
-export interface SwitchView {
-  readonly label: string;
-  /** Null for a switch that is just off or on. */
-  readonly labels: readonly string[] | null;
-  readonly position: number;
-  choose(position: number): void;
-}
+/** A diagram's figure as the playback sees it. */
+import type { Span } from '../../../../story/figure/span.ts';
+import type { Beat } from '../../../../story/figure/rehearse.ts';
+import type { Caption } from '../../../../story/markup/timed-children.ts';
+import type { Story } from '../../../../story/story.ts';
 
 export interface FigureState {
   /** Whether captions set the pace. False for an introduction. */
@@ -25,6 +18,6 @@ export interface FigureState {
   holds(when: string | undefined): boolean;
   /** Lets it play although little of it is in view, because someone has asked for that. */
   insist(): void;
-  /** Returns the switch to the author's value, from the next restart on. */
-  forgetChoice(): void;
+  /** Applies the reader's position of the switch to each new run. */
+  choice: ((story: Story) => Story) | undefined;
 }

@@ -1,0 +1,58 @@
+/** A diagram's switch. An unedited figure knows its position, so the code that varies a run loads only for a press. */
+import type { BadAttribute } from '../../../../story/checks/bad-attribute.ts';
+import { reportBadChildren, reportMissingControls } from '../../../../story/checks/report-bad-input.ts';
+import { namedFigure } from '../../../../story/figure/span.ts';
+import type { Switch } from '../../../../story/figure/switch.ts';
+import type { StringId } from '../../../../story/languages/words.ts';
+import type { DiagramContext } from '../../context.ts';
+import { fire } from '../../events.ts';
+import { loadPart } from '../../page/load-part.ts';
+import type { FigureSession } from './figure-session.ts';
+import type { SwitchView } from '../../view-model.ts';
+
+/** Null if it has a mistake, or fails to load. */
+async function load({ problems }: DiagramContext, session: FigureSession): Promise<Switch | null> {
+  const { targets } = session.concept;
+  try {
+    const [{ loadSwitch }] = await Promise.all([
+      loadPart(() => import('../../../../story/figure/switch.ts')),
+      targets && loadPart(targets),
+    ]);
+    return await loadSwitch(session, { ...session.story, recipe: session.recipe });
+  } catch (error) {
+    const { phrase } = error as Partial<BadAttribute>;
+    if (!phrase) reportMissingControls(problems, 'figure', error);
+    // A built-in switch that does not fit the author's settings is just left out.
+    else if (session.children.question) reportBadChildren(problems, [phrase], 'switch');
+    return null;
+  }
+}
+
+/** Returns a function that gives the switch as it is now, or null if there is none. */
+export async function prepareSwitch(context: DiagramContext, session: FigureSession): Promise<() => SwitchView | null> {
+  const { concept, settings, children } = session;
+  const figure = namedFigure(session);
+  const isEdited = Object.keys(concept.settings).some((name) => settings.textOf(name) !== null);
+  const isAsBuilt =
+    figure?.question.position !== undefined && !children.question && !isEdited && !session.restored && !session.varied;
+  context.problems.clear('switch');
+  let control = isAsBuilt || !(figure ?? children.question) ? null : await load(context, session);
+  const prepare = async () => (control ??= await load(context, session));
+
+  async function choose(position: number): Promise<void> {
+    const loaded = control ?? (await prepare());
+    if (!loaded) return;
+    const [name, value] = loaded.parameter.write(session.recipe.settings, loaded.values[position]!);
+    session.figure.choice = (story) => loaded.vary(story, position);
+    session.restart();
+    session.clock.replay('outcome');
+    fire(context.host, 'ds-change', { name, value });
+  }
+
+  return () => {
+    const position = control?.positionIn(session.run.recipe) ?? (isAsBuilt ? figure.question.position! : -1);
+    if (position < 0) return null;
+    const label = control?.label ?? context.language.text(`${figure!.id}.question` as StringId);
+    return { label, labels: control?.labels ?? null, position, choose, prepare };
+  };
+}

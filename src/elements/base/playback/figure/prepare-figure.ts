@@ -1,0 +1,16 @@
+/** What a diagram needs for conditional captions, their pace and a switch. Only diagrams that have them load it. */
+import { loadConditions } from '../../../../story/figure/conditions.ts';
+import { rehearse } from '../../../../story/figure/rehearse.ts';
+import { isFigure } from '../../../../story/figure/span.ts';
+import type { DiagramContext } from '../../context.ts';
+import type { FigureSession } from './figure-session.ts';
+import { prepareSwitch } from './live-switch.ts';
+
+export async function prepareFigure(context: DiagramContext, session: FigureSession, isWanted: () => boolean) {
+  const { story } = session;
+  const [conditions, switchView] = await Promise.all([loadConditions(story.concept), prepareSwitch(context, session)]);
+  const rehearsal = isFigure(session) ? await rehearse(session, story, conditions, isWanted) : null;
+  return { conditions, switchView, rehearsal };
+}
+
+export type PreparedFigure = Awaited<ReturnType<typeof prepareFigure>>;
