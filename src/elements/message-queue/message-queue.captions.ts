@@ -106,6 +106,7 @@ export const captions: { readonly [id in Id]?: Holds } = {
     set(({ partitions }) => partitions === 3),
   ),
   'message-queue.note.lag': both(
+    isStream,
     readers(1),
     ({ state }) => state.ledger.losses === 0 && isOutpaced(state, 'A') && lagInAll(state, 'A') > 3,
   ),
@@ -195,7 +196,6 @@ export const captions: { readonly [id in Id]?: Holds } = {
     isStream,
     consumer(({ group }, { state }) => membersOf(state, group).every(({ up }) => !up)),
   ),
-  'message-queue.note.restarted': isBack,
   'message-queue.note.worker-down': both(isQueue, hasCrashed),
   'message-queue.note.handed-on': consumer((member, moment) => redeliveryAfter(moment, member) !== undefined),
   'message-queue.note.waiting': both(isQueue, ({ state }) => members(state).every(({ up }) => !up)),
@@ -239,4 +239,45 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'message-queue.note.blocked': both(isStream, consumer(isStuck)),
   'message-queue.note.copying': isReplicated,
   'message-queue.note.watermark': isReplicated,
+  'message-queue.note.held-back': first(({ isr, leader }, { brokers }) =>
+    isr.some((id) => id !== leader && brokers.get(id)!.frozen),
+  ),
+  'message-queue.note.drained': ({ state: { queue, ledger } }) =>
+    ledger.produced > 0 &&
+    queue.messages.size + ledger.losses + ledger.deadLetters === 0 &&
+    ledger.processed >= ledger.produced,
+  'message-queue.note.unacknowledged': set((config) => effectiveAcks(config) === '0'),
+  'message-queue.note.skips-history': both(
+    isStream,
+    ({ state }) => membersOf(state, 'B').length > 0 && state.groups.get('B')!.reset === 'latest',
+  ),
+  'message-queue.note.outpaced': both(isStream, readers(1), ({ state }) => isOutpaced(state, 'A')),
+  'message-queue.note.faster': both(
+    isStream,
+    readers(1),
+    allRun,
+    set(({ produceRate, processTimeUs }) => produceRate * processTimeUs < 1e6),
+  ),
+  'message-queue.note.caught-up': (moment) => keepsUp(moment, 'A'),
+  'message-queue.note.unnoticed': consumer(
+    ({ id, group }, { state }) => (state.groups.get(group)!.members.get(id)?.assigned.length ?? 0) > 0,
+  ),
+  'message-queue.note.bookmark-first': both(
+    isStream,
+    set(({ commit, delivery }) => commit === 'before' && delivery !== 'exactly-once'),
+  ),
+  'message-queue.note.skipped': both(
+    isStream,
+    ({ state: { ledger } }) =>
+      ledger.duplicates === 0 && ledger.losses > 0 && ledger.latestLoss?.reason === 'committed-before-processing',
+  ),
+  'message-queue.note.resumes': both(isStream, isBack),
+  'message-queue.note.nothing-redone': ({ last }) =>
+    (last?.('mq.delivered')?.seq ?? Infinity) <
+    (last?.('fault.crash', ({ node }) => node === FIRST_CONSUMER)?.seq ?? 0),
+  'message-queue.note.set-aside': both(
+    isStream,
+    allRun,
+    ({ state }) => state.ledger.deadLetters > 0 && !members(state).some(isStuck),
+  ),
 };

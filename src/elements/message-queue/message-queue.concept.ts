@@ -230,6 +230,8 @@ export const concept: Own = {
       available: mode === 'stream' ? 'unreachable' : null,
     };
   },
+  freePlay: ({ state }) =>
+    state.config.produceRate > 0 ? [] : [{ action: 'set', args: { name: 'produceRate', value: 0.5 } }],
   workload: ['produce'],
   verdicts,
   panels: () => import('./message-queue.panels.ts'),

@@ -92,10 +92,10 @@ function intro(settings: ValuesOf<typeof own>, isWritten: (setting: string) => b
   if (mode === 'queue')
     return ['names', 'bodies', 'hide', 'replicationFactor', 'minInsyncReplicas'].some(isWritten)
       ? 'intro'
-      : 'redelivery';
+      : 'intro-queue';
   const needsAll = (list: string): boolean =>
     /g[23]-|consumer-|\b[BC]1\b/i.test(list) || list.split(',').length > producers + brokers + 3;
-  return [names, bodies, hide].some(needsAll) ? 'intro' : 'consumer-failover';
+  return [names, bodies, hide].some(needsAll) ? 'intro' : 'intro-stream';
 }
 
 /** The topic and how it is partitioned. */

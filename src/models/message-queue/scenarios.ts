@@ -254,17 +254,19 @@ export const queueScenarios = scenarioMap([
   ],
   // The first consumer of a stream or a queue crashes, and another takes over its work.
   ['intro', { ...consumerCrash, settings: { sessionTimeout: 4000 } }],
-  // A consumer crashes, and its group gives its partition to another member.
-  ['consumer-failover', { ...consumerCrash, settings: { ...one, produceRate: 2 } }],
-  // A consumer crashes before it acknowledges a message, so the queue delivers that message to another.
-  [
-    'redelivery',
-    {
-      ...consumerCrash,
-      settings: { mode: 'queue', brokers: 1, producers: 1, groups: 'A:2', produceRate: 1, processTime: 1000 },
-    },
-  ],
-  ...figures,
+  // The same in a stream with one group.
+  ['intro-stream', { ...consumerCrash, settings: figures['consumer-failover'].settings }],
+  // The same in a queue with two consumers.
+  ['intro-queue', { ...consumerCrash, settings: figures.redelivery.settings }],
+  ...Object.entries({
+    ...figures,
+    // These two time their crash by the settings.
+    redelivery: { ...figures.redelivery, ...consumerCrash },
+    'consumer-failover': { ...figures['consumer-failover'], ...consumerCrash },
+    // Reading steps go on after the end of the figure.
+    'at-least-once': { ...figures['at-least-once'], stillMs: 11_500 },
+    'exactly-once-processing': { ...figures['exactly-once-processing'], stillMs: 16_000 },
+  }),
   // Background traffic only, with no scripted actions.
   [
     'none',

@@ -32,6 +32,8 @@ export interface Ledger {
   readonly causes: Causes;
   /** The records that were reported as lost before any copy was committed or queued. */
   readonly missing: Set<string>;
+  /** Every event, oldest first. */
+  readonly history: ModelEvent[];
   /** Events by type. */
   readonly events: Tally;
   /** `repeats` are certainly duplicates, and `possibleRepeats` may be. `found` may have been reported as lost before. */
@@ -56,6 +58,7 @@ export const begin = ({ config, controller }: QueueState): Ledger => ({
   repeated: new Set(),
   causes: noCauses(),
   missing: new Set(),
+  history: [],
   events: new Tally(),
   counts: new Tally(),
   createdUs: new Map(),
@@ -166,6 +169,7 @@ function noteGroups(ledger: Ledger, { state, events, arrived, sent, action }: St
 
 export function note(ledger: Ledger, step: Step<QueueState>): void {
   for (const { type } of step.events) ledger.events.add(type);
+  ledger.history.push(...step.events);
   noteCauses(ledger.causes, step);
   noteRecords(ledger, step);
   notePartitions(ledger, step);

@@ -3,6 +3,7 @@ import type { Member, QueueState, Replica } from '../../../src/models/message-qu
 import type { PartitionState } from '../../../src/models/message-queue/messages.ts';
 import { begin, note } from './message-queue.ledger.ts';
 import type { Ledger, Sight } from './message-queue.ledger.ts';
+import { pictureWords } from './message-queue.picture.ts';
 import { checks, lagAt, membersOf as of } from './message-queue.readouts.ts';
 import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
@@ -210,9 +211,24 @@ const inMode = (mode: string, claims: { readonly [key: string]: Says }): { reado
       (values, seen, event) => seen.state.config.mode === mode && claim(values, seen, event),
     ]),
   );
+/** The one that the captions name. */
+const consumer = 'g1-1';
 const groupOf = ({ state }: Sight, id: unknown): string => state.members.get(String(id))!.group;
-const hasCrashed: Says = ({ consumer }, seen) => isDown(seen, consumer);
-const isBack: Says = ({ consumer }, seen) => !isDown(seen, consumer) && seen.ledger.events.of('fault.recover') > 0;
+const hasCrashed: Says = (_, seen) => isDown(seen, consumer);
+const isBack: Says = (_, seen) => !isDown(seen, consumer) && seen.ledger.events.of('fault.recover') > 0;
+
+const every =
+  (...claims: readonly Says[]): Says =>
+  (...given) =>
+    claims.map((claim) => claim(...given)).find((verdict) => verdict !== true) ?? true;
+const noneLost: Says = (_, { ledger }) => ledger.events.of('mq.lost') <= ledger.counts.of('found');
+const noneRepeated: Says = (_, { ledger }) => ledger.repeated.size === 0;
+const allCommitted: Says = (_, seen) =>
+  seen.state.config.delivery === 'exactly-once' &&
+  seen.ledger.groups[0]!.committed.get(0)! > 0 &&
+  lag(seen, groupOf(seen, consumer)) === 0;
+const isTakenOver: Says = (_, seen) =>
+  isDown(seen, consumer) && of(seen, groupOf(seen, consumer)).some(({ up, claims }) => up && claims.size > 0);
 
 const streamCaptions: { readonly [key: string]: Says } = {
   join: setting(({ partitions }) => partitions === 3),
@@ -224,32 +240,68 @@ const streamCaptions: { readonly [key: string]: Says } = {
   return: (_, { state }) => [...state.members.values()].every(({ up }) => up),
   reading: allUp,
   'consumer-down': hasCrashed,
-  'taken-over': ({ consumer }, seen) =>
-    isDown(seen, consumer) && of(seen, groupOf(seen, consumer)).some(({ up, claims }) => up && claims.size > 0),
-  'no-reader': ({ consumer }, seen) => !of(seen, groupOf(seen, consumer)).some(({ up }) => up),
-  offset: ({ consumer }, seen) => !isDown(seen, consumer),
+  'taken-over': isTakenOver,
+  'no-reader': (_, seen) => !of(seen, groupOf(seen, consumer)).some(({ up }) => up),
+  offset: (_, seen) => !isDown(seen, consumer),
   replays: (_, seen) => of(seen, 'B').length > 0 && leader(seen, partition(seen, 0))?.log.startOffset === 0,
   parallel: (_, seen) => of(seen, 'A').filter(({ up }) => up).length > 1,
   'work-first': commits('after', 'auto'),
-  uncommitted: ({ consumer }, seen) => isDown(seen, consumer) && lag(seen, groupOf(seen, consumer)) > 0,
-  repeats: causedBy('mq.duplicate', 'uncommitted'),
+  uncommitted: (_, seen) => isDown(seen, consumer) && lag(seen, groupOf(seen, consumer)) > 0,
+  repeats: every(noneLost, causedBy('mq.duplicate', 'uncommitted')),
   together: setting(({ delivery }) => delivery === 'exactly-once'),
   'saved-once': (values, seen) => seen.ledger.repeated.size + seen.ledger.lost.size === 0 && isBack(values, seen, null),
-  blocked: ({ consumer }, { state }) => state.members.get(String(consumer))!.working?.record.value === 'poison',
+  blocked: (_, { state }) => state.members.get(consumer)!.working?.record.value === 'poison',
   copying: (_, seen) => partition(seen, 0).replicas.length > 1 && !isDown(seen, partition(seen, 0).leader),
   watermark: rule,
+  'held-back': (_, seen) =>
+    partition(seen, 0).isr.some((id) => id !== seen.ledger.partitions[0]!.leader && seen.state.brokers.get(id)!.frozen),
+  newcomer: (_, { ledger }) => ledger.groups[1]?.consumers === 1,
+  'skips-history': setting(({ groups }) => groups.some(({ name, reset }) => name === 'B' && reset === 'latest')),
+  outpaced: (_, seen) => !hasCapacity(seen, 'A'),
+  'lag-grows': every(noneLost, (_, seen) => !hasCapacity(seen, 'A') && lag(seen, 'A') > 3),
+  faster: every(allUp, (_, seen) => hasCapacity(seen, 'A')),
+  'caught-up': (_, seen) => keepsUp(seen, 'A'),
+  unread: hasCrashed,
+  rebalanced: isTakenOver,
+  unnoticed: every(hasCrashed, (_, { ledger }) => ledger.groups[0]!.members.split(',').includes(consumer)),
+  'bookmark-first': commits('before'),
+  'too-early': every(hasCrashed, because('committed-before-processing')),
+  skipped: every(noneRepeated, because('committed-before-processing')),
+  'kept-place': every(hasCrashed, noneLost, commits('after', 'auto')),
+  resumes: isBack,
+  committed: every(hasCrashed, allCommitted),
+  'nothing-redone': every(
+    isBack,
+    allCommitted,
+    noneRepeated,
+    (_, { ledger }) =>
+      ledger.history.filter(({ type }) => type === 'mq.delivered' || type === 'fault.crash').at(-1)?.type ===
+      'fault.crash',
+  ),
+  retried: (_, seen) => isRetrying(seen, seen.state.members.get(consumer)!),
+  'set-aside': (_, seen) =>
+    seen.ledger.events.of('mq.dead-letter') === 1 &&
+    ![...seen.state.members.values()].some((member) => isRetrying(seen, member)),
 };
 
 const captions: { readonly [key: string]: Says } = {
   ...inMode('stream', streamCaptions),
   ...inMode('queue', {
     'worker-down': hasCrashed,
+    'cannot-finish': hasCrashed,
+    'second-delivery': every(noneLost, (_, { ledger }) => ledger.counts.of('redeliveries') > 0),
+    unacknowledged: every(hasCrashed, because('committed-before-processing'), (_, seen) => acks(seen) === '0'),
+    drained: every(isBack, noneLost, (_, { ledger }) =>
+      [...ledger.stored].every((id) => ledger.groups[0]!.ever.has(id)),
+    ),
+    'backlog-left': every(noneLost, (_, { state }) =>
+      [...state.queue.messages.values()].some(({ member }) => member === null),
+    ),
     'handed-on': (_, { ledger }) => ledger.counts.of('redeliveries') > 0,
     waiting: (_, { state }) => ![...state.members.values()].some(({ up }) => up),
     dropped: because('committed-before-processing'),
     drains: (values, seen) => acks(seen) !== '0' && isBack(values, seen, null),
   }),
-  restarted: isBack,
   working: commits('after'),
   shared: (_, seen) => of(seen, 'A').length === 2 && of(seen, 'A').every(({ claims }) => claims.size === 3),
   revoke: isFull(3),
@@ -343,7 +395,12 @@ const keyed = (prefix: string, claims: { readonly [key: string]: Says | typeof p
 export const oracle: Oracle<QueueState, Ledger> = {
   begin,
   note,
-  claims: { ...keyed('', sentences), ...keyed('note.', captions), ...keyed('say.', events) },
+  claims: {
+    ...keyed('', sentences),
+    ...keyed('', pictureWords),
+    ...keyed('note.', captions),
+    ...keyed('say.', events),
+  },
   ...checks,
   verdicts: {
     'no-duplicates': ({ ledger }) => ledger.repeated.size > 0,
