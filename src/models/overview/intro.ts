@@ -1,14 +1,13 @@
 /** The story of a bare tag, in slow motion: a machine crashes while a request is on its way to it. */
 import { parseSeed } from '../kernel/fnv.ts';
-import { pacesThrough } from '../kernel/paces.ts';
 import { Stream } from '../kernel/random.ts';
-import { notesOf } from '../kernel/scenario.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
+import { storyboardOf } from '../kernel/storyboard.ts';
 import { overviewConfig } from './config.ts';
 import type { OverviewSettings } from './config.ts';
 import { drawRequest, idOf, ownersOf } from './topology.ts';
 
-const note = notesOf('overview');
+const storyboard = storyboardOf('overview');
 
 /** Before any background request or failure, so the seed alone decides where the first requests go. */
 const START_MS = 0.01;
@@ -29,24 +28,16 @@ function fit(values: OverviewSettings) {
   const crashMs = Math.max(0.5, (0.75 * latencyUs) / 1000);
   const doneMs = (replicas > 1 ? 3 : 2) * hopMs + 2 * START_MS;
   const endMs = doneMs + hopMs;
+  const { paces, ...story } = storyboard(0, [
+    [crashMs, 3, 'routed'],
+    [doneMs, 4.5, 'crashed'],
+    [endMs, 4, 'survived', 'unserved'],
+  ]);
   return {
-    ...pacesThrough(
-      0,
-      [
-        [crashMs, 3],
-        [doneMs, 4.5],
-        [endMs, 4],
-      ],
-      hopMs,
-    ),
+    ...story,
+    paces: [...paces, { fromMs: endMs, pace: hopMs }],
     actions: [...actions, { timeMs: crashMs, action: 'crash', target: idOf(request.slot) }],
     stillMs: doneMs,
-    notes: [
-      note(0, crashMs, 'routed', ''),
-      note(crashMs, endMs, 'crashed', ''),
-      note(doneMs, endMs, 'survived', ''),
-      note(doneMs, endMs, 'unserved', ''),
-    ],
   };
 }
 

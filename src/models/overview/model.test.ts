@@ -323,7 +323,17 @@ describe('Overview scenarios', () => {
   it('include the presets and `none`', () => {
     assert.deepEqual(
       [...overviewScenarios.keys()],
-      ['default', 'region-outage', 'cascade', 'calm', 'intro', 'fault-tolerance', 'single-point-of-failure', 'none'],
+      [
+        'default',
+        'region-outage',
+        'cascade',
+        'calm',
+        'intro',
+        'intro-regions',
+        'single-point-of-failure',
+        'fault-tolerance',
+        'none',
+      ],
     );
   });
 

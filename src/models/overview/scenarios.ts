@@ -1,17 +1,19 @@
 /** Named presets with timed actions. Times are in simulated ms, and playback at 1,000 ms per second is real time. */
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
+import { figures } from './figures.ts';
 import { failover } from './intro.ts';
 
 const note = notesOf('overview');
 
+const oneMachine = figures['single-point-of-failure'];
+
+/** It ends while the shop is closed. */
 const shopOutage = {
   openMs: 3500,
-  actions: [
-    { timeMs: 7000, action: 'crash', target: 'shop' },
-    { timeMs: 15_000, action: 'recover', target: 'shop' },
-  ],
-  stillMs: 10_500,
-  notes: [note(0, 20_000, 'open', ''), note(0, 20_000, 'closed', '')],
+  actions: oneMachine.actions,
+  stillMs: oneMachine.stillMs,
+  picture: 'shop',
+  notes: [note(0, 15_000, 'open', ''), note(0, 15_000, 'closed', '')],
 };
 
 export const overviewScenarios = scenarioMap([
@@ -67,21 +69,15 @@ export const overviewScenarios = scenarioMap([
     },
   ],
   // A machine crashes while a request is on its way to it, and another replica serves the request.
-  [
-    'intro',
-    { ...failover, fit: (values) => (values['shop'] ? { ...shopOutage, picture: 'shop' } : failover.fit(values)) },
-  ],
+  ['intro', { ...failover, fit: (values) => (values['shop'] ? shopOutage : failover.fit(values)) }],
   // One of nine machines crashes, and a replica in another region serves its request.
-  ['fault-tolerance', { ...failover, settings: { nodes: 9, requestRate: 0.5 } }],
-  // A shop runs on one machine. While that is down, every customer is turned away.
-  [
-    'single-point-of-failure',
-    {
-      settings: { shop: true, nodes: 27, mttf: 300_000, requestRate: 0.8 },
-      ...shopOutage,
-      picture: 'one-machine',
-    },
-  ],
+  ['intro-regions', { ...failover, settings: figures['fault-tolerance'].settings }],
+  ...Object.entries({
+    ...figures,
+    // The machine that crashes depends on the settings and the seed.
+    'fault-tolerance': { ...figures['fault-tolerance'], ...failover },
+    'single-point-of-failure': { ...oneMachine, ...shopOutage },
+  }),
   // No scripted actions or random failures.
   [
     'none',

@@ -52,6 +52,13 @@ const isUp =
   (_, { state }, event) =>
     (event?.node === 'shop' ? Number(state.shop!.up) : state.up[numberOf(event?.node ?? '')]) === up;
 
+const travels =
+  (kind: string): Claim<OverviewState, Ledger> =>
+  ({ from, to }, { state }) =>
+    [...state.network.inFlight.values()].some(
+      ({ message }) => message.kind === kind && message.from === from && message.to === to,
+    );
+
 const suspected = ({ ledger }: Sight): readonly string[] => [
   ...new Set([...ledger.suspects.values()].flatMap((nodes) => [...nodes])),
 ];
@@ -163,6 +170,28 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     'overview.note.unserved': (_, { ledger }) => ledger.failed > 0,
     'overview.note.open': (_, { state, ledger }) => state.config.shop === true && isOpen(ledger),
     'overview.note.closed': (_, { ledger }) => ledger.shop === 'fault.crash',
+    'overview.note.outage': (_, { ledger }) => ledger.shop === 'fault.crash',
+    'overview.note.reopened': (_, { ledger }) => isOpen(ledger) && ledger.turnedAway > 0,
+    'overview.note.tolerated': (_, { ledger }) => ledger.detours > 0,
+    'overview.note.only-copy': (_, { state, ledger }) => state.config.replicas === 1 && ledger.failed > 0,
+    'overview.callout.crashed': ({ name }, { ledger }) => ledger.downSinceUs.has(String(name)),
+    'overview.callout.served': (_, { ledger }) => ledger.detours > 0,
+    'overview.callout.failed': (_, { ledger }) => ledger.failed > 0,
+    'overview.spoken': ({ name, standing }, { ledger }) =>
+      ledger.downSinceUs.has(String(name)) === (standing === 'down'),
+    'overview.request-spoken': travels('request'),
+    'overview.refused-spoken': travels('refused'),
+    ...Object.fromEntries(
+      [
+        'region',
+        'kind.request',
+        'kind.refused',
+        'standing.up',
+        'standing.down',
+        'standing.frozen',
+        'standing.suspected',
+      ].map((key) => [`overview.${key}`, part]),
+    ),
     'overview.say.crash': isUp(0),
     'overview.say.recover': isUp(1),
     'overview.say.suspect': isUp(0),

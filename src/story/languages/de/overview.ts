@@ -102,6 +102,22 @@ export const strings: OverviewWords = {
   'overview.note.unserved': 'Kein Replikat der Daten hat geantwortet, also scheitert die Anfrage.',
   'overview.note.open': 'Der Laden läuft auf einer Maschine, die alle Kunden bedient.',
   'overview.note.closed': 'Die einzige Maschine des Ladens ist abgestürzt. Kein Kunde wird bedient.',
+  'overview.figure.single-point-of-failure': 'Eine Maschine',
+  'overview.figure.single-point-of-failure.question': 'Schnell neu starten',
+  'overview.figure.single-point-of-failure.readout-1': 'Bediente Kunden',
+  'overview.figure.single-point-of-failure.readout-2': 'Abgewiesen',
+  'overview.note.outage':
+    'Eine einzelne Maschine ist ein Single Point of Failure: Solange sie ausfällt, wird jeder Kunde abgewiesen.',
+  'overview.note.reopened':
+    'Ein schneller Neustart verkürzt einen Ausfall, verhindert ihn aber nicht. Dafür braucht es eine zweite Maschine.',
+  'overview.figure.fault-tolerance': 'Fehlertoleranz',
+  'overview.figure.fault-tolerance.question': 'Drei Replikate halten',
+  'overview.figure.fault-tolerance.readout-1': 'Bedient',
+  'overview.figure.fault-tolerance.readout-2': 'Gescheitert',
+  'overview.note.tolerated':
+    'Eine Maschine konnte die Anfrage nicht bedienen, ein Replikat schon. Der Preis: ein Umweg und weitere Kopien der Daten.',
+  'overview.note.only-copy':
+    'Mit nur einer Kopie der Daten kann keine andere Maschine einspringen, also scheitert die Anfrage.',
   'overview.regions': 'Laufende Maschinen je Region',
   'overview.region-value': '{up} von {nodes}',
   'overview.owners': 'Ein Besitzer eines Schlüssels läuft',
