@@ -4,7 +4,7 @@ import type { PartitionState } from '../../../src/models/message-queue/messages.
 import { begin, note } from './message-queue.ledger.ts';
 import type { Ledger, Sight } from './message-queue.ledger.ts';
 import { pictureWords } from './message-queue.picture.ts';
-import { checks, lagAt, membersOf as of } from './message-queue.readouts.ts';
+import { checks, lagAt, membersOf as of, replicasOf } from './message-queue.readouts.ts';
 import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
 import { at } from './scripts.ts';
@@ -23,7 +23,8 @@ const inSync = (seen: Sight, number: unknown): number => {
 /** The number of records below the high watermark that a group has not consumed. */
 const lag = (seen: Sight, group: unknown): number =>
   sum(seen.state.controller.parts.slice(0, seen.state.config.partitions), (each) =>
-    lagAt(seen, group, leader(seen, each)),
+    // A partition without a leader still has its records.
+    Math.max(...replicasOf(seen, each.partition).map((replica) => lagAt(seen, group, replica))),
   );
 const acks = ({ state: { config } }: Sight): string =>
   config.delivery === 'at-most-once' ? '0' : config.delivery === 'exactly-once' ? 'all' : config.acks;

@@ -34,6 +34,9 @@ const bookmarks = (seen: Sight) =>
     .flatMap((_, at) => leading(seen, at))
     .flatMap((replica) =>
       seen.ledger.groups.map(({ name, committed }) => {
+        // Until its first commit, a group would start again at the beginning, whatever it has processed.
+        if (!committed.has(replica.partition) && seen.state.groups.get(name)!.reset === 'earliest')
+          return { count: replica.highWatermark - replica.log.startOffset, offset: replica.log.startOffset };
         const count = lagAt(seen, name, replica);
         return { count, offset: committed.get(replica.partition) ?? replica.highWatermark - count };
       }),

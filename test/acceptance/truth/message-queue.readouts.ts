@@ -22,7 +22,7 @@ const percentile =
   };
 
 /** The replicas that can stand for a partition: the leader's or, if there is none, any. */
-function replicasOf({ state, ledger }: Sight, partition: number): readonly (Replica | undefined)[] {
+export function replicasOf({ state, ledger }: Sight, partition: number): readonly (Replica | undefined)[] {
   const { leader } = ledger.partitions[partition]!;
   const ids = leader === null ? state.brokers.keys() : [leader];
   return [
