@@ -227,10 +227,10 @@ describe('Message queue scenarios', () => {
   it('each have a still time after 0, and notes that are in order', () => {
     for (const [name, { settings, fit }] of queueScenarios) {
       const values = { ...settings, scenario: name, [standaloneKey]: true };
-      const { stillMs, notes = [] } = scenarioFor({ scenarios: queueScenarios }, { settings: values })!;
+      const { stillMs, figure, notes = [] } = scenarioFor({ scenarios: queueScenarios }, { settings: values })!;
       // A fitted story has alternative notes for the same time.
       const after = fit ? 'fromMs' : 'untilMs';
-      assert.ok(stillMs > 0 && (notes.length > 0 || name === 'none'), name);
+      assert.ok(stillMs > 0 && ((figure?.captions ?? notes).length > 0 || name === 'none'), name);
       notes.forEach(({ fromMs, untilMs }, at) =>
         assert.ok(fromMs < untilMs && fromMs >= (notes[at - 1]?.[after] ?? 0), `${name}: note ${at}`),
       );

@@ -29,6 +29,8 @@ export const strings: OverviewWords = {
   'overview.share-spoken': '{title}: {up} von {nodes} Maschinen laufen',
   'overview.request-spoken': 'Anfrage von {from} an {to}',
   'overview.refused-spoken': 'Ablehnung von {from} an {to}',
+  'overview.figure.single-point-of-failure': 'Eine Maschine',
+  'overview.figure.fault-tolerance': 'Fehlertoleranz',
 
   'overview.percent': '{value}\u00a0%',
   'overview.up': 'Laufende Maschinen',
@@ -102,22 +104,6 @@ export const strings: OverviewWords = {
   'overview.note.unserved': 'Kein Replikat der Daten hat geantwortet, also scheitert die Anfrage.',
   'overview.note.open': 'Der Laden läuft auf einer Maschine, die alle Kunden bedient.',
   'overview.note.closed': 'Die einzige Maschine des Ladens ist abgestürzt. Kein Kunde wird bedient.',
-  'overview.figure.single-point-of-failure': 'Eine Maschine',
-  'overview.figure.single-point-of-failure.question': 'Schnell neu starten',
-  'overview.figure.single-point-of-failure.readout-1': 'Bediente Kunden',
-  'overview.figure.single-point-of-failure.readout-2': 'Abgewiesen',
-  'overview.note.outage':
-    'Eine einzelne Maschine ist ein Single Point of Failure: Solange sie ausfällt, wird jeder Kunde abgewiesen.',
-  'overview.note.reopened':
-    'Ein schneller Neustart verkürzt einen Ausfall, verhindert ihn aber nicht. Dafür braucht es eine zweite Maschine.',
-  'overview.figure.fault-tolerance': 'Fehlertoleranz',
-  'overview.figure.fault-tolerance.question': 'Drei Replikate halten',
-  'overview.figure.fault-tolerance.readout-1': 'Bedient',
-  'overview.figure.fault-tolerance.readout-2': 'Gescheitert',
-  'overview.note.tolerated':
-    'Eine Maschine konnte die Anfrage nicht bedienen, ein Replikat schon. Der Preis: ein Umweg und weitere Kopien der Daten.',
-  'overview.note.only-copy':
-    'Mit nur einer Kopie der Daten kann keine andere Maschine einspringen, also scheitert die Anfrage.',
   'overview.regions': 'Laufende Maschinen je Region',
   'overview.region-value': '{up} von {nodes}',
   'overview.owners': 'Ein Besitzer eines Schlüssels läuft',
@@ -142,6 +128,20 @@ export const strings: OverviewWords = {
   'overview.say.turned-away': 'Ein Kunde wird abgewiesen.',
   'overview.say.served': 'Anfrage {message} ist bedient.',
   'overview.say.failed': 'Anfrage {message} scheitert: Kein Besitzer ihres Schlüssels hat geantwortet.',
+  'overview.figure.single-point-of-failure.question': 'Schnell neu starten',
+  'overview.figure.single-point-of-failure.readout-1': 'Bediente Kunden',
+  'overview.figure.single-point-of-failure.readout-2': 'Abgewiesen',
+  'overview.note.outage':
+    'Eine einzelne Maschine ist ein Single Point of Failure: Solange sie ausfällt, wird jeder Kunde abgewiesen.',
+  'overview.note.reopened':
+    'Ein schneller Neustart verkürzt einen Ausfall, verhindert ihn aber nicht. Dafür braucht es eine zweite Maschine.',
+  'overview.figure.fault-tolerance.question': 'Drei Replikate halten',
+  'overview.figure.fault-tolerance.readout-1': 'Bedient',
+  'overview.figure.fault-tolerance.readout-2': 'Gescheitert',
+  'overview.note.tolerated':
+    'Eine Maschine konnte die Anfrage nicht bedienen, ein Replikat schon. Der Preis: ein Umweg und weitere Kopien der Daten.',
+  'overview.note.only-copy':
+    'Mit nur einer Kopie der Daten kann keine andere Maschine einspringen, also scheitert die Anfrage.',
 
   'overview.error.region-down': 'Die ganze Region {region} ist schon ausgefallen',
   'overview.error.all-nodes-down': 'Alle Knoten sind ausgefallen',

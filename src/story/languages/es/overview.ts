@@ -29,6 +29,8 @@ export const strings: OverviewWords = {
   'overview.share-spoken': '{title}: {up} de {nodes} máquinas en marcha',
   'overview.request-spoken': 'Petición de {from} a {to}',
   'overview.refused-spoken': 'Rechazo de {from} a {to}',
+  'overview.figure.single-point-of-failure': 'Una máquina',
+  'overview.figure.fault-tolerance': 'Tolerancia a fallos',
 
   'overview.percent': '{value}\u00a0%',
   'overview.up': 'Máquinas en marcha',
@@ -100,22 +102,6 @@ export const strings: OverviewWords = {
   'overview.note.unserved': 'Ninguna réplica de los datos ha respondido, así que la petición falla.',
   'overview.note.open': 'La tienda funciona en una sola máquina, que atiende a todos.',
   'overview.note.closed': 'La única máquina de la tienda ha caído: no se atiende a ningún cliente.',
-  'overview.figure.single-point-of-failure': 'Una máquina',
-  'overview.figure.single-point-of-failure.question': 'Reiniciarla enseguida',
-  'overview.figure.single-point-of-failure.readout-1': 'Atendidos',
-  'overview.figure.single-point-of-failure.readout-2': 'Rechazados',
-  'overview.note.outage':
-    'Una sola máquina es un punto único de fallo: mientras está caída, se rechaza a todos los clientes.',
-  'overview.note.reopened':
-    'Un reinicio rápido acorta la caída, pero no la evita. Para eso hace falta una segunda máquina.',
-  'overview.figure.fault-tolerance': 'Tolerancia a fallos',
-  'overview.figure.fault-tolerance.question': 'Guardar tres réplicas',
-  'overview.figure.fault-tolerance.readout-1': 'Atendidas',
-  'overview.figure.fault-tolerance.readout-2': 'Fallidas',
-  'overview.note.tolerated':
-    'Una máquina no pudo atender la petición, pero una réplica sí. El precio es un rodeo y más copias de los datos.',
-  'overview.note.only-copy':
-    'Con una sola copia de los datos, ninguna otra máquina puede responder y la petición falla.',
   'overview.regions': 'Máquinas en marcha por región',
   'overview.region-value': '{up} de {nodes}',
   'overview.owners': 'Funciona algún propietario de la clave',
@@ -140,6 +126,20 @@ export const strings: OverviewWords = {
   'overview.say.turned-away': 'Un cliente es rechazado.',
   'overview.say.served': 'La petición {message} está atendida.',
   'overview.say.failed': 'La petición {message} falla: ningún propietario de su clave ha respondido.',
+  'overview.figure.single-point-of-failure.question': 'Reiniciarla enseguida',
+  'overview.figure.single-point-of-failure.readout-1': 'Atendidos',
+  'overview.figure.single-point-of-failure.readout-2': 'Rechazados',
+  'overview.note.outage':
+    'Una sola máquina es un punto único de fallo: mientras está caída, se rechaza a todos los clientes.',
+  'overview.note.reopened':
+    'Un reinicio rápido acorta la caída, pero no la evita. Para eso hace falta una segunda máquina.',
+  'overview.figure.fault-tolerance.question': 'Guardar tres réplicas',
+  'overview.figure.fault-tolerance.readout-1': 'Atendidas',
+  'overview.figure.fault-tolerance.readout-2': 'Fallidas',
+  'overview.note.tolerated':
+    'Una máquina no pudo atender la petición, pero una réplica sí. El precio es un rodeo y más copias de los datos.',
+  'overview.note.only-copy':
+    'Con una sola copia de los datos, ninguna otra máquina puede responder y la petición falla.',
 
   'overview.error.region-down': 'Toda la región {region} ya está caída',
   'overview.error.all-nodes-down': 'Todos los nodos están caídos',
