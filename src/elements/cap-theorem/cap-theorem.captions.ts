@@ -33,6 +33,14 @@ function suspectEachOther({ replicas }: CapState): boolean {
   return all.some((one) => all.some((other) => one.suspects.has(other.id) && other.suspects.has(one.id)));
 }
 
+/** Whether every replica runs, on one of two sides. */
+const isInTwo = ({ network, replicas }: CapState): boolean =>
+  network.groups?.length === 2 && [...replicas.values()].every(isRunning);
+
+/** The first replica's last answer about the stock. */
+const stockRead = ({ last }: CapMoment) =>
+  last?.('cap.response', ({ node, data }) => node === 'n1' && data['op'] === 'read' && data['key'] === 'mugs')?.data;
+
 export const captions: { readonly [id in Id]?: Holds } = {
   'cap-theorem.note.together': ({ state }) => isWhole(state),
   'cap-theorem.note.cut': ({ state }) => isParted(state),
@@ -92,4 +100,18 @@ export const captions: { readonly [id in Id]?: Holds } = {
       (last?.('cap.partition')?.seq ?? Infinity),
   'cap-theorem.note.misses-write': ({ state }) => isParted(state) && held(state, 'mugs') === '1 0',
   'cap-theorem.note.carries-on': ({ state }) => isParted(state) && refusing(state) === '100',
+  'cap-theorem.note.lesson': ({ state }) => state.replicas.size > 1,
+  'cap-theorem.note.restarted': ({ state, last }) =>
+    state.replicas.size === 1 && isWhole(state) && Boolean(last?.('fault.recover')),
+  'cap-theorem.note.offers-sold': (moment) =>
+    isParted(moment.state) &&
+    held(moment.state, 'mugs') === '1 0' &&
+    stockRead(moment)?.['stale'] === true &&
+    stockRead(moment)?.['value'] === '1',
+  'cap-theorem.note.caught-up': (moment) =>
+    moment.state.readQuorum === 1 && held(moment.state, 'mugs') === '0 0' && stockRead(moment)?.['value'] === '0',
+  'cap-theorem.note.none-confirms': ({ state }) => isInTwo(state) && /^1+$/.test(refusing(state)),
+  'cap-theorem.note.majority-serves': ({ state }) => isInTwo(state) && refusing(state) === '100',
+  'cap-theorem.note.needs-all': ({ state }) =>
+    isInTwo(state) && refusing(state) === '111' && state.writeQuorum === 3 && reachOf(state, 'n2') === 2,
 };

@@ -172,12 +172,23 @@ function legend({ text }: CapMoment): ReturnType<Own['legend']> {
   ];
 }
 
+/** Background traffic would bring keys of its own, so the idle clients in the picture read the story's key instead. */
+function freePlay({ state }: CapMoment) {
+  if (state.config.readRate > 0) return [];
+  const busy = [...state.outstanding.values()].map(({ node }) => node);
+  const anchors = new Set(state.clients.filter(({ id }) => id === 'c1' || id === 'c3').map(({ anchor }) => anchor));
+  return [...anchors]
+    .filter((node) => !busy.includes(node))
+    .map((target) => ({ action: 'read', target, args: shownKey(state) }));
+}
+
 export const concept: Own = {
   ...firstPicture,
   // The first picture has no messages in flight, so it omits these marks.
   marks: [...firstPicture.marks, packetMarks],
   model: capTheorem(),
   actions,
+  freePlay,
   events,
   legend,
   drawLive,

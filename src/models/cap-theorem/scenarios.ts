@@ -203,7 +203,7 @@ export const capScenarios = scenarioMap([
   ],
   ['intro', intro],
   ['intro-custom', customIntro],
-  ...figures,
+  ...Object.entries(figures),
   // No scripted actions and no partition.
   [
     'none',

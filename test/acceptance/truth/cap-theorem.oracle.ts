@@ -5,6 +5,7 @@ import type { CapState } from '../../../src/models/cap-theorem/state.ts';
 import type { Action } from '../../../src/models/kernel/model.ts';
 import { isCut } from '../../../src/models/kernel/network-state.ts';
 import { pick } from '../../../src/models/kernel/testing.ts';
+import { firstWords, liveWords } from '../../../src/story/languages/en/cap-theorem.ts';
 import { begin, note } from './cap-theorem.ledger.ts';
 import type { Asked, Ledger } from './cap-theorem.ledger.ts';
 import { counted, indexes, isConsistent, readouts } from './cap-theorem.readouts.ts';
@@ -125,6 +126,38 @@ const lost =
   (cause: 'lww' | 'order' | 'wiped'): Checked =>
   (_, { ledger }) =>
     ledger.causes.has(cause);
+const copies =
+  (count: number): Checked =>
+  (_, seen) =>
+    nodes(seen).length === count;
+const everybodyRefuses: Checked = (_, seen) => allRefuse(seen, running(seen), ['read', 'write']);
+const requests = ({ ledger }: Sight): readonly Asked[] => [...ledger.asked.values()];
+const answeredReads = (seen: Sight) => requests(seen).filter(({ op, outcome }) => op === 'read' && outcome === 'ok');
+const offersSold: Checked = (_, seen) =>
+  valuesOf(seen, 'mugs') === '1 0' &&
+  answeredReads(seen).some(({ id, node, value }) => node === 'n1' && value === '1' && isStale(seen, id));
+const hasFailed: Checked = (_, seen) => counted(seen).some(({ outcome }) => outcome !== 'ok');
+/** Whether a replica holds something else than one of the others that match. */
+const differs = (seen: Sight, id: string, matches = (_other: string) => true): boolean =>
+  requests(seen).some(({ key }) => {
+    const writesOn = (node: string) =>
+      String(
+        seen.state.replicas
+          .get(node)!
+          .copies.get(key)
+          ?.map(({ writes }) => writes),
+      );
+    return nodes(seen).some((other) => matches(other.id) && writesOn(other.id) !== writesOn(id));
+  });
+const replying =
+  (reason: string): Checked =>
+  (_, { state: { network } }) =>
+    [...network.inFlight.values(), ...network.lost].some(
+      ({ message }) => message.kind === 'client-reply' && message.reason === reason,
+    );
+
+/** Message kinds are names. `answers.ts` and `labels.ts` check the others, for each client and each message. */
+const labels = Object.keys({ ...firstWords, ...liveWords }).filter((id) => /\.(kind|follow)\./.test(id));
 
 export const oracle: Oracle<CapState, Ledger> = {
   begin,
@@ -277,6 +310,68 @@ export const oracle: Oracle<CapState, Ledger> = {
     'cap-theorem.note.misses-write': both(cut, holds('mugs', '1 0')),
     'cap-theorem.note.carries-on': (_, seen) =>
       nodes(seen).length === 3 && allAnswer(seen, ['n2', 'n3'], ['read', 'write']),
+    'cap-theorem.note.lesson': (_, seen) => nodes(seen).length > 1,
+    'cap-theorem.note.no-stand-in': both(copies(1), (_, seen) => !nodes(seen)[0]!.up),
+    'cap-theorem.note.outage': both(copies(1), isolated('n1')),
+    'cap-theorem.note.restarted': both(
+      copies(1),
+      everybodyAnswers,
+      (_, { ledger }) => ledger.runsSinceUs.get('n1')! > 0,
+    ),
+    'cap-theorem.note.offers-sold': offersSold,
+    'cap-theorem.note.caught-up': both(corner('ap'), holds('mugs', '0 0'), (_, seen) =>
+      answeredReads(seen).some(({ node, value }) => node === 'n1' && value === '0'),
+    ),
+    'cap-theorem.note.none-confirms': both(cut, everybodyRefuses),
+    'cap-theorem.note.stays-consistent': both(
+      cut,
+      copies(2),
+      corner('cp'),
+      everybodyRefuses,
+      (_, seen) => isConsistent(seen) !== false,
+    ),
+    'cap-theorem.note.stays-available': both(cut, corner('ap'), offersSold, (_, seen) =>
+      requests(seen).every(({ reason }) => reason === null),
+    ),
+    'cap-theorem.note.majority-serves': both(copies(3), isolated('n1'), (_, seen) =>
+      allAnswer(seen, ['n2', 'n3'], ['read', 'write']),
+    ),
+    'cap-theorem.note.needs-all': both(
+      copies(3),
+      everybodyRefuses,
+      (_, seen) => seen.ledger.choice.write === 3 && running(seen).some((id) => reach(seen, id) === 2),
+    ),
+    // The words in the pictures.
+    ...Object.fromEntries(labels.map((id) => [id, part])),
+    'cap-theorem.message-spoken': part,
+    'cap-theorem.spoken.c': part,
+    'cap-theorem.spoken.p': part,
+    'cap-theorem.spoken.a': ({ asked, answered }, seen) =>
+      counted(seen).length === asked && counted(seen).filter(({ outcome }) => outcome === 'ok').length === answered,
+    'cap-theorem.spoken-copy': ({ reached, copies: count }, seen) =>
+      nodes(seen).length === count &&
+      nodes(seen).some(({ id }) => reach(seen, id) === reached || !running(seen).includes(id)),
+    'cap-theorem.spoken-client': ({ count }, seen) =>
+      seen.state.clients.some(
+        ({ id }) => requests(seen).filter(({ client, endedUs }) => client === id && endedUs === null).length === count,
+      ),
+    'cap-theorem.partition.now': cut,
+    'cap-theorem.partition.none': whole,
+    'cap-theorem.holds.c': (_, seen) => isConsistent(seen) !== false,
+    'cap-theorem.given-up.c': (_, seen) => isConsistent(seen) !== true,
+    'cap-theorem.no-stale-read': (_, { ledger }) => ledger.staleReads.count === 0,
+    'cap-theorem.holds.a': (_, seen) => counted(seen).every(({ outcome }) => outcome === 'ok'),
+    'cap-theorem.given-up.a': both(cut, hasFailed),
+    'cap-theorem.was-unavailable': both(whole, hasFailed),
+    'cap-theorem.old': (_, seen) => differs(seen, 'n1') || answeredReads(seen).some(({ id }) => isStale(seen, id)),
+    'cap-theorem.dropped': (_, { state: { network } }) =>
+      [...network.lost, ...network.inFlight.values()].some(({ lostUs }) => lostUs !== null),
+    'cap-theorem.cause.cut': cut,
+    'cap-theorem.cause.behind': ({ name }, seen) =>
+      differs(seen, String(name), (other) => isCut(seen.state.network, other, String(name))),
+    'cap-theorem.refused.down': replying('down'),
+    'cap-theorem.refused.no-read-quorum': replying('no-read-quorum'),
+    'cap-theorem.refused.no-write-quorum': replying('no-write-quorum'),
   },
   verdicts: {
     available: (seen) => ended(seen).some(({ outcome, counts }) => outcome !== 'ok' && counts),
