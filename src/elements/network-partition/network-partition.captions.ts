@@ -2,6 +2,7 @@
 import { clockText } from '../../models/network-partition/clock.ts';
 import { storedValues } from '../../models/network-partition/stored.ts';
 import { canAccept } from '../../models/network-partition/readouts.ts';
+import { localClockUs, primariesOf } from '../../models/network-partition/state.ts';
 import type { PartitionNode, PartitionState } from '../../models/network-partition/state.ts';
 import { tilesOf } from '../../models/network-partition/views.ts';
 import type { Key, PartitionMoment } from './network-partition.types.ts';
@@ -46,6 +47,38 @@ const hasLostOne = (state: PartitionState): boolean =>
   state.config.resolve === 'lww' &&
   state.stats.lostUpdates > 0 &&
   all(state).every(({ durable }) => durable.incarnation === 0);
+
+/** Each node's values for a key, such as `12|12 8`. */
+const copies = (state: PartitionState, key: string): string =>
+  all(state)
+    .map((node) => held(node, key))
+    .join('|');
+/** Whether a node holds this price, with this vector clock. */
+const hasVector = (state: PartitionState, id: string, value: string, clock: string): boolean =>
+  state.config.resolve === 'siblings' &&
+  tilesOf(state.nodes.get(id)!).some(
+    (tile) => tile.key === 'price' && tile.value === value && tile.clockText === clock,
+  );
+const accepted = ({ last }: PartitionMoment, value: string) =>
+  last?.('partition.write', ({ data }) => data['accepted'] === true && data['value'] === value);
+/** Whether one confirmed value beat another by its timestamp, which is the only loss so far. */
+function hasWon(moment: PartitionMoment, kept: string, lost: string): boolean {
+  const merge = moment.last?.('partition.merge', ({ data }) => String(data['lost']) === lost)?.data;
+  return (
+    hasLostOne(moment.state) &&
+    moment.state.stats.lostUpdates === 1 &&
+    merge !== undefined &&
+    String(merge['result']) === kept &&
+    all(moment.state).some((node) => held(node, String(merge['key'])) === kept) &&
+    [kept, lost].every((value) => accepted(moment, value))
+  );
+}
+const clocksAgree: Holds = ({ state, nowUs }) =>
+  new Set(all(state).map((node) => localClockUs(node, nowUs))).size === 1;
+const suspectsFirst = ({ nodes }: PartitionState): boolean =>
+  isRunning(nodes.get('n2')!) && nodes.get('n2')!.volatile.suspects.has('n1');
+const isOneAgainstTwo = (state: PartitionState): boolean =>
+  state.config.policy === 'quorum' && state.nodes.size === 3 && hasSides(state, 1, 2);
 
 const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   agree: ({ state }) => isCalm(state) && one(state) && /^1?$/.test(heldAnywhere(state)),
@@ -153,6 +186,44 @@ const conditions: { readonly [note in Key<'note.'>]?: Holds } = {
   merged: ({ state, last }) => isCalm(state) && state.config.resolve === 'crdt' && Boolean(last?.('partition.heal')),
   heartbeats: ({ state }) => isCalm(state),
   'dead-or-cut': ({ state: { wall } }) => wall?.kind === 'full',
+  reconnected: ({ state, last }) => isWhole(state) && Boolean(last?.('partition.heal')),
+  'sends-none': ({ state: { nodes } }) => !nodes.get('n1')!.up,
+  'wrong-guess': ({ state }) =>
+    suspectsFirst(state) && isRunning(state.nodes.get('n1')!) && state.network.cutLinks.has('n1>n2'),
+  'right-guess': ({ state }) =>
+    suspectsFirst(state) && !state.nodes.get('n1')!.up && canAccept(state, state.nodes.get('n2')!),
+  'two-prices': ({ state }) => copies(state, 'price') === '€12|€8',
+  'later-wins': (moment) => hasWon(moment, '€8', '€12'),
+  'other-wins': (moment) => hasWon(moment, '€12', '€8'),
+  'runs-ahead': ({ state: { nodes }, nowUs }) =>
+    localClockUs(nodes.get('n1')!, nowUs) > localClockUs(nodes.get('n2')!, nowUs),
+  'same-time': clocksAgree,
+  'newer-wins': (moment) =>
+    clocksAgree(moment) && hasWon(moment, '€8', '€12') && accepted(moment, '€8')!.seq > accepted(moment, '€12')!.seq,
+  'first-vector': ({ state }) => hasVector(state, 'n1', '12', 'n1:1'),
+  'second-vector': ({ state }) => hasVector(state, 'n2', '8', 'n2:1'),
+  concurrent: ({ state }) =>
+    state.config.resolve === 'siblings' && all(state).every((node) => held(node, 'price') === '12 8'),
+  descends: (moment) =>
+    hasVector(moment.state, 'n2', '8', 'n1:1 n2:1') &&
+    moment.state.stats.conflicts === 0 &&
+    accepted(moment, '12')?.node === 'n1',
+  'has-mug': ({ state }) => state.wall !== null && held(state.nodes.get('n1'), 'cart') === 'mug',
+  'has-tea': ({ state }) => state.wall !== null && copies(state, 'cart') === 'mug|tea',
+  'both-items': ({ state }) =>
+    state.config.resolve === 'crdt' && all(state).every((node) => held(node, 'cart') === 'mug tea'),
+  'one-item': (moment) => hasWon(moment, 'tea', 'mug'),
+  'asks-fence': ({ state: { nodes } }) => isRunning(nodes.get('n1')!) && nodes.get('n1')!.volatile.fencing !== null,
+  'peer-off': ({ state: { nodes } }) => nodes.size === 2 && nodes.get('n2')!.fencedBy === 'n1',
+  'majority-leads': ({ state }) =>
+    isOneAgainstTwo(state) &&
+    all(state).every(isRunning) &&
+    leaders(state, 1).length === 1 &&
+    primariesOf(state).length === 1,
+  'no-majority': ({ state }) =>
+    isOneAgainstTwo(state) &&
+    [0, 1].every((at) => side(state, at).filter(isRunning).length === 1) &&
+    primariesOf(state).length === 0,
 };
 
 export const captions: { readonly [text: string]: Holds } = Object.fromEntries(

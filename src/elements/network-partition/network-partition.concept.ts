@@ -172,7 +172,7 @@ function legend(moment: PartitionMoment): ReturnType<Own['legend']> {
   // While two writes are compared, one store stands for both nodes. Their entries stay, so that the legend holds still.
   const ofNodes = { labelled: true, ...(rivalsOf(moment) && { layer: 'stamps' }) };
   return [
-    { role: 'acting-primary', label: text('role.primary'), ...ofNodes },
+    { role: 'acting-primary', label: text('role.primary'), layer: 'crowns', ...ofNodes },
     { role: 'replica', label: text('role.replica'), ...ofNodes },
     { role: 'client', label: text('role.client') },
     { role: 'version-a', label: text('network-partition.legend.a'), layer: 'sides' },
@@ -186,6 +186,8 @@ export const concept: Own = {
   marks: [...firstPicture.marks, packetMarks],
   model: networkPartition(),
   actions,
+  freePlay: ({ state }) =>
+    state.config.writeRate > 0 ? [] : [{ action: 'set', args: { name: 'writeRate', value: 0.5 } }],
   events,
   drawLive: drawMessages,
   following,

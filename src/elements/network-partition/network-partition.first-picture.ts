@@ -66,7 +66,7 @@ export const firstPicture: FirstPictureOf<PartitionConfig, PartitionState, { set
     ['names', 'bodies', 'partition', 'kind', 'policy', 'clockSkew'].some(isWritten) ? 'intro-custom' : 'intro',
   pictures,
   impliedPicture,
-  layers: ['heartbeats', 'epochs', 'clocks', 'stamps', 'majority', 'sides', 'values'],
+  layers: ['heartbeats', 'epochs', 'clocks', 'stamps', 'majority', 'sides', 'values', 'crowns'],
   marks: [nodeMarks, solidMarks, paintMarks, linkMarks],
   subtitle,
   nodes: (state) => [...state.nodes.keys()],

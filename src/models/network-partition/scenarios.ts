@@ -3,7 +3,7 @@
  * scenario describes what it shows.
  */
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
-import type { TimedAction } from '../kernel/scenario.ts';
+import type { Scenario, TimedAction } from '../kernel/scenario.ts';
 import { figures } from './figures.ts';
 import { customIntro, intro } from './intro.ts';
 
@@ -21,6 +21,13 @@ const noBackgroundWrites = { writeRate: 0 } as const;
 
 /** Writes x=1, then during the partition x=2 on the first side and, once the second has its own primary, x=3 there. */
 const story = [write(200, 'side-1', '1'), write(2400, 'side-1', '2'), write(4000, 'side-2', '3')];
+
+/** Reading steps and challenges get this picture with all its layers, whatever the figure shows. */
+const inSteps = (figure: Scenario, picture: string): Scenario => ({
+  ...figure,
+  picture,
+  settings: { ...figure.settings, hide: '' },
+});
 
 export const partitionScenarios = scenarioMap([
   // A and B agree on x=1. During the partition, A accepts x=2 and B accepts x=3. After healing, both versions remain.
@@ -210,7 +217,12 @@ export const partitionScenarios = scenarioMap([
   ],
   ['intro', intro],
   ['intro-custom', customIntro],
-  ...figures,
+  ...Object.entries({
+    ...figures,
+    'vector-clocks': inSteps(figures['vector-clocks'], 'siblings'),
+    crdt: inSteps(figures.crdt, 'split-brain'),
+    fencing: inSteps(figures.fencing, 'fencing'),
+  }),
   // No scripted actions and no partition.
   [
     'none',

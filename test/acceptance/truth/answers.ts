@@ -109,8 +109,9 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
       arrived.some(({ kind, write, request }) => kind === 'client-request' && write.key === key && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
     [/^Change saved: (.*)$/, ({ state, arrived, got }, value) => state.config.crdt === 'or-set' &&
       arrived.some(({ kind, write, request }) => kind === 'client-request' && write.value === value && got('client-reply', (reply) => reply.accepted && reply.request === request))],
+    [/^Not confirmed$/, ({ got }) => got('client-reply', ({ reason }) => reason === 'unconfirmed')],
     [/^Refused(: no primary)?$/, (evidence, why) =>
-      evidence.got('client-reply', ({ accepted, reason }) => !accepted && (!why || /no-/.test(reason))) && !(why && hasSoundPrimary(evidence))],
+      evidence.got('client-reply', ({ accepted, reason }) => !accepted && reason !== 'unconfirmed' && (!why || /no-/.test(reason))) && !(why && hasSoundPrimary(evidence))],
     [/^(.*?)=(.*) is lost$/, (evidence, key, values) => told(evidence, 'partition.merge', (data) => data.key === key && data.lost.join(', ') === values)],
     [/^No answer$/, ({ state, node, events }) =>
       state.network.lost.some(({ message }: Loose) => message.kind === 'client-reply' && message.to === node) ||

@@ -2,16 +2,30 @@
  * Checks partition claims against which nodes can accept writes, what each stores, and whether confirmed writes
  * survive.
  */
+import type { Message } from '../../../src/models/network-partition/messages.ts';
 import type { PartitionNode, PartitionState } from '../../../src/models/network-partition/state.ts';
 import { localClockUs } from '../../../src/models/network-partition/state.ts';
 import { isCut } from '../../../src/models/kernel/network-state.ts';
+import { firstWords, liveWords } from '../../../src/story/languages/en/network-partition.ts';
 import { beginTotals, noteTotals, readouts } from './network-partition.readouts.ts';
 import type { Totals } from './network-partition.readouts.ts';
 import type { Claim, Oracle, Seen } from './oracle.ts';
 import { part } from './oracle.ts';
 import { is } from './tally.ts';
 
+/** A write that a node accepted, in true time and by the node's clock. */
+interface Accepted {
+  readonly value: string;
+  readonly node: string;
+  readonly client: string;
+  readonly timeUs: number;
+  readonly stampUs: number;
+}
+
 interface Ledger {
+  readonly accepted: Accepted[];
+  /** Who asked for a node to be powered off, and who had whom powered off, as `n1` and `n1>n2`. */
+  readonly fences: Set<string>;
   /** Writes that a primary confirmed, such as `n1:3`. */
   readonly done: Set<string>;
   /** Confirmed writes that disappeared without a causal successor. */
@@ -125,8 +139,65 @@ const believes: Checked = ({ name, token }, { state }) => {
   return node?.up === true && node.volatile.role === 'primary' && node.volatile.epoch === token;
 };
 
+const resolve =
+  (rule: string): Checked =>
+  (_, { state }) =>
+    state.config.resolve === rule;
+const healed = both(whole, (_, { ledger }) => ledger.wasCut);
+const nodeOf = ({ state }: Sight, id: string): PartitionNode => state.nodes.get(id)!;
+const writeOf = ({ ledger }: Sight, value: string) => ledger.accepted.find((write) => write.value === value);
+const inCart = (seen: Sight, id: string, item: string): boolean => valuesOf(nodeOf(seen, id), 'cart').includes(item);
+const wins = (kept: string, lost: string, key = 'price'): Checked =>
+  both(
+    resolve('lww'),
+    (_, seen) =>
+      holding(seen, kept, key).length > 0 &&
+      writeOf(seen, kept)!.stampUs >= writeOf(seen, lost)!.stampUs &&
+      !seen.ledger.totals.writes.counts(0),
+  );
+const clocksAgree: Checked = (_, seen) =>
+  nodes(seen).every((node) => localClockUs(node, seen.nowUs) === localClockUs(nodeOf(seen, 'n1'), seen.nowUs));
+const vector =
+  (id: string, value: string, clock: string): Checked =>
+  (_, seen) => {
+    const item = nodeOf(seen, id).durable.store.keys.get('price')?.item;
+    return (
+      item?.type === 'versions' && item.versions.some((each) => each.value === value && String(each.clock) === clock)
+    );
+  };
+const takesFirstForDead: Checked = (_, seen) => nodeOf(seen, 'n2').volatile.suspects.has('n1');
+/** How many running nodes each running node reaches, in ascending order. */
+const votes = (seen: Sight): readonly number[] =>
+  running(seen)
+    .map((a) => running(seen).filter((b) => !apart(seen, a.id, b.id)).length)
+    .sort();
+/** Whether every node holds exactly this many of the last two writes. */
+const keeps =
+  (count: number): Checked =>
+  (_, seen) =>
+    nodes(seen).every(
+      (node) =>
+        seen.ledger.accepted.slice(-2).filter(({ value }) => holding(seen, value, 'price').includes(node)).length ===
+        count,
+    );
+const acceptedAt =
+  (index: number): Checked =>
+  ({ time }, { ledger }) =>
+    Math.floor(Number(String(time).split(':')[2])) === Math.floor(ledger.accepted.at(index)!.timeUs / 1e6);
+const replying =
+  (reason: string): Checked =>
+  (_, { state: { network } }) =>
+    [...network.inFlight.values(), ...network.lost].some(
+      ({ message }) => message.kind === 'client-reply' && message.reason === reason,
+    );
+
+/** Message kinds are names. `answers.ts` and `labels.ts` check the others, for each node and each message. */
+const labels = Object.keys({ ...firstWords, ...liveWords }).filter((id) => /\.(message|follow)\./.test(id));
+
 export const oracle: Oracle<PartitionState, Ledger> = {
   begin: (state) => ({
+    accepted: [],
+    fences: new Set(),
     done: new Set(),
     gone: new Set(),
     before: new Map(),
@@ -136,13 +207,22 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     totals: beginTotals(state),
   }),
   note(ledger, step) {
-    const { state, events } = step;
+    const { state, events, nowUs } = step;
+    for (const { kind, from } of step.sent as readonly Message[]) if (kind === 'fence-request') ledger.fences.add(from);
     ledger.wasCut ||= state.network.cutLinks.size > 0;
-    for (const { type, node: id = '', data } of events) {
+    for (const { type, node: id = '', peer = '', data } of events) {
+      if (type === 'partition.fence' && data['ok'] === true) ledger.fences.add(`${data['by']}>${id}`);
       if (data['accepted'] !== true) continue;
       if (type === 'partition.token') ledger.token = Math.max(ledger.token, Number(data['token']));
       const node = state.nodes.get(id);
       if (type !== 'partition.write' || node === undefined) continue;
+      ledger.accepted.push({
+        value: String(data['value']),
+        node: id,
+        client: peer,
+        timeUs: nowUs,
+        stampUs: localClockUs(node, nowUs),
+      });
       const { incarnation } = node.durable;
       const actor = incarnation === 0 ? id : `${id}.${incarnation}`;
       const dot = String(data['clock'])
@@ -363,6 +443,118 @@ export const oracle: Oracle<PartitionState, Ledger> = {
     ),
     'network-partition.note.heartbeats': calm,
     'network-partition.note.dead-or-cut': cutAs('full'),
+    'network-partition.note.reconnected': healed,
+    'network-partition.note.split-loses': both(
+      whole,
+      wins('€8', '€12'),
+      (_, seen) => writeOf(seen, '€8')!.node !== writeOf(seen, '€12')!.node,
+    ),
+    'network-partition.note.none-lost': both(
+      policy('quorum'),
+      (_, { ledger: { totals } }) =>
+        totals.writes.counts(0) && totals.sides.some(({ refused, timedOut }) => refused + timedOut > 0),
+    ),
+    'network-partition.note.sends-none': (_, seen) => !nodeOf(seen, 'n1').up,
+    'network-partition.note.wrong-guess': both(
+      takesFirstForDead,
+      (_, seen) => runs(nodeOf(seen, 'n1')) && apart(seen, 'n1', 'n2'),
+    ),
+    'network-partition.note.right-guess': both(
+      takesFirstForDead,
+      (_, seen) => !nodeOf(seen, 'n1').up && takers(seen).includes('n2'),
+    ),
+    'network-partition.note.stamps': resolve('lww'),
+    'network-partition.note.two-prices': (_, seen) =>
+      valuesOf(nodeOf(seen, 'n1'), 'price') !== valuesOf(nodeOf(seen, 'n2'), 'price'),
+    'network-partition.note.later-wins': wins('€8', '€12'),
+    'network-partition.note.other-wins': wins('€12', '€8'),
+    'network-partition.note.runs-ahead': (_, seen) =>
+      localClockUs(nodeOf(seen, 'n1'), seen.nowUs) > localClockUs(nodeOf(seen, 'n2'), seen.nowUs),
+    'network-partition.note.same-time': clocksAgree,
+    'network-partition.note.newer-wins': both(
+      clocksAgree,
+      wins('€8', '€12'),
+      (_, seen) => writeOf(seen, '€8')!.timeUs > writeOf(seen, '€12')!.timeUs,
+    ),
+    'network-partition.note.vectors': resolve('siblings'),
+    'network-partition.note.first-vector': vector('n1', '12', 'n1,1'),
+    'network-partition.note.second-vector': vector('n2', '8', 'n2,1'),
+    'network-partition.note.concurrent': both(allHold('12 8', 'price'), (_, { ledger }) =>
+      ledger.totals.conflicts.includes(true),
+    ),
+    'network-partition.note.descends': both(
+      vector('n2', '8', 'n1,1,n2,1'),
+      (_, seen) => writeOf(seen, '12')?.node === 'n1' && !seen.ledger.hadSiblings,
+    ),
+    'network-partition.note.cart-set': both(resolve('crdt'), (_, { state }) => state.config.crdt === 'or-set'),
+    'network-partition.note.cart-value': resolve('lww'),
+    'network-partition.note.has-mug': (_, seen) => !isWhole(seen) && inCart(seen, 'n1', 'mug'),
+    'network-partition.note.has-tea': (_, seen) => inCart(seen, 'n2', 'tea') && !inCart(seen, 'n2', 'mug'),
+    'network-partition.note.both-items': both(resolve('crdt'), (_, seen) =>
+      nodes(seen).every(({ id }) => inCart(seen, id, 'mug') && inCart(seen, id, 'tea')),
+    ),
+    'network-partition.note.one-item': wins('tea', 'mug', 'cart'),
+    'network-partition.note.asks-fence': (_, { ledger }) => ledger.fences.has('n1'),
+    'network-partition.note.peer-off': (_, seen) =>
+      seen.ledger.fences.has('n1>n2') && !nodeOf(seen, 'n2').up && nodes(seen).length === 2,
+    'network-partition.note.unfenced': both(policy('dual-primary'), several, cutAs('full')),
+    'network-partition.note.majority-leads': both(
+      policy('quorum'),
+      one,
+      (_, seen) => votes(seen).join() === '1,2,2' && seen.ledger.totals.primaries.size === 1,
+    ),
+    'network-partition.note.no-majority': both(
+      policy('quorum'),
+      (_, seen) => votes(seen).join() === '1,1' && seen.ledger.totals.primaries.size === 0,
+    ),
+    // The words in the pictures.
+    ...Object.fromEntries(labels.map((id) => [id, part])),
+    'network-partition.message-spoken': part,
+    'network-partition.real-time': part,
+    'network-partition.before-merge': part,
+    'network-partition.after-merge': ({ key }, seen) =>
+      new Set(nodes(seen).map((node) => valuesOf(node, String(key)))).size === 1,
+    'network-partition.spoken': ({ keys, suspects }, seen) =>
+      nodes(seen).some(
+        ({ durable, volatile }) => durable.store.keys.size === keys && volatile.suspects.size === suspects,
+      ),
+    'network-partition.spoken-client': ({ count }, { ledger }) =>
+      ledger.totals.sides.some(({ open }) => open.size === count),
+    'network-partition.seam': (_, { state, ledger }) => ledger.wasCut && state.wall === null,
+    'network-partition.fenced': (_, seen) =>
+      nodes(seen).some(({ id, up }) => !up && [...seen.ledger.fences].some((each) => each.endsWith(`>${id}`))),
+    'network-partition.unsure': ({ name }, seen) =>
+      running(seen).some(
+        ({ id, volatile }) =>
+          id !== name &&
+          volatile.primary === name &&
+          (apart(seen, id, String(name)) ||
+            seen.nowUs - volatile.heardPrimaryUs > seen.state.config.detectTimeoutUs / 4),
+      ),
+    'network-partition.votes': ({ count, total }, seen) =>
+      nodes(seen).length === total && (count === 0 || votes(seen).includes(Number(count))),
+    'network-partition.dropped': (_, { state, ledger }) =>
+      state.network.lost.length > 0 || !ledger.totals.writes.counts(0),
+    'network-partition.kept': ({ value }, seen) =>
+      nodes(seen).some((node) => [...node.durable.store.keys.keys()].some((key) => valuesOf(node, key) === value)),
+    'network-partition.siblings': ({ count }, { ledger }) =>
+      [...ledger.before.values()].some(({ length }) => length === count),
+    'network-partition.stays': keeps(1),
+    'network-partition.goes': keeps(1),
+    'network-partition.both-stay': keeps(2),
+    'network-partition.first': acceptedAt(-2),
+    'network-partition.second': acceptedAt(-1),
+    'network-partition.cause.concurrent': (_, { ledger }) => ledger.totals.conflicts.at(-1) === true,
+    'network-partition.cause.later-wins': (values, seen) =>
+      wins(seen.ledger.accepted.at(-1)!.value, seen.ledger.accepted.at(-2)!.value)(values, seen, null),
+    'network-partition.cause.fast': ({ name, time }, { ledger }) =>
+      ledger.accepted.some(
+        ({ client, timeUs, stampUs }) => client === name && time === `${(stampUs - timeUs) / 1e6} seconds`,
+      ),
+    'network-partition.refused.no-primary': replying('no-primary'),
+    'network-partition.refused.no-quorum': replying('no-quorum'),
+    'network-partition.refused.unconfirmed': replying('unconfirmed'),
+    'network-partition.refused.not-there': replying('not-there'),
   },
   verdicts: {
     'one-primary': (seen) => takers(seen).length > 1,

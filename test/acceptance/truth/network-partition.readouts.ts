@@ -175,7 +175,10 @@ export const readouts: NonNullable<Oracle<PartitionState, { readonly totals: Tot
   'sides.<n>.unanswered': ofSide(
     ({ client, sent, timedOut }, { clients }) => timedOut + clients.get(client)!.next - 1 - sent,
   ),
-  'sides.<n>.withoutService': ofSide(({ withoutServiceUs }) => withoutServiceUs / 1000),
+  'sides.<n>.withoutService': is(({ nowUs, ledger: { totals } }, at) => {
+    const { isServed, withoutServiceUs } = totals.sides[Number(at)]!;
+    return (withoutServiceUs + (isServed ? 0 : nowUs - totals.lastUs)) / 1000;
+  }),
   'sides.<n>.served': ofSide(({ isServed }) => isServed),
   failed: is(({ state: { clients }, ledger: { totals } }) =>
     totals.sides.reduce(

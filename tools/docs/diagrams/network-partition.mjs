@@ -15,6 +15,7 @@ export const actions = {
 
 export const layers = {
   heartbeats: 'Heartbeats, and the labels that say whom a node no longer hears.',
+  crowns: 'The crown and colour of each primary. Without them, it looks like any replica.',
   epochs: 'The epoch or fencing token of each primary.',
   clocks: 'Vector clocks.',
   stamps: 'The timestamps or vector clocks on two writes that are compared. The run starts at 9:00:00.',

@@ -6,7 +6,8 @@ import type { PartitionMoment } from '../network-partition.types.ts';
 import { placeOf } from './layout.ts';
 import type { Layout } from './layout.ts';
 
-export function clientAnswer({ state, text, name, last }: PartitionMoment, node: string): Answer[] {
+export function clientAnswer(moment: PartitionMoment, node: string): Answer[] {
+  const { state, text, name, last } = moment;
   const event = last?.('partition.write', ({ peer }) => peer === node);
   if (!event || state.clients.get(node)!.outstanding.size > 0) return [];
   // The client may have timed out while the reply is still on its way.
@@ -23,11 +24,16 @@ export function clientAnswer({ state, text, name, last }: PartitionMoment, node:
   // A write to a set changes one element, and does not replace the value.
   const isSet = state.config.resolve === 'crdt' && state.config.crdt === 'or-set';
   const saved = text(`network-partition.follow.${isSet ? 'changed' : 'saved'}`, { entry, value: String(value) });
-  if (accepted) return [{ node, text: saved, brief: text('follow.ok'), outcome: 'ok' }];
+  return accepted ? [{ node, text: saved, brief: text('follow.ok'), outcome: 'ok' }] : failure(moment, node, reason);
+}
+
+function failure({ state, text }: PartitionMoment, node: string, reason: unknown): Answer[] {
   const brief = text('follow.refused-short');
   const hasNoPrimary = reason === 'no-primary' || reason === 'no-quorum';
   // A refusal reads as the present state, so it goes once a primary would take the write.
   if ((hasNoPrimary || reason === 'unconfirmed') && state.stats.sides.get(node)!.served) return [];
+  // The primary has stored this write, so it may yet take effect.
+  if (reason === 'unconfirmed') return [{ node, text: text('network-partition.follow.unconfirmed'), outcome: 'fail' }];
   const why = text('follow.refused', { reason: text('network-partition.follow.no-primary') });
   return [{ node, text: hasNoPrimary ? why : brief, brief, outcome: 'fail' }];
 }

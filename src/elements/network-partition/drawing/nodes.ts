@@ -27,7 +27,9 @@ export const isFenced = ({ fencedBy, up }: PartitionNode): boolean => fencedBy !
 export function nodeMark(moment: PartitionMoment, layout: Layout, node: PartitionNode): NodeMark {
   const { state, name, text, selected } = moment;
   const { id, fencedBy, volatile, durable } = node;
-  const role = isFenced(node) ? 'down' : roleOf(node);
+  const isPrimary = volatile.role === 'primary' && shows(moment, 'crowns');
+  const shown = roleOf(node) === 'acting-primary' && !isPrimary ? 'replica' : roleOf(node);
+  const role = isFenced(node) ? 'down' : shown;
   const isCandidate = volatile.role === 'candidate' && role === 'replica';
   const epoch = text(state.config.policy === 'fencing-token' ? 'network-partition.token' : 'network-partition.epoch', {
     epoch: volatile.epoch,
@@ -38,7 +40,7 @@ export function nodeMark(moment: PartitionMoment, layout: Layout, node: Partitio
     role,
     ...placeOf(layout, id),
     inlay: name(id),
-    body: isFenced(node) || volatile.role === 'primary' ? 'drums' : 'copy-drums',
+    body: isFenced(node) || isPrimary ? 'drums' : 'copy-drums',
     caption: '',
     ...(nameSide && { nameSide }),
     word: text(

@@ -10,7 +10,8 @@ const PITCH = 0.74;
 export function drawVotes(moment: PartitionMoment, { yards }: Layout, picture: PictureBuilder): void {
   const { state, text } = moment;
   const total = state.nodes.size;
-  if (!state.wall || !shows(moment, 'majority')) return;
+  // A bridge votes for either side, so the sides do not tell who can win.
+  if (!state.wall || state.wall.bridge !== null || !shows(moment, 'majority')) return;
   sidesNow(state).forEach((ids, side) => {
     const count = ids.filter((id) => state.nodes.get(id)!.up && !state.nodes.get(id)!.frozen).length;
     const { x: yard, z } = yards[side]!;

@@ -342,9 +342,79 @@ export const strings: NetworkPartitionWords = {
   'network-partition.follow.copy': 'Kopie',
   'network-partition.follow.saved': '{entry} gespeichert',
   'network-partition.follow.changed': 'Geändert: {value}',
+  'network-partition.follow.unconfirmed': 'Nicht bestätigt',
   'network-partition.follow.no-primary': 'kein Primärknoten',
   'network-partition.follow.discarded': '{entry} ist verloren',
   'network-partition.follow.silent': 'Hört nichts von {names}',
   'network-partition.follow.silence': 'Stille',
   'network-partition.follow.fenced': '{name} ließ ihn abschalten',
+  'network-partition.figure.split-brain': 'Split Brain',
+  'network-partition.figure.split-brain.question': 'Mehrheit verlangen',
+  'network-partition.figure.split-brain.readout-1': 'Verlorene Werte',
+  'network-partition.figure.split-brain.readout-2': 'Nicht bestätigt',
+  'network-partition.figure.failure-detection': 'Ausfallerkennung',
+  'network-partition.figure.failure-detection.question': 'Wirklich abstürzen lassen',
+  'network-partition.figure.failure-detection.readout-1': 'Primaries',
+  'network-partition.figure.last-write-wins': 'Last Write Wins',
+  'network-partition.figure.last-write-wins.question': 'Reihenfolge tauschen',
+  'network-partition.figure.last-write-wins.readout-1': 'Verlorene Werte',
+  'network-partition.figure.clock-skew': 'Uhrenabweichung',
+  'network-partition.figure.clock-skew.question': 'Uhren synchronisieren',
+  'network-partition.figure.vector-clocks': 'Vektoruhren',
+  'network-partition.figure.vector-clocks.question': '8 nach der Reparatur schreiben',
+  'network-partition.figure.vector-clocks.readout-1': 'Konflikte',
+  'network-partition.figure.crdt': 'CRDT',
+  'network-partition.figure.crdt.question': 'CRDT verwenden',
+  'network-partition.figure.crdt.readout-1': 'Verlorene Werte',
+  'network-partition.figure.fencing': 'Fencing',
+  'network-partition.figure.fencing.question': 'Fencing verwenden',
+  'network-partition.figure.fencing.readout-1': 'Primaries',
+  'network-partition.figure.majority-vote': 'Mehrheitswahl',
+  'network-partition.figure.majority-vote.question': 'Dazu ein Serverabsturz',
+  'network-partition.figure.majority-vote.readout-1': 'Primaries',
+  'network-partition.figure.majority-vote.readout-2': 'Fehlgeschlagen',
+  'network-partition.note.split-loses':
+    'Zwei Primaries nahmen verschiedene Preise an. Nun ist das Netz wieder ganz, und ein bestätigter Wert ist verloren.',
+  'network-partition.note.none-lost':
+    'Die Mehrheitsregel verhindert Split Brain: Nichts geht verloren. Der Preis: Eine Seite ohne Mehrheit bestätigt nichts.',
+  'network-partition.note.reconnected': 'Das Netz ist wieder ganz.',
+  'network-partition.note.sends-none': '{n1} stürzt ab, also bleiben die Heartbeats aus.',
+  'network-partition.note.wrong-guess':
+    '{n2} hält die Stille für einen Absturz, doch {n1} ist nur abgetrennt. Ein Timeout kann beides nicht unterscheiden.',
+  'network-partition.note.right-guess':
+    '{n1} ist wirklich ausgefallen, also übernimmt {n2} zu Recht. Zu hören war aber nur Stille, wie bei einer Trennung.',
+  'network-partition.note.stamps': 'Jeder Wert erhält einen Zeitstempel von seinem Server.',
+  'network-partition.note.two-prices': 'Jede Seite hat einen anderen Preis gespeichert.',
+  'network-partition.note.later-wins':
+    'Beide Werte waren bestätigt, doch nur der spätere Zeitstempel gewinnt: €8 bleibt, €12 geht unbemerkt verloren.',
+  'network-partition.note.other-wins':
+    'Nun hat €12 den späteren Zeitstempel, also geht €8 verloren. In jeder Reihenfolge entfällt ein bestätigter Wert.',
+  'network-partition.note.runs-ahead': 'Die Uhr von {n1} geht gegenüber {n2} vor.',
+  'network-partition.note.same-time': 'Die Uhren der Server stimmen überein.',
+  'network-partition.note.newer-wins':
+    'Mit gleichen Uhren gewinnt der neuere Preis. Der andere geht trotzdem verloren, und echte Uhren driften immer.',
+  'network-partition.note.vectors': 'Eine Vektoruhr zählt die gesehenen Schreibzugriffe je Server.',
+  'network-partition.note.first-vector': 'Preis 12 kennt einen Schreibzugriff bei {n1}, keinen bei {n2}.',
+  'network-partition.note.second-vector': 'Preis 8 kennt einen Schreibzugriff bei {n2}, keinen bei {n1}.',
+  'network-partition.note.concurrent':
+    'Jeder Vektor zählt etwas, das dem anderen fehlt, also ist keiner neuer. Beide bleiben, und die Anwendung muss wählen.',
+  'network-partition.note.descends':
+    'Der Vektor von Preis 8 zählt auch den Schreibzugriff bei {n1}. Also ist 8 neuer und ersetzt 12 ohne Konflikt.',
+  'network-partition.note.cart-set': 'Der Warenkorb ist ein CRDT: eine Menge, deren Kopien sich stets vereinen lassen.',
+  'network-partition.note.cart-value': 'Der Warenkorb ist ein einfacher Wert, und der letzte gewinnt.',
+  'network-partition.note.has-mug': 'Das Netz ist getrennt, und die Kopie in {n1} erhält eine Tasse.',
+  'network-partition.note.has-tea': 'Die Kopie in {n2} erhält Tee und weiß von keiner Tasse.',
+  'network-partition.note.both-items':
+    'Ein CRDT vereint seine Kopien selbst, also bleiben beide Artikel. Das braucht Daten mit einer Regel dafür, etwa eine Menge.',
+  'network-partition.note.one-item':
+    'Ohne CRDT überschreibt eine Kopie des Warenkorbs die andere, und die Tasse geht verloren.',
+  'network-partition.note.asks-fence': '{n1} verlangt, den stummen Partner abzuschalten.',
+  'network-partition.note.peer-off':
+    '{n1} ließ {n2} abschalten, also kann es keine zwei Primaries geben. Der Preis: ein Server weniger.',
+  'network-partition.note.unfenced':
+    'Ohne Fencing hält nichts die stumme Seite auf. Jede Seite hat ihren eigenen Primary: Split Brain.',
+  'network-partition.note.majority-leads':
+    'Nur die Seite mit zwei von drei Stimmen hat einen Primary. Die andere lehnt das Schreiben ab, also gibt es keinen Konflikt.',
+  'network-partition.note.no-majority':
+    'Keine Seite hat zwei von drei Stimmen, also gibt es keinen Primary. Zwei Server laufen, doch niemand kann schreiben.',
 };

@@ -331,9 +331,78 @@ export const strings: NetworkPartitionWords = {
   'network-partition.follow.copy': 'Copia',
   'network-partition.follow.saved': 'Guardado {entry}',
   'network-partition.follow.changed': 'Cambio guardado: {value}',
+  'network-partition.follow.unconfirmed': 'Sin confirmar',
   'network-partition.follow.no-primary': 'sin primario',
   'network-partition.follow.discarded': '{entry} se pierde',
   'network-partition.follow.silent': 'Sin noticias de {names}',
   'network-partition.follow.silence': 'Silencio',
   'network-partition.follow.fenced': '{name} hizo que lo apagaran',
+  'network-partition.figure.split-brain': 'Cerebro dividido',
+  'network-partition.figure.split-brain.question': 'Exigir mayoría',
+  'network-partition.figure.split-brain.readout-1': 'Escrituras perdidas',
+  'network-partition.figure.split-brain.readout-2': 'Sin confirmar',
+  'network-partition.figure.failure-detection': 'Detección de fallos',
+  'network-partition.figure.failure-detection.question': 'Provocar una caída real',
+  'network-partition.figure.failure-detection.readout-1': 'Primarios',
+  'network-partition.figure.last-write-wins': 'Gana la última escritura',
+  'network-partition.figure.last-write-wins.question': 'Invertir el orden',
+  'network-partition.figure.last-write-wins.readout-1': 'Escrituras perdidas',
+  'network-partition.figure.clock-skew': 'Desfase de relojes',
+  'network-partition.figure.clock-skew.question': 'Sincronizar los relojes',
+  'network-partition.figure.vector-clocks': 'Relojes vectoriales',
+  'network-partition.figure.vector-clocks.question': 'Escribir 8 tras reconectar',
+  'network-partition.figure.vector-clocks.readout-1': 'Conflictos',
+  'network-partition.figure.crdt': 'CRDT',
+  'network-partition.figure.crdt.question': 'Usar un CRDT',
+  'network-partition.figure.crdt.readout-1': 'Escrituras perdidas',
+  'network-partition.figure.fencing': 'Fencing',
+  'network-partition.figure.fencing.question': 'Usar fencing',
+  'network-partition.figure.fencing.readout-1': 'Primarios',
+  'network-partition.figure.majority-vote': 'Voto por mayoría',
+  'network-partition.figure.majority-vote.question': 'Tumbar además un servidor',
+  'network-partition.figure.majority-vote.readout-1': 'Primarios',
+  'network-partition.figure.majority-vote.readout-2': 'Escrituras fallidas',
+  'network-partition.note.split-loses':
+    'Dos primarios aceptaron precios distintos. Reparada la red, se pierde una escritura confirmada.',
+  'network-partition.note.none-lost':
+    'Exigir mayoría evita el cerebro dividido: nada se pierde. El coste: un lado sin mayoría no confirma escrituras.',
+  'network-partition.note.reconnected': 'La red se repara.',
+  'network-partition.note.sends-none': '{n1} se cae y sus latidos cesan.',
+  'network-partition.note.wrong-guess':
+    '{n2} toma el silencio por una caída, pero {n1} solo está aislado. Un tiempo de espera no los distingue.',
+  'network-partition.note.right-guess':
+    '{n1} sí está caído y {n2} acierta al relevarlo. Pero solo oyó silencio, igual que en una partición.',
+  'network-partition.note.stamps': 'Cada escritura recibe una marca de tiempo de su servidor.',
+  'network-partition.note.two-prices': 'Cada lado ha guardado un precio distinto.',
+  'network-partition.note.later-wins':
+    'Ambas escrituras se confirmaron, pero gana la marca más tardía: queda €8 y €12 se pierde sin aviso.',
+  'network-partition.note.other-wins':
+    'Ahora €12 tiene la marca más tardía y se pierde €8. En cualquier orden se descarta una escritura confirmada.',
+  'network-partition.note.runs-ahead': 'El reloj de {n1} adelanta al de {n2}.',
+  'network-partition.note.same-time': 'Los relojes de los servidores coinciden.',
+  'network-partition.note.newer-wins':
+    'Con relojes iguales gana el precio nuevo. El otro se pierde igualmente, y los relojes reales siempre derivan.',
+  'network-partition.note.vectors': 'Un reloj vectorial cuenta las escrituras vistas de cada servidor.',
+  'network-partition.note.first-vector': 'El precio 12 ha visto una escritura en {n1} y ninguna en {n2}.',
+  'network-partition.note.second-vector': 'El precio 8 ha visto una escritura en {n2} y ninguna en {n1}.',
+  'network-partition.note.concurrent':
+    'Cada vector cuenta una escritura que el otro no, así que ninguno es más nuevo. Quedan ambos y la aplicación debe elegir.',
+  'network-partition.note.descends':
+    'El vector del precio 8 también cuenta la escritura de {n1}. Así, 8 es más nuevo y sustituye a 12 sin conflicto.',
+  'network-partition.note.cart-set': 'El carrito es un CRDT: un conjunto cuyas copias siempre se pueden fusionar.',
+  'network-partition.note.cart-value': 'El carrito es un valor simple y gana la última escritura.',
+  'network-partition.note.has-mug': 'La red está cortada y la copia de {n1} recibe una taza.',
+  'network-partition.note.has-tea': 'La copia de {n2} recibe té y no sabe de la taza.',
+  'network-partition.note.both-items':
+    'Un CRDT fusiona sus copias solo y el carrito conserva ambos artículos. Exige datos con regla de fusión, como un conjunto.',
+  'network-partition.note.one-item': 'Sin CRDT, una copia del carrito sobrescribe la otra y la taza se pierde.',
+  'network-partition.note.asks-fence': '{n1} pide que se apague a su par silencioso.',
+  'network-partition.note.peer-off':
+    '{n1} hizo apagar {n2}, así que no puede haber dos primarios. El coste: un servidor menos.',
+  'network-partition.note.unfenced':
+    'Sin fencing, nada detiene al lado silencioso. Cada lado tiene su primario: cerebro dividido.',
+  'network-partition.note.majority-leads':
+    'Solo el lado con dos de tres votos tiene primario. El otro rechaza las escrituras, así que no hay conflictos.',
+  'network-partition.note.no-majority':
+    'Ningún lado tiene dos de tres votos y no hay primario. Dos servidores funcionan, pero nadie puede escribir.',
 };
