@@ -1,5 +1,5 @@
 /** The actions that the controls offer. The first verb that applies is the main button. */
-import type { ActionArguments } from '../../models/kernel/model.ts';
+import type { Action, ActionArguments } from '../../models/kernel/model.ts';
 import type { TimedAction } from '../../models/kernel/scenario.ts';
 import type { SystemAction } from '../../models/system/actions/actions.ts';
 import { changeable } from '../../models/system/actions/changes.ts';
@@ -11,12 +11,13 @@ import type { SettingValues } from '../../story/concept.ts';
 import { faultActions } from '../../story/text/faults.ts';
 import { systemOf } from './description.ts';
 import { partToCrash } from './intro.ts';
-import type { Id } from './system.types.ts';
+import type { Id, SystemMoment } from './system.types.ts';
 
 type Spec = ActionSpec<SystemState, SystemAction | 'set', Id>;
 
 const has = (state: SystemState, kind: string): boolean => state.config.nodes.some((node) => node.kind === kind);
 const surges = (state: SystemState): boolean => state.nodes.some(({ surge }) => surge > 1);
+const hasTraffic = ({ config }: SystemState): boolean => config.nodes.some(({ rate, users }) => rate + users > 0);
 const isDown = ({ nodes }: SystemState): boolean =>
   nodes.some(({ replicas }) => replicas.some(({ up, life, isLeaving }) => !up && !(life && isLeaving)));
 const needsRepair = ({ nodes }: SystemState): boolean => nodes.some(({ replicas }) => replicas.some(isImpaired));
@@ -48,6 +49,13 @@ const trigger = (action: SystemAction, label: Id): Spec =>
 const crashTarget = (settings: SettingValues): string =>
   (partToCrash(settings)?.part ?? systemOf(settings).config.nodes.find(({ kind }) => kind !== 'clients'))?.id ?? '';
 
+/** A figure whose only requests are a burst sends it again, so that a reader's action has something to affect. */
+export function freePlay({ state, settings }: SystemMoment): readonly Action[] {
+  if (state.open > 0 || hasTraffic(state)) return [];
+  const { action, args = {} } = triggerOf(settings) ?? {};
+  return action === 'request' ? [{ action, args }] : [];
+}
+
 const buttons = [
   button('recover', { label: 'system.restart', icon: 'heal', when: isDown }),
   button('repair', { label: 'system.recover', icon: 'heal', when: (state) => needsRepair(state) && !isDown(state) }),
@@ -71,7 +79,12 @@ const buttons = [
     when: (state, settings = {}) => isWell(state) && (triggerOf(settings)?.action ?? 'crash') === 'crash',
   }),
   button('flush', { label: 'system.flush', icon: 'bolt', when: (state) => has(state, 'cache') }),
-  button('surge', { label: 'system.surge', args: { factor: 3 }, icon: 'plus', when: (state) => !surges(state) }),
+  button('surge', {
+    label: 'system.surge',
+    args: { factor: 3 },
+    icon: 'plus',
+    when: (state) => hasTraffic(state) && !surges(state),
+  }),
 ];
 
 export const actions: readonly Spec[] = [

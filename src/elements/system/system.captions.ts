@@ -9,7 +9,7 @@ import type { SystemState } from '../../models/system/state.ts';
 import { TimeWindow } from '../../models/system/measures/window.ts';
 import type { Effect } from '../../models/system/verdicts/index.ts';
 import type { Key, SystemMoment } from './system.types.ts';
-import { isOwnSystem } from './description.ts';
+import { isOwnSystem, systemOf } from './description.ts';
 import { partToCrash } from './intro.ts';
 import { analysisAt, crashedParts } from './outage.ts';
 
@@ -64,13 +64,14 @@ const asks =
   (moment) =>
     part(name, ({ config, node }) => config.rate === rate && node.surge === surge)(moment);
 const isWell = (each: Part): boolean => isWhole(each) && slowest(each) === 1;
-/** Holds if the part is healthy and `rate` requests per second would use `share` of its workers. */
-const loaded = (name: string, rate: number, share: number): Holds =>
-  part(name, (each) => {
-    const { timeUs, workers, replicas } = each.config;
-    const load = (rate * timeUs) / 1_000_000 / workers / replicas;
-    return isWell(each) && !each.node.isOver && Math.abs(load - share) < 0.01;
-  });
+/** Holds if `rate` requests per second would use `share` of all the part's workers. */
+const sizedFor = (name: string, rate: number, share: number): Holds =>
+  part(
+    name,
+    ({ config: { timeUs, workers, replicas } }) =>
+      Math.abs((rate * timeUs) / 1_000_000 / workers / replicas - share) < 0.01,
+  );
+const keepsUp = (name: string): Holds => part(name, (each) => isWell(each) && !each.node.isOver);
 const isOver = (name: string): Holds => part(name, ({ node }) => node.isOver);
 const success =
   (low: number, high: number): Holds =>
@@ -95,19 +96,78 @@ const isCrashed =
     );
   };
 
-/** Holds while a hundred requests, which the database has no room for, retry in step. */
-const isHerd = all(
-  ({ state }) => state.outcomes.asked === 100 && state.open > 50,
+const happened =
+  (type: string): Holds =>
+  ({ last }) =>
+    Boolean(last?.(type));
+
+/** Holds if the only requests are a hundred, which the database has no room for. */
+const isCrowd = all(
+  ({ state }) => state.outcomes.asked === 100,
+  part('customers', ({ config }) => config.rate + config.users === 0),
   part('db', ({ config: { replicas, workers, queue } }) => replicas * (workers + queue) < 20),
+);
+const hasRejected = (count: number): Holds =>
+  all(
+    isCrowd,
+    part('db', ({ node }) => node.meter.full > count),
+  );
+const isInStep = all(
+  hasRejected(50),
+  ({ state }) => state.open > 50,
   link(
     'customers>db',
     ({ retries, backoffJitter, backoffJitterUs, jitterUs }) =>
       retries > 0 && backoffJitter === 'none' && backoffJitterUs + jitterUs === 0,
   ),
 );
-const isRejectedHerd = all(
-  isHerd,
-  part('db', ({ node }) => node.meter.full > 50),
+const isJittered = all(
+  hasRejected(50),
+  link(
+    'customers>db',
+    ({ retries, backoffJitter, backoffUs }) => retries > 0 && backoffJitter === 'full' && backoffUs >= 1_000_000,
+  ),
+);
+const timesOut: Holds = ({ state, nowUs }) => new TimeWindow(state, nowUs).link(0, 'expired') > 0;
+const isRetrying = all(
+  link('clients>api', ({ retries }, seen) => retries > 0 && seen.retries > 0),
+  timesOut,
+);
+const isFastAgain = all(happened('fault.slow'), part('postgres', isWell));
+const hasBudget = all(
+  isFastAgain,
+  link('clients>api', ({ budget }) => budget === 0.1),
+  asks('clients', 140),
+  canServe(170),
+);
+const coalesces = part('redis', ({ config }) => config.coalesce);
+const hasSlowReviews = part('reviews', (each) => slowest(each) > 1);
+const isAdviceFrozen = part('advice', ({ node }) => node.replicas.every(({ frozenSinceUs }) => frozenSinceUs !== null));
+const keepsOrders = part(
+  'orders',
+  ({ node: { inside, meter } }) => inside > 0 && meter.refused + meter.failed + meter.lost === 0,
+);
+const hasLimit = part('stripe', ({ config }) => config.limit === 30);
+const exceedsLimit = all(hasLimit, asks('shoppers', 20, 2.5));
+const isAtLimit = all(
+  exceedsLimit,
+  link('checkout>stripe', (_, { refusals }) => refusals > 0),
+  part('stripe', ({ read }) => isBetween(read.answeredPerSecond, 24, 36)),
+);
+/** Holds if two equal zones would each have this share of their workers busy. */
+const zonesAt = (share: number): Holds =>
+  all(
+    asks('users', 240),
+    sizedFor('api', 240, share),
+    part('api', ({ config }) => config.zones.length === 2 && config.replicas % 2 === 0),
+  );
+const isZoneLost = part(
+  'api',
+  ({ config, node }) =>
+    config.zones.length === 2 &&
+    node.replicas.some(({ up }) => !up) &&
+    node.replicas.some(({ up }) => up) &&
+    node.replicas.every(({ up, zone }) => up !== (zone === 'a')),
 );
 const sheds = part('db', ({ config }) => config.shed === 'codel');
 
@@ -121,16 +181,31 @@ const notes: { readonly [name in Key<'note.'>]?: Holds } = {
     const hasCrashed = chosen && last?.('fault.crash', ({ node }) => node === `${chosen.part.id}-1`);
     return Boolean(hasCrashed) && state.nodes.every((_, at) => replicasOf(state, at).every(isReady));
   },
-  'piled-up': all(isOver('db'), ({ state, nowUs }) => new TimeWindow(state, nowUs).link(0, 'expired') > 0),
+  'piled-up': all(isOver('db'), timesOut),
   shedding: sheds,
+  'not-shed': all(
+    isOver('db'),
+    timesOut,
+    part('db', ({ config }) => config.shed !== 'codel'),
+  ),
   shed: all(
     sheds,
+    ({ state }) => state.monitor.parts.some(({ shed }) => shed > 0),
     part('db', ({ node }) => node.waiting < 30),
     success(0.9, 1),
   ),
-  crowd: isHerd,
-  'same-wait': isRejectedHerd,
-  wave: isRejectedHerd,
+  crowd: all(isCrowd, ({ state }) => state.open > 50),
+  'no-room': hasRejected(50),
+  'same-wait': isInStep,
+  'random-wait': isJittered,
+  wave: all(isInStep, ({ state }) => state.links[0]!.traffic.retries > 50),
+  waves: all(isInStep, hasRejected(150)),
+  room: all(
+    isJittered,
+    ({ state }) => state.outcomes.answered > 14,
+    part('db', ({ node }) => node.meter.full < 90),
+  ),
+  'spread-out': isJittered,
   morning: all(
     asks('shoppers', 90),
     part('redis', ({ read }) => isBetween(read.hitShare, 0.6, 1)),
@@ -147,41 +222,36 @@ const notes: { readonly [name in Key<'note.'>]?: Holds } = {
     part('redis', ({ read }) => isBetween(read.hitShare, 0.95, 1)),
     part('postgres', ({ config, read }) => config.workers === 3 && isBetween(read.utilisation, 0, 0.7)),
   ),
-  flushed: part('redis', ({ read, config }) => !config.coalesce && isBetween(read.fill, 0, 0.95)),
+  flushed: all(
+    happened('system.flush'),
+    part('redis', ({ read }) => isBetween(read.fill, 0, 0.95)),
+  ),
   herd: all(
+    happened('system.flush'),
     part('postgres', ({ node }) => node.isOver && node.waiting > 0),
     part('redis', ({ config }) => !config.coalesce),
   ),
-  coalesce: part('redis', ({ config }) => config.coalesce),
-  'one-fetch': all(
-    part('redis', ({ config }) => config.coalesce),
-    success(0.99, 1),
-  ),
-  calm: all(asks('clients', 140), loaded('postgres', 140, 0.7), canServe(140)),
+  coalesce: coalesces,
+  'one-fetch': all(happened('system.flush'), coalesces, success(1, 1)),
+  calm: all(asks('clients', 140), sizedFor('postgres', 140, 0.7), keepsUp('postgres'), canServe(140)),
   slowed: part('postgres', isSlowedFourfold),
-  trigger: all(
-    part('postgres', isSlowedFourfold),
-    link('clients>api', (_, { retries }) => retries > 0),
-  ),
-  storm: all(
-    isOver('postgres'),
-    part('postgres', isWell),
-    link('clients>api', ({ retries }, seen) => retries > 0 && seen.retries > 0),
-  ),
-  'no-retries': all(
-    link('clients>api', ({ retries }) => retries === 0),
-    asks('clients', 140),
-    canServe(140),
-    // Either the backlog is still draining, or requests succeed again.
-    (moment) => isOver('postgres')(moment) || success(0.5, 1)(moment),
-  ),
+  trigger: all(part('postgres', isSlowedFourfold), isRetrying),
+  'fast-again': all(isFastAgain, isOver('postgres')),
+  storm: all(isFastAgain, isOver('postgres'), isRetrying),
+  budget: hasBudget,
+  recovered: all(hasBudget, success(0.99, 1)),
   'one-in-ten': isChosen('web>reviews', 0.1),
+  'slow-calls': hasSlowReviews,
   'all-workers': all(
-    part('reviews', (each) => slowest(each) > 1),
+    hasSlowReviews,
     part('web', ({ node }) => node.waiting > 0),
     link('web>reviews', (_, { open }) => open > 4),
   ),
-  bulkhead: link('web>reviews', ({ inFlight }) => inFlight === 4),
+  bulkhead: all(
+    hasSlowReviews,
+    link('web>reviews', ({ inFlight }) => inFlight === 4),
+    success(0.75, 1),
+  ),
   'one-call': all(
     part('index', ({ config }) => config.slowShare === 0.01 && config.slowTimeUs === 1_000_000),
     link('search>index', ({ fanOut }) => fanOut === 1),
@@ -194,44 +264,49 @@ const notes: { readonly [name in Key<'note.'>]?: Holds } = {
     const [direct, later] = ['packing', 'packing later'].map((name) => state.config.nodes[partFor(state, name)]);
     return direct !== undefined && direct.workers === later?.workers && direct.replicas === later.replicas;
   },
+  tenfold: asks('direct', 15, 10),
   burst: all(
     asks('direct', 15, 10),
     part('packing', ({ read }) => (read.refusedPerSecond ?? 0) > (read.arrivedPerSecond ?? 0) / 2),
   ),
-  later: part('orders', ({ node }) => node.inside > 0 && node.meter.refused + node.meter.failed === 0),
-  'below-limit': all(
-    asks('shoppers', 20),
-    part('stripe', ({ config }) => config.limit === 30),
+  later: all(
+    asks('patient', 15),
+    keepsOrders,
+    part('orders', ({ node }) => node.inside > 10),
+    part('packing', ({ node }) => node.meter.full > 0),
   ),
+  endless: all(asks('patient', 15, 10), keepsOrders, sizedFor('packing later', 40, 1)),
+  'below-limit': all(hasLimit, asks('shoppers', 20)),
+  'more-demand': exceedsLimit,
   'above-limit': all(
-    asks('shoppers', 20, 2.5),
-    link('checkout>stripe', ({ retries }, seen) => retries > 0 && seen.refusals > 0),
+    isAtLimit,
+    link('checkout>stripe', ({ retries }, seen) => retries > 0 && seen.retries > 0),
   ),
-  'no-retries-429': all(
-    asks('shoppers', 20, 2.5),
-    link('checkout>stripe', ({ retries }) => retries === 0),
-    part('stripe', ({ read }) => isBetween(read.answeredPerSecond, 24, 36)),
-  ),
-  'below-again': all(
-    asks('shoppers', 20),
-    part('stripe', ({ config }) => config.limit > 20),
-  ),
+  'no-retries-429': all(isAtLimit, ({ state }) => state.config.links.every(({ retries }) => retries === 0)),
   advice: isChosen('web>advice', 0.2),
   waiting: all(
-    part('advice', ({ node }) => node.replicas.every(({ frozenSinceUs }) => frozenSinceUs !== null)),
+    isAdviceFrozen,
     link('web>advice', ({ timeoutUs }, { isOpen }) => timeoutUs === 2_000_000 && !isOpen),
   ),
-  open: link('web>advice', ({ breaker }, { isOpen }) => breaker === 5 && isOpen),
-  closed: all(
-    part('advice', isWhole),
-    link('web>advice', ({ breaker }, { isOpen }) => breaker > 0 && !isOpen),
+  'no-breaker': all(
+    isAdviceFrozen,
+    isOver('web'),
+    link('web>advice', ({ breaker, inFlight }) => breaker + inFlight === 0),
   ),
-  'two-zones': all(asks('users', 240), loaded('api', 240, 0.6)),
+  'breaker-added': all(
+    link('web>advice', ({ breaker }) => breaker === 5),
+    ({ settings }) => systemOf(settings).config.links.every(({ breaker }) => breaker === 0),
+  ),
+  open: link('web>advice', (_, { isOpen }) => isOpen),
+  'two-zones': all(zonesAt(0.6), keepsUp('api')),
+  'roomy-zones': all(zonesAt(0.3), keepsUp('api')),
+  'zone-lost': isZoneLost,
   'one-zone': all(
-    asks('users', 240),
-    part('api', ({ node }) => node.replicas.every(({ up, zone }) => up !== (zone === 'a')) && node.waiting > 0),
+    isZoneLost,
+    zonesAt(0.6),
+    part('api', ({ node }) => node.waiting > 0),
   ),
-  'two-again': all(asks('users', 240), canServe(240)),
+  headroom: all(isZoneLost, zonesAt(0.3)),
 };
 
 /** The fault that each caption expects, as a part and its condition. */
@@ -239,10 +314,15 @@ const plannedFaults: { readonly [name: string]: string } = {
   slowed: 'postgres slow',
   trigger: 'postgres slow',
   'all-workers': 'reviews slow',
+  'slow-calls': 'reviews slow',
   bulkhead: 'reviews slow',
   waiting: 'advice frozen',
+  'no-breaker': 'advice frozen',
+  'breaker-added': 'advice frozen',
   open: 'advice frozen',
+  'zone-lost': 'api down',
   'one-zone': 'api down',
+  headroom: 'api down',
 };
 
 /** A caption assumes that nothing else is broken. If something is, the status sentence takes its place. */

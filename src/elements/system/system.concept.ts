@@ -31,7 +31,7 @@ import type { SystemPicture } from './drawing/system-picture.ts';
 import { isFounded } from './metrics.ts';
 import { affectedLinks } from './outage.ts';
 import { sentence } from './status.ts';
-import { actions } from './system.actions.ts';
+import { actions, freePlay } from './system.actions.ts';
 
 type Own = ConceptOf<
   SystemConfig,
@@ -163,6 +163,7 @@ export const concept: Own = {
   validate,
   growth,
   actions,
+  freePlay,
   events,
   following,
   legend,

@@ -17,7 +17,7 @@ const below = (value: number | null, most: number, what: string): void =>
 describe('System scenarios', () => {
   it('include eleven presets and `none`, and each `stillMs` falls within a note', () => {
     assert.deepEqual(
-      [...systemScenarios.keys()],
+      [...systemScenarios.keys()].sort(),
       [
         'default',
         'cold-cache',
@@ -31,7 +31,7 @@ describe('System scenarios', () => {
         'load-shedding',
         'thundering-herd',
         'none',
-      ],
+      ].sort(),
     );
     for (const [name, { stillMs, notes = [{ fromMs: 0, untilMs: Infinity }] }] of systemScenarios)
       assert.ok(

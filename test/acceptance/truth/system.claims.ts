@@ -455,7 +455,6 @@ export const sentenceClaims: Readonly<Record<string, Claim>> = {
   'mark.hedged': hedges,
   'mark.throttled': isThrottling,
   'mark.rate-limit': ({ name, limit }, e) => e.part(name).limit === limit,
-  'mark.limited': (values, e) => sentenceClaims['limited-rest']!(values, e),
 
   subtitle: ({ parts, rate }, { state }) =>
     state.config.nodes.length === parts &&

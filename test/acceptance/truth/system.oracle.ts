@@ -11,6 +11,7 @@ import { beginLedger } from './system.ledger.ts';
 import type { Ledger, Says, Sight } from './system.ledger.ts';
 import { eventClaims } from './system.milestones.ts';
 import { notes } from './system.notes.ts';
+import { pictureClaims } from './system.picture.ts';
 import { readoutTruths } from './system.readouts.ts';
 
 function named(prefix: string, claims: Readonly<Record<string, Claim>>): Record<string, Says> {
@@ -69,6 +70,7 @@ export const oracle: Oracle<SystemState, Ledger> = {
   note: ({ log }, { nowUs, events, action }) => log.update(nowUs, events, action !== null),
   claims: {
     ...named('', sentenceClaims),
+    ...pictureClaims,
     ...named('say.', eventClaims),
     ...Object.fromEntries(Object.entries(notes).map(([key, claim]) => [`system.note.${key}`, claim])),
     ...Object.fromEntries(['ms', 'seconds', 'percent', 'times', 'per-second'].map((key) => [`system.${key}`, part])),

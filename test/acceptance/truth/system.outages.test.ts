@@ -201,9 +201,9 @@ describe('the status sentence of a system', () => {
 
   it('stops using a scripted caption once an unplanned fault makes it false', () => {
     const holds = (...actions: ReturnType<typeof at>[]): boolean =>
-      captions['system.note.no-retries']!(momentAt(45, { scenario: 'retry-storm', actions }));
+      captions['system.note.slowed']!(momentAt(9, { scenario: 'retry-storm', actions }));
     assert.deepEqual(
-      [holds(), holds(at(39, 'crash', 'api')), holds(at(39, 'cut', 'clients > api'))],
+      [holds(), holds(at(7, 'crash', 'api')), holds(at(7, 'cut', 'clients > api'))],
       [true, false, false],
     );
   });

@@ -115,11 +115,12 @@ export function unitsOf(moment: SystemMoment, { errorRate }: Design, part: Part)
   const isCopied = config.kind === 'database' && all.length > 1 && !isSharded(config);
   const primary = all.find(({ up }) => up);
   const hasLag = isCopied && config.lagUs > 0;
-  const byZone =
-    config.zones.length > 1
-      ? [...all].sort((a, b) => config.zones.indexOf(a.zone) - config.zones.indexOf(b.zone))
-      : all;
-  const groups = groupsOf(byZone, Math.max(hasLag ? 2 : 1, place.form.feet.length));
+  const byZone = (a: Replica, b: Replica): number => config.zones.indexOf(a.zone) - config.zones.indexOf(b.zone);
+  const sorted = config.zones.length > 1 ? [...all].sort(byZone) : all;
+  // Grouping goes by condition, which would make a zone change places when it fails.
+  const groups = [...groupsOf(sorted, Math.max(hasLag ? 2 : 1, place.form.feet.length))].sort((a, b) =>
+    byZone(a[0]!, b[0]!),
+  );
   const isOver = node.isOver || isOverloaded(state, at, nowUs);
   const hot = isOver && !node.isOver ? hotReplica(state, at, nowUs) : undefined;
   const usual = rolesOf(state.config)[at]!;

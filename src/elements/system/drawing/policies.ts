@@ -63,8 +63,8 @@ export function drawRateLimit(
   if (recent.part(at, 'limited') === sumOf(incoming, (link) => recent.link(link, 'throttled')))
     return { key: 'rate-limit', role: 'muted', values: { limit } };
   for (const link of incoming)
-    drawSign(`${id}/limit-${link}`, 'no-entry', 'fail', along(layout.roads[link]!, 0.9), picture);
-  return { key: 'limited', role: 'fail', values: { limit } };
+    drawSign(`${id}/limit-${link}`, 'no-entry', 'fail', along(layout.roads[link]!, 0.65), picture);
+  return { key: 'rate-limit', role: 'fail', values: { limit } };
 }
 
 /** Draws a part's traffic marks and returns their label. */

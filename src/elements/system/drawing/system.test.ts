@@ -52,6 +52,28 @@ const bodiesOf = ({ nodes, solids }: Picture, part: string): readonly (string | 
     .map(({ body }) => body);
 
 describe('the system picture', () => {
+  it('keeps a lost zone in its place when a body stands for several replicas', () => {
+    const { labels } = pictureOf({ scenario: 'lost-zone', overrides: 'api.replicas=8' }, 8500, true).picture;
+    assert.deepEqual(
+      labels.flatMap(({ id, text }) => (id.startsWith('api/zone-') ? text : [])),
+      ['a', 'b'],
+    );
+  });
+
+  it("shows a part's rate limit, with a sign while it rejects calls", () => {
+    const limitAt = (ms: number) => {
+      const { picture } = pictureOf({ scenario: 'rate-limited' }, ms);
+      return [picture.labels.find(({ id }) => id === 'stripe/fault')?.role, count(picture, 'stripe/limit')];
+    };
+    assert.deepEqual(
+      [limitAt(5000), limitAt(12_000)],
+      [
+        ['muted', 0],
+        ['fail', 1],
+      ],
+    );
+  });
+
   it('piles up envelopes as requests wait, marks the oldest, and shows which replicas crashed', () => {
     const { picture, state, nowUs } = pictureOf({ scenario: 'lost-zone' }, 10_000);
     assert.ok(partReadouts(state, 1, nowUs).waiting > 20);
