@@ -288,7 +288,6 @@ export const strings: CapTheoremWords = {
   'cap-theorem.note.cut-off': 'Das Netz zwischen den Kopien reißt.',
   'cap-theorem.note.rejects': '{replica} lehnt Anfragen ab, statt falsch zu antworten (CP).',
   'cap-theorem.note.stale': '{replica} hat trotzdem geantwortet, mit einem veralteten Wert.',
-  'cap-theorem.note.carries-on': 'Zwei von drei Kopien sind die Mehrheit und arbeiten weiter.',
 
   'cap-theorem.error.invalid-corner': 'Eine Ecke ist cp, ap oder ca',
   'cap-theorem.error.unknown-action': 'Ein replizierter Speicher hat keine Aktion {action}',
@@ -310,37 +309,38 @@ export const strings: CapTheoremWords = {
   'cap-theorem.follow.saved': '{entry} gespeichert',
   'cap-theorem.follow.stale': '{entry} (veraltet)',
   'cap-theorem.figure.single-point-of-failure': 'Single Point of Failure',
+  'cap-theorem.figure.stale-read': 'Veralteter Lesezugriff',
+  'cap-theorem.figure.consistency-or-availability': 'Konsistenz oder Verfügbarkeit',
+  'cap-theorem.figure.majority-quorum': 'Mehrheitsquorum',
+  'cap-theorem.note.lesson': 'Ein abgetrenntes Replikat muss ablehnen (CP) oder Veraltetes riskieren (AP).',
   'cap-theorem.figure.single-point-of-failure.question': 'Server neu starten',
   'cap-theorem.figure.single-point-of-failure.readout-1': 'Fehlgeschlagen',
-  'cap-theorem.figure.stale-read': 'Veralteter Lesezugriff',
-  'cap-theorem.figure.stale-read.question': 'Rechtzeitig verbinden',
-  'cap-theorem.figure.stale-read.readout-1': 'Veraltet gelesen',
-  'cap-theorem.figure.consistency-or-availability': 'Konsistenz oder Verfügbarkeit',
-  'cap-theorem.figure.consistency-or-availability.question': 'Verfügbar bleiben',
-  'cap-theorem.figure.consistency-or-availability.readout-1': 'Fehlgeschlagen',
-  'cap-theorem.figure.consistency-or-availability.readout-2': 'Veraltet gelesen',
-  'cap-theorem.figure.majority-quorum': 'Mehrheitsquorum',
-  'cap-theorem.figure.majority-quorum.question': 'Alle drei verlangen',
-  'cap-theorem.figure.majority-quorum.readout-1': 'Nötige Replikate',
-  'cap-theorem.figure.majority-quorum.readout-2': 'Fehlgeschlagen',
+  'cap-theorem.note.no-stand-in': 'Der Server stürzt ab, und kein anderer kann übernehmen.',
   'cap-theorem.note.outage':
     'Der einzige Server ist ausgefallen, also scheitert jede Anfrage. Ein Absturz stoppt den ganzen Dienst.',
-  'cap-theorem.note.no-stand-in': 'Der Server stürzt ab, und kein anderer kann übernehmen.',
   'cap-theorem.note.restarted':
     'Ein Neustart beendet den Ausfall. Doch mit nur einem Server wurde währenddessen niemand bedient.',
+  'cap-theorem.figure.stale-read.question': 'Rechtzeitig verbinden',
+  'cap-theorem.figure.stale-read.readout-1': 'Veraltet gelesen',
   'cap-theorem.note.misses-write': 'Die letzte Tasse ist verkauft, doch {n1} erfährt nichts davon.',
   'cap-theorem.note.offers-sold':
     '{n1} hat den Verkauf verpasst und antwortet trotzdem, mit einer längst verkauften Tasse: ein veralteter Wert.',
   'cap-theorem.note.caught-up':
     '{n1} hat vor dem Lesen aufgeholt, also stimmt die Antwort. Eine frühere hätte veraltet sein können.',
+  'cap-theorem.figure.consistency-or-availability.question': 'Verfügbar bleiben',
+  'cap-theorem.figure.consistency-or-availability.readout-1': 'Fehlgeschlagen',
+  'cap-theorem.figure.consistency-or-availability.readout-2': 'Veraltet gelesen',
   'cap-theorem.note.none-confirms': 'Keine Seite erreicht genug Replikate, um die Tasse zu verkaufen.',
   'cap-theorem.note.stays-consistent':
     'Voneinander getrennt lehnen beide Replikate Anfragen ab. Keine Antwort ist falsch, aber niemand wird bedient (CP).',
   'cap-theorem.note.stays-available':
     'Trotz der Trennung wurde jede Anfrage beantwortet, aber {n1} bot eine schon verkaufte Tasse an (AP).',
+  'cap-theorem.figure.majority-quorum.question': 'Alle drei verlangen',
+  'cap-theorem.figure.majority-quorum.readout-1': 'Nötige Replikate',
+  'cap-theorem.figure.majority-quorum.readout-2': 'Fehlgeschlagen',
+  'cap-theorem.note.carries-on': 'Zwei von drei Kopien sind die Mehrheit und arbeiten weiter.',
   'cap-theorem.note.majority-serves':
     'Zwei von drei Replikaten sind die Mehrheit und arbeiten weiter. {n1} ist allein und lehnt Anfragen ab.',
   'cap-theorem.note.needs-all':
     'Müssen alle drei Replikate zustimmen, stoppt ein abgetrenntes beide Seiten. Eine Mehrheit hätte weitermachen können.',
-  'cap-theorem.note.lesson': 'Ein abgetrenntes Replikat muss ablehnen (CP) oder Veraltetes riskieren (AP).',
 };

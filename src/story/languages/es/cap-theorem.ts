@@ -279,7 +279,6 @@ export const strings: CapTheoremWords = {
   'cap-theorem.note.cut-off': 'La red se corta entre las copias.',
   'cap-theorem.note.rejects': '{replica} rechaza peticiones para no responder mal (CP).',
   'cap-theorem.note.stale': '{replica} respondió igualmente, con un valor obsoleto.',
-  'cap-theorem.note.carries-on': 'Dos de tres copias son mayoría, así que siguen funcionando.',
 
   'cap-theorem.error.invalid-corner': 'Una esquina es cp, ap o ca',
   'cap-theorem.error.unknown-action': 'Un almacén replicado no tiene la acción {action}',
@@ -301,36 +300,37 @@ export const strings: CapTheoremWords = {
   'cap-theorem.follow.saved': 'Guardado {entry}',
   'cap-theorem.follow.stale': '{entry} (obsoleto)',
   'cap-theorem.figure.single-point-of-failure': 'Punto único de fallo',
+  'cap-theorem.figure.stale-read': 'Lectura obsoleta',
+  'cap-theorem.figure.consistency-or-availability': 'Consistencia o disponibilidad',
+  'cap-theorem.figure.majority-quorum': 'Cuórum mayoritario',
+  'cap-theorem.note.lesson': 'Una réplica aislada debe rechazar (CP) o arriesgar datos obsoletos (AP).',
   'cap-theorem.figure.single-point-of-failure.question': 'Reiniciar el servidor',
   'cap-theorem.figure.single-point-of-failure.readout-1': 'Peticiones fallidas',
-  'cap-theorem.figure.stale-read': 'Lectura obsoleta',
-  'cap-theorem.figure.stale-read.question': 'Reconectar a tiempo',
-  'cap-theorem.figure.stale-read.readout-1': 'Lecturas obsoletas',
-  'cap-theorem.figure.consistency-or-availability': 'Consistencia o disponibilidad',
-  'cap-theorem.figure.consistency-or-availability.question': 'Seguir disponible',
-  'cap-theorem.figure.consistency-or-availability.readout-1': 'Peticiones fallidas',
-  'cap-theorem.figure.consistency-or-availability.readout-2': 'Lecturas obsoletas',
-  'cap-theorem.figure.majority-quorum': 'Cuórum mayoritario',
-  'cap-theorem.figure.majority-quorum.question': 'Exigir las tres',
-  'cap-theorem.figure.majority-quorum.readout-1': 'Réplicas necesarias',
-  'cap-theorem.figure.majority-quorum.readout-2': 'Peticiones fallidas',
-  'cap-theorem.note.outage': 'El único servidor está caído y toda petición falla. Una caída detiene todo el servicio.',
   'cap-theorem.note.no-stand-in': 'El servidor se cae y ningún otro puede relevarlo.',
+  'cap-theorem.note.outage': 'El único servidor está caído y toda petición falla. Una caída detiene todo el servicio.',
   'cap-theorem.note.restarted':
     'Un reinicio acaba con la caída. Pero con un solo servidor, nadie fue atendido mientras duró.',
+  'cap-theorem.figure.stale-read.question': 'Reconectar a tiempo',
+  'cap-theorem.figure.stale-read.readout-1': 'Lecturas obsoletas',
   'cap-theorem.note.misses-write': 'Se vende la última taza, pero {n1} no se entera.',
   'cap-theorem.note.offers-sold':
     '{n1} no supo de la venta y responde igualmente, con una taza ya vendida: una lectura obsoleta.',
   'cap-theorem.note.caught-up':
     '{n1} se puso al día antes de la lectura y acierta. Una lectura anterior podría haber sido obsoleta.',
+  'cap-theorem.figure.consistency-or-availability.question': 'Seguir disponible',
+  'cap-theorem.figure.consistency-or-availability.readout-1': 'Peticiones fallidas',
+  'cap-theorem.figure.consistency-or-availability.readout-2': 'Lecturas obsoletas',
   'cap-theorem.note.none-confirms': 'Ningún lado alcanza réplicas suficientes para vender la taza.',
   'cap-theorem.note.stays-consistent':
     'Separadas, ambas réplicas rechazan las peticiones. No hay respuestas erróneas, pero nadie es atendido (CP).',
   'cap-theorem.note.stays-available':
     'Se respondió a todo pese a la partición, pero {n1} ofreció una taza ya vendida (AP).',
+  'cap-theorem.figure.majority-quorum.question': 'Exigir las tres',
+  'cap-theorem.figure.majority-quorum.readout-1': 'Réplicas necesarias',
+  'cap-theorem.figure.majority-quorum.readout-2': 'Peticiones fallidas',
+  'cap-theorem.note.carries-on': 'Dos de tres copias son mayoría, así que siguen funcionando.',
   'cap-theorem.note.majority-serves':
     'Dos de tres réplicas son mayoría y siguen atendiendo. {n1} está sola y rechaza las peticiones.',
   'cap-theorem.note.needs-all':
     'Si las tres réplicas deben coincidir, una aislada detiene ambos lados. Una mayoría habría podido seguir.',
-  'cap-theorem.note.lesson': 'Una réplica aislada debe rechazar (CP) o arriesgar datos obsoletos (AP).',
 };
