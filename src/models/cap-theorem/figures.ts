@@ -42,6 +42,7 @@ export const figures = {
         { timeMs: Infinity, action: 'recover', target: 'n1' },
         { timeMs: Infinity, action: 'read', target: 'n1', args: { key: 'mugs' } },
       ],
+      position: 0,
     },
   }),
   'stale-read': figureScenario({
@@ -80,7 +81,13 @@ export const figures = {
       { fromMs: 1380, text: 'cap-theorem.note.caught-up', when: 'corner=ap; caught-up' },
     ],
     pacing: [{ fromMs: 1300, pace: 50 }],
-    question: { name: 'time', values: 'never 1s', target: 'repair', actions: [{ timeMs: Infinity, action: 'heal' }] },
+    question: {
+      name: 'time',
+      values: 'never 1s',
+      target: 'repair',
+      actions: [{ timeMs: Infinity, action: 'heal' }],
+      position: 0,
+    },
   }),
   'consistency-or-availability': figureScenario({
     id: 'cap-theorem.figure.consistency-or-availability',
@@ -116,7 +123,7 @@ export const figures = {
       { fromMs: 1300, text: 'cap-theorem.note.stays-consistent', when: 'replicas=2; consistent=true; none-confirms' },
       { fromMs: 1380, text: 'cap-theorem.note.stays-available', when: 'corner=ap; failed=0; offers-sold' },
     ],
-    question: { name: 'choose', values: 'cp ap' },
+    question: { name: 'choose', values: 'cp ap', position: 0 },
   }),
   'majority-quorum': figureScenario({
     id: 'cap-theorem.figure.majority-quorum',
@@ -158,6 +165,7 @@ export const figures = {
       values: 'never 290ms',
       target: 'all',
       actions: [{ timeMs: Infinity, action: 'quorum', args: { read: 3, write: 3 } }],
+      position: 0,
     },
   }),
 };

@@ -26,7 +26,7 @@ export const figures = {
       { fromMs: 300, pace: 50 },
       { fromMs: 400, pace: 400 },
     ],
-    question: { name: 'key', values: 'none order' },
+    question: { name: 'key', values: 'none order', position: 1 },
   }),
   'double-charge': figureScenario({
     id: 'checkout.figure.double-charge',
@@ -52,7 +52,7 @@ export const figures = {
       { fromMs: 300, pace: 50 },
       { fromMs: 400, pace: 400 },
     ],
-    question: { name: 'retries', values: '0 1' },
+    question: { name: 'retries', values: '0 1', position: 1 },
   }),
   'two-generals': figureScenario({
     id: 'checkout.figure.two-generals',
@@ -83,6 +83,7 @@ export const figures = {
       values: 'never 0ms',
       target: 'fault',
       actions: [{ timeMs: Infinity, action: 'drop', target: 'n1>n2' }],
+      position: 0,
     },
   }),
   'dual-write': figureScenario({
@@ -110,6 +111,7 @@ export const figures = {
       values: 'after before',
       target: 'order',
       actions: [{ timeMs: 0, action: 'order', args: { number: 8, reserve: 'after' } }],
+      position: 0,
     },
   }),
   outbox: figureScenario({
@@ -135,7 +137,7 @@ export const figures = {
       { fromMs: 600, text: 'checkout.note.never-charged', when: 'wiped; messagesSent=0' },
       { fromMs: 1000, text: 'checkout.note.delivered', when: 'resumed; paid=1' },
     ],
-    question: { name: 'keep-note', values: 'memory outbox' },
+    question: { name: 'keep-note', values: 'memory outbox', position: 1 },
   }),
   saga: figureScenario({
     id: 'checkout.figure.saga',
@@ -154,6 +156,6 @@ export const figures = {
       { fromMs: 800, text: 'checkout.note.left-held', when: 'declined; held=1; notes=0' },
     ],
     pacing: [{ fromMs: 210, pace: 80 }],
-    question: { name: 'on-failure', values: 'stop undo' },
+    question: { name: 'on-failure', values: 'stop undo', position: 1 },
   }),
 };

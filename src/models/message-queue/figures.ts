@@ -50,6 +50,7 @@ export const figures = {
         { timeMs: Infinity, action: 'produce' },
         { timeMs: Infinity, action: 'produce' },
       ],
+      position: 0,
     },
   }),
   redelivery: figureScenario({
@@ -76,7 +77,7 @@ export const figures = {
       { fromMs: 2001, text: 'message-queue.note.second-delivery', when: 'handed-on; losses=0' },
       { fromMs: 2001, text: 'message-queue.note.unacknowledged', when: 'worker-down; dropped; unacknowledged' },
     ],
-    question: { name: 'delivery', values: 'at-least-once at-most-once' },
+    question: { name: 'delivery', values: 'at-least-once at-most-once', position: 0 },
   }),
   'event-replay': figureScenario({
     id: 'message-queue.figure.event-replay',
@@ -108,7 +109,7 @@ export const figures = {
       { fromMs: 9750, text: 'message-queue.note.replays', when: 'replays' },
       { fromMs: 9750, text: 'message-queue.note.skips-history', when: 'skips-history' },
     ],
-    question: { name: 'groups', values: 'A:1@earliest,B:0@earliest; A:1@earliest,B:0@latest' },
+    question: { name: 'groups', values: 'A:1@earliest,B:0@earliest; A:1@earliest,B:0@latest', position: 0 },
   }),
   'consumer-lag': figureScenario({
     id: 'message-queue.figure.consumer-lag',
@@ -140,6 +141,7 @@ export const figures = {
       values: 'never 9s',
       target: 'faster',
       actions: [{ timeMs: Infinity, action: 'set', args: { name: 'processTime', value: '100ms' } }],
+      position: 0,
     },
   }),
   'consumer-group': figureScenario({
@@ -157,7 +159,7 @@ export const figures = {
       { fromMs: 7500, text: 'message-queue.note.parallel', when: 'parallel' },
       { fromMs: 7500, text: 'message-queue.note.idle', when: 'mode=stream; idle' },
     ],
-    question: { name: 'groups', values: 'A:3; A:4' },
+    question: { name: 'groups', values: 'A:3; A:4', position: 0 },
   }),
   'consumer-failover': figureScenario({
     id: 'message-queue.figure.consumer-failover',
@@ -179,7 +181,7 @@ export const figures = {
       { fromMs: 13600, text: 'message-queue.note.unnoticed', when: 'consumer-down; unnoticed' },
     ],
     pacing: [{ fromMs: 8000, pace: 1400 }],
-    question: { name: 'session-timeout', values: '3s 10s' },
+    question: { name: 'session-timeout', values: '3s 10s', position: 0 },
   }),
   'at-most-once': figureScenario({
     id: 'message-queue.figure.at-most-once',
@@ -217,7 +219,7 @@ export const figures = {
       { fromMs: 8000, text: 'message-queue.note.kept-place', when: 'work-first; uncommitted; losses=0' },
     ],
     pacing: [{ fromMs: 3300, pace: 700 }],
-    question: { name: 'delivery', values: 'at-most-once at-least-once' },
+    question: { name: 'delivery', values: 'at-most-once at-least-once', position: 0 },
   }),
   'at-least-once': figureScenario({
     id: 'message-queue.figure.at-least-once',
@@ -256,7 +258,7 @@ export const figures = {
       { fromMs: 10700, text: 'message-queue.note.skipped', when: 'skipped' },
     ],
     pacing: [{ fromMs: 9000, pace: 700 }],
-    question: { name: 'commit', values: 'auto before' },
+    question: { name: 'commit', values: 'auto before', position: 0 },
   }),
   'exactly-once-processing': figureScenario({
     id: 'message-queue.figure.exactly-once-processing',
@@ -306,6 +308,7 @@ export const figures = {
       values: '4600ms 5800ms',
       target: 'crash',
       actions: [{ timeMs: 4600, action: 'crash', target: 'g1-1' }],
+      position: 0,
     },
   }),
   'poison-pill': figureScenario({
@@ -343,7 +346,7 @@ export const figures = {
       { fromMs: 5150, text: 'message-queue.note.blocked', when: 'blocked' },
       { fromMs: 5150, text: 'message-queue.note.set-aside', when: 'set-aside; deadLetters=1' },
     ],
-    question: { name: 'max-deliveries', values: '1000 5' },
+    question: { name: 'max-deliveries', values: '1000 5', position: 0 },
   }),
   'high-watermark': figureScenario({
     id: 'message-queue.figure.high-watermark',
@@ -365,6 +368,7 @@ export const figures = {
       values: 'never 6s',
       target: 'freeze',
       actions: [{ timeMs: Infinity, action: 'freeze', target: 'b3' }],
+      position: 0,
     },
   }),
 };

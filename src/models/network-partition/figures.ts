@@ -33,7 +33,7 @@ export const figures = {
       { fromMs: 6550, text: 'network-partition.note.split-loses', when: 'policy=dual-primary; later-wins' },
       { fromMs: 6550, text: 'network-partition.note.none-lost', when: 'policy=quorum; lostUpdates=0; failed>0' },
     ],
-    question: { name: 'policy', values: 'dual-primary quorum' },
+    question: { name: 'policy', values: 'dual-primary quorum', position: 0 },
   }),
   'failure-detection': figureScenario({
     id: 'network-partition.figure.failure-detection',
@@ -67,6 +67,7 @@ export const figures = {
         { timeMs: Infinity, action: 'set', args: { name: 'partitionAt', value: 'never' } },
         { timeMs: Infinity, action: 'crash', target: 'n1' },
       ],
+      position: 0,
     },
   }),
   'last-write-wins': figureScenario({
@@ -103,6 +104,7 @@ export const figures = {
       values: '2400ms 5s',
       target: 'first',
       actions: [{ timeMs: 2400, action: 'write', target: 'side-1', args: { key: 'price', value: '€12' } }],
+      position: 0,
     },
   }),
   'clock-skew': figureScenario({
@@ -136,7 +138,7 @@ export const figures = {
       { fromMs: 6550, text: 'network-partition.note.older-wins', when: 'older-wins' },
       { fromMs: 6550, text: 'network-partition.note.newer-wins', when: 'newer-wins' },
     ],
-    question: { name: 'clock-skew', values: '3s 0s; 0s 0s' },
+    question: { name: 'clock-skew', values: '3s 0s; 0s 0s', position: 0 },
   }),
   'vector-clocks': figureScenario({
     id: 'network-partition.figure.vector-clocks',
@@ -171,6 +173,7 @@ export const figures = {
       values: '4s 6850ms',
       target: 'second',
       actions: [{ timeMs: 4000, action: 'write', target: 'side-2', args: { key: 'price', value: '8' } }],
+      position: 0,
     },
   }),
   crdt: figureScenario({
@@ -203,7 +206,7 @@ export const figures = {
       { fromMs: 6550, text: 'network-partition.note.both-items', when: 'both-items' },
       { fromMs: 6550, text: 'network-partition.note.one-item', when: 'one-item' },
     ],
-    question: { name: 'resolve', values: 'lww crdt' },
+    question: { name: 'resolve', values: 'lww crdt', position: 1 },
   }),
   fencing: figureScenario({
     id: 'network-partition.figure.fencing',
@@ -230,7 +233,7 @@ export const figures = {
       { fromMs: 3350, text: 'network-partition.note.peer-off', when: 'peer-off' },
       { fromMs: 3350, text: 'network-partition.note.unfenced', when: 'policy=dual-primary; two-primaries' },
     ],
-    question: { name: 'policy', values: 'dual-primary stonith' },
+    question: { name: 'policy', values: 'dual-primary stonith', position: 1 },
   }),
   'majority-vote': figureScenario({
     id: 'network-partition.figure.majority-vote',
@@ -267,6 +270,7 @@ export const figures = {
       values: 'never 2100ms',
       target: 'crash',
       actions: [{ timeMs: Infinity, action: 'crash', target: 'n3' }],
+      position: 0,
     },
   }),
 };

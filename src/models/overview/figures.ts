@@ -26,6 +26,7 @@ export const figures = {
       values: 'never 9s',
       target: 'restart',
       actions: [{ timeMs: Infinity, action: 'recover', target: 'shop' }],
+      position: 0,
     },
   }),
   'fault-tolerance': figureScenario({
@@ -48,6 +49,6 @@ export const figures = {
       { fromMs: 1300, text: 'overview.note.only-copy', when: 'replicas=1; unserved' },
     ],
     pacing: [{ fromMs: 300, pace: 200 }],
-    question: { name: 'replicas', values: '1 3' },
+    question: { name: 'replicas', values: '1 3', position: 1 },
   }),
 };

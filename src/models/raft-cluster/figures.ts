@@ -26,6 +26,7 @@ export const figures = {
         { timeMs: Infinity, action: 'crash', target: 'n2' },
         { timeMs: Infinity, action: 'crash', target: 'n3' },
       ],
+      position: 0,
     },
   }),
   heartbeats: figureScenario({
@@ -53,6 +54,7 @@ export const figures = {
       values: 'never 220ms',
       target: 'patience',
       actions: [{ timeMs: Infinity, action: 'set', args: { name: 'electionTimeout', value: '500ms 900ms' } }],
+      position: 0,
     },
   }),
   'tied-votes': figureScenario({
@@ -73,7 +75,7 @@ export const figures = {
       { fromMs: 186, text: 'raft-cluster.note.head-start', when: 'head-start' },
       { fromMs: 300, text: 'raft-cluster.note.tied-again', when: 'tied-again' },
     ],
-    question: { name: 'election-timeout', values: '150ms 150ms; 150ms 300ms' },
+    question: { name: 'election-timeout', values: '150ms 150ms; 150ms 300ms', position: 0 },
   }),
   'majority-commit': figureScenario({
     id: 'raft-cluster.figure.majority-commit',
@@ -102,6 +104,7 @@ export const figures = {
       values: 'never 335ms',
       target: 'second',
       actions: [{ timeMs: Infinity, action: 'crash', target: 'n2' }],
+      position: 0,
     },
   }),
   'deposed-leader': figureScenario({
@@ -128,7 +131,13 @@ export const figures = {
       { fromMs: 1600, text: 'raft-cluster.note.order-stranded', when: 'two-terms; order-waits' },
       { fromMs: 1600, text: 'raft-cluster.note.order-discarded', when: 'healed; order-discarded' },
     ],
-    question: { name: 'time', values: 'never 1600ms', target: 'repair', actions: [{ timeMs: 1600, action: 'heal' }] },
+    question: {
+      name: 'time',
+      values: 'never 1600ms',
+      target: 'repair',
+      actions: [{ timeMs: 1600, action: 'heal' }],
+      position: 1,
+    },
   }),
   'election-restriction': figureScenario({
     id: 'raft-cluster.figure.election-restriction',
@@ -158,6 +167,7 @@ export const figures = {
       values: '230ms 360ms',
       target: 'outage',
       actions: [{ timeMs: 230, action: 'crash', target: 'n3' }],
+      position: 0,
     },
   }),
 };

@@ -35,6 +35,7 @@ export const figures = {
       values: 'r1 p1',
       target: 'lookup',
       actions: [{ timeMs: 650, action: 'read', args: { node: 'r1' } }],
+      position: 0,
     },
   }),
   'lost-write': figureScenario({
@@ -75,7 +76,7 @@ export const figures = {
         when: 'nothing-lost; copies-first; lostInAll=0; writesUnknown=1',
       },
     ],
-    question: { name: 'mode', values: 'async sync' },
+    question: { name: 'mode', values: 'async sync', position: 0 },
   }),
   'synchronous-replication': figureScenario({
     id: 'replication.figure.synchronous-replication',
@@ -110,7 +111,7 @@ export const figures = {
       { fromMs: 1000, text: 'replication.note.round-trip', when: 'round-trip' },
       { fromMs: 1010, text: 'replication.note.fast-but-exposed', when: 'confirms-first; at-risk' },
     ],
-    question: { name: 'mode', values: 'async sync' },
+    question: { name: 'mode', values: 'async sync', position: 1 },
   }),
   'blocked-write': figureScenario({
     id: 'replication.figure.blocked-write',
@@ -146,6 +147,7 @@ export const figures = {
       values: 'never 90ms',
       target: 'limit',
       actions: [{ timeMs: Infinity, action: 'set', args: { name: 'degradeAfter', value: '500ms' } }],
+      position: 0,
     },
   }),
   'semi-synchronous': figureScenario({
@@ -178,6 +180,6 @@ export const figures = {
       { fromMs: 930, text: 'replication.note.other-answers', when: 'semi-sync; other-answers' },
       { fromMs: 930, text: 'replication.note.must-wait', when: 'must-wait; blockedWrites>=1' },
     ],
-    question: { name: 'mode', values: 'semi-sync sync' },
+    question: { name: 'mode', values: 'semi-sync sync', position: 0 },
   }),
 };

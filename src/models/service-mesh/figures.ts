@@ -18,7 +18,7 @@ export const figures = {
       { fromMs: 310, text: 'service-mesh.note.own-proxy', when: 'sidecars' },
       { fromMs: 310, text: 'service-mesh.note.encrypted', when: 'through-proxies; handshakes>0' },
     ],
-    question: { name: 'mtls', values: 'off strict' },
+    question: { name: 'mtls', values: 'off strict', position: 0 },
   }),
   'outlier-detection': figureScenario({
     id: 'service-mesh.figure.outlier-detection',
@@ -40,7 +40,7 @@ export const figures = {
       { fromMs: 700, text: 'service-mesh.note.kept-out', when: 'kept-out' },
       { fromMs: 2300, text: 'service-mesh.note.kept-in', when: 'host-retried; kept-in' },
     ],
-    question: { name: 'max-ejection', values: '0 50%' },
+    question: { name: 'max-ejection', values: '0 50%', position: 1 },
   }),
   'mutual-tls': figureScenario({
     id: 'service-mesh.figure.mutual-tls',
@@ -80,6 +80,7 @@ export const figures = {
       values: 'never 600ms',
       target: 'cure',
       actions: [{ timeMs: 600, action: 'set', args: { name: 'mtls', value: 'strict' } }],
+      position: 1,
     },
   }),
   'control-plane': figureScenario({
@@ -114,6 +115,7 @@ export const figures = {
       values: 'never 300ms',
       target: 'fault',
       actions: [{ timeMs: 300, action: 'cut', target: 'p1-h3' }],
+      position: 1,
     },
   }),
   'canary-release': figureScenario({
@@ -136,6 +138,7 @@ export const figures = {
       values: 'never 1160ms',
       target: 'rollout',
       actions: [{ timeMs: Infinity, action: 'set', args: { name: 'split', value: 'v1:0,v2:100' } }],
+      position: 0,
     },
   }),
 };

@@ -24,6 +24,7 @@ export const figures = {
       values: 'never 110ms',
       target: 'fault',
       actions: [{ timeMs: Infinity, action: 'crash', target: 'p2' }],
+      position: 0,
     },
   }),
   'one-votes-no': figureScenario({
@@ -54,6 +55,7 @@ export const figures = {
         { timeMs: Infinity, action: 'set', args: { name: 'timeout', value: '200ms' } },
         { timeMs: Infinity, action: 'drop', target: 'p2>c1' },
       ],
+      position: 0,
     },
   }),
   'coordinator-crash': figureScenario({
@@ -86,6 +88,7 @@ export const figures = {
         { timeMs: Infinity, action: 'resolve', target: 'p2', args: { decision: 'abort' } },
         { timeMs: Infinity, action: 'recover', target: 'coordinator' },
       ],
+      position: 0,
     },
   }),
   'replicated-coordinator': figureScenario({
@@ -114,6 +117,7 @@ export const figures = {
       values: 'never 200ms',
       target: 'second',
       actions: [{ timeMs: Infinity, action: 'crash', target: 'c2' }],
+      position: 0,
     },
   }),
 };
