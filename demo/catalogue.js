@@ -2,6 +2,7 @@
 
 /**
  * @typedef {object} Entry
+ * @property {string} [intro] - The scenario of its bare tag, unless that is `intro`.
  * @property {string} tag
  * @property {string} name
  * @property {string} chapter - The id of its chapter in the guide.
@@ -19,6 +20,7 @@ const stack = 'M1 2h14v3.4H1zM1 6.3h14v3.4H1zM1 10.6h14V14H1z';
 export const catalogue = [
   {
     tag: 'ds-overview',
+    intro: 'intro-regions',
     name: 'Overview',
     chapter: 'overview',
     hue: 'gold',

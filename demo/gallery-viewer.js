@@ -1,5 +1,5 @@
 // The gallery's dialog. It plays one figure, and shows the markup to copy.
-import { copyText, make, one, part, tabs } from './dom.js';
+import { copyText, make, messageOf, one, part, tabs } from './dom.js';
 import { fenced, script } from './snippets.js';
 
 /** @typedef {{ card: HTMLElement, tag: string, title: string, summary: string, markup: string }} Figure */
@@ -7,13 +7,33 @@ import { fenced, script } from './snippets.js';
 export const dialog = one('#viewer', HTMLDialogElement);
 const cdn = new URL('./', one('script[src$="/ds-elements.js"]', HTMLScriptElement).src).href;
 let markup = '';
-let isMarkdown = false;
+let form = 'html';
+const copyButton = one('#copy-markup', HTMLButtonElement);
+
+/** Only the diagram can write itself out, so its code must load first. */
+async function showSource() {
+  const diagram = /** @type {import('/cdn/story-lines.js').Diagram} */ (part('live').firstElementChild);
+  const isWanted = () => diagram.isConnected && form === 'source';
+  try {
+    await customElements.whenDefined(diagram.localName);
+    const html = await diagram.toHtml({ source: true });
+    if (!isWanted()) return;
+    part('markup').textContent = html.slice(html.indexOf('<ds-')).trimEnd();
+    copyButton.disabled = false;
+  } catch (error) {
+    if (isWanted()) part('markup').textContent = `The source could not be loaded: ${messageOf(error)}`;
+  }
+}
 
 function showMarkup() {
-  part('markup').textContent = isMarkdown ? fenced(markup) : markup;
-  part('copy-markup').textContent = isMarkdown ? 'Copy fence' : 'Copy tag';
+  const [isMarkdown, isSource] = [form === 'markdown', form === 'source'];
+  part('advice').textContent = isSource ? 'Paste this, and change any line.' : 'Paste this into your post.';
+  part('markup').textContent = isSource ? 'Loading…' : isMarkdown ? fenced(markup) : markup;
+  copyButton.textContent = isSource ? 'Copy source' : isMarkdown ? 'Copy fence' : 'Copy tag';
+  copyButton.disabled = isSource;
   part('script').textContent = script({ cdn }, isMarkdown ? ' data-ds-fences' : '');
   part('told').textContent = '';
+  if (isSource) showSource();
 }
 
 /**
@@ -29,10 +49,10 @@ export function openViewer(figure, id) {
   playground.href = `playground.html#${new URLSearchParams({ element: tag, ...(scenario && { scenario }) })}`;
   one('#reference', HTMLAnchorElement).href = `docs/${tag}.html`;
   markup = figure.markup;
-  showMarkup();
   if (!dialog.open) dialog.showModal();
   dialog.scrollTop = 0;
   part('live').replaceChildren(make(tag, { scenario, id }), one('picture', HTMLElement, card).cloneNode(true));
+  showMarkup();
 }
 
 export function closeViewer() {
@@ -41,7 +61,7 @@ export function closeViewer() {
 }
 
 tabs(part('forms'), (name) => {
-  isMarkdown = name === 'markdown';
+  form = name;
   showMarkup();
 });
 for (const id of ['markup', 'script'])

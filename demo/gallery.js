@@ -16,9 +16,12 @@ const figures = topics.flatMap((topic) =>
   [...topic.querySelectorAll('li')].map((card) => {
     const { tag = '' } = topic.dataset;
     const { scenario, terms } = card.dataset;
-    const [title, summary, markup] = [textIn(card, 'h3'), textIn(card, 'p'), textIn(card, 'code')];
+    const [title, summary] = [textIn(card, 'h3'), textIn(card, 'p')];
+    // Markdown needs each tag on its own line.
+    const markup = textIn(card, 'code').replace('> ', '>\n  ').replace(' </', '\n</');
+    const anchors = new Map([card, ...card.querySelectorAll('.former')].map((anchor) => [anchor.id, anchor]));
     const text = [title, terms, summary, scenario, textIn(topic, 'h2'), tag].join(' ');
-    return { id: card.id, card, link: one('a', HTMLAnchorElement, card), tag, title, summary, markup, text };
+    return { anchors, card, link: one('a', HTMLAnchorElement, card), tag, title, summary, markup, text };
   }),
 );
 /** Each topic's list, with its cards in their original order. */
@@ -54,10 +57,10 @@ function openAddress() {
   // The permalink of a run is `#ds-ID=RUN`.
   const runId = /^#ds-([\w-]+)=/.exec(location.hash)?.[1];
   const before = selected;
-  selected = figures.find(({ id }) => id === (runId ?? location.hash.slice(1)));
-  if (before) before.card.id = before.id;
+  selected = figures.find(({ anchors }) => anchors.has(runId ?? location.hash.slice(1)));
+  for (const [id, anchor] of before?.anchors ?? []) anchor.id = id;
   // The diagram needs the card's id.
-  if (runId) selected?.card.removeAttribute('id');
+  if (runId) selected?.anchors.get(runId)?.removeAttribute('id');
   if (selected) return openViewer(selected, runId);
   closeViewer();
   before?.link.focus();

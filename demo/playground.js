@@ -100,7 +100,10 @@ function notice(key, text, lines = []) {
 }
 
 function snippetInput() {
-  const { tag, attributes, colours, entry, strip } = shown;
+  const { tag, attributes, colours, entry, strip, figure } = shown;
+  // A later edit could swap a scenario that the library chose for another.
+  /** @type {import('./snippets.js').Pairs} */
+  const chosen = figure.scenario && !attributes.has('scenario') ? [['scenario', figure.scenario]] : [];
   const children = [
     ...shown.children,
     ...(strip ? [{ localName: `ds-${strip}`, attributes: [], textContent: '' }] : []),
@@ -109,7 +112,7 @@ function snippetInput() {
     tag,
     name: entry.name,
     text: entry.text,
-    attributes: [...attributes],
+    attributes: [...attributes, ...chosen],
     colours: [...colours],
     children,
     strip,

@@ -16,6 +16,31 @@ describe('ds-elements new', () => {
       assert.equal(await run('check', `${space.root}/${file}`), 0, space.output.join('\n'));
     });
 
+  it('writes the source of a figure or an introduction, as HTML or in a fence', async () => {
+    assert.equal(await run('new', 'Split brain', space.root), 0);
+    assert.equal(await run('new', 'ds-network-partition/split-brain', `${space.root}/post.md`), 0);
+    assert.equal(await run('new', 'raft-cluster', space.root), 0);
+    const read = (file: string) => fs.readFileSync(`${space.root}/${file}`, 'utf8');
+    assert.match(
+      read('split-brain.html'),
+      /^<ds-network-partition scenario="none" label="Split brain".*\n {2}During a/,
+    );
+    assert.equal(read('post.md'), `\`\`\`ds\n${read('split-brain.html')}\`\`\`\n`);
+    assert.match(read('raft-cluster.html'), /do="pace \d/);
+  });
+
+  it('asks for the element if two have a figure of that name', async () => {
+    assert.equal(await run('new', 'single-point-of-failure', space.root), 1);
+    assert.match(space.output.join(), /Choose one: cap-theorem\/single-point-of-failure, [a-z-]+\/single/);
+  });
+
+  it('suggests a figure for a wrong or partial name', async () => {
+    for (const name of ['splt-brain', 'brain']) {
+      assert.equal(await run('new', name, space.root), 1);
+      assert.match(space.output.splice(0).join(), /Did you mean split-brain\?/);
+    }
+  });
+
   it('creates folders and adds the extension', async () => {
     assert.equal(await run('new', 'Outage', `${space.root}/posts/friday`), 0);
     assert.deepEqual(fs.readdirSync(`${space.root}/posts`), ['friday.md']);

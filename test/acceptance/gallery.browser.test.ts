@@ -90,9 +90,13 @@ describe('the gallery on a phone', () => {
         [pasted.snapshot().hash, pasted.picture, pasted.pace],
         [live.snapshot().hash, live.picture, live.pace],
       );
+      assert.equal(pasted.textContent.trim(), one('#viewer-summary').textContent);
+      one('#form-source').click();
+      await until(() => !one<HTMLButtonElement>('#copy-markup').disabled, 'the source');
+      assert.match(one('#markup').textContent, /^<ds-[a-z-]+ scenario="none" [^]*<ds-note /);
       const query = new URLSearchParams(one<HTMLAnchorElement>('#playground').hash.slice(1));
       assert.deepEqual(
-        [query.get('element'), query.get('scenario')],
+        [query.get('element'), query.get('scenario') ?? 'intro'],
         [live.localName, pasted.getAttribute('scenario')],
       );
 
@@ -133,6 +137,6 @@ describe('the gallery', () => {
     await new Promise((resolve) => frame.addEventListener('load', resolve));
     const card = frame.contentDocument!.getElementById('ds-overview')!;
     assert.ok(card.querySelector('img')!.height > 0);
-    assert.ok(card.innerText.includes('<ds-overview></ds-overview>'));
+    assert.match(card.innerText, /<ds-overview scenario="intro-regions"> \w.+ <\/ds-overview>/);
   });
 });

@@ -3,6 +3,7 @@ import { runCommand } from '../../src/cli/main.ts';
 import { FakeMachine } from '../../src/cli/testing.ts';
 import { diagramSlugs } from '../../src/story/markup/tags.ts';
 import { assert } from '../assert.ts';
+import { open } from './figures/support.ts';
 
 interface Figure {
   readonly title: string;
@@ -14,6 +15,7 @@ interface Figure {
 const root = new URL('../../', import.meta.url);
 const load = (path: string) => import(new URL(path, root).href);
 const { readTopics } = await load('tools/gallery/figures.mjs');
+const { cardsOf } = await load('tools/gallery/cards.mjs');
 const { matches } = await load('demo/gallery-search.js');
 const { fenced } = await load('demo/snippets.js');
 const { execFileSync } = await import('node:child_process' as string);
@@ -30,6 +32,19 @@ describe('the gallery, demo/elements.html', () => {
   it('gives each figure a title of its own', () => {
     const repeated = figures.map(({ title }) => title).filter((title, at, titles) => titles.indexOf(title) !== at);
     assert.deepEqual(repeated, []);
+  });
+
+  it('names the scenario that each bare tag plays', async () => {
+    for (const { markup } of figures.filter(({ scenario }) => !scenario)) {
+      const bare = await open(markup.replace(/ scenario="[^"]+"/, ''));
+      assert.ok(markup.includes(` scenario="${bare.story.recipe.scenario}"`), markup);
+    }
+  });
+
+  it('keeps the anchor of a card that another replaces', () => {
+    const [topic] = readTopics();
+    const cards = cardsOf([{ ...topic, figures: [{ ...topic.figures[0], replaces: 'old-name' }] }]);
+    assert.ok(cards.includes(` id="${topic.tag}-old-name"`));
   });
 
   it('has up-to-date cards and stills', () => {

@@ -173,14 +173,15 @@ describe('the playground, for every element', () => {
       one('#form-html').click();
       const markup = await copied(bench);
       assert.equal(markup.split('\n')[2]!.endsWith('>'), true, 'the opening tag stands alone on its line');
-      assert.deepEqual(written(parsed(markup, tag)), written(figure()));
+      const expected = { ...written(figure()), scenario: figure().scenario };
+      assert.deepEqual(written(parsed(markup, tag)), expected);
       assert.ok(fields.length > 5 && Object.keys(written(figure())).length >= fields.length);
       assert.equal(one('#snippet').textContent, markup, 'what is shown is what is copied');
       one('#form-frame').click();
       const frame = parsed(await copied(bench), 'iframe') as HTMLIFrameElement;
       assert.deepEqual(
         Object.fromEntries([...new URL(frame.src).searchParams].filter(([name]) => name !== 'element').sort()),
-        written(figure()),
+        expected,
       );
       one('#form-wordpress').click();
       const box = parsed(await copied(bench), '[data-ds]') as HTMLElement;
@@ -191,7 +192,7 @@ describe('the playground, for every element', () => {
             .map(({ name, value }) => [name.slice(8), value])
             .sort(),
         ),
-        written(figure()),
+        expected,
       );
     });
 

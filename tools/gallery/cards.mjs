@@ -7,9 +7,13 @@ export const stillsFolder = 'stills/gallery';
 export const stillPath = ({ id }, scheme) => `${stillsFolder}/${id.slice(3)}-${scheme}.svg`;
 
 function card(figure, isFirst) {
-  const { id, scenario, title, summary, terms, markup } = figure;
+  const { id, scenario, title, summary, terms, markup, replaces = '' } = figure;
+  // Links to the cards that this one replaces still lead here.
+  const anchors = (replaces.match(/[\w-]+/g) ?? []).map(
+    (name) => `<span class="former" id="${figure.tag}-${name}"></span>`,
+  );
   return `<li class="card" id="${id}"${scenario ? ` data-scenario="${scenario}" data-terms=${quoted(terms.join(', '))}` : ''}>
-    <picture>
+    ${anchors.join('')}<picture>
       <source srcset="${stillPath(figure, 'dark')}" media="screen and (prefers-color-scheme: dark)" />
       <img src="${stillPath(figure, 'light')}" alt="" width="${size.width}" height="${size.height}"${isFirst ? '' : ' loading="lazy"'} />
     </picture>

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { catalogue } from '../../demo/catalogue.js';
+import { escaped } from '../../demo/snippets.js';
 import { figureFiles } from '../figures/files.mjs';
 import { root } from '../paths.mjs';
 
@@ -18,6 +19,9 @@ const anchors = {
   'service-mesh': 'mesh',
   'two-phase-commit': 'commit',
 };
+
+/** An edit can cost a tag without `scenario` its introduction. The text is for pages without JavaScript. */
+const markupOf = (tag, scenario, summary) => `<${tag} scenario="${scenario}">\n  ${escaped(summary)}\n</${tag}>`;
 
 function figuresIn(file) {
   const tag = `ds-${basename(file, '.json')}`;
@@ -36,11 +40,18 @@ const figuresOf = ({ tag }) =>
     ...figure,
     id: `${tag}-${figure.scenario}`,
     tag,
-    markup: `<${tag} scenario="${figure.scenario}"></${tag}>`,
+    markup: markupOf(tag, figure.scenario, figure.summary),
   }));
 
-function bareTag({ tag, name, lede }) {
-  return { id: tag, tag, title: `${name}: introduction`, summary: lede, terms: [], markup: `<${tag}></${tag}>` };
+function bareTag({ tag, name, lede, intro = 'intro' }) {
+  return {
+    id: tag,
+    tag,
+    title: `${name}: introduction`,
+    summary: lede,
+    terms: [],
+    markup: markupOf(tag, intro, lede),
+  };
 }
 
 export function readTopics() {

@@ -13,8 +13,8 @@ const frame = { ...size, inset: { top: 8, right: 0, bottom: 8, left: 0 } };
 export async function drawStills(figure) {
   const page = await readPage(`${figure.id}.html`, { read: async () => Buffer.from(figure.markup) });
   const [diagram] = page.diagrams.values();
-  if (!diagram?.concept.scenarios.has(figure.scenario ?? 'default'))
-    throw new Error(`demo/figures: <${figure.tag}> has no scenario "${figure.scenario}".`);
+  if (figure.scenario && !diagram.concept.scenarios.has(figure.scenario))
+    throw new Error(`<${figure.tag}> has no scenario "${figure.scenario}". Run npm run figures.`);
   const { concept } = diagram;
   const timeMs = concept.scenarios.get(figure.scenario)?.figure?.stillMs ?? null;
   const { moment } = await frameOf(diagram, { width: size.width, theme: 'light', timeMs });

@@ -1,0 +1,136 @@
+import { checkPage } from '../../../src/cli/check.ts';
+import { builtInFigures, fullName, sourceOf } from '../../../src/cli/figure-source.ts';
+import type { Diagram } from '../../../src/cli/source/diagram.ts';
+import { readPage } from '../../../src/cli/source/page.ts';
+import { FakeMachine } from '../../../src/cli/testing.ts';
+import { standaloneKey } from '../../../src/models/kernel/scenario.ts';
+import { loadConditions } from '../../../src/story/figure/conditions.ts';
+import { chosenReadouts } from '../../../src/story/figure/readouts.ts';
+import { playedSpan } from '../../../src/story/figure/span.ts';
+import { questionOf } from '../../../src/story/figure/switch.ts';
+import { momentOf } from '../../../src/story/moment.ts';
+import { pictureOf } from '../../../src/story/picture/picture-of.ts';
+import { writeSource } from '../../../src/story/source/write-source.ts';
+import { startRun } from '../../../src/story/story.ts';
+import { noteAt, noteText } from '../../../src/story/text/scenario-captions.ts';
+import { readoutFact } from '../../../src/story/text/step-readout.ts';
+import { titlesOf } from '../../../src/story/text/titles.ts';
+import { assert } from '../../assert.ts';
+import { slugs } from '../../golden.ts';
+import { open, positionsOf, tagOf } from './support.ts';
+
+/** A `<ds-note>` reads a no-break space as an ordinary one. */
+const spaced = (text = ''): string => text.replace(/\s/g, ' ');
+
+/** What a reader sees at each time. */
+async function seen(diagram: Diagram, times: readonly number[]) {
+  const { concept, story, settings, rehearsal, children } = diagram;
+  const conditions = await loadConditions(concept);
+  const { captions } = (await concept.panels?.()) ?? concept;
+  const run = startRun(story);
+  const frames = [];
+  for (const ms of times) {
+    run.seek(ms);
+    // An introduction's paces are written with four digits.
+    const pace = rehearsal ? run.pace : Number(run.pace.toPrecision(4));
+    const now = momentOf(story, run, { settings });
+    // Written out, an introduction is the author's story, which gets no label that stands in for the author's text.
+    const { [standaloneKey]: _, ...authored } = now.settings;
+    const moment = { ...now, usPerViewingMs: pace, ...(!rehearsal && { settings: authored }) };
+    await concept.growth?.load(moment);
+    const note = noteAt(run.scenario, captions, moment);
+    const own = children.notes.filter(
+      (each) => each.fromMs <= ms && ms < each.untilMs && conditions.hold(each.when, moment),
+    );
+    const caption = rehearsal
+      ? rehearsal.captionAt(moment)
+      : note
+        ? { ...note, text: noteText(note, moment) }
+        : own.at(-1);
+    frames.push(
+      JSON.stringify({
+        pace,
+        titles: [titlesOf(concept, settings.values, story.text), concept.subtitle(moment)],
+        caption: [spaced(caption?.text), caption?.look],
+        facts: chosenReadouts(diagram, story.text)?.map((each) => readoutFact(each, conditions.measure(moment))),
+        readouts: concept.readouts(moment),
+        pictures: [false, true].map((tall) => pictureOf(concept, { ...moment, tall })),
+        hash: run.timeline.hash(),
+      }),
+    );
+  }
+  return frames;
+}
+
+async function assertLooksAlike(copy: Diagram, tag: Diagram, times: readonly number[]): Promise<void> {
+  const [actual, expected] = [await seen(copy, times), await seen(tag, times)];
+  for (const [index, frame] of expected.entries()) {
+    const at = frame.split('').findIndex((letter, place) => letter !== actual[index]![place]);
+    const around = (text: string): string => text.slice(Math.max(0, at - 80), at + 120);
+    assert.ok(at < 0, `at ${times[index]} ms\nsource: ${around(actual[index]!)}\n   tag: ${around(frame)}`);
+  }
+}
+
+async function assertSameFigure(source: string, markup: string): Promise<void> {
+  const [copies, tags] = [await positionsOf(await open(source)), await positionsOf(await open(markup))];
+  for (const [at, tag] of tags.entries()) {
+    const outline = (each: Diagram) => [
+      playedSpan(each),
+      each.rehearsal!.beats.map(({ fromMs, text }) => [fromMs, spaced(text)]),
+      questionOf(each, each.story.text)!.label,
+    ];
+    assert.deepEqual(outline(copies[at]!), outline(tag));
+    const { beats, paces } = tag.rehearsal!;
+    const times = [...beats.map(({ lastMs }) => lastMs), ...paces.map(({ fromMs }) => fromMs)];
+    await assertLooksAlike(
+      copies[at]!,
+      tag,
+      times.filter((ms) => ms <= playedSpan(tag)!.endMs).sort((a, b) => a - b),
+    );
+  }
+}
+
+async function assertPassesCheck(source: string): Promise<void> {
+  const machine = new FakeMachine({ 'post.md': `\`\`\`ds\n${source}\n\`\`\`\n` });
+  const { problems, notes } = await checkPage(await readPage('post.md', machine), machine);
+  assert.equal([...problems, ...notes].map(({ text }) => text).join('\n'), '');
+}
+
+const figures = (await builtInFigures()).filter(({ slug }) => slugs.includes(slug));
+
+describe('the source of', () => {
+  for (const figure of figures)
+    it(`${fullName(figure)} passes check, and shows what its tag shows`, async () => {
+      const { slug, scenario } = figure;
+      const source = await sourceOf(figure);
+      assert.match(source, /^<ds-[a-z-]+ scenario="none" .*>\n {2}[^<\n]+\n/);
+      assert.ok(!source.includes(' data-'));
+      if (scenario) await assertSameFigure(source, tagOf(slug, scenario));
+      else {
+        const [copy, tag] = [await open(source), await open(`<ds-${slug}></ds-${slug}>`)];
+        const { openMs, endMs } = playedSpan(tag)!;
+        assert.deepEqual([copy.settings.get('time'), copy.endMs], [openMs, Math.floor(endMs)]);
+        const times = startRun(tag.story).scenario!.notes!.map(
+          ({ fromMs, untilMs }) => (Math.max(openMs, fromMs) + untilMs) / 2,
+        );
+        await assertLooksAlike(copy, tag, [openMs, ...times, copy.endMs]);
+      }
+      await assertPassesCheck(source);
+    });
+
+  for (const slug of slugs) {
+    const scenario = figures.find((each) => each.slug === slug && each.scenario)?.scenario;
+    if (scenario)
+      it(`${slug}/${scenario} has the page’s language, and the author’s names and caption`, async () => {
+        const plain = await open(tagOf(slug, scenario));
+        const [id] = plain.concept.nodes(startRun(plain.story).timeline.state);
+        const note = `<ds-note time="${playedSpan(plain)!.openMs}ms">Mein Satz.</ds-note>`;
+        const inGerman = (markup: string): string => `<div lang="de">${markup}</div>`;
+        const markup = inGerman(tagOf(slug, scenario, `names="${id}=Köln"`, note));
+        const tag = await open(markup);
+        const source = await writeSource(tag, tag.story, { tag: `ds-${slug}` });
+        assert.equal(source.split('\n')[1]!.trim(), tag.rehearsal!.beats.at(-1)!.text);
+        await assertSameFigure(inGerman(source), markup);
+      });
+  }
+});
