@@ -112,7 +112,9 @@ export function actionParameter(
   const isOptional = !key && (/never/i.test(values) || first.timeMs === Infinity);
   if (isOptional) spec = { kind: 'duration', change, fallback: 0, min: 0, never: true };
   else if (!key) {
-    const max = Math.max(first.timeMs, storyLength({ concept, recipe: { ...recipe, actions: withIds } }));
+    // A figure's switch keeps its positions if the author ends the story earlier.
+    const { endMs = 0 } = concept.scenarios.get(recipe.scenario)?.figure ?? {};
+    const max = Math.max(first.timeMs, endMs, storyLength({ concept, recipe: { ...recipe, actions: withIds } }));
     spec = { kind: 'duration', change, fallback: 0, min: 0, max };
   } else if (first.action === 'set')
     spec = { ...findParameter(story, targets, { attribute: 'name', name, target: first.target ?? '' }).spec, change };
