@@ -3,17 +3,17 @@ import { pacesThrough } from './paces.ts';
 import type { ScenarioNote } from './scenario.ts';
 
 /** A part ends at `untilMs`, and plays for `seconds`. Of its notes, the last one that is true is shown. */
-export type Beat = readonly [untilMs: number, seconds: number, ...notes: string[]];
+export type Beat<Name extends string = string> = readonly [untilMs: number, seconds: number, ...notes: Name[]];
 
 /**
  * Returns a function that tells a concept's beats from `openMs` on. A note that is still true stays through the next
  * beat, until one of that beat's notes is. The last beat's pace stays in force.
  */
 export const storyboardOf =
-  (slug: string) =>
-  (openMs: number, beats: readonly Beat[], names: ScenarioNote['names'] = {}) => {
+  <Slug extends string>(slug: Slug) =>
+  <Name extends string>(openMs: number, beats: readonly Beat<Name>[], names: ScenarioNote['names'] = {}) => {
     // An author's timings can leave a beat no time, or no end.
-    const kept: Beat[] = [];
+    const kept: Beat<Name>[] = [];
     for (const beat of beats) if (beat[0] > (kept.at(-1)?.[0] ?? openMs) && beat[0] < Infinity) kept.push(beat);
     const paces = pacesThrough(
       openMs,
@@ -24,7 +24,7 @@ export const storyboardOf =
       texts.map((text) => ({
         fromMs: paces[at]!.fromMs,
         untilMs: kept[at + 1]?.[0] ?? endMs,
-        text: `${slug}.note.${text}`,
+        text: `${slug}.note.${text}` as const,
         look: '',
         names,
       })),
