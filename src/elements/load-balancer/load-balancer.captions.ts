@@ -55,8 +55,10 @@ const isRouted: Holds = ({ state }) =>
   areAllUsed(state, 2) &&
   state.config.routes.map(({ prefix, backends }) => `${prefix}:${backends.join()}`).join(' ') === '/cart:b1 /images:b2';
 
+const takesTurns = both(by('round-robin'), isPlain, ({ state }) => areAllUsed(state, state.backends.size));
+
 export const captions: { readonly [id in Id]?: Holds } = {
-  'load-balancer.note.turns': both(by('round-robin'), isPlain, ({ state }) => areAllUsed(state, state.backends.size)),
+  'load-balancer.note.turns': takesTurns,
   'load-balancer.note.failing': both(
     thresholds(3, 2),
     on('b3', (backend, state) => !backend.up && isInRotation(state, backend)),
@@ -171,4 +173,31 @@ export const captions: { readonly [id in Id]?: Holds } = {
     'b3',
     (backend, state) => backend.up && backend.startedUs !== null && getsRequests(state, backend),
   ),
+  'load-balancer.note.even-split': both(
+    takesTurns,
+    ({ state }) =>
+      new Set(state.config.serviceTimeUs).size === 1 && all(state).every(({ up, slow }) => up && slow === 1),
+  ),
+  'load-balancer.note.slow-spared': on('b2', ({ up, slow }) => up && slow > 1),
+  'load-balancer.note.cart-stuck': ({ state }) =>
+    all(state).some(
+      ({ queue, serving }) =>
+        queue.some(({ path }) => path === '/cart') && serving.some(({ path }) => path === '/images'),
+    ),
+  // The longest interval stands for no health checks.
+  'load-balancer.note.unchecked': ({ state: { config } }) =>
+    config.healthIntervalUs === 3600e6 && config.passiveErrors === 0 && !config.retries,
+  'load-balancer.note.probed-out': on(
+    'b2',
+    (backend, state) =>
+      isAvoided(backend, state) &&
+      [...state.balancers.values()].every(({ views }) => views.get('b2')!.downBy !== 'passive'),
+  ),
+  'load-balancer.note.overloaded': ({ state }) =>
+    state.config.requestRate >
+    all(state).reduce(
+      (sum, backend) =>
+        sum + (1e6 * capacityOf(state, backend)) / itemFor(state.config.serviceTimeUs, backend.number, 0),
+      0,
+    ),
 };

@@ -148,6 +148,8 @@ export const concept: Own = {
   actions,
   events,
   following,
+  freePlay: ({ state }) =>
+    state.config.requestRate > 0 ? [] : [{ action: 'set', args: { name: 'requestRate', value: 2 } }],
   legend,
   facts,
   sentence,

@@ -91,7 +91,10 @@ function waits({ state }: BalancingMoment, all: readonly Backend[], say: Say): S
 /** The sentence for a backend that is out of rotation but not draining. */
 function outOfRotationSentence({ state, nowUs }: BalancingMoment, all: readonly Backend[], say: Say): Sentence | null {
   const gone = all.find((backend) => !isInRotation(state, backend) && backend.draining === null);
-  if (gone === undefined) return null;
+  if (gone === undefined) {
+    const disputed = all.find((backend) => !isTrusted(state, backend));
+    return disputed ? say('disputed', disputed) : null;
+  }
   const { word, ring } = statusOf(state, gone, nowUs);
   const need = state.config.healthyAfter;
   if (word === 'rising') return say('rising', gone, { left: ring.of - ring.done });

@@ -4,7 +4,8 @@ import { isInRotation, affinityOf, loadBalancerReadouts, waitingAt } from './rea
 import { loadBalancerScenarios } from './scenarios.ts';
 import { play, scenarioSite } from './testing.ts';
 import type { Site } from './testing.ts';
-import { stories } from './stories.ts';
+import { figures } from './figures.ts';
+import { intros } from './intro.ts';
 
 const eventsOf = (site: Site): readonly ModelEvent[] => site.events(0, site.nowUs + 1);
 
@@ -28,7 +29,7 @@ function p99(site: Site, fromMs: number, toMs: number): number {
 }
 
 describe('Load balancer scenarios', () => {
-  it('include 13 presets, the short stories and `none`, each with valid actions and a `stillMs` before its last note ends', () => {
+  it('include 13 presets, the introductions, the figures and `none`, each with valid actions and a `stillMs` before its last note ends', () => {
     assert.deepEqual(
       [...loadBalancerScenarios.keys()],
       [
@@ -45,7 +46,8 @@ describe('Load balancer scenarios', () => {
         'canary',
         'all-down',
         'cold-start',
-        ...stories.map(([name]) => name),
+        ...intros.map(([name]) => name),
+        ...Object.keys(figures),
         'none',
       ],
     );

@@ -4,7 +4,8 @@
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
 import type { TimedAction } from '../kernel/scenario.ts';
-import { stories } from './stories.ts';
+import { figures } from './figures.ts';
+import { intros } from './intro.ts';
 
 const note = notesOf('load-balancer');
 
@@ -214,7 +215,33 @@ export const loadBalancerScenarios = scenarioMap([
       ],
     },
   ],
-  ...stories,
+  ...intros,
+  ...Object.entries(figures),
+  // These have an opening and paces of their own under reading steps too.
+  [
+    'least-connections',
+    {
+      ...figures['least-connections'],
+      openMs: 600,
+      paces: [
+        { fromMs: 600, pace: 111.1 },
+        { fromMs: 1100, pace: 221.2 },
+        { fromMs: 2250, pace: 100 },
+      ],
+    },
+  ],
+  [
+    'horizontal-scaling',
+    {
+      ...figures['horizontal-scaling'],
+      openMs: 2200,
+      paces: [
+        { fromMs: 2200, pace: 228.6 },
+        { fromMs: 3000, pace: 333.3 },
+        { fromMs: 5000, pace: 100 },
+      ],
+    },
+  ],
   // Background traffic only, with no scripted actions.
   [
     'none',

@@ -28,6 +28,8 @@ interface Ledger {
   readonly upSinceUs: Map<string, number>;
   backends: readonly string[];
   failures: number;
+  /** How requests ended at the backends, which is before their clients know. */
+  readonly answers: Tally<'done' | 'failed'>;
   readonly requests: RequestLog;
   /** Who sent each request, and when it stops waiting. A request outlives a client that `clients` removes. */
   readonly senders: Map<string, { readonly client: string; readonly deadlineUs: number }>;
@@ -53,6 +55,7 @@ const begin = ({ config, backends }: LoadBalancerState): Ledger => ({
   upSinceUs: new Map(),
   backends: [...backends.keys()],
   failures: 0,
+  answers: new Tally(),
   requests: new RequestLog(),
   senders: new Map(),
   refused: new Set(),
@@ -140,6 +143,8 @@ function note(ledger: Ledger, step: Step<LoadBalancerState>): void {
   noteHealth(ledger, step);
   noteAttempts(ledger, step);
   noteRequests(ledger, step);
+  for (const each of step.sent as readonly Message[])
+    if (each.kind === 'answer') ledger.answers.add(each.status === 200 ? 'done' : 'failed');
 }
 
 const weight = ({ config }: LoadBalancerState, number: number): number =>
@@ -233,6 +238,9 @@ const sentences: { readonly [key: string]: Says | typeof part } = {
   'rising-rest': ({ name, left }, seen) => row(seen, name).good + Number(left) >= seen.state.config.healthyAfter,
   out: ({ name }, seen) => isOut(seen, name),
   'out-rest': carriers,
+  disputed: ({ name }, seen) =>
+    new Set(balancers(seen).map((id) => seen.ledger.out.has(`${id} ${String(name)}`))).size === 2,
+  'disputed-rest': ({ name }, seen) => isOut(seen, name),
   'out-passive': ({ name }, seen) => seen.ledger.out.get(`${balancers(seen)[0]} ${String(name)}`) === true,
   'out-passive-rest': carriers,
   starts: ({ name }, seen) => isUsed(seen, String(name)) && seen.state.config.slowStartUs > 0,
@@ -273,8 +281,17 @@ const weighted =
     seen.state.backends.size === weights.length &&
     [...seen.state.backends.values()].every(({ number }, n) => weight(seen.state, number) === weights[n]);
 
+const takesTurns: Says = (values, seen, event) =>
+  choosesFreely('round-robin')(values, seen, event) && used(seen).length === seen.state.backends.size;
+const getsEveryOther = ({ slow }: Backend, seen: Sight): boolean =>
+  slow > 1 && seen.ledger.algorithm === 'round-robin' && !isRouted(seen) && used(seen).length === 2;
+const isLayer4: Says = (_, { state }) => state.config.layer === 4;
+const sentTo = ({ ledger }: Sight, id: string): number => ledger.forwarded.filter((each) => each.backend === id).length;
+const hasPath = (tickets: readonly { readonly path: string }[], path: string): boolean =>
+  tickets.some((ticket) => ticket.path === path);
+
 const captions: { readonly [key: string]: Says } = {
-  turns: (_, seen) => seen.state.algorithm === 'round-robin' && used(seen).length === seen.state.backends.size,
+  turns: takesTurns,
   failing: at('b3', ({ up }, seen) => !up && rises(seen, 2, 3)),
   out: (_, seen) => [...seen.state.backends.keys()].some((id) => isOut(seen, id)) && used(seen).length > 0,
   back: (_, seen) => rises(seen, 2, 3) && [...seen.state.backends.values()].some(({ id, up }) => up && isOut(seen, id)),
@@ -320,16 +337,93 @@ const captions: { readonly [key: string]: Says } = {
   avoided: ({ server }, seen) => isOut(seen, server),
   restarts: ({ server }, seen) => backend(seen, server).up,
   'used-again': ({ server }, seen) => isUsed(seen, String(server)),
-  'slow-turns': ({ server }, seen) =>
-    backend(seen, server).slow > 1 && seen.ledger.algorithm === 'round-robin' && used(seen).length === 2,
+  'blind-turns': takesTurns,
+  'even-split': (values, seen, event) =>
+    takesTurns(values, seen, event) && pool(seen).every((each) => each.slow === 1 && waiting(each) === 0),
+  'slow-turns': at('b2', getsEveryOther),
+  'slow-queue': at('b2', (each, seen) => getsEveryOther(each, seen) && waiting(each) > 0),
+  'slow-spared': at(
+    'b2',
+    (each, seen) =>
+      seen.ledger.algorithm === 'least-connections' &&
+      each.slow > 1 &&
+      waiting(each) <= 3 &&
+      2 * sentTo(seen, 'b2') < seen.ledger.forwarded.length,
+  ),
+  'no-path': isLayer4,
+  'any-path': isLayer4,
+  'cart-stuck': (_, seen) =>
+    !isRouted(seen) && pool(seen).some(({ queue, serving }) => hasPath(queue, '/cart') && hasPath(serving, '/images')),
   'fewest-open': isBy('least-connections'),
   'by-path': (_, { state }) => state.config.layer === 7 && state.config.routes.length > 0,
   'images-wait': at('b2', (each) => waiting(each) > 0),
-  'cart-passes': at('b1', (each, seen) => waiting(each) === 0 && isUsed(seen, 'b1')),
-  unnoticed: ({ server }, seen) => !backend(seen, server).up && isUsed(seen, String(server)),
+  'cart-passes': at('b1', (each, seen) => isRouted(seen) && waiting(each) === 0 && isUsed(seen, 'b1')),
+  unnoticed: at('b2', ({ up }, seen) => !up && isUsed(seen, 'b2')),
+  unchecked: at(
+    'b2',
+    ({ up }, seen) =>
+      !up && isUsed(seen, 'b2') && seen.state.config.healthIntervalUs >= 3600e6 && seen.ledger.failures > 0,
+  ),
+  'probed-out': (_, seen) =>
+    seen.ledger.failures > 0 && balancers(seen).every((id) => seen.ledger.out.get(`${id} b2`) === false),
   probing: (_, seen) => rises(seen, 2, 3) && balancers(seen).length > 0,
   'too-few': (_, { state }) => [...state.backends.values()].filter(waiting).length === 2,
-  'one-more': ({ server }, seen) => isUsed(seen, String(server)),
+  'one-more': (_, seen) => isUsed(seen, 'b3'),
+  overloaded(_, seen) {
+    const { capacity, serviceTimeUs, requestRate } = seen.state.config;
+    const own = (values: readonly number[], { number }: Backend): number => values[number - 1] ?? values.at(-1)!;
+    return (
+      pool(seen).length === 2 &&
+      sum(pool(seen), (each) => (1e6 * own(capacity, each)) / own(serviceTimeUs, each)) < requestRate
+    );
+  },
+  'scaled-out': (_, seen) => pool(seen).length === 3 && isUsed(seen, 'b3') && sum(pool(seen), waiting) <= 2,
+};
+
+/** A word in the picture does not name its backend, so it must be true of one. */
+const ofSome =
+  (holds: (backend: Backend, seen: Sight, values: Parameters<Says>[0]) => boolean): Says =>
+  (values, seen) =>
+    pool(seen).some((each) => holds(each, seen, values));
+
+const pictureWords: { readonly [key: string]: Says | typeof part } = {
+  ...Object.fromEntries(
+    [
+      'request',
+      'probe',
+      'probes',
+      'head.probes',
+      'head.queues',
+      'head.slots',
+      'head.shares',
+      'kind.request',
+      'kind.forward',
+      'kind.answer',
+      'kind.reply',
+      'kind.probe',
+      'kind.probe-answer',
+    ].map((key) => [key, part]),
+  ),
+  'rule.in-turn': takesTurns,
+  'rule.regardless': takesTurns,
+  'rule.least-busy': choosesFreely('least-connections'),
+  queued: ofSome((each, _, { count }) => waiting(each) === count),
+  done: (_, { ledger }) => ledger.answers.of('done') > 0,
+  failed: (_, { ledger }) => ledger.answers.of('failed') + ledger.failures > 0,
+  busy: ofSome((each, seen, { percent }) => Math.round(100 * utilisation(seen, each)) === percent),
+  percent: ofSome((each, seen, { percent }) => Math.round(100 * utilisation(seen, each)) === percent),
+  unnoticed: ofSome(({ id, up }, seen) => !up && !isOut(seen, id)),
+  'state.up': ofSome(({ id }, seen) => health(seen, id) === 'UP'),
+  'state.failing': ofSome(({ id }, seen) => health(seen, id).startsWith('UP ')),
+  'state.down': ofSome(({ id }, seen) => health(seen, id) === 'DOWN'),
+  'state.rising': ofSome(({ id }, seen) => health(seen, id).startsWith('DOWN ')),
+  'state.slow': ofSome(({ slow }) => slow > 1),
+  'short.slow': ofSome(({ slow }, _, { factor }) => slow === factor),
+  spoken: ofSome((each, _, { busy, queued }) => each.serving.length === busy && waiting(each) === queued),
+  'spoken-balancer': ({ open }, { state }) => [...state.balancers.values()].some((each) => each.open.size === open),
+  'spoken-client': ({ address }, { state }) => [...state.clients.values()].some((each) => each.address === address),
+  message: ({ from, to }, { state }) =>
+    [...state.network.inFlight.values()].some(({ message }) => message.from === from && message.to === to),
 };
 
 const events: { readonly [key: string]: Says } = {
@@ -426,6 +520,7 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
       overdue: ({ count }, seen) => count === overdue(seen).length,
       'overdue-rest': ({ seconds }, seen) => Math.abs(Number(seconds) - Math.max(...overdue(seen)) / 1e6) < 0.1,
     }),
+    ...keyed('', pictureWords),
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },
@@ -476,6 +571,12 @@ export const oracle: Oracle<LoadBalancerState, Ledger> = {
   },
   verdicts: { available: ({ ledger }) => ledger.failures > 0 },
   scripts: [
+    // The second balancer takes a backend out before the first does.
+    {
+      settings: { balancers: '2', healthInterval: '200ms', healthTimeout: '300ms', requestRate: '0' },
+      actions: [timed(0, 'cut', 'm2-b1'), timed(2500, 'crash', 'b1')],
+      untilMs: 3000,
+    },
     // Backends with a path each do not take turns.
     { settings: { backends: '2', routes: '/cart:b1 /images:b2' }, actions: [], untilMs: 500 },
     // Retries on the same backend, while short timeouts expire on another.

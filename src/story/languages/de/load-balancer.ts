@@ -93,6 +93,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.out': '{name} ist aus der Rotation.',
   'load-balancer.out-rest':
     '{rest} {rest|Backend trägt|Backends tragen} den Verkehr. {need} gute {need|Probe bringt|Proben in Folge bringen} es zurück.',
+  'load-balancer.disputed': 'Die Balancer sind sich über {name} nicht einig.',
+  'load-balancer.disputed-rest': 'Jeder prüft selbst, und nicht alle haben es in Rotation.',
   'load-balancer.out-passive': '{name} ist draußen: Zu viele Anfragen sind dort gescheitert.',
   'load-balancer.out-passive-rest':
     'Echter Verkehr zeigte es vor den Proben. {rest} {rest|Backend macht|Backends machen} weiter; {need} gute {need|Probe bringt|Proben in Folge bringen} es zurück.',
@@ -275,13 +277,50 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.avoided': 'Der Balancer hat es bemerkt und schickt {server} keine Anfragen mehr.',
   'load-balancer.note.restarts': '{server} startet neu und kann wieder auf Health-Checks antworten.',
   'load-balancer.note.used-again': '{server} ist wieder in der Rotation.',
-  'load-balancer.note.slow-turns': '{server} ist langsam, bekommt reihum aber jede zweite Anfrage.',
+  'load-balancer.note.slow-turns': '{b2} ist langsam, bekommt reihum aber jede zweite Anfrage.',
   'load-balancer.note.fewest-open': 'Least Connections wählt das Backend mit den wenigsten offenen Anfragen.',
   'load-balancer.note.by-path': 'Auf Schicht 7 bestimmt der Pfad einer Anfrage ihr Backend.',
   'load-balancer.note.images-wait': 'Anfragen für /images warten in einer Schlange.',
-  'load-balancer.note.cart-passes': 'Anfragen für /cart haben ein eigenes Backend ohne Schlange.',
-  'load-balancer.note.unnoticed': '{server} ist abgestürzt, doch der Balancer hat es nicht bemerkt.',
+  'load-balancer.note.cart-passes':
+    '/cart hat ein eigenes Backend und wartet nicht hinter /images. Bei den Bildern kann es dafür nicht helfen.',
+  'load-balancer.note.unnoticed': '{b2} ist abgestürzt, doch der Balancer hat es nicht bemerkt.',
   'load-balancer.note.probing': 'Jetzt prüft er jedes Backend. Drei Fehler in Folge nehmen es heraus.',
   'load-balancer.note.too-few': 'Zwei Backends kommen nicht nach. An beiden warten Anfragen.',
-  'load-balancer.note.one-more': '{server} kommt hinzu und übernimmt einen Teil der Last.',
+  'load-balancer.note.one-more': '{b3} kommt hinzu und übernimmt einen Teil der Last.',
+  'load-balancer.figure.round-robin': 'Round Robin',
+  'load-balancer.figure.round-robin.question': 'Ein Backend verlangsamen',
+  'load-balancer.figure.round-robin.readout-1': 'Wartend',
+  'load-balancer.note.blind-turns': 'Wie ausgelastet sie sind, prüft der Balancer nicht.',
+  'load-balancer.note.even-split':
+    'Round Robin gibt jedem Backend reihum eine Anfrage. Sind alle gleich schnell, verteilt das die Last.',
+  'load-balancer.note.slow-queue':
+    'Round Robin ignoriert die Last: {b2} ist langsam, bekommt aber jede zweite Anfrage. Dort stauen sie sich.',
+  'load-balancer.figure.least-connections': 'Least Connections',
+  'load-balancer.figure.least-connections.question': 'Nach Auslastung wählen',
+  'load-balancer.figure.least-connections.readout-1': 'Wartend',
+  'load-balancer.figure.least-connections.readout-2': 'Ans langsame',
+  'load-balancer.note.slow-spared':
+    '{b2} ist langsam und bekommt weniger, die Schlange ist kurz. Dafür muss der Balancer offene Anfragen zählen.',
+  'load-balancer.figure.path-routing': 'Routing nach Pfad',
+  'load-balancer.figure.path-routing.question': 'Den Pfad ignorieren',
+  'load-balancer.note.no-path': 'Auf Schicht 4 sieht der Balancer den Pfad einer Anfrage nicht.',
+  'load-balancer.note.any-path': 'Jede Anfrage kann also an jedes Backend gehen.',
+  'load-balancer.note.cart-stuck':
+    'Ohne Routing nach Pfad wartet die Anfrage für /cart bei einem Backend, das mit /images beschäftigt ist.',
+  'load-balancer.figure.health-checks': 'Health-Checks',
+  'load-balancer.figure.health-checks.question': 'Die Backends prüfen',
+  'load-balancer.figure.health-checks.readout-1': 'In Rotation',
+  'load-balancer.figure.health-checks.readout-2': 'Fehlgeschlagen',
+  'load-balancer.note.unchecked':
+    'Ohne regelmäßige Health-Checks schickt der Balancer weiter Anfragen an das abgestürzte {b2}. Sie schlagen fehl.',
+  'load-balancer.note.probed-out':
+    'Fehlgeschlagene Prüfungen nahmen {b2} heraus, es bekommt keine Anfragen mehr. Bis dahin schlugen einige fehl.',
+  'load-balancer.figure.horizontal-scaling': 'Horizontale Skalierung',
+  'load-balancer.figure.horizontal-scaling.question': 'Ein Backend hinzufügen',
+  'load-balancer.figure.horizontal-scaling.readout-1': 'Backends',
+  'load-balancer.figure.horizontal-scaling.readout-2': 'Wartend',
+  'load-balancer.note.overloaded':
+    'Es kommen mehr Anfragen, als zwei Backends schaffen. Verteilen allein leert die Schlangen nicht.',
+  'load-balancer.note.scaled-out':
+    'Mit einem dritten Backend sind die langen Schlangen weg. Das kostet eine weitere Maschine.',
 };

@@ -91,6 +91,8 @@ export const strings: LoadBalancerWords = {
   'load-balancer.out': '{name} está fuera de rotación.',
   'load-balancer.out-rest':
     '{rest} {rest|backend lleva|backends llevan} el tráfico. {need} {need|sonda buena lo trae|sondas buenas seguidas lo traen} de vuelta.',
+  'load-balancer.disputed': 'Los balanceadores discrepan sobre {name}.',
+  'load-balancer.disputed-rest': 'Cada uno lo comprueba, y no todos lo tienen en rotación.',
   'load-balancer.out-passive': '{name} está fuera: han fallado allí demasiadas peticiones.',
   'load-balancer.out-passive-rest':
     'El tráfico real lo mostró antes que las sondas. {rest} {rest|backend sigue|backends siguen}; {need} {need|sonda buena lo trae|sondas buenas seguidas lo traen} de vuelta.',
@@ -269,13 +271,50 @@ export const strings: LoadBalancerWords = {
   'load-balancer.note.avoided': 'El balanceador lo ha notado y ya no envía peticiones a {server}.',
   'load-balancer.note.restarts': '{server} se reinicia y puede volver a responder a las sondas.',
   'load-balancer.note.used-again': '{server} vuelve a estar en rotación.',
-  'load-balancer.note.slow-turns': '{server} va lento, pero por turnos recibe una de cada dos peticiones.',
+  'load-balancer.note.slow-turns': '{b2} va lento, pero por turnos recibe una de cada dos peticiones.',
   'load-balancer.note.fewest-open': '«Menos conexiones» elige el backend con menos peticiones abiertas.',
   'load-balancer.note.by-path': 'En la capa 7, la ruta de una petición elige su backend.',
   'load-balancer.note.images-wait': 'Las peticiones de /images esperan en cola.',
-  'load-balancer.note.cart-passes': 'Las peticiones de /cart tienen su propio backend, sin cola.',
-  'load-balancer.note.unnoticed': '{server} ha caído, pero el balanceador no lo ha notado.',
+  'load-balancer.note.cart-passes':
+    '/cart tiene su propio backend y no espera detrás de /images. Ese backend no puede ayudar con las imágenes.',
+  'load-balancer.note.unnoticed': '{b2} ha caído, pero el balanceador no lo ha notado.',
   'load-balancer.note.probing': 'Ahora sondea cada backend. Tres fallos seguidos lo retiran.',
   'load-balancer.note.too-few': 'Dos backends no dan abasto: hay peticiones en espera en ambos.',
-  'load-balancer.note.one-more': '{server} se une y asume parte de la carga.',
+  'load-balancer.note.one-more': '{b3} se une y asume parte de la carga.',
+  'load-balancer.figure.round-robin': 'Round robin',
+  'load-balancer.figure.round-robin.question': 'Ralentizar un backend',
+  'load-balancer.figure.round-robin.readout-1': 'En espera',
+  'load-balancer.note.blind-turns': 'El balanceador no mira lo ocupados que están.',
+  'load-balancer.note.even-split':
+    'Round robin da una petición a cada backend por turnos. Si son igual de rápidos, eso equilibra la carga.',
+  'load-balancer.note.slow-queue':
+    'Round robin ignora la carga: {b2} va lento, pero recibe una de cada dos peticiones, que hacen cola.',
+  'load-balancer.figure.least-connections': 'Menos conexiones',
+  'load-balancer.figure.least-connections.question': 'Elegir el menos ocupado',
+  'load-balancer.figure.least-connections.readout-1': 'En espera',
+  'load-balancer.figure.least-connections.readout-2': 'Van al lento',
+  'load-balancer.note.slow-spared':
+    '{b2} va lento y recibe menos, así que su cola es corta. A cambio, hay que contar las peticiones abiertas.',
+  'load-balancer.figure.path-routing': 'Enrutamiento por ruta',
+  'load-balancer.figure.path-routing.question': 'Ignorar la ruta',
+  'load-balancer.note.no-path': 'En la capa 4, el balanceador no ve la ruta de una petición.',
+  'load-balancer.note.any-path': 'Cualquier petición puede ir a cualquier backend.',
+  'load-balancer.note.cart-stuck':
+    'Sin enrutar por ruta, la petición de /cart espera en un backend ocupado con /images.',
+  'load-balancer.figure.health-checks': 'Comprobaciones de salud',
+  'load-balancer.figure.health-checks.question': 'Sondear los backends',
+  'load-balancer.figure.health-checks.readout-1': 'En rotación',
+  'load-balancer.figure.health-checks.readout-2': 'Fallidas',
+  'load-balancer.note.unchecked':
+    'Sin sondas periódicas, el balanceador sigue enviando peticiones a {b2}, que ha caído, y fallan.',
+  'load-balancer.note.probed-out':
+    'Las sondas fallidas retiraron a {b2}, que ya no recibe peticiones. Hasta entonces, algunas fallaron.',
+  'load-balancer.figure.horizontal-scaling': 'Escalado horizontal',
+  'load-balancer.figure.horizontal-scaling.question': 'Añadir un backend',
+  'load-balancer.figure.horizontal-scaling.readout-1': 'Backends',
+  'load-balancer.figure.horizontal-scaling.readout-2': 'En espera',
+  'load-balancer.note.overloaded':
+    'Llegan más peticiones de las que dos backends pueden atender. Solo con repartirlas, las colas no se vacían.',
+  'load-balancer.note.scaled-out':
+    'Con un tercer backend que comparte la carga, ya no hay colas largas. El coste es una máquina más.',
 };
