@@ -82,4 +82,11 @@ export const captions: { readonly [id in Id]?: Holds } = {
     state.placement.members.every(({ tokens, pinned }) => tokens > 1 && pinned === null),
   ),
   'hash-ring.note.several-heirs': both(by('ring'), after('crash'), ({ state }) => partners(state) > 1),
+  'hash-ring.note.one-heir': both(
+    by('ring'),
+    after('crash'),
+    ({ state }) => state.placement.ring.owners.length === live(state).length && partners(state) === 1,
+  ),
+  'hash-ring.note.joins': both(after('join'), ({ state }) => partners(state) > 0),
+  'hash-ring.note.token-gone': both(by('ring'), after('crash', 2), ({ state }) => live(state).length > 0),
 };

@@ -123,6 +123,11 @@ export const concept: Own = {
   actions,
   events,
   following,
+  // The latest key is looked up again, to show where it is now.
+  freePlay: ({ state: { config, walks, lastLookup } }) =>
+    config.lookupRate === 0 && lastLookup && walks.every(({ arrived }) => arrived)
+      ? [{ action: 'lookup', target: lastLookup.key }]
+      : [],
   legend,
   facts,
   sentence,

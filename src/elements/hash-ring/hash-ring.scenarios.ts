@@ -1,6 +1,7 @@
 /** The ring's scenarios. Times are in simulated ms, and the ring plays in real time. */
 import { scenarioMap } from '../../models/kernel/scenario.ts';
-import { stories } from './hash-ring.stories.ts';
+import { figures } from '../../models/hash-ring/figures.ts';
+import { intros } from './hash-ring.intro.ts';
 
 const pins = [
   ['s1', 0.15],
@@ -158,7 +159,8 @@ export const hashRingScenarios = scenarioMap([
       ],
     },
   ],
-  ...stories,
+  ...intros,
+  ...Object.entries(figures),
   // No actions, just a ring and its keys.
   ['none', { actions: [], stillMs: 1500 }],
 ]);

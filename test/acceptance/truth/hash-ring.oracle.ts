@@ -15,6 +15,9 @@ interface Ledger {
   compared: readonly number[];
   /** The old and new owner of each key that the latest membership change moved. */
   moved: readonly (readonly [from: number, to: number])[];
+  /** The keys that the latest change of any kind moved, and each server's part of the ring before it. */
+  movedKeys: readonly string[];
+  arcsBefore: ReadonlyMap<number, number>;
   movedBeside: number;
   keys: number;
   /** Key owners under hash mod N. */
@@ -160,6 +163,13 @@ const donors = ({ moved, server }: Ledger): number =>
   new Set(moved.flatMap(([from, to]) => (to === server ? from : []))).size;
 const heirs = ({ moved, server }: Ledger): number =>
   new Set(moved.flatMap(([from, to]) => (from === server ? to : []))).size;
+const othersStay = ({ moved, server }: Ledger): boolean => moved.every((pair) => pair.includes(server));
+const goesClockwise: Says = (_, { state }) =>
+  state.placement.owners
+    .slice(0, 12)
+    .every((owner, key) => owner === clockwise(state, state.placement.positions[key]! / 2 ** 32).owner);
+const hasLostToken = (seen: Sight): boolean =>
+  server(seen, 's2')?.up === false && !seen.state.placement.ring.owners.includes(2);
 const captions: { readonly [key: string]: Says } = {
   lookup: (_, { state }) => alive(state).length > 0,
   join: (_, { ledger }) => donors(ledger) > 1,
@@ -186,18 +196,71 @@ const captions: { readonly [key: string]: Says } = {
       .map(({ weight }) => weight)
       .join() === '1,1,2,4',
   'by-hash': (_, { state }) => alive(state).length > 0,
-  clockwise: (_, { state }) =>
-    state.placement.owners
-      .slice(0, 12)
-      .every((owner, key) => owner === clockwise(state, state.placement.positions[key]! / 2 ** 32).owner),
+  clockwise: goesClockwise,
+  walks: goesClockwise,
+  'first-token': goesClockwise,
+  'token-gone': (_, seen) => hasLostToken(seen),
+  'next-token': (values, seen, event) => hasLostToken(seen) && goesClockwise(values, seen, event),
+  'by-remainder': (_, { state }) =>
+    state.placement.owners.every(
+      (owner, key) => owner === alive(state)[state.placement.positions[key]! % alive(state).length]?.number,
+    ),
+  joins: (_, { ledger }) => ledger.several || donors(ledger) > 0,
+  'one-arc': (_, { ledger }) => ledger.several || (donors(ledger) === 1 && othersStay(ledger)),
+  'one-heir': (_, { state, ledger }) =>
+    heirs(ledger) === 1 && othersStay(ledger) && state.placement.ring.positions.length === alive(state).length,
+  'ring-instead': (_, { state, ledger }) =>
+    state.config.algorithm === 'ring' &&
+    (ledger.several || (othersStay(ledger) && ledger.movedByModulo > ledger.keys / 2)),
+  'first-crashes': (_, seen) => server(seen, 's1')?.up === false,
   arcs: (_, { state }) => state.placement.ring.positions.length === alive(state).length,
   crashes: ({ server: id }, seen) => server(seen, id)?.up === false,
-  'others-stay': (_, { ledger }) => ledger.several || ledger.moved.every((pair) => pair.includes(ledger.server)),
+  'others-stay': (_, { ledger }) => ledger.several || othersStay(ledger),
   'others-move': (_, { ledger }) => ledger.moved.some((pair) => !pair.includes(ledger.server)),
   returns: ({ server: id }, seen) => server(seen, id)?.up === true && id === `s${seen.ledger.server}`,
   'most-move': (_, { ledger }) => ledger.several || ledger.moved.length > ledger.keys / 2,
   'several-tokens': (_, { state }) => [...countsOf(state.placement.ring.owners).values()].every((count) => count > 1),
   'several-heirs': (_, { ledger }) => heirs(ledger) > 1,
+};
+
+/** Checks that some server has the stated share. */
+const someShare =
+  (counted: (state: HashRingState) => ReadonlyMap<number, number>): Says =>
+  ({ percent }, { state }) => {
+    const counts = counted(state);
+    const sum = [...counts.values()].reduce((all, each) => all + each, 0);
+    return state.servers.some(
+      ({ number }) => Math.abs((100 * (counts.get(number) ?? 0)) / sum - Number(percent)) <= 0.51,
+    );
+  };
+const lookedUp = ({ walks, lastLookup }: HashRingState): readonly (readonly [key: string, turn: number])[] => [
+  ...walks.map(({ key, from }) => [key, from % 1] as const),
+  ...(lastLookup ? [[lastLookup.key, lastLookup.position] as const] : []),
+];
+const ownerAt = (state: HashRingState, turn: number): number | undefined =>
+  state.config.algorithm === 'modulo'
+    ? alive(state)[Math.round(turn * 2 ** 32) % alive(state).length]?.number
+    : clockwise(state, turn).owner;
+const leadsTo: Says = ({ key, owner }, { state }) =>
+  lookedUp(state).some(([each, turn]) => each === key && `s${ownerAt(state, turn)}` === owner);
+
+const pictureWords: { readonly [key: string]: Says } = {
+  percent: someShare(circled),
+  'spoken-circle': someShare(circled),
+  'spoken-keys': someShare(held),
+  'spoken-down': (_, { state }) => state.servers.some(({ up, number }) => !up && !held(state).has(number)),
+  moved: moves,
+  arriving: ({ count, moving }, { ledger }) => moving === ledger.moved.length && Number(count) < moving,
+  'has-crashed': ({ name, count }, seen) => server(seen, name)?.up === false && count === seen.ledger.moved.length,
+  'moves-spoken': ({ key }, { ledger }) => ledger.movedKeys.includes(String(key)),
+  was: ({ name }, seen) =>
+    (circled(seen.state).get(server(seen, name)!.number) ?? 0) <
+    seen.ledger.arcsBefore.get(server(seen, name)!.number)!,
+  'token-of': (_, { state }) => state.placement.ring.owners.length > 0,
+  'hash-of': ({ key }, { state }) => lookedUp(state).some(([each]) => each === key),
+  'follow.owns': ({ key }, { state }) => key === state.lastLookup?.key,
+  'key-spoken': leadsTo,
+  to: leadsTo,
 };
 
 const changed: Says = ({ moved }, { ledger }) => ledger.several || moved === ledger.moved.length;
@@ -228,6 +291,8 @@ export const oracle: Oracle<HashRingState, Ledger> = {
   begin: (state) => ({
     ...picture(state),
     moved: [],
+    movedKeys: [],
+    arcsBefore: new Map(),
     movedBeside: 0,
     keys: state.placement.owners.length,
     movedByModulo: 0,
@@ -237,10 +302,12 @@ export const oracle: Oracle<HashRingState, Ledger> = {
   }),
   note(ledger, step) {
     const { state } = step;
-    const isSame = ledger.moves.before.placement === state.placement;
+    const before = ledger.moves.before.placement;
     noteMoves(ledger.moves, step);
-    if (isSame) return;
+    if (before === state.placement) return;
     const now = picture(state);
+    ledger.movedKeys = now.names.filter((_, key) => now.owners[key] !== ledger.owners[key]);
+    ledger.arcsBefore = arcsOf(before.ring);
     const [other, ...others] = [
       ...now.live.filter((each) => !ledger.live.includes(each)),
       ...ledger.live.filter((each) => !now.live.includes(each)),
@@ -257,7 +324,12 @@ export const oracle: Oracle<HashRingState, Ledger> = {
     }
     Object.assign(ledger, now);
   },
-  claims: { ...keyed('', sentences), ...keyed('note.', captions), ...keyed('say.', events) },
+  claims: {
+    ...keyed('', sentences),
+    ...keyed('', pictureWords),
+    ...keyed('note.', captions),
+    ...keyed('say.', events),
+  },
   ...checks,
   scripts: [
     // The ring empties and fills again.

@@ -1,4 +1,5 @@
 /** A row of servers, each on a pier with its keys in front of it. */
+import { loads, measures } from '../../../models/hash-ring/measures.ts';
 import { serverId } from '../../../models/hash-ring/state.ts';
 import { block } from '../../../scene/ground/outlines.ts';
 import type { Floor, PictureBuilder } from '../../../scene/picture.ts';
@@ -95,6 +96,8 @@ export function drawBins(
   const { state, name, text, selected } = moment;
   const hasRemainders = state.config.algorithm === 'modulo' && shows(moment, 'cause');
   const crop = { x: 0, z: 0 };
+  const { of } = loads(state);
+  const { tokens } = measures(state);
   picture.plate({ shape: 'rectangle', width: size.row + 0.2, depth, radius: 0.3, headroom: 0.6, crop });
   for (const [n, server] of state.servers.entries()) {
     const [id, at] = [serverId(server.number), places.get(server.number)!];
@@ -109,7 +112,9 @@ export function drawBins(
       ...(pitch < 0.5 && n % 2 === 1 && { nameOffset: { z: 0.9 } }),
       caption: server.up && shows(moment, 'shares') ? text('hash-ring.percent', { percent }) : '',
       ...(hasRemainders && server.up && { carries: { body: 'card', text: String(remainder) } }),
-      spoken: server.up ? text('hash-ring.spoken-keys', { percent }) : text('hash-ring.spoken-down'),
+      spoken: server.up
+        ? text(`hash-ring.spoken-${of}`, { percent, tokens: tokens.get(server.number) ?? 0 })
+        : text('hash-ring.spoken-down'),
       scale: Math.min(1, pitch / 1.6),
       selected: selected === id,
     });

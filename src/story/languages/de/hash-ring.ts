@@ -228,7 +228,34 @@ export const strings: HashRingWords = {
   'hash-ring.note.others-stay': 'Nur die Schlüssel dieses Servers ziehen um. Alle anderen bleiben.',
   'hash-ring.note.others-move': 'Auch zwischen den übrigen Servern ziehen Schlüssel um.',
   'hash-ring.note.returns': 'Server {server} startet neu und übernimmt wieder seinen Anteil.',
-  'hash-ring.note.most-move': 'Bei Hash mod N lässt ein neuer Server die meisten Schlüssel umziehen.',
+  'hash-ring.note.most-move':
+    'Bei Hash mod N ändert ein neuer Server den Rest der meisten Schlüssel. Sie müssen umziehen.',
   'hash-ring.note.several-tokens': 'Jeder Server hat mehrere Token, die virtuellen Knoten.',
-  'hash-ring.note.several-heirs': 'Seine Bögen gehen an mehrere Server, die sich die Last teilen.',
+  'hash-ring.note.several-heirs':
+    'Mit mehreren Token je Server teilen sich andere die Last des abgestürzten. Dafür sind mehr Token zu verwalten.',
+  'hash-ring.figure.consistent-hashing': 'Konsistentes Hashing',
+  'hash-ring.figure.consistent-hashing.question': 'Dann einen Server stoppen',
+  'hash-ring.note.one-arc':
+    'Der neue Server übernimmt einen Teil des Bogens eines Nachbarn. Alle anderen Schlüssel bleiben, wo sie sind.',
+  'hash-ring.note.one-heir':
+    'Nur die Schlüssel des abgestürzten Servers ziehen um. Mit je einem Token bekommt sie aber alle ein Nachbar.',
+  'hash-ring.figure.hash-mod-n': 'Hash mod N',
+  'hash-ring.figure.hash-mod-n.question': 'Einen Hash-Ring verwenden',
+  'hash-ring.note.by-remainder': 'Hash geteilt durch N Server: Der Rest wählt einen aus.',
+  'hash-ring.note.joins': 'Ein Server kommt hinzu, also müssen Schlüssel umziehen.',
+  'hash-ring.note.ring-instead':
+    'Hash mod N verschöbe die meisten Schlüssel. Ein Ring nur die des neuen Servers, er braucht aber eine Token-Tabelle.',
+  'hash-ring.figure.key-lookup': 'Schlüsselsuche im Ring',
+  'hash-ring.figure.key-lookup.question': 'Den Besitzer stoppen',
+  'hash-ring.note.token-gone': 'Server {s2} stürzt ab, sein Token verlässt den Ring.',
+  'hash-ring.note.walks': 'Die Suche beginnt beim Hash und läuft im Uhrzeigersinn.',
+  'hash-ring.note.first-token':
+    'Ein Schlüssel gehört zum ersten Token im Uhrzeigersinn nach seinem Hash. Wer die Token kennt, findet ihn.',
+  'hash-ring.note.next-token':
+    'Solange {s2} ausfällt, läuft die Suche nach seinen Schlüsseln im Uhrzeigersinn weiter zum nächsten Token.',
+  'hash-ring.figure.virtual-nodes': 'Virtuelle Knoten',
+  'hash-ring.figure.virtual-nodes.question': 'Virtuelle Knoten verwenden',
+  'hash-ring.figure.virtual-nodes.readout-1': 'Token',
+  'hash-ring.figure.virtual-nodes.readout-2': 'Größter Anteil',
+  'hash-ring.note.first-crashes': 'Server {s1} stürzt ab. Seine Schlüssel müssen umziehen.',
 };

@@ -230,7 +230,34 @@ export const strings: HashRingWords = {
   'hash-ring.note.others-stay': 'Solo se mueven las claves de ese servidor. Las demás se quedan.',
   'hash-ring.note.others-move': 'También se mueven claves entre servidores que no cayeron.',
   'hash-ring.note.returns': 'El servidor {server} se reinicia y recupera su parte.',
-  'hash-ring.note.most-move': 'Con hash mod N, un servidor más mueve la mayoría de las claves.',
+  'hash-ring.note.most-move':
+    'Con hash mod N, un servidor más cambia el resto de la mayoría de las claves, que tienen que moverse.',
   'hash-ring.note.several-tokens': 'Cada servidor tiene varios tokens: sus nodos virtuales.',
-  'hash-ring.note.several-heirs': 'Sus arcos pasan a varios servidores, que se reparten la carga.',
+  'hash-ring.note.several-heirs':
+    'Con varios tokens cada uno, la carga del servidor caído se reparte entre otros. A cambio, hay más tokens.',
+  'hash-ring.figure.consistent-hashing': 'Hashing consistente',
+  'hash-ring.figure.consistent-hashing.question': 'Luego tumbar un servidor',
+  'hash-ring.note.one-arc':
+    'El nuevo servidor toma parte del arco de un vecino. Todas las demás claves se quedan donde están.',
+  'hash-ring.note.one-heir':
+    'Solo se mueven las claves del servidor caído. Pero con un token cada uno, un solo vecino las recibe todas.',
+  'hash-ring.figure.hash-mod-n': 'Hash mod N',
+  'hash-ring.figure.hash-mod-n.question': 'Usar un anillo de hash',
+  'hash-ring.note.by-remainder': 'Se divide el hash entre N servidores: el resto elige uno.',
+  'hash-ring.note.joins': 'Llega un servidor más, así que hay que mover claves.',
+  'hash-ring.note.ring-instead':
+    'Hash mod N movería la mayoría de las claves. Un anillo, solo las del nuevo servidor, pero necesita una tabla de tokens.',
+  'hash-ring.figure.key-lookup': 'Búsqueda de una clave en el anillo',
+  'hash-ring.figure.key-lookup.question': 'Tumbar al dueño de la clave',
+  'hash-ring.note.token-gone': 'El servidor {s2} cae y su token sale del anillo.',
+  'hash-ring.note.walks': 'La búsqueda parte del hash y avanza en sentido horario.',
+  'hash-ring.note.first-token':
+    'Una clave pertenece al primer token en sentido horario desde su hash. Basta conocer los tokens para hallarla.',
+  'hash-ring.note.next-token':
+    'Con {s2} caído, la búsqueda de sus claves sigue en sentido horario hasta el token del siguiente servidor.',
+  'hash-ring.figure.virtual-nodes': 'Nodos virtuales',
+  'hash-ring.figure.virtual-nodes.question': 'Usar nodos virtuales',
+  'hash-ring.figure.virtual-nodes.readout-1': 'Tokens',
+  'hash-ring.figure.virtual-nodes.readout-2': 'Mayor parte',
+  'hash-ring.note.first-crashes': 'El servidor {s1} cae y sus claves necesitan otro dueño.',
 };
