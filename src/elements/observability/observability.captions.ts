@@ -4,6 +4,7 @@ import { durationOf, slowTraceUs } from '../../models/observability/durations.ts
 import { productOf } from '../../models/observability/series.ts';
 import type { AlertName, ObservabilityState, Service } from '../../models/observability/state.ts';
 import { culpritOf, rootCauseOf } from '../../models/observability/views.ts';
+import type { Column } from '../../models/observability/views.ts';
 import { followedIn } from './drawing/columns.ts';
 import type { Id, ObservingMoment } from './observability.types.ts';
 
@@ -40,6 +41,14 @@ const leadsToLog =
     const followed = followedIn(state, selected);
     const culprit = culpritOf(state, followed);
     return culprit?.error === error && followed!.logs.some(({ spanId }) => spanId === culprit.spanId);
+  };
+
+/** Holds if the followed request succeeded slowly, and satisfies `is`. */
+const ofSlowRequest =
+  (is: (column: Column, state: ObservabilityState) => boolean): Holds =>
+  ({ state, selected }) => {
+    const followed = followedIn(state, selected);
+    return followed?.error === false && followed.durationUs > slowTraceUs && is(followed, state);
   };
 
 export const captions: { readonly [id in Id]?: Holds } = {
@@ -88,7 +97,18 @@ export const captions: { readonly [id in Id]?: Holds } = {
     state.stores.logs.some(({ service, severity }) => service === lastId(state) && severity === 'WARN'),
   'observability.note.slow-span': ({ state }) =>
     [...state.stores.traces.values()].map(rootCauseOf).some((span) => span?.service === lastId(state) && !span.error),
-  'observability.note.fast-again': ({ state }) => isWell(state),
-  'observability.note.one-in-ten': ({ state }) => state.config.sampling === 0.1,
   'observability.note.rest-lost': ({ state }) => state.config.sampling < 1,
+  'observability.note.all-slow': onLast(({ slow }) => slow.factor > 1 && slow.share === 1),
+  'observability.note.all-recorded': ({ state: { config } }) => config.sampling === 1 && config.tailSampling === 'none',
+  'observability.note.blamed': ofSlowRequest(
+    (column, state) => column.trace!.spans.length === state.services.size && culpritOf(state, column) !== null,
+  ),
+  'observability.note.span-missing': ofSlowRequest(({ torn }, { services }) =>
+    torn.some(({ spans }) =>
+      spans.some(({ service, parentSpanId }) => parentSpanId === null && services.get(service)!.slow.factor > 1),
+    ),
+  ),
+  'observability.note.unlinked': ofSlowRequest(
+    ({ logs }) => logs.length > 0 && logs.every(({ traceId }) => traceId === null),
+  ),
 };

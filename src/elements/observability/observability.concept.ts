@@ -175,6 +175,8 @@ export const concept: Own = {
   events,
   drawLive: drawMessages,
   following,
+  freePlay: ({ state: { config, recording } }) =>
+    config.requestRate > 0 || recording.length > 0 ? [] : [{ action: 'set', args: { name: 'requestRate', value: 8 } }],
   legend,
   facts,
   sentence,

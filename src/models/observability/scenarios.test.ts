@@ -117,8 +117,10 @@ describe('Observability scenarios', () => {
   it('each have a still time within 80 s of playback, and notes and actions that are in order', () => {
     for (const [name, { stillMs, notes = [], actions }] of observabilityScenarios) {
       assert.ok(stillMs >= 0 && viewed(name, stillMs) < 80, name);
+      // A note of an introduction stays through the next one's time, until that one is true.
+      const before = name.startsWith('intro') ? 2 : 1;
       notes.forEach(({ fromMs, untilMs }, index) =>
-        assert.ok(fromMs < untilMs && fromMs >= (notes[index - 1]?.untilMs ?? 0), `${name} ${fromMs}`),
+        assert.ok(fromMs < untilMs && fromMs >= (notes[index - before]?.untilMs ?? 0), `${name} ${fromMs}`),
       );
       assert.ok(
         actions.every(({ timeMs }, index) => timeMs >= (actions[index - 1]?.timeMs ?? 0)),

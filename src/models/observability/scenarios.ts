@@ -3,7 +3,8 @@
  * scenario describes what it shows.
  */
 import { notesOf, scenarioMap, setAt } from '../kernel/scenario.ts';
-import { stories } from './stories.ts';
+import { figures } from './figures.ts';
+import { intros } from './intro.ts';
 
 const note = notesOf('observability');
 
@@ -127,7 +128,34 @@ export const observabilityScenarios = scenarioMap([
       notes: [note(0, 600, 'even'), note(600, 4000, 'backpressure'), note(4000, 6000, 'catches-up')],
     },
   ],
-  ...stories,
+  ...intros,
+  ...Object.entries(figures),
+  // These have an opening and paces of their own under reading steps too.
+  [
+    'correlation-id',
+    {
+      ...figures['correlation-id'],
+      openMs: 250,
+      paces: [
+        { fromMs: 250, pace: 84.6 },
+        { fromMs: 470, pace: 186.4 },
+        { fromMs: 880, pace: 100 },
+      ],
+    },
+  ],
+  [
+    'tail-latency',
+    {
+      ...figures['tail-latency'],
+      stillMs: 3000,
+      openMs: 1000,
+      paces: [
+        { fromMs: 1000, pace: 125 },
+        { fromMs: 1300, pace: 466.7 },
+        { fromMs: 2700, pace: 100 },
+      ],
+    },
+  ],
   // Background traffic only, with no failing or slow requests.
   [
     'none',

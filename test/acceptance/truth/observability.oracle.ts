@@ -2,7 +2,7 @@
 import type { ObservabilityState, Service, Span, StoredTrace } from '../../../src/models/observability/state.ts';
 import { begin, note } from './observability.ledger.ts';
 import type { Ledger, Sight } from './observability.ledger.ts';
-import { facts, readouts, scrapedSeries } from './observability.readouts.ts';
+import { facts, readouts, scrapedSeries, shareUnder } from './observability.readouts.ts';
 import type { Claim, Oracle } from './oracle.ts';
 import { part } from './oracle.ts';
 import { at } from './scripts.ts';
@@ -146,6 +146,11 @@ const labelled =
   (_, { state }) =>
     state.config.labels.some(({ name }) => name === 'user') === is;
 const whole: Says = (_, { state }) => [...state.services.values()].every(({ strips }) => !strips);
+const recordsAll: Says = (_, { state: { config } }) => config.sampling === 1 && config.tailSampling === 'none';
+const slowShares = ({ state }: Sight): readonly number[] =>
+  [...state.services.values()].flatMap(({ slow }) => (slow.factor > 1 ? slow.share : []));
+const isLogged = ({ traceId }: StoredTrace, { state }: Sight): boolean =>
+  state.stores.logs.some((line) => line.traceId === traceId);
 
 const captions: { readonly [key: string]: Says } = {
   'three-signals': (_, { state }) => state.collector.up && state.config.sampling === 1,
@@ -174,15 +179,74 @@ const captions: { readonly [key: string]: Says } = {
   spans: whole,
   'same-id': (values, seen, event) => whole(values, seen, event) && seen.state.config.logFormat === 'json',
   slows: ({ service: id }, seen) => service(seen, id).slow.factor > 1,
-  'some-slow': ({ service: id }, seen) => service(seen, id).slow.share === 0.2,
+  'one-slows': (_, seen) => slowShares(seen).length > 0,
+  'some-slow': (_, seen) => slowShares(seen).includes(0.2),
+  'all-slow': (_, seen) => slowShares(seen).includes(1),
+  'tail-hidden': (_, seen) =>
+    fires(seen, 'HighLatency') && shareUnder(300, seen) >= 0.5 && shareUnder(300, seen) <= 0.95,
+  'median-rises': (_, seen) => shareUnder(300, seen) <= 0.5,
+  blamed: (_, seen) => traces(seen).some((trace) => isSlow(trace) && trace.spans.length === seen.state.services.size),
+  'span-missing': (_, seen) =>
+    traces(seen).some(({ spans }) =>
+      spans.some(
+        (span) => span.parentSpanId === null && span.service !== 's1' && service(seen, span.service).slow.factor > 1,
+      ),
+    ),
+  'no-id': (_, { state }) => state.config.logFormat === 'text',
+  'id-finds': (_, seen) => traces(seen).some((trace) => isSlow(trace) && isLogged(trace, seen)),
+  unlinked: (_, seen) => traces(seen).some((trace) => isSlow(trace) && !isLogged(trace, seen)),
   alert: (_, seen) => fires(seen, 'HighLatency'),
   'not-where': (_, seen) => fires(seen, 'HighLatency'),
   warning: ({ service: id }, { state }) =>
     state.stores.logs.some((line) => line.service === id && line.body.includes('slow')),
   'slow-span': ({ service: id }, seen) => slowedDown(id, seen),
-  'fast-again': isWell,
+  'all-recorded': recordsAll,
+  'full-cost': recordsAll,
+  'sample-cost': (_, { state }) => state.config.sampling === 0.1,
   'one-in-ten': (_, { state }) => state.config.sampling === 0.1,
   'rest-lost': (_, { state }) => state.config.sampling < 1,
+};
+
+/** Whether the estimate of the p95 rounds to this duration. */
+const isP95 = (ms: unknown, seen: Sight): boolean =>
+  shareUnder(Number(ms) - 0.51, seen) <= 0.95 && shareUnder(Number(ms) + 0.51, seen) >= 0.95;
+const ofSome =
+  (holds: (service: Service, values: Parameters<Says>[0]) => boolean): Says =>
+  (values, { state }) =>
+    [...state.services.values()].some((each) => holds(each, values));
+const inFlight =
+  (kind: string): Says =>
+  ({ from, to }, { state }) =>
+    [...state.network.inFlight.values()].some(
+      ({ message }) => message.kind === kind && message.from === from && message.to === to,
+    );
+const hasFate =
+  (fate: string): Says =>
+  (_, { state, ledger }) =>
+    state.finished.some(({ traceId }) => ledger.traces.get(traceId) === fate);
+
+const pictureWords: { readonly [key: string]: Says | typeof part } = {
+  logs: part,
+  metrics: part,
+  traces: part,
+  // The name of a stretch of the axis.
+  'too-slow': part,
+  // A tick of the axis, the p95, or the length of a span.
+  ms: ({ ms }, seen) =>
+    [50, 300, 1000].includes(Number(ms)) ||
+    isP95(ms, seen) ||
+    traces(seen).some(({ spans }) => spans.some(({ startUs, endUs }) => Math.round((endUs - startUs) / 1000) === ms)),
+  'p95-share': (_, seen) => shareUnder(10_000, seen) >= 0.95,
+  firing: (_, { ledger }) => ledger.alerts.size > 0,
+  trace: ({ id }, seen) => traces(seen).some(({ traceId }) => traceId.includes(String(id))),
+  'trace-kept': hasFate('kept'),
+  'trace-dropped': hasFate('head'),
+  slow: ofSome(({ slow }, { factor }) => slow.factor === factor),
+  'no-context': ofSome(({ strips }) => strips),
+  spoken: ofSome(({ handling }, { open }) => handling.size === open),
+  'spoken-slow': ofSome(({ handling, slow }, { open, factor }) => handling.size === open && slow.factor === factor),
+  'message.call': inFlight('call'),
+  'message.answer': inFlight('answer'),
 };
 
 const events: { readonly [key: string]: Says } = {
@@ -209,6 +273,7 @@ export const oracle: Oracle<ObservabilityState, Ledger> = {
   claims: {
     ...keyed('alert.', { HighLatency: part, HighErrorRate: part, TooManySeries: part }),
     ...keyed('', sentences),
+    ...keyed('', pictureWords),
     ...keyed('note.', captions),
     ...keyed('say.', events),
   },

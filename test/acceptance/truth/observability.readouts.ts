@@ -45,17 +45,24 @@ function increase({ ledger: { evaluations } }: Sight): { errors: number; buckets
   return { errors, buckets, count: sum(buckets, (each) => each) };
 }
 
-/** Whether a latency has the right rank, if the requests of a bucket are spread evenly over it. */
+/** The share of the recent requests that took less than this, if those of a bucket are spread evenly over it. */
+export function shareUnder(ms: number, seen: Sight): number {
+  const { buckets, count } = increase(seen);
+  const rank = sum(buckets.entries(), ([at, each]) => {
+    const [low, high] = [boundsMs[at]!, boundsMs[at + 1]!];
+    return each * Math.max(0, Math.min(1, (ms - low) / (high - low)));
+  });
+  return rank / count;
+}
+
+/** Whether a latency has the right rank. */
 const quantile =
   (share: number): Check =>
   (value, seen) => {
-    const { buckets, count } = increase(seen);
+    const { count } = increase(seen);
     if (typeof value !== 'number' || count === 0) return value === null && count === 0;
-    const rank = sum(buckets.entries(), ([at, each]) => {
-      const [low, high] = [boundsMs[at]!, boundsMs[at + 1]!];
-      return each * Math.max(0, Math.min(1, (value - low) / (high - low)));
-    });
-    return isClose(rank, share * count) || (value === 10_000 && rank < share * count);
+    const under = shareUnder(value, seen);
+    return isClose(under, share) || (value === 10_000 && under < share);
   };
 
 /** A percentile from buckets can exceed the slowest request. It must say that it is an estimate, of several requests. */

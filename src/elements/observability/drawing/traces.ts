@@ -117,21 +117,23 @@ const perRow = 5;
 
 /** A record for each of the latest requests: solid if its trace was kept, and an outline if not. The newest is last. */
 const drawSample: Part = ({ state, text, tall }, { lanes: { traces }, word, end, note }, _, picture) => {
-  const { finished, stores } = state;
+  const { finished, stores, collector } = state;
+  // The store forgets old traces, which must not look as if sampling had dropped them.
+  const isKept = (traceId: string): boolean => stores.traces.has(traceId) || collector.decided.get(traceId) === 'kept';
   const pitch = (end - word) / perRow;
   // The row on the shelf is always full, if there are enough requests.
   const first = Math.max(0, finished.length - perRow);
   const xOf = (column: number): number => traces.x + word + (column + 0.5) * pitch;
   const place = { z: traces.z, size: Math.min(1.9, pitch / 0.66), shadow: false };
   finished.forEach(({ traceId }, at) => {
-    const look = stores.traces.has(traceId)
-      ? ({ body: 'record', role: 'span', entry: `trace:${traceId}` } as const)
+    const look = isKept(traceId)
+      ? ({ body: 'record', role: 'span', ...(stores.traces.has(traceId) && { entry: `trace:${traceId}` }) } as const)
       : ({ body: 'missing', role: 'muted' } as const);
     const row = Math.ceil((first - at) / perRow);
     picture.prop({ id: `traces/sample-${at}`, ...look, ...place, x: xOf(at - first + row * perRow), y: 1.65 * row });
   });
   const shelved = finished.slice(first);
-  const firstKept = shelved.findIndex(({ traceId }) => stores.traces.has(traceId));
+  const firstKept = shelved.findIndex(({ traceId }) => isKept(traceId));
   // Only the head's decision is final at once. The two words need room between them.
   const firstDropped = shelved.findIndex(
     ({ sampled }, at) => !sampled && (firstKept < 0 || Math.abs(at - firstKept) > 1),

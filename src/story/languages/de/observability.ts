@@ -236,12 +236,45 @@ export const strings: ObservabilityWords = {
   'observability.note.spans': 'Ein Trace misst eine Anfrage in jedem Dienst.',
   'observability.note.same-id': 'Spans und Logzeilen einer Anfrage tragen dieselbe Id.',
   'observability.note.slows': 'Jetzt wird {service} langsam.',
-  'observability.note.some-slow': 'Jetzt ist {service} bei jeder fünften Anfrage langsam.',
+  'observability.note.some-slow': 'Jetzt ist ein Dienst bei jeder fünften Anfrage langsam.',
   'observability.note.alert': 'Die Metriken lösen Alarm aus: Anfragen sind langsam.',
   'observability.note.not-where': 'Das Histogramm zeigt, dass Anfragen langsam sind, aber nicht warum.',
   'observability.note.warning': 'Eine Warnung im Log von {service} meldet die langsame Arbeit.',
   'observability.note.slow-span': 'Ein Trace zeigt, dass {service} am meisten Zeit braucht.',
-  'observability.note.fast-again': 'Jetzt ist {service} wieder schnell. Die Signale folgen etwas später.',
   'observability.note.one-in-ten': 'Um Kosten zu sparen, wird nur etwa jeder zehnte Trace aufgezeichnet.',
   'observability.note.rest-lost': 'Das Sampling wählt zufällig. Einer langsamen Anfrage kann der Trace fehlen.',
+  'observability.figure.distributed-tracing': 'Verteiltes Tracing',
+  'observability.figure.distributed-tracing.question': 'Trace-Kontext weglassen',
+  'observability.figure.distributed-tracing.readout-1': 'Anfragedauer',
+  'observability.figure.distributed-tracing.readout-2': 'Ursache',
+  'observability.note.one-slows': 'Jetzt wird einer der Dienste langsam.',
+  'observability.note.blamed':
+    'Ein Trace zerlegt eine langsame Anfrage in Spans, einen je Dienst. Sie zeigen, wo die Zeit blieb.',
+  'observability.note.span-missing':
+    'Der langsame Dienst bekam keinen Trace-Kontext, sein Span fehlt. Jeder Aufruf muss den Kontext weitergeben.',
+  'observability.figure.correlation-id': 'Korrelations-Id',
+  'observability.figure.correlation-id.question': 'Die Trace-Id loggen',
+  'observability.figure.correlation-id.readout-1': 'Anfragedauer',
+  'observability.note.no-id': 'Die Dienste loggen reinen Text, ohne Id.',
+  'observability.note.id-finds':
+    'Eine Id verbindet einen langsamen Trace mit den Logzeilen dieser Anfrage. Dazu muss jeder Dienst sie loggen.',
+  'observability.note.unlinked':
+    'Ohne die Id sind die Logzeilen aller Anfragen vermischt. Welche zum langsamen Trace gehören, muss man raten.',
+  'observability.figure.tail-latency': 'Tail-Latenz',
+  'observability.figure.tail-latency.question': 'Jede Anfrage verlangsamen',
+  'observability.figure.tail-latency.readout-1': 'Median (ca.)',
+  'observability.figure.tail-latency.readout-2': 'p95 (ca.)',
+  'observability.note.all-slow': 'Jetzt ist ein Dienst bei jeder Anfrage langsam.',
+  'observability.note.tail-hidden':
+    'Der Median sieht gut aus und verbirgt die langsamen Anfragen. Das p95 zeigt sie und löst einen Alarm aus.',
+  'observability.note.median-rises':
+    'Der Median zeigt ein Problem erst, wenn die Hälfte der Anfragen langsam ist. Dem p95 genügt jede zwanzigste.',
+  'observability.figure.trace-sampling': 'Trace-Sampling',
+  'observability.figure.trace-sampling.question': 'Jeden Trace aufzeichnen',
+  'observability.figure.trace-sampling.readout-1': 'Zu speichern',
+  'observability.note.all-recorded': 'Ohne Sampling wird jede Anfrage aufgezeichnet.',
+  'observability.note.sample-cost':
+    'Sampling zeichnet zufällig etwa jeden zehnten Trace auf. Das spart Speicher, doch eine langsame Anfrage kann fehlen.',
+  'observability.note.full-cost':
+    'Ohne Sampling wird keine langsame Anfrage übergangen. Dafür muss jeder Span gesendet und gespeichert werden.',
 };

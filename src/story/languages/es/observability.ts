@@ -236,12 +236,45 @@ export const strings: ObservabilityWords = {
   'observability.note.spans': 'Una traza mide una petición en cada servicio.',
   'observability.note.same-id': 'Los spans y los logs de una petición comparten un id.',
   'observability.note.slows': 'Ahora {service} se vuelve lento.',
-  'observability.note.some-slow': 'Ahora {service} va lento en una de cada cinco peticiones.',
+  'observability.note.some-slow': 'Ahora un servicio va lento en una de cada cinco peticiones.',
   'observability.note.alert': 'Las métricas alertan: las peticiones van lentas.',
   'observability.note.not-where': 'El histograma muestra que las peticiones van lentas, pero no por qué.',
   'observability.note.warning': 'Un aviso en los logs de {service} informa de la lentitud.',
   'observability.note.slow-span': 'Una traza muestra que {service} es lo que más tarda.',
-  'observability.note.fast-again': 'Ahora {service} vuelve a ir rápido. Las señales tardan en reflejarlo.',
   'observability.note.one-in-ten': 'Para ahorrar, el muestreo registra cerca de una de cada diez trazas.',
   'observability.note.rest-lost': 'El muestreo elige al azar: una petición lenta puede quedar sin traza.',
+  'observability.figure.distributed-tracing': 'Trazado distribuido',
+  'observability.figure.distributed-tracing.question': 'Perder el contexto',
+  'observability.figure.distributed-tracing.readout-1': 'Duración',
+  'observability.figure.distributed-tracing.readout-2': 'Causa hallada',
+  'observability.note.one-slows': 'Ahora uno de los servicios se vuelve lento.',
+  'observability.note.blamed':
+    'Una traza divide una petición lenta en spans, uno por servicio. Muestran qué servicio consumió el tiempo.',
+  'observability.note.span-missing':
+    'El servicio lento no recibió el contexto de traza y falta su span. Cada llamada tiene que transmitirlo.',
+  'observability.figure.correlation-id': 'Id de correlación',
+  'observability.figure.correlation-id.question': 'Registrar el id de traza',
+  'observability.figure.correlation-id.readout-1': 'Duración',
+  'observability.note.no-id': 'Los servicios registran texto plano, sin id.',
+  'observability.note.id-finds':
+    'Un id une una traza lenta con los logs de esa petición. Para ello, cada servicio tiene que registrarlo.',
+  'observability.note.unlinked':
+    'Sin el id, se mezclan los logs de todas las peticiones. Hay que adivinar cuáles son de la traza lenta.',
+  'observability.figure.tail-latency': 'Latencia de cola',
+  'observability.figure.tail-latency.question': 'Ralentizar todas',
+  'observability.figure.tail-latency.readout-1': 'Mediana (aprox.)',
+  'observability.figure.tail-latency.readout-2': 'p95 (aprox.)',
+  'observability.note.all-slow': 'Ahora un servicio va lento en todas las peticiones.',
+  'observability.note.tail-hidden':
+    'La mediana parece buena y oculta las peticiones lentas. El p95 las muestra y dispara una alerta.',
+  'observability.note.median-rises':
+    'La mediana solo muestra un problema si la mitad de las peticiones son lentas. Al p95 le basta una de cada veinte.',
+  'observability.figure.trace-sampling': 'Muestreo de trazas',
+  'observability.figure.trace-sampling.question': 'Registrar todas las trazas',
+  'observability.figure.trace-sampling.readout-1': 'Spans a guardar',
+  'observability.note.all-recorded': 'Sin muestreo, se traza cada petición.',
+  'observability.note.sample-cost':
+    'El muestreo registra al azar una de cada diez trazas, más o menos. Ahorra espacio, pero puede faltar una lenta.',
+  'observability.note.full-cost':
+    'Sin muestreo no se omite ninguna petición lenta. A cambio, hay que enviar y guardar cada span.',
 };
