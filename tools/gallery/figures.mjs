@@ -1,12 +1,7 @@
-/** The gallery's content: for each element, the figures in `demo/figures/` and its bare tag. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+/** The gallery's content: for each element, the figures in `figures/` and its introduction. */
 import { catalogue } from '../../demo/catalogue.js';
 import { escaped } from '../../demo/snippets.js';
 import { figureFiles } from '../figures/files.mjs';
-import { root } from '../paths.mjs';
-
-const folder = join(root, 'demo/figures');
 
 /** Published anchors that differ from the slug. */
 const anchors = {
@@ -22,18 +17,6 @@ const anchors = {
 
 /** An edit can cost a tag without `scenario` its introduction. The text is for pages without JavaScript. */
 const markupOf = (tag, scenario, summary) => `<${tag} scenario="${scenario}">\n  ${escaped(summary)}\n</${tag}>`;
-
-function figuresIn(file) {
-  const tag = `ds-${basename(file, '.json')}`;
-  if (!catalogue.some((entry) => entry.tag === tag))
-    throw new Error(`demo/figures/${file}: <${tag}> has no name. Add it to demo/catalogue.js.`);
-  return JSON.parse(readFileSync(join(folder, file), 'utf8')).map(({ scenario, title, summary, terms = [] }, at) => {
-    if (!scenario || !title || !summary)
-      throw new Error(`demo/figures/${file}: figure ${at + 1} needs a scenario, a title and a summary.`);
-    const markup = `<${tag} scenario="${scenario}"></${tag}>`;
-    return { id: `${tag}-${scenario}`, tag, scenario, title, summary, terms, markup };
-  });
-}
 
 const figuresOf = ({ tag }) =>
   figureFiles(tag.slice(3)).map((figure) => ({
@@ -55,8 +38,7 @@ function bareTag({ tag, name, lede, intro = 'intro' }) {
 }
 
 export function readTopics() {
-  const listed = readdirSync(folder).filter((file) => file.endsWith('.json'));
-  const figures = [...listed.flatMap(figuresIn), ...catalogue.flatMap(figuresOf), ...catalogue.map(bareTag)];
+  const figures = [...catalogue.flatMap(figuresOf), ...catalogue.map(bareTag)];
   // The chapters have the closer pictures, so the page opens on them.
   const [overview, ...chapters] = catalogue;
   return [...chapters, overview]

@@ -33,6 +33,7 @@ export const figures = {
       values: 'never 400ms',
       target: 'slowdown',
       actions: [{ timeMs: Infinity, action: 'slow', target: 'b2', args: { factor: 5 } }],
+      position: 0,
     },
   }),
   'least-connections': figureScenario({
@@ -72,6 +73,7 @@ export const figures = {
       values: 'never 1100ms',
       target: 'cure',
       actions: [{ timeMs: 1100, action: 'set-algorithm', target: 'least-connections' }],
+      position: 1,
     },
   }),
   'path-routing': figureScenario({
@@ -113,6 +115,7 @@ export const figures = {
       values: 'never 0ms',
       target: 'blind',
       actions: [{ timeMs: Infinity, action: 'set', args: { name: 'layer', value: 4 } }],
+      position: 0,
     },
   }),
   'health-checks': figureScenario({
@@ -148,6 +151,7 @@ export const figures = {
       values: 'never 4s',
       target: 'cure',
       actions: [{ timeMs: 4000, action: 'set', args: { name: 'healthInterval', value: '550ms' } }],
+      position: 1,
     },
   }),
   'horizontal-scaling': figureScenario({
@@ -177,6 +181,12 @@ export const figures = {
       { fromMs: 5000, text: 'load-balancer.note.scaled-out', when: 'one-more; backends=3; totalQueued<=2' },
     ],
     pacing: [{ fromMs: 3000, pace: 450 }],
-    question: { name: 'time', values: 'never 3s', target: 'cure', actions: [{ timeMs: 3000, action: 'add' }] },
+    question: {
+      name: 'time',
+      values: 'never 3s',
+      target: 'cure',
+      actions: [{ timeMs: 3000, action: 'add' }],
+      position: 1,
+    },
   }),
 };

@@ -27,6 +27,7 @@ export const figures = {
       values: 'never 410ms',
       target: 'gap',
       actions: [{ timeMs: Infinity, action: 'strip-context', target: 'last' }],
+      position: 0,
     },
   }),
   'correlation-id': figureScenario({
@@ -50,7 +51,7 @@ export const figures = {
       { fromMs: 800, text: 'observability.note.id-finds', when: 'one-trace' },
       { fromMs: 800, text: 'observability.note.unlinked', when: 'unlinked' },
     ],
-    question: { name: 'log-format', values: 'text json' },
+    question: { name: 'log-format', values: 'text json', position: 1 },
   }),
   'tail-latency': figureScenario({
     id: 'observability.figure.tail-latency',
@@ -76,6 +77,7 @@ export const figures = {
       values: 'never 1310ms',
       target: 'all',
       actions: [{ timeMs: Infinity, action: 'slow', target: 'last', args: { factor: 28 } }],
+      position: 0,
     },
   }),
   'trace-sampling': figureScenario({
@@ -94,6 +96,6 @@ export const figures = {
       { fromMs: 3600, text: 'observability.note.sample-cost', when: 'sampling=10%' },
       { fromMs: 3600, text: 'observability.note.full-cost', when: 'all-recorded' },
     ],
-    question: { name: 'sampling', values: '10% 100%' },
+    question: { name: 'sampling', values: '10% 100%', position: 0 },
   }),
 };

@@ -13,6 +13,18 @@ export const summaries: { readonly [figure: string]: string } = {
   'checkout.figure.dual-write': 'One of two writes fails, so the customer pays but gets no mug.',
   'checkout.figure.outbox': 'A note that is saved with the order survives a crash, so the card is still charged.',
   'checkout.figure.saga': 'The bank refuses the card, so the shop undoes the step before.',
+  'hash-ring.figure.consistent-hashing':
+    'A new server takes over part of one arc, and all other keys stay where they are.',
+  'hash-ring.figure.hash-mod-n': 'One more server changes the remainder of most keys, so they have to move.',
+  'hash-ring.figure.key-lookup': 'A key belongs to the first token clockwise from its hash.',
+  'hash-ring.figure.virtual-nodes': 'Each server has several tokens, so several others share its load when it crashes.',
+  'load-balancer.figure.round-robin': 'The balancer gives each backend a request in turn.',
+  'load-balancer.figure.least-connections':
+    'A slow backend’s queue shrinks once each request goes to the backend with the fewest open.',
+  'load-balancer.figure.path-routing': 'Slow requests for one path wait at their own backend, and delay no others.',
+  'load-balancer.figure.health-checks':
+    'A crashed backend gets requests until three failed probes take it out of rotation.',
+  'load-balancer.figure.horizontal-scaling': 'Requests queue at two backends until a third joins.',
   'message-queue.figure.backlog':
     'Messages wait in a queue while their consumer is down, and are handled when it returns.',
   'message-queue.figure.redelivery':
@@ -41,6 +53,11 @@ export const summaries: { readonly [figure: string]: string } = {
   'network-partition.figure.fencing': 'A node has its silent peer powered off, so that there is only one primary.',
   'network-partition.figure.majority-vote':
     'Only the side with most of the nodes elects a primary, and the other rejects writes.',
+  'observability.figure.distributed-tracing': 'The spans of a slow request show which service took the time.',
+  'observability.figure.correlation-id': 'The id of a slow trace leads to the log line that gives the cause.',
+  'observability.figure.tail-latency':
+    'A few slow requests raise the p95 and fire an alert, while the median stays low.',
+  'observability.figure.trace-sampling': 'About one trace in ten is recorded, chosen at random.',
   'overview.figure.single-point-of-failure': 'A shop runs on one machine, so one crash turns every customer away.',
   'overview.figure.fault-tolerance': 'A machine crashes, and a replica in another region serves its request.',
   'raft-cluster.figure.leader-election':

@@ -1,4 +1,3 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { Stream } from '../../../src/models/kernel/random.ts';
 import { resolveSettings } from '../../../src/story/settings/resolve-settings.ts';
 import { readSettings, specsOf } from '../../../src/story/settings/specs.ts';
@@ -54,16 +53,5 @@ describe('the first ten seconds', () => {
           faults.push(`${JSON.stringify(attributes)}: ${fault}`);
       assert.ok(faults.length === 0, `${faults.length} faults:\n${faults.join('\n')}`);
     });
-
-    if (existsSync(`demo/figures/${slug}.json`))
-      it(`of each <ds-${slug}> in the gallery show its idea`, async () => {
-        const { stories, concept } = await load(slug);
-        const listed = JSON.parse(readFileSync(`demo/figures/${slug}.json`, 'utf8')) as { scenario: string }[];
-        assert.deepEqual(Object.keys(stories.figures).sort(), listed.map(({ scenario }) => scenario).sort());
-        const faults = [];
-        for (const [scenario, plot] of Object.entries(stories.figures))
-          for (const fault of await watch(concept, { scenario }, plot)) faults.push(`${scenario}: ${fault}`);
-        assert.ok(faults.length === 0, `${faults.length} faults:\n${faults.join('\n')}`);
-      });
   }
 });
