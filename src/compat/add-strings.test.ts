@@ -9,6 +9,11 @@ import { addStrings } from './add-strings.ts';
 const placeholders = (text: string): string[] => [...new Set(text.match(/\{\w+\}/g))].sort();
 
 describe('addStrings', () => {
+  it('keeps the role in an older translation of a caption working', () => {
+    addStrings('sv', { 'checkout.note.asks': '{shop} ber {bank}' });
+    assert.equal(translator('sv')('checkout.note.asks', { n1: 'A', n2: 'B' }), 'A ber B');
+  });
+
   it('maps every old key to a current message with the same placeholders', async () => {
     const tables = await Promise.all(['base', ...Object.keys(concepts)].map(englishTables));
     const english = tables.flat().flatMap((table) => Object.entries(table));

@@ -4,6 +4,20 @@ import type { Strings } from '../story/text/strings.ts';
 import { elementKeys } from './element-keys.ts';
 import { sharedKeys } from './shared-keys.ts';
 
+/** A figure's caption names a node by its id. These captions used to name it by its role. */
+const roles: readonly (readonly [ids: RegExp, nodes: Strings])[] = [
+  [/^cap-theorem\.note\.misses-write$/, { replica: 'n1' }],
+  [/^message-queue\.note\.(drains|offset|work-first|uncommitted|together|saved-once)$/, { consumer: 'g1-1' }],
+  [/^load-balancer\.note\.(slow-turns|unnoticed)$/, { server: 'b2' }],
+  [/^load-balancer\.note\.one-more$/, { server: 'b3' }],
+  [/^checkout\.note\./, { shop: 'n1', bank: 'n2', stock: 'n3' }],
+];
+
+function withNodeIds(id: string, text: string): string {
+  const nodes = roles.find(([ids]) => ids.test(id))?.[1] ?? {};
+  return Object.entries(nodes).reduce((result, [role, node]) => result.replaceAll(`{${role}}`, `{${node}}`), text);
+}
+
 /**
  * Adds or overrides the strings of a language.
  *
@@ -18,5 +32,6 @@ export function addStrings(language: string, strings: Strings): void {
   const migrated = aliases
     .filter(([, key]) => Object.hasOwn(strings, key))
     .map(([id, key]) => [id, strings[key]!] as const);
-  addById(language, { ...Object.fromEntries(migrated), ...strings });
+  const current = Object.entries(strings).map(([id, text]) => [id, withNodeIds(id, text)] as const);
+  addById(language, Object.fromEntries([...migrated, ...current]));
 }

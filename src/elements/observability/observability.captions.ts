@@ -90,7 +90,7 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'observability.note.spans': areWhole,
   'observability.note.same-id': (moment) => areWhole(moment) && moment.state.config.logFormat === 'json',
   'observability.note.slows': onLast(({ slow }) => slow.factor > 1),
-  'observability.note.some-slow': onLast(({ slow }) => slow.factor > 1 && slow.share === 0.2),
+  'observability.note.partly-slow': onLast(({ slow }) => slow.factor > 1 && slow.share === 0.2),
   'observability.note.alert': ({ state }) => fires(state, 'HighLatency'),
   'observability.note.not-where': ({ state }) => fires(state, 'HighLatency'),
   'observability.note.warning': ({ state }) =>

@@ -214,7 +214,8 @@ export function sentence(moment: RaftMoment): Sentence {
   if (change !== null) return change;
   if (volatile.commitIndex < durable.log.lastIndex) return entrySentence(moment, leader);
   return {
-    strong: text('raft-cluster.quiet'),
+    // Authors' translations may have the count.
+    strong: text('raft-cluster.quiet', { count: volatile.commitIndex }),
     rest: text(servers === 1 ? 'raft-cluster.alone' : 'raft-cluster.quiet-rest', values),
   };
 }

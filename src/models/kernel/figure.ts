@@ -35,7 +35,7 @@ export interface Figure {
   }[];
   /** From its `pace` commands. */
   readonly pacing?: readonly Pace[];
-  readonly question: Omit<Question, 'label'> & { readonly position?: number };
+  readonly question: Omit<Question, 'label'> & { readonly position: number };
 }
 
 /** The scenario that runs a figure. Reading steps and challenges get only the run and the picture. */

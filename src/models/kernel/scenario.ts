@@ -38,8 +38,6 @@ export interface Scenario<Id extends string = string> {
   readonly paces?: readonly Pace[];
   /** How it is told without reading steps or a challenge. With them, `scenarioFor` leaves it out. */
   readonly figure?: Figure | undefined;
-  /** How it is told when the author adds no story. An author's own steps and captions rely on the fields above. */
-  readonly standalone?: Partial<Pick<Scenario<Id>, 'openMs' | 'stillMs' | 'picture' | 'notes' | 'paces'>>;
   /** The fields that depend on the settings, such as an action on the last server. */
   fit?(values: Values): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }
@@ -65,14 +63,11 @@ export function scenarioFor<Id extends string>(
   { settings, scenario = String(settings['scenario']) }: { readonly settings: Values; readonly scenario?: string },
 ): Scenario<Id> | undefined {
   const given = scenarios.get(scenario);
-  if (!given?.fit && !given?.standalone && !given?.figure) return given;
+  if (!given?.fit && !given?.figure) return given;
   // Every frame asks for the pace and the captions.
   if (fitted.get(settings)?.[0] !== given) {
     const fit = { ...given, ...given.fit?.(settings) };
-    fitted.set(settings, [
-      given,
-      settings[standaloneKey] ? { ...fit, ...fit.standalone, ...staged(fit) } : { ...fit, figure: undefined },
-    ]);
+    fitted.set(settings, [given, settings[standaloneKey] ? { ...fit, ...staged(fit) } : { ...fit, figure: undefined }]);
   }
   return fitted.get(settings)![1] as Scenario<Id>;
 }

@@ -1,5 +1,4 @@
-/** Derives a scenario's paces and notes from how long each part of it should play. */
-import { pacesThrough } from './paces.ts';
+/** Derives an introduction's paces and notes from how long each part of it should play. */
 import type { ScenarioNote } from './scenario.ts';
 
 /** A part ends at `untilMs`, and plays for `seconds`. Of its notes, the last one that is true is shown. */
@@ -15,11 +14,10 @@ export const storyboardOf =
     // An author's timings can leave a beat no time, or no end.
     const kept: Beat<Name>[] = [];
     for (const beat of beats) if (beat[0] > (kept.at(-1)?.[0] ?? openMs) && beat[0] < Infinity) kept.push(beat);
-    const paces = pacesThrough(
-      openMs,
-      kept.map(([untilMs, seconds]) => [untilMs, seconds]),
-      0,
-    ).paces.slice(0, -1);
+    const paces = kept.map(([untilMs, seconds], at) => {
+      const fromMs = kept[at - 1]?.[0] ?? openMs;
+      return { fromMs, pace: (untilMs - fromMs) / seconds };
+    });
     const notes = kept.flatMap(([endMs, , ...texts], at) =>
       texts.map((text) => ({
         fromMs: paces[at]!.fromMs,

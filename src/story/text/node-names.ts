@@ -69,7 +69,8 @@ export const aliasMark = 'alias:';
 export type NameOf<State> = (id: string, state: State) => string;
 
 /**
- * Precedence: the author's name for that id, a name given by an action, the author's list, the named figure's, then the concept's default.
+ * Precedence: the author's name for that id, a name given by an action, the author's list, then the concept's default.
+ * A named figure's names fill in for those that the author leaves out.
  *
  * @param names - The value of the `names` setting. An empty item keeps that node's default name.
  * @param settings - Those of a standalone diagram turn on the concept's plain names.
@@ -86,8 +87,6 @@ export function nodeNames<State>(
   const figures = parseNames(String(scenarioFor({ scenarios }, { settings })?.figure?.settings['names'] ?? ''));
   const listed = (list: readonly string[], id: string, state: State) =>
     list.length > 0 && itemFor(list, id, concept.nodes(state));
-  const authorsName = (id: string, state: State) =>
-    listed(written, id, state) || figures.byId.get(id) || listed(figures.inOrder, id, state);
   const mentioned = `${settings['hide']},${settings['bodies']}`.split(/[,=\s]+/).map(meantBy);
   /** A default name that the markup refers to must stay. */
   const inWords = (id: string, state: State, code: string): string =>
@@ -102,7 +101,12 @@ export function nodeNames<State>(
         (key) =>
           byId.get(key) ?? byId.get(key.replace(/^P0$/, 'p0')) ?? figures.byId.get(key) ?? inWords(key, state, key),
       );
-    const given = byId.get(id) ?? concept.givenName?.(state, id, text) ?? (authorsName(id, state) || undefined);
+    const own = listed(written, id, state);
+    const given =
+      byId.get(id) ??
+      (own ? undefined : figures.byId.get(id)) ??
+      concept.givenName?.(state, id, text) ??
+      (own || listed(figures.inOrder, id, state) || undefined);
     if (given !== undefined) return given;
     const code = concept.defaultName(id, text, state);
     const shown = inWords(id, state, code);

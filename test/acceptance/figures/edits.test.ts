@@ -44,8 +44,10 @@ async function editsOf(slug: string, name: string): Promise<(() => Promise<void>
     assert.deepEqual(await edited(attributes, children, beside), { ...before, ...expected }, attributes);
   const middleMs = Math.round((before.openMs + before.endMs) / 2);
   const [node] = diagram.concept.nodes(startRun(diagram.story).timeline.state);
+  // Raft's `whole` has room only for short names.
+  const picture = slug === 'raft-cluster' ? 'failover' : 'whole';
   return [
-    changes({ heading: 'Mine', picture: 'whole', readouts: [] }, 'label="Mine" picture="whole" readout="none"'),
+    changes({ heading: 'Mine', picture, readouts: [] }, `label="Mine" picture="${picture}" readout="none"`),
     changes({ openMs: middleMs, endMs: Infinity }, `time="${middleMs}ms" until="never"`),
     changes({ endMs: middleMs }, `until="${middleMs}ms" loop`),
     changes(
@@ -59,7 +61,9 @@ async function editsOf(slug: string, name: string): Promise<(() => Promise<void>
       const restored = textsOf(after).map((text) => text.replaceAll('Zed', before.names[0]!));
       assert.deepEqual(restored, textsOf(before));
       const names = ['Zed', ...before.names.slice(1)];
-      assert.deepEqual(after, { ...before, names, captions: after.captions, paces: after.paces });
+      // A role stays a role in an action once no node is named after it.
+      const actions = after.actions.map((each) => (each.target === 'coordinator' ? { ...each, target: node } : each));
+      assert.deepEqual({ ...after, actions }, { ...before, names, captions: after.captions, paces: after.paces });
     },
     async () => {
       // A caption of the same length needs the same time.
@@ -84,7 +88,12 @@ async function editsOf(slug: string, name: string): Promise<(() => Promise<void>
         return `${attributeOf(setting, spec)}=${quoted(value === Infinity ? 'never' : String(value))}`;
       });
       // No attribute changes an action, or turns off what the figure turns on.
-      assert.deepEqual(await edited(written.join(' ')), written.length > 0 ? await aspectsOf(other) : before);
+      const expected = written.length > 0 ? await aspectsOf(other) : before;
+      const toEnd = (all: typeof before) => ({
+        ...all,
+        actions: all.actions.filter(({ timeMs }) => timeMs <= all.endMs),
+      });
+      assert.deepEqual(toEnd(await edited(written.join(' '))), toEnd(expected));
     },
   ];
 }

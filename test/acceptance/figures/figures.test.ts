@@ -9,9 +9,15 @@ import { verifyFigure } from '../truth/verify.ts';
 import { figureNames, open, positionsOf, tagOf } from './support.ts';
 import { watchFigure } from './watch-figure.ts';
 
+const { execFileSync } = await import('node:child_process' as string);
+
 const named = await Promise.all(slugs.map(async (slug) => [slug, await figureNames(slug)] as const));
 
 describe('the figure', () => {
+  it('scenarios and strings are up to date with their files', () => {
+    execFileSync(process.execPath, ['tools/figures/figures.mjs', '--check'], { stdio: 'pipe' });
+  });
+
   for (const [slug, names] of named)
     for (const name of names) {
       it(`${slug} ${name} tells its story to an ending of its own in each position of its switch`, async () => {

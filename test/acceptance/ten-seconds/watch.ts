@@ -113,7 +113,7 @@ export async function watch(concept: AnyConcept, attributes: Attributes, plot: P
     run.advance(Math.min(untilMs, run.nowMs + run.pace / framesPerSecond), () => false);
   }
   const { endMs = Infinity } = playedSpan({ concept, settings, children: noTimedChildren }) ?? {};
-  if (Object.keys(attributes).length === 0 && recipe.scenario !== 'default') {
+  if (Object.keys(attributes).length === 0) {
     if (endMs < Infinity) run.seek(endMs);
     if (endMs === Infinity || !noteAt(scenario, concept.captions, momentOf(story, run)))
       faults.push('it has no ending');

@@ -180,7 +180,7 @@ const captions: { readonly [key: string]: Says } = {
   'same-id': (values, seen, event) => whole(values, seen, event) && seen.state.config.logFormat === 'json',
   slows: ({ service: id }, seen) => service(seen, id).slow.factor > 1,
   'one-slows': (_, seen) => slowShares(seen).length > 0,
-  'some-slow': (_, seen) => slowShares(seen).includes(0.2),
+  'partly-slow': (_, seen) => slowShares(seen).includes(0.2),
   'all-slow': (_, seen) => slowShares(seen).includes(1),
   'tail-hidden': (_, seen) =>
     fires(seen, 'HighLatency') && shareUnder(300, seen) >= 0.5 && shareUnder(300, seen) <= 0.95,

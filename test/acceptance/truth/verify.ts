@@ -84,8 +84,7 @@ export async function learnWords(concept: AnyConcept): Promise<AnyConcept> {
 }
 
 class Verifier {
-  /** The scenario with an author's story, and without. */
-  readonly tellings: readonly NonNullable<ReturnType<AnyConcept['scenarios']['get']>>[];
+  readonly fitted: ReturnType<AnyConcept['scenarios']['get']>;
   readonly #concept: AnyConcept;
   readonly #oracle: AnyOracle;
   /** How the ids of the diagram's own strings start. */
@@ -138,7 +137,7 @@ class Verifier {
     for (const [name, text] of Object.entries(script?.settings ?? {})) settings.writeText(name, text);
     resolveSettings(settings, concept);
     const fitted = scenarioFor(concept, { settings: settings.values, scenario: this.#scenario });
-    this.tellings = fitted ? [fitted, { ...fitted, ...fitted.standalone }] : [];
+    this.fitted = fitted;
     const { captions = [] } = concept.scenarios.get(this.#scenario)?.figure ?? {};
     this.#figureCaptions = captions.map((caption) => ({ untilMs: Infinity, ...caption, builtIn: true }));
     const values = recipe?.settings ?? settings.values;
@@ -410,8 +409,8 @@ class Verifier {
   }
 
   #checkCaption(moment: Moment<unknown>): void {
-    for (const note of new Set(this.tellings.map((each) => noteAt(each, this.#concept.captions, moment))))
-      if (note) noteText(note, moment);
+    const note = noteAt(this.fitted, this.#concept.captions, moment);
+    if (note) noteText(note, moment);
     const at = captionIndex(this.#figureCaptions, this.#concept.conditions!, this.#moment(this.#english));
     if (at >= 0) moment.text(this.#figureCaptions[at]!.text as never);
   }
@@ -450,8 +449,8 @@ export const verifyRun = (
 export function verifyScenario(concept: AnyConcept, oracle: AnyOracle, scenario: string, seed: number): Untruth | null {
   return untruthOf(() => {
     const verifier = new Verifier(concept, oracle, seed, { alone: scenario });
-    const ends = verifier.tellings.flatMap(({ notes = [] }) => notes.map((note) => note.untilMs));
-    verifier.watch(Math.max(0, ...ends), 250);
+    const ends = verifier.fitted?.notes?.map((note) => note.untilMs) ?? [];
+    verifier.watch(Math.max(concept.scenarios.get(scenario)?.figure?.endMs ?? 0, ...ends), 250);
   });
 }
 

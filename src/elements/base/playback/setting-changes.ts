@@ -192,8 +192,8 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
       )
       .map(([name, { change }]): Changed => ({ name, change, value: now[name] ?? '' }));
     // The same scenario may now have another pace and other captions.
-    const { standalone, figure } = this.#session.concept.scenarios.get(String(now['scenario'])) ?? {};
-    if (before[standaloneKey] !== now[standaloneKey] && (standalone ?? figure))
+    const { figure } = this.#session.concept.scenarios.get(String(now['scenario'])) ?? {};
+    if (before[standaloneKey] !== now[standaloneKey] && figure)
       changed.push({ name: 'scenario', change: 'restart', value: now['scenario']! });
     if (changed.length === 0) return false;
     if (this.#session.hasRun) this.#applyToRun(changed);

@@ -17,6 +17,10 @@ export const strings: HashRingWords = {
   'hash-ring.spoken-keys': '{percent} Prozent der Schlüssel',
   'hash-ring.spoken-lookups': '{percent} Prozent der Zugriffe',
 
+  'hash-ring.figure.consistent-hashing': 'Konsistentes Hashing',
+  'hash-ring.figure.hash-mod-n': 'Hash mod N',
+  'hash-ring.figure.key-lookup': 'Schlüsselsuche im Ring',
+  'hash-ring.figure.virtual-nodes': 'Virtuelle Knoten',
   'hash-ring.nobody': 'niemand',
   'hash-ring.of-room': '{keys}/{room}',
   'hash-ring.full': 'voll',
@@ -113,11 +117,12 @@ export const strings: HashRingWords = {
     'Kein Ring: CRC16 gibt jedem Schlüssel einen von 16.384 Slots, und eine Tabelle sagt, wem er gehört.',
   'hash-ring.quiet-rest-bounded':
     'Keiner darf mehr als das {factor}-Fache dessen halten, was ihm zukommt; ein voller lässt Schlüssel im Uhrzeigersinn weiterziehen.',
+
   'hash-ring.quiet-rest-modulo': 'Der Hash, geteilt durch {servers}, lässt den Platz seines Servers als Rest.',
   'hash-ring.empty': 'Der Ring ist leer.',
   'hash-ring.empty-rest': 'Kein Schlüssel hat einen Besitzer, bis ein Server hinzukommt.',
   'hash-ring.error.too-many-tokens': 'höchstens 16.384 Token insgesamt',
-
+  'hash-ring.follow.owns': 'Hält {key}',
   'hash-ring.share-circle': 'Anteil am Ring',
   'hash-ring.share-slots': 'Anteil an den Slots',
   'hash-ring.share-table': 'Anteil an der Tabelle',
@@ -188,7 +193,6 @@ export const strings: HashRingWords = {
   'hash-ring.note.lookup':
     'Wer einen Schlüssel sucht, berechnet seinen Server aus dem Schlüssel allein. Niemand wird gefragt.',
   'hash-ring.note.join': 'Ein Server kommt hinzu und übernimmt Schlüssel von den anderen.',
-  'hash-ring.note.join-one': 'Ein Server kommt hinzu und übernimmt Schlüssel von einem Nachbarn.',
   'hash-ring.note.leave': 'Server {server} geht. Seine Schlüssel gehen an die anderen.',
   'hash-ring.note.guide': 'B geht: Der Bereich von A bis B geht an C, und mit ihm user:123.',
   'hash-ring.note.vnodes-one': 'Je ein Token: Der Zufall entscheidet, und die Anteile liegen weit auseinander.',
@@ -204,12 +208,6 @@ export const strings: HashRingWords = {
     'Sechzehnmal so viele Token gleichen den Kreis aus, aber ein heißer Schlüssel bleibt heiß.',
   'hash-ring.note.bounded':
     'Keiner darf mehr als das 1,1-Fache des Mittels halten: Ein voller Server lässt Schlüssel im Uhrzeigersinn weiterziehen.',
-  'hash-ring.note.bounded-leave': 'Ein Server geht: Die anderen bekommen mehr Platz und füllen sich der Reihe nach.',
-  'hash-ring.note.slots':
-    'Redis Cluster ist kein Ring: CRC16 gibt jedem Schlüssel einen von 16.384 Slots, und eine Tabelle ordnet Slots Servern zu.',
-  'hash-ring.note.slots-join':
-    'Ein Server kommt hinzu: Jeder andere gibt Slots ab, bis alle gleich viele haben. Schlüssel ziehen mit ihren Slots um.',
-  'hash-ring.note.weighted': 'Gewichte 1, 1, 2, 4: Token, und damit die Last, im selben Verhältnis.',
 
   'hash-ring.error.unknown-action': 'Ein Hash-Ring kennt die Aktion {action} nicht',
   'hash-ring.error.invalid-position': 'Eine Position ist eine Zahl von 0 bis unter 1',
@@ -220,42 +218,44 @@ export const strings: HashRingWords = {
   'hash-ring.error.no-such-key': 'Es gibt keinen Schlüssel zum Nachschlagen',
   'hash-ring.error.up': '{id} läuft',
   'hash-ring.error.duplicate-key': '{key} ist schon da',
-  'hash-ring.follow.owns': 'Hält {key}',
+  'hash-ring.note.bounded-leave': 'Ein Server geht: Die anderen bekommen mehr Platz und füllen sich der Reihe nach.',
+  'hash-ring.note.slots':
+    'Redis Cluster ist kein Ring: CRC16 gibt jedem Schlüssel einen von 16.384 Slots, und eine Tabelle ordnet Slots Servern zu.',
+  'hash-ring.note.slots-join':
+    'Ein Server kommt hinzu: Jeder andere gibt Slots ab, bis alle gleich viele haben. Schlüssel ziehen mit ihren Slots um.',
+  'hash-ring.note.weighted': 'Gewichte 1, 1, 2, 4: Token, und damit die Last, im selben Verhältnis.',
   'hash-ring.note.by-hash': 'Der Hash eines Schlüssels bestimmt seinen Server.',
   'hash-ring.note.clockwise': 'Jeder Schlüssel gehört dem nächsten Server im Uhrzeigersinn.',
-  'hash-ring.note.arcs': 'Jedem Server gehört der Bogen bis zu seinem Token.',
   'hash-ring.note.crashes': 'Server {server} stürzt ab. Seine Schlüssel müssen umziehen.',
   'hash-ring.note.others-stay': 'Nur die Schlüssel dieses Servers ziehen um. Alle anderen bleiben.',
   'hash-ring.note.others-move': 'Auch zwischen den übrigen Servern ziehen Schlüssel um.',
   'hash-ring.note.returns': 'Server {server} startet neu und übernimmt wieder seinen Anteil.',
-  'hash-ring.note.most-move':
-    'Bei Hash mod N ändert ein neuer Server den Rest der meisten Schlüssel. Sie müssen umziehen.',
-  'hash-ring.note.several-tokens': 'Jeder Server hat mehrere Token, die virtuellen Knoten.',
-  'hash-ring.note.several-heirs':
-    'Mit mehreren Token je Server teilen sich andere die Last des abgestürzten. Dafür sind mehr Token zu verwalten.',
-  'hash-ring.figure.consistent-hashing': 'Konsistentes Hashing',
   'hash-ring.figure.consistent-hashing.question': 'Dann einen Server stoppen',
+  'hash-ring.note.join-one': 'Ein Server kommt hinzu und übernimmt Schlüssel von einem Nachbarn.',
   'hash-ring.note.one-arc':
     'Der neue Server übernimmt einen Teil des Bogens eines Nachbarn. Alle anderen Schlüssel bleiben, wo sie sind.',
   'hash-ring.note.one-heir':
     'Nur die Schlüssel des abgestürzten Servers ziehen um. Mit je einem Token bekommt sie aber alle ein Nachbar.',
-  'hash-ring.figure.hash-mod-n': 'Hash mod N',
   'hash-ring.figure.hash-mod-n.question': 'Einen Hash-Ring verwenden',
   'hash-ring.note.by-remainder': 'Hash geteilt durch N Server: Der Rest wählt einen aus.',
   'hash-ring.note.joins': 'Ein Server kommt hinzu, also müssen Schlüssel umziehen.',
+  'hash-ring.note.most-move':
+    'Bei Hash mod N ändert ein neuer Server den Rest der meisten Schlüssel. Sie müssen umziehen.',
   'hash-ring.note.ring-instead':
     'Hash mod N verschöbe die meisten Schlüssel. Ein Ring nur die des neuen Servers, er braucht aber eine Token-Tabelle.',
-  'hash-ring.figure.key-lookup': 'Schlüsselsuche im Ring',
   'hash-ring.figure.key-lookup.question': 'Den Besitzer stoppen',
+  'hash-ring.note.arcs': 'Jedem Server gehört der Bogen bis zu seinem Token.',
   'hash-ring.note.token-gone': 'Server {s2} stürzt ab, sein Token verlässt den Ring.',
   'hash-ring.note.walks': 'Die Suche beginnt beim Hash und läuft im Uhrzeigersinn.',
   'hash-ring.note.first-token':
     'Ein Schlüssel gehört zum ersten Token im Uhrzeigersinn nach seinem Hash. Wer die Token kennt, findet ihn.',
   'hash-ring.note.next-token':
     'Solange {s2} ausfällt, läuft die Suche nach seinen Schlüsseln im Uhrzeigersinn weiter zum nächsten Token.',
-  'hash-ring.figure.virtual-nodes': 'Virtuelle Knoten',
   'hash-ring.figure.virtual-nodes.question': 'Virtuelle Knoten verwenden',
   'hash-ring.figure.virtual-nodes.readout-1': 'Token',
   'hash-ring.figure.virtual-nodes.readout-2': 'Größter Anteil',
+  'hash-ring.note.several-tokens': 'Jeder Server hat mehrere Token, die virtuellen Knoten.',
   'hash-ring.note.first-crashes': 'Server {s1} stürzt ab. Seine Schlüssel müssen umziehen.',
+  'hash-ring.note.several-heirs':
+    'Mit mehreren Token je Server teilen sich andere die Last des abgestürzten. Dafür sind mehr Token zu verwalten.',
 };

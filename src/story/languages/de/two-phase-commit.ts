@@ -29,6 +29,10 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.short.abort': 'Abbruch',
   'two-phase-commit.spoken-participant': 'Teilnehmer, hält {locks} {locks|Sperre|Sperren}',
   'two-phase-commit.spoken-coordinator': 'sammelt Stimmen für {count} {count|Transaktion|Transaktionen}',
+  'two-phase-commit.figure.atomic-commit': 'Zwei-Phasen-Commit',
+  'two-phase-commit.figure.one-votes-no': 'Abgebrochene Transaktion',
+  'two-phase-commit.figure.coordinator-crash': 'Transaktion in der Schwebe',
+  'two-phase-commit.figure.replicated-coordinator': 'Replizierter Koordinator',
   'two-phase-commit.message-spoken': '{kind} von {from} an {to}',
   'two-phase-commit.kind.prepare': '{transaction} vorbereiten',
   'two-phase-commit.kind.vote-yes': 'Ja zu {transaction}',
@@ -37,21 +41,21 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.kind.abort': '{transaction} abbrechen',
   'two-phase-commit.kind.ack': 'Bestätigung von {transaction}',
   'two-phase-commit.kind.inquiry': 'Nachfrage zu {transaction}',
+
   'two-phase-commit.kind.store': 'Log der Entscheidungen',
   'two-phase-commit.kind.stored': 'Log gespeichert',
   'two-phase-commit.kind.campaign': 'Bitte um die Führung',
   'two-phase-commit.kind.promise': 'Zusage zu folgen',
-
   'two-phase-commit.committed': 'Festgeschrieben',
   'two-phase-commit.aborted-count': '{count} abgebrochen',
   'two-phase-commit.doubtful': 'In der Schwebe',
   'two-phase-commit.awaiting': 'Ohne Entscheidung',
   'two-phase-commit.of': 'von {participants}',
+
   'two-phase-commit.longest-lock': 'Längste Sperre',
   'two-phase-commit.ms': '{ms}\u00a0ms',
   'two-phase-commit.cost': 'Nachrichten je Transaktion',
   'two-phase-commit.cost-note': '{count} {count|erzwungener Schreibvorgang|erzwungene Schreibvorgänge}',
-
   'two-phase-commit.doubt-one': '{name} ist wegen {transaction} in der Schwebe.',
   'two-phase-commit.doubt': '{count} Teilnehmer sind in der Schwebe.',
   'two-phase-commit.doubt-rest':
@@ -81,27 +85,41 @@ export const strings: TwoPhaseCommitWords = {
     '{transaction} wurde bei jedem Teilnehmer von Hand abgebrochen, also stimmen die Datenbanken überein.',
   'two-phase-commit.locked': '{name} hält noch seine Sperre für {transaction}.',
   'two-phase-commit.locked-rest': 'Die Sperre wird frei, sobald {name} die Entscheidung umsetzt.',
+
   'two-phase-commit.none': 'Noch ist keine Transaktion entschieden.',
   'two-phase-commit.none-rest': 'Der Koordinator wird jeden Teilnehmer um seine Stimme bitten.',
   'two-phase-commit.idle': 'Keine Transaktion läuft.',
   'two-phase-commit.idle-rest':
     'Bisher festgeschrieben: {committed}, abgebrochen: {aborted}, jede bei allen Teilnehmern gleich.',
-
   'two-phase-commit.legend.participant': 'Teilnehmer',
   'two-phase-commit.legend.prepare': 'Vorbereiten',
+
   'two-phase-commit.legend.yes': 'Ja',
   'two-phase-commit.legend.commit': 'Festschreiben',
   'two-phase-commit.verdict.atomic':
     '{count} {count|Transaktion wurde|Transaktionen wurden} bei einem Teilnehmer festgeschrieben und bei einem anderen abgebrochen',
   'two-phase-commit.verdict.no-blocking': 'Teilnehmer waren {count}-mal in der Schwebe',
+  'two-phase-commit.follow.prepare': 'Bereit?',
+  'two-phase-commit.follow.yes': 'Ja',
 
+  'two-phase-commit.follow.no': 'Nein',
+  'two-phase-commit.follow.commit': 'Festschreiben',
+  'two-phase-commit.follow.abort': 'Abbrechen',
+  'two-phase-commit.follow.inquiry': 'Was wurde entschieden?',
+  'two-phase-commit.follow.decided-commit': 'Entschieden: festschreiben',
+  'two-phase-commit.follow.decided-abort': 'Entschieden: abbrechen',
+  'two-phase-commit.follow.voted-no': 'Hat abgelehnt',
+  'two-phase-commit.follow.blocked': 'Gesperrt bis zur Entscheidung',
+  'two-phase-commit.follow.restarted': 'Neustart: Die Entscheidung ist gespeichert',
+  'two-phase-commit.follow.took-over': 'Übernimmt, mit einer Kopie der Entscheidung',
+  'two-phase-commit.follow.took-over-short': 'Übernimmt',
   'two-phase-commit.begin': 'Transaktion beginnen',
   'two-phase-commit.crash': 'Koordinator beenden',
   'two-phase-commit.recover': 'Alle wiederherstellen',
   'two-phase-commit.restart': 'Neu starten',
+
   'two-phase-commit.vote-no': 'Nächstes Mal Nein',
   'two-phase-commit.resolve': 'Von Hand abbrechen',
-
   'two-phase-commit.say.begin': '{node} beginnt {transaction}.',
   'two-phase-commit.say.prepare': '{node} soll {transaction} vorbereiten.',
   'two-phase-commit.say.yes': '{node} stimmt für {transaction}. Die Stimme steht auf seiner Platte.',
@@ -118,7 +136,6 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.say.leader': '{node} ist jetzt der Koordinator.',
   'two-phase-commit.word.commit': 'festschreiben',
   'two-phase-commit.word.abort': 'abbrechen',
-
   'two-phase-commit.note.prepare':
     'Phase eins: Der Koordinator bittet alle Teilnehmer, sich vorzubereiten. Jeder schreibt seine Stimme auf die Platte, dann antwortet er.',
   'two-phase-commit.note.committed':
@@ -130,6 +147,7 @@ export const strings: TwoPhaseCommitWords = {
     'Der Koordinator ist zurück. Er findet keine Entscheidung auf seiner Platte, also antwortet er: abbrechen.',
   'two-phase-commit.note.free-again': 'Die Sperren sind frei, und die nächste Transaktion wird festgeschrieben.',
   'two-phase-commit.note.no': 'Ein Teilnehmer stimmt mit Nein.',
+
   'two-phase-commit.note.all-abort': 'Ein Nein genügt: Die Transaktion wird bei allen Teilnehmern abgebrochen.',
   'two-phase-commit.note.next-commits': 'Die nächste Transaktion bekommt alle Stimmen und wird festgeschrieben.',
   'two-phase-commit.note.decided-and-gone':
@@ -151,11 +169,17 @@ export const strings: TwoPhaseCommitWords = {
     'Der Koordinator hatte den Commit entschieden. Jetzt unterscheiden sich die Datenbanken.',
   'two-phase-commit.note.unanimous': 'Festgeschrieben wird nur, wenn alle Teilnehmer mit Ja stimmen.',
   'two-phase-commit.note.down': '{coordinator} ist abgestürzt und kann keine Entscheidung mitteilen.',
+
+  'two-phase-commit.error.invalid-decision': 'eine Entscheidung ist commit oder abort',
+  'two-phase-commit.error.no-coordinator': 'gerade führt kein Koordinator',
+  'two-phase-commit.error.unknown-action': 'Zwei-Phasen-Commit kennt die Aktion {action} nicht',
+  'two-phase-commit.error.not-in-doubt': '{id} ist nicht in der Schwebe',
+  'two-phase-commit.error.not-a-voter': '{id} gibt keine Stimme ab',
+  'two-phase-commit.error.already-voting-no': '{id} stimmt schon mit Nein',
   'two-phase-commit.note.blocked':
     'Wer mit Ja gestimmt hat, darf nicht allein entscheiden, behält die Sperre und wartet.',
   'two-phase-commit.note.standby': 'Ein Ersatz hat übernommen. Kein Teilnehmer muss auf einen Neustart warten.',
   'two-phase-commit.note.back': '{coordinator} ist zurück. Ohne gespeicherte Entscheidung wird abgebrochen.',
-
   'two-phase-commit.table': 'Teilnehmer und was sie halten',
   'two-phase-commit.column.node': 'Teilnehmer',
   'two-phase-commit.column.state': 'Zustand',
@@ -170,62 +194,38 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.field.from': 'Von',
   'two-phase-commit.field.to': 'An',
   'two-phase-commit.field.arrives': 'Kommt an in',
-
-  'two-phase-commit.error.invalid-decision': 'eine Entscheidung ist commit oder abort',
-  'two-phase-commit.error.no-coordinator': 'gerade führt kein Koordinator',
-  'two-phase-commit.error.unknown-action': 'Zwei-Phasen-Commit kennt die Aktion {action} nicht',
-  'two-phase-commit.error.not-in-doubt': '{id} ist nicht in der Schwebe',
-  'two-phase-commit.error.not-a-voter': '{id} gibt keine Stimme ab',
-  'two-phase-commit.error.already-voting-no': '{id} stimmt schon mit Nein',
-  'two-phase-commit.follow.prepare': 'Bereit?',
-  'two-phase-commit.follow.yes': 'Ja',
-  'two-phase-commit.follow.no': 'Nein',
-  'two-phase-commit.follow.commit': 'Festschreiben',
-  'two-phase-commit.follow.abort': 'Abbrechen',
-  'two-phase-commit.follow.inquiry': 'Was wurde entschieden?',
-  'two-phase-commit.follow.decided-commit': 'Entschieden: festschreiben',
-  'two-phase-commit.follow.decided-abort': 'Entschieden: abbrechen',
-  'two-phase-commit.follow.voted-no': 'Hat abgelehnt',
-  'two-phase-commit.follow.blocked': 'Gesperrt bis zur Entscheidung',
-  'two-phase-commit.follow.restarted': 'Neustart: Die Entscheidung ist gespeichert',
-  'two-phase-commit.follow.took-over': 'Übernimmt, mit einer Kopie der Entscheidung',
-  'two-phase-commit.follow.took-over-short': 'Übernimmt',
   'two-phase-commit.limit.three': 'bis zu drei Teilnehmer',
-  'two-phase-commit.note.phase-one': 'Phase eins: Jede Datenbank soll sperren und abstimmen.',
-  'two-phase-commit.note.phase-two': 'Phase zwei: Alle haben zugestimmt, also wird festgeschrieben.',
-  'two-phase-commit.note.all-commit':
-    'Alle Datenbanken haben zugestimmt, also schreiben alle fest. Jede musste ihre Sperre bis zur Entscheidung halten.',
-  'two-phase-commit.note.vote-missing': 'Eine Datenbank ist ausgefallen. Der Koordinator wartet auf ihre Stimme.',
-  'two-phase-commit.note.timed-out':
-    'Eine Stimme kam nicht rechtzeitig, also schreibt niemand fest. Alle bleiben konsistent, doch ein Ausfall stoppt alle.',
-  'two-phase-commit.figure.atomic-commit': 'Zwei-Phasen-Commit',
   'two-phase-commit.figure.atomic-commit.question': 'Datenbank abstürzen lassen',
   'two-phase-commit.figure.atomic-commit.readout-1': 'DBs mit Commit',
   'two-phase-commit.figure.atomic-commit.readout-2': 'Gesperrt für',
-  'two-phase-commit.figure.one-votes-no': 'Abgebrochene Transaktion',
+  'two-phase-commit.note.phase-one': 'Phase eins: Jede Datenbank soll sperren und abstimmen.',
+  'two-phase-commit.note.phase-two': 'Phase zwei: Alle haben zugestimmt, also wird festgeschrieben.',
+  'two-phase-commit.note.vote-missing': 'Eine Datenbank ist ausgefallen. Der Koordinator wartet auf ihre Stimme.',
+  'two-phase-commit.note.all-commit':
+    'Alle Datenbanken haben zugestimmt, also schreiben alle fest. Jede musste ihre Sperre bis zur Entscheidung halten.',
+  'two-phase-commit.note.timed-out':
+    'Eine Stimme kam nicht rechtzeitig, also schreibt niemand fest. Alle bleiben konsistent, doch ein Ausfall stoppt alle.',
   'two-phase-commit.figure.one-votes-no.question': 'Das Nein verlieren',
   'two-phase-commit.figure.one-votes-no.readout-1': 'DBs mit Commit',
+  'two-phase-commit.figure.one-votes-no.readout-2': 'Gesperrt für',
+  'two-phase-commit.note.no-unheard':
+    'Das Nein kam nicht rechtzeitig an, doch eine fehlende Stimme zählt als Nein. Die Transaktion bricht trotzdem ab, nur später.',
+  'two-phase-commit.figure.coordinator-crash.question': 'Eine bricht allein ab',
+  'two-phase-commit.figure.coordinator-crash.readout-1': 'In der Schwebe',
+  'two-phase-commit.figure.coordinator-crash.readout-2': 'Gesperrt für',
   'two-phase-commit.note.untold': 'Der Koordinator entscheidet und stürzt ab, bevor es jemand erfährt.',
   'two-phase-commit.note.stuck':
     'Wer zugestimmt hat, kann nicht allein entscheiden. Die Sperre bleibt, bis ein Koordinator die Entscheidung mitteilt.',
   'two-phase-commit.note.gives-up': 'Eine Datenbank wird von Hand abgebrochen. Der Koordinator kehrt zurück.',
   'two-phase-commit.note.guessed-wrong':
     'Eine Datenbank brach allein ab, entschieden war aber Commit. Ihre Sperre ist frei, doch die Daten weichen nun ab.',
-  'two-phase-commit.figure.coordinator-crash': 'Transaktion in der Schwebe',
-  'two-phase-commit.figure.coordinator-crash.question': 'Eine bricht allein ab',
-  'two-phase-commit.figure.coordinator-crash.readout-1': 'In der Schwebe',
-  'two-phase-commit.figure.coordinator-crash.readout-2': 'Gesperrt für',
+  'two-phase-commit.figure.replicated-coordinator.question': 'Auch ein Ersatz stürzt ab',
+  'two-phase-commit.figure.replicated-coordinator.readout-1': 'DBs mit Commit',
+  'two-phase-commit.figure.replicated-coordinator.readout-2': 'Gesperrt für',
   'two-phase-commit.note.copies': 'Der Koordinator sammelt die Stimmen und kopiert seine Entscheidung an zwei weitere.',
   'two-phase-commit.note.two-down': 'Zwei der drei Koordinatoren stürzen ab.',
   'two-phase-commit.note.standby-finished':
     'Ein Ersatz hat mit einer Kopie der Entscheidung übernommen. Die Datenbanken mussten auf keinen Neustart warten.',
   'two-phase-commit.note.no-majority':
     'Einer von drei Koordinatoren ist keine Mehrheit und kann nicht übernehmen. Die Datenbanken bleiben gesperrt.',
-  'two-phase-commit.figure.replicated-coordinator': 'Replizierter Koordinator',
-  'two-phase-commit.figure.replicated-coordinator.question': 'Auch ein Ersatz stürzt ab',
-  'two-phase-commit.figure.replicated-coordinator.readout-1': 'DBs mit Commit',
-  'two-phase-commit.figure.replicated-coordinator.readout-2': 'Gesperrt für',
-  'two-phase-commit.note.no-unheard':
-    'Das Nein kam nicht rechtzeitig an, doch eine fehlende Stimme zählt als Nein. Die Transaktion bricht trotzdem ab, nur später.',
-  'two-phase-commit.figure.one-votes-no.readout-2': 'Gesperrt für',
 };

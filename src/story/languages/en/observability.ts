@@ -256,7 +256,7 @@ export const panelWords = {
   'observability.figure.tail-latency.question': 'Slow every request',
   'observability.figure.tail-latency.readout-1': 'Median (est.)',
   'observability.figure.tail-latency.readout-2': 'p95 (est.)',
-  'observability.note.some-slow': 'Now a service is slow for one request in five.',
+  'observability.note.partly-slow': 'Now a service is slow for one request in five.',
   'observability.note.all-slow': 'Now a service is slow for every request.',
   'observability.note.tail-hidden':
     'The median looks fine, and hides the slow requests. The p95 shows them, and raises an alert.',

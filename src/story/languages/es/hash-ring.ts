@@ -17,6 +17,10 @@ export const strings: HashRingWords = {
   'hash-ring.spoken-keys': '{percent} por ciento de las claves',
   'hash-ring.spoken-lookups': '{percent} por ciento de las búsquedas',
 
+  'hash-ring.figure.consistent-hashing': 'Hashing consistente',
+  'hash-ring.figure.hash-mod-n': 'Hash mod N',
+  'hash-ring.figure.key-lookup': 'Búsqueda de una clave en el anillo',
+  'hash-ring.figure.virtual-nodes': 'Nodos virtuales',
   'hash-ring.nobody': 'nadie',
   'hash-ring.of-room': '{keys}/{room}',
   'hash-ring.full': 'lleno',
@@ -113,11 +117,12 @@ export const strings: HashRingWords = {
     'No es un anillo: CRC16 da a cada clave uno de 16\u00a0384 slots, y una tabla dice de quién es.',
   'hash-ring.quiet-rest-bounded':
     'Ninguno puede guardar más de {factor} veces lo que le toca; uno lleno deja pasar las claves en sentido horario.',
+
   'hash-ring.quiet-rest-modulo': 'El hash, dividido entre {servers}, deja como resto el lugar de su servidor.',
   'hash-ring.empty': 'El anillo está vacío.',
   'hash-ring.empty-rest': 'Ninguna clave tiene propietario hasta que llegue un servidor.',
   'hash-ring.error.too-many-tokens': '16\u00a0384 tokens en total como máximo',
-
+  'hash-ring.follow.owns': 'Tiene {key}',
   'hash-ring.share-circle': 'Parte del anillo',
   'hash-ring.share-slots': 'Parte de los slots',
   'hash-ring.share-table': 'Parte de la tabla',
@@ -190,7 +195,6 @@ export const strings: HashRingWords = {
   'hash-ring.note.lookup':
     'Quien busca una clave calcula su servidor solo a partir de la clave. No se pregunta a nadie.',
   'hash-ring.note.join': 'Llega un servidor y toma claves de los demás.',
-  'hash-ring.note.join-one': 'Llega un servidor y toma claves de un solo vecino.',
   'hash-ring.note.leave': 'Se va el servidor {server}. Sus claves pasan a los demás.',
   'hash-ring.note.guide': 'B se va: el tramo de A a B pasa a C, y con él user:123.',
   'hash-ring.note.vnodes-one': 'Un token cada uno: decide el azar, y las partes son muy desiguales.',
@@ -206,12 +210,6 @@ export const strings: HashRingWords = {
     'Dieciséis veces más tokens igualan el círculo, pero una clave caliente sigue caliente.',
   'hash-ring.note.bounded':
     'Ninguno puede guardar más de 1,1 veces la media: un servidor lleno deja pasar las claves en sentido horario.',
-  'hash-ring.note.bounded-leave': 'Se va un servidor: los demás tienen más sitio y se llenan por orden.',
-  'hash-ring.note.slots':
-    'Redis Cluster no es un anillo: CRC16 da a cada clave uno de 16\u00a0384 slots, y una tabla asigna slots a servidores.',
-  'hash-ring.note.slots-join':
-    'Llega un servidor: cada uno de los otros cede slots hasta que todos tienen los mismos. Las claves se mudan con sus slots.',
-  'hash-ring.note.weighted': 'Pesos 1, 1, 2, 4: los tokens, y con ellos la carga, en la misma proporción.',
 
   'hash-ring.error.unknown-action': 'Un anillo de hash no conoce la acción {action}',
   'hash-ring.error.invalid-position': 'Una posición es un número desde 0 y menor que 1',
@@ -222,42 +220,44 @@ export const strings: HashRingWords = {
   'hash-ring.error.no-such-key': 'No hay ninguna clave que buscar',
   'hash-ring.error.up': '{id} está en marcha',
   'hash-ring.error.duplicate-key': '{key} ya está',
-  'hash-ring.follow.owns': 'Tiene {key}',
+  'hash-ring.note.bounded-leave': 'Se va un servidor: los demás tienen más sitio y se llenan por orden.',
+  'hash-ring.note.slots':
+    'Redis Cluster no es un anillo: CRC16 da a cada clave uno de 16\u00a0384 slots, y una tabla asigna slots a servidores.',
+  'hash-ring.note.slots-join':
+    'Llega un servidor: cada uno de los otros cede slots hasta que todos tienen los mismos. Las claves se mudan con sus slots.',
+  'hash-ring.note.weighted': 'Pesos 1, 1, 2, 4: los tokens, y con ellos la carga, en la misma proporción.',
   'hash-ring.note.by-hash': 'El hash de una clave decide qué servidor la guarda.',
   'hash-ring.note.clockwise': 'Cada clave es del siguiente servidor en sentido horario.',
-  'hash-ring.note.arcs': 'Cada servidor posee el arco que acaba en su token.',
   'hash-ring.note.crashes': 'El servidor {server} cae y sus claves necesitan otro dueño.',
   'hash-ring.note.others-stay': 'Solo se mueven las claves de ese servidor. Las demás se quedan.',
   'hash-ring.note.others-move': 'También se mueven claves entre servidores que no cayeron.',
   'hash-ring.note.returns': 'El servidor {server} se reinicia y recupera su parte.',
-  'hash-ring.note.most-move':
-    'Con hash mod N, un servidor más cambia el resto de la mayoría de las claves, que tienen que moverse.',
-  'hash-ring.note.several-tokens': 'Cada servidor tiene varios tokens: sus nodos virtuales.',
-  'hash-ring.note.several-heirs':
-    'Con varios tokens cada uno, la carga del servidor caído se reparte entre otros. A cambio, hay más tokens.',
-  'hash-ring.figure.consistent-hashing': 'Hashing consistente',
   'hash-ring.figure.consistent-hashing.question': 'Luego tumbar un servidor',
+  'hash-ring.note.join-one': 'Llega un servidor y toma claves de un solo vecino.',
   'hash-ring.note.one-arc':
     'El nuevo servidor toma parte del arco de un vecino. Todas las demás claves se quedan donde están.',
   'hash-ring.note.one-heir':
     'Solo se mueven las claves del servidor caído. Pero con un token cada uno, un solo vecino las recibe todas.',
-  'hash-ring.figure.hash-mod-n': 'Hash mod N',
   'hash-ring.figure.hash-mod-n.question': 'Usar un anillo de hash',
   'hash-ring.note.by-remainder': 'Se divide el hash entre N servidores: el resto elige uno.',
   'hash-ring.note.joins': 'Llega un servidor más, así que hay que mover claves.',
+  'hash-ring.note.most-move':
+    'Con hash mod N, un servidor más cambia el resto de la mayoría de las claves, que tienen que moverse.',
   'hash-ring.note.ring-instead':
     'Hash mod N movería la mayoría de las claves. Un anillo, solo las del nuevo servidor, pero necesita una tabla de tokens.',
-  'hash-ring.figure.key-lookup': 'Búsqueda de una clave en el anillo',
   'hash-ring.figure.key-lookup.question': 'Tumbar al dueño de la clave',
+  'hash-ring.note.arcs': 'Cada servidor posee el arco que acaba en su token.',
   'hash-ring.note.token-gone': 'El servidor {s2} cae y su token sale del anillo.',
   'hash-ring.note.walks': 'La búsqueda parte del hash y avanza en sentido horario.',
   'hash-ring.note.first-token':
     'Una clave pertenece al primer token en sentido horario desde su hash. Basta conocer los tokens para hallarla.',
   'hash-ring.note.next-token':
     'Con {s2} caído, la búsqueda de sus claves sigue en sentido horario hasta el token del siguiente servidor.',
-  'hash-ring.figure.virtual-nodes': 'Nodos virtuales',
   'hash-ring.figure.virtual-nodes.question': 'Usar nodos virtuales',
   'hash-ring.figure.virtual-nodes.readout-1': 'Tokens',
   'hash-ring.figure.virtual-nodes.readout-2': 'Mayor parte',
+  'hash-ring.note.several-tokens': 'Cada servidor tiene varios tokens: sus nodos virtuales.',
   'hash-ring.note.first-crashes': 'El servidor {s1} cae y sus claves necesitan otro dueño.',
+  'hash-ring.note.several-heirs':
+    'Con varios tokens cada uno, la carga del servidor caído se reparte entre otros. A cambio, hay más tokens.',
 };

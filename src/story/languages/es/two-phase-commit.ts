@@ -29,6 +29,10 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.short.abort': 'Abortada',
   'two-phase-commit.spoken-participant': 'participante, tiene {locks} {locks|bloqueo|bloqueos}',
   'two-phase-commit.spoken-coordinator': 'reúne votos para {count} {count|transacción|transacciones}',
+  'two-phase-commit.figure.atomic-commit': 'Commit en dos fases',
+  'two-phase-commit.figure.one-votes-no': 'Transacción abortada',
+  'two-phase-commit.figure.coordinator-crash': 'Transacción en duda',
+  'two-phase-commit.figure.replicated-coordinator': 'Coordinador replicado',
   'two-phase-commit.message-spoken': '{kind} de {from} a {to}',
   'two-phase-commit.kind.prepare': 'Preparar {transaction}',
   'two-phase-commit.kind.vote-yes': 'Sí a {transaction}',
@@ -37,21 +41,21 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.kind.abort': 'Abortar {transaction}',
   'two-phase-commit.kind.ack': 'Acuse de recibo de {transaction}',
   'two-phase-commit.kind.inquiry': 'Consulta sobre {transaction}',
+
   'two-phase-commit.kind.store': 'Registro de decisiones',
   'two-phase-commit.kind.stored': 'Registro guardado',
   'two-phase-commit.kind.campaign': 'Petición de dirigir',
   'two-phase-commit.kind.promise': 'Promesa de seguir',
-
   'two-phase-commit.committed': 'Confirmadas',
   'two-phase-commit.aborted-count': '{count} {count|abortada|abortadas}',
   'two-phase-commit.doubtful': 'En duda',
   'two-phase-commit.awaiting': 'Esperan decisión',
   'two-phase-commit.of': 'de {participants}',
+
   'two-phase-commit.longest-lock': 'Bloqueo más largo',
   'two-phase-commit.ms': '{ms}\u00a0ms',
   'two-phase-commit.cost': 'Mensajes por transacción',
   'two-phase-commit.cost-note': '{count} {count|escritura forzada|escrituras forzadas}',
-
   'two-phase-commit.doubt-one': '{name} está en duda sobre {transaction}.',
   'two-phase-commit.doubt': '{count} participantes están en duda.',
   'two-phase-commit.doubt-rest':
@@ -81,27 +85,41 @@ export const strings: TwoPhaseCommitWords = {
     '{transaction} se abortó a mano en todos los participantes, así que las bases de datos coinciden.',
   'two-phase-commit.locked': '{name} aún mantiene su bloqueo para {transaction}.',
   'two-phase-commit.locked-rest': 'El bloqueo se libera cuando {name} aplica la decisión.',
+
   'two-phase-commit.none': 'Aún no se ha decidido ninguna transacción.',
   'two-phase-commit.none-rest': 'El coordinador pedirá su voto a cada participante.',
   'two-phase-commit.idle': 'No hay ninguna transacción en curso.',
   'two-phase-commit.idle-rest':
     'Hasta ahora, confirmadas: {committed}; abortadas: {aborted}; cada una igual en todos los participantes.',
-
   'two-phase-commit.legend.participant': 'Participante',
   'two-phase-commit.legend.prepare': 'Preparar',
+
   'two-phase-commit.legend.yes': 'Sí',
   'two-phase-commit.legend.commit': 'Confirmar',
   'two-phase-commit.verdict.atomic':
     '{count} {count|transacción se confirmó|transacciones se confirmaron} en un participante y se {count|abortó|abortaron} en otro',
   'two-phase-commit.verdict.no-blocking': 'hubo participantes en duda {count} {count|vez|veces}',
+  'two-phase-commit.follow.prepare': '¿Puedes confirmar?',
+  'two-phase-commit.follow.yes': 'Sí',
 
+  'two-phase-commit.follow.no': 'No',
+  'two-phase-commit.follow.commit': 'Confirmar',
+  'two-phase-commit.follow.abort': 'Abortar',
+  'two-phase-commit.follow.inquiry': '¿Qué se decidió?',
+  'two-phase-commit.follow.decided-commit': 'Decisión: confirmar',
+  'two-phase-commit.follow.decided-abort': 'Decisión: abortar',
+  'two-phase-commit.follow.voted-no': 'Votó no',
+  'two-phase-commit.follow.blocked': 'Bloqueada hasta la decisión',
+  'two-phase-commit.follow.restarted': 'Reiniciado, con su decisión en disco',
+  'two-phase-commit.follow.took-over': 'Tomó el relevo, con una copia de la decisión',
+  'two-phase-commit.follow.took-over-short': 'Tomó el relevo',
   'two-phase-commit.begin': 'Empezar transacción',
   'two-phase-commit.crash': 'Tumbar el coordinador',
   'two-phase-commit.recover': 'Recuperar todos',
   'two-phase-commit.restart': 'Reiniciarlo',
+
   'two-phase-commit.vote-no': 'Votar no la próxima vez',
   'two-phase-commit.resolve': 'Abortar a mano',
-
   'two-phase-commit.say.begin': '{node} empieza {transaction}.',
   'two-phase-commit.say.prepare': 'Se pide a {node} que prepare {transaction}.',
   'two-phase-commit.say.yes': '{node} vota sí a {transaction}. El voto está en su disco.',
@@ -118,7 +136,6 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.say.leader': '{node} es ahora el coordinador.',
   'two-phase-commit.word.commit': 'confirmar',
   'two-phase-commit.word.abort': 'abortar',
-
   'two-phase-commit.note.prepare':
     'Fase uno: el coordinador pide a todos los participantes que se preparen. Cada uno escribe su voto en disco y luego responde.',
   'two-phase-commit.note.committed':
@@ -130,6 +147,7 @@ export const strings: TwoPhaseCommitWords = {
     'El coordinador ha vuelto. No encuentra ninguna decisión en su disco, así que responde: abortar.',
   'two-phase-commit.note.free-again': 'Los bloqueos están libres, y la siguiente transacción se confirma.',
   'two-phase-commit.note.no': 'Un participante vota no.',
+
   'two-phase-commit.note.all-abort': 'Basta un no: la transacción se aborta en todos los participantes.',
   'two-phase-commit.note.next-commits': 'La siguiente transacción recibe todos los votos y se confirma.',
   'two-phase-commit.note.decided-and-gone':
@@ -147,10 +165,16 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.note.not-atomic': 'El coordinador había decidido confirmar. Ahora las bases de datos difieren.',
   'two-phase-commit.note.unanimous': 'Una transacción solo se confirma si todos los participantes votan sí.',
   'two-phase-commit.note.down': '{coordinator} ha caído y no puede anunciar una decisión.',
+
+  'two-phase-commit.error.invalid-decision': 'una decisión es commit o abort',
+  'two-phase-commit.error.no-coordinator': 'ahora no dirige ningún coordinador',
+  'two-phase-commit.error.unknown-action': 'el commit en dos fases no tiene la acción {action}',
+  'two-phase-commit.error.not-in-doubt': '{id} no está en duda sobre nada',
+  'two-phase-commit.error.not-a-voter': '{id} no vota',
+  'two-phase-commit.error.already-voting-no': '{id} ya vota no',
   'two-phase-commit.note.blocked': 'Un participante que votó sí no puede decidir solo. Conserva su bloqueo y espera.',
   'two-phase-commit.note.standby': 'Un suplente ha tomado el relevo: no hay que esperar a un reinicio.',
   'two-phase-commit.note.back': '{coordinator} ha vuelto. Una transacción sin decisión en su disco se aborta.',
-
   'two-phase-commit.table': 'Participantes y lo que tienen',
   'two-phase-commit.column.node': 'Participante',
   'two-phase-commit.column.state': 'Estado',
@@ -165,62 +189,38 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.field.from': 'De',
   'two-phase-commit.field.to': 'A',
   'two-phase-commit.field.arrives': 'Llega en',
-
-  'two-phase-commit.error.invalid-decision': 'una decisión es commit o abort',
-  'two-phase-commit.error.no-coordinator': 'ahora no dirige ningún coordinador',
-  'two-phase-commit.error.unknown-action': 'el commit en dos fases no tiene la acción {action}',
-  'two-phase-commit.error.not-in-doubt': '{id} no está en duda sobre nada',
-  'two-phase-commit.error.not-a-voter': '{id} no vota',
-  'two-phase-commit.error.already-voting-no': '{id} ya vota no',
-  'two-phase-commit.follow.prepare': '¿Puedes confirmar?',
-  'two-phase-commit.follow.yes': 'Sí',
-  'two-phase-commit.follow.no': 'No',
-  'two-phase-commit.follow.commit': 'Confirmar',
-  'two-phase-commit.follow.abort': 'Abortar',
-  'two-phase-commit.follow.inquiry': '¿Qué se decidió?',
-  'two-phase-commit.follow.decided-commit': 'Decisión: confirmar',
-  'two-phase-commit.follow.decided-abort': 'Decisión: abortar',
-  'two-phase-commit.follow.voted-no': 'Votó no',
-  'two-phase-commit.follow.blocked': 'Bloqueada hasta la decisión',
-  'two-phase-commit.follow.restarted': 'Reiniciado, con su decisión en disco',
-  'two-phase-commit.follow.took-over': 'Tomó el relevo, con una copia de la decisión',
-  'two-phase-commit.follow.took-over-short': 'Tomó el relevo',
   'two-phase-commit.limit.three': 'hasta tres participantes',
-  'two-phase-commit.note.phase-one': 'Fase uno: se pide a cada base de datos que bloquee y vote.',
-  'two-phase-commit.note.phase-two': 'Fase dos: todas votaron sí, así que se decide confirmar.',
-  'two-phase-commit.note.all-commit':
-    'Todas votaron sí, así que todas confirman. Cada una mantuvo su bloqueo hasta conocer la decisión.',
-  'two-phase-commit.note.vote-missing': 'Una base de datos ha caído, y el coordinador espera su voto.',
-  'two-phase-commit.note.timed-out':
-    'Un voto no llegó a tiempo, así que ninguna confirma. Siguen coherentes, pero un fallo las detiene a todas.',
-  'two-phase-commit.figure.atomic-commit': 'Commit en dos fases',
   'two-phase-commit.figure.atomic-commit.question': 'Tumbar una base de datos',
   'two-phase-commit.figure.atomic-commit.readout-1': 'BD confirmadas',
   'two-phase-commit.figure.atomic-commit.readout-2': 'Bloqueo',
-  'two-phase-commit.figure.one-votes-no': 'Transacción abortada',
+  'two-phase-commit.note.phase-one': 'Fase uno: se pide a cada base de datos que bloquee y vote.',
+  'two-phase-commit.note.phase-two': 'Fase dos: todas votaron sí, así que se decide confirmar.',
+  'two-phase-commit.note.vote-missing': 'Una base de datos ha caído, y el coordinador espera su voto.',
+  'two-phase-commit.note.all-commit':
+    'Todas votaron sí, así que todas confirman. Cada una mantuvo su bloqueo hasta conocer la decisión.',
+  'two-phase-commit.note.timed-out':
+    'Un voto no llegó a tiempo, así que ninguna confirma. Siguen coherentes, pero un fallo las detiene a todas.',
   'two-phase-commit.figure.one-votes-no.question': 'Perder el voto en contra',
   'two-phase-commit.figure.one-votes-no.readout-1': 'BD confirmadas',
+  'two-phase-commit.figure.one-votes-no.readout-2': 'Bloqueo',
+  'two-phase-commit.note.no-unheard':
+    'El voto en contra no llegó a tiempo, pero un voto que falta cuenta como un no. La transacción se aborta igual, solo que más tarde.',
+  'two-phase-commit.figure.coordinator-crash.question': 'Dejar que una aborte sola',
+  'two-phase-commit.figure.coordinator-crash.readout-1': 'En duda',
+  'two-phase-commit.figure.coordinator-crash.readout-2': 'Bloqueo',
   'two-phase-commit.note.untold': 'El coordinador decide, pero cae antes de que nadie lo sepa.',
   'two-phase-commit.note.stuck':
     'Quien votó sí no puede decidir por su cuenta. Sigue bloqueada hasta que un coordinador le diga la decisión.',
   'two-phase-commit.note.gives-up': 'Se aborta a mano en una base de datos, y el coordinador vuelve.',
   'two-phase-commit.note.guessed-wrong':
     'Una abortó por su cuenta, pero la decisión era confirmar. Liberó su bloqueo, y ahora los datos difieren.',
-  'two-phase-commit.figure.coordinator-crash': 'Transacción en duda',
-  'two-phase-commit.figure.coordinator-crash.question': 'Dejar que una aborte sola',
-  'two-phase-commit.figure.coordinator-crash.readout-1': 'En duda',
-  'two-phase-commit.figure.coordinator-crash.readout-2': 'Bloqueo',
+  'two-phase-commit.figure.replicated-coordinator.question': 'Tumbar también un suplente',
+  'two-phase-commit.figure.replicated-coordinator.readout-1': 'BD confirmadas',
+  'two-phase-commit.figure.replicated-coordinator.readout-2': 'Bloqueo',
   'two-phase-commit.note.copies': 'El coordinador reúne los votos y copia su decisión a dos suplentes.',
   'two-phase-commit.note.two-down': 'Caen dos de los tres coordinadores.',
   'two-phase-commit.note.standby-finished':
     'Un suplente tomó el relevo con una copia de la decisión. Todas confirmaron sin esperar un reinicio.',
   'two-phase-commit.note.no-majority':
     'Un coordinador de tres no es mayoría y no puede tomar el relevo. Las bases de datos siguen bloqueadas.',
-  'two-phase-commit.figure.replicated-coordinator': 'Coordinador replicado',
-  'two-phase-commit.figure.replicated-coordinator.question': 'Tumbar también un suplente',
-  'two-phase-commit.figure.replicated-coordinator.readout-1': 'BD confirmadas',
-  'two-phase-commit.figure.replicated-coordinator.readout-2': 'Bloqueo',
-  'two-phase-commit.note.no-unheard':
-    'El voto en contra no llegó a tiempo, pero un voto que falta cuenta como un no. La transacción se aborta igual, solo que más tarde.',
-  'two-phase-commit.figure.one-votes-no.readout-2': 'Bloqueo',
 };

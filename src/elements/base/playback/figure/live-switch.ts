@@ -33,8 +33,7 @@ export async function prepareSwitch(context: DiagramContext, session: FigureSess
   const { concept, settings, children } = session;
   const figure = namedFigure(session);
   const isEdited = Object.keys(concept.settings).some((name) => settings.textOf(name) !== null);
-  const isAsBuilt =
-    figure?.question.position !== undefined && !children.question && !isEdited && !session.restored && !session.varied;
+  const isAsBuilt = figure && !children.question && !isEdited && !session.restored && !session.varied;
   context.problems.clear('switch');
   let control = isAsBuilt || !(figure ?? children.question) ? null : await load(context, session);
   const prepare = async () => (control ??= await load(context, session));
@@ -50,7 +49,7 @@ export async function prepareSwitch(context: DiagramContext, session: FigureSess
   }
 
   return () => {
-    const position = control?.positionIn(session.run.recipe) ?? (isAsBuilt ? figure.question.position! : -1);
+    const position = control?.positionIn(session.run.recipe) ?? (isAsBuilt ? figure.question.position : -1);
     if (position < 0) return null;
     const label = control?.label ?? context.language.text(`${figure!.id}.question` as StringId);
     return { label, labels: control?.labels ?? null, position, choose, prepare };
