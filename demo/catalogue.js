@@ -102,6 +102,7 @@ export const catalogue = [
   },
   {
     tag: 'ds-message-queue',
+    intro: 'intro-stream',
     name: 'Event streaming',
     chapter: 'queues',
     hue: 'blue',

@@ -42,6 +42,10 @@ interface Position {
 
 const noteOn = (...[place, what]: Parameters<typeof remarkOn>): Remark => ({ ...remarkOn(place, what), isNote: true });
 
+/** Whether the author has picked one moment to show, rather than a story. */
+const showsMoment = (settings: Diagram['settings']): boolean =>
+  settings.get('paused') === true && settings.textOf('time') !== null;
+
 const asWritten = ({ story, authored }: Diagram): Story => ({
   ...story,
   recipe: { ...story.recipe, actions: authored },
@@ -103,7 +107,7 @@ function checkEndings(diagram: Diagram, positions: readonly Position[]): Remark[
         figure,
         `${prefix}the story has too many events to be rehearsed beyond ${duration(last?.lastMs ?? 0)}, so later captions are neither paced nor checked. Use an earlier until, or less traffic`,
       );
-    return last?.text
+    return last?.text || (showsMoment(settings) && !children.question)
       ? []
       : report(
           figure,
@@ -206,8 +210,8 @@ export function checkIntroduction({ figure, concept, settings, children }: Diagr
   if (figure.attributes.has('scenario') || settings.get('scenario') !== 'default') return [];
   // Whoever wrote actions, steps or claims, or picked a moment, means the run that plays.
   const hasClaims = settings.get('expect') || children.notes.some(({ expect }) => expect);
-  const isPicked = settings.get('paused') && settings.textOf('time') !== null;
-  if (children.actions.length > 0 || hasClaims || isPicked || !isUnguided(figure.element, settings)) return [];
+  if (children.actions.length > 0 || hasClaims || showsMoment(settings) || !isUnguided(figure.element, settings))
+    return [];
   const alone = readSettings(settings.specs, (name) => figure.attributes.get(name));
   resolveSettings(alone, concept, { isStandalone: true });
   const intro = alone.get('scenario');
