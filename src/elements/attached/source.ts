@@ -62,7 +62,7 @@ export class Source {
     for (const name of ['names', 'until', ...Object.keys(concept.settings)])
       if (specs.get(name)?.change === 'view') values[name] = settings.get(name);
     const recipe = { ...run.recipe, settings: values, actions: run.actions };
-    const key = JSON.stringify(recipe);
+    const key = JSON.stringify({ ...recipe, paces: undefined });
     if (this.#story && key === this.#key && this.#story.text === language.text) return this.#story;
     this.#key = key;
     this.#story = { ...story, recipe };
@@ -77,9 +77,11 @@ export class Source {
 
   /** End of the time axis. Doubles when the run passes it, so that the axis does not move every frame. */
   get endMs(): number {
-    const { playhead, run } = this.parts.session;
+    const { playhead, run, figure } = this.parts.session;
     if (Number.isFinite(playhead.durationMs)) return Math.max(1, playhead.durationMs);
     let end = this.story && this.#lengthMs;
+    const storyMs = figure.span?.endMs ?? Infinity;
+    if (storyMs < Infinity) end = storyMs;
     while (end < Math.max(this.nowMs, run.endMs)) end *= 2;
     return end;
   }

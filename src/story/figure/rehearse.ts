@@ -27,6 +27,8 @@ export interface Rehearsal<State = unknown> {
   readonly beats: readonly Beat[];
   /** The last one applies after the end, and once a reader has acted. */
   readonly paces: readonly Pace[];
+  /** The longest caption, including those for the other positions of the switch. */
+  readonly longest: string | undefined;
   /** False if the story has too many events to be rehearsed to its end. */
   readonly isComplete: boolean;
   captionAt(moment: Moment<State>): Caption | null;
@@ -100,6 +102,7 @@ export async function rehearse<Config extends object, State>(
   return {
     beats,
     isComplete,
+    longest: captions.map((each) => told(each, momentOf(story, run))!.text).sort((a, b) => b.length - a.length)[0],
     paces: pacesOf(beats, written, markup),
     captionAt(moment) {
       const current = figureCaptions(markup);

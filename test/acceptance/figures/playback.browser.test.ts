@@ -150,6 +150,31 @@ describe('a network-partition figure', () => {
     assert.ok(captionOf(follower) !== captionOf(leader));
   });
 
+  it('plays on to the last child of a figure that follows it', async () => {
+    const leader = await show(tag('id="a"') + tag('sync="a" loading="eager"', '<ds-note time="10s">Late</ds-note>'));
+    await playToEnding(leader);
+    assert.ok(leader.currentTime > 10_000);
+  });
+
+  it('keeps the reader’s position until the page writes that setting', async () => {
+    const figure = await show(tag());
+    await figure.engine.view.story.switch!.choose(1);
+    figure.setAttribute('seed', '2');
+    assert.equal(figure.snapshot().config['policy'], 'quorum');
+    figure.setAttribute('policy', 'dual-primary');
+    assert.equal(figure.snapshot().config['policy'], 'dual-primary');
+  });
+
+  it('is a figure again after a saved run of another scenario', async () => {
+    const figure = await show(tag('paused'));
+    const { notes } = figure;
+    await figure.restore({ ...figure.snapshot(), scenario: 'none' });
+    await renderUntil(() => !part(figure, '[role=switch]'), 'the saved run');
+    figure.engine.session.unrestore();
+    await renderUntil(() => part(figure, '[role=switch]'), 'the figure');
+    assert.deepEqual(figure.notes, notes);
+  });
+
   it('prints its ending, and returns to where it was', async () => {
     const figure = await show(tag());
     await playUntil(() => figure.currentTime > spanOf(figure).openMs, 'the start');

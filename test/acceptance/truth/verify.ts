@@ -312,7 +312,8 @@ class Verifier {
     this.#plan.length = 0;
     this.#figureCaptions = [];
     for (const event of this.#act(buttons[button % buttons.length]!.action)) this.#checkEvent(event);
-    for (const action of this.#concept.freePlay?.(this.#moment(this.#english)) ?? []) this.#act(action);
+    for (const action of this.#concept.freePlay?.(this.#moment(this.#english)) ?? [])
+      for (const event of this.#act(action)) this.#checkEvent(event);
   }
 
   /** Layouts also ask for words only to measure them, so this checks those that end up in the picture. */

@@ -166,7 +166,7 @@ export class Actions<Config extends object, State> {
     const { over } = this.#session.clock;
     const { figure, touched } = this.#session;
     // A figure's script would spoil the reader's experiment.
-    const isFreePlay = by === 'user' && figure.isFigure;
+    const isFreePlay = by === 'user' && figure.yields;
     const result = this.#session.guard(() => this.#session.run.act(action, by, apart || (isFreePlay && !touched)));
     if (!result) return { ok: false, id: 'refused.stopped', reason: language.text('refused.stopped') };
     if (!result.ok) {

@@ -21,7 +21,7 @@ export class Follower {
     else if (playhead.seeking.underway) playhead.seeking.extend(to);
     else if (to > destinationMs) {
       playhead.advance(to);
-      if (to >= playhead.durationMs) playhead.emitEnd();
+      if (to >= playhead.durationMs || this.#session.clock.isAtEnding) playhead.emitEnd();
     }
   }
 

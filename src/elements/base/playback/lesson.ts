@@ -56,7 +56,7 @@ export class Lesson<Config extends object, State> implements LessonView {
   }
 
   get longestCaption(): string | undefined {
-    return this.#session.figure.beats.map(({ text }) => text).sort((a, b) => b.length - a.length)[0];
+    return this.#session.figure.longestCaption;
   }
 
   get hidesSentence(): boolean {

@@ -54,7 +54,7 @@ export class Narration<Config extends object, State> {
   get caption(): Caption | null {
     if (this.narrated || this.#session.isScriptSuspended) return null;
     const { scenario, descriptions, nowMs, figure } = this.#session;
-    if (figure.isFigure) return figure.caption;
+    if (figure.hasCaptions) return figure.caption;
     const own = this.#own
       .filter(({ fromMs, untilMs, when }) => fromMs <= nowMs && nowMs < untilMs && figure.holds(when))
       .at(-1);

@@ -125,7 +125,10 @@ export class Player implements Clock, Playable {
     if (deferredMs !== null) return deferredMs;
     this.pause(by);
     if (this.#steps.isInStep) this.#steps.leave();
+    const from = this.nowMs;
     this.#playhead.stepBy(n, toMs);
+    // The playhead reports the end of the run itself.
+    if (this.nowMs > from && this.isAtEnding && this.nowMs < this.#playhead.durationMs) this.#playhead.emitEnd();
     return this.nowMs;
   }
 
@@ -139,7 +142,7 @@ export class Player implements Clock, Playable {
     // Cancelling the pending seek would drop a script's action that has already been accepted.
     if (!patient && seeking.hasDeferred && seeking.deferIfFar(() => void session.clock.seek(ms, branch)))
       return seeking.arrived();
-    this.#passesEnding = false;
+    this.#passesEnding = this.#hasEnded = false;
     this.#endHold();
     const from = this.underway ? this.#leftMs : run.nowMs;
     this.#steps.leave();
@@ -266,7 +269,7 @@ export class Player implements Clock, Playable {
       this.#loopTimer = setTimeout(() => (this.isAtEnding ? void this.seek(this.#startMs) : this.#endHold()), endingMs);
     } else {
       this.pause('author');
-      this.#hasEnded = true;
+      this.#hasEnded = !this.#context.preferences.reduced;
     }
     this.#playhead.emitEnd();
   }

@@ -7,6 +7,7 @@ import type { Concept, Breach, Moment, Readouts } from '../../../story/concept.t
 import type { Scenario, TimedAction } from '../../../models/kernel/scenario.ts';
 import type { DiagramContext } from '../context.ts';
 import { Descriptions } from '../descriptions/descriptions.ts';
+import type { FigureState } from './figure/figure.contract.ts';
 import { LiveFigure } from './figure/live-figure.ts';
 import { noTimedChildren } from '../../../story/markup/timed-children.ts';
 import type { PlannedStep, ReadingPlan, StepRequest } from '../../../story/markup/reading-plan.ts';
@@ -45,6 +46,7 @@ export type AnySession = Pick<
   Session<object, unknown>,
   'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated'
 > & {
+  readonly figure: FigureState;
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;
   readonly concept: Pick<Concept<object, unknown>, 'actions'>;
@@ -214,7 +216,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
   #build(): Run<Config, State> {
     const run = startWithIds(this.#storyOf(this.recipe));
     for (const edit of this.edits.values()) if (edit) run.restart({ ...run.recipe, actions: edit(run.recipe.actions) });
-    if (this.figure.choice) run.restart(this.figure.choice(this.#storyOf(run.recipe) as Story).recipe);
+    if (this.figure.choice) run.restart(this.figure.choice.vary(this.#storyOf(run.recipe) as Story).recipe);
     run.watch(() => this.onInstant?.());
     return run;
   }
@@ -242,6 +244,7 @@ export class Session<Config extends object, State> implements SessionState<Confi
 
   #newRun(): void {
     this.#restored = false;
+    this.settingChanges.leaveSavedRun();
     this.#revive();
     this.guard(() => {
       this.#run = this.#build();

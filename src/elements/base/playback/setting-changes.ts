@@ -39,8 +39,8 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #opened = false;
   #isStandalone = false;
   #isUnguided = false;
-  /** The scenario of a saved run that has replaced the markup's own. */
-  #savedScenario: string | undefined;
+  /** A saved run of another scenario has replaced the markup's own. */
+  #isReplaced = false;
 
   constructor(
     context: DiagramContext,
@@ -98,10 +98,17 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     this.#opened = true;
     if (!(standaloneKey in this.#applied) || recipe.scenario === this.#applied['scenario']) return recipe;
     this.#isStandalone = false;
-    this.#savedScenario = recipe.scenario;
+    this.#isReplaced = true;
     this.refresh();
     const { [standaloneKey]: _, ...settings } = recipe.settings;
     return { ...recipe, settings: { ...settings, picture: this.#applied['picture']! } };
+  }
+
+  /** Call before the markup's own run is built again. */
+  leaveSavedRun(): void {
+    if (!this.#isReplaced) return;
+    this.#isReplaced = false;
+    this.refresh();
   }
 
   /** With reduced motion, where a story rests that would otherwise show only its empty start. */
@@ -144,13 +151,12 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     const { concept, leader } = this.#session;
     this.#isStandalone = this.#standsAlone();
     this.#isUnguided = isUnguided(host, settings);
-    if (restarts) this.#savedScenario = undefined;
     const playing =
       !restarts && this.#session.hasRun && this.#session.run.begun ? String(this.#applied['scenario']) : undefined;
     this.#adjustments = resolveSettings(settings, concept, {
       seed: leader?.seed,
       isStandalone: this.#isStandalone,
-      isUnguided: this.#isUnguided && this.#savedScenario === undefined,
+      isUnguided: this.#isUnguided && !this.#isReplaced,
       playing,
     });
     const { values } = settings;
@@ -193,7 +199,11 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
       .map(([name, { change }]): Changed => ({ name, change, value: now[name] ?? '' }));
     // The same scenario may now have another pace and other captions.
     const { figure } = this.#session.concept.scenarios.get(String(now['scenario'])) ?? {};
-    if (before[standaloneKey] !== now[standaloneKey] && figure)
+    // What the page writes wins over the reader's switch.
+    const { choice } = this.#session.figure;
+    const endsChoice = choice && (choice.name === written || before['scenario'] !== now['scenario']);
+    if (endsChoice) this.#session.figure.choice = undefined;
+    if (endsChoice || (before[standaloneKey] !== now[standaloneKey] && figure))
       changed.push({ name: 'scenario', change: 'restart', value: now['scenario']! });
     if (changed.length === 0) return false;
     if (this.#session.hasRun) this.#applyToRun(changed);
@@ -226,7 +236,6 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #startOver(): void {
     const { begun, nowMs } = this.#session.run;
     this.#restarted = true;
-    this.#session.figure.choice = undefined;
     this.#session.restart();
     const { leader, scenario, figure } = this.#session;
     const toMs = leader

@@ -149,6 +149,7 @@ export class Sync implements ReactiveController {
     const { host } = leader.#context;
     this.#leader = leader;
     leader.#followers.add(this);
+    leader.#session.figure.followers.add(this.#session.figure);
     leader.#session.pacer.viewers.add(this.#viewer);
     for (const name of moves) host.addEventListener(name, this.#onJump);
     host.addEventListener('ds-act', this.#onAct);
@@ -165,6 +166,7 @@ export class Sync implements ReactiveController {
     for (const name of moves) host.removeEventListener(name, this.#onJump);
     host.removeEventListener('ds-act', this.#onAct);
     leader.#followers.delete(this);
+    leader.#session.figure.followers.delete(this.#session.figure);
     leader.#session.pacer.viewers.delete(this.#viewer);
     leader.#arrange();
     this.#leader = null;

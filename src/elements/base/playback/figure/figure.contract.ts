@@ -9,6 +9,14 @@ export interface FigureState {
   readonly isFigure: boolean;
   /** What plays of a figure or an introduction. Null for any other diagram. */
   readonly span: Span | null;
+  /** Those of the diagrams that follow this one. */
+  readonly followers: Set<FigureState>;
+  /** The time that a leader must reach for this diagram's story to be told. */
+  readonly lastMs: number;
+  /** Whether a reader's action ends the script. In a synced pair it does not, so that both get the same requests. */
+  readonly yields: boolean;
+  /** Whether `caption` applies. If the figure's code fails to load, the author's plain captions do. */
+  readonly hasCaptions: boolean;
   /** Empty until the story has been rehearsed. */
   readonly beats: readonly Beat[];
   /** For each caption, the time that shows it when nothing moves. */
@@ -19,5 +27,5 @@ export interface FigureState {
   /** Lets it play although little of it is in view, because someone has asked for that. */
   insist(): void;
   /** Applies the reader's position of the switch to each new run. */
-  choice: ((story: Story) => Story) | undefined;
+  choice: { readonly name: string; vary(story: Story): Story } | undefined;
 }

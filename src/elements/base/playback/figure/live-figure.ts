@@ -5,7 +5,6 @@ import { isFigure, playedSpan, storySpan } from '../../../../story/figure/span.t
 import type { Span } from '../../../../story/figure/span.ts';
 import type { Caption } from '../../../../story/markup/timed-children.ts';
 import type { Recipe } from '../../../../story/run/run.ts';
-import type { Story } from '../../../../story/story.ts';
 import type { DiagramContext } from '../../context.ts';
 import { loadPart } from '../../page/load-part.ts';
 import type { FigureSession } from './figure-session.ts';
@@ -15,7 +14,8 @@ import { watchInView } from './in-view.ts';
 import type { PreparedFigure } from './prepare-figure.ts';
 
 export class LiveFigure<Config extends object, State> implements FigureState, ReactiveController {
-  choice: ((story: Story) => Story) | undefined;
+  choice: FigureState['choice'];
+  readonly followers = new Set<FigureState>();
   /** Called when `isWaiting` may have changed. */
   onWaiting = (): void => undefined;
   readonly #context: DiagramContext;
@@ -46,7 +46,27 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   }
 
   get span(): Span | null {
-    return this.#isOwnRun ? playedSpan(this.#session) : null;
+    const span = this.#isOwnRun ? playedSpan(this.#session) : null;
+    if (!span || this.followers.size === 0) return span;
+    const endMs = Math.max(span.endMs, ...[...this.followers].map(({ lastMs }) => lastMs));
+    return { ...span, endMs: Math.min(endMs, this.#session.storyMs) };
+  }
+
+  get lastMs(): number {
+    const { children, storyMs } = this.#session;
+    return this.span?.endMs ?? (children.actions.length + children.notes.length > 0 ? storyMs : 0);
+  }
+
+  get yields(): boolean {
+    return this.isFigure && !this.#session.leader && this.followers.size === 0;
+  }
+
+  get hasCaptions(): boolean {
+    return this.isFigure && (this.#isPreparing || this.#prepared !== null);
+  }
+
+  get longestCaption(): string | undefined {
+    return this.#prepared?.rehearsal?.longest;
   }
 
   /** Whether time must stand still, although some of the diagram may be on screen. */
@@ -76,7 +96,9 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
   /** The story no longer describes a run in which the reader has acted. */
   get caption(): Caption | null {
     const session = this.#session;
-    return session.touched ? null : (session.guard(() => this.#rehearsal?.captionAt(session.moment)) ?? null);
+    return session.touched && this.yields
+      ? null
+      : (session.guard(() => this.#rehearsal?.captionAt(session.moment)) ?? null);
   }
 
   /** Whether a caption will follow before the reader could finish the element's own sentence. */
@@ -121,7 +143,9 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     const inputs = [language.text, run?.timeline, children, settings.values];
     if (inputs.every((each, at) => each === this.#inputs[at])) return;
     const key = run ? this.#keyOf(run.recipe) : '';
-    const isSame = key === this.#key && language.text === this.#inputs[0];
+    // A new run is a chance to load what failed before.
+    const isRetry = !this.#prepared && !this.#isPreparing && run?.timeline !== this.#inputs[1];
+    const isSame = key === this.#key && language.text === this.#inputs[0] && !isRetry;
     [this.#inputs, this.#key] = [inputs, key];
     if (!run) [this.#prepared, this.#isPreparing] = [null, false];
     else if (isSame) run.usePaces(this.#rehearsal?.paces);
@@ -135,16 +159,18 @@ export class LiveFigure<Config extends object, State> implements FigureState, Re
     this.#isInView = false;
   }
 
-  /** What a rehearsal depends on. The text of a caption is left out, because a value in it keeps changing. */
+  /** What a rehearsal depends on. With a value in a caption, the text is left out, because it keeps changing. */
   #keyOf({ settings, seed, actions }: Recipe): string {
     const { concept, children } = this.#session;
+    const hasValues = this.#context.host.querySelector('ds-value,[data-ds=value]') !== null;
     return JSON.stringify([
+      this.#session.settings.get('names'),
       ['scenario', ...Object.keys(concept.settings)].map((name) => settings[name]),
       seed,
       actions,
       storySpan(this.#session),
       children.question,
-      children.notes.map(({ fromMs, untilMs, when }) => [fromMs, untilMs, when]),
+      children.notes.map(({ fromMs, untilMs, when, text }) => [fromMs, untilMs, when, hasValues || text]),
     ]);
   }
 

@@ -18,6 +18,7 @@ async function load({ problems }: DiagramContext, session: FigureSession): Promi
       loadPart(() => import('../../../../story/figure/switch.ts')),
       targets && loadPart(targets),
     ]);
+    reportMissingControls(problems, 'figure', null);
     return await loadSwitch(session, { ...session.story, recipe: session.recipe });
   } catch (error) {
     const { phrase } = error as Partial<BadAttribute>;
@@ -42,7 +43,7 @@ export async function prepareSwitch(context: DiagramContext, session: FigureSess
     const loaded = control ?? (await prepare());
     if (!loaded) return;
     const [name, value] = loaded.parameter.write(session.recipe.settings, loaded.values[position]!);
-    session.figure.choice = (story) => loaded.vary(story, position);
+    session.figure.choice = { name, vary: (story) => loaded.vary(story, position) };
     session.restart();
     session.clock.replay('outcome');
     fire(context.host, 'ds-change', { name, value });

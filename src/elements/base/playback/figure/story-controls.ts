@@ -48,10 +48,20 @@ export class StoryControls<Config extends object, State> implements StoryView {
     return clock.step(n, 'user', toMs ?? nowMs);
   }
 
-  /** A story starts again at its opening, and any other run at 0. */
+  /** Returns to the opening of a story, or to 0 in any other run. One that has ended or been left plays again. */
   reset(): void {
-    const { figure, clock } = this.#session;
-    if (figure.span) clock.replay('opening');
-    else clock.reset();
+    const session = this.#session;
+    const { figure, clock, restored, touched, leader } = session;
+    if (!this.isAtEnding && !this.isOffStory) {
+      clock.reset();
+      if (figure.span) void clock.seek(figure.span.openMs, undefined, true);
+    }
+    // The position of the switch outlasts the saved run that brought it.
+    else if (restored && touched && figure.switch) figure.switch.choose(figure.switch.position);
+    else {
+      // The leader does not know of an action that only its follower took.
+      if (leader && touched) session.restart();
+      clock.replay('opening');
+    }
   }
 }
