@@ -33,12 +33,14 @@ export interface ListedAction<State = unknown, Name extends string = string, Id 
   };
   /** The arguments that a reader's action gets if it does not give them, such as the key that the picture shows. */
   defaults?(state: State): ActionArguments;
+  /** The arguments that the diagram's own controls give it. Unlike `defaults`, they do not apply to an author's button. */
+  controlArgs?(state: State): ActionArguments;
   readonly verb?: Verb<State, Id>;
 }
 
 /** An action that is only a button in the transport bar, with its target and arguments preset. */
 export interface BarAction<State = unknown, Name extends string = string, Id extends string = StringId> extends Partial<
-  Record<'label' | 'needs' | 'sides' | 'input' | 'defaults', never>
+  Record<'label' | 'needs' | 'sides' | 'input' | 'defaults' | 'controlArgs', never>
 > {
   readonly action: Name;
   readonly appears: 'bar';

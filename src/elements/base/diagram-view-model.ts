@@ -264,9 +264,9 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   nameOf(id: string): string {
     return this.#session.descriptions.nameOf(id);
   }
-
-  act(action: string, target?: string, args?: ActionArguments): ActionResult {
-    const { actions, state } = this.#session;
+  act(action: string, target?: string, given?: ActionArguments): ActionResult {
+    const { actions, concept, state } = this.#session;
+    const args = given ?? concept.actions.find((each) => each.action === action)?.controlArgs?.(state);
     return actions.act(action, target, action === 'cut' ? cutArguments(state, args) : args, 'user');
   }
 

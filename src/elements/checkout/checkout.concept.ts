@@ -68,7 +68,7 @@ const order: ProtocolConcept['actions'][number] = {
   action: 'order',
   label: 'checkout.order',
   needs: 'nothing',
-  defaults: nextOrder,
+  controlArgs: nextOrder,
   verb: { label: 'checkout.order', icon: 'plus', when: ({ members }: ProtocolState) => isRunning(members.get(SHOP)!) },
 };
 const [, recover, ...faults] = plain.actions;

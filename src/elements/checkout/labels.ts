@@ -55,11 +55,23 @@ function shopLabel(moment: ProtocolMoment): Partial<Label> {
   };
 }
 
+/** At most this many orders were charged. A charge does not name its order, so only a higher count proves a double one. */
+function chargeableOrders(state: ProtocolState): number {
+  const { orders, outbox, memory } = dataOf(state).shop;
+  const underway = [...state.network.inFlight.values()].map(({ message }) => message.body as unknown as Message);
+  return orders.filter(({ status }, id) => {
+    const note = outbox[id] ?? memory[id];
+    if (note?.step !== 'charge') return status !== 'refused' && status !== 'undone';
+    return note.tries > underway.filter((each) => each.type === 'charge' && each.id === id).length;
+  }).length;
+}
+
 function bankLabel({ state, text }: ProtocolMoment): Partial<Label> {
   const { charges, repeats } = dataOf(state).bank;
-  const isDoubled = charges.filter(({ key }) => key === null).length > 1;
+  const isDoubled = charges.filter(({ key }) => key === null).length > 1 && charges.length > chargeableOrders(state);
   // Once the bank has charged for another key, it no longer "takes nothing".
-  const repeat = repeats.find((key) => key === charges.at(-1)!.key);
+  const lastKey = charges.flatMap(({ key }) => key ?? []).at(-1);
+  const repeat = repeats.find((key) => key === lastKey);
   return {
     text: charges.length > 0 ? '' : text('checkout.no-charge'),
     callout: repeat || isDoubled ? text(`checkout.callout.${repeat ? 'known' : 'doubled'}`) : undefined,

@@ -57,6 +57,13 @@ const isRouted: Holds = ({ state }) =>
 
 const takesTurns = both(by('round-robin'), isPlain, ({ state }) => areAllUsed(state, state.backends.size));
 
+const isTooMuchFor = (backends: readonly Backend[], state: LoadBalancerState): boolean =>
+  state.config.requestRate >
+  backends.reduce(
+    (sum, backend) => sum + (1e6 * capacityOf(state, backend)) / itemFor(state.config.serviceTimeUs, backend.number, 0),
+    0,
+  );
+
 export const captions: { readonly [id in Id]?: Holds } = {
   'load-balancer.note.turns': takesTurns,
   'load-balancer.note.failing': both(
@@ -193,11 +200,6 @@ export const captions: { readonly [id in Id]?: Holds } = {
       isAvoided(backend, state) &&
       [...state.balancers.values()].every(({ views }) => views.get('b2')!.downBy !== 'passive'),
   ),
-  'load-balancer.note.overloaded': ({ state }) =>
-    state.config.requestRate >
-    all(state).reduce(
-      (sum, backend) =>
-        sum + (1e6 * capacityOf(state, backend)) / itemFor(state.config.serviceTimeUs, backend.number, 0),
-      0,
-    ),
+  'load-balancer.note.overloaded': ({ state }) => isTooMuchFor(all(state), state),
+  'load-balancer.note.scaled-out': ({ state }) => isTooMuchFor(all(state).slice(0, 2), state),
 };

@@ -1,5 +1,6 @@
 /** The story of a bare tag: during a partition, a client writes on one side, and another reads on the other. */
 import { setAt } from '../kernel/scenario.ts';
+import { standaloneKey } from '../kernel/scenario.ts';
 import type { Scenario } from '../kernel/scenario.ts';
 import { actAt, storyboardOf } from '../kernel/storyboard.ts';
 import { capConfig } from './config.ts';
@@ -38,7 +39,8 @@ function fit(values: CapSettings) {
         [Math.min(heal - 2 * hop, answer), rejects ? 2.6 : 3.2, 'cut-off', 'down'],
         [Math.min(heal - hop, answer + 3 * hop), 1.4, 'cut-off', 'down', 'stale', 'rejects'],
         [heal, rejects ? 2 : 3.4],
-        [heal + 7 * hop, 2.6, 'healed'],
+        // Reading steps bring their own text, so they need no time for this caption.
+        [heal + 7 * hop, standaloneKey in values ? 2.6 : 1.3, 'healed'],
         [heal + 15 * hop, 3.2, 'lesson', 'single'],
       ],
       { replica: near },

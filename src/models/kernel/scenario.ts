@@ -47,15 +47,29 @@ export const standaloneKey = ':standalone';
 
 const fitted = new WeakMap<Values, readonly [given: Scenario, result: Scenario]>();
 
-const staged = ({ figure }: Scenario): Partial<Scenario> | undefined =>
-  figure && {
+/** A figure's times are fixed. It cannot tell a run whose key moment was moved by a setting other than its switch. */
+function isOnTime({ fit }: Scenario, { question, settings: own }: Figure, settings: Values): boolean {
+  const switched = question.name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
+  const { [switched]: _, ...others } = settings;
+  return fit?.({ ...(own as Values), ...others }).stillMs === fit?.(own as Values).stillMs;
+}
+
+function fittedTo(given: Scenario, settings: Values): Scenario {
+  const { figure, fit } = given;
+  if (!figure || !settings[standaloneKey] || !isOnTime(given, figure, settings))
+    return { ...given, ...fit?.(settings), figure: undefined };
+  return {
+    ...given,
     settings: figure.settings,
     ...(figure.picture && { picture: figure.picture }),
+    // Renaming a node changes nothing else in a figure.
+    ...fit?.({ ...settings, names: '' }),
     openMs: figure.openMs,
     stillMs: figure.endMs,
     notes: [],
     paces: [],
   };
+}
 
 /** The scenario of a run, fitted to its settings. */
 export function scenarioFor<Id extends string>(
@@ -65,10 +79,7 @@ export function scenarioFor<Id extends string>(
   const given = scenarios.get(scenario);
   if (!given?.fit && !given?.figure) return given;
   // Every frame asks for the pace and the captions.
-  if (fitted.get(settings)?.[0] !== given) {
-    const fit = { ...given, ...given.fit?.(settings) };
-    fitted.set(settings, [given, settings[standaloneKey] ? { ...fit, ...staged(fit) } : { ...fit, figure: undefined }]);
-  }
+  if (fitted.get(settings)?.[0] !== given) fitted.set(settings, [given, fittedTo(given, settings)]);
   return fitted.get(settings)![1] as Scenario<Id>;
 }
 

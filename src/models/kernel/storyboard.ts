@@ -1,5 +1,6 @@
 /** Derives an introduction's paces and notes from how long each part of it should play. */
 import type { ScenarioNote } from './scenario.ts';
+import type { Pace } from './timed.ts';
 
 /** A part ends at `untilMs`, and plays for `seconds`. Of its notes, the last one that is true is shown. */
 export type Beat<Name extends string = string> = readonly [untilMs: number, seconds: number, ...notes: Name[]];
@@ -7,10 +8,17 @@ export type Beat<Name extends string = string> = readonly [untilMs: number, seco
 /**
  * Returns a function that tells a concept's beats from `openMs` on. A note that is still true stays through the next
  * beat, until one of that beat's notes is. The last beat's pace stays in force.
+ *
+ * `after` has the paces beyond the story's end, where reading steps can go.
  */
 export const storyboardOf =
   <Slug extends string>(slug: Slug) =>
-  <Name extends string>(openMs: number, beats: readonly Beat<Name>[], names: ScenarioNote['names'] = {}) => {
+  <Name extends string>(
+    openMs: number,
+    beats: readonly Beat<Name>[],
+    names: ScenarioNote['names'] = {},
+    after: readonly Pace[] = [],
+  ) => {
     // An author's timings can leave a beat no time, or no end.
     const kept: Beat<Name>[] = [];
     for (const beat of beats) if (beat[0] > (kept.at(-1)?.[0] ?? openMs) && beat[0] < Infinity) kept.push(beat);
@@ -27,7 +35,7 @@ export const storyboardOf =
         names,
       })),
     );
-    return { openMs, paces, notes };
+    return { openMs, paces: [...paces, ...after], notes };
   };
 
 /** Creates a timed action. */

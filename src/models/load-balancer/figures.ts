@@ -178,7 +178,7 @@ export const figures = {
       { fromMs: 2200, text: 'load-balancer.note.too-few', when: 'too-few' },
       { fromMs: 3000, text: 'load-balancer.note.one-more', when: 'one-more' },
       { fromMs: 3100, text: 'load-balancer.note.overloaded', when: 'too-few; overloaded' },
-      { fromMs: 5000, text: 'load-balancer.note.scaled-out', when: 'one-more; backends=3; totalQueued<=2' },
+      { fromMs: 5000, text: 'load-balancer.note.scaled-out', when: 'one-more; scaled-out; backends=3; totalQueued<=2' },
     ],
     pacing: [{ fromMs: 3000, pace: 450 }],
     question: {

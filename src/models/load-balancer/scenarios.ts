@@ -216,11 +216,10 @@ export const loadBalancerScenarios = scenarioMap([
     },
   ],
   ...intros,
-  ...Object.entries(figures),
-  // These have an opening and paces of their own under reading steps too.
-  [
-    'least-connections',
-    {
+  ...Object.entries({
+    ...figures,
+    // These have an opening and paces of their own under reading steps too.
+    'least-connections': {
       ...figures['least-connections'],
       openMs: 600,
       paces: [
@@ -229,10 +228,7 @@ export const loadBalancerScenarios = scenarioMap([
         { fromMs: 2250, pace: 100 },
       ],
     },
-  ],
-  [
-    'horizontal-scaling',
-    {
+    'horizontal-scaling': {
       ...figures['horizontal-scaling'],
       openMs: 2200,
       paces: [
@@ -241,7 +237,7 @@ export const loadBalancerScenarios = scenarioMap([
         { fromMs: 5000, pace: 100 },
       ],
     },
-  ],
+  }),
   // Background traffic only, with no scripted actions.
   [
     'none',

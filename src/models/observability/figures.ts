@@ -91,9 +91,9 @@ export const figures = {
     stillMs: 3750,
     readouts: ['spansPerSecond'],
     captions: [
-      { fromMs: 3000, text: 'observability.note.one-in-ten', when: 'sampling=10%' },
+      { fromMs: 3000, text: 'observability.note.one-in-ten', when: 'sampling=10%; tail-sampling=none' },
       { fromMs: 3000, text: 'observability.note.all-recorded', when: 'all-recorded' },
-      { fromMs: 3600, text: 'observability.note.sample-cost', when: 'sampling=10%' },
+      { fromMs: 3600, text: 'observability.note.sample-cost', when: 'sampling=10%; tail-sampling=none' },
       { fromMs: 3600, text: 'observability.note.full-cost', when: 'all-recorded' },
     ],
     question: { name: 'sampling', values: '10% 100%', position: 0 },

@@ -47,6 +47,10 @@ function incident(given: GivenSettings) {
         [repairMs, 5, cause!],
       ],
       { service: target },
+      [
+        { fromMs: repairMs, pace: 400 },
+        { fromMs: repairMs + 2000, pace: 100 },
+      ],
     ),
   };
 }

@@ -129,11 +129,10 @@ export const observabilityScenarios = scenarioMap([
     },
   ],
   ...intros,
-  ...Object.entries(figures),
-  // These have an opening and paces of their own under reading steps too.
-  [
-    'correlation-id',
-    {
+  ...Object.entries({
+    ...figures,
+    // These have an opening and paces of their own under reading steps too.
+    'correlation-id': {
       ...figures['correlation-id'],
       openMs: 250,
       paces: [
@@ -142,10 +141,7 @@ export const observabilityScenarios = scenarioMap([
         { fromMs: 880, pace: 100 },
       ],
     },
-  ],
-  [
-    'tail-latency',
-    {
+    'tail-latency': {
       ...figures['tail-latency'],
       stillMs: 3000,
       openMs: 1000,
@@ -155,7 +151,7 @@ export const observabilityScenarios = scenarioMap([
         { fromMs: 2700, pace: 100 },
       ],
     },
-  ],
+  }),
   // Background traffic only, with no failing or slow requests.
   [
     'none',

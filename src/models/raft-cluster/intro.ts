@@ -26,13 +26,18 @@ const fit: NonNullable<Scenario['fit']> = (values) => {
     // Once the last heartbeat has landed, spreading the timers fixes the time of the election for every seed.
     actions: [actAt(crash, 'crash', 'leader'), actAt(crash + hop, 'spread-timers'), actAt(recover, 'recover')],
     stillMs: elected,
-    ...tell(open, [
-      [crash, 2.6, 'leads'],
-      [timeout - lowUs / 20_000, 2.4, 'crash', 'too-few'],
-      [timeout, 0.5, 'crash', 'too-few'],
-      [elected, 3, 'asks', 'too-few', 'takes-over'],
-      [recover, 3.5, nodes > 2 ? 'takes-over' : 'too-few'],
-    ]),
+    ...tell(
+      open,
+      [
+        [crash, 2.6, 'leads'],
+        [timeout - lowUs / 20_000, 2.4, 'crash', 'too-few'],
+        [timeout, 0.5, 'crash', 'too-few'],
+        [elected, 3, 'asks', 'too-few', 'takes-over'],
+        [recover, 3.5, nodes > 2 ? 'takes-over' : 'too-few'],
+      ],
+      {},
+      [{ fromMs: recover, pace: round / 2 }],
+    ),
   };
 };
 

@@ -29,12 +29,17 @@ function failover({ replicas, mode, fencing, failover: how, failoverAfterUs }: R
     ],
     stillMs: promote + hop,
     picture: replicas > 2 ? 'logs' : 'confirmation',
-    ...tell(0, [
-      [cut, 2.5, 'confirms-first', 'copies-first', 'only-server'],
-      [crash, 2.3, 'cut-off'],
-      [promote, how === 'auto' ? 4.5 : 2.4, 'primary-down', 'lost-write', 'nothing-lost'],
-      [recover, 4.5, 'lost-write', 'nothing-lost'],
-    ]),
+    ...tell(
+      0,
+      [
+        [cut, 2.5, 'confirms-first', 'copies-first', 'only-server'],
+        [crash, 2.3, 'cut-off'],
+        [promote, how === 'auto' ? 4.5 : 2.4, 'primary-down', 'lost-write', 'nothing-lost'],
+        [recover, 4.5, 'lost-write', 'nothing-lost'],
+      ],
+      {},
+      [{ fromMs: recover, pace: (3 * hop + (how === 'auto' ? failoverAfterUs / 2000 : 0)) / 4 }],
+    ),
   };
 }
 

@@ -6,7 +6,7 @@ export const figures = {
     id: 'service-mesh.figure.sidecar-proxy',
     settings: { names: 'h2=A,h3=B', services: 'cart,stock', mtls: 'off', retries: 0, split: 'v1:100', requestRate: 0 },
     seed: 3,
-    picture: 'sidecars',
+    picture: 'encryption',
     actions: [{ timeMs: 100, action: 'request' }],
     openMs: 100,
     endMs: 400,

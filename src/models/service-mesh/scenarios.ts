@@ -205,12 +205,14 @@ export const serviceMeshScenarios = scenarioMap([
     },
   ],
   ...intros,
-  // Reading steps that name no picture, or no hosts, rely on the ones here.
-  ['sidecar-proxy', { ...figures['sidecar-proxy'], picture: 'retries' }],
-  ['outlier-detection', figures['outlier-detection']],
-  ['mutual-tls', { ...figures['mutual-tls'], settings: withOutsider }],
-  ['control-plane', { ...figures['control-plane'], settings: withOutsider, picture: 'configuration', stillMs: 1200 }],
-  ['canary-release', { ...figures['canary-release'], picture: 'canary' }],
+  ...Object.entries({
+    ...figures,
+    // Reading steps that name no picture, or no hosts, rely on the ones here.
+    'sidecar-proxy': { ...figures['sidecar-proxy'], picture: 'retries' },
+    'mutual-tls': { ...figures['mutual-tls'], settings: withOutsider },
+    'control-plane': { ...figures['control-plane'], settings: withOutsider, picture: 'configuration', stillMs: 1200 },
+    'canary-release': { ...figures['canary-release'], picture: 'canary' },
+  }),
   // Background traffic only, with no scripted actions.
   [
     'none',

@@ -15,7 +15,7 @@ const below = (value: number | null, most: number, what: string): void =>
   assert.ok(value !== null && value < most, `${what}: ${value}, not below ${most}`);
 
 describe('System scenarios', () => {
-  it('include eleven presets and `none`, and each `stillMs` falls within a note', () => {
+  it('include eleven presets and `none`, and each `stillMs` falls within its figure or a note', () => {
     assert.deepEqual(
       [...systemScenarios.keys()].sort(),
       [
@@ -33,9 +33,11 @@ describe('System scenarios', () => {
         'none',
       ].sort(),
     );
-    for (const [name, { stillMs, notes = [{ fromMs: 0, untilMs: Infinity }] }] of systemScenarios)
+    for (const [name, { stillMs, figure, notes = [] }] of systemScenarios)
       assert.ok(
-        notes.some(({ fromMs, untilMs }) => stillMs >= fromMs && stillMs < untilMs),
+        figure
+          ? stillMs >= figure.openMs && stillMs <= figure.endMs
+          : name === 'none' || notes.some(({ fromMs, untilMs }) => stillMs >= fromMs && stillMs < untilMs),
         name,
       );
   });

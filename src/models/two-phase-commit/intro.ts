@@ -29,6 +29,7 @@ export function fitIntro(values: GivenSettings) {
         ...(isShared ? [] : [[freeMs, 4, 'back'] as const]),
       ],
       { coordinator: 'c1' },
+      [...(isShared ? [{ fromMs: backMs, pace: (freeMs - backMs) / 4 }] : []), { fromMs: freeMs, pace: 2 * hopMs }],
     ),
     stillMs: dueMs + hopMs,
     actions: [

@@ -46,30 +46,6 @@ export const twoPhaseCommitScenarios = scenarioMap([
       ],
     },
   ],
-  // One participant votes no, so the transaction aborts and the others roll back.
-  [
-    'one-votes-no',
-    {
-      ...figures['one-votes-no'],
-      picture: 'auto',
-      stillMs: 135,
-      notes: [note(100, 200, 'no', 'p2'), note(200, 480, 'all-abort', ''), note(600, 1000, 'next-commits', '')],
-    },
-  ],
-  // The coordinator logs a commit and crashes before announcing it. Transactions on the same item wait for the lock and
-  // time out.
-  [
-    'coordinator-crash',
-    {
-      ...figures['coordinator-crash'],
-      picture: 'auto',
-      notes: [
-        note(152, 500, 'decided-and-gone'),
-        note(560, 1280, 'in-doubt', ''),
-        note(1320, 1680, 'told-at-last', ''),
-      ],
-    },
-  ],
   // A participant crashes after voting yes, and the others commit. On recovery it finds its vote on disk, asks, and
   // commits too.
   [
@@ -87,20 +63,6 @@ export const twoPhaseCommitScenarios = scenarioMap([
         note(155, 400, 'voted-and-gone', 'p2'),
         note(400, 880, 'others-committed', ''),
         note(920, 1400, 'catches-up', 'p2'),
-      ],
-    },
-  ],
-  // The same crash with a replicated log: another coordinator takes over and announces the decision.
-  [
-    'replicated-coordinator',
-    {
-      ...figures['replicated-coordinator'],
-      picture: 'auto',
-      stillMs: 330,
-      notes: [
-        note(100, 200, 'three-disks', 'c1,c2,c3'),
-        note(200, 440, 'leader-gone'),
-        note(450, 1150, 'taken-over', ''),
       ],
     },
   ],
@@ -126,8 +88,38 @@ export const twoPhaseCommitScenarios = scenarioMap([
   ],
   // One transaction commits, and the coordinator crashes during the next. The times fit the settings.
   ['intro', { actions: [], seed: 1, stillMs: 0, picture: 'votes', fit: fitIntro }],
-  // Two databases lock what they will change, vote yes, and commit together.
-  ['atomic-commit', figures['atomic-commit']],
+  ...Object.entries({
+    ...figures,
+    // One participant votes no, so the transaction aborts and the others roll back.
+    'one-votes-no': {
+      ...figures['one-votes-no'],
+      picture: 'auto',
+      stillMs: 135,
+      notes: [note(100, 200, 'no', 'p2'), note(200, 480, 'all-abort', ''), note(600, 1000, 'next-commits', '')],
+    },
+    // The coordinator logs a commit and crashes before announcing it. Transactions on the same item wait for the lock and
+    // time out.
+    'coordinator-crash': {
+      ...figures['coordinator-crash'],
+      picture: 'auto',
+      notes: [
+        note(152, 500, 'decided-and-gone'),
+        note(560, 1280, 'in-doubt', ''),
+        note(1320, 1680, 'told-at-last', ''),
+      ],
+    },
+    // The same crash with a replicated log: another coordinator takes over and announces the decision.
+    'replicated-coordinator': {
+      ...figures['replicated-coordinator'],
+      picture: 'auto',
+      stillMs: 330,
+      notes: [
+        note(100, 200, 'three-disks', 'c1,c2,c3'),
+        note(200, 440, 'leader-gone'),
+        note(450, 1150, 'taken-over', ''),
+      ],
+    },
+  }),
   // Only background transactions.
   ['none', { actions: [], stillMs: 300 }],
 ]);

@@ -121,7 +121,7 @@ const drawn: { readonly [key: string]: (now: Now) => boolean } = {
   'callout.survived': (now) => hasOutbox(now) && (now.ledger.hasRestarted || !isUp(now, 'n1')),
   'callout.wiped': isForgotten,
   'callout.known': isRepeated,
-  'callout.doubled': (now) => charges(now) > 1 && !isRepeated(now),
+  'callout.doubled': (now) => charges(now) > new Set(payable(now).map(({ id }) => id)).size && !isRepeated(now),
 };
 
 const order = (timeMs: number, args = {}) => ({ timeMs, action: 'order', args });

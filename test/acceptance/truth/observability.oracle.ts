@@ -202,8 +202,8 @@ const captions: { readonly [key: string]: Says } = {
   'slow-span': ({ service: id }, seen) => slowedDown(id, seen),
   'all-recorded': recordsAll,
   'full-cost': recordsAll,
-  'sample-cost': (_, { state }) => state.config.sampling === 0.1,
-  'one-in-ten': (_, { state }) => state.config.sampling === 0.1,
+  'sample-cost': (_, { state }) => state.config.sampling === 0.1 && state.config.tailSampling === 'none',
+  'one-in-ten': (_, { state }) => state.config.sampling === 0.1 && state.config.tailSampling === 'none',
   'rest-lost': (_, { state }) => state.config.sampling < 1,
 };
 

@@ -296,7 +296,8 @@ class Verifier {
     const { actions } = this.#concept;
     const buttons = offeredActions(actions, this.#moment(this.#english)).flatMap(({ action, verb }) => {
       if (!verb || verb.choice?.inForce(simulation.state)) return [];
-      const defaults = actions.find((each) => each.action === action)?.defaults?.(simulation.state);
+      const spec = actions.find((each) => each.action === action);
+      const defaults = (spec?.controlArgs ?? spec?.defaults)?.(simulation.state);
       const args = { ...defaults, ...verb.args };
       return { label: verb.label, action: { action, args, ...(verb.target && { target: verb.target }) } };
     });

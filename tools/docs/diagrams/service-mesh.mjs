@@ -63,6 +63,11 @@ export const pictures = {
     description: 'A service hands its call to its own proxy, which passes it to the proxy of a host.',
     markup: '<ds-service-mesh picture="sidecars" scenario="sidecar-proxy" time="400ms"></ds-service-mesh>',
   },
+  encryption: {
+    description: 'The same proxies as in `sidecars`, with the locks and certificates of mutual TLS.',
+    markup:
+      '<ds-service-mesh picture="encryption" scenario="sidecar-proxy" mtls="strict" time="400ms"></ds-service-mesh>',
+  },
   breaker: {
     description: 'The switch on the line to an ejected host stands open, so its calls go elsewhere.',
     markup: '<ds-service-mesh picture="breaker" scenario="outlier-detection" time="2500ms"></ds-service-mesh>',

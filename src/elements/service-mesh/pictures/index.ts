@@ -7,6 +7,7 @@ import { canary } from './canary.ts';
 import { configuration } from './configuration.ts';
 import { dataPlane } from './data-plane.ts';
 import { twoServices } from './limits.ts';
+import { encryption } from './encryption.ts';
 import { mtls } from './mtls.ts';
 import { requests } from './requests.ts';
 import { retries } from './retries.ts';
@@ -24,6 +25,7 @@ export const pictures = {
   mtls,
   configuration,
   sidecars,
+  encryption,
   breaker,
   rules,
   split,

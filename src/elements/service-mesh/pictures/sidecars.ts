@@ -51,7 +51,7 @@ export const sidecars: MeshPicture = {
     drawHosts(moment, layout, picture);
     return layout;
   },
-  omits: ['control-plane', 'versions', 'weights', 'results'],
+  omits: ['control-plane', 'versions', 'weights', 'locks', 'results'],
   isCropped: true,
   limit: { ...twoServices, otherwise: 'data-plane' },
 };

@@ -25,7 +25,7 @@ export const strings: SystemWords = {
   'system.figure.thundering-herd': 'Thundering Herd',
   'system.figure.cold-cache': 'Cache-Stampede',
   'system.figure.slow-dependency': 'Langsame Abhängigkeit',
-  'system.figure.breaker': 'Circuit Breaker vor hängendem Dienst',
+  'system.figure.breaker': 'Circuit Breaker',
   'system.figure.queue-absorbs': 'Lastglättung',
   'system.figure.rate-limited': 'Ratenbegrenzung',
   'system.figure.lost-zone': 'Ausfall einer Zone',
@@ -368,8 +368,8 @@ export const strings: SystemWords = {
   'system.figure.load-shedding.question': 'Last abwerfen',
   'system.figure.load-shedding.readout-1': 'Erfolg',
   'system.figure.load-shedding.readout-2': 'Wartend',
-  'system.note.piled-up': 'Die Datenbank ist überlastet, und Kunden geben auf.',
-  'system.note.shedding': 'Jetzt verwirft sie Anfragen, die zu lange gewartet haben.',
+  'system.note.piled-up': '{db} ist überlastet, und Kunden geben auf.',
+  'system.note.shedding': 'Jetzt werden Anfragen verworfen, die zu lange gewartet haben.',
   'system.note.not-shed':
     'Ohne Lastabwurf warten Anfragen so lange, dass jede Antwort zu spät kommt. Niemand wird bedient.',
   'system.note.shed':
@@ -378,10 +378,10 @@ export const strings: SystemWords = {
   'system.figure.thundering-herd.readout-1': 'Anfragen',
   'system.figure.thundering-herd.readout-2': 'Bedient',
   'system.note.crowd': 'Hundert Kunden senden im selben Moment eine Anfrage.',
-  'system.note.no-room': 'Die Datenbank hat wenig Platz und lehnt die meisten ab.',
+  'system.note.no-room': '{db} hat wenig Platz und lehnt die meisten ab.',
   'system.note.same-wait': 'Die Abgelehnten warten alle gleich lange.',
   'system.note.random-wait': 'Jeder wartet zufällig lange, also verteilen sich die Wiederholungen.',
-  'system.note.room': 'Jetzt hat die Datenbank Platz für sie.',
+  'system.note.room': '{db} hat jetzt Platz für sie.',
   'system.note.wave': 'Also kommen sie zugleich zurück, zu viele auf einmal.',
   'system.note.waves':
     'Ohne Jitter kommen abgelehnte Kunden in Wellen zurück, und die meisten werden wieder abgelehnt.',
