@@ -38,6 +38,8 @@ export interface Scenario<Id extends string = string> {
   readonly paces?: readonly Pace[];
   /** How it is told without reading steps or a challenge. With them, `scenarioFor` leaves it out. */
   readonly figure?: Figure | undefined;
+  /** The name that this introduction has in runs that earlier builds saved from a bare tag. */
+  readonly formerly?: string;
   /** The fields that depend on the settings, such as an action on the last server. */
   fit?(values: Values): Partial<Omit<Scenario<Id>, 'settings' | 'seed' | 'fit'>>;
 }

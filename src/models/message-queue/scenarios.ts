@@ -255,9 +255,12 @@ export const queueScenarios = scenarioMap([
   // The first consumer of a stream or a queue crashes, and another takes over its work.
   ['intro', { ...consumerCrash, settings: { sessionTimeout: 4000 } }],
   // The same in a stream with one group.
-  ['intro-stream', { ...consumerCrash, settings: figures['consumer-failover'].settings }],
+  [
+    'intro-stream',
+    { ...consumerCrash, settings: figures['consumer-failover'].settings, formerly: 'consumer-failover' },
+  ],
   // The same in a queue with two consumers.
-  ['intro-queue', { ...consumerCrash, settings: figures.redelivery.settings }],
+  ['intro-queue', { ...consumerCrash, settings: figures.redelivery.settings, formerly: 'redelivery' }],
   ...Object.entries({
     ...figures,
     // These two time their crash by the settings.

@@ -71,7 +71,7 @@ export const overviewScenarios = scenarioMap([
   // A machine crashes while a request is on its way to it, and another replica serves the request.
   ['intro', { ...failover, fit: (values) => (values['shop'] ? shopOutage : failover.fit(values)) }],
   // One of nine machines crashes, and a replica in another region serves its request.
-  ['intro-regions', { ...failover, settings: figures['fault-tolerance'].settings }],
+  ['intro-regions', { ...failover, settings: figures['fault-tolerance'].settings, formerly: 'fault-tolerance' }],
   ...Object.entries({
     ...figures,
     // The machine that crashes depends on the settings and the seed.

@@ -62,8 +62,10 @@ async function editsOf(slug: string, name: string): Promise<(() => Promise<void>
       assert.deepEqual(restored, textsOf(before));
       const names = ['Zed', ...before.names.slice(1)];
       // A role stays a role in an action once no node is named after it.
-      const actions = after.actions.map((each) => (each.target === 'coordinator' ? { ...each, target: node } : each));
-      assert.deepEqual({ ...after, actions }, { ...before, names, captions: after.captions, paces: after.paces });
+      const actions = before.actions.map((each, at) =>
+        after.actions[at]?.target === 'coordinator' ? { ...each, target: 'coordinator' } : each,
+      );
+      assert.deepEqual(after, { ...before, names, actions, captions: after.captions, paces: after.paces });
     },
     async () => {
       // A caption of the same length needs the same time.

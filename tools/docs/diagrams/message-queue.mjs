@@ -78,6 +78,7 @@ export const pictures = {
       'A consumer’s last two crashes, in a row each: before the commit nothing is saved, and after it both the result and the offset are. Until the first crash, it looks like `transaction`.',
     markup: `<ds-message-queue picture="crashes" scenario="exactly-once-processing" time="18s">
   <ds-at time="16s" do="crash g1-1"></ds-at>
+  <ds-note time="16s">The consumer crashes again.</ds-note>
 </ds-message-queue>`,
   },
   replicas: {

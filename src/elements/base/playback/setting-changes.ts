@@ -96,7 +96,10 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   /** Prepares for a saved run. One of another scenario gets neither the picture nor the pace that the library chose. */
   adopt(recipe: Recipe): Recipe {
     this.#opened = true;
-    if (!(standaloneKey in this.#applied) || recipe.scenario === this.#applied['scenario']) return recipe;
+    const scenario = String(this.#applied['scenario']);
+    if (!(standaloneKey in this.#applied) || recipe.scenario === scenario) return recipe;
+    if (recipe.scenario === this.#session.concept.scenarios.get(scenario)?.formerly)
+      return { ...recipe, scenario, settings: { ...recipe.settings, scenario } };
     this.#isStandalone = false;
     this.#isReplaced = true;
     this.refresh();
