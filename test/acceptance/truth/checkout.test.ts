@@ -95,7 +95,7 @@ describe('<ds-checkout>', () => {
       const [run, spec] = [startRun(story), story.concept.actions.find(({ action }) => action === 'order')!];
       for (const ms of [2000, 2001]) {
         run.seek(ms);
-        run.act({ action: 'order', args: spec.defaults!(run.timeline.state) }, 'user');
+        run.act({ action: 'order', args: spec.controlArgs!(run.timeline.state) }, 'user');
       }
       run.seek(5000);
       const moment = momentOf(story, run);
