@@ -272,9 +272,6 @@ export const captions: { readonly [id in Id]?: Holds } = {
       ledger.duplicates === 0 && ledger.losses > 0 && ledger.latestLoss?.reason === 'committed-before-processing',
   ),
   'message-queue.note.resumes': both(isStream, isBack),
-  'message-queue.note.nothing-redone': ({ last }) =>
-    (last?.('mq.delivered')?.seq ?? Infinity) <
-    (last?.('fault.crash', ({ node }) => node === FIRST_CONSUMER)?.seq ?? 0),
   'message-queue.note.set-aside': both(
     isStream,
     allRun,

@@ -82,6 +82,11 @@ const stores = (member: Member | undefined, command: string): boolean =>
 /** A snapshot may hold a command that has left the log. */
 const lacks = (state: ClusterState, id: string, command: string): boolean =>
   server(state, id)?.node.durable.log.snapshotIndex === 0 && !stores(server(state, id), command);
+const orderWaitsAt = (state: ClusterState, id: string): boolean =>
+  !has(state.witness.committed, 'Tokyo') &&
+  hasRole(state, id, 'leader') &&
+  stores(server(state, id), 'Tokyo') &&
+  !canCommit(state, server(state, id)!);
 
 export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.waiting': ({ state }) =>
@@ -229,15 +234,18 @@ export const captions: { readonly [id in Id]?: Holds } = {
   'raft-cluster.note.outnumbered': ({ state }) => leaderOf(state) !== null && !hasQuorum(state),
   'raft-cluster.note.order-confirmed': ({ last }) =>
     Boolean(last?.('raft.client', ({ data }) => data['ok'] === true && data['value'] === 'Tokyo')),
-  'raft-cluster.note.order-waits': ({ state }) =>
-    !has(state.witness.committed, 'Tokyo') &&
-    members(state).some(
-      (member) => hasRole(state, member.node.id, 'leader') && stores(member, 'Tokyo') && !canCommit(state, member),
-    ),
+  'raft-cluster.note.order-waits': ({ state }) => members(state).some(({ node }) => orderWaitsAt(state, node.id)),
+  'raft-cluster.note.order-stranded': ({ state }) => orderWaitsAt(state, 'n2') && !leads(state, 'n2'),
   'raft-cluster.note.order-discarded': (moment) => {
     const id = deposedSinceHeal(moment) ?? '';
     const added = moment.last?.('raft.append', ({ node, data }) => node === id && data['command'] === 'Tokyo');
-    return !!added && !has(moment.state.witness.committed, 'Tokyo') && lacks(moment.state, id, 'Tokyo');
+    return (
+      id === 'n2' &&
+      !!added &&
+      stores(server(moment.state, id), 'Paris') &&
+      !has(moment.state.witness.committed, 'Tokyo') &&
+      lacks(moment.state, id, 'Tokyo')
+    );
   },
   'raft-cluster.note.misses-order': ({ state }) =>
     !isUp(state, 'n3') && lacks(state, 'n3', 'Paris') && members(state).some((each) => stores(each, 'Paris')),

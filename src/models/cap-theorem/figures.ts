@@ -104,7 +104,7 @@ export const figures = {
       jitter: 0,
     },
     seed: 1167,
-    picture: 'trade-off',
+    picture: 'partition',
     actions: [
       { timeMs: 40, action: 'write', target: 'n1', args: { key: 'mugs', value: '1' } },
       { timeMs: 500, action: 'cut' },
@@ -121,7 +121,11 @@ export const figures = {
       { fromMs: 800, text: 'cap-theorem.note.none-confirms', when: 'none-confirms' },
       { fromMs: 800, text: 'cap-theorem.note.misses-write', when: 'misses-write' },
       { fromMs: 1300, text: 'cap-theorem.note.stays-consistent', when: 'replicas=2; consistent=true; none-confirms' },
-      { fromMs: 1380, text: 'cap-theorem.note.stays-available', when: 'corner=ap; failed=0; offers-sold' },
+      {
+        fromMs: 1380,
+        text: 'cap-theorem.note.stays-available',
+        when: 'corner=ap; failed=0; consistent=false; offers-sold',
+      },
     ],
     question: { name: 'choose', values: 'cp ap', position: 0 },
   }),

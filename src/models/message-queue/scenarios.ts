@@ -2,6 +2,7 @@
  * Named setups with timed actions. Times are in simulated ms, played at 500 ms per second. Losses and duplicates are
  * never scripted. They emerge from the model.
  */
+import { figureScenario } from '../kernel/figure.ts';
 import { notesOf, scenarioMap } from '../kernel/scenario.ts';
 import { figures } from './figures.ts';
 import { consumerCrash } from './intro.ts';
@@ -266,8 +267,14 @@ export const queueScenarios = scenarioMap([
     // These two time their crash by the settings.
     redelivery: { ...figures.redelivery, ...consumerCrash },
     'consumer-failover': { ...figures['consumer-failover'], ...consumerCrash },
+    // The same story, with a second crash after its end.
+    'at-least-once': figureScenario({
+      ...figures['at-least-once-delivery'].figure,
+      actions: [...figures['at-least-once-delivery'].actions, { timeMs: 10_800, action: 'crash', target: 'g1-1' }],
+      endMs: 10_700,
+      stillMs: 11_500,
+    }),
     // Reading steps go on after the end of the figure.
-    'at-least-once': { ...figures['at-least-once'], stillMs: 11_500 },
     'exactly-once-processing': { ...figures['exactly-once-processing'], stillMs: 16_000 },
   }),
   // Background traffic only, with no scripted actions.

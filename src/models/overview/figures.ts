@@ -12,9 +12,9 @@ export const figures = {
       { timeMs: 15000, action: 'recover', target: 'shop' },
     ],
     openMs: 3500,
-    endMs: 12600,
+    endMs: 10600,
     stillMs: 10500,
-    readouts: ['customersServed', 'customersTurnedAway'],
+    readouts: ['customersTurnedAway'],
     captions: [
       { fromMs: 3500, text: 'overview.note.open', when: 'open' },
       { fromMs: 7000, text: 'overview.note.closed', when: 'closed' },

@@ -31,7 +31,7 @@ export const figures = {
   }),
   heartbeats: figureScenario({
     id: 'raft-cluster.figure.heartbeats',
-    settings: { camera: 'fit', nodes: 3, jitter: 0, clientRate: 0 },
+    settings: { camera: 'fit', hide: 'cause', nodes: 3, jitter: 0, clientRate: 0 },
     seed: 2695,
     picture: 'heartbeats',
     actions: [
@@ -128,7 +128,7 @@ export const figures = {
       { fromMs: 1030, text: 'raft-cluster.note.takes-orders', when: 'commits' },
       { fromMs: 1050, text: 'raft-cluster.note.isolated', when: 'isolated' },
       { fromMs: 1200, text: 'raft-cluster.note.two-terms', when: 'two-terms' },
-      { fromMs: 1600, text: 'raft-cluster.note.order-stranded', when: 'two-terms; order-waits' },
+      { fromMs: 1600, text: 'raft-cluster.note.order-stranded', when: 'two-terms; order-stranded' },
       { fromMs: 1600, text: 'raft-cluster.note.order-discarded', when: 'healed; order-discarded' },
     ],
     question: {

@@ -35,7 +35,7 @@ export const summaries: { readonly [figure: string]: string } = {
   'message-queue.figure.consumer-failover': 'A consumer crashes, and its group gives its partition to another member.',
   'message-queue.figure.at-most-once':
     'A consumer commits its offset and then crashes, so one record is never processed.',
-  'message-queue.figure.at-least-once':
+  'message-queue.figure.at-least-once-delivery':
     'A consumer crashes before it commits its offset, so it processes one record twice.',
   'message-queue.figure.exactly-once-processing':
     'Results and offset are saved in one transaction, so a crash neither loses nor repeats a result.',

@@ -330,8 +330,11 @@ export const oracle: Oracle<CapState, Ledger> = {
       everybodyRefuses,
       (_, seen) => isConsistent(seen) !== false,
     ),
-    'cap-theorem.note.stays-available': both(cut, corner('ap'), offersSold, (_, seen) =>
-      requests(seen).every(({ reason }) => reason === null),
+    'cap-theorem.note.stays-available': both(
+      cut,
+      corner('ap'),
+      offersSold,
+      (_, seen) => isConsistent(seen) !== true && requests(seen).every(({ reason }) => reason === null),
     ),
     'cap-theorem.note.majority-serves': both(copies(3), isolated('n1'), (_, seen) =>
       allAnswer(seen, ['n2', 'n3'], ['read', 'write']),

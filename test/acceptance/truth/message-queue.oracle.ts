@@ -224,10 +224,6 @@ const every =
     claims.map((claim) => claim(...given)).find((verdict) => verdict !== true) ?? true;
 const noneLost: Says = (_, { ledger }) => ledger.events.of('mq.lost') <= ledger.counts.of('found');
 const noneRepeated: Says = (_, { ledger }) => ledger.repeated.size === 0;
-const allCommitted: Says = (_, seen) =>
-  seen.state.config.delivery === 'exactly-once' &&
-  seen.ledger.groups[0]!.committed.get(0)! > 0 &&
-  lag(seen, groupOf(seen, consumer)) === 0;
 const isTakenOver: Says = (_, seen) =>
   isDown(seen, consumer) && of(seen, groupOf(seen, consumer)).some(({ up, claims }) => up && claims.size > 0);
 
@@ -270,14 +266,9 @@ const streamCaptions: { readonly [key: string]: Says } = {
   skipped: every(noneRepeated, because('committed-before-processing')),
   'kept-place': every(hasCrashed, noneLost, commits('after', 'auto')),
   resumes: isBack,
-  committed: every(hasCrashed, allCommitted),
-  'nothing-redone': every(
-    isBack,
-    allCommitted,
-    noneRepeated,
-    (_, { ledger }) =>
-      ledger.history.filter(({ type }) => type === 'mq.delivered' || type === 'fault.crash').at(-1)?.type ===
-      'fault.crash',
+  'saved-twice': every(
+    setting(({ delivery }) => delivery !== 'exactly-once'),
+    causedBy('mq.duplicate', 'uncommitted'),
   ),
   retried: (_, seen) => isRetrying(seen, seen.state.members.get(consumer)!),
   'set-aside': (_, seen) =>
@@ -295,8 +286,10 @@ const captions: { readonly [key: string]: Says } = {
     drained: every(isBack, noneLost, (_, { ledger }) =>
       [...ledger.stored].every((id) => ledger.groups[0]!.ever.has(id)),
     ),
-    'backlog-left': every(noneLost, (_, { state }) =>
-      [...state.queue.messages.values()].some(({ member }) => member === null),
+    'backlog-left': every(
+      noneLost,
+      (_, seen) => [...seen.state.members.keys()].every((id) => isDown(seen, id)),
+      (_, { state }) => [...state.queue.messages.values()].some(({ member }) => member === null),
     ),
     'handed-on': (_, { ledger }) => ledger.counts.of('redeliveries') > 0,
     waiting: (_, { state }) => ![...state.members.values()].some(({ up }) => up),

@@ -184,6 +184,8 @@ export const oracle: Oracle<OverviewState, Ledger> = {
     ...Object.fromEntries(
       [
         'region',
+        'sender',
+        'replica',
         'kind.request',
         'kind.refused',
         'standing.up',

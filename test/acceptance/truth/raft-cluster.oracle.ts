@@ -421,13 +421,22 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.note.order-confirmed': (_, seen) =>
       isConfirmed(seen, 'Tokyo') && all(seen).filter(({ up }) => !up).length === 1,
     'raft-cluster.note.order-waits': orderWaits,
-    'raft-cluster.note.order-stranded': both(orderWaits, (_, seen) => leaders(seen).length > 1),
+    'raft-cluster.note.order-stranded': both(
+      orderWaits,
+      (_, seen) =>
+        leaders(seen).length > 1 &&
+        seen.ledger.totals.leading.has('n2') &&
+        !!inLog(of(seen, 'n2'), 'Tokyo') &&
+        !canCommit(seen, of(seen, 'n2')),
+    ),
     'raft-cluster.note.order-discarded': both(
       hasSteppedDown,
       (_, seen) =>
         seen.ledger.stored.has('Tokyo') &&
         !isConfirmed(seen, 'Tokyo') &&
-        !inLog(of(seen, seen.ledger.lastDeposed), 'Tokyo'),
+        seen.ledger.lastDeposed === 'n2' &&
+        !!inLog(of(seen, 'n2'), 'Paris') &&
+        !inLog(of(seen, 'n2'), 'Tokyo'),
     ),
     'raft-cluster.note.misses-order': (_, seen) =>
       down(seen, 'n3') && seen.ledger.stored.has('Paris') && !inLog(of(seen, 'n3'), 'Paris'),

@@ -12,6 +12,7 @@ import type { Crash } from '../drawing/crashes.ts';
 import { groupRole } from '../drawing/groups.ts';
 import { standing } from '../drawing/nodes.ts';
 import { missingResult } from '../drawing/results.ts';
+import { fitsTransaction } from '../drawing/transaction.ts';
 import type { QueueMoment, QueuePicture } from '../message-queue.types.ts';
 import { transaction } from './transaction.ts';
 
@@ -54,6 +55,7 @@ function rowOf(moment: QueueMoment, { seq, when }: Crash): TitledRow {
 
 export const crashes: QueuePicture = {
   ...transaction,
+  limit: { fits: fitsTransaction, text: 'message-queue.limit.transaction', otherwise: 'partitions' },
   draw(moment, picture) {
     const { state, name, text, selected } = moment;
     const shown = latestCrashes(moment);

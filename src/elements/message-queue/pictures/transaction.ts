@@ -5,6 +5,7 @@ import { BODIES, drawBacklog, drawRecords, logOf } from '../drawing/lane.ts';
 import { spacedLayout } from '../drawing/lanes-layout.ts';
 import { sceneOf } from '../drawing/layout.ts';
 import { drawClaims } from '../drawing/links.ts';
+import { fitsLog } from '../drawing/log-layout.ts';
 import { drawNodes } from '../drawing/nodes.ts';
 import { drawOutcomes } from '../drawing/outcomes.ts';
 import { drawTraffic } from '../drawing/packets.ts';
@@ -12,9 +13,15 @@ import { drawLaneWatermark } from '../drawing/replicas.ts';
 import { drawTransaction, fitsTransaction, outputOf } from '../drawing/transaction.ts';
 import type { QueuePicture } from '../message-queue.types.ts';
 import { emptyPictures } from './empty.ts';
+import { drawLog } from './offsets.ts';
+
+const omits = emptyPictures.partitions.omits.filter((name) => name !== 'cause');
+const allButResults = new Set(omits.filter((name) => name !== 'results'));
 
 export const transaction: QueuePicture = {
   draw(moment, picture) {
+    // For comparison: without transactions, results have no log of their own, and can be repeated.
+    if (!fitsTransaction(moment)) return drawLog({ ...moment, omitted: allButResults }, picture);
     const layout = spacedLayout(moment);
     const scene = sceneOf(moment, layout, picture);
     drawClaims(scene);
@@ -32,7 +39,11 @@ export const transaction: QueuePicture = {
     drawTraffic(scene);
     drawOutcomes(scene);
   },
-  omits: emptyPictures.partitions.omits.filter((name) => name !== 'cause'),
+  omits,
   isCropped: true,
-  limit: { fits: fitsTransaction, text: 'message-queue.limit.transaction', otherwise: 'partitions' },
+  limit: {
+    fits: (moment) => fitsTransaction(moment) || fitsLog(moment),
+    text: 'message-queue.limit.results',
+    otherwise: 'partitions',
+  },
 };

@@ -34,7 +34,7 @@ export const taggedLine: LaneView = {
     const line = causeIn(followed);
     const cause = line?.traceId === followed?.traceId ? line : undefined;
     const board = { ...layout.boardOf('logs', 1), width: layout.lanes.logs.width };
-    drawListing(moment, { board, rows: 1, lines: [], cause }, picture);
+    drawListing(moment, { board, rows: 1, lines: cause ? [cause] : [], cause }, picture);
     if (followed && cause) drawTag(moment, layout, 'logs', followed, picture);
   },
 };

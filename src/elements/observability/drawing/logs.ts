@@ -91,7 +91,7 @@ interface Listing {
   readonly board: Strip;
   readonly rows: number;
   readonly lines: readonly Line[];
-  /** The root cause's line, which takes the first row. */
+  /** The root cause's line, which `hide` can leave out. */
   readonly cause: Line | undefined;
   /** The line that a search has found. */
   readonly found?: Line | undefined;
@@ -107,7 +107,7 @@ export function drawListing(moment: ObservingMoment, listing: Listing, picture: 
 function drawRows(moment: ObservingMoment, listing: Listing, picture: PictureBuilder): void {
   const { board, rows, lines, cause, found, idOf } = listing;
   const pitch = board.depth / rows;
-  [...(cause ? [cause] : []), ...lines].forEach((line, row) => {
+  lines.forEach((line, row) => {
     if (line === cause && !shows(moment, 'culprit')) return;
     const z = board.z - board.depth / 2 + (row + 0.5) * pitch;
     const text = [idOf?.(line), moment.name(line.service), line.body].filter(Boolean).join(' · ');
@@ -134,10 +134,11 @@ function drawRows(moment: ObservingMoment, listing: Listing, picture: PictureBui
   });
 }
 
-/** The root cause's line, and after it as many of the latest `lines` as fit. */
+/** The root cause's line, and as many of the latest `lines` as fit, in the order in which they were stored. */
 function latestOf(moment: ObservingMoment, followed: Column | null, lines: readonly Line[], rows: number) {
   const cause = includes(moment, 'culprit') ? causeIn(followed) : undefined;
-  return { cause, rows, lines: lines.filter((line) => line !== cause).slice((cause ? 1 : 0) - rows) };
+  const latest = lines.slice(-rows);
+  return { cause, rows, lines: !cause || latest.includes(cause) ? latest : [cause, ...latest.slice(1 - rows)] };
 }
 
 /** The lines that the collector stored last, newest at the bottom. */
@@ -158,7 +159,7 @@ export const logSearch: LaneView = {
     const { logs } = moment.state.stores;
     const found = followed?.trace && includes(moment, 'culprit') ? causeIn(followed) : undefined;
     const latest = latestOf(moment, followed, found ? logs.filter((line) => line.traceId === found.traceId) : logs, 5);
-    const rows = found ? Math.max(latest.lines.length + 1, 3) : 5;
+    const rows = found ? Math.max(latest.lines.length, 3) : 5;
     const idOf = ({ traceId }: Line) => (followed?.trace && traceId ? shortId(traceId) : null);
     drawListing(moment, { ...latest, board: boardOf('logs', 5), rows, found, idOf }, picture);
   },

@@ -260,7 +260,7 @@ describe('The observability picture', () => {
     );
   });
 
-  it('lists only the lines of the opened trace, and highlights the cause, in `correlation`', () => {
+  it('lists only the lines of the opened trace, in order, and highlights the cause, in `correlation`', () => {
     const run = systemOf({ requestRate: 0, errorRate: 0 });
     run.act({ action: 'request' }, 'user');
     play(run, 400);
@@ -271,10 +271,11 @@ describe('The observability picture', () => {
     const { traceId } = finished.at(-1)!;
     const rows = labels.filter(({ id }) => id.startsWith('logs/row'));
     assert.deepEqual(
-      rows.map(({ text }) => text.slice(0, 4)),
-      stores.logs.filter((line) => line.traceId === traceId).map(() => traceId.slice(0, 4)),
+      rows.map(({ text, role }) => [...text.split(' · ', 2), role === 'warn']),
+      stores.logs
+        .filter((line) => line.traceId === traceId)
+        .map(({ service }) => [traceId.slice(0, 4), service, service === 's3']),
     );
-    assert.equal(rows[0]!.role, 'warn');
     assert.ok(paints.some(({ id }) => id === 'logs/found'));
   });
 

@@ -107,6 +107,12 @@ function calloutOf({ state, text, name }: OverviewMoment, request: FollowedReque
   return { node, role: 'fail', text: text('overview.callout.crashed', { name: name(idOf(node)) }) } as const;
 }
 
+/** Names a machine by its part in the request. A callout takes the place above it, but the sender's name is below. */
+function wordsOf({ text }: OverviewMoment, hop: number, isDown: boolean, hasCallout: boolean) {
+  const inlay = hop === 0 ? text('overview.sender') : hasCallout ? '' : text('overview.replica');
+  return { inlay, caption: isDown && !hasCallout ? text('role.crashed') : '' };
+}
+
 export function drawRegions(moment: OverviewMoment, picture: PictureBuilder): void {
   const { state, text, selected } = moment;
   picture.plate({ shape: 'rectangle', width: WIDTH, depth: DEPTH - 2, radius: 0, headroom: 1.2, crop: { x: 0, z: 0 } });
@@ -115,7 +121,8 @@ export function drawRegions(moment: OverviewMoment, picture: PictureBuilder): vo
   const callout = calloutOf(moment, request);
   places.forEach((place, node) => {
     const [id, status] = [idOf(node), statusOf(state, node)];
-    const isLarge = request?.path.includes(node) || callout?.node === node;
+    const hop = request?.path.indexOf(node) ?? -1;
+    const isLarge = hop >= 0 || callout?.node === node;
     const machine = {
       ...place,
       scale: Math.max(place.scale, isLarge ? ROUTE_SCALE : 0),
@@ -127,11 +134,9 @@ export function drawRegions(moment: OverviewMoment, picture: PictureBuilder): vo
       ...machine,
       id,
       inlay: '',
-      caption:
-        status === 'down' && isLarge && place.scale >= ROUTE_SCALE && callout?.node !== node
-          ? text('role.crashed')
-          : '',
-      nameSide: 'above',
+      caption: '',
+      ...(hop !== 0 && { nameSide: 'above' }),
+      ...(hop >= 0 && place.scale >= ROUTE_SCALE && wordsOf(moment, hop, status === 'down', callout?.node === node)),
       word: text('role.server'),
       spoken,
       selected: selected === id,

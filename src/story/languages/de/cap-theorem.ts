@@ -332,9 +332,9 @@ export const strings: CapTheoremWords = {
   'cap-theorem.figure.consistency-or-availability.readout-2': 'Veraltet gelesen',
   'cap-theorem.note.none-confirms': 'Keine Seite erreicht genug Replikate, um die Tasse zu verkaufen.',
   'cap-theorem.note.stays-consistent':
-    'Voneinander getrennt lehnen beide Replikate Anfragen ab. Keine Antwort ist falsch, aber niemand wird bedient (CP).',
+    'Voneinander getrennt lehnen beide Replikate Anfragen ab. Das System bleibt konsistent, ist aber nicht verfügbar (CP).',
   'cap-theorem.note.stays-available':
-    'Trotz der Trennung wurde jede Anfrage beantwortet, aber {n1} bot eine schon verkaufte Tasse an (AP).',
+    'Jede Anfrage wurde beantwortet, aber {n1} bot eine schon verkaufte Tasse an: verfügbar, aber nicht konsistent (AP).',
   'cap-theorem.figure.majority-quorum.question': 'Alle drei verlangen',
   'cap-theorem.figure.majority-quorum.readout-1': 'Nötige Replikate',
   'cap-theorem.figure.majority-quorum.readout-2': 'Fehlgeschlagen',

@@ -43,7 +43,7 @@ export const strings: MessageQueueWords = {
   'message-queue.figure.consumer-group': 'Consumer-Gruppe',
   'message-queue.figure.consumer-failover': 'Consumer-Rebalancing',
   'message-queue.figure.at-most-once': 'At-most-once-Zustellung',
-  'message-queue.figure.at-least-once': 'At-least-once-Zustellung',
+  'message-queue.figure.at-least-once-delivery': 'At-least-once-Zustellung',
   'message-queue.figure.exactly-once-processing': 'Exactly-once-Verarbeitung',
   'message-queue.figure.poison-pill': 'Poison Pill',
   'message-queue.figure.high-watermark': 'High Watermark',
@@ -230,6 +230,8 @@ export const strings: MessageQueueWords = {
   'message-queue.limit.queue': 'eine Queue (mode="queue")',
   'message-queue.limit.stream': 'einen Stream (mode="stream")',
   'message-queue.limit.lanes': 'einen Stream (mode="stream") mit bis zu 12 Partitionen',
+  'message-queue.limit.results':
+    'einen Stream mit einer Partition und entweder einer Gruppe mit Transaktionen oder einem Broker und bis zu zwei Gruppen mit je einem Consumer',
   'message-queue.limit.log':
     'einen Stream mit einer Partition, einem Broker und bis zu zwei Gruppen mit je einem Consumer, ohne Transaktionen',
   'message-queue.limit.transaction': 'einen Stream mit einer Partition, einer Gruppe und delivery="exactly-once"',
@@ -384,14 +386,14 @@ export const strings: MessageQueueWords = {
   'message-queue.note.handed-on': 'Eine Nachricht blieb unbestätigt, also hat der Broker sie erneut zugestellt.',
   'message-queue.note.waiting': 'Kein Consumer läuft, also warten neue Nachrichten in der Queue.',
   'message-queue.note.dropped': 'Eine Nachricht galt vor der Verarbeitung als erledigt und ist verloren.',
-  'message-queue.figure.backlog.question': 'Fünf weitere senden',
+  'message-queue.figure.backlog.question': 'Consumer neu starten',
   'message-queue.figure.backlog.readout-1': 'Wartend',
   'message-queue.figure.backlog.readout-2': 'Verarbeitet',
   'message-queue.note.drains': '{g1-1} ist zurück und arbeitet die Queue ab.',
   'message-queue.note.drained':
     'Die Queue hielt die Nachrichten, solange ihr Consumer ausfiel. Alle wurden verarbeitet: spät, aber ohne Verlust.',
   'message-queue.note.backlog-left':
-    'Die Queue hat nichts verloren, macht aber keinen Consumer schneller. Je größer der Rückstau, desto länger die Wartezeit.',
+    'Der Consumer ist ausgefallen, doch nichts geht verloren. Die Queue hält die Nachrichten als Rückstau, bis er zurück ist.',
   'message-queue.figure.redelivery.question': 'Nicht bestätigen',
   'message-queue.figure.redelivery.readout-1': 'Verloren',
   'message-queue.note.cannot-finish': '{g1-1} ist abgestürzt und kann keine Nachricht abschließen.',
@@ -438,21 +440,20 @@ export const strings: MessageQueueWords = {
     'Lesezeichen zuerst heißt höchstens einmal: Kein Record wird doppelt verarbeitet, aber ein unfertiger ist verloren.',
   'message-queue.note.kept-place':
     'Das Lesezeichen wartet auf die Arbeit, also geht nichts verloren. Ein Neustart kann aber Arbeit wiederholen: mindestens einmal.',
-  'message-queue.figure.at-least-once.question': 'Lesezeichen zuerst',
-  'message-queue.figure.at-least-once.readout-1': 'Verloren',
-  'message-queue.figure.at-least-once.readout-2': 'Doppelt',
+  'message-queue.figure.at-least-once-delivery.question': 'Lesezeichen zuerst',
+  'message-queue.figure.at-least-once-delivery.readout-1': 'Verloren',
+  'message-queue.figure.at-least-once-delivery.readout-2': 'Doppelt',
   'message-queue.note.resumes': '{g1-1} startet neu und macht am Lesezeichen weiter.',
   'message-queue.note.repeats':
     'Es ging am alten Lesezeichen weiter. Nichts ist verloren, aber ein Record wurde zweimal verarbeitet.',
-  'message-queue.figure.exactly-once-processing.question': 'Nach dem Commit abstürzen',
+  'message-queue.figure.exactly-once-processing.question': 'Transaktionen abschalten',
   'message-queue.figure.exactly-once-processing.readout-1': 'Verarbeitet',
   'message-queue.figure.exactly-once-processing.readout-2': 'Doppelt',
   'message-queue.note.together': '{g1-1} speichert Ergebnisse und Lesezeichen in einer Transaktion.',
-  'message-queue.note.committed': '{g1-1} stürzt nach dem Commit der Transaktion ab.',
   'message-queue.note.saved-once':
     'Ergebnisse und Lesezeichen werden gemeinsam oder gar nicht gespeichert. Ein Absturz kann Arbeit wiederholen, doch jedes Ergebnis zählt einmal.',
-  'message-queue.note.nothing-redone':
-    'Die Transaktion hat Ergebnisse und Lesezeichen gemeinsam gespeichert, also wiederholt der Neustart nichts.',
+  'message-queue.note.saved-twice':
+    'Ohne Transaktion wurde ein Ergebnis gespeichert, sein Lesezeichen aber nicht. Also wurde der Record zweimal verarbeitet.',
   'message-queue.figure.poison-pill.question': 'Nach fünf Versuchen aufgeben',
   'message-queue.figure.poison-pill.readout-1': 'Rückstand',
   'message-queue.figure.poison-pill.readout-2': 'Dead Letters',

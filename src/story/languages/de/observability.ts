@@ -257,7 +257,7 @@ export const strings: ObservabilityWords = {
   'observability.note.same-id': 'Spans und Logzeilen einer Anfrage tragen dieselbe Id.',
   'observability.note.no-id': 'Die Dienste loggen reinen Text, ohne Id.',
   'observability.note.id-finds':
-    'Eine Id verbindet einen langsamen Trace mit den Logzeilen dieser Anfrage. Dazu muss jeder Dienst sie loggen.',
+    'Der Code am Zeilenanfang ist die Id der Anfrage. Sie verbindet einen langsamen Trace mit seinen Logs, wenn jeder Dienst sie loggt.',
   'observability.note.unlinked':
     'Ohne die Id sind die Logzeilen aller Anfragen vermischt. Welche zum langsamen Trace gehören, muss man raten.',
   'observability.figure.tail-latency.question': 'Jede Anfrage verlangsamen',

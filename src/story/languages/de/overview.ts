@@ -19,6 +19,8 @@ export const strings: OverviewWords = {
   'overview.shop': 'Laden',
   'overview.machine': 'Maschine {number}',
   'overview.region': 'Region {region}',
+  'overview.sender': 'Absender',
+  'overview.replica': 'Replikat',
   'overview.kind.request': 'Anfrage',
   'overview.kind.refused': 'Ablehnung',
   'overview.standing.up': 'läuft',
@@ -129,8 +131,7 @@ export const strings: OverviewWords = {
   'overview.say.served': 'Anfrage {message} ist bedient.',
   'overview.say.failed': 'Anfrage {message} scheitert: Kein Besitzer ihres Schlüssels hat geantwortet.',
   'overview.figure.single-point-of-failure.question': 'Schnell neu starten',
-  'overview.figure.single-point-of-failure.readout-1': 'Bediente Kunden',
-  'overview.figure.single-point-of-failure.readout-2': 'Abgewiesen',
+  'overview.figure.single-point-of-failure.readout-1': 'Abgewiesen',
   'overview.note.outage':
     'Eine einzelne Maschine ist ein Single Point of Failure: Solange sie ausfällt, wird jeder Kunde abgewiesen.',
   'overview.note.reopened':

@@ -452,5 +452,5 @@ export const strings: ReplicationWords = {
   'replication.figure.semi-synchronous.readout-1': 'Bestätigt',
   'replication.figure.semi-synchronous.readout-2': 'Blockiert',
   'replication.note.other-answers':
-    'Die Bestätigung eines beliebigen Replikats genügt. Eines ist ausgefallen, also geht es im Tempo eines anderen weiter.',
+    'Die Bestätigung eines Replikats genügt. Eines ist ausgefallen, also kostet Schreiben den Weg zu einem anderen und zurück.',
 };

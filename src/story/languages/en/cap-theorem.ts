@@ -313,9 +313,9 @@ export const panelWords = {
   'cap-theorem.figure.consistency-or-availability.readout-2': 'Stale reads',
   'cap-theorem.note.none-confirms': 'Neither side reaches enough replicas to sell the mug.',
   'cap-theorem.note.stays-consistent':
-    'Cut off from each other, both replicas reject requests. No answer is wrong, but nobody is served (CP).',
+    'Cut off from each other, both replicas reject requests. The system stays consistent, but is not available (CP).',
   'cap-theorem.note.stays-available':
-    'Every request was answered despite the partition, but {n1} offered a mug that was already sold (AP).',
+    'Every request was answered, but {n1} offered a mug that was already sold: available, but not consistent (AP).',
   'cap-theorem.figure.majority-quorum.question': 'Require all three',
   'cap-theorem.figure.majority-quorum.readout-1': 'Replicas needed',
   'cap-theorem.figure.majority-quorum.readout-2': 'Requests failed',

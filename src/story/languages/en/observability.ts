@@ -250,7 +250,7 @@ export const panelWords = {
   'observability.note.same-id': 'The spans and log lines of a request share one id.',
   'observability.note.no-id': 'The services log plain text, without an id.',
   'observability.note.id-finds':
-    'One id links a slow trace to the log lines of that request. For that, every service has to log it.',
+    'The code that starts each line is the request’s id. It links a slow trace to its logs, if every service logs it.',
   'observability.note.unlinked':
     'Without the id, the log lines of all requests are mixed. You have to guess which belong to the slow trace.',
   'observability.figure.tail-latency.question': 'Slow every request',

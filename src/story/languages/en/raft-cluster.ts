@@ -342,9 +342,9 @@ export const panelWords = {
   'raft-cluster.note.one-down': 'One server is down, but the rest are a majority and can commit.',
   'raft-cluster.note.outnumbered': 'The leader no longer reaches a majority.',
   'raft-cluster.note.order-confirmed':
-    'One server is down, but the order from Tokyo is confirmed: a majority has stored it, and that is enough.',
+    'Each server keeps a log of orders. One is down, but a majority has logged “Tokyo”, so that order is confirmed.',
   'raft-cluster.note.order-waits':
-    'Without a majority, the order from Tokyo is not confirmed. Raft waits rather than risk losing a confirmed write.',
+    'The leader has logged the order “Tokyo”, but reaches no majority. It waits rather than confirm what could be lost.',
   'raft-cluster.figure.deposed-leader.question': 'Repair the network',
   'raft-cluster.figure.deposed-leader.readout-1': 'Leader',
   'raft-cluster.figure.deposed-leader.readout-2': 'Term',
@@ -352,15 +352,15 @@ export const panelWords = {
   'raft-cluster.note.isolated': 'The leader is cut off from the majority, so it cannot commit.',
   'raft-cluster.note.two-terms': 'The majority elects a new leader, but the old one does not know.',
   'raft-cluster.note.order-stranded':
-    'The old leader still thinks that it leads. But without a majority, it cannot commit the order from Tokyo.',
+    '{n2} still thinks that it leads. It has logged the order “Tokyo”, but cannot commit it without a majority.',
   'raft-cluster.note.order-discarded':
-    'Reconnected, the old leader sees a newer term, steps down and discards the unconfirmed order from Tokyo.',
+    'Old leader {n2} sees a newer term and steps down. Its log keeps order “Paris”, but not the unconfirmed “Tokyo”.',
   'raft-cluster.figure.election-restriction.question': 'Copy the order to all',
   'raft-cluster.figure.election-restriction.readout-1': 'Leader',
   'raft-cluster.note.misses-order': '{n3} is down, so it misses an order from Paris.',
   'raft-cluster.note.lacks-order':
-    '{n3} lacks the committed order from Paris, so it cannot win. That way, no new leader loses a committed write.',
+    '{n3}’s log lacks the committed order “Paris”, so it cannot win. That way, no new leader loses a committed write.',
   'raft-cluster.note.has-order':
-    '{n3} has the order from Paris, and wins. A server votes only for a log that is at least as up to date as its own.',
+    '{n3} has logged the order “Paris”, and wins. A server votes only for a log at least as up to date as its own.',
   // End of generated code.
 };

@@ -409,6 +409,6 @@ export const panelWords = {
   'replication.figure.semi-synchronous.readout-1': 'Writes confirmed',
   'replication.figure.semi-synchronous.readout-2': 'Writes blocked',
   'replication.note.other-answers':
-    'Any one replica’s acknowledgement is enough. One is down, so writes continue at the pace of another.',
+    'Any one replica’s acknowledgement is enough. One is down, so a write waits for the trip to another, and back.',
   // End of generated code.
 };

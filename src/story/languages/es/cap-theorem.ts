@@ -322,9 +322,9 @@ export const strings: CapTheoremWords = {
   'cap-theorem.figure.consistency-or-availability.readout-2': 'Lecturas obsoletas',
   'cap-theorem.note.none-confirms': 'Ningún lado alcanza réplicas suficientes para vender la taza.',
   'cap-theorem.note.stays-consistent':
-    'Separadas, ambas réplicas rechazan las peticiones. No hay respuestas erróneas, pero nadie es atendido (CP).',
+    'Separadas, ambas réplicas rechazan las peticiones. El sistema sigue consistente, pero no está disponible (CP).',
   'cap-theorem.note.stays-available':
-    'Se respondió a todo pese a la partición, pero {n1} ofreció una taza ya vendida (AP).',
+    'Se respondió a todo, pero {n1} ofreció una taza ya vendida: disponible, pero no consistente (AP).',
   'cap-theorem.figure.majority-quorum.question': 'Exigir las tres',
   'cap-theorem.figure.majority-quorum.readout-1': 'Réplicas necesarias',
   'cap-theorem.figure.majority-quorum.readout-2': 'Peticiones fallidas',

@@ -43,7 +43,7 @@ export const strings: MessageQueueWords = {
   'message-queue.figure.consumer-group': 'Grupo de consumidores',
   'message-queue.figure.consumer-failover': 'Reequilibrio de consumidores',
   'message-queue.figure.at-most-once': 'Entrega como máximo una vez',
-  'message-queue.figure.at-least-once': 'Entrega al menos una vez',
+  'message-queue.figure.at-least-once-delivery': 'Entrega al menos una vez',
   'message-queue.figure.exactly-once-processing': 'Procesamiento exactamente una vez',
   'message-queue.figure.poison-pill': 'Mensaje envenenado',
   'message-queue.figure.high-watermark': 'Marca de agua alta',
@@ -227,6 +227,8 @@ export const strings: MessageQueueWords = {
   'message-queue.limit.queue': 'una cola (mode="queue")',
   'message-queue.limit.stream': 'un flujo (mode="stream")',
   'message-queue.limit.lanes': 'un flujo (mode="stream") con hasta 12 particiones',
+  'message-queue.limit.results':
+    'un flujo con una partición y, o bien un grupo con transacciones, o bien un broker y hasta dos grupos de un consumidor',
   'message-queue.limit.log':
     'un flujo con una partición, un broker y hasta dos grupos de un consumidor cada uno, sin transacciones',
   'message-queue.limit.transaction': 'un flujo con una partición, un grupo y delivery="exactly-once"',
@@ -376,14 +378,14 @@ export const strings: MessageQueueWords = {
   'message-queue.note.handed-on': 'Un mensaje quedó sin confirmar, así que el broker lo entregó otra vez.',
   'message-queue.note.waiting': 'No hay consumidores en marcha: los mensajes nuevos esperan en la cola.',
   'message-queue.note.dropped': 'Un mensaje se dio por hecho antes de procesarlo, y se ha perdido.',
-  'message-queue.figure.backlog.question': 'Enviar cinco más',
+  'message-queue.figure.backlog.question': 'Reiniciar el consumidor',
   'message-queue.figure.backlog.readout-1': 'En espera',
   'message-queue.figure.backlog.readout-2': 'Procesados',
   'message-queue.note.drains': '{g1-1} ha vuelto y va vaciando la cola.',
   'message-queue.note.drained':
     'La cola guardó los mensajes mientras su consumidor estaba caído. Todos se procesaron: tarde, pero sin pérdidas.',
   'message-queue.note.backlog-left':
-    'La cola no perdió nada, pero no acelera al consumidor. Cuantos más mensajes acumula, más larga es la espera.',
+    'El consumidor está caído, pero nada se pierde. La cola acumula los mensajes hasta que vuelva.',
   'message-queue.figure.redelivery.question': 'No confirmar',
   'message-queue.figure.redelivery.readout-1': 'Perdidos',
   'message-queue.note.cannot-finish': '{g1-1} ha caído y no puede terminar ningún mensaje.',
@@ -430,21 +432,20 @@ export const strings: MessageQueueWords = {
     'Mover antes el marcador significa como máximo una vez: ningún registro se procesa dos veces, pero uno sin terminar se pierde.',
   'message-queue.note.kept-place':
     'El marcador espera al trabajo, así que la caída no pierde nada. Pero un reinicio puede repetirlo: al menos una vez.',
-  'message-queue.figure.at-least-once.question': 'Marcar primero',
-  'message-queue.figure.at-least-once.readout-1': 'Perdidos',
-  'message-queue.figure.at-least-once.readout-2': 'Dobles',
+  'message-queue.figure.at-least-once-delivery.question': 'Marcar primero',
+  'message-queue.figure.at-least-once-delivery.readout-1': 'Perdidos',
+  'message-queue.figure.at-least-once-delivery.readout-2': 'Dobles',
   'message-queue.note.resumes': '{g1-1} se reinicia y sigue desde su marcador.',
   'message-queue.note.repeats':
     'La lectura siguió desde el marcador antiguo. Nada se pierde, pero un registro se procesó dos veces.',
-  'message-queue.figure.exactly-once-processing.question': 'Caer tras la confirmación',
+  'message-queue.figure.exactly-once-processing.question': 'Desactivar transacciones',
   'message-queue.figure.exactly-once-processing.readout-1': 'Procesados',
   'message-queue.figure.exactly-once-processing.readout-2': 'Dobles',
   'message-queue.note.together': '{g1-1} guarda sus resultados y su marcador en una transacción.',
-  'message-queue.note.committed': '{g1-1} cae tras confirmarse su transacción.',
   'message-queue.note.saved-once':
     'Resultados y marcador se guardan juntos o no se guardan. Una caída puede repetir trabajo, pero cada resultado cuenta una vez.',
-  'message-queue.note.nothing-redone':
-    'La transacción guardó juntos los resultados y el marcador, así que el reinicio no repite nada.',
+  'message-queue.note.saved-twice':
+    'Sin transacción, se guardó un resultado, pero no su marcador. Por eso ese registro se procesó dos veces.',
   'message-queue.figure.poison-pill.question': 'Desistir tras cinco intentos',
   'message-queue.figure.poison-pill.readout-1': 'Retraso',
   'message-queue.figure.poison-pill.readout-2': 'Mensajes muertos',

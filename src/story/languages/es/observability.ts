@@ -257,7 +257,7 @@ export const strings: ObservabilityWords = {
   'observability.note.same-id': 'Los spans y los logs de una petición comparten un id.',
   'observability.note.no-id': 'Los servicios registran texto plano, sin id.',
   'observability.note.id-finds':
-    'Un id une una traza lenta con los logs de esa petición. Para ello, cada servicio tiene que registrarlo.',
+    'El código al inicio de cada línea es el id de la petición. Une una traza lenta con sus logs, si cada servicio lo registra.',
   'observability.note.unlinked':
     'Sin el id, se mezclan los logs de todas las peticiones. Hay que adivinar cuáles son de la traza lenta.',
   'observability.figure.tail-latency.question': 'Ralentizar todas',

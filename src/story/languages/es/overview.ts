@@ -19,6 +19,8 @@ export const strings: OverviewWords = {
   'overview.shop': 'Tienda',
   'overview.machine': 'Máquina {number}',
   'overview.region': 'Región {region}',
+  'overview.sender': 'Emisor',
+  'overview.replica': 'Réplica',
   'overview.kind.request': 'Petición',
   'overview.kind.refused': 'Rechazo',
   'overview.standing.up': 'en marcha',
@@ -127,8 +129,7 @@ export const strings: OverviewWords = {
   'overview.say.served': 'La petición {message} está atendida.',
   'overview.say.failed': 'La petición {message} falla: ningún propietario de su clave ha respondido.',
   'overview.figure.single-point-of-failure.question': 'Reiniciarla enseguida',
-  'overview.figure.single-point-of-failure.readout-1': 'Atendidos',
-  'overview.figure.single-point-of-failure.readout-2': 'Rechazados',
+  'overview.figure.single-point-of-failure.readout-1': 'Rechazados',
   'overview.note.outage':
     'Una sola máquina es un punto único de fallo: mientras está caída, se rechaza a todos los clientes.',
   'overview.note.reopened':

@@ -445,5 +445,5 @@ export const strings: ReplicationWords = {
   'replication.figure.semi-synchronous.readout-1': 'Confirmadas',
   'replication.figure.semi-synchronous.readout-2': 'Bloqueadas',
   'replication.note.other-answers':
-    'Basta el acuse de cualquier réplica. Una está caída, así que las escrituras siguen al ritmo de otra.',
+    'Basta el acuse de cualquier réplica. Una está caída, así que cada escritura espera el viaje de ida y vuelta a otra.',
 };

@@ -234,7 +234,7 @@ export const strings: ObservabilityWords = {
   'observability.figure.correlation-id.readout-1': '请求耗时',
   'observability.note.same-id': '一个请求的跨度和日志行使用同一个 ID。',
   'observability.note.no-id': '各服务只记录纯文本，不带 ID。',
-  'observability.note.id-finds': '一个 ID 把慢追踪和该请求的日志行连起来。为此，每个服务都必须记录它。',
+  'observability.note.id-finds': '每行开头的代码是请求的 ID。只要每个服务都记录它，就能把慢追踪和它的日志连起来。',
   'observability.note.unlinked': '没有 ID，所有请求的日志行混在一起，只能猜哪些属于这条慢追踪。',
   'observability.figure.tail-latency.question': '让每个请求都变慢',
   'observability.figure.tail-latency.readout-1': '中位数（估计）',

@@ -399,5 +399,5 @@ export const strings: ReplicationWords = {
   'replication.figure.semi-synchronous.question': '等待两个副本',
   'replication.figure.semi-synchronous.readout-1': '已确认写入',
   'replication.figure.semi-synchronous.readout-2': '被阻塞的写入',
-  'replication.note.other-answers': '任一副本的确认就够了。一个副本宕机，写入便按另一个的速度继续。',
+  'replication.note.other-answers': '任一副本的确认就够了。一个副本宕机，写入便要等待到另一个副本的一去一回。',
 };

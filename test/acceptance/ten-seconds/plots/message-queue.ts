@@ -56,8 +56,8 @@ export const stories: Stories<QueueState> = {
     redelivery: bare,
     backlog: {
       working: ({ state }) => state.brokers.get('b1')!.up,
-      event: ({ state }) => state.queue.ready.length === 3,
-      consequence: ({ state }) => state.queue.settled === 3,
+      event: ({ state }) => state.queue.ready.length === 1,
+      consequence: ({ state }) => state.queue.ready.length === 3,
     },
     'event-replay': { working, event: ({ state }) => state.members.size === 2, consequence: committed(1, 'B') },
     'consumer-lag': { working, event: lags(15), consequence: lags(25) },
@@ -67,6 +67,7 @@ export const stories: Stories<QueueState> = {
       consequence: (moment) => committed(12)(moment) && !lags(4)(moment),
     },
     'at-most-once': { working, event: crashed, consequence: ({ state }) => state.ledger.losses === 1 },
+    'at-least-once-delivery': { working, event: crashed, consequence: ({ state }) => state.ledger.duplicates === 1 },
     'at-least-once': { working, event: crashed, consequence: ({ state }) => state.ledger.duplicates === 1 },
     'exactly-once-processing': { working, event: crashed, consequence: committed(2) },
     'poison-pill': { working, event: ({ state }) => members(state)[0]!.failures > 0, consequence: lags(5) },
