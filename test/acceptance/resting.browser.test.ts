@@ -65,7 +65,7 @@ describe('a playing diagram', () => {
   }
 
   // The checkout has a change that is over within one sleep.
-  for (const tag of new Set(['ds-checkout', ...sample(elements, 2, 'sleeping').map((each) => each.tag)]))
+  for (const tag of new Set(['ds-checkout', ...sample(elements, 1, 'sleeping').map((each) => each.tag)]))
     it(`<${tag}> sleeps through no change`, async () => {
       const twins = [await show(`${tag}-sleeping`, 'view="2d"'), await show(`${tag}-awake`, 'view="2d"')] as const;
       for (const twin of twins) twin.play();

@@ -176,7 +176,7 @@ describe('scenarios in markup', () => {
     it(`${tag} emits and displays a violation of ${verdict}`, async function () {
       const figure = (
         await show(
-          `<${tag}-by-hand id="a" paused view="2d" expect="${verdict}" scenario="${scenario}" style="height: 300px"></${tag}-by-hand>`,
+          `<${tag}-by-hand id="a" paused view="2d" time="0" expect="${verdict}" scenario="${scenario}" style="height: 300px"></${tag}-by-hand>`,
         )
       )('a');
       const told: ViolationDetail[] = [];

@@ -12,6 +12,7 @@ import { reasonKey } from './cap-theorem.words.ts';
 import { kindOf } from './message-sentence.ts';
 import type { CapTheoremAction } from '../../models/cap-theorem/actions.ts';
 import type { CapMoment, Key } from './cap-theorem.types.ts';
+import { requestWords } from './request-words.ts';
 
 type Field = Inspection['fields'][number];
 
@@ -26,25 +27,6 @@ export function inspect(moment: CapMoment, kind: string, id: string): Inspection
   const replica = state.replicas.get(id);
   if (replica) return inspectCopy(moment, replica);
   return state.clients.some((client) => client.id === id) ? inspectClient(moment, id) : inspectCorner(moment, id);
-}
-
-/** Formats a request, such as `c1 write x=3`. With `told`, a read includes its result. */
-export function requestWords(
-  { text, name }: Pick<CapMoment, 'text' | 'name'>,
-  request: {
-    readonly client: string;
-    readonly op: 'read' | 'write';
-    readonly key: string;
-    readonly value: string | null;
-    readonly told?: boolean;
-  },
-): string {
-  const { client, op, key, value } = request;
-  return text(`cap-theorem.did.${op === 'read' && request.told === true ? 'read-told' : op}`, {
-    client: name(client),
-    key: keyName(name, key),
-    value: value ?? '',
-  });
 }
 
 const labelled =

@@ -1,15 +1,14 @@
-/** The store's cards and table, with the inspector re-exported. Lazy-loaded after the first render. */
+/** The store's cards and table, and a loader for the inspector. Lazy-loaded after the first render. */
 import { copiesOf, readoutsOf } from '../../models/cap-theorem/readouts.ts';
 import { reachOf } from '../../models/cap-theorem/service.ts';
 import type { Card, Table } from '../../story/concept.ts';
 import { keyName } from '../../story/text/node-names.ts';
-import { requestWords } from './cap-theorem.inspector.ts';
+import { requestWords } from './request-words.ts';
 import { copyWords } from './drawing/replicas.ts';
 import { facts } from './cap-theorem.words.ts';
 import type { CapMoment, Key } from './cap-theorem.types.ts';
 
 export { captions } from './cap-theorem.captions.ts';
-export { inspect } from './cap-theorem.inspector.ts';
 export { panelWords as strings } from '../../story/languages/en/cap-theorem.ts';
 
 /** Maximum number of violations on a card. */
@@ -114,3 +113,5 @@ export function table(moment: CapMoment): Table {
     }),
   };
 }
+
+export const inspector = () => import('./cap-theorem.inspector.ts');

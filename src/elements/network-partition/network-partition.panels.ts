@@ -1,4 +1,4 @@
-/** The network's cards and table, with the inspector re-exported. Lazy-loaded after the first render. */
+/** The network's cards and table, and a loader for the inspector. Lazy-loaded after the first render. */
 import { relationOf } from '../../models/network-partition/clock.ts';
 import { readouts } from '../../models/network-partition/readouts.ts';
 import type { PartitionState } from '../../models/network-partition/state.ts';
@@ -14,7 +14,6 @@ import { keyShown } from './drawing/tiles.ts';
 import type { PartitionMoment } from './network-partition.types.ts';
 
 export { captions } from './network-partition.captions.ts';
-export { inspect } from './network-partition.inspector.ts';
 export { panelWords as strings } from '../../story/languages/en/network-partition.ts';
 
 /** The distinct versions of a key across all nodes. */
@@ -102,3 +101,5 @@ export function table(moment: PartitionMoment): Table {
     }),
   };
 }
+
+export const inspector = () => import('./network-partition.inspector.ts');

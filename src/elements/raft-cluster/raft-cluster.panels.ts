@@ -1,4 +1,4 @@
-/** The cluster's cards and table, with the inspector re-exported. Lazy-loaded after the first render. */
+/** The cluster's cards and table, and a loader for the inspector. Lazy-loaded after the first render. */
 import { termAt } from '../../models/raft-cluster/log.ts';
 import { quorumNow } from '../../models/raft-cluster/cluster.ts';
 import type { Card, Table } from '../../story/concept.ts';
@@ -9,7 +9,6 @@ import { facts, inMs, members, committedOf } from './raft-cluster.words.ts';
 import type { RaftMoment } from './raft-cluster.types.ts';
 
 export { captions } from './raft-cluster.captions.ts';
-export { inspect } from './raft-cluster.inspector.ts';
 export { panelWords as strings } from '../../story/languages/en/raft-cluster.ts';
 
 export function cards(moment: RaftMoment): readonly Card[] {
@@ -85,3 +84,5 @@ export function table({ state, text, name, nowUs }: RaftMoment): Table {
     }),
   };
 }
+
+export const inspector = () => import('./raft-cluster.inspector.ts');

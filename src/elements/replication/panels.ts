@@ -13,7 +13,7 @@ type Holds<State> = (moment: Moment<State>) => boolean;
 
 export const cards = byKind(log.cards, peers.cards);
 export const table = byKind(log.table, peers.table);
-export const inspect = byKind(log.inspect, peers.inspect);
+export const inspector = () => import('./modes.inspector.ts');
 
 /** A single-primary caption is never true of a peer system, and vice versa. */
 export const captions: { readonly [text: string]: Holds<StrategyState> } = Object.fromEntries([

@@ -1,4 +1,4 @@
-/** The replication cards and table, with the inspector re-exported. Lazy-loaded after the first render. */
+/** The replication cards and table. Lazy-loaded after the first render. */
 import { lagOf } from '../../models/replication/lag.ts';
 import { endOf } from '../../models/replication/log.ts';
 import type { Card, Table } from '../../story/concept.ts';
@@ -7,7 +7,6 @@ import { facts, ruleWords } from './replication.words.ts';
 import type { Key, ReplicationMoment } from './replication.types.ts';
 
 export { captions } from './replication.captions.ts';
-export { inspect } from './replication.inspector.ts';
 
 /** Minimum lag for a full bar, so that a single record does not look like a disaster. */
 const FULL = 8;

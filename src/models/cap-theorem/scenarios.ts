@@ -203,7 +203,11 @@ export const capScenarios = scenarioMap([
   ],
   ['intro', intro],
   ['intro-custom', customIntro],
-  ...Object.entries(figures),
+  ...Object.entries({
+    ...figures,
+    // Reading steps that name no picture rely on the lamps.
+    'consistency-or-availability': { ...figures['consistency-or-availability'], picture: 'trade-off' },
+  }),
   // No scripted actions and no partition.
   [
     'none',

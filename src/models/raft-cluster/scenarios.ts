@@ -338,8 +338,12 @@ export const raftScenarios = scenarioMap([
     },
   ],
   ['intro', intro],
-  // Reading steps that name no picture rely on seeing every server's term.
-  ...Object.entries({ ...figures, 'deposed-leader': { ...figures['deposed-leader'], picture: 'terms' } }),
+  // Reading steps that name no picture rely on seeing every server's term, and the callout of the heartbeats.
+  ...Object.entries({
+    ...figures,
+    'deposed-leader': { ...figures['deposed-leader'], picture: 'terms' },
+    heartbeats: { ...figures.heartbeats, settings: figures['leader-election'].settings },
+  }),
   // No scripted actions. It starts with the same election as the default.
   [
     'none',
