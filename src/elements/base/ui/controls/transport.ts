@@ -100,7 +100,7 @@ export class Transport {
       ((currentTarget as Element).previousElementSibling as HTMLElement).focus();
       this.#view.reset();
     };
-    return html`<button type="button" class="button" aria-label=${this.#view.text('ui.replay')} @click=${replay}>
+    return html`<button type="button" class="button replay" aria-label=${this.#view.text('ui.replay')} @click=${replay}>
       ${icon(REPLAY)}
     </button>`;
   }

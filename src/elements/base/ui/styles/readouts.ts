@@ -100,7 +100,7 @@ export const readoutStyles = css`
   }
   .figure .line p {
     flex-basis: 100%;
-    font-size: calc(14 * var(--u));
+    font-size: clamp(14 * var(--u), 1.7cqi, 17 * var(--u));
   }
   /* Takes the height of the longest caption, but no width. */
   .told[data-longest]::before {

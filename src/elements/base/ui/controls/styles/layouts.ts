@@ -46,6 +46,9 @@ export const controlLayoutStyles = css`
     .figure .scrubber {
       flex-basis: 22%;
     }
+    .replay ~ .scrubber {
+      flex-basis: calc(22% - 46px);
+    }
     /* The steps by caption take its place. */
     .controls > .by-caption ~ .scrubber {
       display: none;
