@@ -44,10 +44,10 @@ export const controlLayoutStyles = css`
       block-size: 40px;
     }
     .figure .scrubber {
-      flex-basis: 22%;
+      flex-basis: 18%;
     }
-    .replay ~ .scrubber {
-      flex-basis: calc(22% - 46px);
+    .controls > .replay ~ .scrubber {
+      flex-basis: 0;
     }
     /* The steps by caption take its place. */
     .controls > .by-caption ~ .scrubber {
