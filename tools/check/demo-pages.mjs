@@ -34,11 +34,14 @@ async function findEmptyElements(mostMs, diagrams) {
     ({ localName }) =>
       diagrams.includes(localName) || (localName.startsWith('ds-') && !['ds-at', 'ds-note'].includes(localName)),
   );
-  // Only diagrams have a picture. Reading steps have only the page's content.
-  const isAlive = (element) =>
-    diagrams.includes(element.localName)
-      ? element.shadowRoot?.querySelector('.canvas > *')
-      : element.matches(':defined') && element.shadowRoot?.firstElementChild !== null;
+  const isAlive = (element) => {
+    if (diagrams.includes(element.localName)) return element.shadowRoot?.querySelector('.canvas > *');
+    // A slider inside a diagram becomes its switch.
+    if (element.matches(`:is(${diagrams.join()}) > ds-slider:not([slot])`))
+      return element.parentElement.shadowRoot?.querySelector('[role=switch]');
+    // Reading steps have only the page's content.
+    return element.matches(':defined') && element.shadowRoot?.firstElementChild !== null;
+  };
   // A scene runs only while one of its steps is just below the stage.
   const reveal = (element) => {
     element.closest('details')?.setAttribute('open', '');
