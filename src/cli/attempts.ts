@@ -1,6 +1,7 @@
 /** `ds-elements attempts` */
 import { positionsOf } from '../story/answers/positions.ts';
 import type { Answers } from '../story/answers/answers.ts';
+import { isOwnValue, textAcross, valuesIn } from '../story/answers/values.ts';
 import type { NamedAttempt } from '../story/challenge/attempts.ts';
 import { readoutOf } from '../story/challenge/goal.ts';
 import type { Reason } from '../story/challenge/reasons.ts';
@@ -8,6 +9,8 @@ import { attachedIds } from '../story/checks/attached-for.ts';
 import type { Finding } from '../story/checks/finding.ts';
 import { readCondition, readValue } from '../story/checks/readout-conditions.ts';
 import type { Measured } from '../story/checks/readout-conditions.ts';
+import { asChild } from '../story/markup/children.ts';
+import type { MarkupElement } from '../story/markup/element.ts';
 import { diagramOf, diagramWithId } from '../story/markup/find-diagram.ts';
 import { answerText, hasAnswers } from '../story/markup/parse-step.ts';
 import { inEnglish } from '../story/text/message.ts';
@@ -17,6 +20,7 @@ import type { Arguments } from './arguments.ts';
 import { readChallenge } from './challenge/challenge.ts';
 import { stoppedAfter } from './challenge/check.ts';
 import { outcomesOf } from './challenge/outcomes.ts';
+import type { Outcome } from './challenge/outcomes.ts';
 import { preflight } from './check-story.ts';
 import { inContext } from './machine.ts';
 import type { Machine } from './machine.ts';
@@ -45,32 +49,41 @@ type Listed = Listing | { readonly mistakes: readonly Finding[] };
 
 const testsOf = (reasons: readonly Reason[]): string[] => reasons.flatMap(({ when }) => when);
 
+/** With the numbers of this attempt in place of the fallback of each `<ds-value>`. */
+function textOf({ element }: Reason, diagram: MarkupElement, measured: Measured): string {
+  const own = valuesIn(element).filter((value) => isOwnValue(value, diagram));
+  const filled = asChild(element, (each) => (own.includes(each) ? textAcross(each, [{ measured }]) : null));
+  return answerText(element, filled.textContent);
+}
+
 async function listAttempts(element: SourceElement, diagram: Diagram): Promise<Listed> {
   const challenge = await readChallenge(element, diagram);
   if (challenge.mistakes.length > 0) return challenge;
-  const { outcomes, isComplete } = await outcomesOf(challenge);
-  const lost = (reason: Reason | undefined): string =>
-    reason ? `${reason.isFinal ? 'Lost for good' : 'Lost'}: ${answerText(reason.element)}` : 'Lost, with no reason';
+  const { outcomes, shortfall } = await outcomesOf(challenge);
+  const lost = ({ reason, measured }: Outcome): string =>
+    reason
+      ? `${reason.isFinal ? 'Lost for good' : 'Lost'}: ${textOf(reason, diagram.figure.element, measured)}`
+      : 'Lost, with no reason';
   return {
     heading: `${outcomes.filter(({ isWon }) => isWon).length} of ${outcomes.length} attempts win`,
     tests: [...challenge.goal.map(({ test }) => test), ...testsOf(challenge.reasons)],
-    rows: outcomes.map((outcome) => ({ ...outcome, text: outcome.isWon ? 'Won' : lost(outcome.reason) })),
-    note: isComplete ? null : stoppedAfter(outcomes.length),
+    rows: outcomes.map((outcome) => ({ ...outcome, text: outcome.isWon ? 'Won' : lost(outcome) })),
+    note: shortfall && stoppedAfter(outcomes.length, shortfall),
   };
 }
 
 async function listPositions(answers: Answers): Promise<Listed> {
   if (answers.mistakes.length > 0) return answers;
-  const { positions, isComplete } = await positionsOf(answers);
+  const { positions, shortfall } = await positionsOf(answers);
   return {
     heading: `${positions.filter(({ reason }) => reason).length} of ${positions.length} positions have an answer`,
     tests: testsOf(answers.reasons),
     rows: positions.map(({ reason, refusal, words, ...position }) => ({
       ...position,
       words: refusal === undefined ? words : [...words.slice(0, -1), `${words.at(-1)} (refused: ${refusal})`],
-      text: reason ? answerText(reason.element) : 'No answer',
+      text: reason ? textOf(reason, answers.diagram, position.measured) : 'No answer',
     })),
-    note: isComplete ? null : tooManyPositions(positions.length),
+    note: shortfall && tooManyPositions(positions.length, shortfall),
   };
 }
 

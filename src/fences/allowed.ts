@@ -16,7 +16,8 @@ const active =
 
 /** Our elements report unknown attributes themselves, so any inert name is passed on. */
 export function isAllowedAttribute(tag: string, name: string): boolean {
-  if (/^(?:slot|hidden|lang|dir|aria-label|data-no-still|data-ds-(?:gesture|turn))$/.test(name)) return true;
+  if (/^(?:slot|hidden|lang|dir|aria-label|data-no-still|data-ds-(?:gesture|turn|alternative))$/.test(name))
+    return true;
   if (tag.startsWith('ds-') || protocolTags.has(tag)) return /^[a-z][a-z\d-]*$/.test(name) && !active.test(name);
   return (tag === 'button' ? /^(?:command|commandfor|type)$/ : /^data-ds-[a-z-]+$/).test(name);
 }

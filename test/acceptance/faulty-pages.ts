@@ -98,6 +98,7 @@ export const faultyPages: readonly FaultyPage[] = [
   ['a false claim', raft('', '<ds-note time="500ms" expect="term=99">Text</ds-note>'), 'expect.failed expect.actual-value'],
   ['a step that shows no readout', raft() + step('data-ds-readout="trem: Term"'), `expect.failed expect.unknown-readout ${meant}`],
   ['a word that points at nothing', raft() + '<p data-ds-for="a"><b data-ds-point="n9">S9</b></p>', 'markup.choices markup.unknown-look'],
+  ['an alternative outside a step', raft() + step('') + '<button commandfor="a" command="--pause" data-ds-alternative>Go</button>', 'markup.misplaced-alternative'],
   ['a pointing word outside a step', raft() + step('') + '<b data-ds-point="n1">S1</b>', 'markup.point-outside-step'],
   ['a claim about no readout', raft() + step('data-ds-expect="trem=1"'), `expect.failed expect.unknown-readout ${meant}`],
 

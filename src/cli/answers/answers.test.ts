@@ -3,7 +3,7 @@ import { runCommand } from '../main.ts';
 import { FakeMachine } from '../testing.ts';
 
 const store = `<ds-cap-theorem id="store" scenario="none" choose="cp" read-rate="0" write-rate="0">A store.
-<ds-at id="cut" time="100ms" do="cut groups=n1|n2,n3"></ds-at><ds-at time="200ms" do="read n1"></ds-at></ds-cap-theorem>`;
+<ds-at id="cut" time="100ms" do="cut groups=n1|n2,n3"></ds-at><ds-at id="ask" time="200ms" do="read n1"></ds-at></ds-cap-theorem>`;
 const slider = '<ds-slider for="store" name="choose" values="cp ap" labels="Refuse; Answer">Policy</ds-slider>';
 const button = (command: string, label: string, turn = ' data-ds-turn="400ms"') =>
   `<button commandfor="store" command="--${command}"${turn}>${label}</button>`;
@@ -12,6 +12,10 @@ const answer = (when: string, text: string, more = '') =>
 const both = [answer('answered=0', 'An error.'), answer('answered=1', 'A value.')];
 const pageWith = (controls: string, answers: readonly string[], until = ' data-ds-until="800ms"') =>
   `${store}\n<div data-ds-for="store" data-ds-time="0s"${until}>\n<p>${controls}</p>\n${answers.join('\n')}\n</div>\n`;
+
+const times = (from: number) => Array.from({ length: 15 }, (_, at) => `${from + at}ms`).join(' ');
+const manySliders = `${slider}<ds-slider for="store" target="cut" name="time" values="${times(100)}">Cut</ds-slider>
+<ds-slider for="store" target="ask" name="time" values="${times(200)}">Ask</ds-slider>`;
 
 async function run(command: string, source: string, name = 'post.html') {
   const machine = new FakeMachine({ [name]: source });
@@ -64,6 +68,12 @@ describe('check, for a step with answers', () => {
     assert.equal(code, 0);
   });
 
+  it('tries every value of every slider before their combinations', async () => {
+    const { code, said } = await run('check', pageWith(manySliders, both.slice(0, 1)));
+    assert.match(said, /no answer for .*"choose=ap/);
+    assert.equal(code, 1);
+  });
+
   it('plays the other story for a slider that changes the scenario', async () => {
     const page = pageWith(
       '<ds-slider for="store" name="scenario" values="none stale-read"></ds-slider>',
@@ -84,6 +94,19 @@ describe('attempts, for a step with answers', () => {
     const { printed } = await run('attempts', pageWith(slider, both.slice(1)));
     const rows = ['choose=cp\n  answered=0\n  No answer', 'choose=ap\n  answered=1\n  A value.'];
     assert.equal(printed.trim(), ['post.html:3: 1 of 2 positions have an answer', ...rows].join('\n'));
+  });
+
+  it('starts again at an alternative, also in a fence, and fills in the numbers', async () => {
+    const buttons = button('read n2', 'B', ' data-ds-turn="400ms" data-ds-alternative') + button('read n3', 'C');
+    const page = pageWith(buttons, [answer('answered>0', '<ds-value for="store" name="answered">9</ds-value>')]);
+    for (const source of [page, `~~~ds\n${page}~~~\n`]) {
+      const { printed } = await run('attempts', source, 'post.md');
+      const rows = printed
+        .replace(/\n +answered=.*\n +/g, ':')
+        .trim()
+        .split('\n');
+      assert.deepEqual(rows.slice(1), ['B:1', 'C:1', 'B, C:2', 'C, C:2', 'B, C, C:3', 'C, C, C:3']);
+    }
   });
 
   it('tells presses apart by data-ds-after, counts a button that only plays, and marks a refused press', async () => {
@@ -108,6 +131,45 @@ describe('poster, for a step with answers', () => {
       assert.deepEqual(positions(edited), ['No', 'R&amp;D']);
       assert.equal((await run('check', edited, name)).said, '');
     });
+
+  const printed = async (source: string, name?: string) =>
+    [
+      ...(await (await run('poster', source, name)).read()).matchAll(
+        /<p data-ds-answer(?: [\w-]+="[^"]*")*>(.*)<\/p>/g,
+      ),
+    ].map(([, text]) => text!.replace(/<[^>]*>/g, ''));
+  const ring = (attributes: string, answers: readonly string[]) =>
+    pageWith(`<ds-slider for="store" name="servers" ${attributes}>Servers</ds-slider>`, answers).replace(
+      store,
+      '<ds-hash-ring id="store" scenario="none" servers="5">A ring.</ds-hash-ring>',
+    );
+
+  it('keeps each label with its value in any order, and corrects an earlier label', async () => {
+    const answers = [2, 3, 5].map((count) => answer(`servers=${count}`, `<b data-ds-position>Old:</b> ${count}`));
+    for (const values of ['5 2 3', '5 3 2', '2 5 3']) {
+      const page = ring(`values="${values}" labels="${values.replace(/\d/g, 'n$&;')}"`, answers);
+      assert.deepEqual(await printed(page), ['n2: 2', 'n3: 3', 'n5: 5']);
+    }
+  });
+
+  it('gives a value the number of its own position, or the range of several', async () => {
+    const value = (fallback: string) => `<ds-value for="store" name="servers">${fallback}</ds-value>`;
+    const page = ring('values="2 5 9 10"', [answer('servers=2', value('')), answer('servers>2', value('5'))]);
+    assert.deepEqual(await printed(page), ['Servers 2: 2', 'Servers 5–10: 5–10']);
+    const { said } = await run('check', page.replace('name="servers">5', 'time="1s" $&'));
+    assert.match(said, /note: .*prints the fallback text/);
+  });
+
+  it('keeps a > at the start of an answer, also in a block quote', async () => {
+    const page = pageWith(slider, [answer('answered>=0', '>99%')]);
+    assert.deepEqual(await printed(page), ['Refuse / Answer: >99%']);
+    assert.deepEqual(await printed(page.replace(/^/gm, '> '), 'post.md'), ['Refuse / Answer: >99%']);
+  });
+
+  it('shows an answer that no tried position has', async () => {
+    const texts = await printed(pageWith(manySliders, [both[1]!, answer('answered=7', 'Seven.')]));
+    assert.match(texts.join('|'), /^Policy Answer, Cut 100\sms, Ask 200\sms: A value.\|In other cases: Seven.$/);
+  });
 
   it('names a range of values, and the fewest presses', async () => {
     const when = '<ds-slider for="store" target="cut" name="time" values="50ms 100ms 150ms 600ms">Cut at</ds-slider>';

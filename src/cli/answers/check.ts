@@ -1,31 +1,46 @@
 /** Proves that every position of a step's controls has an answer, and that every answer has a position. */
 import { controlsIn } from '../../story/answers/answers.ts';
 import type { Answers } from '../../story/answers/answers.ts';
-import { positionsOf } from '../../story/answers/positions.ts';
+import { maxMoves, positionsOf } from '../../story/answers/positions.ts';
+import { isOwnValue, valuesIn } from '../../story/answers/values.ts';
+import type { Shortfall } from '../../story/challenge/attempts.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
 import { hasAnswers } from '../../story/markup/parse-step.ts';
-import { examplesOf } from '../challenge/check.ts';
-import { remarkOf, remarkOn } from '../source/diagnostics.ts';
+import { examplesOf, tooLongAfter } from '../challenge/check.ts';
+import { asUntried, remarkOf, remarkOn } from '../source/diagnostics.ts';
 import type { Remark } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { SourceElement } from '../source/elements.ts';
 import { answersOf } from './steps.ts';
 
-export const stoppedAfter = (count: number): string =>
-  `has more positions than can be checked, so only the first ${count} were tried. Offer fewer values or buttons`;
+export const stoppedAfter = (count: number, why: Shortfall): string =>
+  why === 'too-long'
+    ? tooLongAfter(`${count} positions`)
+    : `has more positions than can be checked, so only the first ${count} were tried. Offer fewer values or buttons`;
+
+/** Print shows the fallback of a value that the step's own runs do not measure, under every position. */
+function unprintableValues({ reasons, diagram }: Answers): Remark[] {
+  const text =
+    'measures another diagram or time, so its answer prints the fallback text. Use words that fit every position';
+  return reasons
+    .flatMap(({ element }) => valuesIn(element))
+    .filter((value) => !isOwnValue(value, diagram) && /\d|^\s*$/.test(value.textContent ?? ''))
+    .map((value) => ({ ...remarkOn(value as SourceElement, text), isNote: true }));
+}
 
 async function checkStep(answers: Answers): Promise<Remark[]> {
   if (answers.mistakes.length > 0) return answers.mistakes.map(remarkOf);
   const step = answers.step as SourceElement;
-  const { positions, isComplete } = await positionsOf(answers);
-  const found: Remark[] = [];
+  const { positions, shortfall } = await positionsOf(answers);
+  const found = unprintableValues(answers);
   const bare = positions.filter(({ reason }) => !reason);
   if (bare.length > 0) {
     const count = `${bare.length} of ${positions.length} positions`;
     found.push(remarkOn(step, `has no answer for ${count}: ${examplesOf(bare)}. List them with ds-elements attempts`));
   }
-  if (!isComplete) return [...found, { ...remarkOn(step, stoppedAfter(positions.length)), isNote: true }];
-  const never = 'is an answer that never appears. It fits no position, or an earlier answer always fits too';
+  if (shortfall) return [...found, asUntried(remarkOn(step, stoppedAfter(positions.length, shortfall)))];
+  const within = positions.some(({ moves }) => moves.length === maxMoves) ? ` within ${maxMoves} presses` : '';
+  const never = `is an answer that never appears${within}. It fits no position, or an earlier answer always fits too`;
   const unused = answers.reasons.filter((reason) => !positions.some((position) => position.reason === reason));
   return [...found, ...unused.map(({ element }) => remarkOn(element as SourceElement, never))];
 }

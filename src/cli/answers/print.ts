@@ -1,5 +1,6 @@
 /** The edits that make a page's answers readable without JavaScript: each is unhidden, and begins with its position. */
-import { positionsOf, positionText } from '../../story/answers/positions.ts';
+import { positionsOf } from '../../story/answers/positions.ts';
+import { printedOf } from '../../story/answers/printed.ts';
 import { positionAttribute } from '../../story/markup/parse-step.ts';
 import { escapeText } from '../../story/markup/write-markup.ts';
 import type { SourceElement } from '../source/elements.ts';
@@ -10,6 +11,8 @@ import { answersOf } from './steps.ts';
 function editsFor(html: string, answer: SourceElement, position: string): Edit[] {
   const { startTag, attrs } = answer.place.location ?? {};
   if (!startTag) return [];
+  const earlier = answer.querySelector(`[${positionAttribute}]`)?.place.location;
+  if (!position) return earlier ? [{ from: earlier.startOffset, to: earlier.endOffset, text: '' }] : [];
   const edits: Edit[] = [];
   const hidden = attrs?.['hidden'];
   if (hidden) {
@@ -17,11 +20,18 @@ function editsFor(html: string, answer: SourceElement, position: string): Edit[]
     edits.push({ from: hidden.startOffset - gap.length, to: hidden.endOffset, text: '' });
   }
   const label = `<b ${positionAttribute}>${escapeText(position)}:</b>`;
-  const earlier = answer.querySelector(`[${positionAttribute}]`)?.place.location;
   if (earlier) return [...edits, { from: earlier.startOffset, to: earlier.endOffset, text: label }];
   // Before the first word, so that in Markdown the label joins its paragraph.
-  const at = startTag.endOffset + /^[\s>]*/.exec(html.slice(startTag.endOffset))![0].length;
+  const at = startTag.endOffset + /^\s*/.exec(html.slice(startTag.endOffset))![0].length;
   return [...edits, { from: at, to: at, text: `${label} ` }];
+}
+
+function valueEdits({ place }: SourceElement, text: string): Edit[] {
+  const { start, end } = place;
+  if (!start || !end) return [];
+  // A self-closing tag in MDX.
+  if (start === end) return [{ from: start.to - 2, to: start.to, text: `>${escapeText(text)}</${start.name}>` }];
+  return [{ from: start.to, to: end.from, text: escapeText(text) }];
 }
 
 /** Offsets are in the page's HTML. A step with a mistake, which `check` reports, stays as it is. */
@@ -30,9 +40,11 @@ export async function answerEdits({ html, diagrams }: Page): Promise<Edit[]> {
   for (const diagram of diagrams.values())
     for (const answers of await answersOf(diagram)) {
       const played = answers.mistakes.length > 0 ? null : await positionsOf(answers).catch(() => null);
+      if (!played) continue;
       for (const reason of answers.reasons) {
-        const position = positionText(answers, played?.positions ?? [], reason);
-        if (position) edits.push(...editsFor(html, reason.element as SourceElement, position));
+        const { label, values } = printedOf(answers, played, reason);
+        edits.push(...editsFor(html, reason.element as SourceElement, label));
+        edits.push(...values.flatMap(({ element, text }) => valueEdits(element as SourceElement, text)));
       }
     }
   return edits;

@@ -1,12 +1,18 @@
 /** Reads the answers of a diagram's reading steps from a page's source. */
 import { readAnswers } from '../../story/answers/answers.ts';
 import type { Answers } from '../../story/answers/answers.ts';
+import { strings } from '../../story/languages/en/value.ts';
+import { fetchWords } from '../../story/languages/index.ts';
+import { addDefaults } from '../../story/text/strings.ts';
 import { hasAnswers } from '../../story/markup/parse-step.ts';
 import { openStory, prepare } from '../source/diagram.ts';
 import type { Diagram } from '../source/diagram.ts';
 
+addDefaults('en', strings);
+
 /** One entry for each step that has answers. */
-export const answersOf = ({ figure, concept, story, plan, endMs }: Diagram): Promise<Answers[]> => {
+export const answersOf = async ({ figure, concept, story, plan, endMs }: Diagram): Promise<Answers[]> => {
+  await fetchWords(figure.language, 'value');
   const storyOfScenario = async (scenario: string) => {
     const attributes = new Map(figure.attributes).set('scenario', scenario);
     // A follower keeps its leader's seed.

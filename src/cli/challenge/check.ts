@@ -1,9 +1,9 @@
 /** Proves that a `<ds-challenge>` is lost by doing nothing and won by its solution, and compares its reasons with its losses. */
-import type { NamedAttempt } from '../../story/challenge/attempts.ts';
-import { prove } from '../../story/challenge/proof.ts';
+import type { NamedAttempt, Shortfall } from '../../story/challenge/attempts.ts';
+import { maxEvents, prove } from '../../story/challenge/proof.ts';
 import type { Reason } from '../../story/challenge/reasons.ts';
 import { BadAttribute } from '../../story/checks/bad-attribute.ts';
-import { remarkOf, remarkOn } from '../source/diagnostics.ts';
+import { asUntried, remarkOf, remarkOn } from '../source/diagnostics.ts';
 import type { Remark } from '../source/diagnostics.ts';
 import type { Diagram } from '../source/diagram.ts';
 import type { SourceElement } from '../source/elements.ts';
@@ -19,8 +19,13 @@ const quoted = ({ words }: NamedAttempt): string => `"${words.join(', ')}"`;
 export const examplesOf = (attempts: readonly NamedAttempt[]): string =>
   attempts.slice(0, maxExamples).map(quoted).join(', ') + (attempts.length > maxExamples ? ' and others' : '');
 
-export const stoppedAfter = (count: number): string =>
-  `allows more attempts than can be checked, so only the first ${count} were played. Lower actions, or offer fewer values`;
+export const tooLongAfter = (tried: string): string =>
+  `has a run of more than ${maxEvents / 1e6} million events, so checking stopped after ${tried}. Use an earlier time, or smaller values`;
+
+export const stoppedAfter = (count: number, why: Shortfall): string =>
+  why === 'too-long'
+    ? tooLongAfter(`${count} attempts`)
+    : `allows more attempts than can be checked, so only the first ${count} were played. Lower actions, or offer fewer values`;
 
 /** What is wrong with a reason, given all outcomes. The absence of something counts only if `isComplete`. */
 function doubtOn(reason: Reason, outcomes: readonly Outcome[], isComplete: boolean, maxMoves: number): string | null {
@@ -45,8 +50,8 @@ function doubtOn(reason: Reason, outcomes: readonly Outcome[], isComplete: boole
 async function notesOn(element: SourceElement, challenge: Challenge): Promise<Remark[]> {
   if (challenge.reasons.length === 0)
     return [remarkOn(element, 'has no reasons. Add <p slot="why" data-ds-when="…"> to tell readers why they lost')];
-  const { outcomes, isComplete } = await outcomesOf(challenge);
-  const notes = isComplete ? [] : [remarkOn(element, stoppedAfter(outcomes.length))];
+  const { outcomes, shortfall } = await outcomesOf(challenge);
+  const notes = shortfall ? [asUntried(remarkOn(element, stoppedAfter(outcomes.length, shortfall)))] : [];
   const lost = outcomes.filter(({ isWon }) => !isWon);
   const bare = lost.filter(({ reason }) => !reason);
   if (bare.length > 0)
@@ -57,7 +62,7 @@ async function notesOn(element: SourceElement, challenge: Challenge): Promise<Re
       ),
     );
   for (const reason of challenge.reasons) {
-    const doubt = doubtOn(reason, outcomes, isComplete, challenge.maxMoves);
+    const doubt = doubtOn(reason, outcomes, !shortfall, challenge.maxMoves);
     if (doubt) notes.push(remarkOn(reason.element as SourceElement, doubt));
   }
   return notes;

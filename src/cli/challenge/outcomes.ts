@@ -1,7 +1,6 @@
 /** Plays the attempts that a challenge's controls allow. */
-import { maxAttempts } from '../../story/challenge/attempt.ts';
 import { attemptsOf } from '../../story/challenge/attempts.ts';
-import type { NamedAttempt } from '../../story/challenge/attempts.ts';
+import type { NamedAttempt, Shortfall } from '../../story/challenge/attempts.ts';
 import { standings } from '../../story/challenge/goal.ts';
 import { play } from '../../story/challenge/proof.ts';
 import { reasonFor } from '../../story/challenge/reasons.ts';
@@ -15,18 +14,17 @@ export interface Outcome extends NamedAttempt {
   readonly reason: Reason | undefined;
 }
 
-/** `isComplete` is false if it stopped at `maxAttempts`, or at a run that exceeds the event limit. */
-export async function outcomesOf(challenge: Challenge): Promise<{ outcomes: Outcome[]; isComplete: boolean }> {
+export async function outcomesOf(challenge: Challenge): Promise<{ outcomes: Outcome[]; shortfall: Shortfall }> {
   const { story, rules, goal, reasons, controls, parameterOf } = challenge;
   const sliders = controls.sliders.filter((slider) => parameterOf(slider).spec.change !== 'view');
-  const attempts = attemptsOf({ ...challenge, controls: { ...controls, sliders } });
+  const { attempts, shortfall } = attemptsOf({ ...challenge, controls: { ...controls, sliders } });
   const outcomes: Outcome[] = [];
-  for (const attempt of attempts.slice(0, maxAttempts)) {
+  for (const attempt of attempts) {
     const measured = await play(story, rules, attempt);
-    if (!measured) break;
+    if (!measured) return { outcomes, shortfall: 'too-long' };
     const isWon = standings(goal, measured).every(({ holds }) => holds);
     const reason = isWon ? undefined : reasonFor(reasons, story, attempt, measured);
     outcomes.push({ ...attempt, measured, isWon, reason });
   }
-  return { outcomes, isComplete: outcomes.length === attempts.length };
+  return { outcomes, shortfall };
 }

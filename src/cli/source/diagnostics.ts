@@ -12,6 +12,8 @@ export interface Remark {
   readonly ids?: readonly string[];
   /** It may be intentional, so it does not make `check` fail. */
   readonly isNote?: true;
+  /** It names something that `check` did not try. */
+  readonly isUntried?: true;
 }
 
 /** @param label - The element. It prefixes the message unless the message already names it. */
@@ -26,6 +28,8 @@ export function remarkOn(
     ...(typeof what !== 'string' && { ids: idsOf(what) }),
   };
 }
+
+export const asUntried = (remark: Remark): Remark => ({ ...remark, isNote: true, isUntried: true });
 
 export function remarkOf({ element, phrase, attribute }: Finding): Remark {
   const source = element as SourceElement;

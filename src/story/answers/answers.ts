@@ -13,7 +13,7 @@ import type { MarkupElement } from '../markup/element.ts';
 import { diagramWithId } from '../markup/find-diagram.ts';
 import { answersIn } from '../markup/parse-step.ts';
 import type { PlannedStep } from '../markup/reading-plan.ts';
-import { turnOf } from '../markup/turn.ts';
+import { isAlternative, turnOf } from '../markup/turn.ts';
 import type { Parameter } from '../parameter.ts';
 import { sliderParameter } from '../run/action-parameter.ts';
 import { startWithIds } from '../story.ts';
@@ -56,7 +56,7 @@ export function controlsIn({ step, diagram }: Pick<StepPlace, 'step' | 'diagram'
 /** With its turn, because in a step even a button that only plays on is a move. */
 export function stepButtonOf(button: MarkupElement): Controls['buttons'][number] {
   const { turnMs } = turnOf(button);
-  return { ...buttonOf(button), ...(turnMs !== undefined && { turnMs }) };
+  return { ...buttonOf(button), isAlternative: isAlternative(button), ...(turnMs !== undefined && { turnMs }) };
 }
 
 export async function readAnswers(place: StepPlace): Promise<Answers> {

@@ -1,23 +1,21 @@
 /** Plays every position of a step's controls on hidden runs, and finds the answer that each one gets. */
-import { maxAttempts, withChoices } from '../challenge/attempt.ts';
-import type { Attempt } from '../challenge/attempt.ts';
-import { attemptsOf, valuesOf } from '../challenge/attempts.ts';
-import type { NamedAttempt } from '../challenge/attempts.ts';
+import { withChoices } from '../challenge/attempt.ts';
+import type { Attempt, Move } from '../challenge/attempt.ts';
+import { attemptsOf } from '../challenge/attempts.ts';
+import type { NamedAttempt, Shortfall } from '../challenge/attempts.ts';
 import { maxEvents, measuredOf } from '../challenge/proof.ts';
 import { reasonFor } from '../challenge/reasons.ts';
 import type { Reason } from '../challenge/reasons.ts';
 import type { Measured } from '../checks/readout-conditions.ts';
 import { viewCommands } from '../markup/commands.ts';
 import { detourFor, isDetour } from '../markup/detour.ts';
-import { settingText } from '../run/parameters.ts';
 import { runInSlices } from '../run/slices.ts';
-import { labelsIn } from '../slider/labels.ts';
 import { startWithIds } from '../story.ts';
 import { withIds } from '../text/node-ids.ts';
 import type { Answers } from './answers.ts';
 
 /** Enough to show that a button is right when it is used again. */
-const maxMoves = 3;
+export const maxMoves = 3;
 
 interface Result {
   readonly measured: Measured;
@@ -30,7 +28,7 @@ export interface Position extends NamedAttempt, Result {
 }
 
 /** Presses as a reader does: where the step rests, and apart from the author's later actions. */
-async function play({ planned, ...answers }: Answers, attempt: Attempt): Promise<Result | null> {
+export async function play({ planned, ...answers }: Answers, attempt: Attempt): Promise<Result | null> {
   const scenario = attempt.choices.find(({ parameter }) => parameter.name === 'scenario');
   const authored = scenario ? await answers.storyOfScenario?.(String(scenario.value)) : answers.story;
   if (!authored) return null;
@@ -57,53 +55,21 @@ async function play({ planned, ...answers }: Answers, attempt: Attempt): Promise
   return { measured: await measuredOf(story, run), refusal };
 }
 
-/**
- * `isComplete` is false if it stopped at `maxAttempts`, or at a run that exceeds the event limit.
- *
- * @throws `BadAttribute` for a mistake in a slider.
- */
-export async function positionsOf(answers: Answers): Promise<{ positions: Position[]; isComplete: boolean }> {
-  // A pick of a branch starts the step again, so earlier presses do not count.
-  const attempts = attemptsOf({ ...answers, maxMoves }).filter(({ moves }) =>
-    moves.slice(1).every(({ commands }) => !isDetour(answers.story, commands)),
-  );
+export interface Played {
+  readonly positions: readonly Position[];
+  readonly shortfall: Shortfall;
+}
+
+/** @throws `BadAttribute` for a mistake in a slider. */
+export async function positionsOf(answers: Answers, most = Infinity): Promise<Played> {
+  const startsOver = ({ isAlternative, commands }: Move): boolean => isAlternative || isDetour(answers.story, commands);
+  const { attempts, shortfall } = attemptsOf({ ...answers, maxMoves, startsOver });
   const positions: Position[] = [];
-  for (const attempt of attempts.slice(0, maxAttempts)) {
+  for (const attempt of attempts.slice(0, most)) {
     const result = await play(answers, attempt);
-    if (!result) break;
+    if (!result) return { positions, shortfall: 'too-long' };
     const reason = reasonFor(answers.reasons, answers.story, attempt, result.measured);
     positions.push({ ...attempt, ...result, reason });
   }
-  return { positions, isComplete: positions.length === attempts.length };
-}
-
-/** What one slider shows at these positions, such as "Refuse" or "Retries 1–3". */
-function sliderText({ story, controls }: Answers, at: number, positions: readonly Position[]): string {
-  const slider = controls.sliders[at]!;
-  const { parameter } = positions[0]!.choices[at]!;
-  const values = valuesOf(story, slider, parameter);
-  const chosen = positions.map(({ choices }) => values.indexOf(choices[at]!.value));
-  const labels = labelsIn(slider.labels);
-  const textAt = (index: number): string => labels[index] ?? settingText(parameter, values[index]!, story.text);
-  const isInsideRun = (index: number): boolean =>
-    labels.length === 0 && chosen.includes(index - 1) && chosen.includes(index + 1);
-  const text = chosen
-    .filter((index) => !isInsideRun(index))
-    .map((index, at) => (at === 0 ? '' : isInsideRun(index - 1) ? '–' : ' / ') + textAt(index))
-    .join('');
-  // A label that is a word speaks for itself.
-  return /^\p{L}/u.test(labels[0] ?? '') ? text : `${slider.label || slider.name} ${text}`;
-}
-
-/** For print: how a reader reaches an answer, in the words of the controls. Empty if no position has it. */
-export function positionText(answers: Answers, positions: readonly Position[], reason: Reason): string {
-  const own = positions.filter((position) => position.reason === reason);
-  const [first] = own;
-  if (!first) return '';
-  // The values of several controls cannot be listed apart, since not every combination has this answer.
-  const isSingle = first.choices.length + first.moves.length === 1;
-  const listed = isSingle ? own.filter(({ moves }) => moves.length === first.moves.length) : [first];
-  const presses = listed.map(({ moves }) => moves.map(({ label }) => label).join(' → '));
-  const parts = first.choices.map((_, at) => sliderText(answers, at, listed));
-  return [...parts, ...(first.moves.length > 0 ? [presses.join(' / ')] : [])].join(', ');
+  return { positions, shortfall: attempts.length > most ? 'too-many' : shortfall };
 }

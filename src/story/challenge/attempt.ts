@@ -18,6 +18,8 @@ export interface Move {
   readonly commands: readonly Action[];
   /** In a reading step, the button's own turn. */
   readonly turnMs?: number;
+  /** In a reading step, it discards the earlier moves. */
+  readonly isAlternative?: boolean;
 }
 
 export interface Attempt {
@@ -27,7 +29,7 @@ export interface Attempt {
   readonly moves: readonly Move[];
 }
 
-/** How many attempts are played at most. Three buttons and four moves make 120. */
+/** Combinations are played only up to this many attempts. Three buttons and four moves make 120. */
 export const maxAttempts = 200;
 
 export const untouched: Attempt = { choices: [], moves: [] };

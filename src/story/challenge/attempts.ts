@@ -1,11 +1,11 @@
 /** Every attempt that a set of controls allows. */
-import type { SettingValue } from '../../models/kernel/settings.ts';
 import type { Parameter } from '../parameter.ts';
 import { settingText } from '../run/parameters.ts';
-import { offerOf } from '../slider/offer.ts';
+import { listsAll, offerOf } from '../slider/offer.ts';
+import type { Offer } from '../slider/offer.ts';
 import type { Story } from '../story.ts';
 import { maxAttempts } from './attempt.ts';
-import type { Attempt } from './attempt.ts';
+import type { Attempt, Move } from './attempt.ts';
 import { moveOf } from './solution.ts';
 import type { Controls, Slider } from './solution.ts';
 
@@ -19,34 +19,70 @@ interface Offered {
   readonly controls: Controls;
   readonly parameterOf: (slider: Slider) => Parameter;
   readonly maxMoves: number;
+  /** Whether a move discards the earlier ones, and so is only worth trying first. */
+  readonly startsOver?: (move: Move) => boolean;
 }
 
-export const valuesOf = (story: Story, slider: Slider, parameter: Parameter): readonly SettingValue[] =>
-  offerOf(parameter, parameter.read(story.recipe.settings), { ...slider, labels: '' }).values;
+/** Why some attempts were not played: there are too many, or a run exceeds the event limit. */
+export type Shortfall = 'too-many' | 'too-long' | null;
 
-/** Fewest moves first. It stops once there are more than `maxAttempts`. */
-export function attemptsOf({ story, parameterOf, controls, maxMoves }: Offered): NamedAttempt[] {
-  let level: NamedAttempt[] = [{ choices: [], moves: [], words: [] }];
-  for (const slider of controls.sliders) {
-    const parameter = parameterOf(slider);
-    const name = slider.target ? `${slider.target} ${parameter.name}` : parameter.name;
-    const values = valuesOf(story, slider, parameter);
-    level = level.slice(0, maxAttempts + 1).flatMap(({ choices, moves, words }) =>
-      values.map((value) => ({
-        choices: [...choices, { parameter, value }],
-        moves,
-        words: [...words, `${name}=${settingText(parameter, value, story.text)}`],
-      })),
-    );
-  }
+export const offerIn = (story: Story, slider: Slider, parameter: Parameter): Offer =>
+  offerOf(parameter, parameter.read(story.recipe.settings), slider);
+
+const joined = (parts: readonly NamedAttempt[]): NamedAttempt => ({
+  choices: parts.flatMap(({ choices }) => choices),
+  moves: parts.flatMap(({ moves }) => moves),
+  words: parts.flatMap(({ words }) => words),
+});
+
+/** Stops once there are more than `maxAttempts`. */
+const extended = (attempts: readonly NamedAttempt[], options: readonly NamedAttempt[]): NamedAttempt[] =>
+  attempts
+    .slice(0, Math.floor(maxAttempts / options.length) + 1)
+    .flatMap((attempt) => options.map((option) => joined([attempt, option])));
+
+function optionsOf({ story, parameterOf }: Offered, slider: Slider) {
+  const parameter = parameterOf(slider);
+  const name = slider.target ? `${slider.target} ${parameter.name}` : parameter.name;
+  const offer = offerIn(story, slider, parameter);
+  const options = offer.values.map((value) => ({
+    choices: [{ parameter, value }],
+    moves: [],
+    words: [`${name}=${settingText(parameter, value, story.text)}`],
+  }));
+  const opening = options[Math.max(0, offer.values.indexOf(parameter.read(story.recipe.settings)))]!;
+  return { options, opening, isListed: listsAll(offer) };
+}
+
+/**
+ * Fewest moves first. If there are more than `maxAttempts`, it begins with every value and every button on its own,
+ * while the other controls are as the author left them, and combinations fill the room that remains.
+ */
+export function attemptsOf(offered: Offered): { attempts: NamedAttempt[]; shortfall: Shortfall } {
+  const { controls, maxMoves, startsOver } = offered;
+  const sliders = controls.sliders.map((slider) => optionsOf(offered, slider));
+  const buttons = maxMoves > 0 ? controls.buttons.flatMap((button) => moveOf(button) ?? []) : [];
+  const presses = buttons.map((move) => ({ choices: [], moves: [move], words: [move.label] }));
+  const later = presses.filter(({ moves }) => !startsOver?.(moves[0]!));
+  let level = sliders.reduce((before, { options }) => extended(before, options), [joined([])]);
   // A reader can put a slider back, but the start is not an attempt if there is none.
-  const attempts = level.filter(({ choices }) => choices.length > 0);
-  const buttons = controls.buttons.flatMap((button) => moveOf(button) ?? []);
-  for (let count = 0; count < maxMoves && attempts.length <= maxAttempts; count++) {
-    level = level.flatMap(({ choices, moves, words }) =>
-      buttons.map((move) => ({ choices, moves: [...moves, move], words: [...words, move.label] })),
-    );
-    attempts.push(...level);
+  const all = level.filter(({ choices }) => choices.length > 0);
+  for (let count = 0; count < maxMoves && all.length <= maxAttempts; count++) {
+    level = extended(level, count === 0 ? presses : later);
+    all.push(...level);
   }
-  return attempts;
+  const isOneSlider = sliders.length === 1 && buttons.length === 0 && sliders[0]!.isListed;
+  if (all.length <= maxAttempts || isOneSlider) return { attempts: all, shortfall: null };
+
+  const openings = sliders.map(({ opening }) => opening);
+  const singles = [
+    ...sliders.flatMap(({ options, opening }) =>
+      options.map((option) => joined(openings.map((each) => (each === opening ? option : each)))),
+    ),
+    ...presses.map((press) => joined([...openings, press])),
+  ];
+  const keyOf = ({ choices, moves }: Attempt): string => JSON.stringify([choices.map(({ value }) => value), moves]);
+  const attempts = new Map(singles.map((attempt) => [keyOf(attempt), attempt]));
+  for (const attempt of all) if (attempts.size < maxAttempts) attempts.set(keyOf(attempt), attempt);
+  return { attempts: [...attempts.values()], shortfall: 'too-many' };
 }

@@ -17,7 +17,7 @@ export type Slider = {
 
 export interface Controls {
   readonly sliders: readonly Slider[];
-  readonly buttons: readonly { readonly label: string; readonly command: string; readonly turnMs?: number }[];
+  readonly buttons: readonly (Omit<Move, 'commands'> & { readonly command: string })[];
 }
 
 export const buttonSelector = 'button[command]';

@@ -41,12 +41,18 @@ function buttonAsStep(button: MarkupElement): Phrase {
 const outsideStep = (id: `markup.${'point' | 'answer'}-outside-step`) => (element: MarkupElement) =>
   element.closest(step) ? null : checkMessage(id);
 
+const misplacedAlternative = (element: MarkupElement): Phrase | null =>
+  element.matches('button[command]') && element.closest(step) && !element.closest('ds-challenge')
+    ? null
+    : checkMessage('markup.misplaced-alternative');
+
 const rules: readonly (readonly [string, (element: MarkupElement) => Phrase | null])[] = [
   [step, unknownDiagram],
   ['ds-steps', incomplete],
   ['button[data-ds-for][data-ds-do]', buttonAsStep],
   ['[data-ds-point]', outsideStep('markup.point-outside-step')],
   ['[data-ds-answer]', outsideStep('markup.answer-outside-step')],
+  ['[data-ds-alternative]', misplacedAlternative],
 ];
 
 export const lostSteps = (page: MarkupParent): Finding[] =>

@@ -40,9 +40,9 @@ export const answersIn = (step: MarkupElement): MarkupElement[] => [...step.quer
 
 export const hasAnswers = (step: MarkupElement): boolean => step.querySelector(answerSelector) !== null;
 
-/** Without its position. */
-export const answerText = (answer: MarkupElement): string =>
-  (answer.textContent ?? '')
+/** Without its position. `text` is the answer's whole text. */
+export const answerText = (answer: MarkupElement, text = answer.textContent): string =>
+  (text ?? '')
     .replace(answer.querySelector(`[${positionAttribute}]`)?.textContent ?? '', '')
     .replace(/\s+/g, ' ')
     .trim();

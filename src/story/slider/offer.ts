@@ -12,7 +12,7 @@ export type WrittenValues = { readonly [attribute in 'min' | 'max' | 'step' | 'v
 export interface Offer {
   /** Null unless the input is a track. */
   readonly range: Range | null;
-  /** Every value that the reader can choose, in the order shown. */
+  /** The values that the reader can choose, in the order shown. */
   readonly values: readonly SettingValue[];
 }
 
@@ -36,8 +36,13 @@ export interface SliderHandle {
 /** Bounds the list for a very fine `step`. The track itself has every value. */
 const mostListed = 2000;
 
-function valuesOn({ min, max, step, stops }: Range): readonly number[] {
-  const last = Math.floor(Number(((max - min) / step).toFixed(6)));
+const lastOn = ({ min, max, step }: Range): number => Math.floor(Number(((max - min) / step).toFixed(6)));
+
+export const listsAll = ({ range, values }: Offer): boolean => !range || values.length > lastOn(range);
+
+function valuesOn(range: Range): readonly number[] {
+  const { min, step, stops } = range;
+  const last = lastOn(range);
   const stride = Math.ceil((last + 1) / mostListed);
   const valueAt = (at: number): number => Number((min + Math.min(last, at * stride) * step).toPrecision(12));
   return stops ?? Array.from({ length: Math.ceil(last / stride) + 1 }, (_, at) => valueAt(at));

@@ -1,5 +1,6 @@
 /** The gestures that press a button: a tap on a node or message, and a swipe across a link. */
 import { messageCommandOf } from '../../../story/gestures/gesture.ts';
+import { isAlternative } from '../../../story/markup/turn.ts';
 import type { Clock } from '../playback/clock.ts';
 import { distance } from './geometry.ts';
 import type { Spot } from './geometry.ts';
@@ -25,8 +26,8 @@ export function tapOnMessage(handle: Handle, diagram: HTMLElement, clock: Clock)
   const { action, args = {} } = messageCommandOf(control)!;
   const command = `--${action} ${id}${args['by'] === undefined ? '' : ` by=${String(args['by'])}`}`;
   const tap = tapOn(handle, () => {
-    // The moves of a challenge are its buttons, exactly as written.
-    if (control.closest('ds-challenge')) control.click();
+    // The moves of a challenge are its buttons, exactly as written. An alternative leaves the run that has this message.
+    if (control.closest('ds-challenge') || isAlternative(control)) control.click();
     else diagram.dispatchEvent(Object.assign(new Event('command'), { command, source: control, isImmediate: true }));
   });
   const wasPlaying = clock.playing;

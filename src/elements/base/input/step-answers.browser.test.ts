@@ -3,6 +3,7 @@ import { until } from '../../../../test/until.ts';
 import { leave, visitAfter } from '../../../../test/acceptance/visit.ts';
 import type { DsSlider } from '../../slider/ds-slider.ts';
 import type { DsDiagram } from '../diagram.ts';
+import type { DsValue } from '../value/value.ts';
 
 const reducedMotion = `{ const real = matchMedia; matchMedia = (query) => real(/reduced-motion/.test(query) ? 'all' : query); }`;
 const markup = `<style>li { min-height: 70vh }</style>
@@ -37,12 +38,12 @@ async function open(script: string, edit = (text: string) => text, width = 1280)
   const notice = () => page.querySelector('[data-ds-notice]')?.shadowRoot;
   const said = () => notice()?.querySelector('[role=status]')?.textContent ?? '';
   const isVisible = (element: Element) => view.getComputedStyle(element).visibility === 'visible';
-  const shown = () =>
-    all('[data-ds-answer]')
+  const shown = (step = '#slide') =>
+    all(`${step} [data-ds-answer]`)
       .filter(isVisible)
       .map(({ id }) => id)
       .join();
-  const shows = (id: string) => until(() => shown() === id, `the answer "${id}"`);
+  const shows = (id: string) => until(() => shown(id ? `li:has(#${id})` : '#slide') === id, `the answer "${id}"`);
   const choose = (at: number) => one('ds-slider').shadowRoot!.querySelectorAll('input')[at]!.click();
   await until(() => Boolean(one<DsSlider>('ds-slider').handle && diagram.engine.readingSteps.controls), 'the controls');
   await until(() => diagram.currentTime === 600 && !diagram.playing, 'the first step');
@@ -60,7 +61,8 @@ for (const [motion, script] of [
       const { one, view, diagram, notice, said, shown, shows, choose } = await open(script);
       const place = () => [one('#after').offsetTop, view.scrollY];
       const before = place();
-      assert.equal(shown(), '');
+      await shows('error');
+      assert.equal(said(), '');
       const seen = new Set();
       diagram.engine.context.changes.listen(() =>
         setTimeout(() => seen.add(shown() && diagram.currentTime).add(/longer/.test(said()))),
@@ -77,7 +79,7 @@ for (const [motion, script] of [
         [],
       );
       notice()!.querySelector('button')!.click();
-      await shows('');
+      await shows('error');
       assert.deepEqual([said(), place()], ['', before]);
     });
 
@@ -92,10 +94,68 @@ for (const [motion, script] of [
       assert.equal(diagram.currentTime, 2000);
       one('#ask').click();
       await until(() => /further/.test(said()), 'the note');
-      assert.equal(shown(), '');
+      assert.equal(shown('#press'), '');
       one('#press a').click();
       await until(() => diagram.currentTime === 800 && !diagram.playing && said() === '', 'the replay');
-      assert.equal(shown(), '');
+      assert.equal(shown('#press'), '');
+    });
+
+    it('start from the resting step for an alternative, and keep the slider’s value', async () => {
+      const slider = '<ds-slider id="policy" for="store" name="choose" values="cp ap"></ds-slider>';
+      const { one, diagram, shows } = await open(script, (text) =>
+        text.replace(
+          '<button id="wait"',
+          `${slider}<button id="instead" data-ds-alternative commandfor="store" command="--read n3" data-ds-turn="400ms">Other</button>$&`,
+        ),
+      );
+      const press = async (ids: string[], answer: string, timeMs: number) => {
+        for (const id of ids) one(id).click();
+        await until(() => diagram.currentTime === timeMs && !diagram.playing, `the turn of ${ids}`);
+        await shows(answer);
+        return JSON.stringify(diagram.readouts);
+      };
+      const first = await press(['#instead'], 'once', 1200);
+      await press(['#ask'], 'twice', 1600);
+      assert.equal(await press(['#instead'], 'once', 1200), first);
+      assert.equal(await press(['#ask', '#instead', '#instead'], 'once', 1200), first);
+      await one<DsSlider>('#policy').handle!.choose('ap');
+      await press(['#ask', '#ask', '#instead'], 'twice', 1200);
+    });
+
+    it('open with the numbers of the resting step, wherever the playhead is, and announce the reader’s', async () => {
+      const value = '<ds-value for="store" name="answered">some</ds-value>';
+      const { one, diagram, shown, shows, said, choose } = await open(script, (text) =>
+        text
+          .replace('choose="cp"', 'choose="ap"')
+          .replace(' data-ds-expect="answered=0"', '')
+          .replace('A value.', value)
+          .replace('An error.', value),
+      );
+      const opening = () => [shown(), one<DsValue>('#value ds-value').said];
+      await until(() => opening().join() === 'value,1', 'the opening answer');
+      one('#slide a').click();
+      diagram.pause();
+      await diagram.updateComplete;
+      assert.deepEqual([...opening(), said()], ['value', '1', '']);
+      choose(0);
+      await shows('error');
+      assert.equal(said(), '0');
+      one('#ask').click();
+      await shows('twice');
+      assert.deepEqual(opening(), ['value', '1']);
+    });
+
+    it('open with another answer once the page has changed the story, and with none after a reader’s action', async () => {
+      const { one, diagram, shows } = await open(script);
+      await shows('error');
+      diagram.engine.session.actions.obey([{ action: 'heal' }], 'user');
+      await shows('');
+      one('#slide a').click();
+      await shows('error');
+      one('ds-at').remove();
+      await shows('');
+      one('#press a').click();
+      await shows('value');
     });
 
     it('go when the picture no longer shows them, and when the reader moves on', async () => {
@@ -107,17 +167,17 @@ for (const [motion, script] of [
       one('#slide a').click();
       await shows('value');
       view.scrollBy(0, one('#press').getBoundingClientRect().top - 200);
-      await shows('');
+      await shows('error');
     });
   });
 
 describe('the answers of a reading step', () => {
   afterEach(leave);
 
-  it('appear for the option that is already selected', async () => {
-    const { shows, choose } = await open(reducedMotion);
+  it('are announced for the option that is already selected', async () => {
+    const { said, choose } = await open(reducedMotion);
     choose(0);
-    await shows('error');
+    await until(() => said() === 'An error.', 'the announcement');
   });
 
   it('replace the response under the picture', async () => {

@@ -8,7 +8,7 @@ import { viewCommands } from '../../../story/markup/commands.ts';
 import { detourFor } from '../../../story/markup/detour.ts';
 import { hasAnswers } from '../../../story/markup/parse-step.ts';
 import { planOf } from '../../../story/markup/script.ts';
-import { turnOf, turnSelector } from '../../../story/markup/turn.ts';
+import { isAlternative, turnOf, turnSelector } from '../../../story/markup/turn.ts';
 import { nextTask } from '../../../story/run/slices.ts';
 import type { Story } from '../../../story/story.ts';
 import type { DiagramContext } from '../context.ts';
@@ -67,6 +67,8 @@ export class StepControls<Config extends object, State> implements Controls {
   readonly #standing: Standing = { ...asWritten };
   /** Counts the checks of the step's text, so that a later one cancels an earlier one. */
   #check = 0;
+  /** Counts the presses of alternatives, which also discard the presses that still wait for a seek. */
+  #round = 0;
 
   constructor(context: DiagramContext, session: Session<Config, State>, steps: ReadingSteps) {
     this.#context = context;
@@ -77,7 +79,8 @@ export class StepControls<Config extends object, State> implements Controls {
     context.changes.listen((change) => {
       if (change === 'view' && this.#standing.isContinued && session.stepDriver.isInStep)
         this.#tell({ isContinued: false });
-      if (this.#answers && this.#trial) this.#tellSoon();
+      const isMidway = /frame|events/.test(change) && session.nowMs < session.stepDriver.holdMs;
+      if (this.#answers && (this.#trial || !isMidway)) this.#tellSoon();
       if (change !== 'jump' || !session.restored || run === session.run) return;
       ({ run } = session);
       this.#judgeShared();
@@ -95,10 +98,10 @@ export class StepControls<Config extends object, State> implements Controls {
     if (!this.#steps.all.some(hasAnswers)) return;
     loadPart(() => import('./step-answers.ts'))
       .then(async ({ StepAnswers }) => {
-        const answers = new StepAnswers(this.#context, this.#session);
+        const answers = this.#answers ?? new StepAnswers(this.#context, this.#session);
         await answers.read(this.#steps.all);
         this.#answers = answers;
-        this.#tell({});
+        this.#tellSoon();
       })
       // The next use of a control retries.
       .catch(() => undefined);
@@ -159,9 +162,12 @@ export class StepControls<Config extends object, State> implements Controls {
     if (!changesRun) return actions.obey(commands, 'user', onRefused);
     if (trial && this.#choose(trial, button, commands)) return;
     const isAnswered = step !== undefined && hasAnswers(step);
+    const startsOver = trial !== undefined && isAlternative(button);
+    const round = startsOver ? ++this.#round : this.#round;
     if (trial) trial.restMs = Infinity;
     this.#tell({});
     const act = (): void => {
+      if (round !== this.#round) return;
       let untried = commands.filter(({ action }) => !viewCommands.includes(action)).length;
       let isRefused = false;
       const refuse = (): void => {
@@ -188,11 +194,23 @@ export class StepControls<Config extends object, State> implements Controls {
       });
     };
     session.clock.afterSeek(() => {
+      if (startsOver) this.#discardPresses(trial);
       // The result of a turn depends on what the reader pressed, and never on when.
-      if (turnMs !== undefined && !isImmediate)
+      else if (turnMs !== undefined && !isImmediate)
         this.#jumpTo(stepDriver.isInStep ? session.plan.steps[stepDriver.index]!.restMs : stepDriver.holdMs);
       session.clock.afterSeek(act);
     });
+  }
+
+  /** Returns to where the step rests, with the values of the sliders. */
+  #discardPresses(trial: Trial): void {
+    const { stepDriver } = this.#session;
+    if (trial.choice) trial.undo.get(trial.choice)!();
+    delete trial.choice;
+    trial.pressed = [];
+    this.#standing.isBranched = false;
+    stepDriver.goTo(stepDriver.index, false, true);
+    this.#judge();
   }
 
   /** Plays the step again on the branch that a button picks, in place of an earlier pick. False for other buttons. */
@@ -290,9 +308,19 @@ export class StepControls<Config extends object, State> implements Controls {
     this.#notice.show((isReplaying && this.#answers ? 'waiting' : this.#answer()) ?? notice);
   }
 
+  /** The current step, if its run is not the one that it opens with. */
+  get #changedStep(): Element | null {
+    const trial = this.#trial;
+    const isTried = trial && (trial.undo.size > 0 || trial.pressed.length > 0 || trial.restMs === Infinity);
+    return isTried || !this.#session.stepDriver.isInStep ? this.#steps.current : null;
+  }
+
   /** A change of the run is complete only after the commands that follow it. */
   #tellSoon(): void {
-    queueMicrotask(() => this.#trial && this.#tell({}));
+    queueMicrotask(() => {
+      if (this.#trial) this.#tell({});
+      if (this.#context.host.isConnected) this.#answers?.showOpenings(this.#changedStep);
+    });
   }
 
   /** The answer for the picture on screen, if it rests where the reader's last change leads. */

@@ -1,8 +1,10 @@
 /** What a step says after its control was used: an answer, or that the picture no longer matches the text. It offers a reset. */
 import { css, html, nothing, render, unsafeCSS } from 'lit';
+import { asChild } from '../../../story/markup/children.ts';
 import { answerSelector, answerText } from '../../../story/markup/parse-step.ts';
 import type { DiagramContext } from '../context.ts';
 import { tokenRules } from '../style/tokens.ts';
+import type { DsValue } from '../value/value.ts';
 
 const styles = css`
   ${unsafeCSS(tokenRules())}
@@ -79,6 +81,10 @@ const styles = css`
 
 /** An answer, the wait for one, or a note. */
 type Message = HTMLElement | 'waiting' | `step.${'changed' | 'continued' | 'branched' | 'refused'}` | null;
+
+/** With the number that each `<ds-value>` shows, and not its fallback. */
+const spoken = (answer: HTMLElement): string =>
+  answerText(answer, asChild(answer, (value) => (value as Partial<DsValue>).said).textContent);
 
 export class StepNotice {
   readonly #context: DiagramContext;
@@ -171,7 +177,7 @@ export class StepNotice {
     const { offsetWidth = 0, offsetHeight = 0 } = (this.#block as HTMLElement | null) ?? {};
     this.#host.style.cssText = `inline-size:${offsetWidth}px;--_block:${offsetHeight}px`;
     const state = isNote ? `shown ${this.#isRaised ? 'raised' : ''}` : message ? 'answered' : '';
-    const said = isNote ? text(message) : message instanceof Object ? answerText(message) : nothing;
+    const said = isNote ? text(message) : message instanceof Object ? spoken(message) : nothing;
     const reset = html`<button type="button" part="reset" @click=${this.#reset}>${text('step.reset')}</button>`;
     render(
       html`<span class="root ${scheme} ${state}" part=${isNote ? 'base' : nothing} lang=${text.words}

@@ -18,6 +18,7 @@ import type { SettingProperties } from '../../../story/settings/settings.ts';
 import { strings } from '../../../story/languages/en/value.ts';
 import { own } from '../../../story/settings/value.settings.ts';
 import { diagramOf } from '../../../story/markup/find-diagram.ts';
+import { answerSelector } from '../../../story/markup/parse-step.ts';
 import { missingDiagram, staleText, unclosedValue, unknownReadout } from '../../../story/checks/value.ts';
 
 addDefaults('en', strings);
@@ -57,6 +58,15 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
     :host([hidden]) {
       display: none;
     }
+    /* Print shows every answer of a step, and the fallback of each has the number for its own position. */
+    @media print {
+      .answer {
+        display: none;
+      }
+      .answer + slot {
+        display: contents;
+      }
+    }
     .error:not([hidden]) {
       display: inline-block;
       margin-inline-start: 0.4em;
@@ -86,6 +96,13 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   #said: string | null = null;
   #timer: ReturnType<typeof setTimeout> | null = null;
   #lastLook = -Infinity;
+  #held: Readouts | undefined;
+
+  /** @internal In an answer, it shows the readouts that selected the answer, wherever the playhead is. */
+  hold(readouts: Readouts): void {
+    this.#held = readouts;
+    this.#look();
+  }
 
   /** @internal The displayed text. Null while the fallback text is shown. */
   get said(): string | null {
@@ -181,7 +198,7 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
     this.#complain('name', unknownReadout(name, measures, diagram.localName));
     const sayOf = (readouts: Readouts): void => this.#say(this.#format(readouts));
     const { time } = this;
-    if (entry === undefined || !Number.isFinite(time)) return sayOf(diagram.readouts);
+    if (entry === undefined || !Number.isFinite(time)) return sayOf(this.#held ?? diagram.readouts);
     diagram.readoutsAt(time).then(
       (readouts) => {
         if (diagram !== this.#diagram || time !== this.time || name !== this.name.trim()) return;
@@ -228,7 +245,8 @@ export class DsValue extends Companion implements SettingProperties<typeof own> 
   protected override render(): TemplateResult {
     const messages = this.problems.messages(this.text);
     // No whitespace between the tags, since it would show up in the sentence.
-    return html`<span part="value" ?hidden=${this.#said === null}>${this.#said}</span
+    return html`<span part="value" class=${this.closest(answerSelector) ? 'answer' : ''} ?hidden=${this.#said === null}
+        >${this.#said}</span
       ><slot ?hidden=${this.#said !== null && !unclosedValue(this)}></slot
       ><span class="error" part="error" role="status" lang=${this.text.words} ?hidden=${messages.length === 0}
         >${messages.join(' ')}</span

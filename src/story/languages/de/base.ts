@@ -10,6 +10,7 @@ export const strings: BaseWords = {
   'step.branched': 'Du hast einen anderen Zweig gewählt.',
   'step.refused': 'Das Diagramm hat die Aktion abgelehnt.',
   'step.continued': 'Du hast weitergespielt.',
+  'step.untried': 'In anderen Fällen',
   'step.reset': 'Zurücksetzen',
   'badge.flat': '2D',
   'badge.loading': 'Lädt …',
@@ -347,6 +348,8 @@ export const strings: BaseWords = {
   'markup.outside-system': '{child} bewirkt hier nichts. Es gehört in <ds-system>',
   'markup.step-unknown-diagram': 'data-ds-for="{value}": keine Figur der Seite hat diese id; der Schritt bewegt nichts',
   'markup.steps-without-diagram': 'Das Erste in <ds-steps> muss das Diagramm sein',
+  'markup.misplaced-alternative':
+    'data-ds-alternative wirkt nur an einem Befehls-Button in einem Leseschritt, nicht in einer Aufgabe. Button verschieben oder Attribut entfernen',
   'markup.answer-outside-step':
     'data-ds-answer wirkt nur in einem Leseschritt. Die Antwort gehört in das Element mit data-ds-for',
   'markup.point-outside-step':

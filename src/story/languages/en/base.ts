@@ -31,6 +31,7 @@ export const commonWords = {
   'step.branched': 'You picked another branch.',
   'step.refused': 'The diagram rejected that action.',
   'step.continued': 'You took the story further.',
+  'step.untried': 'In other cases',
   'step.reset': 'Reset',
   'badge.flat': '2D',
   'badge.loading': 'Loading…',

@@ -121,6 +121,8 @@ export const checkMessages = {
   'markup.step-unknown-diagram':
     'data-ds-for="{value}": no diagram on this page has this id, so the step has no effect',
   'markup.steps-without-diagram': 'The first child of <ds-steps> must be its diagram',
+  'markup.misplaced-alternative':
+    'data-ds-alternative works only on a command button in a reading step, and not in a challenge. Move the button, or remove the attribute',
   'markup.answer-outside-step':
     'data-ds-answer works only inside a reading step. Move it into the element that has data-ds-for',
   'markup.point-outside-step':

@@ -10,6 +10,7 @@ export const strings: BaseWords = {
   'step.branched': 'Has elegido otra rama.',
   'step.refused': 'El diagrama ha rechazado esa acción.',
   'step.continued': 'Has continuado la historia.',
+  'step.untried': 'En otros casos',
   'step.reset': 'Restablecer',
   'badge.flat': '2D',
   'badge.loading': 'Cargando…',
@@ -349,6 +350,8 @@ export const strings: BaseWords = {
   'markup.step-unknown-diagram':
     'data-ds-for="{value}": ninguna figura de la página tiene este id; el paso no mueve nada',
   'markup.steps-without-diagram': 'Lo primero dentro de <ds-steps> debe ser su diagrama',
+  'markup.misplaced-alternative':
+    'data-ds-alternative solo funciona en un botón de comando de un paso de lectura, y no en un reto. Mueve el botón o quita el atributo',
   'markup.answer-outside-step':
     'data-ds-answer solo funciona dentro de un paso de lectura. Muévelo al elemento que tiene data-ds-for',
   'markup.point-outside-step':

@@ -10,6 +10,7 @@ export const strings: BaseWords = {
   'step.branched': '你选择了另一个分支。',
   'step.refused': '图表拒绝了该操作。',
   'step.continued': '你已让故事继续发展。',
+  'step.untried': '其他情况',
   'step.reset': '重置',
   'badge.flat': '2D',
   'badge.loading': '加载中…',
@@ -335,6 +336,8 @@ export const strings: BaseWords = {
   'markup.outside-system': '{child} 在这里不起作用，应放在 <ds-system> 里',
   'markup.step-unknown-diagram': 'data-ds-for="{value}"：页面上没有此 id 的图；该步骤不推动任何图',
   'markup.steps-without-diagram': '<ds-steps> 内的第一项必须是它的图表',
+  'markup.misplaced-alternative':
+    'data-ds-alternative 只能用于阅读步骤中的命令按钮，不能用于挑战。请移动按钮或删除该属性',
   'markup.answer-outside-step': 'data-ds-answer 只能用在阅读步骤中。请把它移到带有 data-ds-for 的元素内',
   'markup.point-outside-step': 'data-ds-point 在阅读步骤之外无效。请把它移到带有 data-ds-for 的元素中',
   'markup.step-missing-for': '文字中的步骤必须指明图表：<{tag} data-ds-for="{id}">',

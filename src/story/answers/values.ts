@@ -1,0 +1,32 @@
+/** The `<ds-value>` elements in an answer, whose numbers depend on the position of the controls. */
+import { readValue } from '../checks/readout-conditions.ts';
+import type { Measured } from '../checks/readout-conditions.ts';
+import type { MarkupElement } from '../markup/element.ts';
+import { diagramWithId } from '../markup/find-diagram.ts';
+import { valueText } from '../text/value-text.ts';
+
+const written = (value: MarkupElement, name: string): string =>
+  (value.getAttribute(name) ?? value.getAttribute(`data-ds-${name}`) ?? '').trim();
+
+/** A stand-in may not have been filled yet. */
+export const valuesIn = (answer: MarkupElement): MarkupElement[] =>
+  [...answer.querySelectorAll('ds-value,[data-ds=value]')].filter((value) => !value.querySelector('ds-value'));
+
+/** Whether it measures the run that selects the answer, and not another diagram or time. */
+export const isOwnValue = (value: MarkupElement, diagram: MarkupElement): boolean =>
+  written(value, 'time') === '' && diagramWithId(value, written(value, 'for').replace(/^#/, '')) === diagram;
+
+/** One text that is true of all these results: their value, or else a range or a list. Null if one has no value. */
+export function textAcross(value: MarkupElement, results: readonly { readonly measured: Measured }[]): string | null {
+  const readings = results.flatMap(({ measured }) => {
+    const found = readValue(written(value, 'name'), measured);
+    if ('mistake' in found) return [];
+    const text = valueText(found.value, found.unit, measured.text, measured.nameOf);
+    return text === null ? [] : { text, amount: found.value };
+  });
+  if (readings.length < results.length) return null;
+  const isNumeric = readings.every(({ amount }) => typeof amount === 'number');
+  if (isNumeric) readings.sort((a, b) => Number(a.amount) - Number(b.amount));
+  const texts = [...new Set(readings.map(({ text }) => text))];
+  return isNumeric && texts.length > 1 ? `${texts[0]}–${texts.at(-1)}` : texts.join(' / ');
+}
