@@ -69,6 +69,23 @@ const solid = (picture: Picture, id: string): Picture['solids'][number] | undefi
   picture.solids.find((each) => each.id === id);
 
 describe('The message queue picture', () => {
+  it('marks the results that have left the ledge of a queue', () => {
+    const run: Run = new Timeline({
+      model: messageQueue(),
+      config: queueConfig({ mode: 'queue', groups: 'A:1' }),
+      seed: 1,
+    });
+    const more = { settings: { picture: 'queue', cargo: 'response=receipt' }, last: run.last.bind(run) };
+    for (let done = 0; done < 5;) {
+      run.advance(run.nowUs + 100 * ms);
+      done = run.events(0, run.nowUs + 1).filter(({ type }) => type === 'mq.processed').length;
+      assert.equal(
+        pictureOf(run, more).solids.some(({ id }) => id.endsWith('/earlier')),
+        done > 3,
+      );
+    }
+  });
+
   it('shows acks=all for a producer with exactly-once delivery, even if acks is set to 1', () => {
     const run = scenario('exactly-once', 100, { acks: '1' });
     const { fields } = inspect(moment(run), 'node', [...run.state.producers.keys()][0]!)!;

@@ -94,7 +94,7 @@ export const block = defineBody('block-record', () => posed({ turn: SLANT }, rec
 const sheet = defineBody('sheet', () => placed(0, 0, 0, box('tone', 0.54, 0.11, 0.42), { turn: SLANT }));
 
 /** Stands for the older records, which have scrolled out of view. */
-const ellipsis = defineBody('earlier-records', () =>
+export const ellipsis = defineBody('earlier-records', () =>
   leaning([-0.16, 0, 0.16].map((x) => placed(x, 0.06, 0, disc('tone', 0.055)))),
 );
 

@@ -9,6 +9,7 @@ import { cargoOf } from '../../../story/picture/bodies.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import type { QueueMoment } from '../message-queue.types.ts';
 import { drawViaduct } from './lane-frame.ts';
+import { ellipsis } from './lane.ts';
 import { lanesLayout } from './lanes-layout.ts';
 import { DECK, placeOf, ROW, tileX, wordOn } from './layout.ts';
 import type { Layout, Scene } from './layout.ts';
@@ -105,15 +106,22 @@ function drawDone(scene: Scene): void {
   const [member, other] = state.members.keys();
   if (!body || !member || other || !shows(scene, 'results')) return;
   const done: string[] = [];
-  scene.last?.('mq.processed', ({ data }) => done.push(String(data['effect']).slice(1)) === 3);
+  scene.last?.('mq.processed', ({ data }) => done.push(String(data['effect']).slice(1)) > 3);
   const { x, z } = placeOf(layout, member);
   const middle = { x: x - 1.1, z: z + 4.4 };
   picture.island({ id: `${member}/ledge`, outline: block(middle, 3.7, 1.3), drop: 0.3 });
-  done.reverse().forEach((key, nth) => {
-    const place = { x: middle.x + (nth - 1) * 1.15, z: middle.z, size: 1.35 };
-    const text = wordOn(layout, { key, offset: 0 }, place.size);
-    picture.prop({ ...place, id: `${member}/result/${nth}`, body, role: 'consumer-a', text });
-  });
+  if (done.length > 3) {
+    const place = { x: middle.x - 1.85, y: 0.3, z: middle.z };
+    picture.prop({ ...place, id: `${member}/earlier`, body: ellipsis, role: 'text', contour: 0, shadow: false });
+  }
+  done
+    .slice(0, 3)
+    .reverse()
+    .forEach((key, nth) => {
+      const place = { x: middle.x + (nth - 1) * 1.15, z: middle.z, size: 1.35 };
+      const text = wordOn(layout, { key, offset: 0 }, place.size);
+      picture.prop({ ...place, id: `${member}/result/${nth}`, body, role: 'consumer-a', text });
+    });
   picture.label({ ...resultsName(scene, member), at: { x: middle.x - 2.1, y: 0, z: middle.z }, side: 'left' });
 }
 
