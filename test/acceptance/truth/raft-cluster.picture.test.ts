@@ -183,11 +183,54 @@ describe('a picture of a Raft cluster', () => {
       }
       for (const { entry, text } of solids.filter((each) => each.entry && each.text)) {
         const [id = '', index] = entry!.split(':');
-        assert.equal(text, logOf(state.members.get(id)!)[Number(index) - 1]!.command, where);
+        const log = logOf(state.members.get(id)!).slice(0, Number(index));
+        const count = `+${log.filter(({ command }) => command).length}`;
+        assert.equal(text, text!.startsWith('+') ? count : log.at(-1)!.command, where);
       }
       rivals += Number(nodes.filter(({ badge }) => badge).length > 1);
     }
     assert.ok(rivals > 10);
+  });
+
+  it('shows or counts every command, and puts equal entries in the same place on every rail', () => {
+    let counts = 0;
+    const orders = ['Paris', 'Rio', 'Tokyo', 'Lima'].map((command, nth) =>
+      at(600 + 100 * nth, 'write', 'n1', { command }),
+    );
+    for (const picture of ['orders', 'writes'])
+      for (const { state, solids, where } of framesOf(
+        1,
+        [...orders, ...trouble(1)].sort((a, b) => a.timeMs - b.timeMs),
+        { picture },
+        30,
+      )) {
+        const places = new Map<LogEntry, number>();
+        for (const [id, member] of state.members) {
+          const entries = logOf(member).filter(({ command }) => command);
+          const texts = solids.flatMap(({ entry, text }) => (entry?.startsWith(`${id}:`) && text) || []);
+          const hidden = texts[0]?.startsWith('+') ? Number(texts.shift()) : 0;
+          assert.deepEqual(
+            texts,
+            entries.slice(hidden).map(({ command }) => command),
+            where,
+          );
+          entries.forEach((entry, nth) => {
+            const place = Math.max(-1, nth - hidden);
+            assert.equal(place, places.get(entry) ?? place, where);
+            places.set(entry, place);
+          });
+          counts += Math.sign(hidden);
+        }
+      }
+    assert.ok(counts > 10);
+  });
+
+  it('has countdowns in `orders` only while a leader has to be elected', () => {
+    const frames = [...framesOf(1, [at(950, 'crash', 'leader')], { picture: 'orders' }, 100)];
+    assert.deepEqual(
+      [9, 10, 50].map((nth) => frames[nth]!.nodes.filter(({ timer }) => timer).length),
+      [0, 2, 0],
+    );
   });
 
   it('crosses out only a command that the server held, no longer holds, and that nobody has committed', () => {

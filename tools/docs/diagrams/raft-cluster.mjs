@@ -19,7 +19,7 @@ export const actions = {
 };
 
 export const layers = {
-  logs: 'Each server’s log, with the gaps that the leader has yet to fill.',
+  logs: 'Each server’s log, with the gaps that the leader has yet to fill. Among commands, `+3` stands for three earlier entries, and `···` for a snapshot or a long log.',
   terms: 'Term numbers and colours, and the number on the entry that opens a term.',
   timers: 'Election timers.',
   heartbeats: 'AppendEntries without a command, and their replies.',
@@ -65,7 +65,8 @@ export const pictures = {
 </ds-raft-cluster>`,
   },
   orders: {
-    description: 'The commands in each log outlast a change of leader. Only a leader shows its term.',
+    description:
+      'The commands in each log outlast a change of leader. Only a leader shows its term. Timers appear while the cluster has to elect one.',
     markup: '<ds-raft-cluster picture="orders" scenario="deposed-leader" time="1300ms"></ds-raft-cluster>',
   },
   membership: {

@@ -11,8 +11,7 @@ import { latest } from '../../../story/picture/answers.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
 import { keyName } from '../../../story/text/node-names.ts';
 import type { RaftMoment } from '../raft-cluster.types.ts';
-import { lanesOf } from './lanes.ts';
-import type { Lane } from './lanes.ts';
+import { cellAt } from './lanes.ts';
 import type { ClusterLayout } from './layout.ts';
 import { longestOf, recordsOf } from './logs.ts';
 
@@ -33,26 +32,56 @@ const opensTerm = ({ command, membership }: LogEntry): boolean => !command && !m
 export const termOn = (moment: RaftMoment, entry: LogEntry): string =>
   shows(moment, 'terms') && opensTerm(entry) ? moment.text('raft-cluster.term-short', { term: entry.term }) : '';
 
-/** The latest records that fit on a rail, each as wide as its command. */
-function commandsOf(moment: RaftMoment, lane: Lane, { slots, width }: ClusterLayout): LogRecord[] {
-  const { member } = lane;
+/** Entries that open a term appear only in pictures about terms. */
+const isListed = (moment: RaftMoment, entry: LogEntry): boolean => !opensTerm(entry) || includes(moment, 'terms');
+
+/** A server's record at one index, if any. A gap is as wide as the leader's entry, so that logs line up. */
+function recordAt(moment: RaftMoment, member: Member, index: number, least: number): LogRecord[] {
   const leader = leaderOf(moment.state);
-  const shown = recordsOf(moment, lane).flatMap((indexed) => {
+  const own = entryAt(member.node.durable.log, index);
+  const entry = own ?? (leader && entryAt(leader.node.durable.log, index));
+  if (!entry || !isListed(moment, entry)) return [];
+  const term = termOn(moment, entry);
+  const { text, width } = entry.command
+    ? commandOn(moment, entry.command)
+    : { text: term, width: Math.max(least, widthFor(term.length)) };
+  const cells = [cellAt(moment.state, member, leader, index)];
+  return recordsOf(moment, { member, first: index, cells }).map((record) => {
     // An old leader does not know of the conflict yet, and a cross would cover its command.
-    const isUnaware = indexed.look === 'wrong' && member.node.volatile.role === 'leader';
-    const record: LogRecord = isUnaware ? { ...indexed, look: 'pale' } : indexed;
-    const entry = entryAt(member.node.durable.log, record.position);
-    const due =
-      entry ?? (leader && record.look === 'missing' ? entryAt(leader.node.durable.log, record.position) : undefined);
-    if (due && opensTerm(due) && !includes(moment, 'terms')) return [];
-    if (!entry) return record.look === 'missing' ? [{ ...record, width }] : [];
-    if (entry.command) return [{ ...record, ...commandOn(moment, entry.command) }];
-    const text = termOn(moment, entry);
-    return [{ ...record, text, width: Math.max(width, widthFor(text.length)) }];
+    const isUnaware = record.look === 'wrong' && member.node.volatile.role === 'leader';
+    return { ...record, width, text: own ? text : '', look: isUnaware ? 'pale' : record.look };
   });
-  // One gap is enough to show that a server is behind, so further ones go before its entries do.
-  while (shown.reduce((sum, record) => sum + pitchOf(record), 0) > slots * pitchOf({ width }) + 0.65)
-    shown.splice(shown.at(-2)?.look === 'missing' ? -1 : 0, 1);
+}
+
+/** One record that stands for a server's entries before `first`, if it has any. It looks as final as the last of them. */
+function earlierThan(moment: RaftMoment, member: Member, first: number): LogRecord[] {
+  const { log } = member.node.durable;
+  const end = Math.min(first - 1, log.lastIndex);
+  // A snapshot does not say how many commands it holds, and a larger number would not fit.
+  const isCounted = log.snapshotIndex === 0 && end < 100;
+  const entries = isCounted ? entriesFrom(log, 1, end).filter((entry) => isListed(moment, entry)) : [];
+  if (isCounted && entries.length === 0) return [];
+  const position = entries.at(-1)?.index ?? end;
+  const look = cellAt(moment.state, member, null, position).state === 'solid' ? 'solid' : 'pale';
+  const text = isCounted ? `+${entries.length}` : '···';
+  return [{ position, look, text, role: 'leader', tone: 'idle', width: widthFor(first > 10 ? 3.6 : 2.8) }];
+}
+
+/** The latest records that fit on the rails. All logs start at the same index, or equal ones would seem to differ. */
+function commandsOf(moment: RaftMoment, members: readonly Member[], { slots, width }: ClusterLayout): LogRecord[][] {
+  const logs = members.map(({ node }) => node.durable.log);
+  const end = Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
+  const compacted = Math.max(0, ...logs.map(({ snapshotIndex }) => snapshotIndex));
+  const fits = (records: readonly LogRecord[]): boolean =>
+    records.reduce((sum, record) => sum + pitchOf(record), 0) <= slots * pitchOf({ width }) + 0.65;
+  let tails = members.map((): LogRecord[] => []);
+  let shown = members.map((member) => earlierThan(moment, member, end + 1));
+  for (let first = end; first > compacted && tails.every(fits); first -= 1) {
+    const isNewest = tails.every((tail) => tail.length === 0);
+    tails = tails.map((tail, at) => [...recordAt(moment, members[at]!, first, width), ...tail]);
+    const rows = tails.map((tail, at) => [...earlierThan(moment, members[at]!, first), ...tail]);
+    if (isNewest || rows.every(fits)) shown = rows;
+  }
   return shown;
 }
 
@@ -88,23 +117,19 @@ function drawDiscarded(moment: RaftMoment, id: string, foot: Floor, size: number
   picture.prop({ ...at, id: `${id}/discarded/cross`, body: 'cross', role: 'fail', y: 0.85 * size, z: at.z + 0.1 });
 }
 
-/** A snapshot may hold writes that have left the log. */
-const hasNoWrites = ({ log }: Member['node']['durable']): boolean =>
-  entriesFrom(log, 1, Infinity).filter(({ command }) => !command).length === log.lastIndex;
-
 export function drawCommands(moment: RaftMoment, layout: ClusterLayout, picture: PictureBuilder): void {
   if (!shows(moment, 'logs')) return;
-  const { slots, width, size } = layout;
-  const logs = new Map(
-    lanesOf(moment.state, slots).map((lane) => [lane.member.node, commandsOf(moment, lane, layout)]),
-  );
-  if ([...logs.values()].every((records) => records.length === 0)) return;
-  const length = longestOf([...logs.values()], layout);
-  for (const [{ id, durable }, records] of logs) {
+  const { width, size } = layout;
+  const members = [...moment.state.members.values()];
+  const logs = commandsOf(moment, members, layout);
+  if (logs.every((records) => records.length === 0)) return;
+  const length = longestOf(logs, layout);
+  for (const [at, records] of logs.entries()) {
+    const { id } = members[at]!.node;
     const { x, z } = layout.logs.get(id)!;
     logRail(picture, { id, node: id, x: x - length / 2, z, length, width, size, records });
     drawDiscarded(moment, id, layout.places.get(id)!, size, picture);
-    if (records.length === 0 && hasNoWrites(durable))
+    if (records.length === 0)
       picture.label({
         id: `${id}/empty`,
         at: { x, y: 0.15, z },

@@ -43,7 +43,7 @@ export function lanesOf(state: ClusterState, slots: number): readonly Lane[] {
   });
 }
 
-function cellAt(state: ClusterState, member: Member, leader: Member | null, index: number): Cell {
+export function cellAt(state: ClusterState, member: Member, leader: Member | null, index: number): Cell {
   const { log } = member.node.durable;
   const entry = entryAt(log, index);
   if (entry === undefined) return index <= log.snapshotIndex ? { state: 'solid', text: '', tint: 0 } : FREE;

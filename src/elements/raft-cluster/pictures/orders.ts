@@ -1,3 +1,4 @@
+import { termAt } from '../../../models/raft-cluster/log.ts';
 import { drawGround } from '../../../scene/kits/server-ring.ts';
 import { drawCommands } from '../drawing/commands.ts';
 import { placeOf } from '../drawing/layout.ts';
@@ -22,13 +23,22 @@ function wordyRing(moment: RaftMoment): ClusterLayout {
   return { ...ring, records: 'commands', size: 1.25, slots: 4, nameOf };
 }
 
+/** Whether a server leads, and has committed an entry of its own term. */
+const hasSettledLeader = ({ state }: RaftMoment): boolean =>
+  [...state.members.values()].some(
+    ({ up, node: { durable, volatile } }) =>
+      up && volatile.role === 'leader' && termAt(durable.log, volatile.commitIndex) === durable.currentTerm,
+  );
+
 /** The commands in each log outlast a change of leader. Only leaders show a term, so no number needs explaining. */
 export const orders: RaftPicture = {
-  omits: ['terms', 'timers', 'heartbeats', 'client', 'cause', 'votes', 'voters'],
+  omits: ['terms', 'heartbeats', 'client', 'cause', 'votes', 'voters'],
   isCropped: true,
   follows: true,
   limit: { fits: ({ state }) => state.members.size <= 5, text: 'raft-cluster.limit.five', otherwise: 'logs' },
-  draw(moment, picture) {
+  draw(whole, picture) {
+    // Countdowns explain an election. At other times, they would distract from the logs.
+    const moment = hasSettledLeader(whole) ? { ...whole, omitted: new Set(whole.omitted).add('timers') } : whole;
     const layout = fitsPillars(moment)
       ? pillarLayout(moment, { records: 'commands', ...railOf(moment), spacing: roomForSpokes })
       : wordyRing(moment);

@@ -1,3 +1,5 @@
+import type { Member } from '../../../models/raft-cluster/cluster.ts';
+import { entriesFrom } from '../../../models/raft-cluster/log.ts';
 import { drawGround } from '../../../scene/kits/server-ring.ts';
 import { includes } from '../../../story/picture/layers.ts';
 import { drawClient, groundOf, guestOf } from '../drawing/client.ts';
@@ -11,12 +13,20 @@ import { drawCause, drawServers, termBadges, termInWords } from '../drawing/serv
 import { drawVoters, drawVotes } from '../drawing/votes.ts';
 import type { RaftMoment, RaftPicture } from '../raft-cluster.types.ts';
 
+/** Looks at only the latest entries, since a log can be long. */
+const hasThirdCommand = ({
+  node: {
+    durable: { log },
+  },
+}: Member): boolean => entriesFrom(log, Math.max(1, log.lastIndex - 7), 8).filter(({ command }) => command).length > 2;
+
 export function railOf(moment: RaftMoment) {
   if (!moment.tall) return { size: 1.35, count: 6 };
   // Commands need a long rail, which leaves no room for larger records on a phone.
   // A chasm makes the scene smaller still, so commands then take the room of the terms, if there are none.
   const isShort = needsOf(moment).sides.length > 1 && !includes(moment, 'terms');
-  return isShort ? { size: 1.3, count: 5 } : { size: 1.05, count: 6 };
+  if (!isShort) return { size: 1.05, count: 6 };
+  return [...moment.state.members.values()].some(hasThirdCommand) ? { size: 1.15, count: 6 } : { size: 1.3, count: 5 };
 }
 
 /** A client's write goes to the leader, and is confirmed once a majority has it. */
