@@ -67,6 +67,11 @@ export class DsRaftCluster
   @setting(own) snapshotAfter!: number;
   /** Partitions the network as soon as it is set, as in `n1,n2|n3,n4,n5`. Removing it heals the partition. */
   @setting(own) partition!: string;
+  /**
+   * Items for sale. Each command that sets no key, such as `write command=Paris`, orders one. Orders are applied in log
+   * order. Once nothing is left, they still commit, but fail as sold out. 0 means no limit.
+   */
+  @setting(own) stock!: number;
 }
 
 export type RaftClusterReadouts = ReadoutsOf<typeof readouts>;

@@ -41,6 +41,7 @@ function label(message: Message, moment: RaftMoment, { records, isQuiet }: Clust
     case 'client-request':
       return keyName(moment.name, message.command) + (message.op === 'read' ? '?' : '');
     case 'client-reply':
+      if (message.reason === 'sold-out') return text('raft-cluster.follow.sold-out-short');
       return text(message.ok ? 'follow.ok' : 'follow.refused-short');
     default:
       return undefined;
@@ -57,9 +58,15 @@ function clientAnswer({ state, text, name, last }: RaftMoment): Omit<Answer, 'no
     };
   const data = last?.('raft.client')?.data;
   if (!data) return undefined;
+  const value = String(data['value'] ?? '–');
+  if (data['failure'] === 'sold-out')
+    return {
+      text: text('raft-cluster.follow.sold-out', { command: keyName(name, value) }),
+      brief: text('raft-cluster.follow.sold-out-short'),
+      outcome: 'fail',
+    };
   if (!data['ok'])
     return { text: text(data['outcome'] === 'unknown' ? 'follow.no-answer' : 'follow.refused-short'), outcome: 'fail' };
-  const value = String(data['value'] ?? '–');
   if (data['op'] === 'write')
     return {
       text: text('raft-cluster.follow.confirmed', { command: keyName(name, value) }),

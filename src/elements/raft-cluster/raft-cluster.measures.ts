@@ -25,6 +25,8 @@ export const measures = unitsOf<typeof readouts>()({
   writesAcknowledged: 'count',
   /** Writes that were rejected, or that a later leader overwrote. */
   writesFailed: 'count',
+  /** Orders whose client heard that the `stock` is sold out. They also count in `writesFailed`. */
+  soldOut: 'count',
   /** Writes whose client timed out. */
   writesUnknown: 'count',
   /** Reads that returned an overwritten value. */

@@ -85,6 +85,12 @@ export function onClientReply(state: ClusterState, reply: ClientReply, world: Wo
     finish(state, outstanding, 'acknowledged', reply, world);
     return;
   }
+  if (reply.reason === 'sold-out') {
+    client.leader = reply.from;
+    state.counters.soldOut += 1;
+    finish(state, outstanding, 'failed', reply, world, 'sold-out');
+    return;
+  }
   outstanding.tries += 1;
   if (reply.reason === 'overwritten' || outstanding.tries > 2 * state.members.size) {
     const isOverwritten = reply.reason === 'overwritten';
@@ -114,8 +120,11 @@ export function onClientTimeout(state: ClusterState, number: number, world: Worl
 }
 
 type Outcome = 'acknowledged' | 'failed' | 'unknown';
-/** Why a request failed: too many were outstanding, a later leader overwrote its entry, or no server accepted it. */
-type Failure = 'not-begun' | 'overwritten' | 'not-taken';
+/**
+ * Why a request failed: too many were outstanding, a later leader overwrote its entry, no server accepted it, or
+ * earlier orders took the whole stock.
+ */
+type Failure = 'not-begun' | 'overwritten' | 'not-taken' | 'sold-out';
 
 function finish(
   state: ClusterState,

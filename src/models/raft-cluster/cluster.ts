@@ -64,7 +64,7 @@ export interface ClientReply {
   /** A leader hint, or null if the leader is unknown. */
   readonly leader: string | null;
   /** `refused` means connection refused: the host is up but the process is down. */
-  readonly reason: 'not-the-leader' | 'overwritten' | 'refused' | null;
+  readonly reason: 'not-the-leader' | 'overwritten' | 'refused' | 'sold-out' | null;
 }
 
 export type Message = RaftMessage | ClientRequest | ClientReply;
@@ -114,6 +114,7 @@ export interface Client {
 const initialCounters = {
   /** Unlike `stats.splitVotes`, it leaves out a term that is won after all. */
   splitVotes: 0,
+  soldOut: 0,
 };
 
 export interface ClusterState {
@@ -154,7 +155,7 @@ export function makeMember(id: string, membership: Membership): Member {
 
 /** Lease reads imply check-quorum, or another leader could be elected during the lease. etcd also requires it. */
 export function settingsOf(config: ClusterConfig, leaseSinceUs: number): ProtocolSettings {
-  const { batch, maxInflight, preVote, reads, electionTimeoutUs } = config;
+  const { batch, maxInflight, preVote, reads, electionTimeoutUs, stock } = config;
   return {
     batch,
     maxInflight,
@@ -163,6 +164,7 @@ export function settingsOf(config: ClusterConfig, leaseSinceUs: number): Protoco
     reads,
     electionTimeoutUs,
     leaseSinceUs,
+    ...(stock !== undefined && { stock }),
   };
 }
 

@@ -50,6 +50,8 @@ export type Report =
 export type ReadMode = 'read-index' | 'lease' | 'log' | 'stale';
 /** Settings shared by all nodes. */
 export interface ProtocolSettings {
+  /** The items that the state machine can sell. Absent if there is no limit. */
+  readonly stock?: number;
   /** The maximum number of entries per AppendEntries. */
   readonly batch: number;
   /** The maximum number of unacknowledged appends per follower. */

@@ -308,7 +308,7 @@ function commitUpTo(node: RaftNode, index: number, out: Outbox): void {
     const entry = entryAt(node.durable.log, volatile.lastApplied + 1);
     if (entry === undefined) return;
     volatile.lastApplied = entry.index;
-    volatile.data = applyOne(volatile.data, entry);
+    volatile.data = applyOne(volatile.data, entry, out.settings.stock);
     volatile.digest = digestOf(volatile.digest, entry);
     out.applied(node, entry);
   }
@@ -324,7 +324,7 @@ export function takeSnapshot(node: RaftNode, index: number, out: Outbox): void {
     digest = digestOf(digest, entry);
     membership = entry.membership ?? membership;
   }
-  durable.snapshot = { data: apply(durable.snapshot.data, entries), digest, membership };
+  durable.snapshot = { data: apply(durable.snapshot.data, entries, out.settings.stock), digest, membership };
   compact(log, index);
   out.report(node, 'snapshot', null, { index, term: log.snapshotTerm });
 }

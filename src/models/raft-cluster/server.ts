@@ -10,6 +10,7 @@ import type { Outbox, ProtocolSettings, Report } from './outbox.ts';
 import { electionTimeout, heartbeat, propose } from './protocol.ts';
 import { takeSnapshot } from './replication.ts';
 import type { Rules } from './rules.ts';
+import { isSoldOut } from './state-machine.ts';
 import { countCandidate, countFailedBallot, countLeader } from './stats.ts';
 import { armElectionTimer, armHeartbeat, resetElectionTimer } from './timers.ts';
 import { recordAppend, recordCommit, recordLeader, recordTruncate, recordVote } from './invariants.ts';
@@ -89,6 +90,8 @@ export class Server implements Outbox {
     if (waiting === undefined) return;
     pending.delete(entry.index);
     if (waiting.term !== entry.term) this.#answer(waiting.request, { reason: 'overwritten' });
+    else if (isSoldOut(node.volatile.data, entry, this.settings.stock))
+      this.#answer(waiting.request, { reason: 'sold-out' });
     else
       this.#answer(waiting.request, {
         ok: true,

@@ -24,4 +24,5 @@ export const settings = {
   learners: { kind: 'integer', fallback: 0, min: 0, max: 3, change: 'restart' },
   snapshotAfter: { kind: 'integer', fallback: 1000, min: 0, max: 10_000, change: 'live' },
   partition: { kind: 'groups', fallback: '', change: 'live' },
+  stock: { kind: 'integer', fallback: 0, min: 0, max: 1000, change: 'restart', isOptional: true },
 } as const satisfies SettingTable;

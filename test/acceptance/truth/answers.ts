@@ -80,6 +80,7 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
   ],
   'raft-cluster': [
     [/^Waiting: (.*)$/, ({ state }, command) => [...state.client.outstanding.values()].some((each) => each.command === command)],
+    [/^(.*): sold out$/, (evidence, command) => wasAnswered(evidence, command, ({ reason }) => reason === 'sold-out')],
     [/^Confirmed: (.*)$/, (evidence, command) => wasAnswered(evidence, command, ({ ok }) => ok)],
     [/^No answer$/, (evidence) => told(evidence, 'raft.client', ({ outcome }) => outcome === 'unknown')],
     [/^Refused(?:: (.*))?$/, (evidence, why) =>

@@ -47,6 +47,7 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
       const commands = entries.filter(({ command }: Loose) => command);
       return commands[0].command === first && commands.length > 1 === Boolean(more);
     }],
+    [/^Sold out$/, 'client-reply', ({ reason }) => reason === 'sold-out'],
     [/^OK$/, 'append-reply client-reply', ({ success, ok }) => success ?? ok],
     [/^Refused(?:: (.*))?$/, 'vote-reply pre-vote-reply append-reply client-reply', ({ granted, success, ok, reason }, why) =>
       !(granted ?? success ?? ok) && (!why || reason === why.replace('old ', 'older ').replace(' ', '-'))],

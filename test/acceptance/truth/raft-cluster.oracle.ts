@@ -330,6 +330,7 @@ export const oracle: Oracle<ClusterState, Ledger> = {
     'raft-cluster.say.write-failed': ({ value }, seen) => known(seen, value) !== true,
     'raft-cluster.say.write-overwritten': ({ value }, seen) => known(seen, value) !== false,
     'raft-cluster.say.write-not-begun': ({ value }, seen) => known(seen, value) !== true,
+    'raft-cluster.say.write-sold-out': ({ value }, { ledger }) => ledger.totals.soldOut.includes(String(value)),
     'raft-cluster.say.write-unknown': part,
     'raft-cluster.say.crash': ({ node }, seen) => down(seen, String(node)),
     'raft-cluster.say.recover': ({ node }, seen) => !down(seen, String(node)),
@@ -482,6 +483,9 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       [...ledger.totals.open.values()].some((each) => each.command === command),
     'raft-cluster.follow.waiting-short': (_, { ledger }) => ledger.totals.open.size > 0,
     'raft-cluster.follow.confirmed': ({ command }, { ledger }) => ledger.applied.has(String(command)),
+    'raft-cluster.follow.sold-out': ({ command }, { ledger }) => ledger.totals.soldOut.at(-1) === command,
+    'raft-cluster.follow.sold-out-short': (_, { ledger, state }) =>
+      ledger.totals.orders.size > (state.config.stock ?? Infinity),
     'raft-cluster.follow.votes': ({ servers }, seen) => votersOf(seen) === servers,
     'raft-cluster.follow.says-no': ({ name }, seen) =>
       all(seen).some(({ node }) => node.volatile.votes.get(String(name)) === false),
@@ -496,6 +500,14 @@ export const oracle: Oracle<ClusterState, Ledger> = {
   readouts,
   scripts: [
     { settings: { nodes: '3', electionTimeout: '150ms 150ms', clientRate: '0' }, actions: [], untilMs: 400 },
+    {
+      settings: { nodes: '3', clientRate: '0', stock: '1', picture: 'writes' },
+      actions: [
+        { timeMs: 1, action: 'timeout', target: 'n1' },
+        ...['Paris', 'Tokyo', 'Lima'].map((command) => ({ timeMs: 100, action: 'write', args: { command } })),
+      ],
+      untilMs: 300,
+    },
     // A restarted leader has forgotten what it committed.
     {
       settings: { nodes: '3', clientRate: '0' },
@@ -520,11 +532,12 @@ export const oracle: Oracle<ClusterState, Ledger> = {
       untilMs: 650,
     },
   ],
-  settings: { electionTimeout: ['150ms 300ms', '50ms 60ms', '500ms 900ms', '150ms 150ms'] },
+  settings: { electionTimeout: ['150ms 300ms', '50ms 60ms', '500ms 900ms', '150ms 150ms'], stock: ['1', '2'] },
   actions: ({ members }) => [
     { action: 'crash', target: 'leader' },
     { action: 'freeze', target: 'leader' },
     { action: 'recover' },
+    { action: 'write', args: { command: 'Oslo' } },
     { action: 'transfer', target: [...members.keys()].at(-1)! },
   ],
 };

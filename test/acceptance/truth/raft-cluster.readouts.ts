@@ -35,6 +35,11 @@ export interface Totals {
   readonly open: Map<number, Request>;
   readonly writes: { failed: number; unknown: number; readonly latenciesUs: number[] };
   reads: number;
+  /** The request of each entry, by index and term, and the requests that order an item. */
+  readonly requests: Map<string, number | undefined>;
+  readonly orders: Set<number>;
+  /** The commands of the answered orders that the committed log puts beyond the stock. */
+  readonly soldOut: string[];
   readonly history: StaleReads;
 }
 
@@ -52,6 +57,9 @@ export const beginTotals = (): Totals => ({
   open: new Map(),
   writes: { failed: 0, unknown: 0, latenciesUs: [] },
   reads: 0,
+  requests: new Map(),
+  orders: new Set(),
+  soldOut: [],
   history: new StaleReads(),
 });
 
@@ -91,6 +99,12 @@ function noteServers(totals: Totals, { state, events, action }: Step<ClusterStat
   }
 }
 
+function isBeyond({ committedTerms, requests, orders }: Totals, request: number, stock: number | undefined): boolean {
+  if (stock === undefined || !orders.has(request)) return false;
+  const line = [...committedTerms].map(([index, term]) => requests.get(`${index} ${term}`) ?? 0);
+  return line.filter((each) => orders.has(each)).indexOf(request) >= stock;
+}
+
 /** An event says only that a request has ended. The reply that arrived with it, if any, says how. */
 function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Step<ClusterState>): void {
   const { open, writes } = totals;
@@ -100,15 +114,20 @@ function noteClient(totals: Totals, { state, nowUs, sent, arrived, events }: Ste
     const { request, op, command } = message;
     open.set(request, { op, command, sentUs: nowUs });
     const [key = '', value] = command.split('=');
+    if (op === 'write' && command.indexOf('=') < 1) totals.orders.add(request);
     if (op !== 'write' || value === undefined) continue;
     totals.history.begin(request, key, value, nowUs);
   }
+  const asked = (arrived as readonly Message[]).find((message) => message.kind === 'client-request');
+  const taken = events.find(({ type, peer }) => type === 'raft.append' && peer === undefined)?.data;
+  if (asked && taken) totals.requests.set(`${Number(taken['index'])} ${Number(taken['term'])}`, asked.request);
   const ended = events.find(({ type }) => type === 'raft.client');
   if (ended === undefined) return;
   const reply = (arrived as readonly Message[]).find((message) => message.kind === 'client-reply');
   const id = reply?.request ?? [...open.keys()].find((request) => !state.client.outstanding.has(request));
   const request = open.get(id ?? -1);
   open.delete(id ?? -1);
+  if (reply && request && isBeyond(totals, reply.request, state.config.stock)) totals.soldOut.push(request.command);
   if (request === undefined) writes.failed += Number(ended.data['op'] === 'write');
   else if (reply?.ok !== true) writes[reply ? 'failed' : 'unknown'] += Number(request.op === 'write');
   else if (request.op === 'write') {
@@ -189,6 +208,7 @@ export const readouts: NonNullable<Oracle<ClusterState, { readonly totals: Total
   commitLatencyP99: is(({ ledger }) => percentileMs(ledger.totals.writes.latenciesUs, 99, 256)),
   writesAcknowledged: is(({ ledger }) => ledger.totals.writes.latenciesUs.length),
   writesFailed: is(({ ledger }) => ledger.totals.writes.failed),
+  soldOut: is(({ ledger }) => ledger.totals.soldOut.length),
   writesUnknown: is(({ ledger }) => ledger.totals.writes.unknown),
   readsStale: is(({ ledger: { totals } }) => (totals.reads === 0 ? null : totals.history.count)),
   messagesPerEntry: is(({ ledger: { totals } }) =>

@@ -100,6 +100,9 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.waiting': 'Wartet: {command}',
   'raft-cluster.follow.waiting-short': 'Wartet',
   'raft-cluster.follow.confirmed': 'Bestätigt: {command}',
+  'raft-cluster.follow.sold-out': '{command}: ausverkauft',
+  'raft-cluster.follow.sold-out-short': 'Ausverkauft',
+  'chart.readout.soldOut': 'Bestellungen ohne Bestand',
   'raft-cluster.follow.stale': '{entry} (veraltet)',
   'raft-cluster.follow.votes': '{votes} von {servers} Stimmen',
   'raft-cluster.follow.says-no': '{name} sagt nein',
@@ -240,6 +243,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.say.write-failed': 'Das Schreiben von {value} ist gescheitert: Kein Server hat es angenommen.',
   'raft-cluster.say.write-overwritten':
     'Das Schreiben von {value} ist gescheitert: Es war gespeichert und wurde überschrieben, bevor es committet war.',
+  'raft-cluster.say.write-sold-out':
+    'Die Bestellung {value} ist committet, aber frühere haben den Bestand aufgebraucht.',
   'raft-cluster.say.write-not-begun': 'Das Schreiben von {value} wurde nicht begonnen: Zu viele Anfragen warten.',
   'raft-cluster.say.write-unknown': 'Ob {value} geschrieben wird, weiß niemand: Es kam keine Antwort.',
   'raft-cluster.say.crash': '{node} stürzt ab. Log, Term und Stimme bleiben auf der Platte.',

@@ -101,6 +101,9 @@ export const liveWords = {
   'raft-cluster.follow.waiting': 'Waiting: {command}',
   'raft-cluster.follow.waiting-short': 'Waiting',
   'raft-cluster.follow.confirmed': 'Confirmed: {command}',
+  'raft-cluster.follow.sold-out': '{command}: sold out',
+  'raft-cluster.follow.sold-out-short': 'Sold out',
+  'chart.readout.soldOut': 'Sold-out orders',
   'raft-cluster.follow.stale': '{entry} (stale)',
   'raft-cluster.follow.votes': '{votes} of {servers} {servers|vote|votes}',
   'raft-cluster.follow.says-no': '{name} says no',
@@ -242,6 +245,7 @@ export const panelWords = {
   'raft-cluster.say.write-failed': 'The write {value} failed: no server accepted it.',
   'raft-cluster.say.write-overwritten':
     'The write {value} failed: it was stored, but overwritten before it was committed.',
+  'raft-cluster.say.write-sold-out': 'The order {value} is committed, but earlier orders took the whole stock.',
   'raft-cluster.say.write-not-begun': 'The write {value} was not sent: too many requests are pending.',
   'raft-cluster.say.write-unknown': 'The write {value} got no response, but may still be committed.',
   'raft-cluster.say.crash': '{node} crashes. Its log, term and vote stay on its disk.',

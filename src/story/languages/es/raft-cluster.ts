@@ -102,6 +102,9 @@ export const strings: RaftClusterWords = {
   'raft-cluster.follow.waiting': 'Esperando: {command}',
   'raft-cluster.follow.waiting-short': 'Esperando',
   'raft-cluster.follow.confirmed': 'Confirmado: {command}',
+  'raft-cluster.follow.sold-out': '{command}: agotado',
+  'raft-cluster.follow.sold-out-short': 'Agotado',
+  'chart.readout.soldOut': 'Pedidos sin existencias',
   'raft-cluster.follow.stale': '{entry} (obsoleto)',
   'raft-cluster.follow.votes': '{votes} de {servers} votos',
   'raft-cluster.follow.says-no': '{name} dice que no',
@@ -243,6 +246,8 @@ export const strings: RaftClusterWords = {
   'raft-cluster.say.write-failed': 'La escritura {value} ha fallado: ningún servidor la aceptó.',
   'raft-cluster.say.write-overwritten':
     'La escritura {value} ha fallado: estaba guardada y se sobrescribió antes de confirmarse.',
+  'raft-cluster.say.write-sold-out':
+    'El pedido {value} queda registrado, pero los anteriores agotaron las existencias.',
   'raft-cluster.say.write-not-begun': 'La escritura {value} no empezó: hay demasiadas peticiones en espera.',
   'raft-cluster.say.write-unknown': 'Nadie sabe si la escritura {value} se hará: no llegó respuesta.',
   'raft-cluster.say.crash': '{node} cae. Su registro, su mandato y su voto quedan en el disco.',
