@@ -65,8 +65,21 @@ export function parseMicroseconds(value: unknown, span: string): number {
   return typeof us === 'number' && Number.isSafeInteger(us) && us >= 0 ? us : fail(`span ${span} has no time`);
 }
 
-/** Tags that name the other end of a call, most specific first. */
-const remoteTags = ['peer.service', 'db.system.name', 'db.system', 'db.type', 'messaging.system'];
+/** Tags that name the other end of a call, most specific first. Each row has OpenTelemetry's name, then older ones. */
+const remoteTags = [
+  ['server.service.name', 'service.peer.name', 'peer.service'],
+  ['db.system.name', 'db.system', 'db.type'],
+  ['messaging.system.name', 'messaging.system'],
+].flat();
+
+/** Any code but `OK`, or gRPC's 0, is a failure. */
+const rpcStatusTags = [
+  'rpc.status_code',
+  'rpc.response.status_code',
+  'rpc.grpc.status_code',
+  'rpc.connect_rpc.error_code',
+  'rpc.jsonrpc.error_code',
+];
 
 export const remoteIn = (tag: (key: string) => unknown): string =>
   remoteTags.map((key) => nameIn(tag(key), '')).find((name) => name !== '') ?? '';
@@ -74,7 +87,9 @@ export const remoteIn = (tag: (key: string) => unknown): string =>
 /** Servers do not set the error flag for a 4xx, and some proxies not even for a 5xx, but the request still failed. */
 export const hasFailureStatus = (tag: (key: string) => unknown): boolean =>
   ['http.response.status_code', 'http.status_code'].some((key) => Number(tag(key)) >= 400) ||
-  Number(tag('rpc.grpc.status_code')) > 0;
+  rpcStatusTags.some((key) => !/^(?:ok|0|)$/i.test(String(tag(key) ?? ''))) ||
+  tag('otel.status_code') === 'ERROR' ||
+  nameIn(tag('error.type'), '') !== '';
 
 export const nameIn = (value: unknown, otherwise: string): string =>
   typeof value === 'string' && value.trim() !== '' ? value.trim().slice(0, 64).replaceAll('›', '>') : otherwise;

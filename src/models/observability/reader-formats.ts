@@ -87,7 +87,7 @@ function jaegerSpans(traces: unknown): readonly RawSpan[] {
         name: nameIn(span['operationName'], service),
         startUs,
         endUs: startUs + parseMicroseconds(span['duration'], spanId),
-        error: /^true$/i.test(String(tag('error'))) || tag('otel.status_code') === 'ERROR' || hasFailureStatus(tag),
+        error: /^true$/i.test(String(tag('error'))) || hasFailureStatus(tag),
         kind: nameIn(tag('span.kind'), '').toLowerCase(),
         remote: remoteIn(tag),
       };

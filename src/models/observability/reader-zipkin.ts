@@ -122,7 +122,15 @@ function withTimes(pieces: readonly Piece[]): readonly RawSpan[] {
   });
 }
 
+/** Version 1 has the same ids and times, but keeps its services and errors in annotations. */
+const isVersion1 = ({ localEndpoint, annotations, binaryAnnotations }: Json): boolean =>
+  records(binaryAnnotations).length > 0 || (!localEndpoint && records(annotations).some(({ endpoint }) => endpoint));
+
 export function zipkinSpans(all: readonly Json[]): readonly RawSpan[] {
+  if (all.some(isVersion1))
+    fail(
+      'this is Zipkin v1 JSON; to convert it, post it to a Zipkin server at /api/v1/spans and save /api/v2/trace/{traceId}',
+    );
   const read = all.map(pieceOf);
   // Among Unix timestamps, 0 means "not set". In a trace with relative times, it is the start.
   const isAbsolute = read.some(({ startUs }) => startUs > 1e14);

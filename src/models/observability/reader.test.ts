@@ -152,6 +152,42 @@ describe('The trace reader', () => {
     assert.deepEqual([read!.parentSpanId, read!.error], [null, true]);
   });
 
+  it('reads the current and the older names of attributes', () => {
+    const read = (key: string, stringValue: string) =>
+      readTraces(text({ ...span, kind: 3, attributes: [{ key, value: { stringValue } }] }));
+    for (const key of [
+      'server.service.name',
+      'service.peer.name',
+      'peer.service',
+      'messaging.system.name',
+      'messaging.system',
+    ])
+      assert.deepEqual(read(key, 'bank').services, ['checkout', 'bank'], key);
+    for (const [key, ...values] of [
+      ['rpc.status_code', 'OK', 'UNAVAILABLE'],
+      ['rpc.response.status_code', 'OK', '-32602'],
+      ['rpc.grpc.status_code', '0', '14'],
+      ['otel.status_code', 'OK', 'ERROR'],
+      ['error.type', '', 'timeout'],
+    ])
+      assert.deepEqual(
+        values.map((value) => read(key!, value).spans[0]!.error),
+        [false, true],
+        key,
+      );
+  });
+
+  it('refuses Zipkin v1 by name', () => {
+    const file = (more: object): string =>
+      JSON.stringify([{ traceId: '1', id: '1', timestamp: 1, duration: 9, ...more }]);
+    for (const more of [
+      { annotations: [{ timestamp: 1, value: 'sr', endpoint: { serviceName: 'shop' } }] },
+      { binaryAnnotations: [{ key: 'error', value: '500' }] },
+    ])
+      assert.match(whyNot(file(more)), /Zipkin v1.*api\/v2/);
+    assert.equal(whyNot(file({ annotations: [{ timestamp: 1, value: 'sr' }] })), 'read');
+  });
+
   it('parses Zipkin spans whose client and server share an id', () => {
     const of = (serviceName: string, more: object): object => ({
       traceId: '1f',

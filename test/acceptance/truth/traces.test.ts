@@ -64,6 +64,11 @@ const cases: { readonly [title: string]: readonly [RegExp, ...object[]] } = {
     span(3, 1, 'rooms', 11, 20),
     span(4, 1, 'pay', 30, 80, error),
   ],
+  'blames a slow callee that only its caller names': [
+    /bank takes 880 of its 900 ms/,
+    span(1, 0, 'shop', 0, 900),
+    span(2, 1, 'shop', 10, 890, { kind: 'CLIENT', tags: { 'service.peer.name': 'bank' } }),
+  ],
   'blames the first of two calls that fail': [
     /The trace leads to pay/,
     span(1, 0, 'desk', 0, 90, error),
