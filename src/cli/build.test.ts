@@ -58,6 +58,28 @@ describe('ds-elements build', () => {
     return `${code} ${space.output.splice(0).join('\n').replaceAll(`${space.root}/`, '')}`;
   }
 
+  it('publishes no comment, in the text or in the source', async () => {
+    write({
+      'posts/a.mdx': '# A {/* secret */}\n\n{/* secret */}\n\n<!-- secret -->\n\nText',
+      'posts/b.md': '---\ntitle: "B {# secret #}"\ndescription: <!-- secret --> Text\n---\n{# ![](secret.png) #}',
+      'posts/c.html': '<!-- secret --><!doctype html><template><!-- secret --></template><p>Text',
+    });
+    assert.match(await build('posts', 'site'), /^0/);
+    for (const name of ['a', 'b', 'c', 'index']) {
+      assert.ok(!read(`site/${name}.html`).includes('secret'), name);
+      assert.match(read(`site/${name}.html`), /Text/);
+    }
+  });
+
+  it("links the author's name in the byline", async () => {
+    write({ 'a.md': '---\nauthor: "[A <b>](https://a.test/), [C](javascript:go())"\n---\nText' });
+    await build('a.md', 'a.html');
+    assert.match(
+      read('a.html'),
+      /name="author" content="A [^"[]*, C"[^]*<a href="https:\/\/a.test\/">A &lt;b&gt;<\/a>, C</,
+    );
+  });
+
   it('keeps or drops the images of other sites on request', async () => {
     write({ 'a.md': '[![Tests pass](https://ci.test/badge.svg)](https://ci.test/)\n\nText' });
     assert.match(await build('a.md', 'a.html'), /^1 a\.md:1: .*--remote-images keep or drop/);

@@ -9,6 +9,7 @@ const delimited = [
   /\\\((?=(?:(?!\\\))[^])*?(?:\\[a-z]|(?<!\\)[_^]))[^`]+?\\\)/iy,
   /\\\[(?=(?:(?!\\\])[^])*?(?:\\[a-z]|(?<!\\)[_^]))[^`]+?\\\]/iy,
 ];
+export const anyFormula = new RegExp(delimited.map(({ source }) => source).join('|'), 'gi');
 /** Bounds the search for the end of each `$`. */
 const maxLength = 2000;
 

@@ -4,11 +4,13 @@ import { parse as parseYaml, YAMLParseError } from 'yaml';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { reasonOf } from '../machine.ts';
 import type { Remark } from '../source/diagnostics.ts';
+import { templateTag, uncommented } from './generators.ts';
 
 /** A missing field is an empty string. */
 export interface Fields {
   readonly title: string;
   readonly description: string;
+  /** It may have Markdown links. */
   readonly author: string;
   readonly date: string;
   readonly language: string;
@@ -16,6 +18,9 @@ export interface Fields {
 }
 
 export const noFields: Fields = { title: '', description: '', author: '', date: '', language: '', isDraft: false };
+
+export const markdownLink = /\[([^[\]]+)\]\(((?:[^\s()]|\([^\s()]*\))+)(?: "[^"]*")?\)/g;
+export const withoutLinks = (text: string): string => text.replace(markdownLink, '$1');
 
 function textOf(value: unknown): string {
   if (value instanceof TomlDate) return value.toISOString();
@@ -60,18 +65,25 @@ export function readFrontMatter(matter: string): { fields: Fields; remarks: Rema
   if (typeof values !== 'object' || Array.isArray(values))
     return { fields: noFields, remarks: [{ line: 2, text: 'Front matter: expected lines such as title: My post' }] };
   const byName = new Map(Object.entries(values!).map(([name, value]) => [name.toLowerCase(), value]));
-  const field = (...names: string[]): string => names.map((name) => textOf(byName.get(name))).find(Boolean) ?? '';
+  const field = (...names: string[]): string =>
+    names.map((name) => uncommented(textOf(byName.get(name)))).find(Boolean) ?? '';
   const language = field('lang').replaceAll('_', '-');
   const isValid = language === '' || isLanguageTag(language);
   const fields = {
     title: field('title'),
-    description: field('description', 'summary'),
+    description: withoutLinks(field('description', 'summary')),
     author: field('author', 'authors'),
     date: field('date'),
     language: isValid ? language : '',
     isDraft: /^(true|yes)$/i.test(field('draft')) || /^(false|no)$/i.test(field('published')),
   };
-  const line = matter.split(/\r\n?|\n/).findIndex((text) => /^lang\b/i.test(text)) + 1 || 1;
+  const rows = matter.split(/\r\n?|\n/);
+  const line = rows.findIndex((text) => /^lang\b/i.test(text)) + 1 || 1;
   const text = `Front matter: lang "${excerpt(language)}" is not a language tag such as en or de-AT`;
-  return { fields, remarks: isValid ? [] : [{ line, text }] };
+  const notes = (Object.values(fields).join('\n').match(templateTag) ?? []).map((tag): Remark => ({
+    line: rows.findIndex((row) => row.includes(tag)) + 1 || 1,
+    text: `Front matter: ${excerpt(tag)} is shown as typed, because templates are not run`,
+    isNote: true,
+  }));
+  return { fields, remarks: isValid ? notes : [{ line, text }, ...notes] };
 }

@@ -1,8 +1,7 @@
-/** Renders Markdown as GitHub would. Templates and components are not run. */
+/** Renders Markdown as GitHub would, with the common additions of site generators. Templates and components are not run. */
 import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
 import footnotes from 'markdown-it-footnote';
-import alerts from 'markdown-it-github-alerts';
 import taskLists from 'markdown-it-task-lists';
 import markdownItDs from '../../fences/markdown-it.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
@@ -14,15 +13,13 @@ import type { Dialect } from '../source/commonmark.ts';
 import type { Remark } from '../source/diagnostics.ts';
 import { lessThan } from '../source/html.ts';
 import { markStrayTags } from '../source/stray-tags.ts';
+import { admonitions, hasUnreadColons, withColons } from './admonitions.ts';
+import { attributeLists } from './attribute-lists.ts';
 import { formulas } from './formulas.ts';
-import { readFrontMatter } from './front-matter.ts';
+import { markdownLink, readFrontMatter } from './front-matter.ts';
 import type { Fields } from './front-matter.ts';
-import { dateIn, wordsIn } from './words.ts';
-
-/** Site generator directives that produce no output. */
-const liquidRaw = /^\{%-? *(?:end)?raw *-?%\} *$/gm;
-const mdxModule = /^(?:import|export) /;
-const templateTag = /\{%.*?%\}|\{\{[<%].*?[>%]\}\}|\{\{ *(?:site|page)\..*?\}\}/;
+import { rewrite } from './generators.ts';
+import { dateIn } from './words.ts';
 
 /** An image or link that Markdown did not read as one. */
 export const unreadLink = /!\[[^\]]*\]\([^)]*\)|\[[^\]]+\]\([^)]* [^)]*\.\w{2,5}\)/;
@@ -39,12 +36,14 @@ const slugOf = (text: string): string =>
     .replaceAll(' ', '-');
 
 function addHeadingIds(tokens: readonly Token[], text: string): void {
-  const used = new Set<string>();
+  const used = new Set(
+    tokens.flatMap((token) => [token, ...(token.children ?? [])]).map((token) => token.attrGet('id')),
+  );
   // A heading must not take the id of a diagram.
   const taken = new Set(text.match(/(?<=\bid=["']?)[\p{L}\p{N}_-]+/gu));
   for (const [at, token] of tokens.entries()) {
     const slug = token.type === 'heading_open' ? slugOf(textOf(tokens[at + 1]!)) : '';
-    if (!slug || taken.has(slug)) continue;
+    if (!slug || taken.has(slug) || token.attrGet('id')) continue;
     let id = slug;
     for (let count = 1; used.has(id); count++) id = `${slug}-${count}`;
     token.attrSet('id', id);
@@ -55,8 +54,6 @@ function addHeadingIds(tokens: readonly Token[], text: string): void {
 function adaptMdx(tokens: readonly Token[]): void {
   for (const token of tokens.flatMap((each) => each.children ?? each))
     if (token.type.startsWith('html_')) token.content = jsxAsHtml(token.content);
-  for (const [at, token] of tokens.entries())
-    if (token.type === 'paragraph_open' && mdxModule.test(tokens[at + 1]!.content)) tokens[at + 1]!.children = [];
 }
 
 const isMermaid = ({ type, info }: Token): boolean => type === 'fence' && /^\s*\{?mermaid\b/.test(info);
@@ -98,9 +95,9 @@ function notesOn(tokens: readonly Token[], text: string): Remark[] {
         line,
         'the end of this row is left out, because it has more cells than the header. Write \\| for a | in a cell',
       );
+    for (const [below, row] of token.content.split('\n').entries())
+      if (hasUnreadColons(row)) note(line + below, '::: is shown as typed. Put a blank line before the admonition');
     const words = token.children?.map(({ type, content }) => (type === 'text' ? content : '')).join('');
-    const tag = token.map && templateTag.exec(words ?? '')?.[0];
-    if (tag) note(line, `${excerpt(tag)} is shown as typed, because templates are not run`);
     const link = unreadLink.exec(words ?? '')?.[0];
     if (link) {
       const below = token.content.slice(0, Math.max(0, token.content.indexOf(link))).split('\n').length - 1;
@@ -120,8 +117,12 @@ function notesOn(tokens: readonly Token[], text: string): Remark[] {
 
 /** The author and date, as a paragraph. */
 export function bylineOf({ author, date, language }: Fields): string {
-  const parts = [author, dateIn(language || 'en', date)].filter(Boolean);
-  return parts.length > 0 ? `<p class="byline">${escapeText(parts.join(' · '))}</p>\n` : '';
+  // The byline also appears in the index, where a relative address would lead elsewhere.
+  const names = escapeText(author).replace(markdownLink, (_, name: string, url: string) =>
+    /^(?:https?|mailto):[^"]*$/i.test(url) ? `<a href="${url}">${name}</a>` : name,
+  );
+  const parts = [names, escapeText(dateIn(language || 'en', date))].filter(Boolean);
+  return parts.length > 0 ? `<p class="byline">${parts.join(' · ')}</p>\n` : '';
 }
 
 /** Whether the text has a heading for its title. Several first-level headings are sections, unless one repeats the title. */
@@ -130,35 +131,39 @@ function hasOwnTitle(tokens: readonly Token[], title: string): boolean {
     type === 'heading_open' ? { tag, text: textOf(tokens[at + 1]!) } : [],
   );
   const [first] = headings;
+  if (first?.text.startsWith('{{') && first.text !== title) return false;
   return first?.tag === 'h1' && (first.text === title || headings.filter(({ tag }) => tag === 'h1').length === 1);
 }
 
 export function renderMarkdown(source: string, dialect: Dialect): { html: string; fields: Fields; remarks: Remark[] } {
   const matter = frontMatter.exec(source)?.[0] ?? '';
   const { fields, remarks } = readFrontMatter(matter);
+  const unused: Remark[] = [];
   const markdown = new MarkdownIt({ html: true, linkify: true })
     .disable(dialect === 'mdx' ? ['code'] : [])
     .use(footnotes)
     .use(taskLists, { label: true })
-    .use(alerts, { icons: {}, titles: wordsIn(fields.language) })
+    .use(admonitions, fields.language)
+    .use(attributeLists, (list: string, line: number) => {
+      const text = `${excerpt(list)} is shown as typed. If it is an attribute list, put it on the line below a paragraph`;
+      unused.push({ line, text, isNote: true });
+    })
     .use(formulas)
     // The checker reports the mistakes in fences.
     .use(markdownItDs, { onError() {} });
   // Otherwise a file name such as setup.py would become a link.
   markdown.linkify.set({ fuzzyLink: false });
-  const body = matter.replace(/.+/g, '') + source.slice(matter.length).replace(liquidRaw, '');
+  const body = rewrite(matter.replace(/.+/g, '') + source.slice(matter.length), dialect, fields.title);
   // The checker has the notes on stray tags.
-  const text = toCommonMark(markStrayTags(body, dialect).text, dialect);
+  const text = toCommonMark(markStrayTags(body.text, dialect).text, dialect);
   const environment = {};
   const tokens = markdown.parse(text, environment);
   if (dialect === 'mdx') adaptMdx(tokens);
   addHeadingIds(tokens, text);
-  // The plugin writes the words after `[!NOTE]` as HTML.
-  for (const { type, meta } of tokens)
-    if (type === 'alert_open') meta!['title'] = markdown.renderInline(String(meta!['title']));
   if (tokens.some(loadsMermaid)) leaveToMermaid(tokens);
   const content = markdown.renderer.render(tokens, markdown.options, environment).replaceAll(lessThan, '&lt;');
   const title = fields.title && !hasOwnTitle(tokens, fields.title) ? `<h1>${escapeText(fields.title)}</h1>\n` : '';
-  const html = (title + content).replace(/^(?:[^]*?<\/h1>\n?)?/, (start) => start + bylineOf(fields));
-  return { html, fields, remarks: [...remarks, ...notesOn(tokens, text)] };
+  const html = (title + withColons(content)).replace(/^(?:[^]*?<\/h1>\n?)?/, (start) => start + bylineOf(fields));
+  const notes = [...unused, ...notesOn(tokens, text)].map((note) => ({ ...note, line: body.lines[note.line - 1]! }));
+  return { html, fields, remarks: [...remarks, ...body.notes, ...notes].sort((a, b) => a.line - b.line) };
 }

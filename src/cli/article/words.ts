@@ -1,6 +1,16 @@
 /** The text that an article shows to readers, besides the author's. */
 
-const en = { note: 'Note', tip: 'Tip', important: 'Important', warning: 'Warning', caution: 'Caution', posts: 'Posts' };
+const en = {
+  note: 'Note',
+  tip: 'Tip',
+  important: 'Important',
+  warning: 'Warning',
+  caution: 'Caution',
+  info: 'Info',
+  danger: 'Danger',
+  details: 'Details',
+  posts: 'Posts',
+};
 
 const translations = new Map<string, typeof en>(
   Object.entries({
@@ -10,6 +20,9 @@ const translations = new Map<string, typeof en>(
       important: 'Wichtig',
       warning: 'Warnung',
       caution: 'Achtung',
+      info: 'Info',
+      danger: 'Gefahr',
+      details: 'Details',
       posts: 'Beiträge',
     },
     es: {
@@ -18,9 +31,22 @@ const translations = new Map<string, typeof en>(
       important: 'Importante',
       warning: 'Advertencia',
       caution: 'Precaución',
+      info: 'Información',
+      danger: 'Peligro',
+      details: 'Detalles',
       posts: 'Artículos',
     },
-    zh: { note: '注意', tip: '提示', important: '重要', warning: '警告', caution: '小心', posts: '文章' },
+    zh: {
+      note: '注意',
+      tip: '提示',
+      important: '重要',
+      warning: '警告',
+      caution: '小心',
+      info: '信息',
+      danger: '危险',
+      details: '详情',
+      posts: '文章',
+    },
   }),
 );
 

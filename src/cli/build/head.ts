@@ -1,6 +1,7 @@
 /** The `<head>` of a built page: its style, and what search engines and link previews read. */
 import { articleStyles } from '../../authoring/preview/messages.ts';
 import { escapeText, quoted } from '../../story/markup/write-markup.ts';
+import { withoutLinks } from '../article/front-matter.ts';
 import { unreadLink } from '../article/markdown.ts';
 import { attributeOf, descendants, hasWord, insert, remove, setText, textOf } from '../article/tree.ts';
 import type { Element, Parent } from '../article/tree.ts';
@@ -99,7 +100,7 @@ function metaTags(
   const values = {
     viewport: 'width=device-width, initial-scale=1',
     description,
-    author: fields.author,
+    author: withoutLinks(fields.author),
     'og:type': 'article',
     'og:title': title,
     'og:description': description,

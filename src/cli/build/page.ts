@@ -9,6 +9,7 @@ import {
   insert,
   parseDocument,
   remove,
+  removeComments,
   setAttribute,
   setText,
   textOf,
@@ -152,6 +153,7 @@ export async function buildPage(post: Post, settings: Settings, machine: Machine
   const { sources, target, library, imports, addressOf } = settings;
   const { html, stills } = await addStills(post, target, machine);
   const document = parseDocument(html);
+  removeComments(document);
   const summary = summaryOf(document, post);
   const linker = new Linker(settings, post);
   await linkDocument(document, post, stills, linker, settings);

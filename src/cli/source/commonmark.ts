@@ -13,6 +13,10 @@ const container =
 const rawHtml = /^\s*(?:\{=html\}|\{raw\}\s+html)\s*$/;
 const fenceLine = /^([ \t>]*(?:(?:[-*+]|\d+[.)])[ \t]+)?)(`{3,}(?!.*`)|~{3,}|:{3,})(.*)$/;
 
+/** MkDocs admonitions and tabs indent their content like a list item. Keeps the length. */
+export const mkDocsAsLists = (text: string): string =>
+  text.replace(/^([ \t]*)(?:!!!|\?\?\?\+?|===) +\S.*/gm, (line, lead: string) => `${lead}-   x`.padEnd(line.length));
+
 interface Open {
   readonly marker: string;
   /** Its content is parsed like the rest of the file. */

@@ -2,12 +2,12 @@
 
 const tagStart = /<(?:ds-[a-z-]+|[a-z]+(?=\s[^<>]*\b(?:data-ds|commandfor)))/g;
 const attribute = /(\s+)([\w:-]+)=(?=\{)|\s+(?=\{)|\s+[\w:-]+(?:=(?:"[^"]*"|'[^']*'))?/y;
-const token = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`(?:\\.|[^`\\])*`|[{}]/g;
+const token = /\/\*[^]*?\*\/|(?<=\s)\/\/.*|(?<!\w)"(?:\\.|[^"\\])*"|(?<!\w)'(?:\\.|[^'\\])*'|`(?:\\.|[^`\\])*`|[{}]/g;
 
 const blank = (text: string): string => text.replace(/[^\r\n]/g, ' ');
 
 /** The offset after the brace that matches the one at `from`, or -1. */
-function endOfBraces(text: string, from: number): number {
+export function endOfBraces(text: string, from: number): number {
   let depth = 0;
   token.lastIndex = from;
   for (let match; (match = token.exec(text));) {
@@ -16,6 +16,10 @@ function endOfBraces(text: string, from: number): number {
   }
   return -1;
 }
+
+/** Unlike the type in `List<Order>`, a component has both of its tags. */
+export const isComponent = (name: string, text: string): boolean =>
+  /^[A-Z]/.test(name) && text.includes(`<${name}`) && text.includes(`</${name}>`);
 
 /** Undefined unless the expression is a literal. */
 function asHtml(name: string, braces: string): string | undefined {

@@ -9,7 +9,8 @@ import { readInfo } from '../../fences/info.ts';
 import { excerpt } from '../../models/kernel/grammar.ts';
 import { indentedMarkup } from '../../story/checks/content.ts';
 import { isDiagramTag } from '../../story/markup/diagram-tag.ts';
-import { toCommonMark } from './commonmark.ts';
+import { scanComments, withoutComments } from './comments.ts';
+import { mkDocsAsLists, toCommonMark } from './commonmark.ts';
 import { lineAt } from './html.ts';
 import { withoutExpressions } from './jsx.ts';
 import { remarkOn } from './diagnostics.ts';
@@ -42,13 +43,10 @@ const blank = (text: string): string => text.replace(/[^\r\n]/g, ' ');
 const escape = (text: string): string => text.replace(/[&<>"\r\n]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 export const frontMatter = /^\ufeff?(---|\+\+\+)[ \t]*(?:\r\n?|\n)(?=[\w#"[]|\s*[\w-]+ *[:=] )[^]*?[\r\n]\1(?=\s|$)/;
-/** Jekyll and Hugo code blocks, and MDX comments. */
-const templateCode =
-  /^\{%-? *highlight\b[^]*?endhighlight *-?%\}|^\{\{< *highlight\b[^]*?\/ *highlight *>\}\}|^\{\/\*[^]*?\*\/\}/gm;
+/** Jekyll and Hugo code blocks. */
+const templateCode = /^\{%-? *highlight\b[^]*?endhighlight *-?%\}|^\{\{< *highlight\b[^]*?\/ *highlight *>\}\}/gm;
 /** These close themselves in JSX, but an HTML parser would take the rest of the file for their text. */
 const emptyRawText = /<(?:iframe|noscript|script|style|textarea|title)\b(?:[^<>"']|"[^"]*"|'[^']*')*\/>/gi;
-/** MkDocs admonitions and tabs indent their content like a list item. */
-const admonition = /^([ \t]*)(?:!!!|\?\?\?\+?|===) +\S.*/gm;
 /** A tag or comment (group 1), an escape, a code span, or a `<` that starts nothing. */
 const inline =
   /(<\/?[a-z][\w-]*(?:\s(?:[^<>"'`]|"[^"]*"|'[^']*')*)?\/?>|<ds-|<!--[^]*?-->)|\\.|(`+)(?!`)[^]*?(?<!`)\2(?!`)|`+|</gi;
@@ -89,7 +87,9 @@ function isInDiagram(html: string): boolean {
 
 export function readMarkdown(source: string, dialect: Dialect): Markup {
   const isMdx = dialect === 'mdx';
-  const { text, notes } = markStrayTags(source.replace(frontMatter, blank).replace(templateCode, blank), dialect);
+  const body = source.replace(frontMatter, blank);
+  const { comments, remarks } = scanComments(body, dialect);
+  const { text, notes } = markStrayTags(withoutComments(body, comments).replace(templateCode, blank), dialect);
   const parser = new MarkdownIt('commonmark').disable(['inline', ...unusedRules[dialect]]);
   const lines = [...text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)].map(({ 1: line, index }) => ({
     from: index,
@@ -97,13 +97,10 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
   }));
   const fences: FenceSpan[] = [];
   const faults: Remark[] = [];
-  const warnings: Remark[] = notes;
+  const warnings: Remark[] = [...remarks, ...notes];
   const caveats: Remark[] = [];
   let [html, done, quotes] = ['', 0, 0];
-  for (const token of parser.parse(
-    toCommonMark(text.replace(/^\ufeff/, ''), dialect).replace(admonition, '$1-   x'),
-    {},
-  )) {
+  for (const token of parser.parse(mkDocsAsLists(toCommonMark(text.replace(/^\ufeff/, ''), dialect)), {})) {
     const { type, map, info, content } = token;
     if (type.startsWith('blockquote')) quotes += token.nesting;
     const fence = type === 'fence' && readFence(info, content);

@@ -77,6 +77,7 @@ describe('text that looks like HTML', () => {
     for (const text of [
       'Press <kbd>Ctrl</kbd><br>or <img src="a.png"> <a name="here"> <my-icon></my-icon> <!-- why -->',
       '<details>\n<summary>More</summary>\n\nText\n\n</details>',
+      '<a href="https://a.test/">Follow us</a><script async src="https://a.test/b.js"></script>',
       '<div align="center">\n<p>One\n<p>Two',
       '<script>\nif (a <b && c> d) go(`<title>`);\n\nstop();\n</script>',
       '<style>p { color: red }</style> Text follows.\n\n<script>\ngo();\n</script>1. More',

@@ -10,6 +10,7 @@ import type { Dialect } from './commonmark.ts';
 import type { Remark } from './diagnostics.ts';
 import { concealing, elementNames, empty, foreign, ofDocument, openEnded, rawText } from './html-names.ts';
 import { lessThan } from './html.ts';
+import { isComponent } from './jsx.ts';
 
 interface Block {
   readonly from: number;
@@ -44,14 +45,14 @@ const piece =
 const validTag = /<\/?[a-z][a-z\d-]*(?:\s+[a-z_:][\w:.-]*(?:\s*=\s*(?:[^\s"'=<>`]+|'[^']*'|"[^"]*"))?)*\s*\/?>/iy;
 const sloppyTag = /<(?:(?:"[^"]*"|'[^']*')(?=[\s/>,;]|[\w-]+=)|[^<>"'])*>/y;
 
-const matchAt = (pattern: RegExp, text: string, at: number): string | undefined =>
+export const matchAt = (pattern: RegExp, text: string, at: number): string | undefined =>
   Object.assign(pattern, { lastIndex: at }).exec(text)?.[0];
 const isDeclaration = (name: string): boolean => /^[!?]/.test(name);
 const hasWords = (html: string): boolean => /[\p{L}\p{N}]/u.test(html.replace(/<[^>]*>|&\w+;|^\W*\d+[.)]/g, ''));
 const lineBefore = (text: string, at: number): string => /.*$/.exec(text.slice(Math.max(0, at - 200), at))![0];
 const lineAfter = (text: string, at: number): string => /.*/.exec(text.slice(at, at + 200))![0];
 const wordsFollow = (text: string, at: number): boolean => /^[,.:;]? +\p{L}/u.test(lineAfter(text, at));
-const lineStarts = (text: string): number[] => [
+export const lineStarts = (text: string): number[] => [
   0,
   ...[...text.matchAll(/\r\n?|\n/g)].map((m) => m.index + m[0].length),
 ];
@@ -83,7 +84,7 @@ function blankComments(text: string, dialect: Dialect): { blanked: string; notes
   return { blanked: blanked + text.slice(done), notes };
 }
 
-function blocksOf(text: string, dialect: Dialect): Block[] {
+export function blocksOf(text: string, dialect: Dialect): Block[] {
   const starts = lineStarts(text);
   const kinds = { inline: 'text', fence: 'fence', code_block: dialect === 'mdx' ? 'text' : 'code' } as const;
   return parser.parse(toCommonMark(text.replace(/^\ufeff/, ''), dialect), {}).flatMap(({ type, map }) => {
@@ -200,7 +201,9 @@ class Scanner {
       const isProse = isInline || (isLeading && wordsFollow(text, end));
       const isSentence = isProse && hasWords(`${lineBefore(text, at)} ${lineAfter(text, after)}`);
       const isVisible = foreign.has(name) ? inside.includes('<') : !isBare && /^(?:iframe|textarea)$/.test(name);
-      if (isSentence && !isVisible) return false;
+      // An embed's script directly follows its link or quote.
+      const isEmbed = name === 'script' && matchAt(/(?<=<\/(?:a|blockquote|div|span)>\s*)/iy, text, at) !== undefined;
+      if (isSentence && !isVisible && !isEmbed) return false;
     }
     this.#resumesAt = after;
     return true;
@@ -228,6 +231,7 @@ function isText(tag: Tag, text: string, dialect: Dialect): boolean {
   const written = text.slice(at, end);
   // JSX has components, expressions, and tags that close themselves.
   if (dialect === 'mdx' && (partner || !isBare || tag.isBroken || written.endsWith('/>'))) return false;
+  if (dialect === 'mdx' && isComponent(written.replace(/[\s</>]/g, ''), text)) return false;
   if (tag.isBroken || isDeclaration(name) || rawText.has(name)) return true;
   if (!elementNames.has(name)) return !(partner && name.includes('-'));
   if (tag.isEnd) return isInline && hasWords(lineBefore(text, at)) && !openEnded.has(name);

@@ -1,0 +1,105 @@
+/**
+ * Heading ids such as `{#setup}`, and attribute lists such as kramdown's `{: .note}`. By itself, markdown-it-attrs
+ * would also swallow the braces in "the set {a, b}". So it gets delimiters that no text has, and these rules hand it
+ * the real lists.
+ */
+import type { MarkdownIt, StateBlock, StateCore, StateInline, Token } from 'markdown-it';
+import attrs from 'markdown-it-attrs';
+import { matchAt } from '../source/stray-tags.ts';
+
+const [leftDelimiter, rightDelimiter] = ['\ufdd5', '\ufdd6'];
+
+/** The checker would not see a reading step in a list, and the plugin hides the cells under a span. */
+const item = String.raw`(?:(?:\.[\p{L}_][\p{L}\p{N}_-]*)+|#[\p{L}\p{N}_][\p{L}\p{N}_:.-]*|(?!data-ds|colspan|rowspan)[a-z][\w-]*=(?:"[^"{}\n]*"|'[^'"{}\n]*'|[^\s"'{},]+))`;
+/** Without kramdown's colon, `{x=1}` is prose. */
+export const attributeList = new RegExp(
+  String.raw`\{(?:: *| *(?=[.#]|(?:id|class|style|width|height|target)=))${item}(?: +${item})* *\}`,
+  'uy',
+);
+
+function delimited(list: string): string {
+  const items = list
+    .match(new RegExp(item, 'gu'))!
+    .map((each) => (each.startsWith('.') ? each.replaceAll('.', ' .') : each.replace(/^([\w-]+)='(.*)'$/, '$1="$2"')));
+  return leftDelimiter + items.join(' ') + rightDelimiter;
+}
+
+function inlineList(state: StateInline, silent: boolean): boolean {
+  const list = matchAt(attributeList, state.src, state.pos);
+  if (!list || state.pos + list.length > state.posMax) return false;
+  if (!silent) Object.assign(state.push('text_special', '', 0), { content: list, meta: { list } });
+  state.pos += list.length;
+  return true;
+}
+
+function blockList(state: StateBlock, line: number, _end: number, silent: boolean): boolean {
+  const list = state.src.slice(state.bMarks[line]! + state.tShift[line]!, state.eMarks[line]).trimEnd();
+  if (matchAt(attributeList, list, 0) !== list) return false;
+  if (silent) return true;
+  const meta = { list, isBelow: line > 0 && !state.isEmpty(line - 1) };
+  Object.assign(state.push('attribute_list', '', 0), { meta, map: [line, line + 1] });
+  state.line = line + 1;
+  return true;
+}
+
+/** A list on a line of its own belongs to the block directly above it, or else to the next one. */
+function ownerOf(tokens: readonly Token[], at: number): Token | undefined {
+  const { level, meta } = tokens[at]!;
+  const isBlock = (token: Token): boolean => token.level <= level && token.nesting >= 0 && !token.meta?.['list'];
+  const isBelow = meta!['isBelow'] && (tokens[at - 1]?.nesting ?? 1) < 1;
+  // The paragraph of a tight list has no tag, so its item takes the attributes.
+  const owner = (isBelow ? tokens.slice(0, at).reverse() : tokens.slice(at)).find((t) => isBlock(t) && !t.hidden);
+  return owner && !/^(?:html|formula|container|alert|footnote)_/.test(owner.type) ? owner : undefined;
+}
+
+function handOver({ tokens }: StateCore): void {
+  for (const [at, { type, meta, children }] of tokens.entries()) {
+    const owner = type === 'attribute_list' && ownerOf(tokens, at);
+    if (owner) {
+      // The plugin reads the end of any block's `info`, as it does for a fence.
+      owner.info = (owner.info + delimited(String(meta!['list']))).replace(rightDelimiter + leftDelimiter, ' ');
+      tokens[at]!.hidden = true;
+    }
+    for (const [place, child] of (children ?? []).entries()) {
+      if (!child.meta?.['list']) continue;
+      const before = children!
+        .slice(0, place)
+        .filter((each) => each.content || !each.meta?.['list'])
+        .at(-1);
+      const isAttached = before && (before.nesting < 0 || /^(?:image|code_inline)$/.test(before.type));
+      const isLast = before && place === children!.length - 1 && !/[$\]]$/.test(before.content);
+      const endsBlock = isLast && (tokens[at - 1]?.type === 'heading_open' || child.content.startsWith('{:'));
+      if (before?.content.endsWith(rightDelimiter)) {
+        before.content = `${before.content.slice(0, -1)} ${delimited(child.content).slice(1)}`;
+        before.meta!['list'] += child.content;
+        child.content = '';
+      } else if (isAttached || endsBlock) {
+        Object.assign(child, { type: 'text', content: delimited(child.content) });
+        if (!isAttached) before.content = before.content.trimEnd();
+      }
+    }
+  }
+}
+
+/** @param onUnused - Called for each list that belongs to nothing. It is shown as typed. */
+export function attributeLists(markdown: MarkdownIt, onUnused: (list: string, line: number) => void): void {
+  const { inline, block, core, renderer, utils } = markdown;
+  attrs(markdown, { leftDelimiter, rightDelimiter });
+  inline.ruler.push('attribute_list', inlineList);
+  block.ruler.after('fence', 'attribute_list', blockList, { alt: ['paragraph', 'blockquote'] });
+  core.ruler.before('curly_attributes', 'hand_over_lists', handOver);
+  core.ruler.after('curly_attributes', 'restore_lists', ({ tokens, inlineMode }) => {
+    let line = 1;
+    for (const { type, map, meta, hidden, children, content } of tokens) {
+      if (map) line = map[0] + 1;
+      if (type === 'attribute_list' && !hidden) onUnused(String(meta!['list']), line);
+      for (const child of (children ?? []).filter((each) => each.meta?.['list'] && each.content)) {
+        child.content = String(child.meta!['list']);
+        const below = content.slice(0, content.indexOf(child.content)).split('\n').length - 1;
+        if (!inlineMode) onUnused(child.content, line + below);
+      }
+    }
+  });
+  renderer.rules['attribute_list'] = (tokens, at) =>
+    tokens[at]!.hidden ? '' : `<p>${utils.escapeHtml(String(tokens[at]!.meta!['list']))}</p>\n`;
+}
