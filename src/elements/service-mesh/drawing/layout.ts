@@ -39,6 +39,8 @@ export interface Look {
   /** There is room between the links for calls to bounce off a failing host. */
   readonly hasBounceRoom?: boolean;
   readonly outsider: {
+    /** Where the sign of a refusal stands, as a share of its reach. */
+    readonly signAt?: number;
     /** The size of the sign that stops it. */
     readonly signSize: number;
     /** How much of its way to a proxy is drawn. Defaults to all. */

@@ -36,13 +36,13 @@ export function drawOutsider(moment: MeshMoment, layout: Layout, picture: Pictur
   const { state, name, text, selected } = moment;
   const { isThere, refusedBy, servedBy } = visitOf(moment, layout);
   if (!isThere) return;
-  const { signSize: size, reach = 1, caption = '' } = layout.outsider;
+  const { signSize: size, reach = 1, signAt = 0.72, caption = '' } = layout.outsider;
   const at = layout.ends.get(id)!;
   const towards = (host: string, share: number) => along([at, layout.ends.get(host)!], share * reach);
   picture.island({ id: `${id}/pillar`, outline: layout.pillars.get(id)!, drop: SLAB });
   if (refusedBy && layout.ends.has(refusedBy)) {
-    const { x, z } = towards(refusedBy, 0.72);
-    const points = [0.25, 0.58].map((share) => towards(refusedBy, share));
+    const { x, z } = towards(refusedBy, signAt);
+    const points = [0.25, signAt - 0.14].map((share) => towards(refusedBy, share));
     picture.paint({ form: 'line', id: `${id}-${refusedBy}/refused`, tone: 'fail', width: 0.11, arrow: true, points });
     picture.prop({ id: `${id}-${refusedBy}/stop`, x, z: z + 0.3 * size, body: 'no-entry', role: 'fail', size });
   }

@@ -18,7 +18,7 @@ export function rowLayout({ state }: MeshMoment, look: Partial<Look> = {}) {
     plan.ends.set(id, { x: x + 0.5, z: 3.7 });
   });
   alone(plan, 'p1', { x: 0.5, z: -4, scale: 1.3, nameSide: 'left' }, 1);
-  alone(plan, 'o1', { x: 1.45 * hosts.size - 0.8, z: -3, scale: 0.9, nameSide: 'above' }, 0.7);
+  alone(plan, 'o1', { x: 1.45 * hosts.size - 0.8, z: look.hasSheets ? -4.8 : -3, scale: 0.9, nameSide: 'above' }, 0.7);
   return layoutOf(state, plan, {
     ...roomy,
     headroom: 2.4,

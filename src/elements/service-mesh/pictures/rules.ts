@@ -9,7 +9,9 @@ import { configuration, rowLayout } from './configuration.ts';
 export const rules: MeshPicture = {
   ...configuration,
   draw(moment, picture) {
-    const layout = rowLayout(moment, { hasSheets: true, proxySize: 1.2 });
+    // The tags above the sheets would hide a sign that stood nearer to the proxies.
+    const outsider = { signSize: 1.6, signAt: 0.54, reach: 0.75 };
+    const layout = rowLayout(moment, { outsider, hasSheets: true, proxySize: 1.2 });
     drawGrounds(moment, layout, picture);
     drawPlane(moment, layout, picture);
     drawHosts(moment, layout, picture);
