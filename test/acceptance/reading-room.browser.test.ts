@@ -123,6 +123,32 @@ describe('reading steps in little room', () => {
       }
     });
 
+  const answered = `<ds-steps><div id="stage">${diagram('a')}</div><div id="s0" data-ds-for="a" data-ds-time="0s"><a id="first" href="#a">Replay</a></div>
+    <div id="s1" data-ds-for="a" data-ds-time="100ms" data-ds-until="200ms"><p style="height:270px;margin:0">${text}</p>
+      <p><button id="last" commandfor="a" command="--recover n1; recover n2" data-ds-turn="10ms">Restart</button></p>
+      <p id="answer" data-ds-answer data-ds-when="term>=0" style="height:90px">They were up.</p>
+    </div></ds-steps>${end}`;
+
+  for (const [width, height] of [
+    [390, 844],
+    [360, 640],
+    [1200, 700],
+  ] as const)
+    it(`leaves room for the answer to a focused control, and keeps refusals off the text, at ${width} × ${height}`, async () => {
+      const visit = await load(answered, width, height);
+      const box = (selector: string): DOMRect => visit.one(selector).getBoundingClientRect();
+      const status = () => visit.one('#a').shadowRoot?.querySelector('.status');
+      await until(() => current(visit) !== undefined && !!status(), 'the diagram');
+      visit.one('#first').focus();
+      await tabTo(visit, 'Tab', '#last');
+      assert.ok(box('#answer').bottom <= height, 'the answer is in view');
+      if (height === 844) assert.ok(box('#s1').top >= box('#stage').bottom, 'so is the start of a step that fits');
+      await sendKeys({ press: 'Enter' });
+      await until(() => status()!.matches('.refusal'), 'the refusal');
+      assert.match(status()!.textContent, /^S1 [^.]+\. S2 [^.]+\.$/);
+      assert.ok(status()!.getBoundingClientRect().bottom <= box('#stage').bottom);
+    });
+
   it('keeps the step while the reader scrolls to the menu below its picture, but not beyond', async () => {
     const visit = await open(layouts['ds-steps'] + end, 320, 256);
     const find = (selector: string) => visit.one('#a').shadowRoot!.querySelector<HTMLElement>(selector);

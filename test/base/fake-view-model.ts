@@ -117,7 +117,7 @@ export class FakeViewModel implements ViewModel {
   flatBecause: string | null = null;
   badge: string | null = null;
   status = '';
-  statusIsAnswer = false;
+  statusLook: ViewModel['statusLook'] = '';
   currentTime = 320;
   progress: ViewModel['progress'] = null;
   get destination(): number {

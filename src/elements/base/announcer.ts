@@ -10,6 +10,10 @@ const quietMs = 5000;
 /** How long the response to a reader's action stays visible, in ms. */
 const answerShownMs = 6000;
 
+/** A refusal has no full stop, which it needs beside another message. */
+const asSentence = (message: string): string =>
+  /[.!?…。！？]$/.test(message) ? message : message + (/\p{sc=Han}/u.test(message) ? '。' : '.');
+
 export class Announcer implements ReactiveController {
   /** Set during a press whose result the page itself shows. */
   isSpokenOnly = false;
@@ -21,6 +25,7 @@ export class Announcer implements ReactiveController {
   readonly #unsaid = new Set<string>();
   #rendered = '';
   #isAnswer = false;
+  #isRefusal = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
   constructor(ticker: Ticker, updates: Updates) {
@@ -33,9 +38,9 @@ export class Announcer implements ReactiveController {
     return this.#message;
   }
 
-  /** Whether the message is a response to the reader's action and should be visible. */
-  get isAnswer(): boolean {
-    return this.#isAnswer;
+  /** How the message is shown. A refusal only says why the reader's action did nothing. */
+  get look(): '' | 'answer' | 'answer refusal' {
+    return this.#isRefusal ? 'answer refusal' : this.#isAnswer ? 'answer' : '';
   }
 
   /** Announces an event, unless throttled. Skipped events are still in the event list. */
@@ -54,7 +59,16 @@ export class Announcer implements ReactiveController {
 
   /** Like `answer`, but keeps what has not been said yet, because one action may have several commands. */
   add(message: string, isShown = true): void {
-    if (message) this.#say([...this.#unsaid.add(message)].join(' '), isShown);
+    if (!message) return;
+    const all = [...this.#unsaid.add(message)];
+    this.#say(all.length > 1 ? all.map(asSentence).join(' ') : message, isShown);
+  }
+
+  /** Adds why a command did nothing. It does not bring the results of the other commands into view. */
+  refuse(reason: string): void {
+    const isAlone = this.#unsaid.size === 0 || this.#isRefusal;
+    this.add(reason, isAlone || !this.isSpokenOnly);
+    this.#isRefusal = isAlone;
   }
 
   /** Clears the message, e.g. after a language change. */
@@ -90,6 +104,6 @@ export class Announcer implements ReactiveController {
   #hideAnswer(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;
-    this.#isAnswer = false;
+    this.#isAnswer = this.#isRefusal = false;
   }
 }

@@ -126,8 +126,8 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
   get status(): string {
     return this.#context.announcer.message;
   }
-  get statusIsAnswer(): boolean {
-    return this.#context.announcer.isAnswer;
+  get statusLook() {
+    return this.#context.announcer.look;
   }
   get problems(): readonly string[] {
     return [...this.#context.problems.messages(this.text), ...this.#parts.expectations.messages];

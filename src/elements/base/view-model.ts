@@ -117,8 +117,8 @@ export interface ViewModel {
   readonly badge: string | null;
   /** Last message of the polite live region; empty before the first. */
   readonly status: string;
-  /** Whether the last message responds to the reader's action, and so is displayed as well as announced. */
-  readonly statusIsAnswer: boolean;
+  /** The classes of a message that responds to the reader's action, and so is displayed. Otherwise empty. */
+  readonly statusLook: '' | 'answer' | 'answer refusal';
   /** Requests a render of the shell before the next frame. */
   requestUpdate(): void;
 

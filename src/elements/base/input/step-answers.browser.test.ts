@@ -186,7 +186,7 @@ describe('the answers of a reading step', () => {
     await shows('once');
     await diagram.updateComplete;
     assert.ok(diagram.engine.session.outcome.text !== '' && !diagram.shadowRoot!.querySelector('[part=outcome]'));
-    assert.ok(!diagram.engine.context.announcer.isAnswer);
+    assert.ok(!diagram.engine.context.announcer.look);
   });
 
   it('are at most five seconds of playback away, although the step itself is slower', async () => {

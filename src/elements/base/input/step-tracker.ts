@@ -7,6 +7,7 @@
  */
 import { demand, distantAttribute } from '../page/distant.ts';
 import { keepPlace } from '../place/keep-place.ts';
+import { scrollPadding } from '../place/place.ts';
 import { coveredBy, hysteresis, readingLine } from '../place/reading-line.ts';
 import { isInView, offsetOf, panesOf, scrollNow, viewOf, visibleRange } from '../place/view.ts';
 import { followCaret } from './caret.ts';
@@ -16,11 +17,22 @@ const settleMs = 120;
 /** How long a step stays current after its link scrolls the page to the diagram. */
 const pinnedMs = 1500;
 
+/** The space between a sticky diagram and what is scrolled up to it, in px. */
+const clearance = 16;
+/** The Reset button below a step's answers takes no space of its own. In px. */
+const resetHeight = 36;
+
 /** Whether more than half of an element is in view. */
 function inView(element: Element): boolean {
   const { top, bottom, height } = element.getBoundingClientRect();
   const range = visibleRange(element);
   return Math.min(bottom, range.bottom) - Math.max(top, range.top) > height / 2;
+}
+
+/** Where a step's content ends. Its box goes on to the next step. */
+function endOf(step: Element): number {
+  const parts = [...step.querySelectorAll(':scope>:not([data-ds-notice])')];
+  return Math.max(...parts.map((part) => part.getBoundingClientRect().bottom));
 }
 
 /** In the short layout, the reader must scroll to use the diagram's panels, and another step would close them. */
@@ -218,6 +230,18 @@ export class StepTracker {
     this.#drive();
   }
 
+  /**
+   * How far to scroll to show the end of a step, where its answers appear. In a step that is too tall, a control's
+   * answer matters more than the first lines.
+   */
+  #distanceToEnd(step: Element, focused: Element): number {
+    const view = viewOf(step);
+    const kept = focused.matches('button,input,select') ? focused : step;
+    const ceiling = view.top + (coveredBy(this.#figure, step) || scrollPadding(view.pane)) + clearance;
+    const below = endOf(step) + resetHeight - view.bottom;
+    return Math.min(below, kept.getBoundingClientRect().top - ceiling);
+  }
+
   /** Scrolls a step to the line and makes it current. `focused` stays in view, or its top if it is too tall. */
   reveal(step: Element, focused?: Element): void {
     const view = viewOf(step);
@@ -225,7 +249,8 @@ export class StepTracker {
     const box = focused?.getBoundingClientRect();
     const toLine = step.getBoundingClientRect().top - line;
     const intoView = box ? Math.min(box.bottom - view.bottom, box.top - line) : -Infinity;
-    scrollNow(Math.max(toLine, intoView) + hysteresis, view.pane);
+    const toEnd = focused ? this.#distanceToEnd(step, focused) : -Infinity;
+    scrollNow(Math.max(toLine + hysteresis, intoView + hysteresis, toEnd), view.pane);
     // The pane itself may be out of sight.
     for (const pane of panesOf(step)) {
       const { top, bottom } = (focused ?? step).getBoundingClientRect();

@@ -14,7 +14,7 @@ export interface Place {
 
 const stepSelector = '[data-ds-for]:not([data-ds])';
 
-const scrollPadding = (pane: Element = document.documentElement): number =>
+export const scrollPadding = (pane: Element = document.documentElement): number =>
   parseFloat(getComputedStyle(pane).scrollPaddingTop) || 0;
 
 /** The children that have boxes, with slots replaced by their content. */

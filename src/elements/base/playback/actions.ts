@@ -173,7 +173,7 @@ export class Actions<Config extends object, State> {
       // The reason may quote arbitrary input, so truncate it.
       const said = this.#session.descriptions.reasonOf(result);
       const reason = said.length > longestReason ? `${said.slice(0, longestReason)}…` : said;
-      if (by === 'user') announcer.add(reason);
+      if (by === 'user') announcer.refuse(reason);
       return { ok: false, ...(result.id !== undefined && { id: result.id }), reason };
     }
     if (by === 'user') this.#session.clock.goOn(over);

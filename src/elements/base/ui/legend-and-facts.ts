@@ -132,8 +132,8 @@ export function header(view: ViewModel, hasRoom: boolean, facts: TemplateResult 
 }
 
 /** The response to the reader's request, or else a hint that they can make one. */
-export function footnote({ lesson, text, statusIsAnswer }: ViewModel): TemplateResult | typeof nothing {
+export function footnote({ lesson, text, statusLook }: ViewModel): TemplateResult | typeof nothing {
   const { outcome } = lesson;
   if (outcome) return html`<p class="footnote outcome" part="outcome">${outcome}</p>`;
-  return lesson.hasHint && !statusIsAnswer ? html`<p class="footnote" part="hint">${text('ui.hint')}</p>` : nothing;
+  return lesson.hasHint && !statusLook ? html`<p class="footnote" part="hint">${text('ui.hint')}</p>` : nothing;
 }

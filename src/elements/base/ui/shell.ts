@@ -170,7 +170,7 @@ export class Shell implements StageShell {
     >
       ${problemList(problems, text, false)}
       <div
-        class="base ${view.noControls ? 'bare' : ''} ${outcome || hasHint || view.statusIsAnswer ? 'with-footnote' : ''} ${outcome ? 'with-outcome' : ''}"
+        class="base ${view.noControls ? 'bare' : ''} ${outcome || hasHint || view.statusLook ? 'with-footnote' : ''} ${outcome ? 'with-outcome' : ''}"
         part="base"
         aria-busy=${view.busy}
       >
@@ -193,7 +193,7 @@ export class Shell implements StageShell {
         </div>
         ${factsInHeader || (hasCards && layout === 'wide') ? nothing : this.#facts()} ${hasPicture ? strip : nothing}
         ${this.#bar()} ${this.#controls?.sheets() ?? nothing}
-        <div class="status ${view.statusIsAnswer ? 'answer' : ''}" part="status" role="status">${view.status}</div>
+        <div class="status ${view.statusLook}" part="status" role="status">${view.status}</div>
         ${this.#details()}
       </div>
       <div class="caption" part="caption" ?hidden=${!this.#captioned}>

@@ -117,8 +117,15 @@ export const layoutStyles = css`
     font-size: calc(12 * var(--u));
     line-height: 1.25;
   }
+  /* A refused action has no result to show, so the reason takes the readouts' place and leaves the text clear. */
+  .compact .status.answer.refusal:not(:empty) {
+    inset-block: 4px auto;
+    inset-inline: 6px 56px;
+    inline-size: auto;
+    padding-block: 6px;
+  }
   /* The outcome has that place, so the response is only read out. */
-  .compact .base.with-outcome > .status {
+  .compact .base.with-outcome > .status:not(.refusal) {
     clip-path: inset(50%);
   }
   .compact .footnote.outcome {
