@@ -13,8 +13,6 @@ import { parseCommands, viewCommands } from '../story/markup/commands.ts';
 import { dryRun } from '../story/run/dry-run.ts';
 import { settingText, withValue } from '../story/run/parameters.ts';
 import { unknownLooks } from '../story/checks/unknown-looks.ts';
-import { momentOf } from '../story/moment.ts';
-import { namingOf } from '../story/naming.ts';
 import { startRun, startWithIds, storyLength } from '../story/story.ts';
 import type { Phrase } from '../story/text/strings.ts';
 import { advance, assertReachable } from './advance.ts';
@@ -102,10 +100,9 @@ async function neverInPicture(look: string, { story, settings, endMs }: Diagram)
   const lengthMs = Math.min(endMs, storyLength(story));
   const looks = [0, 0.25, 0.5, 0.75, 1].map((share) => ({ look, attribute: 'look', timeMs: lengthMs * share }));
   const run = startRun(story);
-  // This enforces the event limit, and makes the names of nodes added by the story available.
+  // This enforces the event limit.
   advance(run, lengthMs);
-  const naming = namingOf(story, momentOf(story, run));
-  const found = await unknownLooks(looks, story, { endMs, naming, settings }, () => true);
+  const found = await unknownLooks(looks, story, { endMs, settings }, () => true);
   return looks.every((each) => found.some((other) => other.look === each)) ? [found[0]!.phrase] : [];
 }
 

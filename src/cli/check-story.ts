@@ -9,7 +9,6 @@ import { planReading } from '../story/markup/reading-plan.ts';
 import { noTimedChildren, parseTimedChildren } from '../story/markup/timed-children.ts';
 import { dryRun } from '../story/run/dry-run.ts';
 import { startRun, storyLength } from '../story/story.ts';
-import { namingOf } from '../story/naming.ts';
 import type { Phrase } from '../story/text/strings.ts';
 import { parseDuration, parseList } from '../models/kernel/grammar.ts';
 import { readCorrections } from '../models/system/reading/flowchart/corrections.ts';
@@ -177,10 +176,9 @@ async function checkLooks({ figure, settings, story, plan, endMs }: Diagram): Pr
     ),
   ]);
   const run = startRun(story);
-  // This enforces the event limit, and makes the names of nodes added by the story available.
+  // This enforces the event limit.
   advance(run, Math.min(endMs, Math.max(0, ...[...lines.keys()].map(({ timeMs }) => timeMs))));
-  const naming = namingOf(story, momentOf(story, run));
-  const found = await unknownLooks([...lines.keys()], story, { endMs, naming, settings }, () => true);
+  const found = await unknownLooks([...lines.keys()], story, { endMs, settings }, () => true);
   return found.flatMap(({ look, phrase }) => onLine(lines.get(look)!, [phrase]));
 }
 

@@ -3,6 +3,7 @@ import { excerpt } from '../../models/kernel/grammar.ts';
 import { attachedWords } from '../../story/languages/en/attached.ts';
 import type { Change } from '../base/changes.ts';
 import { reportMissingControls, reportModelError } from '../../story/checks/report-bad-input.ts';
+import { isReadersRun } from '../base/checks/authored.ts';
 import { Companion } from '../base/companion.ts';
 import { LinkedDiagrams } from '../base/linked-diagrams.ts';
 import { loadPart } from '../base/page/load-part.ts';
@@ -24,6 +25,8 @@ export abstract class Attached extends Companion {
   );
   #sources: readonly Source[] = [];
   #pending = false;
+  /** The attributes do not fit the reader's run, which may lack a node that they name. */
+  #isUnfit = false;
   readonly #fetched = new Map<unknown, unknown>();
 
   constructor() {
@@ -69,21 +72,32 @@ export abstract class Attached extends Companion {
 
   /** Runs code that may throw `BadAttribute` or a model's error. If it does, shows the message and returns null. */
   protected checked<Result>(work: () => Result): Result | null {
+    const wasUnfit = this.#isUnfit;
+    this.#isUnfit = false;
     try {
       const result = work();
       this.problems.clear('checked');
       this.problems.clear('invariant');
       return result;
     } catch (error) {
-      if (error instanceof BadAttribute) this.complain(error.attribute, error.phrase, 'checked');
-      else reportModelError(this.problems, error, null);
+      if (!(error instanceof BadAttribute)) reportModelError(this.problems, error, null);
+      else if (this.sources.some(({ parts }) => isReadersRun(parts.session))) this.#isUnfit = true;
+      else this.complain(error.attribute, error.phrase, 'checked');
       return null;
+    } finally {
+      if (wasUnfit !== this.#isUnfit) this.requestUpdate();
     }
+  }
+
+  /** The author's mistakes, or else why the reader sees nothing. */
+  protected get messages(): readonly string[] {
+    const messages = this.problems.messages(this.text);
+    return this.#isUnfit && messages.length === 0 ? [this.text('attached.unavailable')] : messages;
   }
 
   /** True while a message explains why there is nothing to show. */
   protected get isBlocked(): boolean {
-    return ['for', 'checked', 'invariant', 'controls'].some((key) => this.problems.has(key));
+    return this.#isUnfit || ['for', 'checked', 'invariant', 'controls'].some((key) => this.problems.has(key));
   }
 
   /** Lazy-loads part of a concept. Returns null until it has loaded, then calls `refresh`. */

@@ -3,15 +3,12 @@ import type { SettingValue } from '../../models/kernel/settings.ts';
 import { fire } from '../base/events.ts';
 import { isAutomatic, withValue } from '../../story/run/parameters.ts';
 import type { Parameter } from '../../story/parameter.ts';
-import type { HasSettings } from '../../story/settings/settings.ts';
 import type { Source } from './source.ts';
 
 const replays = new WeakSet<object>();
 
 /** Whether the current run comes from a reader changing a setting, and so is worth comparing with the previous run. */
 export const isReplay = ({ parts }: Source): boolean => replays.has(parts.session.run);
-
-const settingsOf = ({ element }: Source): HasSettings => element as unknown as HasSettings;
 
 interface Replay {
   /** Defaults to the playhead. */
@@ -48,7 +45,7 @@ export function replay(source: Source, parameter: Parameter, value: SettingValue
   const { session } = source.parts;
   const { action } = parameter;
   const write = (): void => {
-    if (!action) settingsOf(source).writeSetting(name, isAutomatic(parameter, value) ? null : written);
+    if (!action) source.write(name, isAutomatic(parameter, value) ? null : written);
   };
   if (parameter.spec.change === 'view') write();
   else {
@@ -75,7 +72,7 @@ export function remember(source: Source, parameter: Parameter): () => void {
     else {
       // The run must not have begun, or a live setting would only apply from the playhead on.
       if (!isView) session.restart();
-      if (!parameter.action) settingsOf(source).writeSetting(name, written);
+      if (!parameter.action) source.write(name, written);
     }
     const value = parameter.action?.read(recipe.actions) ?? (isView ? settings.values : recipe.settings)[name]!;
     fire(source.element, 'ds-change', { name, value });

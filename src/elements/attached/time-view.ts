@@ -221,7 +221,7 @@ export abstract class TimeView extends Attached {
 
   protected override render(): TemplateResult {
     const { text } = this;
-    const messages = this.problems.messages(text);
+    const { messages } = this;
     const { title, summary, note } = this.describe();
     this.#describedMs = this.horizonMs;
     this.internals.label = String(this.readSetting('label')) || title;

@@ -1,5 +1,6 @@
-/** Reports steps and notes whose `expect` fails. Runs that the reader has modified are never checked. */
+/** Reports steps and notes whose `expect` fails in the author's story. */
 import { reportBadChildren } from '../../story/checks/report-bad-input.ts';
+import { authoredOf } from './checks/authored.ts';
 import { whenIdle } from './checks/when-idle.ts';
 import type { DiagramContext } from './context.ts';
 import { claimsOf } from '../../story/markup/claims.ts';
@@ -11,15 +12,19 @@ export class ClaimChecker<Config extends object, State> {
   readonly #context: DiagramContext;
   readonly #session: Session<Config, State>;
   #claims: readonly Claim[] = [];
+  #authored: unknown;
 
   constructor(context: DiagramContext, session: Session<Config, State>) {
     this.#context = context;
     this.#session = session;
     context.changes.listen((change) => {
       if (change !== 'restart' && change !== 'words') return;
-      const claims = claimsOf(session.children.notes, session.steps, session.plan);
+      const authored = authoredOf(session);
+      if (authored === this.#authored) return;
+      const claims = claimsOf(authored.children.notes, authored.steps, authored.plan);
       if (change === 'words' && JSON.stringify(claims) === JSON.stringify(this.#claims)) return;
       this.#claims = claims;
+      this.#authored = authored;
       if (claims.length === 0) context.problems.clear('claims');
       // The visible run already reports model and network errors.
       else this.#check(claims).catch(() => undefined);
@@ -29,13 +34,14 @@ export class ClaimChecker<Config extends object, State> {
   async #check(claims: readonly Claim[]): Promise<void> {
     const { problems } = this.#context;
     const session = this.#session;
-    // Skip runs that come from a permalink, a slider, or actions synced from another diagram.
+    // Skip runs that come from a file, or have actions synced from another diagram.
     const isWanted = (): boolean =>
-      claims === this.#claims && !session.restored && !session.varied && session.repeated.length === 0;
+      claims === this.#claims && !authoredOf(session).isSaved && session.repeated.length === 0;
     await whenIdle(this.#context);
     const { failedClaims } = await loadPart(() => import('../../story/checks/failed-claims.ts'));
     if (!isWanted()) return;
-    const failed = await failedClaims(claims, session.story, session.storyMs, isWanted);
+    const { story, endMs } = authoredOf(session);
+    const failed = await failedClaims(claims, story, endMs, isWanted);
     if (isWanted())
       reportBadChildren(
         problems,

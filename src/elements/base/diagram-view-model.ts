@@ -232,7 +232,7 @@ export class DiagramViewModel<Config extends object, State> implements ViewModel
 
   setSpeed(speed: number): void {
     const { settings, host } = this.#context;
-    if (!settings.writeValue('speed', speed)) return;
+    if (!settings.forReader('speed', () => settings.writeValue('speed', speed))) return;
     this.#session.settingChanges.take('speed');
     fire(host, 'ds-change', { name: 'speed', value: settings.get('speed') });
     this.requestUpdate();

@@ -1,6 +1,8 @@
 /** Reports mistakes in the `when`, `readout` and switch that an author wrote. A built-in figure loads no check. */
 import { reportBadChildren } from '../../story/checks/report-bad-input.ts';
+import { recipeOf } from '../../story/markup/script.ts';
 import type { Story } from '../../story/story.ts';
+import { authoredOf } from './checks/authored.ts';
 import { whenIdle } from './checks/when-idle.ts';
 import type { DiagramContext } from './context.ts';
 import { loadPart } from './page/load-part.ts';
@@ -16,7 +18,8 @@ export function watchFigureMarkup<Config extends object, State>(
   async function check(key: string): Promise<void> {
     await whenIdle(context);
     const { figureMistakes } = await loadPart(() => import('../../story/checks/figure-markup.ts'));
-    const found = await figureMistakes(host, session, { ...session.story, recipe: session.recipe } as Story);
+    const authored = authoredOf(session);
+    const found = await figureMistakes(host, authored, { ...authored.story, recipe: recipeOf(authored) } as Story);
     const phrases = found.map(({ phrase }) => phrase);
     if (key === checked) reportBadChildren(problems, phrases, 'figure markup');
   }

@@ -24,6 +24,7 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { challengeStyles } from './challenge.styles.ts';
 import { Commentary, textOf } from './commentary.ts';
 import { conditionList } from './conditions.ts';
+import { isReadersRun } from '../base/checks/authored.ts';
 import { authoredStory, Game } from './game.ts';
 import { showEnd } from './show-end.ts';
 
@@ -172,6 +173,8 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
   /** The valid reasons. It reports the first mistake in the others. */
   #reasons(game: Game): readonly Reason[] {
     const { reasons, mistakes } = readReasons(reasonElements(this), this.#measure(game), this.#parse.bind(this, game));
+    // The reader's moves may have removed what a reason names.
+    if (isReadersRun(game.source.parts.session)) return reasons;
     const [mistake] = mistakes;
     if (mistake) {
       const { element, attribute = '', phrase } = mistake;
@@ -365,7 +368,7 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     const hasHint = this.querySelector(':scope > [slot=hint]') !== null;
     return html`<div class="root ${preferences.scheme(this.theme)}" part="base">
       <slot @slotchange=${() => this.requestUpdate()}></slot>
-      ${problemList(this.problems.messages(text), text)} ${this.#renderConditions()} ${this.#renderStatus()}
+      ${problemList(this.messages, text)} ${this.#renderConditions()} ${this.#renderStatus()}
       <div class="buttons">
         <button type="button" part="button" @click=${() => this.reset()}>${text('challenge.retry')}</button>
         <button

@@ -1,7 +1,6 @@
 /** Plays a reader's attempts on a challenge's diagram. The diagram is read-only during the game. */
 import { endOf, storyOf, untouched } from '../../story/challenge/attempt.ts';
 import type { Attempt, Rules } from '../../story/challenge/attempt.ts';
-import type { HasSettings } from '../../story/settings/settings.ts';
 import { startWithIds } from '../../story/story.ts';
 import type { Story } from '../../story/story.ts';
 import type { Source } from '../attached/source.ts';
@@ -28,9 +27,9 @@ export class Game {
       name,
       settings.textOf(name) === null ? null : settings.get(name),
     ]);
-    this.#write('readonly', true);
-    this.#write('loop', false);
-    this.#write('until', rules.endMs);
+    this.source.write('readonly', true);
+    this.source.write('loop', false);
+    this.source.write('until', rules.endMs);
   }
 
   /** Whether the run has reached the time at which the attempt is judged. */
@@ -47,7 +46,7 @@ export class Game {
     const isStill = context.preferences.reduced || fromMs >= endMs;
     this.attempt = attempt;
     this.isShown = isShown;
-    this.#write('until', endMs);
+    this.source.write('until', endMs);
     session.restore(recipe, isStill ? endMs : fromMs);
     // A reading step may have set an earlier stop time on the clock.
     void session.clock.seek(isStill ? endMs : fromMs);
@@ -59,7 +58,7 @@ export class Game {
     const { session } = this.source.parts;
     this.attempt = untouched;
     this.isShown = false;
-    this.#write('until', this.rules.endMs);
+    this.source.write('until', this.rules.endMs);
     session.unrestore();
     session.clock.pause('author');
     void session.clock.seek(this.rules.endMs);
@@ -67,11 +66,7 @@ export class Game {
 
   /** Restores the diagram's original settings and run. */
   stop(): void {
-    for (const [name, value] of this.#own) this.#write(name, value);
+    for (const [name, value] of this.#own) this.source.write(name, value);
     if (this.attempt !== untouched) this.source.parts.session.unrestore();
-  }
-
-  #write(name: string, value: unknown): void {
-    (this.source.element as unknown as HasSettings).writeSetting(name, value);
   }
 }

@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { SettingValue } from '../../models/kernel/settings.ts';
 import { Attached } from '../attached/attached.ts';
 import { remember, replay } from '../attached/replay.ts';
+import { authoredOf } from '../base/checks/authored.ts';
 import { whenIdle } from '../base/checks/when-idle.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { define } from '../base/page/define.ts';
@@ -154,14 +155,14 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
 
   /** Reports a value that the slider's action refuses. */
   async #tryValues(parameter: Parameter, offer: Offer): Promise<void> {
-    const { story } = this.sources[0]!.parts.session;
+    const { session, context } = this.sources[0]!.parts;
     this.#tried = offer;
     this.complain('values', null, 'refused');
     if (!parameter.action) return;
     const isWanted = (): boolean => this.#tried === offer && this.isConnected;
-    await whenIdle(this.sources[0]!.parts.context);
+    await whenIdle(context);
     const { refusedValue } = await loadPart(() => import('../../story/checks/refused-values.ts'));
-    const phrase = await refusedValue(story, parameter, offer.values, isWanted);
+    const phrase = await refusedValue(authoredOf(session).story, parameter, offer.values, isWanted);
     if (isWanted()) this.complain('values', phrase, 'refused');
   }
 
@@ -311,7 +312,7 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
   protected override render(): TemplateResult {
     const control = this.#control;
     const value = this.#wanted?.value ?? this.#value;
-    const messages = this.problems.messages(this.text);
+    const { messages } = this;
     const { preferences } = this;
     const look = `root ${preferences.scheme(this.theme)} ${preferences.rightToLeft ? 'rtl' : ''}`;
     // No whitespace between the tags, because it would show in the sentence.

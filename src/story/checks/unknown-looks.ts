@@ -13,6 +13,7 @@ import { drawMarks } from '../picture/picture-of.ts';
 import { idsNamed } from '../picture/subjects.ts';
 import { momentOf } from '../moment.ts';
 import type { Viewing } from '../moment.ts';
+import { namingOf } from '../naming.ts';
 import { startRun } from '../story.ts';
 import type { Story } from '../story.ts';
 import { runWhenIdle } from '../run/slices.ts';
@@ -53,18 +54,15 @@ export function unknownIn<State>(
 export async function unknownLooks<Config extends object, State>(
   looks: readonly WrittenLook[],
   story: Story<Config, State>,
-  { endMs, naming, ...viewing }: Viewing & { readonly endMs: number; readonly naming: Naming },
+  { endMs, ...viewing }: Viewing & { readonly endMs: number },
   goesOn: () => boolean,
 ): Promise<readonly UnknownLook[]> {
   const run = startRun(story);
   const found: UnknownLook[] = [];
   for (const look of looks.filter(({ timeMs }) => timeMs <= endMs).sort((a, b) => a.timeMs - b.timeMs)) {
     if (!(await runWhenIdle(run, look.timeMs, goesOn))) break;
-    found.push(
-      ...unknownIn(look, momentOf(story, run, { ...viewing, step: look.step }), story.concept, naming).map(
-        (phrase) => ({ look, phrase }),
-      ),
-    );
+    const moment = momentOf(story, run, { ...viewing, step: look.step });
+    found.push(...unknownIn(look, moment, story.concept, namingOf(story, moment)).map((phrase) => ({ look, phrase })));
   }
   return found;
 }

@@ -95,6 +95,9 @@ interface Written {
 export class Settings {
   readonly #specs: SettingSpecs;
   readonly #written = new Map<string, Written>();
+  /** As `#written`, without what readers have changed. */
+  readonly #authored = new Map<string, Written>();
+  #readersSetting: string | undefined;
   readonly #scenario = new Map<string, SettingValue>();
   /** Values that the concept changed to resolve conflicts. */
   readonly #adjusted = new Map<string, SettingValue>();
@@ -144,10 +147,38 @@ export class Settings {
       const bad = parsed.fault ? { attribute: attributeOf(name, spec), value, fault: parsed.fault } : null;
       this.#written.set(name, { value: parsed.value, bad, text: value });
     }
+    if (name !== this.#readersSetting) {
+      if (this.#written.has(name)) this.#authored.set(name, this.#written.get(name)!);
+      else this.#authored.delete(name);
+    }
     this.#adjusted.delete(name);
     this.#values = null;
     // An invalid value affects the error message even if the effective value is unchanged.
     return before !== this.get(name) || wasBad !== null || parsed?.fault !== undefined;
+  }
+
+  /** Runs `write`, which changes this setting for a reader. `asAuthored` keeps the value that it had. */
+  forReader<Result>(name: string, write: () => Result): Result {
+    this.#readersSetting = name;
+    try {
+      return write();
+    } finally {
+      this.#readersSetting = undefined;
+    }
+  }
+
+  /** An unresolved copy that has only what the author wrote. */
+  asAuthored(): Settings {
+    const copy = new Settings(this.#specs);
+    for (const [name, written] of this.#authored) copy.#written.set(name, written);
+    return copy;
+  }
+
+  /** Whether the other has the same values, written in the same way. */
+  equals(other: Settings): boolean {
+    const isSame = (name: string): boolean =>
+      this.values[name] === other.values[name] && this.textOf(name) === other.textOf(name);
+    return [...this.#specs.keys(), standaloneKey].every(isSame);
   }
 
   /** Applies a scenario's settings, replacing the previous scenario's. Values are parsed like properties. */

@@ -4,6 +4,7 @@ import type { Camera } from '../../../scene/camera.ts';
 import { controlFault, gestureFault } from '../../../story/checks/gestures.ts';
 import { gestureAttribute, gestureControls, isInOtherStep, isSlider, stepOf } from '../../../story/gestures/gesture.ts';
 import { inEnglish, joinMessages } from '../../../story/text/message.ts';
+import { authoredOf } from '../checks/authored.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';
@@ -81,9 +82,10 @@ export class Gestures<Config extends object, State> {
   }
 
   async #check(controls: readonly HTMLElement[]): Promise<void> {
-    const { problems, settings } = this.#context;
+    const { problems } = this.#context;
     await whenIdle(this.#context);
-    const faults = await Promise.all(controls.map((each) => gestureFault(each, this.#session.story, settings)));
+    const { story, settings } = authoredOf(this.#session);
+    const faults = await Promise.all(controls.map((each) => gestureFault(each, story, settings)));
     if (controls !== this.#controls) return;
     const phrases = faults.filter((fault) => fault !== null);
     if (phrases.length === 0) return problems.clear('gestures');

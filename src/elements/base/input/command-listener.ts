@@ -1,5 +1,6 @@
 /** Handles commands from buttons on the page: `commandfor="id"` and `command="--crash"`. */
 import type { ReactiveController } from 'lit';
+import { authoredOf } from '../checks/authored.ts';
 import type { DiagramContext } from '../context.ts';
 import { parseCommands } from '../../../story/markup/commands.ts';
 import type { Page } from '../page/page.ts';
@@ -76,7 +77,8 @@ export class CommandListener<Config extends object, State> implements ReactiveCo
         const varied = slidersOf<Element & { readonly handle?: SliderValues | null }>(host).flatMap(({ handle }) =>
           handle ? extremesOf(handle.values).map((value) => handle.storyFor(value)) : [],
         );
-        const phrase = await commandFault(text, host, [this.#session.story as unknown as Story, ...varied]);
+        const own = [authoredOf(this.#session).story, this.#session.story] as unknown as Story[];
+        const phrase = await commandFault(text, host, [...own, ...varied]);
         if (phrase && this.#context.host.isConnected)
           this.#context.problems.report('command', {
             code: 'bad-action',

@@ -1,4 +1,5 @@
 import { reportUnusedNames } from '../../../story/checks/report-bad-input.ts';
+import { isReadersRun } from '../checks/authored.ts';
 import type { DiagramContext } from '../context.ts';
 import type { SessionState } from './session.contract.ts';
 
@@ -6,7 +7,7 @@ export function checkNames<Config extends object, State>(
   { problems, settings }: DiagramContext,
   session: SessionState<Config, State>,
 ): void {
-  if (session.varied) return;
+  if (isReadersRun(session)) return;
   // Reading the state would build the run in the task that starts the diagram.
   if (settings.get('names') === '') return problems.clear('names');
   const { concept, descriptions } = session;

@@ -22,6 +22,12 @@ export interface HandlerStepping<State> {
   step(n: number): number;
 }
 
+/** What the page has given a diagram, whatever readers have changed since. */
+export interface AuthorsInput {
+  readonly authored: Markup['settings'];
+  readonly authorsRun: Recipe | undefined;
+}
+
 export interface SessionState<Config extends object, State> extends Markup, ViewControls {
   readonly concept: Concept<Config, State>;
   readonly descriptions: Descriptions<Config, State>;
@@ -31,7 +37,13 @@ export interface SessionState<Config extends object, State> extends Markup, View
   readonly narration: { readonly narrated: boolean; readonly caption: Caption | null };
   readonly stepDriver: { readonly awaitsStep: boolean };
   /** The diagram that this one follows. */
-  readonly leader: { readonly seed: string; readonly playhead: { readonly destinationMs: number } } | null;
+  readonly leader: {
+    readonly seed: string;
+    readonly plan: ReadingPlan;
+    readonly playhead: { readonly destinationMs: number };
+    readonly settingChanges: AuthorsInput;
+  } | null;
+  readonly settingChanges: AuthorsInput;
   /** Built on first use. */
   readonly run: Run<Config, State>;
   /** Whether the run has been built yet. */

@@ -35,7 +35,7 @@ import { Selection } from './selection.ts';
 import { SettingChanges } from './setting-changes.ts';
 import { StepDriver } from './step-driver.ts';
 import type { AnyActions } from './actions.ts';
-import type { HandlerStepping, SessionState } from './session.contract.ts';
+import type { AuthorsInput, HandlerStepping, SessionState } from './session.contract.ts';
 import { momentOf } from '../../../story/moment.ts';
 import { readTimedChildren } from '../children/child-elements.ts';
 import type { StringId } from '../../../story/languages/words.ts';
@@ -44,8 +44,9 @@ import { scenarioFor } from '../../../models/kernel/scenario.ts';
 /** A model-independent view of a session, for syncing diagrams. */
 export type AnySession = Pick<
   Session<object, unknown>,
-  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated'
+  'clock' | 'playhead' | 'pacer' | 'seed' | 'follow' | 'repeat' | 'repeated' | 'plan'
 > & {
+  readonly settingChanges: AuthorsInput;
   readonly figure: FigureState;
   readonly actions: AnyActions;
   readonly run: Pick<Run<object, unknown>, 'branch' | 'actions'>;

@@ -6,6 +6,7 @@ import type { Adjustment, SettingValues } from '../../../story/concept.ts';
 import type { DiagramContext } from '../context.ts';
 import { resolveSettings } from '../../../story/settings/resolve-settings.ts';
 import type { Recipe } from '../../../story/run/run.ts';
+import type { Settings } from '../../../story/settings/settings.ts';
 import type { Actions } from './actions.ts';
 import type { Pacer } from './pacer.ts';
 import type { Playhead } from './playhead.ts';
@@ -30,6 +31,10 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   readonly #actions: Actions<Config, State>;
   /** The settings last applied to the run and the play state. */
   #applied: SettingValues;
+  #authored: Settings | undefined;
+  /** The saved run that the page has opened in place of the markup's. */
+  authorsRun: Recipe | undefined;
+  /** The conflicts between the author's values. */
   #adjustments: readonly Adjustment[] = [];
   /** The settings that the concept last validated. */
   #doubted: SettingValues | null = null;
@@ -37,6 +42,8 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   #restarted = false;
   /** The diagram has chosen its opening time and play state. */
   #opened = false;
+  /** Dependencies have loaded since the settings were last resolved. */
+  #hasLoaded = false;
   #isStandalone = false;
   #isUnguided = false;
   /** A saved run of another scenario has replaced the markup's own. */
@@ -55,6 +62,11 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     this.#pacer = pacer;
     this.#actions = actions;
     this.#applied = this.#resolve();
+  }
+
+  /** The settings without a reader's changes; the same object until the page changes one. */
+  get authored(): Settings {
+    return this.#authored!;
   }
 
   /** Resolves the settings again without touching the run, for a caller that restarts it next. */
@@ -109,6 +121,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
 
   /** Call before the markup's own run is built again. */
   leaveSavedRun(): void {
+    this.authorsRun = undefined;
     if (!this.#isReplaced) return;
     this.#isReplaced = false;
     this.refresh();
@@ -127,14 +140,16 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
   hostUpdate(): void {
     const { problems, settings } = this.#context;
     this.#restarted = false;
+    const { authored } = this;
     reportBadSettings(problems, settings);
-    reportConflicts(problems, settings, this.#adjustments, this.#session.concept.strings);
-    if (settings.values !== this.#doubted) this.#reportDoubts(settings.values);
+    reportConflicts(problems, authored, this.#adjustments, this.#session.concept.strings);
+    if (authored.values !== this.#doubted) this.#reportDoubts(authored);
   }
 
   /** Reports the concept's validation errors once their messages have loaded. */
-  #reportDoubts(values: SettingValues): void {
-    const { problems, settings } = this.#context;
+  #reportDoubts(settings: Settings): void {
+    const { problems } = this.#context;
+    const { values } = settings;
     this.#doubted = values;
     const { concept } = this.#session;
     reportBadChildren(problems, concept.scripted?.ignored(values) ?? [], 'ignored', true);
@@ -156,12 +171,14 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     this.#isUnguided = isUnguided(host, settings);
     const playing =
       !restarts && this.#session.hasRun && this.#session.run.begun ? String(this.#applied['scenario']) : undefined;
-    this.#adjustments = resolveSettings(settings, concept, {
-      seed: leader?.seed,
-      isStandalone: this.#isStandalone,
-      isUnguided: this.#isUnguided && !this.#isReplaced,
-      playing,
-    });
+    const around = { isStandalone: this.#isStandalone, isUnguided: this.#isUnguided && !this.#isReplaced, playing };
+    resolveSettings(settings, concept, { ...around, seed: leader?.seed });
+    const authored = settings.asAuthored();
+    const seed = leader?.settingChanges.authored.get('seed').toString();
+    this.#adjustments = resolveSettings(authored, concept, { ...around, seed });
+    // Checks that were made without the dependencies must be made again.
+    if (this.#hasLoaded || !this.#authored?.equals(authored)) this.#authored = authored;
+    this.#hasLoaded = false;
     const { values } = settings;
     this.#pacer.speed = Number(values['speed'] ?? 1);
     return values;
@@ -176,7 +193,7 @@ export class SettingChanges<Config extends object, State> implements ReactiveCon
     const coming = this.#session.concept.loadDependencies?.(settings.values);
     if (!coming) return false;
     const take = (): void => {
-      this.#doubted = null;
+      this.#hasLoaded = true;
       if (!this.take(written)) changes.emit('restart');
       host.requestUpdate();
     };

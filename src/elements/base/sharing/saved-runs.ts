@@ -42,7 +42,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
     this.#addressRead = true;
     try {
       const saved = recipeInAddress(runsInUrl(ownerDocument), id);
-      if (saved !== null) void this.#judge(await this.#replay(saved));
+      if (saved !== null) void this.#judge(await this.#replay(saved, 'link'));
     } catch (error) {
       this.#context.problems.report('address', {
         code: 'bad-source',
@@ -77,7 +77,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       .then(async (run) => {
         const { settings } = this.#context;
         const timeMs = settings.textOf('time') === null ? undefined : Number(settings.get('time'));
-        if (!signal.aborted) void this.#judge(await this.#replay(run, timeMs));
+        if (!signal.aborted) void this.#judge(await this.#replay(run, 'src', timeMs));
       })
       .catch((error: unknown) => {
         if (signal.aborted) return;
@@ -105,7 +105,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
 
   /** Resolves to true if the state matches the saved hash. Rejects with a `TypeError` for the wrong tag or format. */
   async restore(snapshot: unknown): Promise<boolean> {
-    const { hash } = await this.#replay(snapshot);
+    const { hash } = await this.#replay(snapshot, 'script');
     await this.#session.playhead.seeking.arrived();
     return this.#session.run.timeline.hash() === hash;
   }
@@ -114,7 +114,7 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
    * Replaces the current run with a saved one, synchronously unless it has dependencies to load. Returns the parsed
    * run.
    */
-  async #replay(snapshot: unknown, timeMs?: number): Promise<SavedRun> {
+  async #replay(snapshot: unknown, from: 'link' | 'src' | 'script', timeMs?: number): Promise<SavedRun> {
     const { host, settings, problems } = this.#context;
     const saved = readSnapshot(snapshot, host.localName, settings.specs, settings.values);
     const coming = this.#session.concept.loadDependencies?.(saved.recipe.settings);
@@ -124,6 +124,8 @@ export class SavedRuns<Config extends object, State> implements ReactiveControll
       const { captioned } = await loadPart(() => import('../search/search.ts'));
       recipe = await captioned({ ...this.#session.story, recipe });
     }
+    // A reader's search opens its result as a script does.
+    if (from === 'src' || (from === 'script' && !recipe.violation)) this.#session.settingChanges.authorsRun = recipe;
     this.#session.restore(recipe, timeMs ?? saved.timeMs);
     this.#noteVersion(saved.version);
     problems.clear('replay');

@@ -5,6 +5,7 @@ import type { Translation } from '../language.ts';
 export const attachedWords: Translation<typeof english> = {
   'attached.time': 'Simulierte Zeit',
   'attached.time.of': '{time} von {end}',
+  'attached.unavailable': 'Nach deinen Änderungen nicht verfügbar.',
   'attached.table': 'Datentabelle',
 
   'attached.error.too-many-diagrams': 'for="{value}" nennt zu viele Diagramme. Die Grenze liegt bei {most}',

@@ -3,6 +3,7 @@
 export const attachedWords = {
   'attached.time': 'Simulated time',
   'attached.time.of': '{time} of {end}',
+  'attached.unavailable': 'Not available after your changes.',
   'attached.table': 'Data table',
 };
 

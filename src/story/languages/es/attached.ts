@@ -5,6 +5,7 @@ import type { Translation } from '../language.ts';
 export const attachedWords: Translation<typeof english> = {
   'attached.time': 'Tiempo simulado',
   'attached.time.of': '{time} de {end}',
+  'attached.unavailable': 'No está disponible tras tus cambios.',
   'attached.table': 'Tabla de datos',
 
   'attached.error.too-many-diagrams': 'for="{value}" nombra demasiados diagramas. El límite es {most}',

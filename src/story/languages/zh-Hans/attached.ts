@@ -5,6 +5,7 @@ import type { Translation } from '../language.ts';
 export const attachedWords: Translation<typeof english> = {
   'attached.time': '模拟时间',
   'attached.time.of': '{time}，共 {end}',
+  'attached.unavailable': '在你更改之后不可用。',
   'attached.table': '数据表',
 
   'attached.error.too-many-diagrams': 'for="{value}" 指定的图过多，上限为 {most}',

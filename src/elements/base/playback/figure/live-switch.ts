@@ -4,6 +4,7 @@ import { reportBadChildren, reportMissingControls } from '../../../../story/chec
 import { namedFigure } from '../../../../story/figure/span.ts';
 import type { Switch } from '../../../../story/figure/switch.ts';
 import type { StringId } from '../../../../story/languages/words.ts';
+import { isReadersRun } from '../../checks/authored.ts';
 import type { DiagramContext } from '../../context.ts';
 import { fire } from '../../events.ts';
 import { loadPart } from '../../page/load-part.ts';
@@ -24,7 +25,7 @@ async function load({ problems }: DiagramContext, session: FigureSession): Promi
     const { phrase } = error as Partial<BadAttribute>;
     if (!phrase) reportMissingControls(problems, 'figure', error);
     // A built-in switch that does not fit the author's settings is just left out.
-    else if (session.children.question) reportBadChildren(problems, [phrase], 'switch');
+    else if (session.children.question && !isReadersRun(session)) reportBadChildren(problems, [phrase], 'switch');
     return null;
   }
 }
