@@ -20,7 +20,7 @@ export const actions = {
 };
 
 export const layers = {
-  probes: 'Health probes and their results.',
+  probes: 'Health probes and their latest results: as many as `unhealthy-after`, if they fit.',
   queues: 'Queued requests. With `routes`, requests take three colours in turn, one for each route.',
   slots: 'Requests in service.',
   done: 'The requests that each backend answered while the quickest answered its last three or, at a crashed backend, the last three that failed.',

@@ -10,7 +10,7 @@ import { at, layers, leaning, posed, rect } from '../../../scene/bodies/parts.ts
 import type { Parts } from '../../../scene/bodies/parts.ts';
 import type { NodeMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
-import { besideOf, placeOf } from './layout.ts';
+import { besideOf, placeOf, PROBE } from './layout.ts';
 import type { Layout } from './layout.ts';
 import type { BalancingMoment } from '../load-balancer.types.ts';
 import type { PoolLayout } from './pool-layouts.ts';
@@ -114,21 +114,25 @@ function standingOf(moment: BalancingMoment, layout: Layout, backend: Backend): 
   return { caption: paths.length === 0 && word === 'up' && layout.saysUp ? caption : paths.join(' ') };
 }
 
-/** The last three results, oldest first. */
-const resultsOf = ({ state }: BalancingMoment, backend: Backend) => viewOf(state, backend)?.history.slice(-3) ?? [];
+/** The latest results, oldest first: as many as it takes to remove the backend or, while it recovers, to bring it back. */
+function resultsOf({ state, nowUs }: BalancingMoment, backend: Backend, room: number) {
+  const { kind, of } = floorRing(state, backend, nowUs);
+  const count = Math.max(state.config.unhealthyAfter, kind === 'rising' ? of : 0);
+  return viewOf(state, backend)?.history.slice(-Math.min(count, room)) ?? [];
+}
 
 export function drawProbes(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   if (!layout.probes || !shows(moment, 'probes')) return;
   const { id } = backend;
-  const { x, z, size } = layout.probes;
-  const results = resultsOf(moment, backend);
+  const { x, z, size, room } = layout.probes;
+  const results = resultsOf(moment, backend, room);
   if (layout.onlyFailures && results.every(({ ok }) => ok)) return;
   results.forEach(({ ok, atUs }, nth) =>
     picture.prop({
       id: `${id}/probe/${atUs}`,
       body: ok ? passed : failed,
       role: ok ? 'ok' : 'fail',
-      ...placeOf(layout, id, { x: x + (nth + 0.5) * 0.64 * size, z }),
+      ...placeOf(layout, id, { x: x + (nth + 0.5) * PROBE * size, z }),
       size,
       node: id,
     }),
@@ -138,12 +142,16 @@ export function drawProbes(moment: BalancingMoment, layout: Layout, backend: Bac
 /** Says once what the probe results are. */
 export function nameProbes(moment: BalancingMoment, layout: Layout, backend: Backend, picture: PictureBuilder): void {
   const { id } = backend;
-  if (!layout.probes || !shows(moment, 'probes') || !isFirst(moment, id) || resultsOf(moment, backend).length === 0)
-    return;
-  const { x, z, size } = layout.probes;
+  if (!layout.probes || !shows(moment, 'probes') || !isFirst(moment, id)) return;
+  const { x, z, size, room } = layout.probes;
+  if (resultsOf(moment, backend, room).length === 0) return;
   picture.label({
     id: `${id}/probes`,
-    ...besideOf(layout, id, { at: { x: x + 0.96 * size, y: 0.6 * size, z }, side: 'above', priority: 'detail' }),
+    ...besideOf(layout, id, {
+      at: { x: x + (room * PROBE * size) / 2, y: 0.6 * size, z },
+      side: 'above',
+      priority: 'detail',
+    }),
     text: moment.text('load-balancer.probes'),
     role: 'text',
   });

@@ -25,6 +25,9 @@ function shareBeside(moment: BalancingMoment, { benchX, bench, lineX, line }: Ro
   return { ...look, at: { x: 0, y: 1.6, z: 0 }, side: 'above' };
 }
 
+/** The most probe results that a branch grows to hold. */
+const MOST_PROBES = 5;
+
 function forkRow(moment: BalancingMoment): Row {
   const scale = moment.state.backends.size < 3 ? 1.3 : 1.15;
   // The details keep clear of a crashed backend, which leans towards them.
@@ -36,8 +39,10 @@ function forkRow(moment: BalancingMoment): Row {
   // The count keeps clear of the requests that fly over the queue, and on a phone of the backend's name.
   const inFront = (waiting: number) =>
     moment.tall ? { x: x + (waiting > 0 ? -0.35 : 0.25), y: 0, z: 0.25 } : { x: x + 0.8, y: 0, z: 0.75 };
+  const room = Math.min(MOST_PROBES, Math.max(3, moment.state.config.unhealthyAfter));
   return {
     ...row,
+    ...(row.probes && { probes: { ...row.probes, room } }),
     // The smoke of a crashed backend must stay clear of the name behind it.
     pitch: pitchOf(moment, 7.8),
     ticket,
@@ -60,10 +65,10 @@ function fork(moment: BalancingMoment, shelf: number, room: { margin: number; ph
   return { ...layout, shelf, outlet, plug: 0, ticketGap: 0.08 };
 }
 
-/** Messages ride on the roads. Probe results are large enough to count, and need no badge. */
+/** Messages ride on the roads. Probe results are large enough to count, and need no badge if all of them fit. */
 export const roadLayout = (moment: BalancingMoment): ForkLayout => ({
-  ...fork(moment, 0, { margin: 0.5, phoneLead: includes(moment, 'queues') ? 2.5 : 2, fan: 0.75 }),
-  badges: ['slow'],
+  ...fork(moment, 0, { margin: 0.5, phoneLead: 2.5, fan: 0.75 }),
+  badges: moment.state.config.unhealthyAfter > MOST_PROBES ? ['slow', 'probed'] : ['slow'],
 });
 
 /** Each backend's share stands beside it, where probes would be. */

@@ -24,8 +24,8 @@ export interface Row {
   readonly benchX: number;
   readonly benchZ: number;
   readonly bench: number;
-  /** The start of the probe results. */
-  readonly probes?: Floor & { readonly size: number };
+  /** The start of the probe results, and how many of them fit. */
+  readonly probes?: Floor & { readonly size: number; readonly room: number };
   /** The label of the backend's load. */
   readonly busy?: Beside;
   /** Requests are large enough to show their numbers outside the queue too. */
@@ -75,6 +75,8 @@ export interface Layout extends Row {
 export type BalancingPicture = PictureSpec<BalancingMoment, Id, Layout>;
 
 export const WIDEST_SLOT = 0.54;
+/** The distance between probe results of size 1. */
+export const PROBE = 0.64;
 /** The depth that the rows may take, and the depth of a backend with its name. */
 const [SPAN, ROW] = [16, 4];
 
@@ -94,7 +96,10 @@ export const benchOf = (moment: BalancingMoment, longest: number): number =>
 
 /** The room to the right of a backend that its slots and its probe results take. */
 export const reachOf = (moment: BalancingMoment, { benchX, bench, probes }: Row): number =>
-  Math.max(benchX + bench, probes && includes(moment, 'probes') ? probes.x + 1.7 : 0);
+  Math.max(
+    benchX + bench,
+    probes && includes(moment, 'probes') ? probes.x + 1.7 + (probes.room - 3) * PROBE * probes.size : 0,
+  );
 
 /** Lays out ids in columns, each centred on z = 0. */
 function grid(nodes: ReadonlyMap<string, unknown>, rows: number, pitch: number, origin: (column: number) => Floor) {

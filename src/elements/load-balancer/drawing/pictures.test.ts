@@ -121,6 +121,22 @@ describe('The load balancer picture', () => {
     assert.deepEqual([...counts], [0, 1, 2, 3]);
   });
 
+  it('draws as many crosses as it takes to remove a backend, and gives the number if they do not fit', () => {
+    const shown = (unhealthyAfter: number): string => {
+      const run = new Timeline({
+        model: loadBalancer(),
+        config: loadBalancerConfig({ clients: 1, backends: 2, healthInterval: 100, unhealthyAfter }),
+        seed: 1,
+        commands: [{ action: 'crash', target: 'b2', timeUs: 0, by: 'scenario' }],
+      });
+      run.advance(20_000 * ms);
+      const { solids, nodes } = pictureOf(run, { settings: { picture: 'health-checks' } });
+      const crosses = solids.filter(({ node, body }) => node === 'b2' && body === 'probe-failed');
+      return 'x'.repeat(crosses.length) + (nodes.find(({ id }) => id === 'b2')!.badge ?? '');
+    };
+    assert.deepEqual([1, 3, 5, 10].map(shown), ['x', 'xxx', 'xxxxx', 'xxxxx10/10']);
+  });
+
   it('keeps the road to a crashed backend open until the balancer takes it out of rotation', () => {
     const road = (untilMs: number) => pictureOf(scenario('default', untilMs)).links.find(({ id }) => id === 'm1-b3')!;
     assert.deepEqual([road(500).state, road(3000).state], ['live', 'blocked']);

@@ -21,7 +21,7 @@ export function largeRow(moment: BalancingMoment, backendScale: number, benchX: 
     benchX,
     benchZ: 0.5,
     bench,
-    probes: { x: benchX, z: bench > 0 ? -0.72 * backendScale : 0, size: 0.85 * backendScale },
+    probes: { x: benchX, z: bench > 0 ? -0.72 * backendScale : 0, size: 0.85 * backendScale, room: 3 },
     hasNumbers: true,
   };
 }
@@ -75,7 +75,7 @@ function denseTableRow(moment: BalancingMoment): Row {
 function tableRow(moment: BalancingMoment): Row {
   const { tall } = moment;
   const backendScale = rowsOf(moment) === 4 ? 0.78 : 0.92;
-  const probes = { x: 0.8 * backendScale + (tall ? 0 : 0.2), z: tall ? -1.2 : 0.3, size: 0.8 * backendScale };
+  const probes = { x: 0.8 * backendScale + (tall ? 0 : 0.2), z: tall ? -1.2 : 0.3, size: 0.8 * backendScale, room: 3 };
   const columns = columnsFrom(moment, probes.x + (!tall && includes(moment, 'probes') ? 1.65 : 0), 2.1);
   const { lineX, line, benchX, bench } = columns;
   return {
