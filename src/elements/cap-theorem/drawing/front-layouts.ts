@@ -103,22 +103,22 @@ export function pairLayout(moment: CapMoment): Layout & { corners: Corners } {
   const places = new Map(triangleLayout({ state, tall: false }).places);
   sidesOf(state).forEach(([replica], side) => {
     const sign = side === 0 ? -1 : 1;
-    places.set(replica!, { x: 2.45 * sign, z: -1 });
+    places.set(replica!, { x: 1.95 * sign, z: -0.4 });
     state.clients
       .filter(({ id, anchor }) => anchor === replica && includesNode(moment, id))
       .forEach(({ id }, order, { length }) =>
         places.set(id, { x: (2.6 + 2.2 * order - 1.1 * (length - 1)) * sign, z: 5.6 }),
       );
   });
-  const corners = { p: { x: 0, z: -5.4 }, a: { x: -5.5, z: 1.6 }, c: { x: 5.5, z: 1.6 } };
+  const corners = { p: { x: 0, z: -7.6 }, a: { x: -6.2, z: 2.9 }, c: { x: 6.2, z: 2.9 } };
   const front = [-5.5, 5.5].map((x) => ({ x, z: 5.2 }));
   return {
     ...inFront(moment, 1.45, 0.45),
-    plate: { shape: 'rectangle', width: 14.4, depth: 12.4, radius: 1.1, headroom: 1.9 },
+    plate: { shape: 'rectangle', width: 14.8, depth: 15, radius: 1.1, headroom: 1.9 },
     islands: [{ id: 'land', outline: terrace([...Object.values(corners), ...front], 1.1, 24) }],
     corners,
     places,
-    crack: crackAt(0, -4, 5.6),
+    crack: crackAt(0, -6, 5.6),
     gap: 1.1,
   };
 }

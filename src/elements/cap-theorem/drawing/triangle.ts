@@ -11,6 +11,7 @@ import { drawStore } from './store.ts';
 import { consistencyOf } from '../../../models/kernel/history-state.ts';
 
 type Corner = keyof Corners;
+type Pair = `${Corner}${Corner}`;
 type Cornered = Layout & { readonly corners: Corners };
 
 const SCALE = 1.35;
@@ -41,8 +42,8 @@ const warningSign = defineBody('warning-sign', () =>
 
 /** Draws the triangle, and the store inside it. */
 export function drawInTriangle(moment: CapMoment, layout: Cornered, picture: PictureBuilder): Layout {
-  if (shows(moment, 'triangle'))
-    for (const pair of ['cp', 'ap', 'ca'] as const) drawEdge(moment, layout, pair, picture);
+  drawEdges(moment, layout, picture);
+  labelChoice(moment, layout, picture);
   drawCorners(moment, layout, SCALE, picture);
   drawStore(moment, layout, picture);
   return layout;
@@ -82,29 +83,36 @@ export function drawCorners(moment: CapMoment, layout: Cornered, lampScale: numb
   else lamp('c', consistent, unread ? text('cap-theorem.no-stale-read') : verdict('c', consistent));
 }
 
-function drawEdge(
-  { state, text, tall }: CapMoment,
-  { corners, gap }: Cornered,
-  pair: `${Corner}${Corner}`,
-  picture: PictureBuilder,
-): void {
-  const { from, to } = trimmedLine(corners[pair[0] as Corner], corners[pair[1] as Corner], 0.7)!;
-  const name = pair.toUpperCase();
-  const id = `triangle/${name}`;
-  const isChosen = pair === state.corner;
-  const look = isChosen ? { tone: 'text', width: 0.11 } : { tone: 'link', width: 0.05 };
-  const line = (key: string, ...points: Floor[]): void => picture.paint({ form: 'line', id: key, ...look, points });
-  if (pair === 'ca') {
-    // The chasm breaks this edge.
-    const bank = state.network.groups === null ? 0 : 0.75 * gap;
-    line(id, from, { ...from, x: bank });
-    line(`${id}/left`, to, { ...to, x: -bank });
-  } else line(id, from, to);
-  if (!isChosen) return;
+const endsOf = ({ corners }: Cornered, pair: Pair) =>
+  trimmedLine(corners[pair[0] as Corner], corners[pair[1] as Corner], 0.7)!;
 
+/** The chosen edge is bold. */
+export function drawEdges(moment: CapMoment, layout: Cornered, picture: PictureBuilder): void {
+  if (!shows(moment, 'triangle')) return;
+  const { corner, network } = moment.state;
+  for (const pair of ['cp', 'ap', 'ca'] as const) {
+    const { from, to } = endsOf(layout, pair);
+    const id = `triangle/${pair.toUpperCase()}`;
+    const look = { form: 'line', tone: 'text', width: pair === corner ? 0.17 : 0.08 } as const;
+    const line = (key: string, ...points: Floor[]): void => picture.paint({ ...look, id: key, points });
+    if (pair === 'ca') {
+      // The chasm breaks this edge.
+      const bank = network.groups === null ? 0 : 0.75 * layout.gap;
+      line(id, from, { ...from, x: bank });
+      line(`${id}/left`, to, { ...to, x: -bank });
+    } else line(id, from, to);
+  }
+}
+
+function labelChoice(moment: CapMoment, layout: Cornered, picture: PictureBuilder): void {
+  if (!shows(moment, 'triangle')) return;
+  const { state, text, tall } = moment;
+  const pair = state.corner;
+  const name = pair.toUpperCase();
+  const { from, to } = endsOf(layout, pair);
   const [x, z] = [from.x + (to.x - from.x) * 0.3, from.z + (to.z - from.z) * 0.3];
   picture.label({
-    id: `${id}/label`,
+    id: `triangle/${name}/label`,
     at: pair === 'ca' ? { x, y: 0, z: z + 0.6 } : { x: x + 1.3 * Math.sign(x), y: 0, z: z - 0.5 },
     text: text('cap-theorem.chosen', { corner: name }),
     brief: name,

@@ -58,6 +58,18 @@ const roleOf = (picture: Picture, id: string): string | undefined => picture.nod
 describe('The picture of the CAP theorem', () => {
   before(() => addDefaults('en', { ...firstWords, ...liveWords, ...panelWords }));
 
+  it('joins the corners with edges, of which the chosen one is the widest', () => {
+    for (const picture of ['whole', 'trade-off', 'responses']) {
+      const { paints } = pictureOf(run({ replicas: 2, choose: 'ap' }, 0, 'none'), {
+        tall: true,
+        settings: { picture },
+      });
+      const widths = new Map(paints.flatMap((paint) => (paint.form === 'line' ? [[paint.id, paint.width]] : [])));
+      for (const other of ['CP', 'CA'])
+        assert.ok(widths.get('triangle/AP')! > widths.get(`triangle/${other}`)!, picture);
+    }
+  });
+
   it('lights or darkens the C and A corners according to what happened in the run', () => {
     const lamps = (choose: string, untilMs: number, name?: string): readonly (string | undefined)[] => {
       const picture = pictureOf(run({ choose }, untilMs, name));
