@@ -1,9 +1,11 @@
 /** Labels for `follow`: protocol messages, no votes and the last decision. */
 import { leaderOf } from '../../models/two-phase-commit/state.ts';
 import type { Message } from '../../models/two-phase-commit/state.ts';
+import { along } from '../../scene/kits/road.ts';
 import type { Answer, Following } from '../../story/concept.ts';
 import { latest } from '../../story/picture/answers.ts';
 import type { Layout } from './drawing/layouts.ts';
+import { lostDecision } from './drawing/lost-decision.ts';
 import { decisionAt, howItKnows } from './drawing/status.ts';
 import { kindOf } from './drawing/messages.ts';
 import type { CommitMoment, Key } from './two-phase-commit.types.ts';
@@ -16,7 +18,7 @@ function label(message: Message, moment: CommitMoment): string {
   return message.kind === 'prepare' || message.kind === 'inquiry' ? say(message.kind) : kindOf(message, moment);
 }
 
-/** Only a single answer becomes the callout, so the cause goes first: a takeover or a no vote, then the decision. */
+/** Only a single answer becomes the callout, so a takeover, a no vote or a lost message goes before the decision. */
 function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
   const { state, text } = moment;
   const onDiskOf = (id: string) => {
@@ -42,6 +44,14 @@ function answers(moment: CommitMoment, layout: Layout): readonly Answer[] {
   });
   const decider = state.coordinators.get(event?.node ?? '');
   if (refusals.length > 0 || !decider || (decision !== 'commit' && decision !== 'abort')) return refusals;
+  const lost = lostDecision(moment);
+  if (lost) {
+    const { from, to } = lost.envelope.message;
+    const at = { ...along([layout.places.get(from)!, layout.places.get(to)!], 0.6), y: 0.3 };
+    return [
+      { node: to, text: text(`two-phase-commit.follow.${lost.isResent ? 'resent' : 'lost'}`), outcome: 'warn', at },
+    ];
+  }
   const at = decisionAt(state, decider)?.transaction === transaction ? onDiskOf(decider.id) : undefined;
   const outcome = decision === 'commit' ? 'ok' : 'fail';
   return [{ node: decider.id, text: text(`two-phase-commit.follow.decided-${decision}`), outcome, at }];

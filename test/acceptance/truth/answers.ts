@@ -30,6 +30,16 @@ const told = ({ events, node }: Evidence, type: string, matches: (data: Loose) =
 const hasCommitOnDisk = ({ state, node }: Evidence): boolean =>
   [...state.coordinators.get(node).disk.decisions.values()].some(({ decision }: Loose) => decision === 'commit');
 
+/** How often the newest transaction's decision was sent to the node, and how often it was lost. */
+function decisionsTo({ state: { network, transactions }, node, arrived }: Evidence) {
+  const newest = [...transactions.keys()].at(-1);
+  const isOwn = ({ kind, to, transaction }: Loose) => kind === 'decision' && to === node && transaction === newest;
+  const own = (envelopes: Loose[]): Loose[] => envelopes.map(({ message }) => message).filter(isOwn);
+  const lost = own(network.lost);
+  const underWay = own([...network.inFlight.values(), ...[...network.waiting.values()].flat()]);
+  return { lost: lost.length, sent: new Set([...lost, ...underWay, ...arrived.filter(isOwn)]).size };
+}
+
 const isSound = ({ groups, cutLinks }: Loose, machines: readonly Loose[]): boolean =>
   groups === null && cutLinks.size === 0 && machines.every(({ up, frozen }) => up && !frozen);
 
@@ -146,6 +156,8 @@ const rows: { readonly [slug: string]: readonly Row[] } = {
     [/^Restarted, with its decision on disk$/, (evidence) => told(evidence, 'fault.recover', () => true) && hasCommitOnDisk(evidence)],
     [/^Took over, with a copy of the decision$/, (evidence) => told(evidence, 'tpc.leader', () => true) && hasCommitOnDisk(evidence)],
     [/^Locked, waiting for a decision$/, ({ state, node }) => state.participants.get(node).locks.size > 0 && [...state.participants.get(node).log.values()].some(({ isDecided }: Loose) => !isDecided)],
+    [/^Decision lost on the way$/, (evidence) => decisionsTo(evidence).lost === 1 && decisionsTo(evidence).sent === 1],
+    [/^Decision lost, sent again$/, (evidence) => decisionsTo(evidence).lost > 0 && decisionsTo(evidence).sent > 1],
     [/^Voted no$/, (evidence) => told(evidence, 'tpc.vote', ({ vote }) => vote === 'no')],
   ],
   system: [

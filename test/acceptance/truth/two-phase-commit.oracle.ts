@@ -155,6 +155,8 @@ const hasTakenOver: Checked = (_, { state }) =>
   [...state.coordinators.values()].some(({ up, role, log }) => up && role === 'leader' && log.term > 1);
 const hasRestarted: Checked = (_, { state, ledger }) =>
   [...state.coordinators.keys()].some((id) => ledger.restarted.has(id));
+const hasLostDecision: Checked = (_, seen) =>
+  seen.state.network.lost.some(({ message }) => message.kind === 'decision' && message.transaction === latest(seen));
 const hasVeto: Checked = (_, { ledger }) => [...ledger.transactions.values()].some(({ no }) => no);
 
 /** Names of machines and of messages. */
@@ -187,6 +189,8 @@ const shown: { readonly [key: string]: Checked | typeof part } = {
     [...state.coordinators.values()].some(({ voting }) => voting.size === count),
   'follow.decided-commit': (_, seen) => decided(seen, 'commit') > 0,
   'follow.decided-abort': (_, seen) => decided(seen, 'abort') > 0,
+  'follow.lost': hasLostDecision,
+  'follow.resent': hasLostDecision,
   'follow.voted-no': hasVeto,
   'follow.blocked': isBlocked,
   'follow.restarted': both(hasRestarted, onDisk('commit')),

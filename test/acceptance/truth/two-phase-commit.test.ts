@@ -19,6 +19,18 @@ const byHand = (ms: number, ...decisions: readonly string[]): readonly Timed[] =
 describe('two-phase commit after faults', () => {
   const overruled = [at(152, 'crash', 'c1'), ...byHand(700, 'abort', 'abort', 'abort'), at(900, 'recover')];
 
+  it('says that a decision was lost, and that it was sent again only once it was', async () => {
+    const drop = (ms: number, link: string, type: string) => at(ms, 'drop', link, { type });
+    const told = async (untilMs: number, ...actions: Timed[]) =>
+      (await afterBegin(untilMs, ...actions, at(untilMs, 'heal'))).answers
+        .map(({ node, text }) => `${node}: ${text}`)
+        .join();
+    assert.equal(await told(190, drop(110, 'c1>p2', 'decision')), 'p2: Decision lost on the way');
+    assert.equal(await told(2000, drop(110, 'c1>p2', 'decision')), 'p2: Decision lost, sent again');
+    // Only a repeat is lost, after the decision has arrived.
+    assert.equal(await told(2000, drop(110, 'p2>c1', 'ack'), drop(200, 'c1>p2', 'decision')), 'c1: Decided: commit');
+  });
+
   it('is atomic when every participant is aborted manually', async () => {
     const { sentence, readouts } = await afterBegin(3000, ...overruled);
     assert.match(sentence, /aborted manually at every participant, so the databases agree/);

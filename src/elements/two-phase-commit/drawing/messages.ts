@@ -6,12 +6,14 @@ import { drawPackets } from '../../../story/picture/packets.ts';
 import type { Packet, PacketLook } from '../../../story/picture/packets.ts';
 import type { CommitMoment, Key } from '../two-phase-commit.types.ts';
 import type { Layout } from './layouts.ts';
+import { lostDecision } from './lost-decision.ts';
 
 export function drawMessages(moment: CommitMoment, picture: PictureBuilder, layout: Layout): void {
   drawPackets(moment, picture, {
     packetOf: ({ message }, isLost) =>
       isLost && message.kind === layout.unseenLoss ? null : packetOf(moment, layout, message),
     maxLost: 3,
+    lasting: lostDecision(moment)?.envelope,
   });
 }
 

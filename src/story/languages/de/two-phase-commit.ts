@@ -106,6 +106,8 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.follow.commit': 'Festschreiben',
   'two-phase-commit.follow.abort': 'Abbrechen',
   'two-phase-commit.follow.inquiry': 'Was wurde entschieden?',
+  'two-phase-commit.follow.lost': 'Entscheidung unterwegs verloren',
+  'two-phase-commit.follow.resent': 'Entscheidung verloren, neu gesendet',
   'two-phase-commit.follow.decided-commit': 'Entschieden: festschreiben',
   'two-phase-commit.follow.decided-abort': 'Entschieden: abbrechen',
   'two-phase-commit.follow.voted-no': 'Hat abgelehnt',

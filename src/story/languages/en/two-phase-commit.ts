@@ -105,6 +105,8 @@ export const liveWords = {
   'two-phase-commit.follow.commit': 'Commit',
   'two-phase-commit.follow.abort': 'Abort',
   'two-phase-commit.follow.inquiry': 'What was decided?',
+  'two-phase-commit.follow.lost': 'Decision lost on the way',
+  'two-phase-commit.follow.resent': 'Decision lost, sent again',
   'two-phase-commit.follow.decided-commit': 'Decided: commit',
   'two-phase-commit.follow.decided-abort': 'Decided: abort',
   'two-phase-commit.follow.voted-no': 'Voted no',

@@ -106,6 +106,8 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.follow.commit': 'Confirmar',
   'two-phase-commit.follow.abort': 'Abortar',
   'two-phase-commit.follow.inquiry': '¿Qué se decidió?',
+  'two-phase-commit.follow.lost': 'Decisión perdida en el camino',
+  'two-phase-commit.follow.resent': 'Decisión perdida y reenviada',
   'two-phase-commit.follow.decided-commit': 'Decisión: confirmar',
   'two-phase-commit.follow.decided-abort': 'Decisión: abortar',
   'two-phase-commit.follow.voted-no': 'Votó no',

@@ -99,6 +99,8 @@ export const strings: TwoPhaseCommitWords = {
   'two-phase-commit.follow.commit': '提交',
   'two-phase-commit.follow.abort': '中止',
   'two-phase-commit.follow.inquiry': '决定是什么？',
+  'two-phase-commit.follow.lost': '决定在途中丢失',
+  'two-phase-commit.follow.resent': '决定丢失，已重发',
   'two-phase-commit.follow.decided-commit': '决定：提交',
   'two-phase-commit.follow.decided-abort': '决定：中止',
   'two-phase-commit.follow.voted-no': '投了反对票',
