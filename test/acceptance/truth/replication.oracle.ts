@@ -254,7 +254,8 @@ const logOracle: Oracle<ReplicationState, Ledger> = {
     'replication.row.cut': isOneCutOff,
     'replication.standing.unreached': isOneConnecting,
     'replication.row.unreached': isOneConnecting,
-    'replication.row.lost': ({ count }, seen) => seen.ledger.lost === count || isLossCount(count, seen),
+    'replication.row.lost': ({ count }, seen) => isLossCount(count, seen),
+    'replication.row.lost-in-all': ({ count }, seen) => Number(count) > 1 && isLossCount(count, seen),
     'replication.row.tail': ({ count }, seen) =>
       servers(seen).some(({ log }) => log.records.filter((record) => !has(chief(seen), record)).length === count),
     'replication.dropped': (_, { state }) => state.network.lost.length > 0,

@@ -21,7 +21,7 @@ export const actions = {
 export const layers = {
   pins: 'The key to received, flushed and applied records, except on phones.',
   risk: 'The bracket and count of writes that only the primary has.',
-  lag: 'The dot and label of a replica that is behind.',
+  lag: 'The label of a replica that is behind, and its red dot from 200 ms of lag. `confirmation` has only the dot.',
   latency: 'The latency under a link.',
   mode: 'The `async`, `sync` or `semi-sync` badge.',
   timeline: 'The timeline number after a failover.',

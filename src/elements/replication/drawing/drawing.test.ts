@@ -335,6 +335,50 @@ describe('The replication picture', () => {
       .forEach((first, at) => assert.equal(first - sorted[at]!, at === 0 && sorted[0] === 1 ? first - 1 : 3));
   });
 
+  const nearAndFar = (...actions: (readonly [number, string, string])[]): Run =>
+    new Timeline({
+      model: replication(),
+      config: replicationConfig({ replicas: 2, latency: '50ms 900ms', writeRate: 0 }),
+      seed: 1,
+      commands: actions.map(([at, action, target]) => ({
+        timeUs: at * ms,
+        action,
+        ...(target && { target }),
+        by: 'scenario',
+      })),
+    });
+
+  it('marks a lagging replica beside the confirmations, until it has caught up', () => {
+    const run = nearAndFar([100, 'write', '']);
+    const marked = (at: number) => {
+      run.advance(at * ms);
+      const { solids } = pictureOf(run, { settings: { picture: 'confirmation' } });
+      return solids.filter(({ id }) => id.endsWith('/lag')).map(({ node }) => node);
+    };
+    assert.deepEqual([250, 350, 1500].map(marked), [[], ['r2'], []]);
+  });
+
+  it('counts every lost write after two failovers, in one label', () => {
+    for (const action of ['crash', 'slow']) {
+      const run = nearAndFar(
+        [100, 'write', ''],
+        [300, 'crash', 'p1'],
+        [300, 'promote', 'r1'],
+        [350, 'write', ''],
+        [400, action, 'r1'],
+        [400, 'promote', 'r2'],
+      );
+      run.advance(410 * ms);
+      for (const picture of ['whole', 'confirmation', 'logs'])
+        assert.deepEqual(
+          pictureOf(run, { settings: { picture } }).labels.flatMap(({ id, text }) =>
+            id.endsWith('/loss') ? text : [],
+          ),
+          [action === 'crash' ? '2 confirmed writes lost' : '2 writes lost in all'],
+        );
+    }
+  });
+
   it('is deterministic', () => {
     assert.deepEqual(pictureOf(scenario('default', 777)), pictureOf(scenario('default', 777)));
   });

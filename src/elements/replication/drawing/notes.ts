@@ -1,5 +1,5 @@
 /** What a picture says about each server: a status at the end of its log, or notes under it. */
-import { atRisk, destroyed } from '../../../models/replication/lag.ts';
+import { atRisk, destroyed, lostInAll } from '../../../models/replication/lag.ts';
 import type { Server } from '../../../models/replication/state.ts';
 import type { LabelMark, PictureBuilder, Role } from '../../../scene/picture.ts';
 import { includes, shows } from '../../../story/picture/layers.ts';
@@ -125,9 +125,21 @@ function notesOf(moment: ReplicationMoment, server: Server): readonly Note[] {
       text: text('replication.row.timeline', { timeline }),
       role: 'primary',
     });
-  const count = server.id === state.primary ? destroyed(state) : lostOn(state, server).length;
-  if (count > 0) notes.push({ kind: 'loss', text: text('replication.row.lost', { count }), role: 'fail' });
-  return notes;
+  const loss = lossNote(moment, server);
+  return loss ? [...notes, loss] : notes;
+}
+
+/** All of the run's lost writes, as in the readout, at the server that shows most of them. */
+function lossNote({ state, text }: ReplicationMoment, server: Server): Note | undefined {
+  const shownAt = (each: Server): number => (each.id === state.primary ? destroyed(state) : lostOn(state, each).length);
+  const own = shownAt(server);
+  if (own === 0 || [...state.servers.values()].sort((a, b) => shownAt(b) - shownAt(a))[0] !== server) return undefined;
+  const count = lostInAll(state);
+  return {
+    kind: 'loss',
+    text: text(count === own ? 'replication.row.lost' : 'replication.row.lost-in-all', { count }),
+    role: 'fail',
+  };
 }
 
 /** The problem and the last note in one. A loss note is already long, and the server's cross shows that it is down. */

@@ -45,7 +45,8 @@ export function drawSystem(
         node: server.id,
         body: 'ball',
         role: 'fail',
-        x: mark.x + 0.42 * scale,
+        // The hint of a gesture takes the right shoulder.
+        x: mark.x,
         y: bodyHeight(mark),
         z: mark.z + 0.3 * scale,
         size: 0.62 * Math.max(0.8, scale),

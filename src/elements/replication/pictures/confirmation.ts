@@ -16,12 +16,13 @@ export const confirmation: ReplicationPicture = {
     drawLinks(moment, layout, picture, isAnswering);
     drawLatencies(moment, layout, picture);
     drawSystem(moment, layout, picture);
-    drawPillarNotes(moment, layout, picture);
+    // The receipts and the callout leave room for a lagging replica's dot, but not for its note.
+    drawPillarNotes({ ...moment, omitted: new Set(moment.omitted).add('lag') }, layout, picture);
     drawReceipts(moment, layout, picture);
     drawStaleArrow(moment, layout, picture);
     return layout;
   },
-  omits: ['pins', 'risk', 'lag', 'mode', 'timeline', 'heartbeats'],
+  omits: ['pins', 'risk', 'mode', 'timeline', 'heartbeats'],
   isCropped: true,
   follows: true,
   limit: { ...lag.limit, otherwise: 'shipping' },

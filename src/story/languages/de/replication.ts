@@ -25,6 +25,7 @@ export const strings: ReplicationWords = {
   'replication.row.level': 'aktuell',
   'replication.row.late': '{ms} ms Rückstand',
   'replication.row.timeline': 'Timeline {timeline}',
+  'replication.row.lost-in-all': 'Insgesamt {count} verloren',
   'replication.row.lost': '{count} bestätigt, aber verloren',
   'replication.ms': '{ms}\u00a0ms',
   'replication.row.behind': '{count} zurück',

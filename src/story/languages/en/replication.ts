@@ -23,6 +23,7 @@ export const firstWords = {
   'replication.row.level': 'up to date',
   'replication.row.late': '{ms} ms behind',
   'replication.row.timeline': 'Timeline {timeline}',
+  'replication.row.lost-in-all': '{count} writes lost in all',
   'replication.row.lost': '{count} confirmed {count|write|writes} lost',
   'replication.ms': '{ms} ms',
   'replication.row.behind': '{count} behind',

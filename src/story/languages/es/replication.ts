@@ -25,6 +25,7 @@ export const strings: ReplicationWords = {
   'replication.row.level': 'al día',
   'replication.row.late': '{ms} ms de retraso',
   'replication.row.timeline': 'Línea temporal {timeline}',
+  'replication.row.lost-in-all': '{count} perdidas en total',
   'replication.row.lost': '{count} {count|confirmada y perdida|confirmadas y perdidas}',
   'replication.ms': '{ms}\u00a0ms',
   'replication.row.behind': '{count} detrás',

@@ -25,6 +25,7 @@ export const strings: ReplicationWords = {
   'replication.row.level': '最新',
   'replication.row.late': '落后 {ms} ms',
   'replication.row.timeline': '时间线 {timeline}',
+  'replication.row.lost-in-all': '共丢失 {count} 个写入',
   'replication.row.lost': '{count} 个已确认的写入丢失',
   'replication.ms': '{ms} ms',
   'replication.row.behind': '落后 {count}',
