@@ -27,7 +27,7 @@ import type { Story } from '../story/story.ts';
 import { inEnglish } from '../story/text/message.ts';
 import { translator } from '../story/text/strings.ts';
 import { assertReachable } from './advance.ts';
-import { remarkOf, remarkOn, remarkOnError } from './source/diagnostics.ts';
+import { asUntried, remarkOf, remarkOn, remarkOnError } from './source/diagnostics.ts';
 import type { Remark } from './source/diagnostics.ts';
 import { openTag } from './source/diagram.ts';
 import type { Diagram } from './source/diagram.ts';
@@ -103,9 +103,11 @@ function checkEndings(diagram: Diagram, positions: readonly Position[]): Remark[
   return positions.flatMap(({ prefix, rehearsal }) => {
     const last = rehearsal!.beats.at(-1);
     if (!rehearsal!.isComplete)
-      return noteOn(
-        figure,
-        `${prefix}the story has too many events to be rehearsed beyond ${duration(last?.lastMs ?? 0)}, so later captions are neither paced nor checked. Use an earlier until, or less traffic`,
+      return asUntried(
+        remarkOn(
+          figure,
+          `${prefix}the story has too many events to be rehearsed beyond ${duration(last?.lastMs ?? 0)}, so later captions are neither paced nor checked. Use an earlier until, or less traffic`,
+        ),
       );
     return last?.text || (showsMoment(settings) && !children.question)
       ? []

@@ -4,7 +4,7 @@ import { briefNoteMessage, idleActionMessages, shortStoryMessages } from '../sto
 import { mistimedSteps } from '../story/checks/step-times.ts';
 import { unknownLooks } from '../story/checks/unknown-looks.ts';
 import { claimsOf } from '../story/markup/claims.ts';
-import { parseStep } from '../story/markup/parse-step.ts';
+import { mostSteps, parseStep } from '../story/markup/parse-step.ts';
 import { planReading } from '../story/markup/reading-plan.ts';
 import { noTimedChildren, parseTimedChildren } from '../story/markup/timed-children.ts';
 import { dryRun } from '../story/run/dry-run.ts';
@@ -23,7 +23,7 @@ import type { Machine } from './machine.ts';
 import { printRemarks, remarkOn } from './source/page.ts';
 import type { Page } from './source/page.ts';
 import { momentOf } from '../story/moment.ts';
-import { remarkOf, remarkOnError } from './source/diagnostics.ts';
+import { asUntried, remarkOf, remarkOnError } from './source/diagnostics.ts';
 import { looksOf } from '../story/markup/looks.ts';
 import { unfitPictures } from '../story/checks/unfit-pictures.ts';
 import { unknownNames } from '../story/checks/unknown-names.ts';
@@ -147,13 +147,22 @@ function checkLength(diagram: Diagram): Remark[] {
   return [
     ...onLine(figure.line, own),
     ...late,
+    ...figure.steps
+      .slice(mostSteps, mostSteps + 1)
+      .map(({ element }) =>
+        asUntried(
+          remarkOn(
+            element,
+            `and later steps are ignored on the page, because a diagram has at most ${mostSteps}. Use a second diagram`,
+          ),
+        ),
+      ),
     ...mistimedSteps(diagram, endMs).map(({ step, phrase }) => remarkOn({ line: figure.steps[step]!.line }, phrase)),
     ...brief.map((note) => remarkOn({ line: note.line }, briefNoteMessage(note))),
   ];
 }
 
 async function checkClaims({ figure, story, plan, endMs, isRecorded }: Diagram): Promise<Remark[]> {
-  if (isRecorded) return [];
   const lines = new Map([
     ...childrenOf(figure).flatMap(({ notes, line }) =>
       claimsOf(notes, [], plan).map((claim) => [claim, line] as const),
@@ -162,6 +171,10 @@ async function checkClaims({ figure, story, plan, endMs, isRecorded }: Diagram):
       claimsOf([], [step], { ...plan, steps: plan.steps.slice(at) }).map((claim) => [claim, step.line] as const),
     ),
   ]);
+  if (isRecorded)
+    return [...lines].map(([{ attribute }, line]) =>
+      asUntried(remarkOn({ line }, `${attribute} is not checked, because the diagram plays a saved run`)),
+    );
   const failed = await failedClaims([...lines.keys()], story, endMs);
   return failed.flatMap(({ claim, phrase }) => onLine(lines.get(claim)!, [phrase]));
 }
@@ -237,10 +250,11 @@ function checkVerdicts({ figure, concept, settings, story, endMs }: Diagram): Re
   noteUndecided(true);
   for (const [verdict, message] of undecided) if (expected.delete(verdict)) found.push(remarkOn(figure, message));
   if (expected.size > 0 && endMs > lengthMs)
-    found.push({
-      ...remarkOn(figure, `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`),
-      isNote: true,
-    });
+    found.push(
+      asUntried(
+        remarkOn(figure, `has no end, so expect was checked only for the first ${lengthMs / 1000}s. Set until`),
+      ),
+    );
   return found;
 }
 

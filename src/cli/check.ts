@@ -7,7 +7,7 @@ import { customDiagrams, needsImport } from './custom-diagrams.ts';
 import type { Machine } from './machine.ts';
 import { forEachPage, printRemarks } from './source/page.ts';
 import type { Page } from './source/page.ts';
-import { remarkOn } from './source/diagnostics.ts';
+import { asUntried, remarkOn } from './source/diagnostics.ts';
 import type { Remark } from './source/diagnostics.ts';
 import { findPages } from './find-pages.ts';
 
@@ -52,7 +52,7 @@ export async function checkPage(page: Page, machine: Machine): Promise<{ problem
   machine.progress('');
   const custom = customDiagrams(page).map((diagram) => ({ line: diagram.line, text: needsImport(diagram, page) }));
   const skipped = [...page.remote, ...custom].map((remark) => ({
-    ...remark,
+    ...asUntried(remark),
     text: `story not checked: ${remark.text}`,
   }));
   const found = distinct(problems);
@@ -73,7 +73,10 @@ export async function execute(args: Arguments, machine: Machine): Promise<boolea
     const { problems, notes } = await checkPage(page, machine);
     printRemarks(page, notes, machine, 'note: ');
     const printed = printRemarks(page, problems, machine);
-    machine.print(`${page.path}: ${count(page.figures.length, 'diagram')}, ${count(printed, 'problem')}`);
+    const verdict = notes.some(({ isUntried }) => isUntried)
+      ? `${printed > 0 ? `${count(printed, 'problem')}, ` : ''}only partly checked (see the notes)`
+      : count(printed, 'problem');
+    machine.print(`${page.path}: ${count(page.figures.length, 'diagram')}, ${verdict}`);
     return printed === 0;
   });
 }

@@ -35,6 +35,8 @@ export interface Report {
   readonly problems: readonly Finding[];
   /** Doubts, and checks that could not be performed. */
   readonly notes: readonly Finding[];
+  /** A note names something that was not checked. */
+  readonly isPartial?: boolean;
   /** The built-in diagrams, in document order. */
   readonly diagrams: readonly DiagramReport[];
 }

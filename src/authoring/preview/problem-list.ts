@@ -23,7 +23,11 @@ export function showUnchecked(verdict: string): void {
 }
 
 /** @param reveal - Scrolls the page to a line of the source. */
-export function showProblems({ problems, notes }: Report, source: string, reveal: (line: number) => void): void {
+export function showProblems(
+  { problems, notes, isPartial }: Report,
+  source: string,
+  reveal: (line: number) => void,
+): void {
   const lines = source.split(/\r\n?|\n/);
   const item = (suffix: string) => (finding: Finding) => {
     const { line, text } = finding;
@@ -39,5 +43,6 @@ export function showProblems({ problems, notes }: Report, source: string, reveal
   setText(byId('no-problems'), 'None found.');
   byId('no-problems').hidden = problems.length > 0;
   const count = problems.length;
-  showVerdict(`${count || 'No'} problem${count === 1 ? '' : 's'}`, count === 0 ? 'good' : 'bad');
+  if (count === 0 && isPartial) showVerdict('Partly checked', 'unknown');
+  else showVerdict(`${count || 'No'} problem${count === 1 ? '' : 's'}`, count === 0 ? 'good' : 'bad');
 }

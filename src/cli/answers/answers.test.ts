@@ -63,7 +63,8 @@ describe('check, for a step with answers', () => {
   it('says where it stopped, and then does not claim that an answer never appears', async () => {
     const buttons = ['n1', 'n2', 'n3'].flatMap((id) => [button(`read ${id}`, id), button(`crash ${id}`, id)]);
     const answers = [answer('answered=9', 'Nine.'), answer('answered>=0', 'Some.')];
-    const { code, said } = await run('check', pageWith(buttons.join(''), answers));
+    const { code, said, printed } = await run('check', pageWith(buttons.join(''), answers));
+    assert.equal(printed, 'post.html: 1 diagram, only partly checked (see the notes)');
     assert.match(said, /^post.html:3: note: .*only the first 200 were tried[^\n]*$/);
     assert.equal(code, 0);
   });
@@ -86,6 +87,25 @@ describe('check, for a step with answers', () => {
   it('reads a step in Markdown', async () => {
     const source = pageWith(slider, both.slice(1)).replace('<p>', '\n*Which?* ').replace('</p>', '\n');
     assert.match((await run('check', source, 'post.md')).said, /no answer for 1 of 2 positions/);
+  });
+});
+
+describe('the summary of check', () => {
+  const challenge = `<ds-challenge for="store" time="800ms" goal="answered=1">${manySliders}<p slot="why">No.</p></ds-challenge>`;
+  for (const [title, source, name] of [
+    ['a challenge with too many attempts', store + challenge],
+    ['a story without an end', '<ds-raft-cluster scenario="none" expect="one-leader">A.</ds-raft-cluster>'],
+    ['a story that is not a local file', '<ds-raft-cluster src="/run.json">A.</ds-raft-cluster>'],
+    ['a computed attribute', '<ds-raft-cluster nodes={count}>A.</ds-raft-cluster>', 'post.mdx'],
+  ] as const)
+    it(`does not vouch for ${title}`, async () => {
+      const { code, printed } = await run('check', source, name);
+      assert.match(printed, /1 diagram, only partly checked/);
+      assert.equal(code, 0);
+    });
+
+  it('covers every value of a challenge’s first slider', async () => {
+    assert.match((await run('attempts', store + challenge)).printed, /choose=ap.*\n.*\n +Won/);
   });
 });
 

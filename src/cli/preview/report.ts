@@ -66,6 +66,7 @@ export async function reportOn(
     return {
       problems: findingsOf([...problems, ...remarks.filter(({ isNote }) => !isNote)]),
       notes: findingsOf([...remarks.filter(({ isNote }) => isNote), ...notes]),
+      ...(notes.some(({ isUntried }) => isUntried) && { isPartial: true }),
       diagrams: page.figures.map((figure) => describe(figure, page)),
     };
   } catch (error) {

@@ -142,6 +142,7 @@ export function readMarkdown(source: string, dialect: Dialect): Markup {
       void caveats.push({
         line: first + lineAt(unquoted, at),
         text: `${excerpt(written)} is computed, so it is ignored here`,
+        isUntried: true,
       });
     const markup =
       type !== 'inline' ? unquoted : unquoted.replace(inline, (all, tag?: string) => tag ?? all.replaceAll('<', ' '));

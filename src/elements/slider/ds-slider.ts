@@ -161,8 +161,8 @@ export class DsSlider extends Attached implements SettingProperties<typeof own> 
     if (!parameter.action) return;
     const isWanted = (): boolean => this.#tried === offer && this.isConnected;
     await whenIdle(context);
-    const { refusedValue } = await loadPart(() => import('../../story/checks/refused-values.ts'));
-    const phrase = await refusedValue(authoredOf(session).story, parameter, offer.values, isWanted);
+    const { extremesOf, refusedValue } = await loadPart(() => import('../../story/checks/refused-values.ts'));
+    const phrase = await refusedValue(authoredOf(session).story, parameter, extremesOf(offer.values), isWanted);
     if (isWanted()) this.complain('values', phrase, 'refused');
   }
 

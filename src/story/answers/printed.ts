@@ -30,7 +30,7 @@ function sliderText({ story, controls }: Answers, at: number, positions: readonl
     .map((index, at) => (at === 0 ? '' : isInsideRun(index - 1) ? '–' : ' / ') + textAt(index))
     .join('');
   // Words speak for themselves, unless another slider could have the same ones.
-  const isClear = controls.sliders.length === 1 && chosen.every((index) => /^\p{L}/u.test(labels[index] ?? ''));
+  const isClear = controls.sliders.length === 1 && /^\p{L}/u.test(labels[0] ?? '');
   return isClear ? text : `${slider.label || slider.name} ${text}`;
 }
 

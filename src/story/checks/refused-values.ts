@@ -8,7 +8,8 @@ import { settingText, withValue } from '../run/parameters.ts';
 import type { Story } from '../story.ts';
 import { defineMessages } from '../text/message.ts';
 import type { Phrase, PhraseValues } from '../text/strings.ts';
-import { extremesOf } from './extremes.ts';
+
+export { extremesOf } from './extremes.ts';
 
 /** Explains the first value that the system refuses. */
 export async function refusedValue(
@@ -18,7 +19,7 @@ export async function refusedValue(
   goesOn: () => boolean = () => true,
   limit?: Limit,
 ): Promise<Phrase | null> {
-  for (const value of extremesOf(values)) {
+  for (const value of values) {
     const { recipe } = withValue(story, parameter, value);
     const changed = recipe.actions.flatMap((action, at) => (action === story.recipe.actions[at] ? [] : at));
     const own = [changed[0]!, changed.at(-1)! + 1] as const;

@@ -32,6 +32,9 @@ export interface WrittenStep extends Child {
   readonly points?: readonly string[];
 }
 
+/** For one diagram. */
+export const mostSteps = 200;
+
 export const answerSelector = '[data-ds-answer]';
 /** Marks the words at the start of an answer that say, in print, which position it is for. */
 export const positionAttribute = 'data-ds-position';

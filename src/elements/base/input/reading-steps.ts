@@ -1,7 +1,7 @@
 /** Connects a diagram to its reading steps: the elements of the page with `data-ds-for="id"`. Without script they are plain prose. */
 import type { ReactiveController } from 'lit';
 import type { Action } from '../../../models/kernel/model.ts';
-import { answerSelector, parseStep, wordsIn } from '../../../story/markup/parse-step.ts';
+import { answerSelector, mostSteps, parseStep, wordsIn } from '../../../story/markup/parse-step.ts';
 import type { Session } from '../playback/session.ts';
 import type { StepDriver } from '../playback/step-driver.ts';
 import { idOfDiagram } from '../page/find-diagram.ts';
@@ -51,7 +51,6 @@ interface Requests {
   loadControls(): Promise<() => Controls>;
 }
 
-const mostSteps = 200;
 const controlSelector = `ds-slider,[data-ds=slider],button[command],${answerSelector}`;
 
 export class ReadingSteps implements ReactiveController {
