@@ -16,6 +16,12 @@ export const valuesIn = (answer: MarkupElement): MarkupElement[] =>
 export const isOwnValue = (value: MarkupElement, diagram: MarkupElement): boolean =>
   written(value, 'time') === '' && diagramWithId(value, written(value, 'for').replace(/^#/, '')) === diagram;
 
+/** With a shared unit only once, so that it takes about as much room as the number that replaces it on screen. */
+function rangeText(least: string, most: string): string {
+  const unit = /\D*$/;
+  return `${unit.exec(least)![0] === unit.exec(most)![0] ? least.replace(unit, '') : least}–${most}`;
+}
+
 /** One text that is true of all these results: their value, or else a range or a list. Null if one has no value. */
 export function textAcross(value: MarkupElement, results: readonly { readonly measured: Measured }[]): string | null {
   const readings = results.flatMap(({ measured }) => {
@@ -28,5 +34,5 @@ export function textAcross(value: MarkupElement, results: readonly { readonly me
   const isNumeric = readings.every(({ amount }) => typeof amount === 'number');
   if (isNumeric) readings.sort((a, b) => Number(a.amount) - Number(b.amount));
   const texts = [...new Set(readings.map(({ text }) => text))];
-  return isNumeric && texts.length > 1 ? `${texts[0]}–${texts.at(-1)}` : texts.join(' / ');
+  return isNumeric && texts.length > 1 ? rangeText(texts[0]!, texts.at(-1)!) : texts.join(' / ');
 }

@@ -15,6 +15,7 @@ import { momentOf } from '../../../story/moment.ts';
 import { namingOf } from '../../../story/naming.ts';
 import type { Story } from '../../../story/story.ts';
 import type { Measures } from '../../../story/text/measures.ts';
+import { authoredOf } from '../checks/authored.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';
@@ -52,8 +53,9 @@ export class StepAnswers<Config extends object, State> {
   /** Reads the steps' answers, and reports their mistakes. */
   async read(steps: readonly Element[]): Promise<void> {
     const { host, problems } = this.#context;
-    const { plan, storyMs, concept } = this.#session;
-    const story = this.#session.story as unknown as Story;
+    const authored = authoredOf(this.#session);
+    const { plan, endMs, concept } = authored;
+    const story = authored.story as unknown as Story;
     this.#measures = (await concept.measures?.()) ?? {};
     const read = steps.flatMap((step, at) => {
       if (!hasAnswers(step)) return [];
@@ -63,7 +65,7 @@ export class StepAnswers<Config extends object, State> {
         diagram: host,
         story,
         planned,
-        endMs: storyMs,
+        endMs,
       });
     });
     const all = await Promise.all(read);
