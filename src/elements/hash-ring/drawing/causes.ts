@@ -43,7 +43,8 @@ export function drawTaken(moment: RingMoment, layout: OwnersLayout, picture: Pic
       ground: 'disc',
       strong: true,
       small: true,
-      sure: true,
+      // On a short arc, a new server's own token is in the way, and has the same sign.
+      sure: !state.placement.ring.owners.includes(server),
     });
     const { ring } = state.placement;
     if (ring.owners.includes(server)) continue;
