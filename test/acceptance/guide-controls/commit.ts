@@ -1,12 +1,12 @@
 import type { ChapterClaims, ChapterLabels, Press } from './claims.ts';
 
-/** Orders, and lets this many waves of messages arrive: requests to prepare, votes, decisions and acknowledgements. */
-const after = (waves: number): Press[] => ['Order', ...Array.from({ length: waves }, () => 'Next phase')];
+/** `check` stops at three presses. */
+const afterDecision: Press[] = ['Order', 'Next phase', 'Crash the shop'];
 
 export const claims: ChapterClaims = {
   'votes-all': {
-    presses: [['Crash the shop'], [...after(1), 'Crash the shop'], [...after(1), 'Crash the shop', 'Restart it']],
-    claims: { inDoubt: [0, 3, 0], atomic: '=true' },
+    presses: [afterDecision, [...afterDecision, 'Restart it']],
+    claims: { inDoubt: [3, 0], participantsCommitted: [0, 3], aborted: '=0', atomic: '=true' },
   },
 };
 

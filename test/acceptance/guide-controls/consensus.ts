@@ -1,6 +1,17 @@
 import type { ChapterClaims, ChapterLabels } from './claims.ts';
 
 export const claims: ChapterClaims = {
+  // However many orders commit, the last mug is sold once.
+  'raft-3': {
+    presses: [
+      [],
+      ['Crash S2'],
+      ['Crash S3', 'Crash S3', 'Crash S3', 'Crash S3'],
+      ['Crash S2', 'Crash S3', 'Crash S2', 'Crash S3'],
+    ],
+    mayRefuse: true,
+    claims: { writesAcknowledged: '=1', soldOut: [1, 2, 5, 2] },
+  },
   // The challenge before it says that three crashes stop a cluster of five.
   'raft-five': {
     presses: [2, 3].map((length) => [...Array.from({ length }, () => 'Crash leader'), 'Lima orders']),
@@ -11,8 +22,9 @@ export const claims: ChapterClaims = {
 export const labels: ChapterLabels = {
   'raft-sold-twice': [/(?:look[^]*){2}/, /(?:1 left[^]*){2}/, /(?:buy[^]*){2}/, /Time/],
   'raft-heartbeats': [/refill the countdown/],
+  'raft-3': [/Tokyo: sold out/, /(?:Paris[^]*){3}/],
   'raft-4': [/term 2/, /(?:Paris[^]*){3}/],
   'raft-complete-log': [/No writes/],
-  'raft-5': [/(?:Paris[^]*){3}/, /Tokyo/, /term 2/, /term 3/],
+  'raft-5': [/(?:Paris[^]*){3}/, /(?:Tokyo[^]*){3}/, /Lima/, /term 2/, /term 3/],
   'raft-five': [/(?:Paris[^]*){5}/, /(?:Oslo[^]*){5}/],
 };

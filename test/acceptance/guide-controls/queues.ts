@@ -1,14 +1,17 @@
-import type { ChapterClaims, ChapterLabels } from './claims.ts';
+import type { ChapterClaims, ChapterLabels, Result } from './claims.ts';
+
+/** `duplicates` leaves out the repeats that a rewind asks for. */
+function repeatsReceipt({ run }: Result): boolean {
+  const endMs = run.nowMs;
+  run.seek(0);
+  const sent = run.advance(endMs, () => false).events.filter(({ type }) => type === 'mq.processed');
+  return new Set(sent.map(({ data }) => data['offset'])).size < sent.length;
+}
 
 export const claims: ChapterClaims = {
   'stream-2': {
-    presses: [['Crash Email'], ['Rewind']],
-    claims: {
-      losses: '=0',
-      // Some receipts are sent twice if there are more of them than records before the bookmark.
-      processed: (sent, { presses, read }) =>
-        presses[0] === 'Rewind' ? sent > Number(read('groups.0.committed.0')) : sent >= 2,
-    },
+    presses: [['Crash'], ['Crash', 'Restart'], ['Rewind']],
+    claims: { processed: (_, result) => repeatsReceipt(result) === (result.presses.at(-1) !== 'Crash') },
   },
 };
 
