@@ -1,9 +1,11 @@
 /** Checks what `explain` says about generated systems against their own structure, and against a second run. */
+import fc from 'fast-check';
 import { assert } from '../../test/assert.ts';
 import { isDeep } from '../../test/options.ts';
 import type { Explanation } from '../elements/system/explain/index.ts';
 import { percentageOf } from '../elements/system/explain/shares.ts';
 import { Stream } from '../models/kernel/random.ts';
+import { randomCharts } from '../models/system/testing/random-charts.ts';
 import { shortReport } from './explain-report.ts';
 import { runCommand } from './main.ts';
 import { FakeMachine } from './testing.ts';
@@ -172,6 +174,35 @@ describe('the review of a generated flowchart', () => {
       for (const name of names) assert.ok(text.replace(/\s+/g, ' ').includes(name), `${name}\n${text}`);
     });
   }
+});
+
+describe('a part that a question asks about', () => {
+  const written = [
+    'users --> api --> kv[("DynamoDB (optional)")] & S3',
+    'users --> api --> db; api -.-> Search',
+    'users --> CDN --> api --> db; api -.-> Search',
+    'users --> api --> db & Redis; staff --> db',
+    'staff <--> api <--> bridge & db; users <--> bridge',
+  ].map((chart) => `flowchart LR\n${chart}`);
+  const random = fc.sample(
+    randomCharts.filter(({ chart }) => /^users\[Users\] <?-->/m.test(chart)),
+    { seed: 1, numRuns: seeds(10).length },
+  );
+  for (const [at, chart] of [...written, ...random.map((each) => each.chart)].entries())
+    it(`is not called a single point of failure, in chart ${at + 1}`, async () => {
+      const { questions, refinements, crashes, verdict } = await explain(
+        's.mmd',
+        `${chart}\n%% <ds-node name="users" kind="clients" rate="10">`,
+      );
+      for (const { text, parts } of [...questions, ...refinements]) {
+        const targets = / need (.*): all, some or none/.exec(text)?.[1]!.split(/,? and |, /) ?? [];
+        for (const { part, name, weakness, isSinglePoint, isHiddenByCache, isUndecided, group } of crashes) {
+          const isNamed = verdict.some((line) => /points of failure|Needed/.test(line) && line.includes(name));
+          const isCalled = isNamed || weakness || isSinglePoint || isHiddenByCache || isUndecided || group === 'all';
+          assert.ok(!isCalled || !(targets.includes(name) || parts.includes(part)), `${name}: ${text}\n${chart}`);
+        }
+      }
+    });
 });
 
 describe('a rounded share', () => {

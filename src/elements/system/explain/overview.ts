@@ -1,5 +1,6 @@
 /** The crash table at a glance: its verdict, and one row for each effect. */
 import { sumOf } from '../../../models/system/measures/window.ts';
+import { isInQuestion } from '../../../models/system/verdicts/questions.ts';
 import { sendersOf } from '../../../models/system/verdicts/traffic.ts';
 import { listOf } from './crash-table.ts';
 import type { StatedCrash as Crash } from './statements.ts';
@@ -27,9 +28,15 @@ export function verdictOf(
       ? text('explain.verdict.lasting', { name, seconds: restart.after / 1000 })
       : name;
   };
+  const isSettled = ({ part, certainty }: Crash): boolean =>
+    certainty === 'certain' &&
+    !isInQuestion(
+      { config, source },
+      config.nodes.findIndex(({ id }) => id === part),
+    );
   const say = (key: 'single' | 'cold' | 'undecided' | 'replicated' | 'hidden', matches: (crash: Crash) => boolean) => {
     const names = crashes
-      .filter((crash) => crash.certainty === 'certain' && matches(crash))
+      .filter((crash) => isSettled(crash) && matches(crash))
       .map(nameOf)
       .join(text.comma);
     return names === '' ? [] : [text(`explain.verdict.${key}`, { names })];
@@ -40,7 +47,7 @@ export function verdictOf(
     ...say('undecided', ({ isUndecided }) => isUndecided),
   ];
   const hasIdle = crashes.some(({ clients }) => clients.length === 0);
-  const isOpen = crashes.some(({ certainty }) => certainty !== 'certain');
+  const isOpen = !crashes.every(isSettled);
   const silent = config.nodes.flatMap(({ id, kind }, at) =>
     kind === 'clients' && !sendersOf(config).includes(at) ? labelOf(id) : [],
   );

@@ -1,9 +1,7 @@
 /** The questions for the author of a flowchart, each with the markup that answers it. */
-import { none } from '../../../models/system/verdicts/dependencies.ts';
-import { analysisOf } from '../../../models/system/verdicts/index.ts';
 import { openPointsOf } from '../../../models/system/verdicts/questions.ts';
 import type { OpenPoint } from '../../../models/system/verdicts/questions.ts';
-import { listsFor, simulated } from '../../../models/system/verdicts/readings.ts';
+import { suggestionFor } from '../../../models/system/verdicts/suggestions.ts';
 import { listOf } from './crash-table.ts';
 import { lineOf } from './guesses.ts';
 import type { Correction } from './guesses.ts';
@@ -15,7 +13,7 @@ export interface Question {
   readonly ids: readonly string[];
   readonly subject: string;
   readonly text: string;
-  /** One `<ds-node>` for each id, filled in with the current guess. */
+  /** One `<ds-node>` or `<ds-link>` for each id, filled in with the current guess. */
   readonly lines: readonly string[];
   /** The ids of the parts whose verdicts the answer can change, and a sentence that names them. */
   readonly parts: readonly string[];
@@ -27,14 +25,15 @@ export interface Question {
 export function questionsOf(subject: Subject): readonly Question[] {
   const { config, source, text, nameOf } = subject;
   const idsOf = (parts: readonly number[]): readonly string[] => parts.map((at) => config.nodes[at]!.id);
-  const namesOf = (parts: readonly number[]): string => listOf(idsOf(parts).map(nameOf), text);
+  const namesOf = (parts: readonly number[]): string => listOf([...new Set(idsOf(parts))].map(nameOf), text);
   return openPointsOf(subject).map(({ about, subjects, targets, rows, isRefinement = false }) => {
     const question = text(`explain.question.${about}`, { names: namesOf(subjects), targets: namesOf(targets) });
     const looksAnswered = about === 'needs' && idsOf(subjects).some((id) => source.nodes.get(id)!.needs);
+    const answers = (about === 'needs' ? subjects : []).map((at) =>
+      suggestionFor(subject, at, (part) => (/[,，、;|"]/.test(part.name) ? part.id : part.name)),
+    );
     // The author needs the ids of these targets to add them.
-    const unlisted = (about === 'needs' ? subjects : [])
-      .flatMap((at) => analysisOf(subject).dependencies[at]!.filter(({ doubt, use }) => doubt && use === none))
-      .map(({ options }) => config.nodes[config.links[options[0]!.link]!.to]!.name);
+    const unlisted = answers.flatMap((answer) => answer.unlisted);
     const hints = [
       ...(unlisted.length > 0 ? [text('explain.question.unlisted', { names: [...new Set(unlisted)].join(', ') })] : []),
       ...(looksAnswered ? [text('explain.question.startup')] : []),
@@ -45,10 +44,11 @@ export function questionsOf(subject: Subject): readonly Question[] {
       ids: idsOf(subjects),
       subject: namesOf(subjects),
       text: [question, ...hints].join(' '),
-      lines: subjects.map((at) => {
+      lines: subjects.map((at, index) => {
         const { name, kind } = config.nodes[at]!;
-        const lists = listsFor(subject, at, simulated, (part) => (/[,，、;|"]/.test(part.name) ? part.id : part.name));
-        return lineOf(subject, 'node', { name, ...(about === 'needs' ? lists : { kind }) });
+        return about === 'direction'
+          ? lineOf(subject, 'link', { from: name, to: config.nodes[targets[index]!]!.name, direction: 'forward' })
+          : lineOf(subject, 'node', { name, ...(answers[index]?.lists ?? { kind }) });
       }),
       parts: idsOf(rows),
       affects: text('explain.question.settles', { names: namesOf(rows) }),
@@ -83,7 +83,7 @@ export function asDoubtfulGuess(question: Question, summaries: ReadonlyMap<strin
     parts,
   }));
   return {
-    about: { senders: 'clients', idle: 'idle', needs: 'mixed' }[about],
+    about: { senders: 'clients', direction: 'direction', idle: 'idle', needs: 'mixed' }[about],
     ...first!,
     text,
     change: affects,

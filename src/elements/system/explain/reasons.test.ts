@@ -96,7 +96,14 @@ function systemOf(sources: { readonly chart: string } | { readonly flow: string 
 const has = (id: string, ...traits: string[]): boolean => traits.some((trait) => nodes[id]?.includes(trait));
 
 /** What must be true of a chart for each reason. */
-function claimsAbout(arrows: readonly Written[], { config }: Named) {
+function claimsAbout(written: readonly Written[], { config, source }: Named) {
+  // Either end of a two-way arrow may be taken for its start.
+  const arrows = written.map((arrow) => {
+    const { from, line, to } = arrow;
+    const [ahead, back] = [`${from}>${to}`, `${to}>${from}`].map((id) => source.links.get(id)?.inferred);
+    const isTurned = ahead?.lines.some(({ heads }) => heads === 'both') ? ahead.isReversed : !back?.isReversed;
+    return line === '<-->' && isTurned ? { ...arrow, from: to, to: from } : arrow;
+  });
   const kindOf = (id: string): Kind => config.nodes.find((node) => node.id === id)!.kind;
   const links = config.links.map((link) => ({
     from: config.nodes[link.from]!.id,
@@ -250,7 +257,7 @@ describe('the reasons for guesses', () => {
             check(id, reason, text(`explain.link.${evidence!}`, { from, to }), claims.link[evidence!](from, to, kind));
       });
     });
-    fc.assert(property, { seed: 1, numRuns: 400 });
+    fc.assert(property, { seed: 1, numRuns: 400, includeErrorInReport: true });
     assert.ok(seen.size > 45, `only ${seen.size} reasons were checked`);
   });
 

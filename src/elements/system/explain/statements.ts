@@ -3,6 +3,7 @@ import { assumedNumbers, hasTimesOrRates } from '../../../models/system/configur
 import { all } from '../../../models/system/verdicts/dependencies.ts';
 import { analysisOf } from '../../../models/system/verdicts/index.ts';
 import type { Effect, Verdict } from '../../../models/system/verdicts/index.ts';
+import { isInQuestion } from '../../../models/system/verdicts/questions.ts';
 import { downstreamOf, upstreamOf } from '../../../models/system/verdicts/traffic.ts';
 import type { KeyIn } from '../../../story/languages/words.ts';
 import type { Id } from '../system.types.ts';
@@ -91,7 +92,8 @@ export function stated(crash: Crash, subject: Subject): StatedCrash {
   const at = config.nodes.findIndex(({ id }) => id === crash.part);
   const verdict = analysisOf(subject).verdictOn(at);
   const outcomes = verdict.clients.map((each) => ({ id: config.nodes[each.at]!.id, effect: each.effect }));
-  const known = { ...crash, outcomes, weakness: null };
+  const withheld = isInQuestion(subject, at) && { isSinglePoint: false, isHiddenByCache: false, isUndecided: false };
+  const known = { ...crash, ...withheld, outcomes, weakness: null };
   if (verdict.effect === 'unknown')
     return { ...known, certainty: 'unknown', group: 'unknown', statement: text('what-if.open') };
 
@@ -129,7 +131,7 @@ export function stated(crash: Crash, subject: Subject): StatedCrash {
     ...side,
     ...(verdict.effect === 'all' && isRedundant ? [text('what-if.replicas', { count: node.replicas })] : []),
   ];
-  const weakness = weaknessOf(crash, at, verdict, subject);
+  const weakness = weaknessOf(known, at, verdict, subject);
   return { ...known, certainty, group, weakness, statement: sentences.join(' ') };
 }
 

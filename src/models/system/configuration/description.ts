@@ -76,6 +76,8 @@ export interface InferredNode {
   readonly detail: string;
   /** Requests enter here, but the chart does not draw their senders. */
   readonly needsClients: boolean;
+  /** Nothing but the order of the lines suggests that requests start here. */
+  readonly isGuessedStart?: boolean;
   /** Its name says that it serves requests, or that it works apart from them, as a cron job or a monitor does. */
   readonly duty?: 'server' | 'background' | 'operations' | undefined;
 }
@@ -148,6 +150,8 @@ export interface ArrowDoubt {
 export interface InferredLink extends ArrowStyle {
   /** Undefined if the arrow has only one reasonable reading. */
   readonly doubt?: ArrowDoubt | undefined;
+  /** The calls may also go the other way. */
+  readonly isContested?: boolean;
   readonly kind: LinkKind;
   readonly evidence: Evidence | undefined;
   /** Why the call is made whether or not a cache has the answer. */

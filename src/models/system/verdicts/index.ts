@@ -42,19 +42,28 @@ const outcomeOf = (best: Extent, worst: Extent): Outcome => ({
 
 function analyze(system: Described): Analysis {
   const traffic = trafficOf(system);
-  const { senders, unconfirmed, entries, unreached } = traffic;
+  const { senders, unconfirmed, entries, unreached, guessedStart, contested } = traffic;
   const dependencies = system.config.nodes.map((_, at) => dependenciesOf(system, at));
+  const awaited = dependencies
+    .flat()
+    .flatMap(({ options, use, doubt }) => (use || doubt ? options.map(({ link }) => system.config.links[link]!) : []));
   const verdictOn = (...down: readonly number[]): Verdict => {
     const failures = new Failures(system.config, dependencies, down);
-    const isUnreached = down.some((at) => unreached.includes(at));
-    const isEntry = down.some((at) => entries.includes(at));
+    const isUnreached = down.some((at) => guessedStart !== undefined || unreached.includes(at));
+    // A failure may travel against a link whose direction is open, and from there to every caller.
+    const exposed = new Set(contested.flatMap(({ from, to }) => (failures.ofPart(from, 'worst') === none ? [] : to)));
+    for (const at of exposed) {
+      for (const { from, to } of contested) if (from === at) exposed.add(to);
+      if (!down.includes(at)) for (const { from, to } of awaited) if (to === at) exposed.add(from);
+    }
+    const isEntry = down.some((at) => guessedStart !== undefined || entries.includes(at));
     const isDoubtful = (at: number): boolean => unconfirmed.includes(at) || (isEntry && senders.includes(at));
     // If every possible sender loses all its requests, it does not matter which of them are really clients.
     const stopsEverything = !senders.every(isDoubtful) && senders.every((at) => failures.ofPart(at, 'best') === all);
     const outcomeAt = (at: number): Outcome =>
       outcomeOf(
         isDoubtful(at) && !stopsEverything ? none : failures.ofPart(at, 'best'),
-        isUnreached && senders.includes(at) ? all : failures.ofPart(at, 'worst'),
+        isUnreached && senders.includes(at) ? all : failures.ofPart(at, 'worst') || (exposed.has(at) ? all : none),
       );
     const clients = senders.map((at) => ({ at, ...outcomeAt(at) }));
     const best = most(clients.map((each) => each.best));

@@ -7,11 +7,11 @@ import { downstreamOf } from './traffic.ts';
 
 /** All parts are given by index. */
 export interface OpenPoint {
-  /** Who sends requests, whether parts get none, or what the requests of a caller need. */
-  readonly about: 'senders' | 'idle' | 'needs';
+  /** Who sends requests, which end of an arrow calls, whether parts get none, or what the requests of a caller need. */
+  readonly about: 'senders' | 'direction' | 'idle' | 'needs';
   /** The parts that an answer describes. */
   readonly subjects: readonly number[];
-  /** For `needs`, all their targets in doubt, because an answer settles them all. */
+  /** For `needs`, their targets in doubt. For `direction`, the callee of each subject. */
   readonly targets: readonly number[];
   /** The parts whose verdicts the answer can change. */
   readonly rows: readonly number[];
@@ -45,7 +45,8 @@ const union = (a: readonly number[] = [], b: readonly number[] = []): readonly n
 /** The most important first. */
 export function openPointsOf(system: Described): readonly OpenPoint[] {
   const { config, source } = system;
-  const { dependencies, guessed, unconfirmed, entries, unreached, verdictOn } = analysisOf(system);
+  const { dependencies, guessed, unconfirmed, entries, unreached, guessedStart, contested, verdictOn } =
+    analysisOf(system);
   const verdicts = config.nodes.map((_, at) => verdictOn(at));
   const open = verdicts.flatMap(({ best, worst }, at) =>
     config.nodes[at]!.kind === 'clients' || best === worst ? [] : at,
@@ -75,9 +76,23 @@ export function openPointsOf(system: Described): readonly OpenPoint[] {
       : [at];
   const senders: OpenPoint = {
     about: 'senders',
-    subjects: union(guessed.flatMap(drawn)),
+    subjects: union(guessed.flatMap(drawn), guessedStart === undefined ? [] : [guessedStart]),
     targets: [],
-    rows: open.filter((row) => entries.includes(row) || dependsOnSenders(row)),
+    rows: open.filter((row) => guessedStart !== undefined || entries.includes(row) || dependsOnSenders(row)),
+  };
+  const dependsOnDirection = (row: number): boolean => {
+    const { clients, failures } = verdicts[row]!;
+    return (
+      config.nodes[row]!.kind !== 'clients' &&
+      clients.some(({ effect }) => effect === 'unknown') &&
+      contested.some(({ from }) => failures.ofPart(from, 'worst') !== none)
+    );
+  };
+  const direction: OpenPoint = {
+    about: 'direction',
+    subjects: contested.map(({ from }) => from),
+    targets: contested.map(({ to }) => to),
+    rows: [...config.nodes.keys()].filter(dependsOnDirection),
   };
   const isFirst = (at: number): boolean =>
     !config.links.some(({ from, to, closesCycle }) => to === at && !closesCycle && unreached.includes(from));
@@ -92,14 +107,26 @@ export function openPointsOf(system: Described): readonly OpenPoint[] {
     }),
   );
   const unknownIn = ({ rows }: OpenPoint): number => rows.filter((row) => verdicts[row]!.effect === 'unknown').length;
-  const others = [...byTargets.values(), idle].sort(
-    (a, b) => unknownIn(b) - unknownIn(a) || b.rows.length - a.rows.length,
-  );
+  // No answer changes that every request needs a part, so the question leaves it out, or asks about those behind it.
+  const needs = [...byTargets.values()].map((point) => {
+    const targets = point.targets.filter((at) => !verdicts[at]!.stopsEverything);
+    return { ...point, targets: targets.length > 0 ? targets : point.rows };
+  });
+  const others = [...needs, idle].sort((a, b) => unknownIn(b) - unknownIn(a) || b.rows.length - a.rows.length);
   // Other senders can change every other question.
-  return [senders, ...others]
+  return [senders, direction, ...others]
     .filter(({ rows }) => rows.length > 0)
     .map((point) => ({
       ...point,
       isRefinement: point.about === 'needs' && !point.subjects.some((at) => decisive.has(at)),
     }));
+}
+
+const asked = new WeakMap<Described['config'], ReadonlySet<number>>();
+
+/** Whether an open question asks if requests need this part. */
+export function isInQuestion(system: Described, part: number): boolean {
+  const partsOf = ({ about, targets, rows }: OpenPoint) => (about === 'needs' ? [...targets, ...rows] : rows);
+  if (!asked.has(system.config)) asked.set(system.config, new Set(openPointsOf(system).flatMap(partsOf)));
+  return asked.get(system.config)!.has(part);
 }

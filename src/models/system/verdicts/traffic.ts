@@ -13,6 +13,10 @@ export interface Traffic {
   readonly entries: readonly number[];
   /** Parts that no arrow brings a request to, although nothing says that they work apart from requests. */
   readonly unreached: readonly number[];
+  /** The part where requests start only because it is written first. No verdict holds until that is confirmed. */
+  readonly guessedStart: number | undefined;
+  /** The links whose calls may also go the other way. */
+  readonly contested: readonly LinkConfig[];
 }
 
 function closure(
@@ -65,6 +69,16 @@ export function trafficOf({ config, source }: Described): Traffic {
         (to === at && inferred?.evidence === 'dead-letters')
       );
     });
+  // A request may wait for the reply that a consumer sends back through a queue or a store.
+  const isTwoWay = ({ id }: LinkConfig): boolean => {
+    const { attributes = {}, inferred } = source.links.get(id) ?? {};
+    return !('kind' in attributes) && inferred?.lines.some(({ heads }) => heads === 'both') === true;
+  };
+  const mayReply = (link: LinkConfig): boolean =>
+    link.kind === 'async' &&
+    ['queue', 'cache', 'database'].includes(nodes[link.from]!.kind) &&
+    isTwoWay(link) &&
+    links.some((each) => each.to === link.from && isTwoWay(each));
   // An arrow out of a data store may be a read, by a part whose own callers are not drawn.
   const isFollowed = (link: LinkConfig): boolean =>
     isUsed(link) &&
@@ -85,10 +99,17 @@ export function trafficOf({ config, source }: Described): Traffic {
     const isGuess = !kind && !isStated(from) && !source.links.get(id)?.attributes['direction'];
     return isDeadEnd && isGuess && awaited.has(to) && !awaited.has(from) ? from : [];
   });
+  const called = downstreamOf(config, senders, (link) => isUsed(link) && link.kind !== 'async');
+  const repliers = links.flatMap((link) =>
+    mayReply(link) && awaited.has(link.from) && !called.has(link.to) && !isStated(link.to) ? link.to : [],
+  );
+  for (const at of downstreamOf(config, repliers)) if (!called.has(at) && !isStated(at)) known.delete(at);
   for (const at of downstreamOf(config, suppliers)) if (!awaited.has(at) && !isStated(at)) known.delete(at);
   return {
     senders,
     guessed,
+    guessedStart: [...nodes.keys()].find((at) => parts[at]!.inferred?.isGuessedStart && !isStated(at)),
+    contested: links.filter(({ id }) => source.links.get(id)?.inferred?.isContested),
     unconfirmed: guessed.filter((at) => namesClients || reachOf(at) < furthest),
     entries: guessed
       .flatMap((at) => (parts[at]!.isAdded ? calleesOf(at) : []))

@@ -163,6 +163,8 @@ export const strings: ExplainWords = {
   'explain.question.needs': 'Welche Anfragen von {names} brauchen {targets}: alle, manche oder keine?',
   'explain.question.senders':
     'Gehen Anfragen von {names} aus? Schreibe dann kind="clients". Jede andere Art bedeutet, dass die Aufrufer nicht gezeichnet sind.',
+  'explain.question.direction':
+    'Gehen die Aufrufe von {names} an {targets}? Die Pfeile zeigen in beide Richtungen. Vertausche sonst from und to.',
   'explain.question.idle':
     'Stimmt es, dass keine Anfrage auf {names} wartet? Zeichne oder drehe sonst einen Pfeil vom Aufrufer, oder schreibe kind="clients" für einen Absender.',
   'explain.question.unlisted': 'Vermutlich von keiner gebraucht: {names}.',

@@ -12,6 +12,8 @@ export interface Arrow {
   readonly name?: string | undefined;
 }
 
+export const isTwoWay = ({ type }: Arrow): boolean => type.startsWith('double');
+
 interface Line {
   readonly stroke: Arrow['stroke'];
   readonly whole: RegExp;

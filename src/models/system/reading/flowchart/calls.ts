@@ -1,5 +1,6 @@
 /** Decides whether a node uses all of its arrows for each request or picks one, and which targets replace each other. */
 import type { Calls, Choice, RoutingEvidence } from '../../configuration/description.ts';
+import { byId } from './graph.ts';
 import type { Box } from './graph.ts';
 import type { Link } from './link-kinds.ts';
 import { isStore, kindNamed } from './node-kinds.ts';
@@ -51,7 +52,8 @@ function consumerPools(queue: Box, own: readonly Link[], kinds: Kinds): readonly
 }
 
 function calleePools(caller: Box, own: readonly Link[], links: readonly Link[], kinds: Kinds): readonly Pool[] {
-  const primaryOf = (box: Box): Box => links.find(({ to, kind }) => to === box && kind === 'replication')?.from ?? box;
+  const primaryOf = (box: Box): Box =>
+    links.flatMap(({ from, to, kind }) => (to === box && kind === 'replication' ? from : [])).sort(byId)[0] ?? box;
   const pools = groupBy(own, (link) => {
     const kind = kinds.get(link.to);
     const isCluster =
@@ -162,6 +164,23 @@ function reasonForAll(caller: Box, pools: readonly Pool[], kinds: Kinds): Routin
   return hasPool ? 'queue' : isTopic(caller) || nodeIs.log(caller.label) ? 'topic' : 'unlike';
 }
 
+/** The calls that a standby may replace: those to its primary if the chart shows one, or else any to its own kind. */
+export function replacedBy(spare: Link, links: readonly Link[], kinds: Kinds): readonly Link[] {
+  const peers = links.filter(
+    (each) =>
+      each.from === spare.from &&
+      each.kind === 'call' &&
+      !isStandby(each) &&
+      kinds.get(each.to) === kinds.get(spare.to),
+  );
+  const primaries = peers.filter(
+    ({ to }) =>
+      stemOf(to) === stemOf(spare.to) ||
+      links.some((each) => each.from === to && each.to === spare.to && each.kind === 'replication'),
+  );
+  return primaries.length > 0 ? primaries : peers;
+}
+
 export interface Routing {
   readonly calls: Calls;
   readonly evidence: RoutingEvidence;
@@ -183,7 +202,14 @@ export function callsOf(caller: Box, links: readonly Link[], kinds: Kinds): Rout
       : [...groupBy(checks, ({ to }) => stemOf(to)), ...calleePools(caller, rest, links, kinds)];
   const pools = found.map((pool) => [...pool]);
   for (const link of own.filter((each) => !regular.includes(each))) {
-    const peers = pools.filter(([first]) => first!.kind === 'call' && kinds.get(first!.to) === kinds.get(link.to));
+    const primaries = replacedBy(link, links, kinds);
+    const peers = pools.filter((pool) =>
+      pool.some((each) =>
+        primaries.length > 0
+          ? primaries.includes(each)
+          : each === pool[0] && each.kind === 'call' && kinds.get(each.to) === kinds.get(link.to),
+      ),
+    );
     const only = regular.length === 1 && arrowSays.standby(link.label) ? pools[0] : undefined;
     const replaced = peers.filter(([first]) => own.indexOf(first!) < own.indexOf(link)).at(-1) ?? peers[0] ?? only;
     if (replaced && link.kind === 'call') replaced.push(link);

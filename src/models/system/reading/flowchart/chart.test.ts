@@ -1,3 +1,5 @@
+import fc from 'fast-check';
+import { stringify } from 'yaml';
 import { assert } from '../../../../../test/assert.ts';
 import { readChart } from './chart.ts';
 
@@ -46,6 +48,56 @@ describe('the flowchart parser', () => {
       ),
       ['a(square) Shop (EU)\n:8000', 'b(square) Bold snake_case\nx', 'c(square) #1 "q" & co', 'd(square) U'],
     );
+  });
+
+  // Checked against mermaid 13.0.0.
+  for (const [text, expected] of [
+    ["a@{ label: Editor's API }", "a() Editor's API"],
+    ['a@{ "shape": "cyl", "label": "Orders" }', 'a(cyl) Orders'],
+    ['a[Orders] @{ shape: cyl }', 'a(cyl) Orders'],
+    ["a@{ 'label': 'Editor''s, shape: hex' }", "a() Editor's, shape: hex"],
+    ['a@{ label: "Caf\\u00e9 \\"One\\"" }', 'a() Café "One"'],
+    ['a@{ label: "`**Orders**`" }', 'a() Orders'],
+    ['a@{\n  label: Orders,\n    refunds # why\n  # shape: hex\n}', 'a() Orders, refunds'],
+    ['a@{\n  label: |\n    Orders\n    EU\n  shape: cyl\n}', 'a(cyl) Orders\nEU'],
+  ] as const)
+    it(`reads the shape data of ${JSON.stringify(text)}`, () =>
+      assert.deepEqual([nodes(text), slips(`graph\n${text}`)], [[expected], []]));
+
+  it('reads random shape data as YAML', () => {
+    const word = fc.constantFrom(
+      'Shop',
+      "it's",
+      '"x"',
+      'a,b',
+      'key:',
+      ':80',
+      '#one',
+      'C#',
+      '[1]',
+      'é',
+      'a\\b',
+      '-',
+      '&',
+    );
+    const quoting = fc.constantFrom('PLAIN', 'QUOTE_SINGLE', 'QUOTE_DOUBLE');
+    const style = fc.record({
+      defaultKeyType: quoting,
+      defaultStringType: quoting,
+      collectionStyle: fc.constantFrom('flow', 'block'),
+    });
+    const property = fc.property(
+      fc.array(word, { minLength: 1, maxLength: 4 }),
+      style,
+      fc.constantFrom('', ' '),
+      (words, options, gap) => {
+        const label = words.join(' ');
+        const yaml = stringify({ label, shape: 'cyl' }, options).trim();
+        const data = options.collectionStyle === 'flow' ? yaml : `{\n${yaml}\n}`;
+        assert.deepEqual(nodes(`a${gap}@${data} --> b`), [`a(cyl) ${label}`, 'b() b'], data);
+      },
+    );
+    fc.assert(property, { seed: 1, numRuns: 500 });
   });
 
   it('accepts ids with punctuation, non-ASCII letters and keyword prefixes', () => {
@@ -228,6 +280,10 @@ describe('the flowchart parser', () => {
       '{',
       '}',
       '@{',
+      ' @{ label: ',
+      "'",
+      ',',
+      '#',
       ' ',
       '\n',
       ';',

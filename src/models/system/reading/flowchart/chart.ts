@@ -3,7 +3,7 @@
  * with its line number, and then repaired or skipped. The rest of the chart is unaffected.
  */
 import type { Fault, Slip } from '../syntax-errors.ts';
-import type { Arrow } from './arrow.ts';
+import { isTwoWay, type Arrow } from './arrow.ts';
 import { withoutEmbedded } from './embedded.ts';
 import { formatOf } from './formats.ts';
 import type { Vertex } from './node.ts';
@@ -238,8 +238,9 @@ class Reader {
     // `e1@{ animate: true }` refers to an arrow.
     if (groups.length === 1 && first!.length === 1 && alone!.data && this.#names.has(alone!.id)) return;
     const zone = this.#open.at(-1);
+    const leading = arrows[0] && isTwoWay(arrows[0]) ? [] : first!;
     for (const vertex of groups.flat()) {
-      if (first!.includes(vertex)) zone?.guests.delete(vertex.id);
+      if (leading.includes(vertex)) zone?.guests.delete(vertex.id);
       else if (this.nodes.has(vertex.id) && !zone?.members.has(vertex.id)) zone?.guests.add(vertex.id);
       this.#define(vertex, at);
       zone?.members.add(vertex.id);

@@ -1,9 +1,11 @@
 /** A parsed flowchart as boxes and arrows between boxes: subgraphs are resolved, and parallel arrows merged. */
 import type { ArrowStyle, Line, Zone } from '../../configuration/description.ts';
 import { keyOf } from '../names.ts';
+import { isTwoWay } from './arrow.ts';
 import type { Chart, ChartLink } from './chart.ts';
 
 export interface Box {
+  readonly id: string;
   /** Unique case-insensitively, unlike Mermaid's ids. */
   readonly name: string;
   readonly label: string;
@@ -20,6 +22,8 @@ export interface Box {
 export interface Arrow extends ArrowStyle {
   readonly from: Box;
   readonly to: Box;
+  /** Its position among the arrows as they are written. */
+  readonly place: number;
   /** The text from which its meaning is inferred. */
   readonly label: string;
   /** The displayed text, which also includes the labels of dotted arrows parallel to a solid one. */
@@ -37,6 +41,9 @@ export interface Graph {
   readonly zones: readonly Zone[];
 }
 
+/** Breaks a tie without regard to the order of the lines. */
+export const byId = (a: Box, b: Box): number => (a.id < b.id ? -1 : Number(a.id > b.id));
+
 /** Above the model's limits, so that it can report them. */
 const maxBoxes = 128;
 const maxArrows = 256;
@@ -44,7 +51,7 @@ const maxArrows = 256;
 export const maxLines = 4;
 
 /** Nodes inside a subgraph, at any depth. */
-function insideOf(chart: Chart, id: string, seen = new Set<string>()): readonly string[] {
+export function insideOf(chart: Chart, id: string, seen = new Set<string>()): readonly string[] {
   if (seen.has(id)) return [];
   seen.add(id);
   const members = chart.zones.filter((zone) => zone.id === id).flatMap((zone) => zone.members);
@@ -60,11 +67,11 @@ function endsOf(chart: Chart, id: string, side: 'from' | 'to', stores: ReadonlyS
   // In `Node 1 <--> Node 2`, neither comes first.
   const stem = (node: string) => (chart.nodes.find((each) => each.id === node)?.label || node).replace(/\d+/g, '');
   const within = chart.links.filter(
-    ({ from, to, stroke, type }) =>
-      stroke !== 'invisible' &&
-      inside.has(from) &&
-      inside.has(to) &&
-      !(type.startsWith('double') && stem(from) === stem(to)),
+    (link) =>
+      link.stroke !== 'invisible' &&
+      inside.has(link.from) &&
+      inside.has(link.to) &&
+      !(isTwoWay(link) && stem(link.from) === stem(link.to)),
   );
   const ends = [...inside].filter((each) => !within.some((link) => link[side] === each));
   return ends.length > 0 ? ends : all;
@@ -118,7 +125,7 @@ function boxesOf(chart: Chart, zones: ReadonlyMap<string, Zone>): ReadonlyMap<st
       const label = labels[at]!;
       const around = chart.zones.find(({ members }) => members.includes(id));
       const [zone, isGuest] = [zones.get(around?.id ?? '')?.name, around?.guests.includes(id) === true];
-      return [id, { name, label, ...splitLabel(label, labels), shape, zone, isGuest }];
+      return [id, { id, name, label, ...splitLabel(label, labels), shape, zone, isGuest }];
     }),
   );
 }
@@ -146,13 +153,15 @@ function pairsOf(link: ChartLink, sources: readonly Box[], targets: readonly Box
   return free.length > 0 ? free : pairs;
 }
 
-export function graphOf(parsed: Chart, holdsData: (box: Box) => boolean): Graph {
+/** @param isDirected - Whether two-way arrows lead from their callers, and so tell which nodes of a subgraph are first. */
+export function graphOf(parsed: Chart, holdsData: (box: Box) => boolean, isDirected = true): Graph {
   const chart = withoutEmptyZones(parsed);
   const zones = zonesOf(chart);
   const boxes = boxesOf(chart, zones);
   const stores = new Set([...boxes].flatMap(([id, box]) => (holdsData(box) ? id : [])));
+  const directed = { ...chart, links: chart.links.filter((link) => isDirected || !isTwoWay(link)) };
   const resolver = (side: 'from' | 'to') => {
-    const ends = new Map([...zones.keys()].map((id) => [id, endsOf(chart, id, side, stores)]));
+    const ends = new Map([...zones.keys()].map((id) => [id, endsOf(directed, id, side, stores)]));
     return (id: string) => (ends.get(id) ?? [id]).flatMap((each) => boxes.get(each) ?? []);
   };
   const [sources, targets] = [resolver('from'), resolver('to')];
@@ -161,20 +170,24 @@ export function graphOf(parsed: Chart, holdsData: (box: Box) => boolean): Graph 
   const own = new Set(visible.map(({ from, to }) => JSON.stringify([boxes.get(from)?.name, boxes.get(to)?.name])));
   for (const link of visible) {
     if (arrows.size >= maxArrows) break;
-    const heads = link.type === 'open' ? 'none' : link.type.startsWith('double') ? 'both' : 'end';
+    const heads = link.type === 'open' ? 'none' : isTwoWay(link) ? 'both' : 'end';
     const line = { stroke: link.stroke, heads } as Line;
     const isDotted = link.stroke === 'dotted';
     for (const { from, to, key } of pairsOf(link, sources(link.from), targets(link.to), own)) {
       const earlier = arrows.get(key);
-      const merged = mergeLabels(earlier?.label ?? '', link.label);
+      const merged = [...new Set([...(earlier?.label.split(';\n') ?? []), link.label])]
+        .filter(Boolean)
+        .sort()
+        .join(';\n');
       arrows.set(key, {
         from,
         to,
-        heads,
+        place: arrows.size,
         fromZone: zones.get(link.from)?.name,
         toZone: zones.get(link.to)?.name,
-        isCrossed: link.type.endsWith('cross'),
         ...earlier,
+        heads: (['both', 'end'] as const).find((each) => each === heads || each === earlier?.heads) ?? 'none',
+        isCrossed: link.type.endsWith('cross') && (earlier?.isCrossed ?? true),
         lines: [...(earlier?.lines ?? []), line].slice(0, maxLines),
         label: !earlier || earlier.isDotted === isDotted ? merged : isDotted ? earlier.label : link.label,
         caption: mergeLabels(earlier?.caption ?? '', link.label),

@@ -192,6 +192,7 @@ function merged(links: readonly Link[]): readonly Link[] {
       earlier
         ? {
             ...earlier,
+            place: Math.min(earlier.place, link.place),
             label: mergeLabels(earlier.label, link.label),
             caption: mergeLabels(earlier.caption, link.caption),
             heads: 'both',
@@ -212,8 +213,9 @@ function withResponses(links: readonly Link[], kinds: Kinds): readonly Link[] {
   const roots = active.map(({ from }) => from).filter((box) => !active.some(({ to }) => to === box));
   const clients = roots.filter((box) => kinds.get(box) === 'clients');
   const depths = distancesFrom(clients.length > 0 ? clients : roots, active);
-  const doubt = ({ from, to, label, kind, evidence }: Link): number => {
-    if (evidence === undefined) return 0;
+  const doubt = ({ from, to, label, kind, evidence, isStatedCall }: Link): number => {
+    if (evidence === undefined) return -1;
+    if (isStatedCall) return 0;
     if (kind === 'telemetry') return 5;
     // A consumer that also publishes keeps consuming, if there is a pure producer.
     const consumes = (box: Box): boolean => active.some((each) => each.from === to && each.to === box);

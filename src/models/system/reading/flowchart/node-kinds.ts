@@ -86,6 +86,12 @@ function describedKind(box: Box, arrows: readonly Arrow[]): KindGuess | undefine
   return byId ? [byId, 'label'] : shaped && [shaped, 'shape'];
 }
 
+/** The kind that a node has before its arrows are known. */
+export const ownKindOf = (box: Box): Kind | undefined => {
+  const named = kindNamed(subjectOf(box));
+  return isStore(named) ? named : (kindOfShape(box.shape ?? '') ?? named);
+};
+
 /** A subgraph named after a store holds stores, except for the nodes that work with them. */
 function kindOfZone(box: Box, arrows: readonly Arrow[]): KindGuess | undefined {
   const title = (box.zone ?? '').replace(/\s*\(.*/, '');

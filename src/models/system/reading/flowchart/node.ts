@@ -1,6 +1,7 @@
 /** Parses a flowchart node: an id, a label in brackets that determine its shape, `:::class` and `@{ … }`. */
 import { labelOf } from './label.ts';
 import type { Scanner } from './scanner.ts';
+import { readData } from './shape-data.ts';
 
 export interface Vertex {
   readonly id: string;
@@ -86,21 +87,6 @@ function readShape(scanner: Scanner): Shaped | null {
   return { label, shape: typeof found.shape === 'string' ? found.shape : found.shape(close[0]) };
 }
 
-const pair = /([\w-]+)\s*:\s*(?:"([^"]*)"|'([^']*)'|([^,\n"']*))/g;
-
-/** Parses `@{ shape: cyl, label: "Orders" }`. Returns null if it is not closed. */
-function readData(scanner: Scanner): ReadonlyMap<string, string> | null | undefined {
-  if (!scanner.take(/@\{/y)) return undefined;
-  const inside = scanner.take(/((?:[^}"]|"[^"]*")*)\}/y)?.[1];
-  if (inside === undefined) return null;
-  return new Map(
-    [...inside.matchAll(pair)].map(([, name = '', double, single, bare = '']) => [
-      name,
-      double ?? single ?? bare.trim(),
-    ]),
-  );
-}
-
 /** Parses one node. Returns null if it is missing or malformed. */
 export function readVertex(scanner: Scanner, loose = false): Vertex | null {
   const id = readId(scanner, loose);
@@ -110,10 +96,12 @@ export function readVertex(scanner: Scanner, loose = false): Vertex | null {
   const data = readData(scanner);
   if (data === null) return null;
   const label = data?.get('label');
+  const type = data?.get('labelType');
+  const markdown = type === undefined ? /^\s*`([^`]*)`\s*$/.exec(label ?? '')?.[1] : undefined;
   return {
     id,
-    label: label ? labelOf(label.replace(/\n\s*/g, '\n')) : shaped.label,
-    shape: data?.get('shape') ?? shaped.shape,
+    label: label ? labelOf(markdown ?? label, markdown !== undefined || type === 'markdown') : shaped.label,
+    shape: data?.get('shape') || shaped.shape,
     data,
   };
 }

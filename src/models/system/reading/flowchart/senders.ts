@@ -20,7 +20,7 @@ import { arrowSays, nodeIs } from './vocabulary.ts';
 
 type Described = (box: Box) => Kind | undefined;
 
-const isPerson = (box: Box): boolean => box.shape === 'person' || nodeIs.person(subjectOf(box));
+export const isPerson = (box: Box): boolean => box.shape === 'person' || nodeIs.person(subjectOf(box));
 
 export function isNamedClient(box: Box): boolean {
   const subject = subjectOf(box);
@@ -32,7 +32,7 @@ export function isNamedClient(box: Box): boolean {
   );
 }
 
-const isInClientZone = (box: Box, kind: Kind | undefined): boolean =>
+export const isInClientZone = (box: Box, kind: Kind | undefined): boolean =>
   /\b(?:clients?|devices|users|front-?end)$|客户端|前端/i.test(box.zone ?? '') &&
   !isBackend(box) &&
   !isStore(kind) &&
@@ -40,7 +40,7 @@ const isInClientZone = (box: Box, kind: Kind | undefined): boolean =>
 
 /**
  * Whether the arrows into a node can all be responses or pushes: they are labelled as such, or come from parts that its
- * own requests reach. A caller would be written first, unless the node is a device.
+ * own requests reach. A caller would come first, unless the node is a device.
  */
 function onlyHearsBack(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[], kindOf: Described): boolean {
   const downstream = distancesFrom([box], arrows);
@@ -71,7 +71,7 @@ function asCalled(box: Box, incoming: readonly Arrow[], arrows: readonly Arrow[]
     // The first arrow of a loop is the request. If no other arrow leads into the loop, nothing else could start it.
     const first = arrows.find(({ to }) => distancesFrom([to], arrows).has(box));
     const isClosed = arrows.every(({ from, to }) => downstream.has(from) || !distancesFrom([to], arrows).has(box));
-    // Arrows inside a subgraph are often written first, although a client further up starts the loop.
+    // A named client further along would start the loop instead.
     const hasClient = arrows.some(
       (arrow) =>
         isNamedClient(arrow.from) &&

@@ -13,13 +13,14 @@ import { callsOf } from './calls.ts';
 import { readChart } from './chart.ts';
 import { readCorrections } from './corrections.ts';
 import { dataFlowOf } from './data-flow.ts';
-import { doubtOf, dutyOf } from './doubts.ts';
-import { distancesFrom, graphOf, withoutLoops } from './graph.ts';
-import type { Arrow, Box, Graph } from './graph.ts';
+import { doubtOf, dutyOf, isContested } from './doubts.ts';
+import { distancesFrom, withoutLoops } from './graph.ts';
+import type { Arrow, Box } from './graph.ts';
 import { inferLinks, isAwaited, leadsToStandby } from './link-kinds.ts';
 import type { Link, StatedLink } from './link-kinds.ts';
-import { holdsData } from './node-kinds.ts';
 import type { Kinds } from './node-kinds.ts';
+import { orderedGraphOf } from './order.ts';
+import type { OrderedGraph, Stated } from './order.ts';
 import { isRouter, isStorage, stemOf, subjectOf } from './roles.ts';
 import { inferKinds } from './senders.ts';
 import { arrowSays, nodeIs } from './vocabulary.ts';
@@ -130,6 +131,7 @@ function describeLink(link: Link, links: readonly Link[], kinds: Kinds): LinkDes
       kind,
       evidence,
       doubt: doubtOf(link, links, kinds),
+      ...(isContested(link, links, kinds) && { isContested: true }),
       always,
       heads,
       lines,
@@ -157,28 +159,36 @@ function statementsIn(children: readonly Attributes[], boxes: readonly Box[]) {
   };
 }
 
-function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<SystemDescription, 'nodes' | 'links'> {
-  const { boxes } = graph;
+function statedIn(children: readonly Attributes[], boxes: readonly Box[]): Stated {
+  const { nodeKind } = statementsIn(children, boxes);
+  const pairs = children.map((child) => ['from', 'to'].map((key) => boxNamed(boxes, child[key])?.id));
+  return { kindOf: nodeKind, hasLink: (from, to) => pairs.some((ends) => ends[0] === from && ends[1] === to) };
+}
+
+function inferSystem(graph: OrderedGraph, children: readonly Attributes[]): Pick<SystemDescription, 'nodes' | 'links'> {
+  const { boxes, order } = graph;
   const { nodeKind, statedLink } = statementsIn(children, boxes);
   const arrows = graph.arrows.map((arrow): Arrow => {
     const { kind, isReversed } = statedLink(arrow);
     return { ...arrow, isStatedCall: isReversed === undefined ? kind === 'call' || kind === 'optional' : !isReversed };
   });
+  arrows.sort((a, b) => order.indexOf(a.from) - order.indexOf(b.from) || order.indexOf(a.to) - order.indexOf(b.to));
   // Kinds follow from who calls whom, so they are inferred from the corrected directions.
   const directed = arrows.map((each) =>
     statedLink(each).isReversed ? { ...each, from: each.to, to: each.from } : each,
   );
-  const guesses = inferKinds({ ...graph, arrows: withoutLoops(directed) }, nodeKind);
+  const guesses = inferKinds({ ...graph, boxes: order, arrows: withoutLoops(directed) }, nodeKind);
   const kinds = new Map([...guesses].map(([box, [kind]]) => [box, kind]));
   const awaited = arrows.filter((arrow) => ['call', 'optional'].includes(statedLink(arrow).kind ?? 'call'));
   const { readers, reads } = dataFlowOf(withoutLoops(awaited), kinds, (box) => nodeKind(box) !== undefined);
   for (const box of readers) kinds.set(box, 'clients');
   const aside = boxes.filter((box) => ['aside', 'setup'].includes(guesses.get(box)![1]));
-  const links = inferLinks(arrows, kinds, statedLink, reads);
+  // A part makes its calls in the order in which they are written.
+  const links = [...inferLinks(arrows, kinds, statedLink, reads)].sort((a, b) => a.place - b.place);
   const routings = boxes.map((box) => callsOf(box, links, kinds));
   const pooled = new Set(routings.flatMap(({ calls }) => calls.flat(2)).flatMap(({ fallbacks = [] }) => fallbacks));
   const stems = boxes.map(stemOf);
-  const entries = entriesOf(boxes, links, kinds, readers, aside);
+  const entries = entriesOf(order, links, kinds, readers, aside);
   const nodes = boxes.map((box, at): NodeDescription => {
     const { name, shape, zone, heading, detail } = box;
     const hasTwin = stems.indexOf(stems[at]!) !== stems.lastIndexOf(stems[at]!);
@@ -204,6 +214,7 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
         heading,
         detail,
         needsClients: entries.includes(box),
+        ...(box.id === graph.guessedStart && { isGuessedStart: true }),
         ...(duty && { duty }),
       },
     };
@@ -219,13 +230,13 @@ function inferSystem(graph: Graph, children: readonly Attributes[]): Pick<System
  */
 export function readFlowchart(text: string, children: readonly Attributes[] = []): ChartRead {
   const chart = readChart(text);
-  const graph = graphOf(chart, holdsData);
   const { corrections, slips } = readCorrections(chart.source);
-  const stated = corrections.map((each) => Object.fromEntries(fieldsOf(each)));
+  const stated = [...corrections.map((each) => Object.fromEntries(fieldsOf(each))), ...children];
+  const graph = orderedGraphOf(chart, (boxes) => statedIn(stated, boxes));
   const { title, accTitle, accDescr, direction } = chart;
   return {
     description: {
-      ...inferSystem(graph, [...stated, ...children]),
+      ...inferSystem(graph, stated),
       chart: { title, accTitle, accDescr, direction, zones: graph.zones },
     },
     corrections,
