@@ -11,6 +11,7 @@ import { shows } from '../../../src/story/picture/layers.ts';
 import { pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { idsNamed, subjectsOf } from '../../../src/story/picture/subjects.ts';
 import { startWithIds } from '../../../src/story/story.ts';
+import type { StoryRun } from '../../../src/story/story.ts';
 import { fits, marksOf, withTrail } from '../../../src/story/trail/marks.ts';
 import { finish, loadRule, Tracer } from '../../../src/story/trail/trace.ts';
 import { assert } from '../../assert.ts';
@@ -31,39 +32,47 @@ const trailListHeight = 46;
 export const chapters = withClass(guide, 'chapter');
 export const scenes = chapters.flatMap(diagramsIn).map((tag) => [attribute(tag, 'id')!, tag] as const);
 
-async function drawRestingPictures(tag: Tag) {
-  const { story, steps, plan, settings } = await readDiagram(tag);
-  const ids = tagsIn(guide)
-    .filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'))
-    .map((step) => attribute(step, 'id')!);
-  const run = startWithIds(story);
+type Shown = Pick<Awaited<ReturnType<typeof readDiagram>>, 'story' | 'steps' | 'settings'>;
+
+/** The picture of a run in the step with the index `at`, on each stage. */
+export async function picturesOf({ story, steps, settings }: Shown, at: number, id: string, run: StoryRun) {
+  const step = steps[at]!;
   const rule = await loadRule(story);
-  return steps.flatMap((step, at) => {
-    run.seek(plan.steps[at]!.restMs);
-    const moment = momentOf(story, run, { step, settings });
-    // A chart or a sequence has the stage.
-    if (!shows(moment, 'picture')) return [];
-    const naming = { text: story.text, nameOf: moment.name, idOf: (id: string) => id };
-    const trail = step.trail && rule && finish(new Tracer({ ...story, recipe: run.recipe }, rule).trace(moment));
-    return [phone, low, desktop].map((stage) => {
-      const tall = stage === phone;
-      const frame = trail && !tall ? { ...stage, inset: { ...stage.inset, bottom: trailListHeight } } : stage;
-      const plain = pictureOf(story.concept, { ...moment, tall, ...(!tall && { room: freeSize(frame) }) });
-      assert.ok(!step.trail || (trail && fits(trail, plain)), `${ids[at]} has a trail`);
-      const picture = trail ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
-      const pose = systemPose(picture, frame, subjectsOf([step], picture, naming));
-      const camera = cameraOf({ picture, frame, ...(pose && { pose }) });
-      return {
-        id: ids[at]!,
-        where: `step ${at + 1} at ${frame.width} × ${frame.height} px`,
-        isDesktop: stage === desktop,
-        picture,
-        camera,
-        layout: layoutLabels(picture, camera, { badgesOnly: tall }),
-        unknown: idsNamed(step.look ?? '', picture, naming).unknown,
-      };
-    });
+  const moment = momentOf(story, run, { step, settings });
+  // A chart or a sequence has the stage.
+  if (!shows(moment, 'picture')) return [];
+  const naming = { text: story.text, nameOf: moment.name, idOf: (id: string) => id };
+  const trail = step.trail && rule && finish(new Tracer({ ...story, recipe: run.recipe }, rule).trace(moment));
+  return [phone, low, desktop].map((stage) => {
+    const tall = stage === phone;
+    const frame = trail && !tall ? { ...stage, inset: { ...stage.inset, bottom: trailListHeight } } : stage;
+    const plain = pictureOf(story.concept, { ...moment, tall, ...(!tall && { room: freeSize(frame) }) });
+    assert.ok(!step.trail || (trail && fits(trail, plain)), `${id} has a trail`);
+    const picture = trail ? withTrail(plain, marksOf(trail, plain, frame)) : plain;
+    const pose = systemPose(picture, frame, subjectsOf([step], picture, naming));
+    const camera = cameraOf({ picture, frame, ...(pose && { pose }) });
+    return {
+      id,
+      where: `step ${at + 1} at ${frame.width} × ${frame.height} px`,
+      isDesktop: stage === desktop,
+      picture,
+      camera,
+      layout: layoutLabels(picture, camera, { badgesOnly: tall }),
+      unknown: idsNamed(step.look ?? '', picture, naming).unknown,
+    };
   });
+}
+
+async function drawRestingPictures(tag: Tag) {
+  const diagram = await readDiagram(tag);
+  const steps = tagsIn(guide).filter((step) => attribute(step, 'data-ds-for') === attribute(tag, 'id'));
+  const run = startWithIds(diagram.story);
+  const pictures = [];
+  for (const [at, step] of steps.entries()) {
+    run.seek(diagram.plan.steps[at]!.restMs);
+    pictures.push(...(await picturesOf(diagram, at, attribute(step, 'id')!, run)));
+  }
+  return pictures;
 }
 
 const drawn = new Map<Tag, ReturnType<typeof drawRestingPictures>>();

@@ -13,7 +13,7 @@ import { assert } from '../../assert.ts';
 import { attribute, examples, guide, readDiagram, sourceOf, tagsIn, textOf, withClass } from '../guide-page.ts';
 import { cropped } from './cropped.ts';
 import { chapters, desktopFaults, restingPictures, scenes } from './guide-pictures.ts';
-import { collisionsOf } from './label-defects.ts';
+import { collisionsOf, onSigns } from './label-defects.ts';
 import { seenAt } from './moments.ts';
 import { drawMarks, pictureOf } from '../../../src/story/picture/picture-of.ts';
 import { momentOf } from '../../../src/story/moment.ts';
@@ -136,7 +136,7 @@ describe('the guide', () => {
 
     it(`keeps each label of ${name} on the stage, and off the nodes and the other labels`, async () => {
       const defects = (await restingPictures(tag)).flatMap((seen) =>
-        collisionsOf(seen).map(({ kind, what }) => `${seen.id}, ${seen.where}: ${kind} ${what}`),
+        [...collisionsOf(seen), ...onSigns(seen)].map(({ kind, what }) => `${seen.id}, ${seen.where}: ${kind} ${what}`),
       );
       assert.deepEqual(defects, []);
     });

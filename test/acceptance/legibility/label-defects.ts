@@ -153,6 +153,18 @@ function onNodes({ picture, camera, layout: { texts } }: Seen): Fault[] {
     );
 }
 
+/** Labels over the middle of a sign that says how a request went. */
+export function onSigns({ picture, camera, layout: { texts } }: Seen): Fault[] {
+  return picture.solids
+    .filter(({ body }) => /^(?:no-entry|tick|cross)$/.test(body ?? ''))
+    .flatMap((sign) => {
+      const box = solidBox(camera, sign);
+      return texts
+        .filter((text) => overlaps(text, box, -(box.right - box.left) / 4))
+        .map((text) => ({ kind: 'covered' as const, what: `${say(text)} on ${sign.id}` }));
+    });
+}
+
 /** Labels that cover a node or another label, or leave the stage. */
 export const collisionsOf = (seen: Seen): readonly Fault[] => [...onNodes(seen), ...covered(seen), ...cut(seen)];
 
