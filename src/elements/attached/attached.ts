@@ -3,7 +3,7 @@ import { excerpt } from '../../models/kernel/grammar.ts';
 import { attachedWords } from '../../story/languages/en/attached.ts';
 import type { Change } from '../base/changes.ts';
 import { reportMissingControls, reportModelError } from '../../story/checks/report-bad-input.ts';
-import { isReadersRun } from '../base/checks/authored.ts';
+import { isReadersRun } from '../base/playback/authored.ts';
 import { Companion } from '../base/companion.ts';
 import { LinkedDiagrams } from '../base/linked-diagrams.ts';
 import { loadPart } from '../base/page/load-part.ts';

@@ -1,6 +1,6 @@
 /** Reports steps and notes whose `expect` fails in the author's story. */
 import { reportBadChildren } from '../../story/checks/report-bad-input.ts';
-import { authoredOf } from './checks/authored.ts';
+import { authoredOf } from './playback/authored.ts';
 import { whenIdle } from './checks/when-idle.ts';
 import type { DiagramContext } from './context.ts';
 import { claimsOf } from '../../story/markup/claims.ts';

@@ -2,7 +2,7 @@
 import { reportBadChildren } from '../../story/checks/report-bad-input.ts';
 import { recipeOf } from '../../story/markup/script.ts';
 import type { Story } from '../../story/story.ts';
-import { authoredOf } from './checks/authored.ts';
+import { authoredOf } from './playback/authored.ts';
 import { whenIdle } from './checks/when-idle.ts';
 import type { DiagramContext } from './context.ts';
 import { loadPart } from './page/load-part.ts';

@@ -24,7 +24,7 @@ import { problemList } from '../base/ui/problem-list.ts';
 import { challengeStyles } from './challenge.styles.ts';
 import { Commentary, textOf } from './commentary.ts';
 import { conditionList } from './conditions.ts';
-import { isReadersRun } from '../base/checks/authored.ts';
+import { isReadersRun } from '../base/playback/authored.ts';
 import { authoredStory, Game } from './game.ts';
 import { showEnd } from './show-end.ts';
 
@@ -175,9 +175,8 @@ export class DsChallenge extends Attached implements SettingProperties<typeof ow
     const { reasons, mistakes } = readReasons(reasonElements(this), this.#measure(game), this.#parse.bind(this, game));
     // The reader's moves may have removed what a reason names.
     if (isReadersRun(game.source.parts.session)) return reasons;
-    const [mistake] = mistakes;
-    if (mistake) {
-      const { element, attribute = '', phrase } = mistake;
+    if (mistakes[0]) {
+      const { element, attribute = '', phrase } = mistakes[0];
       const value = excerpt(element.getAttribute(attribute) ?? '');
       const topic = `${attribute} ${value}`;
       this.problems.report('reasons', { code: 'bad-attribute', topic, recoverable: true, attribute, value, phrase });

@@ -4,7 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { SettingValue } from '../../models/kernel/settings.ts';
 import { Attached } from '../attached/attached.ts';
 import { remember, replay } from '../attached/replay.ts';
-import { authoredOf } from '../base/checks/authored.ts';
+import { authoredOf } from '../base/playback/authored.ts';
 import { whenIdle } from '../base/checks/when-idle.ts';
 import { loadPart } from '../base/page/load-part.ts';
 import { define } from '../base/page/define.ts';

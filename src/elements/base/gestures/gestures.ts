@@ -4,7 +4,7 @@ import type { Camera } from '../../../scene/camera.ts';
 import { controlFault, gestureFault } from '../../../story/checks/gestures.ts';
 import { gestureAttribute, gestureControls, isInOtherStep, isSlider, stepOf } from '../../../story/gestures/gesture.ts';
 import { inEnglish, joinMessages } from '../../../story/text/message.ts';
-import { authoredOf } from '../checks/authored.ts';
+import { authoredOf } from '../playback/authored.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import type { Session } from '../playback/session.ts';

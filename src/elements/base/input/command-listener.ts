@@ -1,6 +1,6 @@
 /** Handles commands from buttons on the page: `commandfor="id"` and `command="--crash"`. */
 import type { ReactiveController } from 'lit';
-import { authoredOf } from '../checks/authored.ts';
+import { authoredOf } from '../playback/authored.ts';
 import type { DiagramContext } from '../context.ts';
 import { parseCommands } from '../../../story/markup/commands.ts';
 import type { Page } from '../page/page.ts';

@@ -15,7 +15,7 @@ import { momentOf } from '../../../story/moment.ts';
 import { namingOf } from '../../../story/naming.ts';
 import type { Story } from '../../../story/story.ts';
 import type { Measures } from '../../../story/text/measures.ts';
-import { authoredOf } from '../checks/authored.ts';
+import { authoredOf } from '../playback/authored.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';

@@ -1,5 +1,5 @@
 import { reportUnusedNames } from '../../../story/checks/report-bad-input.ts';
-import { isReadersRun } from '../checks/authored.ts';
+import { isReadersRun } from './authored.ts';
 import type { DiagramContext } from '../context.ts';
 import type { SessionState } from './session.contract.ts';
 

@@ -1,8 +1,8 @@
 /** After the first render, checks the author's timed markup for actions with no effect and names that match nothing. */
 import { isSame } from '../../../scene/is-same.ts';
 import { reportBadChildren, reportBadPictures } from '../../../story/checks/report-bad-input.ts';
-import { authoredOf } from '../checks/authored.ts';
-import type { Authored } from '../checks/authored.ts';
+import { authoredOf } from './authored.ts';
+import type { Authored } from './authored.ts';
 import { whenIdle } from '../checks/when-idle.ts';
 import type { DiagramContext } from '../context.ts';
 import { loadPart } from '../page/load-part.ts';

@@ -4,7 +4,7 @@ import { reportBadChildren, reportMissingControls } from '../../../../story/chec
 import { namedFigure } from '../../../../story/figure/span.ts';
 import type { Switch } from '../../../../story/figure/switch.ts';
 import type { StringId } from '../../../../story/languages/words.ts';
-import { isReadersRun } from '../../checks/authored.ts';
+import { isReadersRun } from '../authored.ts';
 import type { DiagramContext } from '../../context.ts';
 import { fire } from '../../events.ts';
 import { loadPart } from '../../page/load-part.ts';

@@ -9,7 +9,7 @@ import { startWithIds } from '../../../story/story.ts';
 import type { Story } from '../../../story/story.ts';
 import { nodeNames } from '../../../story/text/node-names.ts';
 import { storyEnd } from '../../../story/times.ts';
-import type { SessionState } from '../playback/session.contract.ts';
+import type { SessionState } from './session.contract.ts';
 
 export interface Authored<Config extends object, State> extends Markup {
   readonly concept: Concept<Config, State>;
