@@ -9,8 +9,8 @@ import { configuration, rowLayout } from './configuration.ts';
 export const rules: MeshPicture = {
   ...configuration,
   draw(moment, picture) {
-    // The tags above the sheets would hide a sign that stood nearer to the proxies.
-    const outsider = { signSize: 1.6, signAt: 0.54, reach: 0.75 };
+    // The tags above the sheets would hide a sign or an arrowhead nearer to the proxies.
+    const outsider = { signSize: 1.6, signAt: 0.65, reach: 0.62 };
     const layout = rowLayout(moment, { outsider, hasSheets: true, proxySize: 1.2 });
     drawGrounds(moment, layout, picture);
     drawPlane(moment, layout, picture);
