@@ -31,6 +31,7 @@ function readOpening(info: string) {
 export function markAdmonitions(prose: string, dialect: Dialect, note: Note): Edit[] {
   const edits: Edit[] = [];
   const open: RegExpExecArray[] = [];
+  const unknown = new Map<RegExpExecArray, Edit>();
   const shown = ([line]: RegExpExecArray): string => excerpt(/:[^\0]*/.exec(line)![0].trim());
   for (const match of prose.matchAll(colonLine)) {
     const { 1: lead = '', 2: colons = '', 3: info, index } = match;
@@ -42,11 +43,15 @@ export function markAdmonitions(prose: string, dialect: Dialect, note: Note): Ed
     edits.push({ from, to: index + lead.length + colons.length, text });
     if (!info) continue;
     open.push(match);
-    if (!readOpening(info).kind)
-      note(index, `${shown(match)} is replaced by its content. An admonition is one of ${kinds.join(', ')}`);
+    if (!readOpening(info).kind) unknown.set(match, edits.at(-1)!);
   }
-  for (const match of open) note(match.index, `${shown(match)} is not closed. End it with a line of ${match[2]}`);
-  return edits;
+  // With neither a known name nor an end, the line is prose.
+  const unwanted = new Set(open.map((match) => unknown.get(match)));
+  for (const match of open)
+    if (!unknown.delete(match)) note(match.index, `${shown(match)} is not closed. End it with a line of ${match[2]}`);
+  for (const match of unknown.keys())
+    note(match.index, `${shown(match)} is replaced by its content. An admonition is one of ${kinds.join(', ')}`);
+  return edits.filter((edit) => !unwanted.has(edit));
 }
 
 export const hasUnreadColons = (text: string): boolean => text.includes(marker);

@@ -5,15 +5,17 @@
  */
 import type { MarkdownIt, StateBlock, StateCore, StateInline, Token } from 'markdown-it';
 import attrs from 'markdown-it-attrs';
+import { readFence } from '../../fences/fence.ts';
 import { matchAt } from '../source/stray-tags.ts';
 
 const [leftDelimiter, rightDelimiter] = ['\ufdd5', '\ufdd6'];
 
-/** The checker would not see a reading step in a list, and the plugin hides the cells under a span. */
-const item = String.raw`(?:(?:\.[\p{L}_][\p{L}\p{N}_-]*)+|#[\p{L}\p{N}_][\p{L}\p{N}_:.-]*|(?!data-ds|colspan|rowspan)[a-z][\w-]*=(?:"[^"{}\n]*"|'[^'"{}\n]*'|[^\s"'{},]+))`;
+/** A list runs no code. The checker would not see a reading step in it, and the plugin hides the cells under a span. */
+const refused = 'on|href=|src=|data-ds|colspan|rowspan';
+const item = String.raw`(?:(?:\.[\p{L}_][\p{L}\p{N}_-]*)+|#[\p{L}\p{N}_][\p{L}\p{N}_:.-]*|(?!${refused})[a-z][\w-]*=(?:"[^"{}\\\n]*"|'[^'"{}\\\n]*'|[^\s"'{},]+))`;
 /** Without kramdown's colon, `{x=1}` is prose. */
 export const attributeList = new RegExp(
-  String.raw`\{(?:: *| *(?=[.#]|(?:id|class|style|width|height|target)=))${item}(?: +${item})* *\}`,
+  String.raw`\{(?:: *| *(?=[.#]|(?:id|class|style)=["']|(?:width|height)=|target=["'_]))${item}(?: +${item})* *\}`,
   'uy',
 );
 
@@ -35,8 +37,10 @@ function inlineList(state: StateInline, silent: boolean): boolean {
 function blockList(state: StateBlock, line: number, _end: number, silent: boolean): boolean {
   const list = state.src.slice(state.bMarks[line]! + state.tShift[line]!, state.eMarks[line]).trimEnd();
   if (matchAt(attributeList, list, 0) !== list) return false;
-  if (silent) return true;
   const meta = { list, isBelow: line > 0 && !state.isEmpty(line - 1) };
+  // Without the colon, it is prose if it stands alone, or in the middle of a paragraph.
+  if (!list.startsWith('{:') && meta.isBelow !== state.isEmpty(line + 1)) return false;
+  if (silent) return true;
   Object.assign(state.push('attribute_list', '', 0), { meta, map: [line, line + 1] });
   state.line = line + 1;
   return true;
@@ -48,7 +52,10 @@ function ownerOf(tokens: readonly Token[], at: number): Token | undefined {
   const isBlock = (token: Token): boolean => token.level <= level && token.nesting >= 0 && !token.meta?.['list'];
   const isBelow = meta!['isBelow'] && (tokens[at - 1]?.nesting ?? 1) < 1;
   // The paragraph of a tight list has no tag, so its item takes the attributes.
-  const owner = (isBelow ? tokens.slice(0, at).reverse() : tokens.slice(at)).find((t) => isBlock(t) && !t.hidden);
+  let place = at;
+  while (tokens[place] && (!isBlock(tokens[place]!) || tokens[place]!.hidden)) place += isBelow ? -1 : 1;
+  const owner = tokens[place];
+  if (owner?.type === 'fence' && readFence(owner.info, owner.content)) return undefined;
   return owner && !/^(?:html|formula|container|alert|footnote)_/.test(owner.type) ? owner : undefined;
 }
 
@@ -60,22 +67,23 @@ function handOver({ tokens }: StateCore): void {
       owner.info = (owner.info + delimited(String(meta!['list']))).replace(rightDelimiter + leftDelimiter, ' ');
       tokens[at]!.hidden = true;
     }
+    let before: Token | undefined;
     for (const [place, child] of (children ?? []).entries()) {
+      const previous = children![place - 1];
+      if (previous?.content || !previous?.meta?.['list']) before = previous;
       if (!child.meta?.['list']) continue;
-      const before = children!
-        .slice(0, place)
-        .filter((each) => each.content || !each.meta?.['list'])
-        .at(-1);
       const isAttached = before && (before.nesting < 0 || /^(?:image|code_inline)$/.test(before.type));
       const isLast = before && place === children!.length - 1 && !/[$\]]$/.test(before.content);
-      const endsBlock = isLast && (tokens[at - 1]?.type === 'heading_open' || child.content.startsWith('{:'));
+      const isApart = child.content.startsWith('{#') || before?.content.endsWith(' ');
+      const endsBlock =
+        isLast && ((tokens[at - 1]?.type === 'heading_open' && isApart) || child.content.startsWith('{:'));
       if (before?.content.endsWith(rightDelimiter)) {
         before.content = `${before.content.slice(0, -1)} ${delimited(child.content).slice(1)}`;
         before.meta!['list'] += child.content;
         child.content = '';
       } else if (isAttached || endsBlock) {
         Object.assign(child, { type: 'text', content: delimited(child.content) });
-        if (!isAttached) before.content = before.content.trimEnd();
+        if (before && !isAttached) before.content = before.content.trimEnd();
       }
     }
   }

@@ -6,8 +6,8 @@ const delimited = [
   // Pandoc's rule, under which "$5 or $10" is text.
   /\$(?![\s$])(?:\\.|[^\\$`])+?(?<!\s)\$(?!\d)/y,
   // These also escape a bracket, so the content must look like TeX.
-  /\\\((?=(?:(?!\\\))[^])*?(?:\\[a-z]|(?<!\\)[_^]))[^`]+?\\\)/iy,
-  /\\\[(?=(?:(?!\\\])[^])*?(?:\\[a-z]|(?<!\\)[_^]))[^`]+?\\\]/iy,
+  /\\\((?=(?:(?!\\\))[^]){0,2000}?(?:\\[a-z]|(?<!\\)[_^]))[^`]{1,2000}?\\\)/iy,
+  /\\\[(?=(?:(?!\\\])[^]){0,2000}?(?:\\[a-z]|(?<!\\)[_^]))[^`]{1,2000}?\\\]/iy,
 ];
 export const anyFormula = new RegExp(delimited.map(({ source }) => source).join('|'), 'gi');
 /** Bounds the search for the end of each `$`. */

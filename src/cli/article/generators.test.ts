@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { assert } from '../../../test/assert.ts';
 import { runCommand } from '../main.ts';
 import type { Dialect } from '../source/commonmark.ts';
@@ -111,6 +112,53 @@ describe('a comment in a post', () => {
   });
 });
 
+describe('prose that looks like the syntax of a generator', () => {
+  it('is shown as typed, and passes check', async () => {
+    for (const post of [
+      '{#each xs as {a, b}} and ${#}',
+      'Use ${#a[${i}]}, ${##} or ${x#}',
+      '$x^{# S} + y^{#} + z^{{!a}}$',
+      '{# of nodes} and {C#}',
+      '::: joins two lists',
+      'The row\n{id=3}',
+      'The file\n{.env}\nis hidden',
+    ]) {
+      assert.equal(shown(post), post);
+      assert.match(await check('a.md', `${post}\n\n${diagram}`), /^0/, post);
+    }
+    assert.equal(shown('## User {id=3}\n## a{.js}\n\n{#1}\n\nA'), 'User {id=3}a{.js}{#1}A');
+    for (const post of ["<img alt='a <!-- b -->'>", '[a](c "a <!-- b -->")']) assert.match(html(post), /!-- b --/);
+    assert.equal(shown('{# a } b\n\nc #}A{#b {c}#}'), 'A');
+  });
+
+  it('gets a note if it is taken for a comment', async () => {
+    for (const post of ['{{!ok}} negates', 'Bind <%# Eval() %>', 'Call f() {/* empty */}', 'From {# to #}'])
+      assert.match(await check('a.md', post), /a\.md:1: note: .*left out/, post);
+  });
+
+  it('loses no word, and leaks no marker or handler, in random posts', () => {
+    const pieces =
+      '\n|\n\n| |    |> |- |## |`|```|*|$|\\|{|}|:::|\n:::tip\n|\n:::\n|{: .a}|{#b}|{.c}|{: onclick="d"}|[e](f)|![g](h)|![|](i)|---|, Word,';
+    const marks = '{#|#}|{/*|*/}|<!--|-->|<A>|</A>|<div>|{% raw %}|{% highlight c %}|{% endhighlight %}|\r|import ';
+    for (const all of [pieces, `${pieces}|${marks}`])
+      fc.assert(
+        fc.property(
+          fc.array(fc.constantFrom(...all.split('|')), { maxLength: 14, size: 'max' }),
+          fc.constantFrom<Dialect>('commonmark', 'mdx'),
+          (parts, dialect) => {
+            const post = parts.join('');
+            const { html: page, remarks } = renderMarkdown(post, dialect);
+            assert.ok(!/[\ufdd0-\ufddf]|%EF%B7|<\w[^<>{]* onclick=/.test(page), page);
+            for (const { line } of remarks) assert.ok(line >= 1 && line <= post.split(/[\r\n]/).length);
+            if (all === pieces && !post.includes('```') && remarks.length === 0)
+              assert.equal(page.split('Word').length, post.split('Word').length, page);
+          },
+        ),
+        { seed: 1, numRuns: 250 },
+      );
+  });
+});
+
 describe('an admonition', () => {
   const brief = (source: string, dialect?: Dialect): string =>
     html(source, dialect).replace(/class="(?:markdown-alert[ -])+(\w+)"/g, '$1');
@@ -163,6 +211,10 @@ describe('an attribute list', () => {
     );
   });
 
+  it('gets a note below a diagram, which cannot take it', () => {
+    assert.deepEqual(noted(`${diagram}\n{: .a}`), [6]);
+  });
+
   it('takes no ordinary braces', () => {
     for (const braces of [
       '{a, b}',
@@ -201,6 +253,8 @@ describe("a generator's other syntax", () => {
       '%% a %%',
       'B {: .a} c',
       '{: data-ds-for="a"}',
+      '{: onclick="a()"}',
+      '{: href="javascript:a()"}',
     ]) {
       assert.equal(shown(`A\n${syntax}`), `A\n${syntax}`);
       assert.deepEqual(noted(`A\n${syntax}`), [2], syntax);

@@ -5,7 +5,7 @@ import type { Dialect } from '../source/commonmark.ts';
 import type { Remark } from '../source/diagnostics.ts';
 import type { Span } from '../source/figures.ts';
 import { endOfBraces, isComponent } from '../source/jsx.ts';
-import { blocksOf, lineStarts, matchAt } from '../source/stray-tags.ts';
+import { blocksOf, lineIn, lineStarts, matchAt } from '../source/stray-tags.ts';
 import { markAdmonitions } from './admonitions.ts';
 import { attributeList } from './attribute-lists.ts';
 import { apply } from './edits.ts';
@@ -80,17 +80,22 @@ function withoutJsx(source: string, prose: string, note: Note): Edit[] {
   const edits = [...prose.matchAll(mdxModule)]
     .map(({ index: from }) => ({ from, to: findInJsx(/\n[ \t]*\n|$/y, source, from), text: '' }))
     .filter(({ to }) => to > 0);
-  for (const { 1: slash, 2: name, index: from } of prose.matchAll(/<(\/?)([A-Z][\w.]*)(?=[\s/>])/g)) {
-    if (edits.some((edit) => edit.from <= from && from < edit.to)) continue;
+  const modules = edits.map((edit) => ({ ...edit, text: hide(prose.slice(edit.from, edit.to)) }));
+  const steps = new Set(prose.match(/(?<=<)[A-Z][\w.]*(?=\s[^<>]*data-ds)/g));
+  const body = apply(prose, modules).text.slice(0, source.lastIndexOf('>') + 1);
+  let done = 0;
+  for (const { 1: slash, 2: name, index: from } of body.matchAll(/<(\/?)([A-Z][\w.]*)(?=[\s/>])/g)) {
+    if (from < done) continue;
     const to = findInJsx(/>/y, source, from) + 1;
     const tag = source.slice(from, to);
     const isPaired = tag.endsWith('/>') || isComponent(name!, prose);
     // A reading step needs its element.
-    if (!tag || !isPaired || new RegExp(`<${name}\\s[^<>]*data-ds`).test(prose)) continue;
+    if (!tag || !isPaired || steps.has(name!)) continue;
     const label = /\s(?:label|title)=(["'])(.+?)\1/.exec(tag.replace(/\{[^]*\}/, ''))?.[2];
     const indent = /^[ \t]*$/.exec(source.slice(source.lastIndexOf('\n', from) + 1, from))?.[0];
     const text = label && indent !== undefined ? `\n${indent}**${literal(label.trim())}**\n` : '';
     edits.push({ from, to, text });
+    done = to;
     const what = tag.endsWith('/>') ? 'is left out' : 'is replaced by its content';
     if (!slash) note(from, `<${name}> ${what}, because components are not run`);
   }
@@ -128,8 +133,7 @@ export function rewrite(body: string, dialect: Dialect, title: string): Rewritte
   const { comments, prose } = scanComments(source, dialect);
   const notes: Remark[] = [];
   const starts = lineStarts(source);
-  const note: Note = (offset, text) =>
-    void notes.push({ line: starts.filter((start) => start <= offset).length, text, isNote: true });
+  const note: Note = (offset, text) => void notes.push({ line: lineIn(starts, offset), text, isNote: true });
   const edits = [
     ...comments.map((comment) => removal(source, comment)),
     ...highlightAsFence(source, prose),

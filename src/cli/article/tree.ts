@@ -48,11 +48,3 @@ export function insert(parent: Parent, markup: string, before?: DefaultTreeAdapt
     if (before) adapter.insertBefore(parent, node, before);
     else adapter.appendChild(parent, node);
 }
-
-/** Those without words stay, because frameworks use them to mark places. */
-export function removeComments(document: Parent): void {
-  for (const each of [document, ...descendants(document)]) {
-    const parent = 'content' in each ? each.content : each;
-    parent.childNodes = parent.childNodes.filter((node) => !('data' in node && /[\p{L}\p{N}]/u.test(node.data)));
-  }
-}

@@ -9,7 +9,6 @@ import {
   insert,
   parseDocument,
   remove,
-  removeComments,
   setAttribute,
   setText,
   textOf,
@@ -20,6 +19,7 @@ import { reasonOf } from '../machine.ts';
 import type { Machine } from '../machine.ts';
 import { posterClass } from '../source/figures.ts';
 import type { Still } from '../stills/insert-stills.ts';
+import { removeComments } from './comments.ts';
 import { completeHead, isArticleStyles, summaryOf } from './head.ts';
 import type { Summary } from './head.ts';
 import { Linker } from './linker.ts';

@@ -1,9 +1,10 @@
 /** Tells a post's comments from its code and its prose. The checker and the renderer both leave the comments out. */
+import { excerpt } from '../../models/kernel/grammar.ts';
 import { mkDocsAsLists } from './commonmark.ts';
 import type { Dialect } from './commonmark.ts';
 import type { Remark } from './diagnostics.ts';
 import type { Span } from './figures.ts';
-import { blocksOf, lineStarts, matchAt } from './stray-tags.ts';
+import { blocksOf, lineIn, lineStarts, matchAt } from './stray-tags.ts';
 
 export interface Scan {
   readonly comments: readonly Span[];
@@ -31,8 +32,8 @@ const syntaxes: readonly Syntax[] = [
     cure: '{% endcomment %}',
   },
   { start: /\{%-?\s*#/y, end: /%\}/g, cure: '%}' },
-  // Nunjucks, Jinja and Tera. A heading's `{#id}` is no comment.
-  { start: /\{#(?!(?!-)[^\s{}][^{}\n]*(?<!#)\}|\})/y, end: /#\}/g, cure: '#}' },
+  // Nunjucks, Jinja and Tera.
+  { start: /\{#/y, end: /#\}/g, cure: '#}' },
   // Hugo
   { start: /\{\{-? *\/\*/y, end: /\*\/ *-?\}\}/g, cure: '*/}}' },
   { start: /\{\{[<%] *comment *[>%]\}\}/y, end: /\{\{[<%] *\/ *comment *[>%]\}\}/g, cure: '{{< /comment >}}' },
@@ -43,9 +44,18 @@ const syntaxes: readonly Syntax[] = [
   // kramdown
   { start: /\{::comment\}/y, end: /\{:\/(?:comment)?\}/g, cure: '{:/comment}' },
   // MDX, which Docusaurus also reads in .md files.
-  { start: /\{\/\*(?!(?:(?!\*\/)[^])*\*\/\s*[^\s}/])/y, end: /\*\/\s*\}/g, cure: '*/}' },
+  { start: /\{\/\*(?!(?:(?!\*\/|\{\/\*)[^])*\*\/\s*[^\s}/])/y, end: /\*\/\s*\}/g, cure: '*/}' },
 ];
 
+/** These only start like a comment. */
+const lookalikes = [
+  // The shell's `${#}`, TeX's `x^{#}`, and Mermaid's `A{{!ready}}`
+  /\{#\}|(?<=[$^])\{#\S|(?<=[\w$^])\{\{![^\s-]/y,
+  // A plain brace ends `{#id}`, Svelte's `{#each a as {b}}` and `{# of nodes}`, unless a comment's own end follows.
+  /(?!\{#[\s-](?:(?!\{#)[^])*?[\s-]#\}(?!`))\{#(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*(?<!#)\}/y,
+];
+/** An escape, an attribute or a link's title with `<!--` in it, a sign that may start code or a comment, or a new line. */
+const signs = /\\[^\w\s]|(?:=|\]\([^\s()]+ )(?="[^"{\n]*<!--[^"\n]*"|'[^'{\n]*<!--[^'\n]*')|[`<{[]|^/gm;
 /** Outside MDX, braces with a space before the comment are prose about code. */
 const mdxComment = /\{\s*(?:(?:\/\*(?:(?!\*\/)[^])*\*\/|\/\/.*[\r\n])\s*)+\}/y;
 /** A link definition that nothing uses. Markdown shows it if it touches a paragraph, or has brackets inside. */
@@ -81,15 +91,18 @@ class Scanner implements Scan {
   prose = '';
   readonly #text: string;
   readonly #dialect: Dialect;
+  readonly #starts: readonly number[];
+  readonly #unclosed = new Set<Syntax>();
   #rawUntil = 0;
 
   constructor(text: string, dialect: Dialect) {
     this.#text = text;
     this.#dialect = dialect;
+    this.#starts = lineStarts(text);
     const findBlocks = () => blocksOf(mkDocsAsLists(withoutComments(text, this.comments)), dialect);
     let blocks = findBlocks();
     let next = 0;
-    for (const { 0: sign, index: at } of text.matchAll(/\\[^\w\s]|="(?=[^"{\n]*<!--[^"\n]*")|[`<{[]|^/gm)) {
+    for (const { 0: sign, index: at } of text.matchAll(signs)) {
       if (at < this.prose.length) continue;
       this.prose += text.slice(this.prose.length, at);
       while (blocks[next] && blocks[next]!.to <= at) next++;
@@ -104,8 +117,10 @@ class Scanner implements Scan {
       // These keep lists or words apart, or a block of HTML together. They stay comments in the rendered page.
       if (comment.startsWith('<!--') && ((to <= end && startsLine(text, at)) || /^<!--\s*-->/.test(comment))) continue;
       this.comments.push({ from: at, to });
-      // The comment may have opened a fence or a list.
-      if (to > end) [blocks, next] = [findBlocks(), 0];
+      while (blocks[next] && blocks[next]!.to < to) next++;
+      // The comment may have opened a fence or a list. Neither lasts from its text into an unindented block.
+      const isOver = blocks[next]?.kind === 'text' && matchAt(/[ \t]*(?:\r?\n){2,}\S/y, text, to);
+      if (to > end && !isOver) [blocks, next] = [findBlocks(), 0];
     }
     this.prose += text.slice(this.prose.length);
   }
@@ -113,7 +128,7 @@ class Scanner implements Scan {
   #codeAt(sign: string, at: number, blockEnd: number): string | undefined {
     const text = this.#text;
     if (sign.startsWith('\\')) return sign;
-    if (sign === '="') return matchAt(/="[^"]*"/y, text, at);
+    if (/^[=\]]/.test(sign)) return sign + matchAt(/"[^"]*"|'[^']*'/y, text, at + sign.length)!;
     if (sign === '`') return matchAt(codeSpan, text.slice(at, blockEnd), 0);
     const element = matchAt(codeElement, text, at);
     const isInSentence = matchAt(/(?<=[\p{L},] )/uy, text, at) !== undefined;
@@ -132,13 +147,17 @@ class Scanner implements Scan {
     const whole = matchAt(unusedLink, text, at) ?? (this.#dialect === 'mdx' && matchAt(mdxComment, text, at));
     if (whole) return at + whole.length;
     const syntax = syntaxes.find(({ start }) => matchAt(start, text, at));
-    if (!syntax) return undefined;
+    if (!syntax || lookalikes.some((pattern) => matchAt(pattern, text, at))) return undefined;
     const start = matchAt(syntax.start, text, at)!;
     let depth = 1;
-    for (const { 0: mark, 1: nested, index } of matchesFrom(syntax.end, text, at + start.length)) {
+    const marks = this.#unclosed.has(syntax) ? [] : matchesFrom(syntax.end, text, at + start.length);
+    let hasMarks = false;
+    for (const { 0: mark, 1: nested, index } of marks) {
+      hasMarks = true;
       depth += nested ? 1 : -1;
-      if (depth === 0) return this.#noteIfLong(start, at, index + mark.length, blockEnd);
+      if (depth === 0) return this.#noteIfUnsure(start, at, index + mark.length, blockEnd);
     }
+    if (!hasMarks) this.#unclosed.add(syntax);
     // In a sentence, it is more likely the subject than a comment.
     this.remarks.push({
       line: this.#lineAt(at),
@@ -162,22 +181,26 @@ class Scanner implements Scan {
         const why = 'other tools end the comment at this -->, and publish the rest. Move the fence out of the post';
         this.remarks.push({ line: this.#lineAt(first - 1), text: why, isNote: true });
       }
-      return this.#noteIfLong('<!--', at, to, blockEnd);
+      return this.#noteIfUnsure('<!--', at, to, blockEnd);
     }
     return undefined;
   }
 
-  /** Two sentences that mention the marks would otherwise lose the paragraphs between them in silence. */
-  #noteIfLong(start: string, at: number, to: number, blockEnd: number): number {
-    if (to > blockEnd && !startsLine(this.#text, at)) {
-      const text = `${start} starts a comment, so all up to line ${this.#lineAt(to)} is left out. To show it, put it in backticks`;
+  /** Prose that mentions the marks, or Vue's `{{!ok}}`, would otherwise lose words in silence. */
+  #noteIfUnsure(start: string, at: number, to: number, blockEnd: number): number {
+    const isLong = to > blockEnd;
+    const comment = this.#text.slice(at, to);
+    const mayBeProse = isLong || !/^(?:<!--|[{%<:\s-]+comment|\{\/\* *#)/.test(comment);
+    if (/^\{\{![^\s-]/.test(comment) || (mayBeProse && !startsLine(this.#text, at))) {
+      const what = isLong ? `all up to line ${this.#lineAt(to)}` : excerpt(comment.replace(/\s+/g, ' '));
+      const text = `${start} starts a comment, so ${what} is left out. To show it, put it in backticks`;
       this.remarks.push({ line: this.#lineAt(at), text, isNote: true });
     }
     return to;
   }
 
   #lineAt(at: number): number {
-    return lineStarts(this.#text.slice(0, at)).length;
+    return lineIn(this.#starts, at);
   }
 }
 

@@ -57,6 +57,17 @@ export const lineStarts = (text: string): number[] => [
   ...[...text.matchAll(/\r\n?|\n/g)].map((m) => m.index + m[0].length),
 ];
 
+/** The number of the line that has an offset. */
+export function lineIn(starts: readonly number[], at: number): number {
+  let [low, high] = [0, starts.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (starts[middle]! <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 /** Empties each comment that starts a line, and joins its lines. Only `-->` ends it, whatever Markdown it holds. */
 function blankComments(text: string, dialect: Dialect): { blanked: string; notes: Remark[] } {
   const notes: Remark[] = [];
