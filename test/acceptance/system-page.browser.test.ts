@@ -80,11 +80,11 @@ describe('the system editor', () => {
 
     one('#questions button').click();
     const field = one<HTMLTextAreaElement>('#text');
-    assert.match(field.value, /\n\s*%% <ds-node name="api" needs="" sometimes=""><\/ds-node>/);
-    await until(() => effect().includes('No request needs it'), 'the statement');
+    assert.match(field.value, /\n\s*%% <ds-node name="api" needs="" sometimes="db"><\/ds-node>/);
+    await until(() => effect().includes('fail if they use it'), 'the statement');
     assert.equal(page.querySelector('#questions'), null);
 
-    const corrected = (field.value = field.value.replace('needs=""', 'needs="db"'));
+    const corrected = (field.value = field.value.replace('needs="" sometimes="db"', 'needs="db" sometimes=""'));
     field.dispatchEvent(new Event('change'));
     await until(() => effect().includes('All requests from users fail'), 'the new crash table');
     assert.equal(one('.verdict').textContent, 'Single points of failure: api, Hints');
