@@ -225,6 +225,21 @@ describe('a picture of a Raft cluster', () => {
     assert.ok(counts > 10);
   });
 
+  it('shows the command that only a deposed leader holds, however far ahead the others are', () => {
+    const orders = ['Paris', 'Tokyo', 'Oslo', 'Rome'].map((command, nth) =>
+      at(1500 + 200 * nth, 'write', 'leader', { command }),
+    );
+    const story = [
+      at(1, 'timeout', 'n1'),
+      at(600, 'cut', 'n1'),
+      at(610, 'write', 'n1', { command: 'Lima' }),
+      ...orders,
+    ];
+    const { solids } = [...framesOf(1, story, { picture: 'orders' }, 500)].at(-1)!;
+    const lastOn = (id: string) => solids.findLast(({ entry, text }) => entry?.startsWith(`${id}:`) && text)?.text;
+    assert.deepEqual(['n1', 'n2'].map(lastOn), ['Lima', 'Rome']);
+  });
+
   it('has countdowns in `orders` only while a leader has to be elected', () => {
     const frames = [...framesOf(1, [at(950, 'crash', 'leader')], { picture: 'orders' }, 100)];
     assert.deepEqual(

@@ -85,6 +85,18 @@ function commandsOf(moment: RaftMoment, members: readonly Member[], { slots, wid
   return shown;
 }
 
+/** A short log that ends in an entry of its own would hide it behind a count, so it does not line up with the rest. */
+function railsOf(moment: RaftMoment, members: readonly Member[], layout: ClusterLayout): LogRecord[][] {
+  const logs = members.map(({ node }) => node.durable.log);
+  const longest = logs.reduce((a, b) => (b.lastIndex > a.lastIndex ? b : a));
+  return commandsOf(moment, members, layout).map((records, at) => {
+    const last = entryAt(logs[at]!, logs[at]!.lastIndex);
+    const isOwn = last?.command && entryAt(longest, last.index)?.term !== last.term;
+    const isHidden = isOwn && !records.some(({ text }) => text === commandOn(moment, last.command!).text);
+    return isHidden ? commandsOf(moment, [members[at]!], layout)[0]! : records;
+  });
+}
+
 /** When a server last discarded entries, unless it has voted since. */
 export function lastTruncation(moment: RaftMoment, id: string): ModelEvent | undefined {
   const event = latest(moment, ['raft.truncate', 'raft.vote'], ({ node }) => node === id);
@@ -121,7 +133,7 @@ export function drawCommands(moment: RaftMoment, layout: ClusterLayout, picture:
   if (!shows(moment, 'logs')) return;
   const { width, size } = layout;
   const members = [...moment.state.members.values()];
-  const logs = commandsOf(moment, members, layout);
+  const logs = railsOf(moment, members, layout);
   if (logs.every((records) => records.length === 0)) return;
   const length = longestOf(logs, layout);
   for (const [at, records] of logs.entries()) {
