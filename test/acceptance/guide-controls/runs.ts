@@ -106,7 +106,10 @@ export async function resultsOf(step: Step, row: Row): Promise<Shown[]> {
     sequencesOf(step, row).map((presses): Shown => {
       const run = startRun(story);
       run.runOn(step.restMs, () => true);
-      for (const pressed of presses) press(step, row, story, run, pressed);
+      const from = presses.findLastIndex(
+        (each) => typeof each === 'string' && buttonOf(step, each).getAttribute('data-ds-alternative') !== null,
+      );
+      for (const pressed of presses.slice(Math.max(0, from))) press(step, row, story, run, pressed);
       const moment = momentOf(story, run);
       const idOf = (target: string): string =>
         withIds({ action: '', target }, story.concept.nodes(moment.state), moment.name).target;
